@@ -47,7 +47,19 @@ const PROGRAMS = {
 /** Native code beside them, or sloppy-mode code: these stay where npm put them. */
 const EXTERNAL = ['level', 'classic-level', 'blessed'];
 
+/** V8 keeps the text of a program, and takes two bytes for each character of one that has a single wide one. */
+const escapeWide = (code) =>
+  code.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 const bundle = await rolldown({
+  plugins: [
+    {
+      name: 'narrow-text',
+      generateBundle(_options, chunks) {
+        for (const chunk of Object.values(chunks)) chunk.code = escapeWide(chunk.code);
+      },
+    },
+  ],
   input: Object.fromEntries(Object.entries(PROGRAMS).map(([name, path]) => [name, join(dist, path)])),
   platform: 'node',
   external: EXTERNAL,

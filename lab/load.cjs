@@ -4,7 +4,7 @@
  * Packages that stay outside the bundle are Node's affair. lab/bundle.mjs puts a copy beside what it packs.
  */
 'use strict';
-const { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
+const fs = require('node:fs');
 const { wrap } = require('node:module');
 const { basename, join } = require('node:path');
 const { Script } = require('node:vm');
@@ -23,14 +23,27 @@ let isFresh = false;
 
 function keptCode() {
   if (kept !== undefined) return kept;
+  setImmediate(() => (kept = undefined));
   try {
-    kept = unpack(readFileSync(file));
+    kept = unpack(readForThisTurn(file));
   } catch {
     // The first start of this program.
     kept = new Map();
   }
-  setImmediate(() => (kept = undefined));
   return kept;
+}
+
+/** A plain Buffer stays until a full collection, which an idle role never has. This one is given back at once. */
+function readForThisTurn(path) {
+  const fd = fs.openSync(path);
+  try {
+    const { size } = fs.fstatSync(fd);
+    const memory = new ArrayBuffer(size, { maxByteLength: size });
+    setImmediate(() => memory.resize(0));
+    return Buffer.from(memory, 0, fs.readSync(fd, new Uint8Array(memory, 0, size)));
+  } finally {
+    fs.closeSync(fd);
+  }
 }
 
 /**
@@ -44,10 +57,10 @@ let additions = 0;
 /** Of a program that runs on while another build has taken its place, the parts that it has yet to load lie apart. */
 function textOf(filename) {
   try {
-    return readFileSync(filename, 'utf8');
+    return fs.readFileSync(filename, 'utf8');
   } catch (error) {
     if (error.code !== 'ENOENT') throw error;
-    return readFileSync(join(__dirname, 'earlier', basename(filename)), 'utf8');
+    return fs.readFileSync(join(__dirname, 'earlier', basename(filename)), 'utf8');
   }
 }
 
@@ -84,7 +97,7 @@ module.exports = (path) => {
   // the length of a text alone: a process that outlives a build must not leave its old code to the new one.
   const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join('').replace(/[^\w=]+/g, '-').slice(0, 200);
   const directory = join(__dirname, 'compiled', `${process.version}-${process.arch}${flags}`);
-  file = join(directory, `${basename(path)}-${statSync(join(__dirname, path)).mtimeMs}`);
+  file = join(directory, `${basename(path)}-${fs.statSync(join(__dirname, path)).mtimeMs}`);
   // In the end, since by then V8 has compiled the functions that such a program calls.
   process.on('exit', () => {
     const hasWorked = process.uptime() * 1000 > WORKED_MS && additions < MOST_ADDITIONS;
@@ -93,10 +106,10 @@ module.exports = (path) => {
     if (hasWorked) additions++;
     try {
       for (const [name, script] of scripts) all.set(name, script.createCachedData());
-      mkdirSync(directory, { recursive: true });
+      fs.mkdirSync(directory, { recursive: true });
       // Whole or not at all, also after a loss of power.
-      writeFileSync(`${file}.${process.pid}`, pack([...all]), { flush: true });
-      renameSync(`${file}.${process.pid}`, file);
+      fs.writeFileSync(`${file}.${process.pid}`, pack([...all]), { flush: true });
+      fs.renameSync(`${file}.${process.pid}`, file);
     } catch {
       // An installation that may not be written to, or a full disk: the next start compiles again.
     }

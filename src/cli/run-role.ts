@@ -11,7 +11,6 @@ import { passGate, type GateWord } from '../cluster/gate.js';
 import { refuseUnsupported } from '../config/hadoop/keys-refused.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
-import { withServicePolicy } from '../config/hadoop/service-policy.js';
 import { faultText } from '../host/live/errors.js';
 import type { LiveHost } from '../host/live/index.js';
 import type { RunningRole } from '../host/role.js';
@@ -185,6 +184,8 @@ function sayingSo<T>(load: () => T): T {
 
 /** As tools read it, and with what only daemons ask for. */
 async function daemonConfiguration(context: RoleContext): Promise<LoadedConfiguration> {
+  // Not at the top: a server of ZooKeeper reads no XML.
+  const { withServicePolicy } = await import('../config/hadoop/service-policy.js');
   const isInLab = context.env['HALAB_DIR'] !== undefined;
   return withServicePolicy(await hadoopConfiguration(context), isInLab ? userName() : undefined);
 }

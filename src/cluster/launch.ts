@@ -22,7 +22,9 @@ export type RoleKindName = PlannedRole['kind'];
 /** Small heaps, since thirteen processes share one machine: each collects its garbage a little sooner. */
 export function nodeFlags(kind: RoleKindName | 'secondarynamenode'): string[] {
   const oldSpaceMb = /namenode$/.test(kind) ? 1024 : kind === 'zookeeper' ? 512 : 256;
-  return [`--max-old-space-size=${oldSpaceMb}`, `--max-semi-space-size=${kind === 'zkfc' ? 1 : 4}`];
+  // These two keep next to nothing of a call beyond its answer.
+  const semiSpaceMb = kind === 'zkfc' || kind === 'journalnode' ? 1 : 4;
+  return [`--max-old-space-size=${oldSpaceMb}`, `--max-semi-space-size=${semiSpaceMb}`];
 }
 
 export const roleProgram = join(packageRoot, 'dist', 'bundle', 'role.js');
