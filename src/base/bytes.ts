@@ -30,6 +30,17 @@ export function getI64(buffer: Buffer, at: number): bigint {
 /** Up to here a loop over plain letters is quicker than Node's own writing. */
 const SHORT_TEXT = 64;
 
+/** Writes `value`, for which the buffer has room; returns how many bytes that took. */
+export function putUtf8(buffer: Buffer, value: string, at: number): number {
+  if (value.length > SHORT_TEXT) return buffer.write(value, at);
+  for (let i = 0; i < value.length; i++) {
+    const code = value.charCodeAt(i);
+    if (code > 0x7f) return buffer.write(value, at);
+    buffer[at + i] = code;
+  }
+  return value.length;
+}
+
 /** Grows as needed; `take()` hands the bytes over and starts anew. */
 export class ByteWriter {
   #buffer: Buffer;
@@ -91,26 +102,9 @@ export class ByteWriter {
   }
 
   utf8(value: string): this {
-    if (value.length <= SHORT_TEXT && this.#ascii(value)) return this;
-    const size = Buffer.byteLength(value);
-    const at = this.#reserve(size);
-    this.#buffer.write(value, at, size, 'utf8');
+    const at = this.#reserve(value.length <= SHORT_TEXT ? 3 * value.length : Buffer.byteLength(value));
+    this.#length = at + putUtf8(this.#buffer, value, at);
     return this;
-  }
-
-  /** False, and nothing is written: it holds other characters. */
-  #ascii(value: string): boolean {
-    const at = this.#reserve(value.length);
-    const buffer = this.#buffer;
-    for (let i = 0; i < value.length; i++) {
-      const code = value.charCodeAt(i);
-      if (code > 0x7f) {
-        this.#length = at;
-        return false;
-      }
-      buffer[at + i] = code;
-    }
-    return true;
   }
 
   /** Overwrites four bytes written earlier: for a length that is known only afterwards. */

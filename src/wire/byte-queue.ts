@@ -22,8 +22,14 @@ export class ByteQueue {
   take(count: number): Buffer | undefined {
     if (count > this.#length) return undefined;
     const bytes = this.peek(count);
-    this.#drop(count);
+    this.drop(count);
     return bytes;
+  }
+
+  /** The next four bytes, which have arrived, as a big-endian int; not consumed. */
+  peekI32(): number {
+    const first = this.#chunks[0]!;
+    return first.length - this.#offset >= 4 ? first.readInt32BE(this.#offset) : this.peek(4).readInt32BE(0);
   }
 
   /** The next `count` (<= length) bytes, not consumed. */
@@ -43,7 +49,8 @@ export class ByteQueue {
     this.#length = 0;
   }
 
-  #drop(count: number): void {
+  /** Consumes `count` (<= length) bytes. */
+  drop(count: number): void {
     this.#length -= count;
     let at = this.#offset + count;
     let chunks = 0;

@@ -4,8 +4,12 @@
  * other into memory that is allocated for hundreds of them. The reader never allocates by a length that bytes claim.
  */
 
+import { putUtf8 } from '../base/bytes.js';
+
 const SLAB_BYTES = 32 * 1024;
 const NONE = Buffer.alloc(0);
+/** Up to so many bytes a loop is quicker than a call into Node. */
+const SHORT = 64;
 
 /** Where the next message goes. Whoever writes has it; a second writer meanwhile allocates its own. */
 let slab = NONE;
@@ -103,7 +107,7 @@ export class BinaryWriter {
     const start = this.#at;
     // As long as it is in characters, most often.
     const room = varintLength(value.length);
-    this.#putLength(start, room, this.#buffer.write(value, start + room));
+    this.#putLength(start, room, putUtf8(this.#buffer, value, start + room));
     return this;
   }
 
@@ -287,7 +291,10 @@ export class BinaryReader {
   /** A copy. */
   bytes(): Buffer {
     const start = this.#pass(this.uint32());
-    return Buffer.from(this.#bytes.subarray(start, this.pos));
+    const copy = Buffer.allocUnsafe(this.pos - start);
+    if (copy.length > SHORT) this.#bytes.copy(copy, 0, start, this.pos);
+    else for (let i = 0; i < copy.length; i++) copy[i] = this.#bytes[start + i]!;
+    return copy;
   }
 
   /** A field that the message does not know. */

@@ -121,12 +121,13 @@ async function measure(dist, clientDist, seconds, port) {
       },
       rename: (client, name) => call(client, 'rename', { src: `/d/${name}`, dst: `/r/${name}` }),
       getFileInfo: (client, name) => call(client, 'getFileInfo', { src: `/f/${name}` }),
+      delete: (client, name) => call(client, 'delete', { src: `/f/${name}`, recursive: false }),
     };
     await call(clients[0], 'mkdirs', { src: '/r', masked: mode, createParent: true });
     const made = {};
     for (const [operation, run] of Object.entries(operations)) {
       made[operation] = 0;
-      const limit = operation === 'rename' ? made.mkdirs : Infinity;
+      const limit = { rename: made.mkdirs, delete: made.create }[operation] ?? Infinity;
       const names = operation === 'getFileInfo' ? made.create : Infinity;
       const cpu = await cpuSeconds();
       const start = performance.now();

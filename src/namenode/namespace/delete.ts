@@ -49,6 +49,7 @@ export function removeSubtree(ns: Namespace, inode: Inode, timestamp: number): n
 
 /** A directory with snapshots stays where it is. */
 export function checkSnapshots(ns: Namespace, top: Inode): void {
+  if (ns.snapshots.directories.size === 0) return;
   const [path] = [...ns.snapshots.directories]
     .filter((directory) => directory.extra?.history?.snapshots?.length !== 0 && isWithin(directory, top))
     .map(pathOf)

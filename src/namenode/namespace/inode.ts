@@ -69,6 +69,9 @@ export class InodeFile {
   }
 }
 
+/** Shared, and never added to. */
+const NO_CHILDREN = new Map<string, Inode>();
+
 export class InodeDirectory {
   readonly kind = 'directory';
   readonly id: number;
@@ -79,7 +82,8 @@ export class InodeDirectory {
   mode: number;
   mtime: number;
   extra: Features | undefined = undefined;
-  readonly #children = new Map<string, Inode>();
+  /** Most directories of a tree are leaves, and an empty Map is larger than all the rest of one. */
+  #children = NO_CHILDREN;
   /** Children by name, made when a listing asks for it. */
   #sorted: Inode[] | undefined = undefined;
 
@@ -111,6 +115,7 @@ export class InodeDirectory {
   }
 
   addChild(inode: Inode): void {
+    if (this.#children === NO_CHILDREN) this.#children = new Map();
     this.#children.set(inode.name, inode);
     inode.parent = this;
     if (this.#sorted !== undefined) this.#sorted.splice(indexAfter(this.#sorted, inode.name), 0, inode);

@@ -78,7 +78,7 @@ function makeDirectory(
   ns.log({
     type: 'OP_MKDIR',
     inodeId: directory.id,
-    path: prefixPath(resolved.components, index + 1),
+    path: index + 1 === resolved.components.length ? resolved.path : prefixPath(resolved.components, index + 1),
     timestamp: directory.mtime,
     permission: { user: directory.user, group: directory.group, mode: directory.mode },
     acl: directory.extra?.acl === undefined ? undefined : logicalAcl(directory),

@@ -53,7 +53,9 @@ export function parentPath(resolved: ResolvedPath): string {
 
 /** The path of the first `count` components. */
 export function prefixPath(components: readonly string[], count: number): string {
-  return count <= 0 ? '/' : `/${components.slice(0, count).join('/')}`;
+  let path = '';
+  for (let i = 0; i < count; i++) path += `/${components[i]}`;
+  return path === '' ? '/' : path;
 }
 
 /** A name that may be created. */
@@ -82,15 +84,13 @@ export function isReserved(path: string): boolean {
 /** As INode.getPathComponents: repeated and trailing slashes do not count. */
 export function splitPath(path: string): string[] {
   if (path.charCodeAt(0) !== 47) throw new HadoopError('AssertionError', `Absolute path required, but got '${path}'`);
-  const parts = path.split('/');
-  if (parts.length === 2) return parts[1] === '' ? [] : [parts[1]!];
-  let clean = true;
-  for (let i = 1; i < parts.length; i++) if (parts[i] === '') clean = false;
-  if (clean) {
-    parts.shift();
-    return parts;
+  const parts: string[] = [];
+  for (let start = 1, end = 0; start < path.length; start = end + 1) {
+    end = path.indexOf('/', start);
+    if (end < 0) end = path.length;
+    if (end > start) parts.push(path.slice(start, end));
   }
-  return parts.filter((part) => part !== '');
+  return parts;
 }
 
 /** Replaces `/.reserved/.inodes/ID` and `/.reserved/raw` in front. */
@@ -118,8 +118,8 @@ export function resolve(
   path: string,
   inodeById: (id: number) => Inode | undefined,
 ): ResolvedPath {
-  let components = splitPath(path);
-  if (components[0] === '.reserved') components = expandReserved(components, inodeById);
+  const written = splitPath(path);
+  const components = expandReserved(written, inodeById);
   const inodes: (Inode | undefined)[] = [root];
   let at: Inode | undefined = root;
   let inSnapshot = false;
@@ -133,7 +133,8 @@ export function resolve(
     // The directory itself is passed as it was then: who might see it may still see the snapshot.
     if (inSnapshot && at !== undefined && components[i - 1] === '.snapshot') inodes[i - 1] = at;
   }
-  return { path: components.length === 0 ? '/' : `/${components.join('/')}`, components, inodes, inSnapshot };
+  const isPlain = components === written && !path.includes('//') && !path.endsWith('/');
+  return { path: isPlain ? path : prefixPath(components, components.length), components, inodes, inSnapshot };
 }
 
 /** `createParent` was not asked for: the parent must be there. */

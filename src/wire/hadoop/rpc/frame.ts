@@ -29,14 +29,14 @@ export function finishPacket(writer: BinaryWriter): Buffer {
  */
 export function takePacket(queue: ByteQueue, limit: number, tooLong?: string): Buffer | undefined {
   if (queue.length < 4) return undefined;
-  const length = queue.peek(4).readInt32BE(0);
+  const length = queue.peekI32();
   if (length < 0) throw new LabError('MALFORMED', `Unexpected data length ${length}`);
   if (length > limit) {
     const asked = `Requested data length ${length} is longer than maximum configured RPC length ${limit}`;
     throw new LabError('MALFORMED', tooLong ?? asked);
   }
   if (queue.length < 4 + length) return undefined;
-  queue.take(4);
+  queue.drop(4);
   return queue.take(length);
 }
 
