@@ -9,6 +9,7 @@ import { eventually } from '../apache.js';
 import type { RandomStep } from './steps.js';
 
 const PING = -2;
+const isPong = (bytes: Buffer): boolean => bytes.readInt32BE(0) === PING;
 /** Who has said nothing for so long says nothing: the connection is closed then. */
 const PATIENCE_MS = 20_000;
 
@@ -42,6 +43,12 @@ class Line {
 
   send(bytes: Buffer): void {
     this.#socket.write(bytes);
+  }
+
+  /** All packets up to its answer, or the connection's end. */
+  ping(): Promise<Buffer[]> {
+    if (!this.closed) this.send(packet((w) => w.i32(PING).i32(Op.ping)));
+    return this.until(isPong);
   }
 
   /** All packets up to the first that `ends`, which must come, or the connection's end. */
@@ -105,12 +112,12 @@ export class Side {
     line.send(packet((w) => w.i32(xid).i32(step.op).bytes(step.body)));
     const told = new Map([[client, await line.until((bytes) => bytes.readInt32BE(0) === xid)]]);
     // What others are told comes before the answer to a ping that is sent now.
-    for (const [other, { closed }] of this.#lines.entries()) {
-      if (!closed) this.#lines[other]!.send(packet((w) => w.i32(PING).i32(Op.ping)));
-    }
-    for (const [other, one] of this.#lines.entries()) {
-      const packets = await one.until((bytes) => bytes.readInt32BE(0) === PING);
-      told.set(other, [...(told.get(other) ?? []), ...packets]);
+    const later = await Promise.all(this.#lines.map((one) => one.ping()));
+    // Apache's server may answer a ping in the very write after which it closes. A second one finds that out.
+    later[client]!.push(...(await line.ping()));
+    for (const [other, packets] of later.entries()) {
+      const counted = this.#lines[other]!.closed ? packets.filter((bytes) => !isPong(bytes)) : packets;
+      told.set(other, [...(told.get(other) ?? []), ...counted]);
     }
     const toMs = BigInt(Date.now() + 60_000);
     const shown: string[] = [];
