@@ -1,7 +1,7 @@
 /**
  * Packs the compiled programs (dist/cli) into few files (dist/bundle): a lab starts thirteen processes at once, and
- * loading some 150 modules each is most of what a start costs. Same code, nothing minified, so that a stack still
- * tells. Run by lab/setup.mjs and `npm run build`.
+ * loading some 150 modules each is most of what a start costs. What we wrote is not minified, so that a stack
+ * still tells. Run by lab/setup.mjs and `npm run build`.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -18,6 +18,7 @@ import {
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
+import { minifySync } from 'rolldown/utils';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = process.argv[2] ?? join(root, 'dist');
@@ -47,16 +48,23 @@ const PROGRAMS = {
 /** Native code beside them, or sloppy-mode code: these stay where npm put them. */
 const EXTERNAL = ['level', 'classic-level', 'blessed'];
 
-/** V8 keeps the text of a program, and takes two bytes for each character of one that has a single wide one. */
-const escapeWide = (code) =>
-  code.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
+/** Generated messages and the XML parser: a third of what a role loads, and nobody reads it. */
+const UNREAD = /[\\/](gen|node_modules[\\/]fast-xml-parser)[\\/]/;
+
+/** Each process keeps the text of its program, at two bytes a character if a single one is wide. */
+function smallText({ fileName, code, modules }) {
+  const unread = Object.entries(modules).filter(([id]) => UNREAD.test(id));
+  const isUnread = unread.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
+  const text = isUnread ? minifySync(fileName, code, { mangle: { toplevel: true, keepNames: false } }).code : code;
+  return text.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
 
 const bundle = await rolldown({
   plugins: [
     {
-      name: 'narrow-text',
+      name: 'small-text',
       generateBundle(_options, chunks) {
-        for (const chunk of Object.values(chunks)) chunk.code = escapeWide(chunk.code);
+        for (const chunk of Object.values(chunks)) chunk.code = smallText(chunk);
       },
     },
   ],

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { LabError, messageOf } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { keySet } from '../config/hadoop/nameservice.js';
-import { clientLogin, clientTls } from '../config/zoo.js';
+import { clientLogin, clientTls } from '../config/zookeeper/client-settings.js';
 import type { Credentials } from '../observe/election-reader.js';
 import { zkfcConfigFrom, type ZkfcConfig } from '../zkfc/config.js';
 import { parseAuths } from '../zkfc/zookeeper-security.js';

@@ -22,9 +22,10 @@ export type RoleKindName = PlannedRole['kind'];
 /** Small heaps, since thirteen processes share one machine: each collects its garbage a little sooner. */
 export function nodeFlags(kind: RoleKindName | 'secondarynamenode'): string[] {
   const oldSpaceMb = /namenode$/.test(kind) ? 1024 : kind === 'zookeeper' ? 512 : 256;
-  // These two keep next to nothing of a call beyond its answer.
-  const semiSpaceMb = kind === 'zkfc' || kind === 'journalnode' ? 1 : 4;
-  return [`--max-old-space-size=${oldSpaceMb}`, `--max-semi-space-size=${semiSpaceMb}`];
+  // These two keep next to nothing of a call beyond its answer: there is little to collect, and one helper is enough.
+  const isLight = kind === 'zkfc' || kind === 'journalnode';
+  const young = isLight ? ['--max-semi-space-size=1', '--v8-pool-size=1'] : ['--max-semi-space-size=4'];
+  return [`--max-old-space-size=${oldSpaceMb}`, ...young];
 }
 
 export const roleProgram = join(packageRoot, 'dist', 'bundle', 'role.js');
