@@ -1,4 +1,4 @@
-/** A drill over many seeds, on as many threads as wanted. */
+/** Drills over many seeds, on as many threads as wanted. */
 import type { Worker } from 'node:worker_threads';
 import type { RunResult } from '../drill/result.js';
 import { startSimThread } from '../drill/sim-thread.js';
@@ -7,7 +7,7 @@ import type { DrillJob } from './drill-worker.js';
 export interface SeedsOptions {
   readonly jobs: readonly DrillJob[];
   readonly threads: number;
-  readonly onResult: (result: RunResult) => void;
+  readonly onResult: (result: RunResult, job: DrillJob) => void;
 }
 
 /** Results come in the order in which runs end. Rejects with what a thread died of. */
@@ -18,13 +18,14 @@ export async function runSeeds({ jobs, threads, onResult }: SeedsOptions): Promi
     new Promise((resolve, reject) => {
       const worker = startSimThread(new URL('./drill-worker.js', import.meta.url));
       workers.push(worker);
+      let job: DrillJob | undefined;
       const next = (): void => {
-        const job = queue.shift();
+        job = queue.shift();
         if (job === undefined) resolve();
         else worker.postMessage(job);
       };
       worker.on('message', (result: RunResult) => {
-        onResult(result);
+        onResult(result, job!);
         next();
       });
       worker.on('error', reject);

@@ -255,12 +255,12 @@ function addDrillCommands(halab: Command): void {
     .action(run(async () => (await commands()).showDrill));
   json(placed(drill.command('run')))
     .description('run a drill in a lab of its own, which is taken down afterwards; or in virtual time')
-    .argument('<drill>', 'name, or file')
+    .argument('<drills...>', 'names or files, one after the other; all: every drill that comes along')
     .option('--sim', 'in virtual time: the same drill, over seeds')
     .option('--ns <nameservice>', 'of several: the one that the drill is about, which then runs alone')
     .option('--runs <n>', 'how often; with --sim: over how many seeds', '1')
     .option('--seed <n>', "with --sim: the (first) seed (default: the drill's, else 1)")
-    .option('--jobs <n>', 'with --sim --runs: threads (default: one less than there are cores)')
+    .option('--jobs <n>', 'with --sim: threads (default: one less than there are cores)')
     .option('--record', 'record it (a live run is recorded anyway)')
     .option('--no-record', 'do not record it')
     .action(run(async () => (await commands()).runDrillCommand));

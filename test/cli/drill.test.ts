@@ -48,6 +48,10 @@ test('a name that is not there', async () => {
   });
   expect(await halab('drill', 'run', 'kill-active', '--sim', '--runs', 'many')).toMatchObject({ code: 2 });
   expect((await halab('drill')).code).toBe(2);
+  expect(await halab('drill', 'run', 'all', '--dir', dir)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('--dir keeps the lab of one live run'),
+  });
 });
 
 test('check says what is wrong, of every file', async () => {
@@ -104,6 +108,14 @@ describe('in virtual time', () => {
       expect(failing.out).toContain(
         `short: 2 simulated runs, 2 failed, the first: halab drill run ${path} --sim --seed 7`,
       );
+    });
+
+    test('of several drills each has its line, and one that fails fails the command', async () => {
+      const late = file('late.yaml', SHORT.replace('short', 'late').replace('within: 2s', 'within: 1ms'));
+      const { code, out } = await run(join(root, 'lab/bin/halab'), ['drill', 'run', late, 'name-unknown', '--sim']);
+      expect(code).toBe(1);
+      expect(out).toContain(`late: 1 simulated run, 1 failed, the first: halab drill run ${late} --sim --seed 1`);
+      expect(out).toMatch(/^name-unknown: 1 simulated run, all passed.*\n\n2 drills, 1 failed: late\n$/m);
     });
   });
 });

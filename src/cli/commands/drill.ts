@@ -12,6 +12,7 @@ import { plainReport } from '../../drill/report/text.js';
 import type { ExpectationResult, RunResult } from '../../drill/result.js';
 import { runSimulated } from '../../drill/runner/simulated.js';
 import { expectationText, stepText } from '../../drill/runner/words.js';
+import { Tally } from '../../drill/tally.js';
 import { timeText } from '../../drill/time-text.js';
 import type { Entry } from '../../recorder/entry.js';
 import { openRecording } from '../../recorder/recording.js';
@@ -98,24 +99,48 @@ export interface RunOptions extends PlaceOptions, Json {
   readonly ns?: string;
 }
 
-export async function runDrillCommand(nameOrFile: string, options: RunOptions): Promise<number> {
-  const drill = ofNameservice(findDrill(nameOrFile), options.ns);
+export async function runDrillCommand(names: readonly string[], options: RunOptions): Promise<number> {
+  const chosen = [...new Set(names.flatMap((name) => (name === 'all' ? shippedDrills() : name)))].map((name) => ({
+    name,
+    drill: ofNameservice(findDrill(name), options.ns),
+  }));
   const runs = wholeNumber('--runs', options.runs, 1);
+  const isOne = chosen.length * runs === 1;
   if (options.sim !== true) {
     if (options.seed !== undefined)
       throw new LabError('USAGE', '--seed is for simulated runs', { remedy: 'add --sim' });
-    return liveRuns(nameOrFile, drill, runs, options);
+    if (isOne) return exitOf(await live(chosen[0]!, options));
+    if (options.dir !== undefined)
+      throw new LabError('USAGE', '--dir keeps the lab of one live run', {
+        remedy: 'leave it out, or run one drill once',
+      });
+    return liveRuns(chosen, runs, options);
   }
-  const first = options.seed === undefined ? (drill.seed ?? 1) : wholeNumber('--seed', options.seed, 0);
+  const seed = options.seed === undefined ? undefined : wholeNumber('--seed', options.seed, 0);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));
   try {
-    const topology = writeClusterFiles(drill, files);
-    return runs === 1
-      ? await one(nameOrFile, drill, topology, first, options)
-      : await many(nameOrFile, drill, topology, { first, runs }, options);
+    const simulated = chosen.map(({ name, drill }, index) => ({
+      name,
+      drill,
+      topology: writeClusterFiles(drill, join(files, String(index))),
+      seed: seed ?? drill.seed ?? 1,
+    }));
+    return isOne ? await one(simulated[0]!, options) : await many(simulated, runs, options);
   } finally {
     rmSync(files, { recursive: true, force: true });
   }
+}
+
+interface Chosen {
+  /** As the command line has it: a name, or a file. */
+  readonly name: string;
+  readonly drill: Drill;
+}
+
+interface Simulated extends Chosen {
+  readonly topology: string;
+  /** The first. */
+  readonly seed: number;
 }
 
 /** Live and simulated alike. */
@@ -147,25 +172,25 @@ function progress({ json }: Json) {
 }
 
 /** One after the other, whatever becomes of one. */
-async function liveRuns(nameOrFile: string, drill: Drill, runs: number, options: RunOptions): Promise<number> {
-  const results: RunResult[] = [];
-  for (let run = 1; run <= runs; run++) {
-    if (runs > 1) notice(`${drill.name}: run ${run} of ${runs}`);
-    results.push(await live(nameOrFile, drill, options));
-  }
-  const bad = failed(results);
-  if (runs > 1 && options.json !== true) print(manyText(drill, results, bad));
-  return bad.length === 0 ? Exit.OK : Exit.FAILED;
+async function liveRuns(chosen: readonly Chosen[], runs: number, options: RunOptions): Promise<number> {
+  const tallies = chosen.map(({ drill }) => new Tally(drill.name));
+  for (const [index, each] of chosen.entries())
+    for (let run = 1; run <= runs; run++) {
+      notice(`${each.drill.name}: run ${run} of ${runs}`);
+      tallies[index]!.add(await live(each, options));
+    }
+  if (options.json !== true) for (const tally of tallies) print(tally.text);
+  return endOf(tallies, options);
 }
 
-async function live(nameOrFile: string, drill: Drill, options: RunOptions): Promise<RunResult> {
+async function live({ name, drill }: Chosen, options: RunOptions): Promise<RunResult> {
   const tell = options.json === true ? notice : print;
   tell(`${drill.name}: ${drill.title}`);
   const result = await runLive(drill, {
     ...progress(options),
     dir: options.dir,
     name: options.name,
-    repeat: `halab drill run ${nameOrFile}`,
+    repeat: `halab drill run ${name}`,
     runs: options.record === false ? undefined : runsDir(placeOf(options)),
     notice: (text) => notice(`halab: ${text}`),
   });
@@ -174,19 +199,13 @@ async function live(nameOrFile: string, drill: Drill, options: RunOptions): Prom
   return result;
 }
 
-async function one(
-  nameOrFile: string,
-  drill: Drill,
-  topology: string,
-  seed: number,
-  options: RunOptions,
-): Promise<number> {
+async function one({ name, drill, topology, seed }: Simulated, options: RunOptions): Promise<number> {
   const entries: Entry[] = [];
   const result = await runSimulated(drill, {
     ...progress(options),
     drafted: await draftPlan(topology),
     seed,
-    repeat: repeatLine(nameOrFile, seed),
+    repeat: repeatLine(name, seed),
     runCommand: simCommand,
     ...(options.record === true ? { record: (entry) => void entries.push(entry) } : {}),
   });
@@ -205,51 +224,39 @@ async function one(
 
 const repeatLine = (nameOrFile: string, seed: number): string => `halab drill run ${nameOrFile} --sim --seed ${seed}`;
 
-async function many(
-  nameOrFile: string,
-  drill: Drill,
-  topology: string,
-  { first, runs }: { first: number; runs: number },
-  options: RunOptions,
-): Promise<number> {
+/** All drills share the threads, and what V8 has learnt in them. Each is told when its last run has ended. */
+async function many(simulated: readonly Simulated[], runs: number, options: RunOptions): Promise<number> {
   const threads =
     options.jobs === undefined ? Math.max(1, availableParallelism() - 1) : wholeNumber('--jobs', options.jobs, 1);
-  const results: RunResult[] = [];
-  const jobs = Array.from({ length: runs }, (_, index) => {
-    const seed = first + index;
-    return { file: drill.file, topology, seed, repeat: repeatLine(nameOrFile, seed) };
-  });
+  const tallies = new Map(simulated.map(({ drill, topology }) => [topology, new Tally(drill.name)]));
+  const jobs = simulated.flatMap(({ name, drill, topology, seed: first }) =>
+    Array.from({ length: runs }, (_, index) => {
+      const seed = first + index;
+      return { file: drill.file, topology, seed, repeat: repeatLine(name, seed) };
+    }),
+  );
   let shown = performance.now();
   await runSeeds({
     jobs,
     threads,
-    onResult: (result) => {
-      results.push(result);
-      if (performance.now() - shown < 2000) return;
-      shown = performance.now();
-      notice(`${drill.name}: ${results.length} of ${runs} runs, ${failed(results).length} failed`);
+    onResult: (result, { topology }) => {
+      const tally = tallies.get(topology)!;
+      tally.add(result);
+      const { drill, failed, first } = tally;
+      if (tally.runs < runs) {
+        if (performance.now() - shown < 2000) return;
+        shown = performance.now();
+        notice(`${drill}: ${tally.runs} of ${runs} runs, ${failed} failed`);
+      } else if (options.json === true) printJson({ drill, runs, passed: runs - failed, failed, first: first ?? null });
+      else print(first === undefined ? tally.text : `${plainReport(first)}\n\n${tally.text}`);
     },
   });
-  const bad = failed(results).sort((a, b) => (a.seed ?? 0) - (b.seed ?? 0));
-  if (options.json === true)
-    printJson({ drill: drill.name, runs, passed: runs - bad.length, failed: bad.length, first: bad[0] ?? null });
-  else {
-    if (bad[0] !== undefined) print(`${plainReport(bad[0])}\n`);
-    print(manyText(drill, results, bad));
-  }
-  return bad.length === 0 ? Exit.OK : Exit.FAILED;
+  return endOf([...tallies.values()], options);
 }
 
-const failed = (results: readonly RunResult[]): RunResult[] => results.filter(({ verdict }) => verdict !== 'passed');
-
-function manyText(drill: Drill, results: readonly RunResult[], bad: readonly RunResult[]): string {
-  const outages = results.flatMap(({ client }) => client?.longestOutageMs ?? []).sort((a, b) => a - b);
-  const spread =
-    outages.length === 0
-      ? ''
-      : `; longest outage ${timeText(outages[Math.floor(outages.length / 2)]!)} ` +
-        `(median; ${timeText(outages[0]!)} to ${timeText(outages.at(-1)!)})`;
-  const verdict = bad.length === 0 ? 'all passed' : `${bad.length} failed, the first: ${bad[0]!.repeat}`;
-  const kind = results[0]?.mode === 'sim' ? 'simulated' : 'live';
-  return `${drill.name}: ${results.length} ${kind} runs, ${verdict}${spread}`;
+function endOf(tallies: readonly Tally[], { json }: Json): number {
+  const bad = tallies.filter(({ failed }) => failed > 0).map(({ drill }) => drill);
+  if (tallies.length > 1 && json !== true)
+    print(`\n${tallies.length} drills, ${bad.length === 0 ? 'all passed' : `${bad.length} failed: ${bad.join(', ')}`}`);
+  return bad.length === 0 ? Exit.OK : Exit.FAILED;
 }

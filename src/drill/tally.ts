@@ -1,0 +1,39 @@
+/** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
+import type { RunResult } from './result.js';
+import { timeText } from './time-text.js';
+
+export class Tally {
+  readonly drill: string;
+  runs = 0;
+  failed = 0;
+  /** Of simulated runs, which end in any order, that of the lowest seed. */
+  first: RunResult | undefined;
+  #kind = 'live';
+  readonly #outagesMs: number[] = [];
+
+  constructor(drill: string) {
+    this.drill = drill;
+  }
+
+  add(result: RunResult): void {
+    const { mode, client, verdict, seed = 0 } = result;
+    this.runs++;
+    if (mode === 'sim') this.#kind = 'simulated';
+    if (client?.longestOutageMs !== undefined) this.#outagesMs.push(client.longestOutageMs);
+    if (verdict === 'passed') return;
+    this.failed++;
+    if (this.first === undefined || seed < (this.first.seed ?? 0)) this.first = result;
+  }
+
+  /** One line. */
+  get text(): string {
+    const outages = this.#outagesMs.toSorted((a, b) => a - b);
+    const spread =
+      outages.length === 0
+        ? ''
+        : `; longest outage ${timeText(outages[Math.floor(outages.length / 2)]!)} ` +
+          `(median; ${timeText(outages[0]!)} to ${timeText(outages.at(-1)!)})`;
+    const verdict = this.first === undefined ? 'all passed' : `${this.failed} failed, the first: ${this.first.repeat}`;
+    return `${this.drill}: ${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}, ${verdict}${spread}`;
+  }
+}
