@@ -64,6 +64,8 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
     ...hostEnvironment(lab, hostName),
     ...commandsOn(lab, hostName, rest),
     BASH_ENV: hostSetup,
+    // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
+    SHLVL: String(Number(rest['SHLVL']) || 1),
     HALAB_PROMPT: `${userName()}@${hostName}`,
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
   };

@@ -26,7 +26,7 @@ export async function afterEnvFiles(
   const script = `for file in "$@"; do . "$file" >&2; done
     for name in ${variables.join(' ')}; do if [ -n "\${!name+x}" ]; then printf '%s=%s\\0' "$name" "\${!name}"; fi; done
     env -0`;
-  const result = await execa('bash', ['-c', script, 'bash', ...files], {
+  const result = await execa('bash', ['--norc', '-c', script, 'bash', ...files], {
     env: { ...JAVA, ...env },
     extendEnv: false,
     stdin: 'ignore',

@@ -2,8 +2,9 @@
  * Lines as pages on HDFS HA print them, typed on a lab's host: ssh to the next one, whole paths of installations that
  * are not there, metadata copied by scp, logs and files where Hadoop has them.
  */
+import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { LabFixture } from '../cluster/lab-fixture.js';
+import { LabFixture, root, run } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
 afterAll(() => lab.end());
@@ -55,4 +56,9 @@ test('what a lab has not is told', async () => {
   });
   expect(await lab.on('m1', 'nonsense')).toEqual({ code: 127, out: '', err: 'bash: nonsense: command not found\n' });
   expect(await lab.on('m1', 'ssh m3 reboot')).toMatchObject({ code: 127, err: expect.stringContaining('reboot') });
+});
+
+test('a line that a program runs, with no shell around it, is on the host, too', async () => {
+  const args = ['shell', '--dir', lab.dir, 'm1', '-c', 'yarn-daemon.sh start nodemanager'];
+  expect((await run(join(root, 'lab/bin/halab'), args, { SHLVL: '0' })).err).toContain('there is no YARN in the lab');
 });
