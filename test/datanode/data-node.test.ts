@@ -13,7 +13,12 @@ import {
   OpWriteBlockProto_BlockConstructionStage as Stage,
   Status,
 } from '../../src/wire/hadoop/gen/data-transfer.js';
-import { StorageTypeProto, type ExtendedBlockProto } from '../../src/wire/hadoop/gen/hdfs.js';
+import {
+  StorageTypeProto,
+  type DatanodeInfoProto,
+  type ExtendedBlockProto,
+  type LocatedBlockProto,
+} from '../../src/wire/hadoop/gen/hdfs.js';
 import { NO_ACK } from '../../src/wire/hadoop/protocols/datanode.js';
 import { bytes, DataNodeWorld, POOL, type SimulatedNameNode } from './simulated.js';
 
@@ -362,6 +367,17 @@ test('what a restarted DataNode brings along is reported a second time soon', as
 
 describe('DataNodes among themselves', () => {
   const token = { identifier: Buffer.alloc(0), password: Buffer.alloc(0), kind: '', service: '' };
+  const locatedAt = (locs: DatanodeInfoProto[]): LocatedBlockProto => ({
+    b: block(),
+    offset: 0n,
+    locs,
+    corrupt: false,
+    blockToken: token,
+    isCached: [],
+    storageTypes: [],
+    storageIDs: [],
+    blockTokens: [],
+  });
 
   test('agree on a length when a writer is gone, and one of them tells the NameNode', async () => {
     const lab = await new DataNodeWorld(3).ready(3);
@@ -373,17 +389,7 @@ describe('DataNodes among themselves', () => {
       expect(await lab.during(pipeline.write(0, data.subarray(0, length)))).toEqual([OK]);
     }
     const names = ['dn1', 'dn2', 'dn3'];
-    const located = {
-      b: block(),
-      offset: 0n,
-      locs: names.map((name) => lab.info(name)),
-      corrupt: false,
-      blockToken: token,
-      isCached: [],
-      storageTypes: [],
-      storageIDs: [],
-      blockTokens: [],
-    };
+    const located = locatedAt(names.map((name) => lab.info(name)));
     const recoveryCmd = { blocks: [{ newGenStamp: 1005n, block: located }] };
     lab.nn1.commands.set('dn2', [{ cmdType: Command.BlockRecoveryCommand, recoveryCmd }]);
     await lab.until('the NameNode is told', () => lab.nn1.synchronized.length === 1);
@@ -396,20 +402,46 @@ describe('DataNodes among themselves', () => {
     }
   });
 
+  /** Has dn1 lead the truncation of `block()` on these DataNodes to 1000 bytes, under this id and stamp. */
+  async function truncate(lab: DataNodeWorld, names: string[], blockId: bigint, stamp: bigint): Promise<void> {
+    const recovering = {
+      newGenStamp: stamp,
+      block: locatedAt(names.map((name) => lab.info(name))),
+      truncateBlock: { blockId, genStamp: stamp, numBytes: 1000n },
+    };
+    lab.nn1.commands.set('dn1', [{ cmdType: Command.BlockRecoveryCommand, recoveryCmd: { blocks: [recovering] } }]);
+    await lab.until('the command is taken', () => !lab.nn1.commands.has('dn1'));
+    await lab.pass(1000);
+  }
+
+  test('finish a truncation that only some of them have carried out', async () => {
+    const lab = await new DataNodeWorld(2).ready(2);
+    lab.nn1.isActive = true;
+    await written(lab, ['dn1', 'dn2'], bytes(3000));
+    await truncate(lab, ['dn1'], block().blockId, 1002n);
+    await truncate(lab, ['dn1', 'dn2'], block().blockId, 1003n);
+    const told = lab.nn1.synchronized.at(-1)!;
+    expect([told.newGenStamp, told.newLength, told.newTaragets.length]).toEqual([1003n, 1000n, 2]);
+  });
+
+  test('keep the latest copy of a block that is truncated again under a snapshot, and the block', async () => {
+    const lab = await new DataNodeWorld(1).ready(1);
+    lab.nn1.isActive = true;
+    const data = bytes(3000);
+    await written(lab, ['dn1'], data);
+    for (const stamp of [1002n, 1004n, 1003n]) await truncate(lab, ['dn1'], 1073741826n, stamp);
+    expect(lab.nn1.synchronized.map(({ newGenStamp }) => newGenStamp)).toEqual([1002n, 1004n]);
+    expect(await lab.during(lab.read('dn1', block(1073741826n, 1004n), 0, 1000))).toEqual(data.subarray(0, 1000));
+    expect(await lab.during(lab.read('dn1', block(), 0, 3000))).toEqual(data);
+    expect(await lab.page('dn1', '/jmx?qry=Hadoop:service=DataNode,name=DataNodeInfo')).toMatch(/numBlocks\\":2/);
+  });
+
   test('give up no block while one that may have it is silent', async () => {
     const lab = await new DataNodeWorld(2).ready(2);
     lab.nn1.isActive = true;
     const silent = lab.info('dn1');
-    const empty = {
-      corrupt: false,
-      blockToken: token,
-      isCached: [],
-      storageTypes: [],
-      storageIDs: [],
-      blockTokens: [],
-    };
     const locs = [{ ...silent, id: { ...silent.id, ipcPort: 1 } }, lab.info('dn2')];
-    const recoveryCmd = { blocks: [{ newGenStamp: 1005n, block: { ...empty, b: block(), offset: 0n, locs } }] };
+    const recoveryCmd = { blocks: [{ newGenStamp: 1005n, block: locatedAt(locs) }] };
     lab.nn1.commands.set('dn2', [{ cmdType: Command.BlockRecoveryCommand, recoveryCmd }]);
     await lab.until('the command is taken', () => !lab.nn1.commands.has('dn2'));
     await lab.pass(60_000);

@@ -74,7 +74,7 @@ export async function recoverBlock(
       newTargetStorages: storages,
     });
 
-  const plan = planRecovery(found, block.generationStamp);
+  const plan = planRecovery(found, block.generationStamp, truncateBlock && Number(truncateBlock.numBytes));
   if (plan.participants.length === 0) {
     // Who did not answer may have what the writer synced, unless another of the same pipeline never got a byte.
     if (errors > 0 && !found.some(({ generationStamp }) => generationStamp >= block.generationStamp))
@@ -82,7 +82,7 @@ export async function recoverBlock(
     await commit(0, [], []);
     return;
   }
-  const newLength = truncateBlock === undefined ? plan.length : Number(truncateBlock.numBytes);
+  const newLength = plan.length;
   const newBlockId = truncateBlock?.blockId ?? block.blockId;
   const done: Peer[] = [];
   const storages: string[] = [];

@@ -17,13 +17,26 @@ export interface RecoveryPlan<C extends Candidate> {
   readonly participants: readonly C[];
 }
 
-/** `block`: as the NameNode knows it. Throws an IOException where no replica can count. */
-export function planRecovery<C extends Candidate>(found: readonly C[], generationStamp: bigint): RecoveryPlan<C> {
+/**
+ * `generationStamp`: the block's, as the NameNode knows it. `cutTo`: the length that a truncation asks for. Throws an
+ * IOException where no replica can count.
+ */
+export function planRecovery<C extends Candidate>(
+  found: readonly C[],
+  generationStamp: bigint,
+  cutTo?: number,
+): RecoveryPlan<C> {
   const young = found.filter((one) => one.generationStamp >= generationStamp && one.length > 0);
   const usable = young.filter(({ state }) => state <= ReplicaState.RWR);
   if (young.length > 0 && usable.length === 0)
     throw ioException(`Found ${young.length} replica(s) but none is in RWR or better state.`);
   if (usable.length === 0) return { length: 0, participants: [] };
+  if (cutTo !== undefined) {
+    // An attempt that broke off has cut some already. Hadoop takes that for an inconsistency, and never gets past it.
+    const participants = usable.filter(({ length }) => length >= cutTo);
+    if (participants.length === 0) throw ioException(`No replica has the ${cutTo} bytes that are to be left.`);
+    return { length: cutTo, participants };
+  }
   const finished = usable.filter(({ state }) => state === ReplicaState.FINALIZED);
   if (finished.length > 0) {
     const { length } = finished[0]!;

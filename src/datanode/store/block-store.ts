@@ -137,7 +137,7 @@ export class BlockStore {
 
   #replace(request: CreateRequest, isTransfer: boolean, state: ReplicaState): Promise<Replica> {
     const { block } = request;
-    return this.#withoutWriter(
+    return this.withoutWriter(
       block,
       (there) => rules.mayReplace(there, block, isTransfer),
       async (there) => {
@@ -186,7 +186,7 @@ export class BlockStore {
   /** Goes on with an append whose pipeline broke while it was set up. */
   resumeAppend(request: WriteRequest, newStamp: bigint, length: number): Promise<Replica> {
     const { block } = request;
-    return this.#withoutWriter(block, undefined, () => {
+    return this.withoutWriter(block, undefined, () => {
       const replica = this.get(block);
       rules.mayResume(replica, block, newStamp, length);
       return this.#goOn(replica, request, newStamp);
@@ -196,7 +196,7 @@ export class BlockStore {
   /** Goes on with a pipeline that broke: what not every node has is cut off. */
   continueRbw(request: WriteRequest, newStamp: bigint, range: { least: number; most: number }): Promise<Replica> {
     const { block } = request;
-    return this.#withoutWriter(block, undefined, async () => {
+    return this.withoutWriter(block, undefined, async () => {
       const replica = this.get(block);
       rules.mayContinue(replica, block, newStamp, range);
       if (replica.onDisk > replica.acknowledged) await truncateReplica(this.#host, replica, replica.acknowledged);
@@ -207,10 +207,10 @@ export class BlockStore {
 
   /** Finishes a block whose pipeline broke at its very end. */
   resumeClose(block: ExtendedBlockProto, newStamp: bigint, length: number): Promise<Replica> {
-    return this.#withoutWriter(block, undefined, async () => {
+    return this.withoutWriter(block, undefined, async () => {
       const replica = this.get(block);
       rules.mayResume(replica, block, newStamp, length);
-      await this.#finish(replica, newStamp);
+      await this.finish(replica, newStamp);
       return replica;
     });
   }
@@ -229,7 +229,7 @@ export class BlockStore {
   finalize(replica: Replica, durable: boolean): Promise<void> {
     return this.#turns.take(replica, async () => {
       this.#mustBeHere(replica);
-      await this.#finish(replica, replica.generationStamp, durable);
+      await this.finish(replica, replica.generationStamp, durable);
     });
   }
 
@@ -263,7 +263,8 @@ export class BlockStore {
       throw replicaNotFound(`Replica not found for ${replica.poolId}:${replica.name}`);
   }
 
-  async #finish(replica: Replica, newStamp: bigint, durable = false): Promise<void> {
+  /** Only by who is `alone` with it. */
+  async finish(replica: Replica, newStamp: bigint, durable = false): Promise<void> {
     await this.#files.move(replica, ReplicaState.FINALIZED, newStamp, durable);
     replica.acknowledged = replica.received = replica.onDisk;
     replica.lastChecksum = undefined;
@@ -302,45 +303,7 @@ export class BlockStore {
     await (toTrash ? this.trash.take(replica) : this.#files.remove(replica));
   }
 
-  // --- recovery
-
-  /** From here on nobody writes to it, until a recovery with this id or a higher one is over. */
-  beginRecovery(block: ExtendedBlockProto, recoveryId: bigint): Promise<Replica | undefined> {
-    return this.#withoutWriter(block, undefined, async (replica) => {
-      if (replica === undefined) return undefined;
-      rules.mayBeRecovered(replica, block, recoveryId);
-      if (replica.state !== ReplicaState.RUR) {
-        replica.original = replica.state;
-        replica.state = ReplicaState.RUR;
-        replica.reserved = 0;
-      }
-      replica.recoveryId = recoveryId;
-      return replica;
-    });
-  }
-
-  /** All who take part agree on a length: the block ends there. */
-  endRecovery(block: ExtendedBlockProto, recoveryId: bigint, newBlockId: bigint, newLength: number): Promise<Replica> {
-    return this.#turns.take(block, async () => {
-      const replica = this.get(block);
-      rules.mayBeUpdated(replica, block, recoveryId, newLength);
-      if (newBlockId !== 0n && newBlockId !== block.blockId) {
-        // A snapshot still holds the block: what it is cut to gets an id of its own.
-        const cut = { blockId: newBlockId, generationStamp: recoveryId };
-        const copy = await this.alone({ poolId: block.poolId, blockId: newBlockId }, () =>
-          this.copy(replica, replica.volume, cut, newLength),
-        );
-        await this.#finish(replica, replica.generationStamp, true);
-        return copy;
-      }
-      if (replica.onDisk > newLength) {
-        if (replica.kind === ReplicaState.FINALIZED) await takeOwnFiles(this.#host, replica);
-        await truncateReplica(this.#host, replica, newLength);
-      }
-      await this.#finish(replica, recoveryId, true);
-      return replica;
-    });
-  }
+  // --- copying
 
   /** The first `length` bytes of a finished replica, finished as well, under another id or on another volume. */
   async copy(
@@ -352,7 +315,7 @@ export class BlockStore {
     const copy = new Replica(volume, { poolId: from.poolId, ...block }, ReplicaState.TEMPORARY, 0);
     volume.account(from.poolId, 0, 1);
     await copyBytes(this.#host, from, copy, length);
-    await this.#finish(copy, copy.generationStamp, true);
+    await this.finish(copy, copy.generationStamp, true);
     this.#pools.get(from.poolId)!.set(copy.blockId, copy);
     return copy;
   }
@@ -379,7 +342,7 @@ export class BlockStore {
   // --- one thing after the other
 
   /** Stops whoever writes to the block, then does `work`. `check` says beforehand whether that one is to be stopped. */
-  async #withoutWriter<T>(
+  async withoutWriter<T>(
     block: ExtendedBlockProto,
     check: ((replica: Replica) => void) | undefined,
     work: (replica: Replica | undefined) => Promise<T>,

@@ -167,6 +167,14 @@ export class BlockManager implements BlockIndex {
     this.#takeQueued(block.blockId);
   }
 
+  copying(block: Block): void {
+    this.copied.begin(block);
+  }
+
+  truncating(from: Block, to: Block): void {
+    this.writing.get(this.map.find(to.blockId))!.truncate = { from, to };
+  }
+
   removed(block: Block): void {
     const slot = this.map.find(block.blockId);
     if (slot === NO_SLOT || this.copied.keeps(block)) return;

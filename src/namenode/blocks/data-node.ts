@@ -141,6 +141,9 @@ export class DataNode {
   upgradeDomain: string | undefined = undefined;
   lastHeardMs: number;
   lastHeardWallMs: number;
+  /** The last two heartbeats; lifelines are none. */
+  lastHeartbeatMs = -Infinity;
+  earlierHeartbeatMs = -Infinity;
   lastReportMs = 0;
   lastReportWallMs = 0;
   xceivers = 0;

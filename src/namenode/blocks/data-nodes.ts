@@ -37,16 +37,22 @@ export class DataNodes {
   /** How many died without a word since the start. */
   silenced = 0;
   readonly #startedMs: number;
+  #failoverMs = 0;
 
   constructor(parts: DataNodesParts) {
     this.#parts = parts;
     this.#startedMs = parts.clock.nowMs();
   }
 
-  /** Each that runs had the time to come back since the start, and has told what it holds. */
-  get haveReported(): boolean {
+  /**
+   * Each that runs had the time to come back since the start, and has told what it held at `sinceMs` and at the last
+   * failover. A replica that is begun is told of with a heartbeat, and so is known by the one after that.
+   */
+  haveReported(sinceMs: number): boolean {
     const { clock, config } = this.#parts;
-    const toldAll = (node: DataNode): boolean => [...node.storages.values()].every(({ reports }) => reports > 0);
+    const dueMs = Math.max(sinceMs, this.#failoverMs) + config.heartbeatMs;
+    const toldAll = (node: DataNode): boolean =>
+      node.earlierHeartbeatMs >= dueMs && [...node.storages.values()].every(({ reports }) => reports > 0);
     return clock.nowMs() >= this.#startedMs + config.staleMs && this.live().every(toldAll);
   }
 
@@ -229,7 +235,13 @@ export class DataNodes {
     return node?.alive === true ? node : undefined;
   }
 
-  /** What a heartbeat says of the storages. Those it does not mention any more have failed. */
+  heartbeat(node: DataNode, reports: readonly StorageReportProto[]): void {
+    node.earlierHeartbeatMs = node.lastHeartbeatMs;
+    node.lastHeartbeatMs = this.#parts.clock.nowMs();
+    this.update(node, reports);
+  }
+
+  /** What a heartbeat or a lifeline says of the storages. Those it does not mention any more have failed. */
   update(node: DataNode, reports: readonly StorageReportProto[]): void {
     const { clock } = this.#parts;
     node.lastHeardMs = clock.nowMs();
@@ -304,6 +316,7 @@ export class DataNodes {
 
   /** What each of them holds is only known again when it has reported. */
   markAllStale(): void {
+    this.#failoverMs = this.#parts.clock.nowMs();
     for (const node of this.#byUuid.values()) {
       for (const storage of node.storages.values()) {
         storage.stale = true;

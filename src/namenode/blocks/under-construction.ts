@@ -26,6 +26,8 @@ export class UnderConstruction {
 
   /** When another recovery may begin. */
   recoveryEndMs = 0;
+  /** When its writer last said that DataNodes have some of it. */
+  syncedMs = 0;
 
   constructor(storages: readonly Storage[], stamp: number) {
     this.replicas = [];

@@ -121,7 +121,7 @@ export class Streamer implements Machine<StreamerInput, StreamerEffect> {
 
   #pump(): readonly StreamerEffect[] {
     if (this.#phase === 'idle') {
-      if (this.#waiting.length > 0) return this.#isAppend ? this.#renew() : this.#allocate();
+      if (this.#waiting.length > 0) return this.#isAppend ? this.#reopen() : this.#allocate();
       return this.#ended ? [{ type: 'complete', last: this.#open?.block ?? this.#previous }] : NOTHING;
     }
     if (this.#phase !== 'streaming') return NOTHING;
@@ -138,6 +138,13 @@ export class Streamer implements Machine<StreamerInput, StreamerEffect> {
     }
     if (count > 0) this.#waiting.splice(0, count);
     return effects;
+  }
+
+  /** A NameNode that has just taken over may not know yet where the block is. */
+  #reopen(): readonly StreamerEffect[] {
+    const { block, targets } = this.#open!;
+    if (targets.length > 0) return this.#renew();
+    return this.#fail(`Unable to retrieve blocks locations for last block ${blockText(block)}`);
   }
 
   #allocate(): readonly StreamerEffect[] {

@@ -4,6 +4,7 @@ import { endpointText } from '../../base/host-port.js';
 import type { HaState } from '../../base/events.js';
 import { Driver, type Carried } from '../../base/machine.js';
 import type { Host } from '../../host/host.js';
+import type { BlockManager } from '../blocks/block-manager.js';
 import type { NameNodeConfig } from '../config.js';
 import type { StandbyService } from '../ha/ha-context-shell.js';
 import { isDiskFailure, type Lifetime } from '../lifetime.js';
@@ -20,6 +21,7 @@ export interface CheckpointerParts {
   readonly config: NameNodeConfig;
   readonly info: NamespaceInfo;
   readonly namespace: Namespace;
+  readonly blocks: Pick<BlockManager, 'writing'>;
   readonly checkpoints: Checkpoints;
   readonly lifetime: Lifetime;
   readonly ha: { readonly state: HaState };
@@ -65,10 +67,11 @@ export class StandbyCheckpointerShell implements StandbyService {
   #carryOut(effect: Carried<CheckpointerEffect>): void {
     switch (effect.type) {
       case 'look': {
-        const { namespace, checkpoints, ha } = this.#parts;
+        const { namespace, blocks, checkpoints, ha } = this.#parts;
         // An observer is there for readers, and gets its images from a standby.
         if (ha.state === 'OBSERVER') return;
-        this.#driver.feed({ type: 'seen', txid: namespace.lastTxid, imageTxid: checkpoints.lastTxid });
+        const isTruncating = [...blocks.writing.values()].some(({ truncate }) => truncate !== undefined);
+        this.#driver.feed({ type: 'seen', txid: namespace.lastTxid, imageTxid: checkpoints.lastTxid, isTruncating });
         return;
       }
       case 'save':

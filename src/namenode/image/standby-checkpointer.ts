@@ -9,8 +9,8 @@ import type { Machine, TimerEffect, TimerInput } from '../../base/machine.js';
 export type CheckpointerInput =
   | { readonly type: 'start' }
   | { readonly type: 'stop' }
-  /** How far the namespace and the newest image go. */
-  | { readonly type: 'seen'; readonly txid: bigint; readonly imageTxid: bigint }
+  /** How far the namespace and the newest image go, and whether a block is about to be truncated. */
+  | { readonly type: 'seen'; readonly txid: bigint; readonly imageTxid: bigint; readonly isTruncating?: boolean }
   /** The image is saved and offered, or it was tried in vain. */
   | { readonly type: 'saved' }
   /** There is an image to go back to. */
@@ -71,6 +71,8 @@ export class StandbyCheckpointer implements Machine<CheckpointerInput, Checkpoin
         if (input.timer === 'offer') return [{ type: 'offerRollback' }];
         return this.#saving ? [this.#again()] : [this.#again(), { type: 'look' }];
       case 'seen':
+        // An image has no place for a truncation under way: whoever started from it would not carry that out.
+        if (input.isTruncating === true && nowMs - this.#lastMs < 2 * this.#options.periodMs) return NOTHING;
         return this.#seen(input.txid, input.imageTxid, nowMs);
       case 'saved':
         this.#saving = false;

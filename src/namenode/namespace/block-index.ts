@@ -14,6 +14,10 @@ export interface BlockIndex {
   changed(file: InodeFile, block: Block): void;
   /** The last block of a file that was closed is written on. */
   reopened(file: InodeFile, block: Block): void;
+  /** A shorter copy of it is about to take its place: until that is made it stays, whoever sees it. */
+  copying(block: Block): void;
+  /** The last block of a file is to become `to` by a recovery, of the replicas of `from`. */
+  truncating(from: Block, to: Block): void;
   /** Neither a file nor a snapshot has it any more: its replicas may go. */
   removed(block: Block): void;
   /** The file, or a snapshot of it, may want another number of replicas of its blocks. */
@@ -27,6 +31,8 @@ export const NO_BLOCK_INDEX: BlockIndex = {
   added() {},
   changed() {},
   reopened() {},
+  copying() {},
+  truncating() {},
   removed() {},
   replicationChanged() {},
   cleared() {},

@@ -32,6 +32,11 @@ export function shortenLast(
   const last = file.blocks[file.blocks.length - 1]!;
   ns.beginWriting(file, writer);
   ns.blockIds.genStampV2 = Math.max(ns.blockIds.genStampV2, block.generationStamp);
+  const shorter = { ...block, numBytes: last.numBytes - tooMany };
   if (block.blockId === last.blockId) ns.blockIndex.reopened(file, last);
-  else ns.setBlocks(file, [...file.blocks.slice(0, -1), { ...block, numBytes: last.numBytes - tooMany }]);
+  else {
+    ns.blockIndex.copying(last);
+    ns.setBlocks(file, [...file.blocks.slice(0, -1), shorter]);
+  }
+  ns.blockIndex.truncating(last, shorter);
 }

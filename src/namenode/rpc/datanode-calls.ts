@@ -87,7 +87,7 @@ export function datanodeCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
       node.transfersUnderWay = request.xmitsInProgress ?? 0;
       node.failedVolumes = request.failedVolumes ?? 0;
       node.lostVolumes = request.volumeFailureSummary;
-      blocks.nodes.update(node, request.reports);
+      blocks.nodes.heartbeat(node, request.reports);
       const { status } = core.rollingUpgrade;
       const asks = isActive && blocks.active && !core.safeMode.isOn;
       call.reply({

@@ -94,6 +94,8 @@ export function fsync(
   const { inode, path } = inodeForWrite(ns, caller, request.path, request.fileId);
   const file = checkLease(ns, inode, path, request.clientName, request.fileId);
   const last = lastBlock(file);
+  const writing = openBlock(files, file);
+  if (writing !== undefined) writing.syncedMs = files.blocks.parts.host.clock.nowMs();
   if (request.length > 0 && last !== undefined && request.length > last.numBytes)
     replaceLast(ns, file, { ...last, numBytes: request.length });
   logBlocks(ns, file, path);

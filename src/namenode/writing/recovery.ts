@@ -92,14 +92,17 @@ export function releaseLease(files: Files, file: InodeFile, path: string, holder
     );
   }
   if (writing.replicas.length === 0) {
+    // Of a copy that is still to be made there are only the replicas of its original.
+    const { blockId, generationStamp } = writing.truncate?.from ?? last;
     writing.expect(
-      blocks.map.replicasOf(slot).map((index) => blocks.nodes.storage(index)),
-      last.generationStamp,
+      blocks.map.replicasOf(blocks.map.find(blockId)).map((index) => blocks.nodes.storage(index)),
+      generationStamp,
     );
   }
   if (writing.replicas.length === 0 && last.numBytes === 0) {
-    // After a start the DataNodes have yet to tell what they hold: it may be all that the writer has synced.
-    if (!blocks.nodes.haveReported) return false;
+    // Where it went, only the NameNode knew that gave it out. DataNodes may have yet to tell of what the writer has
+    // synced: Hadoop does not wait for that, and loses it.
+    if (!blocks.nodes.haveReported(writing.syncedMs)) return false;
     // Nobody ever wrote a byte of it.
     ns.setBlocks(file, file.blocks.slice(0, -1));
     close(files, file, path);

@@ -99,11 +99,8 @@ function shorten(
   // What a snapshot has must stay as it is; so must all while a rolling upgrade may still be rolled back.
   const isCopied = isInSnapshot(file, last) || ns.kept.rollingUpgradeStart !== undefined;
   const block = isCopied ? newBlock(files) : { ...last, generationStamp: nextStamp(ns) };
-  if (isCopied) blocks.copied.begin(last);
   shortenLast(ns, file, { writer, block, tooMany });
-  const writing = openBlock(files, file)!;
-  writing.expect(storages, last.generationStamp);
-  writing.truncate = { from: last, to: { ...block, numBytes: last.numBytes - tooMany } };
+  openBlock(files, file)!.expect(storages, last.generationStamp);
   blocks.recover(blocks.map.find(block.blockId), block.generationStamp);
   return block;
 }

@@ -16,7 +16,7 @@ import { setQuota } from '../../../src/namenode/namespace/quotas.js';
 import { rename } from '../../../src/namenode/namespace/rename.js';
 import { abandonBlock } from '../../../src/namenode/writing/add-block.js';
 import { append, appended } from '../../../src/namenode/writing/append.js';
-import { updateBlockForPipeline, updatePipeline } from '../../../src/namenode/writing/pipeline.js';
+import { fsync, updateBlockForPipeline, updatePipeline } from '../../../src/namenode/writing/pipeline.js';
 import {
   commitBlockSynchronization,
   recoverLease,
@@ -409,5 +409,27 @@ describe('the next active', () => {
     expect(recoverLease(next.files, file, '/f', asks)).toBe(false);
     next.manual.settle();
     expect(heartbeat(next.files, node)[0]?.recoveryCmd?.blocks[0]?.block.b.blockId).toBe(block.blockId);
+  });
+
+  test('gives an empty block up when every DataNode had its say since the failover, and since the last sync', () => {
+    const own = new Cluster(['a']);
+    createFile(own.ns, hdfs, '/f', 'c', 1);
+    own.nextBlock();
+    const next = takesOver(own);
+    const node = addDataNode(next.files, 'a');
+    const asks = { holder: 'other', machine: 'm', reason: 'RECOVER_LEASE', force: true } as const;
+    const closesAfter = (heartbeats: number): boolean => {
+      for (let i = 0; i < heartbeats; i++) {
+        next.advance(3000);
+        heartbeat(next.files, node);
+      }
+      return recoverLease(next.files, fileAt(next, '/f'), '/f', asks);
+    };
+    next.advance(60_000);
+    next.blocks.becomeActive();
+    expect([closesAfter(0), closesAfter(1)]).toEqual([false, false]);
+    fsync(next.files, hdfs, { path: '/f', clientName: 'c', fileId: 0, length: -1 });
+    expect([closesAfter(1), closesAfter(1)]).toEqual([false, true]);
+    expect(fileAt(next, '/f').blocks).toEqual([]);
   });
 });

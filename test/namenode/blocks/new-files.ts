@@ -54,7 +54,7 @@ export function addDataNode({ blocks }: Files, name: string): DataNode {
 /** Returns what is asked of it. */
 export function heartbeat({ blocks }: Pick<Files, 'blocks'>, node: DataNode): DatanodeCommandProto[] {
   const capacity = 100n * GIGABYTE;
-  blocks.nodes.update(node, [{ storageUuid: `DS-${node.uuid}`, capacity, remaining: capacity }]);
+  blocks.nodes.heartbeat(node, [{ storageUuid: `DS-${node.uuid}`, capacity, remaining: capacity }]);
   return blocks.active ? commandsFor(blocks, node) : [];
 }
 

@@ -146,3 +146,10 @@ test('a DataNode that could not begin a block is given another chance ten minute
   streamer.step({ type: 'broken', bad: 0 }, 700_000);
   expect(streamer.step({ type: 'abandoned' }, 1_250_000).map(told)).toEqual(['allocate after none without [dn2]']);
 });
+
+test('an append to a block of which no DataNode is known fails in words', () => {
+  const streamer = new Streamer({ ...OPTIONS, append: open([], 7, 100) });
+  expect(streamer.step({ type: 'packet', packet: { seqno: 0, end: 101, last: false, pieces: [] } }, 0)).toEqual([
+    { type: 'fail', why: 'Unable to retrieve blocks locations for last block BP:blk_7_1001' },
+  ]);
+});

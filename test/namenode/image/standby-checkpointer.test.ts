@@ -9,6 +9,16 @@ test.each(traceFiles(fileURLToPath(new URL('.', import.meta.url))))('%s', async 
   await expect(machineTrace(path, () => new StandbyCheckpointer(options))).toMatchFileSnapshot(path);
 });
 
+test('one that is due waits for the end of a truncation, but not for ever', () => {
+  const machine = new StandbyCheckpointer({ checkPeriodMs: 60_000, periodMs: 3_600_000, txns: 1000 });
+  const saves = (isTruncating: boolean, nowMs: number): boolean =>
+    machine.step({ type: 'seen', txid: 5000n, imageTxid: 0n, isTruncating }, nowMs).some(({ type }) => type === 'save');
+  machine.step({ type: 'start' }, 0);
+  expect([saves(true, 60_000), saves(false, 120_000)]).toEqual([false, true]);
+  machine.step({ type: 'saved' }, 120_000);
+  expect([saves(true, 7_300_000), saves(true, 7_360_000)]).toEqual([false, true]);
+});
+
 test('a long one is followed by the next a period after its end: sooner the active would refuse it', () => {
   const machine = new StandbyCheckpointer({ checkPeriodMs: 60_000, periodMs: 3_600_000, txns: 1000 });
   const seen = (txid: bigint, imageTxid: bigint, nowMs: number) =>

@@ -5,6 +5,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { NO_BLOCK_INDEX } from '../../../src/namenode/namespace/block-index.js';
 import { applyAcl } from '../../../src/namenode/namespace/acl.js';
 import { setOwner, setPermission } from '../../../src/namenode/namespace/attributes.js';
 import { finalizeFile } from '../../../src/namenode/namespace/complete.js';
@@ -79,6 +80,7 @@ function usage(ns: Namespace, directory: string): Usage {
 function withBlockIndex(ns: Namespace): Set<bigint> {
   const live = new Set<bigint>();
   ns.blockIndex = {
+    ...NO_BLOCK_INDEX,
     added(_file, { blockId }) {
       expect(live.has(blockId), `${blockId} added twice`).toBe(false);
       live.add(blockId);
@@ -86,11 +88,9 @@ function withBlockIndex(ns: Namespace): Set<bigint> {
     changed(_file, { blockId }) {
       expect(live.has(blockId), `${blockId} changed`).toBe(true);
     },
-    reopened() {},
     removed({ blockId }) {
       expect(live.delete(blockId), `${blockId} removed`).toBe(true);
     },
-    replicationChanged() {},
     cleared() {
       live.clear();
     },
