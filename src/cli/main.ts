@@ -218,7 +218,7 @@ function program(): Command {
     .option('--shards <n>', 'pods, each with a processor', count, 8)
     .addOption(
       new Option('--scenario <name>', 'as for sim')
-        .choices(['zk', 'reconfig', 'qjm', 'ha', 'recipes', 'all'])
+        .choices(['zk', 'reconfig', 'qjm', 'ha', 'data', 'recipes', 'all'])
         .default('all'),
     )
     .option('--image <image>', 'an image with halab on its PATH', 'halab:latest')

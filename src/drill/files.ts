@@ -1,7 +1,7 @@
 /**
- * Files with bytes that somebody writes, appends to, reads and deletes while things break, and that remember what was
- * acknowledged; and the judgement in the end: every acknowledged byte is there, every file is closed, every block has
- * its replicas again. For drills and campaigns alike: it knows a Host and a client of HDFS alone.
+ * Files with bytes that somebody writes, appends to, truncates, reads and deletes while things break, and that remember
+ * what was acknowledged; and the judgement in the end: every acknowledged byte is there, every file is closed, every
+ * block has its replicas again. For drills and campaigns alike: it knows a Host and a client of HDFS alone.
  */
 import { LabError, messageOf } from '../base/errors.js';
 import type { Host } from '../host/host.js';
@@ -38,6 +38,11 @@ export interface FileWritersOptions {
   readonly syncedBy?: number;
   /** Chance (0..1) that it does something to an older file before it begins a new one. */
   readonly revisits: number;
+  /**
+   * Beside appending, reading and deleting that may be: a truncation, at times under a snapshot of `directory`; two or
+   * three replicas; or taking an open file away from whoever writes it, as HBase does with a region server's log.
+   */
+  readonly meddles?: boolean;
   readonly working: () => boolean;
   /** Bytes that nobody wrote were read. */
   readonly onWrong: (what: string) => void;
@@ -84,14 +89,19 @@ export async function writeFiles(
         own.push(file);
         await writePieces(host, await client.create(file.path), file, options, pause);
       } else {
-        const choice = random.below(10);
+        const choice = random.below(options.meddles === true ? 20 : 10);
         if (choice < 4) {
           old.state = 'written';
           await writePieces(host, await client.append(old.path), old, options, pause);
         } else if (choice < 8) await compare(client, old, options.onWrong);
-        else {
+        else if (choice < 10) {
           old.deleted = true;
           await client.call('delete', { src: old.path, recursive: false });
+        } else if (choice < 14) await truncate(host, client, old, options, pause);
+        else if (choice < 17) await client.call('setReplication', { src: old.path, replication: 2 + random.below(2) });
+        else {
+          const { path: src } = files.findLast(({ state }) => state !== 'closed') ?? old;
+          await client.call('recoverLease', { src, clientName: client.clientName });
         }
       }
     } catch (error) {
@@ -137,6 +147,34 @@ async function writePieces(
     sink.abort();
     throw error;
   }
+}
+
+/** Until it is closed again, the file may have either length. */
+async function truncate(
+  { random }: Host,
+  client: DfsClient,
+  file: WrittenFile,
+  { directory: snapshotRoot, syncedBy: unit = 1 }: FileWritersOptions,
+  pause: () => Promise<void>,
+): Promise<void> {
+  const { path: src } = file;
+  const length = unit * random.below(Math.ceil(file.given / unit) || 1);
+  // What a snapshot has is not cut: DataNodes make a shorter copy of it.
+  const snapshot = random.below(2) === 0 ? { snapshotRoot, snapshotName: `s${random.below(2 ** 30)}` } : undefined;
+  if (snapshot !== undefined) {
+    await client.call('allowSnapshot', { snapshotRoot });
+    await client.call('createSnapshot', snapshot);
+  }
+  file.state = 'written';
+  file.acknowledged = length;
+  let { result } = await client.call('truncate', { src, newLength: BigInt(length), clientName: client.clientName });
+  if (snapshot !== undefined && random.below(2) === 0) await client.call('deleteSnapshot', snapshot);
+  while (!result) {
+    await pause();
+    ({ result } = await client.call('isFileClosed', { src }));
+  }
+  file.given = length;
+  file.state = 'closed';
 }
 
 /** Resolves with how many bytes there are. What is read must be what was written; it may be less than all. */

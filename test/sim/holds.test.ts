@@ -43,6 +43,8 @@ describe('kills, restarts, delays and partitions: the checks hold', () => {
   holds('qjm', 8, { WriterEpochEstablished: 5, RecoveryAccepted: 5, SegmentFetched: 1 });
   // The whole cluster, where both others happen, too. One activation is the start and one is the judgement's.
   holds('ha', 10, { BecameActive: 3.5, LeaderEstablished: 1.5, ActiveFenced: 1 });
+  // The same with files in every run, whose writers die, and take them from each other.
+  holds('data', 3, { BecameActive: 2, ActiveAcknowledged: 5 });
   // Locks, elections, queues and the like, some at a time.
   holds('recipes', 3, { SessionExpired: 1 });
 });

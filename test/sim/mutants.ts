@@ -25,6 +25,11 @@ const CUT_OFF = ['m1', 'm2'].map((machine, index): Strike => {
   return { atMs: 2000 + 8000 * index, type: 'fault', fault: { type: 'cut', from: [machine], to: others }, forMs: 6000 };
 });
 
+/** Each NameNode in turn stands still with its ZKFC, and wakes up with what it knew. */
+const FROZEN = [1, 2].flatMap((side) =>
+  ['nn', 'zkfc'].map((kind): Strike => ({ atMs: 9000 * side - 7000, type: 'pause', target: kind + side, forMs: 6000 })),
+);
+
 /** All replicas lose at once what is not on their disks. */
 const ALL_DARK = [6000, 14_000].flatMap((atMs) =>
   MACHINES.map((machine): Strike => ({ atMs, type: 'power', machine, forMs: 500 })),
@@ -358,6 +363,32 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'ha',
     caughtBy: ['ReplicationRestored'],
     from: 5,
+  },
+  {
+    name: 'a DataNode obeys a NameNode whose claim to be active is older',
+    file: 'datanode/pool/active-claims.ts',
+    find: 'if (!isOurs && txid <= this.#lastTxid)',
+    replace: 'if (false)',
+    scenario: 'data',
+    caughtBy: ['NewestActiveObeyed'],
+    strikes: FROZEN,
+  },
+  {
+    name: 'the lease of a writer that is gone never runs out',
+    file: 'namenode/writing/recovery.ts',
+    find: 'ns.leases.expired(hardLimitMs)',
+    replace: '[]',
+    scenario: 'data',
+    caughtBy: ['FileClosed'],
+  },
+  {
+    name: 'a NameNode that reads of a truncation in the edits does not carry it out',
+    file: 'namenode/namespace/truncate.ts',
+    find: 'ns.blockIndex.truncating(last, shorter);',
+    replace: 'if (ns.isWritable) ns.blockIndex.truncating(last, shorter);',
+    scenario: 'data',
+    caughtBy: ['ReadsWhatWasWritten', 'FileClosed'],
+    from: 11,
   },
   {
     name: 'a client of a lock forgets a node whose creation was not answered',

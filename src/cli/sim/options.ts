@@ -38,7 +38,8 @@ export function simOptions(): Command {
       new Option(
         '--scenario <name>',
         'zk: an ensemble and clients; reconfig: one whose voters change; qjm: JournalNodes and writers; ' +
-          'ha: the whole cluster; recipes: clients with locks, queues and the like',
+          'ha: the whole cluster; data: the same with files, whose writers and DataNodes are struck; ' +
+          'recipes: clients with locks, queues and the like',
       )
         .choices([...SCENARIO_NAMES, 'all'])
         .default('all'),

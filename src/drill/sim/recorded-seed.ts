@@ -120,6 +120,7 @@ const TITLES = {
   reconfig: 'an ensemble that changes',
   qjm: 'a quorum journal',
   ha: 'the whole cluster',
+  data: 'the whole cluster, with files',
   recipes: 'clients that use recipes',
 } as const;
 

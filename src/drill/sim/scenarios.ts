@@ -1,6 +1,6 @@
 /** The scenarios by name. */
 import type { Scenario, ScenarioName } from './scenario.js';
-import { haScenario } from './ha-scenario.js';
+import { dataScenario, haScenario } from './ha-scenario.js';
 import { qjmScenario } from './qjm-scenario.js';
 import { recipesScenario } from './recipes-scenario.js';
 import { reconfigScenario, zkScenario } from './zk-scenario.js';
@@ -10,5 +10,6 @@ export const SCENARIOS: Readonly<Record<ScenarioName, Scenario>> = {
   reconfig: reconfigScenario,
   qjm: qjmScenario,
   ha: haScenario,
+  data: dataScenario,
   recipes: recipesScenario,
 };
