@@ -21,7 +21,7 @@ export interface CheckpointerParts {
   readonly config: NameNodeConfig;
   readonly info: NamespaceInfo;
   readonly namespace: Namespace;
-  readonly blocks: Pick<BlockManager, 'writing'>;
+  readonly blocks: Pick<BlockManager, 'map' | 'writing'>;
   readonly checkpoints: Checkpoints;
   readonly lifetime: Lifetime;
   readonly ha: { readonly state: HaState };
@@ -70,7 +70,10 @@ export class StandbyCheckpointerShell implements StandbyService {
         const { namespace, blocks, checkpoints, ha } = this.#parts;
         // An observer is there for readers, and gets its images from a standby.
         if (ha.state === 'OBSERVER') return;
-        const isTruncating = [...blocks.writing.values()].some(({ truncate }) => truncate !== undefined);
+        // Of a file that was deleted meanwhile, and that a snapshot keeps, it never ends.
+        const isTruncating = [...blocks.writing].some(
+          ([slot, { truncate }]) => truncate !== undefined && namespace.leases.ofFile(blocks.map.fileOf(slot)),
+        );
         this.#driver.feed({ type: 'seen', txid: namespace.lastTxid, imageTxid: checkpoints.lastTxid, isTruncating });
         return;
       }

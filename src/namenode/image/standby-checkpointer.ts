@@ -71,9 +71,7 @@ export class StandbyCheckpointer implements Machine<CheckpointerInput, Checkpoin
         if (input.timer === 'offer') return [{ type: 'offerRollback' }];
         return this.#saving ? [this.#again()] : [this.#again(), { type: 'look' }];
       case 'seen':
-        // An image has no place for a truncation under way: whoever started from it would not carry that out.
-        if (input.isTruncating === true && nowMs - this.#lastMs < 2 * this.#options.periodMs) return NOTHING;
-        return this.#seen(input.txid, input.imageTxid, nowMs);
+        return this.#seen(input, nowMs);
       case 'saved':
         this.#saving = false;
         // Of a long one the end counts: the active refuses the next image if it comes too soon after this one.
@@ -82,11 +80,17 @@ export class StandbyCheckpointer implements Machine<CheckpointerInput, Checkpoin
     }
   }
 
-  #seen(txid: bigint, imageTxid: bigint, nowMs: number): readonly CheckpointerEffect[] {
+  #seen(
+    { txid, imageTxid, isTruncating }: CheckpointerInput & { type: 'seen' },
+    nowMs: number,
+  ): readonly CheckpointerEffect[] {
     const { txns, periodMs } = this.#options;
     const newTxns = txid - imageTxid;
     const sinceMs = nowMs - this.#lastMs;
     if (Number(newTxns) < txns && sinceMs < periodMs) return NOTHING;
+    // An image has no place for a truncation under way: whoever started from it would not carry that out.
+    if (isTruncating === true && sinceMs < 2 * periodMs)
+      return [{ type: 'say', text: 'A checkpoint is due, and waits for the end of a truncation' }];
     const why =
       Number(newTxns) >= txns
         ? `there have been ${newTxns} txns since the last checkpoint, which exceeds the configured threshold ${txns}`
