@@ -83,7 +83,7 @@ export class NameNodeCore {
     this.namespace.blockIndex = this.blocks;
     const files = { ns: this.namespace, blocks: this.blocks };
     this.files = files;
-    this.namespace.releaseLease = (file, path) => releaseLease(files, file, path, undefined);
+    this.namespace.releaseLease = (file, path) => releaseLease(files, file, path);
     this.safeMode = new SafeMode({
       clock: host.clock,
       log: host.log,

@@ -453,6 +453,8 @@ describe('DataNodes among themselves', () => {
     lab.nn1.isActive = true;
     const data = bytes(150_000);
     await written(lab, ['dn1'], data);
+    // Left over from before an append, and forgotten by the NameNode.
+    await written(lab, ['dn2'], bytes(1000), block(undefined, 1000n));
     const copies = deletes(block());
     const blkCmd = {
       ...copies.blkCmd!,
@@ -462,7 +464,7 @@ describe('DataNodes among themselves', () => {
       targetStorageTypes: [{ storageTypes: [StorageTypeProto.DISK] }],
     };
     lab.nn1.commands.set('dn1', [{ ...copies, blkCmd }]);
-    await lab.until('it is copied', () => told(lab.nn1, BlockStatus.RECEIVED).includes('dn2'));
+    await lab.until('it is copied', () => told(lab.nn1, BlockStatus.RECEIVED).join() === 'dn1,dn2,dn2');
     const channel = await lab.during(lab.connect('dn3'));
     const source = lab.info('dn2');
     channel.write(encodeOp('replaceBlock', { header: { block: block() }, delHint: 'u', source }));

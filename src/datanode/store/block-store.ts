@@ -127,27 +127,24 @@ export class BlockStore {
 
   /** A new block that a client writes. One of 3.4 may try again under another stamp: what the first try left goes. */
   createRbw(request: CreateRequest): Promise<Replica> {
-    return this.#replace(request, false, ReplicaState.RBW);
+    return this.#replace(request, ReplicaState.RBW);
   }
 
-  /** A copy of a block. `isTransfer`: for a pipeline, in place of whatever older one is here. */
-  createTemporary(request: CreateRequest, isTransfer: boolean): Promise<Replica> {
-    return this.#replace(request, isTransfer, ReplicaState.TEMPORARY);
+  /** A copy of a block, in place of whatever older one is here. */
+  createTemporary(request: CreateRequest): Promise<Replica> {
+    return this.#replace(request, ReplicaState.TEMPORARY);
   }
 
-  #replace(request: CreateRequest, isTransfer: boolean, state: ReplicaState): Promise<Replica> {
+  #replace(request: CreateRequest, state: ReplicaState): Promise<Replica> {
     const { block } = request;
-    return this.withoutWriter(
-      block,
-      (there) => rules.mayReplace(there, block, isTransfer),
-      async (there) => {
-        if (there !== undefined) {
-          rules.mayReplace(there, block, isTransfer);
-          await this.remove(there);
-        }
-        return this.#create(request, state);
-      },
-    );
+    const check = (there: Replica): void => rules.mayReplace(there, block, state === ReplicaState.TEMPORARY);
+    return this.withoutWriter(block, check, async (there) => {
+      if (there !== undefined) {
+        check(there);
+        await this.remove(there);
+      }
+      return this.#create(request, state);
+    });
   }
 
   async #create({ block, user, storageType, expectedBytes }: CreateRequest, state: ReplicaState): Promise<Replica> {

@@ -51,10 +51,13 @@ export function mayContinue(
     throw replicaNotFound(`Found fewer bytesOnDisk than bytesAcked for replica ${replica}`);
 }
 
-/** A copy comes in place of what is here: of a transfer, or of a copy that was given up. */
-export function mayReplace(replica: Replica, block: ExtendedBlockProto, isTransfer: boolean): void {
+/**
+ * A copy comes in place of any older replica, a client's new block in place of an unfinished one. Hadoop refuses the
+ * NameNode's copies where an older one is finished, until a block report has that deleted: that may take hours.
+ */
+export function mayReplace(replica: Replica, block: ExtendedBlockProto, isCopy: boolean): void {
   const isUnfinished = replica.state === ReplicaState.TEMPORARY || replica.state === ReplicaState.RBW;
-  if (replica.generationStamp >= block.generationStamp || (!isTransfer && !isUnfinished)) throw exists(replica, block);
+  if (replica.generationStamp >= block.generationStamp || (!isCopy && !isUnfinished)) throw exists(replica, block);
 }
 
 function exists(replica: Replica, block: ExtendedBlockProto): Error {

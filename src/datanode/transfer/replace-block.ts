@@ -66,7 +66,7 @@ async function fetchBlock(
       );
     const checksum = ChunkChecksum.from(answer.readOpChecksumInfo.checksum);
     const expectedBytes = Number(block.numBytes ?? 0n);
-    const created = await store.createTemporary({ block, user: receiver, storageType, expectedBytes }, false);
+    const created = await store.createTemporary({ block, user: receiver, storageType, expectedBytes });
     replica = created;
     let toldAtMs = host.clock.nowMs();
     await receiver.receive({

@@ -94,7 +94,7 @@ async function openReplica(node: TransferNode, user: BlockReceiver, op: OpWriteB
   };
   const newStamp = op.latestGenerationStamp;
   const least = Number(op.minBytesRcvd);
-  if (op.header.clientName === '') return store.createTemporary(request, false);
+  if (op.header.clientName === '') return store.createTemporary(request);
   const told = (replica: Replica): Replica => {
     node.receiving(replica);
     return replica;
@@ -112,7 +112,7 @@ async function openReplica(node: TransferNode, user: BlockReceiver, op: OpWriteB
       return store.resumeClose(block, newStamp, least);
     case Stage.TRANSFER_RBW:
     case Stage.TRANSFER_FINALIZED:
-      return store.createTemporary(request, true);
+      return store.createTemporary(request);
     default:
       throw ioException(`Unsupported stage ${op.stage} while receiving block ${block.blockId}`);
   }

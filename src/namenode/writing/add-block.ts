@@ -20,7 +20,7 @@ import {
   blocksBehind,
   blockText,
   close,
-  commitLast,
+  commitByWriter,
   isComplete,
   isSame,
   lastBlock,
@@ -94,7 +94,7 @@ export function addBlock(files: Files, caller: Caller, request: AddBlockRequest)
   }
   // The last one has counted as a whole one until now.
   if (ns.quotaCount > 0) verifyQuota(file.parent, spaceOf(file, request.previous?.numBytes ?? file.blockSize));
-  commitLast(files, file, request.previous);
+  commitByWriter(files, file, request.previous);
   const offset = file.length;
   const block = newBlock(files);
   const before = lastBlock(file);
@@ -215,7 +215,7 @@ export function completeFile(
   if (isClosed && isSame(lastBlock(inode), request.last)) return ns.applied(true);
   const file = checkLease(ns, inode, path, request.clientName, request.fileId);
   if (!areComplete(files, blocksBehind(files, file))) return ns.applied(false);
-  commitLast(files, file, request.last);
+  commitByWriter(files, file, request.last);
   if (!mayClose(files, file)) return ns.applied(false);
   close(files, file, path);
   return ns.applied(true);

@@ -86,7 +86,16 @@ export function newBlock({ ns, blocks }: Files): Block {
   return { blockId, numBytes: 0, generationStamp: nextStamp(ns) };
 }
 
-/** The client says how long its last block became. */
+/** The client says how long its last block became. Too late once a recovery gives the replicas another stamp. */
+export function commitByWriter(files: Files, file: InodeFile, committed: Block | undefined): void {
+  if (committed !== undefined && openBlock(files, file)?.recoveryId) {
+    const text = `Commit or complete block ${blockText(committed)}, whereas it is under recovery.`;
+    throw new HadoopError('IOException', text);
+  }
+  commitLast(files, file, committed);
+}
+
+/** The last block has its final length. */
 export function commitLast(files: Files, file: InodeFile, committed: Block | undefined): void {
   const { ns, blocks } = files;
   const last = lastBlock(file);

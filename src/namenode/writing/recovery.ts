@@ -8,6 +8,7 @@ import { NO_SLOT } from '../blocks/block-map.js';
 import type { Storage } from '../blocks/data-node.js';
 import { HadoopError } from '../namespace/errors.js';
 import { pathOf, type InodeFile } from '../namespace/inode.js';
+import { LEASE_SOFT_LIMIT_MS } from '../namespace/leases.js';
 import type { Applied } from '../namespace/namespace.js';
 import {
   areComplete,
@@ -55,9 +56,9 @@ export function recoverLease(
   if (!caller.force && lease !== undefined && lease.holder === caller.holder)
     throw why(`${caller.holder} is already the current lease holder.`);
   if (lease === undefined) throw why('the file is under construction but no leases found.');
-  if (caller.force) return releaseLease(files, file, path, undefined);
+  if (caller.force) return releaseLease(files, file, path, caller.holder);
   if (ns.leases.softLimitExpired(lease)) {
-    if (releaseLease(files, file, path, undefined)) return true;
+    if (releaseLease(files, file, path)) return true;
     throw new HadoopError(
       'RecoveryInProgressException',
       `Failed to ${caller.reason} ${path} for ${caller.holder} on ${caller.machine} because lease recovery is in ` +
@@ -72,8 +73,12 @@ export function recoverLease(
   throw why(`this file lease is currently owned by ${writer.clientName} on ${writer.clientMachine}`);
 }
 
-/** Closes the file if all of it is there, else has its last block recovered. `holder`: who has the lease until then. */
-export function releaseLease(files: Files, file: InodeFile, path: string, holder: string | undefined): boolean {
+/**
+ * Closes the file if all of it is there, else has its last block recovered. `holder`: who has the lease until then.
+ * That fences the writer, also at the next active, which knows of no recovery and would let it end the block under a
+ * stamp that no replica has any more. (Hadoop leaves the lease with a writer that is only past the soft limit.)
+ */
+export function releaseLease(files: Files, file: InodeFile, path: string, holder = ownHolder(files)): boolean {
   const { ns, blocks } = files;
   const { log, clock } = blocks.parts.host;
   log.info(`Recovering lease of ${path}`);
@@ -119,9 +124,14 @@ export function releaseLease(files: Files, file: InodeFile, path: string, holder
         `RecoveryId = ${recoveryId} for block ${blockText(last)}`,
     );
   }
-  if (holder !== undefined && file.underConstruction!.clientName !== holder) reassign(files, file, path, holder);
-  else ns.leases.renew(file.underConstruction!.clientName);
+  if (file.underConstruction!.clientName !== holder) reassign(files, file, path, holder);
+  else ns.leases.renew(holder);
   return false;
+}
+
+/** Another name each period: files that come later would renew the lease of one whose recovery has failed for ever. */
+function ownHolder({ ns }: Files, periodMs = LEASE_SOFT_LIMIT_MS): string {
+  return `${OWN_HOLDER}-${Math.floor(ns.clock.wallMs() / periodMs)}`;
 }
 
 /** A truncation that is tried again. */
@@ -142,8 +152,6 @@ function reassign({ ns }: Files, file: InodeFile, path: string, newHolder: strin
 /** The active takes files away from writers that were silent for the hard limit. Returns how many it closed. */
 export function releaseExpiredLeases(files: Files, hardLimitMs: number): number {
   const { ns, blocks } = files;
-  // Another name each period: files that come later would renew the lease of one whose recovery has failed for ever.
-  const holder = `${OWN_HOLDER}-${Math.floor(ns.clock.wallMs() / hardLimitMs)}`;
   let closed = 0;
   for (const lease of ns.leases.expired(hardLimitMs)) {
     for (const id of [...lease.files]) {
@@ -153,7 +161,7 @@ export function releaseExpiredLeases(files: Files, hardLimitMs: number): number 
         continue;
       }
       try {
-        if (releaseLease(files, file, pathOf(file), holder)) closed++;
+        if (releaseLease(files, file, pathOf(file), ownHolder(files, hardLimitMs))) closed++;
       } catch (error) {
         blocks.parts.host.log.warn(`Cannot release the path ${pathOf(file)} in the lease: ${String(error)}`);
       }

@@ -24,7 +24,7 @@ import {
 } from '../../../src/namenode/writing/recovery.js';
 import { openBlock } from '../../../src/namenode/writing/blocks-of-file.js';
 import { UNDER_WAY, truncate } from '../../../src/namenode/writing/truncate.js';
-import { NO_RPC_IDS } from '../../../src/wire/edits/ops/writable.js';
+import { NO_RPC_IDS, type Block } from '../../../src/wire/edits/ops/writable.js';
 import { createFile } from '../namespace/new-file.js';
 import { hdfs, newNamespace } from '../namespace/new-namespace.js';
 import { Cluster } from './cluster.js';
@@ -431,5 +431,35 @@ describe('the next active', () => {
     fsync(next.files, hdfs, { path: '/f', clientName: 'c', fileId: 0, length: -1 });
     expect([closesAfter(1), closesAfter(1)]).toEqual([false, true]);
     expect(fileAt(next, '/f').blocks).toEqual([]);
+  });
+});
+
+describe('a writer whose block is being recovered cannot end it under the old stamp', () => {
+  function recovered(holder: string, force: boolean): [Cluster, Block] {
+    const own = new Cluster(['a']);
+    createFile(own.ns, hdfs, '/f', 'c', 1);
+    const block = { ...own.nextBlock().block, numBytes: 5 };
+    tell(own.files, own.node('a'), block, ReplicaEvent.received);
+    own.advance(61_000);
+    const asks = () =>
+      recoverLease(own.files, fileAt(own, '/f'), '/f', { holder, machine: 'm', reason: 'APPEND_FILE', force });
+    if (force) expect(asks()).toBe(false);
+    else expect(asks).toThrow('lease recovery is in progress');
+    return [own, block];
+  }
+
+  test.each([
+    ['recoverLease', true, 'other'],
+    ['an append after the soft limit', false, expect.stringMatching(/^HDFS_NameNode/)],
+  ])('%s takes its lease, and the edits say so', (_who, force, newHolder) => {
+    const [own, block] = recovered('other', force);
+    expect(own.log.at(-1)).toMatchObject({ type: 'OP_REASSIGN_LEASE', leaseHolder: 'c', newHolder });
+    expect(() => own.complete(block)).toThrow('is not the lease owner');
+  });
+
+  test('one that has asked for the recovery itself keeps it, and is refused all the same', () => {
+    const [own, block] = recovered('c', true);
+    expect(() => own.complete(block)).toThrow('whereas it is under recovery');
+    expect(() => own.nextBlock(block)).toThrow('whereas it is under recovery');
   });
 });

@@ -27,7 +27,7 @@ test.each(['none', 'kept', 'deleted meanwhile'])('the next active has it carried
   for (const [index, op] of old.log.entries()) applyEdit(next.ns, BigInt(index + 1), op);
   for (const node of next.nodes) tell(next.files, node, block, ReplicaEvent.received);
   const file = lastInode(next.ns.resolveUnchecked('/f')) as InodeFile;
-  expect(releaseLease(next.files, file, '/f', undefined)).toBe(false);
+  expect(releaseLease(next.files, file, '/f')).toBe(false);
   next.manual.settle();
 
   const commands = next.nodes.flatMap((node) => heartbeat(next.files, node));
