@@ -388,7 +388,15 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (ns.isWritable) ns.blockIndex.truncating(last, shorter);',
     scenario: 'data',
     caughtBy: ['ReadsWhatWasWritten', 'FileClosed'],
-    from: 11,
+    from: 25,
+  },
+  {
+    name: 'a mistake in a call is caught, and answered as any failure',
+    file: 'namenode/writing/pipeline.ts',
+    find: 'files.blocks.parts.host.clock.nowMs();',
+    replace: 'files.blocks.host.clock.nowMs();',
+    scenario: 'data',
+    caughtBy: ['NoCrash'],
   },
   {
     name: 'a client of a lock forgets a node whose creation was not answered',

@@ -21,6 +21,7 @@ export interface RoleEnd {
 export interface Check {
   onEvent?(event: StampedEvent, nowMs: number): void;
   onTrace?(event: StampedTrace): void;
+  onLog?(role: string, text: string, nowMs: number): void;
   onEnd?(role: string, end: RoleEnd, nowMs: number): void;
   /** After the calm end, when all is settled. */
   finish?(nowMs: number): void;

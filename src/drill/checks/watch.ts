@@ -11,6 +11,9 @@ export function listenerOf(checks: readonly Check[], nowMs: () => number): Arena
     onTrace: (trace) => {
       for (const check of checks) check.onTrace?.(trace);
     },
+    onLog: ({ role, text }) => {
+      for (const check of checks) check.onLog?.(role, text, nowMs());
+    },
     onEnd: ({ role, ...end }) => {
       for (const check of checks) check.onEnd?.(role, end, nowMs());
     },

@@ -7,6 +7,7 @@ import type { Arena } from '../../arena/arena.js';
 import { Violations, type Violation } from '../checks/check.js';
 import { ha } from '../checks/ha.js';
 import { qjm } from '../checks/qjm.js';
+import { rolesLive } from '../checks/roles.js';
 import type { Story } from './story.js';
 
 export interface LiveChecks {
@@ -24,13 +25,13 @@ export function liveChecks(arena: Arena, story: Story): LiveChecks {
     qjm(nodes, new Map(), (check, atMs, message) => {
       if (![...wiped].some((role) => message.startsWith(`${role} `))) violations.report(check, atMs, message);
     }),
+    // A role may end with a reason, which a drill's expectations look at; it never throws.
+    rolesLive(() => true, violations.report),
   ];
   story.hear((heard) => {
     if (heard.what === 'event') for (const check of checks) check.onEvent?.(heard.event, heard.atMs);
-    if (heard.what !== 'end') return;
-    const { role, how, code, reason } = heard.end;
-    for (const check of checks) check.onEnd?.(role, { how, code, reason }, heard.atMs);
-    if (how === 'crash') violations.report('NoCrash', heard.atMs, `${role} ${reason}`);
+    if (heard.what === 'log') for (const check of checks) check.onLog?.(heard.line.role, heard.line.text, heard.atMs);
+    if (heard.what === 'end') for (const check of checks) check.onEnd?.(heard.end.role, heard.end, heard.atMs);
   });
   return {
     forget: (role) => void wiped.add(role),

@@ -56,6 +56,9 @@ export function watch(world: World, checks: readonly Check[]): void {
     onTrace: (event) => {
       for (const check of traced) check.onTrace!(event);
     },
+    onLog: (role, _level, text, nowMs) => {
+      for (const check of checks) check.onLog?.(role, text, nowMs);
+    },
     onEnd: (instance, end) => {
       for (const check of checks) check.onEnd?.(instance.id, end, world.nowMs);
     },

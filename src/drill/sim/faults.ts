@@ -51,6 +51,7 @@ export function scheduleFaults(
   const beganMs = world.nowMs;
   const kinds = FAULT_KINDS.flatMap((kind) => Array.from({ length: plan.weights[kind] ?? 0 }, () => kind));
   const gapMs = (): number => -Math.log(1 - random.unit()) * plan.meanGapMs;
+  const atAMoment = AT_A_MOMENT.filter((kind) => kind !== 'power' || kinds.includes(kind));
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
 
   const prey = new Map<LabEvent['type'], string>();
@@ -78,7 +79,7 @@ export function scheduleFaults(
         'target' in event && plan.services.includes(event.target) ? cluster.machineOf(event.target) : undefined;
       const apart = target !== undefined && target !== cluster.machineOf(role) && random.below(2) === 0;
       const victim = apart || random.below(3) === 0 ? role : anyone();
-      const kind = apart ? 'partition' : pick(AT_A_MOMENT);
+      const kind = apart ? 'partition' : pick(atAMoment);
       world.at(apart ? 0 : SOON_MS * random.unit() * random.unit(), () => {
         if (world.nowMs < untilMs) strike(kind, victim, apart ? target : undefined);
       });

@@ -1,6 +1,5 @@
 /** How the whole cluster is configured in a campaign. What is done to it, ha-scenario.ts says. */
-import type { Configuration } from '../../config/hadoop/contract.js';
-import { configurationOf } from '../../config/hadoop/load.js';
+import { configurationOf, type LoadedConfiguration } from '../../config/hadoop/load.js';
 import { nameNodeConfigFrom } from '../../namenode/config.js';
 import { zkfcConfigFrom } from '../../zkfc/config.js';
 import { NAME_NODES } from './ha-clients.js';
@@ -13,7 +12,7 @@ export const CHUNK_BYTES = 64;
 const JOURNAL_NODES = MACHINES.map((machine) => `${machine}:8485`).join(';');
 
 /** The book's files, with the timers of a storm. */
-const confWith = (fencing: string): Configuration =>
+const confWith = (fencing: string): LoadedConfiguration =>
   configurationOf(
     {
       'fs.defaultFS': `hdfs://${NAMESERVICE}`,
@@ -76,6 +75,10 @@ const confWith = (fencing: string): Configuration =>
 export const POWER_SWITCH = 'power-off $target_namenodeid';
 export const BOOK = confWith('shell(/bin/true)');
 export const SWITCHED = confWith(`shell(${POWER_SWITCH})`);
+/** For clients: a pipeline that loses a DataNode gets another, though it has only two. */
+export const REPLACING = BOOK.saying({
+  properties: [['dfs.client.block.write.replace-datanode-on-failure.policy', 'ALWAYS']],
+});
 
 /** What the processes of the NameNodes' hosts are started with: the same in every run. */
 export const CONFIGURED = new Map(

@@ -24,7 +24,16 @@ import { zkSessions } from '../checks/zk-sessions.js';
 import { judgeFiles, writeFiles, type WrittenFile } from '../files.js';
 import { momentsOf } from './faults.js';
 import { fileClient, haClient, operator, simulatedClient } from './ha-clients.js';
-import { BOOK, CHUNK_BYTES, CONFIGURED, NAMESERVICE, POWER_SWITCH, REPLICATION, SWITCHED } from './ha-conf.js';
+import {
+  BOOK,
+  CHUNK_BYTES,
+  CONFIGURED,
+  NAMESERVICE,
+  POWER_SWITCH,
+  REPLACING,
+  REPLICATION,
+  SWITCHED,
+} from './ha-conf.js';
 import { addJournalNodes } from './journal-nodes.js';
 import { addClients, addMachines, MACHINES } from './machines.js';
 import { runProcess } from '../../arena/sim-process.js';
@@ -59,6 +68,9 @@ function prepared(run: Run, isAboutData: boolean): Staged {
   const conf = fencingWorks ? SWITCHED : BOOK;
   // Half of all work when they are there, and failovers go on without them.
   const hasData = isAboutData || random.below(3) === 0;
+  // Writers that only flush end their pieces anywhere in a chunk, and are promised nothing about a loss of power.
+  const onlyFlushes = isAboutData && random.below(2) === 0;
+  const writersConf = isAboutData && random.below(2) === 0 ? REPLACING : conf;
   addMachines(run);
   const voters = addEnsemble(run, { tickTimeMs: 250, snapCount: 60, commitLogCount: 30 });
   addJournalNodes(run, conf);
@@ -97,14 +109,14 @@ function prepared(run: Run, isAboutData: boolean): Staged {
     run,
     writers,
     (host) =>
-      writeFiles(host, fileClient(host, conf), files, {
+      writeFiles(host, fileClient(host, writersConf), files, {
         directory: '/f',
         pauseMs: 250 + 400 * random.unit(),
         pieceBytes: 400,
         pieces: 1 + random.below(5),
         revisits: 0.4,
         meddles: isAboutData,
-        syncedBy: CHUNK_BYTES,
+        ...(onlyFlushes ? {} : { syncedBy: CHUNK_BYTES }),
         working: () => working,
         onWrong: (what) => report('ReadsWhatWasWritten', world.nowMs, what),
       }),
@@ -147,7 +159,7 @@ function prepared(run: Run, isAboutData: boolean): Staged {
     faults: {
       weights: {
         kill: 5,
-        power: 3,
+        power: onlyFlushes ? 0 : 3,
         pause: 6,
         partition: 5,
         isolate: 4,
@@ -161,7 +173,7 @@ function prepared(run: Run, isAboutData: boolean): Staged {
         fullDisk: 2,
         readOnlyDisk: 1,
         failingSync: 2,
-        unsyncedLost: 2,
+        unsyncedLost: onlyFlushes ? 0 : 2,
         clock: 1,
       },
       moments: {

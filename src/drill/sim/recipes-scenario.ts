@@ -3,6 +3,7 @@
  * servers and clients die, stand still and are cut off, and sessions expire. What they say is judged by the promises of
  * each recipe (drill/recipes).
  */
+import { rolesLive } from '../checks/roles.js';
 import { joinPlays, judgePlay } from '../recipes/company.js';
 import { nameOf, SETTLE_MS } from '../recipes/play.js';
 import type { Said } from '../recipes/play.js';
@@ -46,7 +47,7 @@ export const recipesScenario: Scenario = {
       });
     });
     return {
-      checks: [],
+      checks: [rolesLive(() => true, report)],
       faults: {
         weights: { kill: 4, pause: 5, partition: 5, isolate: 4, delay: 2, halfOpen: 1 },
         moments: {},
