@@ -436,6 +436,35 @@ describe('DataNodes among themselves', () => {
     expect(await lab.page('dn1', '/jmx?qry=Hadoop:service=DataNode,name=DataNodeInfo')).toMatch(/numBlocks\\":2/);
   });
 
+  test.each([
+    ['a recovery', undefined],
+    ['a pipeline that broke at its end', Stage.PIPELINE_CLOSE_RECOVERY],
+    ['a pipeline that goes on', Stage.PIPELINE_SETUP_STREAMING_RECOVERY],
+  ])('keep through a loss of power the stamp and the length that they took for %s', async (_what, stage) => {
+    const lab = await new DataNodeWorld(1).ready(1);
+    lab.nn1.isActive = true;
+    const data = bytes(2048);
+    const first = await lab.during(lab.open(['dn1'], block()));
+    const goesOn = stage === Stage.PIPELINE_SETUP_STREAMING_RECOVERY;
+    expect(await lab.during(first.write(0, data.subarray(0, 1024), { syncs: true }))).toEqual([OK]);
+    expect(await lab.during(first.write(1024, data.subarray(1024), { syncs: goesOn }))).toEqual([OK]);
+    if (stage === undefined) {
+      const recoveryCmd = { blocks: [{ newGenStamp: 1005n, block: locatedAt([lab.info('dn1')]) }] };
+      lab.nn1.commands.set('dn1', [{ cmdType: Command.BlockRecoveryCommand, recoveryCmd }]);
+      await lab.until('the NameNode is told', () => lab.nn1.synchronized.length === 1);
+    } else {
+      const resumed = { stage, latestGenerationStamp: 1005n, minBytesRcvd: 2048n, maxBytesRcvd: 2048n };
+      expect((await lab.during(lab.open(['dn1'], block(), resumed))).answer.status).toBe(OK);
+    }
+    lab.world.machine('dn1').powerOff();
+    lab.world.machine('dn1').powerOn();
+    lab.start('dn1');
+    await lab.until('it reports again', () => lab.nn1.reports.length === 2);
+    const buffers = lab.nn1.reports.at(-1)!.reports.map(({ blocksBuffers }) => blocksBuffers[0]!.toString('hex'));
+    // uint64 length 2048, uint64 generation stamp 1005, state RWR or FINALIZED
+    expect(buffers.join()).toContain(`8010ed07${goesOn ? '02' : '00'}`);
+  });
+
   test('give up no block while one that may have it is silent', async () => {
     const lab = await new DataNodeWorld(2).ready(2);
     lab.nn1.isActive = true;

@@ -174,7 +174,8 @@ export class BlockStore {
     if (replica.state === ReplicaState.FINALIZED && replica.volume.available < more)
       throw outOfSpace(`Insufficient space for appending to ${replica}`);
     if (replica.state === ReplicaState.FINALIZED) await takeOwnFiles(this.#host, replica);
-    await this.#files.move(replica, ReplicaState.RBW, newStamp);
+    // The NameNode is about to forget the old stamp: a loss of power must not bring that back.
+    await this.#files.move(replica, ReplicaState.RBW, newStamp, true);
     replica.reserved = more;
     replica.writer = user;
     return replica;
@@ -207,7 +208,7 @@ export class BlockStore {
     return this.withoutWriter(block, undefined, async () => {
       const replica = this.get(block);
       rules.mayResume(replica, block, newStamp, length);
-      await this.finish(replica, newStamp);
+      await this.seal(replica, newStamp);
       return replica;
     });
   }
@@ -226,7 +227,7 @@ export class BlockStore {
   finalize(replica: Replica, durable: boolean): Promise<void> {
     return this.#turns.take(replica, async () => {
       this.#mustBeHere(replica);
-      await this.finish(replica, replica.generationStamp, durable);
+      await this.#finish(replica, replica.generationStamp, durable);
     });
   }
 
@@ -260,8 +261,13 @@ export class BlockStore {
       throw replicaNotFound(`Replica not found for ${replica.poolId}:${replica.name}`);
   }
 
-  /** Only by who is `alone` with it. */
-  async finish(replica: Replica, newStamp: bigint, durable = false): Promise<void> {
+  /** Finishes, durably, what a writer has left: the NameNode will go by its length and stamp. By who is `alone`. */
+  async seal(replica: Replica, newStamp: bigint): Promise<void> {
+    await this.#files.sync(replica);
+    await this.#finish(replica, newStamp, true);
+  }
+
+  async #finish(replica: Replica, newStamp: bigint, durable = false): Promise<void> {
     await this.#files.move(replica, ReplicaState.FINALIZED, newStamp, durable);
     replica.acknowledged = replica.received = replica.onDisk;
     replica.lastChecksum = undefined;
@@ -312,7 +318,7 @@ export class BlockStore {
     const copy = new Replica(volume, { poolId: from.poolId, ...block }, ReplicaState.TEMPORARY, 0);
     volume.account(from.poolId, 0, 1);
     await copyBytes(this.#host, from, copy, length);
-    await this.finish(copy, copy.generationStamp, true);
+    await this.#finish(copy, copy.generationStamp, true);
     this.#pools.get(from.poolId)!.set(copy.blockId, copy);
     return copy;
   }

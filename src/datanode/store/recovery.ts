@@ -43,12 +43,12 @@ export function endRecovery(host: Host, store: BlockStore, block: ExtendedBlockP
     const replica = store.get(block);
     rules.mayBeUpdated(replica, block, to.generationStamp, to.length);
     if (to.blockId !== block.blockId)
-      return shorterCopy(store, replica, to).finally(() => store.finish(replica, replica.generationStamp, true));
+      return shorterCopy(store, replica, to).finally(() => store.seal(replica, replica.generationStamp));
     if (replica.onDisk > to.length) {
       if (replica.kind === ReplicaState.FINALIZED) await takeOwnFiles(host, replica);
       await truncateReplica(host, replica, to.length);
     }
-    await store.finish(replica, to.generationStamp, true);
+    await store.seal(replica, to.generationStamp);
     return replica;
   });
 }

@@ -1,5 +1,6 @@
 /** The two files of a replica change their place with its state, and their name with its generation stamp. */
 import { messageOf } from '../../base/errors.js';
+import { trimFile } from '../../host/files.js';
 import type { Host } from '../../host/host.js';
 import { META_HEADER_BYTES, parseMetaHeader } from './meta-file.js';
 import { dataName, metaName } from './names.js';
@@ -41,6 +42,11 @@ export class ReplicaFiles {
     if (this.#folders.has(folder)) return;
     await this.#host.disk.makeDirectory(folder);
     this.#folders.add(folder);
+  }
+
+  /** What somebody else has written to them is durable. */
+  async sync({ dataPath, metaPath }: Replica): Promise<void> {
+    await Promise.all([dataPath, metaPath].map((path) => trimFile(this.#host.disk, path, Infinity)));
   }
 
   /** Both are there, and as long as they should be. */

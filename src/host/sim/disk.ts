@@ -167,9 +167,7 @@ export function simDisk(kernel: Kernel, machine: DiskMachine, process: Process):
         const node: Node | undefined = files.find(from);
         if (node === undefined) throw FileSystem.notFound(from);
         checkWritable(to);
-        files.take(from);
-        files.put(to, node);
-        if (node instanceof FileNode && options?.lazy !== true) node.named = true;
+        files.rename(from, to, node, options?.lazy === true);
         checkSync(to);
       }),
 

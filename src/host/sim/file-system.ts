@@ -1,6 +1,7 @@
 /**
  * A machine's disk: a tree of files, of which each knows what is durable. Processes come and go without harm to it; a
- * power loss takes a random part of what was not synced: the end of a file, in the middle of a record if so it falls.
+ * power loss takes a random part of what was not synced: the end of a file, in the middle of a record if so it falls,
+ * and the latest of the renames that nobody waited for.
  */
 import { LabError } from '../../base/errors.js';
 import type { SeededRandom } from '../../base/prng.js';
@@ -75,8 +76,13 @@ export class DirectoryNode {
 
 export type Node = FileNode | DirectoryNode;
 
+/** Older ones the system has written by itself. */
+const MOST_LAZY = 100;
+
 export class FileSystem {
   readonly #root = new DirectoryNode();
+  /** In their order, which the disk keeps. */
+  #lazy: { readonly from: string; readonly to: string; readonly node: Node }[] = [];
 
   static notFound(path: string): LabError {
     return new LabError('NOT_FOUND', `${path}: no such file or directory`, { data: { path } });
@@ -110,6 +116,19 @@ export class FileSystem {
     return node;
   }
 
+  /** Unless `isLazy` it syncs both directories, and with them what was renamed there before. */
+  rename(from: string, to: string, node: Node, isLazy: boolean): void {
+    this.take(from);
+    this.put(to, node);
+    if (isLazy) {
+      this.#lazy = [...this.#lazy.slice(1 - MOST_LAZY), { from, to, node }];
+      return;
+    }
+    if (node instanceof FileNode) node.named = true;
+    const isSynced = (path: string): boolean => [from, to].some((own) => directoryOf(own) === directoryOf(path));
+    this.#lazy = this.#lazy.slice(this.#lazy.findLastIndex((lazy) => isSynced(lazy.to)) + 1);
+  }
+
   #walk(parts: readonly string[], count: number): Node | undefined {
     let at: Node = this.#root;
     for (let i = 0; i < count; i++) {
@@ -134,6 +153,10 @@ export class FileSystem {
   }
 
   losePower(random: SeededRandom): void {
+    const undone = this.#lazy.length === 0 ? [] : this.#lazy.slice(random.below(this.#lazy.length + 1));
+    this.#lazy = [];
+    for (const { from, to, node } of undone.reverse())
+      if (this.find(to) === node && this.find(from) === undefined) this.put(from, this.take(to)!);
     const visit = (node: Node): void => {
       if (node instanceof FileNode) return node.losePower(random);
       for (const [name, child] of node.children) {
@@ -144,6 +167,8 @@ export class FileSystem {
     visit(this.#root);
   }
 }
+
+const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
 /** The same few paths are asked for again and again. */
 const knownParts = new Map<string, readonly string[]>();
