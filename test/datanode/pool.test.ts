@@ -33,6 +33,12 @@ test('what is older, empty or only a copy under way does not count', () => {
   expect(() => plan(one('TEMPORARY', 900))).toThrow('none is in RWR or better state');
 });
 
+test('a truncation takes all that are long enough, and gives no block up', () => {
+  const found = [one('FINALIZED', 700), one('FINALIZED', 300, 1002n), one('RWR', 200)];
+  expect(planRecovery(found, 1001n, 300)).toEqual({ length: 300, participants: found.slice(0, 2) });
+  expect(() => planRecovery([], 1001n, 300)).toThrow('No replica has the 300 bytes');
+});
+
 test('a NameNode that is away for long costs no more and more memory: it gets a report of all blocks then', () => {
   const parts = { host: new ManualHost().host, config: {} } as DataNodeParts;
   const nameNodes = [{ nameNodeId: 'nn1', rpc: { host: 'm1', port: 9000 } }];

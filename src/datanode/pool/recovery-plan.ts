@@ -30,13 +30,13 @@ export function planRecovery<C extends Candidate>(
   const usable = young.filter(({ state }) => state <= ReplicaState.RWR);
   if (young.length > 0 && usable.length === 0)
     throw ioException(`Found ${young.length} replica(s) but none is in RWR or better state.`);
-  if (usable.length === 0) return { length: 0, participants: [] };
   if (cutTo !== undefined) {
     // An attempt that broke off has cut some already. Hadoop takes that for an inconsistency, and never gets past it.
     const participants = usable.filter(({ length }) => length >= cutTo);
     if (participants.length === 0) throw ioException(`No replica has the ${cutTo} bytes that are to be left.`);
     return { length: cutTo, participants };
   }
+  if (usable.length === 0) return { length: 0, participants: [] };
   const finished = usable.filter(({ state }) => state === ReplicaState.FINALIZED);
   if (finished.length > 0) {
     const { length } = finished[0]!;

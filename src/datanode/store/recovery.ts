@@ -4,6 +4,7 @@
  */
 import type { Host } from '../../host/host.js';
 import type { ExtendedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
+import { ioException } from '../refusal.js';
 import type { BlockStore } from './block-store.js';
 import { truncateReplica } from './block-writer.js';
 import { takeOwnFiles } from './pool-upgrade.js';
@@ -17,6 +18,8 @@ export function beginRecovery(
   recoveryId: bigint,
 ): Promise<Replica | undefined> {
   return store.withoutWriter(block, undefined, async (replica) => {
+    // "Not here" may have the block given up. Who has just lost its disks cannot tell.
+    if (store.volumes.length === 0) throw ioException('No more available volumes');
     if (replica === undefined) return undefined;
     rules.mayBeRecovered(replica, block, recoveryId);
     if (replica.state !== ReplicaState.RUR) {
