@@ -35,7 +35,7 @@ export interface JournalNodeConfig {
 export interface JournalSyncConfig {
   readonly intervalMs: number;
   /** By journal: all its JournalNodes, this one too. */
-  readonly journals: Readonly<Record<string, readonly Endpoint[]>>;
+  readonly journals: ReadonlyMap<string, readonly Endpoint[]>;
   readonly ipc: IpcClientKeys;
   /** The user that peers see. */
   readonly user: string;
@@ -74,19 +74,19 @@ export function journalNodeConfigFrom(
 }
 
 function syncConfig(conf: Configuration, user: string): JournalSyncConfig {
-  const journals: Record<string, readonly Endpoint[]> = {};
+  const journals = new Map<string, readonly Endpoint[]>();
   const key = 'dfs.namenode.shared.edits.dir';
   for (const ns of [undefined, ...nameserviceIds(conf)]) {
     for (const nn of [undefined, ...(ns === undefined ? [] : nameNodeIds(conf, ns))]) {
       const text = conf.get(suffixed(key, ns, nn));
       // NameNodes say what is wrong with another: a JournalNode serves without it.
       const uri = text === undefined ? undefined : quorumJournalOf(text);
-      if (uri !== undefined) journals[uri.journal] = uri.nodes;
+      if (uri !== undefined) journals.set(uri.journal, uri.nodes);
     }
   }
   return Object.freeze({
     intervalMs: conf.getTimeMs('dfs.journalnode.sync.interval'),
-    journals: Object.freeze(journals),
+    journals,
     ipc: ipcClientFrom(conf),
     user,
   });

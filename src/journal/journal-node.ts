@@ -170,7 +170,7 @@ class JournalNode implements JournalService {
   /** Has the journal fetch what it missed from the others, if there are any. */
   async #keepUp(journal: JournalShell, nameServiceId: string | undefined): Promise<void> {
     const { sync, rpc } = this.#config;
-    const nodes = sync?.journals[journal.journalId] ?? [];
+    const nodes = sync?.journals.get(journal.journalId) ?? [];
     const own = await Promise.all(
       nodes.map((node) => node.port === rpc.port && isOwnAddress(this.#host, node.host, rpc.host)),
     );

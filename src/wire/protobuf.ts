@@ -131,9 +131,11 @@ export class BinaryWriter {
     return this.uint32(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
+  /** Java has no unsigned numbers: where Hadoop's messages say so, they carry a negative long all the same. */
   uint64(value: bigint): this {
     const number = Number(value);
     if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return this.#varint(number);
+    if (number < 0) return this.int64(value);
     if (BigInt.asUintN(64, value) !== value) throw new RangeError(`no unsigned 64-bit number: ${value}`);
     return this.#longVarint(value);
   }

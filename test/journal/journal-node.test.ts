@@ -335,7 +335,7 @@ describe('with a disk that is full', () => {
             web: noPages,
             sync: {
               intervalMs: 1000,
-              journals: { book: names.map((each) => ({ host: each, port: 8485 })) },
+              journals: new Map([['book', names.map((each) => ({ host: each, port: 8485 }))]]),
               ipc: writerConfig,
               user: 'hdfs',
             },

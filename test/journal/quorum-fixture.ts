@@ -96,7 +96,7 @@ export async function startQuorum(options: { cacheBytes?: number; syncMs?: numbe
       : {
           sync: {
             intervalMs: options.syncMs,
-            journals: { book: addresses.map((host) => ({ host, port: 8485 })) },
+            journals: new Map([['book', addresses.map((host) => ({ host, port: 8485 }))]]),
             ipc: writerConfig,
             user: 'hdfs',
           },

@@ -28,7 +28,7 @@ export function batchedListing(
   const checksum = Buffer.from(md5Of(Buffer.from(paths.join('\0'))), 'hex');
   let [next, after] = [0, ''];
   if (startAfter.length > 0) {
-    const key = BatchedListingKeyProto.decode(startAfter);
+    const key = cursorOf(startAfter);
     if (!key.checksum.equals(checksum)) throw new HadoopError('IllegalArgumentException', 'a cursor of other paths');
     after = key.startAfter.toString('utf8');
     // Without a name the path has been listed to its end.
@@ -59,4 +59,12 @@ export function batchedListing(
   const name = (last?.remaining ?? 0) > 0 ? last!.entries[last!.entries.length - 1]!.name : '';
   const key = { checksum, pathIndex: next, startAfter: Buffer.from(name) };
   return { listings, hasMore: true, startAfter: BatchedListingKeyProto.encode(key).finish() };
+}
+
+function cursorOf(bytes: Buffer): BatchedListingKeyProto {
+  try {
+    return BatchedListingKeyProto.decode(bytes);
+  } catch {
+    throw new HadoopError('IllegalArgumentException', 'a cursor that no NameNode has given out');
+  }
 }
