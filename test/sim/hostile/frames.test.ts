@@ -1,0 +1,153 @@
+/**
+ * What is really said on each port, with a few bytes changed. FRAMES=1000000 sends so many changed ones to each port,
+ * SEED=7 others.
+ */
+import { expect, test } from 'vitest';
+import type { Random } from '../../../src/base/prng.js';
+import type { Endpoint, Host } from '../../../src/host/host.js';
+import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
+import { CREATOR_ALL_ACL } from '../../../src/wire/zookeeper/data/acl.js';
+import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
+import { RandomSteps } from '../../apache/zookeeper-differential/steps.js';
+import { packet } from '../../zookeeper/server/test-client.js';
+import { during, mistakesIn, openSiege, pause, type Conversation, type Siege } from './siege.js';
+
+const count = Number(process.env['FRAMES'] ?? 300);
+const seed = Number(process.env['SEED'] ?? 1);
+
+const NUMBERS = [0, 1, 2, -1, -2, 127, 128, 255, 65_536, 0xfffff, 0x100000, 0x7fffffff, -0x80000000];
+const WORDS = ['%', '%00', '%ff', '/..', '\r\n', ' ', '&', '=', '-1', '9'.repeat(20), 'constructor', '__proto__'];
+
+function changed(frame: Buffer, random: Random): Buffer {
+  const of = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
+  let bytes = Buffer.from(frame);
+  for (let left = 1 + random.below(3); left > 0; left--) {
+    const at = random.below(bytes.length || 1);
+    const how = random.below(8);
+    const instead = (length: number, other: Buffer) =>
+      Buffer.concat([bytes.subarray(0, at), other, bytes.subarray(at + length)]);
+    if (how < 2) bytes[at]! ^= 1 << random.below(8);
+    else if (how < 4) bytes[at] = of(NUMBERS);
+    else if (how < 6) bytes = instead(4, packet((w) => w.i32(of(NUMBERS))).subarray(4));
+    else bytes = instead(random.below(8), Buffer.from(how < 7 ? of(WORDS) : ''));
+  }
+  // Mostly its length is true, if it had one: else nobody looks at the rest.
+  const hadLength = frame.length >= 4 && frame.readInt32BE(0) === frame.length - 4;
+  if (hadLength && bytes.length >= 4 && random.below(10) > 0) bytes.writeInt32BE(bytes.length - 4, 0);
+  return bytes;
+}
+
+/** Each conversation begins as it should, and goes on with changed frames for as long as the server listens. */
+async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation): Promise<void> {
+  const { random } = host;
+  for (let sent = 0; sent < count; ) {
+    let isOver = false;
+    const stream = host.net.connect(endpoint, { timeoutMs: 1000 }, { onData() {}, onClose: () => (isOver = true) });
+    const frames = next();
+    const sound = random.below(Math.min(frames.length, 8));
+    for (const [index, frame] of frames.entries()) {
+      stream.write(index < sound ? frame : changed(frame, random));
+      await pause(host, 1);
+      if (index >= sound) sent++;
+      if (isOver) break;
+    }
+    stream.destroy();
+  }
+}
+
+const get = (path: string, method = 'GET'): Conversation => [
+  Buffer.from(`${method} ${path} HTTP/1.1\r\nHost: m1\r\nAccept: */*\r\nContent-Length: 0\r\n\r\n`),
+];
+const FOUR_LETTERS = 'conf cons crst dirs dump envi gtmk hash isro mntr ruok srst srvr stat stmk wchc wchp wchs';
+const COMMANDS = 'monitor stats configuration connections dump watches_by_path set_trace_mask?traceMask=3 voting_view';
+const WEB_HDFS = [
+  ...['op=OPEN&offset=1&length=2', 'op=LISTSTATUS_BATCH&startAfter=a', 'op=GETXATTRS&xattr.name=user.a&encoding=hex'],
+  ...[
+    'op=CREATE&permission=644&replication=2&blocksize=1048576',
+    'op=SETTIMES&modificationtime=5',
+    'op=GETFILECHECKSUM',
+  ],
+  ...['op=SETACL&aclspec=user::rwx,group::r-x,other::---', 'op=RENAME&destination=/e/x', 'op=SETOWNER&owner=a&group=b'],
+].flatMap((query) =>
+  ['GET', 'PUT'].map((method) => get(`/webhdfs/v1/d/f?${query}&user.name=hdfs&namenoderpcaddress=m1:9000`, method)),
+);
+const PAGES = ['/jmx?qry=Hadoop:*', '/conf?name=a', '/logLevel?log=a', '/fsck?ugi=hdfs&path=/&files=1', '/topology'];
+
+/** What is said at a port, beside what the cluster has said there. */
+function conversationsAt({ conversations }: Siege, port: number, random: Random, words: boolean): () => Conversation {
+  const heard = conversations.get(port) ?? [];
+  const among = (all: readonly Conversation[]) => (): Conversation => all[random.below(all.length)]!;
+  if (words) return among(FOUR_LETTERS.split(' ').map((word) => [Buffer.from(`${word}\0\0\0\0\0\0\0\x01`)]));
+  if (port === 8080) return among(COMMANDS.split(' ').map((command) => get(`/commands/${command}`)));
+  if (port === 50070 || port === 9864) return among([...heard, ...WEB_HDFS, ...PAGES.map((page) => get(page))]);
+  if (port !== 2181) return among(heard);
+  const steps = new RandomSteps(seed);
+  const [opening] = heard[0]!;
+  const request = (xid: number): Buffer => {
+    const step = steps.next(0);
+    return packet((w) =>
+      w
+        .i32(step.xid ?? xid + 1)
+        .i32(step.op)
+        .bytes(step.body),
+    );
+  };
+  return () => [opening!, ...Array.from({ length: 12 }, (_, xid) => request(xid))];
+}
+
+test.each([
+  ['clients', 2181],
+  ['four-letter words', 2181],
+  ['AdminServer', 8080],
+])(
+  "ZooKeeper's port for %s: nobody ends or throws, and another session keeps what it has",
+  async (what, port) => {
+    const siege = await openSiege(seed, false);
+    const { arena } = siege;
+    await during(siege, async () => {
+      const [server] = await arena.resolve(['zk1']);
+      const options = { connectString: `${server!.address}:2181`, sessionTimeoutMs: 10_000 };
+      const other = new ZooKeeperClient(arena.client('other'), options);
+      await other.connected(10_000);
+      await other.addAuth('digest', Buffer.from('other:secret'));
+      await other.create('/kept', Buffer.from('all'), { acl: CREATOR_ALL_ACL });
+      await other.create('/kept/mine', Buffer.from('too'), { acl: CREATOR_ALL_ACL, mode: CreateMode.EPHEMERAL });
+      const host = arena.client('stranger');
+      await besiege(
+        host,
+        { host: server!.address, port },
+        conversationsAt(siege, port, host.random, /word/.test(what)),
+      );
+      expect(mistakesIn(siege), `SEED=${seed}`).toEqual([]);
+      expect(await other.getData('/kept/mine')).toMatchObject({ data: Buffer.from('too'), stat: { version: 0 } });
+      await other.setData('/kept', Buffer.from('still'));
+    });
+  },
+  3_600_000,
+);
+
+test.each([
+  ["ZooKeeper's quorum", 'zk-leader', 2888],
+  ["ZooKeeper's election", 'zk1', 3888],
+  ["a NameNode's calls", 'active', 9000],
+  ["a NameNode's pages", 'active', 50070],
+  ["a JournalNode's calls", 'jn1', 8485],
+  ["a JournalNode's pages", 'jn1', 8480],
+  ["a DataNode's data", 'dn1', 9866],
+  ["a DataNode's calls", 'dn1', 9867],
+  ["a DataNode's pages", 'dn1', 9864],
+])(
+  'the port for %s, where whoever speaks can do harm: nobody throws',
+  async (_what, target, port) => {
+    const siege = await openSiege(seed, true);
+    const { arena } = siege;
+    await during(siege, async () => {
+      const [role] = await arena.resolve([target]);
+      const host = arena.client('stranger');
+      await besiege(host, { host: role!.address, port }, conversationsAt(siege, port, host.random, false));
+      await pause(arena, 5000);
+      expect(mistakesIn(siege), `SEED=${seed}`).toEqual([]);
+    });
+  },
+  3_600_000,
+);
