@@ -9,7 +9,8 @@ export const DISK_GIVES_UP =
   /no space left on the disk|read-only file system|input\/output error|Too many failed volumes/;
 
 /** What JavaScript says of a mistake in a program. */
-const MISTAKE = /(Type|Range|Reference)Error: |Cannot (read|set) properties of|is not (a function|iterable)|mix BigInt/;
+const MISTAKE =
+  /(Type|Range|Reference)Error: |too long for an edit|Cannot (read|set) properties of|is not (a function|iterable)|mix BigInt/;
 
 /** `mayExit`: reasons with which a role may give up. */
 export function rolesLive(mayExit: (role: string, reason: string) => boolean, report: Report): Check {

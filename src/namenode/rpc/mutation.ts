@@ -4,6 +4,7 @@
  */
 import type { RpcCall } from '../../wire/hadoop/rpc/spec.js';
 import type { NameNodeCore } from '../core.js';
+import { HadoopError } from '../namespace/errors.js';
 import { checkSuperUser, type Caller } from '../namespace/permissions.js';
 import type { Applied, RetryPayload } from '../namespace/namespace.js';
 import type { Gate } from './gate.js';
@@ -39,6 +40,7 @@ export function mutation<Request, Response, Value>(
     }
     if (spec.adminOnly === true && core.config.limits.permissionsEnabled) checkSuperUser(caller);
     if (safeMode.isOn) safeMode.check(spec.refusal(request), core.haEnabled);
+    checkTexts(request);
     const { log } = writer;
     let applied: Applied<Value>;
     try {
@@ -62,4 +64,17 @@ export function mutation<Request, Response, Value>(
       call.reply(response);
     });
   });
+}
+
+/** So many characters fit the 65,535 bytes that a text has in an edit, whichever they are. Hadoop's UTF8 cuts there. */
+const MAX_TEXT_LENGTH = 21_845;
+
+/** An edit is written after its change was made: by then it is too late to find that it cannot be. */
+function checkTexts(message: unknown): void {
+  for (const field in message as object) {
+    const value = (message as Record<string, unknown>)[field];
+    if (typeof value === 'object' && !(value instanceof Uint8Array)) checkTexts(value);
+    else if (typeof value === 'string' && value.length > MAX_TEXT_LENGTH)
+      throw new HadoopError('IOException', `string too long! ${field} has more than ${MAX_TEXT_LENGTH} characters`);
+  }
 }

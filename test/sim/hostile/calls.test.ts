@@ -58,7 +58,7 @@ async function besiege({ arena, conversations }: Siege, spec: ProtocolSpec, targ
 test('no client ends a NameNode, or leaves edits or an image that another cannot read', async () => {
   const siege = await openSiege(seed, false);
   const { arena } = siege;
-  await during(siege, async () => {
+  await during(siege, count, async () => {
     expect(await besiege(siege, clientNamenodeProtocol, 'active', 9000), `SEED=${seed}`).toEqual([]);
     const said = async (line: string): Promise<string> => {
       const { stdout, stderr } = await arena.command(['hdfs', ...line.split(' ')]);
@@ -100,7 +100,7 @@ test.each([
   'who speaks %s can do harm, but is answered, and makes nobody throw',
   async (_name, spec, target, port) => {
     const siege = await openSiege(seed, true);
-    await during(siege, async () => {
+    await during(siege, count, async () => {
       const unanswered = await besiege(siege, spec, target, port);
       await pause(siege.arena, 20_000);
       expect([...unanswered, ...mistakesIn(siege)], `SEED=${seed}`).toEqual([]);

@@ -104,7 +104,7 @@ test.each([
   async (what, port) => {
     const siege = await openSiege(seed, false);
     const { arena } = siege;
-    await during(siege, async () => {
+    await during(siege, count, async () => {
       const [server] = await arena.resolve(['zk1']);
       const options = { connectString: `${server!.address}:2181`, sessionTimeoutMs: 10_000 };
       const other = new ZooKeeperClient(arena.client('other'), options);
@@ -141,7 +141,7 @@ test.each([
   async (_what, target, port) => {
     const siege = await openSiege(seed, true);
     const { arena } = siege;
-    await during(siege, async () => {
+    await during(siege, count, async () => {
       const [role] = await arena.resolve([target]);
       const host = arena.client('stranger');
       await besiege(host, { host: role!.address, port }, conversationsAt(siege, port, host.random, false));

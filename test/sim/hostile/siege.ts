@@ -87,14 +87,16 @@ async function use(arena: SimArena): Promise<void> {
   await arena.command(['hdfs', 'dfs', '-touchz', '/e/f']);
 }
 
-/** Runs `attack` for as much virtual time as it takes, and ends the cluster. */
-export async function during({ arena }: Siege, attack: () => Promise<void>): Promise<void> {
-  await runInSim(arena, attack, { limitMs: Infinity });
+/** Runs an attack of so many `blows`, and ends the cluster. */
+export async function during({ arena }: Siege, blows: number, attack: () => Promise<void>): Promise<void> {
+  await runInSim(arena, attack, { limitMs: 1_000_000 + blows * 100 });
   await arena.close();
 }
 
 /** As far as what strangers have done allows it. */
 export async function refill(arena: SimArena): Promise<void> {
+  for (const quota of ['-clrQuota', '-clrSpaceQuota'])
+    await arena.command(['hdfs', 'dfsadmin', quota, '/d', '/d/e', '/d/f', '/d/g', '/e']);
   for (const line of ['-mkdir -p /d/e /e', '-put -f - /d/f', '-put -f - /d/g', '-touchz /d/e/f /e/f'])
     await arena.command(['hdfs', 'dfs', ...line.split(' ')], { stdin: 'some bytes\n'.repeat(200) });
 }

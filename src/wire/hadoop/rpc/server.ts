@@ -371,9 +371,10 @@ class ServedCall implements RpcCall<unknown> {
   }
 
   reply(response: unknown): void {
-    this.#answerOnce();
     const { response: type } = this.#method;
+    // What cannot be encoded is no answer: the call may still fail.
     const bytes = encodeSuccess(this.#incoming, type, response, this.#connection.alignment?.stateId);
+    this.#answerOnce();
     this.#answer(bytes, this.#incoming.method);
   }
 

@@ -172,6 +172,13 @@ test('a handler that throws answers; the server lives on', async () => {
   });
 });
 
+test('an answer that cannot be encoded is a failure, not a silence', async () => {
+  const server = await serve({ getServiceStatus: (_request, call) => call.reply({ state: 0.5 as 0 }) });
+  await expect(connectAs('alice').call(ha, 'getServiceStatus', server.endpoint, {})).rejects.toMatchObject({
+    data: { className: JavaException.IO },
+  });
+});
+
 test('nobody listening: CONNECT_REFUSED, after the retries asked for', async () => {
   const client = connectAs('alice');
   const before = performance.now();
