@@ -16,7 +16,7 @@ import {
 } from '../../wire/hadoop/gen/fsimage.js';
 import type { INodeSection_INodeDirectory } from '../../wire/hadoop/gen/fsimage.js';
 import { NO_SNAPSHOT, heldUpTo } from '../namespace/history.js';
-import { ROOT_INODE_ID } from '../namespace/inode.js';
+import { ROOT_INODE_ID, isBelowRoot } from '../namespace/inode.js';
 import type { Inode, InodeDirectory } from '../namespace/inode.js';
 import type { Namespace } from '../namespace/namespace.js';
 import { applyLimits } from '../namespace/quota.js';
@@ -156,9 +156,8 @@ function adopt(ns: Namespace, { file }: INodeSection_INode, inode: Inode): void 
 /** An open file that is not below the root was deleted, and only snapshots have it: nobody writes it any more. */
 function giveUpLeases(ns: Namespace): void {
   for (const inodeId of [...ns.leases.files()]) {
-    let top = ns.inode(inodeId);
-    while (top?.parent !== undefined) top = top.parent;
-    if (top !== ns.root) ns.leases.remove(inodeId);
+    const file = ns.inode(inodeId);
+    if (file === undefined || !isBelowRoot(file)) ns.leases.remove(inodeId);
   }
 }
 

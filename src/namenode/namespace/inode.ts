@@ -179,7 +179,14 @@ export function touch(directory: InodeDirectory, timestamp: number): void {
   if (timestamp > directory.mtime) directory.mtime = timestamp;
 }
 
-/** The inode's absolute path. */
+/** Else it was deleted, and only snapshots have it. Mirrors FSNamesystem.isFileDeleted. */
+export function isBelowRoot(inode: Inode): boolean {
+  let top = inode;
+  while (top.parent !== undefined) top = top.parent;
+  return top.id === ROOT_INODE_ID;
+}
+
+/** The absolute path of an inode that `isBelowRoot`. */
 export function pathOf(inode: Inode): string {
   if (inode.parent === undefined) return inode.id === ROOT_INODE_ID ? '/' : inode.name;
   let path = '';

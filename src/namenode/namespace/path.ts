@@ -3,7 +3,7 @@
  * FSDirectory.resolvePath and INodesInPath, `/.reserved/.inodes/ID` included.
  */
 import { HadoopError } from './errors.js';
-import { ROOT_INODE_ID, pathOf } from './inode.js';
+import { ROOT_INODE_ID, isBelowRoot, pathOf } from './inode.js';
 import type { Inode, InodeDirectory, InodeFile } from './inode.js';
 import { dotSnapshot } from './snapshot-view.js';
 
@@ -103,7 +103,7 @@ function expandReserved(components: string[], inodeById: (id: number) => Inode |
   const id = Number(components[2]);
   if (id === ROOT_INODE_ID && components.length === 3) return [];
   const inode = inodeById(id);
-  if (inode === undefined)
+  if (inode === undefined || !isBelowRoot(inode))
     throw new HadoopError('FileNotFoundException', `File for given inode path does not exist: ${path}`);
   if (components[3] === '..') return inode.parent === undefined ? [] : splitPath(pathOf(inode.parent));
   return [...splitPath(pathOf(inode)), ...components.slice(3)];

@@ -120,6 +120,20 @@ describe('create and complete', () => {
     expect(log.filter(({ type }) => type === 'OP_DELETE')).toEqual([]);
   });
 
+  test('what only a snapshot still has is not reached by its id, nor is another file in its place', () => {
+    const { ns } = newNamespace();
+    mkdirs(ns, hdfs, '/d', 0o755, true);
+    touch(ns, hdfs, '/d/f', { open: true, client: 'writer' });
+    touch(ns, hdfs, '/f');
+    const { fileId } = getFileInfo(ns, hdfs, '/d/f')!;
+    allowSnapshot(ns, hdfs, '/');
+    createSnapshot(ns, hdfs, '/', 's', NO_RPC_IDS);
+    deletePath(ns, hdfs, '/d', true, NO_RPC_IDS);
+    const complete = { path: '/d/f', clientName: 'writer', fileId, last: undefined };
+    expect(refusal(() => completeFile(filesOf(ns), hdfs, complete))).toMatch(/FileNotFoundException: File is deleted/);
+    expect(refusal(() => setPermission(ns, hdfs, `/.reserved/.inodes/${fileId}`, 0))).toMatch(/FileNotFoundException/);
+  });
+
   test('a lease keeps others off until its soft limit, and is taken away at the hard one', () => {
     const { ns, clock, log } = newNamespace();
     touch(ns, hdfs, '/f', { open: true, client: 'writer' });
