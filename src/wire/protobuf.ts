@@ -131,20 +131,17 @@ export class BinaryWriter {
     return this.uint32(((value << 1) ^ (value >> 31)) >>> 0);
   }
 
-  /** Java has no unsigned numbers: where Hadoop's messages say so, they carry a negative long all the same. */
+  /** Java has one kind of long: what came in a signed field goes out in an unsigned one, and the reverse. */
   uint64(value: bigint): this {
     const number = Number(value);
     if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return this.#varint(number);
-    if (number < 0) return this.int64(value);
-    if (BigInt.asUintN(64, value) !== value) throw new RangeError(`no unsigned 64-bit number: ${value}`);
-    return this.#longVarint(value);
+    const bits = BigInt.asUintN(64, value);
+    if (bits !== value && BigInt.asIntN(64, value) !== value) throw new RangeError(`no 64-bit number: ${value}`);
+    return this.#longVarint(bits);
   }
 
   int64(value: bigint): this {
-    const number = Number(value);
-    if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return this.#varint(number);
-    if (BigInt.asIntN(64, value) !== value) throw new RangeError(`no 64-bit number: ${value}`);
-    return this.#longVarint(BigInt.asUintN(64, value));
+    return this.uint64(value);
   }
 
   sint64(value: bigint): this {

@@ -280,7 +280,7 @@ class Connection implements StreamHandler {
       try {
         run();
       } catch (error) {
-        this.#handlerThrew(call, incoming, error);
+        this.handlerThrew(call, incoming, error);
       }
     };
     const { alignment } = this;
@@ -295,7 +295,7 @@ class Connection implements StreamHandler {
   /**
    * A LabError with `data.className` is an answer; anything else is a fault of ours that must not take the server down.
    */
-  #handlerThrew(call: ServedCall, incoming: IncomingCall, error: unknown): void {
+  handlerThrew(call: ServedCall, incoming: IncomingCall, error: unknown): void {
     const className = error instanceof LabError ? error.data['className'] : undefined;
     const message = messageOf(error);
     if (typeof className !== 'string') {
@@ -372,8 +372,14 @@ class ServedCall implements RpcCall<unknown> {
 
   reply(response: unknown): void {
     const { response: type } = this.#method;
-    // What cannot be encoded is no answer: the call may still fail.
-    const bytes = encodeSuccess(this.#incoming, type, response, this.#connection.alignment?.stateId);
+    let bytes: Buffer;
+    try {
+      bytes = encodeSuccess(this.#incoming, type, response, this.#connection.alignment?.stateId);
+    } catch (error) {
+      // Many answer long after their handler has returned, where nobody would catch this.
+      this.#connection.handlerThrew(this, this.#incoming, error);
+      return;
+    }
     this.#answerOnce();
     this.#answer(bytes, this.#incoming.method);
   }

@@ -173,7 +173,9 @@ test('a handler that throws answers; the server lives on', async () => {
 });
 
 test('an answer that cannot be encoded is a failure, not a silence', async () => {
-  const server = await serve({ getServiceStatus: (_request, call) => call.reply({ state: 0.5 as 0 }) });
+  const server = await serve({
+    getServiceStatus: (_request, call) => queueMicrotask(() => call.reply({ state: 0.5 as 0 })),
+  });
   await expect(connectAs('alice').call(ha, 'getServiceStatus', server.endpoint, {})).rejects.toMatchObject({
     data: { className: JavaException.IO },
   });
