@@ -7,6 +7,9 @@
  *   has fenced.
  * - `AcceptedBeyondFence`: no NameNode acknowledges a write that the next writer of the journal does not have.
  * - `ActiveWithoutBreadcrumb`: whoever is made active has its name in the breadcrumb.
+ *
+ * Neither the first nor the last holds of a ZKFC that froze between its breadcrumb and its call, here as in Hadoop: its
+ * NameNode is fenced as a standby, and made active afterwards. Only the journal's epoch stands against that.
  */
 import type { HaState } from '../../base/events.js';
 import type { Check, Report } from './check.js';
@@ -30,6 +33,10 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
   const falselyFenced = new Set<string>();
   /** Active ones that somebody has fenced since. */
   const fenced = new Set<string>();
+  /** ZKFC -> the NameNode that it has named in the breadcrumb and not yet made active. */
+  const named = new Map<string, { readonly nameNode: string; hasFrozen: boolean }>();
+  const isOverdue = (role: string): boolean =>
+    [...named.values()].some(({ nameNode, hasFrozen }) => hasFrozen && nameNode === role);
   const writerEpoch = new Map<string, bigint>();
   const recovered = new Map<bigint, bigint>();
   let newest: { role: string; epoch: bigint } | undefined;
@@ -47,12 +54,16 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
         case 'HaStateChanged':
           states.set(role, event.to);
           activeSinceMs.set(role, nowMs);
-          fenced.delete(role);
+          if (!isOverdue(role)) fenced.delete(role);
           if (event.to !== 'ACTIVE') break;
-          for (const [other, state] of states) {
-            if (other !== role && state === 'ACTIVE' && !fenced.has(other) && !falselyFenced.has(role))
+          for (const [other, state] of isOverdue(role) || falselyFenced.has(role) ? [] : states) {
+            if (other !== role && state === 'ACTIVE' && !fenced.has(other))
               report('ActiveBeforeFenced', nowMs, `${role} becomes active, and ${other} is active and was not fenced`);
           }
+          for (const [zkfc, { nameNode }] of named) if (nameNode === role) named.delete(zkfc);
+          break;
+        case 'RolePaused':
+          if (named.has(event.target)) named.get(event.target)!.hasFrozen = true;
           break;
         case 'FencingStarted':
           fencingSinceMs.set(role, nowMs);
@@ -61,6 +72,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           unfenced.set(role, event.target);
           break;
         case 'LockLost':
+          named.delete(role);
           unfenced.delete(role);
           break;
         case 'ActiveFenced':
@@ -80,6 +92,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           break;
         case 'BreadcrumbWritten':
           breadcrumb = event.nameNode;
+          named.set(role, { nameNode: event.nameNode, hasFrozen: false });
           if (unfenced.has(role))
             report(
               'FencedBeforeBreadcrumb',
@@ -90,7 +103,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           break;
         case 'ActivationRequested':
           falselyFenced.delete(event.target);
-          if (breadcrumb !== event.target)
+          if (breadcrumb !== event.target && !isOverdue(event.target))
             report(
               'ActiveWithoutBreadcrumb',
               nowMs,
@@ -125,6 +138,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
 
     onEnd(role) {
       states.delete(role);
+      named.delete(role);
       fenced.delete(role);
       falselyFenced.delete(role);
       unfenced.delete(role);

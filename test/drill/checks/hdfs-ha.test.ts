@@ -228,6 +228,16 @@ describe('HA', () => {
     expect(judge(true, [named, asked, lied, active('nn1'), active('nn2')])).toEqual(['ActiveBeforeFenced']);
     expect(judge(false, [named, lied, active('nn1'), asked, active('nn2')])).toEqual(['ActiveBeforeFenced']);
   });
+  test('a ZKFC that froze between its breadcrumb and its call may be late, once', () => {
+    const named = (n: number): Seen => [`zkfc${n}`, { type: 'BreadcrumbWritten', nameNode: `nn${n}` }];
+    const frozen: Seen = ['lab', { type: 'RolePaused', target: 'zkfc1' }];
+    const late: Seen[] = [['zkfc1', { type: 'ActivationRequested', target: 'nn1' }], active('nn1')];
+    const takeover = [fenced('nn1'), named(2), active('nn2')];
+    const both = ['ActiveWithoutBreadcrumb', 'ActiveBeforeFenced'];
+    expect(judged([named(1), frozen, ...takeover, ...late])).toEqual([]);
+    expect(judged([named(1), ...takeover, ...late])).toEqual(both);
+    expect(judged([named(1), frozen, ...takeover, ...late, standby('nn1'), ...late])).toEqual(both);
+  });
   test('fencing failed: not a word to the breadcrumb before the lock was lost', () => {
     const failed: Seen = ['zkfc2', { type: 'FencingFailed', target: 'nn1', reason: 'no power switch' }];
     const lost: Seen = ['zkfc2', { type: 'LockLost', session: 1n, reason: 'session closed' }];
