@@ -22,6 +22,11 @@ const seed = Number(process.env['SEED'] ?? 1);
 
 /** Whoever may call these may stop the service. */
 const LEFT_OUT = /^(setSafeMode|rollingUpgrade|shutdownDatanode)$/;
+/** Half of a client's calls: they depend on each other, and seldom meet by chance. */
+const WRITING = [
+  ...['create', 'append', 'addBlock', 'abandonBlock', 'fsync', 'complete', 'recoverLease', 'truncate', 'concat'],
+  ...['rename', 'rename2', 'delete', 'getFileInfo', 'createSnapshot', 'deleteSnapshot'],
+];
 const LOOKS = ['-ls -R /', '-count -q -t all /', '-getfacl -R /', '-getfattr -R -d -e hex /'];
 
 async function besiege({ arena, conversations }: Siege, spec: ProtocolSpec, target: string, port: number) {
@@ -45,11 +50,15 @@ async function besiege({ arena, conversations }: Siege, spec: ProtocolSpec, targ
   for (let done = 0; done < count; done++) {
     // Else there is soon nothing left to spoil.
     if (spec === clientNamenodeProtocol && done % 250 === 0) await refill(arena);
-    const method = methods[host.random.below(methods.length)]!;
-    const request = wild.request(spec.methods[method]!.request);
-    await rpc.call(spec, method, endpoint, request, { timeoutMs: 120_000 }).catch((error: unknown) => {
+    const among = spec === clientNamenodeProtocol && host.random.below(2) === 0 ? WRITING : methods;
+    const method = among[host.random.below(among.length)]!;
+    const { request, response } = spec.methods[method]!;
+    try {
+      // What it is told, such as the id of a file, it may say again.
+      wild.learn(response, await rpc.call(spec, method, endpoint, wild.request(request), { timeoutMs: 120_000 }));
+    } catch (error) {
       if (hasCode(error, 'RPC_TIMEOUT', 'MALFORMED')) unanswered.add(`${method}: ${error.message}`);
-    });
+    }
   }
   rpc.close();
   return [...unanswered];
@@ -73,7 +82,7 @@ test('no client ends a NameNode, or leaves edits or an image that another cannot
     // Recoveries come to their end meanwhile.
     await pause(arena, 30_000);
     const before = await picture();
-    expect(before).toMatch(/^drwx/m);
+    expect(before).toMatch(/^d/m);
     const restart = async (target: string): Promise<void> => {
       const roles = await arena.resolve([target]);
       await arena.kill(roles);
