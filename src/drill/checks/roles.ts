@@ -8,9 +8,9 @@ import type { Check, Report } from './check.js';
 export const DISK_GIVES_UP =
   /no space left on the disk|read-only file system|input\/output error|Too many failed volumes/;
 
-/** What JavaScript says of a mistake in a program. */
+/** What JavaScript says of a mistake in a program, and the edit log of a change that was made and cannot be written. */
 const MISTAKE =
-  /(Type|Range|Reference)Error: |too long for an edit|Cannot (read|set) properties of|is not (a function|iterable)|mix BigInt/;
+  /(Type|Range|Reference)Error: |Cannot (read|set) propert|is not (a function|iterable)|mix BigInt|an edit-log op/;
 
 /** `mayExit`: reasons with which a role may give up. */
 export function rolesLive(mayExit: (role: string, reason: string) => boolean, report: Report): Check {

@@ -11,8 +11,10 @@ import { locatedBlocks } from '../blocks/located.js';
 import type { NameNodeCore } from '../core.js';
 import { refusedInState } from '../ha/operation-category.js';
 import { isTouchDue, touchAccessTime } from '../namespace/attributes.js';
+import { HadoopError } from '../namespace/errors.js';
 import { pathOf } from '../namespace/inode.js';
 import { fileToRead } from '../namespace/status.js';
+import { signed } from './convert.js';
 import type { Gate } from './gate.js';
 
 export function blockReadCalls(core: NameNodeCore, gate: Gate): Handlers<typeof clientNamenodeProtocol> {
@@ -21,13 +23,17 @@ export function blockReadCalls(core: NameNodeCore, gate: Gate): Handlers<typeof 
   const report = (type: ReportType): DataNode[] => listedNodes(blocks).filter((node) => isOfType(core, node, type));
   return {
     getBlockLocations: gate.operation('READ', (request, call, caller) => {
+      const range = { offset: Number(signed(request.offset)), length: Number(signed(request.length)) };
+      if (range.offset < 0 || range.length < 0) {
+        const what = range.offset < 0 ? 'offset' : 'length';
+        throw new HadoopError('IllegalArgumentException', `Negative ${what} is not supported. File: ${request.src}`);
+      }
       const file = fileToRead(ns, caller, request.src);
       if (!core.safeMode.isOn && isTouchDue(ns, file)) {
         if (core.ha.state === 'ACTIVE') touchAccessTime(ns, pathOf(file), file);
         // Only the active can note it, and its answer is as good.
         else if (core.ha.state === 'OBSERVER') throw refusedInState('OBSERVER', 'WRITE', false)!;
       }
-      const range = { offset: Number(request.offset), length: Number(request.length) };
       const locations = locatedBlocks(blocks, file, call.remoteAddress, range);
       // DataNodes have yet to tell who has them: nothing is lost, and the client may come again.
       if (locations.blocks.some(({ locs }) => locs.length === 0))

@@ -371,17 +371,16 @@ class ServedCall implements RpcCall<unknown> {
   }
 
   reply(response: unknown): void {
-    const { response: type } = this.#method;
     let bytes: Buffer;
     try {
-      bytes = encodeSuccess(this.#incoming, type, response, this.#connection.alignment?.stateId);
+      bytes = encodeSuccess(this.#incoming, this.#method.response, response, this.#connection.alignment?.stateId);
     } catch (error) {
       // Many answer long after their handler has returned, where nobody would catch this.
       this.#connection.handlerThrew(this, this.#incoming, error);
       return;
     }
     this.#answerOnce();
-    this.#answer(bytes, this.#incoming.method);
+    this.#connection.answer(bytes, this.#incoming.method, this.#startedMs);
   }
 
   fail(className: string, message: string): void {
@@ -389,11 +388,7 @@ class ServedCall implements RpcCall<unknown> {
     const failure = { fatal: false, code: RpcErrorCode.ERROR_APPLICATION, className, message };
     const bytes = encodeFailure(this.#incoming, { ...failure, stateId: this.#connection.alignment?.stateId });
     // Counted by what it failed with, as in Hadoop: so many StandbyExceptions.
-    this.#answer(bytes, className.replace(/^.*[.$]/, ''));
-  }
-
-  #answer(bytes: Buffer, countedAs: string): void {
-    this.#connection.answer(bytes, countedAs, this.#startedMs);
+    this.#connection.answer(bytes, className.replace(/^.*[.$]/, ''), this.#startedMs);
   }
 
   #answerOnce(): void {
