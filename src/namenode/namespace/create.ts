@@ -101,8 +101,7 @@ export function create(ns: Namespace, caller: Caller, request: CreateRequest): A
       );
     }
     removeSubtree(ns, existing, ns.clock.wallMs());
-  }
-  checkObjectLimit(ns);
+  } else checkObjectLimit(ns);
   const parent = createAncestors(ns, resolved, caller.user, undefined);
   const name = resolved.components[resolved.components.length - 1]!;
   const id = ns.allocateInodeId();

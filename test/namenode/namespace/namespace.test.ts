@@ -209,6 +209,14 @@ describe('create and complete', () => {
     expect(refusal(() => touch(ns, hdfs, '/f'))).toBe(full);
   });
 
+  test('beyond that limit a file is still replaced, and not lost without an edit', () => {
+    const { ns, log } = newNamespace({ maxObjects: 3 });
+    touch(ns, hdfs, '/f');
+    mkdirs(ns, hdfs, '/a/b/c', 0o755, true);
+    touch(ns, hdfs, '/f', { overwrite: true, open: true });
+    expect(log.at(-1)).toMatchObject({ type: 'OP_ADD', path: '/f' });
+  });
+
   test('limits of block size and replication', () => {
     const { ns } = newNamespace();
     const request = {
