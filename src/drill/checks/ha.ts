@@ -56,8 +56,9 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           activeSinceMs.set(role, nowMs);
           if (!isOverdue(role)) fenced.delete(role);
           if (event.to !== 'ACTIVE') break;
-          for (const [other, state] of isOverdue(role) || falselyFenced.has(role) ? [] : states) {
-            if (other !== role && state === 'ACTIVE' && !fenced.has(other))
+          for (const [other, state] of states) {
+            if (other === role || state !== 'ACTIVE' || fenced.has(other)) continue;
+            if (!falselyFenced.has(role) && !isOverdue(role))
               report('ActiveBeforeFenced', nowMs, `${role} becomes active, and ${other} is active and was not fenced`);
           }
           for (const [zkfc, { nameNode }] of named) if (nameNode === role) named.delete(zkfc);

@@ -16,7 +16,7 @@ import {
 } from '../../wire/hadoop/gen/fsimage.js';
 import type { INodeSection_INodeDirectory } from '../../wire/hadoop/gen/fsimage.js';
 import { NO_SNAPSHOT, heldUpTo } from '../namespace/history.js';
-import { ROOT_INODE_ID, isBelowRoot } from '../namespace/inode.js';
+import { ROOT_INODE_ID, isWithin } from '../namespace/inode.js';
 import type { Inode, InodeDirectory } from '../namespace/inode.js';
 import type { Namespace } from '../namespace/namespace.js';
 import { applyLimits } from '../namespace/quota.js';
@@ -157,7 +157,7 @@ function adopt(ns: Namespace, { file }: INodeSection_INode, inode: Inode): void 
 function giveUpLeases(ns: Namespace): void {
   for (const inodeId of [...ns.leases.files()]) {
     const file = ns.inode(inodeId);
-    if (file === undefined || !isBelowRoot(file)) ns.leases.remove(inodeId);
+    if (file === undefined || !isWithin(file, ns.root)) ns.leases.remove(inodeId);
   }
 }
 

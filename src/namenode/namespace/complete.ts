@@ -3,7 +3,7 @@
  * FSNamesystem.{checkLease, finalizeINodeFileUnderConstruction}.
  */
 import { HadoopError } from './errors.js';
-import { isBelowRoot, pathOf } from './inode.js';
+import { isWithin, pathOf } from './inode.js';
 import type { Inode, InodeFile } from './inode.js';
 import type { Namespace } from './namespace.js';
 import { lastInode } from './path.js';
@@ -40,7 +40,7 @@ export function checkLease(
   if (inode.kind !== 'file') throw new HadoopError('LeaseExpiredException', `INode is not a regular file: ${lease()}`);
   if (inode.underConstruction === undefined)
     throw new HadoopError('LeaseExpiredException', `File is not open for writing: ${lease()}`);
-  if (!isBelowRoot(inode)) throw new HadoopError('FileNotFoundException', `File is deleted: ${lease()}`);
+  if (!isWithin(inode, ns.root)) throw new HadoopError('FileNotFoundException', `File is deleted: ${lease()}`);
   if (inode.underConstruction.clientName !== holder) {
     throw new HadoopError(
       'LeaseExpiredException',

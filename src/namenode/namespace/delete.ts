@@ -2,7 +2,7 @@
 import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import { HadoopError, invalidPath } from './errors.js';
 import { checkGuarded } from './guarded.js';
-import { compareNames, pathOf, touch } from './inode.js';
+import { isWithin, compareNames, pathOf, touch } from './inode.js';
 import type { Inode } from './inode.js';
 import type { Applied, Namespace } from './namespace.js';
 import { isExactReserved, lastInode } from './path.js';
@@ -59,10 +59,4 @@ export function checkSnapshots(ns: Namespace, top: Inode): void {
     'SnapshotException',
     `The directory ${path} cannot be deleted since ${path} is snapshottable and already has snapshots`,
   );
-}
-
-export function isWithin(inode: Inode, top: Inode): boolean {
-  let at: Inode | undefined = inode;
-  while (at !== undefined && at !== top) at = at.parent;
-  return at === top;
 }

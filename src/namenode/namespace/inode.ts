@@ -179,14 +179,14 @@ export function touch(directory: InodeDirectory, timestamp: number): void {
   if (timestamp > directory.mtime) directory.mtime = timestamp;
 }
 
-/** Else it was deleted, and only snapshots have it. Mirrors FSNamesystem.isFileDeleted. */
-export function isBelowRoot(inode: Inode): boolean {
-  let top = inode;
-  while (top.parent !== undefined) top = top.parent;
-  return top.id === ROOT_INODE_ID;
+/** What is not within the root was deleted, and only snapshots have it (FSNamesystem.isFileDeleted). */
+export function isWithin(inode: Inode, top: Inode): boolean {
+  let at: Inode | undefined = inode;
+  while (at !== undefined && at !== top) at = at.parent;
+  return at === top;
 }
 
-/** The absolute path of an inode that `isBelowRoot`. */
+/** The absolute path of an inode that is within the root. */
 export function pathOf(inode: Inode): string {
   if (inode.parent === undefined) return inode.id === ROOT_INODE_ID ? '/' : inode.name;
   let path = '';

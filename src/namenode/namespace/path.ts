@@ -3,7 +3,7 @@
  * FSDirectory.resolvePath and INodesInPath, `/.reserved/.inodes/ID` included.
  */
 import { HadoopError } from './errors.js';
-import { ROOT_INODE_ID, isBelowRoot, pathOf } from './inode.js';
+import { ROOT_INODE_ID, isWithin, pathOf } from './inode.js';
 import type { Inode, InodeDirectory, InodeFile } from './inode.js';
 import { dotSnapshot } from './snapshot-view.js';
 
@@ -94,7 +94,11 @@ export function splitPath(path: string): string[] {
 }
 
 /** Replaces `/.reserved/.inodes/ID` and `/.reserved/raw` in front. */
-function expandReserved(components: string[], inodeById: (id: number) => Inode | undefined): string[] {
+function expandReserved(
+  root: InodeDirectory,
+  components: string[],
+  inodeById: (id: number) => Inode | undefined,
+): string[] {
   if (components[0] !== '.reserved' || components.length < 2) return components;
   if (components[1] === 'raw') return components.slice(2);
   if (components[1] !== '.inodes' || components.length < 3) return components;
@@ -103,7 +107,7 @@ function expandReserved(components: string[], inodeById: (id: number) => Inode |
   const id = Number(components[2]);
   if (id === ROOT_INODE_ID && components.length === 3) return [];
   const inode = inodeById(id);
-  if (inode === undefined || !isBelowRoot(inode))
+  if (inode === undefined || !isWithin(inode, root))
     throw new HadoopError('FileNotFoundException', `File for given inode path does not exist: ${path}`);
   if (components[3] === '..') return inode.parent === undefined ? [] : splitPath(pathOf(inode.parent));
   return [...splitPath(pathOf(inode)), ...components.slice(3)];
@@ -119,7 +123,7 @@ export function resolve(
   inodeById: (id: number) => Inode | undefined,
 ): ResolvedPath {
   const written = splitPath(path);
-  const components = expandReserved(written, inodeById);
+  const components = expandReserved(root, written, inodeById);
   const inodes: (Inode | undefined)[] = [root];
   let at: Inode | undefined = root;
   let inSnapshot = false;

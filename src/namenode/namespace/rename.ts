@@ -5,9 +5,9 @@
 import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import { encryptionZoneOf } from './encryption.js';
 import { HadoopError } from './errors.js';
-import { checkSnapshots, isWithin } from './delete.js';
+import { checkSnapshots } from './delete.js';
 import { checkGuarded } from './guarded.js';
-import { pathOf, touch } from './inode.js';
+import { isWithin, pathOf, touch } from './inode.js';
 import type { Inode, InodeDirectory } from './inode.js';
 import { verifyComponentLength, verifyDirectoryItems, verifyName } from './name-limits.js';
 import type { Applied, Namespace } from './namespace.js';

@@ -3,11 +3,10 @@
  * getSnapshotDiffReportListing. Both walk the older tree and look up the same inodes in the newer one. Mirrors
  * DirectorySnapshottableFeature.computeDiff, SnapshotDiffInfo and SnapshotDiffListingInfo.
  */
-import { isWithin } from './delete.js';
 import { HadoopError } from './errors.js';
 import { attributesAt, attributesOf, contentAt, entriesAt, sinceOf } from './history.js';
 import type { Attributes } from './history.js';
-import { compareNames, pathOf } from './inode.js';
+import { isWithin, compareNames, pathOf } from './inode.js';
 import type { Inode, InodeDirectory } from './inode.js';
 import type { Namespace } from './namespace.js';
 import { lastInode } from './path.js';

@@ -5,11 +5,10 @@
  */
 import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import { ownedInode } from './attributes.js';
-import { isWithin } from './delete.js';
 import { HadoopError, invalidPath } from './errors.js';
 import { NO_SNAPSHOT, historyOf, keepVersion } from './history.js';
 import type { Snapshot } from './history.js';
-import { compareNames, pathOf, touch } from './inode.js';
+import { isWithin, compareNames, pathOf, touch } from './inode.js';
 import type { Inode, InodeDirectory } from './inode.js';
 import { verifyComponentLength, verifyName } from './name-limits.js';
 import { outsideSnapshots } from './namespace.js';

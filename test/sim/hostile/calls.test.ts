@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { hasCode } from '../../../src/base/errors.js';
+import { pause } from '../../../src/drill/predict/found.js';
 import { RequestHeaderProto } from '../../../src/wire/hadoop/gen/protobuf-rpc-engine.js';
 import { clientDatanodeProtocol } from '../../../src/wire/hadoop/protocols/client-datanode.js';
 import { clientNamenodeProtocol } from '../../../src/wire/hadoop/protocols/client-namenode.js';
@@ -14,7 +15,7 @@ import { qjournalProtocol } from '../../../src/wire/hadoop/protocols/qjournal.js
 import { createRpcClient } from '../../../src/wire/hadoop/rpc/client.js';
 import { PacketReader } from '../../../src/wire/hadoop/rpc/frame.js';
 import type { ProtocolSpec } from '../../../src/wire/hadoop/rpc/spec.js';
-import { during, mistakesIn, openSiege, pause, refill, type Siege } from './siege.js';
+import { during, mistakesIn, openSiege, refill, type Siege } from './siege.js';
 import { WildCalls } from './wild-calls.js';
 
 const count = Number(process.env['CALLS'] ?? 750);
@@ -80,14 +81,14 @@ test('no client ends a NameNode, or leaves edits or an image that another cannot
       return all;
     };
     // Recoveries come to their end meanwhile.
-    await pause(arena, 30_000);
+    await pause(arena.clock, 30_000);
     const before = await picture();
     expect(before).toMatch(/^d/m);
     const restart = async (target: string): Promise<void> => {
       const roles = await arena.resolve([target]);
       await arena.kill(roles);
       await arena.start(roles);
-      await pause(arena, 10_000);
+      await pause(arena.clock, 10_000);
       expect(await picture(), `SEED=${seed}`).toEqual(before);
     };
     await restart('active');
@@ -111,7 +112,7 @@ test.each([
     const siege = await openSiege(seed, true);
     await during(siege, count, async () => {
       const unanswered = await besiege(siege, spec, target, port);
-      await pause(siege.arena, 20_000);
+      await pause(siege.arena.clock, 20_000);
       expect([...unanswered, ...mistakesIn(siege)], `SEED=${seed}`).toEqual([]);
     });
   },

@@ -4,13 +4,14 @@
  */
 import { expect, test } from 'vitest';
 import type { Random } from '../../../src/base/prng.js';
+import { pause } from '../../../src/drill/predict/found.js';
 import type { Endpoint, Host } from '../../../src/host/host.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { CREATOR_ALL_ACL } from '../../../src/wire/zookeeper/data/acl.js';
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
 import { RandomSteps } from '../../apache/zookeeper-differential/steps.js';
 import { packet } from '../../zookeeper/server/test-client.js';
-import { during, mistakesIn, openSiege, pause, type Conversation, type Siege } from './siege.js';
+import { during, mistakesIn, openSiege, type Conversation, type Siege } from './siege.js';
 
 const count = Number(process.env['FRAMES'] ?? 300);
 const seed = Number(process.env['SEED'] ?? 1);
@@ -47,7 +48,7 @@ async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation)
     const sound = random.below(Math.min(frames.length, 8));
     for (const [index, frame] of frames.entries()) {
       stream.write(index < sound ? frame : changed(frame, random));
-      await pause(host, 1);
+      await pause(host.clock, 1);
       if (index >= sound) sent++;
       if (isOver) break;
     }
@@ -145,7 +146,7 @@ test.each([
       const [role] = await arena.resolve([target]);
       const host = arena.client('stranger');
       await besiege(host, { host: role!.address, port }, conversationsAt(siege, port, host.random, false));
-      await pause(arena, 5000);
+      await pause(arena.clock, 5000);
       expect(mistakesIn(siege), `SEED=${seed}`).toEqual([]);
     });
   },

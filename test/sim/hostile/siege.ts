@@ -12,6 +12,7 @@ import { rolesLive } from '../../../src/drill/checks/roles.js';
 import { listenerOf } from '../../../src/drill/checks/watch.js';
 import { writeClusterFiles } from '../../../src/drill/cluster-files.js';
 import { readDrill } from '../../../src/drill/file/drill.js';
+import { pause } from '../../../src/drill/predict/found.js';
 import { SimStream } from '../../../src/host/sim/stream.js';
 
 /** What a client has written on one connection, piece by piece. */
@@ -79,7 +80,7 @@ async function use(arena: SimArena): Promise<void> {
     expect(done.exitCode, `${line}: ${done.stderr}`).toBe(0);
   }
   // The truncation is carried out meanwhile.
-  await pause(arena, 3000);
+  await pause(arena.clock, 3000);
   // Recoveries, elections and synchronizations have words of their own.
   const victims = await arena.resolve(['active', 'zk-leader']);
   await arena.kill(victims);
@@ -99,10 +100,6 @@ export async function refill(arena: SimArena): Promise<void> {
     await arena.command(['hdfs', 'dfsadmin', quota, '/d', '/d/e', '/d/f', '/d/g', '/e']);
   for (const line of ['-mkdir -p /d/e /e', '-put -f - /d/f', '-put -f - /d/g', '-touchz /d/e/f /e/f'])
     await arena.command(['hdfs', 'dfs', ...line.split(' ')], { stdin: 'some bytes\n'.repeat(200) });
-}
-
-export function pause({ clock }: Pick<SimArena, 'clock'>, ms: number): Promise<void> {
-  return new Promise((resolve) => void clock.after(ms, resolve));
 }
 
 export const mistakesIn = ({ violations }: Siege): string[] =>
