@@ -14,6 +14,7 @@ import { createLiveHost } from '../../src/host/live/index.js';
 import type { RunningRole } from '../../src/host/role.js';
 import { temporaryDirectory } from '../host/live/temporary.js';
 import { nextNetwork, ownPort } from '../network.js';
+import { WHATEVER_THE_LOAD } from '../placement.js';
 import { eventually, java, javac, startJava, stopAll } from './apache.js';
 
 const directory = temporaryDirectory();
@@ -36,6 +37,7 @@ const properties = (n: number): Record<string, string> => ({
   'dfs.namenode.redundancy.interval.seconds': '1s',
   'dfs.namenode.safemode.extension': '0',
   'dfs.replication': '3',
+  ...WHATEVER_THE_LOAD,
   'dfs.client.socket-timeout': '20000',
   'dfs.datanode.data.dir': dataOf(n),
   'dfs.datanode.address': addressOf(n, 9866),

@@ -11,6 +11,7 @@ import { loadConfiguration } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { dataCases, dataSession, dataTranscript, makeDisk, WEB_LINES, webLines } from '../cli/fs-shell-data.js';
 import { nextNetwork } from '../network.js';
+import { WHATEVER_THE_LOAD } from '../placement.js';
 import { eventually, javac, startJava, stopAll, tools } from './apache.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'halab-fs-data-'));
@@ -27,6 +28,7 @@ beforeAll(async () => {
     'dfs.namenode.resource.du.reserved': '0',
     'fs.trash.interval': '60',
     'dfs.namenode.redundancy.interval.seconds': '1s',
+    ...WHATEVER_THE_LOAD,
   };
   for (const made of [conf, theirs.disk, ours.disk]) mkdirSync(made);
   const xml = Object.entries(properties)

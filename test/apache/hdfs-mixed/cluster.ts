@@ -29,6 +29,7 @@ import { eventually, java, startJava, ToolJvm } from '../apache.js';
 import type { JavaResult } from '../apache.js';
 import type { Breaking } from '../../host/live/breaking.js';
 import { nextNetwork } from '../../network.js';
+import { WHATEVER_THE_LOAD } from '../../placement.js';
 
 export type Make = 'apache' | 'ours';
 export type RoleId = 'zk1' | 'jn1' | 'jn2' | 'jn3' | 'nn1' | 'nn2' | 'zkfc1' | 'zkfc2';
@@ -101,6 +102,7 @@ export class MixedHdfs {
     writeFileSync(
       join(this.conf(index), 'hdfs-site.xml'),
       xml({
+        ...WHATEVER_THE_LOAD,
         'dfs.nameservices': NAMESERVICE,
         [`dfs.ha.namenodes.${NAMESERVICE}`]: 'nn1,nn2',
         'dfs.ha.namenode.id': `nn${Math.min(index, 2)}`,

@@ -9,6 +9,7 @@ import { callsOver } from '../../../src/namenode/client/call.js';
 import { clientOptionsFrom } from '../../../src/namenode/client/config.js';
 import { dfsClientFor, type DfsClient } from '../../../src/namenode/client/dfs-client.js';
 import { FailoverProxyShell } from '../../../src/namenode/client/failover-proxy-shell.js';
+import { WHATEVER_THE_LOAD } from '../../placement.js';
 import { startCluster, until, type Cluster } from '../cluster-fixture.js';
 
 export interface DataCluster {
@@ -31,6 +32,7 @@ export async function startDataCluster(
     'dfs.namenode.fs-limits.min-block-size': '512',
     'dfs.heartbeat.interval': '1',
     'dfs.client.failover.sleep.base.millis': '50',
+    ...WHATEVER_THE_LOAD,
     ...overrides,
   });
   const [first] = cluster.nn;
