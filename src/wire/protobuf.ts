@@ -233,6 +233,12 @@ export class BinaryReader {
     return this.uint32() | 0;
   }
 
+  /** `known`: a bit for each of its numbers. Another number counts as a field that is absent, as in Java. */
+  enumeration(known: number): number | undefined {
+    const value = this.uint32();
+    return value < 32 && (known >>> value) & 1 ? value : undefined;
+  }
+
   sint32(): number {
     const value = this.uint32();
     return (value >>> 1) ^ -(value & 1);

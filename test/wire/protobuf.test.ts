@@ -2,6 +2,8 @@
 import { BinaryReader as TheirReader, BinaryWriter as TheirWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { AclEntryProto } from '../../src/wire/hadoop/gen/acl.js';
+import { DatanodeStorageProto, StorageTypesProto } from '../../src/wire/hadoop/gen/hdfs.js';
 import { BinaryReader, BinaryWriter } from '../../src/wire/protobuf.js';
 
 const NUMBERS = ['uint32', 'int32', 'sint32', 'fixed32', 'sfixed32'] as const;
@@ -108,3 +110,19 @@ test('messages written at once do not stand in each other', () => {
   ]);
   expect(third.length).toBe(40_003);
 });
+
+test.each([0, 6, 33, -1])('%d, which is no storage type, counts as absent', (number) => {
+  const odd = number as 1;
+  const storage = DatanodeStorageProto.encode({ storageUuid: 'a', storageType: odd }).finish();
+  expect(DatanodeStorageProto.decode(storage).storageType).toBeUndefined();
+  const types = StorageTypesProto.encode({ storageTypes: [1, odd, 5] }).finish();
+  expect(StorageTypesProto.decode(types).storageTypes).toEqual([1, 5]);
+});
+
+test.each([{ scope: 2 }, { type: 4 }, { permissions: -1 }, { permissions: 8 }])(
+  'an ACL entry with %j lacks a field that is required',
+  (odd) => {
+    const bytes = AclEntryProto.encode({ scope: 0, type: 0, permissions: 7, ...odd } as AclEntryProto).finish();
+    expect(() => AclEntryProto.decode(bytes)).toThrow('lacks a required field');
+  },
+);

@@ -29,11 +29,6 @@ function entry(scope: AclEntryProto['scope'], type: AclEntryProto['type'], permi
   return { scope, type, permissions: (permissions & 7) as Permissions };
 }
 
-/** Our decoder lets any number pass for one of an enumeration. */
-function isKnown({ scope, type, permissions }: AclEntryProto): boolean {
-  return (scope & 1) === scope && (type & 3) === type && (permissions & 7) === permissions;
-}
-
 /** By scope, type and name; unnamed entries first. */
 function compare(a: AclEntryProto, b: AclEntryProto): number {
   if (a.scope !== b.scope) return a.scope - b.scope;
@@ -230,7 +225,6 @@ function change(
   const { inode, resolved } = ownedInode(ns, caller, path);
   try {
     checkCount(spec);
-    if (!spec.every(isKnown)) throw invalid('an entry has a scope, a type or permissions that there are not.');
     const entries = make(logicalAcl(inode), spec);
     applyAcl(ns, inode, entries);
     ns.log({ type: 'OP_SET_ACL', src: resolved.path, entries });

@@ -4,7 +4,6 @@ import type { HdfsFileStatusProto, LocatedBlocksProto, StorageTypeProto } from '
 import { NO_RPC_IDS } from '../../wire/edits/ops/writable.js';
 import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import type { RpcCall } from '../../wire/hadoop/rpc/spec.js';
-import { HadoopError } from '../namespace/errors.js';
 import type { InodeFile } from '../namespace/inode.js';
 import type { FileStatus } from '../namespace/file-status.js';
 import type { StorageType } from '../namespace/storage-policies.js';
@@ -24,9 +23,7 @@ export function storageTypeMessage(type: number): StorageTypeProto {
 }
 
 export function storageTypeOf(message: StorageTypeProto): StorageType {
-  const type = STORAGE_TYPE_MESSAGES.indexOf(message);
-  if (type < 0) throw new HadoopError('IllegalArgumentException', `no storage type has the number ${message}`);
-  return type as StorageType;
+  return STORAGE_TYPE_MESSAGES.indexOf(message) as StorageType;
 }
 
 /** Messages carry nothing negative in an int64 that is declared unsigned. */

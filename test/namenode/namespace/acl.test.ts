@@ -47,16 +47,6 @@ function withDirectory(): Namespace {
   return ns;
 }
 
-test.each([{ scope: 2 }, { type: 4 }, { permissions: -1 }, { permissions: 8 }])(
-  'an entry with %j is refused',
-  (odd) => {
-    const ns = withDirectory();
-    const spec = [{ ...acl('other::r--')[0], ...odd } as AclEntryProto];
-    expect(() => modifyAclEntries(ns, hdfs, '/d', spec)).toThrow(/^Invalid ACL/);
-    expect(show(ns, '/d')).toBe('750');
-  },
-);
-
 test('entries are merged, and the mask follows them', () => {
   const ns = withDirectory();
   modifyAclEntries(ns, hdfs, '/d', acl('user:bob:rwx,group:staff:r--'));

@@ -174,7 +174,7 @@ export const AclEntryProto: MessageFns<AclEntryProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b1111) as any;
           continue;
         }
         case 2: {
@@ -182,7 +182,7 @@ export const AclEntryProto: MessageFns<AclEntryProto> = {
             break;
           }
 
-          message.scope = reader.int32() as any;
+          message.scope = reader.enumeration(0b11) as any;
           continue;
         }
         case 3: {
@@ -190,7 +190,7 @@ export const AclEntryProto: MessageFns<AclEntryProto> = {
             break;
           }
 
-          message.permissions = reader.int32() as any;
+          message.permissions = reader.enumeration(0b11111111) as any;
           continue;
         }
         case 4: {

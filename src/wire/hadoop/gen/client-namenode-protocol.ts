@@ -1160,7 +1160,8 @@ export const CreateRequestProto: MessageFns<CreateRequestProto> = {
         }
         case 8: {
           if (tag === 64) {
-            message.cryptoProtocolVersion.push(reader.int32() as any);
+            const value = reader.enumeration(0b110);
+            if (value !== undefined) message.cryptoProtocolVersion.push(value as any);
 
             continue;
           }
@@ -1168,7 +1169,8 @@ export const CreateRequestProto: MessageFns<CreateRequestProto> = {
           if (tag === 66) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.cryptoProtocolVersion.push(reader.int32() as any);
+              const value = reader.enumeration(0b110);
+              if (value !== undefined) message.cryptoProtocolVersion.push(value as any);
             }
 
             continue;
@@ -2096,7 +2098,8 @@ export const AddBlockRequestProto: MessageFns<AddBlockRequestProto> = {
         }
         case 7: {
           if (tag === 56) {
-            message.flags.push(reader.int32() as any);
+            const value = reader.enumeration(0b110);
+            if (value !== undefined) message.flags.push(value as any);
 
             continue;
           }
@@ -2104,7 +2107,8 @@ export const AddBlockRequestProto: MessageFns<AddBlockRequestProto> = {
           if (tag === 58) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.flags.push(reader.int32() as any);
+              const value = reader.enumeration(0b110);
+              if (value !== undefined) message.flags.push(value as any);
             }
 
             continue;
@@ -3869,7 +3873,7 @@ export const GetDatanodeReportRequestProto: MessageFns<GetDatanodeReportRequestP
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b1111110) as any;
           continue;
         }
       }
@@ -3946,7 +3950,7 @@ export const GetDatanodeStorageReportRequestProto: MessageFns<GetDatanodeStorage
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b1111110) as any;
           continue;
         }
       }
@@ -4220,7 +4224,7 @@ export const SetSafeModeRequestProto: MessageFns<SetSafeModeRequestProto> = {
             break;
           }
 
-          message.action = reader.int32() as any;
+          message.action = reader.enumeration(0b11110) as any;
           continue;
         }
         case 2: {
@@ -4709,7 +4713,7 @@ export const RollingUpgradeRequestProto: MessageFns<RollingUpgradeRequestProto> 
             break;
           }
 
-          message.action = reader.int32() as any;
+          message.action = reader.enumeration(0b1110) as any;
           continue;
         }
       }
@@ -5771,7 +5775,7 @@ export const SetQuotaRequestProto: MessageFns<SetQuotaRequestProto> = {
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
       }
@@ -6541,7 +6545,7 @@ export const CheckAccessRequestProto: MessageFns<CheckAccessRequestProto> = {
             break;
           }
 
-          message.mode = reader.int32() as any;
+          message.mode = reader.enumeration(0b11111111) as any;
           continue;
         }
       }
@@ -6764,7 +6768,8 @@ export const ListOpenFilesRequestProto: MessageFns<ListOpenFilesRequestProto> = 
         }
         case 2: {
           if (tag === 16) {
-            message.types.push(reader.int32() as any);
+            const value = reader.enumeration(0b110);
+            if (value !== undefined) message.types.push(value as any);
 
             continue;
           }
@@ -6772,7 +6777,8 @@ export const ListOpenFilesRequestProto: MessageFns<ListOpenFilesRequestProto> = 
           if (tag === 18) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.types.push(reader.int32() as any);
+              const value = reader.enumeration(0b110);
+              if (value !== undefined) message.types.push(value as any);
             }
 
             continue;
@@ -6917,7 +6923,8 @@ export const ListOpenFilesResponseProto: MessageFns<ListOpenFilesResponseProto> 
         }
         case 3: {
           if (tag === 24) {
-            message.types.push(reader.int32() as any);
+            const value = reader.enumeration(0b110);
+            if (value !== undefined) message.types.push(value as any);
 
             continue;
           }
@@ -6925,7 +6932,8 @@ export const ListOpenFilesResponseProto: MessageFns<ListOpenFilesResponseProto> 
           if (tag === 26) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.types.push(reader.int32() as any);
+              const value = reader.enumeration(0b110);
+              if (value !== undefined) message.types.push(value as any);
             }
 
             continue;
@@ -7048,7 +7056,7 @@ export const HAServiceStateResponseProto: MessageFns<HAServiceStateResponseProto
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b1111) as any;
           continue;
         }
       }

@@ -314,7 +314,7 @@ export const DataTransferEncryptorMessageProto: MessageFns<DataTransferEncryptor
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b111) as any;
           continue;
         }
         case 2: {
@@ -752,7 +752,7 @@ export const ChecksumProto: MessageFns<ChecksumProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b111) as any;
           continue;
         }
         case 2: {
@@ -890,7 +890,7 @@ export const OpWriteBlockProto: MessageFns<OpWriteBlockProto> = {
             break;
           }
 
-          message.stage = reader.int32() as any;
+          message.stage = reader.enumeration(0b111111111) as any;
           continue;
         }
         case 5: {
@@ -946,12 +946,13 @@ export const OpWriteBlockProto: MessageFns<OpWriteBlockProto> = {
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
         case 12: {
           if (tag === 96) {
-            message.targetStorageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.targetStorageTypes.push(value as any);
 
             continue;
           }
@@ -959,7 +960,8 @@ export const OpWriteBlockProto: MessageFns<OpWriteBlockProto> = {
           if (tag === 98) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.targetStorageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.targetStorageTypes.push(value as any);
             }
 
             continue;
@@ -1076,7 +1078,8 @@ export const OpTransferBlockProto: MessageFns<OpTransferBlockProto> = {
         }
         case 3: {
           if (tag === 24) {
-            message.targetStorageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.targetStorageTypes.push(value as any);
 
             continue;
           }
@@ -1084,7 +1087,8 @@ export const OpTransferBlockProto: MessageFns<OpTransferBlockProto> = {
           if (tag === 26) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.targetStorageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.targetStorageTypes.push(value as any);
             }
 
             continue;
@@ -1173,7 +1177,7 @@ export const OpReplaceBlockProto: MessageFns<OpReplaceBlockProto> = {
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
         case 5: {
@@ -1541,7 +1545,7 @@ export const ReleaseShortCircuitAccessResponseProto: MessageFns<ReleaseShortCirc
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b11111111111111) as any;
           continue;
         }
         case 2: {
@@ -1646,7 +1650,7 @@ export const ShortCircuitShmResponseProto: MessageFns<ShortCircuitShmResponsePro
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b11111111111111) as any;
           continue;
         }
         case 2: {
@@ -1810,7 +1814,8 @@ export const PipelineAckProto: MessageFns<PipelineAckProto> = {
         }
         case 2: {
           if (tag === 16) {
-            message.reply.push(reader.int32() as any);
+            const value = reader.enumeration(0b11111111111111);
+            if (value !== undefined) message.reply.push(value as any);
 
             continue;
           }
@@ -1818,7 +1823,8 @@ export const PipelineAckProto: MessageFns<PipelineAckProto> = {
           if (tag === 18) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.reply.push(reader.int32() as any);
+              const value = reader.enumeration(0b11111111111111);
+              if (value !== undefined) message.reply.push(value as any);
             }
 
             continue;
@@ -1962,7 +1968,7 @@ export const BlockOpResponseProto: MessageFns<BlockOpResponseProto> = {
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b11111111111111) as any;
           continue;
         }
         case 2: {
@@ -2042,7 +2048,7 @@ export const ClientReadStatusProto: MessageFns<ClientReadStatusProto> = {
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b11111111111111) as any;
           continue;
         }
       }
@@ -2082,7 +2088,7 @@ export const DNTransferAckProto: MessageFns<DNTransferAckProto> = {
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b11111111111111) as any;
           continue;
         }
       }
@@ -2164,7 +2170,7 @@ export const OpBlockChecksumResponseProto: MessageFns<OpBlockChecksumResponsePro
             break;
           }
 
-          message.crcType = reader.int32() as any;
+          message.crcType = reader.enumeration(0b111) as any;
           continue;
         }
         case 5: {

@@ -394,7 +394,7 @@ export const DatanodeCommandProto: MessageFns<DatanodeCommandProto> = {
             break;
           }
 
-          message.cmdType = reader.int32() as any;
+          message.cmdType = reader.enumeration(0b1111111111) as any;
           continue;
         }
         case 2: {
@@ -560,7 +560,7 @@ export const BlockCommandProto: MessageFns<BlockCommandProto> = {
             break;
           }
 
-          message.action = reader.int32() as any;
+          message.action = reader.enumeration(0b1110) as any;
           continue;
         }
         case 2: {
@@ -650,7 +650,7 @@ export const BlockIdCommandProto: MessageFns<BlockIdCommandProto> = {
             break;
           }
 
-          message.action = reader.int32() as any;
+          message.action = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -1692,7 +1692,7 @@ export const ReceivedDeletedBlockInfoProto: MessageFns<ReceivedDeletedBlockInfoP
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b1110) as any;
           continue;
         }
         case 2: {

@@ -177,7 +177,7 @@ export const EncryptionZoneProto: MessageFns<EncryptionZoneProto> = {
             break;
           }
 
-          message.suite = reader.int32() as any;
+          message.suite = reader.enumeration(0b110) as any;
           continue;
         }
         case 4: {
@@ -185,7 +185,7 @@ export const EncryptionZoneProto: MessageFns<EncryptionZoneProto> = {
             break;
           }
 
-          message.cryptoProtocolVersion = reader.int32() as any;
+          message.cryptoProtocolVersion = reader.enumeration(0b110) as any;
           continue;
         }
         case 5: {
@@ -441,7 +441,7 @@ export const ReencryptEncryptionZoneRequestProto: MessageFns<ReencryptEncryption
             break;
           }
 
-          message.action = reader.int32() as any;
+          message.action = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -609,7 +609,7 @@ export const ZoneReencryptionStatusProto: MessageFns<ZoneReencryptionStatusProto
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b1110) as any;
           continue;
         }
         case 4: {

@@ -883,7 +883,7 @@ export const INodeSection_INodeFile: MessageFns<INodeSection_INodeFile> = {
             break;
           }
 
-          message.blockType = reader.int32() as any;
+          message.blockType = reader.enumeration(0b11) as any;
           continue;
         }
         case 12: {
@@ -931,7 +931,7 @@ export const INodeSection_QuotaByStorageTypeEntryProto: MessageFns<INodeSection_
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
         case 2: {
@@ -1215,7 +1215,7 @@ export const INodeSection_INode: MessageFns<INodeSection_INode> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b1110) as any;
           continue;
         }
         case 2: {
@@ -2005,7 +2005,7 @@ export const SnapshotDiffSection_DiffEntry: MessageFns<SnapshotDiffSection_DiffE
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {

@@ -85,7 +85,7 @@ export const HAStateChangeRequestInfoProto: MessageFns<HAStateChangeRequestInfoP
             break;
           }
 
-          message.reqSource = reader.int32() as any;
+          message.reqSource = reader.enumeration(0b111) as any;
           continue;
         }
       }
@@ -407,7 +407,7 @@ export const GetServiceStatusResponseProto: MessageFns<GetServiceStatusResponseP
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b1111) as any;
           continue;
         }
         case 2: {

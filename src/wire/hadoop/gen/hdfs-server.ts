@@ -341,7 +341,7 @@ export const NamespaceInfoProto: MessageFns<NamespaceInfoProto> = {
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b111) as any;
           continue;
         }
       }
@@ -606,7 +606,7 @@ export const NNHAStatusHeartbeatProto: MessageFns<NNHAStatusHeartbeatProto> = {
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b111) as any;
           continue;
         }
         case 2: {
@@ -853,7 +853,8 @@ export const BlockWithLocationsProto: MessageFns<BlockWithLocationsProto> = {
         }
         case 4: {
           if (tag === 32) {
-            message.storageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.storageTypes.push(value as any);
 
             continue;
           }
@@ -861,7 +862,8 @@ export const BlockWithLocationsProto: MessageFns<BlockWithLocationsProto> = {
           if (tag === 34) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.storageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.storageTypes.push(value as any);
             }
 
             continue;
@@ -1122,7 +1124,7 @@ export const NamenodeCommandProto: MessageFns<NamenodeCommandProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b11) as any;
           continue;
         }
         case 3: {
@@ -1203,7 +1205,7 @@ export const NamenodeRegistrationProto: MessageFns<NamenodeRegistrationProto> = 
             break;
           }
 
-          message.role = reader.int32() as any;
+          message.role = reader.enumeration(0b1110) as any;
           continue;
         }
       }

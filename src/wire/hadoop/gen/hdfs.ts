@@ -804,7 +804,7 @@ export const DatanodeInfoProto: MessageFns<DatanodeInfoProto> = {
             break;
           }
 
-          message.adminState = reader.int32() as any;
+          message.adminState = reader.enumeration(0b11111) as any;
           continue;
         }
         case 11: {
@@ -914,7 +914,7 @@ export const DatanodeStorageProto: MessageFns<DatanodeStorageProto> = {
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b11) as any;
           continue;
         }
         case 3: {
@@ -922,7 +922,7 @@ export const DatanodeStorageProto: MessageFns<DatanodeStorageProto> = {
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
       }
@@ -1395,7 +1395,7 @@ export const StorageTypeQuotaInfoProto: MessageFns<StorageTypeQuotaInfoProto> = 
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b111110) as any;
           continue;
         }
         case 2: {
@@ -1499,7 +1499,8 @@ export const StorageTypesProto: MessageFns<StorageTypesProto> = {
       switch (tag >>> 3) {
         case 1: {
           if (tag === 8) {
-            message.storageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.storageTypes.push(value as any);
 
             continue;
           }
@@ -1507,7 +1508,8 @@ export const StorageTypesProto: MessageFns<StorageTypesProto> = {
           if (tag === 10) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.storageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.storageTypes.push(value as any);
             }
 
             continue;
@@ -1736,7 +1738,8 @@ export const LocatedBlockProto: MessageFns<LocatedBlockProto> = {
         }
         case 7: {
           if (tag === 56) {
-            message.storageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.storageTypes.push(value as any);
 
             continue;
           }
@@ -1744,7 +1747,8 @@ export const LocatedBlockProto: MessageFns<LocatedBlockProto> = {
           if (tag === 58) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.storageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.storageTypes.push(value as any);
             }
 
             continue;
@@ -1937,7 +1941,7 @@ export const FileEncryptionInfoProto: MessageFns<FileEncryptionInfoProto> = {
             break;
           }
 
-          message.suite = reader.int32() as any;
+          message.suite = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -1945,7 +1949,7 @@ export const FileEncryptionInfoProto: MessageFns<FileEncryptionInfoProto> = {
             break;
           }
 
-          message.cryptoProtocolVersion = reader.int32() as any;
+          message.cryptoProtocolVersion = reader.enumeration(0b110) as any;
           continue;
         }
         case 3: {
@@ -2299,7 +2303,7 @@ export const ErasureCodingPolicyProto: MessageFns<ErasureCodingPolicyProto> = {
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b1110) as any;
           continue;
         }
       }
@@ -2409,7 +2413,7 @@ export const HdfsFileStatusProto: MessageFns<HdfsFileStatusProto> = {
             break;
           }
 
-          message.fileType = reader.int32() as any;
+          message.fileType = reader.enumeration(0b1110) as any;
           continue;
         }
         case 2: {
@@ -2679,7 +2683,7 @@ export const FsServerDefaultsProto: MessageFns<FsServerDefaultsProto> = {
             break;
           }
 
-          message.checksumType = reader.int32() as any;
+          message.checksumType = reader.enumeration(0b111) as any;
           continue;
         }
         case 9: {
@@ -3183,7 +3187,7 @@ export const DatanodeVolumeInfoProto: MessageFns<DatanodeVolumeInfoProto> = {
             break;
           }
 
-          message.storageType = reader.int32() as any;
+          message.storageType = reader.enumeration(0b111110) as any;
           continue;
         }
         case 3: {
@@ -3433,7 +3437,7 @@ export const ZoneEncryptionInfoProto: MessageFns<ZoneEncryptionInfoProto> = {
             break;
           }
 
-          message.suite = reader.int32() as any;
+          message.suite = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -3441,7 +3445,7 @@ export const ZoneEncryptionInfoProto: MessageFns<ZoneEncryptionInfoProto> = {
             break;
           }
 
-          message.cryptoProtocolVersion = reader.int32() as any;
+          message.cryptoProtocolVersion = reader.enumeration(0b110) as any;
           continue;
         }
         case 3: {
@@ -3623,7 +3627,7 @@ export const CipherOptionProto: MessageFns<CipherOptionProto> = {
             break;
           }
 
-          message.suite = reader.int32() as any;
+          message.suite = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -3870,7 +3874,7 @@ export const BlockChecksumOptionsProto: MessageFns<BlockChecksumOptionsProto> = 
             break;
           }
 
-          message.blockChecksumType = reader.int32() as any;
+          message.blockChecksumType = reader.enumeration(0b110) as any;
           continue;
         }
         case 2: {
@@ -4592,7 +4596,8 @@ export const BlockTokenSecretProto: MessageFns<BlockTokenSecretProto> = {
         }
         case 6: {
           if (tag === 48) {
-            message.modes.push(reader.int32() as any);
+            const value = reader.enumeration(0b11110);
+            if (value !== undefined) message.modes.push(value as any);
 
             continue;
           }
@@ -4600,7 +4605,8 @@ export const BlockTokenSecretProto: MessageFns<BlockTokenSecretProto> = {
           if (tag === 50) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.modes.push(reader.int32() as any);
+              const value = reader.enumeration(0b11110);
+              if (value !== undefined) message.modes.push(value as any);
             }
 
             continue;
@@ -4610,7 +4616,8 @@ export const BlockTokenSecretProto: MessageFns<BlockTokenSecretProto> = {
         }
         case 7: {
           if (tag === 56) {
-            message.storageTypes.push(reader.int32() as any);
+            const value = reader.enumeration(0b111110);
+            if (value !== undefined) message.storageTypes.push(value as any);
 
             continue;
           }
@@ -4618,7 +4625,8 @@ export const BlockTokenSecretProto: MessageFns<BlockTokenSecretProto> = {
           if (tag === 58) {
             const end2 = reader.uint32() + reader.pos;
             while (reader.pos < end2) {
-              message.storageTypes.push(reader.int32() as any);
+              const value = reader.enumeration(0b111110);
+              if (value !== undefined) message.storageTypes.push(value as any);
             }
 
             continue;

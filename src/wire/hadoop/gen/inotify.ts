@@ -144,7 +144,7 @@ export const EventProto: MessageFns<EventProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b1111111) as any;
           continue;
         }
         case 2: {
@@ -285,7 +285,7 @@ export const CreateEventProto: MessageFns<CreateEventProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b111) as any;
           continue;
         }
         case 2: {
@@ -692,7 +692,7 @@ export const MetadataUpdateEventProto: MessageFns<MetadataUpdateEventProto> = {
             break;
           }
 
-          message.type = reader.int32() as any;
+          message.type = reader.enumeration(0b111111) as any;
           continue;
         }
         case 3: {

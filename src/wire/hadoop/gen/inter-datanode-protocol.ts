@@ -114,7 +114,7 @@ export const InitReplicaRecoveryResponseProto: MessageFns<InitReplicaRecoveryRes
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b11111) as any;
           continue;
         }
         case 3: {

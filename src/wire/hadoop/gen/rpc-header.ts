@@ -295,7 +295,7 @@ export const RpcRequestHeaderProto: MessageFns<RpcRequestHeaderProto> = {
             break;
           }
 
-          message.rpcKind = reader.int32() as any;
+          message.rpcKind = reader.enumeration(0b111) as any;
           continue;
         }
         case 2: {
@@ -303,7 +303,7 @@ export const RpcRequestHeaderProto: MessageFns<RpcRequestHeaderProto> = {
             break;
           }
 
-          message.rpcOp = reader.int32() as any;
+          message.rpcOp = reader.enumeration(0b111) as any;
           continue;
         }
         case 3: {
@@ -445,7 +445,7 @@ export const RpcResponseHeaderProto: MessageFns<RpcResponseHeaderProto> = {
             break;
           }
 
-          message.status = reader.int32() as any;
+          message.status = reader.enumeration(0b111) as any;
           continue;
         }
         case 3: {
@@ -477,7 +477,7 @@ export const RpcResponseHeaderProto: MessageFns<RpcResponseHeaderProto> = {
             break;
           }
 
-          message.errorDetail = reader.int32() as any;
+          message.errorDetail = reader.enumeration(0b1111110001111110) as any;
           continue;
         }
         case 7: {
@@ -566,7 +566,7 @@ export const RpcSaslProto: MessageFns<RpcSaslProto> = {
             break;
           }
 
-          message.state = reader.int32() as any;
+          message.state = reader.enumeration(0b111111) as any;
           continue;
         }
         case 3: {

@@ -92,7 +92,7 @@ export const XAttrProto: MessageFns<XAttrProto> = {
             break;
           }
 
-          message.namespace = reader.int32() as any;
+          message.namespace = reader.enumeration(0b11111) as any;
           continue;
         }
         case 2: {

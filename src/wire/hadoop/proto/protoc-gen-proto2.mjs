@@ -2,7 +2,8 @@
 /**
  * A protoc plugin around ts-proto that gives its code proto2's meaning of `required`: always written, even when zero;
  * typed as present; and a message that lacks one is refused when read, as Java refuses it. Optional fields stay
- * undefined when absent. What reads and writes the fields is ours (wire/protobuf.ts), which looks at numbers itself.
+ * undefined when absent, and so does one whose number its enumeration does not have. What reads and writes the fields
+ * is ours (wire/protobuf.ts), which looks at numbers itself.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -39,6 +40,44 @@ function requiredFields(messages, prefix, found) {
   return found;
 }
 
+/** `.package.Outer.Name` -> the numbers of that enumeration */
+const enumerations = new Map();
+function findEnumerations({ enumType, messageType, nestedType }, prefix) {
+  for (const { name, value } of enumType)
+    enumerations.set(
+      `${prefix}.${name}`,
+      value.map(({ number }) => number),
+    );
+  for (const message of messageType ?? nestedType) findEnumerations(message, `${prefix}.${message.name}`);
+}
+for (const file of request.protoFile) findEnumerations(file, file.package === '' ? '' : `.${file.package}`);
+
+/** The decoders of these messages take of an enumeration only the numbers that it has. */
+function withKnownNumbers(text, messages, prefix) {
+  let out = text;
+  for (const message of messages) {
+    const name = prefix + message.name;
+    for (const field of message.field.filter(({ type }) => type === FieldDescriptorProto_Type.ENUM)) {
+      const numbers = enumerations.get(field.typeName);
+      if (numbers.some((number) => number < 0 || number > 30)) throw new Error(`${field.typeName}: beyond 0 to 30`);
+      const read = `reader.enumeration(0b${numbers.reduce((bits, number) => bits | (1 << number), 0).toString(2)})`;
+      const at = out.indexOf(`export const ${name}: MessageFns<${name}> = {`);
+      const end = out.indexOf('return message;', at);
+      const place = `message.${field.name}`;
+      const decoder = out
+        .slice(at, end)
+        .replace(`${place} = reader.int32()`, `${place} = ${read}`)
+        .replaceAll(
+          new RegExp(`^( +)${place}\\.push\\(reader\\.int32\\(\\) as any\\);`, 'gm'),
+          `$1const value = ${read};\n$1if (value !== undefined) ${place}.push(value as any);`,
+        );
+      out = out.slice(0, at) + decoder + out.slice(end);
+    }
+    out = withKnownNumbers(out, message.nestedType, `${name}_`);
+  }
+  return out;
+}
+
 function replaceOnce(text, pattern, replacement, what) {
   let count = 0;
   const out = text.replace(pattern, (...args) => {
@@ -61,6 +100,8 @@ for (const file of response.file) {
       / {4}const previousRecursionDepth = [^]*?try \{\n([^]*?) {4}\} finally \{\n.*\n {4}\}\n/g,
       (_all, body) => body.replaceAll(/^ {2}/gm, ''),
     );
+  text = withKnownNumbers(text, source.messageType, '');
+  if (text.includes('int32() as any')) throw new Error(`${file.name}: an enumeration is read as any number`);
   const required = requiredFields(source.messageType, '', new Map());
   for (const [message, fields] of required) {
     text = replaceOnce(
