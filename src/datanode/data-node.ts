@@ -217,7 +217,7 @@ class DataNode implements TransferNode, DataNodeParts, DataNodeAdmin {
   load(): ReturnType<DataNodeParts['load']> {
     return {
       xmitsInProgress: this.commands.transfers,
-      xceiverCount: this.#transfer.active,
+      xceiverCount: this.#transfer.active + this.counters.responders + this.counters.recoveries,
       failedVolumes: this.#watch.failed,
       volumeFailureSummary: this.#watch.summary,
       cacheCapacity: 0n,

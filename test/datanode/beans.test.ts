@@ -55,3 +55,16 @@ test('each volume has a bean of its own, as exporters that show disks one by one
     ),
   );
 });
+
+test("a write weighs two in the load that a NameNode is told, as at a DataNode of Apache's beside it", async () => {
+  const lab = await new DataNodeWorld(1).ready(1);
+  const load = (): number | undefined => lab.nn1.heartbeats.get('dn1')?.xceiverCount;
+  const block = { poolId: POOL, blockId: 1n, generationStamp: 1001n, numBytes: 1000n };
+  const pipeline = await lab.during(lab.open(['dn1'], block));
+  await lab.during(pipeline.write(0, bytes(1000)));
+  await lab.pass(4000);
+  expect(load()).toBe(2);
+  await lab.during(pipeline.close(1000));
+  await lab.pass(4000);
+  expect(load()).toBe(0);
+});
