@@ -5,7 +5,6 @@
 import type { Host } from '../host/host.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import { BlockManager } from './blocks/block-manager.js';
-import { HostLists } from './blocks/host-lists.js';
 import { Racks } from './blocks/racks.js';
 import type { NameNodeConfig } from './config.js';
 import { EditLogWriter } from './edit-log/edit-log-writer.js';
@@ -72,7 +71,6 @@ export class NameNodeCore {
       // Some of it may change while this runs.
       config: { ...config.blocks },
       poolId: info.blockPoolId,
-      hosts: new HostLists(config.blocks, config.site, (text) => host.log.warn(text)),
       racks: new Racks(config.blocks, config.site, (text) => host.log.warn(text)),
       whenDurable: (callback) => {
         if (this.writer.isOpen) this.writer.log.whenSynced(this.writer.lastTxid, callback);

@@ -14,6 +14,7 @@ import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode
 import { bindProtocol, createRpcServer } from '../wire/hadoop/rpc/server.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import type { Handlers } from '../wire/hadoop/rpc/spec.js';
+import { HostLists } from './blocks/host-lists.js';
 import type { NameNodeConfig } from './config.js';
 import { NameNodeCore } from './core.js';
 import { NameDirectories } from './image/name-directories.js';
@@ -70,6 +71,7 @@ export async function startNameNode(
     const http: HttpServer = await createHttpServer(host, config.bind.http, web.serve);
     open.push(http);
     core = new NameNodeCore(host, config, directories, info);
+    core.blocks.administration.follow(await firstHostLists(host, config));
     await loadNewestImage(core);
     await core.proxyUsers.refresh();
     web.attach(core);
@@ -135,4 +137,14 @@ async function openRpc(
     if (more !== undefined) servers.push(await createRpcServer(host, more, options));
   servers.push(await createRpcServer(host, config.bind.rpc, { ...options, alignment }));
   return servers;
+}
+
+/** A file that is missing counts as empty: a configuration may have come here without its lists. */
+function firstHostLists(host: Host, { blocks, site }: NameNodeConfig): Promise<HostLists> {
+  const readFile = (path: string): string => {
+    const text = site.readFile(path);
+    if (text === undefined) host.log.warn(`${path}: no such file; it counts as an empty list`);
+    return text ?? '';
+  };
+  return HostLists.read(blocks.hostFiles, readFile).resolved(host.net);
 }

@@ -2,6 +2,7 @@
  * Three JournalNodes and two NameNodes on the live host, in this process, on loopback addresses and directories of
  * their own.
  */
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -42,6 +43,8 @@ export interface NameNodeUnderTest {
 export interface Cluster {
   readonly directory: string;
   readonly properties: Readonly<Record<string, string>>;
+  /** What the NameNodes find beside these when they read their configuration again. */
+  readonly rewritten: Record<string, string>;
   readonly journalNodes: (RunningRole | undefined)[];
   readonly nn: readonly [NameNodeUnderTest, NameNodeUnderTest];
   readonly client: RpcClient;
@@ -85,6 +88,13 @@ export async function createCluster(overrides: Record<string, string> = {}): Pro
     const conf = configurationOf({ ...properties, 'dfs.journalnode.edits.dir': join(directory, `jn${i + 1}`) });
     journalNodes[i] = await startJournalNode(host, journalNodeConfigFrom(conf, { address: journals[i]! }));
   };
+  const rewritten: Record<string, string> = {};
+  const hosts = new Map([1, 2, 3].map((n) => [`dn${n}`, address(13 + n)]));
+  const site = {
+    ...noSite,
+    readFile: (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined),
+    writeLogFile: (name: string, text: string) => writeFile(join(directory, name), text),
+  };
   const makeNode = (n: 1 | 2): NameNodeUnderTest => {
     const own = address(10 + n);
     const conf = configurationOf({ ...properties, 'dfs.namenode.name.dir': join(directory, `nn${n}`) });
@@ -93,7 +103,13 @@ export async function createCluster(overrides: Record<string, string> = {}): Pro
     const node: NameNodeUnderTest = {
       id: `nn${n}`,
       host: watched(
-        createLiveHost({ id: `nn${n}`, address: own, logLevel: logStream === undefined ? 'error' : 'info', logStream }),
+        createLiveHost({
+          id: `nn${n}`,
+          address: own,
+          hosts,
+          logLevel: logStream === undefined ? 'error' : 'info',
+          logStream,
+        }),
         events,
         (code, reason) => {
           node.exited ??= { code, reason };
@@ -104,7 +120,8 @@ export async function createCluster(overrides: Record<string, string> = {}): Pro
         nameNodeId: `nn${n}`,
         user: 'hdfs',
         address: own,
-        site: { ...noSite, writeLogFile: (name, text) => writeFile(join(directory, name), text) },
+        site,
+        reread: async () => configurationOf({ ...properties, ...rewritten }),
       }),
       rpc: { host: own, port: 9000 },
       events,
@@ -120,6 +137,7 @@ export async function createCluster(overrides: Record<string, string> = {}): Pro
   const cluster: Cluster = {
     directory,
     properties,
+    rewritten,
     journalNodes,
     nn,
     client,

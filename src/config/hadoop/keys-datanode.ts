@@ -33,7 +33,7 @@ export const WORKING_DATANODE_KEYS: Readonly<Record<string, string>> = {
   'dfs.datanode.synconclose': 'a finished block is on disk before that is acknowledged',
   'dfs.datanode.use.datanode.hostname': 'other DataNodes are sought by name',
   'dfs.block.invalidate.limit': 'deletions that one DataNode is told of at once',
-  'dfs.hosts': 'a file with the only DataNodes that may register, by address or by the name that they tell',
+  'dfs.hosts': 'a file with the only DataNodes that may register, by address or by name',
   'dfs.hosts.exclude': 'a file with DataNodes that are to leave: decommissioned, or not let in',
   'dfs.heartbeat.interval': "of DataNodes; NameNodes' patience follows from it",
 };

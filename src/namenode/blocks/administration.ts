@@ -5,12 +5,14 @@
 import type { Timer } from '../../host/host.js';
 import type { BlockManager } from './block-manager.js';
 import { AdminState, type DataNode } from './data-node.js';
+import { HostLists } from './host-lists.js';
 import { countReplicas } from './replica-counts.js';
 import { sweep } from './sweep.js';
 
 export class Administration {
   readonly #blocks: BlockManager;
   #timer: Timer | undefined;
+  #lists = new HostLists();
 
   constructor(blocks: BlockManager) {
     this.#blocks = blocks;
@@ -26,25 +28,25 @@ export class Administration {
     this.#timer = undefined;
   }
 
-  /**
-   * `hdfs dfsadmin -refreshNodes`. Throws LabError BAD_CONFIG for lists that cannot be read, and changes nothing
-   * then.
-   */
-  refresh(): void {
-    const { hosts } = this.#blocks.parts;
-    hosts.refresh();
+  get lists(): HostLists {
+    return this.#lists;
+  }
+
+  /** At the start, and at `hdfs dfsadmin -refreshNodes`. */
+  follow(lists: HostLists): void {
+    this.#lists = lists;
     for (const node of this.#blocks.nodes.all()) {
-      node.disallowed = !hosts.isIncluded(node);
+      node.disallowed = !lists.isIncluded(node);
       if (!node.disallowed) this.apply(node);
     }
   }
 
   /** What the lists say of one DataNode. One that is dead has nothing more to do before it leaves or rests. */
   apply(node: DataNode): void {
-    const { hosts, host } = this.#blocks.parts;
-    const { state, maintenanceEndWallMs } = hosts.wantedOf(node);
+    const { host } = this.#blocks.parts;
+    const { state, maintenanceEndWallMs } = this.#lists.wantedOf(node);
     node.maintenanceEndWallMs = maintenanceEndWallMs;
-    node.upgradeDomain = hosts.upgradeDomainOf(node);
+    node.upgradeDomain = this.#lists.upgradeDomainOf(node);
     node.changed();
     const rests = state === AdminState.IN_MAINTENANCE && maintenanceEndWallMs > host.clock.wallMs();
     if (rests) {

@@ -22,7 +22,6 @@ import { DataNodes } from './data-nodes.js';
 import { CopiedBlocks } from './copied-blocks.js';
 import { CorruptReplicas } from './corrupt-replicas.js';
 import { DurableOrders } from './durable-orders.js';
-import type { HostLists } from './host-lists.js';
 import { Placement } from './placement.js';
 import { faultOf } from './replica-fault.js';
 import { QueuedReports } from './queued-reports.js';
@@ -37,7 +36,6 @@ export interface BlockManagerParts {
   readonly namespace: Namespace;
   readonly config: BlockConfig;
   readonly poolId: string;
-  readonly hosts: HostLists;
   readonly racks: Racks;
   /** Calls back when all edits made so far are durable. */
   readonly whenDurable: (callback: () => void) => void;
@@ -69,7 +67,7 @@ export class BlockManager implements BlockIndex {
 
   constructor(parts: BlockManagerParts) {
     this.parts = parts;
-    const { host, config, hosts, racks } = parts;
+    const { host, config, racks } = parts;
     this.#startedMs = host.clock.nowMs();
     this.nodes = new DataNodes({
       clock: host.clock,
@@ -82,7 +80,7 @@ export class BlockManager implements BlockIndex {
         parts.counted(); // safe mode may have waited for DataNodes alone
       },
       dead: ({ address: dataNode }) => host.emit({ type: 'DataNodeLost', dataNode }),
-      isAllowed: (node) => hosts.isIncluded(node),
+      isAllowed: (node) => this.administration.lists.isIncluded(node),
       rackOf: (id) => racks.of(id),
     });
     this.#orders = new DurableOrders({

@@ -2,6 +2,22 @@
 import type { Configuration } from '../../config/hadoop/contract.js';
 import { bad } from '../storage-config.js';
 
+/** dfs.hosts and dfs.hosts.exclude: paths on the machine where the configuration was written. */
+export interface HostFiles {
+  readonly included: string | undefined;
+  readonly excluded: string | undefined;
+  /** dfs.hosts is a JSON file of CombinedHostFileManager, and says who leaves as well. */
+  readonly isCombined: boolean;
+}
+
+export function hostFilesFrom(conf: Configuration): HostFiles {
+  return Object.freeze({
+    included: conf.get('dfs.hosts') || undefined,
+    excluded: conf.get('dfs.hosts.exclude') || undefined,
+    isCombined: (conf.get('dfs.namenode.hosts.provider.classname') ?? '').endsWith('CombinedHostFileManager'),
+  });
+}
+
 export interface BlockConfig {
   readonly heartbeatMs: number;
   /** How often the dead are looked for. */
@@ -40,11 +56,8 @@ export interface BlockConfig {
   readonly minMaintenanceReplication: number;
   readonly postponedPerPass: number;
   readonly safeMode: SafeModeConfig;
-  /** dfs.hosts and dfs.hosts.exclude: paths on the machine where the configuration was written. */
-  readonly hosts: string | undefined;
-  readonly excludedHosts: string | undefined;
-  /** dfs.hosts is a JSON file of CombinedHostFileManager. */
-  readonly combinedHosts: boolean;
+  /** As they were at the start. */
+  readonly hostFiles: HostFiles;
   /** net.topology.table.file.name, where TableMapping is chosen. */
   readonly topologyTable: string | undefined;
   /** net.topology.script.file.name, where no other mapping is chosen. */
@@ -119,9 +132,7 @@ export function blockConfigFrom(conf: Configuration): BlockConfig {
       safeReplication: Number(conf.get('dfs.namenode.safemode.replication.min') ?? minReplication),
       extensionMs: conf.getTimeMs('dfs.namenode.safemode.extension'),
     }),
-    hosts: file('dfs.hosts'),
-    excludedHosts: file('dfs.hosts.exclude'),
-    combinedHosts: (conf.get('dfs.namenode.hosts.provider.classname') ?? '').endsWith('CombinedHostFileManager'),
+    hostFiles: hostFilesFrom(conf),
     topologyTable: mapping.endsWith('.TableMapping') ? file('net.topology.table.file.name') : undefined,
     topologyScript: mapping.endsWith('.ScriptBasedMapping') ? file('net.topology.script.file.name') : undefined,
   });

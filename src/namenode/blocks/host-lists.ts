@@ -4,12 +4,15 @@
  * CombinedHostsFileReader.
  */
 import { LabError, messageOf } from '../../base/errors.js';
+import type { Net } from '../../host/host.js';
 import type { Site } from '../site.js';
-import type { BlockConfig } from './config.js';
+import type { HostFiles } from './config.js';
 import { AdminState, type DataNode } from './data-node.js';
 import { linesOfWords } from './lines-of-words.js';
 
 interface HostEntry {
+  /** As the file has it, with its port if it has one. */
+  readonly name: string;
   /** Of DataNodes that are brought up to date together. */
   readonly upgradeDomain?: string | undefined;
   readonly state: AdminState;
@@ -22,109 +25,105 @@ const STATES: Readonly<Record<string, AdminState>> = {
   IN_MAINTENANCE: AdminState.IN_MAINTENANCE,
 };
 
-export class HostLists {
-  readonly #config: BlockConfig;
-  #site: Site;
-  /** Undefined: everybody may come. */
-  #included: ReadonlyMap<string, HostEntry> | undefined;
-  #leaving: ReadonlyMap<string, HostEntry> = new Map();
+/** By `name` or `name:port`, in small letters. One entry may stand under its name and under its address. */
+type List = ReadonlyMap<string, HostEntry>;
 
-  /** A file that is missing counts as empty: a configuration may have come here without its lists. */
-  constructor(config: BlockConfig, site: Site, warn: (text: string) => void) {
-    this.#config = config;
-    const readFile = (path: string): string => {
-      const text = site.readFile(path);
-      if (text === undefined) warn(`${path}: no such file; it counts as an empty list`);
-      return text ?? '';
-    };
-    this.#site = { ...site, readFile };
-    this.refresh();
-    this.#site = site;
+export class HostLists {
+  /** Empty: everybody may come. */
+  readonly #included: List;
+  readonly #leaving: List;
+
+  constructor(included: List = new Map(), leaving: List = new Map()) {
+    this.#included = included;
+    this.#leaving = leaving;
   }
 
   /** Throws LabError BAD_CONFIG for a file that is missing or unreadable. */
-  refresh(): void {
-    const { hosts, excludedHosts, combinedHosts } = this.#config;
-    const included = hosts === undefined ? new Map<string, HostEntry>() : this.#file(hosts, combinedHosts);
-    // An empty list is no list.
-    this.#included = included.size === 0 ? undefined : included;
-    if (combinedHosts) this.#leaving = new Map([...included].filter(([, entry]) => entry.state !== AdminState.NORMAL));
-    else this.#leaving = excludedHosts === undefined ? new Map() : this.#file(excludedHosts, false);
+  static read({ included, excluded, isCombined }: HostFiles, readFile: Site['readFile']): HostLists {
+    const listIn = (path: string | undefined): List => {
+      if (path === undefined) return new Map();
+      const text = readFile(path);
+      if (text === undefined)
+        throw new LabError('BAD_CONFIG', `${path}: no such file`, {
+          remedy: 'Create the file, or leave out the key that names it (dfs.hosts, dfs.hosts.exclude).',
+        });
+      const entries = isCombined ? combinedEntries(path, text) : linesOfWords(text).flat().map(entryOf);
+      return new Map(entries.map((entry) => [entry.name, entry]));
+    };
+    const all = listIn(included);
+    if (!isCombined) return new HostLists(all, listIn(excluded));
+    return new HostLists(all, new Map([...all].filter(([, entry]) => entry.state !== AdminState.NORMAL)));
   }
 
-  #text(path: string): string {
-    const text = this.#site.readFile(path);
-    if (text !== undefined) return text;
-    throw new LabError('BAD_CONFIG', `${path}: no such file`, {
-      remedy: 'Create the file, or leave out the key that names it (dfs.hosts, dfs.hosts.exclude).',
-    });
-  }
-
-  #file(path: string, combined: boolean): Map<string, HostEntry> {
-    const text = this.#text(path);
-    if (combined) return combinedEntries(path, text);
-    return new Map(linesOfWords(text).flatMap((line) => line.map((word) => entryOf(word))));
-  }
-
-  #find(list: ReadonlyMap<string, HostEntry>, node: DataNode): HostEntry | undefined {
-    for (const name of namesOf(node)) {
-      const entry = list.get(name);
-      if (entry !== undefined) return entry;
-    }
-    return undefined;
+  /**
+   * A name also stands for its address, as in Hadoop. One that has none, which Hadoop passes over, still stands for a
+   * DataNode that calls itself so.
+   */
+  async resolved(net: Pick<Net, 'resolve'>): Promise<HostLists> {
+    const withAddresses = async (list: List): Promise<List> => {
+      const found = [...list].map(async ([key, entry]): Promise<[string, HostEntry]> => {
+        const { name, port } = nameAndPort(key);
+        const [address = name] = await net.resolve(name).catch(() => []);
+        return [port === undefined ? address : `${address}:${port}`, entry];
+      });
+      return new Map([...(await Promise.all(found)), ...list]);
+    };
+    return new HostLists(await withAddresses(this.#included), await withAddresses(this.#leaving));
   }
 
   /** Who is named among those that may come, and is none of `known`. */
-  absent(known: Iterable<DataNode>): readonly string[] {
-    if (this.#included === undefined) return [];
-    const names = new Set([...known].flatMap(namesOf));
-    return [...this.#included.keys()].filter((entry) => !names.has(entry));
+  absent(known: Iterable<DataNode>): readonly ReturnType<typeof nameAndPort>[] {
+    if (this.#included.size === 0) return [];
+    const absent = new Set(this.#included.values());
+    for (const node of known) for (const entry of entriesOf(this.#included, node)) absent.delete(entry);
+    return [...absent].map(({ name }) => nameAndPort(name));
   }
 
   isIncluded(node: DataNode): boolean {
-    return this.#included === undefined || this.#find(this.#included, node) !== undefined;
+    return this.#included.size === 0 || entriesOf(this.#included, node).length > 0;
   }
 
   upgradeDomainOf(node: DataNode): string | undefined {
-    return this.#included === undefined ? undefined : this.#find(this.#included, node)?.upgradeDomain;
+    return entriesOf(this.#included, node)[0]?.upgradeDomain;
   }
 
   /** What the lists want of it: to stay, to leave, or to rest until then. */
   wantedOf(node: DataNode): { readonly state: AdminState; readonly maintenanceEndWallMs: number } {
-    return this.#find(this.#leaving, node) ?? { state: AdminState.NORMAL, maintenanceEndWallMs: 0 };
+    return entriesOf(this.#leaving, node)[0] ?? { state: AdminState.NORMAL, maintenanceEndWallMs: 0 };
   }
 }
 
-/** What a list may call it; names of hosts have no case. */
-function namesOf({ id }: DataNode): string[] {
-  return [id.ipAddr, id.hostName.toLowerCase()].flatMap((name) => [`${name}:${id.xferPort}`, name]);
+/** By all that a list may call it; names of hosts have no case. */
+function entriesOf(list: List, { id }: DataNode): HostEntry[] {
+  const keys = [id.ipAddr, id.hostName.toLowerCase()].flatMap((name) => [`${name}:${id.xferPort}`, name]);
+  return keys.flatMap((key) => list.get(key) ?? []);
 }
 
-function entryOf(word: string): [string, HostEntry] {
-  return [word.toLowerCase(), { state: AdminState.DECOMMISSIONED, maintenanceEndWallMs: 0 }];
+function nameAndPort(key: string): { readonly name: string; readonly port: number | undefined } {
+  const [, name = key, port] = /^(.*):(\d+)$/.exec(key) ?? [];
+  return { name, port: port === undefined ? undefined : Number(port) };
+}
+
+function entryOf(word: string): HostEntry {
+  return { name: word.toLowerCase(), state: AdminState.DECOMMISSIONED, maintenanceEndWallMs: 0 };
 }
 
 /** An array of objects, or, as older files have it, objects one after the other. */
-function combinedEntries(path: string, text: string): Map<string, HostEntry> {
+function combinedEntries(path: string, text: string): HostEntry[] {
   try {
     const trimmed = text.trim();
-    if (trimmed === '') return new Map();
     const list = JSON.parse(trimmed.startsWith('[') ? trimmed : `[${trimmed.replace(/}\s*{/g, '},{')}]`) as unknown[];
-    return new Map(
-      list.map((each) => {
-        const entry = each as Record<string, unknown>;
-        const port = Number(entry['port'] ?? 0);
-        const host = String(entry['hostName']).toLowerCase();
-        return [
-          port === 0 ? host : `${host}:${port}`,
-          {
-            state: STATES[String(entry['adminState'] ?? 'NORMAL')] ?? AdminState.NORMAL,
-            upgradeDomain: (entry['upgradeDomain'] ?? undefined) as string | undefined,
-            maintenanceEndWallMs: Number(entry['maintenanceExpireTimeInMS'] ?? Number.MAX_SAFE_INTEGER),
-          },
-        ];
-      }),
-    );
+    return list.map((each) => {
+      const entry = each as Record<string, unknown>;
+      const port = Number(entry['port'] ?? 0);
+      const host = String(entry['hostName']).toLowerCase();
+      return {
+        name: port === 0 ? host : `${host}:${port}`,
+        state: STATES[String(entry['adminState'] ?? 'NORMAL')] ?? AdminState.NORMAL,
+        upgradeDomain: (entry['upgradeDomain'] ?? undefined) as string | undefined,
+        maintenanceEndWallMs: Number(entry['maintenanceExpireTimeInMS'] ?? Number.MAX_SAFE_INTEGER),
+      };
+    });
   } catch (error) {
     throw new LabError('BAD_CONFIG', `${path}: ${messageOf(error)}`, {
       remedy: 'Write a JSON array of objects with hostName and adminState.',

@@ -10,15 +10,13 @@ import { DEFAULT_RACK } from './racks.js';
 /** Where a DataNode listens unless somebody says otherwise; the list may name its port for data. */
 const PORTS = { xferPort: 9866, infoPort: 9864, infoSecurePort: 0, ipcPort: 9867 };
 
-export function listedNodes({ nodes, parts: { hosts } }: BlockManager): readonly DataNode[] {
-  const absent = hosts.absent(nodes.all()).map((entry) => {
-    const [, name = entry, port] = /^(.*):(\d+)$/.exec(entry) ?? [];
-    const ports = port === undefined ? PORTS : { ...PORTS, xferPort: Number(port) };
-    const id = { ...ports, ipAddr: name, hostName: name, datanodeUuid: '' };
+export function listedNodes({ nodes, administration: { lists } }: BlockManager): readonly DataNode[] {
+  const absent = lists.absent(nodes.all()).map(({ name, port = PORTS.xferPort }) => {
+    const id = { ...PORTS, xferPort: port, ipAddr: name, hostName: name, datanodeUuid: '' };
     const node = new DataNode(id, DEFAULT_RACK, '', { ms: 0, wallMs: 0 });
     node.alive = false;
-    if (hosts.wantedOf(node).state === AdminState.DECOMMISSIONED) node.admin = AdminState.DECOMMISSIONED;
+    if (lists.wantedOf(node).state === AdminState.DECOMMISSIONED) node.admin = AdminState.DECOMMISSIONED;
     return node;
   });
-  return [...[...nodes.all()].filter((node) => hosts.isIncluded(node)), ...absent];
+  return [...[...nodes.all()].filter((node) => lists.isIncluded(node)), ...absent];
 }

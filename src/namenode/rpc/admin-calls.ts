@@ -8,6 +8,8 @@ import { HAServiceStateProto } from '../../wire/hadoop/gen/ha-service-protocol.j
 import type { HaState } from '../../base/events.js';
 import type { clientNamenodeProtocol } from '../../wire/hadoop/protocols/client-namenode.js';
 import type { Handlers } from '../../wire/hadoop/rpc/spec.js';
+import { hostFilesFrom } from '../blocks/config.js';
+import { HostLists } from '../blocks/host-lists.js';
 import { metaSave } from '../blocks/meta-save.js';
 import type { NameNodeCore } from '../core.js';
 import type { OperationCategory } from '../ha/operation-category.js';
@@ -80,8 +82,10 @@ export function adminCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       );
     }),
     refreshNodes: gate.superUserOperation('UNCHECKED', (_request, call) => {
-      core.blocks.administration.refresh();
-      call.reply({});
+      gate.settle(
+        call,
+        refreshNodes(core).then(() => ({})),
+      );
     }),
     setBalancerBandwidth: gate.operation(
       'WRITE',
@@ -111,4 +115,14 @@ export function adminCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
     }),
     getHAServiceState: (_request, call) => call.reply({ state: stateMessage(core.ha.state) }),
   };
+}
+
+/** The keys are read again, too: a list is often first named when somebody is to leave. A failure changes nothing. */
+async function refreshNodes({ host, config, blocks }: NameNodeCore): Promise<void> {
+  const conf = await config.reread?.();
+  const lists = HostLists.read(
+    conf === undefined ? config.blocks.hostFiles : hostFilesFrom(conf),
+    config.site.readFile,
+  );
+  blocks.administration.follow(await lists.resolved(host.net));
 }

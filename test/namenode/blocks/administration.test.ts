@@ -30,7 +30,7 @@ class Administered extends Cluster {
   order(states: Record<string, string>): void {
     const names = new Set([...this.nodes.map(({ uuid }) => uuid), ...Object.keys(states)]);
     this.#lists['/hosts'] = listOf([...names], states);
-    this.blocks.administration.refresh();
+    this.refreshNodes();
     this.manual.settle();
   }
 

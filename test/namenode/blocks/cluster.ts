@@ -1,6 +1,7 @@
 /** An active NameNode's files with DataNodes, and a client that writes `/f`. */
 import type { BlockManager } from '../../../src/namenode/blocks/block-manager.js';
 import type { DataNode } from '../../../src/namenode/blocks/data-node.js';
+import { HostLists } from '../../../src/namenode/blocks/host-lists.js';
 import type { Namespace } from '../../../src/namenode/namespace/namespace.js';
 import { noSite, type Site } from '../../../src/namenode/site.js';
 import { addBlock, completeFile } from '../../../src/namenode/writing/add-block.js';
@@ -23,6 +24,7 @@ export class Cluster {
   readonly log: EditOp[];
   readonly nodes: DataNode[];
   readonly #clock: { ms: number };
+  readonly #lists: Record<string, string>;
 
   constructor(
     names: readonly string[],
@@ -37,9 +39,15 @@ export class Cluster {
     this.files = filesOf(ns, this.manual, properties, { ...noSite, readFile: (path) => lists[path], ...site });
     this.blocks = this.files.blocks;
     ns.blockIndex = this.blocks;
+    this.#lists = lists;
+    this.refreshNodes();
     this.nodes = names.map((name) => addDataNode(this.files, name));
     this.blocks.becomeActive();
     this.blocks.redundancy.start();
+  }
+
+  refreshNodes(): void {
+    this.blocks.administration.follow(HostLists.read(this.blocks.parts.config.hostFiles, (path) => this.#lists[path]));
   }
 
   advance(ms: number): void {

@@ -77,7 +77,7 @@ test('who is not on the list may not come; who is excluded leaves when its block
   const spare = addDataNode(own.files, 'c');
   own.nodes.push(spare);
   lists['/excluded'] = 'A\n';
-  own.blocks.administration.refresh();
+  own.refreshNodes();
   expect(own.node('a').admin).toBe(AdminState.DECOMMISSION_INPROGRESS);
   // No new block goes there, and its own are copied.
   own.advance(3000);
@@ -91,11 +91,11 @@ test('who is not on the list may not come; who is excluded leaves when its block
   // Back again: now there is one replica too many.
   lists['/excluded'] = '';
   own.allHaveReported();
-  own.blocks.administration.refresh();
+  own.refreshNodes();
   expect([own.node('a').admin, own.deletions().length]).toEqual([AdminState.NORMAL, 1]);
   // Out of the list it is out of sight.
   lists['/hosts'] = 'b c';
-  own.blocks.administration.refresh();
+  own.refreshNodes();
   expect(listed()).toEqual(['b true', 'c true']);
 });
 
@@ -127,7 +127,7 @@ test('in maintenance a DataNode rests, and nothing is copied while one replica i
       : { hostName, upgradeDomain: hostName === 'c' ? null : 'first' },
   );
   lists['/hosts'] = JSON.stringify(entries);
-  own.blocks.administration.refresh();
+  own.refreshNodes();
   expect(own.node(resting!).admin).toBe(AdminState.IN_MAINTENANCE);
   const inFirst = (name: string): boolean => name !== resting && name !== 'c';
   expect(['a', 'b', 'c'].map((name) => own.node(name).message.upgradeDomain)).toEqual(

@@ -5,7 +5,6 @@ import { commandsFor } from '../../../src/namenode/blocks/commands.js';
 import { blockConfigFrom } from '../../../src/namenode/blocks/config.js';
 import type { DataNode } from '../../../src/namenode/blocks/data-node.js';
 import { NO_KEYS } from '../../../src/namenode/blocks/data-nodes.js';
-import { HostLists } from '../../../src/namenode/blocks/host-lists.js';
 import { Racks } from '../../../src/namenode/blocks/racks.js';
 import { noSite, type Site } from '../../../src/namenode/site.js';
 import { incrementalReport } from '../../../src/namenode/blocks/reports.js';
@@ -31,7 +30,6 @@ export function filesOf(
     namespace: ns,
     config,
     poolId: 'BP-1',
-    hosts: new HostLists(config, site, () => undefined),
     racks: new Racks(config, site, () => undefined),
     whenDurable: (callback) => manual.host.clock.soon(callback),
     counted: () => undefined,

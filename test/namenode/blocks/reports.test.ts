@@ -101,7 +101,7 @@ test('a DataNode does not leave while it alone has what somebody writes', () => 
   createFile(own.ns, hdfs, '/f', 'c', 1);
   const { block, nodes } = own.nextBlock();
   lists['/exclude'] = nodes[0]!.uuid;
-  own.blocks.administration.refresh();
+  own.refreshNodes();
   own.manual.settle();
   expect(nodes[0]!.message.adminState).toBe(AdminState.DECOMMISSION_INPROGRESS);
   expect(own.blocks.administration.openFiles()).toEqual(new Set([own.ns.leases.files().next().value]));
