@@ -6,6 +6,10 @@
  * A load is OPERATION[:SESSIONS:OUTSTANDING], of set, create, get and mix (nine reads to a write); as many sessions as
  * given, each with so many requests on their way. `--nodes` creates so many nodes first. Beside the operations a second
  * stands the servers' CPU time for each: on a machine where client and servers share the cores it alone compares.
+ *
+ * Two loads are moments, and are timed: `watches:SESSIONS:EACH`, from one multi that sets all nodes until each session
+ * has heard of each; `leader-kill`, from SIGKILL until a new session's write is answered, and then until the killed
+ * server follows. Their client is session.mjs.
  * Apache's jars are those of `npm run test:apache`.
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -14,9 +18,20 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { openSession, requests } from './session.mjs';
 
-const LOADS = ['set:6:100', 'create:6:100', 'get:6:100', 'mix:6:100', 'set:1:1', 'get:1:1'];
+const LOADS = [
+  'set:6:100',
+  'create:6:100',
+  'get:6:100',
+  'mix:6:100',
+  'set:1:1',
+  'get:1:1',
+  'watches:5000:20',
+  'leader-kill',
+];
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
@@ -54,34 +69,38 @@ const SIDES = {
 function start(side, network) {
   const hosts = [1, 2, 3].map((id) => `127.${network}.0.${id}`);
   const members = hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`);
-  const servers = hosts.map((host, at) => {
+  const starts = hosts.map((host, at) => {
     const data = join(directory, side, String(at + 1));
     mkdirSync(data, { recursive: true });
     writeFileSync(join(data, 'myid'), String(at + 1));
     const conf = join(data, 'zoo.cfg');
     const lines = [`dataDir=${data}`, `clientPortAddress=${host}`, 'clientPort=2181', 'tickTime=2000', 'initLimit=30'];
-    writeFileSync(conf, [...lines, 'syncLimit=30', 'admin.enableServer=false', ...members, ''].join('\n'));
+    writeFileSync(
+      conf,
+      [...lines, 'syncLimit=30', 'maxClientCnxns=0', 'admin.enableServer=false', ...members, ''].join('\n'),
+    );
     const [program, args] = SIDES[side](conf);
-    return spawn(program, args, { stdio: 'ignore' });
+    return () => spawn(program, args, { stdio: 'ignore' });
   });
-  return { side, hosts, servers };
+  return { side, hosts, starts, servers: starts.map((begin) => begin()) };
 }
 
-const answers = (host) =>
+/** `leader`, `follower`, or undefined while it does not serve. */
+const modeOf = (host) =>
   new Promise((told) => {
     const socket = connect(2181, host, () => socket.write('srvr'));
     let text = '';
     socket.on('data', (chunk) => {
       text += chunk;
     });
-    socket.on('error', () => told(false)).on('close', () => told(/Mode: (leader|follower)/.test(text)));
+    socket.on('error', () => told(undefined)).on('close', () => told(/Mode: (leader|follower)/.exec(text)?.[1]));
   });
 
 async function up({ hosts, servers }) {
   for (const host of hosts)
-    while (!(await answers(host))) {
+    while (!(await modeOf(host))) {
       if (servers.some(({ exitCode }) => exitCode !== null)) throw new Error('a server ended');
-      await new Promise((wake) => setTimeout(wake, 200));
+      await sleep(50);
     }
 }
 
@@ -114,6 +133,61 @@ async function load(cluster, text, seconds, count = '') {
   return { ...result, cpuUs: (cpuUs(cluster) - before) / result.done, memoryMb: memoryMb(cluster) };
 }
 
+async function watches(cluster, text) {
+  const [, count = '5000', each = '20'] = text.split(':');
+  const { hosts } = cluster;
+  const root = `/watched-${Date.now()}`;
+  const paths = Array.from({ length: Number(each) }, (_, at) => `${root}-${at}`);
+  const writer = await openSession(hosts[0], 2181);
+  await writer.ask(paths.map(requests.create));
+  let left = Number(count) * paths.length;
+  let allHeard;
+  const heard = new Promise((resolve) => (allHeard = resolve));
+  const watching = paths.map((path) => requests.get(path, true));
+  const sessions = [];
+  let opened = 0;
+  // No more at a time than Apache's queue of connections holds.
+  const opener = async () => {
+    while (opened < Number(count)) {
+      const session = await openSession(hosts[opened++ % hosts.length], 2181, () => --left === 0 && allHeard());
+      await session.ask(watching);
+      sessions.push(session);
+    }
+  };
+  await Promise.all(Array.from({ length: 40 }, opener));
+  const [beforeUs, beginMs] = [cpuUs(cluster), performance.now()];
+  await Promise.all([writer.ask([requests.setAll(paths)]), heard]);
+  const result = { allFiredMs: performance.now() - beginMs, cpuMs: (cpuUs(cluster) - beforeUs) / 1000 };
+  await Promise.all([writer, ...sessions].map((session) => session.close()));
+  return result;
+}
+
+async function leaderKill(cluster) {
+  const { hosts, servers, starts } = cluster;
+  const at = (await Promise.all(hosts.map(modeOf))).indexOf('leader');
+  const ended = new Promise((resolve) => servers[at].once('exit', resolve));
+  const killedMs = performance.now();
+  servers[at].kill('SIGKILL');
+  const write = async () => {
+    const session = await openSession(hosts[(at + 1) % hosts.length], 2181);
+    await session.ask([requests.create(`/after-${Date.now()}`)]);
+    return session;
+  };
+  let session;
+  while ((session = await write().catch(() => undefined)) === undefined) await sleep(10);
+  const nextWriteMs = performance.now() - killedMs;
+  await Promise.all([session.close(), ended]);
+  const startedMs = performance.now();
+  servers[at] = starts[at]();
+  await up(cluster);
+  return { nextWriteMs, restartMs: performance.now() - startedMs, memoryMb: memoryMb(cluster) };
+}
+
+const MOMENTS = { watches, 'leader-kill': leaderKill };
+const RATES = ['perSecond', 'cpuUs', 'p50Ms', 'p99Ms', 'maxMs', 'slowestSecond', 'memoryMb'];
+const row = (load, side, cells) =>
+  console.log([load.padEnd(16), side.padEnd(7), ...cells.map((cell) => String(cell).padStart(13))].join(' '));
+
 const clusters = Object.keys(SIDES)
   .filter((side) => values.only === undefined || values.only === side)
   .map((side, at) => start(side, 81 + at));
@@ -127,18 +201,23 @@ try {
       console.log(`${cluster.side}: ${JSON.stringify(filled)}`);
     }
   }
-  const columns = ['perSecond', 'cpuUs', 'p50Ms', 'p99Ms', 'maxMs', 'slowestSecond', 'memoryMb'];
-  console.log(['load'.padEnd(14), 'side'.padEnd(7), ...columns.map((name) => name.padStart(13))].join(' '));
+  let heading = '';
   for (const text of positionals.length > 0 ? positionals : LOADS) {
+    const moment = MOMENTS[text.split(':')[0]];
+    let columns = RATES;
     for (let round = 0; round < Number(values.rounds); round++)
-      for (const cluster of clusters)
-        results.push({ load: text, side: cluster.side, ...(await load(cluster, text, values.seconds)) });
+      for (const cluster of clusters) {
+        const result = await (moment ?? load)(cluster, text, values.seconds);
+        if (moment !== undefined) columns = Object.keys(result);
+        results.push({ load: text, side: cluster.side, ...result });
+      }
+    if (heading !== columns.join()) row('load', 'side', columns);
+    heading = columns.join();
     for (const { side } of clusters) {
       const own = results.filter((result) => result.load === text && result.side === side);
-      const medians = columns.map((name) => median(own.map((result) => result[name])));
-      const errors = sum(own.map((result) => result.errors));
-      const cells = medians.map((value) => String(Math.round(value * 100) / 100).padStart(13));
-      console.log([text.padEnd(14), side.padEnd(7), ...cells, errors > 0 ? `${errors} ERRORS` : ''].join(' '));
+      const medians = columns.map((name) => Math.round(median(own.map((result) => result[name])) * 100) / 100);
+      const errors = sum(own.map((result) => result.errors ?? 0));
+      row(text, side, errors > 0 ? [...medians, `${errors} ERRORS`] : medians);
     }
   }
   if (values.json !== undefined) writeFileSync(values.json, JSON.stringify(results, null, 1));
