@@ -1,12 +1,14 @@
 /** What becomes of a finished replica whose files somebody has spoilt, in the simulator. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { encodeOp } from '../../src/wire/data-transfer/op.js';
+import { takeDelimited } from '../../src/wire/data-transfer/delimited.js';
 import { dataName, finalizedFolder, metaName } from '../../src/datanode/store/names.js';
 import type { Host } from '../../src/host/host.js';
 import {
   BlockCommandProto_Action as Action,
   DatanodeCommandProto_Type as Command,
 } from '../../src/wire/hadoop/gen/datanode-protocol.js';
+import { BlockOpResponseProto, Status } from '../../src/wire/hadoop/gen/data-transfer.js';
 import { StorageTypeProto } from '../../src/wire/hadoop/gen/hdfs.js';
 import { bytes, DataNodeWorld, POOL } from './simulated.js';
 
@@ -32,7 +34,7 @@ let lab: DataNodeWorld;
 
 beforeAll(async () => {
   lab = await new DataNodeWorld(2, {
-    'dfs.datanode.data.dir': '/data',
+    'dfs.datanode.data.dir': '/data,[ARCHIVE]/archive',
     'dfs.datanode.failed.volumes.tolerated': '0',
   }).ready(2);
   lab.nn1.isActive = true;
@@ -66,6 +68,16 @@ describe.each(DAMAGES.map((damage, i) => [damage[0], damage, BigInt(i + 1)] as c
       lab.nn1.commands.set('dn1', [{ cmdType: Command.BlockCommand, blkCmd }]);
       await lab.until('told', () => lab.nn1.bad.length > 0);
       expect(lab.nn1.bad).toEqual(['dn1']);
+    });
+
+    test('is not moved to another disk, where it would get checksums that fit; nothing of it is left there', async () => {
+      await spoilt(id + 50n, damage);
+      const channel = await lab.during(lab.connect('dn1'));
+      const to = { source: lab.info('dn1'), delHint: '', storageType: StorageTypeProto.ARCHIVE };
+      channel.write(encodeOp('replaceBlock', { header: { block: block(id + 50n) }, ...to }));
+      const answer = await lab.during(channel.next((queue) => takeDelimited(queue, BlockOpResponseProto), 30_000));
+      expect(answer.status).toBe(Status.ERROR);
+      expect(await lab.on('dn1', ({ disk }) => disk.list(`/archive/current/${POOL}/tmp`))).toEqual([]);
     });
   },
 );

@@ -317,8 +317,13 @@ export class BlockStore {
   ): Promise<Replica> {
     const copy = new Replica(volume, { poolId: from.poolId, ...block }, ReplicaState.TEMPORARY, 0);
     volume.account(from.poolId, 0, 1);
-    await copyBytes(this.#host, from, copy, length);
-    await this.#finish(copy, copy.generationStamp, true);
+    try {
+      await copyBytes(this.#host, from, copy, length);
+      await this.#finish(copy, copy.generationStamp, true);
+    } catch (error) {
+      await this.#forget(copy);
+      throw error;
+    }
     this.#pools.get(from.poolId)!.set(copy.blockId, copy);
     return copy;
   }

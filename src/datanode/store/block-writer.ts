@@ -179,21 +179,28 @@ export async function truncateReplica(host: Host, replica: Replica, length: numb
 
 const COPY_BYTES = 1024 * 1024;
 
-/** Fills a replica that has no files yet with the beginning of another. */
+/**
+ * Fills a replica that has no files yet with the beginning of a finished one. The copy gets checksums of its own, so
+ * those of the original are looked at first: Hadoop does not, and bytes that have rotted pass for good afterwards.
+ */
 export async function copyBytes(host: Host, from: Replica, to: Replica, length: number): Promise<void> {
-  const checksum = parseMetaHeader(await host.disk.readRange(from.metaPath, 0, META_HEADER_BYTES), from.metaPath);
+  const { disk } = host;
+  const checksum = parseMetaHeader(await disk.readRange(from.metaPath, 0, META_HEADER_BYTES), from.metaPath);
   const writer = await BlockWriter.create(host, to, checksum);
-  // A read ends where a chunk does.
+  // A read ends where a chunk does, or the block.
   const step = Math.max(1, Math.floor(COPY_BYTES / checksum.bytesPerChecksum)) * checksum.bytesPerChecksum;
-  const data = await host.disk.openRead(from.dataPath);
   try {
     for (let at = 0; at < length; at += step) {
-      await writer.write(at, await data.read(at, Math.min(step, length - at)), undefined);
+      const count = Math.min(step, from.onDisk - at);
+      const data = await disk.readRange(from.dataPath, at, count);
+      const sums = await disk.readRange(from.metaPath, sumPosition(checksum, at), checksum.bytesFor(count));
+      const bad = data.length < count ? data.length : checksum.firstBad(data, sums);
+      if (bad >= 0 && at + bad < length) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
+      await writer.write(at, data.subarray(0, length - at), undefined);
       await writer.settle();
     }
     await writer.sync();
   } finally {
-    await data.close();
     await writer.close();
   }
 }
