@@ -70,7 +70,7 @@ describe.each(DAMAGES.map((damage, i) => [damage[0], damage, BigInt(i + 1)] as c
       expect(lab.nn1.bad).toEqual(['dn1']);
     });
 
-    test('is not moved to another disk, where it would get checksums that fit; nothing of it is left there', async () => {
+    test('is not moved to another disk, where it would get checksums that fit, and leaves nothing there', async () => {
       await spoilt(id + 50n, damage);
       const channel = await lab.during(lab.connect('dn1'));
       const to = { source: lab.info('dn1'), delHint: '', storageType: StorageTypeProto.ARCHIVE };

@@ -1,5 +1,6 @@
 /** What a DataNode promises to writers, readers and NameNodes, in the simulator. */
 import { describe, expect, test } from 'vitest';
+import { dataName, finalizedFolder } from '../../src/datanode/store/names.js';
 import { takeDelimited } from '../../src/wire/data-transfer/delimited.js';
 import { encodeOp } from '../../src/wire/data-transfer/op.js';
 import {
@@ -422,6 +423,23 @@ describe('DataNodes among themselves', () => {
     await truncate(lab, ['dn1', 'dn2'], block().blockId, 1003n);
     const told = lab.nn1.synchronized.at(-1)!;
     expect([told.newGenStamp, told.newLength, told.newTaragets.length]).toEqual([1003n, 1000n, 2]);
+  });
+
+  test.each([
+    ['in place', block().blockId],
+    ['under a snapshot', 1073741826n],
+  ])('leave out of a truncation %s a replica that has rotted, instead of mending its checksum', async (_, id) => {
+    const lab = await new DataNodeWorld(2, {
+      'dfs.datanode.data.dir': '/data',
+      'dfs.datanode.failed.volumes.tolerated': '0',
+    }).ready(2);
+    lab.nn1.isActive = true;
+    await written(lab, ['dn1', 'dn2'], bytes(3000));
+    const { blockId } = block();
+    const path = `/data/current/${POOL}/current/finalized/${finalizedFolder(blockId)}/${dataName(blockId)}`;
+    await lab.on('dn2', ({ disk }) => disk.writeFile(path, Buffer.from(bytes(3000)).fill(0, 900, 910)));
+    await truncate(lab, ['dn1', 'dn2'], id, 1002n);
+    expect(lab.nn1.synchronized.at(-1)!.newTaragets.map(({ hostName }) => hostName)).toEqual(['dn1']);
   });
 
   test('keep the latest copy of a block that is truncated again under a snapshot, and the block', async () => {

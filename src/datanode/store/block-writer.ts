@@ -8,7 +8,7 @@ import type { AppendFile, Host } from '../../host/host.js';
 import type { ChunkChecksum } from '../../wire/data-transfer/checksum.js';
 import { ioException } from '../refusal.js';
 import { META_HEADER_BYTES, metaHeader, parseMetaHeader, sumPosition } from './meta-file.js';
-import type { Replica } from './replica.js';
+import { ReplicaState, type Replica } from './replica.js';
 
 export class BlockWriter {
   readonly checksum: ChunkChecksum;
@@ -164,7 +164,9 @@ export async function truncateReplica(host: Host, replica: Replica, length: numb
   const inLast = length % checksum.bytesPerChecksum;
   const [data, meta] = await openFiles(host, replica);
   try {
-    const rest = await data.read(length - inLast, inLast);
+    const from = length - inLast;
+    const isFinished = replica.kind === ReplicaState.FINALIZED;
+    const rest = await (isFinished ? readChecked(host, replica, checksum, from, inLast) : data.read(from, inLast));
     await data.truncate(length);
     await meta.truncate(sumPosition(checksum, length));
     if (inLast > 0 && checksum.size > 0) meta.append(checksum.compute(rest));
@@ -180,23 +182,34 @@ export async function truncateReplica(host: Host, replica: Replica, length: numb
 const COPY_BYTES = 1024 * 1024;
 
 /**
- * Fills a replica that has no files yet with the beginning of a finished one. The copy gets checksums of its own, so
- * those of the original are looked at first: Hadoop does not, and bytes that have rotted pass for good afterwards.
+ * Bytes of a finished replica, from where a chunk begins, that are to get a new checksum. The old one is looked at
+ * first: Hadoop does not, and bytes that have rotted pass for good afterwards.
  */
+async function readChecked(
+  { disk }: Host,
+  from: Replica,
+  checksum: ChunkChecksum,
+  at: number,
+  length: number,
+): Promise<Buffer> {
+  const chunk = checksum.bytesPerChecksum;
+  const count = Math.min(Math.ceil(length / chunk) * chunk, from.onDisk - at);
+  const data = await disk.readRange(from.dataPath, at, count);
+  const sums = await disk.readRange(from.metaPath, sumPosition(checksum, at), checksum.bytesFor(count));
+  const bad = data.length < count ? data.length : checksum.firstBad(data, sums);
+  if (bad >= 0) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
+  return data.subarray(0, length);
+}
+
+/** Fills a replica that has no files yet with the beginning of a finished one. */
 export async function copyBytes(host: Host, from: Replica, to: Replica, length: number): Promise<void> {
-  const { disk } = host;
-  const checksum = parseMetaHeader(await disk.readRange(from.metaPath, 0, META_HEADER_BYTES), from.metaPath);
+  const checksum = parseMetaHeader(await host.disk.readRange(from.metaPath, 0, META_HEADER_BYTES), from.metaPath);
   const writer = await BlockWriter.create(host, to, checksum);
-  // A read ends where a chunk does, or the block.
+  // A read ends where a chunk does.
   const step = Math.max(1, Math.floor(COPY_BYTES / checksum.bytesPerChecksum)) * checksum.bytesPerChecksum;
   try {
     for (let at = 0; at < length; at += step) {
-      const count = Math.min(step, from.onDisk - at);
-      const data = await disk.readRange(from.dataPath, at, count);
-      const sums = await disk.readRange(from.metaPath, sumPosition(checksum, at), checksum.bytesFor(count));
-      const bad = data.length < count ? data.length : checksum.firstBad(data, sums);
-      if (bad >= 0 && at + bad < length) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
-      await writer.write(at, data.subarray(0, length - at), undefined);
+      await writer.write(at, await readChecked(host, from, checksum, at, Math.min(step, length - at)), undefined);
       await writer.settle();
     }
     await writer.sync();
