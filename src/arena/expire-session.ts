@@ -5,7 +5,7 @@
  */
 import { ByteWriter, type ByteReader } from '../base/bytes.js';
 import { LabError } from '../base/errors.js';
-import type { Endpoint, Host } from '../host/host.js';
+import { sleep, type Endpoint, type Host } from '../host/host.js';
 import { readConnectResponse, writeConnectRequest } from '../wire/zookeeper/client/connect.js';
 import { ErrorCode } from '../wire/zookeeper/error-code.js';
 import { Op } from '../wire/zookeeper/op.js';
@@ -42,7 +42,7 @@ export async function expireSession(
       reason = `${server.host}:${server.port} ${outcome.failed}`;
       asked ||= outcome.asked;
     }
-    await new Promise<void>((resolve) => clock.after(PAUSE_MS, resolve));
+    await sleep(clock, PAUSE_MS);
   } while (clock.nowMs() < deadlineMs);
   throw new LabError('NO_ANSWER', `session ${sessionText(session)} cannot be ended within ${timeoutMs} ms: ${reason}`, {
     remedy: 'an ensemble without a quorum ends no session: see `halab status`',

@@ -10,7 +10,7 @@ import { LabError } from '../base/errors.js';
 import type { Drafted } from '../cluster/draft.js';
 import { credentialsOf } from '../cluster/election-auth.js';
 import type { Credentials } from '../observe/election-reader.js';
-import type { Host } from '../host/host.js';
+import { sleep, type Host } from '../host/host.js';
 import { createWorld, type World } from '../host/sim/index.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 import { createObserver } from '../observe/observer.js';
@@ -253,7 +253,7 @@ class Simulated implements SimArena {
     const machine = this.world.machine(role.host);
     // A call that a killed process had under way would bring a part of it back.
     const busyMs = machine.diskBusyUntilMs - this.world.nowMs;
-    if (busyMs >= 0) await new Promise<void>((resolve) => void this.clock.after(busyMs, resolve));
+    if (busyMs >= 0) await sleep(this.clock, busyMs);
     removeAll(machine, this.lab.roles.get(role.id)!);
   }
 

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { META_HEADER_BYTES, metaHeader, parseMetaHeader } from '../datanode/store/meta-file.js';
+import { sleep } from '../host/host.js';
 import { ChunkChecksum } from '../wire/data-transfer/checksum.js';
 import { ChecksumTypeProto, HdfsFileStatusProto_FileType } from '../wire/hadoop/gen/hdfs.js';
 import { Admin, type DfsadminWorld } from './dfsadmin/admin.js';
@@ -209,7 +210,7 @@ async function recoverLease(words: string[], world: DfsadminWorld): Promise<numb
       }
       if (tried >= retries) break;
       err(`Retrying in ${RETRY_MS} ms...`);
-      await new Promise<void>((resolve) => void host.clock.after(RETRY_MS, resolve));
+      await sleep(host.clock, RETRY_MS);
       err(`Retry #${tried}`);
     }
     err(`Giving up on recoverLease for ${path} after ${retries}${retries === 1 ? ' try.' : ' tries.'}`);

@@ -4,6 +4,7 @@
  */
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { FAILURE_NAMES, type FailureName } from '../drill/predict/failure-name.js';
+import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
 import type { ActOptions } from './commands/act.js';
 import { addFaultCommands, TARGETS } from './fault-commands.js';
 import { Exit, report } from './terminal.js';
@@ -216,11 +217,7 @@ function program(): Command {
     .option('--runs <n>', 'seeds in all', count, 10_000)
     .option('--first-seed <n>', 'the first of them', count, 1)
     .option('--shards <n>', 'pods, each with a processor', count, 8)
-    .addOption(
-      new Option('--scenario <name>', 'as for sim')
-        .choices(['zk', 'reconfig', 'qjm', 'ha', 'data', 'recipes', 'all'])
-        .default('all'),
-    )
+    .addOption(new Option('--scenario <name>', 'as for sim').choices([...SCENARIO_NAMES, 'all']).default('all'))
     .option('--image <image>', 'an image with halab on its PATH', 'halab:latest')
     .option('--job-name <name>', 'of the Job', 'halab-sim')
     .option('--claim <name>', 'a PersistentVolumeClaim for the results (default: they are the logs)')

@@ -4,7 +4,7 @@
  * number that is there at the end says whether an acknowledged one was lost.
  */
 import { hasCode, messageOf } from '../base/errors.js';
-import type { Host } from '../host/host.js';
+import { sleep, type Host } from '../host/host.js';
 import type { OperationFact } from '../recorder/entry.js';
 import { ZooKeeperClient } from '../zookeeper/client/client.js';
 import { Pace } from './pace.js';
@@ -160,9 +160,7 @@ export class EnsembleWriter {
   }
 
   #pause(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#host.clock.after(this.#options.pauseMs ?? PAUSE_MS, resolve);
-    });
+    return sleep(this.#host.clock, this.#options.pauseMs ?? PAUSE_MS);
   }
 }
 

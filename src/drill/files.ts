@@ -4,7 +4,7 @@
  * block has its replicas again. For drills and campaigns alike: it knows a Host and a client of HDFS alone.
  */
 import { LabError, messageOf } from '../base/errors.js';
-import type { Host } from '../host/host.js';
+import { sleep, type Host } from '../host/host.js';
 import type { DfsClient } from '../namenode/client/dfs-client.js';
 import type { Sink } from '../namenode/client/file-data.js';
 
@@ -65,8 +65,7 @@ export async function writeFiles(
 ): Promise<void> {
   const { random, clock, log } = host;
   const { directory, pauseMs, working, revisits, over = () => false } = options;
-  const pause = (): Promise<void> =>
-    new Promise((resolve) => void clock.after(pauseMs * (0.5 + random.unit()), resolve));
+  const pause = (): Promise<void> => sleep(clock, pauseMs * (0.5 + random.unit()));
   const born = `${clock.wallMs().toString(36)}${random.below(1 << 16).toString(36)}`;
   const own: WrittenFile[] = [];
   for (let number = 0; !over(); number++) {
@@ -216,7 +215,7 @@ export async function judgeFiles(
   report: (check: FileFinding, message: string) => void,
 ): Promise<void> {
   const deadlineMs = clock.nowMs() + limitMs;
-  const wait = (): Promise<void> => new Promise((resolve) => void clock.after(500, resolve));
+  const wait = (): Promise<void> => sleep(clock, 500);
   for (const file of files) {
     for (;;) {
       const flaw = await flawOf(client, file, replication, recovers).catch((error: unknown) => {

@@ -107,6 +107,11 @@ export interface Clock {
   soon(callback: () => void): void;
 }
 
+/** For shells and clients, which may wait. A machine sets a timer. */
+export function sleep(clock: Pick<Clock, 'after'>, delayMs: number): Promise<void> {
+  return new Promise((resolve) => void clock.after(delayMs, resolve));
+}
+
 export interface Timer {
   /** Idempotent; the callback does not run afterwards. */
   cancel(): void;

@@ -1,4 +1,4 @@
-/** A ZooKeeper session that costs its client next to nothing, so that a figure is the servers'. No pings, no retries. */
+/** A ZooKeeper session that costs its client next to nothing, so a figure is the servers'. No pings, no retries. */
 import { connect } from 'node:net';
 
 const int = (value) => {

@@ -1,4 +1,5 @@
 /** `hdfs dfsadmin -safemode`: asks each NameNode of a nameservice in turn, and stops at the first that fails. */
+import { sleep } from '../../host/host.js';
 import { SafeModeActionProto } from '../../wire/hadoop/gen/client-namenode-protocol.js';
 import type { Admin } from './admin.js';
 import { usageOf } from './usage.js';
@@ -27,7 +28,7 @@ export async function safemode(admin: Admin, [word = '']: readonly string[]): Pr
   const isOn = async (ask: Ask): Promise<string> => {
     let on = await ask(action);
     while (on && name === 'wait') {
-      await new Promise<void>((resolve) => void admin.world.host.clock.after(WAIT_MS, resolve));
+      await sleep(admin.world.host.clock, WAIT_MS);
       on = await ask(SafeModeActionProto.SAFEMODE_GET);
     }
     return `Safe mode is ${on ? 'ON' : 'OFF'}`;

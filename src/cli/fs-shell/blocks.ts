@@ -1,4 +1,5 @@
 /** `-setrep`, `-truncate`, `-concat`. Mirrors SetReplication, Truncate and Concat. */
+import { sleep } from '../../host/host.js';
 import { options, type Commands, type Shell } from './command.js';
 import { CommandFault, IS_DIRECTORY, LineFault, PathFault } from './fault.js';
 import { isDirectory, statusAt, wholePath, type Item } from './items.js';
@@ -58,7 +59,8 @@ export const commands: Commands = {
         await each();
         for (const item of underWay) {
           shell.print(`Waiting for ${item.shown} ...`);
-          while ((await statusAt(item.fs, item.path))?.length !== BigInt(length)) await pause(shell, TRUNCATE_PAUSE_MS);
+          while ((await statusAt(item.fs, item.path))?.length !== BigInt(length))
+            await sleep(shell.host.clock, TRUNCATE_PAUSE_MS);
           shell.print(`Truncated ${item.shown} to length: ${length}`);
         }
       },
@@ -106,11 +108,7 @@ async function replicated(item: Item, wanted: number, shell: Shell): Promise<voi
       warned = true;
     }
     await shell.write('.');
-    await pause(shell, REPLICATION_PAUSE_MS);
+    await sleep(shell.host.clock, REPLICATION_PAUSE_MS);
   }
   shell.print(' done');
-}
-
-function pause({ host }: Shell, ms: number): Promise<void> {
-  return new Promise((resolve) => void host.clock.after(ms, resolve));
 }

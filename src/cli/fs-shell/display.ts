@@ -1,4 +1,5 @@
 /** `-cat`, `-text`, `-checksum`, `-head`, `-tail`. Mirrors Display, Head and Tail. */
+import { sleep } from '../../host/host.js';
 import { options, type Commands, type Shell } from './command.js';
 import { IS_DIRECTORY, LineFault, PathFault } from './fault.js';
 import { isDirectory, statusAt, type Item } from './items.js';
@@ -63,7 +64,7 @@ export const commands: Commands = {
         let from = Math.max(0, (await lengthNow()) - PIECE);
         from = await show(item, shell, { from });
         while (given.has('f')) {
-          await new Promise<void>((resolve) => void shell.host.clock.after(pauseMs, resolve));
+          await sleep(shell.host.clock, pauseMs);
           const length = await lengthNow();
           from = from > length ? length : await show(item, shell, { from });
         }

@@ -3,7 +3,7 @@
  * lead. Mirrors the runners of org.apache.hadoop.hdfs.web.WebHdfsFileSystem.
  */
 import { LabError, messageOf } from '../../base/errors.js';
-import type { Endpoint, Host } from '../../host/host.js';
+import { sleep, type Endpoint, type Host } from '../../host/host.js';
 import type { Sink } from '../../namenode/client/file-data.js';
 import { JavaException, remoteClassName, remoteException } from '../../wire/hadoop/rpc/exceptions.js';
 import { BodyStream, readBody, type BodySource } from '../../wire/http/body.js';
@@ -84,7 +84,7 @@ export class WebHdfsCalls {
           throw exception === undefined ? told(error, to) : error;
         if (isBusy) {
           const pauseMs = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** attempt);
-          await new Promise<void>((resolve) => void host.clock.after(pauseMs, resolve));
+          await sleep(host.clock, pauseMs);
         } else if (isLed) silent.push(to.host);
         else this.#current = (this.#current + 1) % nameNodes.length;
       }

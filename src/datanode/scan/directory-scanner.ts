@@ -4,7 +4,7 @@
  * DirectoryScanner.
  */
 import { messageOf } from '../../base/errors.js';
-import type { Timer } from '../../host/host.js';
+import { sleep, type Timer } from '../../host/host.js';
 import { parseDataName, parseMetaName, poolDirectory } from '../store/names.js';
 import { compare, reconcile, type Found } from '../store/reconcile.js';
 import type { Volume } from '../store/volume.js';
@@ -104,7 +104,7 @@ export class DirectoryScanner {
     return async () => {
       const ranMs = clock.nowMs() - sinceMs;
       if (msPerSecond >= SECOND_MS || ranMs < msPerSecond) return;
-      await new Promise<void>((resolve) => clock.after(Math.min(SECOND_MS, SECOND_MS - msPerSecond + ranMs), resolve));
+      await sleep(clock, Math.min(SECOND_MS, SECOND_MS - msPerSecond + ranMs));
       sinceMs = clock.nowMs();
     };
   }

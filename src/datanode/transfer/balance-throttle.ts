@@ -2,7 +2,7 @@
  * How much of a DataNode the balancer may take: so many moves at once, so many bytes a second. Mirrors
  * DataXceiverServer.BlockBalanceThrottler and DataTransferThrottler.
  */
-import type { Clock } from '../../host/host.js';
+import { sleep, type Clock } from '../../host/host.js';
 
 export class BalanceThrottle {
   readonly #clock: Clock;
@@ -34,6 +34,6 @@ export class BalanceThrottle {
     const nowMs = this.#clock.nowMs();
     const waitMs = this.#freeAtMs - nowMs;
     this.#freeAtMs = Math.max(this.#freeAtMs, nowMs) + (bytes / this.bandwidth) * 1000;
-    return waitMs <= 0 ? Promise.resolve() : new Promise((resolve) => this.#clock.after(waitMs, resolve));
+    return waitMs <= 0 ? Promise.resolve() : sleep(this.#clock, waitMs);
   }
 }

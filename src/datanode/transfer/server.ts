@@ -4,7 +4,7 @@
  * refuses them over TCP, and clients then read over the connection.
  */
 import { hasCode, messageOf } from '../../base/errors.js';
-import type { Listener } from '../../host/host.js';
+import { sleep, type Listener } from '../../host/host.js';
 import { TransferChannel } from '../../wire/data-transfer/channel.js';
 import { encodeDelimited } from '../../wire/data-transfer/delimited.js';
 import { takeOp, type DataTransferOp } from '../../wire/data-transfer/op.js';
@@ -122,7 +122,7 @@ export class TransferServer {
     while (!store.poolIds.includes(poolId)) {
       if (!channel.isOpen || host.clock.nowMs() > untilMs)
         throw ioException(`Not ready to serve the block pool, ${poolId}.`);
-      await new Promise<void>((resolve) => host.clock.after(POOL_LOOK_MS, resolve));
+      await sleep(host.clock, POOL_LOOK_MS);
     }
   }
 

@@ -1,11 +1,5 @@
 /** Waiting in an arena's own time. */
-import type { Clock } from '../../host/host.js';
-
-export function pause(clock: Clock, ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    clock.after(ms, resolve);
-  });
-}
+import { sleep, type Clock } from '../../host/host.js';
 
 /** Looks every `pollMs` until something is there; undefined: not within the limit. */
 export async function found<T>(
@@ -18,6 +12,6 @@ export async function found<T>(
   for (;;) {
     const value = await look();
     if (value !== undefined || clock.nowMs() >= untilMs) return value;
-    await pause(clock, pollMs);
+    await sleep(clock, pollMs);
   }
 }

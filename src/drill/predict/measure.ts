@@ -8,14 +8,14 @@ import { hasCode, LabError } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
 import { SeededRandom } from '../../base/prng.js';
 import type { Arena } from '../../arena/arena.js';
-import type { Clock, Host } from '../../host/host.js';
+import { sleep, type Clock, type Host } from '../../host/host.js';
 import { clientOptionsFrom } from '../../namenode/client/config.js';
 import { FailoverProxyShell, type NamedEndpoint } from '../../namenode/client/failover-proxy-shell.js';
 import { EnsembleWriter, longestSilenceMs } from '../ensemble-writer.js';
 import { failoverTimes, PHASES, type Phase } from '../stopwatch.js';
 import { Workload, type Acknowledged } from '../writer.js';
 import type { Failure } from './failure.js';
-import { found, pause } from './found.js';
+import { found } from './found.js';
 import type { Sample } from './sample.js';
 import { shuffle } from './shuffle.js';
 
@@ -61,9 +61,9 @@ export async function measure(arena: Arena, failure: Failure, seed: number): Pro
   try {
     const random = new SeededRandom(seed);
     await shuffle(arena, random);
-    await pause(host.clock, PHASE_MS * (1 + random.unit()));
+    await sleep(host.clock, PHASE_MS * (1 + random.unit()));
     await Promise.all([probe.begin(), application.begin(), ensemble?.begin()]);
-    await pause(host.clock, 500);
+    await sleep(host.clock, 500);
     const before = await arena.observe();
     const from = before.active;
     if (from === undefined)
@@ -118,7 +118,7 @@ async function outcome(seen: Seen, lockSession: bigint | undefined): Promise<Sam
       return { ...none, totalMs, phases: present(phases), application: { ms: await applicationMs(seen, served) } };
     }
     case 'silence': {
-      await pause(clock, WATCH_MS);
+      await sleep(clock, WATCH_MS);
       const totalMs = longestSilenceMs(
         probe.acknowledged.map(({ ackedAtMs }) => ackedAtMs),
         faultAtMs,
@@ -204,7 +204,7 @@ class Application {
         // It gave up: an application would report that. This one begins anew.
         if (!(error instanceof LabError) || hasCode(error, 'ASSERTION')) throw error;
       }
-      await pause(this.#host.clock, 100);
+      await sleep(this.#host.clock, 100);
     }
   }
 }

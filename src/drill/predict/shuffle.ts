@@ -6,8 +6,9 @@
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { SeededRandom } from '../../base/prng.js';
 import type { Arena } from '../../arena/arena.js';
+import { sleep } from '../../host/host.js';
 import { isSettled, rolesOf, type ClusterState } from '../../observe/cluster-state.js';
-import { found, pause } from './found.js';
+import { found } from './found.js';
 import { gracefulFailover } from './failure.js';
 
 const LIMIT_MS = 60_000;
@@ -23,7 +24,7 @@ export async function shuffle(arena: Arena, random: SeededRandom): Promise<void>
     await settled(arena, (state) => leads(state) !== undefined && leads(state) !== leader[0]!.id);
     await arena.start(leader);
     // A ZKFC that has not found its way back to ZooKeeper could not give up the lock when it is asked to.
-    await pause(arena.clock, RECONNECT_MS);
+    await sleep(arena.clock, RECONNECT_MS);
   }
   if (otherActive && arena.map.automaticFailover) await gracefulFailover(arena);
   await settled(arena, (state) => isSettled(state) && rolesOf(state).every(({ answers }) => answers));

@@ -5,6 +5,7 @@
 import type { LabEvent, StampedEvent } from '../../base/events.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { Arena, LogLine, RoleEnded } from '../../arena/arena.js';
+import { sleep } from '../../host/host.js';
 
 export type Happening =
   | { readonly what: 'event'; readonly atMs: number; readonly event: StampedEvent }
@@ -146,9 +147,5 @@ export class Story {
 
 /** Resolves after so long, or at once if that has passed. */
 export function pause(arena: Arena, ms: number): Promise<void> {
-  return ms <= 0
-    ? Promise.resolve()
-    : new Promise((resolve) => {
-        arena.clock.after(ms, resolve);
-      });
+  return ms <= 0 ? Promise.resolve() : sleep(arena.clock, ms);
 }

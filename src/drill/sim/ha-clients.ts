@@ -2,7 +2,7 @@
  * A client of the simulated NameNodes: makes directories, renames some and asks for others, through the client that
  * fails over. And somebody who moves the service about.
  */
-import type { Endpoint, Host } from '../../host/host.js';
+import { sleep, type Endpoint, type Host } from '../../host/host.js';
 import { LabError } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import { callsOver } from '../../namenode/client/call.js';
@@ -57,7 +57,7 @@ export async function haClient(host: Host, options: HaClientOptions): Promise<vo
   const born = clock.wallMs().toString(36);
   let known: string[] = [];
   for (let number = 0; ; number++) {
-    await new Promise<void>((resolve) => void clock.after(2 * options.thinkMs * random.unit(), resolve));
+    await sleep(clock, 2 * options.thinkMs * random.unit());
     if (!working()) continue;
     const choice = random.below(10);
     try {
@@ -109,7 +109,7 @@ export async function operator(host: Host, options: { meanPauseMs: number; worki
     connectRetriesOnTimeouts: 0,
   });
   for (;;) {
-    await new Promise<void>((resolve) => void host.clock.after(2 * options.meanPauseMs * host.random.unit(), resolve));
+    await sleep(host.clock, 2 * options.meanPauseMs * host.random.unit());
     if (!options.working()) continue;
     const machine = NAME_NODES[host.random.below(NAME_NODES.length)]!.rpc.host;
     try {

@@ -1,6 +1,6 @@
 /** `qjm`: three JournalNodes, and two writers that take the journal from each other. */
 import { configurationOf } from '../../config/hadoop/load.js';
-import type { Host } from '../../host/host.js';
+import { sleep, type Host } from '../../host/host.js';
 import { quorumJournalConfigFrom } from '../../journal/writer/config.js';
 import { openQuorumJournal } from '../../journal/writer/quorum-journal.js';
 import type { NamespaceInfo, QuorumJournal } from '../../journal/writer/api.js';
@@ -77,14 +77,14 @@ interface WriterOptions {
 async function writer(host: Host, options: WriterOptions): Promise<void> {
   const { random, clock } = host;
   const { summoned } = options;
-  const sleep = (ms: number): Promise<void> => new Promise((resolve) => void clock.after(ms, resolve));
   for (;;) {
     const restMs = options.meanWriterMs * random.unit();
-    for (let atMs = clock.nowMs() + restMs; clock.nowMs() < atMs && !summoned.has(host.id); ) await sleep(LOOK_MS);
+    for (let atMs = clock.nowMs() + restMs; clock.nowMs() < atMs && !summoned.has(host.id); )
+      await sleep(clock, LOOK_MS);
     if (!summoned.delete(host.id) && random.below(2) === 0)
-      await sleep(CONTEST_MS - (clock.nowMs() % CONTEST_MS) + 8 * random.unit() * random.unit());
+      await sleep(clock, CONTEST_MS - (clock.nowMs() % CONTEST_MS) + 8 * random.unit() * random.unit());
     if (!options.working()) {
-      await sleep(LOOK_MS);
+      await sleep(clock, LOOK_MS);
       continue;
     }
     let over = false;
@@ -121,7 +121,7 @@ async function writer(host: Host, options: WriterOptions): Promise<void> {
           }
           put(batch);
           if (random.below(3) > 0) await journal.flush();
-          await sleep(60 * random.unit());
+          await sleep(clock, 60 * random.unit());
         }
         // Some go in the midst of a segment, as a process does that nobody stops in order.
         if (random.below(10) === 0) break;

@@ -3,7 +3,7 @@
  * others at once, the leader among them. What is refused or lost on the way is asked for anew in another form.
  */
 import { hasCode } from '../../base/errors.js';
-import type { Host } from '../../host/host.js';
+import { sleep, type Host } from '../../host/host.js';
 import type { ReconfigRequest } from '../../wire/zookeeper/client/reconfig.js';
 import { ZooKeeperClient } from '../../zookeeper/client/client.js';
 
@@ -40,7 +40,7 @@ export async function zkOperator(
   };
   const client = new ZooKeeperClient(host, options);
   for (;;) {
-    await new Promise<void>((resolve) => void host.clock.after(2 * options.pauseMs * random.unit(), resolve));
+    await sleep(host.clock, 2 * options.pauseMs * random.unit());
     if (!options.working()) continue;
     try {
       await client.reconfig(request());

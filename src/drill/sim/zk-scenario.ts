@@ -6,7 +6,7 @@ import { ZooKeeperClient } from '../../zookeeper/client/client.js';
 import { quorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { QuorumPeerConfig, QuorumServer } from '../../config/quorum-peer-config.js';
 import { startQuorumPeer } from '../../zookeeper/quorum-peer.js';
-import type { Host } from '../../host/host.js';
+import { sleep, type Host } from '../../host/host.js';
 import { hasCode } from '../../base/errors.js';
 import { election } from '../checks/election.js';
 import { DISK_GIVES_UP, rolesLive } from '../checks/roles.js';
@@ -286,7 +286,7 @@ async function nodesOf(host: Host, machine: string): Promise<ZkServerView['nodes
       if (!hasCode(error, 'ConnectionLoss', 'SessionExpired', 'OperationTimeout')) throw error;
       void client.close();
       nodes.clear();
-      await new Promise<void>((resolve) => void host.clock.after(200, resolve));
+      await sleep(host.clock, 200);
     }
   }
 }

@@ -12,7 +12,7 @@ import {
   type DataClientOptions,
   type Target,
 } from '../../datanode/client/options.js';
-import type { Host } from '../../host/host.js';
+import { sleep, type Host } from '../../host/host.js';
 import type { DatanodeInfoProto, LocatedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
 import { remoteException } from '../../wire/hadoop/rpc/exceptions.js';
 import type { NameNodeCall } from './call.js';
@@ -145,7 +145,7 @@ export class FileReader implements OpenFile {
     );
     const delayMs = WAIT_MS * failures + WAIT_MS * (failures + 1) * this.#host.random.unit();
     this.#warn(`DFS chooseDataNode: got # ${failures + 1} IOException, will wait for ${delayMs} msec.`);
-    return new Promise((resolve) => void this.#host.clock.after(delayMs, resolve));
+    return sleep(this.#host.clock, delayMs);
   }
 
   /** Who should have it, and who of them failed. */

@@ -5,7 +5,7 @@
  */
 import { assert, messageOf } from '../../base/errors.js';
 import { zxidText } from '../../base/zxid.js';
-import type { Host, Timer } from '../../host/host.js';
+import { sleep, type Host, type Timer } from '../../host/host.js';
 import { startRelay, type Relay } from '../../host/relay.js';
 import type { ReconfigRequest } from '../../wire/zookeeper/client/reconfig.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
@@ -105,7 +105,7 @@ export class EnsemblePeer implements Consensus {
       } catch (error) {
         if (tries === this.#config.electionPortTries || this.#stopped) throw error;
         this.#host.log.warn(`${messageOf(error)}; tried again in ${PORT_PAUSE_MS} ms`);
-        await new Promise<void>((resolve) => this.#host.clock.after(PORT_PAUSE_MS, resolve));
+        await sleep(this.#host.clock, PORT_PAUSE_MS);
       }
     }
   }

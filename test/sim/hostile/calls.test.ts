@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { hasCode } from '../../../src/base/errors.js';
-import { pause } from '../../../src/drill/predict/found.js';
+import { sleep } from '../../../src/host/host.js';
 import { RequestHeaderProto } from '../../../src/wire/hadoop/gen/protobuf-rpc-engine.js';
 import { clientDatanodeProtocol } from '../../../src/wire/hadoop/protocols/client-datanode.js';
 import { clientNamenodeProtocol } from '../../../src/wire/hadoop/protocols/client-namenode.js';
@@ -81,14 +81,14 @@ test('no client ends a NameNode, or leaves edits or an image that another cannot
       return all;
     };
     // Recoveries come to their end meanwhile.
-    await pause(arena.clock, 30_000);
+    await sleep(arena.clock, 30_000);
     const before = await picture();
     expect(before).toMatch(/^d/m);
     const restart = async (target: string): Promise<void> => {
       const roles = await arena.resolve([target]);
       await arena.kill(roles);
       await arena.start(roles);
-      await pause(arena.clock, 10_000);
+      await sleep(arena.clock, 10_000);
       expect(await picture(), `SEED=${seed}`).toEqual(before);
     };
     await restart('active');
@@ -112,7 +112,7 @@ test.each([
     const siege = await openSiege(seed, true);
     await during(siege, count, async () => {
       const unanswered = await besiege(siege, spec, target, port);
-      await pause(siege.arena.clock, 20_000);
+      await sleep(siege.arena.clock, 20_000);
       expect([...unanswered, ...mistakesIn(siege)], `SEED=${seed}`).toEqual([]);
     });
   },

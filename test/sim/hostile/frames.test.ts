@@ -4,8 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import type { Random } from '../../../src/base/prng.js';
-import { pause } from '../../../src/drill/predict/found.js';
-import type { Endpoint, Host } from '../../../src/host/host.js';
+import { sleep, type Endpoint, type Host } from '../../../src/host/host.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { CREATOR_ALL_ACL } from '../../../src/wire/zookeeper/data/acl.js';
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
@@ -48,7 +47,7 @@ async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation)
     const sound = random.below(Math.min(frames.length, 8));
     for (const [index, frame] of frames.entries()) {
       stream.write(index < sound ? frame : changed(frame, random));
-      await pause(host.clock, 1);
+      await sleep(host.clock, 1);
       if (index >= sound) sent++;
       if (isOver) break;
     }
@@ -146,7 +145,7 @@ test.each([
       const [role] = await arena.resolve([target]);
       const host = arena.client('stranger');
       await besiege(host, { host: role!.address, port }, conversationsAt(siege, port, host.random, false));
-      await pause(arena.clock, 5000);
+      await sleep(arena.clock, 5000);
       expect(mistakesIn(siege), `SEED=${seed}`).toEqual([]);
     });
   },

@@ -12,7 +12,7 @@ import { rolesLive } from '../../../src/drill/checks/roles.js';
 import { listenerOf } from '../../../src/drill/checks/watch.js';
 import { writeClusterFiles } from '../../../src/drill/cluster-files.js';
 import { readDrill } from '../../../src/drill/file/drill.js';
-import { pause } from '../../../src/drill/predict/found.js';
+import { sleep } from '../../../src/host/host.js';
 import { SimStream } from '../../../src/host/sim/stream.js';
 
 /** What a client has written on one connection, piece by piece. */
@@ -80,7 +80,7 @@ async function use(arena: SimArena): Promise<void> {
     expect(done.exitCode, `${line}: ${done.stderr}`).toBe(0);
   }
   // The truncation is carried out meanwhile.
-  await pause(arena.clock, 3000);
+  await sleep(arena.clock, 3000);
   // Recoveries, elections and synchronizations have words of their own.
   const victims = await arena.resolve(['active', 'zk-leader']);
   await arena.kill(victims);
