@@ -5,7 +5,7 @@
  *
  * Two generations instead of a queue: the older one goes as a whole when the newer is full, so that no call pays for
  * another's age. Each holds a client's calls together: nearly every call asks for what is not there, and finds that out
- * in a small table.
+ * by its number alone, which is higher than all of that client's before.
  */
 export interface RetryEntry<Payload> {
   /** The edit that made it: the answer may be given once this is durable. */
@@ -19,19 +19,21 @@ interface Held<Payload> extends RetryEntry<Payload> {
 
 /** What was kept since some moment, by client id and call id. */
 class Generation<Payload> {
-  readonly #calls = new Map<string, Map<number, Held<Payload>>>();
+  readonly #calls = new Map<string, { readonly byId: Map<number, Held<Payload>>; highestId: number }>();
   size = 0;
 
   get(client: string, callId: number): Held<Payload> | undefined {
-    return this.#calls.get(client)?.get(callId);
+    const calls = this.#calls.get(client);
+    return calls === undefined || callId > calls.highestId ? undefined : calls.byId.get(callId);
   }
 
   set(client: string, callId: number, held: Held<Payload>): void {
     let calls = this.#calls.get(client);
-    if (calls === undefined) this.#calls.set(client, (calls = new Map()));
-    this.size -= calls.size;
-    calls.set(callId, held);
-    this.size += calls.size;
+    if (calls === undefined) this.#calls.set(client, (calls = { byId: new Map(), highestId: callId }));
+    if (callId > calls.highestId) calls.highestId = callId;
+    this.size -= calls.byId.size;
+    calls.byId.set(callId, held);
+    this.size += calls.byId.size;
   }
 }
 

@@ -34,3 +34,9 @@ test('calls that nobody retries leave nothing', () => {
   cache.put(client, -2, { txid: 1n, payload: 1 });
   expect(cache.size).toBe(0);
 });
+
+test("a client's calls may come in any order", () => {
+  const cache = new RetryCache<number>({ nowMs: () => 0, expiryMs: 100, maxEntries: 100 });
+  for (const id of [5, 9, 2]) cache.put(client, id, { txid: 1n, payload: id });
+  expect([2, 5, 7, 9, 10].map((id) => cache.get(client, id)?.payload)).toEqual([2, 5, undefined, 9, undefined]);
+});
