@@ -11,7 +11,6 @@ import { readFaults } from '../cluster/faults.js';
 import { followLogs } from '../cluster/log-lines.js';
 import { readPidFile } from '../cluster/pid-file.js';
 import { rolesOfPlan, type Lab } from '../cluster/plan.js';
-import { isOfLostPower } from '../cluster/power.js';
 import { pidFile } from '../cluster/state-dir.js';
 import type { Clock } from '../host/host.js';
 import type { ArenaListener, RoleEnded } from './arena.js';
@@ -21,8 +20,11 @@ const POLL_MS = 25;
 const PROCESSES_POLL_MS = 100;
 /** An event waits so long for earlier ones of slower writers. */
 const SETTLE_MS = 25;
-/** A process that is gone may have left a last word, which is read with some delay. */
-const LAST_WORD_MS = 500;
+/**
+ * A process that is gone may have left a last word, which is read with some delay. Looks are counted, not time: while
+ * this process stands still, it reads nothing.
+ */
+const LAST_WORD_LOOKS = 5;
 
 export class LiveWatch {
   readonly #lab: Lab;
@@ -32,8 +34,8 @@ export class LiveWatch {
   readonly #listeners = new Set<{ readonly listener: ArenaListener; readonly sinceMs: number }>();
   /** Faults that are known to be in force, by id. */
   readonly #faults: Map<string, FaultInForce>;
-  /** The last process of each role: since when it is missed, and whether its end has been told. */
-  readonly #processes = new Map<string, { readonly pid: number; goneMs?: number; told?: boolean }>();
+  /** The last process of each role: how often it was missed, and whether its end has been told. */
+  readonly #processes = new Map<string, { readonly pid: number; missed: number; told?: boolean }>();
 
   /** `concerns`: false of an event that is another nameservice's. */
   constructor(lab: Lab, clock: Clock, concerns: (event: StampedEvent) => boolean) {
@@ -92,7 +94,7 @@ export class LiveWatch {
     if (event.type === 'RoleStopped') return { role: event.role, how: 'exit', code: event.code, reason: event.reason };
     if (event.type !== 'RoleKilled') return undefined;
     const host = rolesOfPlan(this.#lab.plan).find(({ id }) => id === event.target)?.host;
-    const power = host !== undefined && [...this.#faults.values()].some(({ fault }) => isOfLostPower(fault, host));
+    const power = event.cause === 'power';
     return {
       role: event.target,
       how: power ? 'power' : 'kill',
@@ -110,18 +112,16 @@ export class LiveWatch {
   }
 
   #lookAtProcesses(): void {
-    const nowMs = this.#clock.nowMs();
     for (const { id } of rolesOfPlan(this.#lab.plan)) {
       const found = readPidFile(pidFile(this.#lab.dir, id));
       const pid = found.kind === 'alive' ? found.pid : undefined;
       const known = this.#processes.get(id);
       if (known?.pid === pid) continue;
       if (known !== undefined && known.told !== true) {
-        known.goneMs ??= nowMs;
-        if (nowMs - known.goneMs < LAST_WORD_MS) continue;
+        if (known.missed++ < LAST_WORD_LOOKS) continue;
         this.#ended({ role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` });
       }
-      if (pid !== undefined) this.#processes.set(id, { pid });
+      if (pid !== undefined) this.#processes.set(id, { pid, missed: 0 });
     }
   }
 

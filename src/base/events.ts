@@ -12,7 +12,8 @@ export type LabEvent =
   /** It carries the faults in force as of this version of their file. */
   | { type: 'FaultsApplied'; version: number }
   // the supervisor, about a role
-  | { type: 'RoleKilled' | 'RolePaused' | 'RoleResumed' | 'RoleLaunched' | 'RoleGone'; target: string; pid?: number }
+  | { type: 'RoleKilled'; target: string; pid?: number; cause?: 'power' }
+  | { type: 'RolePaused' | 'RoleResumed' | 'RoleLaunched' | 'RoleGone'; target: string; pid?: number }
   // ZooKeeper
   | { type: 'LookingStarted'; round: bigint }
   | { type: 'LeaderElected'; leader: number; round: bigint; zxid: bigint }

@@ -24,13 +24,13 @@ const EVENTS = { kill: 'RoleKilled', pause: 'RolePaused', resume: 'RoleResumed' 
 /**
  * Sends the signal to each at once (a host dies as a whole). A role that does not run is left alone, unless none does:
  * then LabError `NOT_RUNNING`. Resolves when the system has done it. The pid file of a killed process stays, as after a
- * real crash.
- * Needs no lock of the lab.
+ * real crash. `told` goes into the events. Needs no lock of the lab.
  */
 export async function control(
   lab: Lab,
   roles: readonly PlannedRole[],
   action: ControlAction,
+  told: { readonly cause?: 'power' } = {},
 ): Promise<readonly Controlled[]> {
   if (process.platform === 'win32' && action !== 'kill')
     throw new LabError('UNSUPPORTED', `${action} needs SIGSTOP, which Windows lacks`, { remedy: 'run the lab in WSL' });
@@ -49,7 +49,7 @@ export async function control(
     }
   }
   for (const { role, pid } of done)
-    if (pid !== undefined) writeLabEvent(lab, { type: EVENTS[action], target: role.id, pid });
+    if (pid !== undefined) writeLabEvent(lab, { type: EVENTS[action], target: role.id, pid, ...told });
   if (done.every(({ pid }) => pid === undefined)) {
     throw new LabError('NOT_RUNNING', `${roles.map((role) => role.id).join(', ')}: not running`, {
       remedy: `start it with \`halab start ${roles.map((role) => role.id).join(' ')}\``,

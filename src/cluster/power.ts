@@ -24,7 +24,7 @@ export async function losePower(lab: Lab, hosts: readonly string[]): Promise<rea
   const alive = planned.flatMap(({ roles }) =>
     roles.filter((role) => ['alive', 'paused'].includes(stateOf(lab, role))),
   );
-  if (alive.length > 0) await control(lab, alive, 'kill');
+  if (alive.length > 0) await control(lab, alive, 'kill', { cause: 'power' });
   return faults;
 }
 
@@ -43,7 +43,7 @@ export async function restorePower(lab: Lab, hosts: readonly string[], options: 
   );
 }
 
-export function isOfLostPower(fault: Fault, host: string): boolean {
+function isOfLostPower(fault: Fault, host: string): boolean {
   const only = (parties: readonly string[], one: string): boolean => parties.length === 1 && parties[0] === one;
   if (fault.type === 'unsyncedLost') return only(fault.on, host);
   return fault.type === 'cut' && only(fault.from, host) && only(fault.to, '*') && fault.oneWay !== true;
