@@ -127,7 +127,7 @@ export class EnsembleWriter {
         if (this.#closed || !hasCode(error, 'ConnectionLoss', 'SessionExpired')) throw error;
         onFault?.();
         if (hasCode(error, 'SessionExpired') && client === this.#client) this.#client = this.#connect();
-        await this.#pause();
+        await sleep(this.#host.clock, this.#options.pauseMs ?? PAUSE_MS);
       }
     }
   }
@@ -157,10 +157,6 @@ export class EnsembleWriter {
       );
       if (!this.#stopped) await this.#pace.next(true);
     }
-  }
-
-  #pause(): Promise<void> {
-    return sleep(this.#host.clock, this.#options.pauseMs ?? PAUSE_MS);
   }
 }
 

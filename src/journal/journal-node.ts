@@ -6,7 +6,7 @@
 import { hasCode, messageOf } from '../base/errors.js';
 import { hostPortText, parseHostPort } from '../base/host-port.js';
 import { HADOOP_VERSION } from '../base/versions.js';
-import type { Host } from '../host/host.js';
+import { sleep, type Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import { interQJournalProtocol } from '../wire/hadoop/protocols/inter-qjournal.js';
 import { qjournalProtocol } from '../wire/hadoop/protocols/qjournal.js';
@@ -119,9 +119,7 @@ class JournalNode implements JournalService {
       const journals = [...this.#journals.values()];
       await Promise.race([
         Promise.all(journals.map((journal) => journal.close())),
-        new Promise<void>((resolve) => {
-          this.#host.clock.after(STOP_LIMIT_MS, resolve);
-        }),
+        sleep(this.#host.clock, STOP_LIMIT_MS),
       ]);
     })();
     return this.#stopping;

@@ -4,7 +4,7 @@
  * half of BlockReceiver.receivePacket.
  */
 import { LabError } from '../../base/errors.js';
-import type { AppendFile, Host } from '../../host/host.js';
+import type { AppendFile, Host, ReadFile } from '../../host/host.js';
 import type { ChunkChecksum } from '../../wire/data-transfer/checksum.js';
 import { ioException } from '../refusal.js';
 import { META_HEADER_BYTES, metaHeader, parseMetaHeader, sumPosition } from './meta-file.js';
@@ -166,7 +166,9 @@ export async function truncateReplica(host: Host, replica: Replica, length: numb
   try {
     const from = length - inLast;
     const isFinished = replica.kind === ReplicaState.FINALIZED;
-    const rest = await (isFinished ? readChecked(host, replica, checksum, from, inLast) : data.read(from, inLast));
+    const rest = await (isFinished
+      ? readChecked({ data, meta }, replica, checksum, from, inLast)
+      : data.read(from, inLast));
     await data.truncate(length);
     await meta.truncate(sumPosition(checksum, length));
     if (inLast > 0 && checksum.size > 0) meta.append(checksum.compute(rest));
@@ -186,7 +188,7 @@ const COPY_BYTES = 1024 * 1024;
  * first: Hadoop does not, and bytes that have rotted pass for good afterwards.
  */
 async function readChecked(
-  { disk }: Host,
+  files: Readonly<Record<'data' | 'meta', Pick<ReadFile, 'read'>>>,
   from: Replica,
   checksum: ChunkChecksum,
   at: number,
@@ -194,8 +196,8 @@ async function readChecked(
 ): Promise<Buffer> {
   const chunk = checksum.bytesPerChecksum;
   const count = Math.min(Math.ceil(length / chunk) * chunk, from.onDisk - at);
-  const data = await disk.readRange(from.dataPath, at, count);
-  const sums = await disk.readRange(from.metaPath, sumPosition(checksum, at), checksum.bytesFor(count));
+  const data = await files.data.read(at, count);
+  const sums = await files.meta.read(sumPosition(checksum, at), checksum.bytesFor(count));
   const bad = data.length < count ? data.length : checksum.firstBad(data, sums);
   if (bad >= 0) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
   return data.subarray(0, length);
@@ -203,17 +205,22 @@ async function readChecked(
 
 /** Fills a replica that has no files yet with the beginning of a finished one. */
 export async function copyBytes(host: Host, from: Replica, to: Replica, length: number): Promise<void> {
-  const checksum = parseMetaHeader(await host.disk.readRange(from.metaPath, 0, META_HEADER_BYTES), from.metaPath);
-  const writer = await BlockWriter.create(host, to, checksum);
-  // A read ends where a chunk does.
-  const step = Math.max(1, Math.floor(COPY_BYTES / checksum.bytesPerChecksum)) * checksum.bytesPerChecksum;
+  const meta = await host.disk.openRead(from.metaPath);
+  let data: ReadFile | undefined;
+  let writer: BlockWriter | undefined;
   try {
+    const checksum = parseMetaHeader(await meta.read(0, META_HEADER_BYTES), from.metaPath);
+    writer = await BlockWriter.create(host, to, checksum);
+    data = await host.disk.openRead(from.dataPath);
+    // A read ends where a chunk does.
+    const step = Math.max(1, Math.floor(COPY_BYTES / checksum.bytesPerChecksum)) * checksum.bytesPerChecksum;
     for (let at = 0; at < length; at += step) {
-      await writer.write(at, await readChecked(host, from, checksum, at, Math.min(step, length - at)), undefined);
+      const bytes = await readChecked({ data, meta }, from, checksum, at, Math.min(step, length - at));
+      await writer.write(at, bytes, undefined);
       await writer.settle();
     }
     await writer.sync();
   } finally {
-    await writer.close();
+    await Promise.all([meta.close(), data?.close(), writer?.close()]);
   }
 }

@@ -18,18 +18,15 @@ const TRANSFER = 1;
 
 /** `order` says what the administrator wants of some; the others are to serve. */
 class Administered extends Cluster {
-  readonly #lists: Record<string, string>;
-
   constructor(names: readonly string[], states: Record<string, string> = {}, racks = '') {
     const lists = { '/hosts': listOf(names, states), '/racks': racks };
     super(names, PROPERTIES, lists);
-    this.#lists = lists;
     this.blocks.start();
   }
 
   order(states: Record<string, string>): void {
     const names = new Set([...this.nodes.map(({ uuid }) => uuid), ...Object.keys(states)]);
-    this.#lists['/hosts'] = listOf([...names], states);
+    this.lists['/hosts'] = listOf([...names], states);
     this.refreshNodes();
     this.manual.settle();
   }

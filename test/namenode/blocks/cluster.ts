@@ -23,8 +23,9 @@ export class Cluster {
   readonly blocks: BlockManager;
   readonly log: EditOp[];
   readonly nodes: DataNode[];
+  /** The files that the configuration names, by path. */
+  readonly lists: Record<string, string>;
   readonly #clock: { ms: number };
-  readonly #lists: Record<string, string>;
 
   constructor(
     names: readonly string[],
@@ -39,7 +40,7 @@ export class Cluster {
     this.files = filesOf(ns, this.manual, properties, { ...noSite, readFile: (path) => lists[path], ...site });
     this.blocks = this.files.blocks;
     ns.blockIndex = this.blocks;
-    this.#lists = lists;
+    this.lists = lists;
     this.refreshNodes();
     this.nodes = names.map((name) => addDataNode(this.files, name));
     this.blocks.becomeActive();
@@ -47,7 +48,7 @@ export class Cluster {
   }
 
   refreshNodes(): void {
-    this.blocks.administration.follow(HostLists.read(this.blocks.parts.config.hostFiles, (path) => this.#lists[path]));
+    this.blocks.administration.follow(HostLists.read(this.blocks.parts.config.hostFiles, (path) => this.lists[path]));
   }
 
   advance(ms: number): void {
