@@ -51,12 +51,16 @@ const EXTERNAL = ['level', 'classic-level', 'blessed'];
 /** Generated messages and the XML parser: a third of what a role loads, and nobody reads it. */
 const UNREAD = /[\\/](gen|node_modules[\\/]fast-xml-parser)[\\/]/;
 
-/** Each process keeps the text of its program, at two bytes a character if a single one is wide. */
+/**
+ * Each process keeps the text of its program, at two bytes a character if a single one is wide. The text is the
+ * function that load.cjs calls: to wrap it there would leave a second copy behind.
+ */
 function smallText({ fileName, code, modules }) {
   const unread = Object.entries(modules).filter(([id]) => UNREAD.test(id));
   const isUnread = unread.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
   const text = isUnread ? minifySync(fileName, code, { mangle: { toplevel: true, keepNames: false } }).code : code;
-  return text.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const narrow = text.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `(function (exports, require, module, __filename, __dirname) { ${narrow}\n})`;
 }
 
 const bundle = await rolldown({
@@ -82,7 +86,7 @@ await bundle.write({
   format: 'cjs',
   dynamicImportInCjs: false,
   comments: false,
-  banner: '"use strict";',
+  banner: "'use strict';",
   entryFileNames: '[name]-program.js',
 });
 await bundle.close();

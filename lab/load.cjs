@@ -1,11 +1,11 @@
 /**
  * Loads a program of dist/bundle as Node would, and keeps what V8 made of its text beside it, so that the next process
  * need not compile it again: that is a third of what a lab's start costs. Node does so itself only from release 22 on.
- * Packages that stay outside the bundle are Node's affair. lab/bundle.mjs puts a copy beside what it packs.
+ * Packages that stay outside the bundle are Node's affair. lab/bundle.mjs puts a copy beside what it packs, and writes
+ * each part as the function that Node would have wrapped around it.
  */
 'use strict';
 const fs = require('node:fs');
-const { wrap } = require('node:module');
 const { basename, join } = require('node:path');
 const { Script } = require('node:vm');
 
@@ -71,7 +71,7 @@ function load(path) {
   const module = { exports: {} };
   modules.set(name, module);
   const filename = join(__dirname, name);
-  const script = new Script(wrap(textOf(filename)), { filename, cachedData: keptCode().get(name) });
+  const script = new Script(textOf(filename), { filename, cachedData: keptCode().get(name) });
   scripts.set(name, script);
   if (script.cachedDataRejected !== false) isFresh = true;
   const requireFrom = (id) => (id.startsWith('./') ? load(id) : LATE.has(id) ? late(id) : require(id));

@@ -41,6 +41,14 @@ export function putUtf8(buffer: Buffer, value: string, at: number): number {
   return value.length;
 }
 
+/** For who has made room: Buffer's own method looks at value and bounds once more. */
+function putI32(buffer: Buffer, value: number, at: number): void {
+  buffer[at] = value >> 24;
+  buffer[at + 1] = value >> 16;
+  buffer[at + 2] = value >> 8;
+  buffer[at + 3] = value;
+}
+
 /** Grows as needed; `take()` hands the bytes over and starts anew. */
 export class ByteWriter {
   #buffer: Buffer;
@@ -84,20 +92,30 @@ export class ByteWriter {
 
   i32(value: number): this {
     const at = this.#reserve(4);
-    this.#buffer.writeInt32BE(value | 0, at);
+    putI32(this.#buffer, value, at);
     return this;
   }
 
   /** Any bigint; the low 64 bits are written. */
   i64(value: bigint): this {
     const at = this.#reserve(8);
-    putI64(this.#buffer, value, at);
+    long[0] = value;
+    putI32(this.#buffer, halves[HIGH]!, at);
+    putI32(this.#buffer, halves[LOW]!, at + 4);
     return this;
   }
 
   bytes(value: Uint8Array): this {
     const at = this.#reserve(value.length);
     this.#buffer.set(value, at);
+    return this;
+  }
+
+  /** A few bytes of `from`, for which a view of their own would cost more than they do. */
+  copy(from: Uint8Array, start: number, count: number): this {
+    const at = this.#reserve(count);
+    const to = this.#buffer;
+    for (let i = 0; i < count; i++) to[at + i] = from[start + i]!;
     return this;
   }
 

@@ -4,6 +4,7 @@
  */
 import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { diskError } from '../host/live/errors.js';
@@ -24,8 +25,13 @@ export function nodeFlags(kind: RoleKindName | 'secondarynamenode'): string[] {
   const oldSpaceMb = /namenode$/.test(kind) ? 1024 : kind === 'zookeeper' ? 512 : 256;
   // These two keep next to nothing of a call beyond its answer: there is little to collect, and one helper is enough.
   const isLight = kind === 'zkfc' || kind === 'journalnode';
-  const young = isLight ? ['--max-semi-space-size=1', '--v8-pool-size=1'] : ['--max-semi-space-size=4'];
-  return [`--max-old-space-size=${oldSpaceMb}`, ...young];
+  // Node starts four helpers on any machine. Each takes memory, and one without a core of its own gains nothing.
+  const helpers = isLight ? 1 : Math.max(1, Math.min(4, availableParallelism() - 1));
+  return [
+    `--max-old-space-size=${oldSpaceMb}`,
+    `--max-semi-space-size=${isLight ? 1 : 4}`,
+    `--v8-pool-size=${helpers}`,
+  ];
 }
 
 export const roleProgram = join(packageRoot, 'dist', 'bundle', 'role.js');

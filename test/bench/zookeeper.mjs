@@ -25,11 +25,12 @@ async function client(number) {
   const session = await openSession(host, Number(port));
   const path = `/bench-${run}-${number}`;
   await session.ask([requests.create(path)]);
+  const [get, set] = [requests.get(path), requests.set(path)];
   let count = 0;
   const request = () => {
     count += 1;
     if (op === 'create') return requests.create(`${path}/${count}`);
-    return op === 'set' || (op === 'mix' && count % 10 === 0) ? requests.set(path) : requests.get(path);
+    return op === 'set' || (op === 'mix' && count % 10 === 0) ? set : get;
   };
   const lane = async () => {
     for (; performance.now() - start < Number(seconds) * 1000; answered += half)

@@ -9,14 +9,19 @@ import { afterAll, expect, test } from 'vitest';
 const bundle = mkdtempSync(join(tmpdir(), 'halab-bundle-'));
 afterAll(() => rmSync(bundle, { recursive: true, force: true }));
 
+/** As lab/bundle.mjs writes it. */
+function writePart(name: string, code: string): void {
+  writeFileSync(join(bundle, name), `(function (exports, require, module, __filename, __dirname) { ${code} })`);
+}
+
 test('a part that another build has replaced is found by who runs on', () => {
   copyFileSync(fileURLToPath(new URL('../../lab/load.cjs', import.meta.url)), join(bundle, 'load.js'));
   writeFileSync(join(bundle, 'role.js'), "require('./load.js')('./role-program.js');\n");
   // It loads it only when the new build is there.
   const build =
     "const fs = require('node:fs'); fs.renameSync(`${__dirname}/part-1.js`, `${__dirname}/earlier/part-1.js`);";
-  writeFileSync(join(bundle, 'role-program.js'), `${build} process.stdout.write(require('./part-1.js').word);\n`);
-  writeFileSync(join(bundle, 'part-1.js'), "exports.word = 'served';\n");
+  writePart('role-program.js', `${build} process.stdout.write(require('./part-1.js').word);`);
+  writePart('part-1.js', "exports.word = 'served';");
   mkdirSync(join(bundle, 'earlier'));
   expect(execFileSync(process.execPath, [join(bundle, 'role.js')], { encoding: 'utf8' })).toBe('served');
 });

@@ -4,6 +4,7 @@
  * CombinedHostsFileReader.
  */
 import { LabError, messageOf } from '../../base/errors.js';
+import { hostPortText, parseHostPort } from '../../base/host-port.js';
 import type { Net } from '../../host/host.js';
 import type { Site } from '../site.js';
 import type { HostFiles } from './config.js';
@@ -11,8 +12,10 @@ import { AdminState, type DataNode } from './data-node.js';
 import { linesOfWords } from './lines-of-words.js';
 
 interface HostEntry {
-  /** As the file has it, with its port if it has one. */
-  readonly name: string;
+  /** In small letters. */
+  readonly host: string;
+  /** 0: every DataNode of the host. */
+  readonly port: number;
   /** Of DataNodes that are brought up to date together. */
   readonly upgradeDomain?: string | undefined;
   readonly state: AdminState;
@@ -25,7 +28,7 @@ const STATES: Readonly<Record<string, AdminState>> = {
   IN_MAINTENANCE: AdminState.IN_MAINTENANCE,
 };
 
-/** By `name` or `name:port`, in small letters. One entry may stand under its name and under its address. */
+/** By `host:port`. One entry may stand under its name and under its address. */
 type List = ReadonlyMap<string, HostEntry>;
 
 export class HostLists {
@@ -48,7 +51,7 @@ export class HostLists {
           remedy: 'Create the file, or leave out the key that names it (dfs.hosts, dfs.hosts.exclude).',
         });
       const entries = isCombined ? combinedEntries(path, text) : linesOfWords(text).flat().map(entryOf);
-      return new Map(entries.map((entry) => [entry.name, entry]));
+      return new Map(entries.map((entry) => [hostPortText(entry.host, entry.port), entry]));
     };
     const all = listIn(included);
     if (!isCombined) return new HostLists(all, listIn(excluded));
@@ -61,10 +64,9 @@ export class HostLists {
    */
   async resolved(net: Pick<Net, 'resolve'>): Promise<HostLists> {
     const withAddresses = async (list: List): Promise<List> => {
-      const found = [...list].map(async ([key, entry]): Promise<[string, HostEntry]> => {
-        const { name, port } = nameAndPort(key);
-        const [address = name] = await net.resolve(name).catch(() => []);
-        return [port === undefined ? address : `${address}:${port}`, entry];
+      const found = [...list.values()].map(async (entry): Promise<[string, HostEntry]> => {
+        const [address = entry.host] = await net.resolve(entry.host).catch(() => []);
+        return [hostPortText(address, entry.port), entry];
       });
       return new Map([...(await Promise.all(found)), ...list]);
     };
@@ -72,11 +74,11 @@ export class HostLists {
   }
 
   /** Who is named among those that may come, and is none of `known`. */
-  absent(known: Iterable<DataNode>): readonly ReturnType<typeof nameAndPort>[] {
+  absent(known: Iterable<DataNode>): readonly Pick<HostEntry, 'host' | 'port'>[] {
     if (this.#included.size === 0) return [];
     const absent = new Set(this.#included.values());
     for (const node of known) for (const entry of entriesOf(this.#included, node)) absent.delete(entry);
-    return [...absent].map(({ name }) => nameAndPort(name));
+    return [...absent];
   }
 
   isIncluded(node: DataNode): boolean {
@@ -95,17 +97,15 @@ export class HostLists {
 
 /** By all that a list may call it; names of hosts have no case. */
 function entriesOf(list: List, { id }: DataNode): HostEntry[] {
-  const keys = [id.ipAddr, id.hostName.toLowerCase()].flatMap((name) => [`${name}:${id.xferPort}`, name]);
-  return keys.flatMap((key) => list.get(key) ?? []);
+  return [id.ipAddr, id.hostName.toLowerCase()].flatMap((host) =>
+    [id.xferPort, 0].flatMap((port) => list.get(hostPortText(host, port)) ?? []),
+  );
 }
 
-function nameAndPort(key: string): { readonly name: string; readonly port: number | undefined } {
-  const [, name = key, port] = /^(.*):(\d+)$/.exec(key) ?? [];
-  return { name, port: port === undefined ? undefined : Number(port) };
-}
-
+/** A word that is no host is taken as a name all the same, which nobody has. */
 function entryOf(word: string): HostEntry {
-  return { name: word.toLowerCase(), state: AdminState.DECOMMISSIONED, maintenanceEndWallMs: 0 };
+  const { host = word, port = 0 } = parseHostPort(word) ?? {};
+  return { host: host.toLowerCase(), port, state: AdminState.DECOMMISSIONED, maintenanceEndWallMs: 0 };
 }
 
 /** An array of objects, or, as older files have it, objects one after the other. */
@@ -115,10 +115,9 @@ function combinedEntries(path: string, text: string): HostEntry[] {
     const list = JSON.parse(trimmed.startsWith('[') ? trimmed : `[${trimmed.replace(/}\s*{/g, '},{')}]`) as unknown[];
     return list.map((each) => {
       const entry = each as Record<string, unknown>;
-      const port = Number(entry['port'] ?? 0);
-      const host = String(entry['hostName']).toLowerCase();
       return {
-        name: port === 0 ? host : `${host}:${port}`,
+        host: String(entry['hostName']).toLowerCase(),
+        port: Number(entry['port'] ?? 0),
         state: STATES[String(entry['adminState'] ?? 'NORMAL')] ?? AdminState.NORMAL,
         upgradeDomain: (entry['upgradeDomain'] ?? undefined) as string | undefined,
         maintenanceEndWallMs: Number(entry['maintenanceExpireTimeInMS'] ?? Number.MAX_SAFE_INTEGER),

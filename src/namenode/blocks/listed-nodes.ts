@@ -11,8 +11,8 @@ import { DEFAULT_RACK } from './racks.js';
 const PORTS = { xferPort: 9866, infoPort: 9864, infoSecurePort: 0, ipcPort: 9867 };
 
 export function listedNodes({ nodes, administration: { lists } }: BlockManager): readonly DataNode[] {
-  const absent = lists.absent(nodes.all()).map(({ name, port = PORTS.xferPort }) => {
-    const id = { ...PORTS, xferPort: port, ipAddr: name, hostName: name, datanodeUuid: '' };
+  const absent = lists.absent(nodes.all()).map(({ host, port }) => {
+    const id = { ...PORTS, xferPort: port || PORTS.xferPort, ipAddr: host, hostName: host, datanodeUuid: '' };
     const node = new DataNode(id, DEFAULT_RACK, '', { ms: 0, wallMs: 0 });
     node.alive = false;
     if (lists.wantedOf(node).state === AdminState.DECOMMISSIONED) node.admin = AdminState.DECOMMISSIONED;

@@ -26,7 +26,6 @@ import type { Acl, Id } from '../../wire/zookeeper/data/acl.js';
 import { Perms } from '../../wire/zookeeper/data/acl.js';
 import { writeClientInfos } from '../../wire/zookeeper/data/client-info.js';
 import type { ClientInfo } from '../../wire/zookeeper/data/client-info.js';
-import { writeStat } from '../../wire/zookeeper/data/stat.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
 import { Op } from '../../wire/zookeeper/op.js';
 import { writeBuffer, writeUstrings } from '../../wire/jute/jute.js';
@@ -76,7 +75,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (watch) tree.dataWatches.add(path, connection);
       const w = ok();
       writeBuffer(w, node.data);
-      writeStat(w, tree.statOf(node));
+      node.writeClientStat(w, tree.options.extendedTypes);
       break;
     }
     case Op.exists: {
@@ -86,7 +85,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (node !== undefined && !mayRead(tree, node, identities)) return ErrorCode.NOAUTH;
       if (watch) tree.dataWatches.add(path, connection);
       if (node === undefined) return ErrorCode.NONODE;
-      writeStat(ok(), tree.statOf(node));
+      node.writeClientStat(ok(), tree.options.extendedTypes);
       break;
     }
     case Op.getChildren:
@@ -98,7 +97,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (watch) tree.childWatches.add(path, connection);
       const w = ok();
       writeUstrings(w, childrenOf(node));
-      if (request.op === Op.getChildren2) writeStat(w, tree.statOf(node));
+      if (request.op === Op.getChildren2) node.writeClientStat(w, tree.options.extendedTypes);
       break;
     }
     case Op.getAllChildrenNumber: {

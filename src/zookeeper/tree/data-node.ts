@@ -187,12 +187,30 @@ export class DataNode {
   /** What a client sees: cversion counts all changes of children, not only creations, and special owners are hidden. */
   clientStat(extendedTypes: ExtendedTypes): Stat {
     const stat = this.stat as Stat;
-    const { ephemeralOwner } = stat;
-    if (ephemeralOwner !== 0n && ownerKind(ephemeralOwner, extendedTypes) !== 'session') stat.ephemeralOwner = 0n;
-    stat.numChildren = this.childCount;
-    stat.cversion = (stat.cversion * 2 - stat.numChildren) | 0;
+    stat.ephemeralOwner = this.#clientOwner(extendedTypes);
+    stat.cversion = this.#clientCversion;
     stat.dataLength = this.dataLength;
+    stat.numChildren = this.childCount;
     return stat;
+  }
+
+  /** The same on the wire. Making bigints of its bytes, and bytes of those again, was a fifth of a read. */
+  writeClientStat(w: ByteWriter, extendedTypes: ExtendedTypes): void {
+    const bytes = this.#bytes;
+    const at = this.#tail;
+    w.copy(bytes, at, PERSISTED.cversion).i32(this.#clientCversion);
+    w.copy(bytes, at + PERSISTED.aversion, 4).i64(this.#clientOwner(extendedTypes));
+    w.i32(this.dataLength).i32(this.childCount);
+    w.copy(bytes, at + PERSISTED.pzxid, 8);
+  }
+
+  #clientOwner(extendedTypes: ExtendedTypes): bigint {
+    const owner = this.ephemeralOwner;
+    return owner === 0n || ownerKind(owner, extendedTypes) === 'session' ? owner : 0n;
+  }
+
+  get #clientCversion(): number {
+    return (this.cversion * 2 - this.childCount) | 0;
   }
 }
 

@@ -34,6 +34,16 @@ test('a list that is named only after the start counts, and its names stand for 
   await expect.poll(states).toEqual([DECOMMISSIONED, NORMAL]);
 });
 
+test.each(['dn2:0', 'dn2:'])(
+  '%s is every DataNode of that host, and a word that is no host is nobody',
+  async (word) => {
+    await name('dfs.hosts.exclude', `${word} dn1:9866:1`);
+    await expect.poll(states).toEqual([NORMAL, DECOMMISSIONED]);
+    await name('dfs.hosts.exclude', 'dn1');
+    await expect.poll(states).toEqual([DECOMMISSIONED, NORMAL]);
+  },
+);
+
 test('a list that is missing changes nothing', async () => {
   await expect(name('dfs.hosts.exclude', undefined)).rejects.toThrow(/missing: no such file/);
   expect(await states()).toEqual([DECOMMISSIONED, NORMAL]);
