@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { nodeFlags, roleProgram, type RoleKindName } from '../../src/cluster/launch.js';
 import { settle } from './cache.js';
 import { cacheDirectory, jvmOptions, type Classpath } from './jvm.js';
 
@@ -24,6 +25,8 @@ export interface JavaOptions {
   readonly input?: string;
   /** Ends it after this long: for what is known to hang. */
   readonly timeoutMs?: number;
+  /** Without what makes a JVM of a test small and quick to start. */
+  readonly asShipped?: boolean;
 }
 
 export interface JavaResult {
@@ -43,15 +46,16 @@ const running = new Set<ChildProcess>();
 function commandLine(main: string, args: readonly string[], options: JavaOptions): string[] {
   const properties = Object.entries(options.properties ?? {}).map(([key, value]) => `-D${key}=${value}`);
   const directories = [...(options.conf === undefined ? [] : [options.conf]), ...(options.extra ?? [])];
-  return [...properties, ...jvmOptions(options.classpath, directories), main, ...args];
+  return [...properties, ...jvmOptions(options.classpath, directories, options.asShipped), main, ...args];
 }
 
 function launch(main: string, args: readonly string[], options: JavaOptions): ChildProcess {
-  const child = spawn('java', commandLine(main, args, options), {
-    // Java writes what it prints in the encoding of the locale.
-    env: { ...process.env, LC_ALL: 'C.UTF-8', ...options.env },
-    stdio: ['pipe', 'pipe', 'pipe'],
-  });
+  // Java writes what it prints in the encoding of the locale.
+  return launchProgram('java', commandLine(main, args, options), { LC_ALL: 'C.UTF-8', ...options.env });
+}
+
+function launchProgram(program: string, args: readonly string[], env: JavaOptions['env']): ChildProcess {
+  const child = spawn(program, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'pipe'] });
   running.add(child);
   child.once('exit', () => running.delete(child));
   return child;
@@ -160,7 +164,16 @@ export interface JavaServer {
 
 /** Starts a main class that goes on until killed. */
 export function startJava(main: string, args: readonly string[], options: JavaOptions): JavaServer {
-  const child = launch(main, args, options);
+  return serverOf(launch(main, args, options));
+}
+
+/** A role of ours in the place of such a class: alone, from the configuration in `conf`, with the heap of a lab. */
+export function startOurs(kind: RoleKindName, args: readonly string[], conf: string): JavaServer {
+  const words = [...nodeFlags(kind), roleProgram, kind, ...args];
+  return serverOf(launchProgram(process.execPath, words, { HADOOP_CONF_DIR: conf }));
+}
+
+function serverOf(child: ChildProcess): JavaServer {
   let output = '';
   const keep = (chunk: Buffer): void => {
     output += chunk.toString();

@@ -59,12 +59,15 @@ function commonConfiguration(): string {
   return common;
 }
 
-/** What stands between `java` and the main class; `directories` come behind the jars, and the first of them wins. */
-export function jvmOptions(profile: Classpath, directories: readonly string[]): readonly string[] {
+/**
+ * What stands between `java` and the main class; `directories` come behind the jars, and the first of them wins.
+ * `asShipped`: the JVM chooses heap, collector and compiler, as under Hadoop's scripts; for measuring.
+ */
+export function jvmOptions(profile: Classpath, directories: readonly string[], asShipped = false): readonly string[] {
   const archive = archiveOf(profile);
+  const tuned = [...OPTIONS, ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : [])];
   return [
-    ...OPTIONS,
-    ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
+    ...(asShipped ? OPTIONS.filter((option) => option.startsWith('-D')) : tuned),
     '-cp',
     [...jarsOf(profile), ...directories, commonConfiguration()].join(':'),
   ];

@@ -1,7 +1,7 @@
 /**
  * The book's cluster out of Apache's own processes: three ZooKeeper servers, three JournalNodes, two NameNodes and
- * their ZKFCs, ten JVMs on three loopback addresses, Apache's timers. For measuring beside a lab; nothing of ours runs
- * in it.
+ * their ZKFCs, ten JVMs on three loopback addresses, Apache's timers. For measuring beside a lab. It may have three
+ * DataNodes, and a process of ours may stand in the place of any of them.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -15,31 +15,45 @@ import { HAServiceStateProto } from '../../src/wire/hadoop/gen/ha-service-protoc
 import { haServiceProtocol } from '../../src/wire/hadoop/protocols/ha-service.js';
 import { createRpcClient } from '../../src/wire/hadoop/rpc/client.js';
 import type { Endpoint } from '../../src/host/host.js';
-import { nextNetwork } from '../network.js';
-import { eventually, java, startJava, type JavaServer } from '../apache/apache.js';
+import { nextNetwork, ownPort } from '../network.js';
+import { eventually, startJava, startOurs, type JavaServer } from '../apache/apache.js';
 import type { BreakableCluster } from './breakage.js';
 
 const NAMESERVICE = 'hdfs-cluster';
 const HOSTS = [1, 2, 3] as const;
 
+const HDFS = 'org.apache.hadoop.hdfs';
+
 const KINDS = {
-  zk: { main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain', hosts: [1, 2, 3], port: 2181 },
-  jn: { main: 'org.apache.hadoop.hdfs.qjournal.server.JournalNode', hosts: [1, 2, 3], port: 8485 },
-  nn: { main: 'org.apache.hadoop.hdfs.server.namenode.NameNode', hosts: [1, 2], port: 9000 },
-  zkfc: { main: 'org.apache.hadoop.hdfs.tools.DFSZKFailoverController', hosts: [1, 2], port: 8019 },
+  zk: { ours: 'zookeeper', main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain', hosts: HOSTS, port: 2181 },
+  jn: { ours: 'journalnode', main: `${HDFS}.qjournal.server.JournalNode`, hosts: HOSTS, port: 8485 },
+  nn: { ours: 'namenode', main: `${HDFS}.server.namenode.NameNode`, hosts: [1, 2], port: 9000 },
+  zkfc: { ours: 'zkfc', main: `${HDFS}.tools.DFSZKFailoverController`, hosts: [1, 2], port: 8019 },
+  dn: { ours: 'datanode', main: `${HDFS}.server.datanode.DataNode`, hosts: HOSTS, port: 9866 },
 } as const;
 type Kind = keyof typeof KINDS;
 
 const kindOf = (id: string): Kind => id.slice(0, -1) as Kind;
 const hostIndexOf = (id: string): number => Number(id.at(-1));
 
-/** Ids of all roles, in the order in which they are started: `zk1` ... `zkfc2`. */
+/** Ids of all roles, in the order in which they are started: `zk1` ... `dn3`. */
 const ROLES: readonly string[] = (Object.keys(KINDS) as Kind[]).flatMap((kind) =>
   KINDS[kind].hosts.map((host) => `${kind}${host}`),
 );
 
+export interface Shape {
+  /** The ids of the roles that are ours. */
+  readonly ours?: RegExp;
+  readonly hasDataNodes?: boolean;
+  /** See JavaOptions. */
+  readonly asShipped?: boolean;
+  /** Of hdfs-site.xml, over the book's. */
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
 export class ApacheCluster implements BreakableCluster {
-  readonly roles = ROLES;
+  readonly roles: readonly string[];
+  readonly #shape: Shape;
   readonly #network = nextNetwork();
   readonly #directory = mkdtempSync(join(tmpdir(), 'halab-apache-'));
   readonly #running = new Map<string, JavaServer>();
@@ -53,7 +67,9 @@ export class ApacheCluster implements BreakableCluster {
 
   readonly zooKeepers = HOSTS.map((host) => `${this.address(host)}:${KINDS.zk.port}`).join(',');
 
-  constructor() {
+  constructor(shape: Shape = {}) {
+    this.#shape = shape;
+    this.roles = ROLES.filter((id) => shape.hasDataNodes === true || kindOf(id) !== 'dn');
     for (const host of HOSTS) this.#configure(host);
   }
 
@@ -61,12 +77,25 @@ export class ApacheCluster implements BreakableCluster {
     return `${this.#network}.${host}`;
   }
 
+  /** Below it `name` and `data`. */
+  home(host: number): string {
+    return join(this.#directory, `m${host}`);
+  }
+
   conf(host = 1): string {
-    return join(this.#directory, `m${host}`, 'conf');
+    return join(this.home(host), 'conf');
+  }
+
+  /** A NameNode seeks a DataNode at the address that it calls from. */
+  #endpoint(id: string): Endpoint {
+    const host = hostIndexOf(id);
+    return kindOf(id) === 'dn'
+      ? { host: '127.0.0.1', port: ownPort(3 * host) }
+      : { host: this.address(host), port: KINDS[kindOf(id)].port };
   }
 
   #configure(host: number): void {
-    const data = join(this.#directory, `m${host}`);
+    const data = this.home(host);
     const xml = (entries: Record<string, string>): string =>
       `<?xml version="1.0"?>\n<configuration>\n${Object.entries(entries)
         .map(([key, value]) => `<property><name>${key}</name><value>${value}</value></property>`)
@@ -125,36 +154,61 @@ export class ApacheCluster implements BreakableCluster {
         'dfs.ha.fencing.methods': 'shell(/bin/true)',
         [`dfs.client.failover.proxy.provider.${NAMESERVICE}`]:
           'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider',
+        'dfs.datanode.data.dir': join(data, 'data'),
+        'dfs.datanode.address': `127.0.0.1:${ownPort(3 * host)}`,
+        'dfs.datanode.http.address': `127.0.0.1:${ownPort(3 * host + 1)}`,
+        'dfs.datanode.ipc.address': `127.0.0.1:${ownPort(3 * host + 2)}`,
+        ...this.#shape.settings,
       }),
     );
   }
 
-  /** From format to one active and one standby. */
-  async up(): Promise<void> {
+  /** From format to one active and one standby. `formatted` may put something into the first name directory. */
+  async up(formatted = (): void => {}): Promise<void> {
     this.start(ROLES.filter((id) => kindOf(id) === 'zk' || kindOf(id) === 'jn'));
     await eventually('ZooKeeper', () => this.zooKeeperLeader());
-    await this.#command(KINDS.zkfc.main, '-formatZK', 1);
+    await this.#command('zkfc1', '-formatZK');
     await this.#listen(ROLES.filter((id) => kindOf(id) === 'jn'));
-    await this.#command(KINDS.nn.main, '-format', 1);
+    await this.#command('nn1', '-format');
+    formatted();
     this.start(['nn1']);
     await this.#listen(['nn1']);
-    await this.#command(KINDS.nn.main, '-bootstrapStandby', 2);
-    this.start(['nn2', 'zkfc1', 'zkfc2']);
+    await this.#command('nn2', '-bootstrapStandby');
+    this.start(this.roles.filter((id) => !this.#running.has(id)));
     await this.settled();
   }
 
   start(ids: readonly string[]): void {
-    for (const id of ids) {
-      const host = hostIndexOf(id);
-      const kind = kindOf(id);
-      this.#running.set(
-        id,
-        startJava(KINDS[kind].main, kind === 'zk' ? [join(this.conf(host), 'zoo.cfg')] : [], {
-          classpath: kind === 'zk' ? 'zk' : 'hadoop',
-          conf: this.conf(host),
-        }),
-      );
-    }
+    for (const id of ids)
+      this.#running.set(id, this.#launch(id, kindOf(id) === 'zk' ? [join(this.conf(hostIndexOf(id)), 'zoo.cfg')] : []));
+  }
+
+  #launch(id: string, args: readonly string[]): JavaServer {
+    const { ours, asShipped = false } = this.#shape;
+    const kind = kindOf(id);
+    const conf = this.conf(hostIndexOf(id));
+    if (ours?.test(id)) return startOurs(KINDS[kind].ours, args, conf);
+    return startJava(KINDS[kind].main, args, { classpath: kind === 'zk' ? 'zk' : 'hadoop', conf, asShipped });
+  }
+
+  pid(id: string): number {
+    return this.#running.get(id)!.pid;
+  }
+
+  /** Resolves when both NameNodes count all DataNodes, and these have greeted both. */
+  async dataNodesServe(): Promise<void> {
+    const bean = async (at: string, name: string): Promise<string> =>
+      (await fetch(`http://${at}/jmx?qry=Hadoop:${name}`)).text();
+    for (const { host } of this.nameNodes)
+      await eventually(`the DataNodes at ${host}`, async () => {
+        const text = await bean(`${host}:50070`, 'service=NameNode,name=FSNamesystemState');
+        return text.includes(`"NumLiveDataNodes" : ${HOSTS.length}`) || undefined;
+      });
+    for (const host of HOSTS)
+      await eventually(`dn${host} at both NameNodes`, async () => {
+        const text = await bean(`127.0.0.1:${ownPort(3 * host + 1)}`, 'service=DataNode,name=DataNodeInfo');
+        return text.match(/RUNNING/g)?.length === this.nameNodes.length || undefined;
+      });
   }
 
   async kill(ids: readonly string[]): Promise<void> {
@@ -207,7 +261,7 @@ export class ApacheCluster implements BreakableCluster {
 
   settled(): Promise<string> {
     return eventually('the cluster settled', async () => {
-      if ((await this.zooKeeperLeader()) === undefined || !(await this.#open(ROLES))) return undefined;
+      if ((await this.zooKeeperLeader()) === undefined || !(await this.#open(this.roles))) return undefined;
       const states = await Promise.all(
         this.nameNodes.map(
           async (nameNode) =>
@@ -228,7 +282,7 @@ export class ApacheCluster implements BreakableCluster {
       ids.map(
         (id) =>
           new Promise<boolean>((resolve) => {
-            const socket = connect({ host: this.address(hostIndexOf(id)), port: KINDS[kindOf(id)].port });
+            const socket = connect(this.#endpoint(id));
             socket
               .on('connect', () => {
                 socket.destroy();
@@ -241,9 +295,9 @@ export class ApacheCluster implements BreakableCluster {
     return open.every(Boolean);
   }
 
-  async #command(main: string, option: string, host: number): Promise<void> {
-    const result = await java(main, [option, '-nonInteractive'], { classpath: 'hadoop', conf: this.conf(host) });
-    if (result.code !== 0)
-      throw new Error(`${main} ${option} ended with ${result.code}\n${result.stdout}\n${result.stderr}`);
+  async #command(id: string, option: string): Promise<void> {
+    const command = this.#launch(id, [option, '-nonInteractive']);
+    const code = await command.exited;
+    if (code !== 0) throw new Error(`${id} ${option} ended with ${code}\n${command.output()}`);
   }
 }
