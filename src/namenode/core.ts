@@ -88,6 +88,7 @@ export class NameNodeCore {
       config: config.blocks.safeMode,
       hostName: config.rpc.host,
       counts: () => this.blocks.reported,
+      liveDataNodes: () => this.blocks.nodes.liveCount,
       left: () => {
         host.emit({ type: 'SafeModeLeft' });
         this.blocks.redundancy.start();

@@ -15,7 +15,9 @@ export interface SafeModeParts {
   readonly config: SafeModeConfig;
   readonly hostName: string;
   /** What DataNodes have told. */
-  readonly counts: () => { readonly total: number; readonly safe: number; readonly liveDataNodes: number };
+  readonly counts: () => { readonly total: number; readonly safe: number };
+  /** Goes through all of them: not to be asked for each replica. */
+  readonly liveDataNodes: () => number;
   /** Called each time it ends. */
   readonly left: () => void;
 }
@@ -80,15 +82,17 @@ export class SafeMode {
     if (this.isOn) this.#parts.log.info(`STATE* Safe mode ON. \n${this.tip}`);
   }
 
-  /** Some count has changed. */
+  /** Some count has changed. Called for each replica that is reported. */
   counted(): void {
-    if (this.#status === 'off' || !this.#caughtUp || !this.#isMet) return;
-    const { clock, config, counts, log } = this.#parts;
+    if (this.#status === 'off' || !this.#caughtUp) return;
+    const { config, counts } = this.#parts;
     if (counts().total === 0 || config.extensionMs === 0) {
-      this.#end();
-      return;
-    }
-    if (this.#status === 'extension') return;
+      if (this.#isMet) this.#end();
+    } else if (this.#status === 'threshold' && this.#isMet) this.#extend();
+  }
+
+  #extend(): void {
+    const { clock, config, log } = this.#parts;
     this.#status = 'extension';
     this.#extensionEndMs = clock.nowMs() + config.extensionMs;
     log.info(`STATE* Safe mode extension entered. \n${this.tip}`);
@@ -104,8 +108,8 @@ export class SafeMode {
   }
 
   get #isMet(): boolean {
-    const { safe, liveDataNodes } = this.#parts.counts();
-    return this.newerBytes === 0 && safe >= this.#needed && liveDataNodes >= this.#parts.config.minDataNodes;
+    const { config, counts, liveDataNodes } = this.#parts;
+    return this.newerBytes === 0 && counts().safe >= this.#needed && liveDataNodes() >= config.minDataNodes;
   }
 
   #end(): void {
@@ -162,7 +166,8 @@ export class SafeMode {
         `you turn off safe mode before adding resources, the NN will immediately return to safe mode. ${command}`
       );
     const { config, counts, clock } = this.#parts;
-    const { total, safe, liveDataNodes } = counts();
+    const { total, safe } = counts();
+    const liveDataNodes = this.#parts.liveDataNodes();
     const { minDataNodes } = config;
     const needed = this.#needed;
     const threshold = `threshold ${config.threshold.toFixed(4)} of total blocks ${total}.`;

@@ -7,6 +7,7 @@
 import { putUtf8 } from '../base/bytes.js';
 
 const SLAB_BYTES = 32 * 1024;
+const MOST_SLAB_BYTES = 1 << 20;
 const NONE = Buffer.alloc(0);
 /** Up to so many bytes a loop is quicker than a call into Node. */
 const SHORT = 64;
@@ -35,8 +36,8 @@ export class BinaryWriter {
   /** Where messages begin that are not complete: a byte for their length, then they themselves. */
   readonly #forks: number[] = [];
 
-  /** Room for so many bytes at `#at`. */
-  #reserve(count: number): void {
+  /** Room for so many bytes more. Who writes much saves copies by asking beforehand. */
+  reserve(count: number): void {
     if (this.#at + count > this.#buffer.length) this.#grow(count);
   }
 
@@ -57,10 +58,16 @@ export class BinaryWriter {
     this.#at = length;
   }
 
+  /** Bytes so far. */
+  get length(): number {
+    return this.#at - this.#start;
+  }
+
   /** What was written; the writer is empty afterwards. */
   finish(): Buffer {
     const bytes = this.#buffer.subarray(this.#start, this.#at);
-    if (this.#buffer.length - this.#at > slab.length - slabUsed) {
+    // What is left of an image's memory would keep all of it.
+    if (this.#buffer.length <= MOST_SLAB_BYTES && this.#buffer.length - this.#at > slab.length - slabUsed) {
       slab = this.#buffer;
       slabUsed = this.#at;
     }
@@ -71,13 +78,13 @@ export class BinaryWriter {
 
   /** What follows, up to `join`, stands behind its length. */
   fork(): this {
-    this.#reserve(1);
+    this.reserve(1);
     this.#forks.push(this.#at++);
     return this;
   }
 
   join(): this {
-    this.#reserve(4);
+    this.reserve(4);
     const start = this.#forks.pop()!;
     this.#putLength(start, 1, this.#at - start - 1);
     return this;
@@ -92,7 +99,7 @@ export class BinaryWriter {
   }
 
   raw(bytes: Uint8Array): this {
-    this.#reserve(bytes.length);
+    this.reserve(bytes.length);
     this.#buffer.set(bytes, this.#at);
     this.#at += bytes.length;
     return this;
@@ -103,7 +110,7 @@ export class BinaryWriter {
   }
 
   string(value: string): this {
-    this.#reserve(5 + 3 * value.length);
+    this.reserve(5 + 3 * value.length);
     const start = this.#at;
     // As long as it is in characters, most often.
     const room = varintLength(value.length);
@@ -117,7 +124,7 @@ export class BinaryWriter {
 
   uint32(value: number): this {
     if (value >>> 0 !== value) throw new RangeError(`no unsigned 32-bit number: ${value}`);
-    this.#reserve(5);
+    this.reserve(5);
     if (value < 0x80) this.#buffer[this.#at++] = value;
     else this.#at = writeVarint(this.#buffer, this.#at, value);
     return this;
@@ -148,23 +155,29 @@ export class BinaryWriter {
     return this.uint64(BigInt.asUintN(64, (value << 1n) ^ (value >> 63n)));
   }
 
+  /** A `uint64` of a whole number, for which mostly no bigint is needed. */
+  long(value: number): this {
+    return value >= 0 && value <= Number.MAX_SAFE_INTEGER ? this.#varint(value) : this.uint64(BigInt(value));
+  }
+
   #varint(value: number): this {
-    this.#reserve(10);
+    this.reserve(10);
     let rest = value;
-    for (; rest > 0xffffffff; rest = Math.floor(rest / 0x80)) this.#buffer[this.#at++] = (rest % 0x80) | 0x80;
+    // `&` keeps the low bits of any whole number.
+    for (; rest > 0xffffffff; rest = Math.floor(rest / 0x80)) this.#buffer[this.#at++] = (rest & 0x7f) | 0x80;
     this.#at = writeVarint(this.#buffer, this.#at, rest);
     return this;
   }
 
   #longVarint(value: bigint): this {
-    this.#reserve(10);
+    this.reserve(10);
     this.#buffer[this.#at++] = Number(value & 0x7fn) | 0x80;
     this.#buffer[this.#at++] = Number((value >> 7n) & 0x7fn) | 0x80;
     return this.#varint(Number(value >> 14n));
   }
 
   fixed32(value: number): this {
-    this.#reserve(4);
+    this.reserve(4);
     this.#at = this.#buffer.writeInt32LE(value | 0, this.#at);
     return this;
   }
@@ -174,7 +187,7 @@ export class BinaryWriter {
   }
 
   fixed64(value: bigint): this {
-    this.#reserve(8);
+    this.reserve(8);
     this.#at = this.#buffer.writeBigUInt64LE(BigInt.asUintN(64, value), this.#at);
     return this;
   }
@@ -184,7 +197,7 @@ export class BinaryWriter {
   }
 
   double(value: number): this {
-    this.#reserve(8);
+    this.reserve(8);
     this.#at = this.#buffer.writeDoubleLE(value, this.#at);
     return this;
   }

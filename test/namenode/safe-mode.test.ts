@@ -9,7 +9,8 @@ function start(extensionMs: number, minDataNodes = 0, threshold = 0.999) {
   let left = 0;
   const { clock, log } = manual.host;
   const config = { threshold, minDataNodes, safeReplication: 1, extensionMs };
-  const safeMode = new SafeMode({ clock, log, config, hostName: 'm1', counts: () => counts, left: () => void left++ });
+  const told = { counts: () => counts, liveDataNodes: () => counts.liveDataNodes };
+  const safeMode = new SafeMode({ clock, log, config, hostName: 'm1', ...told, left: () => void left++ });
   return { manual, counts, safeMode, left: () => left };
 }
 
@@ -23,6 +24,17 @@ test('without blocks it ends with the first reading of the edits, and comes not 
   safeMode.caughtUp();
   safeMode.counted();
   expect(safeMode.isOn).toBe(false);
+});
+
+test('the DataNodes are not counted for each replica that is reported', () => {
+  const { safeMode, counts } = start(30_000);
+  let asked = 0;
+  Object.defineProperty(counts, 'liveDataNodes', { get: () => ++asked });
+  counts.total = 100_000;
+  safeMode.caughtUp();
+  for (; counts.safe < counts.total; counts.safe++) safeMode.counted();
+  expect(safeMode.tip).toContain('In safe mode extension');
+  expect(asked).toBeLessThan(10);
 });
 
 test('with blocks it waits for them, and then a while', () => {

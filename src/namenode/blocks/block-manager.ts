@@ -61,8 +61,7 @@ export class BlockManager implements BlockIndex {
   readonly #startedMs: number;
   #deadCheck: Timer | undefined;
   #active = false;
-  #complete = 0;
-  #safe = 0;
+  readonly #reported = { total: 0, safe: 0 };
   readonly #orders: DurableOrders;
 
   constructor(parts: BlockManagerParts) {
@@ -118,8 +117,8 @@ export class BlockManager implements BlockIndex {
   }
 
   /** What safe mode goes by: blocks that are complete, and those with enough replicas. */
-  get reported(): { readonly total: number; readonly safe: number; readonly liveDataNodes: number } {
-    return { total: this.#complete, safe: this.#safe, liveDataNodes: this.nodes.liveCount };
+  get reported(): { readonly total: number; readonly safe: number } {
+    return this.#reported;
   }
 
   /** The namespace is complete. What DataNodes hold is only certain when they have reported to this active. */
@@ -183,8 +182,8 @@ export class BlockManager implements BlockIndex {
     }
     if (this.#active)
       for (const { storage } of this.writing.get(slot)?.replicas ?? []) this.#orders.delete(storage.node, block);
-    if (this.map.isComplete(slot)) this.#complete--;
-    if (this.map.isSafe(slot)) this.#safe--;
+    if (this.map.isComplete(slot)) this.#reported.total--;
+    if (this.map.isSafe(slot)) this.#reported.safe--;
     this.#closed(slot);
     this.corrupt.delete(slot);
     this.redundancy.forget(slot);
@@ -208,8 +207,8 @@ export class BlockManager implements BlockIndex {
     this.copied.clear();
     this.corrupt.clear();
     this.redundancy.clear();
-    this.#complete = 0;
-    this.#safe = 0;
+    this.#reported.total = 0;
+    this.#reported.safe = 0;
     for (const node of this.nodes.all()) for (const storage of node.storages.values()) storage.blocks = 0;
   }
 
@@ -249,14 +248,14 @@ export class BlockManager implements BlockIndex {
     }
     if (storage.node.isToDelete(this.map, slot, stamp)) return;
     const writing = this.writing.get(slot);
-    const fault = faultOf(this.map, slot, writing, { size, stamp, state });
+    const fault = faultOf(this.map, slot, writing, size, stamp, state);
     if (fault !== undefined) {
       // Edits to come may yet tell that it is right.
       if (postponed) this.queued.add(storage, blockOf(), state);
       else this.markCorrupt(slot, storage, fault, blockOf());
       return;
     }
-    if (postponed) this.queued.outdate(this.map.idOf(slot), storage, stamp);
+    if (postponed && this.queued.count > 0) this.queued.outdate(this.map.idOf(slot), storage, stamp);
     if (writing !== undefined && !(writing.committed && state === ReplicaStateProto.FINALIZED))
       writing.reported(storage, stamp, state);
     if (state !== ReplicaStateProto.FINALIZED) return;
@@ -271,12 +270,7 @@ export class BlockManager implements BlockIndex {
       this.map.removeReplica(slot, index);
       other.blocks--;
     }
-    if (!this.map.hasReplica(slot, storage.index)) {
-      this.map.addReplica(slot, storage.index);
-      storage.blocks++;
-      if (storage.scheduled > 0) storage.scheduled--;
-    }
-    if (storage.seen !== undefined && slot < storage.seen.length) storage.seen[slot] = 1;
+    if (this.#hold(slot, storage) && storage.scheduled > 0) storage.scheduled--;
     this.corrupt.reported(slot, storage.node, this.map.stampOf(slot), this.map.sizeOf(slot));
     this.redundancy.arrived(slot, storage);
     const writing = this.writing.get(slot);
@@ -298,13 +292,19 @@ export class BlockManager implements BlockIndex {
   /** A replica that nobody may read. It goes as soon as there are enough good ones. */
   markCorrupt(slot: number, storage: Storage, reason: string, block: Block): void {
     this.parts.host.log.info(`BLOCK* markBlockAsCorrupt: blk_${block.blockId} on ${storage.node.address}: ${reason}`);
-    if (!this.map.hasReplica(slot, storage.index)) {
-      this.map.addReplica(slot, storage.index);
-      storage.blocks++;
-    }
+    this.#hold(slot, storage);
     this.corrupt.mark(slot, storage.node, reason, block);
     this.#updateSafe(slot);
     this.redundancy.review(slot);
+  }
+
+  /** True if that is news. It is newer than a full report that is being taken in, and does not tell of it. */
+  #hold(slot: number, storage: Storage): boolean {
+    if (storage.seen !== undefined && slot < storage.seen.length) storage.seen[slot] = 1;
+    if (this.map.hasReplica(slot, storage.index)) return false;
+    this.map.addReplica(slot, storage.index);
+    storage.blocks++;
+    return true;
   }
 
   #closed(slot: number): UnderConstruction | undefined {
@@ -320,7 +320,7 @@ export class BlockManager implements BlockIndex {
     const writing = this.#closed(slot);
     if (!this.map.isComplete(slot)) {
       this.map.setComplete(slot, true);
-      this.#complete++;
+      this.#reported.total++;
     }
     // Those that wrote it and have not told yet are no reason to copy it.
     if (writing?.committed === true) this.redundancy.expect(slot, writing.replicas);
@@ -359,7 +359,7 @@ export class BlockManager implements BlockIndex {
     this.writing.set(slot, writing);
     if (this.map.isComplete(slot)) {
       this.map.setComplete(slot, false);
-      this.#complete--;
+      this.#reported.total--;
     }
     this.redundancy.forget(slot);
     for (const { node } of storages) node.invalidations.delete(this.map.idOf(slot));
@@ -370,7 +370,7 @@ export class BlockManager implements BlockIndex {
     const safe = this.map.isComplete(slot) && goodReplicas(this, slot) >= this.parts.config.safeMode.safeReplication;
     if (safe !== this.map.isSafe(slot)) {
       this.map.setSafe(slot, safe);
-      this.#safe += safe ? 1 : -1;
+      this.#reported.safe += safe ? 1 : -1;
     }
     this.parts.counted();
   }

@@ -1,7 +1,7 @@
 /**
- * All blocks of the namespace, and which storages hold a replica: columns of numbers instead of objects, some 60
+ * All blocks of the namespace, and which storages hold a replica: numbers in arrays instead of objects, some 60
  * bytes a block, so that millions of them cost neither a garbage collector's time nor a machine's memory. A block is
- * named by its `slot`, which is good until `remove`. Storages are numbers here, too (see datanodes.ts). Mirrors
+ * named by its `slot`, which is good until `remove`. Storages are numbers here, too (see data-nodes.ts). Mirrors
  * org.apache.hadoop.hdfs.server.blockmanagement.BlocksMap.
  */
 const INLINE = 3;
@@ -10,21 +10,34 @@ const USED = 1;
 const COMPLETE = 2;
 const SAFE = 4;
 
+/**
+ * What a block report asks of a slot lies side by side, so that it waits for memory once. Below, where each field is
+ * in the array that reads it; in bytes:
+ *
+ *     id: high 4, low 4 | stamp 8 | size 8 | INLINE storages, each + 1, 2 each | state 2
+ */
+const RECORD_BYTES = 32;
+const highAt = (slot: number): number => slot * 8;
+const lowAt = (slot: number): number => slot * 8 + 1;
+const stampAt = (slot: number): number => slot * 4 + 1;
+const sizeAt = (slot: number): number => slot * 4 + 2;
+const replicasAt = (slot: number): number => slot * 16 + 12;
+const stateAt = (slot: number): number => replicasAt(slot) + INLINE;
+
 /** What a slot does not tell. */
 export const NO_SLOT = -1;
 
 export class BlockMap {
-  /** Slot + 1 by hash of the id; 0 is free. Open addressing, at most half full. */
-  #index = new Int32Array(1024);
-  #high = new Int32Array(512);
-  #low = new Int32Array(512);
-  #stamp = new Float64Array(512);
-  #size = new Float64Array(512);
+  /** By `#bucketOf` an id: the first slot + 1 of a chain, 0 for none. As many as there is room for slots. */
+  #index = new Int32Array(512);
+  /** The next slot + 1 of its chain. */
+  #next = new Int32Array(512);
+  #ints = new Int32Array(new ArrayBuffer(512 * RECORD_BYTES));
+  #doubles = new Float64Array(this.#ints.buffer);
+  #shorts = new Uint16Array(this.#ints.buffer);
   #file = new Float64Array(512);
   #replication = new Uint16Array(512);
-  #state = new Uint8Array(512);
-  /** INLINE storages a slot, each + 1; what does not fit is in `#more`. */
-  #replicas = new Uint16Array(512 * INLINE);
+  /** Storages beyond INLINE. */
   #more = new Map<number, number[]>();
   #free: number[] = [];
   #end = 0;
@@ -42,8 +55,7 @@ export class BlockMap {
 
   clear(): void {
     this.#index.fill(0);
-    this.#state.fill(0);
-    this.#replicas.fill(0);
+    this.#ints.fill(0);
     this.#more.clear();
     this.#free = [];
     this.#end = 0;
@@ -51,7 +63,7 @@ export class BlockMap {
   }
 
   isUsed(slot: number): boolean {
-    return (this.#state[slot]! & USED) !== 0;
+    return (this.#shorts[stateAt(slot)]! & USED) !== 0;
   }
 
   /** The slot, or NO_SLOT. */
@@ -61,57 +73,48 @@ export class BlockMap {
 
   /** By the two halves of an id, as reports bring it: no bigint a block. */
   findHalves(high: number, low: number): number {
-    const mask = this.#index.length - 1;
-    for (let at = hash(high, low) & mask; ; at = (at + 1) & mask) {
-      const slot = this.#index[at]! - 1;
-      if (slot < 0) return NO_SLOT;
-      if (this.#low[slot] === low && this.#high[slot] === high) return slot;
-    }
+    let slot = this.#index[this.#bucketOf(high, low)]! - 1;
+    while (slot !== NO_SLOT && (this.#ints[lowAt(slot)] !== low || this.#ints[highAt(slot)] !== high))
+      slot = this.#next[slot]! - 1;
+    return slot;
   }
 
   /** A block that is not there yet; without replicas, and not complete. */
   add(blockId: bigint): number {
-    if ((this.#count + 1) * 2 > this.#index.length) this.#rehash(this.#index.length * 2);
     const slot = this.#free.pop() ?? this.#end++;
-    if (slot >= this.#state.length) this.#grow();
-    this.#high[slot] = Number(BigInt.asIntN(32, blockId >> 32n));
-    this.#low[slot] = Number(BigInt.asIntN(32, blockId));
-    this.#state[slot] = USED;
+    if (slot >= this.#file.length) this.#grow();
+    this.#ints[highAt(slot)] = Number(BigInt.asIntN(32, blockId >> 32n));
+    this.#ints[lowAt(slot)] = Number(BigInt.asIntN(32, blockId));
+    this.#shorts[stateAt(slot)] = USED;
     this.#count++;
     this.#enter(slot);
     return slot;
   }
 
   remove(slot: number): void {
-    const mask = this.#index.length - 1;
-    let at = hash(this.#high[slot]!, this.#low[slot]!) & mask;
-    while (this.#index[at] !== slot + 1) at = (at + 1) & mask;
-    // What follows moves up as far as its own place allows, so that no search ends early.
-    for (let next = (at + 1) & mask; this.#index[next] !== 0; next = (next + 1) & mask) {
-      const other = this.#index[next]! - 1;
-      const home = hash(this.#high[other]!, this.#low[other]!) & mask;
-      if (((next - home) & mask) < ((next - at) & mask)) continue;
-      this.#index[at] = other + 1;
-      at = next;
+    let links = this.#index;
+    let at = this.#bucketOf(this.#ints[highAt(slot)]!, this.#ints[lowAt(slot)]!);
+    while (links[at] !== slot + 1) {
+      at = links[at]! - 1;
+      links = this.#next;
     }
-    this.#index[at] = 0;
-    this.#state[slot] = 0;
-    this.#replicas.fill(0, slot * INLINE, slot * INLINE + INLINE);
+    links[at] = this.#next[slot]!;
+    this.#shorts.fill(0, replicasAt(slot), stateAt(slot) + 1);
     this.#more.delete(slot);
     this.#free.push(slot);
     this.#count--;
   }
 
   idOf(slot: number): bigint {
-    return (BigInt(this.#high[slot]!) << 32n) | BigInt(this.#low[slot]! >>> 0);
+    return (BigInt(this.#ints[highAt(slot)]!) << 32n) | BigInt(this.#ints[lowAt(slot)]! >>> 0);
   }
 
   stampOf(slot: number): number {
-    return this.#stamp[slot]!;
+    return this.#doubles[stampAt(slot)]!;
   }
 
   sizeOf(slot: number): number {
-    return this.#size[slot]!;
+    return this.#doubles[sizeAt(slot)]!;
   }
 
   /** Inode id of the file that has it. */
@@ -130,55 +133,61 @@ export class BlockMap {
 
   describe(slot: number, file: number, stamp: number, size: number): void {
     this.#file[slot] = file;
-    this.#stamp[slot] = stamp;
-    this.#size[slot] = size;
+    this.#doubles[stampAt(slot)] = stamp;
+    this.#doubles[sizeAt(slot)] = size;
   }
 
   isComplete(slot: number): boolean {
-    return (this.#state[slot]! & COMPLETE) !== 0;
+    return (this.#shorts[stateAt(slot)]! & COMPLETE) !== 0;
   }
 
   setComplete(slot: number, complete: boolean): void {
-    if (complete) this.#state[slot]! |= COMPLETE;
-    else this.#state[slot]! &= ~COMPLETE;
+    if (complete) this.#shorts[stateAt(slot)]! |= COMPLETE;
+    else this.#shorts[stateAt(slot)]! &= ~COMPLETE;
   }
 
   /** Enough of its replicas were reported. */
   isSafe(slot: number): boolean {
-    return (this.#state[slot]! & SAFE) !== 0;
+    return (this.#shorts[stateAt(slot)]! & SAFE) !== 0;
   }
 
   setSafe(slot: number, safe: boolean): void {
-    if (safe) this.#state[slot]! |= SAFE;
-    else this.#state[slot]! &= ~SAFE;
+    if (safe) this.#shorts[stateAt(slot)]! |= SAFE;
+    else this.#shorts[stateAt(slot)]! &= ~SAFE;
+  }
+
+  #inlineCount(slot: number): number {
+    let count = 0;
+    for (let at = replicasAt(slot); at < stateAt(slot); at++) if (this.#shorts[at] !== 0) count++;
+    return count;
   }
 
   replicaCount(slot: number): number {
-    let count = 0;
-    for (let at = slot * INLINE; at < slot * INLINE + INLINE; at++) if (this.#replicas[at] !== 0) count++;
+    const count = this.#inlineCount(slot);
     return count === INLINE && this.#more.size > 0 ? count + (this.#more.get(slot)?.length ?? 0) : count;
   }
 
   hasReplica(slot: number, storage: number): boolean {
-    for (let at = slot * INLINE; at < slot * INLINE + INLINE; at++) if (this.#replicas[at] === storage + 1) return true;
+    for (let at = replicasAt(slot); at < stateAt(slot); at++) if (this.#shorts[at] === storage + 1) return true;
     return this.#more.size > 0 && this.#more.get(slot)?.includes(storage) === true;
   }
 
   /** Storages that hold it. */
   replicasOf(slot: number): number[] {
-    const found: number[] = [];
-    for (let at = slot * INLINE; at < slot * INLINE + INLINE; at++) {
-      if (this.#replicas[at] !== 0) found.push(this.#replicas[at]! - 1);
+    // Of its final length: one that is pushed to has room for seventeen.
+    const found = new Array<number>(this.#inlineCount(slot));
+    for (let at = replicasAt(slot), i = 0; i < found.length; at++) {
+      if (this.#shorts[at] !== 0) found[i++] = this.#shorts[at]! - 1;
     }
-    const more = found.length === INLINE ? this.#more.get(slot) : undefined;
+    const more = found.length === INLINE && this.#more.size > 0 ? this.#more.get(slot) : undefined;
     return more === undefined ? found : found.concat(more);
   }
 
   /** The caller has looked: it is not there yet. */
   addReplica(slot: number, storage: number): void {
-    for (let at = slot * INLINE; at < slot * INLINE + INLINE; at++) {
-      if (this.#replicas[at] !== 0) continue;
-      this.#replicas[at] = storage + 1;
+    for (let at = replicasAt(slot); at < stateAt(slot); at++) {
+      if (this.#shorts[at] !== 0) continue;
+      this.#shorts[at] = storage + 1;
       return;
     }
     const more = this.#more.get(slot);
@@ -189,10 +198,10 @@ export class BlockMap {
   /** False if it was not there. */
   removeReplica(slot: number, storage: number): boolean {
     const more = this.#more.get(slot);
-    for (let at = slot * INLINE; at < slot * INLINE + INLINE; at++) {
-      if (this.#replicas[at] !== storage + 1) continue;
+    for (let at = replicasAt(slot); at < stateAt(slot); at++) {
+      if (this.#shorts[at] !== storage + 1) continue;
       // The places of a slot are full as long as there is more.
-      this.#replicas[at] = more === undefined ? 0 : more.pop()! + 1;
+      this.#shorts[at] = more === undefined ? 0 : more.pop()! + 1;
       if (more?.length === 0) this.#more.delete(slot);
       return true;
     }
@@ -203,40 +212,36 @@ export class BlockMap {
     return true;
   }
 
+  /**
+   * Ids are given one after the other, and reported in about that order: neighbours stay neighbours, in memory that is
+   * at hand. What goes round the index again is shifted, for the ids of striped blocks are sixteen apart.
+   */
+  #bucketOf(high: number, low: number): number {
+    const { length } = this.#index;
+    return (low + (low >>> (31 - Math.clz32(length))) + Math.imul(high, 0x85ebca6b)) & (length - 1);
+  }
+
   #enter(slot: number): void {
-    const mask = this.#index.length - 1;
-    let at = hash(this.#high[slot]!, this.#low[slot]!) & mask;
-    while (this.#index[at] !== 0) at = (at + 1) & mask;
+    const at = this.#bucketOf(this.#ints[highAt(slot)]!, this.#ints[lowAt(slot)]!);
+    this.#next[slot] = this.#index[at]!;
     this.#index[at] = slot + 1;
   }
 
-  #rehash(length: number): void {
-    this.#index = new Int32Array(length);
-    // The slot that is being added is entered by its adder.
-    for (let slot = 0; slot < this.#end; slot++) if (this.isUsed(slot)) this.#enter(slot);
-  }
-
   #grow(): void {
-    const length = this.#state.length * 2;
-    this.#high = copied(this.#high, new Int32Array(length));
-    this.#low = copied(this.#low, new Int32Array(length));
-    this.#stamp = copied(this.#stamp, new Float64Array(length));
-    this.#size = copied(this.#size, new Float64Array(length));
+    const length = this.#file.length * 2;
+    this.#ints = copied(this.#ints, new Int32Array(new ArrayBuffer(length * RECORD_BYTES)));
+    this.#doubles = new Float64Array(this.#ints.buffer);
+    this.#shorts = new Uint16Array(this.#ints.buffer);
     this.#file = copied(this.#file, new Float64Array(length));
     this.#replication = copied(this.#replication, new Uint16Array(length));
-    this.#state = copied(this.#state, new Uint8Array(length));
-    this.#replicas = copied(this.#replicas, new Uint16Array(length * INLINE));
+    this.#index = new Int32Array(length);
+    this.#next = new Int32Array(length);
+    // The slot that is being added is entered by its adder.
+    for (let slot = 0; slot < this.#end; slot++) if (this.isUsed(slot)) this.#enter(slot);
   }
 }
 
 function copied<Column extends { set(from: ArrayLike<number>): void }>(from: ArrayLike<number>, to: Column): Column {
   to.set(from);
   return to;
-}
-
-/** Ids come one after the other: neighbours must not lie in one heap. */
-function hash(high: number, low: number): number {
-  let mixed = Math.imul(low ^ Math.imul(high, 0x85ebca6b), 0x9e3779b1);
-  mixed ^= mixed >>> 15;
-  return Math.imul(mixed, 0x2c1b3c6d) >>> 1;
 }

@@ -36,7 +36,7 @@ export class QueuedReports {
 
   /** The storage has told of a replica as the edits have it: what it said before of an older one is no news. */
   outdate(blockId: bigint, storage: Storage, stamp: number): void {
-    if (this.#count > 0) this.#keep(blockId, (report) => report.storage !== storage || report.generationStamp > stamp);
+    this.#keep(blockId, (report) => report.storage !== storage || report.generationStamp > stamp);
   }
 
   take(blockId: bigint): readonly QueuedReport[] {

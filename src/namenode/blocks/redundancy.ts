@@ -212,7 +212,7 @@ export class Redundancy {
   #need(slot: number, level: number | undefined): void {
     for (let i = 0; i < LEVELS; i++) {
       if (i === level) this.#needed[i]!.add(slot);
-      else this.#needed[i]!.delete(slot);
+      else if (this.#needed[i]!.size > 0) this.#needed[i]!.delete(slot);
     }
   }
 

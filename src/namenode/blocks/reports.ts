@@ -56,21 +56,32 @@ function storageReport(
   const { map, parts } = blocks;
   // Slots that it still has; those made meanwhile lie behind the end and are no loss.
   const seen = storage.blocks === 0 ? undefined : new Uint8Array(map.end);
+  // Of the replicas that were known at its beginning. Mostly none is left, and then none need be looked for.
+  let untold = storage.blocks;
   const isFirst = storage.reports === 0;
+  const told = { high: 0, low: 0, size: 0, stamp: 0 };
+  const blockOf = (): Block => ({
+    blockId: blockIdOf(told.high, told.low),
+    numBytes: told.size,
+    generationStamp: told.stamp,
+  });
   const each: ReplicaVisitor = (high, low, size, stamp, state) => {
     const slot = map.findHalves(high, low);
-    if (slot !== NO_SLOT && seen !== undefined && slot < seen.length) seen[slot] = 1;
+    if (slot !== NO_SLOT && seen !== undefined && slot < seen.length && seen[slot] === 0) {
+      seen[slot] = 1;
+      if (map.hasReplica(slot, storage.index)) untold--;
+    }
     if (slot === NO_SLOT && isFirst) {
       // What a DataNode brings along that nobody knows is deleted only when it says so a second time.
       const isNewer = stamp > parts.namespace.blockIds.genStampV2;
       if (isNewer && blocks.active) parts.newer(size);
       if (!isNewer || blocks.active) return;
     }
-    blocks.replicaSeen(storage, slot, size, stamp, state, () => ({
-      blockId: blockIdOf(high, low),
-      numBytes: size,
-      generationStamp: stamp,
-    }));
+    told.high = high;
+    told.low = low;
+    told.size = size;
+    told.stamp = stamp;
+    blocks.replicaSeen(storage, slot, size, stamp, state, blockOf);
   };
   const end = (): void => {
     storage.seen = undefined;
@@ -80,7 +91,7 @@ function storageReport(
     done();
   };
   const compare = (): void => {
-    if (seen === undefined) end();
+    if (seen === undefined || untold === 0) end();
     else
       sweep(
         blocks,

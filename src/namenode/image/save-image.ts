@@ -14,11 +14,16 @@ import {
   StringTableSection_Entry,
 } from '../../wire/hadoop/gen/fsimage.js';
 import { pathOf } from '../namespace/inode.js';
-import type { InodeDirectory } from '../namespace/inode.js';
+import type { Inode, InodeDirectory } from '../namespace/inode.js';
 import type { Namespace } from '../namespace/namespace.js';
 import { inodeMessage } from './inode-messages.js';
 import { saveCaches, savePolicies, saveSecrets } from './kept-sections.js';
+import { isPlainFile, plainFiles } from './plain-files.js';
 import { References, isReferred, saveDiffs, saveSnapshots } from './snapshot-diffs.js';
+
+/** In an image, about. */
+const INODE_BYTES = 64;
+const BLOCK_BYTES = 20;
 
 export interface SavedImage {
   readonly txid: bigint;
@@ -27,7 +32,7 @@ export interface SavedImage {
 }
 
 export function saveImage(ns: Namespace, namespaceId: number): SavedImage {
-  const image = new ImageWriter();
+  const image = new ImageWriter(ns.inodeCount * INODE_BYTES + ns.blockCount * BLOCK_BYTES);
   const strings = new StringTableBuilder();
   const { blockIds } = ns;
   const { rollingUpgradeStart } = ns.kept;
@@ -45,9 +50,18 @@ export function saveImage(ns: Namespace, namespaceId: number): SavedImage {
   image.endSection('NS_INFO');
   savePolicies(ns, image);
   image.message(INodeSection, { lastInodeId: BigInt(ns.lastInodeId), numInodes: BigInt(ns.inodeCount) });
-  for (const inode of ns.inodes()) image.message(INodeSection_INode, inodeMessage(inode, strings));
+  const plain = plainFiles(strings);
+  // What the other sections are about: few of all.
+  const others: Inode[] = [];
+  for (const inode of ns.inodes()) {
+    if (isPlainFile(inode)) image.message(plain, inode);
+    else {
+      image.message(INodeSection_INode, inodeMessage(inode, strings));
+      others.push(inode);
+    }
+  }
   image.endSection('INODE');
-  for (const inode of ns.inodes())
+  for (const inode of others)
     if (inode.kind === 'directory' && inode.childCount > 0) saveChildren(inode, image, references);
   image.endSection('INODE_DIR');
   for (const inodeId of [...ns.leases.files()].sort((a, b) => a - b))
@@ -57,7 +71,7 @@ export function saveImage(ns: Namespace, namespaceId: number): SavedImage {
     });
   image.endSection('FILES_UNDERCONSTRUCTION');
   saveSnapshots(ns, image, strings);
-  saveDiffs(ns, image, strings, references);
+  saveDiffs(others, image, strings, references);
   references.save(image);
   saveSecrets(ns.kept, image);
   saveCaches(ns.kept, image);

@@ -89,12 +89,12 @@ function copyOf(
 }
 
 export function saveDiffs(
-  ns: Namespace,
+  inodes: Iterable<Inode>,
   image: ImageWriter,
   strings: StringTableBuilder,
   references: References,
 ): void {
-  for (const inode of ns.inodes()) {
+  for (const inode of inodes) {
     const history = inode.extra?.history;
     if (inode.kind === 'directory') {
       if (inode.id === ROOT_INODE_ID || (history !== undefined && hasDiffs(history)))

@@ -22,54 +22,36 @@ const ONDISK_VERSION = 1;
 /** NameNodeLayoutVersion of Hadoop 3.3.6. */
 export const IMAGE_LAYOUT_VERSION = -66;
 
-/** Chunks are handed on at about this size. */
-const CHUNK_BYTES = 1 << 20;
+const MOST_EXPECTED_BYTES = 1 << 29;
 
 /** Sections in order, each a run of messages; `finish` gives the file and its MD5. */
 export class ImageWriter {
-  readonly #chunks: Buffer[] = [IMAGE_MAGIC];
-  #length = IMAGE_MAGIC.length;
+  readonly #writer = new BinaryWriter().raw(IMAGE_MAGIC);
   #sectionStart = IMAGE_MAGIC.length;
-  readonly #writer = new BinaryWriter();
-  #pending = 0;
   readonly #sections: { name: string; length: bigint; offset: bigint }[] = [];
 
-  /** One length-delimited message of the current section. */
-  message<T>(type: MessageType<T>, message: T): void {
-    type.encode(message, this.#writer.fork()).join();
-    if (++this.#pending >= 4096) this.#flush();
+  /** `expectedBytes`: about how large it will be. Memory that is not written to costs nothing. */
+  constructor(expectedBytes = 0) {
+    this.#writer.reserve(Math.min(expectedBytes, MOST_EXPECTED_BYTES));
   }
 
-  #flush(): void {
-    const chunk = this.#writer.finish();
-    this.#pending = 0;
-    if (chunk.length === 0) return;
-    this.#length += chunk.length;
-    const last = this.#chunks[this.#chunks.length - 1]!;
-    if (last.length + chunk.length < CHUNK_BYTES) this.#chunks[this.#chunks.length - 1] = Buffer.concat([last, chunk]);
-    else this.#chunks.push(chunk);
+  /** One length-delimited message of the current section. */
+  message<T>(type: Pick<MessageType<T>, 'encode'>, message: T): void {
+    type.encode(message, this.#writer.fork()).join();
   }
 
   endSection(name: string): void {
-    this.#flush();
-    this.#sections.push({
-      name,
-      length: BigInt(this.#length - this.#sectionStart),
-      offset: BigInt(this.#sectionStart),
-    });
-    this.#sectionStart = this.#length;
+    const end = this.#writer.length;
+    this.#sections.push({ name, length: BigInt(end - this.#sectionStart), offset: BigInt(this.#sectionStart) });
+    this.#sectionStart = end;
   }
 
   finish(): { readonly bytes: Buffer; readonly md5: string } {
-    const summary = FileSummary.encode(
-      { ondiskVersion: ONDISK_VERSION, layoutVersion: IMAGE_LAYOUT_VERSION >>> 0, sections: this.#sections },
-      new BinaryWriter().fork(),
-    )
-      .join()
-      .finish();
+    const sections = this.#sections;
+    this.message(FileSummary, { ondiskVersion: ONDISK_VERSION, layoutVersion: IMAGE_LAYOUT_VERSION >>> 0, sections });
     const length = Buffer.alloc(4);
-    length.writeInt32BE(summary.length);
-    const bytes = Buffer.concat([...this.#chunks, summary, length]);
+    length.writeInt32BE(this.#writer.length - this.#sectionStart);
+    const bytes = this.#writer.raw(length).finish();
     return { bytes, md5: md5Of(bytes) };
   }
 }

@@ -27,6 +27,8 @@ export class StringTableBuilder {
     group: new Map<string, number>(),
     xattr: new Map<string, number>(),
   };
+  /** Most inodes have the permission of the one before. */
+  #last: { user: string; group: string; mode: number; packed: bigint } | undefined;
 
   #id(kind: keyof typeof KINDS, text: string): number {
     const ids = this.#ids[kind];
@@ -36,7 +38,11 @@ export class StringTableBuilder {
   }
 
   permission(user: string, group: string, mode: number): bigint {
-    return (BigInt(this.#id('user', user)) << 40n) | (BigInt(this.#id('group', group)) << 16n) | BigInt(mode);
+    const last = this.#last;
+    if (last?.user === user && last.group === group && last.mode === mode) return last.packed;
+    const packed = (BigInt(this.#id('user', user)) << 40n) | (BigInt(this.#id('group', group)) << 16n) | BigInt(mode);
+    this.#last = { user, group, mode, packed };
+    return packed;
   }
 
   /** AclEntryStatusFormat: name (24 bits), scope (1), type (2), permission (3). */

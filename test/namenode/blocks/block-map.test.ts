@@ -5,8 +5,12 @@ import { BlockMap, NO_SLOT } from '../../../src/namenode/blocks/block-map.js';
 
 const step = fc.record({
   action: fc.constantFrom('add', 'remove', 'addReplica', 'removeReplica'),
-  // Neighbours, and ids of before Hadoop 2, which may be anything.
-  id: fc.oneof(fc.bigInt({ min: 1_073_741_825n, max: 1_073_741_860n }), fc.constantFrom(-1n, -(1n << 63n), 1n << 40n)),
+  // Neighbours, ids that share a chain, and ids of before Hadoop 2, which may be anything.
+  id: fc.oneof(
+    fc.bigInt({ min: 1_073_741_825n, max: 1_073_741_860n }),
+    fc.bigInt(1n, 8n).map((n) => n << 18n),
+    fc.constantFrom(-1n, -(1n << 63n), 1n << 40n),
+  ),
   storage: fc.nat({ max: 6 }),
 });
 

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { AdminState, type DataNode } from '../../../src/namenode/blocks/data-node.js';
 import { locationsOf } from '../../../src/namenode/blocks/located.js';
 import { fullReport } from '../../../src/namenode/blocks/reports.js';
-import type { Block } from '../../../src/wire/edits/ops/writable.js';
+import { rename } from '../../../src/namenode/namespace/rename.js';
+import { NO_RPC_IDS, type Block } from '../../../src/wire/edits/ops/writable.js';
 import { BinaryWriter } from '../../../src/wire/protobuf.js';
 import { createFile } from '../namespace/new-file.js';
 import { hdfs } from '../namespace/new-namespace.js';
@@ -82,6 +83,19 @@ describe('a report so long that other things happen while it is read', () => {
     beginReport(own, own.node('a'), block);
     own.manual.settle();
     expect(storage!.stale).toBe(false);
+  });
+
+  test('lacks a replica that is lost, though it tells of as many as were known', () => {
+    const own = new Cluster(['a']);
+    const lost = own.write(5, 1);
+    rename(own.ns, hdfs, '/f', '/lost', NO_RPC_IDS);
+    const late = own.write(5, 1);
+    const [storage] = own.node('a').storages.values();
+    tell(own.files, own.node('a'), late, ReplicaEvent.deleted);
+    beginReport(own, own.node('a'), late);
+    own.blocks.markCorrupt(own.blocks.map.find(late.blockId), storage!, 'it told of another length', late);
+    own.manual.settle();
+    expect(locationsOf(own.blocks, lost).storages).toEqual([]);
   });
 
   test('adds nothing to a disk that fails in the middle of it', () => {
