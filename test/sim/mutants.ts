@@ -98,8 +98,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'a change of the ensemble is committed by the new one alone',
     file: 'zookeeper/zab/broadcast.ts',
-    find: 'all: [this.#members.active, members]',
-    replace: 'all: [members]',
+    find: 'const held = active.reachedByQuorum(',
+    replace: 'const held = (next ?? active).reachedByQuorum(',
     scenario: 'reconfig',
     caughtBy: ['CommittedLogDurability', 'LeaderLogCompleteness', 'TotalOrder', 'Agreement'],
     from: 25,

@@ -206,7 +206,9 @@ export class FastLeaderElection implements Machine<ElectionInput, ElectionEffect
     if (this.#early !== undefined) {
       this.#early.set(from, n);
     } else if (!this.#members.isVoter(from)) {
-      // Observers, and whoever is not one of us, are answered at once and never counted.
+      // Observers, and whoever is not one of us, are answered at once and never counted. One that has its leader only
+      // answers us: the two would go on without end.
+      if (n.state !== PeerState.LOOKING) return;
       effects.push(this.#answer(from, this.#state === PeerState.LOOKING ? this.#round : this.#current.round));
     } else if (this.#state !== PeerState.LOOKING) {
       if (n.state === PeerState.LOOKING) effects.push(this.#answer(from, this.#current.round));

@@ -30,18 +30,10 @@ interface Taken {
   readonly learner: LearnerId | undefined;
 }
 
-/** Whose quorums have to hold the proposals from this zxid on. */
-interface Deciders {
-  readonly from: bigint;
-  readonly all: readonly Membership[];
-}
-
 export class Broadcast {
   readonly #sid: number;
   readonly #members: Electorate;
   readonly #learners: LearnerHandlers;
-  /** What is proposed while the ensemble changes needs both, also when the change itself is through. */
-  #deciders: readonly Deciders[] = [];
   /** The proposal that changes the ensemble, until it is committed. */
   #change: bigint | undefined;
   #successor: number | undefined;
@@ -95,7 +87,6 @@ export class Broadcast {
     this.#begun = true;
     this.#lastProposed = this.#settled = zxid;
     this.#lastCommitted = committed;
-    this.#deciders = [{ from: 0n, all: [this.#members.active] }];
   }
 
   request(request: Request, learner: LearnerId | undefined, effects: LeaderEffect[]): void {
@@ -164,7 +155,6 @@ export class Broadcast {
     const members = membersOf(txn);
     this.#change = txn.zxid;
     this.#members.propose(members);
-    this.#deciders = [...this.#deciders, { from: txn.zxid, all: [this.#members.active, members] }];
     effects.push({ type: 'propose', members });
   }
 
@@ -186,8 +176,6 @@ export class Broadcast {
       effects.push({ type: 'broadcast', to: observers, packets });
     }
     this.#lastCommitted = this.#settled = last.zxid;
-    while (this.#deciders.length > 1 && this.#deciders[1]!.from <= last.zxid + 1n)
-      this.#deciders = this.#deciders.slice(1);
     effects.push({ type: 'commit', through: this.#lastCommitted });
     if (leader !== undefined) effects.push({ type: 'activate', members: this.#members.active });
     while (this.#syncs.length > 0 && this.#syncs[0]!.zxid <= this.#lastCommitted)
@@ -201,7 +189,6 @@ export class Broadcast {
     const leader = this.#leaderOf(members, zxid);
     this.#members.activate(members);
     this.#change = undefined;
-    this.#deciders = [...this.#deciders, { from: this.#lastProposed + 1n, all: [members] }];
     if (leader !== this.#sid) this.#successor = leader;
     return leader;
   }
@@ -217,20 +204,16 @@ export class Broadcast {
     return best < 0 ? this.#sid : best;
   }
 
-  /** How far our history is held by a quorum of all who decide about it. */
+  /**
+   * How far our history may be committed. A change of the ensemble needs a quorum of the old and one of the new. What
+   * was proposed behind it waits for that, and then needs the new one alone: those of the old one may have gone by then.
+   */
   #reached(): bigint {
-    let held = 0n;
-    for (const [index, { all }] of this.#deciders.entries()) {
-      const next = this.#deciders[index + 1]?.from;
-      let least: bigint | undefined;
-      for (const members of all) {
-        const reached = members.reachedByQuorum(this.#acked) ?? 0n;
-        if (least === undefined || reached < least) least = reached;
-      }
-      if (next === undefined || least! < next - 1n) return least! > held ? least! : held;
-      held = next - 1n;
-    }
-    return held;
+    const { active, next } = this.#members;
+    const held = active.reachedByQuorum(this.#acked) ?? 0n;
+    const change = this.#change;
+    if (change === undefined || held < change) return held;
+    return (next!.reachedByQuorum(this.#acked) ?? 0n) >= change ? change : change - 1n;
   }
 
   /**
@@ -238,8 +221,7 @@ export class Broadcast {
    * the ensemble.
    */
   #takeCommitted(): readonly Txn[] {
-    const held = this.#reached();
-    const through = this.#change !== undefined && this.#change < held ? this.#change : held;
+    const through = this.#reached();
     const from = this.#oldest;
     let to = from;
     while (to < this.#proposals.length && this.#proposals[to]!.zxid <= through) to++;

@@ -5,7 +5,7 @@ import type { Txn } from '../contract.js';
 import { Membership } from '../membership.js';
 
 export type MembersEffect =
-  /** The ensemble is to become this one: until it is agreed on, or refused, both have to agree to everything. */
+  /** The ensemble is to become this one: until it is agreed on, or refused, nothing is decided without both. */
   | { readonly type: 'propose'; readonly members: Membership }
   /** It is in force from now on. */
   | { readonly type: 'activate'; readonly members: Membership };

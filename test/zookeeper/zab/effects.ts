@@ -2,9 +2,11 @@
 import { ByteWriter } from '../../../src/base/bytes.js';
 import { zxidText } from '../../../src/base/zxid.js';
 import { ensembleServers } from '../../../src/drill/sim/zk-scenario.js';
+import { Op } from '../../../src/wire/zookeeper/op.js';
 import type { QuorumPacket } from '../../../src/wire/zookeeper/quorum/packet.js';
 import { packetTypeName, PacketType } from '../../../src/wire/zookeeper/quorum/packet-type.js';
 import { writeTxnHeader } from '../../../src/wire/zookeeper/txn/header.js';
+import { encodeTxn } from '../../../src/wire/zookeeper/txn/txn.js';
 import type { Request, Txn } from '../../../src/zookeeper/contract.js';
 import { Membership } from '../../../src/zookeeper/membership.js';
 import { txnFromBytes } from '../../../src/zookeeper/storage/txn.js';
@@ -16,6 +18,14 @@ export function txn(zxid: bigint): Txn {
   const w = new ByteWriter();
   writeTxnHeader(w, { clientId: 1n, cxid: 1, zxid, time: 0n, type: -1 });
   return txnFromBytes(w.take());
+}
+
+/** Makes these the ensemble. */
+export function reconfigTxn(zxid: bigint, to: Membership): Txn {
+  const txn = { path: '/zookeeper/config', data: Buffer.from(to.withVersion(zxid).text), version: -1 };
+  return txnFromBytes(
+    encodeTxn({ clientId: 1n, cxid: 1, zxid, time: 0n, type: Op.reconfig }, { kind: 'setData', txn }),
+  );
 }
 
 /** `0x100000001-0x100000003,0x200000001`: the zxids, one by one. */

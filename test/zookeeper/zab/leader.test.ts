@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { makeZxid } from '../../../src/base/zxid.js';
+import { Op } from '../../../src/wire/zookeeper/op.js';
 import { packet } from '../../../src/wire/zookeeper/quorum/packet.js';
 import { PacketType } from '../../../src/wire/zookeeper/quorum/packet-type.js';
 import {
@@ -12,17 +13,21 @@ import {
   encodeRevalidate,
   encodeTouches,
 } from '../../../src/wire/zookeeper/quorum/payloads.js';
+import type { Txn } from '../../../src/zookeeper/contract.js';
 import { Leader } from '../../../src/zookeeper/zab/leader.js';
 import type { LeaderEffect, LeaderInput } from '../../../src/zookeeper/zab/leader-io.js';
 import { runTrace, TraceGroup } from '../../trace.js';
 import type { Command } from '../../trace.js';
-import { effectText, members, request, txn } from './effects.js';
+import { effectText, members, reconfigTxn, request, txn } from './effects.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 function leaderTrace(): (command: Command) => readonly string[] {
   const group = new TraceGroup();
   const feed = (input: LeaderInput): void => group.feed('leader', input);
+  let votersToCome = 0;
+  const txnOf = (op: number, zxid: bigint): Txn =>
+    op === Op.reconfig ? reconfigTxn(zxid, members(votersToCome)) : txn(zxid);
 
   /** What the shell would answer. What is in history, the trace itself says (`found`). */
   function carryOut(effect: LeaderEffect): LeaderInput | void {
@@ -30,7 +35,7 @@ function leaderTrace(): (command: Command) => readonly string[] {
       case 'turn':
         return { type: 'turn' };
       case 'prepare':
-        return { type: 'prepared', txns: effect.requests.map((_, index) => txn(effect.zxid + BigInt(index))) };
+        return { type: 'prepared', txns: effect.requests.map(({ op }, at) => txnOf(op, effect.zxid + BigInt(at))) };
       case 'acknowledge':
         return { type: 'durable', zxid: effect.zxid };
       case 'adoptSession':
@@ -97,6 +102,10 @@ function leaderTrace(): (command: Command) => readonly string[] {
         return;
       case 'malformed':
         receive(PacketType.REQUEST, -1n, Buffer.alloc(3));
+        return;
+      case 'reconfig':
+        votersToCome = number('voters');
+        feed({ type: 'request', request: request(Op.reconfig, 1) });
         return;
       case 'submit':
         feed({ type: 'request', request: request(number('op', 5), 1) });
