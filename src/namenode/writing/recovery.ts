@@ -96,13 +96,12 @@ export function releaseLease(files: Files, file: InodeFile, path: string, holder
         'to be minimally replicated.',
     );
   }
-  if (writing.replicas.length === 0) {
-    // Of a copy that is still to be made there are only the replicas of its original.
-    const { blockId, generationStamp } = writing.truncate?.from ?? last;
-    writing.expect(
-      blocks.map.replicasOf(blocks.map.find(blockId)).map((index) => blocks.nodes.storage(index)),
-      generationStamp,
-    );
+  // A shorter copy is made of the original, where that is by now: who made one before may no longer have it.
+  const source = writing.truncate?.from ?? last;
+  if (writing.replicas.length === 0 || source.blockId !== last.blockId) {
+    const holders = blocks.map.replicasOf(blocks.map.find(source.blockId)).map((index) => blocks.nodes.storage(index));
+    if (holders.some((holder) => !writing.replicas.some(({ storage }) => storage === holder)))
+      writing.expect(holders, source.generationStamp);
   }
   if (writing.replicas.length === 0 && last.numBytes === 0) {
     // Where it went, only the NameNode knew that gave it out. DataNodes may have yet to tell of what the writer has

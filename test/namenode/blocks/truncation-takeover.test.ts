@@ -13,7 +13,10 @@ import { ReplicaEvent, heartbeat, tell } from './new-files.js';
 
 const NODES = ['a', 'b', 'c'];
 
-test.each(['none', 'kept', 'deleted meanwhile'])('the next active has it carried out; snapshot: %s', (snapshot) => {
+const COPIED = 'kept, and one DataNode has made the shorter block';
+const SNAPSHOTS = ['none', 'kept', 'deleted meanwhile', COPIED];
+
+test.each(SNAPSHOTS)('the next active has it carried out; snapshot: %s', (snapshot) => {
   const old = new Cluster(NODES);
   const block = old.write(1000);
   if (snapshot !== 'none') {
@@ -27,6 +30,7 @@ test.each(['none', 'kept', 'deleted meanwhile'])('the next active has it carried
   for (const [index, op] of old.log.entries()) applyEdit(next.ns, BigInt(index + 1), op);
   for (const node of next.nodes) tell(next.files, node, block, ReplicaEvent.received);
   const file = lastInode(next.ns.resolveUnchecked('/f')) as InodeFile;
+  if (snapshot === COPIED) tell(next.files, next.node('a'), file.blocks[0]!, ReplicaEvent.received);
   expect(releaseLease(next.files, file, '/f')).toBe(false);
   next.manual.settle();
 
