@@ -12,10 +12,8 @@ import { ha } from '../../src/drill/checks/ha.js';
 import { qjm } from '../../src/drill/checks/qjm.js';
 import { watchArena } from '../../src/drill/checks/watch.js';
 import { zabOrder } from '../../src/drill/checks/zab-order.js';
+import { sleep } from '../../src/host/host.js';
 import { writer } from './sim-writer.js';
-
-const sleep = (arena: SimArena, ms: number): Promise<void> =>
-  new Promise((resolve) => void arena.clock.after(ms, resolve));
 
 /** Milliseconds from what `strike` does to the first acknowledged write that was issued after it. */
 async function outage(
@@ -40,7 +38,7 @@ async function outage(
     async () => {
       const work = writer(arena, 'client-1');
       await work.begin();
-      await sleep(arena, 1000 + 47 * seed);
+      await sleep(arena.clock, 1000 + 47 * seed);
       const now = await strike(arena);
       const atMs = arena.clock.wallMs();
       await now();
@@ -129,7 +127,7 @@ describe('fencing', { timeout: 120_000 }, () => {
       });
       await runInSim(arena, async () => {
         await (await killActive(arena))();
-        await sleep(arena, 10_000);
+        await sleep(arena.clock, 10_000);
         expect((await arena.observe()).active !== undefined).toBe(unknownExitCode === 0);
       });
       expect(told).toEqual(['/opt/fence/power-off.sh $target_host']);
@@ -143,7 +141,7 @@ describe('fencing', { timeout: 120_000 }, () => {
     arena.listen({ onLog: ({ text }) => logs.push(text) });
     await runInSim(arena, async () => {
       await (await freeze(arena))();
-      await sleep(arena, 40_000);
+      await sleep(arena.clock, 40_000);
       expect((await arena.observe()).active).toBeUndefined();
     });
     expect(logs.some((text) => /ssh: connect to host .* refused/.test(text))).toBe(true);

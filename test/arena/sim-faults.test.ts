@@ -6,15 +6,13 @@ import type { Fault } from '../../src/base/fault.js';
 import type { RoleEnded } from '../../src/arena/arena.js';
 import { draftPlan, type Drafted } from '../../src/cluster/draft.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
+import { sleep } from '../../src/host/host.js';
 import { client } from './sim-writer.js';
 
 let drafted: Drafted;
 beforeAll(async () => {
   drafted = await draftPlan('configs/book');
 });
-
-const sleep = (arena: SimArena, ms: number): Promise<void> =>
-  new Promise((resolve) => void arena.clock.after(ms, resolve));
 
 /** Ids of those that do not answer an observer. */
 const silent = async (arena: SimArena): Promise<string[]> =>
@@ -72,7 +70,7 @@ describe('the network', () => {
       const { id } = await arena.inflict({ type: 'halfOpen', from: ['arena'], to: ['nn1'] });
       expect(await silent(arena)).toEqual(['nn1']);
       await arena.heal([id]);
-      await sleep(arena, 100);
+      await sleep(arena.clock, 100);
       expect(await silent(arena)).toEqual([]);
     });
   });
@@ -95,7 +93,7 @@ describe('disks and clocks', () => {
         () => (ms = arena.clock.nowMs() - from),
         () => {},
       );
-      await sleep(arena, forMs);
+      await sleep(arena.clock, forMs);
       return { ended: ends.map(({ role, how, reason }) => `${role} ${how}: ${reason.split('\n')[0]}`), ms };
     });
   }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
 import { simCommand } from '../../src/cli/sim-commands.js';
 import { draftPlan } from '../../src/cluster/draft.js';
+import { sleep } from '../../src/host/host.js';
 
 const text = Array.from({ length: 300_000 }, (_, line) => `line ${line}\n`).join('');
 const drafted = draftPlan('configs/fast');
@@ -11,8 +12,7 @@ test.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', async (seed)
   const arena = await openSimArena({ drafted: await drafted, seed, runCommand: simCommand });
   await runInSim(arena, async () => {
     const { clock, random } = arena.client('client-1');
-    const pause = (maxMs: number): Promise<void> =>
-      new Promise((resolve) => void clock.after(random.below(maxMs), resolve));
+    const pause = (maxMs: number): Promise<void> => sleep(clock, random.below(maxMs));
     const [active] = await arena.resolve(['active']);
     const small = ['-D', 'dfs.blocksize=1048576', '-D', 'dfs.client-write-packet-size=4096'];
     const put = arena.command(['hdfs', 'dfs', ...small, '-put', '-', '/file'], { stdin: text });

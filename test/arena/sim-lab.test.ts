@@ -10,6 +10,7 @@ import { openSimArena, runInSim } from '../../src/arena/sim.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { draftPlan } from '../../src/cluster/draft.js';
 import { createWorld } from '../../src/host/sim/index.js';
+import { sleep } from '../../src/host/host.js';
 
 const STRANGERS = [
   '01-three-namenodes',
@@ -59,7 +60,7 @@ test('ZooKeeper observers, and hosts that only they are on', async () => {
     appendFileSync(join(directory, 'zoo.cfg'), '\nserver.4=m4:2888:3888:observer\nserver.5=m5:2888:3888:observer\n');
     const arena = await openSimArena({ drafted: await draftPlan(directory), seed: 1 });
     const modes = await runInSim(arena, async () => {
-      await new Promise<void>((resolve) => void arena.clock.after(5000, resolve));
+      await sleep(arena.clock, 5000);
       return rolesOf(await arena.observe()).flatMap(({ mode }) => mode ?? []);
     });
     expect(modes.sort()).toEqual(['follower', 'follower', 'leader', 'observer', 'observer']);

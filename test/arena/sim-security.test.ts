@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
 import { draftPlan } from '../../src/cluster/draft.js';
+import { sleep } from '../../src/host/host.js';
 
 test('SASL is demanded of clients: the lock is held, seen, and changes hands', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'halab-sasl-'));
@@ -24,7 +25,7 @@ test('SASL is demanded of clients: the lock is held, seen, and changes hands', a
     expect((await arena.observe()).lockHolder?.id).toBe(active!.id);
     await arena.kill([active!]);
     const { clock } = arena.client('waiting');
-    await new Promise<void>((resolve) => void clock.after(60_000, resolve));
+    await sleep(clock, 60_000);
     const [next] = await arena.resolve(['active']);
     expect(next!.id).not.toBe(active!.id);
     expect((await arena.observe()).lockHolder?.id).toBe(next!.id);

@@ -6,6 +6,7 @@ import { openSimArena, runInSim, type SimArena, type SimArenaOptions } from '../
 import { simCommand } from '../../src/cli/sim-commands.js';
 import { draftPlan } from '../../src/cluster/draft.js';
 import { rolesOf, type RoleState } from '../../src/observe/cluster-state.js';
+import { sleep } from '../../src/host/host.js';
 import { client } from './sim-writer.js';
 
 async function opened(options: Partial<SimArenaOptions> = {}, path = 'configs/book'): Promise<SimArena> {
@@ -13,14 +14,11 @@ async function opened(options: Partial<SimArenaOptions> = {}, path = 'configs/bo
 }
 
 const role = (arena: SimArena, id: string): MappedRole => mappedRoles(arena.map).find((each) => each.id === id)!;
-const sleep = (arena: SimArena, ms: number): Promise<void> =>
-  new Promise((resolve) => void arena.clock.after(ms, resolve));
-
 async function until(arena: SimArena, what: string, holds: () => Promise<boolean>, limitMs = 60_000): Promise<number> {
   const from = arena.clock.nowMs();
   while (!(await holds())) {
     if (arena.clock.nowMs() - from > limitMs) throw new Error(`waited for ${what}`);
-    await sleep(arena, 100);
+    await sleep(arena.clock, 100);
   }
   return arena.clock.nowMs() - from;
 }
@@ -69,7 +67,7 @@ describe('processes and hosts', () => {
       const before = (await active(arena))!;
       await arena.losePower([host!]);
       await arena.kill([role(arena, 'zk3')]);
-      await sleep(arena, 1000);
+      await sleep(arena.clock, 1000);
       const there = rolesOf(await arena.observe()).filter((each) => each.host === host);
       expect(there.map(({ answers }) => answers)).toEqual([false, false, false, false, false]);
       expect((await active(arena)) === before).toBe(false);
@@ -95,7 +93,7 @@ describe('processes and hosts', () => {
         });
         write.catch(() => {});
         await until(arena, 'the end of the active', async () => arena.lab.cluster.running(nameNode!.id) === undefined);
-        await sleep(arena, 3000);
+        await sleep(arena.clock, 3000);
         expect(arena.lab.cluster.running(nameNode!.id) !== undefined).toBe(supervised);
       });
     }
@@ -132,7 +130,7 @@ describe('processes and hosts', () => {
         instance.kill();
         await arena.kill([jn1]);
         await arena.wipe(jn1);
-        await sleep(arena, 100);
+        await sleep(arena.clock, 100);
         expect(arena.world.machine('m1').files.find(config.editsDir)).toBeUndefined();
       });
       await arena.close();
@@ -222,7 +220,7 @@ describe('the driver', () => {
     });
     await expect(
       runInSim(arena, async () => {
-        await sleep(arena, 10);
+        await sleep(arena.clock, 10);
         throw new Error('by itself');
       }),
     ).rejects.toThrow('by itself');
@@ -233,7 +231,7 @@ describe('the driver', () => {
     arena.client('client-1').clock.after(10, () => {
       throw new Error('a bug of a workload');
     });
-    await expect(runInSim(arena, () => sleep(arena, 1000))).rejects.toThrow('a bug of a workload');
+    await expect(runInSim(arena, () => sleep(arena.clock, 1000))).rejects.toThrow('a bug of a workload');
   });
 
   test('the same seed gives the same run', async () => {

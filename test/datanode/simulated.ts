@@ -2,7 +2,7 @@
  * DataNodes in the simulator, with NameNodes that say what a test tells them to, and a client that speaks the wire.
  * What is written, acknowledged and read is the test's to decide.
  */
-import type { Host } from '../../src/host/host.js';
+import { sleep, type Host } from '../../src/host/host.js';
 import { createWorld, type Instance, type World } from '../../src/host/sim/index.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { dataNodeConfigFrom } from '../../src/datanode/config.js';
@@ -184,7 +184,7 @@ export class DataNodeWorld {
 
   /** For the client: of what runs `during` something. */
   wait(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#client.clock.after(ms, resolve));
+    return sleep(this.#client.clock, ms);
   }
 
   /** Runs the world until this is done. */

@@ -9,7 +9,7 @@ import { SimCluster } from '../../src/arena/sim-cluster.js';
 import { addJournalNodes } from '../../src/drill/sim/journal-nodes.js';
 import { MACHINES, addMachines } from '../../src/drill/sim/machines.js';
 import { runProcess } from '../../src/arena/sim-process.js';
-import type { Host } from '../../src/host/host.js';
+import { sleep, type Host } from '../../src/host/host.js';
 import { createWorld, type World } from '../../src/host/sim/index.js';
 import { listDirectory } from '../../src/namenode/client/list-directory.js';
 import type { HaTarget } from '../../src/namenode/ha/ha-context.js';
@@ -225,7 +225,7 @@ export class NameNodePair {
 
   /** A directory after the other, each acknowledged one noted. */
   async #write(): Promise<void> {
-    const pause = (ms: number): Promise<void> => new Promise((resolve) => this.#host.clock.after(ms, resolve));
+    const pause = (ms: number): Promise<void> => sleep(this.#host.clock, ms);
     while (this.#writing) {
       const src = `/w/${this.#written++}`;
       const request = { src, masked: { perm: 0o755 }, createParent: true };

@@ -1,6 +1,7 @@
 /** A server that has lost its quorum and serves reads, to those who put up with it. */
 import { expect, test } from 'vitest';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
+import { sleep } from '../../src/host/host.js';
 import { SimulatedEnsemble } from './simulated-ensemble.js';
 
 test('reads are served without a quorum, and a client finds the ensemble again', async () => {
@@ -34,7 +35,7 @@ test('reads are served without a quorum, and a client finds the ensemble again',
     seen.push((await client.getData('/a')).data!.toString());
     const refused = await client.setData('/a', null).catch((error: { code: string }) => error.code);
     seen.push(String(refused));
-    while (!events.includes('SyncConnected')) await new Promise<void>((done) => void host.clock.after(100, done));
+    while (!events.includes('SyncConnected')) await sleep(host.clock, 100);
     await client.setData('/a', Buffer.from('y'));
     await client.close();
   });

@@ -15,7 +15,7 @@ import type { Run } from '../../src/drill/sim/scenario.js';
 import { addEnsemble } from '../../src/drill/sim/zk-scenario.js';
 import type { StampedEvent } from '../../src/base/events.js';
 import type { QuorumPeerConfig } from '../../src/config/quorum-peer-config.js';
-import type { Host } from '../../src/host/host.js';
+import { sleep, type Host } from '../../src/host/host.js';
 import { createWorld } from '../../src/host/sim/index.js';
 import type { World } from '../../src/host/sim/index.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
@@ -157,7 +157,7 @@ export class SimulatedEnsemble {
     await this.process(async (host) => {
       const client = new ZooKeeperClient(host, { connectString, sessionTimeoutMs: 4000 });
       await client.connected(10_000);
-      result = { value: await use(client, (ms) => new Promise((done) => void host.clock.after(ms, done))) };
+      result = { value: await use(client, (ms) => sleep(host.clock, ms)) };
     });
     return result!.value;
   }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { hasCode } from '../../src/base/errors.js';
 import { quorumPeerConfig } from '../../src/config/quorum-peer-config.js';
-import type { Host } from '../../src/host/host.js';
+import { sleep, type Host } from '../../src/host/host.js';
 import { createWorld } from '../../src/host/sim/index.js';
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
@@ -73,7 +73,7 @@ test('a read sees what others asked for before it, however slow the disk', async
     await other!.exists('/here');
     world.inflict({ type: 'slowDisk', on: ['m1'], delayMs: 300 });
     void one!.close();
-    await new Promise<void>((resolve) => host.clock.after(100, resolve));
+    await sleep(host.clock, 100);
     children = (await other!.getChildren('/')).children;
   });
   await world.run({ until: () => children !== undefined, untilMs: 60_000 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AppendFile, Host } from '../../../src/host/host.js';
+import { sleep, type AppendFile, type Host } from '../../../src/host/host.js';
 import { createWorld, type World } from '../../../src/host/sim/index.js';
 
 const text = (value: string): Buffer => Buffer.from(value);
@@ -71,7 +71,7 @@ test(
         file.append(text('0123456789'));
         await file.sync();
         file.append(text('abcdefghij'));
-        await new Promise<void>((done) => void clock.after(5, done));
+        await sleep(clock, 5);
       });
       kill(world);
       await asProcess(world, async ({ disk }) => {

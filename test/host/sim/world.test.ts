@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Host, Stream } from '../../../src/host/host.js';
+import { sleep, type Host, type Stream } from '../../../src/host/host.js';
 import { createWorld, type World } from '../../../src/host/sim/index.js';
 
 function twoMachines(seed = 1): World {
@@ -235,7 +235,7 @@ test('a dead process never runs again, and its promises never settle', async () 
     host.clock.every(10, () => ran.push('tick'));
     await host.disk.writeFile('/x', Buffer.from('x'));
     ran.push('written');
-    await new Promise<void>((done) => void host.clock.after(1000, done));
+    await sleep(host.clock, 1000);
     ran.push('too late');
   });
   await until(world, 100);

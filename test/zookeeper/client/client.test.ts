@@ -1,7 +1,7 @@
 /** The client on an ensemble of three, in the simulator: what its users notice. Times are virtual. */
 import { describe, expect, test } from 'vitest';
 import { LabError } from '../../../src/base/errors.js';
-import type { Host } from '../../../src/host/host.js';
+import { sleep, type Host } from '../../../src/host/host.js';
 import { createWorld } from '../../../src/host/sim/index.js';
 import type { Instance, World } from '../../../src/host/sim/index.js';
 import { CreateMode, WatchEventType } from '../../../src/wire/zookeeper/client/modes.js';
@@ -82,7 +82,6 @@ async function connect(
   return client;
 }
 
-const sleep = (host: Host, ms: number): Promise<void> => new Promise((resolve) => void host.clock.after(ms, resolve));
 const fails = (code: string): unknown => expect.objectContaining({ code });
 
 describe('calls', () => {
@@ -286,7 +285,7 @@ describe('watches', () => {
             await writes.close();
             resolve();
           });
-          void sleep(host, 60_000).then(() => reject(new Error('the writer did not finish')));
+          void sleep(host.clock, 60_000).then(() => reject(new Error('the writer did not finish')));
         });
         await writer;
         world.heal();
@@ -294,9 +293,9 @@ describe('watches', () => {
           servers.get(number)!.kill();
           start(number);
         }
-        while (!states.includes('Disconnected') || states.at(-1) !== 'SyncConnected') await sleep(host, 50);
+        while (!states.includes('Disconnected') || states.at(-1) !== 'SyncConnected') await sleep(host.clock, 50);
         await zk.sync('/');
-        await sleep(host, 100);
+        await sleep(host.clock, 100);
         const paths = seen.map(({ path }) => path);
         expect(paths).toEqual(expect.arrayContaining(['/gone', '/new']));
         if (recursive === undefined) expect(paths).toContain('/a');
@@ -338,12 +337,12 @@ describe('sessions', () => {
         expired = await connect(there, { onEvent: (state) => states.push(state) });
         await expired.create('/lock', null, { mode: CreateMode.EPHEMERAL });
       });
-      while (expired === undefined || (await other.exists('/lock')) === undefined) await sleep(host, 100);
+      while (expired === undefined || (await other.exists('/lock')) === undefined) await sleep(host.clock, 100);
       const gone = new Promise<WatchedEvent>((resolve) => void other.getData('/lock', resolve));
       instance.pause();
       expect((await gone).type).toBe(2);
       instance.resume();
-      while (states.at(-1) !== 'Expired') await sleep(host, 100);
+      while (states.at(-1) !== 'Expired') await sleep(host.clock, 100);
       await expect(expired.exists('/')).rejects.toEqual(fails('SessionExpired'));
       expect(expired.connection.over).toBe(true);
     });
@@ -355,7 +354,7 @@ describe('sessions', () => {
       const states: SessionEvent[] = [];
       const zk = await connect(host, { onEvent: (state) => states.push(state) });
       await zk.create('/e', null, { mode: CreateMode.EPHEMERAL });
-      await sleep(host, 60_000);
+      await sleep(host.clock, 60_000);
       expect(await zk.exists('/e')).toBeDefined();
       expect(states).toEqual(['SyncConnected']);
     });
@@ -369,7 +368,7 @@ describe('sessions', () => {
       const silent = `m${zk.connection.server!.slice(1, 2)}`;
       const from = host.clock.nowMs();
       world.partition('m4', silent);
-      while (states.length < 3) await sleep(host, 10);
+      while (states.length < 3) await sleep(host.clock, 10);
       const tookMs = host.clock.nowMs() - from;
       expect(states).toEqual(['SyncConnected', 'Disconnected', 'SyncConnected']);
       expect(tookMs).toBeLessThan(6000);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from '../../../src/base/bytes.js';
 import { makeZxid } from '../../../src/base/zxid.js';
-import type { Host } from '../../../src/host/host.js';
+import { sleep, type Host } from '../../../src/host/host.js';
 import { createWorld } from '../../../src/host/sim/index.js';
 import type { World } from '../../../src/host/sim/index.js';
 import { writeTxnHeader } from '../../../src/wire/zookeeper/txn/header.js';
@@ -174,7 +174,7 @@ test('what a killed server had written and not synced does not go once another h
       for (const zxid of zxids(1, 1, 4)) storage.append([txn(zxid)]);
       await durable(storage);
       for (const zxid of zxids(1, 5, 8)) storage.append([txn(zxid)]);
-      await new Promise<void>((resolve) => void host.clock.after(1, resolve));
+      await sleep(host.clock, 1);
     });
     const last = await process(world, async (host) => {
       const { storage, server } = await load(host);
@@ -256,7 +256,7 @@ test('db.autocreate=false: an empty server has no say, unless it is told that it
   await process(world, async (host) => {
     const { storage, server } = await load(host, options);
     new SnapshotSchedule(host, config, storage, asServer(server)).agreed();
-    while (!storage.hasSnapshot) await new Promise<void>((resolve) => void host.clock.after(10, resolve));
+    while (!storage.hasSnapshot) await sleep(host.clock, 10);
   });
   expect(await process(world, says)).toBe(0n);
   const another = machine();
@@ -450,7 +450,7 @@ test("a directory that Apache's server has written: from its snapshot, and from 
       expect([zxid, ours]).toEqual([0x67n, digest]);
       if (withSnapshot) return;
       new SnapshotSchedule(host, config, storage, server).agreed();
-      while (!storage.hasSnapshot) await new Promise<void>((resolve) => void host.clock.after(10, resolve));
+      while (!storage.hasSnapshot) await sleep(host.clock, 10);
       await storage.close();
     });
     // Trust is needed once.
