@@ -404,7 +404,13 @@ describe('DataNodes among themselves', () => {
   });
 
   /** Has dn1 lead the truncation of `block()` on these DataNodes to 1000 bytes, under this id and stamp. */
-  async function truncate(lab: DataNodeWorld, names: string[], blockId: bigint, stamp: bigint): Promise<void> {
+  async function truncate(
+    lab: DataNodeWorld,
+    names: string[],
+    blockId: bigint,
+    stamp: bigint,
+    forMs = 1000,
+  ): Promise<void> {
     const recovering = {
       newGenStamp: stamp,
       block: locatedAt(names.map((name) => lab.info(name))),
@@ -412,8 +418,29 @@ describe('DataNodes among themselves', () => {
     };
     lab.nn1.commands.set('dn1', [{ cmdType: Command.BlockRecoveryCommand, recoveryCmd: { blocks: [recovering] } }]);
     await lab.until('the command is taken', () => !lab.nn1.commands.has('dn1'));
-    await lab.pass(1000);
+    await lab.pass(forMs);
   }
+
+  test.each(['a loss of power', 'a full disk'])('finish a truncation that %s broke off, wherever', async (what) => {
+    const data = bytes(3000);
+    for (let atMs = 0, isThrough = false; !isThrough; atMs += 0.5) {
+      const lab = await new DataNodeWorld(1, { 'dfs.datanode.synconclose': 'true' }).ready(1);
+      lab.nn1.isActive = true;
+      await written(lab, ['dn1'], data);
+      await truncate(lab, ['dn1'], block().blockId, 1002n, atMs);
+      isThrough = lab.nn1.synchronized.length > 0;
+      if (what === 'a full disk') lab.world.inflict({ type: 'fullDisk', on: ['dn1'] }, { forMs: 500 });
+      else {
+        lab.world.machine('dn1').powerOff();
+        lab.world.machine('dn1').powerOn();
+        lab.start('dn1');
+      }
+      await lab.pass(1000);
+      await truncate(lab, ['dn1'], block().blockId, 1003n);
+      const left = await lab.during(lab.read('dn1', block(undefined, 1003n), 0, 1000));
+      expect(left.toString('hex'), `after ${atMs} ms`).toBe(data.toString('hex', 0, 1000));
+    }
+  });
 
   test('finish a truncation that only some of them have carried out', async () => {
     const lab = await new DataNodeWorld(2).ready(2);

@@ -157,24 +157,30 @@ async function openFiles(host: Host, { dataPath, metaPath }: Replica): Promise<[
   }
 }
 
-/** Cuts a replica that nobody writes to; its last checksum then fits what is left. */
+/**
+ * Cuts a replica that nobody writes to; its last checksum then fits what is left. The bytes go last: wherever a full
+ * disk or a loss of power ends this, the last checksum fits either the whole chunk or its rest, and it can be done again.
+ */
 export async function truncateReplica(host: Host, replica: Replica, length: number): Promise<void> {
-  const header = await host.disk.readRange(replica.metaPath, 0, META_HEADER_BYTES);
-  const checksum = parseMetaHeader(header, replica.metaPath);
+  const { dataPath, metaPath } = replica;
+  const meta = (await host.disk.readFile(metaPath)) ?? Buffer.alloc(0);
+  const checksum = parseMetaHeader(meta, metaPath);
   const inLast = length % checksum.bytesPerChecksum;
-  const [data, meta] = await openFiles(host, replica);
+  const from = length - inLast;
+  const sumAt = sumPosition(checksum, from);
+  const data = await host.disk.openAppend(dataPath, { lazy: true });
   try {
-    const from = length - inLast;
-    const isFinished = replica.kind === ReplicaState.FINALIZED;
-    const rest = await (isFinished
-      ? readChecked({ data, meta }, replica, checksum, from, inLast)
-      : data.read(from, inLast));
+    const chunk = await data.read(from, checksum.bytesPerChecksum);
+    const sum = checksum.compute(chunk.subarray(0, inLast));
+    const old = meta.subarray(sumAt, sumAt + sum.length);
+    if (meta.length < sumAt + sum.length) throw ioException(`No checksums for ${length} bytes of replica: ${replica}`);
+    // Hadoop does not look, and bytes that have rotted pass for good afterwards.
+    if (replica.kind === ReplicaState.FINALIZED && !old.equals(sum) && checksum.firstBad(chunk, old) >= 0)
+      throw ioException(`Checksum failed at ${from} for replica: ${replica}`);
+    await host.disk.writeFile(metaPath, Buffer.concat([meta.subarray(0, sumAt), sum]));
     await data.truncate(length);
-    await meta.truncate(sumPosition(checksum, length));
-    if (inLast > 0 && checksum.size > 0) meta.append(checksum.compute(rest));
-    await meta.sync();
   } finally {
-    await Promise.all([data.close(), meta.close()]);
+    await data.close();
   }
   replica.received = replica.onDisk = length;
   replica.acknowledged = Math.min(replica.acknowledged, length);
@@ -183,27 +189,7 @@ export async function truncateReplica(host: Host, replica: Replica, length: numb
 
 const COPY_BYTES = 1024 * 1024;
 
-/**
- * Bytes of a finished replica, from where a chunk begins, that are to get a new checksum. The old one is looked at
- * first: Hadoop does not, and bytes that have rotted pass for good afterwards.
- */
-async function readChecked(
-  files: Readonly<Record<'data' | 'meta', Pick<ReadFile, 'read'>>>,
-  from: Replica,
-  checksum: ChunkChecksum,
-  at: number,
-  length: number,
-): Promise<Buffer> {
-  const chunk = checksum.bytesPerChecksum;
-  const count = Math.min(Math.ceil(length / chunk) * chunk, from.onDisk - at);
-  const data = await files.data.read(at, count);
-  const sums = await files.meta.read(sumPosition(checksum, at), checksum.bytesFor(count));
-  const bad = data.length < count ? data.length : checksum.firstBad(data, sums);
-  if (bad >= 0) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
-  return data.subarray(0, length);
-}
-
-/** Fills a replica that has no files yet with the beginning of a finished one. */
+/** Fills a replica that has no files yet with the beginning of a finished one, as far as that has not rotted. */
 export async function copyBytes(host: Host, from: Replica, to: Replica, length: number): Promise<void> {
   const meta = await host.disk.openRead(from.metaPath);
   let data: ReadFile | undefined;
@@ -214,9 +200,14 @@ export async function copyBytes(host: Host, from: Replica, to: Replica, length: 
     data = await host.disk.openRead(from.dataPath);
     // A read ends where a chunk does.
     const step = Math.max(1, Math.floor(COPY_BYTES / checksum.bytesPerChecksum)) * checksum.bytesPerChecksum;
+    const end = Math.min(from.onDisk, Math.ceil(length / checksum.bytesPerChecksum) * checksum.bytesPerChecksum);
     for (let at = 0; at < length; at += step) {
-      const bytes = await readChecked({ data, meta }, from, checksum, at, Math.min(step, length - at));
-      await writer.write(at, bytes, undefined);
+      const count = Math.min(step, end - at);
+      const bytes = await data.read(at, count);
+      const sums = await meta.read(sumPosition(checksum, at), checksum.bytesFor(count));
+      const bad = bytes.length < count ? bytes.length : checksum.firstBad(bytes, sums);
+      if (bad >= 0) throw ioException(`Checksum failed at ${at + bad} for replica: ${from}`);
+      await writer.write(at, bytes.subarray(0, length - at), undefined);
       await writer.settle();
     }
     await writer.sync();
