@@ -56,8 +56,8 @@ const CONVERGE_LIMIT_MS = 60_000;
 const LONGEST_FAULT_MS = 7000;
 const LONGEST_POWER_OFF_MS = 3300;
 const AGREE_ATTEMPTS = 5;
-/** Leases run out, DataNodes are missed, blocks are copied. */
-const DATA_LIMIT_MS = 60_000;
+/** Leases run out, DataNodes are waited for and missed, blocks are copied. */
+const DATA_LIMIT_MS = 120_000;
 
 export const haScenario: Scenario = { name: 'ha', stormMs: 20_000, prepare: (run) => prepared(run, false) };
 export const dataScenario: Scenario = { name: 'data', stormMs: 20_000, prepare: (run) => prepared(run, true) };

@@ -12,6 +12,11 @@ import { DataNode, Storage } from './data-node.js';
 
 /** Storages that a map of blocks can name. */
 const MAX_STORAGES = 65_535;
+/**
+ * A DataNode whose call was under way when this host lost its power learns of that by its next ping (ipc.ping.interval,
+ * a minute), and greets us some seconds later.
+ */
+const COMING_BACK_MS = 70_000;
 const LOOPBACK = /^127\./;
 
 export interface DataNodesParts {
@@ -53,7 +58,8 @@ export class DataNodes {
     const dueMs = Math.max(sinceMs, this.#failoverMs) + config.heartbeatMs;
     const toldAll = (node: DataNode): boolean =>
       node.earlierHeartbeatMs >= dueMs && [...node.storages.values()].every(({ reports }) => reports > 0);
-    return clock.nowMs() >= this.#startedMs + config.staleMs && this.live().every(toldAll);
+    const backMs = this.#startedMs + Math.max(config.staleMs, COMING_BACK_MS);
+    return clock.nowMs() >= backMs && this.live().every(toldAll);
   }
 
   all(): IterableIterator<DataNode> {

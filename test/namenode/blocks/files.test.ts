@@ -401,7 +401,10 @@ describe('the next active', () => {
     const file = fileAt(next, '/f');
     const asks = { holder: 'other', machine: 'm', reason: 'RECOVER_LEASE', force: true } as const;
     expect(recoverLease(next.files, file, '/f', asks)).toBe(false);
+    // One that waits for an answer of this NameNode's former self has not even noticed yet.
     next.advance(60_000);
+    expect(recoverLease(next.files, file, '/f', asks)).toBe(false);
+    next.advance(10_000);
     const node = addDataNode(next.files, 'a');
     for (const storage of node.storages.values()) storage.reports = 0;
     expect(recoverLease(next.files, file, '/f', asks)).toBe(false);
@@ -425,7 +428,7 @@ describe('the next active', () => {
       }
       return recoverLease(next.files, fileAt(next, '/f'), '/f', asks);
     };
-    next.advance(60_000);
+    next.advance(70_000);
     next.blocks.becomeActive();
     expect([closesAfter(0), closesAfter(1)]).toEqual([false, false]);
     fsync(next.files, hdfs, { path: '/f', clientName: 'c', fileId: 0, length: -1 });
