@@ -1,6 +1,6 @@
 /**
  * HDFS beside Apache's, one after the other in one run: the book's cluster from its format, one client that waits for
- * each answer, and a pair of NameNodes with a million files. JVMs choose their own heap and compiler.
+ * each answer, edits replayed, a pair of NameNodes with a million files. JVMs choose their own heap and compiler.
  *
  *   FILES=1000000 npx vitest run --config test/bench/vitest.config.ts hdfs
  */
@@ -86,6 +86,26 @@ test('one client, one mkdirs after the other, through three JournalNodes', async
     return { 'median, ms': at(0.5), '99th percentile, ms': at(0.99) };
   };
   tell(await on({}, measure), await on({ ours: /./ }, measure));
+});
+
+test('a standby of ours takes over, and has read none of the edits', async () => {
+  const settings = { 'dfs.ha.tail-edits.period': '1h', 'dfs.ha.log-roll.period': '1h' };
+  await on({ settings, ours: /./ }, async (cluster) => {
+    await cluster.up();
+    const active = await activeOf(cluster);
+    let edits = 0;
+    const lane = async (): Promise<void> => {
+      while (edits < 500_000) {
+        const src = `/d/${edits % 1000}/${edits++}`;
+        await rpc.call(client, 'mkdirs', active, { src, masked: { perm: 0o755 }, createParent: true });
+      }
+    };
+    await Promise.all(Array.from({ length: 200 }, lane));
+    const { outageMs } = await breakAndMeasure(cluster, 'active');
+    console.log(
+      `${edits} edits, ${outageMs} ms from the kill to the next write: ${Math.round((edits / outageMs) * 1000)} a second`,
+    );
+  });
 });
 
 test(`${files} files`, async () => {
