@@ -282,6 +282,11 @@ export interface AppendOptions extends NameOptions {
    * one is not.
    */
   readonly roomBytes?: number;
+  /**
+   * Once it is written to often, this byte is written ahead of its end until it is closed: a sync within what is there
+   * costs half as much as one that makes a file longer. A crash leaves them there. Not in a simulated one.
+   */
+  readonly padding?: number;
   /** Whoever appends waits for a sync each time: to write and to sync are one step then. */
   readonly synced?: boolean;
 }

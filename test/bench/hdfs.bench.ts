@@ -102,8 +102,11 @@ test('a standby of ours takes over, and has read none of the edits', async () =>
     };
     await Promise.all(Array.from({ length: 200 }, lane));
     const { outageMs } = await breakAndMeasure(cluster, 'active');
+    // The other one has read them at its start.
+    const { outageMs: withoutMs } = await breakAndMeasure(cluster, 'active');
+    const rate = Math.round((edits / (outageMs - withoutMs)) * 1000);
     console.log(
-      `${edits} edits, ${outageMs} ms from the kill to the next write: ${Math.round((edits / outageMs) * 1000)} a second`,
+      `kill to next write: ${outageMs} ms with ${edits} edits to read, ${withoutMs} without: ${rate} a second`,
     );
   });
 });

@@ -14,6 +14,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { nodeFlags, roleProgram } from '../../dist/cluster/launch.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const cache = join(here, '../../.cache/apache');
@@ -59,34 +60,32 @@ function testJars() {
   });
 }
 
-function startOurs() {
-  const args = [join(here, 'namenode.mjs'), '--server', join(here, '../../dist'), join(directory, 'ours'), '9000'];
-  return { name: 'ours', at: '127.77.0.1', child: spawn(process.execPath, args, { stdio: [0, 1, 2, 'ipc'] }) };
-}
+/** How each is started; ours with the heap of a lab. */
+const MAKES = {
+  "Apache's": (conf) => [
+    'java',
+    '-Djava.net.preferIPv4Stack=true',
+    ...['-cp', `${conf}:${classpath}`, 'org.apache.hadoop.hdfs.server.namenode.NameNode'],
+  ],
+  ours: () => [process.execPath, ...nodeFlags('namenode'), roleProgram, 'namenode'],
+};
 
-function startApache() {
-  const at = '127.77.0.2';
-  const settings = {
+function start(name, index) {
+  const at = `127.77.0.${index + 1}`;
+  const conf = join(directory, `server${index}`);
+  const properties = Object.entries({
     'fs.defaultFS': `hdfs://${at}:9000`,
     'dfs.namenode.http-address': `${at}:9001`,
     'dfs.namenode.fs-limits.min-block-size': '16',
     'dfs.namenode.datanode.registration.ip-hostname-check': 'false',
-    'hadoop.tmp.dir': join(directory, 'apache'),
-  };
-  const main = java(
-    ...Object.entries(settings).map(([key, value]) => `-D${key}=${value}`),
-    'org.apache.hadoop.hdfs.server.namenode.NameNode',
-  );
-  const properties = Object.entries(settings).map(
-    ([key, value]) => `<property><name>${key}</name><value>${value}</value></property>`,
-  );
-  const conf = join(directory, 'conf');
+    'hadoop.tmp.dir': conf,
+  }).map(([key, value]) => `<property><name>${key}</name><value>${value}</value></property>`);
   mkdirSync(conf);
   writeFileSync(join(conf, 'hdfs-site.xml'), `<configuration>${properties.join('')}</configuration>`);
-  main[2] = `${conf}:${classpath}`;
-  const run = (...args) => [...main, ...args];
-  spawnSync('java', run('-format', '-nonInteractive'), { env, stdio: 'ignore' });
-  return { name: "Apache's", at, child: spawn('java', run(), { env, stdio: 'ignore' }) };
+  const [program, ...args] = MAKES[name](conf);
+  const options = { env: { ...env, HADOOP_CONF_DIR: conf }, stdio: 'ignore' };
+  spawnSync(program, [...args, '-format', '-nonInteractive'], options);
+  return { name, at, child: spawn(program, args, options) };
 }
 
 async function up({ name, at, child }) {
@@ -136,7 +135,7 @@ log4j.appender.out.layout=org.apache.log4j.PatternLayout
 log4j.appender.out.layout.ConversionPattern=%m%n
 `;
 writeFileSync(join(directory, 'log4j.properties'), log);
-const servers = [startApache(), startOurs()];
+const servers = Object.keys(MAKES).map(start);
 try {
   for (const server of servers) await up(server);
   for (const operation of operations.split(',')) {

@@ -28,6 +28,7 @@ interface Opened {
   readonly size: number;
   readonly trouble: DiskTrouble | undefined;
   readonly roomBytes: number;
+  readonly padding: number | undefined;
   readonly synced: boolean;
   /** Resolves when the directory has the new file's name. */
   readonly named: Promise<void> | undefined;
@@ -35,8 +36,15 @@ interface Opened {
 
 /** There is always so much room at least. */
 const LEAST_ROOM_BYTES = 4096;
-/** A write at once may take so long. After one that took longer, threads write for so many times as long. */
+/** A file is padded from so many writes on, by so much at a time: nobody waits for it at a segment's beginning. */
+const PADDED_FROM_WRITES = 64;
+const PADDING_BYTES = 256 * 1024;
+/**
+ * A write at once may take so long. What they take beyond it is added up, and quicker ones take it off again: on a busy
+ * machine a slow one now and then is not the disk's. Past the sum that is borne, threads write for so many times as long.
+ */
 const QUICK_MS = 0.5;
+const BORNE_MS = 5;
 const PATIENCE = 50;
 
 class LiveAppendFile implements AppendFile, Forgetful {
@@ -45,14 +53,17 @@ class LiveAppendFile implements AppendFile, Forgetful {
   readonly #trouble: DiskTrouble | undefined;
   readonly #path: string;
   readonly #roomBytes: number;
+  readonly #padding: number | undefined;
+  #writes = 0;
   readonly #syncedWrites: boolean;
   /** What was there when it was opened may never have been synced. */
   #doubtful: boolean;
   /** Until then threads write. */
   #slowUntilMs = 0;
+  #beyondMs = 0;
   /** A new file's name is durable only with its directory: the first sync waits for that, too. */
   #named: Promise<void> | undefined;
-  /** How long the file is made, where it has room. */
+  /** How long the file is made, where it has room or padding. */
   #length = 0;
   #size: number;
   #written: number;
@@ -71,7 +82,8 @@ class LiveAppendFile implements AppendFile, Forgetful {
   #failure: LabError | undefined;
   #closed = false;
 
-  constructor(handle: FileHandle, { at, shown, size, trouble, roomBytes, synced, named }: Opened) {
+  constructor(handle: FileHandle, { at, shown, size, trouble, roomBytes, padding, synced, named }: Opened) {
+    this.#padding = padding;
     this.#roomBytes = roomBytes;
     this.#syncedWrites = synced;
     this.#doubtful = size > 0;
@@ -217,11 +229,21 @@ class LiveAppendFile implements AppendFile, Forgetful {
         this.#roomBytes * Math.ceil((this.#written + bytes.length + LEAST_ROOM_BYTES - this.#length) / this.#roomBytes);
       await this.#handle.truncate(this.#length);
     }
+    if (this.#padding !== undefined && ++this.#writes > PADDED_FROM_WRITES) await this.#pad(bytes.length);
     while (bytes.length > 0) {
       const count = this.#isQuick ? this.#writeNow(bytes) : await this.#writeByThread(bytes);
       this.#written += count;
       bytes = bytes.subarray(count);
     }
+  }
+
+  /** Behind the next write. A disk without room for it is told of by the write that does not fit. */
+  #pad(next: number): Promise<unknown> | undefined {
+    const end = this.#written + next;
+    if (end <= this.#length || next > PADDING_BYTES / 8) return undefined;
+    const from = Math.max(this.#written, this.#length);
+    this.#length = end + PADDING_BYTES;
+    return this.#handle.write(Buffer.alloc(this.#length - from, this.#padding), 0, undefined, from).catch(() => {});
   }
 
   get #isQuick(): boolean {
@@ -232,8 +254,11 @@ class LiveAppendFile implements AppendFile, Forgetful {
     const startedMs = performance.now();
     const count = writeSync(this.#handle.fd, bytes, 0, bytes.length, this.#written);
     const endedMs = performance.now();
-    const tookMs = endedMs - startedMs;
-    if (tookMs > QUICK_MS) this.#slowUntilMs = endedMs + PATIENCE * tookMs;
+    this.#beyondMs = Math.max(0, this.#beyondMs + endedMs - startedMs - QUICK_MS);
+    if (this.#beyondMs > BORNE_MS) {
+      this.#slowUntilMs = endedMs + PATIENCE * this.#beyondMs;
+      this.#beyondMs = 0;
+    }
     return count;
   }
 
@@ -273,6 +298,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
       if (this.#trouble?.isHere === true) await this.#trouble.beforeSync();
       await this.#handle.sync();
       this.#size = this.#written = this.#synced = this.#safe = size;
+      this.#length = 0;
     } catch (error) {
       throw diskError(error, this.#path);
     }
@@ -284,6 +310,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
     try {
       await this.settle();
       await this.#named;
+      if (this.#padding !== undefined && this.#length > this.#written) await this.truncate(this.#written);
     } finally {
       this.#trouble?.leave(this);
       await this.#handle.close();
@@ -308,13 +335,13 @@ export async function openAppendFile(
   path: string,
   shown: string,
   trouble?: DiskTrouble,
-  { lazy = false, roomBytes = 0, synced = false }: AppendOptions = {},
+  { lazy = false, roomBytes = 0, padding, synced = false }: AppendOptions = {},
 ): Promise<AppendFile> {
   const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (synced ? constants.O_DSYNC : 0));
   try {
     const { size } = await handle.stat();
     const named = size === 0 && !lazy ? syncDirectory(dirname(path)) : undefined;
-    const file = new LiveAppendFile(handle, { at: path, shown, size, trouble, roomBytes, synced, named });
+    const file = new LiveAppendFile(handle, { at: path, shown, size, trouble, roomBytes, padding, synced, named });
     trouble?.join(file);
     return file;
   } catch (error) {

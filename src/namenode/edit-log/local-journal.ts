@@ -6,6 +6,7 @@
 import { LabError } from '../../base/errors.js';
 import { removeIfThere, trimFile } from '../../host/files.js';
 import type { AppendFile, Host } from '../../host/host.js';
+import { OP_INVALID } from '../../wire/edits/segment/frame.js';
 import { SEGMENT_HEADER } from '../../wire/edits/segment/header.js';
 import { scanSegment } from '../../wire/edits/segment/scan.js';
 
@@ -60,7 +61,7 @@ export class LocalJournal {
     await removeIfThere(this.#host.disk, path);
     // One that failed is tried again: what it had open is of no use.
     await this.abandon().catch(() => undefined);
-    this.#file = await this.#host.disk.openAppend(path, { synced: true });
+    this.#file = await this.#host.disk.openAppend(path, { synced: true, padding: OP_INVALID });
     this.#firstTxid = firstTxid;
     this.#file.append(SEGMENT_HEADER);
   }

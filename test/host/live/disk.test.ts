@@ -201,3 +201,17 @@ test('batches happen in the order of the calls, though nobody waits between them
   expect((await again.get(key))?.toString()).toBe('299');
   await again.close();
 });
+
+test('a file that is written to often is padded while it is open, and not when it is closed', async () => {
+  const file = await disk.openAppend('/padded', { synced: true, padding: 0xff });
+  const lines = Array.from({ length: 400 }, (_, n) => `${n}`.padEnd(n === 200 ? 300_000 : 2000));
+  for (const line of lines) {
+    file.append(text(line));
+    await file.sync();
+  }
+  const content = (): string => readFileSync(join(root, 'padded'), 'latin1');
+  expect(content().length).toBeGreaterThan(file.size);
+  expect(content() === lines.join('').padEnd(content().length, '\xff')).toBe(true);
+  await file.close();
+  expect(content() === lines.join('')).toBe(true);
+});
