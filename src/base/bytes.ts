@@ -223,8 +223,15 @@ export class ByteReader {
     return Buffer.from(this.view(count));
   }
 
-  utf8(count: number): string {
+  /** `likely`: what it probably is. If so, no other string is made. */
+  utf8(count: number, likely?: string): string {
     const at = this.#advance(count);
+    if (likely?.length === count) {
+      let same = 0;
+      while (same < count && likely.charCodeAt(same) === this.#buffer[at + same] && this.#buffer[at + same]! < 0x80)
+        same++;
+      if (same === count) return likely;
+    }
     return this.#buffer.toString('utf8', at, at + count);
   }
 

@@ -102,12 +102,16 @@ test('a standby of ours takes over, and has read none of the edits', async () =>
     };
     await Promise.all(Array.from({ length: 200 }, lane));
     const { outageMs } = await breakAndMeasure(cluster, 'active');
-    // The other one has read them at its start.
-    const { outageMs: withoutMs } = await breakAndMeasure(cluster, 'active');
-    const rate = Math.round((edits / (outageMs - withoutMs)) * 1000);
-    console.log(
-      `kill to next write: ${outageMs} ms with ${edits} edits to read, ${withoutMs} without: ${rate} a second`,
-    );
+    const log = cluster.output(await cluster.settled()).split('\n');
+    const msAt = (words: string): number =>
+      Date.parse(
+        log
+          .find((line) => line.includes(words))!
+          .slice(0, 23)
+          .replace(',', '.'),
+      );
+    const rate = Math.round((1000 * edits) / (msAt('Will take over writing') - msAt('Catching up to latest edits')));
+    console.log(`${edits} edits, fetched and applied at ${rate} a second; kill to next write ${outageMs} ms`);
   });
 });
 

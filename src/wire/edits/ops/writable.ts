@@ -113,8 +113,8 @@ export function writeText(writer: ByteWriter, value: string): void {
   writer.utf8(value);
 }
 
-export function readText(reader: ByteReader): string {
-  return reader.utf8(readVLong(reader));
+export function readText(reader: ByteReader, likely?: string): string {
+  return reader.utf8(readVLong(reader), likely);
 }
 
 /** org.apache.hadoop.fs.permission.PermissionStatus; mode has 01777 bits (sticky included). */
@@ -130,10 +130,14 @@ export function writePermissionStatus(writer: ByteWriter, status: PermissionStat
   writer.u16(status.mode);
 }
 
+/** Mostly those of the next edit, too: one string then serves all these inodes. */
+let lastUser = '';
+let lastGroup = '';
+
 export function readPermissionStatus(reader: ByteReader): PermissionStatus {
-  const user = readText(reader);
-  const group = readText(reader);
-  return { user, group, mode: reader.u16() };
+  lastUser = readText(reader, lastUser);
+  lastGroup = readText(reader, lastGroup);
+  return { user: lastUser, group: lastGroup, mode: reader.u16() };
 }
 
 /** Who called, for the retry cache: 16 bytes and the call's number; empty and -2 for calls that nobody retries. */

@@ -7,7 +7,7 @@
  * the last operation a file may be padded with 0xFF (OP_INVALID), which Hadoop preallocates. Mirrors FSEditLogOp.Writer
  * and FSEditLogOp.LengthPrefixedReader.
  */
-import { crc32 } from 'node:zlib';
+import { crc32 } from '../../../base/crc32.js';
 
 export const OP_END_LOG_SEGMENT = 23;
 export const OP_START_LOG_SEGMENT = 24;
@@ -29,7 +29,7 @@ export function encodeOp(opcode: number, txid: bigint, body: Uint8Array): Buffer
   frame.writeInt32BE(end - 1, 1);
   frame.writeBigInt64BE(txid, 5);
   frame.set(body, BODY_AT);
-  frame.writeUInt32BE(crc32(frame.subarray(0, end)), end);
+  frame.writeUInt32BE(crc32(frame, 0, end), end);
   return frame;
 }
 
@@ -77,7 +77,7 @@ export function readFrame(bytes: Buffer, at: number, maxOpSize: number = MAX_OP_
     return { kind: 'corrupt', reason: `operation ${opcode} claims ${length} bytes, the least is ${MIN_OP_SIZE}` };
   if (left < length) return { kind: 'torn', needed: length };
   const end = at + length - 4;
-  if (crc32(bytes.subarray(at, end)) !== bytes.readUInt32BE(end)) {
+  if (crc32(bytes, at, end) !== bytes.readUInt32BE(end)) {
     return { kind: 'corrupt', reason: `checksum of operation ${opcode} does not match` };
   }
   return { kind: 'op', txid: bytes.readBigInt64BE(at + 5), opcode, offset: at, length };
