@@ -21,11 +21,13 @@ import { KeptState } from './kept-state.js';
 import { Leases } from './leases.js';
 import type { NamespaceLimits } from './limits.js';
 import { NO_SNAPSHOT, containerOf, historyOf, isInSnapshot, keepVersion, latestSnapshot, sinceOf } from './history.js';
-import { charge, recountEntries, usageOf, usageOfFile, type Usage } from './quota.js';
+import { charge, recountEntries, usageOf, usageOfFile } from './quota.js';
+import type { Usage } from './quota.js';
 import { reclaim } from './reclaim.js';
-import { isRaw, isValidName, type ResolvedPath } from './path.js';
-import { checkSuperUser, checkTraverse, type Caller } from './permissions.js';
-import { Resolver } from './resolver.js';
+import { isRaw, isValidName, resolve } from './path.js';
+import type { ResolvedPath } from './path.js';
+import { checkSuperUser, checkTraverse } from './permissions.js';
+import type { Caller } from './permissions.js';
 import { RetryCache } from './retry-cache.js';
 import type { FileStatus } from './file-status.js';
 
@@ -73,7 +75,6 @@ export class Namespace {
   readonly leases: Leases;
   readonly retryCache: RetryCache<RetryPayload>;
   readonly #inodes = new Map<number, Inode>();
-  readonly #resolver = new Resolver((id) => this.#inodes.get(id));
   #root: InodeDirectory;
   lastInodeId = ROOT_INODE_ID;
   readonly blockIds = noBlockIds();
@@ -129,7 +130,6 @@ export class Namespace {
   /** Back to an empty tree, before an image is loaded. */
   clear(): void {
     this.#inodes.clear();
-    this.#resolver.forget();
     this.leases.clear();
     this.retryCache.clear();
     this.lastInodeId = ROOT_INODE_ID;
@@ -318,7 +318,7 @@ export class Namespace {
 
   /** Without any check: for edits that were checked when they were made. */
   resolveUnchecked(path: string): ResolvedPath {
-    return this.#resolver.resolve(this.#root, path);
+    return resolve(this.#root, path, (id) => this.#inodes.get(id));
   }
 
   allocateInodeId(): number {
@@ -361,10 +361,12 @@ export class Namespace {
       }
     }
     parent.removeChild(inode);
-    if (inode.kind === 'directory') this.#resolver.forget();
   }
 
-  /** Takes a subtree out: what no snapshot sees goes, with its leases and blocks. Returns how many inodes went. */
+  /**
+   * Takes a subtree out: what no snapshot sees is gone for good, with its leases and blocks. Returns how many inodes
+   * went.
+   */
   unlink(inode: Inode): number {
     const before = this.#inodes.size;
     this.detach(inode, this.quotaCount === 0 ? undefined : usageOf(inode));
