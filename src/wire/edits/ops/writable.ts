@@ -113,8 +113,8 @@ export function writeText(writer: ByteWriter, value: string): void {
   writer.utf8(value);
 }
 
-export function readText(reader: ByteReader, likely?: string): string {
-  return reader.utf8(readVLong(reader), likely);
+export function readText(reader: ByteReader): string {
+  return reader.utf8(readVLong(reader));
 }
 
 /** org.apache.hadoop.fs.permission.PermissionStatus; mode has 01777 bits (sticky included). */
@@ -135,8 +135,8 @@ let lastUser = '';
 let lastGroup = '';
 
 export function readPermissionStatus(reader: ByteReader): PermissionStatus {
-  lastUser = readText(reader, lastUser);
-  lastGroup = readText(reader, lastGroup);
+  lastUser = reader.utf8(readVLong(reader), lastUser);
+  lastGroup = reader.utf8(readVLong(reader), lastGroup);
   return { user: lastUser, group: lastGroup, mode: reader.u16() };
 }
 
