@@ -159,7 +159,7 @@ async function openFiles(host: Host, { dataPath, metaPath }: Replica): Promise<[
 
 /**
  * Cuts a replica that nobody writes to; its last checksum then fits what is left. The bytes go last: wherever a full
- * disk or a loss of power ends this, the last checksum fits either the whole chunk or its rest, and it can be done again.
+ * disk or a loss of power ends this, the last checksum fits the whole chunk or its rest, and it can be done again.
  */
 export async function truncateReplica(host: Host, replica: Replica, length: number): Promise<void> {
   const { dataPath, metaPath } = replica;

@@ -41,7 +41,7 @@ const PADDED_FROM_WRITES = 64;
 const PADDING_BYTES = 256 * 1024;
 /**
  * A write at once may take so long. What they take beyond it is added up, and quicker ones take it off again: on a busy
- * machine a slow one now and then is not the disk's. Past the sum that is borne, threads write for so many times as long.
+ * machine a slow one now and then is not the disk's. Past what is borne, threads write for so many times as long.
  */
 const QUICK_MS = 0.5;
 const BORNE_MS = 5;

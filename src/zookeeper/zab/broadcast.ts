@@ -206,7 +206,7 @@ export class Broadcast {
 
   /**
    * How far our history may be committed. A change of the ensemble needs a quorum of the old and one of the new. What
-   * was proposed behind it waits for that, and then needs the new one alone: those of the old one may have gone by then.
+   * was proposed behind it waits for that, and then needs the new one alone: the old one's voters may be gone by then.
    */
   #reached(): bigint {
     const { active, next } = this.#members;
