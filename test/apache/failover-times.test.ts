@@ -79,15 +79,23 @@ function limitsMs(kind: Kind, apacheMs: number): { readonly least: number; reado
 /** What else the machine does makes a failover longer, never shorter: the shortest of so many rounds counts. */
 const ROUNDS = 5;
 
+/**
+ * ha.health-monitor.rpc-timeout.ms, less the pause between two checks. Who takes over from a frozen NameNode sooner has
+ * met another failure meanwhile, such as a session that a starved JVM lost: that round says nothing.
+ */
+const FROZEN_LEAST_MS = 44_000;
+
 test.each(KINDS)('%s', async (kind) => {
   let apacheMs = Infinity;
   let oursMs = Infinity;
   for (let round = 1; round <= ROUNDS; round++) {
     const pair = await bothRounds({ apache, ours }, kind, false);
+    if (kind === 'frozen' && pair.apacheMs < FROZEN_LEAST_MS) continue;
     apacheMs = Math.min(apacheMs, pair.apacheMs);
     oursMs = Math.min(oursMs, pair.oursMs);
     if (oursMs <= limitsMs(kind, apacheMs).most) break;
   }
+  expect(apacheMs, "a round that counts, of Apache's").toBeLessThan(Infinity);
   const { least, most } = limitsMs(kind, apacheMs);
   console.log(`${kind}: Apache's ${apacheMs} ms, ours ${oursMs} ms, of ${Math.round(least)} to ${Math.round(most)}`);
   expect(oursMs).toBeLessThanOrEqual(most);
