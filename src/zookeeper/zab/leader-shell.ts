@@ -312,8 +312,15 @@ export class LeaderShell {
     host.log.info(`Sending ${what} zxid=${zxidText(after)} for peer sid: ${sid}, and on to ${zxidText(lastZxid)}`);
     this.#sendHistory(connection, snapshot, history, committed).then(
       () => host.emit({ type: 'LearnerSynchronized', learner: sid, mode: plan.mode, zxid: lastZxid }),
-      (error: unknown) => this.#fatal(error),
+      (error: unknown) => this.#unread(connection, after, error).catch(() => this.#fatal(error)),
     );
+  }
+
+  /** A purge may have taken the log since it was looked at: the learner comes again, and gets a snapshot. */
+  async #unread(connection: Connection, after: bigint, error: unknown): Promise<void> {
+    if (!hasCode(error, 'CORRUPT', 'NOT_FOUND') || (await this.#context.storage.floor(after)) !== undefined)
+      throw error;
+    if (!connection.closed) this.#hangUp(connection, `the log no longer reaches back to ${zxidText(after)}`);
   }
 
   async #sendHistory(
