@@ -12,6 +12,7 @@ import { ensembleServers } from '../../src/drill/sim/zk-scenario.js';
 import type { Endpoint, Net } from '../../src/host/host.js';
 import { createWorld } from '../../src/host/sim/index.js';
 import { startQuorumPeer } from '../../src/zookeeper/quorum-peer.js';
+import { oldFiles } from '../../src/zookeeper/storage/old-files.js';
 import { SimulatedEnsemble } from './simulated-ensemble.js';
 
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
@@ -302,6 +303,34 @@ describe('settings of the ensemble', () => {
       expect(await client.exists('/n29')).toBeDefined();
     }, 4);
     expect(ensemble.violations).toEqual([]);
+  });
+
+  test('a leader whose log is purged under a DIFF goes on, and the learner gets a snapshot', async () => {
+    const ensemble = new SimulatedEnsemble(11, { config: { snapCount: 10, commitLogCount: 5, snapshotSizeFactor: 0 } });
+    const { cluster, world } = ensemble;
+    ensemble.launch(1, 2, 3);
+    const leader = await ensemble.serving(2000, 1, 2, 3);
+    const learner = ensemble.sids.find((sid) => sid !== leader)!;
+    await ensemble.client((client) => client.create('/first', null), learner);
+    ensemble.kill(learner);
+    await ensemble.client(async (client) => {
+      for (let i = 0; i < 80; i++) await client.create(`/n${i}`, null);
+    }, leader);
+    let isPromised = false;
+    world.observe({ onLog: (_role, _level, line) => (isPromised ||= line.startsWith('Sending DIFF')) });
+    ensemble.launch(learner);
+    await world.run({ until: () => isPromised, untilMs: world.nowMs + 5000 });
+    cluster.pause(`zk${leader}`);
+    world.machine(`m${leader}`).launch('zkCleanup', async ({ disk }) => {
+      const directory = '/zookeeper/version-2';
+      for (const path of (await oldFiles(disk, directory, directory, 3)).paths) await disk.remove(path);
+    });
+    await ensemble.pass(500);
+    cluster.resume(`zk${leader}`);
+    expect(await ensemble.serving(5000, 1, 2, 3)).toBe(leader);
+    expect(ensemble.warnings.join('\n')).toContain('the log no longer reaches back');
+    expect(ensemble.of('LearnerSynchronized').at(-1)).toMatchObject({ learner, mode: 'SNAP' });
+    expect([...ensemble.exits, ...ensemble.violations]).toEqual([]);
   });
 
   test.each([

@@ -2,7 +2,9 @@
  * How far back the log on disk serves learners that lag behind what is in memory. Mirrors, of
  * org.apache.zookeeper.server.ZKDatabase, calculateTxnLogSizeLimit and getProposalsFromTxnLog.
  */
-import { hasCode } from '../../base/errors.js';
+import { LabError, hasCode } from '../../base/errors.js';
+import { zxidText } from '../../base/zxid.js';
+import type { Txn } from '../contract.js';
 import { follows } from './history.js';
 import type { Snapshots } from './snapshots.js';
 import type { TxnLog } from './txn-log.js';
@@ -32,9 +34,25 @@ export class LogForLearners {
     if (zxid < base) return this.#floorBefore(zxid, base);
     const logged = await this.#log.floor(zxid);
     if (logged !== undefined && logged > base) return logged;
-    // zkCleanup.sh may have taken away more than we know.
+    // zkCleanup.sh may have taken away more than we know. Where an epoch begins, only the snapshots tell.
     const first = (await this.#log.files())[0];
-    return first === undefined || first <= base || follows(base, first) ? base : undefined;
+    if (first === undefined || first <= base + 1n) return base;
+    const isKept = (await this.#snapshots.files()).some(({ zxid: other }) => other === base);
+    return isKept && follows(base, first) ? base : undefined;
+  }
+
+  /**
+   * What follows a zxid that `floor` gave. Throws LabError NOT_FOUND or CORRUPT if a purge came between the two: where
+   * what it has left begins an epoch, no number would tell the learner of the hole.
+   */
+  async *read(after: bigint, through: bigint, base: () => bigint): AsyncGenerator<Txn, void, void> {
+    let isFirst = true;
+    for await (const txn of this.#log.read(after, through)) {
+      if (isFirst && txn.zxid !== after + 1n && after !== base() && (await this.#log.floor(after)) !== after)
+        throw new LabError('NOT_FOUND', `the log no longer has transaction ${zxidText(after)}`);
+      isFirst = false;
+      yield txn;
+    }
   }
 
   /**

@@ -324,7 +324,7 @@ export class Storage {
 
   async *#readOld(after: bigint, through: bigint, recent: readonly Txn[]): AsyncGenerator<Txn, void, void> {
     await this.#durable();
-    yield* this.#log.read(after, through);
+    yield* this.#old.read(after, through, () => this.#base);
     yield* recent;
   }
 

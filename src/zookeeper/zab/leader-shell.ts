@@ -318,8 +318,7 @@ export class LeaderShell {
 
   /** A purge may have taken the log since it was looked at: the learner comes again, and gets a snapshot. */
   async #unread(connection: Connection, after: bigint, error: unknown): Promise<void> {
-    if (!hasCode(error, 'CORRUPT', 'NOT_FOUND') || (await this.#context.storage.floor(after)) !== undefined)
-      throw error;
+    if (!hasCode(error, 'CORRUPT', 'NOT_FOUND') || (await this.#context.storage.floor(after)) === after) throw error;
     if (!connection.closed) this.#hangUp(connection, `the log no longer reaches back to ${zxidText(after)}`);
   }
 

@@ -10,6 +10,7 @@ import { quorumPeerConfig } from '../../../src/config/quorum-peer-config.js';
 import type { QuorumPeerConfig } from '../../../src/config/quorum-peer-config.js';
 import type { Consensus, ReplicatedServer, Snapshot, SnapshotSink, Txn } from '../../../src/zookeeper/contract.js';
 import { createZooKeeperServer } from '../../../src/zookeeper/server/zookeeper-server.js';
+import { oldFiles } from '../../../src/zookeeper/storage/old-files.js';
 import { SnapshotSchedule } from '../../../src/zookeeper/storage/snapshot-schedule.js';
 import { Storage } from '../../../src/zookeeper/storage/storage.js';
 import { txnFromBytes } from '../../../src/zookeeper/storage/txn.js';
@@ -337,6 +338,55 @@ test('snapshots: the newest whole one is taken, purging keeps three and the log 
       message: expect.stringContaining('/data/version-2') as string,
     });
   });
+});
+
+describe('what a purge leaves begins an epoch, so that no number tells of the hole', () => {
+  const lagging = makeZxid(1, 10);
+
+  async function written(host: Host): Promise<Storage> {
+    const { storage, server } = await load(host);
+    for (const zxid of [...zxids(1, 1, 10), ...zxids(2, 1, 10), ...zxids(3, 1, 30)]) {
+      storage.append([txn(zxid)]);
+      for (const each of storage.history.commit(zxid)) server.apply(each);
+      if (BigInt.asUintN(32, zxid) % 10n !== 0n) continue;
+      storage.saveSnapshot(() => server.snapshot());
+      await durable(storage);
+      while ((await host.disk.stat(`/data/version-2/snapshot.${zxid.toString(16)}`)) === undefined);
+    }
+    expect(await storage.floor(lagging)).toBe(lagging);
+    return storage;
+  }
+
+  const purges: Record<string, (host: Host, storage: Storage) => Promise<void>> = {
+    autopurge: (_, storage) => {
+      storage.purge(3);
+      return durable(storage);
+    },
+    'zkCleanup.sh': async ({ disk }) => {
+      for (const path of (await oldFiles(disk, '/data/version-2', '/log/version-2', 3)).paths) await disk.remove(path);
+    },
+  };
+
+  test.each(Object.keys(purges))('%s: who lags is due a snapshot', (purge) =>
+    process(machine(), async (host) => {
+      const storage = await written(host);
+      await purges[purge]!(host, storage);
+      expect(await storage.floor(lagging)).toBeUndefined();
+    }),
+  );
+
+  test.each(Object.keys(purges))('%s: who was promised a DIFF before is sent none of it', (purge) =>
+    process(machine(), async (host) => {
+      const storage = await written(host);
+      await purges[purge]!(host, storage);
+      const sent: bigint[] = [];
+      const send = async (): Promise<void> => {
+        for await (const { zxid } of storage.read(lagging, makeZxid(3, 30))) sent.push(zxid);
+      };
+      await expect(send()).rejects.toMatchObject({ code: 'NOT_FOUND' });
+      expect(sent).toEqual([]);
+    }),
+  );
 });
 
 describe('a damaged log', () => {
