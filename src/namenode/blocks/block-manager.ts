@@ -222,37 +222,40 @@ export class BlockManager implements BlockIndex {
   /** What one DataNode says of one replica. `hint`: the DataNode whose replica it is meant to replace. */
   replicaReported(storage: Storage, block: Block, state: ReplicaStateProto, hint?: DataNode): void {
     const slot = this.map.find(block.blockId);
-    this.replicaSeen(storage, slot, block.numBytes, block.generationStamp, state, () => block, hint);
+    if (slot === NO_SLOT) this.strayReported(storage, block, state);
+    else this.replicaSeen(storage, slot, block.numBytes, block.generationStamp, state, hint);
   }
 
-  /** The same, for reports of many: no object a block unless something is wrong with it. */
+  /** The same, of a block that no file has. A standby may yet read of it in the edits. */
+  strayReported(storage: Storage, block: Block, state: ReplicaStateProto): void {
+    if (this.#active) this.invalidate(storage.node, block);
+    else if (block.generationStamp > this.parts.namespace.blockIds.genStampV2) this.queued.add(storage, block, state);
+  }
+
+  /** The same, of a known one. For reports of many: no object a block unless something is wrong with it. */
   replicaSeen(
     storage: Storage,
     slot: number,
     size: number,
     stamp: number,
     state: ReplicaStateProto,
-    blockOf: () => Block,
     hint?: DataNode,
   ): void {
     const { namespace } = this.parts;
     const postponed = !this.#active;
     // Of a stamp that edits have yet to bring: counted now, it would be dropped with the older ones when they come.
-    if (postponed && (stamp > namespace.blockIds.genStampV2 || (slot !== NO_SLOT && stamp > this.map.stampOf(slot)))) {
-      this.queued.add(storage, blockOf(), state);
-      return;
-    }
-    if (slot === NO_SLOT) {
-      if (!postponed) this.invalidate(storage.node, blockOf());
+    if (postponed && (stamp > namespace.blockIds.genStampV2 || stamp > this.map.stampOf(slot))) {
+      this.queued.add(storage, { blockId: this.map.idOf(slot), numBytes: size, generationStamp: stamp }, state);
       return;
     }
     if (storage.node.isToDelete(this.map, slot, stamp)) return;
     const writing = this.writing.get(slot);
     const fault = faultOf(this.map, slot, writing, size, stamp, state);
     if (fault !== undefined) {
+      const block = { blockId: this.map.idOf(slot), numBytes: size, generationStamp: stamp };
       // Edits to come may yet tell that it is right.
-      if (postponed) this.queued.add(storage, blockOf(), state);
-      else this.markCorrupt(slot, storage, fault, blockOf());
+      if (postponed) this.queued.add(storage, block, state);
+      else this.markCorrupt(slot, storage, fault, block);
       return;
     }
     if (postponed && this.queued.count > 0) this.queued.outdate(this.map.idOf(slot), storage, stamp);

@@ -59,29 +59,19 @@ function storageReport(
   // Of the replicas that were known at its beginning. Mostly none is left, and then none need be looked for.
   let untold = storage.blocks;
   const isFirst = storage.reports === 0;
-  const told = { high: 0, low: 0, size: 0, stamp: 0 };
-  const blockOf = (): Block => ({
-    blockId: blockIdOf(told.high, told.low),
-    numBytes: told.size,
-    generationStamp: told.stamp,
-  });
   const each: ReplicaVisitor = (high, low, size, stamp, state) => {
     const slot = map.findHalves(high, low);
-    if (slot !== NO_SLOT && seen !== undefined && slot < seen.length && seen[slot] === 0) {
-      seen[slot] = 1;
-      if (map.hasReplica(slot, storage.index)) untold--;
-    }
-    if (slot === NO_SLOT && isFirst) {
+    if (slot !== NO_SLOT) {
+      if (seen !== undefined && slot < seen.length && seen[slot] === 0) {
+        seen[slot] = 1;
+        if (map.hasReplica(slot, storage.index)) untold--;
+      }
+      blocks.replicaSeen(storage, slot, size, stamp, state);
+    } else if (isFirst && blocks.active) {
       // What a DataNode brings along that nobody knows is deleted only when it says so a second time.
-      const isNewer = stamp > parts.namespace.blockIds.genStampV2;
-      if (isNewer && blocks.active) parts.newer(size);
-      if (!isNewer || blocks.active) return;
-    }
-    told.high = high;
-    told.low = low;
-    told.size = size;
-    told.stamp = stamp;
-    blocks.replicaSeen(storage, slot, size, stamp, state, blockOf);
+      if (stamp > parts.namespace.blockIds.genStampV2) parts.newer(size);
+    } else
+      blocks.strayReported(storage, { blockId: blockIdOf(high, low), numBytes: size, generationStamp: stamp }, state);
   };
   const end = (): void => {
     storage.seen = undefined;
