@@ -2,6 +2,7 @@
  * Big-endian reader and writer over bytes, the floor under jute, Hadoop's Writables and edit logs. The reader checks
  * every bound and throws LabError `MALFORMED`; it never allocates by a length that the bytes themselves do not back.
  */
+import { crc32 } from './crc32.js';
 import { LabError } from './errors.js';
 
 const EMPTY = Buffer.alloc(0);
@@ -15,9 +16,10 @@ const LOW = 1 - HIGH;
 
 /** Writes the low 64 bits of `value`, big-endian. Throws RangeError beyond the buffer. */
 export function putI64(buffer: Buffer, value: bigint, at: number): void {
+  if (at < 0 || at + 8 > buffer.length) throw new RangeError(`no room for a long at ${at} of ${buffer.length} bytes`);
   long[0] = value;
-  buffer.writeInt32BE(halves[HIGH]!, at);
-  buffer.writeInt32BE(halves[LOW]!, at + 4);
+  putI32(buffer, halves[HIGH]!, at);
+  putI32(buffer, halves[LOW]!, at + 4);
 }
 
 /** A signed, big-endian long. Throws RangeError beyond the buffer. */
@@ -99,9 +101,7 @@ export class ByteWriter {
   /** Any bigint; the low 64 bits are written. */
   i64(value: bigint): this {
     const at = this.#reserve(8);
-    long[0] = value;
-    putI32(this.#buffer, halves[HIGH]!, at);
-    putI32(this.#buffer, halves[LOW]!, at + 4);
+    putI64(this.#buffer, value, at);
     return this;
   }
 
@@ -132,9 +132,9 @@ export class ByteWriter {
     return this;
   }
 
-  /** A view of what was written from `start` on: valid until the next write. */
-  view(start: number): Buffer {
-    return this.#buffer.subarray(start, this.#length);
+  /** Of what was written from `start` on. */
+  crc32(start: number): number {
+    return crc32(this.#buffer, start, this.#length);
   }
 
   /** Forgets what was written beyond `length`. */

@@ -2,7 +2,6 @@
  * Whole operations, frames included, written one behind the other into one growing buffer: what a group commit sends.
  * Saves the copy per operation that `segment/frame`'s encodeOp makes.
  */
-import { crc32 } from 'node:zlib';
 import { ByteWriter } from '../../../base/bytes.js';
 import { encodeBody, opcodeOf } from './ops.js';
 import type { EditOp } from './ops.js';
@@ -32,7 +31,7 @@ export class OpBatch {
       throw error;
     }
     writer.patchI32(start + 1, writer.length - start - 1);
-    writer.i32(crc32(writer.view(start)));
+    writer.i32(writer.crc32(start));
     if (this.#count++ === 0) this.#firstTxid = txid;
   }
 
