@@ -72,12 +72,20 @@ export async function java(main: string, args: readonly string[], options: JavaO
   child.stderr!.on('data', (chunk: Buffer) => {
     stderr += chunk.toString();
   });
-  child.stdin!.on('error', () => undefined);
-  child.stdin!.end(options.input ?? '');
-  const timer = setTimeout(() => child.kill('SIGKILL'), options.timeoutMs ?? PATIENCE_MS);
-  const code = await new Promise<number | null>((resolve) => child.once('close', (exit) => resolve(exit)));
-  clearTimeout(timer);
+  const code = await finish(child, options);
   return { code, stdout, stderr };
+}
+
+/** Of a child that was just started. */
+async function finish(
+  child: ChildProcess,
+  { input = '', timeoutMs = PATIENCE_MS }: Pick<JavaOptions, 'input' | 'timeoutMs'> = {},
+): Promise<number | null> {
+  child.stdin!.on('error', () => undefined).end(input);
+  const timer = setTimeout(() => child.kill('SIGKILL'), timeoutMs);
+  const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
+  clearTimeout(timer);
+  return code;
 }
 
 /**
@@ -160,6 +168,8 @@ export interface JavaServer {
   output(): string;
   kill(signal?: NodeJS.Signals): void;
   readonly exited: Promise<number | null>;
+  /** For a command: nothing is typed at it, and it is killed if it hangs. Resolves with its exit code. */
+  finish(): Promise<number | null>;
 }
 
 /** Starts a main class that goes on until killed. */
@@ -189,6 +199,7 @@ function serverOf(child: ChildProcess): JavaServer {
       child.kill(signal);
     },
     exited,
+    finish: () => finish(child),
   };
 }
 

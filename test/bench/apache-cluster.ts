@@ -29,12 +29,19 @@ const KINDS = {
   jn: { ours: 'journalnode', main: `${HDFS}.qjournal.server.JournalNode`, hosts: HOSTS, port: 8485 },
   nn: { ours: 'namenode', main: `${HDFS}.server.namenode.NameNode`, hosts: [1, 2], port: 9000 },
   zkfc: { ours: 'zkfc', main: `${HDFS}.tools.DFSZKFailoverController`, hosts: [1, 2], port: 8019 },
-  dn: { ours: 'datanode', main: `${HDFS}.server.datanode.DataNode`, hosts: HOSTS, port: 9866 },
+  dn: { ours: 'datanode', main: `${HDFS}.server.datanode.DataNode`, hosts: HOSTS },
 } as const;
 type Kind = keyof typeof KINDS;
 
 const kindOf = (id: string): Kind => id.slice(0, -1) as Kind;
 const hostIndexOf = (id: string): number => Number(id.at(-1));
+
+/** A NameNode seeks a DataNode at the address that it calls from: they share one, and have ports of their own. */
+const dataNodePorts = (host: number) => ({
+  data: ownPort(3 * host),
+  http: ownPort(3 * host + 1),
+  ipc: ownPort(3 * host + 2),
+});
 
 /** Ids of all roles, in the order in which they are started: `zk1` ... `dn3`. */
 const ROLES: readonly string[] = (Object.keys(KINDS) as Kind[]).flatMap((kind) =>
@@ -86,12 +93,12 @@ export class ApacheCluster implements BreakableCluster {
     return join(this.home(host), 'conf');
   }
 
-  /** A NameNode seeks a DataNode at the address that it calls from. */
   #endpoint(id: string): Endpoint {
     const host = hostIndexOf(id);
-    return kindOf(id) === 'dn'
-      ? { host: '127.0.0.1', port: ownPort(3 * host) }
-      : { host: this.address(host), port: KINDS[kindOf(id)].port };
+    const kind = kindOf(id);
+    return kind === 'dn'
+      ? { host: '127.0.0.1', port: dataNodePorts(host).data }
+      : { host: this.address(host), port: KINDS[kind].port };
   }
 
   #configure(host: number): void {
@@ -155,9 +162,9 @@ export class ApacheCluster implements BreakableCluster {
         [`dfs.client.failover.proxy.provider.${NAMESERVICE}`]:
           'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider',
         'dfs.datanode.data.dir': join(data, 'data'),
-        'dfs.datanode.address': `127.0.0.1:${ownPort(3 * host)}`,
-        'dfs.datanode.http.address': `127.0.0.1:${ownPort(3 * host + 1)}`,
-        'dfs.datanode.ipc.address': `127.0.0.1:${ownPort(3 * host + 2)}`,
+        'dfs.datanode.address': `127.0.0.1:${dataNodePorts(host).data}`,
+        'dfs.datanode.http.address': `127.0.0.1:${dataNodePorts(host).http}`,
+        'dfs.datanode.ipc.address': `127.0.0.1:${dataNodePorts(host).ipc}`,
         ...this.#shape.settings,
       }),
     );
@@ -206,7 +213,7 @@ export class ApacheCluster implements BreakableCluster {
       });
     for (const host of HOSTS)
       await eventually(`dn${host} at both NameNodes`, async () => {
-        const text = await bean(`127.0.0.1:${ownPort(3 * host + 1)}`, 'service=DataNode,name=DataNodeInfo');
+        const text = await bean(`127.0.0.1:${dataNodePorts(host).http}`, 'service=DataNode,name=DataNodeInfo');
         return text.match(/RUNNING/g)?.length === this.nameNodes.length || undefined;
       });
   }
@@ -297,7 +304,7 @@ export class ApacheCluster implements BreakableCluster {
 
   async #command(id: string, option: string): Promise<void> {
     const command = this.#launch(id, [option, '-nonInteractive']);
-    const code = await command.exited;
+    const code = await command.finish();
     if (code !== 0) throw new Error(`${id} ${option} ended with ${code}\n${command.output()}`);
   }
 }

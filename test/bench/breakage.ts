@@ -53,7 +53,7 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 /** Leaves the cluster whole and settled. Rejects if a write that ZooKeeper acknowledged is lost. */
 export async function breakAndMeasure(cluster: BreakableCluster, kind: Kind): Promise<Measured> {
-  const active = await cluster.settled();
+  await cluster.settled();
   const host = createLiveHost({ id: 'writer' });
   const ensemble = new EnsembleWriter(host, cluster.zooKeepers, `/drill-${Date.now()}`, { pauseMs: PAUSE_MS });
   const workload = new Workload(host, cluster.nameNodes, {
@@ -67,6 +67,8 @@ export async function breakAndMeasure(cluster: BreakableCluster, kind: Kind): Pr
     await eventually('the first writes', () => (workload.acknowledged.length >= 50 ? true : undefined));
     // Anywhere between two pings of a session.
     if (waits(kind)) await sleep(3000 + Math.random() * 4000);
+    // On a machine that is busy a cluster may have failed over by itself meanwhile.
+    const active = await cluster.settled();
     const { faultAtMs, mend } = await inflict(cluster, kind, active);
     const outageMs = await outage(kind, workload, ensemble, { active, faultAtMs });
     await mend();

@@ -11,6 +11,7 @@ import { NO_KEYS } from '../../src/namenode/blocks/data-nodes.js';
 import { saveImage } from '../../src/namenode/image/save-image.js';
 import { noBlockIds } from '../../src/namenode/namespace/block-ids.js';
 import { InodeDirectory, InodeFile } from '../../src/namenode/namespace/inode.js';
+import { imageName } from '../../src/namenode/image/name-directories.js';
 import { md5FileText } from '../../src/wire/fsimage/container.js';
 import type { BlockReportRequestProto } from '../../src/wire/hadoop/gen/datanode-protocol.js';
 import { datanodeProtocol } from '../../src/wire/hadoop/protocols/datanode.js';
@@ -49,7 +50,7 @@ export function writeLargeImage(nameDirectory: string, files: number): number {
   const current = join(nameDirectory, 'current');
   const namespaceId = Number(/namespaceID=(\d+)/.exec(readFileSync(join(current, 'VERSION'), 'utf8'))![1]);
   const { bytes, md5 } = saveImage(ns, namespaceId);
-  const name = `fsimage_${'0'.repeat(19)}`;
+  const name = imageName(0n);
   writeFileSync(join(current, name), bytes);
   writeFileSync(join(current, `${name}.md5`), md5FileText(md5, name));
   return ns.blockCount;
