@@ -16,15 +16,26 @@ export function javaDate(wallMs: number, zones = zoneNames()): string {
   );
 }
 
-/** `2026-12-18 15:04`, in this machine's zone. */
-export function javaMinute(wallMs: number): string {
-  const at = new Date(wallMs);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return (
-    `${String(at.getFullYear()).padStart(4, '0')}-${two(at.getMonth() + 1)}-${two(at.getDate())} ` +
-    `${two(at.getHours())}:${two(at.getMinutes())}`
-  );
+/** The calendar repeats itself after 400 years. */
+const CYCLE_MS = 146_097n * 86_400_000n;
+
+/**
+ * `2026-12-18 15:04:05`, of any long as Java reads it. Clients do set times in nanoseconds by mistake, and those lie
+ * far beyond what a Date holds. Days before 1582 are Gregorian here, and Julian in Java.
+ */
+export function javaSecond(long: bigint, zone: 'local' | 'UTC'): string {
+  const wallMs = BigInt.asIntN(64, long);
+  // The first cycle has the zones' histories, the second only their rules.
+  const cycles = wallMs < 2n * CYCLE_MS ? (wallMs < 0n ? wallMs / CYCLE_MS : 0n) : wallMs / CYCLE_MS - 1n;
+  const nearMs = Number(wallMs - cycles * CYCLE_MS);
+  const text = zone === 'UTC' ? new Date(nearMs).toISOString() : localTime(nearMs);
+  const year = Number(text.slice(0, 4)) + 400 * Number(cycles);
+  // Java counts years before the first one backwards, and says so only where it is asked for the era.
+  return `${String(year > 0 ? year : 1 - year).padStart(4, '0')}${text.slice(4, 10)} ${text.slice(11, 19)}`;
 }
+
+/** `2026-12-18 15:04`, in this machine's zone. */
+export const javaMinute = (long: bigint): string => javaSecond(long, 'local').slice(0, -3);
 
 /** `2026-12-18T15:04:05+0100` */
 export function isoDate(wallMs: number): string {

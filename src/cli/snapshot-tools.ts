@@ -74,7 +74,7 @@ export async function lsSnapshottableDir(words: readonly string[], world: Dfsadm
         String(directory.snapshot_number),
         String(directory.snapshot_quota),
         `d${modeText(status.permission.perm)}`,
-        javaMinute(Number(BigInt.asIntN(64, status.modification_time))),
+        javaMinute(status.modification_time),
         above === '' ? `/${name}` : above.endsWith('/') ? `${above}${name}` : `${above}/${name}`,
       ] as const;
     });

@@ -113,7 +113,7 @@ class Lines {
       named(status.group, this.#group) +
       (policy ? named(await policyOf(item), this.#policy) : '') +
       `${sizeText(status.length, human).padStart(this.#size)} ` +
-      `${javaMinute(Number(accessTime ? status.access_time : status.modification_time))} ` +
+      `${javaMinute(accessTime ? status.access_time : status.modification_time)} ` +
       (printable ? item.shown.replace(/\p{C}/gu, '?') : item.shown)
     );
   }

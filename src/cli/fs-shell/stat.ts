@@ -1,4 +1,5 @@
 /** `-stat`. Mirrors org.apache.hadoop.fs.shell.Stat. */
+import { javaSecond } from '../../base/java-date.js';
 import { modeText } from '../../base/mode-text.js';
 import { options, type Commands } from './command.js';
 import { isDirectory, nameOf, type Item } from './items.js';
@@ -40,19 +41,14 @@ function field(letter: string, item: Item): string {
     case 'u':
       return status.owner;
     case 'x':
-      return utc(status.access_time);
+      return javaSecond(status.access_time, 'UTC');
     case 'X':
-      return String(status.access_time);
+      return String(BigInt.asIntN(64, status.access_time));
     case 'y':
-      return utc(status.modification_time);
+      return javaSecond(status.modification_time, 'UTC');
     case 'Y':
-      return String(status.modification_time);
+      return String(BigInt.asIntN(64, status.modification_time));
     default:
       return letter;
   }
-}
-
-/** `2026-12-18 15:04:11` */
-function utc(ms: bigint): string {
-  return new Date(Number(ms)).toISOString().slice(0, 19).replace('T', ' ');
 }

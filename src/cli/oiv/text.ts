@@ -94,7 +94,7 @@ function fieldsOf(
   };
 }
 
-const time = (wallMs: bigint | undefined): string => javaMinute(Number(long(wallMs)));
+const time = (wallMs: bigint | undefined): string => javaMinute(wallMs ?? 0n);
 
 interface Corruption {
   corruptNode: boolean;
