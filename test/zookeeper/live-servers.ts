@@ -20,6 +20,10 @@ export class LiveServers {
     return this.#log.join('');
   }
 
+  forgetLog(): void {
+    this.#log.length = 0;
+  }
+
   /** A file beside the configurations; returns its path. */
   write(name: string, text: string | Buffer): string {
     const path = join(this.directory, name);

@@ -1,41 +1,12 @@
-/**
- * What is really said on each port, with a few bytes changed. FRAMES=1000000 sends so many changed ones to each port,
- * SEED=7 others.
- */
+/** What is really said on each port, with a few bytes changed; how much of it: changed-frames.ts. */
 import { expect, test } from 'vitest';
 import type { Random } from '../../../src/base/prng.js';
 import { sleep, type Endpoint, type Host } from '../../../src/host/host.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { CREATOR_ALL_ACL } from '../../../src/wire/zookeeper/data/acl.js';
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
-import { RandomSteps } from '../../apache/zookeeper-differential/steps.js';
-import { packet } from '../../zookeeper/server/test-client.js';
+import { changed, count, seed, sessionsBehind } from './changed-frames.js';
 import { during, mistakesIn, openSiege, type Conversation, type Siege } from './siege.js';
-
-const count = Number(process.env['FRAMES'] ?? 300);
-const seed = Number(process.env['SEED'] ?? 1);
-
-const NUMBERS = [0, 1, 2, -1, -2, 127, 128, 255, 65_536, 0xfffff, 0x100000, 0x7fffffff, -0x80000000];
-const WORDS = ['%', '%00', '%ff', '/..', '\r\n', ' ', '&', '=', '-1', '9'.repeat(20), 'constructor', '__proto__'];
-
-function changed(frame: Buffer, random: Random): Buffer {
-  const of = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
-  let bytes = Buffer.from(frame);
-  for (let left = 1 + random.below(3); left > 0; left--) {
-    const at = random.below(bytes.length || 1);
-    const how = random.below(8);
-    const instead = (length: number, other: Buffer) =>
-      Buffer.concat([bytes.subarray(0, at), other, bytes.subarray(at + length)]);
-    if (how < 2) bytes[at]! ^= 1 << random.below(8);
-    else if (how < 4) bytes[at] = of(NUMBERS);
-    else if (how < 6) bytes = instead(4, packet((w) => w.i32(of(NUMBERS))).subarray(4));
-    else bytes = instead(random.below(8), Buffer.from(how < 7 ? of(WORDS) : ''));
-  }
-  // Mostly its length is true, if it had one: else nobody looks at the rest.
-  const hadLength = frame.length >= 4 && frame.readInt32BE(0) === frame.length - 4;
-  if (hadLength && bytes.length >= 4 && random.below(10) > 0) bytes.writeInt32BE(bytes.length - 4, 0);
-  return bytes;
-}
 
 /** Each conversation begins as it should, and goes on with changed frames for as long as the server listens. */
 async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation): Promise<void> {
@@ -81,18 +52,7 @@ function conversationsAt({ conversations }: Siege, port: number, random: Random,
   if (port === 8080) return among(COMMANDS.split(' ').map((command) => get(`/commands/${command}`)));
   if (port === 50070 || port === 9864) return among([...heard, ...WEB_HDFS, ...PAGES.map((page) => get(page))]);
   if (port !== 2181) return among(heard);
-  const steps = new RandomSteps(seed);
-  const [opening] = heard[0]!;
-  const request = (xid: number): Buffer => {
-    const step = steps.next(0);
-    return packet((w) =>
-      w
-        .i32(step.xid ?? xid + 1)
-        .i32(step.op)
-        .bytes(step.body),
-    );
-  };
-  return () => [opening!, ...Array.from({ length: 12 }, (_, xid) => request(xid))];
+  return sessionsBehind(heard[0]![0]!);
 }
 
 test.each([

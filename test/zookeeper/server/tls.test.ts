@@ -1,14 +1,19 @@
 /** Clients that come with a certificate, to the port for TLS and, where one port serves both, to the other. */
 import { get } from 'node:https';
 import { connect } from 'node:net';
+import { Duplex } from 'node:stream';
+import { connect as connectTls, createSecureContext } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/prng.js';
 import { tellStatus } from '../../../src/cli/zk-server-status.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
+import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { Perms } from '../../../src/wire/zookeeper/data/acl.js';
 import { ifItHasQuorum } from '../../../src/zookeeper/client/has-quorum.js';
 import { store, storePath } from '../../config/stores/stores.js';
+import { changed, count, seed, sessionsBehind } from '../../sim/hostile/changed-frames.js';
 import { LiveServers } from '../live-servers.js';
+import { packet } from './test-client.js';
 
 const servers = new LiveServers();
 const trusted = store('trust.jks').certificates;
@@ -91,22 +96,67 @@ test('the AdminServer speaks TLS with those that begin with it', async () => {
   expect(JSON.parse(answer)).toEqual({ command: 'ruok', error: null });
 });
 
-test('whatever comes to the doors, they stay open for others', async () => {
-  const random = new SeededRandom(7);
-  // The beginning of a real handshake, as far as it goes before anybody answers.
-  const hello = Buffer.from(`160301002f0100002b0303${'5a'.repeat(32)}000004c02f00ff0100`, 'hex');
-  const knock = (port: number): Promise<void> =>
-    new Promise((resolve) => {
-      const bytes = random.below(3) === 0 ? Buffer.alloc(random.below(300)) : Buffer.from(hello);
-      for (let i = random.below(6); i > 0 && bytes.length > 0; i--)
-        bytes[random.below(bytes.length)] = random.below(256);
-      const socket = connect(port, servers.address, () =>
-        socket.end(bytes.subarray(0, random.below(bytes.length + 1))),
-      );
-      socket.on('error', () => {}).on('close', () => resolve());
-      socket.resume();
-    });
-  for (let i = 0; i < 12; i++) await Promise.all([2181, 2281, 8080, 2281, 2181].map(knock));
+const random = new SeededRandom(seed);
+const contexts = (['TLSv1.2', 'TLSv1.3'] as const).map((maxVersion) =>
+  createSecureContext({ key: tls.key, cert: tls.certificates.join('\n'), maxVersion }),
+);
+const nextSession = sessionsBehind(
+  packet((w) => w.i32(0).i64(0n).i32(4000).i64(0n).i32(16).bytes(Buffer.alloc(16)).bool(false)),
+);
+
+/**
+ * A real handshake and a real session, changed either on the wire (one record, at any point) or within TLS (every frame
+ * from some one on). Resolves with how many were changed, when the server has hung up.
+ */
+async function stranger(port: number): Promise<number> {
+  const isWithin = random.below(4) === 0;
+  let sound = random.below(isWithin ? 8 : 3);
+  let spoilt = 0;
+  const raw = connect(port, servers.address).setNoDelay();
+  const wire = new Duplex({
+    read() {},
+    write(record: Buffer, _, done) {
+      if (isWithin || sound-- > 0) raw.write(record);
+      else if (spoilt++ === 0) raw.end(changed(record, random));
+      done();
+    },
+    final: () => raw.end(),
+  });
+  const secureContext = contexts[random.below(contexts.length)];
+  const socket = connectTls({ socket: wire, secureContext, rejectUnauthorized: false }, () => {
+    const frames = port === 8080 ? [Buffer.from('GET /commands/stat HTTP/1.1\r\nHost: a\r\n\r\n')] : nextSession();
+    for (const frame of frames) {
+      const isSpoilt = isWithin && sound-- <= 0;
+      socket.write(isSpoilt ? changed(frame, random) : frame);
+      if (isSpoilt) spoilt++;
+    }
+    socket.end();
+  });
+  socket.on('error', () => raw.end()).resume();
+  raw.on('data', (chunk) => wire.push(chunk)).on('error', () => {});
+  await new Promise((resolve) => raw.on('close', resolve));
+  socket.destroy();
+  return isWithin ? spoilt : Math.min(spoilt, 1);
+}
+
+test('whatever comes to the doors, they stay open for others, and nothing of it is kept', async () => {
+  const other = servers.client(secure);
+  await other.addAuth('digest', Buffer.from('other:secret'));
+  const acl = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
+  await other.create('/kept', Buffer.from('all'), { acl, mode: CreateMode.EPHEMERAL });
+  const before = process.memoryUsage.rss();
+  let sent = 0;
+  await Promise.all(
+    [2181, 2281, 8080, 2281].map(async (port) => {
+      while (sent < count) {
+        const spoilt = await stranger(port);
+        sent += spoilt;
+        servers.forgetLog();
+      }
+    }),
+  );
+  expect(await other.getData('/kept'), `SEED=${seed}`).toMatchObject({ data: Buffer.from('all') });
   expect((await servers.client(secure).exists('/'))?.numChildren).toBeGreaterThan(0);
   expect((await fetch(`http://${servers.address}:8080/commands/ruok`)).status).toBe(200);
-});
+  expect(process.memoryUsage.rss() - before).toBeLessThan(400 * 2 ** 20);
+}, 7_200_000);
