@@ -6,14 +6,13 @@
  * Of a file that is synced after every write, each write is a sync (O_DSYNC). As long as the disk takes less time for
  * it than a thread would to be woken, it is done at once: who waits for a log waits for nothing else.
  */
-import { writeSync } from 'node:fs';
-import { constants, open, type FileHandle } from 'node:fs/promises';
+import { constants } from 'node:fs';
 import { dirname } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import type { AppendFile, AppendOptions } from '../host.js';
 import type { DiskTrouble, Forgetful } from './disk-trouble.js';
 import { diskError } from './errors.js';
-import { syncDirectory } from './sync-directory.js';
+import { OpenFile, syncDirectory } from './open-file.js';
 
 interface Waiter {
   readonly upTo: number;
@@ -49,7 +48,7 @@ const PATIENCE = 50;
 
 class LiveAppendFile implements AppendFile, Forgetful {
   readonly at: string;
-  readonly #handle: FileHandle;
+  readonly #handle: OpenFile;
   readonly #trouble: DiskTrouble | undefined;
   readonly #path: string;
   readonly #roomBytes: number;
@@ -82,7 +81,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
   #failure: LabError | undefined;
   #closed = false;
 
-  constructor(handle: FileHandle, { at, shown, size, trouble, roomBytes, padding, synced, named }: Opened) {
+  constructor(handle: OpenFile, { at, shown, size, trouble, roomBytes, padding, synced, named }: Opened) {
     this.#padding = padding;
     this.#roomBytes = roomBytes;
     this.#syncedWrites = synced;
@@ -192,7 +191,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
   async #retreat(): Promise<void> {
     const done = this.#takeBack.splice(0);
     if (this.#written > this.#safe) {
-      const bytes = await readFully(this.#handle, this.#safe, this.#written - this.#safe);
+      const bytes = await this.#handle.read(this.#safe, this.#written - this.#safe);
       await this.#handle.truncate(this.#safe);
       this.#length = 0;
       this.#pending.unshift(bytes);
@@ -223,18 +222,17 @@ class LiveAppendFile implements AppendFile, Forgetful {
   }
 
   async #writeOn(pieces: Uint8Array[]): Promise<void> {
-    let bytes = pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces);
+    const bytes = pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces);
     if (this.#roomBytes > 0 && this.#written + bytes.length + LEAST_ROOM_BYTES > this.#length) {
       this.#length +=
         this.#roomBytes * Math.ceil((this.#written + bytes.length + LEAST_ROOM_BYTES - this.#length) / this.#roomBytes);
       await this.#handle.truncate(this.#length);
     }
     if (this.#padding !== undefined && ++this.#writes > PADDED_FROM_WRITES) await this.#pad(bytes.length);
-    while (bytes.length > 0) {
-      const count = this.#isQuick ? this.#writeNow(bytes) : await this.#writeByThread(bytes);
-      this.#written += count;
-      bytes = bytes.subarray(count);
-    }
+    if (!this.#syncedWrites) await this.#handle.write(bytes, this.#written);
+    else if (performance.now() >= this.#slowUntilMs) await this.#writeNow(bytes);
+    else await this.#handle.write(bytes, this.#written, false);
+    this.#written += bytes.length;
   }
 
   /** Behind the next write. A disk without room for it is told of by the write that does not fit. */
@@ -243,27 +241,19 @@ class LiveAppendFile implements AppendFile, Forgetful {
     if (end <= this.#length || next > PADDING_BYTES / 8) return undefined;
     const from = Math.max(this.#written, this.#length);
     this.#length = end + PADDING_BYTES;
-    return this.#handle.write(Buffer.alloc(this.#length - from, this.#padding), 0, undefined, from).catch(() => {});
+    return this.#handle.write(Buffer.alloc(this.#length - from, this.#padding), from).catch(() => {});
   }
 
-  get #isQuick(): boolean {
-    return this.#syncedWrites && performance.now() >= this.#slowUntilMs;
-  }
-
-  #writeNow(bytes: Uint8Array): number {
+  #writeNow(bytes: Uint8Array): Promise<void> {
     const startedMs = performance.now();
-    const count = writeSync(this.#handle.fd, bytes, 0, bytes.length, this.#written);
+    const written = this.#handle.write(bytes, this.#written, true);
     const endedMs = performance.now();
     this.#beyondMs = Math.max(0, this.#beyondMs + endedMs - startedMs - QUICK_MS);
     if (this.#beyondMs > BORNE_MS) {
       this.#slowUntilMs = endedMs + PATIENCE * this.#beyondMs;
       this.#beyondMs = 0;
     }
-    return count;
-  }
-
-  async #writeByThread(bytes: Uint8Array): Promise<number> {
-    return (await this.#handle.write(bytes, 0, bytes.length, this.#written)).bytesWritten;
+    return written;
   }
 
   #release(waiters: Waiter[], upTo: number): void {
@@ -284,7 +274,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
   async read(offset: number, length: number): Promise<Buffer> {
     if (offset + length > Math.min(this.#written, this.#replacedFrom)) await this.settle();
     try {
-      return await readFully(this.#handle, offset, Math.max(0, Math.min(length, this.#size - offset)));
+      return await this.#handle.read(offset, Math.max(0, Math.min(length, this.#size - offset)));
     } catch (error) {
       throw diskError(error, this.#path);
     }
@@ -318,18 +308,6 @@ class LiveAppendFile implements AppendFile, Forgetful {
   }
 }
 
-/** Up to `length` bytes: fewer only at the end of the file. */
-export async function readFully(handle: FileHandle, offset: number, length: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafe(length);
-  let filled = 0;
-  while (filled < length) {
-    const { bytesRead } = await handle.read(bytes, filled, length - filled, offset + filled);
-    if (bytesRead === 0) break;
-    filled += bytesRead;
-  }
-  return bytes.subarray(0, filled);
-}
-
 /** `path` is the real one; `shown` is the role's name for it, for messages. The directory must exist. */
 export async function openAppendFile(
   path: string,
@@ -337,9 +315,9 @@ export async function openAppendFile(
   trouble?: DiskTrouble,
   { lazy = false, roomBytes = 0, padding, synced = false }: AppendOptions = {},
 ): Promise<AppendFile> {
-  const handle = await open(path, constants.O_RDWR | constants.O_CREAT | (synced ? constants.O_DSYNC : 0));
+  const handle = new OpenFile(path, constants.O_RDWR | constants.O_CREAT | (synced ? constants.O_DSYNC : 0));
   try {
-    const { size } = await handle.stat();
+    const size = handle.size();
     const named = size === 0 && !lazy ? syncDirectory(dirname(path)) : undefined;
     const file = new LiveAppendFile(handle, { at: path, shown, size, trouble, roomBytes, padding, synced, named });
     trouble?.join(file);

@@ -2,14 +2,26 @@
  * The file system as Disk: durable renames and replacements, append files, locks; `root` is where `/`
  * is.
  */
-import { link, mkdir, open, readdir, readFile, rename, rm, stat, statfs } from 'node:fs/promises';
+import { linkSync, readdirSync, renameSync, statSync } from 'node:fs';
+import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Disk } from '../host.js';
-import { openAppendFile, readFully } from './append-file.js';
+import { openAppendFile } from './append-file.js';
 import type { DiskTrouble } from './disk-trouble.js';
 import { diskError, systemCode } from './errors.js';
 import { takeLock } from './lock-file.js';
-import { syncDirectory } from './sync-directory.js';
+import { OpenFile, pace, syncDirectory, withFile } from './open-file.js';
+
+/** A directory of so many bytes has some hundred names at most. */
+const SMALL_DIRECTORY_BYTES = 16 * 1024;
+
+/** What tells no size, as in /proc, has content all the same. */
+function whole(file: OpenFile, path: string): Promise<Buffer> {
+  const size = file.size();
+  return size === 0 ? readFile(path) : file.read(0, size);
+}
+
+const look = (path: string) => statSync(path, { throwIfNoEntry: false });
 
 export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?: DiskTrouble): Disk {
   const real = (path: string): string => (root === '' ? path : join(root, path));
@@ -17,6 +29,7 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
   /** Runs `work` on the real path; errors name the role's own. */
   async function on<T>(path: string, work: (real: string) => Promise<T>): Promise<T> {
     try {
+      await pace();
       return await work(real(path));
     } catch (error) {
       throw diskError(error, path);
@@ -41,9 +54,9 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
           return work(at);
         });
 
-  const orAbsent = async <T>(work: Promise<T>): Promise<T | undefined> => {
+  const orAbsent = async <T>(work: () => T | Promise<T>): Promise<T | undefined> => {
     try {
-      return await work;
+      return await work();
     } catch (error) {
       if (['ENOENT', 'ENOTDIR'].includes(systemCode(error) ?? '')) return undefined;
       throw error;
@@ -65,33 +78,20 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
     openAppend: (path, options) =>
       changing(path, false, (at) => inDirectory(at, () => openAppendFile(at, path, trouble, options))),
 
-    readFile: (path) => looking(path, (at) => orAbsent(readFile(at))),
+    readFile: (path) => looking(path, (at) => orAbsent(() => withFile(at, 'r', (file) => whole(file, at)))),
 
     readRange: (path, offset, length) =>
-      looking(path, async (at) => {
-        const handle = await open(at, 'r');
-        try {
-          const { size } = await handle.stat();
-          return await readFully(handle, offset, Math.max(0, Math.min(length, size - offset)));
-        } finally {
-          await handle.close();
-        }
-      }),
+      looking(path, (at) =>
+        withFile(at, 'r', (file) => file.read(offset, Math.max(0, Math.min(length, file.size() - offset)))),
+      ),
 
     openRead: (path) =>
       looking(path, async (at) => {
-        const handle = await open(at, 'r');
-        const { size } = await handle.stat();
+        const file = new OpenFile(at, 'r');
         return {
-          size,
-          read: async (offset, length) => {
-            try {
-              return await readFully(handle, offset, length);
-            } catch (error) {
-              throw diskError(error, path);
-            }
-          },
-          close: () => handle.close(),
+          size: file.size(),
+          read: (offset, length) => on(path, () => file.read(offset, length)),
+          close: () => file.close(),
         };
       }),
 
@@ -99,15 +99,14 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
       changing(path, true, async (at) => {
         const temporary = `${at}.tmp`;
         try {
-          const handle = await inDirectory(at, () => open(temporary, 'w'));
-          try {
-            await handle.writeFile(bytes);
-            if (trouble?.isHere === true) await trouble.beforeSync();
-            await handle.sync();
-          } finally {
-            await handle.close();
-          }
-          await rename(temporary, at);
+          await inDirectory(at, () =>
+            withFile(temporary, 'w', async (file) => {
+              await file.write(bytes, 0);
+              if (trouble?.isHere === true) await trouble.beforeSync();
+              await file.sync();
+            }),
+          );
+          renameSync(temporary, at);
         } catch (error) {
           // On a full disk, half a file is in the way of what would still fit.
           await rm(temporary, { force: true }).catch(() => {});
@@ -116,11 +115,18 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
         await syncDirectory(dirname(at));
       }),
 
-    list: (path) => on(path, async (at) => (await orAbsent(readdir(at)))?.sort()),
+    list: (path) =>
+      on(path, (at) =>
+        orAbsent(async () => {
+          const size = look(at)?.size;
+          if (size === undefined) return undefined;
+          return (size <= SMALL_DIRECTORY_BYTES ? readdirSync(at) : await readdir(at)).sort();
+        }),
+      ),
 
     stat: (path) =>
       looking(path, async (at) => {
-        const found = await orAbsent(stat(at));
+        const found = await orAbsent(() => look(at));
         if (found === undefined) return undefined;
         return found.isDirectory()
           ? { kind: 'directory' as const, size: 0 }
@@ -136,7 +142,7 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
     rename: (from, to, options) =>
       changing(from, false, async (at) => {
         const target = real(to);
-        await rename(at, target);
+        renameSync(at, target);
         if (options?.lazy === true) return;
         await syncDirectory(dirname(target));
         if (dirname(at) !== dirname(target)) await syncDirectory(dirname(at));
@@ -145,14 +151,14 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
     link: (from, to, options) =>
       changing(from, false, async (at) => {
         const target = real(to);
-        await link(at, target);
+        linkSync(at, target);
         if (options?.lazy !== true) await syncDirectory(dirname(target));
       }),
 
     remove: (path, options) =>
       changing(path, false, async (at) => {
         await rm(at, { recursive: true, force: true });
-        if (options?.lazy !== true) await orAbsent(syncDirectory(dirname(at)));
+        if (options?.lazy !== true) await orAbsent(() => syncDirectory(dirname(at)));
       }),
 
     space: (path) =>
