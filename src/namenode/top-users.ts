@@ -8,7 +8,7 @@ const MOST = 10_000;
 const ALL = '*';
 
 /** Calls by command, then by user. */
-type Counts = Map<string, Map<string, number>>;
+type Counts = Map<string, Map<string, { calls: number }>>;
 
 export class TopUsers {
   readonly #minutes: readonly number[];
@@ -30,8 +30,8 @@ export class TopUsers {
     const number = Math.floor(nowMs / BUCKET_MS);
     if (number !== this.#number) this.#begin(number);
     const before = this.#current.get(command)?.get(user);
-    if (before === undefined && this.#size++ >= MOST) return;
-    add(this.#current, command, user, 1);
+    if (before !== undefined) before.calls++;
+    else if (this.#size++ < MOST) add(this.#current, command, user, 1);
   }
 
   #begin(number: number): void {
@@ -51,13 +51,15 @@ export class TopUsers {
       for (const [number, counts] of this.#buckets) {
         if (number <= oldest) continue;
         for (const [command, users] of counts)
-          for (const [user, calls] of users) {
+          for (const [user, { calls }] of users) {
             add(commands, command, user, calls);
             add(commands, ALL, user, calls);
           }
       }
       const ops = [...commands].map(([opType, users]) => {
-        const topUsers = [...users].map(([user, count]) => ({ user, count })).sort((a, b) => b.count - a.count);
+        const topUsers = [...users]
+          .map(([user, { calls }]) => ({ user, count: calls }))
+          .sort((a, b) => b.count - a.count);
         const totalCount = topUsers.reduce((sum, { count }) => sum + count, 0);
         return { opType, topUsers: opType === ALL ? topUsers : topUsers.slice(0, this.#users), totalCount };
       });
@@ -69,5 +71,5 @@ export class TopUsers {
 function add(counts: Counts, command: string, user: string, calls: number): void {
   let users = counts.get(command);
   if (users === undefined) counts.set(command, (users = new Map()));
-  users.set(user, (users.get(user) ?? 0) + calls);
+  users.set(user, { calls: (users.get(user)?.calls ?? 0) + calls });
 }

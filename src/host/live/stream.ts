@@ -186,16 +186,18 @@ export class LiveStream implements Stream {
     const total = this.#pendingBytes;
     this.#pending = [];
     this.#pendingBytes = 0;
+    // To be told of a write costs a tick of its own, and only who waits for a drain needs that.
+    const written = this.#aboveHigh ? this.#written : undefined;
     if (this.#detours !== undefined) {
       const send = (piece: Uint8Array): void => void this.#socket.write(piece, this.#written);
       this.#detours.out.pushBytes(Buffer.concat(pieces, total), send);
     } else if (pieces.length === 1) {
-      this.#socket.write(pieces[0]!, this.#written);
+      this.#socket.write(pieces[0]!, written);
     } else if (total <= GATHER_BYTES) {
-      this.#socket.write(Buffer.concat(pieces, total), this.#written);
+      this.#socket.write(Buffer.concat(pieces, total), written);
     } else {
       this.#socket.cork();
-      for (const piece of pieces) this.#socket.write(piece, this.#written);
+      for (const piece of pieces) this.#socket.write(piece, written);
       this.#socket.uncork();
     }
   }

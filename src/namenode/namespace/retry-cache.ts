@@ -45,8 +45,7 @@ export class RetryCache<Payload> {
   readonly #nowMs: () => number;
   readonly #expiryMs: number;
   readonly #generationEntries: number;
-  /** Whose call it was last: one call asks first and is remembered then. */
-  #client: Uint8Array | undefined;
+  /** Whose call it was last: one call asks first and is remembered then, and the next is mostly the same client's. */
   #clientKey = '';
   /** What was done since the start. Mirrors RetryCacheMetrics. */
   readonly counters = { hits: 0, updates: 0, clearings: 0 };
@@ -89,10 +88,11 @@ export class RetryCache<Payload> {
   }
 
   #keyOf(clientId: Uint8Array): string {
-    if (clientId !== this.#client) {
-      this.#client = clientId;
+    const last = this.#clientKey;
+    let same = 0;
+    while (same < clientId.length && clientId[same] === last.charCodeAt(same)) same++;
+    if (same < clientId.length || same < last.length)
       this.#clientKey = Buffer.from(clientId.buffer, clientId.byteOffset, clientId.length).toString('latin1');
-    }
     return this.#clientKey;
   }
 }

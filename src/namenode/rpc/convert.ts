@@ -60,7 +60,7 @@ export function fileStatusMessage(
     childrenNum: status.childrenCount,
     storagePolicy: status.storagePolicyId,
     flags: status.flags,
-    ...(status.symlinkTarget === undefined ? {} : { symlink: Buffer.from(status.symlinkTarget) }),
-    ...(locate === undefined || status.file === undefined ? {} : { locations: locate(status.file) }),
+    symlink: status.symlinkTarget === undefined ? undefined : Buffer.from(status.symlinkTarget),
+    locations: status.file && locate?.(status.file),
   };
 }

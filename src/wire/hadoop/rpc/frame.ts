@@ -40,6 +40,29 @@ export function takePacket(queue: ByteQueue, limit: number, tooLong?: string): B
   return queue.take(length);
 }
 
+/** A message that comes again and again, such as the name of a method, as it came last: it is decoded once. */
+export class Repeated<T> {
+  readonly #type: MessageType<T>;
+  #bytes: Buffer = Buffer.alloc(0);
+  #message: T | undefined;
+
+  constructor(type: MessageType<T>) {
+    this.#type = type;
+  }
+
+  decode(packet: Buffer, start: number, end: number): T {
+    const known = this.#bytes;
+    let same = 0;
+    if (known.length === end - start) while (same < known.length && known[same] === packet[start + same]) same++;
+    if (same === end - start && this.#message !== undefined) return this.#message;
+    // A copy: a view would keep all of a large packet.
+    const bytes = Buffer.from(packet.subarray(start, end));
+    this.#message = this.#type.decode(bytes);
+    this.#bytes = bytes;
+    return this.#message;
+  }
+}
+
 /** Reads the delimited messages of one packet, in order. Throws LabError MALFORMED. */
 export class PacketReader {
   readonly #packet: Buffer;
@@ -58,6 +81,10 @@ export class PacketReader {
   /** Decodes the next message. */
   message<T>(type: MessageType<T>): T {
     return this.#next((reader) => type.decode(reader));
+  }
+
+  repeated<T>(last: Repeated<T>): T {
+    return this.#next((reader) => last.decode(this.#packet, reader.pos, reader.len));
   }
 
   /** `read` sees no more than the message. */

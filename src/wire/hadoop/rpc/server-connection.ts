@@ -27,7 +27,7 @@ import {
   MAX_DATA_LENGTH,
 } from './constants.js';
 import { JavaException } from './exceptions.js';
-import { PacketReader, takePacket } from './frame.js';
+import { PacketReader, Repeated, takePacket } from './frame.js';
 import { encodeFailure, encodeOldVersionFailure, encodeSuccess, RpcErrorCode, unknownCall } from './response.js';
 import type { CallKey } from './response.js';
 import type { Caller } from './service-authorization.js';
@@ -77,6 +77,7 @@ type RefusalOf = (opening: Opening) => string | undefined;
 
 export class ServerConnection {
   readonly #queue = new ByteQueue();
+  readonly #method = new Repeated(RequestHeaderProto);
   readonly #limit: number;
   readonly #refusalOf: RefusalOf;
   #state: 'header' | 'sasl' | 'context' | 'calls' | 'closed' = 'header';
@@ -258,7 +259,7 @@ export class ServerConnection {
         `Unknown rpc kind in rpc header${nameOf(RpcKindProto, header.rpcKind ?? 0)}`,
       );
     }
-    const request = readOrFatal('RequestHeaderProto', () => reader.message(RequestHeaderProto));
+    const request = readOrFatal('RequestHeaderProto', () => reader.repeated(this.#method));
     let payload: Buffer | undefined;
     try {
       payload = reader.bytes();

@@ -276,16 +276,20 @@ class Connection implements StreamHandler {
       call.fail(JavaException.MALFORMED_MESSAGE, (error as Error).message);
       return;
     }
-    const guarded = (run: () => void): void => {
+    const serve = (): void => {
       try {
-        run();
+        handler(request, call);
       } catch (error) {
         this.handlerThrew(call, incoming, error);
       }
     };
     const { alignment } = this;
-    if (alignment === undefined) guarded(() => handler(request, call));
-    else guarded(() => alignment.admit(incoming, () => guarded(() => handler(request, call))));
+    try {
+      if (alignment === undefined) serve();
+      else alignment.admit(incoming, serve);
+    } catch (error) {
+      this.handlerThrew(call, incoming, error);
+    }
   }
 
   get alignment(): Alignment | undefined {
