@@ -42,12 +42,14 @@ export function killDrill(arena: Arena, target: KillTarget, limitMs: number, pro
   // Without a failover the effects are watched for longer than an election of the ensemble takes.
   const after = failsOver ? `{event: BecameActive, plus: 300ms, limit: ${limit}}` : '{step: blow, plus: 4s}';
   const came = failsOver ? `{event: BecameActive, within: ${limit}}` : `{outage: {atMost: ${limit}}}`;
+  // Each write to ZooKeeper is work for three servers: every 3 ms, that takes a quarter of two cores from the takeover.
+  const ensembleEveryMs = target === 'zk-leader' || target === 'host' ? 3 : 25;
   return parseDrill(
     `drill: ${name}
 title: "SIGKILL to ${what}, under load"
 lesson: ""
 profile: ${profile}
-workload: {hdfs: {every: 2ms}, ensemble: {every: 3ms}}
+workload: {hdfs: {every: 2ms}, ensemble: {every: ${ensembleEveryMs}ms}}
 heal: false
 steps:
   - {name: blow, at: 300ms, kill: ${victim}, as: killed}

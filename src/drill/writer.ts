@@ -4,7 +4,7 @@
  * without failover, again and again: two that both acknowledge, in turns, were both writable.
  */
 import { mappedRoles, type ClusterMap } from '../base/cluster-map.js';
-import type { Host } from '../host/host.js';
+import { sleep, type Host } from '../host/host.js';
 import { hasCode, messageOf } from '../base/errors.js';
 import { FailoverProxyShell, type ClientOptions, type NamedEndpoint } from '../namenode/client/failover-proxy-shell.js';
 import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode.js';
@@ -50,6 +50,9 @@ export const PATIENT: Omit<ClientOptions, 'user'> = {
   sleepBaseMs: 10,
   sleepMaxMs: 10,
 };
+
+/** Where no process is, none acknowledges before it has started: to knock more often only takes from the takeover. */
+const REFUSED_MS = 50;
 
 const PERMISSION = { perm: 0o755 };
 
@@ -175,6 +178,7 @@ export class Workload {
         this.#record({ path: src, by: nameNode.id, issuedAtMs, ackedAtMs: this.#host.clock.wallMs() });
       } catch (error) {
         if (!this.#stopped && hasCode(error, 'MALFORMED')) throw error;
+        if (hasCode(error, 'CONNECT_REFUSED')) await sleep(this.#host.clock, REFUSED_MS);
       }
       await this.#askingPace.next(true);
     }
