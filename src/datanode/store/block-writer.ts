@@ -21,6 +21,7 @@ export class BlockWriter {
   /** Of the chunk that is not full. */
   #lastSum = 0;
   #namesSynced = false;
+  readonly #syncs = new Set<Promise<void>>();
 
   private constructor(host: Host, replica: Replica, files: readonly [AppendFile, AppendFile], checksum: ChunkChecksum) {
     this.#host = host;
@@ -37,19 +38,31 @@ export class BlockWriter {
     return new BlockWriter(host, replica, files, checksum);
   }
 
-  /** Behind what is there. Rejects LabError CORRUPT if the last chunk and its checksum differ. */
+  /** Behind what is there. Rejects LabError CORRUPT if a file has another length, or the last checksum is wrong. */
   static async reopen(host: Host, replica: Replica): Promise<BlockWriter> {
     const header = await host.disk.readRange(replica.metaPath, 0, META_HEADER_BYTES);
     const checksum = parseMetaHeader(header, replica.metaPath);
     const files = await openFiles(host, replica);
     const writer = new BlockWriter(host, replica, files, checksum);
     try {
+      writer.#checkLengths();
       await writer.#checkLastChunk();
     } catch (error) {
       await writer.close();
       throw error;
     }
     return writer;
+  }
+
+  /** Bytes are added at the ends of the files: if those are elsewhere, all that follows is acknowledged and wrong. */
+  #checkLengths(): void {
+    const metaBytes = META_HEADER_BYTES + this.checksum.bytesFor(this.#length);
+    if (this.#data.size !== this.#length || this.#meta.size !== metaBytes)
+      throw new LabError(
+        'CORRUPT',
+        `${this.#replica.dataPath} and its meta file have ${this.#data.size} and ${this.#meta.size} bytes, and ` +
+          `should have ${this.#length} and ${metaBytes}`,
+      );
   }
 
   async #checkLastChunk(): Promise<void> {
@@ -119,7 +132,13 @@ export class BlockWriter {
   }
 
   /** As settle, and a loss of power does not take it back. */
-  async sync(): Promise<void> {
+  sync(): Promise<void> {
+    const sync = this.#sync().finally(() => this.#syncs.delete(sync));
+    this.#syncs.add(sync);
+    return sync;
+  }
+
+  async #sync(): Promise<void> {
     const length = this.#length;
     const sum = this.#lastSum;
     await Promise.all([this.#data.sync(), this.#meta.sync()]);
@@ -142,7 +161,9 @@ export class BlockWriter {
     }
   }
 
+  /** Nothing of this writer touches the replica afterwards: a sync that ended later would undo the next one's cut. */
   async close(): Promise<void> {
+    if (this.#syncs.size > 0) await Promise.allSettled(this.#syncs);
     await Promise.all([this.#data.close(), this.#meta.close()]);
   }
 }
