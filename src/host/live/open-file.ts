@@ -25,6 +25,9 @@ export function pace(): Promise<void> | undefined {
   return nowMs < turn.untilMs ? undefined : turn.next;
 }
 
+/** As with Node's own handles: a file that somebody forgot on the way out of a failure does not stay open for good. */
+const forgotten = new FinalizationRegistry<number>((fd) => fs.close(fd, () => {}));
+
 export class OpenFile {
   /** -1 once it is closed: its number may be another file's by then. */
   #fd: number;
@@ -32,6 +35,7 @@ export class OpenFile {
 
   constructor(path: string, flags: string | number) {
     this.#fd = fs.openSync(path, flags);
+    forgotten.register(this, this.#fd, this);
   }
 
   size(): number {
@@ -79,6 +83,7 @@ export class OpenFile {
   async close(): Promise<void> {
     const fd = this.#fd;
     this.#fd = -1;
+    forgotten.unregister(this);
     if (this.#underWay.size > 0) await Promise.allSettled(this.#underWay);
     if (fd >= 0) fs.closeSync(fd);
   }

@@ -276,20 +276,16 @@ class Connection implements StreamHandler {
       call.fail(JavaException.MALFORMED_MESSAGE, (error as Error).message);
       return;
     }
-    const serve = (): void => {
+    const guarded = (run: () => void): void => {
       try {
-        handler(request, call);
+        run();
       } catch (error) {
         this.handlerThrew(call, incoming, error);
       }
     };
     const { alignment } = this;
-    try {
-      if (alignment === undefined) serve();
-      else alignment.admit(incoming, serve);
-    } catch (error) {
-      this.handlerThrew(call, incoming, error);
-    }
+    if (alignment === undefined) guarded(() => handler(request, call));
+    else guarded(() => alignment.admit(incoming, () => guarded(() => handler(request, call))));
   }
 
   get alignment(): Alignment | undefined {
