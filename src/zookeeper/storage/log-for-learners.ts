@@ -29,6 +29,16 @@ export class LogForLearners {
    * from which memory was loaded, or a later one.
    */
   async floor(zxid: bigint, base: bigint): Promise<bigint | undefined> {
+    try {
+      return await this.#floor(zxid, base);
+    } catch (error) {
+      // A purge has taken a file between its listing and its reading.
+      if (!hasCode(error, 'NOT_FOUND')) throw error;
+      return undefined;
+    }
+  }
+
+  async #floor(zxid: bigint, base: bigint): Promise<bigint | undefined> {
     // Whoever has nothing gets a snapshot.
     if (zxid <= 0n || (await this.#isTooLong(zxid))) return undefined;
     if (zxid < base) return this.#floorBefore(zxid, base);

@@ -375,6 +375,18 @@ describe('what a purge leaves begins an epoch, so that no number tells of the ho
     }),
   );
 
+  test('zkCleanup.sh while the leader looks for what a learner has: a snapshot, too', () =>
+    process(machine(), async (host) => {
+      let meanwhile: (() => Promise<void>) | undefined;
+      const openRead: Host['disk']['openRead'] = async (path) => {
+        await meanwhile?.();
+        return host.disk.openRead(path);
+      };
+      const storage = await written({ ...host, disk: { ...host.disk, openRead } });
+      meanwhile = () => purges['zkCleanup.sh']!(host, storage);
+      expect(await storage.floor(lagging)).toBeUndefined();
+    }));
+
   test.each(Object.keys(purges))('%s: who was promised a DIFF before is sent none of it', (purge) =>
     process(machine(), async (host) => {
       const storage = await written(host);
