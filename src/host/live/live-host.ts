@@ -16,7 +16,7 @@ import { LiveFaults, type FaultSource } from './faults.js';
 import { lineLog, type LogLevel } from './log.js';
 import { liveNet } from './net.js';
 import { watchMachine } from './machine.js';
-import { batchingSink, fileSink, type Sink } from './sink.js';
+import { fileSink, type Sink } from './sink.js';
 
 export interface LiveHostOptions {
   readonly id: string;
@@ -54,7 +54,8 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
   const { id, logStream } = options;
   const logSinks: Sink[] = [];
   if (options.logFile !== undefined) logSinks.push(fileSink(options.logFile));
-  if (logStream !== undefined) logSinks.push(batchingSink((text) => void logStream.write(text)));
+  // At once: a command asks and prints on the same stream, and that must not overtake what was logged before.
+  if (logStream !== undefined) logSinks.push({ write: (line) => void logStream.write(`${line}\n`), flush() {} });
   const events = options.eventsFile === undefined ? undefined : fileSink(options.eventsFile);
   const logged = { info: 0, warn: 0, error: 0 };
   const log = lineLog(id, options.logLevel ?? 'info', logSinks, liveClock.wallMs, logged);

@@ -14,7 +14,7 @@ export interface Sink {
 }
 
 /** Text handed over turn by turn; `put` must not throw. */
-export function batchingSink(put: (text: string) => void): Sink {
+function batchingSink(put: (text: string) => void): Sink {
   let gathered = '';
   let scheduled = false;
   const flush = (): void => {
