@@ -7,7 +7,7 @@ import { LabError } from '../../base/errors.js';
 import type { AppendFile, Host, ReadFile } from '../../host/host.js';
 import type { ChunkChecksum } from '../../wire/data-transfer/checksum.js';
 import { ioException } from '../refusal.js';
-import { META_HEADER_BYTES, metaHeader, parseMetaHeader, sumPosition } from './meta-file.js';
+import { META_HEADER_BYTES, metaHeader, metaLength, parseMetaHeader, sumPosition } from './meta-file.js';
 import { ReplicaState, type Replica } from './replica.js';
 
 export class BlockWriter {
@@ -56,7 +56,7 @@ export class BlockWriter {
 
   /** Bytes are added at the ends of the files: if those are elsewhere, all that follows is acknowledged and wrong. */
   #checkLengths(): void {
-    const metaBytes = META_HEADER_BYTES + this.checksum.bytesFor(this.#length);
+    const metaBytes = metaLength(this.checksum, this.#length);
     if (this.#data.size !== this.#length || this.#meta.size !== metaBytes)
       throw new LabError(
         'CORRUPT',

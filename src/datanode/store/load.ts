@@ -4,7 +4,7 @@
  * BlockPoolSlice.getVolumeMap and validateIntegrityAndSetLength.
  */
 import type { Host } from '../../host/host.js';
-import { META_HEADER_BYTES, parseMetaHeader, sumPosition } from './meta-file.js';
+import { META_HEADER_BYTES, metaLength, parseMetaHeader, sumPosition } from './meta-file.js';
 import { dataName, finalizedFolder, parseDataName, parseMetaName, poolDirectory } from './names.js';
 import { Replica, ReplicaState } from './replica.js';
 import { isAwaited } from './restart.js';
@@ -102,7 +102,7 @@ async function validLength(host: Host, { dataPath, metaPath }: Replica): Promise
   }
   const valid = start + length;
   if (valid !== data.size) await cut(host, dataPath, valid);
-  const metaSize = META_HEADER_BYTES + checksum.bytesFor(valid);
+  const metaSize = metaLength(checksum, valid);
   if (metaSize !== meta.size) await cut(host, metaPath, metaSize);
   return valid;
 }

@@ -23,6 +23,11 @@ export function parseMetaHeader(bytes: Buffer, path: string): ChunkChecksum {
   }
 }
 
+/** How long the meta file of a block of so many bytes is. */
+export function metaLength(checksum: ChunkChecksum, dataBytes: number): number {
+  return META_HEADER_BYTES + checksum.bytesFor(dataBytes);
+}
+
 /** Where the checksum of the chunk stands that holds this byte of the block. */
 export function sumPosition(checksum: ChunkChecksum, offset: number): number {
   return META_HEADER_BYTES + Math.floor(offset / checksum.bytesPerChecksum) * checksum.size;

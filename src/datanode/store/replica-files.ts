@@ -2,7 +2,7 @@
 import { messageOf } from '../../base/errors.js';
 import { trimFile } from '../../host/files.js';
 import type { Host } from '../../host/host.js';
-import { META_HEADER_BYTES, parseMetaHeader } from './meta-file.js';
+import { META_HEADER_BYTES, metaLength, parseMetaHeader } from './meta-file.js';
 import { dataName, metaName } from './names.js';
 import { ReplicaState, type Replica } from './replica.js';
 
@@ -55,8 +55,7 @@ export class ReplicaFiles {
     const sizeOf = async (path: string): Promise<number> => (await disk.stat(path))?.size ?? -1;
     try {
       const checksum = parseMetaHeader(await disk.readRange(metaPath, 0, META_HEADER_BYTES), metaPath);
-      const metaBytes = META_HEADER_BYTES + checksum.bytesFor(onDisk);
-      return (await sizeOf(dataPath)) >= onDisk && (await sizeOf(metaPath)) >= metaBytes;
+      return (await sizeOf(dataPath)) >= onDisk && (await sizeOf(metaPath)) >= metaLength(checksum, onDisk);
     } catch {
       return false;
     }

@@ -244,6 +244,7 @@ class LiveAppendFile implements AppendFile, Forgetful {
     return this.#handle.write(Buffer.alloc(this.#length - from, this.#padding), from).catch(() => {});
   }
 
+  /** With `atOnce`, `write` has done its work when it returns: the time between the two looks is the disk's. */
   #writeNow(bytes: Uint8Array): Promise<void> {
     const startedMs = performance.now();
     const written = this.#handle.write(bytes, this.#written, true);

@@ -90,7 +90,7 @@ export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?:
         const file = new OpenFile(at, 'r');
         return {
           size: file.size(),
-          read: (offset, length) => on(path, () => file.read(offset, length)),
+          read: (offset, length) => file.read(offset, length).catch((error) => Promise.reject(diskError(error, path))),
           close: () => file.close(),
         };
       }),

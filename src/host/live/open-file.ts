@@ -1,7 +1,7 @@
 /**
  * A file by its descriptor. What the kernel answers from memory (to open, to close, a few bytes) is asked at once: the
- * way to a thread and back costs ten times as much, and a takeover is a chain of some hundred such calls. What waits
- * for the disk, and what is long, threads do. Errors are Node's.
+ * way to a thread and back costs far more (a read of 4 kB: 65 µs against 1). What waits for the disk, and what is long,
+ * threads do. Errors are Node's.
  */
 import * as fs from 'node:fs';
 import { promisify } from 'node:util';

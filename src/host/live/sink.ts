@@ -13,34 +13,14 @@ export interface Sink {
   flush(): void;
 }
 
-/** Text handed over turn by turn; `put` must not throw. */
-function batchingSink(put: (text: string) => void): Sink {
+/** Appends to a file, which is created with its directories at the first line. */
+export function fileSink(path: string): Sink {
+  let fd: number | undefined;
   let gathered = '';
-  let scheduled = false;
   const flush = (): void => {
     if (gathered === '') return;
     const text = gathered;
     gathered = '';
-    put(text);
-  };
-  return {
-    write(line: string): void {
-      gathered += `${line}\n`;
-      if (scheduled) return;
-      scheduled = true;
-      setImmediate(() => {
-        scheduled = false;
-        flush();
-      });
-    },
-    flush,
-  };
-}
-
-/** Appends to a file, which is created with its directories at the first line. */
-export function fileSink(path: string): Sink {
-  let fd: number | undefined;
-  return batchingSink((text) => {
     try {
       if (fd === undefined) {
         mkdirSync(dirname(path), { recursive: true });
@@ -57,5 +37,12 @@ export function fileSink(path: string): Sink {
         }
       fd = undefined;
     }
-  });
+  };
+  return {
+    write(line: string): void {
+      if (gathered === '') setImmediate(flush);
+      gathered += `${line}\n`;
+    },
+    flush,
+  };
 }
