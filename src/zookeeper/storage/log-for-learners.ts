@@ -52,16 +52,22 @@ export class LogForLearners {
   }
 
   /**
-   * What follows a zxid that `floor` gave. Throws LabError NOT_FOUND or CORRUPT if a purge came between the two: where
-   * what it has left begins an epoch, no number would tell the learner of the hole.
+   * What follows a zxid that `floor` gave. Throws LabError NOT_FOUND if a purge came between the two, and CORRUPT if
+   * the log is damaged.
    */
   async *read(after: bigint, through: bigint, base: () => bigint): AsyncGenerator<Txn, void, void> {
     let isFirst = true;
-    for await (const txn of this.#log.read(after, through)) {
-      if (isFirst && txn.zxid !== after + 1n && after !== base() && (await this.#log.floor(after)) !== after)
-        throw new LabError('NOT_FOUND', `the log no longer has transaction ${zxidText(after)}`);
-      isFirst = false;
-      yield txn;
+    const purged = (): LabError => new LabError('NOT_FOUND', `the log no longer has transaction ${zxidText(after)}`);
+    try {
+      for await (const txn of this.#log.read(after, through)) {
+        // Where what a purge has left begins an epoch, no number would tell the learner of the hole.
+        if (isFirst && txn.zxid !== after + 1n && after !== base() && (await this.#log.floor(after)) !== after)
+          throw purged();
+        isFirst = false;
+        yield txn;
+      }
+    } catch (error) {
+      throw hasCode(error, 'CORRUPT') && (await this.floor(after, base())) !== after ? purged() : error;
     }
   }
 

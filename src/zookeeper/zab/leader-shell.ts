@@ -312,14 +312,12 @@ export class LeaderShell {
     host.log.info(`Sending ${what} zxid=${zxidText(after)} for peer sid: ${sid}, and on to ${zxidText(lastZxid)}`);
     this.#sendHistory(connection, snapshot, history, committed).then(
       () => host.emit({ type: 'LearnerSynchronized', learner: sid, mode: plan.mode, zxid: lastZxid }),
-      (error: unknown) => this.#unread(connection, after, error).catch(() => this.#fatal(error)),
+      (error: unknown) => {
+        if (!hasCode(error, 'NOT_FOUND')) this.#fatal(error);
+        // A purge has taken the log since it was looked at: the learner comes again, and gets a snapshot.
+        else if (!connection.closed) this.#hangUp(connection, `the log no longer reaches back to ${zxidText(after)}`);
+      },
     );
-  }
-
-  /** A purge may have taken the log since it was looked at: the learner comes again, and gets a snapshot. */
-  async #unread(connection: Connection, after: bigint, error: unknown): Promise<void> {
-    if (!hasCode(error, 'CORRUPT', 'NOT_FOUND') || (await this.#context.storage.floor(after)) === after) throw error;
-    if (!connection.closed) this.#hangUp(connection, `the log no longer reaches back to ${zxidText(after)}`);
   }
 
   async #sendHistory(
