@@ -106,7 +106,7 @@ const nextSession = sessionsBehind(
 
 /**
  * A real handshake and a real session, changed either on the wire (one record, at any point) or within TLS (every frame
- * from some one on). Resolves with how many were changed, when the server has hung up.
+ * from some one on). Resolves with how many were changed, when the server has hung up: it need not have read all.
  */
 async function stranger(port: number): Promise<number> {
   const isWithin = random.below(4) === 0;
@@ -139,6 +139,17 @@ async function stranger(port: number): Promise<number> {
   return isWithin ? spoilt : Math.min(spoilt, 1);
 }
 
+/** Nothing, zeros, or the beginning of a ClientHello; then no more. Resolves when the server has hung up. */
+function knock(port: number): Promise<void> {
+  const hello = Buffer.from(`160301002f0100002b0303${'5a'.repeat(32)}000004c02f00ff0100`, 'hex');
+  const bytes = [Buffer.alloc(0), Buffer.alloc(random.below(300)), hello.subarray(0, random.below(hello.length))];
+  return new Promise((resolve) => {
+    const socket = connect(port, servers.address, () => socket.end(bytes[random.below(bytes.length)]!));
+    socket.on('error', () => {}).on('close', () => resolve());
+    socket.resume();
+  });
+}
+
 test('whatever comes to the doors, they stay open for others, and nothing of it is kept', async () => {
   const other = servers.client(secure);
   await other.addAuth('digest', Buffer.from('other:secret'));
@@ -148,6 +159,7 @@ test('whatever comes to the doors, they stay open for others, and nothing of it 
   let sent = 0;
   await Promise.all(
     [2181, 2281, 8080, 2281].map(async (port) => {
+      for (let i = 0; i < 15; i++) await knock(port);
       while (sent < count) {
         const spoilt = await stranger(port);
         sent += spoilt;
