@@ -4,6 +4,7 @@
  * block has its replicas again. For drills and campaigns alike: it knows a Host and a client of HDFS alone.
  */
 import { LabError, messageOf } from '../base/errors.js';
+import { SeededRandom } from '../base/prng.js';
 import { sleep, type Host } from '../host/host.js';
 import type { DfsClient } from '../namenode/client/dfs-client.js';
 import type { Sink } from '../namenode/client/file-data.js';
@@ -50,10 +51,18 @@ export interface FileWritersOptions {
   readonly onTold?: (path: string, what: 'acknowledged' | 'failed', tookMs: number, error?: string) => void;
 }
 
+/** A prime, so that bytes which are out of place by some chunks, packets or blocks differ from the right ones. */
+const PERIOD = 4093;
+const noise = new SeededRandom(1);
+const TWO_PERIODS = Buffer.alloc(
+  2 * PERIOD,
+  Uint8Array.from({ length: PERIOD }, () => noise.below(256)),
+);
+
+/** What a file holds from an offset on. */
 export function contentOf({ seed }: Pick<WrittenFile, 'seed'>, from: number, length: number): Buffer {
-  const bytes = Buffer.allocUnsafe(length);
-  for (let i = 0; i < length; i++) bytes[i] = (seed + (from + i) * 7 + ((from + i) >>> 8) * 13) & 0xff;
-  return bytes;
+  const start = (from + 13 * seed) % PERIOD;
+  return Buffer.alloc(length, TWO_PERIODS.subarray(start, start + PERIOD));
 }
 
 /** One writer. Resolves once `over` says so and nothing is under way. */
