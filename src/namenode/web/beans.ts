@@ -18,18 +18,12 @@ import { STORAGE_TYPES } from '../namespace/storage-policies.js';
 import { ecTopologyResult } from '../rpc/ec-topology.js';
 import { countsOf, type Counts } from './counts.js';
 import { dataNodeAttributes } from './data-node-beans.js';
-import { nameSystemBeans } from './name-system-beans.js';
+import { bean, nameSystemBeans } from './name-system-beans.js';
 import { startupAttributes } from './startup-progress.js';
 
 const FS_NAMESYSTEM = 'org.apache.hadoop.hdfs.server.namenode.FSNamesystem';
 
 type Attributes = Bean['attributes'];
-
-export const bean = (name: string, modelerType: string, attributes: Attributes): Bean => ({
-  name: `Hadoop:service=NameNode,name=${name}`,
-  modelerType,
-  attributes,
-});
 
 /** `images`: what of them was sent and taken, by NameNodeMetrics' names. */
 export function nameNodeBeans(core: NameNodeCore, images: Readonly<Record<string, Rate>>): readonly Bean[] {
@@ -37,29 +31,29 @@ export function nameNodeBeans(core: NameNodeCore, images: Readonly<Record<string
   const counts = countsOf(core);
   const hostname = { 'tag.Hostname': config.rpc.host };
   return [
-    bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', statusAttributes(core)),
+    bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', () => statusAttributes(core)),
     ...nameSystemBeans(core, counts),
-    bean('NameNodeInfo', FS_NAMESYSTEM, infoAttributes(core, counts)),
-    bean('StartupProgress', 'StartupProgress', { ...hostname, ...startupAttributes(core) }),
-    bean('BlockStats', 'org.apache.hadoop.hdfs.server.blockmanagement.BlockManager', {
+    bean('NameNodeInfo', FS_NAMESYSTEM, () => infoAttributes(core, counts)),
+    bean('StartupProgress', 'StartupProgress', () => ({ ...hostname, ...startupAttributes(core) })),
+    bean('BlockStats', 'org.apache.hadoop.hdfs.server.blockmanagement.BlockManager', () => ({
       StorageTypeStats: storageTypes(core),
-    }),
-    bean('SnapshotInfo', 'org.apache.hadoop.hdfs.server.namenode.snapshot.SnapshotManager', snapshots(core)),
-    bean('RetryCache.NameNodeRetryCache', 'RetryCache.NameNodeRetryCache', {
+    })),
+    bean('SnapshotInfo', 'org.apache.hadoop.hdfs.server.namenode.snapshot.SnapshotManager', () => snapshots(core)),
+    bean('RetryCache.NameNodeRetryCache', 'RetryCache.NameNodeRetryCache', () => ({
       'tag.Context': 'rpc',
       ...hostname,
       CacheCleared: namespace.retryCache.counters.clearings,
       CacheHit: namespace.retryCache.counters.hits,
       CacheUpdated: namespace.retryCache.counters.updates,
-    }),
-    bean('NameNodeActivity', 'NameNodeActivity', {
+    })),
+    bean('NameNodeActivity', 'NameNodeActivity', () => ({
       'tag.ProcessName': 'NameNode',
       'tag.SessionId': null,
       'tag.Context': 'dfs',
       ...hostname,
       ...activity(core),
       ...timed(images),
-    }),
+    })),
     ...journalBeans(core),
     ...core.rpcServers.flatMap((server) => rpcBeans('NameNode', 'ClientNamenodeProtocol', config.rpc.host, server)),
     ...processBeans('NameNode', config.rpc.host, host, core.lifetime.startedWallMs),
@@ -282,14 +276,14 @@ function journalBeans({ sharedEdits, config, ha }: NameNodeCore): readonly Bean[
   return status.map(({ address, outOfSync, queuedBytes, lagMs, lagTxns }) => {
     // No colon may stand in a bean's name.
     const name = `IPCLoggerChannel-${address.replace(/:(\d+)$/, '-$1').replaceAll(':', '.')}`;
-    return bean(name, name, {
+    return bean(name, name, () => ({
       'tag.Context': 'dfs',
       'tag.IsOutOfSync': String(outOfSync),
       'tag.Hostname': config.rpc.host,
       QueuedEditsSize: queuedBytes,
       LagTimeMillis: lagMs,
       CurrentLagTxns: lagTxns,
-    });
+    }));
   });
 }
 
@@ -325,12 +319,12 @@ function dirTypes({ directories }: NameNodeCore, which: (dir: string) => boolean
 /** Before the image is loaded. */
 export function initializingBeans(hostAndPort: string, state: HaState): readonly Bean[] {
   return [
-    bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', {
+    bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', () => ({
       State: stateText(state),
       NNRole: 'NameNode',
       HostAndPort: hostAndPort,
       SecurityEnabled: false,
       LastHATransitionTime: 0,
-    }),
+    })),
   ];
 }

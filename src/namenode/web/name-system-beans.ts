@@ -1,12 +1,15 @@
 /** FSNamesystem's metrics and state: files, blocks, capacity and DataNodes, counted. */
 import { isoDate } from '../../base/java-date.js';
-import type { Bean } from '../../wire/http/jmx.js';
+import { LazyBean, type Bean } from '../../wire/http/jmx.js';
 import type { NameNodeCore } from '../core.js';
 import { stateText } from '../ha/operation-category.js';
 import type { Counts } from './counts.js';
 
 const TYPE = 'org.apache.hadoop.hdfs.server.namenode.FSNamesystem';
 const GIGABYTE = 2 ** 30;
+
+export const bean = (name: string, modelerType: string, attributes: () => Bean['attributes']): Bean =>
+  new LazyBean(`Hadoop:service=NameNode,name=${name}`, modelerType, attributes);
 
 export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Bean[] {
   const { writer, config, host, safeMode, checkpoints } = core;
@@ -46,11 +49,6 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
     NumEnteringMaintenanceDataNodes: counts.enteringMaintenance,
     TotalSyncCount: writer.syncs.count,
   };
-  const bean = (name: string, modelerType: string, attributes: Bean['attributes']): Bean => ({
-    name: `Hadoop:service=NameNode,name=${name}`,
-    modelerType,
-    attributes,
-  });
   const replicated = {
     LowRedundancyReplicatedBlocks: counts.lowRedundancy,
     CorruptReplicatedBlocks: counts.corrupt,
@@ -70,7 +68,7 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
     TotalECBlockGroups: 0,
   };
   return [
-    bean('FSNamesystem', 'FSNamesystem', {
+    bean('FSNamesystem', 'FSNamesystem', () => ({
       'tag.Context': 'dfs',
       'tag.EnabledEcPolicies': counts.enabledEcPolicies,
       'tag.HAState': stateText(core.ha.state),
@@ -107,8 +105,8 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
       BlockCapacity: counts.blocks,
       StaleDataNodes: counts.stale,
       ...shared,
-    }),
-    bean('FSNamesystemState', TYPE, {
+    })),
+    bean('FSNamesystemState', TYPE, () => ({
       MaxObjects: config.limits.maxObjects,
       FsLockQueueLength: 0,
       SnapshotStats: JSON.stringify({
@@ -127,8 +125,8 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
       NumStaleDataNodes: counts.stale,
       BlockDeletionStartTime: core.lifetime.startedWallMs + config.blocks.deletionDelayMs,
       ...shared,
-    }),
-    bean('ReplicatedBlocksState', TYPE, replicated),
-    bean('ECBlockGroupsState', TYPE, { ...striped, EnabledEcPolicies: counts.enabledEcPolicies }),
+    })),
+    bean('ReplicatedBlocksState', TYPE, () => replicated),
+    bean('ECBlockGroupsState', TYPE, () => ({ ...striped, EnabledEcPolicies: counts.enabledEcPolicies })),
   ];
 }

@@ -15,6 +15,23 @@ export interface Bean {
   readonly attributes: Readonly<Record<string, BeanValue>>;
 }
 
+/** A bean whose attributes are worked out when they are read: most who ask want one bean of a dozen. */
+export class LazyBean implements Bean {
+  readonly name: string;
+  readonly modelerType: string;
+  readonly #attributes: () => Bean['attributes'];
+
+  constructor(name: string, modelerType: string, attributes: () => Bean['attributes']) {
+    this.name = name;
+    this.modelerType = modelerType;
+    this.#attributes = attributes;
+  }
+
+  get attributes(): Bean['attributes'] {
+    return this.#attributes();
+  }
+}
+
 const HEADERS = {
   'Content-Type': 'application/json; charset=utf8',
   'Access-Control-Allow-Methods': 'GET',

@@ -1,6 +1,6 @@
 /** An RPC server's MBeans, which dashboards and Ambari's alerts read. Mirrors RpcMetrics and RpcDetailedMetrics. */
 import type { RpcServer } from '../hadoop/rpc/server.js';
-import type { Bean } from './jmx.js';
+import { LazyBean, type Bean } from './jmx.js';
 
 const capital = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
@@ -8,22 +8,19 @@ const capital = (name: string): string => name.charAt(0).toUpperCase() + name.sl
 export function rpcBeans(service: string, serverName: string, hostname: string, server: RpcServer): Bean[] {
   const { endpoint, metrics, openConnections, connectionsByUser, outstandingCalls } = server;
   const { calls } = metrics;
-  const bean = (name: string, tags: Bean['attributes'], attributes: Bean['attributes']): Bean => ({
-    name: `Hadoop:service=${service},name=${name}${endpoint.port}`,
-    modelerType: `${name}${endpoint.port}`,
-    attributes: {
+  const bean = (name: string, tags: Bean['attributes'], attributes: () => Bean['attributes']): Bean =>
+    new LazyBean(`Hadoop:service=${service},name=${name}${endpoint.port}`, `${name}${endpoint.port}`, () => ({
       'tag.port': String(endpoint.port),
       ...tags,
       'tag.Context': name.startsWith('RpcDetailed') ? 'rpcdetailed' : 'rpc',
       'tag.Hostname': hostname,
-      ...attributes,
-    },
-  });
+      ...attributes(),
+    }));
   return [
     bean(
       'RpcActivityForPort',
       { 'tag.serverName': serverName, 'tag.NumOpenConnectionsPerUser': JSON.stringify(connectionsByUser) },
-      {
+      () => ({
         ReceivedBytes: metrics.receivedBytes,
         SentBytes: metrics.sentBytes,
         // No call waits for a thread or a lock.
@@ -46,11 +43,9 @@ export function rpcBeans(service: string, serverName: string, hostname: string, 
         RpcAuthorizationSuccesses: metrics.authorized,
         RpcSlowCalls: 0,
         TotalRequests: calls.count,
-      },
+      }),
     ),
-    bean(
-      'RpcDetailedActivityForPort',
-      {},
+    bean('RpcDetailedActivityForPort', {}, () =>
       Object.fromEntries(
         [...metrics.byMethod].flatMap(([method, rate]) => [
           [`${capital(method)}NumOps`, rate.count],
