@@ -22,6 +22,8 @@ export class SessionTracker implements SessionAuthority {
   readonly #sessions = new Map<bigint, Tracked>();
   readonly #buckets = new Map<number, Set<Tracked>>();
   #timer: Timer | undefined;
+  /** The bucket that the timer is set for. */
+  #wakeMs = Infinity;
   #stopped = false;
   /** The sweep at hand has been put off once. */
   #waited = false;
@@ -54,7 +56,6 @@ export class SessionTracker implements SessionAuthority {
       this.#sessions.set(sessionId, session);
     }
     this.#move(session, timeoutMs);
-    this.#schedule();
   }
 
   /** It was heard from. False if it is not (or no longer) alive. */
@@ -132,6 +133,7 @@ export class SessionTracker implements SessionAuthority {
     }
     bucket.add(session);
     session.expiresMs = expiresMs;
+    this.#wakeBy(expiresMs);
   }
 
   #leaveBucket(session: Tracked): void {
@@ -142,16 +144,17 @@ export class SessionTracker implements SessionAuthority {
   }
 
   /** One timer, for the first bucket; those that have emptied since only cost a wake-up. */
-  #schedule(): void {
-    if (this.#timer !== undefined || this.#stopped || this.#buckets.size === 0) return;
-    const first = this.#firstBucket();
-    this.#timer = this.#clock.after(Math.max(0, first - this.#clock.nowMs()), () => {
-      this.#timer = undefined;
+  #wakeBy(bucketMs: number): void {
+    if (bucketMs >= this.#wakeMs || this.#stopped) return;
+    this.#timer?.cancel();
+    this.#wakeMs = bucketMs;
+    this.#timer = this.#clock.after(Math.max(0, bucketMs - this.#clock.nowMs()), () => {
+      this.#wakeMs = Infinity;
       // Held up ourselves (a busy machine, a pause): what has come in meanwhile is heard before anyone is given up.
-      const late = this.#clock.nowMs() - first > this.#tickMs && !this.#waited;
+      const late = this.#clock.nowMs() - bucketMs > this.#tickMs && !this.#waited;
       this.#waited = late;
       if (!late) this.#sweep();
-      this.#schedule();
+      this.#wakeBy(this.#firstBucket());
     });
   }
 

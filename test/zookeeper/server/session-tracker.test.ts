@@ -80,3 +80,18 @@ test('whoever speaks first for a session owns it, until another server adopts it
   expect([tracker.check(1n, 2), tracker.check(1n, 3)]).toEqual([ErrorCode.SESSIONMOVED, ErrorCode.OK]);
   expect(tracker.setOwner(9n, 3)).toBe(false);
 });
+
+test.each([
+  ['a short session comes after a long one', (tracker: SessionTracker) => tracker.track(2n, 3500)],
+  ['a session is taken up again with a shorter time-out', (tracker: SessionTracker) => tracker.touch(1n, 3500)],
+])('%s: it does not last as long as the long one', (_, shorter) => {
+  const hand = handClock();
+  const gone: bigint[] = [];
+  const tracker = new SessionTracker(hand.clock, 1000, (id) => void gone.push(id));
+  tracker.track(1n, 40_000);
+  shorter(tracker);
+  expect(hand.dueMs()).toBe(4000);
+  hand.at(4000);
+  hand.fire();
+  expect(gone).toHaveLength(1);
+});
