@@ -224,20 +224,21 @@ export async function judgeFiles(
   report: (check: FileFinding, message: string) => void,
 ): Promise<void> {
   const deadlineMs = clock.nowMs() + limitMs;
-  const wait = (): Promise<void> => sleep(clock, 500);
-  for (const file of files) {
-    for (;;) {
+  // In rounds, so that all have the whole time: a hundred files that each need a moment would use it up one by one.
+  for (let left = files; left.length > 0; ) {
+    const isLast = clock.nowMs() >= deadlineMs;
+    const again: WrittenFile[] = [];
+    for (const file of left) {
       const flaw = await flawOf(client, file, replication, recovers).catch((error: unknown) => {
         if (!(error instanceof LabError)) throw error;
         return ['AcknowledgedBytesKept', `${file.path} cannot be read: ${error.message}`] as const;
       });
-      if (flaw === undefined) break;
-      if (clock.nowMs() >= deadlineMs) {
-        report(flaw[0], flaw[1]);
-        break;
-      }
-      await wait();
+      if (flaw === undefined) continue;
+      if (isLast) report(flaw[0], flaw[1]);
+      else again.push(file);
     }
+    left = again;
+    if (left.length > 0) await sleep(clock, 500);
   }
 }
 

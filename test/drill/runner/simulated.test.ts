@@ -48,6 +48,15 @@ test('what does not come fails the drill, with what was seen instead', async () 
   expect(result.explanation[0]).toMatch(/held the lock and could not fence/);
 });
 
+test('hundreds of files that were given up are all recovered in the time that the judgement has', async () => {
+  const result = await run(
+    'workload: {files: {every: 20ms}}\nsteps:\n  - {at: 500ms, kill: datanode, for: 4s}\n' +
+      'expect:\n  - {outage: {atLeast: 3s}, of: files}\n',
+  );
+  expect(result).toMatchObject({ verdict: 'passed', client: { lost: [] } });
+  expect(result.client!.failed).toBeGreaterThan(150);
+});
+
 test('a hard-wired client is told so', async () => {
   const result = await run(
     'workload: {hdfs: {client: $standby, every: 200ms}}\nsteps:\n  - {wait: 500ms}\n' +
