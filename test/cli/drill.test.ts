@@ -105,6 +105,7 @@ describe('in virtual time', () => {
       const path = file('f.yaml', SHORT.replace('within: 2s', 'within: 1ms'));
       const failing = await run(bin, ['drill', 'run', path, '--sim', '--runs', '2', '--seed', '7']);
       expect(failing.code).toBe(1);
+      expect(failing.err).toContain(`failed: halab drill run ${path} --sim --seed `);
       expect(failing.out).toContain(
         `short: 2 simulated runs, 2 failed, the first: halab drill run ${path} --sim --seed 7`,
       );

@@ -222,6 +222,9 @@ async function one({ name, drill, topology, seed }: Simulated, options: RunOptio
   return exitOf(told);
 }
 
+/** Of one drill, while its runs go on. */
+const FAILURES_TOLD = 10;
+
 const repeatLine = (nameOrFile: string, seed: number): string => `halab drill run ${nameOrFile} --sim --seed ${seed}`;
 
 /** All drills share the threads, and what V8 has learnt in them. Each is told when its last run has ended. */
@@ -244,6 +247,8 @@ async function many(simulated: readonly Simulated[], runs: number, options: RunO
       tally.add(result);
       const { drill, failed, first } = tally;
       if (tally.runs < runs) {
+        // A thousand runs take minutes: who waits can look into a failure meanwhile.
+        if (result.verdict !== 'passed' && failed <= FAILURES_TOLD) notice(`failed: ${result.repeat}`);
         if (performance.now() - shown < 2000) return;
         shown = performance.now();
         notice(`${drill}: ${tally.runs} of ${runs} runs, ${failed} failed`);
