@@ -170,6 +170,7 @@ class DrillRun {
       names: this.#names,
       story: this.#story,
       lookEveryMs: this.#lookEveryMs,
+      fatal: new Set(this.#drill.expectations.flatMap(({ claim, after }) => (claim.claims === 'ends' && after) || [])),
       onBegun: (index, step) => {
         this.#expectations?.open(index, step.name);
         onStep(index, 'begun', stepText(step));

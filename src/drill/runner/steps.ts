@@ -18,6 +18,8 @@ export interface StepsOptions {
   readonly names: Names;
   readonly story: Story;
   readonly lookEveryMs: number;
+  /** Names of the steps after which the drill expects a role to end by itself. */
+  readonly fatal: ReadonlySet<string>;
   readonly onBegun: (index: number, step: Step) => void;
   readonly onDone: (result: StepResult) => void;
   /** What was done to whom, in words. */
@@ -142,7 +144,11 @@ export class Steps {
   /** Rejects LabError `UNEXPECTED_RESULT` if it was to be refused and was not, or in other words. */
   async #actOrFail(step: Step): Promise<void> {
     const { fails, action } = step;
-    if (fails === undefined) return this.#act(step);
+    if (fails === undefined)
+      return this.#act(step).catch((error: unknown) => {
+        // Whether a role that ends at once is seen to answer first is luck. Its end is the expectation's to judge.
+        if (!hasCode(error, 'ROLE_DIED') || !this.#options.fatal.has(step.name ?? '')) throw error;
+      });
     const refused = await this.#act(step).then(
       () => undefined,
       (error: unknown) => messageOf(error),

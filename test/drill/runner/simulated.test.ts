@@ -57,6 +57,14 @@ test('hundreds of files that were given up are all recovered in the time that th
   expect(result.client!.failed).toBeGreaterThan(150);
 });
 
+test('a role that ends while it is started breaks the drill, unless the drill expects it to end', async () => {
+  const steps = 'steps:\n  - {stop: nn2}\n  - {wipe: nn2}\n  - {name: back, start: nn2}\n';
+  const expecting = (what: string) => run(`${steps}expect:\n  - {${what}, after: back, within: 2s}\n`);
+  expect(await expecting('state: {nn1: active}')).toMatchObject({ verdict: 'broken' });
+  expect(await expecting('ends: nn2, code: 1')).toMatchObject({ steps: [{}, {}, { doneMs: expect.any(Number) }] });
+  expect(await expecting('ends: nn2, code: 7')).toMatchObject({ expectations: [{ held: false }] });
+});
+
 test('a hard-wired client is told so', async () => {
   const result = await run(
     'workload: {hdfs: {client: $standby, every: 200ms}}\nsteps:\n  - {wait: 500ms}\n' +
