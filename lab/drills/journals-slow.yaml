@@ -4,14 +4,14 @@ title: Two of three JournalNodes are slow
 lesson: |
   Now no majority is quick: each write waits for the second slowest answer. The service goes on, slowly, as long as
   answers come within dfs.qjournal.write-txns.timeout.ms (20 s by default). The client sees it; nobody fails over,
-  since nothing has failed.
+  since nothing has failed. Should the log be rolled meanwhile, writes wait half a dozen times as long.
 steps:
   - name: blow
     at: 2s
     disk: {slow: {on: [jn1, jn2], by: 700ms}}
     for: 8s
 expect:
-  - outage: {atLeast: 600ms, atMost: 4s}
+  - outage: {atLeast: 600ms, atMost: 7s}
   - failovers: {atMost: 0}
   - failed: {atMost: 0}
   - {event: QuorumLost, never: true}
