@@ -25,6 +25,17 @@ const SETTLE_MS = 25;
  * this process stands still, it reads nothing.
  */
 const LAST_WORD_LOOKS = 5;
+/** A process that a fencing method has killed may be missed so much later than the method has ended. */
+const FENCED_MS = 1000;
+
+interface Process {
+  readonly pid: number;
+  /** How often it was looked for in vain, and when first (wall clock). */
+  missed: number;
+  missedMs?: number;
+  /** Its end has been told. */
+  told?: boolean;
+}
 
 export class LiveWatch {
   readonly #lab: Lab;
@@ -34,8 +45,10 @@ export class LiveWatch {
   readonly #listeners = new Set<{ readonly listener: ArenaListener; readonly sinceMs: number }>();
   /** Faults that are known to be in force, by id. */
   readonly #faults: Map<string, FaultInForce>;
-  /** The last process of each role: how often it was missed, and whether its end has been told. */
-  readonly #processes = new Map<string, { readonly pid: number; missed: number; told?: boolean }>();
+  /** The last process of each role. */
+  readonly #processes = new Map<string, Process>();
+  /** When the last fencing of each NameNode ended, wall clock; Infinity while one goes on. */
+  readonly #fencedMs = new Map<string, number>();
 
   /** `concerns`: false of an event that is another nameservice's. */
   constructor(lab: Lab, clock: Clock, concerns: (event: StampedEvent) => boolean) {
@@ -85,6 +98,9 @@ export class LiveWatch {
       if (this.#abort.signal.aborted) return;
       if (!this.#concerns(event)) continue;
       this.#tell(({ onEvent }) => onEvent?.(event), event.wallMs);
+      if (event.type === 'FencingStarted') this.#fencedMs.set(event.target, Infinity);
+      if (event.type === 'ActiveFenced' || event.type === 'FencingFailed')
+        this.#fencedMs.set(event.target, event.wallMs);
       const end = this.#endIn(event);
       if (end !== undefined) this.#ended(end);
     }
@@ -118,8 +134,15 @@ export class LiveWatch {
       const known = this.#processes.get(id);
       if (known?.pid === pid) continue;
       if (known !== undefined && known.told !== true) {
+        known.missedMs ??= this.#clock.wallMs();
         if (known.missed++ < LAST_WORD_LOOKS) continue;
-        this.#ended({ role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` });
+        // sshfence and the user's scripts kill without a word.
+        const isFenced = known.missedMs <= (this.#fencedMs.get(id) ?? -Infinity) + FENCED_MS;
+        this.#ended(
+          isFenced
+            ? { role: id, how: 'kill', code: 128 + 9, reason: 'killed while it was fenced' }
+            : { role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` },
+        );
       }
       if (pid !== undefined) this.#processes.set(id, { pid, missed: 0 });
     }

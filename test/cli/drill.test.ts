@@ -120,3 +120,22 @@ describe('in virtual time', () => {
     });
   });
 });
+
+test('live: a NameNode that sshfence kills has not crashed', async () => {
+  const path = file(
+    'fenced.yaml',
+    `drill: fenced
+title: Killed by sshfence
+lesson: It is meant.
+config: {hadoop: {dfs.ha.fencing.methods: sshfence}}
+steps:
+  - {pause: active}
+  - {after: {event: BecameActive, plus: 1500ms}, wait: 1ms}
+expect:
+  - {event: ActiveFenced, where: {target: $active}, within: 60s}
+`,
+  );
+  const { code, out } = await run(join(root, 'lab/bin/halab'), ['drill', 'run', path, '--no-record']);
+  expect(code, out).toBe(0);
+  expect(out).toContain('SshFenceByTcpPort');
+});
