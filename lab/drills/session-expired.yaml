@@ -11,10 +11,8 @@ steps:
     at: 2s
     expire: active-zkfc
 expect:
-  - event: ZooKeeperSessionChanged
-    role: $active-zkfc
-    where: {to: expired}
-    within: 4s
+  # It is told so when it connects again, or in the answer to what it was just asking.
+  - {event: LockLost, role: $active-zkfc, within: 4s}
   - {event: LockCreated, within: 4s}
   - {state: {cluster: settled}, within: 10s}
   - outage: {atMost: 5s}
