@@ -30,9 +30,10 @@ const FENCED_MS = 1000;
 
 interface Process {
   readonly pid: number;
-  /** How often it was looked for in vain, and when first (wall clock). */
+  /** How often it was looked for in vain. */
   missed: number;
-  missedMs?: number;
+  /** When it was first missed, somebody was fencing it. */
+  wasFenced?: boolean;
   /** Its end has been told. */
   told?: boolean;
 }
@@ -98,8 +99,11 @@ export class LiveWatch {
       if (this.#abort.signal.aborted) return;
       if (!this.#concerns(event)) continue;
       this.#tell(({ onEvent }) => onEvent?.(event), event.wallMs);
-      if (event.type === 'FencingStarted') this.#fencedMs.set(event.target, Infinity);
-      if (event.type === 'ActiveFenced' || event.type === 'FencingFailed')
+      if (event.type === 'FencingStarted') {
+        // Who has crashed is fenced a moment later, and has crashed all the same.
+        this.#lookAtProcess(event.target);
+        this.#fencedMs.set(event.target, Infinity);
+      } else if (event.type === 'ActiveFenced' || event.type === 'FencingFailed')
         this.#fencedMs.set(event.target, event.wallMs);
       const end = this.#endIn(event);
       if (end !== undefined) this.#ended(end);
@@ -128,24 +132,25 @@ export class LiveWatch {
   }
 
   #lookAtProcesses(): void {
-    for (const { id } of rolesOfPlan(this.#lab.plan)) {
-      const found = readPidFile(pidFile(this.#lab.dir, id));
-      const pid = found.kind === 'alive' ? found.pid : undefined;
-      const known = this.#processes.get(id);
-      if (known?.pid === pid) continue;
-      if (known !== undefined && known.told !== true) {
-        known.missedMs ??= this.#clock.wallMs();
-        if (known.missed++ < LAST_WORD_LOOKS) continue;
-        // sshfence and the user's scripts kill without a word.
-        const isFenced = known.missedMs <= (this.#fencedMs.get(id) ?? -Infinity) + FENCED_MS;
-        this.#ended(
-          isFenced
-            ? { role: id, how: 'kill', code: 128 + 9, reason: 'killed while it was fenced' }
-            : { role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` },
-        );
-      }
-      if (pid !== undefined) this.#processes.set(id, { pid, missed: 0 });
+    for (const { id } of rolesOfPlan(this.#lab.plan)) this.#lookAtProcess(id);
+  }
+
+  #lookAtProcess(id: string): void {
+    const found = readPidFile(pidFile(this.#lab.dir, id));
+    const pid = found.kind === 'alive' ? found.pid : undefined;
+    const known = this.#processes.get(id);
+    if (known?.pid === pid) return;
+    if (known !== undefined && known.told !== true) {
+      // sshfence and the user's scripts kill without a word.
+      known.wasFenced ??= this.#clock.wallMs() <= (this.#fencedMs.get(id) ?? -Infinity) + FENCED_MS;
+      if (known.missed++ < LAST_WORD_LOOKS) return;
+      this.#ended(
+        known.wasFenced
+          ? { role: id, how: 'kill', code: 128 + 9, reason: 'killed while it was fenced' }
+          : { role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` },
+      );
     }
+    if (pid !== undefined) this.#processes.set(id, { pid, missed: 0 });
   }
 
   // --- faults

@@ -115,11 +115,13 @@ describe('processes', () => {
     expect(seen(await arena.observe(), 'jn3').answers).toBe(true);
   });
 
-  test('one that just vanishes', async () => {
-    const pid = Number(readFileSync(`${lab.dir}/pids/zk3.pid`, 'utf8').split('\n')[0]);
+  // The active is fenced a moment later, which is not what it died of.
+  test.each(['zk3', 'active'])('%s just vanishes', async (target) => {
+    const { id } = (await arena.resolve([target]))[0]!;
+    const pid = Number(readFileSync(`${lab.dir}/pids/${id}.pid`, 'utf8').split('\n')[0]);
     process.kill(pid, 'SIGKILL');
     await happened('its end to be told', () => ends.length > 0);
-    expect(ends).toEqual([{ role: 'zk3', how: 'crash', code: 1, reason: `process ${pid} is gone` }]);
+    expect(ends).toEqual([{ role: id, how: 'crash', code: 1, reason: `process ${pid} is gone` }]);
   });
 
   test('those that do not run cannot be killed', async () => {
