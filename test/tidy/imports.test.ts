@@ -6,6 +6,7 @@ import { folderOf, roles, srcImports } from './sources.js';
 const role = [
   'base',
   'src/host/host.ts',
+  'src/host/alarm.ts',
   'src/host/files.ts',
   'src/host/previous.ts',
   'src/host/relay.ts',
@@ -16,7 +17,7 @@ const role = [
 const allowed: Record<string, readonly string[]> = {
   base: [],
   host: ['base'],
-  wire: ['base', 'src/host/host.ts'],
+  wire: ['base', 'src/host/host.ts', 'src/host/alarm.ts'],
   config: ['base'],
   zookeeper: role,
   journal: role,

@@ -3,7 +3,8 @@
  * the next tick, and moves on when it is heard from. Mirrors org.apache.zookeeper.server.SessionTrackerImpl and
  * ExpiryQueue.
  */
-import type { Clock, Timer } from '../../host/host.js';
+import { Alarm } from '../../host/alarm.js';
+import type { Clock } from '../../host/host.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
 import type { SessionAuthority } from '../tree/prepare.js';
 
@@ -21,10 +22,8 @@ export class SessionTracker implements SessionAuthority {
   readonly #expire: (sessionId: bigint) => void;
   readonly #sessions = new Map<bigint, Tracked>();
   readonly #buckets = new Map<number, Set<Tracked>>();
-  #timer: Timer | undefined;
-  /** The bucket that the timer is set for. */
-  #wakeMs = Infinity;
-  #stopped = false;
+  /** For the first bucket. */
+  readonly #alarm: Alarm;
   /** The sweep at hand has been put off once. */
   #waited = false;
 
@@ -33,6 +32,7 @@ export class SessionTracker implements SessionAuthority {
     this.#clock = clock;
     this.#tickMs = tickMs;
     this.#expire = expire;
+    this.#alarm = new Alarm(clock, (bucketMs) => this.#wake(bucketMs));
   }
 
   get size(): number {
@@ -100,9 +100,7 @@ export class SessionTracker implements SessionAuthority {
   }
 
   stop(): void {
-    this.#stopped = true;
-    this.#timer?.cancel();
-    this.#timer = undefined;
+    this.#alarm.stop();
   }
 
   /** For `dump`: expiry (by the monotonic clock) -> sessions, soonest first. */
@@ -133,7 +131,7 @@ export class SessionTracker implements SessionAuthority {
     }
     bucket.add(session);
     session.expiresMs = expiresMs;
-    this.#wakeBy(expiresMs);
+    this.#alarm.ringBy(expiresMs);
   }
 
   #leaveBucket(session: Tracked): void {
@@ -143,19 +141,12 @@ export class SessionTracker implements SessionAuthority {
     if (bucket.size === 0) this.#buckets.delete(session.expiresMs);
   }
 
-  /** One timer, for the first bucket; those that have emptied since only cost a wake-up. */
-  #wakeBy(bucketMs: number): void {
-    if (bucketMs >= this.#wakeMs || this.#stopped) return;
-    this.#timer?.cancel();
-    this.#wakeMs = bucketMs;
-    this.#timer = this.#clock.after(Math.max(0, bucketMs - this.#clock.nowMs()), () => {
-      this.#wakeMs = Infinity;
-      // Held up ourselves (a busy machine, a pause): what has come in meanwhile is heard before anyone is given up.
-      const late = this.#clock.nowMs() - bucketMs > this.#tickMs && !this.#waited;
-      this.#waited = late;
-      if (!late) this.#sweep();
-      this.#wakeBy(this.#firstBucket());
-    });
+  #wake(bucketMs: number): void {
+    // Held up ourselves (a busy machine, a pause): what has come in meanwhile is heard before anyone is given up.
+    const late = this.#clock.nowMs() - bucketMs > this.#tickMs && !this.#waited;
+    this.#waited = late;
+    if (!late) this.#sweep();
+    this.#alarm.ringBy(this.#firstBucket());
   }
 
   #firstBucket(): number {

@@ -6,6 +6,7 @@
 import { endpointText } from '../../../base/host-port.js';
 import { LabError, hasCode } from '../../../base/errors.js';
 import type { LabErrorCode } from '../../../base/errors.js';
+import { Alarm } from '../../../host/alarm.js';
 import type { Endpoint, Host, Stream, Timer } from '../../../host/host.js';
 import { encodeOpening, encodePing, ResponseReader } from './client-connection.js';
 import type { ClientOutcome } from './client-connection.js';
@@ -60,8 +61,8 @@ export class Connection {
   #failures = 0;
   #timeouts = 0;
   #retryTimer: Timer | undefined;
-  #timer: Timer | undefined;
-  #timerDueMs = Infinity;
+  /** For call time-outs, pings and the end of idleness. */
+  readonly #alarm: Alarm;
   #lastActivityMs = 0;
   #lastReceivedMs = 0;
 
@@ -69,6 +70,7 @@ export class Connection {
     this.key = key;
     this.#owner = owner;
     this.#reader = new ResponseReader(owner.maxResponseLength);
+    this.#alarm = new Alarm(owner.host.clock, () => this.#tick());
     this.#connect();
   }
 
@@ -80,7 +82,7 @@ export class Connection {
     this.#calls.set(call.callId, call);
     if (this.#state === 'open') {
       this.#send(call, this.#host.clock.nowMs());
-      this.#armFor(Math.min(this.#lastActivityMs + this.#owner.pingIntervalMs, deadlineOf(call)));
+      this.#alarm.ringBy(Math.min(this.#lastActivityMs + this.#owner.pingIntervalMs, deadlineOf(call)));
     }
   }
 
@@ -119,7 +121,7 @@ export class Connection {
     this.#lastReceivedMs = now;
     this.#stream!.write(encodeOpening({ ...this.key, clientId: this.#owner.clientId }));
     for (const call of this.#calls.values()) this.#send(call, now);
-    this.#armFor(this.#nextDueMs());
+    this.#alarm.ringBy(this.#nextDueMs());
   }
 
   #connectFailed(error: Error | undefined): void {
@@ -174,7 +176,7 @@ export class Connection {
       this.#calls.delete(outcome.callId);
       this.#settle(call, outcome);
     }
-    if (this.#calls.size === 0) this.#armFor(this.#lastActivityMs + this.#owner.maxIdleMs);
+    if (this.#calls.size === 0) this.#alarm.ringBy(this.#lastActivityMs + this.#owner.maxIdleMs);
   }
 
   #settle(call: OutstandingCall, outcome: Exclude<ClientOutcome, { kind: 'fatal' }>): void {
@@ -202,7 +204,7 @@ export class Connection {
     this.#state = 'closed';
     this.#owner.forget(this);
     this.#retryTimer?.cancel();
-    this.#timer?.cancel();
+    this.#alarm.stop();
     const stream = this.#stream;
     this.#stream = undefined;
     stream?.destroy();
@@ -215,17 +217,6 @@ export class Connection {
     }
   }
 
-  /**
-   * One timer a connection, for call time-outs, pings and the end of idleness. What is armed already and comes first
-   * looks again.
-   */
-  #armFor(dueMs: number): void {
-    if (this.#state !== 'open' || dueMs >= this.#timerDueMs) return;
-    this.#timer?.cancel();
-    this.#timerDueMs = dueMs;
-    this.#timer = this.#host.clock.after(Math.max(0, dueMs - this.#host.clock.nowMs()), () => this.#tick());
-  }
-
   #nextDueMs(): number {
     if (this.#calls.size === 0) return this.#lastActivityMs + this.#owner.maxIdleMs;
     let due = this.#lastActivityMs + this.#owner.pingIntervalMs;
@@ -234,8 +225,6 @@ export class Connection {
   }
 
   #tick(): void {
-    this.#timer = undefined;
-    this.#timerDueMs = Infinity;
     const now = this.#host.clock.nowMs();
     if (this.#calls.size === 0) {
       if (now - this.#lastActivityMs >= this.#owner.maxIdleMs) {
@@ -250,7 +239,7 @@ export class Connection {
         this.#stream!.write(encodePing(this.#owner.clientId));
       }
     }
-    this.#armFor(this.#nextDueMs());
+    this.#alarm.ringBy(this.#nextDueMs());
   }
 
   /**
