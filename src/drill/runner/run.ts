@@ -170,7 +170,10 @@ class DrillRun {
       names: this.#names,
       story: this.#story,
       lookEveryMs: this.#lookEveryMs,
-      fatal: new Set(this.#drill.expectations.flatMap(({ claim, after }) => (claim.claims === 'ends' && after) || [])),
+      expectedToEnd: ({ name }) =>
+        this.#drill.expectations.flatMap(({ claim, after }) =>
+          claim.claims === 'ends' && name !== undefined && after === name ? claim.role : [],
+        ),
       onBegun: (index, step) => {
         this.#expectations?.open(index, step.name);
         onStep(index, 'begun', stepText(step));

@@ -18,8 +18,8 @@ export interface StepsOptions {
   readonly names: Names;
   readonly story: Story;
   readonly lookEveryMs: number;
-  /** Names of the steps after which the drill expects a role to end by itself. */
-  readonly fatal: ReadonlySet<string>;
+  /** The targets that the drill expects to end by themselves after this step. */
+  readonly expectedToEnd: (step: Step) => readonly string[];
   readonly onBegun: (index: number, step: Step) => void;
   readonly onDone: (result: StepResult) => void;
   /** What was done to whom, in words. */
@@ -145,9 +145,11 @@ export class Steps {
   async #actOrFail(step: Step): Promise<void> {
     const { fails, action } = step;
     if (fails === undefined)
-      return this.#act(step).catch((error: unknown) => {
+      return this.#act(step).catch(async (error: unknown) => {
+        if (!hasCode(error, 'ROLE_DIED')) throw error;
         // Whether a role that ends at once is seen to answer first is luck. Its end is the expectation's to judge.
-        if (!hasCode(error, 'ROLE_DIED') || !this.#options.fatal.has(step.name ?? '')) throw error;
+        const expected = await this.#options.names.roles(this.#options.expectedToEnd(step));
+        if (!expected.some(({ id }) => id === error.data['role'])) throw error;
       });
     const refused = await this.#act(step).then(
       () => undefined,

@@ -61,6 +61,7 @@ test('a role that ends while it is started breaks the drill, unless the drill ex
   const steps = 'steps:\n  - {stop: nn2}\n  - {wipe: nn2}\n  - {name: back, start: nn2}\n';
   const expecting = (what: string) => run(`${steps}expect:\n  - {${what}, after: back, within: 2s}\n`);
   expect(await expecting('state: {nn1: active}')).toMatchObject({ verdict: 'broken' });
+  expect(await expecting('ends: nn1')).toMatchObject({ verdict: 'broken' });
   expect(await expecting('ends: nn2, code: 1')).toMatchObject({ steps: [{}, {}, { doneMs: expect.any(Number) }] });
   expect(await expecting('ends: nn2, code: 7')).toMatchObject({ expectations: [{ held: false }] });
 });
