@@ -4,7 +4,8 @@ title: Two of three JournalNodes are slow
 lesson: |
   Now no majority is quick: each write waits for the second slowest answer. The service goes on, slowly, as long as
   answers come within dfs.qjournal.write-txns.timeout.ms (20 s by default). The client sees it; nobody fails over,
-  since nothing has failed. Should the log be rolled meanwhile, writes wait half a dozen times as long.
+  since nothing has failed. An edit is written and synced, so it waits twice for the disk. A roll of the log ends one
+  segment and begins the next, and writes wait for all of that: some three times as long.
 steps:
   - name: blow
     at: 2s

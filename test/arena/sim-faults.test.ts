@@ -102,7 +102,8 @@ describe('disks and clocks', () => {
     const one = await written({ type: 'slowDisk', on: ['jn1'], delayMs: 500 });
     expect(one.ms).toBeLessThan(100);
     const two = await written({ type: 'slowDisk', on: ['jn1', 'jn2'], delayMs: 500 });
-    expect(two.ms).toBeGreaterThan(500);
+    // Once for the write and once for its sync, as live.
+    expect(two.ms).toBeGreaterThan(1000);
   });
 
   test('full, read-only, failing syncs: a JournalNode ends, and the others carry on', async () => {

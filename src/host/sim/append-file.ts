@@ -79,8 +79,10 @@ export class SimAppendFile implements AppendFile {
       return;
     }
     const upTo = this.#node.size;
+    // A slow disk holds up the write as well as its sync.
+    const writeMs = upTo > this.#node.syncedSize ? this.#means.slowMs() : 0;
     this.#means
-      .operation(this.#means.syncMs(), () => {
+      .operation(writeMs + this.#means.syncMs(), () => {
         this.#means.checkSync(this.#path);
         this.#node.syncedSize = Math.max(this.#node.syncedSize, Math.min(upTo, this.#node.size));
         this.#node.named = true;
