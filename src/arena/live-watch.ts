@@ -25,7 +25,7 @@ const SETTLE_MS = 25;
  * this process stands still, it reads nothing.
  */
 const LAST_WORD_LOOKS = 5;
-/** A process that a fencing method has killed may be missed so much later than the method has ended. */
+/** A process that a fence script has killed may be missed so much later than the script has ended. */
 const FENCED_MS = 1000;
 
 interface Process {
@@ -141,7 +141,7 @@ export class LiveWatch {
     const known = this.#processes.get(id);
     if (known?.pid === pid) return;
     if (known !== undefined && known.told !== true) {
-      // sshfence and the user's scripts kill without a word.
+      // A user's fence script kills without a word.
       known.wasFenced ??= this.#clock.wallMs() <= (this.#fencedMs.get(id) ?? -Infinity) + FENCED_MS;
       if (known.missed++ < LAST_WORD_LOOKS) return;
       this.#ended(

@@ -132,7 +132,7 @@ export function sshd(machine: Machine): Service {
             asked += chunk.toString();
             if (!asked.endsWith('\n')) return;
             host.clock.after(LOGIN_MS, () => {
-              stream.write(Buffer.from(carriedOut(asked.trim(), machine)));
+              stream.write(Buffer.from(carriedOut(asked.trim(), machine, host)));
               stream.end();
             });
           },
@@ -142,11 +142,13 @@ export function sshd(machine: Machine): Service {
   };
 }
 
-function carriedOut(command: string, machine: Machine): string {
+function carriedOut(command: string, machine: Machine, host: Host): string {
   const kill = /\bfuser -v -k -n tcp (\d+)$/.exec(command);
   if (kill !== null) {
     const killed = machine.killListener(Number(kill[1]));
-    return killed === undefined ? 'exit 1\n' : `${kill[1]}/tcp: ${killed.id}\nexit 0\n`;
+    if (killed === undefined) return 'exit 1\n';
+    host.emit({ type: 'RoleKilled', target: killed.id });
+    return `${kill[1]}/tcp: ${killed.id}\nexit 0\n`;
   }
   const look = /^nc -z \S+ (\d+)$/.exec(command);
   if (look !== null) return machine.stack.ports.has(Number(look[1])) ? 'exit 0\n' : 'exit 1\n';

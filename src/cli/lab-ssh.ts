@@ -16,6 +16,7 @@ import { hostsCommandsDir } from '../cluster/environment.js';
 import { readFaults } from '../cluster/faults.js';
 import { whereAmI, type Here } from '../cluster/here.js';
 import type { Lab } from '../cluster/lab.js';
+import { writeLabEvent } from '../cluster/lab-events.js';
 import { readPidFile } from '../cluster/pid-file.js';
 import { hostsTable, type PlannedHost } from '../cluster/plan.js';
 import { hostRoot, pidFile } from '../cluster/state-dir.js';
@@ -122,6 +123,7 @@ function killListener(lab: Lab, host: PlannedHost, port: number): number {
     const found = readPidFile(pidFile(lab.dir, id));
     if (!ports.includes(port) || found.kind !== 'alive') continue;
     process.kill(found.pid, 'SIGKILL');
+    writeLabEvent(lab, { type: 'RoleKilled', target: id, pid: found.pid });
     print(`${port}/tcp: ${found.pid} (${id})`);
     killed = 0;
   }

@@ -121,21 +121,32 @@ describe('in virtual time', () => {
   });
 });
 
-test('live: a NameNode that sshfence kills has not crashed', async () => {
+test('live: sshfence says whom it has killed', async () => {
+  const { code, out } = await run(join(root, 'lab/bin/halab'), [
+    'drill',
+    'run',
+    'freeze-active-sshfence',
+    '--no-record',
+  ]);
+  expect(code, out).toBe(0);
+});
+
+test('live: a NameNode that a fence script kills has not crashed', async () => {
+  const script = file('fence.sh', `ssh "$target_host" jps | awk '/ NameNode/ { print $1 }' | xargs kill -9\n`);
   const path = file(
     'fenced.yaml',
     `drill: fenced
-title: Killed by sshfence
+title: Killed by a script
 lesson: It is meant.
-config: {hadoop: {dfs.ha.fencing.methods: sshfence}}
+config: {hadoop: {dfs.ha.fencing.methods: shell(sh ${script})}}
 steps:
   - {pause: active}
   - {after: {event: BecameActive, plus: 1500ms}, wait: 1ms}
 expect:
   - {event: ActiveFenced, where: {target: $active}, within: 60s}
+  - {state: {$active: down}, atEnd: true}
 `,
   );
   const { code, out } = await run(join(root, 'lab/bin/halab'), ['drill', 'run', path, '--no-record']);
   expect(code, out).toBe(0);
-  expect(out).toContain('SshFenceByTcpPort');
 });
