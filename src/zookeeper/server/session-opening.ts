@@ -132,9 +132,11 @@ export class SessionOpening<Client> implements Machine<OpeningInput<Client>, Ope
     }
     if (!sessionPassword(sessionId).equals(input.passwd))
       return [{ type: 'reject', client, sessionId, reason: 'wrong password' }];
-    const other = this.#openings.get(sessionId);
-    // The same client, which has lost patience: only its last connection gets the answer.
-    const drops: OpeningEffect<Client>[] = other === undefined ? [] : [{ type: 'drop', client: other.client }];
+    // Its older connection ends now, not with the answer. The question makes us the session's server again, so a
+    // request that is late on that connection would take effect after what the client has done elsewhere since.
+    const older = this.#openings.get(sessionId)?.client ?? this.#speakers.get(sessionId);
+    const drops: OpeningEffect<Client>[] = older === undefined ? [] : [{ type: 'drop', client: older }];
+    this.#speakers.delete(sessionId);
     this.#openings.set(sessionId, { client, timeoutMs, isNew: false });
     this.#due.set(sessionId, (this.#due.get(sessionId) ?? 0) + 1);
     return [...drops, { type: 'validate', sessionId, timeoutMs }];
@@ -157,9 +159,7 @@ export class SessionOpening<Client> implements Machine<OpeningInput<Client>, Ope
     this.#openings.delete(sessionId);
     const { client, timeoutMs, isNew } = opening;
     if (!valid) return [{ type: 'reject', client, sessionId, reason: 'not valid' }];
-    const older = this.#speakers.get(sessionId);
     this.#speakers.set(sessionId, client);
-    const accept: OpeningEffect<Client> = { type: 'accept', client, sessionId, timeoutMs, isNew };
-    return older === undefined || older === client ? [accept] : [{ type: 'drop', client: older }, accept];
+    return [{ type: 'accept', client, sessionId, timeoutMs, isNew }];
   }
 }

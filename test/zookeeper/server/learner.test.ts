@@ -30,6 +30,22 @@ describe('a learner', () => {
     expect((await good.call(...exists('/'))).err).toBe(ErrorCode.OK);
   });
 
+  // The leader takes us for the session's server again once we have asked: it would carry out what comes late.
+  test('ends the older connection of a session before it asks', async () => {
+    const host = await testServer();
+    const { server, consensus } = host;
+    (consensus as { revalidate: Consensus['revalidate'] }).revalidate = () => {};
+    server.setServing('looking');
+    server.setServing('follower');
+    const [older, newer] = [new TestClient(host), new TestClient(host)];
+    const session = { sessionId: 5n, passwd: sessionPassword(5n) };
+    await older.connect(session);
+    server.revalidated(5n, true);
+    expect(await older.replies()).toHaveLength(1);
+    expect(await newer.connect(session)).toBeUndefined();
+    expect(older.wire.closedByServer).toBe(true);
+  });
+
   test('a wrong password does not even get as far as the leader', async () => {
     const host = await testServer();
     const { server } = host;
