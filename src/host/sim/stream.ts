@@ -61,7 +61,9 @@ export class SimStream implements Stream {
   #queueBytes = 0;
   /** Sent, and not yet read by the peer. */
   #outstanding = 0;
-  #held: Segment[] = [];
+  /** Sent, in order: one line for all, so that nothing overtakes. The first `#due` have had their time. */
+  readonly #onTheWay: Segment[] = [];
+  #due = 0;
   #waitsForHealing = false;
   #lastArrivalMs = 0;
   #finSent = false;
@@ -279,43 +281,42 @@ export class SimStream implements Stream {
 
   #send(segment: Segment): void {
     if (this.#silences > 0) return;
-    if (this.#held.length > 0) {
-      this.#held.push(segment);
-      return;
-    }
     if (!this.#machine.isUp || this.#machine.boot !== this.#boot) return;
     const arrival =
       Math.max(this.#lastArrivalMs, this.#kernel.nowMs + this.#out.latencyMs()) +
       (segment.kind === 'data' ? this.#out.transmissionMs(segment.bytes.length) : 0);
     this.#lastArrivalMs = arrival;
-    this.#kernel.schedule(arrival - this.#kernel.nowMs, () => this.#arrive(segment));
+    this.#onTheWay.push(segment);
+    this.#kernel.schedule(arrival - this.#kernel.nowMs, this.#arrives);
   }
 
-  #arrive(segment: Segment): void {
+  readonly #arrives = (): void => {
+    this.#due++;
+    this.#handOver();
+  };
+
+  #handOver(): void {
     const target = this.#peer!.#machine;
-    if (this.#silences > 0) return;
-    if (this.#held.length > 0 || this.#out.isCut || !target.isUp) {
-      this.#held.push(segment);
-      this.#waitForHealing(target);
-      return;
+    while (this.#due > 0 && !this.#waitsForHealing) {
+      const isLost = this.#silences > 0;
+      if (!isLost && (this.#out.isCut || !target.isUp)) {
+        this.#waitForHealing(target);
+        return;
+      }
+      this.#due--;
+      const segment = this.#onTheWay.shift()!;
+      if (!isLost) this.#peer!.#take(segment);
     }
-    this.#peer!.#take(segment);
   }
 
   #waitForHealing(target: StreamMachine): void {
-    if (this.#waitsForHealing) return;
     this.#waitsForHealing = true;
     const again = (): void => {
-      this.#kernel.schedule(this.#out.retransmissionMs(), () => {
-        this.#waitsForHealing = false;
+      this.#kernel.schedule(this.#out.retransmissionMs() + this.#out.latencyMs(), () => {
+        // A machine that has lost its power sends nothing again.
         if (!this.#machine.isUp || this.#machine.boot !== this.#boot) return;
-        if (this.#out.isCut || !target.isUp) {
-          this.#waitForHealing(target);
-          return;
-        }
-        const held = this.#held;
-        this.#held = [];
-        for (const segment of held) this.#send(segment);
+        this.#waitsForHealing = false;
+        this.#handOver();
       });
     };
     if (this.#out.isCut) this.#out.whenHealed(again);

@@ -71,6 +71,21 @@ const ALL = [
 ] as const;
 
 describe('cut', () => {
+  test.each([100, 5000])('with a delay of %i ms: what is on its way is not overtaken', async (delayMs) => {
+    const four = await Four.make();
+    const { stream, notes } = four.connect('a1', 'b1');
+    await four.run(50);
+    const link = { from: ['m1'], to: ['m2'], oneWay: true };
+    four.world.inflict({ type: 'delay', ...link, delayMs });
+    four.world.inflict({ type: 'cut', ...link }, { forMs: 1.5 * delayMs });
+    for (const letter of 'abcdefgh') {
+      stream.write(Buffer.from(letter));
+      await four.run(0.3 * delayMs);
+    }
+    await four.run(20_000);
+    expect(notes.join('')).toBe('openabcdefgh');
+  });
+
   test('between hosts, between roles, of everybody', async () => {
     const cut = (from: string, to: string, oneWay = false): Fault => ({ type: 'cut', from: [from], to: [to], oneWay });
     expect(await Four.silent(cut('m1', 'm2'), ALL)).toEqual(['a1-b1', 'a1-b2', 'a2-b1', 'a2-b2']);
