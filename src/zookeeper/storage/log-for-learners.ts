@@ -56,19 +56,21 @@ export class LogForLearners {
    * the log is damaged.
    */
   async *read(after: bigint, through: bigint, base: () => bigint): AsyncGenerator<Txn, void, void> {
-    let isFirst = true;
+    let last = after;
     const purged = (): LabError => new LabError('NOT_FOUND', `the log no longer has transaction ${zxidText(after)}`);
     try {
       for await (const txn of this.#log.read(after, through)) {
         // Where what a purge has left begins an epoch, no number would tell the learner of the hole.
-        if (isFirst && txn.zxid !== after + 1n && after !== base() && (await this.#log.floor(after)) !== after)
+        if (last === after && txn.zxid !== after + 1n && after !== base() && (await this.#log.floor(after)) !== after)
           throw purged();
-        isFirst = false;
+        last = txn.zxid;
         yield txn;
       }
     } catch (error) {
       throw hasCode(error, 'CORRUPT') && (await this.floor(after, base())) !== after ? purged() : error;
     }
+    // Nor where it has taken all that was asked for, and memory goes on with the next epoch.
+    if (last < through) throw purged();
   }
 
   /**

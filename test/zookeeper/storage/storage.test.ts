@@ -392,10 +392,12 @@ describe('what a purge leaves begins an epoch, so that no number tells of the ho
       const storage = await written(host);
       await purges[purge]!(host, storage);
       const sent: bigint[] = [];
-      const send = async (): Promise<void> => {
-        for await (const { zxid } of storage.read(lagging, makeZxid(3, 30))) sent.push(zxid);
+      const send = async (through: bigint): Promise<void> => {
+        for await (const { zxid } of storage.read(lagging, through)) sent.push(zxid);
       };
-      await expect(send()).rejects.toMatchObject({ code: 'NOT_FOUND' });
+      await expect(send(makeZxid(3, 30))).rejects.toMatchObject({ code: 'NOT_FOUND' });
+      // All that the disk was to give is gone: what follows from memory would begin an epoch, and be taken.
+      await expect(send(makeZxid(2, 10))).rejects.toMatchObject({ code: 'NOT_FOUND' });
       expect(sent).toEqual([]);
     }),
   );
