@@ -23,8 +23,9 @@
  * Where members come and go, a notification may tell of a later ensemble than ours: while LOOKING, it is ours from then
  * on, and a new round begins. Votes are counted in the ensemble in force and in the one that is to come.
  *
- * One thing is quicker than Apache's: when every voter has voted for the same server in this round, nobody is left who
- * could bring a better vote, and the final wait is left out.
+ * Two things are quicker than Apache's. When every voter has voted for the same server in this round, nobody is left
+ * who could bring a better vote, and the final wait is left out. And the vote of a server that says it has another
+ * leader by now counts no more: Apache's would go on to lead or follow in vain.
  */
 import type { Machine, TimerEffect, TimerInput } from '../../base/machine.js';
 import { PeerState, NOTIFICATION_VERSION } from '../../wire/zookeeper/election/notification.js';
@@ -278,7 +279,20 @@ export class FastLeaderElection implements Machine<ElectionInput, ElectionEffect
     if (this.#joinable(this.#outOfElection, vote)) {
       if (n.round > this.#round) this.#round = n.round;
       this.#settle(vote, effects);
-    }
+    } else if (vote.leader !== this.#proposed.leader) this.#takeBack(from, n.round, effects);
+  }
+
+  /** It has another leader by now: a quorum that needs its vote is none. */
+  #takeBack(from: number, round: bigint, effects: ElectionEffect[]): void {
+    if (round !== this.#round) this.#votes.delete(from);
+    if (!this.#members.isQuorum(supporters(this.#votes, this.#voteOf(this.#proposed)))) this.#reopen(effects);
+  }
+
+  /** The final wait, if there is one, is called off. */
+  #reopen(effects: ElectionEffect[]): void {
+    if (!this.#finalizing) return;
+    this.#finalizing = false;
+    effects.push({ type: 'clearTimer', timer: 'settle' }, this.#resendLater());
   }
 
   /** A quorum says so, and the leader itself says that it leads (or it is us, in this very round). */
@@ -301,10 +315,7 @@ export class FastLeaderElection implements Machine<ElectionInput, ElectionEffect
     this.#proposed = proposal;
     this.#current = this.#voteOf(proposal);
     if (this.#members.isVoter(this.#sid)) this.#votes.set(this.#sid, this.#current);
-    if (this.#finalizing) {
-      this.#finalizing = false;
-      effects.push({ type: 'clearTimer', timer: 'settle' }, this.#resendLater());
-    }
+    this.#reopen(effects);
     this.#tellAll(effects);
     this.#checkQuorum(effects);
   }

@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { QuorumServer } from '../../../src/config/quorum-peer-config.js';
+import { NOTIFICATION_VERSION, PeerState } from '../../../src/wire/zookeeper/election/notification.js';
 import { FastLeaderElection } from '../../../src/zookeeper/election/fast-leader-election.js';
 import type { ElectionEffect, ElectionInput } from '../../../src/zookeeper/election/fast-leader-election.js';
 import { Membership } from '../../../src/zookeeper/membership.js';
@@ -102,4 +103,19 @@ test('votes are told again at the intervals that are set', () => {
     election.step(input).flatMap((effect) => (effect.type === 'setTimer' ? [effect.delayMs] : [])),
   );
   expect(delays).toEqual([50, 100, 120, 120]);
+});
+
+// A vote is sent again on a new connection, however old it is. Who led on it would be alone until initLimit is over.
+test.each([1n, 2n])('the vote of a server that follows another by now, since round %i, counts no more', (round) => {
+  const members = Membership.parse([1, 2, 3].map((sid) => `server.${sid}=m${sid}:2888:3888`).join('\n'), 'test');
+  const election = new FastLeaderElection(1, members);
+  const vote = { zxid: 5n, peerEpoch: 1n, version: NOTIFICATION_VERSION, config: '' };
+  const fromTwo = (state: PeerState, leader: number, round: bigint) =>
+    election.step({ type: 'notification', from: 2, notification: { ...vote, state, leader, round } });
+  election.step({ type: 'look', lastZxid: 5n, currentEpoch: 1n });
+  expect(fromTwo(PeerState.LOOKING, 1, 2n).at(-1)).toMatchObject({ type: 'setTimer', timer: 'settle' });
+  expect(fromTwo(PeerState.FOLLOWING, 3, round)).toMatchObject([
+    { type: 'clearTimer', timer: 'settle' },
+    { type: 'setTimer', timer: 'resend' },
+  ]);
 });
