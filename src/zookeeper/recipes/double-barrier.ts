@@ -25,7 +25,7 @@ export interface DoubleBarrierOptions {
 type Wish = 'enter' | 'leave';
 type News = 'entered' | 'left';
 
-class Participant extends Recipe<Wish, News> {
+export class Participant extends Recipe<Wish, News> {
   readonly #options: DoubleBarrierOptions;
   #phase: 'outside' | 'entering' | 'inside' | 'leaving' = 'outside';
   #missing = false;
@@ -86,7 +86,9 @@ class Participant extends Recipe<Wish, News> {
         this.#ours = 'no';
         break;
       case 'children':
-        this.#count(children.filter((child) => child !== READY));
+        // The watch on `ready` may have fired while we counted, and the others may be gone again.
+        if (this.#phase === 'entering' && children.includes(READY)) this.#enter();
+        else this.#count(children.filter((child) => child !== READY));
         break;
       default:
         this.#looked(ask.path.endsWith(`/${this.#options.name}`), stat?.ephemeralOwner);
