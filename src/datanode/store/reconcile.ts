@@ -73,7 +73,7 @@ export function reconcile(
   };
   return store.alone(block, async () => {
     let known = store.find(poolId, blockId);
-    if (known !== undefined && known.state !== ReplicaState.FINALIZED) return undefined;
+    if (known !== undefined && (known.state !== ReplicaState.FINALIZED || known.astray !== undefined)) return undefined;
     const home = known?.folder(ReplicaState.FINALIZED);
     let bad: Replica | undefined;
     if (known !== undefined) {

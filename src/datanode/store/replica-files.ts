@@ -20,22 +20,40 @@ export class ReplicaFiles {
     replica.moving = new Promise((resolve) => {
       arrived = resolve;
     });
+    const { disk } = this.#host;
+    const { dataPath, metaPath } = replica;
+    const folder = replica.folder(state);
+    const newData = `${folder}/${dataName(replica.blockId)}`;
+    const newMeta = `${folder}/${metaName(replica.blockId, stamp)}`;
     try {
-      const { disk } = this.#host;
-      const folder = replica.folder(state);
-      const { dataPath, metaPath } = replica;
-      const newMeta = `${folder}/${metaName(replica.blockId, stamp)}`;
-      const moves = folder !== replica.folder(replica.kind);
+      const moves = newData !== dataPath;
       if (moves && state === ReplicaState.FINALIZED) await this.#make(folder);
       if (newMeta !== metaPath) await disk.rename(metaPath, newMeta, { lazy: !durable || moves });
-      if (moves) await disk.rename(dataPath, `${folder}/${dataName(replica.blockId)}`, { lazy: !durable });
+      if (moves) await disk.rename(dataPath, newData, { lazy: !durable });
+      replica.astray = undefined;
       replica.generationStamp = stamp;
       replica.state = state;
       replica.original = undefined;
+    } catch (error) {
+      // Who looked for a file where it no longer is would make an empty one, and later put that in its place.
+      replica.astray = {
+        dataPath: await this.#which(dataPath, newData),
+        metaPath: await this.#which(metaPath, newMeta),
+      };
+      throw error;
     } finally {
       replica.moving = undefined;
       arrived();
     }
+  }
+
+  /** Of a file's two names the one that it has: a rename may be done, and fail in its sync. */
+  async #which(before: string, after: string): Promise<string> {
+    const isGone = await this.#host.disk.stat(before).then(
+      (found) => found === undefined,
+      () => false,
+    );
+    return isGone ? after : before;
   }
 
   async #make(folder: string): Promise<void> {

@@ -36,6 +36,8 @@ export class Replica {
   writer: ReplicaUser | undefined;
   /** Its files are being renamed: who wants to open them waits for this. */
   moving: Promise<void> | undefined;
+  /** Where its files are after a move that failed, until one succeeds. */
+  astray: { readonly dataPath: string; readonly metaPath: string } | undefined;
   /** Bytes that its volume counts as used by it. */
   #counted = 0;
   #reserved = 0;
@@ -89,11 +91,11 @@ export class Replica {
   }
 
   get dataPath(): string {
-    return `${this.folder(this.kind)}/${dataName(this.blockId)}`;
+    return this.astray?.dataPath ?? `${this.folder(this.kind)}/${dataName(this.blockId)}`;
   }
 
   get metaPath(): string {
-    return `${this.folder(this.kind)}/${metaName(this.blockId, this.generationStamp)}`;
+    return this.astray?.metaPath ?? `${this.folder(this.kind)}/${metaName(this.blockId, this.generationStamp)}`;
   }
 
   folder(kind: ReplicaState): string {
