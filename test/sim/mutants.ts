@@ -146,7 +146,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (acceptedEpoch >= this.#number && sid === this.#sid)',
     scenario: 'zk',
     caughtBy: ['EpochIsNew', 'EpochOnlyGrows', 'Leadership1'],
-    from: 37,
+    from: 67,
   },
   {
     name: 'a leader goes on although a follower is ahead of it',

@@ -392,14 +392,7 @@ export class FastLeaderElection implements Machine<ElectionInput, ElectionEffect
     return { ...proposal, round: this.#round, state: PeerState.LOOKING, version: NOTIFICATION_VERSION };
   }
 
-  #heard(n: Notification): Vote {
-    return {
-      leader: n.leader,
-      zxid: n.zxid,
-      round: n.round,
-      peerEpoch: n.peerEpoch,
-      state: n.state,
-      version: n.version,
-    };
+  #heard({ leader, zxid, round, peerEpoch, state, version }: Notification): Vote {
+    return { leader, zxid, round, peerEpoch, state, version };
   }
 }
