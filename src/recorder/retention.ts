@@ -1,4 +1,7 @@
-/** How much a directory of runs holds: the oldest go first, and never one that is being written. */
+/**
+ * How much a directory of runs holds: the oldest go first, and never one that is being written. Runs that did not pass
+ * go last, as long as they are no more than half: a live one cannot be had again.
+ */
 import { readdirSync, statSync } from 'node:fs';
 import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -50,7 +53,7 @@ export async function prune(runsDir: string, retention: Retention): Promise<void
   const names = await readdir(runsDir).catch(() => []);
   for (const name of names)
     if (name.startsWith(REMOVED)) await rm(join(runsDir, name), { recursive: true, force: true }).catch(() => {});
-  const kept: { id: string; atMs: number; bytes: number; busy: boolean }[] = [];
+  const kept: { id: string; atMs: number; bytes: number; busy: boolean; failed: boolean }[] = [];
   for (const id of names) {
     if (!RUN_ID.test(id)) continue;
     const dir = join(runsDir, id);
@@ -66,12 +69,15 @@ export async function prune(runsDir: string, retention: Retention): Promise<void
       if (Date.now() - madeMs > BEGINNING_MS) await removeDirectory(runsDir, id).catch(() => {});
       continue;
     }
-    kept.push({ id, atMs: madeMs, bytes: bytesOf(dir), busy: file !== undefined && isBeingWritten(file) });
+    const failed = (file?.result?.verdict ?? 'passed') !== 'passed';
+    kept.push({ id, atMs: madeMs, bytes: bytesOf(dir), busy: file !== undefined && isBeingWritten(file), failed });
   }
   kept.sort((a, b) => a.atMs - b.atMs || (a.id < b.id ? -1 : 1));
   let count = kept.length;
   let bytes = kept.reduce((sum, run) => sum + run.bytes, 0);
-  for (const run of kept.slice(0, -1)) {
+  const older = kept.slice(0, -1);
+  const spared = older.filter(({ failed }) => failed).slice(-Math.ceil(retention.runs / 2));
+  for (const run of [...older.filter((run) => !spared.includes(run)), ...spared]) {
     if (count <= retention.runs && bytes <= retention.bytes) return;
     if (run.busy) continue;
     await removeDirectory(runsDir, run.id).catch(() => {});

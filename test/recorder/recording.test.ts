@@ -208,6 +208,20 @@ describe('retention', () => {
     await big.close();
   });
 
+  test('a run that failed outlasts those that passed after it, unless there are too many of its kind', async () => {
+    const dir = fresh();
+    const ids: string[] = [];
+    for (const [index, verdict] of (['failed', 'broken', 'failed', 'passed', 'passed'] as const).entries()) {
+      const recording = await openRecording(dir, { ...sampleMeta, drill: `d${index}` });
+      await recording.finish({ ...summary(recording.id), verdict });
+      await recording.close();
+      ids.push(recording.id);
+    }
+    const last = await openRecording(dir, sampleMeta, { retention: { runs: 4, bytes: 1e9 } });
+    expect(listRuns(dir).map(({ id }) => id)).toEqual([last.id, ids[4], ids[2], ids[1]]);
+    await last.close();
+  });
+
   test('what a writer left behind that died at its beginning goes after an hour', async () => {
     const dir = fresh();
     for (const id of ['20200101-000000-old', '20200101-000000-new']) mkdirSync(join(dir, id), { recursive: true });
