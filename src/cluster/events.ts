@@ -72,8 +72,9 @@ export async function* tailEvents(labDir: string, options: TailOptions = {}): As
   const files = new Files(labDir);
   let waiting: StampedEvent[] = [];
   while (signal?.aborted !== true) {
-    waiting = [...waiting, ...files.read(sinceMs)].sort((a, b) => a.wallMs - b.wallMs);
+    // Before the reading, however long that takes: what was written by then is in whichever file is read first.
     const until = Date.now() - settleMs;
+    waiting = [...waiting, ...files.read(sinceMs)].sort((a, b) => a.wallMs - b.wallMs);
     let ready = waiting.findIndex((event) => event.wallMs > until);
     if (ready < 0) ready = waiting.length;
     for (const event of waiting.slice(0, ready)) yield event;

@@ -2,15 +2,19 @@
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readEvents, tailEvents } from '../../src/cluster/events.js';
+import { LineTail } from '../../src/cluster/line-tail.js';
 
 let dir: string;
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'halab-events-'));
   mkdirSync(join(dir, 'events'));
 });
-afterEach(() => rmSync(dir, { recursive: true, force: true }));
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(dir, { recursive: true, force: true });
+});
 
 const line = (role: string, wallMs: number): string => `${JSON.stringify({ wallMs, role, type: 'ElectionJoined' })}\n`;
 const write = (role: string, text: string): void => appendFileSync(join(dir, 'events', `${role}.ndjson`), text);
@@ -40,6 +44,21 @@ test('followed: lines that come later, files that come later, a line in two piec
   })();
   await done;
   expect(seen).toEqual(['a 1', 'b 2', 'a 3']);
+});
+
+test('a reader that is held up between two files tells no effect before its cause', async () => {
+  write('a', '');
+  write('b', '');
+  const now = vi.spyOn(Date, 'now').mockReturnValue(1000);
+  vi.spyOn(LineTail.prototype, 'read').mockImplementationOnce(() => {
+    write('a', line('a', 1001));
+    write('b', line('b', 1002));
+    now.mockReturnValue(2000);
+    return [];
+  });
+  const events = tailEvents(dir, { pollMs: 1 });
+  expect((await events.next()).value).toMatchObject({ role: 'a' });
+  await events.return();
 });
 
 test('what was a bigint is one again; text that looks like a number stays text', () => {

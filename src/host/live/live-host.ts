@@ -40,7 +40,7 @@ export interface LiveHostOptions {
 }
 
 export interface LiveHost extends Host {
-  /** Writes out log and events gathered this turn. `exit` and the end of the process do it by themselves. */
+  /** Writes out the log lines gathered this turn. `exit` and the end of the process do it by themselves. */
   flush(): void;
 }
 
@@ -62,11 +62,14 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
 
   const flush = (): void => {
     for (const sink of logSinks) sink.flush();
-    events?.flush();
   };
   flushes.add(flush);
 
-  const emit = (event: LabEvent): void => events?.write(eventLine(event, liveClock.wallMs(), id));
+  // At once: an answer leaves before the turn is over, and what its receiver then tells must not be read first.
+  const emit = (event: LabEvent): void => {
+    events?.write(eventLine(event, liveClock.wallMs(), id));
+    events?.flush();
+  };
 
   // Nothing here is a secret: names that differ and waits that spread need no more than this.
   const word = (): number => Math.floor(Math.random() * 2 ** 32);

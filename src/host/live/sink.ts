@@ -17,6 +17,7 @@ export interface Sink {
 export function fileSink(path: string): Sink {
   let fd: number | undefined;
   let gathered = '';
+  let isDue = false;
   const flush = (): void => {
     if (gathered === '') return;
     const text = gathered;
@@ -38,9 +39,14 @@ export function fileSink(path: string): Sink {
       fd = undefined;
     }
   };
+  const endOfTurn = (): void => {
+    isDue = false;
+    flush();
+  };
   return {
     write(line: string): void {
-      if (gathered === '') setImmediate(flush);
+      if (!isDue) setImmediate(endOfTurn);
+      isDue = true;
       gathered += `${line}\n`;
     },
     flush,

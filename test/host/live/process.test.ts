@@ -40,6 +40,8 @@ test('log lines and events are written out before the process exits', () => {
   host.log.debug('not shown');
   host.log.warn('take care');
   host.emit({ type: 'SessionOpened', session: 0x100000000000001n, timeoutMs: 4000, client: '127.0.0.1:1' });
+  // Before anything that follows from it can reach another process.
+  expect(readFileSync(eventsFile, 'utf8')).toContain('SessionOpened');
   host.exit(4, 'no disk');
   exit.mockRestore();
   expect(exits).toEqual([4]);
