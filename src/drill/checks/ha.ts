@@ -8,8 +8,9 @@
  * - `AcceptedBeyondFence`: no NameNode acknowledges a write that the next writer of the journal does not have.
  * - `ActiveWithoutBreadcrumb`: whoever is made active has its name in the breadcrumb.
  *
- * Neither the first nor the last holds of a ZKFC that froze between its breadcrumb and its call, here as in Hadoop: its
- * NameNode is fenced as a standby, and made active afterwards. Only the journal's epoch stands against that.
+ * Neither the first nor the last holds of a ZKFC that froze or lost its session between its breadcrumb and its call,
+ * here as in Hadoop: its NameNode is fenced as a standby, and made active afterwards. A late answer of ZooKeeper is
+ * enough for that. Only the journal's epoch stands against it.
  */
 import type { HaState } from '../../base/events.js';
 import type { Check, Report } from './check.js';
@@ -35,8 +36,12 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
   const fenced = new Set<string>();
   /** ZKFC -> the NameNode that it has named in the breadcrumb and not yet made active. */
   const named = new Map<string, { readonly nameNode: string; hasFrozen: boolean }>();
+  /** ZKFC -> the session of its last lock. */
+  const locks = new Map<string, bigint | 'expired'>();
   const isOverdue = (role: string): boolean =>
-    [...named.values()].some(({ nameNode, hasFrozen }) => hasFrozen && nameNode === role);
+    [...named].some(
+      ([zkfc, { nameNode, hasFrozen }]) => nameNode === role && (hasFrozen || locks.get(zkfc) === 'expired'),
+    );
   const writerEpoch = new Map<string, bigint>();
   const recovered = new Map<bigint, bigint>();
   let newest: { role: string; epoch: bigint } | undefined;
@@ -65,6 +70,12 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           break;
         case 'RolePaused':
           if (named.has(event.target)) named.get(event.target)!.hasFrozen = true;
+          break;
+        case 'LockCreated':
+          locks.set(role, event.session);
+          break;
+        case 'SessionExpired':
+          for (const [zkfc, session] of locks) if (session === event.session) locks.set(zkfc, 'expired');
           break;
         case 'FencingStarted':
           fencingSinceMs.set(role, nowMs);

@@ -237,6 +237,11 @@ describe('HA', () => {
     expect(judged([named(1), frozen, ...takeover, ...late])).toEqual([]);
     expect(judged([named(1), ...takeover, ...late])).toEqual(both);
     expect(judged([named(1), frozen, ...takeover, ...late, standby('nn1'), ...late])).toEqual(both);
+    // Or that hears of its breadcrumb when its session is over.
+    const locked: Seen = ['zkfc1', { type: 'LockCreated', session: 7n }];
+    const expired = (session: bigint): Seen => ['zk1', { type: 'SessionExpired', session }];
+    expect(judged([locked, expired(7n), ...takeover, named(1), ...late])).toEqual([]);
+    expect(judged([locked, expired(8n), ...takeover, named(1), ...late])).toEqual(['ActiveBeforeFenced']);
   });
   test('fencing failed: not a word to the breadcrumb before the lock was lost', () => {
     const failed: Seen = ['zkfc2', { type: 'FencingFailed', target: 'nn1', reason: 'no power switch' }];
