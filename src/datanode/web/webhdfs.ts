@@ -21,6 +21,7 @@ import type { NameserviceAddresses } from '../config.js';
 
 const PREFIX = '/webhdfs/v1';
 const FILE_MODE = 0o644;
+const JSON_TYPE = 'application/json; charset=utf-8';
 const CORS = { 'Access-Control-Allow-Origin': '*' };
 
 export interface WebClientParts {
@@ -68,7 +69,7 @@ export async function serveWebHdfs(parts: WebClientParts, request: HttpRequest):
     return await operation({ path, parameters, request, client: opened.client, nameNode, done });
   } catch (error) {
     done();
-    return exceptionAnswer(asClientsSee(error), 'application/json; charset=utf-8');
+    return exceptionAnswer(asClientsSee(error), JSON_TYPE);
   }
 }
 
@@ -178,5 +179,6 @@ async function checksum({ path, client, done }: Asked): Promise<HttpResponse> {
   done();
   // Hadoop tells all of the buffer that it wrote them into.
   const buffer = Buffer.concat([bytes], 32);
-  return jsonAnswer({ FileChecksum: { algorithm, bytes: buffer.toString('hex'), length: bytes.length } });
+  const FileChecksum = { algorithm, bytes: buffer.toString('hex'), length: bytes.length };
+  return { ...jsonAnswer({ FileChecksum }), headers: { 'Content-Type': JSON_TYPE } };
 }

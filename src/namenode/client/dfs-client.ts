@@ -68,7 +68,8 @@ export class DfsClient implements FileData {
     const { flags = ['CREATE', overwrite ? 'OVERWRITE' : '', lazyPersist ? 'LAZY_PERSIST' : ''] } = given;
     const { fs } = await this.call('create', {
       src: path,
-      masked: { perm: permission & ~this.#options.umask },
+      // A mask takes the sticky bit away, too; a mode that has been through one already stays as it is.
+      masked: { perm: given.unmasked === undefined ? permission & 0o777 & ~this.#options.umask : permission },
       unmasked: { perm: given.unmasked ?? permission },
       clientName: this.clientName,
       createFlag: numbersOf(CreateFlagProto, flags).reduce((all, flag) => all | flag, 0),

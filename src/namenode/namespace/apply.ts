@@ -207,7 +207,7 @@ function change(ns: Namespace, op: EditOp): void {
 function rememberReplayed(ns: Namespace, op: EditOp): void {
   const ids: RpcIds | undefined = 'rpcIds' in op ? op.rpcIds : undefined;
   if (ids === undefined || ids.callId < 0) return;
-  if (op.type === 'OP_ADD' || op.type === 'OP_APPEND') ns.remember(ids, statusOf(fileAt(ns, op.path)));
+  if (op.type === 'OP_ADD' || op.type === 'OP_APPEND') ns.remember(ids, statusOf(ns, fileAt(ns, op.path)));
   else if (op.type === 'OP_CREATE_SNAPSHOT') ns.remember(ids, snapshotPath(op.snapshotRoot, op.snapshotName));
   else ns.remember(ids, undefined);
 }

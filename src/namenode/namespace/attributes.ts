@@ -1,5 +1,4 @@
 /** ClientProtocol.setPermission, setOwner, setTimes, setReplication. Mirrors FSDirAttrOp. */
-import { isErasureCoded } from './erasure-coding.js';
 import { HadoopError, invalidPath } from './errors.js';
 import { featuresOf } from './features.js';
 import { blockReplication } from './history.js';
@@ -113,7 +112,7 @@ export function setReplication(ns: Namespace, caller: Caller, path: string, repl
   const resolved = ns.resolve(caller, path);
   if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.write });
   const inode = lastInode(resolved);
-  if (inode?.kind !== 'file' || isErasureCoded(inode)) return ns.applied(false);
+  if (inode?.kind !== 'file' || inode.isStriped) return ns.applied(false);
   if (replication > blockReplication(inode) && ns.quotaCount > 0) {
     const delta = spaceOf(inode, inode.length, replication);
     addUsage(delta, spaceOf(inode, inode.length), -1);

@@ -27,7 +27,7 @@ export function concat(
   }
   const resolved = ns.resolve(caller, target);
   if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.write });
-  const file = lastFile(resolved);
+  const file = lastFile(resolved, target);
   if (file.underConstruction !== undefined) throw refused(`concat: target file ${target} is under construction`);
   const found = sources.map((source) => verifiedSource(ns, caller, source, file, resolved.path));
   if (new Set(found).size < found.length) throw refused('concat: at least two of the source files are the same');
@@ -56,7 +56,7 @@ function refused(why: string): HadoopError {
 function verifiedSource(ns: Namespace, caller: Caller, path: string, target: InodeFile, targetPath: string): InodeFile {
   const resolved = ns.resolve(caller, path);
   if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.read, parent: Access.write });
-  const file = lastFile(resolved);
+  const file = lastFile(resolved, path);
   if (file.parent !== target.parent)
     throw refused(`Source file ${path} is not in the same directory with the target ${targetPath}`);
   if (latestSnapshot(file) !== NO_SNAPSHOT)

@@ -80,7 +80,8 @@ export function create(ns: Namespace, caller: Caller, request: CreateRequest): A
   if (request.clientName.length > MAX_NAME_LENGTH)
     throw new HadoopError('IOException', `the client's name is longer than ${MAX_NAME_LENGTH} characters`);
   verifyReplication(ns, path, request.replication, request.clientMachine);
-  const nearest = resolved.inodes.findLast((inode) => inode !== undefined)!;
+  // A file that is overwritten hands nothing down.
+  const nearest = resolved.inodes.findLast((inode) => inode?.kind === 'directory')!;
   if (encryptionZoneOf(nearest) !== undefined)
     throw new HadoopError('UnsupportedOperationException', 'an encryption zone is not written in by this NameNode');
   const asked = request.storagePolicy ? policyByName(request.storagePolicy) : undefined;
@@ -150,7 +151,7 @@ export function create(ns: Namespace, caller: Caller, request: CreateRequest): A
     acl: file.extra?.acl === undefined ? undefined : logicalAcl(file),
     rpcIds: request.rpcIds,
   });
-  const status = statusOf(file);
+  const status = statusOf(ns, file);
   ns.remember(request.rpcIds, status);
   return ns.applied(status);
 }

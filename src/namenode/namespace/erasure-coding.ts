@@ -139,21 +139,11 @@ function ownPolicyName(inode: Inode): string | undefined {
   return own === undefined ? undefined : (own.value?.subarray(4).toString('utf8') ?? '');
 }
 
-/** Whatever the policy is called. */
-export function isErasureCoded(inode: Inode): boolean {
-  for (let at: Inode | undefined = inode; at !== undefined; at = at.parent) {
-    if (at.kind === 'file') return (at.extra?.erasureCodingPolicyId ?? 0) !== 0;
-    const name = at.extra === undefined ? undefined : ownPolicyName(at);
-    if (name !== undefined) return name !== REPLICATION;
-  }
-  return false;
-}
-
 /** The policy that a path has, or takes over; undefined: it is replicated. */
 export function policyOf(ns: Namespace, inode: Inode | undefined): EcPolicy | undefined {
   for (let at = inode; at !== undefined; at = at.parent) {
     if (at.kind === 'file') return ns.ecPolicies.get(at.extra?.erasureCodingPolicyId ?? 0);
-    const name = ownPolicyName(at);
+    const name = at.extra === undefined ? undefined : ownPolicyName(at);
     if (name !== undefined) return byName(ns, name);
   }
   return undefined;

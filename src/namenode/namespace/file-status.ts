@@ -1,8 +1,9 @@
 /** What a reader sees of one inode. Mirrors FSDirStatAndListingOp.createFileStatus. */
 import { encryptionZoneOf } from './encryption.js';
-import { isErasureCoded } from './erasure-coding.js';
+import { policyOf, type EcPolicy } from './erasure-coding.js';
 import { ROOT_INODE_ID } from './inode.js';
 import type { Inode, InodeFile } from './inode.js';
+import type { Namespace } from './namespace.js';
 import { effectivePolicy } from './storage-policies.js';
 
 /** org.apache.hadoop.hdfs.protocol.HdfsFileStatus as it was when asked. */
@@ -22,13 +23,16 @@ export interface FileStatus {
   readonly childrenCount: number;
   readonly storagePolicyId: number;
   readonly flags: number;
+  readonly ecPolicy: EcPolicy | undefined;
   /** Of a symbolic link, which is neither file nor directory. */
   readonly symlinkTarget: string | undefined;
   /** Set while the inode lives: for block locations. */
   readonly file: InodeFile | undefined;
 }
 
-export function statusOf(inode: Inode, name = ''): FileStatus {
+export function statusOf(ns: Namespace, inode: Inode, name = '', storagePolicyId = effectivePolicy(inode)): FileStatus {
+  const ecPolicy = policyOf(ns, inode);
+  const flags = flagsOf(inode) | (ecPolicy === undefined ? 0 : Flag.erasureCoded);
   if (inode.kind === 'directory') {
     return {
       directory: true,
@@ -43,8 +47,9 @@ export function statusOf(inode: Inode, name = ''): FileStatus {
       replication: 0,
       blockSize: 0,
       childrenCount: inode.childCount,
-      storagePolicyId: effectivePolicy(inode),
-      flags: flagsOf(inode),
+      storagePolicyId,
+      flags,
+      ecPolicy,
       symlinkTarget: undefined,
       file: undefined,
     };
@@ -62,8 +67,9 @@ export function statusOf(inode: Inode, name = ''): FileStatus {
     replication: inode.replication,
     blockSize: inode.blockSize,
     childrenCount: 0,
-    storagePolicyId: effectivePolicy(inode),
-    flags: flagsOf(inode),
+    storagePolicyId,
+    flags,
+    ecPolicy,
     symlinkTarget: inode.extra?.symlinkTarget,
     file: inode,
   };
@@ -78,7 +84,6 @@ function flagsOf(inode: Inode): number {
   if (inode.kind === 'directory' && (inode.extra?.history?.snapshots !== undefined || inode.id === ROOT_INODE_ID))
     flags |= Flag.snapshottable;
   if (encryptionZoneOf(inode) !== undefined) flags |= Flag.encrypted;
-  if (isErasureCoded(inode)) flags |= Flag.erasureCoded;
   return flags;
 }
 
@@ -93,6 +98,7 @@ const NOBODYS_DIRECTORY = {
   childrenCount: 0,
   storagePolicyId: 0,
   flags: 0,
+  ecPolicy: undefined,
   symlinkTarget: undefined,
   file: undefined,
 } as const;

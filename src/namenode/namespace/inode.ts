@@ -61,6 +61,11 @@ export class InodeFile {
     this.storagePolicyId = fields.storagePolicyId;
   }
 
+  /** It has an erasure-coding policy. */
+  get isStriped(): boolean {
+    return (this.extra?.erasureCodingPolicyId ?? 0) !== 0;
+  }
+
   /** Bytes in its blocks; the last one of a file under construction counts as far as it was reported. */
   get length(): number {
     let sum = 0;

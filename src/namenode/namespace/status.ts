@@ -9,6 +9,7 @@ import type { Namespace } from './namespace.js';
 import { isExactReserved, lastFile, listedInode, parentInode } from './path.js';
 import { Access, checkPermission } from './permissions.js';
 import type { Caller } from './permissions.js';
+import { effectivePolicy } from './storage-policies.js';
 import { isKeptFromSuperUser } from './xattrs.js';
 
 /** Undefined if there is nothing at the path. A superuser who asks below a file is told the same. */
@@ -24,7 +25,7 @@ export function getFileInfo(ns: Namespace, caller: Caller, path: string): FileSt
   if (isExactReserved(path)) return RESERVED_STATUS;
   const inode = listedInode(resolved);
   if (inode?.id === 0) return DOT_SNAPSHOT_STATUS;
-  return inode === undefined ? undefined : statusOf(inode);
+  return inode === undefined ? undefined : statusOf(ns, inode);
 }
 
 export interface Listing {
@@ -47,13 +48,16 @@ export function getListing(ns: Namespace, caller: Caller, path: string, startAft
     if (parent === undefined) throw new HadoopError('FileNotFoundException', `Directory does not exist: ${directory}`);
     throw new HadoopError('SnapshotException', `Directory is not a snapshottable directory: ${directory}`);
   }
-  if (inode.kind === 'file') return { entries: [statusOf(inode)], remaining: 0 };
+  if (inode.kind === 'file') return { entries: [statusOf(ns, inode)], remaining: 0 };
   if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.readExecute });
   const children = inode.sortedChildren();
   const start = startAfter === '' ? 0 : indexAfter(children, startAfterName(ns, startAfter));
   const end = Math.min(children.length, start + ns.limits.lsLimit);
   const entries: FileStatus[] = [];
-  for (let i = start; i < end; i++) entries.push(statusOf(children[i]!, children[i]!.name));
+  // Here Hadoop shows a striped file with its directory's policy, also with one that is not for such files.
+  const inherited = effectivePolicy(inode);
+  for (const child of children.slice(start, end))
+    entries.push(statusOf(ns, child, child.name, child.storagePolicyId || inherited));
   return { entries, remaining: children.length - end };
 }
 

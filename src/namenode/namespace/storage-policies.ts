@@ -75,9 +75,12 @@ export function storageTypesOf(policyId: number, replication: number): readonly 
 
 /** The inode's own policy, or the nearest ancestor's; 0 when nobody said. */
 export function effectivePolicy(inode: Inode): number {
-  for (let at: Inode | undefined = inode; at !== undefined; at = at.parent)
-    if (at.storagePolicyId !== 0) return at.storagePolicyId;
-  return 0;
+  let at: Inode | undefined = inode;
+  while (at?.storagePolicyId === 0) at = at.parent;
+  if (at === undefined) return 0;
+  // A stripe has no first replica: a policy of several kinds of storage means nothing for it.
+  const isUnfit = inode.kind === 'file' && inode.isStriped && BY_ID.get(at.storagePolicyId)?.types.length !== 1;
+  return isUnfit ? 0 : at.storagePolicyId;
 }
 
 export function policyXAttr(id: number): XAttrProto {

@@ -4,6 +4,7 @@ import type { HdfsFileStatusProto, LocatedBlocksProto, StorageTypeProto } from '
 import { NO_RPC_IDS } from '../../wire/edits/ops/writable.js';
 import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import type { RpcCall } from '../../wire/hadoop/rpc/spec.js';
+import { ecPolicyMessage } from '../namespace/ec-policy-message.js';
 import type { InodeFile } from '../namespace/inode.js';
 import type { FileStatus } from '../namespace/file-status.js';
 import type { StorageType } from '../namespace/storage-policies.js';
@@ -60,6 +61,7 @@ export function fileStatusMessage(
     childrenNum: status.childrenCount,
     storagePolicy: status.storagePolicyId,
     flags: status.flags,
+    ecPolicy: status.ecPolicy && ecPolicyMessage(status.ecPolicy),
     symlink: status.symlinkTarget === undefined ? undefined : Buffer.from(status.symlinkTarget),
     locations: status.file && locate?.(status.file),
   };

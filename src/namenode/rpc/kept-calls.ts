@@ -37,8 +37,7 @@ import { HadoopError } from '../namespace/errors.js';
 import { compareNames, pathOf } from '../namespace/inode.js';
 import type { Inode } from '../namespace/inode.js';
 import type { Applied } from '../namespace/namespace.js';
-import { lastInode } from '../namespace/path.js';
-import type { Caller } from '../namespace/permissions.js';
+import { Access, checkPermission, type Caller } from '../namespace/permissions.js';
 import { rpcIdsOf } from './convert.js';
 import { ecTopologyResult } from './ec-topology.js';
 import type { Gate } from './gate.js';
@@ -199,8 +198,10 @@ export function keptCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       EcState.DISABLED,
     ),
     getEZForPath: gate.operation('READ', ({ src }, call, caller) => {
-      const inode = lastInode(ns.resolveForRead(caller, src));
-      const zone = inode === undefined ? undefined : encryptionZoneOf(inode);
+      const resolved = ns.resolveForRead(caller, src);
+      if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.read });
+      // What is not there yet would lie in its directory's.
+      const zone = encryptionZoneOf(resolved.inodes.findLast((inode) => inode !== undefined)!);
       call.reply(zone === undefined ? {} : { zone: zoneMessage(zone) });
     }),
     listEncryptionZones: gate.superUserOperation('READ', ({ id }, call) => {

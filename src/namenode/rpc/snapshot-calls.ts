@@ -146,7 +146,11 @@ export function snapshotCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       call.reply({
         snapshottableDirList: {
           snapshottableDirListing: listed.map(({ directory, snapshotCount, snapshotQuota, parentPath }) => ({
-            dirStatus: fileStatusMessage({ ...statusOf(directory, directory.name), flags: 0, storagePolicyId: 0 }),
+            dirStatus: fileStatusMessage({
+              ...statusOf(ns, directory, directory.name, 0),
+              flags: 0,
+              ecPolicy: undefined,
+            }),
             snapshot_quota: snapshotQuota,
             snapshot_number: snapshotCount,
             parent_fullpath: Buffer.from(parentPath),

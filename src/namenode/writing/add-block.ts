@@ -58,7 +58,7 @@ export function addBlock(files: Files, caller: Caller, request: AddBlockRequest)
     return ns.applied(locatedBlock(blocks.parts.poolId, again, file.length, given));
   if (!areComplete(files, blocksBehind(files, file)))
     throw new HadoopError('NotReplicatedYetException', `Not replicated yet: ${path}`);
-  refuseStriped(files, file, path, request.excludedCount);
+  refuseStriped(files, file, path, request);
   const { maxBlocksPerFile, minReplication } = blocks.parts.config;
   if (file.blocks.length >= maxBlocksPerFile) {
     throw new HadoopError(
@@ -78,14 +78,8 @@ export function addBlock(files: Files, caller: Caller, request: AddBlockRequest)
     policy: policyById(effectivePolicy(file))!,
     newBlock: true,
   });
-  if (targets.length < minReplication) {
-    throw new HadoopError(
-      'IOException',
-      `File ${path} could only be written to ${targets.length} of the ${minReplication} minReplication nodes. ` +
-        `There are ${blocks.nodes.live().length} datanode(s) running and ` +
-        `${request.excludedCount === 0 ? 'no' : request.excludedCount} node(s) are excluded in this operation.`,
-    );
-  }
+  if (targets.length < minReplication)
+    throw tooFewNodes(files, path, `${targets.length} of the ${minReplication} minReplication nodes`, request);
   if (again !== undefined) {
     // It was allocated by the active before this one, and where it was to go is in no edit.
     openBlock(files, file)!.expect(targets, again.generationStamp);
@@ -111,16 +105,23 @@ export function addBlock(files: Files, caller: Caller, request: AddBlockRequest)
 }
 
 /** Throws for a file with an erasure-coding policy: as Hadoop where there are too few DataNodes, or in plain words. */
-function refuseStriped({ ns, blocks }: Files, file: InodeFile, path: string, excluded: number): void {
+function refuseStriped(files: Files, file: InodeFile, path: string, request: AddBlockRequest): void {
+  const { ns, blocks } = files;
   const policy = ns.ecPolicies.get(file.extra?.erasureCodingPolicyId ?? 0);
   if (policy === undefined) return;
   const [live, needed] = [blocks.nodes.live().length, policy.schema.dataUnits];
   if (live >= needed)
     throw new HadoopError('UnsupportedOperationException', `${path}: erasure coding is not supported by this NameNode`);
-  throw new HadoopError(
+  throw tooFewNodes(files, path, `${live} of the ${needed} required nodes for ${policy.name}`, request);
+}
+
+/** Hadoop counts each node that it has tried among the excluded ones, and by now it has tried all. */
+function tooFewNodes({ blocks }: Files, path: string, found: string, { excludedCount }: AddBlockRequest): HadoopError {
+  const live = blocks.nodes.live().length;
+  return new HadoopError(
     'IOException',
-    `File ${path} could only be written to ${live} of the ${needed} required nodes for ${policy.name}. There are ` +
-      `${live} datanode(s) running and ${excluded === 0 ? 'no' : excluded} node(s) are excluded in this operation.`,
+    `File ${path} could only be written to ${found}. There are ${live} datanode(s) running and ` +
+      `${Math.max(live, excludedCount)} node(s) are excluded in this operation.`,
   );
 }
 

@@ -4,7 +4,6 @@ import type { RpcIds } from '../../wire/edits/ops/writable.js';
 import { locatedBlock, locationsOf } from '../blocks/located.js';
 import { countReplicas } from '../blocks/replica-counts.js';
 import { HadoopError } from '../namespace/errors.js';
-import { isErasureCoded } from '../namespace/erasure-coding.js';
 import { statusOf, type FileStatus } from '../namespace/file-status.js';
 import type { Applied } from '../namespace/namespace.js';
 import { lastInode } from '../namespace/path.js';
@@ -44,7 +43,7 @@ export function append(
       `Failed to append to non-existent file ${path} for client ${clientMachine}`,
     );
   }
-  if (isErasureCoded(file) && !newBlock) {
+  if (file.isStriped && !newBlock) {
     throw new HadoopError(
       'UnsupportedOperationException',
       'Append on EC file without new block is not supported. Use NEW_BLOCK create flag while appending file.',
@@ -76,7 +75,7 @@ export function append(
   ns.beginWriting(file, { clientName, clientMachine });
   if (goesOn) reopenLastBlock(ns, file);
   ns.log({ type: 'OP_APPEND', path, clientName, clientMachine, newBlock, rpcIds });
-  const status = statusOf(file);
+  const status = statusOf(ns, file);
   ns.remember(rpcIds, status);
   return ns.applied(appended(files, status, newBlock));
 }

@@ -6,7 +6,6 @@ import type { Block, RpcIds } from '../../wire/edits/ops/writable.js';
 import { locationsOf } from '../blocks/located.js';
 import { HadoopError } from '../namespace/errors.js';
 import { isInSnapshot } from '../namespace/history.js';
-import { isErasureCoded } from '../namespace/erasure-coding.js';
 import type { InodeFile } from '../namespace/inode.js';
 import type { Applied } from '../namespace/namespace.js';
 import { lastFile } from '../namespace/path.js';
@@ -34,7 +33,7 @@ export function truncate(
   const { path } = resolved;
   if (ns.limits.permissionsEnabled) checkPermission(caller, resolved, { target: Access.write });
   const file = lastFile(resolved);
-  if (isErasureCoded(file))
+  if (file.isStriped)
     throw new HadoopError('UnsupportedOperationException', `Cannot truncate file with striped block ${path}`);
   if (effectivePolicy(file) === LAZY_PERSIST_POLICY_ID)
     throw new HadoopError('UnsupportedOperationException', `Cannot truncate lazy persist file ${path}`);

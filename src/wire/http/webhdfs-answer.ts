@@ -44,7 +44,7 @@ export const DONE_IN_UTF8 = done('application/octet-stream; charset=utf-8');
 /** A path of a file as Java puts it in a URI. */
 export const pathInUri = (path: string): string => encodeURI(path).replace(/[?#]/g, encodeURIComponent);
 
-const BAD_REQUEST = /\.(IllegalArgument|HadoopIllegalArgument|InvalidPath|UnsupportedOperation)Exception$/;
+const BAD_REQUEST = /\.(IllegalArgument|HadoopIllegalArgument|InvalidPath|NumberFormat|UnsupportedOperation)Exception$/;
 const INTERNAL = /\.(NullPointer|IllegalState|Runtime)Exception$|Error$/;
 
 export const isIoException = (javaClassName: string): boolean =>

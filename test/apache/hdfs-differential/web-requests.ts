@@ -83,7 +83,7 @@ const VALUES: Readonly<Record<string, readonly [readonly string[], readonly stri
   ],
   group: [
     ['staff', 'people'],
-    ['', 'a b'],
+    ['', 'a%20b'],
   ],
   length: [
     ['0', '1', '10', '100000'],
@@ -113,7 +113,7 @@ const VALUES: Readonly<Record<string, readonly [readonly string[], readonly stri
   overwrite: [FLAGS, ['x', '']],
   owner: [
     ['ann', 'bob'],
-    ['', 'a b'],
+    ['', 'a%20b'],
   ],
   permission: [
     ['755', '700', '1777', '644'],
@@ -264,10 +264,10 @@ export class RandomRequests {
     return this.#seldom(40) ? '/' : this.#of(PATHS);
   }
 
-  #parameter(name: string): string {
+  #parameter(name: string, isInCapitals: boolean): string {
     const [good, odd] = VALUES[name]!;
     const value = this.#seldom(12) && odd.length > 0 ? this.#of(odd) : this.#of(good);
-    return `${this.#seldom(40) ? name.toUpperCase() : name}=${value}`;
+    return `${isInCapitals ? name.toUpperCase() : name}=${value}`;
   }
 
   next(): WebRequest {
@@ -280,10 +280,12 @@ export class RandomRequests {
       ...(this.#seldom(15) ? [this.#of(Object.keys(VALUES))] : []),
     ];
     if (names.length > 0 && this.#seldom(25)) names.push(this.#of(names));
+    // Of one name in two spellings Hadoop takes whichever its hash map gives first.
+    const capitals = names.filter(() => this.#seldom(40));
     const query = [
       ...(this.#seldom(60) ? [] : [`op=${this.#seldom(10) ? op.toLowerCase() : op}`]),
       this.#seldom(20) ? this.#of(ODD_USERS) : this.#of(USERS),
-      ...names.map((name) => this.#parameter(name)),
+      ...names.map((name) => this.#parameter(name, capitals.includes(name))),
     ];
     const target = `${this.#path()}?${query.filter(Boolean).join('&')}`;
     const asked = this.#seldom(50) ? this.#of(['GET', 'PUT', 'POST', 'DELETE']) : method;

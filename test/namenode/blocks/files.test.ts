@@ -91,7 +91,7 @@ describe('a file grows by blocks', () => {
     const own = new Cluster([]);
     createFile(own.ns, hdfs, '/f', 'c', 3);
     expect(() => own.nextBlock()).toThrow(
-      'File /f could only be written to 0 of the 1 minReplication nodes. There are 0 datanode(s) running and no ' +
+      'File /f could only be written to 0 of the 1 minReplication nodes. There are 0 datanode(s) running and 0 ' +
         'node(s) are excluded in this operation.',
     );
   });

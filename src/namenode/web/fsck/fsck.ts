@@ -132,7 +132,7 @@ class Fsck {
     const { namespace, blocks } = this.#core;
     const file = namespace.inode(id);
     if (file?.kind !== 'file') return;
-    const tally = (file.extra?.erasureCodingPolicyId ?? 0) === 0 ? this.#replicated : this.#striped;
+    const tally = file.isStriped ? this.#striped : this.#replicated;
     const { text, broken, misplaced, storageTypes } = checkFile(this.#core, path, file, tally, this.#options);
     yield text;
     for (const types of storageTypes) this.#storage.add(types, effectivePolicy(file));

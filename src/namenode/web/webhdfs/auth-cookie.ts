@@ -12,7 +12,8 @@ const secrets = new WeakMap<Host, string>();
 export function authCookie(host: Host, { query, headers }: HttpRequest, validityMs: number): string | undefined {
   const user = query.get('user.name');
   // With a token nobody is asked for a name.
-  if (user === null || !/^[!#-~]+$/.test(user) || query.has('delegation')) return undefined;
+  const hasToken = [...query.keys()].some((name) => name.toLowerCase() === 'delegation');
+  if (user === null || !/^[!#-~]+$/.test(user) || hasToken) return undefined;
   const secret = secrets.get(host) ?? String(host.random.bits64());
   secrets.set(host, secret);
   const signed = (text: string): string => `${text}&s=${createHmac('sha256', secret).update(text).digest('base64')}`;

@@ -177,11 +177,11 @@ export const PUT: Readonly<Record<string, Operation>> = {
 
 export const POST: Readonly<Record<string, Operation>> = {
   APPEND: (asked) => redirect(asked, ['buffersize']),
-  CONCAT: done(
-    ({ op, path, parameters, call }) =>
-      call('concat', { trg: path, srcs: parameters.required('sources', op).split(',') }),
-    DONE_IN_UTF8,
-  ),
+  CONCAT: done(({ op, path, parameters, call }) => {
+    const srcs = parameters.required('sources', op).split(',');
+    while (srcs.at(-1) === '') srcs.pop();
+    return call('concat', { trg: path, srcs });
+  }, DONE_IN_UTF8),
   async TRUNCATE({ op, path, parameters, core, call }) {
     const newLength = parameters.required('newlength', op);
     // Each request is a client of its own.

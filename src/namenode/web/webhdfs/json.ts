@@ -7,6 +7,7 @@ import {
   type BlockStoragePolicyProto,
   type ContentSummaryProto,
   type DatanodeInfoProto,
+  type ECSchemaProto,
   type ErasureCodingPolicyProto,
   type HdfsFileStatusProto,
   type LocatedBlockProto,
@@ -14,6 +15,7 @@ import {
   type QuotaUsageProto,
 } from '../../../wire/hadoop/gen/hdfs.js';
 import type { Json } from '../../../wire/http/webhdfs-answer.js';
+import { isBuiltIn } from '../../namespace/erasure-coding.js';
 
 /** HdfsFileStatusProto.Flags */
 const FLAGS = { acl: 1, encrypted: 2, erasureCoded: 4, snapshotEnabled: 8 };
@@ -39,7 +41,7 @@ export function fileStatusJson(status: HdfsFileStatusProto): Json {
     encBit: flag(FLAGS.encrypted),
     ecBit: flag(FLAGS.erasureCoded),
     ecPolicy: ecPolicy === undefined ? undefined : wholePolicy(ecPolicy).name,
-    ecPolicyObj: ecPolicy === undefined ? undefined : ecPolicyJson(ecPolicy),
+    ecPolicyObj: ecPolicy === undefined ? undefined : ecPolicyInStatus(ecPolicy),
     snapshotEnabled: flag(FLAGS.snapshotEnabled),
     accessTime: signed(status.access_time),
     modificationTime: signed(status.modification_time),
@@ -51,17 +53,23 @@ export function fileStatusJson(status: HdfsFileStatusProto): Json {
   };
 }
 
-export function ecPolicyJson(policy: ErasureCodingPolicyProto): Json {
+function schemaJson({ codecName, dataUnits, parityUnits, options }: ECSchemaProto) {
+  const extraOptions = Object.fromEntries(options.map(({ key, value }) => [key, value]));
+  return { codecName, numDataUnits: dataUnits, numParityUnits: parityUnits, extraOptions };
+}
+
+function ecPolicyInStatus(policy: ErasureCodingPolicyProto): Json {
   const { id, name, schema, cellSize } = wholePolicy(policy);
-  return {
-    name,
-    cellSize,
-    numDataUnits: schema.dataUnits,
-    numParityUnits: schema.parityUnits,
-    codecName: schema.codecName,
-    id,
-    extraOptions: Object.fromEntries(schema.options.map(({ key, value }) => [key, value])),
-  };
+  const { codecName, numDataUnits, numParityUnits, extraOptions } = schemaJson(schema);
+  return new Map(Object.entries({ name, cellSize, numDataUnits, numParityUnits, codecName, id, extraOptions }));
+}
+
+/** GETECPOLICY's: all that Java's object has. Hadoop's client reads `schema`. */
+export function ecPolicyJson(policy: ErasureCodingPolicyProto): Json {
+  const whole = wholePolicy(policy);
+  const schema = schemaJson(whole.schema);
+  const kind = { replicationPolicy: false, systemPolicy: isBuiltIn(policy) };
+  return { ...whole, schema, ...schema, extraOptions: undefined, ...kind };
 }
 
 const quotaJson = ({ quota, spaceConsumed, spaceQuota, typeQuotaInfos }: ContentSummaryProto | QuotaUsageProto) => ({

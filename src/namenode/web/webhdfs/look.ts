@@ -98,7 +98,11 @@ export const LOOK: Readonly<Record<string, Operation>> = {
     return jsonAnswer({ Path: home(asked) });
   },
   async GETTRASHROOT(asked) {
-    return jsonAnswer({ Path: `${home(asked)}/.Trash` });
+    const { path, user, call } = asked;
+    // Nothing is renamed out of an encryption zone: each has a trash of its own.
+    const { zone } = await call('getEZForPath', { src: path.slice(0, path.lastIndexOf('/')) || '/' });
+    const root = zone === undefined ? `${home(asked)}/.Trash` : `${zone.path.replace(/\/$/, '')}/.Trash/${user}`;
+    return jsonAnswer({ Path: root });
   },
   async GETACLSTATUS({ path, call }) {
     const { result } = await call('getAclStatus', { src: path });

@@ -36,12 +36,17 @@ export async function redirect(asked: Asked, passedOn: readonly ParameterName[])
 
 async function chooseDataNode(asked: Asked): Promise<DatanodeInfoProto> {
   const { op, path, parameters, core, call, callAsNameNode, remoteAddress } = asked;
+  const { fs } = op === 'CREATE' ? {} : await call('getFileInfo', { src: path });
   const given = parameters.get('excludedatanodes');
   const excluded = new Set((given ?? '').split(',').map((host) => host.trim()));
+  for (const host of excluded) {
+    const port = /:(.*)/.exec(host)?.[1];
+    if (port !== undefined && !/^[+-]?\d+$/.test(port))
+      throw remoteException('java.lang.NumberFormatException', `For input string: "${port}"`);
+  }
   const welcome = ({ id }: DatanodeInfoProto): boolean =>
     ![id.ipAddr, id.hostName].some((host) => excluded.has(host) || excluded.has(`${host}:${id.xferPort}`));
   if (op !== 'CREATE') {
-    const { fs } = await call('getFileInfo', { src: path });
     if (fs === undefined) throw remoteException(JavaException.FILE_NOT_FOUND, `File ${path} not found.`);
     const offset = op === 'OPEN' ? (parameters.get('offset') ?? 0n) : fs.length - 1n;
     if (op === 'OPEN' && offset >= fs.length && fs.length > 0n)

@@ -61,7 +61,7 @@ async function answerOf(core: NameNodeCore, calls: LocalCalls, request: HttpRequ
     const operation = operationOf(method, op, given);
     parameters.check(READ[method] ?? '');
     if (operation === undefined) throw remoteException(JavaException.UNSUPPORTED_OPERATION, 'op=NULL is not supported');
-    const path = request.path.slice(WEBHDFS_PREFIX.length).replace(/(?<=.)\/+$/, '') || '/';
+    const path = request.path.slice(WEBHDFS_PREFIX.length) || '/';
     return await operation({
       op,
       path,
