@@ -114,6 +114,8 @@ export type TraceEvent =
   | { type: 'SnapshotStored'; zxid: bigint }
   | { type: 'HistoryLoaded'; zxid: bigint; currentEpoch: bigint; acceptedEpoch: bigint }
   | { type: 'LeaderServing'; epoch: bigint; zxid: bigint }
+  /** A server that looks for a leader tells of its candidate. */
+  | { type: 'VoteTold'; round: bigint }
   /** A round of our own is over: these servers' votes, of this very round, elected `leader`. */
   | { type: 'VotesCounted'; leader: number; supporters: readonly number[] }
   /** acceptedEpoch or currentEpoch is on disk. */

@@ -2,13 +2,14 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { endRuns, mutated, runSeedOf } from './compiled.js';
 import { MUTANTS } from './mutants.js';
+import { ZAB_MUTANTS } from './zab-mutants.js';
 
 const MOST_SEEDS = 200;
 
 afterAll(endRuns);
 
 describe('a fault put into the code on purpose is caught', () => {
-  for (const mutant of MUTANTS) {
+  for (const mutant of [...MUTANTS, ...ZAB_MUTANTS]) {
     test(mutant.name, { timeout: 1_200_000 }, async () => {
       const directory = mutated(mutant);
       const others = new Set<string>();

@@ -333,6 +333,40 @@ describe('settings of the ensemble', () => {
     expect([...ensemble.exits, ...ensemble.violations]).toEqual([]);
   });
 
+  // ZOOKEEPER-3642, 5094
+  test('a learner whose snapshot breaks off has what it had, should it come to lead', async () => {
+    const ensemble = new SimulatedEnsemble(11, { config: { commitLogCount: 5, snapshotSizeFactor: -1 } });
+    const { world } = ensemble;
+    ensemble.launch(1, 2, 3);
+    const leader = await ensemble.serving(2000, 1, 2, 3);
+    const learner = ensemble.sids.find((sid) => sid !== leader)!;
+    const others = ensemble.sids.filter((sid) => sid !== learner);
+    await ensemble.client((client) => client.create('/first', null), learner);
+    await ensemble.pass(100);
+    ensemble.kill(learner);
+    await ensemble.client(async (client) => {
+      for (let i = 0; i < 40; i++) await client.create(`/n${i}`, Buffer.alloc(100_000));
+    }, leader);
+    let isComing = false;
+    world.observe({ onLog: (_role, _level, line) => (isComing ||= line.startsWith('Getting a snapshot')) });
+    ensemble.launch(learner);
+    await world.run({ until: () => isComing, untilMs: world.nowMs + 5000 });
+    expect(isComing).toBe(true);
+    // The others come back with new disks.
+    for (const sid of others) {
+      ensemble.kill(sid);
+      world.machine(`m${sid}`).launch('rm', async ({ disk }) => {
+        const directory = '/zookeeper/version-2';
+        for (const name of (await disk.list(directory))!) await disk.remove(`${directory}/${name}`);
+      });
+    }
+    await ensemble.pass(500);
+    ensemble.launch(others[0]!);
+    expect(await ensemble.serving(10_000, learner, others[0]!)).toBe(learner);
+    const { children } = await ensemble.client((client) => client.getChildren('/'), learner);
+    expect([...children].sort()).toEqual(['first', 'zookeeper']);
+  });
+
   test.each([
     [true, []],
     [false, ['zk1 forceSync=no: transactions are acknowledged before the disk holds them']],

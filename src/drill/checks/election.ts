@@ -6,6 +6,7 @@
  *   elected it. (A leader with an older one would find no quorum to acknowledge its epoch, or lose what was committed.)
  * - `LeaderMostRecent`: a leader that is done with discovery has the promise of a majority, none of it ahead of the
  *   leader.
+ * - `RoundOnlyGrows`: a server does not go back to an earlier round while it looks for a leader (ZOOKEEPER-1514).
  * - `EpochIsNew`: the epoch a leader proposes is greater than any that a majority had accepted.
  */
 import { counterOf, epochOf, zxidText } from '../../base/zxid.js';
@@ -44,6 +45,7 @@ export function election(first: readonly string[], report: Report, servers = fir
   const asItBegan = new Map<string, ReadonlyMap<string, Past>>();
   /** Those that have opened a round and serve nobody yet: their votes are their own. */
   const voting = new Set<string>();
+  const rounds = new Map<string, bigint>();
   const leads = new Map<string, Lead>();
   /** epoch -> who has promised it, with what history. */
   const promises = new Map<bigint, Map<string, Past>>();
@@ -78,6 +80,7 @@ export function election(first: readonly string[], report: Report, servers = fir
       switch (event.type) {
         case 'LookingStarted':
           voting.add(role);
+          rounds.delete(role);
           leads.delete(role);
           asItBegan.set(role, new Map(pasts));
           break;
@@ -117,11 +120,19 @@ export function election(first: readonly string[], report: Report, servers = fir
     },
     onEnd(role) {
       voting.delete(role);
+      rounds.delete(role);
       leads.delete(role);
     },
     onTrace(event) {
       const { role, nowMs } = event;
       switch (event.type) {
+        case 'VoteTold': {
+          const before = rounds.get(role) ?? event.round;
+          if (event.round < before)
+            report('RoundOnlyGrows', nowMs, `${role} votes in round ${event.round} after round ${before}`);
+          rounds.set(role, event.round);
+          break;
+        }
         case 'VotesCounted': {
           if (voters.roleOf(event.leader) !== role) break;
           const newer = ahead(

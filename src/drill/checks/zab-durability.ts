@@ -4,6 +4,8 @@
  * - `AckAfterSync`: a transaction is acknowledged only when it is on disk.
  * - `AckedTransactionKept`: a server that starts again has what it acknowledged.
  * - `PromiseOnDisk`: an epoch is told to others, or its leader acknowledged, only when it is on disk.
+ * - `HistoryBeforeEpoch`: a learner's disk has what its leader brought from earlier epochs before it says "current
+ *   epoch". Else a crash between the two leaves a vote that promises more than the log holds (ZOOKEEPER-4643).
  * - `EpochOnlyGrows`: the accepted epoch never falls, over crashes too, and no leader of a lower one is followed.
  */
 import { counterOf, epochOf, zxidText } from '../../base/zxid.js';
@@ -16,6 +18,8 @@ export function zabDurability(report: Report): Check {
   const accepted = new Map<string, bigint>();
   /** What the disk says. */
   const stored = { accepted: new Map<string, bigint>(), current: new Map<string, bigint>() };
+  /** role -> the current epoch that it has stored since it last came to a leader. */
+  const begun = new Map<string, bigint>();
   const raise = (map: Map<string, bigint>, role: string, value: bigint): void => {
     if ((map.get(role) ?? 0n) < value) map.set(role, value);
   };
@@ -43,6 +47,12 @@ export function zabDurability(report: Report): Check {
       switch (event.type) {
         case 'TxnLogged':
           raise(durable, role, event.zxid);
+          if (epochOf(event.zxid) < (begun.get(role) ?? 0n))
+            report(
+              'HistoryBeforeEpoch',
+              nowMs,
+              `${role} logs ${zxidText(event.zxid)} with current epoch ${begun.get(role)} on disk already`,
+            );
           break;
         case 'SnapshotRestored':
           // At the start, from disk: the log behind it follows.
@@ -79,8 +89,10 @@ export function zabDurability(report: Report): Check {
           break;
         case 'EpochStored':
           stored[event.which].set(role, event.epoch);
+          if (event.which === 'current') begun.set(role, event.epoch);
           break;
         case 'EpochTold':
+          begun.delete(role);
           if ((stored.accepted.get(role) ?? 0n) < event.epoch) {
             report(
               'PromiseOnDisk',

@@ -109,9 +109,12 @@ export class FastLeaderElectionShell {
         this.#supporters = [];
         this.#host.emit({ type: 'LookingStarted', round: effect.round });
         return;
-      case 'send':
+      case 'send': {
+        const { state, leader, round } = effect.notification;
+        if (state === PeerState.LOOKING && leader >= 0) this.#host.trace?.({ type: 'VoteTold', round });
         this.#connections.send(effect.to, effect.notification);
         return;
+      }
       case 'connectAll':
         this.#host.log.info(`Notification time out: ${effect.intervalMs} ms`);
         this.#connections.connectAll();

@@ -59,6 +59,8 @@ export class MixedEnsemble {
   /** Members come and go, and each server keeps its zoo.cfg. `joining`: the fourth is in nobody's but its own. */
   readonly #reconfig: boolean | 'joining';
   readonly #observerMasterPort: number;
+  /** JVMs choose their own heap. */
+  readonly #asShipped: boolean;
 
   constructor(
     makes: readonly [Make, Make, Make, Make?],
@@ -68,11 +70,13 @@ export class MixedEnsemble {
       faults?: Breaking;
       reconfig?: boolean | 'joining';
       observerMasterPort?: number;
+      asShipped?: boolean;
     } = {},
   ) {
     this.#tickMs = options.tickMs ?? 500;
     this.#snapCount = options.snapCount ?? 100_000;
     this.#faults = options.faults;
+    this.#asShipped = options.asShipped ?? false;
     this.#reconfig = options.reconfig ?? false;
     this.#observerMasterPort = options.observerMasterPort ?? 0;
     this.#makes = new Map(makes.flatMap((make, index) => (make === undefined ? [] : [[index + 1, make] as const])));
@@ -220,6 +224,7 @@ export class MixedEnsemble {
     const server: JavaServer = startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [zoo], {
       classpath: 'zk',
       conf: directory,
+      asShipped: this.#asShipped,
       properties: {
         'zookeeper.snapCount': String(this.#snapCount),
         'zookeeper.snapshot.compression.method': this.compression[sid] ?? '',
