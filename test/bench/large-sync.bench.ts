@@ -4,10 +4,12 @@
  *
  *   NODES=1000000 npx vitest run --config test/bench/vitest.config.ts large-sync
  */
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
+import { createLiveHost } from '../../src/host/live/index.js';
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { OPEN_ACL_UNSAFE } from '../../src/wire/zookeeper/data/acl.js';
 import { Op } from '../../src/wire/zookeeper/op.js';
+import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { MixedEnsemble, type Make } from '../apache/zookeeper-mixed/ensemble.js';
 
 const nodes = Number(process.env['NODES'] ?? 1_000_000);
@@ -68,7 +70,11 @@ test.each<[Make, Make]>([
   // Server 2 leads with one follower. That one goes, and 2 logs proposals that nobody else sees.
   await ensemble.stop(3);
   expect(await ensemble.serving(1, 2)).toBe(2);
-  const client = await ensemble.client(2);
+  // The session must not end before 2 is back: with a transaction of the next epoch, Apache's leader sends a snapshot.
+  const options = { connectString: `${ensemble.host(2)}:2181`, sessionTimeoutMs: 80_000 };
+  const client = new ZooKeeperClient(createLiveHost({ id: 'bench' }), options);
+  onTestFinished(() => client.close().catch(() => undefined));
+  await client.connected(15_000);
   await ensemble.settled(1, 2);
   await ensemble.stop(1);
   for (let n = 0; n < 5; n++) void client.create(`/lost-${n}`, null).catch(() => undefined);
