@@ -41,8 +41,8 @@ export interface Version {
   upTo: number;
   /** Undefined: those of the next version; only the content is another one. */
   attributes: Attributes | undefined;
-  /** A file's content then: a block may have grown since. */
-  readonly blocks: readonly Block[];
+  /** A file's blocks then, each as it is today: the last may have grown since. */
+  blocks: readonly Block[];
   readonly length: number;
   /** The snapshot `upTo` is of this very directory. */
   isRoot: boolean;
@@ -167,12 +167,6 @@ export function blockReplication(file: InodeFile): number {
   for (const { attributes } of file.extra?.history?.versions ?? [])
     if (attributes?.replication !== undefined && attributes.replication > most) most = attributes.replication;
   return most;
-}
-
-/** A snapshot of the file has the block. */
-export function isInSnapshot(file: InodeFile, { blockId }: Block): boolean {
-  const versions = file.extra?.history?.versions;
-  return versions?.some(({ blocks }) => blocks.some((each) => each.blockId === blockId)) === true;
 }
 
 /** The entries of a directory as snapshot `id` sees them, in no particular order. */

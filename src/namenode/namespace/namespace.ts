@@ -20,7 +20,8 @@ import type { Inode, InodeFile, UnderConstruction } from './inode.js';
 import { KeptState } from './kept-state.js';
 import { Leases } from './leases.js';
 import type { NamespaceLimits } from './limits.js';
-import { NO_SNAPSHOT, containerOf, historyOf, isInSnapshot, keepVersion, latestSnapshot, sinceOf } from './history.js';
+import { NO_SNAPSHOT, containerOf, historyOf, keepVersion, latestSnapshot, sinceOf } from './history.js';
+import { isInSnapshot, renewInSnapshots } from './shared-blocks.js';
 import { charge, recountEntries, usageOf, usageOfFile } from './quota.js';
 import type { Usage } from './quota.js';
 import { reclaim } from './reclaim.js';
@@ -203,13 +204,12 @@ export class Namespace {
       const old = before[i];
       const block = blocks[i]!;
       if (old === block) continue;
-      if (old?.blockId === block.blockId) this.blockIndex.changed(file, block);
-      else {
-        if (old !== undefined) this.#release(file, old);
-        // A deleted file has again what a snapshot saw of it, and it had lost.
-        if (isInSnapshot(file, block)) this.blockIndex.changed(file, block);
-        else this.blockAdded(file, block);
-      }
+      const isSame = old?.blockId === block.blockId;
+      if (isSame) renewInSnapshots(file, block);
+      else if (old !== undefined) this.#release(file, old);
+      // A deleted file has again what a snapshot saw of it, and it had lost.
+      if (isSame || isInSnapshot(file, block)) this.blockIndex.changed(file, block);
+      else this.blockAdded(file, block);
     }
     for (let i = blocks.length; i < before.length; i++) this.#release(file, before[i]!);
   }

@@ -104,17 +104,16 @@ function viewAt(inode: Inode, snapshot: number, name: string, parent: InodeDirec
   return view;
 }
 
-/** As far as the file was long then, each block with the generation stamp that it has today. */
+/** As far as the file was long then. */
 function blocksAt(file: InodeFile, snapshot: number): readonly Block[] {
   const { blocks, length } = contentAt(file, snapshot);
-  if (blocks === file.blocks) return blocks;
-  const today = new Map(file.blocks.map((block) => [block.blockId, block]));
+  if (blocks === file.blocks && length === file.length) return blocks;
   const then: Block[] = [];
   let left = length;
   for (const block of blocks) {
     if (left <= 0) break;
     const numBytes = Math.min(block.numBytes, left);
-    then.push({ ...(today.get(block.blockId) ?? block), numBytes });
+    then.push({ ...block, numBytes });
     left -= numBytes;
   }
   return then;

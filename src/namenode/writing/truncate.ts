@@ -5,12 +5,12 @@
 import type { Block, RpcIds } from '../../wire/edits/ops/writable.js';
 import { locationsOf } from '../blocks/located.js';
 import { HadoopError } from '../namespace/errors.js';
-import { isInSnapshot } from '../namespace/history.js';
 import type { InodeFile } from '../namespace/inode.js';
 import type { Applied } from '../namespace/namespace.js';
 import { lastFile } from '../namespace/path.js';
 import { Access, checkPermission, type Caller } from '../namespace/permissions.js';
 import { spaceOf, verifyQuota } from '../namespace/quota.js';
+import { isInSnapshot } from '../namespace/shared-blocks.js';
 import { effectivePolicy, LAZY_PERSIST_POLICY_ID } from '../namespace/storage-policies.js';
 import { cutBlocks, shortenLast } from '../namespace/truncate.js';
 import { lastBlock, newBlock, nextStamp, openBlock, type Files } from './blocks-of-file.js';

@@ -7,13 +7,17 @@ import { configurationOf } from '../../../src/config/hadoop/load.js';
 import { dataNodeConfigFrom } from '../../../src/datanode/config.js';
 import { startDataNode } from '../../../src/datanode/data-node.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
-import type { RunningRole } from '../../../src/host/role.js';
 import { nameNodeConfigFrom } from '../../../src/namenode/config.js';
 import { formatNameNode, startNameNode } from '../../../src/namenode/name-node.js';
+import { SafeModeActionProto } from '../../../src/wire/hadoop/gen/client-namenode-protocol.js';
+import { clientNamenodeProtocol } from '../../../src/wire/hadoop/protocols/client-namenode.js';
+import { createRpcClient } from '../../../src/wire/hadoop/rpc/client.js';
 import { nextNetwork } from '../../network.js';
 import { eventually, javac, startJava } from '../apache.js';
 
-const SETTINGS: Readonly<Record<string, string>> = {
+type Settings = Readonly<Record<string, string>>;
+
+const SETTINGS: Settings = {
   'hadoop.proxyuser.gate.hosts': '*',
   'hadoop.proxyuser.gate.users': 'ann',
   'hadoop.user.group.static.mapping.overrides': 'ann=ann,people;root=root;bob=bob;gate=gate;dr.who=',
@@ -26,28 +30,27 @@ export interface Pair {
   /** Addresses of NameNodes: RPC on port 9000, HTTP on 9870. */
   readonly theirs: string;
   readonly own: string;
+  /** Our NameNode starts again, from a new image or from its edits, and is out of safe mode. */
+  restartOwn(from: 'image' | 'edits'): Promise<void>;
   /** Ends ours; Apache's ends with stopAll. */
   stop(): Promise<void>;
 }
 
-export async function startPair(home: string): Promise<Pair> {
+export async function startPair(home: string, more: Settings = {}): Promise<Pair> {
+  const settings = { ...SETTINGS, ...more };
   const network = nextNetwork();
   const [theirs, own] = [`${network}.1`, `${network}.2`];
-  const [, roles] = await Promise.all([startTheirs(home, theirs), startOurs(home, own, `${network}.3`)]);
-  return {
-    theirs,
-    own,
-    async stop() {
-      agent.destroy();
-      for (const role of roles) await role.stop();
-    },
-  };
+  const [, ours] = await Promise.all([
+    startTheirs(home, settings, theirs),
+    startOurs(home, settings, own, `${network}.3`),
+  ]);
+  return { theirs, own, ...ours };
 }
 
-async function startTheirs(home: string, address: string): Promise<void> {
+async function startTheirs(home: string, settings: Settings, address: string): Promise<void> {
   const conf = join(home, 'conf');
   mkdirSync(conf);
-  const properties = Object.entries(SETTINGS).map(
+  const properties = Object.entries(settings).map(
     ([name, value]) => `<property><name>${name}</name><value>${value}</value></property>`,
   );
   for (const name of ['core-site.xml', 'hdfs-site.xml'])
@@ -63,10 +66,14 @@ async function startTheirs(home: string, address: string): Promise<void> {
   await eventually("Apache's HDFS", () => (server.output().includes('ready') ? true : undefined));
 }
 
-/** The one that is to end first stands first. */
-async function startOurs(home: string, address: string, dataNode: string): Promise<readonly RunningRole[]> {
+async function startOurs(
+  home: string,
+  settings: Settings,
+  address: string,
+  dataNode: string,
+): Promise<Pick<Pair, 'restartOwn' | 'stop'>> {
   const conf = configurationOf({
-    ...SETTINGS,
+    ...settings,
     'fs.defaultFS': `hdfs://${address}:9000`,
     'dfs.namenode.http-address': `${address}:9870`,
     'dfs.namenode.name.dir': join(home, 'name'),
@@ -78,15 +85,40 @@ async function startOurs(home: string, address: string, dataNode: string): Promi
   const host = createLiveHost({ id: 'nn1', address, logLevel: 'error' });
   const config = nameNodeConfigFrom(conf, { user: 'root', address });
   await formatNameNode(host, config, {});
-  const nameNode = await startNameNode(host, config);
+  let nameNode = await startNameNode(host, config);
   const place = { user: 'root', hostName: dataNode, address: dataNode };
   const other = createLiveHost({ id: 'dn1', address: dataNode, logLevel: 'error' });
-  const roles = [await startDataNode(other, dataNodeConfigFrom(conf, place)), nameNode];
-  await eventually('our DataNode', async () => {
-    const { status } = await send(`${address}:9870`, { method: 'PUT', target: '/webhdfs/v1/a?op=CREATE' });
-    return status === 307 ? true : undefined;
-  });
-  return roles;
+  const running = await startDataNode(other, dataNodeConfigFrom(conf, place));
+  const dataNodeServes = (): Promise<unknown> =>
+    eventually('our DataNode', async () => {
+      const { status } = await send(`${address}:9870`, { method: 'PUT', target: '/webhdfs/v1/a?op=CREATE' });
+      return status === 307 ? true : undefined;
+    });
+  await dataNodeServes();
+  const rpc = createRpcClient(other, { user: 'root' });
+  const safeMode = async (action: SafeModeActionProto): Promise<boolean> =>
+    (await rpc.call(clientNamenodeProtocol, 'setSafeMode', config.rpc, { action, checked: false })).result;
+  return {
+    async restartOwn(from) {
+      if (from === 'image') {
+        await safeMode(SafeModeActionProto.SAFEMODE_ENTER);
+        await rpc.call(clientNamenodeProtocol, 'saveNamespace', config.rpc, {});
+      }
+      await nameNode.stop();
+      nameNode = await startNameNode(host, config);
+      await eventually(
+        'the end of safe mode',
+        async () => !(await safeMode(SafeModeActionProto.SAFEMODE_GET)) || undefined,
+      );
+      await dataNodeServes();
+    },
+    async stop() {
+      agent.destroy();
+      rpc.close();
+      await running.stop();
+      await nameNode.stop();
+    },
+  };
 }
 
 const agent = new Agent({ keepAlive: true });

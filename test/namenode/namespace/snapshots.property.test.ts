@@ -76,17 +76,18 @@ function usage(ns: Namespace, directory: string): Usage {
   return at(ns, directory)!.extra!.quota!.usage;
 }
 
-/** Blocks as DataNodes would have to keep them. */
-function withBlockIndex(ns: Namespace): Set<bigint> {
-  const live = new Set<bigint>();
+/** Blocks as DataNodes would have to keep them, with their stamps. */
+function withBlockIndex(ns: Namespace): Map<bigint, number> {
+  const live = new Map<bigint, number>();
   ns.blockIndex = {
     ...NO_BLOCK_INDEX,
-    added(_file, { blockId }) {
+    added(_file, { blockId, generationStamp }) {
       expect(live.has(blockId), `${blockId} added twice`).toBe(false);
-      live.add(blockId);
+      live.set(blockId, generationStamp);
     },
-    changed(_file, { blockId }) {
-      expect(live.has(blockId), `${blockId} changed`).toBe(true);
+    changed(_file, { blockId, generationStamp }) {
+      expect(live.get(blockId), `${blockId} changed`).toBeLessThanOrEqual(generationStamp);
+      live.set(blockId, generationStamp);
     },
     removed({ blockId }) {
       expect(live.delete(blockId), `${blockId} removed`).toBe(true);
@@ -98,8 +99,8 @@ function withBlockIndex(ns: Namespace): Set<bigint> {
   return live;
 }
 
-function blocksIn(inode: Inode): bigint[] {
-  if (inode.kind === 'file') return inode.blocks.map(({ blockId }) => blockId);
+function blocksIn(inode: Inode): string[] {
+  if (inode.kind === 'file') return inode.blocks.map(({ blockId, generationStamp }) => `${blockId}_${generationStamp}`);
   return [...inode.children()].flatMap(blocksIn);
 }
 
@@ -110,6 +111,13 @@ const LOST_AND_FOUND = [
   { kind: 'shorten' as const, path: '/s/b' },
   { kind: 'delete' as const, path: '/s/b' },
 ];
+
+/** The block that a snapshot saw grows under a new stamp, and then only the snapshot has it. */
+const GROWN_AND_LEFT = (['delete', 'shorten'] as const).map((kind) => [
+  ...LOST_AND_FOUND.slice(0, 2),
+  { kind: 'append' as const, path: '/s/b', blocks: 0 },
+  { kind, path: '/s/b' },
+]);
 
 test('snapshots keep what they saw, and blocks no longer than that', () => {
   fc.assert(
@@ -173,6 +181,11 @@ test('snapshots keep what they saw, and blocks no longer than that', () => {
                 newBlock: true,
                 rpcIds: NO_RPC_IDS,
               });
+              const last = file.blocks.at(-1);
+              if (last !== undefined) {
+                const grown = { ...last, numBytes: last.numBytes + 10, generationStamp: last.generationStamp + 1 };
+                ns.setBlocks(file, file.blocks.with(-1, grown));
+              }
               fill(each.path, each.blocks);
               break;
             }
@@ -251,10 +264,10 @@ test('snapshots keep what they saw, and blocks no longer than that', () => {
           if (!(error instanceof HadoopError)) throw error;
         }
       }
-      const check = (of: Namespace, kept: Set<bigint>): void => {
+      const check = (of: Namespace, kept: Map<bigint, number>): void => {
         for (const [where, was] of then) expect(seen(at(of, where)!), where).toEqual(was);
         const wanted = new Set([of.root, ...[...then.keys()].map((where) => at(of, where)!)].flatMap(blocksIn));
-        expect([...kept].sort()).toEqual([...wanted].sort());
+        expect([...kept].map((block) => block.join('_')).sort()).toEqual([...wanted].sort());
         expect(of.blockCount).toBe(wanted.size);
         for (const directory of COUNTED) {
           const { fileCount, directoryCount } = getContentSummary(of, hdfs, directory);
@@ -289,6 +302,6 @@ test('snapshots keep what they saw, and blocks no longer than that', () => {
       }
       expect(loaded.inodeCount).toBe(usageOf(loaded.root).names);
     }),
-    { numRuns: 200, examples: [[LOST_AND_FOUND]] },
+    { numRuns: 200, examples: [LOST_AND_FOUND, ...GROWN_AND_LEFT].map((steps): [typeof steps] => [steps]) },
   );
 });

@@ -1,0 +1,20 @@
+/**
+ * Blocks that a file shares with its snapshots. In Hadoop such a block is one object (BlockInfo); here each version
+ * (history.ts) has a list of values, which are kept the same.
+ */
+import type { Block } from '../../wire/edits/ops/writable.js';
+import type { InodeFile } from './inode.js';
+
+/** A snapshot of the file has the block. */
+export function isInSnapshot(file: InodeFile, { blockId }: Block): boolean {
+  const versions = file.extra?.history?.versions;
+  return versions?.some(({ blocks }) => blocks.some((each) => each.blockId === blockId)) === true;
+}
+
+/** The block has grown or has a new stamp. A snapshot that kept the old one would take its replicas for corrupt. */
+export function renewInSnapshots(file: InodeFile, block: Block): void {
+  for (const version of file.extra?.history?.versions ?? []) {
+    const at = version.blocks.findLastIndex(({ blockId }) => blockId === block.blockId);
+    if (at >= 0) version.blocks = version.blocks.with(at, block);
+  }
+}
