@@ -55,14 +55,12 @@ const jsonOf = (answer: string): unknown => JSON.parse(answer.slice(answer.lastI
 
 /** Where Hadoop's answer is an accident. */
 function isExcused(asked: string, theirs: string, own: string): boolean {
-  if (theirs === '500') return asked.startsWith('GET') || own.startsWith('40');
+  // It falls over an offset of "null", which is none here.
+  if (theirs === '500') return asked.includes('offset=null') && own !== '500';
   const [isRefused, areGiven] = ['403', '200'].map((status) => [theirs, own].every((one) => statusOf(one) === status));
   const without = (part: RegExp): boolean => theirs.replace(part, '') === own.replace(part, '');
   // It counts a snapshot's children as they are now. Who may not go there and must not write there is told either.
   if (asked.includes('/.snapshot?')) return isRefused! || without(/"childrenNum":\d+/g);
-  // A snapshot that is not named is the present here; over RPC it is checked as ours does.
-  if (/GETSNAPSHOTDIFF/i.test(asked) && !/(&(old)?snapshotname=[^&].*){2}/i.test(asked))
-    return theirs.includes('Permission denied');
   // A directory with any extended attribute forgets the erasure-coding policy of its parent.
   if (/GETCONTENTSUMMARY/i.test(asked) && theirs.includes('"ecPolicy":""')) return without(/"ecPolicy":"[^"]*"/);
   // In the order in which this JVM lists a class's methods.

@@ -4,12 +4,10 @@
  *
  *   NODES=1000000 npx vitest run --config test/bench/vitest.config.ts large-sync
  */
-import { afterEach, expect, onTestFinished, test } from 'vitest';
-import { createLiveHost } from '../../src/host/live/index.js';
+import { afterEach, expect, test } from 'vitest';
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { OPEN_ACL_UNSAFE } from '../../src/wire/zookeeper/data/acl.js';
 import { Op } from '../../src/wire/zookeeper/op.js';
-import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { MixedEnsemble, type Make } from '../apache/zookeeper-mixed/ensemble.js';
 
 const nodes = Number(process.env['NODES'] ?? 1_000_000);
@@ -71,10 +69,7 @@ test.each<[Make, Make]>([
   await ensemble.stop(3);
   expect(await ensemble.serving(1, 2)).toBe(2);
   // The session must not end before 2 is back: with a transaction of the next epoch, Apache's leader sends a snapshot.
-  const options = { connectString: `${ensemble.host(2)}:2181`, sessionTimeoutMs: 80_000 };
-  const client = new ZooKeeperClient(createLiveHost({ id: 'bench' }), options);
-  onTestFinished(() => client.close().catch(() => undefined));
-  await client.connected(15_000);
+  const client = await ensemble.session(80_000, 2);
   await ensemble.settled(1, 2);
   await ensemble.stop(1);
   for (let n = 0; n < 5; n++) void client.create(`/lost-${n}`, null).catch(() => undefined);

@@ -180,5 +180,5 @@ async function checksum({ path, client, done }: Asked): Promise<HttpResponse> {
   // Hadoop tells all of the buffer that it wrote them into.
   const buffer = Buffer.concat([bytes], 32);
   const FileChecksum = { algorithm, bytes: buffer.toString('hex'), length: bytes.length };
-  return { ...jsonAnswer({ FileChecksum }), headers: { 'Content-Type': JSON_TYPE } };
+  return jsonAnswer({ FileChecksum }, 200, JSON_TYPE);
 }

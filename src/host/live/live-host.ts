@@ -16,7 +16,7 @@ import { LiveFaults, type FaultSource } from './faults.js';
 import { lineLog, type LogLevel } from './log.js';
 import { liveNet } from './net.js';
 import { watchMachine } from './machine.js';
-import { fileSink, type Sink } from './sink.js';
+import { fileAppender, fileSink, type Sink } from './sink.js';
 
 export interface LiveHostOptions {
   readonly id: string;
@@ -56,7 +56,7 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
   if (options.logFile !== undefined) logSinks.push(fileSink(options.logFile));
   // At once: a command asks and prints on the same stream, and that must not overtake what was logged before.
   if (logStream !== undefined) logSinks.push({ write: (line) => void logStream.write(`${line}\n`), flush() {} });
-  const events = options.eventsFile === undefined ? undefined : fileSink(options.eventsFile);
+  const appendEvent = options.eventsFile === undefined ? undefined : fileAppender(options.eventsFile);
   const logged = { info: 0, warn: 0, error: 0 };
   const log = lineLog(id, options.logLevel ?? 'info', logSinks, liveClock.wallMs, logged);
 
@@ -66,10 +66,7 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
   flushes.add(flush);
 
   // At once: an answer leaves before the turn is over, and what its receiver then tells must not be read first.
-  const emit = (event: LabEvent): void => {
-    events?.write(eventLine(event, liveClock.wallMs(), id));
-    events?.flush();
-  };
+  const emit = (event: LabEvent): void => appendEvent?.(`${eventLine(event, liveClock.wallMs(), id)}\n`);
 
   // Nothing here is a secret: names that differ and waits that spread need no more than this.
   const word = (): number => Math.floor(Math.random() * 2 ** 32);

@@ -13,15 +13,10 @@ export interface Sink {
   flush(): void;
 }
 
-/** Appends to a file, which is created with its directories at the first line. */
-export function fileSink(path: string): Sink {
+/** Appends text at once. The file is created, with its directories, at the first. */
+export function fileAppender(path: string): (text: string) => void {
   let fd: number | undefined;
-  let gathered = '';
-  let isDue = false;
-  const flush = (): void => {
-    if (gathered === '') return;
-    const text = gathered;
-    gathered = '';
+  return (text) => {
     try {
       if (fd === undefined) {
         mkdirSync(dirname(path), { recursive: true });
@@ -39,14 +34,18 @@ export function fileSink(path: string): Sink {
       fd = undefined;
     }
   };
-  const endOfTurn = (): void => {
-    isDue = false;
-    flush();
+}
+
+export function fileSink(path: string): Sink {
+  const append = fileAppender(path);
+  let gathered = '';
+  const flush = (): void => {
+    if (gathered !== '') append(gathered);
+    gathered = '';
   };
   return {
     write(line: string): void {
-      if (!isDue) setImmediate(endOfTurn);
-      isDue = true;
+      if (gathered === '') setImmediate(flush);
       gathered += `${line}\n`;
     },
     flush,

@@ -39,11 +39,12 @@ export interface SnapshotDiff {
   readonly changes: readonly Change[];
 }
 
-export function snapshotDiff(ns: Namespace, caller: Caller, path: string, from: string, to: string): SnapshotDiff {
+/** A name that is empty or left out means the present; only for one left out must the caller be able to read that. */
+export function snapshotDiff(ns: Namespace, caller: Caller, path: string, from?: string, to?: string): SnapshotDiff {
   const scoped = ns.resolveForRead(caller, path);
   if (ns.limits.permissionsEnabled) {
     for (const name of [from, to]) {
-      const resolved = ns.resolveForRead(caller, snapshotPath(path, name));
+      const resolved = name === undefined ? scoped : ns.resolveForRead(caller, snapshotPath(path, name));
       checkPermission(caller, resolved, { target: Access.read, subtree: Access.read });
     }
   }
@@ -69,8 +70,7 @@ function rootOf(ns: Namespace, scope: InodeDirectory, path: string): InodeDirect
   throw new HadoopError('SnapshotException', 'Directory is neither snapshottable nor under a snap root!');
 }
 
-/** An empty name is the present. */
-function idOf(root: InodeDirectory, name: string): number {
+function idOf(root: InodeDirectory, name = ''): number {
   if (name === '') return NOW;
   const snapshot = root.extra?.history?.snapshots?.find((each) => each.name === name);
   if (snapshot !== undefined) return snapshot.id;

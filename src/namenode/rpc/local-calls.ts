@@ -23,6 +23,8 @@ export type LocalCalls = <M extends keyof Methods>(
 const NO_CLIENT = Buffer.alloc(0);
 const NO_CALL = -2;
 
+export const isLocal = ({ clientId }: RpcCall<never>): boolean => clientId === NO_CLIENT;
+
 export function localCalls(handlers: Handlers<typeof clientNamenodeProtocol>): LocalCalls {
   return (method, request, { user, remoteAddress }) =>
     new Promise((resolve, reject) => {

@@ -20,6 +20,7 @@ import {
 } from '../namespace/snapshots.js';
 import { fileStatusMessage, rpcIdsOf } from './convert.js';
 import type { Gate } from './gate.js';
+import { isLocal } from './local-calls.js';
 import { mutation } from './mutation.js';
 
 type ClientHandlers = Handlers<typeof clientNamenodeProtocol>;
@@ -118,7 +119,9 @@ export function snapshotCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       response: nothing,
     }),
     getSnapshotDiffReport: gate.operation('READ', ({ snapshotRoot, fromSnapshot, toSnapshot }, call, caller) => {
-      const diff = snapshotDiff(ns, caller, snapshotRoot, fromSnapshot, toSnapshot);
+      // WebHDFS can leave a name out, which the message has no word for.
+      const [from, to] = [fromSnapshot, toSnapshot].map((name) => (name === '' && isLocal(call) ? undefined : name));
+      const diff = snapshotDiff(ns, caller, snapshotRoot, from, to);
       call.reply({
         diffReport: {
           snapshotRoot: diff.root,

@@ -8,6 +8,7 @@ import type { DataNode, Storage } from '../blocks/data-node.js';
 import { locatedBlock } from '../blocks/located.js';
 import type { PlacementRequest } from '../blocks/placement.js';
 import { checkLease, inodeForWrite } from '../namespace/complete.js';
+import { policyOf } from '../namespace/erasure-coding.js';
 import { HadoopError } from '../namespace/errors.js';
 import type { InodeFile } from '../namespace/inode.js';
 import { checkObjectLimit } from '../namespace/name-limits.js';
@@ -107,7 +108,7 @@ export function addBlock(files: Files, caller: Caller, request: AddBlockRequest)
 /** Throws for a file with an erasure-coding policy: as Hadoop where there are too few DataNodes, or in plain words. */
 function refuseStriped(files: Files, file: InodeFile, path: string, request: AddBlockRequest): void {
   const { ns, blocks } = files;
-  const policy = ns.ecPolicies.get(file.extra?.erasureCodingPolicyId ?? 0);
+  const policy = policyOf(ns, file);
   if (policy === undefined) return;
   const [live, needed] = [blocks.nodes.live().length, policy.schema.dataUnits];
   if (live >= needed)

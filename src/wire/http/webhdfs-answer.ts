@@ -30,8 +30,8 @@ export function jsonText(value: Json): string {
   return `{${rows.join(',')}}`;
 }
 
-export function jsonAnswer(value: Json, status = 200): HttpResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: jsonText(value) };
+export function jsonAnswer(value: Json, status = 200, type = 'application/json'): HttpResponse {
+  return { status, headers: { 'Content-Type': type }, body: jsonText(value) };
 }
 
 const done = (type: string): HttpResponse => ({ status: 200, headers: { 'Content-Type': type }, body: '' });
@@ -50,7 +50,7 @@ const INTERNAL = /\.(NullPointer|IllegalState|Runtime)Exception$|Error$/;
 export const isIoException = (javaClassName: string): boolean =>
   !BAD_REQUEST.test(javaClassName) && !INTERNAL.test(javaClassName);
 
-export function exceptionAnswer(error: unknown, type = 'application/json'): HttpResponse {
+export function exceptionAnswer(error: unknown, type?: string): HttpResponse {
   const javaClassName = remoteClassName(error) ?? 'java.io.IOException';
   const status = javaClassName.endsWith('.FileNotFoundException')
     ? 404
@@ -62,10 +62,7 @@ export function exceptionAnswer(error: unknown, type = 'application/json'): Http
   const exception = javaClassName.slice(Math.max(javaClassName.lastIndexOf('.'), javaClassName.lastIndexOf('$')) + 1);
   const message = messageOf(error) || null;
   if (!javaClassName.endsWith('.AuthorizationException'))
-    return {
-      ...jsonAnswer({ RemoteException: { exception, javaClassName, message } }, status),
-      headers: { 'Content-Type': type },
-    };
+    return jsonAnswer({ RemoteException: { exception, javaClassName, message } }, status, type);
   // The filter in front, which refuses who must not speak for another, has a hand of its own.
   const body = JSON.stringify({ RemoteException: { message, exception, javaClassName } }, undefined, 2);
   return { ...jsonAnswer(null, status), body: body.replaceAll('": ', '" : ') };

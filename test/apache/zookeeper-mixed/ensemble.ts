@@ -347,10 +347,14 @@ export class MixedEnsemble {
   }
 
   /** A session, first on the server with this sid, and able to go on at the others given. */
-  async client(...sids: number[]): Promise<ZooKeeperClient> {
+  client(...sids: number[]): Promise<ZooKeeperClient> {
+    return this.session(8000, ...sids);
+  }
+
+  async session(sessionTimeoutMs: number, ...sids: number[]): Promise<ZooKeeperClient> {
     const client = new ZooKeeperClient(createLiveHost({ id: 'client-test' }), {
       connectString: sids.map((sid) => `${this.host(sid)}:2181`).join(','),
-      sessionTimeoutMs: 8000,
+      sessionTimeoutMs,
     });
     this.#clients.push(client);
     await client.connected(15_000);

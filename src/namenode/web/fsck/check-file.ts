@@ -1,6 +1,7 @@
 /** One file of an fsck: its blocks counted, and told as far as they are in trouble or were asked for. */
 import type { Block } from '../../../wire/edits/ops/writable.js';
 import type { NameNodeCore } from '../../core.js';
+import { policyOf } from '../../namespace/erasure-coding.js';
 import type { InodeFile } from '../../namespace/inode.js';
 import type { StorageType } from '../../namespace/storage-policies.js';
 import type { FsckOptions } from './options.js';
@@ -46,7 +47,7 @@ export function checkFile(
   tally.files++;
   tally.size += size;
   tally.blocks += file.blocks.length;
-  const policy = core.namespace.ecPolicies.get(file.extra?.erasureCodingPolicyId ?? 0)?.name ?? '';
+  const policy = policyOf(core.namespace, file)?.name ?? '';
   const kind = tally.striped ? `erasure-coded: policy=${policy}` : `replicated: replication=${file.replication}`;
   const about = `${path} ${size} bytes, ${kind}, ${file.blocks.length} block(s)`;
   let text = open ? `${about}, OPENFORWRITE: ` : options.files ? `${about}: ` : tally.files % 100 === 0 ? '.' : '';

@@ -68,8 +68,9 @@ function ecPolicyInStatus(policy: ErasureCodingPolicyProto): Json {
 export function ecPolicyJson(policy: ErasureCodingPolicyProto): Json {
   const whole = wholePolicy(policy);
   const schema = schemaJson(whole.schema);
+  const { codecName, numDataUnits, numParityUnits } = schema;
   const kind = { replicationPolicy: false, systemPolicy: isBuiltIn(policy) };
-  return { ...whole, schema, ...schema, extraOptions: undefined, ...kind };
+  return { ...whole, schema, codecName, numDataUnits, numParityUnits, ...kind };
 }
 
 const quotaJson = ({ quota, spaceConsumed, spaceQuota, typeQuotaInfos }: ContentSummaryProto | QuotaUsageProto) => ({
