@@ -39,11 +39,12 @@ const LEAST_ROOM_BYTES = 4096;
 const PADDED_FROM_WRITES = 64;
 const PADDING_BYTES = 256 * 1024;
 /**
- * A write at once may take so long. What they take beyond it is added up, and quicker ones take it off again: on a busy
- * machine a slow one now and then is not the disk's. Past what is borne, threads write for so many times as long.
+ * A write at once may take so long. What they take beyond it is added up, and each quicker one halves the sum: on a
+ * busy machine a slow one now and then has waited for a core, not for the disk, and a thread would wait twice. Past
+ * what is borne, threads write for so many times as long.
  */
 const QUICK_MS = 0.5;
-const BORNE_MS = 5;
+const BORNE_MS = 20;
 const PATIENCE = 50;
 
 class LiveAppendFile implements AppendFile, Forgetful {
@@ -249,7 +250,8 @@ class LiveAppendFile implements AppendFile, Forgetful {
     const startedMs = performance.now();
     const written = this.#handle.write(bytes, this.#written, true);
     const endedMs = performance.now();
-    this.#beyondMs = Math.max(0, this.#beyondMs + endedMs - startedMs - QUICK_MS);
+    const lateMs = endedMs - startedMs - QUICK_MS;
+    this.#beyondMs = lateMs > 0 ? this.#beyondMs + lateMs : this.#beyondMs / 2;
     if (this.#beyondMs > BORNE_MS) {
       this.#slowUntilMs = endedMs + PATIENCE * this.#beyondMs;
       this.#beyondMs = 0;
