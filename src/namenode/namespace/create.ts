@@ -12,6 +12,7 @@ import { featuresOf } from './features.js';
 import { finalizeFile } from './complete.js';
 import { InodeFile, touch } from './inode.js';
 import type { InodeDirectory } from './inode.js';
+import { keptName } from './kept-name.js';
 import { createAncestors } from './mkdirs.js';
 import { checkObjectLimit, verifyNewChild } from './name-limits.js';
 import type { Applied, Namespace } from './namespace.js';
@@ -172,6 +173,7 @@ export function linkFile(
   clientMachine: string,
 ): InodeFile {
   const file = new InodeFile(fields);
+  file.name = keptName(file.name);
   ns.link(parent, file, ONE_NAME);
   touch(parent, fields.mtime);
   ns.beginWriting(file, { clientName, clientMachine });

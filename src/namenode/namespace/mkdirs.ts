@@ -2,6 +2,7 @@
 import { inheritAcl, logicalAcl } from './acl.js';
 import { HadoopError } from './errors.js';
 import { InodeDirectory, touch } from './inode.js';
+import { keptName } from './kept-name.js';
 import { checkObjectLimit, verifyNewChild } from './name-limits.js';
 import type { Applied, Namespace } from './namespace.js';
 import { lastInode, prefixPath, verifyParentDirectory } from './path.js';
@@ -95,7 +96,7 @@ export function linkDirectory(
   permission: { user: string; group: string; mode: number },
   timestamp: number,
 ): InodeDirectory {
-  const directory = new InodeDirectory({ id, name, ...permission, mtime: timestamp });
+  const directory = new InodeDirectory({ id, name: keptName(name), ...permission, mtime: timestamp });
   ns.link(parent, directory, ONE_NAME);
   touch(parent, timestamp);
   return directory;

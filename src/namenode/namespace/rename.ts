@@ -9,6 +9,7 @@ import { checkSnapshots } from './delete.js';
 import { checkGuarded } from './guarded.js';
 import { isWithin, pathOf, touch } from './inode.js';
 import type { Inode, InodeDirectory } from './inode.js';
+import { keptName } from './kept-name.js';
 import { verifyComponentLength, verifyDirectoryItems, verifyName } from './name-limits.js';
 import type { Applied, Namespace } from './namespace.js';
 import { isExactReserved, lastInode, parentInode, parentPath } from './path.js';
@@ -233,7 +234,7 @@ function relink(
 ): void {
   const from = inode.parent!;
   ns.detach(inode, moved?.from);
-  inode.name = dst.components[dst.components.length - 1]!;
+  inode.name = keptName(dst.components[dst.components.length - 1]!);
   ns.link(parent, inode, moved?.to);
   touch(from, timestamp);
   touch(parent, timestamp);
