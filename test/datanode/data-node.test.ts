@@ -1,7 +1,8 @@
 /** What a DataNode promises to writers, readers and NameNodes, in the simulator. */
 import { describe, expect, test } from 'vitest';
 import { dataName, finalizedFolder } from '../../src/datanode/store/names.js';
-import { takeDelimited } from '../../src/wire/data-transfer/delimited.js';
+import { encodePipelineAck, UNKNOWN_SEQNO } from '../../src/wire/data-transfer/ack.js';
+import { encodeDelimited, takeDelimited } from '../../src/wire/data-transfer/delimited.js';
 import { encodeOp } from '../../src/wire/data-transfer/op.js';
 import {
   BlockCommandProto_Action as Action,
@@ -116,6 +117,21 @@ describe('a block', () => {
     const buffers = lab.nn1.reports.at(-1)!.reports.map(({ blocksBuffers }) => blocksBuffers[0]!.toString('hex'));
     // sint64 id 1, uint64 length 3000, uint64 generation stamp, state RWR
     expect(buffers.join()).toContain('02b817e90702');
+  });
+
+  test("is not blamed on the first node where the second, one of Hadoop's, has lost the third", async () => {
+    const lab = await new DataNodeWorld(3).ready(3);
+    lab.instances.get('dn2')!.kill();
+    await lab.on('dn2', (host) =>
+      host.net.listen({ host: 'dn2', port: 9866 }, (stream) => {
+        stream.write(encodeDelimited(BlockOpResponseProto, { status: OK, firstBadLink: '' }));
+        // It says so at once, of no packet, and again and again.
+        for (let n = 0; n < 3; n++) stream.write(encodePipelineAck(UNKNOWN_SEQNO, [OK, Status.ERROR]));
+        return { onData() {}, onClose() {} };
+      }),
+    );
+    const pipeline = await lab.during(lab.open(['dn1', 'dn2', 'dn3'], block()));
+    expect(await lab.during(pipeline.write(0, bytes(1000)))).toEqual([OK, OK, Status.ERROR]);
   });
 
   test('can be gone on with after a restart that was announced', async () => {

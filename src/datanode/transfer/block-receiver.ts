@@ -225,19 +225,17 @@ export class BlockReceiver implements ReplicaUser {
       try {
         ack = await mirror.next(takeAck, timeoutFor(this.#node, hops));
       } catch (error) {
-        if (this.#settled === undefined) return;
-        this.#node.host.log.info(`${this.#reception!.replica.name}: the next node is lost: ${messageOf(error)}`);
-        this.#acks.mirrorLost();
-        this.#sendAcks();
-        // It may only have fallen silent: nothing waits for it any more.
-        mirror.destroy();
-        // The writer sets up another pipeline, and ends this one.
-        this.#upstream.whenOver(() => this.#fail(error));
+        this.#lose(mirror, [Status.ERROR], error);
         return;
       }
       if (outOfBandStatus(ack) !== undefined) {
         this.#upstream.write(encodePipelineAck(UNKNOWN_SEQNO, [Status.SUCCESS, ...statusesOf(ack)]));
         continue;
+      }
+      // Hadoop's DataNode tells of a lost node in the answer to no packet.
+      if (Number(ack.seqno) === UNKNOWN_SEQNO && statusesOf(ack).some((status) => status !== Status.SUCCESS)) {
+        this.#lose(mirror, statusesOf(ack), ioException('the next node reports an error'));
+        return;
       }
       let packet: PacketInFlight;
       try {
@@ -251,6 +249,18 @@ export class BlockReceiver implements ReplicaUser {
       this.#sendAcks();
       if (packet.isLast) return;
     }
+  }
+
+  /** `replies`: of the nodes below, the lost one among them. */
+  #lose(mirror: TransferChannel, replies: readonly Status[], error: unknown): void {
+    if (this.#settled === undefined) return;
+    this.#node.host.log.info(`${this.#reception!.replica.name}: a node downstream is lost: ${messageOf(error)}`);
+    this.#acks.mirrorLost(replies);
+    this.#sendAcks();
+    // It may only have fallen silent: nothing waits for it any more.
+    mirror.destroy();
+    // The writer sets up another pipeline, and ends this one.
+    this.#upstream.whenOver(() => this.#fail(error));
   }
 
   #sendAcks(): void {

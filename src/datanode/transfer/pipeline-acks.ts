@@ -25,7 +25,8 @@ export class PipelineAcks {
   readonly #packets: PacketInFlight[] = [];
   /** What the next node said of the packets at the head, in their order; undefined where there is none. */
   readonly #below: (readonly Status[])[] | undefined;
-  #isMirrorLost = false;
+  /** What is said of the nodes below once one of them is gone. */
+  #lost: readonly Status[] | undefined;
   #isOver = false;
 
   constructor(hasMirror: boolean) {
@@ -51,13 +52,13 @@ export class PipelineAcks {
     return packet;
   }
 
-  /** The next node is gone: the writer is told once, and is then to set up another pipeline. */
-  mirrorLost(): void {
-    this.#isMirrorLost = true;
+  /** A node below is gone, and `replies` say which: the writer is told once, and is then to set up another pipeline. */
+  mirrorLost(replies: readonly Status[]): void {
+    this.#lost = replies;
   }
 
   get isMirrorLost(): boolean {
-    return this.#isMirrorLost;
+    return this.#lost !== undefined;
   }
 
   /** The next that may be sent, taken; undefined while there is none. */
@@ -66,9 +67,9 @@ export class PipelineAcks {
     if (packet === undefined || this.#isOver) return undefined;
     const below = this.#below?.[0];
     if (this.#below !== undefined && below === undefined) {
-      if (!this.#isMirrorLost) return undefined;
+      if (this.#lost === undefined) return undefined;
       this.#isOver = true;
-      return { packet, replies: [Status.SUCCESS, Status.ERROR] };
+      return { packet, replies: [Status.SUCCESS, ...this.#lost] };
     }
     if (packet.status === undefined) return undefined;
     this.#packets.shift();

@@ -6,7 +6,7 @@
 import { PipelineAckProto, Status } from '../hadoop/gen/data-transfer.js';
 import { encodeDelimited } from './delimited.js';
 
-/** Of an acknowledgement that belongs to no packet: it says something out of band. */
+/** Of an acknowledgement that belongs to no packet: a DataNode restarts, or has lost the next one. */
 export const UNKNOWN_SEQNO = -2;
 
 const STATUS_BITS = 0x0f;
