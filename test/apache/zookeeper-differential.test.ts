@@ -1,7 +1,7 @@
 /**
  * The same requests, made up by chance, to Apache's ZooKeeper and to ours: equal answers, codes, stats, zxids and watch
- * events, byte for byte but for times and sessions. Half-way the two change their directories. DIFFERENTIAL=50000 asks
- * so many times, SEED=7 something else.
+ * events, byte for byte but for times and sessions. Half-way and at the end the two change their directories, and each
+ * must come to the other's digests. DIFFERENTIAL=50000 asks so many times, SEED=7 something else.
  */
 import { afterAll, expect, test } from 'vitest';
 import { eventually, stopAll } from './apache.js';
@@ -16,6 +16,11 @@ const PROPERTIES = ['zookeeper.extendedTypesEnabled=true', 'zookeeper.enforceQuo
 const CONTAINERS_STAY = 'znode.container.checkIntervalMs=100000000';
 /** Apache's server says yes where another client has such a watch, and gives children in the order of a hash. */
 const NOT_COMPARED = /^(checkWatches|removeWatches|multiRead) /;
+
+/** Java's table of names never shrinks: where a node once had more children, Apache's server names them otherwise. */
+const MOST_OUT_OF_ORDER = 0.001;
+const inOrder = (told: readonly string[]): string[] =>
+  told.map((line) => line.replace(/\S+,\S+/, (names) => names.split(',').sort().join()));
 
 const count = Number(process.env['DIFFERENTIAL'] ?? 1200);
 const seed = Number(process.env['SEED'] ?? 1);
@@ -32,6 +37,8 @@ class Contestant {
   readonly #sids: readonly number[];
   readonly side = new Side(this.#servers.host(1));
   make: Make;
+  /** The last that the other make had of these directories. A digest covers times: only there can two be equal. */
+  #digest = '';
 
   constructor(make: Make, size: number) {
     this.make = make;
@@ -44,16 +51,29 @@ class Contestant {
     const options = {
       sids,
       flags: [...PROPERTIES, CONTAINERS_STAY],
-      lines: ['admin.enableServer=false', 'maxSessionTimeout=3600000'],
+      lines: ['admin.enableServer=false', 'maxSessionTimeout=3600000', '4lw.commands.whitelist=*'],
     };
     for (const sid of this.#sids) await this.#servers.start(sid, this.make, options);
-    for (const sid of this.#sids) await this.#zxid(sid);
+    for (const sid of this.#sids) {
+      await this.#zxid(sid);
+      expect(await this.#servers.word(sid, 'mntr')).toMatch(/^zk_digest_mismatches_count\t0$/m);
+    }
+    expect(await this.#servers.word(1, 'hash')).toContain(this.#digest);
+    this.#digest = '';
     // A server's zxid need not be one of the new epoch before its first transaction.
     await this.side.open(0);
   }
 
   async stop(): Promise<void> {
     for (const sid of this.#sids) await this.#servers.stop(sid);
+  }
+
+  async changeMake(): Promise<void> {
+    const digests = (await this.#servers.word(1, 'hash')).match(/^\w+: \d+$/gm);
+    this.#digest = digests!.at(-1)!;
+    this.side.end();
+    await this.stop();
+    this.make = this.make === 'apache' ? 'ours' : 'apache';
   }
 
   #zxid(sid: number): Promise<bigint> {
@@ -88,7 +108,8 @@ test.each([1, 3])(
     const steps = new RandomSteps(seed);
     const asked: string[] = [];
     const sides = contestants.map(({ side }) => side);
-    for (const half of [1, 2]) {
+    let outOfOrder = 0;
+    for (let half = 0; half < 2; half++) {
       await start(contestants);
       for (let client = 1; client < CLIENTS; client++) for (const side of sides) await side.open(client);
       for (let left = count / 2; left > 0; left--) {
@@ -98,16 +119,21 @@ test.each([1, 3])(
         const answers = await Promise.all(sides.map((side) => side.ask(client, step)));
         const asksNow = asked.slice(-30).join('\n');
         const told = `SEED=${seed}, request ${asked.length}; received: ${contestants[1].make}\n${asksNow}`;
-        if (!NOT_COMPARED.test(step.name)) expect(answers[1], told).toEqual(answers[0]);
+        if (!NOT_COMPARED.test(step.name)) {
+          expect(inOrder(answers[1]!), told).toEqual(inOrder(answers[0]!));
+          if (String(answers[1]) !== String(answers[0])) outOfOrder++;
+        }
         learn(steps, step, client, answers[0]!);
         for (let other = 0; other < CLIENTS; other++)
           if (sides.some((side) => side.isClosed(other))) for (const side of sides) await side.open(other);
       }
-      for (const side of sides) side.end();
-      for (const one of contestants) {
-        await one.stop();
-        one.make = half === 1 && one.make === 'apache' ? 'ours' : 'apache';
-      }
+      for (const one of contestants) await one.changeMake();
+    }
+    expect(outOfOrder).toBeLessThanOrEqual(count * MOST_OUT_OF_ORDER);
+    await Promise.all(contestants.map((one) => one.start()));
+    for (const one of contestants) {
+      one.side.end();
+      await one.stop();
     }
   },
   3_600_000,

@@ -1,6 +1,6 @@
 /** One of the two servers that are asked the same: its clients' connections, and what comes back over them. */
 import { connect, type Socket } from 'node:net';
-import { ByteReader, ByteWriter } from '../../../src/base/bytes.js';
+import { ByteReader } from '../../../src/base/bytes.js';
 import { readConnectResponse, writeConnectRequest } from '../../../src/wire/zookeeper/client/connect.js';
 import { Op } from '../../../src/wire/zookeeper/op.js';
 import { normalise } from '../../zookeeper/server/scribe.js';
@@ -83,7 +83,7 @@ export class Side {
   /** By client. */
   readonly #sessions: bigint[] = [];
   /** Over, or without a connection. */
-  readonly #former: Buffer[] = [];
+  readonly #former = new Set<bigint>();
   readonly #fromMs = BigInt(Date.now() - 60_000);
   #xid = 1;
 
@@ -101,7 +101,7 @@ export class Side {
       return first === undefined ? undefined : ([tried, first] as const);
     });
     this.#lines[client] = line;
-    if (this.#sessions[client] !== undefined) this.#former.push(new ByteWriter().i64(this.#sessions[client]).take());
+    if (this.#sessions[client] !== undefined) this.#former.add(this.#sessions[client]);
     this.#sessions[client] = readConnectResponse(new ByteReader(answer)).sessionId;
   }
 
@@ -124,8 +124,8 @@ export class Side {
     const plain = { ...step, client: '', op: Op.ping };
     for (const [other, packets] of [...told].sort(([a], [b]) => a - b)) {
       for (const bytes of packets) {
-        for (const session of this.#former)
-          for (let at = bytes.indexOf(session); at >= 0; at = bytes.indexOf(session)) bytes.write('<former>', at);
+        for (let at = 0; at + 8 <= bytes.length; at++)
+          if (this.#former.has(bytes.readBigInt64BE(at))) bytes.write('<former>', at);
         const answered = bytes.readInt32BE(0) === xid ? { ...plain, op: step.op } : plain;
         shown.push(`${other} < ${normalise(answered, bytes, this.#sessions, this.#fromMs, toMs)}`);
       }
