@@ -59,7 +59,8 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
         case 'HaStateChanged':
           states.set(role, event.to);
           activeSinceMs.set(role, nowMs);
-          if (!isOverdue(role)) fenced.delete(role);
+          // Who is active by a call that its fencing did not stop stays fenced: no ZKFC will do it again.
+          if (!isOverdue(role) && !falselyFenced.has(role)) fenced.delete(role);
           if (event.to !== 'ACTIVE') break;
           for (const [other, state] of states) {
             if (other === role || state !== 'ACTIVE' || fenced.has(other)) continue;

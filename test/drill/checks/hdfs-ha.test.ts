@@ -225,6 +225,8 @@ describe('HA', () => {
     const judge = (fencingWorks: boolean, seen: readonly Seen[]): string[] =>
       broken((report) => ha(report, { fencingWorks }), seen);
     expect(judge(false, [named, asked, lied, active('nn1'), active('nn2')])).toEqual([]);
+    expect(judge(false, [named, asked, lied, active('nn2'), active('nn1')])).toEqual([]);
+    expect(judge(false, [named, lied, asked, active('nn2'), active('nn1')])).toEqual(['ActiveBeforeFenced']);
     expect(judge(true, [named, asked, lied, active('nn1'), active('nn2')])).toEqual(['ActiveBeforeFenced']);
     expect(judge(false, [named, lied, active('nn1'), asked, active('nn2')])).toEqual(['ActiveBeforeFenced']);
   });
