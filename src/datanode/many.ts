@@ -2,7 +2,7 @@
  * Many DataNodes in one process, for a cluster of a size that one machine has no processes for: each is whole, with
  * directories, ports and an id of its own. They share the process's fate.
  */
-import type { Host } from '../host/host.js';
+import type { Clock, Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { DataNodeConfig } from './config.js';
 import { startDataNode } from './data-node.js';
@@ -10,15 +10,27 @@ import { startDataNode } from './data-node.js';
 /** The first has the configured ports; the others' begin so much above that for data: 10000 by Hadoop's defaults. */
 const OTHERS_ABOVE = 134;
 const PORTS_EACH = 3;
+const BEAT_MS = 200;
+
+/** Long waits end at the nearest beat. To be woken costs more than a heartbeat, here and at the NameNodes. */
+function inBeats(clock: Clock): Clock {
+  const after: Clock['after'] = (delayMs, callback) => {
+    if (delayMs < 5 * BEAT_MS) return clock.after(delayMs, callback);
+    const nowMs = clock.nowMs();
+    return clock.after(Math.round((nowMs + delayMs) / BEAT_MS) * BEAT_MS - nowMs, callback);
+  };
+  return { ...clock, after };
+}
 
 /** Resolves once all have their ports open. Rejects as startDataNode. */
 export async function startDataNodes(host: Host, config: DataNodeConfig, count: number): Promise<RunningRole> {
   if (count === 1) return startDataNode(host, config);
+  const shared: Host = { ...host, clock: inBeats(host.clock) };
   const running: RunningRole[] = [];
   const stop = async (): Promise<void> => void (await Promise.all(running.map((each) => each.stop())));
   try {
     // One by one, so that their heartbeats do not all come at once.
-    for (let index = 0; index < count; index++) running.push(await startDataNode(host, configOf(config, index)));
+    for (let index = 0; index < count; index++) running.push(await startDataNode(shared, configOf(config, index)));
   } catch (error) {
     await stop();
     throw error;
