@@ -4,24 +4,13 @@
  * is soon gone. Now and then our NameNode starts again. What is read of a file or a snapshot, and the space that is
  * counted, must be the same.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, test } from 'vitest';
+import { test } from 'vitest';
 import { SeededRandom } from '../../src/base/prng.js';
-import { eventually, stopAll } from './apache.js';
-import { sendOn, startPair, type Pair } from './hdfs-differential/pair.js';
+import { eventually } from './apache.js';
+import { sendOn, startPair } from './hdfs-differential/pair.js';
 import { COUNT, Lockstep, seeds } from './lockstep.js';
 
-const home = mkdtempSync(join(tmpdir(), 'halab-differential-'));
 const [seed] = seeds(1) as [number];
-let pair: Pair | undefined;
-
-afterAll(async () => {
-  await stopAll();
-  await pair?.stop();
-  rmSync(home, { recursive: true, force: true });
-});
 
 const SETTINGS = {
   'dfs.blocksize': '1024',
@@ -47,7 +36,7 @@ async function ask(server: string, line: string, body = ''): Promise<string> {
 }
 
 test(`content, seed ${seed}`, async () => {
-  pair = await startPair(home, SETTINGS);
+  const pair = await startPair(SETTINGS);
   const servers = new Lockstep(seed, pair);
   const both = (line: string, body?: string): Promise<string> =>
     servers.both(body === undefined ? line : `${line} (${body.length} bytes)`, (server) => ask(server, line, body));
@@ -62,7 +51,7 @@ test(`content, seed ${seed}`, async () => {
   const snapshot = (): Promise<unknown> => both(`PUT ${oneOf(ROOTS)}?op=CREATESNAPSHOT&snapshotname=${label()}`);
   const truncate = async (path = file()): Promise<void> => {
     if ((await both(`POST ${path}?op=TRUNCATE&newlength=${oneOf(SIZES)}`)) !== '{"boolean":false}') return;
-    for (const server of [pair!.theirs, pair!.own])
+    for (const server of [pair.theirs, pair.own])
       await eventually(`the recovery of ${path} at ${server}`, async () => {
         const blocks = await ask(server, `GET ${path}?op=GET_BLOCK_LOCATIONS`);
         return blocks.includes('"isUnderConstruction":false') || undefined;

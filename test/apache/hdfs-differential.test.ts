@@ -1,23 +1,11 @@
 /** WebHDFS of Apache's NameNode and DataNode and of ours under the same requests, made up by chance (lockstep.ts). */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { afterAll, test } from 'vitest';
-import { stopAll } from './apache.js';
-import { sendOn, startPair, type Pair, type WebAnswer } from './hdfs-differential/pair.js';
+import { test } from 'vitest';
+import { sendOn, startPair, type WebAnswer } from './hdfs-differential/pair.js';
 import { RandomRequests } from './hdfs-differential/web-requests.js';
 import { COUNT, Lockstep, seeds } from './lockstep.js';
 
-const home = mkdtempSync(join(tmpdir(), 'halab-differential-'));
 const [seed] = seeds(1) as [number];
-let pair: Pair | undefined;
-
-afterAll(async () => {
-  await stopAll();
-  await pair?.stop();
-  rmSync(home, { recursive: true, force: true });
-});
 
 const HEADERS = ['content-type', 'location', 'access-control-allow-origin', 'set-cookie'];
 
@@ -68,8 +56,7 @@ function isExcused(asked: string, theirs: string, own: string): boolean {
 }
 
 test(`WebHDFS, seed ${seed}`, async () => {
-  pair = await startPair(home);
-  const servers = new Lockstep(seed, pair);
+  const servers = new Lockstep(seed, await startPair());
   const requests = new RandomRequests(seed);
   for (let left = COUNT; left > 0; left--) {
     const request = requests.next();

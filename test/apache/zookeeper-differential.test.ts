@@ -65,13 +65,13 @@ class Contestant {
   }
 
   async stop(): Promise<void> {
+    this.side.end();
     for (const sid of this.#sids) await this.#servers.stop(sid);
   }
 
   async changeMake(): Promise<void> {
     const digests = (await this.#servers.word(1, 'hash')).match(/^\w+: \d+$/gm);
     this.#digest = digests!.at(-1)!;
-    this.side.end();
     await this.stop();
     this.make = this.make === 'apache' ? 'ours' : 'apache';
   }
@@ -131,10 +131,7 @@ test.each([1, 3])(
     }
     expect(outOfOrder).toBeLessThanOrEqual(count * MOST_OUT_OF_ORDER);
     await Promise.all(contestants.map((one) => one.start()));
-    for (const one of contestants) {
-      one.side.end();
-      await one.stop();
-    }
+    for (const one of contestants) await one.stop();
   },
   3_600_000,
 );

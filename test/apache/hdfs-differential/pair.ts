@@ -1,8 +1,10 @@
 /** A NameNode and a DataNode of Apache's, and two of ours, equally configured and empty; and plain HTTP to them. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, request as httpRequest, type IncomingHttpHeaders } from 'node:http';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { onTestFinished } from 'vitest';
 import { configurationOf } from '../../../src/config/hadoop/load.js';
 import { dataNodeConfigFrom } from '../../../src/datanode/config.js';
 import { startDataNode } from '../../../src/datanode/data-node.js';
@@ -13,7 +15,7 @@ import { SafeModeActionProto } from '../../../src/wire/hadoop/gen/client-namenod
 import { clientNamenodeProtocol } from '../../../src/wire/hadoop/protocols/client-namenode.js';
 import { createRpcClient } from '../../../src/wire/hadoop/rpc/client.js';
 import { nextNetwork } from '../../network.js';
-import { eventually, javac, startJava } from '../apache.js';
+import { eventually, javac, startJava, stopAll } from '../apache.js';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -32,19 +34,23 @@ export interface Pair {
   readonly own: string;
   /** Our NameNode starts again, from a new image or from its edits, and is out of safe mode. */
   restartOwn(from: 'image' | 'edits'): Promise<void>;
-  /** Ends ours; Apache's ends with stopAll. */
-  stop(): Promise<void>;
 }
 
-export async function startPair(home: string, more: Settings = {}): Promise<Pair> {
+/** Both end with the test that calls this, and their directories go. */
+export async function startPair(more: Settings = {}): Promise<Pair> {
+  const home = mkdtempSync(join(tmpdir(), 'halab-differential-'));
+  onTestFinished(async () => {
+    await stopAll();
+    rmSync(home, { recursive: true, force: true });
+  });
   const settings = { ...SETTINGS, ...more };
   const network = nextNetwork();
   const [theirs, own] = [`${network}.1`, `${network}.2`];
-  const [, ours] = await Promise.all([
+  const [, restartOwn] = await Promise.all([
     startTheirs(home, settings, theirs),
     startOurs(home, settings, own, `${network}.3`),
   ]);
-  return { theirs, own, ...ours };
+  return { theirs, own, restartOwn };
 }
 
 async function startTheirs(home: string, settings: Settings, address: string): Promise<void> {
@@ -71,7 +77,7 @@ async function startOurs(
   settings: Settings,
   address: string,
   dataNode: string,
-): Promise<Pick<Pair, 'restartOwn' | 'stop'>> {
+): Promise<Pair['restartOwn']> {
   const conf = configurationOf({
     ...settings,
     'fs.defaultFS': `hdfs://${address}:9000`,
@@ -98,26 +104,25 @@ async function startOurs(
   const rpc = createRpcClient(other, { user: 'root' });
   const safeMode = async (action: SafeModeActionProto): Promise<boolean> =>
     (await rpc.call(clientNamenodeProtocol, 'setSafeMode', config.rpc, { action, checked: false })).result;
-  return {
-    async restartOwn(from) {
-      if (from === 'image') {
-        await safeMode(SafeModeActionProto.SAFEMODE_ENTER);
-        await rpc.call(clientNamenodeProtocol, 'saveNamespace', config.rpc, {});
-      }
-      await nameNode.stop();
-      nameNode = await startNameNode(host, config);
-      await eventually(
-        'the end of safe mode',
-        async () => !(await safeMode(SafeModeActionProto.SAFEMODE_GET)) || undefined,
-      );
-      await dataNodeServes();
-    },
-    async stop() {
-      agent.destroy();
-      rpc.close();
-      await running.stop();
-      await nameNode.stop();
-    },
+  // The last hook runs first: before the directories go.
+  onTestFinished(async () => {
+    agent.destroy();
+    rpc.close();
+    await running.stop();
+    await nameNode.stop();
+  });
+  return async (from) => {
+    if (from === 'image') {
+      await safeMode(SafeModeActionProto.SAFEMODE_ENTER);
+      await rpc.call(clientNamenodeProtocol, 'saveNamespace', config.rpc, {});
+    }
+    await nameNode.stop();
+    nameNode = await startNameNode(host, config);
+    await eventually(
+      'the end of safe mode',
+      async () => !(await safeMode(SafeModeActionProto.SAFEMODE_GET)) || undefined,
+    );
+    await dataNodeServes();
   };
 }
 
