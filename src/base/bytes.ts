@@ -24,9 +24,15 @@ export function putI64(buffer: Buffer, value: bigint, at: number): void {
 
 /** A signed, big-endian long. Throws RangeError beyond the buffer. */
 export function getI64(buffer: Buffer, at: number): bigint {
-  halves[HIGH] = buffer.readInt32BE(at);
-  halves[LOW] = buffer.readInt32BE(at + 4);
+  if (at < 0 || at + 8 > buffer.length) throw new RangeError(`no long at ${at} of ${buffer.length} bytes`);
+  halves[HIGH] = getI32(buffer, at);
+  halves[LOW] = getI32(buffer, at + 4);
   return long[0]!;
+}
+
+/** For who knows that they are there: Buffer's own method looks at offset and bounds once more. */
+export function getI32(buffer: Buffer, at: number): number {
+  return (buffer[at]! << 24) | (buffer[at + 1]! << 16) | (buffer[at + 2]! << 8) | buffer[at + 3]!;
 }
 
 /** Up to here a loop over plain letters is quicker than Node's own writing. */
@@ -205,7 +211,7 @@ export class ByteReader {
   }
 
   i32(): number {
-    return this.#buffer.readInt32BE(this.#advance(4));
+    return getI32(this.#buffer, this.#advance(4));
   }
 
   i64(): bigint {

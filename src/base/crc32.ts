@@ -8,19 +8,24 @@ import { crcTables } from './crc-tables.js';
 const LONG_BYTES = 1024;
 
 type Table = Int32Array;
-const [T0, T1, T2, T3] = crcTables(0xedb88320, 4) as [Table, Table, Table, Table];
+type Tables = [Table, Table, Table, Table, Table, Table, Table, Table];
+const [T0, T1, T2, T3, T4, T5, T6, T7] = crcTables(0xedb88320, 8) as Tables;
 
 /** The checksum of `bytes` from `start` to `end`, as an unsigned number; `before`: that of what stands before them. */
 export function crc32(bytes: Uint8Array, start: number, end: number, before = 0): number {
   if (end - start > LONG_BYTES) return native(bytes.subarray(start, end), before);
   let crc = ~before;
   let i = start;
-  for (const last = end - 3; i < last; i += 4) {
+  for (const last = end - 7; i < last; i += 8) {
     crc =
-      T3[(crc ^ bytes[i]!) & 0xff]! ^
-      T2[((crc >>> 8) ^ bytes[i + 1]!) & 0xff]! ^
-      T1[((crc >>> 16) ^ bytes[i + 2]!) & 0xff]! ^
-      T0[(crc >>> 24) ^ bytes[i + 3]!]!;
+      T0[bytes[i + 7]!]! ^
+      T1[bytes[i + 6]!]! ^
+      T2[bytes[i + 5]!]! ^
+      T3[bytes[i + 4]!]! ^
+      T4[(crc >>> 24) ^ bytes[i + 3]!]! ^
+      T5[((crc >>> 16) ^ bytes[i + 2]!) & 0xff]! ^
+      T6[((crc >>> 8) ^ bytes[i + 1]!) & 0xff]! ^
+      T7[(crc ^ bytes[i]!) & 0xff]!;
   }
   for (; i < end; i++) crc = T0[(crc ^ bytes[i]!) & 0xff]! ^ (crc >>> 8);
   return ~crc >>> 0;

@@ -97,8 +97,8 @@ function layered(tree: DataTree): Layers {
   const depths: Branch[][] = [];
   const byPath = new Map<string, Branch>();
   const visit = (path: string, depth: number): Branch => {
-    const node = tree.nodes.get(path)!;
-    const children = [...(node.children ?? [])].map((name) => visit(`${path}/${name}`, depth + 1));
+    const node = tree.node(path)!;
+    const children = node.children.map((name) => visit(`${path}/${name}`, depth + 1));
     let [size, descendants] = [node.dataLength, children.length];
     for (const child of children) {
       size += child.size;

@@ -103,9 +103,9 @@ function printJson(tree: DataTree): void {
 /** All nodes, each before those below it; `leave`: after them. */
 function walk(tree: DataTree, enter: (at: string, node: DataNode) => void, leave?: (node: DataNode) => void): void {
   const visit = (at: string): void => {
-    const node = tree.nodes.get(at)!;
+    const node = tree.node(at)!;
     enter(at, node);
-    for (const child of node.children ?? []) visit(`${at}/${child}`);
+    for (const child of node.children) visit(`${at}/${child}`);
     leave?.(node);
   };
   visit('');

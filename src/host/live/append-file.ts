@@ -137,13 +137,13 @@ class LiveAppendFile implements AppendFile, Forgetful {
     setImmediate(() => void this.#pump());
   }
 
-  get #hasWork(): boolean {
+  #hasWork(): boolean {
     return this.#pending.length > 0 || this.#syncWaiters.length > 0 || this.#takeBack.length > 0;
   }
 
   async #pump(): Promise<void> {
     try {
-      while (this.#failure === undefined && this.#hasWork) {
+      while (this.#failure === undefined && this.#hasWork()) {
         if (this.#takeBack.length > 0) {
           await this.#retreat();
           continue;

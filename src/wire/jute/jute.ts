@@ -20,12 +20,12 @@ export function writeUstring(w: ByteWriter, value: string | null): void {
 }
 
 /**
- * A null ustring reads as the empty one: no message gives the two different meanings that matter here. Throws LabError
- * MALFORMED.
+ * A null ustring reads as the empty one: no message gives the two different meanings that matter here. `likely`: as in
+ * ByteReader.utf8. Throws LabError MALFORMED.
  */
-export function readUstring(r: ByteReader): string {
+export function readUstring(r: ByteReader, likely?: string): string {
   const length = readLength(r, 'ustring');
-  return length === -1 ? '' : r.utf8(length);
+  return length === -1 ? '' : r.utf8(length, likely);
 }
 
 /** A path that must be there. Throws LabError MALFORMED, also for null. */
@@ -53,6 +53,12 @@ export function writeBuffer(w: ByteWriter, value: Uint8Array | null): void {
 export function readBuffer(r: ByteReader): Buffer | null {
   const length = readLength(r, 'buffer');
   return length === -1 ? null : r.copy(length);
+}
+
+/** The same without the copy, for who keeps the frame as it is, or copies for itself. */
+export function viewBuffer(r: ByteReader): Buffer | null {
+  const length = readLength(r, 'buffer');
+  return length === -1 ? null : r.view(length);
 }
 
 export function writeUstrings(w: ByteWriter, values: readonly string[]): void {

@@ -38,19 +38,19 @@ export class ContainerSweeper {
   }
 
   #candidates(): string[] {
-    const { nodes, containers, ttls } = this.#tree;
+    const { containers, ttls } = this.#tree;
     const { containerUnusedMs } = this.#config;
     const nowMs = BigInt(this.#clock.wallMs());
     const found: string[] = [];
     for (const path of containers) {
-      const node = nodes.get(path);
+      const node = this.#tree.node(path);
       if (node === undefined || node.childCount > 0) continue;
       // Nobody has used it yet, and it must be allowed to wait for its first child.
       const waits = node.cversion === 0 && (containerUnusedMs === 0 || nowMs - node.mtime <= containerUnusedMs);
       if (!waits) found.push(path);
     }
     for (const path of ttls) {
-      const node = nodes.get(path);
+      const node = this.#tree.node(path);
       if (node !== undefined && node.childCount === 0 && nowMs - node.mtime > ttlOf(node.ephemeralOwner))
         found.push(path);
     }

@@ -256,7 +256,7 @@ function mayRead(tree: DataTree, node: DataNode, identities: readonly Id[]): boo
 
 /** In Apache's order: there are clients that take the first. */
 function childrenOf(node: DataNode): string[] {
-  return node.children === undefined ? [] : inHashOrder(node.children, String, 8);
+  return inHashOrder(node.children, String, 8);
 }
 
 /** A digest is as good as the password's hash: only administrators of a node see it. */

@@ -32,13 +32,20 @@ class PreparedTransaction implements Txn {
   readonly zxid: bigint;
   readonly header: TxnHeader;
   readonly bytes: Buffer;
-  readonly decoded: DecodedTxn;
+  /** Until it is applied: history keeps a transaction long enough for the collector to move all of it about. */
+  #decoded: DecodedTxn | undefined;
 
   constructor(decoded: DecodedTxn) {
     this.zxid = decoded.header.zxid;
     this.header = decoded.header;
     this.bytes = encodeTxn(decoded.header, decoded.record, decoded.digest);
-    this.decoded = decoded;
+    this.#decoded = decoded;
+  }
+
+  takeDecoded(): DecodedTxn | undefined {
+    const decoded = this.#decoded;
+    this.#decoded = undefined;
+    return decoded;
   }
 }
 
@@ -88,6 +95,8 @@ export class Replica {
         config.extendedTypesEnabled && config.emulate353TtlNodes ? 'and of 3.5.3' : config.extendedTypesEnabled,
       skipAcl: config.skipAcl,
       access: config.authentication,
+      // The nanosecond at which it started: nobody outside knows it.
+      hashSeed: host.clock.nowMs() * 1e6,
       onEphemeral:
         host.trace === undefined
           ? undefined
@@ -122,13 +131,14 @@ export class Replica {
 
   prepare(request: Request, zxid: bigint): Txn {
     const { juteMaxBuffer, juteExtraBytes } = this.#config;
-    const txn = new PreparedTransaction(this.#preparer.prepare(request, zxid, BigInt(this.#host.clock.wallMs())));
+    const prepared = this.#preparer.prepare(request, zxid, BigInt(this.#host.clock.wallMs()));
+    const txn = new PreparedTransaction(prepared);
     if (txn.bytes.length <= juteMaxBuffer + juteExtraBytes) return txn;
-    return new PreparedTransaction(this.#preparer.shortened(txn.decoded));
+    return new PreparedTransaction(this.#preparer.shortened(prepared));
   }
 
   apply(txn: Txn): TxnResult {
-    const decoded = txn instanceof PreparedTransaction ? txn.decoded : decodeTxn(txn.bytes);
+    const decoded = (txn instanceof PreparedTransaction ? txn.takeDecoded() : undefined) ?? decodeTxn(txn.bytes);
     if (this.#host.trace !== undefined)
       this.#host.trace({ type: 'TxnCommitted', zxid: txn.zxid, digest: shortDigest(txn.bytes) });
     const result = this.#apply(decoded);

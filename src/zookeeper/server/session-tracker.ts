@@ -6,7 +6,7 @@
 import { Alarm } from '../../host/alarm.js';
 import type { Clock } from '../../host/host.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
-import type { SessionAuthority } from '../tree/prepare.js';
+import type { SessionAuthority } from '../tree/session-authority.js';
 
 interface Tracked {
   readonly id: bigint;

@@ -143,12 +143,12 @@ class Server implements ZooKeeperServer, PortOwner {
       this.#host.log.info(`PrepRequestProcessor (sid:${sid}) started, reconfigEnabled=${reconfigEnabled}`);
     }
     this.#replica.serve(mode);
-    this.#sessions.serve(this.#serving);
-    if (!this.#serving) this.#port.dismissAll();
+    this.#sessions.serve(this.#serving());
+    if (!this.#serving()) this.#port.dismissAll();
   }
 
   /** To clients, a leader that does not serve them (leaderServes=no) is like one that looks for its ensemble. */
-  get #serving(): boolean {
+  #serving(): boolean {
     return this.#mode !== 'looking' && (this.#mode !== 'leader' || this.#config.leaderServes);
   }
 
@@ -200,7 +200,7 @@ class Server implements ZooKeeperServer, PortOwner {
     const begun = this.#mode === 'leader' ? makeZxid(this.#consensus.epoch, 0n) : 0n;
     return {
       config: this.#config,
-      mode: this.#serving ? this.#mode : 'looking',
+      mode: this.#serving() ? this.#mode : 'looking',
       members: this.members.active,
       tree,
       stats: this.stats,

@@ -21,8 +21,8 @@ const HEADER_BYTES = 16;
 const SEAL_BYTES = 13;
 const DIGEST_VERSION = 2;
 
-/** What is serialized at once: about a millisecond's work. */
-const PIECE_BYTES = 1 << 16;
+/** What is serialized at once: a few milliseconds of work where it is compressed, too. */
+const PIECE_BYTES = 1 << 17;
 /** So often it is synced: a long sync at the end would hold up the log's. */
 const SYNC_EVERY_BYTES = 1 << 23;
 

@@ -54,7 +54,7 @@ export function resolveAcl(
   const resolved: Acl[] = [];
   const seen: Acl[] = [];
   for (const acl of acls) {
-    if (seen.some((other) => same(other, acl))) continue;
+    if (seen.some((other) => isSameAcl(other, acl))) continue;
     seen.push(acl);
     const { scheme, id } = acl.id;
     if (scheme === 'world' && id === 'anyone') {
@@ -99,7 +99,7 @@ export function digestIdentity(userPassword: string, algorithm = 'sha1'): string
   return `${user}:${createHash(algorithm).update(userPassword, 'utf8').digest('base64')}`;
 }
 
-function same(a: Acl, b: Acl): boolean {
+export function isSameAcl(a: Acl, b: Acl): boolean {
   return a.perms === b.perms && a.id.scheme === b.id.scheme && a.id.id === b.id.id;
 }
 

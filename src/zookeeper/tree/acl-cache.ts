@@ -7,6 +7,7 @@ import { LabError } from '../../base/errors.js';
 import { readVectorLength } from '../../wire/jute/jute.js';
 import { OPEN_ACL_UNSAFE, readAcls, writeAcls } from '../../wire/zookeeper/data/acl.js';
 import type { Acl } from '../../wire/zookeeper/data/acl.js';
+import { isSameAcl } from './access.js';
 
 /** Not in the table: everything for everyone, of the nodes that were there first. */
 export const OPEN_ACL_ID = -1;
@@ -23,6 +24,7 @@ export class AclCache {
   readonly #entries = new Map<number, Entry>();
   readonly #ids = new Map<string, number>();
   #last = 0;
+  #recent = UNKNOWN_ACL_ID;
 
   get size(): number {
     return this.#entries.size;
@@ -30,6 +32,15 @@ export class AclCache {
 
   /** The number of the list, new if need be; counts one use. */
   use(acls: readonly Acl[]): number {
+    // Most nodes have the list of the one before.
+    const recent = this.#entries.get(this.#recent)?.acls;
+    if (recent?.length !== acls.length || !recent.every((acl, at) => isSameAcl(acl, acls[at]!)))
+      this.#recent = this.#idOf(acls);
+    this.#entries.get(this.#recent)!.uses++;
+    return this.#recent;
+  }
+
+  #idOf(acls: readonly Acl[]): number {
     const key = keyOf(acls);
     let id = this.#ids.get(key);
     if (id === undefined) {
@@ -37,7 +48,6 @@ export class AclCache {
       this.#ids.set(key, id);
       this.#entries.set(id, { acls, key, uses: 0 });
     }
-    this.#entries.get(id)!.uses++;
     return id;
   }
 

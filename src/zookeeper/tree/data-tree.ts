@@ -6,7 +6,6 @@
  * The root's path is '' inside (see path.ts). Every change goes through #before and #after, so that the digest stays
  * right.
  */
-import { LabError } from '../../base/errors.js';
 import { WatchEventType } from '../../wire/zookeeper/client/modes.js';
 import { Perms, READ_ACL_UNSAFE, type Acl, type Id } from '../../wire/zookeeper/data/acl.js';
 import type { Stat } from '../../wire/zookeeper/data/stat.js';
@@ -18,10 +17,12 @@ import type { TxnRecord } from '../../wire/zookeeper/txn/txn.js';
 import { readMultiParts } from '../../wire/zookeeper/txn/txn.js';
 import { isPermitted, type AccessRules } from './access.js';
 import { AclCache, OPEN_ACL_ID, UNKNOWN_ACL_ID } from './acl-cache.js';
-import { DataNode } from './data-node.js';
+import { DataNode, newStat } from './data-node.js';
 import { CONTAINER_OWNER, ttlOwner, type ExtendedTypes } from './ephemeral-owner.js';
+import { NodeTable } from './node-table.js';
 import { OwnedNodes, type EphemeralListener } from './owned-nodes.js';
-import { CONFIG_PATH, PROC_PATH, canonical, nameOf, parentOf } from './path.js';
+import { NONE } from './path-index.js';
+import { CONFIG_PATH, PROC_PATH, canonical, parentOf } from './path.js';
 import { QUOTA_PATH, Quotas } from './quota.js';
 import type { SnapshotWriter } from './snapshot.js';
 import { result, type TxnResult } from './txn-result.js';
@@ -36,20 +37,23 @@ export interface DataTreeOptions {
   readonly skipAcl?: boolean;
   readonly access?: AccessRules;
   readonly onEphemeral?: EphemeralListener | undefined;
+  /** Who knows it can think up paths that make the tree slow. */
+  readonly hashSeed?: number;
 }
 
 export class DataTree {
   readonly options: DataTreeOptions;
-  readonly nodes = new Map<string, DataNode>();
+  table!: NodeTable;
   readonly acls = new AclCache();
   readonly dataWatches = new WatchTable();
   readonly childWatches = new WatchTable(this.dataWatches);
   readonly #owned: OwnedNodes;
-  readonly quotas = new Quotas(this.nodes, (path, node, data) => this.#replaceData(path, node, data));
+  readonly quotas = new Quotas(
+    (path) => this.#find(path),
+    (node, data) => this.#replaceData(node, data),
+  );
   /** Those that are being written. */
   readonly snapshots = new Set<SnapshotWriter>();
-  /** Number of the node that was placed last. */
-  lastNode = 0;
   #digest = 0;
   #dataSize = 0;
 
@@ -75,26 +79,24 @@ export class DataTree {
 
   /** As of zxid 0: the root and ZooKeeper's own nodes. Watches stay. */
   clear(): void {
-    this.#empty();
-    const root = this.#place('', DataNode.created(NOTHING, OPEN_ACL_ID, 0n, 0n, 0n));
-    root.children = new Set(['zookeeper']);
-    const proc = this.#place(PROC_PATH, DataNode.created(NOTHING, OPEN_ACL_ID, 0n, 0n, 0n));
-    proc.children = new Set(['quota']);
-    this.#place(QUOTA_PATH, DataNode.created(NOTHING, OPEN_ACL_ID, 0n, 0n, 0n));
+    this.empty();
+    const root = this.#place(NONE, '', NOTHING, OPEN_ACL_ID);
+    const proc = this.#place(root.row, PROC_PATH, NOTHING, OPEN_ACL_ID);
+    this.#place(proc.row, QUOTA_PATH, NOTHING, OPEN_ACL_ID);
     this.#placeConfig();
   }
 
   #placeConfig(): DataNode {
-    this.nodes.get(PROC_PATH)?.children?.add('config');
-    const config = DataNode.created(NOTHING, this.acls.use(READ_ACL_UNSAFE), 0n, 0n, 0n);
+    const proc = this.#find(PROC_PATH) ?? this.#place(this.table.find(''), PROC_PATH, NOTHING, OPEN_ACL_ID);
+    const config = this.#place(proc.row, CONFIG_PATH, NOTHING, this.acls.use(READ_ACL_UNSAFE));
     config.aversion = -1;
-    return this.#place(CONFIG_PATH, config);
+    return config;
   }
 
-  /** Removes every node, even the root: only for whoever fills it again (see snapshot.ts). */
-  #empty(): void {
+  /** Removes every node, even the root: only for whoever fills the table again, and tells of each as `restored`. */
+  empty(): void {
     for (const snapshot of this.snapshots) snapshot.close();
-    this.nodes.clear();
+    this.table = new NodeTable(this.options.hashSeed ?? 0);
     this.acls.clear();
     this.#owned.clear();
     this.quotas.clear();
@@ -102,36 +104,24 @@ export class DataTree {
     this.#dataSize = 0;
   }
 
-  /** Starts a restore: `place` each node of the snapshot, parents first, then `placed`. */
-  beginRestore(): void {
-    this.#empty();
-  }
-
-  /** Puts in a node of a snapshot. Throws LabError MALFORMED if its parent is missing. */
-  place(path: string, node: DataNode): void {
-    const before = this.nodes.size;
-    this.#place(path, node);
-    if (this.nodes.size === before) throw new LabError('MALFORMED', `malformed snapshot: ${path} is there twice`);
-    if (path !== '') {
-      const parent = this.nodes.get(parentOf(path) ?? '?');
-      if (parent === undefined) throw new LabError('MALFORMED', `malformed snapshot: the parent of ${path} is missing`);
-      (parent.children ??= new Set()).add(nameOf(path));
-      this.#owned.add(path, node.ephemeralOwner);
-    }
+  /** A node of a snapshot, whose path has so many characters. */
+  restored(node: DataNode, pathLength: number): void {
+    this.#digest += node.digest;
+    this.#dataSize += pathLength + node.dataLength;
+    const owner = node.ephemeralOwner;
+    if (owner !== 0n && pathLength > 0) this.#owned.add(node.path, owner);
     const acl = this.acls.useAgain(node.acl);
     if (acl !== node.acl) node.acl = acl;
   }
 
-  /** Ends a restore. */
-  placed(): void {
-    if (!this.nodes.has('')) throw new LabError('MALFORMED', 'malformed snapshot: there is no root');
-    this.acls.purgeUnused();
-    this.quotas.restore();
-  }
-
   /** Takes `/` and ''. */
   node(path: string): DataNode | undefined {
-    return this.nodes.get(canonical(path));
+    return this.#find(canonical(path));
+  }
+
+  #find(path: string): DataNode | undefined {
+    const row = this.table.find(path);
+    return row === NONE ? undefined : new DataNode(this.table, row);
   }
 
   aclOf(node: DataNode): readonly Acl[] {
@@ -158,12 +148,12 @@ export class DataTree {
 
   /** As ZooKeeper counts: the root twice. */
   get nodeCount(): number {
-    return this.nodes.size + 1;
+    return this.table.size + 1;
   }
 
   /** Bytes of paths and data, the root's twice. */
   get approximateDataSize(): number {
-    return this.#dataSize + 1 + (this.nodes.get('')?.dataLength ?? 0);
+    return this.#dataSize + 1 + (this.#find('')?.dataLength ?? 0);
   }
 
   get ephemeralCount(): number {
@@ -174,13 +164,11 @@ export class DataTree {
 
   /** All nodes below `path`. */
   countBelow(path: string): number {
-    if (path === '/') return this.nodes.size - 1;
+    if (path === '/') return this.table.size - 1;
     // Not a path, but answered by every server: the root is counted below itself.
-    if (path === '') return this.nodes.size;
-    const prefix = `${path}/`;
-    let count = 0;
-    for (const other of this.nodes.keys()) if (other.startsWith(prefix)) count++;
-    return count;
+    if (path === '') return this.table.size;
+    const row = this.table.find(path);
+    return row === NONE ? 0 : this.table.subtree(row).length - 1;
   }
 
   /**
@@ -231,8 +219,8 @@ export class DataTree {
   /** Where no transaction says so: the members that this server runs with. */
   setConfig(text: string, mzxid: bigint, mtime: bigint): void {
     // History of before 3.5 does not have it.
-    const node = this.nodes.get(CONFIG_PATH) ?? this.#placeConfig();
-    this.#replaceData(CONFIG_PATH, node, Buffer.from(text));
+    const node = this.#find(CONFIG_PATH) ?? this.#placeConfig();
+    this.#replaceData(node, Buffer.from(text));
     Object.assign(node, { version: -1, mzxid, mtime });
     this.dataWatches.trigger(CONFIG_PATH, WatchEventType.NodeDataChanged, this.#readers(this.aclOf(node)));
   }
@@ -247,25 +235,23 @@ export class DataTree {
   ): TxnResult {
     const { type, zxid, time } = header;
     const parentPath = parentOf(path);
-    const parent = parentPath === undefined ? undefined : this.nodes.get(parentPath);
+    const parent = parentPath === undefined ? undefined : this.#find(parentPath);
     if (parentPath === undefined || parent === undefined) return result(type, ErrorCode.NONODE, path);
     const counted = parentCVersion === -1 ? (parent.cversion + 1) | 0 : parentCVersion;
-    const there = this.nodes.get(path);
+    const there = this.node(path);
     // Over a snapshot that is ahead, a parent may already know better; behind 2147483647 comes -2147483648. Also if the
     // node is there: it may have been another session's.
     if (((counted - parent.cversion) | 0) > 0) {
-      this.#before(parentPath, parent);
+      this.#before(parent);
       parent.cversion = counted;
       parent.pzxid = zxid;
-      this.#after(parentPath, parent);
+      this.#after(parent);
     }
     if (there !== undefined) {
       if (there.acl === UNKNOWN_ACL_ID) there.acl = this.acls.use(acl);
       return result(type, ErrorCode.NODEEXISTS, path);
     }
-    const name = path.slice(parentPath.length + 1);
-    (parent.children ??= new Set()).add(name);
-    const node = this.#place(path, DataNode.created(data, this.acls.use(acl), zxid, time, owner));
+    const node = this.#place(parent.row, path, data, this.acls.use(acl), newStat(zxid, time, owner));
     this.#owned.add(path, owner, zxid);
     // As it was created, before a quota counts anything into it. `create` answers with the path alone.
     const stat = type === Op.create ? undefined : this.statOf(node);
@@ -281,24 +267,20 @@ export class DataTree {
 
   #delete(path: string, zxid: bigint): number {
     const parentPath = parentOf(path);
-    const parent = parentPath === undefined ? undefined : this.nodes.get(parentPath);
+    const parent = parentPath === undefined ? undefined : this.#find(parentPath);
     if (parentPath === undefined || parent === undefined) return ErrorCode.NONODE;
     // Also if the node is gone already: over a snapshot that is ahead the parent's pzxid must still come out right.
-    parent.children?.delete(nameOf(path));
     if (zxid > parent.pzxid) {
-      this.#before(parentPath, parent);
+      this.#before(parent);
       parent.pzxid = zxid;
-      this.#after(parentPath, parent);
+      this.#after(parent);
     }
-    const node = this.nodes.get(path);
-    if (node === undefined || path === '') return ErrorCode.NONODE;
-    this.#before(path, node);
-    this.nodes.delete(path);
-    this.#dataSize -= path.length + node.dataLength;
+    const node = this.#find(path);
+    if (node === undefined) return ErrorCode.NONODE;
     const readers = this.#readers(this.aclOf(node));
-    this.acls.release(node.acl);
-    this.#owned.remove(path, node.ephemeralOwner, zxid);
-    this.quotas.deleted(path, node.dataLength);
+    // Only over such a snapshot has it children: those of a later node of its name, which the log makes again.
+    if (node.childCount === 0) this.#remove(node, path, zxid);
+    else for (const one of node.subtree.reverse()) this.#remove(one, one.path, zxid);
     const told = this.dataWatches.trigger(path, WatchEventType.NodeDeleted, readers);
     this.childWatches.trigger(path, WatchEventType.NodeDeleted, readers, told);
     this.childWatches.trigger(
@@ -309,17 +291,26 @@ export class DataTree {
     return ErrorCode.OK;
   }
 
+  #remove(node: DataNode, path: string, zxid: bigint): void {
+    const { dataLength } = node;
+    this.#before(node);
+    this.#dataSize -= path.length + dataLength;
+    this.acls.release(node.acl);
+    this.#owned.remove(path, node.ephemeralOwner, zxid);
+    this.table.remove(node.row);
+    this.quotas.deleted(path, dataLength);
+  }
+
   #setData(header: TxnHeader, path: string, data: Buffer | null, version: number): TxnResult {
-    const at = canonical(path);
-    const node = this.nodes.get(at);
+    const node = this.node(path);
     if (node === undefined) return result(header.type, ErrorCode.NONODE, path);
     const grown = (data?.length ?? 0) - node.dataLength;
-    this.#before(at, node);
+    this.#before(node);
     node.data = data;
     node.mtime = header.time;
     node.mzxid = header.zxid;
     node.version = version;
-    this.#after(at, node);
+    this.#after(node);
     this.#dataSize += grown;
     const stat = this.statOf(node);
     this.quotas.changed(path, grown, 0);
@@ -328,15 +319,14 @@ export class DataTree {
   }
 
   #setAcl(type: number, path: string, acl: readonly Acl[], version: number): TxnResult {
-    const at = canonical(path);
-    const node = this.nodes.get(at);
+    const node = this.node(path);
     if (node === undefined) return result(type, ErrorCode.NONODE, path);
-    this.#before(at, node);
+    this.#before(node);
     const previous = node.acl;
     node.acl = this.acls.use(acl);
     this.acls.release(previous);
     node.aversion = version;
-    this.#after(at, node);
+    this.#after(node);
     return result(type, ErrorCode.OK, path, this.statOf(node));
   }
 
@@ -371,27 +361,29 @@ export class DataTree {
     this.#owned.ephemerals.delete(session);
   }
 
-  #place(path: string, node: DataNode): DataNode {
-    node.number = ++this.lastNode;
-    this.nodes.set(path, node);
-    this.#digest += node.digest(path);
+  #place(parent: number, path: string, data: Buffer | null, acl: number, stat = newStat(0n, 0n, 0n)): DataNode {
+    const node = new DataNode(this.table, this.table.add(parent, path, data));
+    node.acl = acl;
+    node.stat = stat;
+    if (this.snapshots.size > 0) for (const snapshot of this.snapshots) snapshot.created(node.row);
+    this.#digest += node.digest;
     this.#dataSize += path.length + node.dataLength;
     return node;
   }
 
-  #before(path: string, node: DataNode): void {
-    if (this.snapshots.size > 0) for (const snapshot of this.snapshots) snapshot.changing(path, node);
-    this.#digest -= node.digest(path);
+  #before(node: DataNode): void {
+    if (this.snapshots.size > 0) for (const snapshot of this.snapshots) snapshot.changing(node.row);
+    this.#digest -= node.digest;
   }
 
-  #after(path: string, node: DataNode): void {
+  #after(node: DataNode): void {
     node.forgetDigest();
-    this.#digest += node.digest(path);
+    this.#digest += node.digest;
   }
 
   /** Of a node that the digest does not cover. */
-  #replaceData(path: string, node: DataNode, data: Buffer): void {
-    for (const snapshot of this.snapshots) snapshot.changing(path, node);
+  #replaceData(node: DataNode, data: Buffer): void {
+    for (const snapshot of this.snapshots) snapshot.changing(node.row);
     this.#dataSize += data.length - node.dataLength;
     node.data = data;
   }

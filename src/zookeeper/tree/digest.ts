@@ -36,23 +36,25 @@ export class DigestHistory {
 const NOTHING = Buffer.alloc(0);
 const persisted = Buffer.alloc(STAT_BYTES);
 
+const NOT_COVERED = '/zookeeper/';
+
 /**
  * CRC-32 of path, data and stat; 0 for everything below /zookeeper, which is not covered. `path` is '' for the root.
  */
 export function nodeDigest(path: string, data: Buffer | null, stat: StatPersisted): number {
-  if (isNotCovered(path)) return 0;
+  if (path.startsWith(NOT_COVERED)) return 0;
   const bytes = data ?? NOTHING;
   putStatPersisted(persisted, stat, 0);
   return withStat(crc32(bytes, 0, bytes.length, crc32OfText(path)), persisted, 0);
 }
 
-/** The same of a node's own bytes: its data begins at `at`, its stat at `tail`. */
-export function recordDigest(path: string, bytes: Buffer, at: number, dataLength: number, tail: number): number {
-  if (isNotCovered(path)) return 0;
-  return withStat(crc32(bytes, at, at + dataLength, crc32OfText(path)), bytes, tail);
+/** The same of a node's own bytes: its data begins four bytes behind its path, its stat at `tail`. */
+export function recordDigest(bytes: Buffer, path: number, pathEnd: number, dataLength: number, tail: number): number {
+  let same = 0;
+  while (same < NOT_COVERED.length && bytes[path + same] === NOT_COVERED.charCodeAt(same)) same++;
+  if (same === NOT_COVERED.length && path + same <= pathEnd) return 0;
+  return withStat(crc32(bytes, pathEnd + 4, pathEnd + 4 + dataLength, crc32(bytes, path, pathEnd)), bytes, tail);
 }
-
-const isNotCovered = (path: string): boolean => path.startsWith('/zookeeper/');
 
 /** The fields are not summed up in the order in which they are kept: pzxid comes before the times. */
 function withStat(sum: number, bytes: Buffer, at: number): number {

@@ -111,7 +111,7 @@ export class OutstandingChanges {
     const at = canonical(path);
     const change = this.#latest.get(at);
     if (change !== undefined) return change.stat === null ? undefined : (change as Live);
-    const node = this.#tree.nodes.get(at);
+    const node = this.#tree.node(at);
     if (node === undefined) return undefined;
     return {
       zxid: -1n,
@@ -120,7 +120,7 @@ export class OutstandingChanges {
       childCount: node.childCount,
       acl: this.#tree.aclOf(node),
       data: node.data,
-      digest: node.digest(at),
+      digest: node.digest,
     };
   }
 

@@ -35,10 +35,6 @@ export function parentOf(path: string): string | undefined {
   return slash === -1 ? undefined : path.slice(0, slash);
 }
 
-export function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1);
-}
-
 /** The root by its inner name. */
 export function canonical(path: string): string {
   return path === '/' ? '' : path;

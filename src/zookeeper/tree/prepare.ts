@@ -34,7 +34,7 @@ import { writeTxnRecord } from '../../wire/zookeeper/txn/txn.js';
 import type { Request } from '../contract.js';
 import type { Membership } from '../membership.js';
 import { resolveAcl } from './access.js';
-import { newStat } from './data-node.js';
+import { copyOfStat, newStat } from './data-node.js';
 import type { DataTree } from './data-tree.js';
 import { DIGEST_VERSION, nodeDigest } from './digest.js';
 import { CONTAINER_OWNER, ownerKind, ttlOwner, type ExtendedTypes } from './ephemeral-owner.js';
@@ -43,18 +43,7 @@ import type { Live } from './outstanding-changes.js';
 import { CONFIG_PATH, isSpecialPath, isValidPath, parentOf, sequenceText } from './path.js';
 import { refusedTxn, type PreparedTxn } from './prepared-txn.js';
 import { checkVersion, Refusal } from './refusal.js';
-
-/** What preparing needs to know of sessions, and tells about them. */
-export interface SessionAuthority {
-  /**
-   * An ErrorCode: whether `origin` may speak for the session, and whether the session may own a node where it is to.
-   */
-  check(sessionId: bigint, origin: number, ownsNode: boolean): number;
-  /** A session is being opened through `origin`. */
-  open(sessionId: bigint, timeoutMs: number, origin: number): void;
-  /** A session is being closed: nothing more is accepted from it. */
-  closing(sessionId: bigint): void;
-}
+import type { SessionAuthority } from './session-authority.js';
 
 export class RequestPreparer {
   readonly #tree: DataTree;
@@ -208,7 +197,7 @@ export class RequestPreparer {
       if (ephemeral) owner = request.sessionId;
     }
     const { zxid } = header;
-    this.#change(parent, zxid, { ...parent.stat, cversion: parentCVersion, pzxid: zxid }, parent.childCount + 1);
+    this.#changeParent(parent, zxid, parentCVersion, parent.childCount + 1);
     const stat = newStat(zxid, header.time, owner);
     this.#changes.add({ zxid, path, stat, childCount: 0, acl, data, digest: nodeDigest(path, data, stat) }, 0);
     return record;
@@ -243,9 +232,11 @@ export class RequestPreparer {
     this.#checkAccess(node, Perms.WRITE, request);
     this.#checkQuota(path, (data?.length ?? 0) - (node.data?.length ?? 0), 0);
     const version = checkVersion(node.stat.version, asked.version);
-    const { zxid, time } = header;
-    const stat = { ...node.stat, version, mtime: time, mzxid: zxid };
-    this.#changes.add({ ...node, zxid, stat, data, digest: nodeDigest(node.path, data, stat) }, node.digest);
+    const stat = copyOfStat(node.stat);
+    stat.version = version;
+    stat.mtime = header.time;
+    stat.mzxid = header.zxid;
+    this.#change(node, header.zxid, stat, data);
     return { kind: 'setData', txn: { path, data, version } };
   }
 
@@ -257,11 +248,7 @@ export class RequestPreparer {
     const node = this.#get(path);
     this.#checkAccess(node, Perms.ADMIN, request);
     const version = checkVersion(node.stat.aversion, asked.version);
-    const stat = { ...node.stat, aversion: version };
-    this.#changes.add(
-      { ...node, zxid: header.zxid, stat, acl, digest: nodeDigest(node.path, node.data, stat) },
-      node.digest,
-    );
+    this.#change(node, header.zxid, { ...node.stat, aversion: version }, node.data, acl);
     return { kind: 'setACL', txn: { path, acl, version } };
   }
 
@@ -276,8 +263,7 @@ export class RequestPreparer {
     if (typeof members === 'number') throw new Refusal(members);
     this.#checkAccess(node, Perms.WRITE, request);
     const data = Buffer.from(members.text);
-    const stat = { ...node.stat, version: -1, mtime: time, mzxid: zxid };
-    this.#changes.add({ ...node, zxid, stat, data }, node.digest);
+    this.#change(node, zxid, { ...node.stat, version: -1, mtime: time, mzxid: zxid }, data);
     return { kind: 'setData', txn: { path: CONFIG_PATH, data, version: -1 } };
   }
 
@@ -349,13 +335,27 @@ export class RequestPreparer {
   }
 
   #remove(zxid: bigint, parent: Live, node: Live): void {
-    this.#change(parent, zxid, { ...parent.stat, pzxid: zxid }, parent.childCount - 1);
+    this.#changeParent(parent, zxid, parent.stat.cversion, parent.childCount - 1);
     const { path } = node;
     this.#changes.add({ zxid, path, stat: null, childCount: 0, acl: [], data: null, digest: 0 }, node.digest);
   }
 
-  #change(node: Live, zxid: bigint, stat: StatPersisted, childCount: number): void {
-    const { path, acl, data } = node;
+  #changeParent(parent: Live, zxid: bigint, cversion: number, childCount: number): void {
+    const stat = copyOfStat(parent.stat);
+    stat.cversion = cversion;
+    stat.pzxid = zxid;
+    this.#change(parent, zxid, stat, parent.data, parent.acl, childCount);
+  }
+
+  #change(
+    node: Live,
+    zxid: bigint,
+    stat: StatPersisted,
+    data = node.data,
+    acl = node.acl,
+    childCount = node.childCount,
+  ) {
+    const { path } = node;
     this.#changes.add({ zxid, path, stat, childCount, acl, data, digest: nodeDigest(path, data, stat) }, node.digest);
   }
 

@@ -44,16 +44,16 @@ export interface NamespaceQuota {
 }
 
 export class Quotas {
-  readonly #nodes: ReadonlyMap<string, DataNode>;
-  readonly #replace: (path: string, node: DataNode, data: Buffer) => void;
+  readonly #node: (path: string) => DataNode | undefined;
+  readonly #replace: (node: DataNode, data: Buffer) => void;
   /** Paths under a quota. */
   readonly #limited = new Set<string>();
   /** How many changes a hard limit has refused, by child of the root. */
   readonly refusals = new Map<string, number>();
 
   /** `replace` puts data into a statistics node; below /zookeeper no digest is kept, so nothing else is to be done. */
-  constructor(nodes: ReadonlyMap<string, DataNode>, replace: (path: string, node: DataNode, data: Buffer) => void) {
-    this.#nodes = nodes;
+  constructor(node: (path: string) => DataNode | undefined, replace: (node: DataNode, data: Buffer) => void) {
+    this.#node = node;
     this.#replace = replace;
   }
 
@@ -63,7 +63,7 @@ export class Quotas {
 
   /** Finds the quotas of a tree that was restored, and counts anew. */
   restore(): void {
-    for (const path of this.#nodes.keys()) {
+    for (const { path } of this.#node(QUOTA_PATH)?.subtree ?? []) {
       const limited = limitedPathOf(path);
       if (limited === undefined) continue;
       this.#limited.add(limited);
@@ -92,13 +92,12 @@ export class Quotas {
   changed(path: string, bytes: number, count: number): void {
     const governing = this.#governing(path);
     if (governing === undefined) return;
-    const statsPath = statsPathOf(governing);
-    const node = this.#nodes.get(statsPath);
+    const node = this.#node(statsPathOf(governing));
     if (node === undefined) return;
     const stats = parseStats(node.data);
     stats.set('count', valueOf(stats, 'count') + count);
     stats.set('bytes', valueOf(stats, 'bytes') + bytes);
-    this.#replace(statsPath, node, formatStats(stats));
+    this.#replace(node, formatStats(stats));
   }
 
   /**
@@ -109,7 +108,7 @@ export class Quotas {
   exceededBy(path: string, bytes: number, count: number): readonly QuotaExcess[] {
     const governing = this.#governing(path);
     if (governing === undefined) return [];
-    const limitsNode = this.#nodes.get(`${QUOTA_PATH}${governing}/${LIMITS}`);
+    const limitsNode = this.#node(`${QUOTA_PATH}${governing}/${LIMITS}`);
     if (limitsNode === undefined) return [];
     const limits = wellFormed(limitsNode);
     const limited = (
@@ -118,7 +117,7 @@ export class Quotas {
         ['bytes', bytes, 'byteHardLimit'],
       ] as const
     ).filter(([name, change, hard]) => change !== 0 && (valueOf(limits, name) > -1 || valueOf(limits, hard) > -1));
-    const statsNode = limited.length === 0 ? undefined : this.#nodes.get(statsPathOf(governing));
+    const statsNode = limited.length === 0 ? undefined : this.#node(statsPathOf(governing));
     if (statsNode === undefined) return [];
     const stats = wellFormed(statsNode);
     const found: QuotaExcess[] = [];
@@ -143,8 +142,8 @@ export class Quotas {
   byNamespace(): ReadonlyMap<string, NamespaceQuota> {
     const all = new Map<string, NamespaceQuota>();
     for (const path of this.#limited) {
-      const limits = parseStats(this.#nodes.get(`${QUOTA_PATH}${path}/${LIMITS}`)?.data ?? null);
-      const stats = parseStats(this.#nodes.get(statsPathOf(path))?.data ?? null);
+      const limits = parseStats(this.#node(`${QUOTA_PATH}${path}/${LIMITS}`)?.data ?? null);
+      const stats = parseStats(this.#node(statsPathOf(path))?.data ?? null);
       const sum = all.get(namespaceOf(path)) ?? { countLimit: 0, bytesLimit: 0, count: 0, bytes: 0 };
       sum.countLimit += limitOf(limits, 'countHardLimit', 'count');
       sum.bytesLimit += limitOf(limits, 'byteHardLimit', 'bytes');
@@ -163,20 +162,12 @@ export class Quotas {
   }
 
   #recount(path: string): void {
-    const statsPath = statsPathOf(path);
-    const node = this.#nodes.get(statsPath);
+    const node = this.#node(statsPathOf(path));
     if (node === undefined) return;
-    let count = 0;
-    let bytes = 0;
-    const paths = [path];
-    for (const at of paths) {
-      const found = this.#nodes.get(at);
-      if (found === undefined) continue;
-      count++;
-      bytes += found.dataLength;
-      for (const name of found.children ?? []) paths.push(`${at}/${name}`);
-    }
-    this.#replace(statsPath, node, formatStats(new Map(Object.entries({ count, bytes }))));
+    const all = this.#node(path)?.subtree ?? [];
+    const count = all.length;
+    const bytes = all.reduce((sum, { dataLength }) => sum + dataLength, 0);
+    this.#replace(node, formatStats(new Map(Object.entries({ count, bytes }))));
   }
 }
 

@@ -13,34 +13,39 @@
  */
 import { ByteReader, ByteWriter } from '../../base/bytes.js';
 import { LabError } from '../../base/errors.js';
-import { readUstring, readVectorLength, writeUstring } from '../../wire/jute/jute.js';
+import { readVectorLength, writeUstring } from '../../wire/jute/jute.js';
 import type { Snapshot, SnapshotSink } from '../contract.js';
-import { DataNode, RECORD_TAIL_BYTES } from './data-node.js';
+import { DataNode } from './data-node.js';
 import type { DataTree } from './data-tree.js';
-import { parentOf } from './path.js';
+import { RECORD_TAIL_BYTES, type NodeTable, type Slab } from './node-table.js';
+import { NONE } from './path-index.js';
+import { Column } from './rows.js';
+
+const SLASH = 0x2f;
 
 export class SnapshotWriter implements Snapshot {
   readonly zxid: bigint;
   readonly digest: bigint;
   readonly #tree: DataTree;
-  readonly #nodes: Iterator<[string, DataNode]>;
-  /** Nodes made later are not in it. */
-  readonly #last: number;
-  /** All nodes up to this one have had their turn. */
-  #passed = 0;
-  /** Written before their turn. */
-  readonly #early = new Set<DataNode>();
+  readonly #table: NodeTable;
+  /** By row, 0 where the node is still to be written. Rows beyond it are of later nodes. */
+  readonly #isDone: Uint8Array;
+  /** So many are. */
+  #left: number;
+  /** Whose turn it is: in order of creation, and so parents before their children. */
+  #row: number;
   #out = new ByteWriter(1 << 12);
   #state: 'open' | 'complete' | 'lost' = 'open';
 
   /** `sessions`: id -> time-out in milliseconds. */
   constructor(tree: DataTree, sessions: ReadonlyMap<bigint, number>, zxid: bigint) {
     this.#tree = tree;
+    this.#table = tree.table;
     this.zxid = zxid;
     this.digest = BigInt(tree.digest);
-    this.#last = tree.lastNode;
-    // A map keeps its order, and parents come before their children.
-    this.#nodes = tree.nodes.entries();
+    this.#isDone = new Uint8Array(tree.table.rows.limit);
+    this.#left = tree.table.size;
+    this.#row = tree.table.rows.get(NONE, Column.next);
     this.#out.i32(sessions.size);
     for (const [session, timeoutMs] of sessions) this.#out.i64(session).i32(timeoutMs);
     tree.acls.write(this.#out);
@@ -53,20 +58,38 @@ export class SnapshotWriter implements Snapshot {
 
   take(bytes: number): Buffer | undefined {
     if (this.#state !== 'open') return undefined;
-    while (this.#out.length < bytes) {
-      const next = this.#nodes.next();
-      if (next.done === true || next.value[1].number > this.#last) {
-        writeUstring(this.#out, '/');
-        this.#end('complete');
-        break;
-      }
-      const [path, node] = next.value;
-      this.#passed = node.number;
-      if (!this.#early.delete(node)) this.#write(path, node);
+    while (this.#left > 0 && this.#out.length < bytes) this.#writeRun(bytes - this.#out.length);
+    if (this.#left === 0) {
+      writeUstring(this.#out, '/');
+      this.#end('complete');
     }
     const piece = this.#out.take();
-    this.#out = new ByteWriter(bytes + (bytes >> 2));
+    if (this.#state === 'open') this.#out = new ByteWriter(bytes + (bytes >> 2));
     return piece;
+  }
+
+  /** The nodes whose turn it is, as far as their records lie one behind the other, until they are so many bytes. */
+  #writeRun(enough: number): void {
+    const table = this.#table;
+    const { rows } = table;
+    let row = this.#row;
+    while (this.#isDone[row] !== 0) row = rows.get(row, Column.next);
+    const bytes = table.bytesOf(row);
+    const start = rows.get(row, Column.start);
+    let end = start;
+    while (
+      end - start < enough &&
+      this.#isDone[row] === 0 &&
+      table.bytesOf(row) === bytes &&
+      rows.get(row, Column.start) === end
+    ) {
+      end = rows.get(row, Column.end);
+      this.#isDone[row] = 1;
+      this.#left--;
+      row = rows.get(row, Column.next);
+    }
+    this.#row = row;
+    this.#out.bytes(bytes.subarray(start, end));
   }
 
   close(): void {
@@ -75,33 +98,26 @@ export class SnapshotWriter implements Snapshot {
 
   #end(state: 'complete' | 'lost'): void {
     this.#state = state;
-    this.#early.clear();
     this.#tree.snapshots.delete(this);
   }
 
+  /** A new node, which is not in it. Its row may be one that was free at the beginning. */
+  created(row: number): void {
+    if (row < this.#isDone.length) this.#isDone[row] = 1;
+  }
+
   /** The tree is about to change this node, or to drop it. */
-  changing(path: string, node: DataNode): void {
-    const due: [string, DataNode][] = [];
-    let at: string | undefined = path;
-    for (let one = node; !this.#hasHadItsTurn(one); one = this.#tree.nodes.get(at)!) {
-      due.push([at, one]);
-      at = parentOf(at);
-      if (at === undefined) break;
-    }
+  changing(row: number): void {
+    const { rows } = this.#table;
+    if (row === this.#row) this.#row = rows.get(row, Column.next);
+    const due: number[] = [];
+    for (let one = row; one !== NONE && this.#isDone[one] === 0; one = rows.get(one, Column.parent)) due.push(one);
     // Parents before their children.
-    for (const [duePath, one] of due.reverse()) {
-      this.#early.add(one);
-      this.#write(duePath, one);
+    for (const one of due.reverse()) {
+      this.#isDone[one] = 1;
+      this.#left--;
+      this.#out.bytes(this.#table.bytesOf(one).subarray(rows.get(one, Column.start), rows.get(one, Column.end)));
     }
-  }
-
-  #hasHadItsTurn(node: DataNode): boolean {
-    return node.number <= this.#passed || node.number > this.#last || this.#early.has(node);
-  }
-
-  #write(path: string, node: DataNode): void {
-    writeUstring(this.#out, path);
-    node.write(this.#out);
   }
 }
 
@@ -117,27 +133,48 @@ export class SnapshotReader implements SnapshotSink {
     this.#longestBytes = longestBytes;
     this.#tree = tree;
     this.#restored = restored;
-    tree.beginRestore();
+    tree.empty();
   }
 
   push(records: Uint8Array): void {
     this.#orEmpty(() => {
       // The nodes keep these bytes, and change them.
-      const own = Buffer.from(records);
-      const r = new ByteReader(own);
+      const slab = this.#tree.table.addSlab(Buffer.from(records));
+      const r = new ByteReader(slab.bytes);
       this.#sessions ??= this.#readHead(r);
-      while (r.remaining > 0) {
-        const path = readUstring(r);
-        // The end.
-        if (path === '/') return;
-        const length = r.i32();
-        if (length > this.#longestBytes)
-          throw new LabError('MALFORMED', `${path} has ${length} bytes, jute.maxbuffer allows ${this.#longestBytes}`);
-        const node = new DataNode(own, r.position, length < 0 ? -1 : length);
-        r.skip(node.dataLength + RECORD_TAIL_BYTES);
-        this.#tree.place(path, node);
-      }
+      while (r.remaining > 0 && this.#readNode(r, slab));
     });
+  }
+
+  /** False at the end. No string is made of its path, unless something is wrong with it. */
+  #readNode(r: ByteReader, slab: Slab): boolean {
+    const { bytes } = slab;
+    const { table } = this.#tree;
+    const start = r.position;
+    const pathBytes = r.i32();
+    const path = r.position;
+    // null is as good as nothing.
+    if (pathBytes === -1) bytes.writeInt32BE(0, start);
+    else r.skip(pathBytes);
+    const pathEnd = r.position;
+    if (pathBytes === 1 && bytes[path] === SLASH) return false;
+    const length = r.i32();
+    r.skip(Math.max(0, length) + RECORD_TAIL_BYTES);
+    let plain = path;
+    while (plain < pathEnd && bytes[plain]! < 0x80) plain++;
+    const isAscii = plain === pathEnd;
+    let slash = pathEnd - 1;
+    while (slash >= path && bytes[slash] !== SLASH) slash--;
+    const parent = slash < path ? NONE : table.findBytes(bytes, path, slash);
+    let wrong: string | undefined;
+    if (length > this.#longestBytes) wrong = `has ${length} bytes, jute.maxbuffer allows ${this.#longestBytes}`;
+    else if (!isAscii && !isUtf8(bytes.subarray(path, pathEnd))) wrong = 'is not UTF-8';
+    else if (parent === NONE && pathEnd > path) wrong = 'has no parent';
+    const row = wrong === undefined ? table.addRecord(parent, slab, start, r.position) : NONE;
+    if (row === NONE) throw malformed(`${bytes.toString('utf8', path, pathEnd)} ${wrong ?? 'is there twice'}`);
+    const node = new DataNode(table, row);
+    this.#tree.restored(node, isAscii ? pathEnd - path : node.path.length);
+    return true;
   }
 
   #readHead(r: ByteReader): Map<bigint, number> {
@@ -149,7 +186,11 @@ export class SnapshotReader implements SnapshotSink {
   }
 
   end(): void {
-    this.#orEmpty(() => this.#tree.placed());
+    this.#orEmpty(() => {
+      if (this.#tree.table.size === 0) throw malformed('there is no root');
+      this.#tree.acls.purgeUnused();
+      this.#tree.quotas.restore();
+    });
     this.#restored(this.#sessions!);
   }
 
@@ -163,3 +204,8 @@ export class SnapshotReader implements SnapshotSink {
     }
   }
 }
+
+const malformed = (what: string): LabError => new LabError('MALFORMED', `malformed snapshot: ${what}`);
+
+/** Else nobody could ask for it by the name that its parent tells. */
+const isUtf8 = (path: Buffer): boolean => Buffer.from(path.toString()).equals(path);

@@ -372,11 +372,9 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
         // NEWLEADER's is sent twice, before and after UPTODATE.
         if (counterOf(p.zxid) !== 0n && !learner.observer) this.#broadcast.acknowledge(learner.sid, p.zxid, effects);
         return;
-      case PacketType.REQUEST: {
-        const request = { ...decodeRequest(p), authInfo: p.authinfo ?? [], origin: learner.sid };
-        this.#broadcast.request(request, learner.id, effects);
+      case PacketType.REQUEST:
+        this.#broadcast.request(decodeRequest(p, learner.sid), learner.id, effects);
         return;
-      }
       case PacketType.PING:
         effects.push({ type: 'touchSessions', sessions: decodeTouches(p) });
         return;

@@ -5,12 +5,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { ByteWriter } from '../../../src/base/bytes.js';
 import { READ_ACL_UNSAFE } from '../../../src/wire/zookeeper/data/acl.js';
 import { decodeTxn, encodeTxn } from '../../../src/wire/zookeeper/txn/txn.js';
-import { DataNode } from '../../../src/zookeeper/tree/data-node.js';
 import { DataTree } from '../../../src/zookeeper/tree/data-tree.js';
 import { transactions } from './apache-log.js';
-import { readSnapshot, writeSnapshot } from './whole-snapshot.js';
+import { nodesOf, readSnapshot, writeSnapshot } from './whole-snapshot.js';
 
 const file = (name: string): Buffer => readFileSync(new URL(name, import.meta.url));
 
@@ -33,17 +33,35 @@ test('after every transaction the tree has the digest that Apache wrote with it'
   }
 });
 
+/** Of nodes without data. */
+function snapshotOf(...paths: (string | Buffer)[]): Buffer {
+  const w = new ByteWriter().i32(0).i32(0);
+  for (const path of paths.map((one) => Buffer.from(one)))
+    w.i32(path.length).bytes(path).i32(-1).i64(-1n).bytes(Buffer.alloc(60));
+  return w.i32(1).utf8('/').take();
+}
+
+test.each([
+  [[], 'there is no root'],
+  [['/a'], '/a has no parent'],
+  [['', 'a'], 'a has no parent'],
+  [['', '/a/b'], '/a/b has no parent'],
+  [['', '/ä', '/ä'], '/ä is there twice'],
+  [['', Buffer.from([0x2f, 0xc3])], 'is not UTF-8'],
+])('a snapshot of %j is refused, and leaves a tree as at the beginning', (paths, why) => {
+  const tree = new DataTree({ extendedTypes: false });
+  expect(() => readSnapshot(tree, snapshotOf(...paths))).toThrow(why);
+  expect(tree.nodeCount).toBe(5);
+});
+
 test('history of before 3.5 has no node for the members of the ensemble: it gets one', () => {
   const tree = new DataTree({ extendedTypes: false });
-  tree.beginRestore();
-  for (const path of ['', '/zookeeper', '/zookeeper/quota'])
-    tree.place(path, DataNode.created(Buffer.alloc(0), -1, 0n, 0n, 0n));
-  tree.placed();
+  readSnapshot(tree, snapshotOf('', '/zookeeper', '/zookeeper/quota'));
   tree.setConfig('server.1=m1:2888:3888', 7n, 0n);
   const config = tree.node('/zookeeper/config')!;
   expect(config.data!.toString()).toBe('server.1=m1:2888:3888');
   expect(tree.aclOf(config)).toEqual(READ_ACL_UNSAFE);
-  expect([...tree.node('/zookeeper')!.children!]).toEqual(['quota', 'config']);
+  expect(tree.node('/zookeeper')!.children).toEqual(['quota', 'config']);
 });
 
 test('its snapshot is read and written back byte for byte', () => {
@@ -68,13 +86,13 @@ test('log and snapshot make the same tree', () => {
   readSnapshot(restored, file('apache-snapshot.bin').subarray(16));
   expect(restored.digest).toBe(played.digest);
   const shape = (tree: DataTree): unknown =>
-    [...tree.nodes]
+    nodesOf(tree)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([path, node]) => [
         path,
         node.data?.toString('hex'),
         path.startsWith('/zookeeper/config') ? undefined : node.stat,
-        [...(node.children ?? [])].sort(),
+        node.children.sort(),
         tree.aclOf(node),
       ]);
   expect(shape(restored)).toEqual(shape(played));

@@ -119,16 +119,16 @@ describe('what is on its way counts', () => {
   test('no version is -1', () => {
     create('/a');
     commit();
-    tree.nodes.get('/a')!.version = -3;
-    tree.nodes.get('/a')!.forgetDigest();
+    tree.node('/a')!.version = -3;
+    tree.node('/a')!.forgetDigest();
     expect([set('/a', -3), set('/a', -2), set('/a', 0)]).toEqual(['version -2', 'version 0', 'version 1']);
   });
 
   test('behind the highest number of a sequence come the negative ones', () => {
     create('/q');
     commit();
-    tree.nodes.get('/q')!.cversion = 0x7ffffffe;
-    tree.nodes.get('/q')!.forgetDigest();
+    tree.node('/q')!.cversion = 0x7ffffffe;
+    tree.node('/q')!.forgetDigest();
     const made = [create('/q/', 2), create('/q/', 2), create('/q/', 2)];
     for (const txn of waiting.splice(0)) {
       expect(tree.apply(txn.header, txn.record).err).toBe(ErrorCode.OK);
@@ -150,13 +150,13 @@ describe('multi', () => {
     expect(create('/c')).toBe('/c');
     expect(create('/a/s', 2)).toBe('/a/s0000000001');
     commit();
-    expect([...tree.nodes.keys()].filter((path) => !path.startsWith('/zookeeper')).sort()).toEqual([
-      '',
-      '/a',
-      '/a/b',
-      '/a/s0000000001',
-      '/c',
-    ]);
+    expect(
+      tree
+        .node('')!
+        .subtree.map(({ path }) => path)
+        .filter((path) => !path.startsWith('/zookeeper'))
+        .sort(),
+    ).toEqual(['', '/a', '/a/b', '/a/s0000000001', '/c']);
   });
 
   test('what stood before a failed multi, and is still on its way, stands again', () => {

@@ -7,8 +7,9 @@ import { writeDeleteRequest } from '../../../src/wire/zookeeper/client/delete.js
 import { writeMultiRequest } from '../../../src/wire/zookeeper/client/multi.js';
 import { writeSetAclRequest } from '../../../src/wire/zookeeper/client/set-acl.js';
 import { writeSetDataRequest } from '../../../src/wire/zookeeper/client/set-data.js';
-import { writeUstring } from '../../../src/wire/jute/jute.js';
+import { writeBuffer, writeUstring } from '../../../src/wire/jute/jute.js';
 import { OPEN_ACL_UNSAFE, READ_ACL_UNSAFE } from '../../../src/wire/zookeeper/data/acl.js';
+import { STAT_BYTES, putStatPersisted } from '../../../src/wire/zookeeper/data/stat.js';
 import { ErrorCode } from '../../../src/wire/zookeeper/error-code.js';
 import { Op } from '../../../src/wire/zookeeper/op.js';
 import { decodeTxn, encodeTxn } from '../../../src/wire/zookeeper/txn/txn.js';
@@ -18,7 +19,7 @@ import { nodeDigest } from '../../../src/zookeeper/tree/digest.js';
 import { RequestPreparer } from '../../../src/zookeeper/tree/prepare.js';
 import type { PreparedTxn } from '../../../src/zookeeper/tree/prepared-txn.js';
 import { SnapshotWriter } from '../../../src/zookeeper/tree/snapshot.js';
-import { readSnapshot } from './whole-snapshot.js';
+import { nodesOf, readSnapshot } from './whole-snapshot.js';
 
 const path = fc.constantFrom('/', '/a', '/b', '/a/x', '/a/y', '/a/x/z', '/zookeeper', '/zookeeper/quota');
 const version = fc.constantFrom(-1, -1, 0, 1, 2);
@@ -55,8 +56,8 @@ function bodyOf(s: any): Buffer {
 }
 
 const shape = (tree: DataTree): unknown =>
-  [...tree.nodes]
-    .map(([at, node]) => [at, node.data?.toString(), node.stat, [...(node.children ?? [])].sort(), tree.aclOf(node)])
+  nodesOf(tree)
+    .map(([at, node]) => [at, node.data?.toString(), node.stat, node.children.sort(), tree.aclOf(node)])
     .sort(([a], [b]) => ((a as string) < (b as string) ? -1 : 1));
 
 /**
@@ -68,14 +69,17 @@ function* fuzzy(tree: DataTree): Generator<Buffer, void, void> {
   tree.acls.write(head);
   yield head.take();
   const waiting = [''];
+  const stat = Buffer.alloc(STAT_BYTES);
   while (waiting.length > 0) {
     const at = waiting.pop()!;
-    const node = tree.nodes.get(at);
+    const node = tree.node(at);
     if (node === undefined) continue;
     const w = new ByteWriter();
     writeUstring(w, at);
-    node.write(w);
-    waiting.push(...[...(node.children ?? [])].map((name) => `${at}/${name}`));
+    writeBuffer(w, node.data);
+    putStatPersisted(stat, node.stat, 0);
+    w.i64(BigInt(node.acl)).bytes(stat);
+    waiting.push(...node.children.map((name) => `${at}/${name}`));
     yield w.take();
   }
   yield new ByteWriter().i32(1).utf8('/').take();
@@ -115,10 +119,20 @@ class Snapshots {
     for (const { header, record } of later) played.apply(header, record);
     expect(shape(played)).toEqual(shape(tree));
     expect(played.digest).toBe(tree.digest);
+    expect(played.nodeCount).toBe(tree.nodeCount);
   }
 }
 
-test('what is foretold comes true, on every server, and a snapshot tells all of it', () => {
+/** Few nodes that come and go all the time, so that one of a snapshot is often a later one of its name. */
+const churn = fc.oneof(
+  fc.record({ op: fc.constant(Op.create), path: fc.constantFrom('/a', '/a/x', '/a/x/z'), flags: fc.constant(0) }),
+  fc.record({ op: fc.constant(Op.delete), path: fc.constantFrom('/a', '/a/x', '/a/x/z'), version: fc.constant(-1) }),
+);
+
+test.each([
+  ['of all kinds', step],
+  ['that make and delete the same nodes', churn as typeof step],
+])('requests %s: what is foretold comes true, on every server, and a snapshot tells all of it', (_, step) => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(step, fc.constantFrom(1n, 2n)), { maxLength: 60, size: 'max' }),
@@ -145,7 +159,7 @@ test('what is foretold comes true, on every server, and a snapshot tells all of 
             if (txn.record.kind !== 'error' && txn.record.kind !== 'multi') expect(mine.err).toBe(ErrorCode.OK);
             if (txn.digest !== undefined) expect(BigInt(leader.digest)).toBe(txn.digest.treeDigest);
             log.push(sent);
-            if (log.length % 3 === 0) snapshots?.write();
+            if (log.length % (1 + (cut % 23)) === 0) snapshots?.write();
             if (txn.header.zxid === BigInt(cut % 12)) {
               snapshots = new Snapshots(leader);
               snapshotAt = log.length;
@@ -171,13 +185,13 @@ test('what is foretold comes true, on every server, and a snapshot tells all of 
         // The sums kept along the way are those of the nodes that are there.
         let digest = 0;
         let size = 1;
-        for (const [at, node] of leader.nodes) {
+        for (const [at, node] of nodesOf(leader)) {
           digest += nodeDigest(at, node.data, node.stat);
           size += at.length + (node.data?.length ?? 0);
         }
         expect(leader.digest).toBe(digest);
-        expect(leader.approximateDataSize).toBe(size + (leader.nodes.get('')!.data?.length ?? 0));
-        const owned = [...leader.nodes]
+        expect(leader.approximateDataSize).toBe(size + (leader.node('')!.data?.length ?? 0));
+        const owned = nodesOf(leader)
           .filter(([, node]) => node.stat.ephemeralOwner !== 0n)
           .map(([at]) => at)
           .sort();

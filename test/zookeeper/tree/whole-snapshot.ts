@@ -1,7 +1,11 @@
-/** Snapshots in one piece. */
+/** Trees, and their snapshots, in one piece. */
 import { SnapshotReader, SnapshotWriter } from '../../../src/zookeeper/tree/snapshot.js';
+import type { DataNode } from '../../../src/zookeeper/tree/data-node.js';
 import type { DataTree } from '../../../src/zookeeper/tree/data-tree.js';
 import type { Snapshot } from '../../../src/zookeeper/contract.js';
+
+export const nodesOf = (tree: DataTree): [string, DataNode][] =>
+  tree.node('')!.subtree.map((node) => [node.path, node]);
 
 export function bytesOf(snapshot: Snapshot, pieceBytes = 1 << 16): Buffer {
   const pieces: Buffer[] = [];

@@ -4,7 +4,7 @@
  * SetDataRequest := path ustring, data buffer, version int
  */
 import type { ByteReader, ByteWriter } from '../../../base/bytes.js';
-import { readBuffer, readUstring, writeBuffer, writeUstring } from '../../jute/jute.js';
+import { readUstring, viewBuffer, writeBuffer, writeUstring } from '../../jute/jute.js';
 
 export interface SetDataRequest {
   readonly path: string;
@@ -21,5 +21,5 @@ export function writeSetDataRequest(w: ByteWriter, m: SetDataRequest): void {
 
 /** Throws LabError MALFORMED. */
 export function readSetDataRequest(r: ByteReader): SetDataRequest {
-  return { path: readUstring(r), data: readBuffer(r), version: r.i32() };
+  return { path: readUstring(r), data: viewBuffer(r), version: r.i32() };
 }

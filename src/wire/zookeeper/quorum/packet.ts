@@ -6,10 +6,10 @@
  * QuorumPacket := type int, zxid long, data buffer, authinfo vector<Id>
  * Id           := scheme ustring, id ustring
  */
-import { ByteWriter } from '../../../base/bytes.js';
+import { ByteWriter, putI64 } from '../../../base/bytes.js';
 import type { ByteReader } from '../../../base/bytes.js';
 import { LabError } from '../../../base/errors.js';
-import { readBuffer, readUstring, writeBuffer, writeUstring } from '../../jute/jute.js';
+import { readUstring, viewBuffer, writeBuffer, writeUstring } from '../../jute/jute.js';
 
 export interface AuthId {
   readonly scheme: string;
@@ -69,7 +69,7 @@ function plainSize({ data }: QuorumPacket): number {
 
 function writePlain(bytes: Buffer, at: number, { type, zxid, data }: QuorumPacket): number {
   bytes.writeInt32BE(type, at);
-  bytes.writeBigInt64BE(zxid, at + 4);
+  putI64(bytes, zxid, at + 4);
   bytes.writeInt32BE(data === null ? -1 : data.length, at + 12);
   if (data !== null) bytes.set(data, at + 16);
   const end = at + 16 + (data === null ? 0 : data.length);
@@ -81,12 +81,12 @@ function writePlain(bytes: Buffer, at: number, { type, zxid, data }: QuorumPacke
 export function readPacket(r: ByteReader): QuorumPacket {
   const type = r.i32();
   const zxid = r.i64();
-  const data = readBuffer(r);
+  const data = viewBuffer(r);
   const count = r.i32();
   if (count === -1) return { type, zxid, data, authinfo: null };
   if (count < 0 || count * 8 > r.remaining)
     throw new LabError('MALFORMED', `malformed packet: ${count} authentication ids in ${r.remaining} bytes`);
   const authinfo: AuthId[] = [];
-  for (let i = 0; i < count; i++) authinfo.push({ scheme: readUstring(r), id: readUstring(r) });
+  for (let i = 0; i < count; i++) authinfo.push({ scheme: readUstring(r, 'ip'), id: readUstring(r) });
   return { type, zxid, data, authinfo };
 }

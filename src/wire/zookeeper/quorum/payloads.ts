@@ -5,7 +5,7 @@
  */
 import { ByteReader, ByteWriter } from '../../../base/bytes.js';
 import { LabError } from '../../../base/errors.js';
-import type { QuorumPacket } from './packet.js';
+import type { AuthId, QuorumPacket } from './packet.js';
 import { packetTypeName } from './packet-type.js';
 
 /** The version of Zab that every release since 3.4 speaks. */
@@ -126,7 +126,12 @@ export function encodeRequest(request: ForwardedRequest): Buffer {
     .take();
 }
 
-export function decodeRequest(p: QuorumPacket): ForwardedRequest {
+/** With who its client is, and `origin`, the server that sent it. */
+export function decodeRequest(
+  p: QuorumPacket,
+  origin: number,
+): ForwardedRequest & { readonly authInfo: readonly AuthId[]; readonly origin: number } {
   const r = reader(p, 16);
-  return { sessionId: r.i64(), cxid: r.i32(), op: r.i32(), body: r.view(r.remaining) };
+  const authInfo = p.authinfo ?? [];
+  return { sessionId: r.i64(), cxid: r.i32(), op: r.i32(), body: r.view(r.remaining), authInfo, origin };
 }

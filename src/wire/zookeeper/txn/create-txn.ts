@@ -4,7 +4,7 @@
  * CreateTxn := path ustring, data buffer, acl vector<ACL>, ephemeral bool, parentCVersion int
  */
 import type { ByteReader, ByteWriter } from '../../../base/bytes.js';
-import { readBuffer, readUstring, writeBuffer, writeUstring } from '../../jute/jute.js';
+import { readUstring, viewBuffer, writeBuffer, writeUstring } from '../../jute/jute.js';
 import { readAcls, writeAcls } from '../data/acl.js';
 import type { Acl } from '../data/acl.js';
 
@@ -27,7 +27,12 @@ export function writeCreateTxn(w: ByteWriter, m: CreateTxn): void {
 
 /** Throws LabError MALFORMED. */
 export function readCreateTxn(r: ByteReader): CreateTxn {
-  const [path, data, acl, ephemeral] = [readUstring(r), readBuffer(r), readAcls(r), r.bool()];
-  // Before 3.4 the record ended here.
-  return { path, data, acl, ephemeral, parentCVersion: r.remaining === 0 ? -1 : r.i32() };
+  return {
+    path: readUstring(r),
+    data: viewBuffer(r),
+    acl: readAcls(r),
+    ephemeral: r.bool(),
+    // Before 3.4 the record ended here.
+    parentCVersion: r.remaining === 0 ? -1 : r.i32(),
+  };
 }

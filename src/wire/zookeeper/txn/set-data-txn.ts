@@ -4,7 +4,7 @@
  * SetDataTxn := path ustring, data buffer, version int
  */
 import type { ByteReader, ByteWriter } from '../../../base/bytes.js';
-import { readBuffer, readUstring, writeBuffer, writeUstring } from '../../jute/jute.js';
+import { readUstring, viewBuffer, writeBuffer, writeUstring } from '../../jute/jute.js';
 
 export interface SetDataTxn {
   readonly path: string;
@@ -21,5 +21,5 @@ export function writeSetDataTxn(w: ByteWriter, m: SetDataTxn): void {
 
 /** Throws LabError MALFORMED. */
 export function readSetDataTxn(r: ByteReader): SetDataTxn {
-  return { path: readUstring(r), data: readBuffer(r), version: r.i32() };
+  return { path: readUstring(r), data: viewBuffer(r), version: r.i32() };
 }
