@@ -7,8 +7,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Load by Apache's own client: CONNECT OPERATION SESSIONS OUTSTANDING SECONDS [COUNT]. Operations: set, create, get and
- * mix, nine reads to a write. COUNT ends it after so many operations. Prints one line of JSON.
+ * Load by Apache's own client: CONNECT OPERATION SESSIONS OUTSTANDING WARM-UP SECONDS [COUNT]. Operations: set, create,
+ * get and mix, nine reads to a write. For WARM-UP seconds nothing is timed: this JVM is busy compiling itself. COUNT
+ * ends it after so many operations. Prints one line of JSON; `all` counts those of the warm-up, too.
  */
 public final class Load {
   static final byte[] VALUE = new byte[100];
@@ -17,6 +18,7 @@ public final class Load {
   static final int[] COARSE = new int[1_000_000];
   static final int[] BY_SECOND = new int[100_000];
   static long begin;
+  static long all;
   static long done;
   static long errors;
 
@@ -24,8 +26,9 @@ public final class Load {
     String[] servers = args[0].split(",");
     int sessions = Integer.parseInt(args[2]);
     int outstanding = Integer.parseInt(args[3]);
-    long seconds = Long.parseLong(args[4]);
-    AtomicLong left = new AtomicLong(args.length > 5 ? Long.parseLong(args[5]) : Long.MAX_VALUE);
+    long warmUp = Long.parseLong(args[4]);
+    long seconds = Long.parseLong(args[5]);
+    AtomicLong left = new AtomicLong(args.length > 6 ? Long.parseLong(args[6]) : Long.MAX_VALUE);
     Arrays.fill(VALUE, (byte) 'v');
 
     ZooKeeper[] clients = new ZooKeeper[sessions];
@@ -34,7 +37,7 @@ public final class Load {
       clients[i] = new ZooKeeper(servers[i % servers.length], 60_000, event -> { });
       clients[i].create(root + i, VALUE, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
-    begin = System.nanoTime();
+    begin = System.nanoTime() + warmUp * 1_000_000_000L;
     long end = begin + seconds * 1_000_000_000L;
     Thread[] threads = new Thread[sessions];
     for (int i = 0; i < sessions; i++) {
@@ -70,19 +73,24 @@ public final class Load {
     long us = (now - at) / 1000;
     synchronized (Load.class) {
       if (code != Code.OK.intValue()) errors++;
-      done++;
-      if (us < FINE.length) FINE[(int) us]++;
-      else COARSE[(int) Math.min(us / 20, COARSE.length - 1)]++;
-      BY_SECOND[(int) ((now - begin) / 1_000_000_000L)]++;
+      all++;
+      if (now >= begin) time(us, now);
     }
     free.release();
   }
 
+  static void time(long us, long now) {
+    done++;
+    if (us < FINE.length) FINE[(int) us]++;
+    else COARSE[(int) Math.min(us / 20, COARSE.length - 1)]++;
+    BY_SECOND[(int) ((now - begin) / 1_000_000_000L)]++;
+  }
+
   static void report(double seconds) {
     int slowest = Arrays.stream(BY_SECOND, 0, Math.max(1, (int) seconds)).min().getAsInt();
-    String form = "{`done`:%d,`errors`:%d,`seconds`:%.3f,`perSecond`:%.0f,`slowestSecond`:%d,`p50Ms`:%.2f,`p99Ms`:%.2f,"
+    String form = "{`all`:%d,`errors`:%d,`seconds`:%.3f,`perSecond`:%.0f,`slowestSecond`:%d,`p50Ms`:%.2f,`p99Ms`:%.2f,"
         + "`maxMs`:%.1f}%n";
-    System.out.printf(form.replace('`', '"'), done, errors, seconds, done / seconds, slowest, percentile(0.5),
+    System.out.printf(form.replace('`', '"'), all, errors, seconds, done / seconds, slowest, percentile(0.5),
         percentile(0.99), percentile(1));
   }
 

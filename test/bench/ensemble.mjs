@@ -1,11 +1,13 @@
 /**
  * Three ZooKeeper servers of ours and three of Apache's under the same load by Apache's Java client, in turns.
  *
- *   node test/bench/ensemble.mjs [--rounds 5] [--seconds 10] [--nodes 0] [--only ours|apache] [--json FILE] [LOAD...]
+ *   node test/bench/ensemble.mjs [--rounds 5] [--seconds 10] [--warm-up 4] [--nodes 0] [--only ours|apache]
+ *     [--json FILE] [LOAD...]
  *
  * A load is OPERATION[:SESSIONS:OUTSTANDING], of set, create, get and mix (nine reads to a write); as many sessions as
  * given, each with so many requests on their way. `--nodes` creates so many nodes first. Beside the operations a second
  * stands the servers' CPU time for each: on a machine where client and servers share the cores it alone compares.
+ * Each round has a new client, and is timed after `--warm-up` seconds: until then the client's JVM is the limit.
  *
  * Two loads are moments, and are timed: `watches:SESSIONS:EACH`, from one multi that sets all nodes until each session
  * has heard of each; `leader-kill`, from SIGKILL until a new session's write is answered, and then until the killed
@@ -37,6 +39,7 @@ const { values, positionals } = parseArgs({
   options: {
     rounds: { type: 'string', default: '5' },
     seconds: { type: 'string', default: '10' },
+    'warm-up': { type: 'string', default: '4' },
     nodes: { type: 'string', default: '0' },
     only: { type: 'string' },
     json: { type: 'string' },
@@ -122,7 +125,7 @@ async function load(cluster, text, seconds, count = '') {
   const [operation, sessions = '6', outstanding = '100'] = text.split(':');
   const connectTo = cluster.hosts.map((host) => `${host}:2181`).join(',');
   const before = cpuUs(cluster);
-  const args = ['-cp', classpath, 'Load', connectTo, operation, sessions, outstanding, seconds];
+  const args = ['-cp', classpath, 'Load', connectTo, operation, sessions, outstanding, values['warm-up'], seconds];
   const client = spawn('java', count === '' ? args : [...args, count], { stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   client.stdout.on('data', (chunk) => {
@@ -130,7 +133,7 @@ async function load(cluster, text, seconds, count = '') {
   });
   await new Promise((ended) => client.once('close', ended));
   const result = JSON.parse(output);
-  return { ...result, cpuUs: (cpuUs(cluster) - before) / result.done, memoryMb: memoryMb(cluster) };
+  return { ...result, cpuUs: (cpuUs(cluster) - before) / result.all, memoryMb: memoryMb(cluster) };
 }
 
 async function watches(cluster, text) {
