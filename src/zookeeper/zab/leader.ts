@@ -222,7 +222,8 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
     const info = decodeLearnerInfo(p);
     const { sid } = info;
     const acceptedEpoch = epochOf(p.zxid);
-    const refusal = refusalOf(info, this.#config.reconfigEnabled === true ? this.#members.active.version : undefined);
+    const version = this.#config.reconfigEnabled === true ? this.#members.active.version : undefined;
+    const refusal = refusalOf(info, version) ?? this.#epoch.disbelief(sid, acceptedEpoch);
     if (refusal !== undefined) return this.#hangUp(learner.id, refusal, effects);
     if (this.#epoch.leavesOut(sid, acceptedEpoch)) {
       effects.push({ type: 'storeAcceptedEpoch', epoch: acceptedEpoch });

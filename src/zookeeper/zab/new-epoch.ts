@@ -6,6 +6,11 @@
 import { makeZxid } from '../../base/zxid.js';
 import type { Electorate } from '../electorate.js';
 
+/** No ensemble lives to see so many leaders, and as many epochs again are left behind it. */
+const BELIEVED_EPOCHS = 1n << 30n;
+/** Beyond those: so often a server may have been elected and not followed. */
+const BELIEVED_LEAD = 1000n;
+
 export class NewEpoch {
   readonly #sid: number;
   readonly #members: Electorate;
@@ -51,6 +56,15 @@ export class NewEpoch {
    */
   leavesOut(sid: number, acceptedEpoch: bigint): boolean {
     return this.#chosen && acceptedEpoch > this.#number && this.#members.isVoter(sid);
+  }
+
+  /**
+   * Why nobody can have accepted this epoch. There are 2^31 of them: behind one packet that names the last, we could
+   * never lead or follow again.
+   */
+  disbelief(sid: number, acceptedEpoch: bigint): string | undefined {
+    if (acceptedEpoch <= BELIEVED_EPOCHS || acceptedEpoch <= this.#number + BELIEVED_LEAD) return undefined;
+    return `server ${sid} claims epoch ${acceptedEpoch}, where ours is ${this.#number}: look at its file acceptedEpoch`;
   }
 
   /** A voter has accepted the epoch. */

@@ -1,20 +1,11 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { mkdirs } from '../../../src/namenode/namespace/mkdirs.js';
 import type { Namespace } from '../../../src/namenode/namespace/namespace.js';
 import { rename } from '../../../src/namenode/namespace/rename.js';
 import { NO_RPC_IDS } from '../../../src/wire/edits/ops/writable.js';
+import { livingMemory } from '../../memory.js';
 import { createFile } from './new-file.js';
 import { hdfs, newNamespace } from './new-namespace.js';
-
-setFlagsFromString('--expose-gc');
-const collect = runInNewContext('gc') as () => void;
-
-function heapBytes(): number {
-  collect();
-  return process.memoryUsage().heapUsed;
-}
 
 const DEEP = `/${'d'.repeat(249)}`.repeat(28);
 const COUNT = 2000;
@@ -29,9 +20,9 @@ test.each<[string, (ns: Namespace, path: string) => unknown]>([
 ])('%s takes no more memory for the path that leads to it', (_what, make) => {
   const { ns, log } = newNamespace();
   mkdirs(ns, hdfs, DEEP, 0o755, true);
-  const [before, inodes] = [heapBytes(), ns.inodeCount];
+  const [before, inodes] = [livingMemory().heapUsed, ns.inodeCount];
   for (let n = 0; n < COUNT; n++) make(ns, `${DEEP}/part-of-a-table-${n}`);
   log.length = 0;
-  expect((heapBytes() - before) / COUNT).toBeLessThan(DEEP.length / 3);
+  expect((livingMemory().heapUsed - before) / COUNT).toBeLessThan(DEEP.length / 3);
   expect(ns.inodeCount).toBe(inodes + COUNT);
 });

@@ -1,10 +1,13 @@
 /** What is really said on each port, with a few bytes changed; how much of it: changed-frames.ts. */
 import { expect, test } from 'vitest';
+import type { SimArena } from '../../../src/arena/sim.js';
 import type { Random } from '../../../src/base/prng.js';
 import { sleep, type Endpoint, type Host } from '../../../src/host/host.js';
+import type { Node } from '../../../src/host/sim/file-system.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { CREATOR_ALL_ACL } from '../../../src/wire/zookeeper/data/acl.js';
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
+import { livingMemory } from '../../memory.js';
 import { changed, count, seed, sessionsBehind } from './changed-frames.js';
 import { during, mistakesIn, openSiege, type Conversation, type Siege } from './siege.js';
 
@@ -24,6 +27,16 @@ async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation)
     }
     stream.destroy();
   }
+}
+
+/** Bytes: of objects, of buffers, and of the files of all machines, which are buffers here. */
+function memoryOf({ world, lab }: SimArena): { heap: number; buffers: number; disks: number } {
+  const { heapUsed, arrayBuffers } = livingMemory();
+  const bytesIn = (node: Node): number =>
+    node.kind === 'file' ? node.size : [...node.children.values()].reduce((sum, one) => sum + bytesIn(one), 0);
+  const hosts = new Set([...lab.roles.values()].map(({ role }) => role.host));
+  const disks = [...hosts].reduce((sum, name) => sum + bytesIn(world.machine(name).files.directory('/')), 0);
+  return { heap: heapUsed, buffers: arrayBuffers, disks };
 }
 
 const get = (path: string, method = 'GET'): Conversation => [
@@ -56,16 +69,20 @@ function conversationsAt({ conversations }: Siege, port: number, random: Random,
 }
 
 test.each([
-  ['clients', 2181],
-  ['four-letter words', 2181],
-  ['AdminServer', 8080],
+  ['clients', 'zk1', 2181],
+  ['four-letter words', 'zk1', 2181],
+  ['AdminServer', 'zk1', 8080],
+  ['its quorum', 'zk-leader', 2888],
+  ['elections', 'zk1', 3888],
 ])(
-  "ZooKeeper's port for %s: nobody ends or throws, and another session keeps what it has",
-  async (what, port) => {
-    const siege = await openSiege(seed, false);
+  "ZooKeeper's port for %s: nobody throws, nothing piles up, and another session keeps what it has",
+  async (what, target, port) => {
+    // Whoever speaks there is taken for a server, and may tell one something that ends it.
+    const isOfServers = port === 2888 || port === 3888;
+    const siege = await openSiege(seed, isOfServers);
     const { arena } = siege;
     await during(siege, count, async () => {
-      const [server] = await arena.resolve(['zk1']);
+      const [server] = await arena.resolve([target]);
       const options = { connectString: `${server!.address}:2181`, sessionTimeoutMs: 10_000 };
       const other = new ZooKeeperClient(arena.client('other'), options);
       await other.connected(10_000);
@@ -73,22 +90,27 @@ test.each([
       await other.create('/kept', Buffer.from('all'), { acl: CREATOR_ALL_ACL });
       await other.create('/kept/mine', Buffer.from('too'), { acl: CREATOR_ALL_ACL, mode: CreateMode.EPHEMERAL });
       const host = arena.client('stranger');
+      const before = memoryOf(arena);
       await besiege(
         host,
         { host: server!.address, port },
         conversationsAt(siege, port, host.random, /word/.test(what)),
       );
+      await sleep(arena.clock, 5000);
+      await other.connected(60_000);
       expect(mistakesIn(siege), `SEED=${seed}`).toEqual([]);
       expect(await other.getData('/kept/mine')).toMatchObject({ data: Buffer.from('too'), stat: { version: 0 } });
       await other.setData('/kept', Buffer.from('still'));
+      const after = memoryOf(arena);
+      // Some frames make nodes, and so logs; a simulated file has up to twice the room that it needs.
+      expect(after.heap - before.heap).toBeLessThan(32 * 2 ** 20);
+      expect(after.buffers - before.buffers - 2 * (after.disks - before.disks)).toBeLessThan(64 * 2 ** 20);
     });
   },
   3_600_000,
 );
 
 test.each([
-  ["ZooKeeper's quorum", 'zk-leader', 2888],
-  ["ZooKeeper's election", 'zk1', 3888],
   ["a NameNode's calls", 'active', 9000],
   ["a NameNode's pages", 'active', 50070],
   ["a JournalNode's calls", 'jn1', 8485],
