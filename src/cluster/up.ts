@@ -44,6 +44,7 @@ export async function bringUp(lab: Lab, described: Described, options: UpOptions
   try {
     return await start.run();
   } catch (error) {
+    await start.giveUp();
     await stopRoles(lab, started, 2000);
     throw error;
   } finally {
@@ -64,6 +65,8 @@ class Start {
   readonly #started: PlannedRole[];
   readonly #deadline: number;
   #loaded: Promise<Prober> | undefined;
+  readonly #formattings: Promise<void>[] = [];
+  #isGivenUp = false;
 
   constructor(lab: Lab, described: Described, options: UpOptions, started: PlannedRole[]) {
     this.#lab = lab;
@@ -76,6 +79,12 @@ class Start {
   /** Clients of every protocol, loaded while the processes load theirs. */
   #prober(): Promise<Prober> {
     return (this.#loaded ??= import('./probe.js').then(({ createProber }) => createProber(this.#lab)));
+  }
+
+  /** While ZooKeeper is still there: a client that has lost it would keep this command for another minute. */
+  async giveUp(): Promise<void> {
+    this.#isGivenUp = true;
+    await Promise.allSettled(this.#formattings);
   }
 
   async close(): Promise<void> {
@@ -184,7 +193,10 @@ class Start {
     if (first === undefined) return;
     await this.#leader(rolesOfPlan(view.plan).filter((role) => role.kind === 'zookeeper'));
     const { formatElection } = await import('./format-election.js');
-    await formatElection(view, first, configurationOn(this.#lab, first.host, this.#described));
+    if (this.#isGivenUp) return;
+    const formatting = formatElection(view, first, configurationOn(this.#lab, first.host, this.#described));
+    this.#formattings.push(formatting);
+    await formatting;
   }
 
   /** One that serves is enough: it has a leader. Asked in turn, since any of them may be down. */

@@ -183,7 +183,10 @@ describe('told, with the file and what to do', () => {
       damage(how);
       const before = contents();
       // The whole lab where it matters what the others have; else the role alone, which is told in the same way.
+      const startedMs = performance.now();
       const up = await (whole === 'up' ? at.halab('up') : at.halab('start', id));
+      // A second or two; a minute where something still waits for a role that was stopped.
+      expect(performance.now() - startedMs).toBeLessThan(55_000);
       expect(up.code).toBe(1);
       expect(up.err).toMatch(message);
       if (!/EEXIST/.test(up.err)) expect(up.err).toContain(`halab: ${id} ended while it was started: `);

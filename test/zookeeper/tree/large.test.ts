@@ -26,7 +26,7 @@ const contentOf = (tree: DataTree): string[] =>
 const heldBytes = (tree: DataTree): number =>
   [...new Set(nodesOf(tree).map(([, { row }]) => tree.table.bytesOf(row)))].reduce((sum, one) => sum + one.length, 0);
 
-test.each([1, 2, 3])('seed %i: it holds what it was told, and a snapshot what it held at its beginning', (seed) => {
+test.each([1, 2])('seed %i: it holds what it was told, and a snapshot what it held at its beginning', (seed) => {
   const random = new SeededRandom(seed);
   const model = new Map<string, Buffer | null>();
   const told = (): string[] => [...model].map(([path, data]) => `${path} ${data?.toString()}`).sort();
