@@ -62,8 +62,9 @@ export class ByteWriter {
   #buffer: Buffer;
   #length = 0;
 
-  constructor(initialCapacity = 256) {
-    this.#buffer = Buffer.allocUnsafe(initialCapacity);
+  /** `room`: so many bytes to begin with, or these. */
+  constructor(room: number | Buffer = 256) {
+    this.#buffer = typeof room === 'number' ? Buffer.allocUnsafe(room) : room;
   }
 
   get length(): number {

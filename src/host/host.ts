@@ -304,7 +304,7 @@ export interface AppendFile {
   readonly size: number;
   /**
    * Queues bytes behind what is there; order is kept; failures surface at the next `sync`. The bytes must not change
-   * afterwards.
+   * until a `settle` or `sync` behind it has resolved.
    */
   append(bytes: Uint8Array): void;
   /** As append, but in place of what stands from `offset` on, which must not be longer than `bytes`. */

@@ -46,8 +46,8 @@ export interface Snapshot {
   readonly digest: bigint;
   /** The server has dropped the state in the middle of it: what was taken is of no use. */
   readonly isLost: boolean;
-  /** About so many bytes more; undefined: there is no more. */
-  take(bytes: number): Buffer | undefined;
+  /** About so many bytes more; undefined: there is no more. `room`: where they are put, if they fit. */
+  take(bytes: number, room?: Buffer): Buffer | undefined;
   /** No more will be taken. Idempotent. */
   close(): void;
 }

@@ -121,6 +121,11 @@ const memoryMb = ({ servers }) =>
     Math.max(...servers.map(({ pid }) => /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1])) / 1024,
   );
 
+/** A snapshot that is still being written belongs to the round that asked for it, and not into the other side's. */
+async function rest(cluster) {
+  for (let before = 0; cpuUs(cluster) - before > 30_000; await sleep(400)) before = cpuUs(cluster);
+}
+
 async function load(cluster, text, seconds, count = '') {
   const [operation, sessions = '6', outstanding = '100'] = text.split(':');
   const connectTo = cluster.hosts.map((host) => `${host}:2181`).join(',');
@@ -133,6 +138,7 @@ async function load(cluster, text, seconds, count = '') {
   });
   await new Promise((ended) => client.once('close', ended));
   const result = JSON.parse(output);
+  await rest(cluster);
   return { ...result, cpuUs: (cpuUs(cluster) - before) / result.all, memoryMb: memoryMb(cluster) };
 }
 

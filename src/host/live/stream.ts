@@ -61,8 +61,13 @@ export class LiveStream implements Stream {
       if (!this.#ending && !this.#destroyed) handler.onData(chunk as Buffer);
     };
     socket.on('data', (chunk: Buffer) => {
-      if (this.#detours === undefined) deliver(chunk);
-      else {
+      if (this.#detours === undefined) {
+        // An answer that is ready at once needs no tick of its own.
+        this.#flushScheduled = true;
+        deliver(chunk);
+        this.#flushScheduled = false;
+        this.#flush();
+      } else {
         this.#detours.back.pushBytes(chunk, deliver);
         this.#regulate();
       }

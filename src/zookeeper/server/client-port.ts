@@ -130,7 +130,10 @@ export class ClientPort implements ConnectionOwner {
         connection.frames.push(chunk);
         this.#owner.stats.bytesReceived += chunk.length;
         connection.lastHeardMs = clock.nowMs();
+        // What can be answered now leaves now: a client that reads one node after the other waits for nothing else.
+        connection.gather();
         this.pump(connection);
+        connection.flush();
       },
       onDrain: () => this.pump(connection),
       onClose: () => this.#forget(connection),

@@ -159,6 +159,11 @@ export class ClientConnection implements Watcher {
     this.#count();
   }
 
+  /** Who calls this calls `flush`, too: the owner need not be told of what is written until then. */
+  gather(): void {
+    this.#isDirty = true;
+  }
+
   flush(): void {
     this.#isDirty = false;
     if (this.#out.length === 0 || this.state === 'closed') return;

@@ -13,7 +13,7 @@ import { LabError } from '../../base/errors.js';
 import type { Clock, Disk } from '../../host/host.js';
 import { SnapshotCutter } from '../../wire/zookeeper/snapshot-cutter.js';
 import type { Snapshot, SnapshotSink } from '../contract.js';
-import { compressorFor, contentOf } from './compressed.js';
+import { compressorFor, contentOf, magicOf } from './compressed.js';
 
 const MAGIC = 0x5a4b534e;
 const VERSION = 2;
@@ -21,8 +21,8 @@ const HEADER_BYTES = 16;
 const SEAL_BYTES = 13;
 const DIGEST_VERSION = 2;
 
-/** What is serialized at once: a few milliseconds of work where it is compressed, too. */
-const PIECE_BYTES = 1 << 17;
+/** What is serialized at once: a millisecond's work, or a few. */
+const PIECE_BYTES = { plain: 1 << 19, compressed: 1 << 16 };
 /** So often it is synced: a long sync at the end would hold up the log's. */
 const SYNC_EVERY_BYTES = 1 << 23;
 
@@ -49,8 +49,13 @@ export async function writeSnapshotFile(
   try {
     append(new ByteWriter(HEADER_BYTES).i32(MAGIC).i32(VERSION).i64(-1n).take());
     let unsynced = 0;
-    for (let piece = snapshot.take(PIECE_BYTES); piece !== undefined; piece = snapshot.take(PIECE_BYTES)) {
+    const pieceBytes = magicOf(path) === undefined ? PIECE_BYTES.plain : PIECE_BYTES.compressed;
+    // One for all pieces of a large tree: the collector goes through the whole heap for each 64 MB of new ones.
+    let room: Buffer | undefined;
+    for (let piece = snapshot.take(pieceBytes); piece !== undefined; piece = snapshot.take(pieceBytes, room)) {
       append(piece);
+      if (piece.length >= pieceBytes) room ??= Buffer.allocUnsafeSlow(2 * pieceBytes);
+      if (room !== undefined) await file.settle();
       unsynced += piece.length;
       if (unsynced < SYNC_EVERY_BYTES) await new Promise<void>((resolve) => clock.soon(resolve));
       else {

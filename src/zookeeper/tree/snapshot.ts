@@ -34,7 +34,8 @@ export class SnapshotWriter implements Snapshot {
   #left: number;
   /** Whose turn it is: in order of creation, and so parents before their children. */
   #row: number;
-  #out = new ByteWriter(1 << 12);
+  /** What the next piece begins with. */
+  readonly #ahead = new ByteWriter();
   #state: 'open' | 'complete' | 'lost' = 'open';
 
   /** `sessions`: id -> time-out in milliseconds. */
@@ -46,9 +47,9 @@ export class SnapshotWriter implements Snapshot {
     this.#isDone = new Uint8Array(tree.table.rows.limit);
     this.#left = tree.table.size;
     this.#row = tree.table.rows.get(NONE, Column.next);
-    this.#out.i32(sessions.size);
-    for (const [session, timeoutMs] of sessions) this.#out.i64(session).i32(timeoutMs);
-    tree.acls.write(this.#out);
+    this.#ahead.i32(sessions.size);
+    for (const [session, timeoutMs] of sessions) this.#ahead.i64(session).i32(timeoutMs);
+    tree.acls.write(this.#ahead);
     tree.snapshots.add(this);
   }
 
@@ -56,20 +57,19 @@ export class SnapshotWriter implements Snapshot {
     return this.#state === 'lost';
   }
 
-  take(bytes: number): Buffer | undefined {
+  take(bytes: number, room?: Buffer): Buffer | undefined {
     if (this.#state !== 'open') return undefined;
-    while (this.#left > 0 && this.#out.length < bytes) this.#writeRun(bytes - this.#out.length);
+    const out = new ByteWriter(room).bytes(this.#ahead.take());
+    while (this.#left > 0 && out.length < bytes) out.bytes(this.#nextRun(bytes - out.length));
     if (this.#left === 0) {
-      writeUstring(this.#out, '/');
+      writeUstring(out, '/');
       this.#end('complete');
     }
-    const piece = this.#out.take();
-    if (this.#state === 'open') this.#out = new ByteWriter(bytes + (bytes >> 2));
-    return piece;
+    return out.take();
   }
 
   /** The nodes whose turn it is, as far as their records lie one behind the other, until they are so many bytes. */
-  #writeRun(enough: number): void {
+  #nextRun(enough: number): Buffer {
     const table = this.#table;
     const { rows } = table;
     let row = this.#row;
@@ -89,7 +89,7 @@ export class SnapshotWriter implements Snapshot {
       row = rows.get(row, Column.next);
     }
     this.#row = row;
-    this.#out.bytes(bytes.subarray(start, end));
+    return bytes.subarray(start, end);
   }
 
   close(): void {
@@ -116,7 +116,7 @@ export class SnapshotWriter implements Snapshot {
     for (const one of due.reverse()) {
       this.#isDone[one] = 1;
       this.#left--;
-      this.#out.bytes(this.#table.bytesOf(one).subarray(rows.get(one, Column.start), rows.get(one, Column.end)));
+      this.#ahead.bytes(this.#table.bytesOf(one).subarray(rows.get(one, Column.start), rows.get(one, Column.end)));
     }
   }
 }
