@@ -175,7 +175,13 @@ function rawHandler(
       stream.isOver = true;
       // What was received before the end is still on its way through node:tls.
       wire().push(null);
-      setImmediate(() => setImmediate(() => handler.onClose(failure() ?? error)));
+      setImmediate(() =>
+        setImmediate(() => {
+          handler.onClose(failure() ?? error);
+          // Else a handshake that broke off keeps its keys and buffers until its time-out, for two minutes.
+          wire().destroy();
+        }),
+      );
     },
   };
 }
