@@ -1,5 +1,6 @@
 /** Streams with certificates at their ends. */
 import { once } from 'node:events';
+import { connect as connectPlain } from 'node:net';
 import { connect } from 'node:tls';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Stream, TlsClient, TlsServer } from '../../../src/host/host.js';
@@ -74,6 +75,15 @@ describe('TLS', () => {
     expect(await talk(await start({}), nameless, 'hello', 1)).not.toContain('hello');
     expect(await talk(await start({ clientAuth: 'want' }), nameless, 'hello', 1)).toBe('nobody: hello');
     expect(await talk(await start({ clientAuth: 'none' }), client, 'hello', 1)).toBe('nobody: hello');
+  });
+
+  // Node itself would wait two minutes, with all that a handshake holds.
+  test('who goes away in the middle of the handshake is given up at once', async () => {
+    const told: string[] = [];
+    const port = await start({ refused: (_from, why) => void told.push(why) });
+    const socket = connectPlain(port, address, () => socket.end(Buffer.from('160301002f0100002b0303', 'hex')));
+    socket.on('error', () => {}).resume();
+    await expect.poll(() => told, { timeout: 60_000 }).toHaveLength(1);
   });
 
   test('who is not trusted, and who has another name, is refused by the client', async () => {
