@@ -388,7 +388,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (ns.isWritable) ns.blockIndex.truncating(last, shorter);',
     scenario: 'data',
     caughtBy: ['ReadsWhatWasWritten', 'FileClosed'],
-    from: 25,
+    from: 39,
   },
   {
     name: 'a mistake in a call is caught, and answered as any failure',
