@@ -30,7 +30,7 @@ export class SnapshotWriter implements Snapshot {
   readonly #table: NodeTable;
   /** By row, 0 where the node is still to be written. Rows beyond it are of later nodes. */
   readonly #isDone: Uint8Array;
-  /** So many are. */
+  /** So many nodes are still to be written. */
   #left: number;
   /** Whose turn it is: in order of creation, and so parents before their children. */
   #row: number;
