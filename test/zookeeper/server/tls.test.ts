@@ -168,7 +168,8 @@ test('whatever comes to the doors, they stay open for others, and nothing of it 
     }),
   );
   expect(await other.getData('/kept'), `SEED=${seed}`).toMatchObject({ data: Buffer.from('all') });
-  expect((await servers.client(secure).exists('/'))?.numChildren).toBeGreaterThan(0);
+  // No node is asked for: one of many strangers may have closed the root, as anybody can.
+  expect(await servers.client(secure).whoAmI()).toContainEqual(expect.objectContaining({ authScheme: 'x509' }));
   expect((await fetch(`http://${servers.address}:8080/commands/ruok`)).status).toBe(200);
   expect(process.memoryUsage.rss() - before).toBeLessThan(400 * 2 ** 20);
 }, 7_200_000);
