@@ -169,7 +169,7 @@ export class ByteReader {
   constructor(bytes: Uint8Array, start = 0, end = bytes.length) {
     this.#buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.#at = start;
-    this.#end = end;
+    this.#end = Math.min(end, bytes.length);
   }
 
   get position(): number {

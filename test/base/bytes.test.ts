@@ -42,6 +42,7 @@ test('a length that the bytes do not back is MALFORMED, whatever it says', () =>
     expect(reader.remaining).toBe(4);
   }
   expect(() => new ByteReader(Buffer.alloc(7)).i64()).toThrow(LabError);
+  expect(() => new ByteReader(Buffer.alloc(3), 0, 4).i32()).toThrow(LabError);
 });
 
 test('a length can be filled in afterwards', () => {

@@ -26,10 +26,6 @@ export class DataNode {
     return this.#table.bytesOf(this.row);
   }
 
-  #pathStart(): number {
-    return this.#table.rows.get(this.row, Column.start) + 4;
-  }
-
   /** Where the stat begins. */
   #tail(): number {
     return this.#table.rows.get(this.row, Column.end) - STAT_BYTES;
@@ -37,19 +33,17 @@ export class DataNode {
 
   /** The root's is ''. */
   get path(): string {
-    return this.#bytes().toString('utf8', this.#pathStart(), this.#table.pathEnd(this.row));
+    return this.#bytes().toString('utf8', this.#table.pathStart(this.row), this.#table.pathEnd(this.row));
   }
 
   /** Names, in order of creation. */
   get children(): string[] {
     const table = this.#table;
     // Behind this node's path and a slash.
-    const nameAt = 4 + table.pathEnd(this.row) - this.#pathStart() + 1;
+    const nameAt = table.pathEnd(this.row) - table.pathStart(this.row) + 1;
     return table
       .childrenOf(this.row)
-      .map((row) =>
-        table.bytesOf(row).toString('utf8', table.rows.get(row, Column.start) + nameAt, table.pathEnd(row)),
-      );
+      .map((row) => table.bytesOf(row).toString('utf8', table.pathStart(row) + nameAt, table.pathEnd(row)));
   }
 
   /** Itself and all below it, parents before their children. */
@@ -157,7 +151,7 @@ export class DataNode {
     if (digest === -1) {
       digest = recordDigest(
         this.#bytes(),
-        this.#pathStart(),
+        this.#table.pathStart(this.row),
         this.#table.pathEnd(this.row),
         this.dataLength,
         this.#tail(),

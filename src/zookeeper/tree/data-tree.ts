@@ -162,13 +162,12 @@ export class DataTree {
     return count;
   }
 
-  /** All nodes below `path`. */
+  /** All nodes below `path`, which is there. */
   countBelow(path: string): number {
     if (path === '/') return this.table.size - 1;
     // Not a path, but answered by every server: the root is counted below itself.
     if (path === '') return this.table.size;
-    const row = this.table.find(path);
-    return row === NONE ? 0 : this.table.subtree(row).length - 1;
+    return this.table.subtree(this.table.find(path)).length - 1;
   }
 
   /**

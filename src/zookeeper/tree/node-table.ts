@@ -67,10 +67,15 @@ export class NodeTable {
     return slab;
   }
 
-  /** The path begins four bytes into the record; the length of the data stands behind it. */
+  /** Behind the path's length. */
+  pathStart(row: number): number {
+    return this.rows.get(row, Column.start) + 4;
+  }
+
+  /** The length of the data stands behind it. */
   pathEnd(row: number): number {
-    const start = this.rows.get(row, Column.start);
-    return start + 4 + getI32(this.bytesOf(row), start);
+    const start = this.pathStart(row);
+    return start + getI32(this.bytesOf(row), start - 4);
   }
 
   /** NONE if there is no such node. The root's path is ''. */
@@ -88,7 +93,7 @@ export class NodeTable {
       const row = this.#index.get(hash, passed);
       if (row === NONE) return NONE;
       const bytes = this.bytesOf(row);
-      let own = this.rows.get(row, Column.start) + 4;
+      let own = this.pathStart(row);
       if (this.pathEnd(row) - own !== end - start) continue;
       let at = start;
       while (at < end && path[at] === bytes[own++]) at++;
@@ -105,15 +110,20 @@ export class NodeTable {
     slab.bytes.writeInt32BE(pathBytes, start);
     putUtf8(slab.bytes, path, start + 4);
     putData(slab.bytes, start + 4 + pathBytes, data);
-    return this.addRecord(parent, slab, start, start + size);
+    const hash = hashOf(slab.bytes, start + 4, start + 4 + pathBytes, this.#seed);
+    return this.#addRow(parent, hash, slab, start, start + size);
   }
 
   /** The same, of a record that stays where it is. NONE if there is such a node already. */
   addRecord(parent: number, slab: Slab, start: number, end: number): number {
-    const { rows } = this;
     const pathEnd = start + 4 + getI32(slab.bytes, start);
     const hash = hashOf(slab.bytes, start + 4, pathEnd, this.#seed);
     if (this.#lookUp(hash, slab.bytes, start + 4, pathEnd) !== NONE) return NONE;
+    return this.#addRow(parent, hash, slab, start, end);
+  }
+
+  #addRow(parent: number, hash: number, slab: Slab, start: number, end: number): number {
+    const { rows } = this;
     const row = rows.take();
     this.#settle(row, slab, start, end);
     rows.set(row, Column.digest, -1);
@@ -137,7 +147,7 @@ export class NodeTable {
     rows.set(parent, Column.childCount, rows.get(parent, Column.childCount) - 1);
     rows.unlink(SIBLINGS, row);
     rows.unlink(ALL, row);
-    this.#index.remove(hashOf(this.bytesOf(row), rows.get(row, Column.start) + 4, this.pathEnd(row), this.#seed), row);
+    this.#index.remove(hashOf(this.bytesOf(row), this.pathStart(row), this.pathEnd(row), this.#seed), row);
     const slab = this.#leave(row);
     rows.giveBack(row);
     this.#tidy(slab);

@@ -8,7 +8,7 @@ import { SeededRandom } from '../../../src/base/prng.js';
 import { tellStatus } from '../../../src/cli/zk-server-status.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
-import { Perms } from '../../../src/wire/zookeeper/data/acl.js';
+import { ANYONE, Perms } from '../../../src/wire/zookeeper/data/acl.js';
 import { ifItHasQuorum } from '../../../src/zookeeper/client/has-quorum.js';
 import { store, storePath } from '../../config/stores/stores.js';
 import { changed, count, seed, sessionsBehind } from '../../sim/hostile/changed-frames.js';
@@ -155,6 +155,8 @@ test('whatever comes to the doors, they stay open for others, and nothing of it 
   await other.addAuth('digest', Buffer.from('other:secret'));
   const acl = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
   await other.create('/kept', Buffer.from('all'), { acl, mode: CreateMode.EPHEMERAL });
+  // Else one of many strangers closes the root, as anybody can.
+  await other.setAcl('/', [{ perms: Perms.ALL & ~Perms.ADMIN, id: ANYONE }]);
   const before = process.memoryUsage.rss();
   let sent = 0;
   await Promise.all(
@@ -168,8 +170,7 @@ test('whatever comes to the doors, they stay open for others, and nothing of it 
     }),
   );
   expect(await other.getData('/kept'), `SEED=${seed}`).toMatchObject({ data: Buffer.from('all') });
-  // No node is asked for: one of many strangers may have closed the root, as anybody can.
-  expect(await servers.client(secure).whoAmI()).toContainEqual(expect.objectContaining({ authScheme: 'x509' }));
+  expect((await servers.client(secure).getData('/')).stat.aversion).toBe(1);
   expect((await fetch(`http://${servers.address}:8080/commands/ruok`)).status).toBe(200);
   expect(process.memoryUsage.rss() - before).toBeLessThan(400 * 2 ** 20);
 }, 7_200_000);

@@ -14,6 +14,7 @@ import { DataTree } from '../../../src/zookeeper/tree/data-tree.js';
 import { ownerKind, ttlOf } from '../../../src/zookeeper/tree/ephemeral-owner.js';
 import { RequestPreparer } from '../../../src/zookeeper/tree/prepare.js';
 import type { PreparedTxn } from '../../../src/zookeeper/tree/prepared-txn.js';
+import { nodesOf } from './whole-snapshot.js';
 
 const acl = OPEN_ACL_UNSAFE;
 let tree: DataTree;
@@ -151,9 +152,8 @@ describe('multi', () => {
     expect(create('/a/s', 2)).toBe('/a/s0000000001');
     commit();
     expect(
-      tree
-        .node('')!
-        .subtree.map(({ path }) => path)
+      nodesOf(tree)
+        .map(([path]) => path)
         .filter((path) => !path.startsWith('/zookeeper'))
         .sort(),
     ).toEqual(['', '/a', '/a/b', '/a/s0000000001', '/c']);
