@@ -5,9 +5,10 @@
  */
 import { hasCode } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
+import { inForceAt } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
 import { tailEvents } from '../cluster/events.js';
-import { readFaults } from '../cluster/faults.js';
+import { readFaultFile } from '../cluster/fault-store.js';
 import { followLogs } from '../cluster/log-lines.js';
 import { readPidFile } from '../cluster/pid-file.js';
 import { rolesOfPlan, type Lab } from '../cluster/plan.js';
@@ -44,8 +45,9 @@ export class LiveWatch {
   readonly #concerns: (event: StampedEvent) => boolean;
   readonly #abort = new AbortController();
   readonly #listeners = new Set<{ readonly listener: ArenaListener; readonly sinceMs: number }>();
-  /** Faults that are known to be in force, by id. */
-  readonly #faults: Map<string, FaultInForce>;
+  /** At the last look: the faults in the file, which keeps those whose time is over until it is written again. */
+  #listed: readonly FaultInForce[];
+  #inForce: readonly FaultInForce[];
   /** The last process of each role. */
   readonly #processes = new Map<string, Process>();
   /** When the last fencing of each NameNode ended, wall clock; Infinity while one goes on. */
@@ -56,7 +58,8 @@ export class LiveWatch {
     this.#lab = lab;
     this.#clock = clock;
     this.#concerns = concerns;
-    this.#faults = new Map(readFaults(lab).map((fault) => [fault.id, fault]));
+    this.#listed = readFaultFile(lab).faults;
+    this.#inForce = inForceAt(this.#listed, clock.wallMs());
     const readLogs = followLogs(lab);
     this.#lookAtProcesses();
     const polls = [
@@ -156,25 +159,28 @@ export class LiveWatch {
   // --- faults
 
   lookAtFaults(): void {
-    let faults: readonly FaultInForce[];
+    let listed: readonly FaultInForce[];
     try {
-      faults = readFaults(this.#lab);
+      listed = readFaultFile(this.#lab).faults;
     } catch (error) {
       // Roles go on with what they had as well.
       if (!hasCode(error, 'MALFORMED')) throw error;
       return;
     }
-    const inForce = new Map(faults.map((fault) => [fault.id, fault]));
     const wallMs = this.#clock.wallMs();
-    for (const [id, fault] of this.#faults) {
-      if (inForce.has(id)) continue;
-      this.#faults.delete(id);
-      this.#tell(({ onFault }) => onFault?.({ phase: 'ended', fault, wallMs }));
-    }
-    for (const [id, fault] of inForce) {
-      if (this.#faults.has(id)) continue;
-      this.#faults.set(id, fault);
-      this.#tell(({ onFault }) => onFault?.({ phase: 'begun', fault, wallMs }));
-    }
+    const inForce = inForceAt(listed, wallMs);
+    const [ended, begun] = [without(this.#inForce, inForce), without(listed, this.#listed)];
+    this.#listed = listed;
+    this.#inForce = inForce;
+    const tell = (phase: 'begun' | 'ended', faults: readonly FaultInForce[]): void => {
+      for (const fault of faults) this.#tell(({ onFault }) => onFault?.({ phase, fault, wallMs }));
+    };
+    tell('ended', ended);
+    tell('begun', begun);
+    // A short one may have come and gone between two looks.
+    tell('ended', without(begun, inForce));
   }
 }
+
+const without = (faults: readonly FaultInForce[], others: readonly FaultInForce[]): readonly FaultInForce[] =>
+  faults.filter(({ id }) => !others.some((other) => other.id === id));

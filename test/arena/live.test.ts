@@ -225,10 +225,10 @@ describe('faults', () => {
     expect(seen(await arena.observe(), 'jn3').answers).toBe(true);
   });
 
-  test('one that ends by itself', async () => {
+  test.each([300, 0.001])('one that ends by itself, after %d ms', async (forMs) => {
     const changes: string[] = [];
     const stop = arena.listen({ onFault: ({ phase, fault }) => changes.push(`${fault.fault.type} ${phase}`) });
-    await arena.inflict({ type: 'slowDisk', on: ['jn1'], delayMs: 5 }, { forMs: 300 });
+    await arena.inflict({ type: 'slowDisk', on: ['jn1'], delayMs: 5 }, { forMs });
     await happened('its end', () => changes.length === 2);
     expect(changes).toEqual(['slowDisk begun', 'slowDisk ended']);
     expect(arena.faults()).toEqual([]);
