@@ -12,6 +12,7 @@ const LONGEST = [
   ...['arena/sim-failover', 'cluster/cycles', 'drill/predict/governing', 'cluster/plain', 'tidy/style'],
   ...['arena/outages', 'cluster/full-disk', 'cluster/lab-lock', 'cli/drill', 'namenode/failover', 'arena/sim-files'],
   ...['cli/fs-shell-data', 'hostile/frames', 'image/checkpoint', 'hostile/calls', 'zkfc/failover'],
+  ...['tree/large', 'server/tls'],
 ];
 
 // Tests against Apache's own processes have a configuration of their own (test/apache).

@@ -8,7 +8,8 @@ import { startDataCluster, type DataCluster } from '../client/data-cluster.js';
 
 let lab: DataCluster;
 beforeAll(async () => {
-  lab = await startDataCluster(2);
+  // One that is excluded before its first block report may go only at the next look.
+  lab = await startDataCluster(2, { 'dfs.namenode.decommission.interval': '1' });
 });
 afterAll(() => lab.end());
 
