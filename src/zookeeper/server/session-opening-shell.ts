@@ -5,10 +5,10 @@
  */
 import { ByteReader } from '../../base/bytes.js';
 import { Driver } from '../../base/machine.js';
-import { zxidText } from '../../base/zxid.js';
+import { makeZxid, zxidText } from '../../base/zxid.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { Host } from '../../host/host.js';
-import { readConnectRequest } from '../../wire/zookeeper/client/connect.js';
+import { readConnectRequest, type ConnectRequest } from '../../wire/zookeeper/client/connect.js';
 import { Op, opLetters } from '../../wire/zookeeper/op.js';
 import type { Consensus } from '../contract.js';
 import type { ClientPort } from './client-port.js';
@@ -32,6 +32,12 @@ export interface OpeningWorld {
   submit(sessionId: bigint, op: number, body: Buffer): void;
   /** The connection has its session, and its requests are taken from now on. */
   opened(connection: ClientConnection): void;
+}
+
+/** How far a server has come. A leader is where its epoch begins, before the first transaction. */
+export function reachedZxid({ mode, epoch }: Consensus, { lastZxid }: Replica): bigint {
+  const begun = mode === 'leader' ? makeZxid(epoch, 0n) : 0n;
+  return lastZxid > begun ? lastZxid : begun;
 }
 
 export class SessionOpeningShell {
@@ -70,13 +76,14 @@ export class SessionOpeningShell {
 
   connectRequest(connection: ClientConnection, frame: Buffer): void {
     const request = readConnectRequest(new ByteReader(frame));
-    const { consensus, port, replica, stats } = this.#world;
+    const { consensus, host, port, replica, stats } = this.#world;
     stats.connectionRequests++;
     const { sessionId, timeOut, lastZxidSeen } = request;
     if (sessionId !== 0n) stats.connectionRevalidations++;
     const readOnly = consensus.mode === 'read-only';
-    // A session of the ensemble's may live on elsewhere: to call it expired would end it.
-    if (readOnly && (request.readOnly !== true || (sessionId !== 0n && replica.local?.has(sessionId) !== true))) {
+    const refusal = readOnly ? this.#refusalWithoutQuorum(request) : undefined;
+    if (refusal !== undefined) {
+      host.log.info(`Refusing ${refusal} ${connection.address}`);
       port.end(connection);
       return;
     }
@@ -95,8 +102,18 @@ export class SessionOpeningShell {
       passwd: request.passwd ?? NO_PASSWORD,
       timeoutMs: timeOut,
       lastZxidSeen,
-      lastZxid: replica.lastZxid,
+      // Who has read from a server without a quorum may have seen what was never committed.
+      lastZxid: reachedZxid(consensus, replica),
     });
+  }
+
+  /** What a server without a quorum does not take, in Apache's words as far as it has any. */
+  #refusalWithoutQuorum({ readOnly, sessionId }: ConnectRequest): string | undefined {
+    const { config, replica } = this.#world;
+    if (readOnly !== true) return 'session request for not-read-only client';
+    // It may live on elsewhere: to call it expired would end it.
+    if (replica.sessions.has(sessionId)) return 'global session reconnection in RO mode';
+    return config.localSessions === 'none' ? 'a session in RO mode without localSessionsEnabled for' : undefined;
   }
 
   created(sessionId: bigint): void {
@@ -145,12 +162,7 @@ export class SessionOpeningShell {
       case 'create': {
         const { sessionId, timeoutMs, client } = effect;
         client.sessionId = sessionId;
-        if (consensus.mode === 'read-only' && this.#world.config.localSessions === 'none') {
-          host.log.info(
-            `refusing ${client.address}: without an ensemble there are only local sessions (localSessionsEnabled)`,
-          );
-          port.end(client);
-        } else if (replica.local === undefined) this.#create(sessionId, timeoutMs);
+        if (replica.local === undefined) this.#create(sessionId, timeoutMs);
         else {
           replica.local.open(sessionId, timeoutMs);
           this.created(sessionId);
@@ -160,6 +172,8 @@ export class SessionOpeningShell {
       case 'validate': {
         const { sessionId, timeoutMs } = effect;
         if (replica.local?.tracker.touch(sessionId, timeoutMs) === true) this.validated(sessionId, true);
+        // A local session of before: its client has to be told, or it never asks for a new one.
+        else if (consensus.mode === 'read-only') this.validated(sessionId, false);
         else if (replica.tracker === undefined) consensus.revalidate(sessionId, timeoutMs);
         else this.validated(sessionId, replica.adopt(sessionId, timeoutMs, consensus.sid));
         return;

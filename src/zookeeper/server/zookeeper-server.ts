@@ -12,7 +12,6 @@
  */
 import { LabError } from '../../base/errors.js';
 import { Driver } from '../../base/machine.js';
-import { makeZxid } from '../../base/zxid.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { Endpoint, Host } from '../../host/host.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
@@ -30,7 +29,7 @@ import { answerRead } from './reads.js';
 import { answerSync, answerWrite, hasMoved } from './replies.js';
 import { Replica } from './replica.js';
 import { HEADER_BYTES, RequestOrder, type ClientRequest, type OrderEffect } from './request-order.js';
-import { SessionOpeningShell } from './session-opening-shell.js';
+import { SessionOpeningShell, reachedZxid } from './session-opening-shell.js';
 import type { ShownMembers } from './shown-members.js';
 import type { Latency } from '../latency.js';
 import { ServerStats } from './stats.js';
@@ -194,10 +193,8 @@ class Server implements ZooKeeperServer, PortOwner {
   }
 
   get view(): ServerView {
-    const { tree, sessions, tracker, local, lastZxid, digestMismatches, digests } = this.#replica;
+    const { tree, sessions, tracker, local, digestMismatches, digests } = this.#replica;
     const { clock } = this.#host;
-    // A leader is where its epoch begins, before the first transaction.
-    const begun = this.#mode === 'leader' ? makeZxid(this.#consensus.epoch, 0n) : 0n;
     return {
       config: this.#config,
       mode: this.#serving() ? this.#mode : 'looking',
@@ -209,7 +206,7 @@ class Server implements ZooKeeperServer, PortOwner {
       sessions,
       tracker,
       localSessions: local?.tracker,
-      lastZxid: lastZxid > begun ? lastZxid : begun,
+      lastZxid: reachedZxid(this.#consensus, this.#replica),
       digestMismatches,
       digests: digests.all,
       sid: this.#consensus.sid,

@@ -61,6 +61,8 @@ export class MixedEnsemble {
   readonly #observerMasterPort: number;
   /** JVMs choose their own heap. */
   readonly #asShipped: boolean;
+  /** Reads are served without a quorum, and sessions are local until they own a node. */
+  readonly #readOnly: boolean;
 
   constructor(
     makes: readonly [Make, Make, Make, Make?],
@@ -71,12 +73,14 @@ export class MixedEnsemble {
       reconfig?: boolean | 'joining';
       observerMasterPort?: number;
       asShipped?: boolean;
+      readOnly?: boolean;
     } = {},
   ) {
     this.#tickMs = options.tickMs ?? 500;
     this.#snapCount = options.snapCount ?? 100_000;
     this.#faults = options.faults;
     this.#asShipped = options.asShipped ?? false;
+    this.#readOnly = options.readOnly ?? false;
     this.#reconfig = options.reconfig ?? false;
     this.#observerMasterPort = options.observerMasterPort ?? 0;
     this.#makes = new Map(makes.flatMap((make, index) => (make === undefined ? [] : [[index + 1, make] as const])));
@@ -178,6 +182,7 @@ export class MixedEnsemble {
             snapshotCompression: this.compression[sid] ?? 'none',
             fourLetterWordWhitelist: ['*'],
             observerMasterPort: this.#observerMasterPort,
+            ...(this.#readOnly ? { readOnlyEnabled: true, localSessions: 'upgraded' } : {}),
           }),
     );
     this.#peers.set(sid, peer);
@@ -206,6 +211,7 @@ export class MixedEnsemble {
         ...this.#servers(sid).map((server) => `server.${server.sid}=${server.host}:2888:3888:${server.type}`),
         ...(sid > 3 && this.#reconfig !== 'joining' ? ['peerType=observer'] : []),
         ...(this.#reconfig !== false ? ['reconfigEnabled=true', 'skipACL=yes'] : []),
+        ...(this.#readOnly ? ['localSessionsEnabled=true', 'localSessionsUpgradingEnabled=true'] : []),
         '',
       ].join('\n'),
     );
@@ -226,6 +232,7 @@ export class MixedEnsemble {
       conf: directory,
       asShipped: this.#asShipped,
       properties: {
+        'readonlymode.enabled': String(this.#readOnly),
         'zookeeper.snapCount': String(this.#snapCount),
         'zookeeper.snapshot.compression.method': this.compression[sid] ?? '',
       },
