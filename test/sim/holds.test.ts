@@ -39,6 +39,8 @@ describe('kills, restarts, delays and partitions: the checks hold', () => {
   holds('zk', 6, { LeaderEstablished: 2, SessionExpired: 1 });
   // Five servers, of which now these, now those have a vote.
   holds('reconfig', 3, { LeaderEstablished: 3, EnsembleChanged: 20 });
+  // Servers that serve reads without a quorum, and sessions that only one of them knows.
+  holds('readonly', 3, { LeaderEstablished: 3 });
   // JournalNodes and two writers who take the journal from each other.
   holds('qjm', 8, { WriterEpochEstablished: 5, RecoveryAccepted: 5, SegmentFetched: 1 });
   // The whole cluster, where both others happen, too. One activation is the start and one is the judgement's.

@@ -104,6 +104,30 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['CommittedLogDurability', 'LeaderLogCompleteness', 'TotalOrder', 'Agreement'],
     from: 25,
   },
+  {
+    name: 'a server without a quorum serves clients that have not allowed it',
+    file: 'zookeeper/server/session-opening-shell.ts',
+    find: 'readOnly !== true',
+    replace: 'false',
+    scenario: 'readonly',
+    caughtBy: ['ReadOnlyByConsent'],
+  },
+  {
+    name: 'a server without a quorum says that it has done a write',
+    file: 'zookeeper/server/zookeeper-server.ts',
+    find: 'ErrorCode.NOTREADONLY',
+    replace: 'ErrorCode.OK',
+    scenario: 'readonly',
+    caughtBy: ['ReadOnlyRefusesWrites'],
+  },
+  {
+    name: 'a server without a quorum does not tell a client that its local session is over',
+    file: 'zookeeper/server/session-opening-shell.ts',
+    find: 'this.validated(sessionId, false);',
+    replace: ';',
+    scenario: 'readonly',
+    caughtBy: ['ReadsWithoutQuorum'],
+  },
   // The same five, elsewhere, and their relatives.
   {
     name: 'a follower acknowledges NEWLEADER before its disk has the epoch',

@@ -37,7 +37,8 @@ export function simOptions(): Command {
     .addOption(
       new Option(
         '--scenario <name>',
-        'zk: an ensemble and clients; reconfig: one whose voters change; qjm: JournalNodes and writers; ' +
+        'zk: an ensemble and clients; reconfig: one whose voters change; ' +
+          'readonly: one that serves reads without a quorum; qjm: JournalNodes and writers; ' +
           'ha: the whole cluster; data: the same with files, whose writers and DataNodes are struck; ' +
           'recipes: clients with locks, queues and the like',
       )
@@ -62,7 +63,7 @@ export function contradiction(options: SimOptions): string | undefined {
   if (options.report !== undefined && !one) return '--report is about one run: give --seed and --scenario';
   if (options.faults !== undefined && !one) return '--faults are for one run: give --seed and --scenario';
   if (options.shard !== undefined && options.seed !== undefined) return '--shard parts many seeds, not one';
-  if (options.systematic && (options.scenario === 'reconfig' || options.scenario === 'recipes'))
+  if (options.systematic && ['reconfig', 'readonly', 'recipes'].includes(options.scenario))
     return '--systematic has steps of zk and ha alone';
   if (options.systematic && options.scenario === 'qjm')
     return '--systematic has no steps of qjm: each failed call of it is tried by the test of test/journal/failed-calls';

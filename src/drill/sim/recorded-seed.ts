@@ -118,6 +118,7 @@ export async function recordSeed(
 const TITLES = {
   zk: 'an ensemble',
   reconfig: 'an ensemble that changes',
+  readonly: 'an ensemble that serves reads without a quorum',
   qjm: 'a quorum journal',
   ha: 'the whole cluster',
   data: 'the whole cluster, with files',

@@ -50,5 +50,5 @@ export interface ClientOperation {
   readonly outcome?: 'ok' | 'refused' | 'unknown';
 }
 
-export const SCENARIO_NAMES = ['zk', 'reconfig', 'qjm', 'ha', 'data', 'recipes'] as const;
+export const SCENARIO_NAMES = ['zk', 'reconfig', 'readonly', 'qjm', 'ha', 'data', 'recipes'] as const;
 export type ScenarioName = (typeof SCENARIO_NAMES)[number];

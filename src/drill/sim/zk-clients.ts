@@ -65,6 +65,8 @@ export function zkClient(host: Host, options: ZkClientOptions): void {
           known = connection.sessionId;
           sessions.add(known);
           next();
+        } else if (event === 'ConnectedReadOnly') {
+          options.report('ReadOnlyByConsent', host.clock.nowMs(), `${host.id} is served without a quorum, unasked`);
         } else if (event !== 'Disconnected') {
           again();
         }

@@ -1,6 +1,7 @@
 /**
  * `zk`: an ensemble of QuorumPeers and clients of it: three voters mostly, an observer beside them or five voters in
- * some runs. `reconfig`: the same with five servers, of which now these, now those have a vote.
+ * some runs. `reconfig`: the same with five servers, of which now these, now those have a vote. `readonly`: the
+ * same as `zk` with local sessions, and with servers that serve reads without a quorum (zk-read-only.ts).
  */
 import { ZooKeeperClient } from '../../zookeeper/client/client.js';
 import { quorumPeerConfig } from '../../config/quorum-peer-config.js';
@@ -18,9 +19,10 @@ import { zkSessions } from '../checks/zk-sessions.js';
 import { momentsOf } from './faults.js';
 import { addClients, addMachines, MACHINES } from './machines.js';
 import { runProcess } from '../../arena/sim-process.js';
-import type { Run, Scenario, Staged } from './scenario.js';
+import type { Run, Scenario, ScenarioName, Staged } from './scenario.js';
 import { zkOperator } from './zk-operator.js';
 import { SHARED_KEYS, zkClient } from './zk-clients.js';
+import { READERS, ReadOnlyTimes } from './zk-read-only.js';
 
 /** Fast timers, so that a storm of half a minute holds many elections. */
 const TICK_MS = 200;
@@ -35,6 +37,7 @@ const SHAPES = [
 ] as const;
 
 const CHANGING = { voters: 3, observers: 2 };
+const READ_ONLY = { readOnlyEnabled: true, localSessions: 'upgraded', fourLetterWordWhitelist: ['isro'] } as const;
 
 /** Participants 1, 2, ... on m1, m2, ... and, behind them, observers. */
 export function ensembleServers(voters: number, observers: number): readonly QuorumServer[] {
@@ -81,13 +84,15 @@ export const CONNECT_STRING = connectString(MACHINES);
 
 export const zkScenario: Scenario = scenarioOf('zk');
 export const reconfigScenario: Scenario = scenarioOf('reconfig');
+export const readOnlyScenario: Scenario = scenarioOf('readonly');
 
-function scenarioOf(name: 'zk' | 'reconfig'): Scenario {
-  return { name, stormMs: 18_000, prepare: (run) => prepared(run, name === 'reconfig') };
+function scenarioOf(name: ScenarioName): Scenario {
+  return { name, stormMs: 18_000, prepare: (run) => prepared(run, name) };
 }
 
-function prepared(run: Run, changing: boolean): Staged {
+function prepared(run: Run, name: ScenarioName): Staged {
   const { world, cluster, random, report } = run;
+  const changing = name === 'reconfig';
   const shape = changing ? CHANGING : SHAPES[random.below(SHAPES.length)]!;
   const machines = Array.from({ length: shape.voters + shape.observers }, (_, index) => `m${index + 1}`);
   const servers = machines.map((_, index) => `zk${index + 1}`);
@@ -106,6 +111,7 @@ function prepared(run: Run, changing: boolean): Staged {
       // Any length of the log is read for learners, or hardly any.
       snapshotSizeFactor: snapCount % 3 === 0 ? 0.33 : 0,
       ...(changing ? { reconfigEnabled: true, skipAcl: true, file: '/conf/zoo.cfg' } : {}),
+      ...(name === 'readonly' ? READ_ONLY : {}),
       autopurge: { snapRetainCount: 3, purgeIntervalHours: random.below(2) === 0 ? 0 : 2 / 3600 },
     },
     shape,
@@ -114,27 +120,16 @@ function prepared(run: Run, changing: boolean): Staged {
   const sessions = new Set<bigint>();
   let working = false;
   const clients = ['c1', 'c2', 'c3', 'c4'];
+  const ofAll = { connectString: connectString(machines), sessionTimeoutMs: SESSION_MS, working: () => working };
   addClients(run, clients, (host) =>
-    zkClient(host, {
-      connectString: connectString(machines),
-      sessionTimeoutMs: SESSION_MS,
-      thinkMs: 50 + 120 * random.unit(),
-      history,
-      sessions,
-      working: () => working,
-      report,
-    }),
+    zkClient(host, { ...ofAll, thinkMs: 50 + 120 * random.unit(), history, sessions, report }),
   );
+  const readOnly = name === 'readonly' ? new ReadOnlyTimes(run, machines, { ...ofAll, history }) : undefined;
+  if (readOnly !== undefined) clients.push(...READERS);
 
   if (changing) {
     const change = (host: Host): Promise<void> =>
-      zkOperator(host, {
-        connectString: connectString(machines),
-        sessionTimeoutMs: SESSION_MS,
-        pauseMs: 400 + random.below(2000),
-        servers: machines.length,
-        working: () => working,
-      });
+      zkOperator(host, { ...ofAll, pauseMs: 400 + random.below(2000), servers: machines.length });
     addClients(run, ['c5'], change, 5);
     clients.push('c5');
   }
@@ -142,7 +137,7 @@ function prepared(run: Run, changing: boolean): Staged {
   // Who stood still or was cut off comes back in the very moment in which it is given up.
   world.observe({
     onEvent({ type }) {
-      if (type !== 'SessionExpired') return;
+      if (type !== 'SessionExpired' || !working) return;
       world.at(3 * random.unit(), () => {
         for (const id of servers) cluster.resume(id);
         for (const id of clients) cluster.resume(id);
@@ -221,11 +216,13 @@ function prepared(run: Run, changing: boolean): Staged {
     work() {
       working = true;
       if (patient) for (const atMs of [3000, 9000, 15_000]) world.at(atMs * random.unit(), deafen);
+      readOnly?.storm();
     },
     stopWork() {
       working = false;
     },
     async end() {
+      await readOnly?.tryOnceMore();
       const views = await viewsOf(run, machines);
       if (views === undefined) {
         report('Converges', world.nowMs, 'some server does not serve 30 s after the last fault');
