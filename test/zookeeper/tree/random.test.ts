@@ -123,10 +123,12 @@ class Snapshots {
   }
 }
 
+/** `/b` takes the row that another has left. */
+const few = fc.constantFrom('/a', '/a/x', '/a/x/z', '/b');
 /** Few nodes that come and go all the time, so that one of a snapshot is often a later one of its name. */
 const churn = fc.oneof(
-  fc.record({ op: fc.constant(Op.create), path: fc.constantFrom('/a', '/a/x', '/a/x/z'), flags: fc.constant(0) }),
-  fc.record({ op: fc.constant(Op.delete), path: fc.constantFrom('/a', '/a/x', '/a/x/z'), version: fc.constant(-1) }),
+  fc.record({ op: fc.constant(Op.create), path: few, flags: fc.constant(0) }),
+  fc.record({ op: fc.constant(Op.delete), path: few, version: fc.constant(-1) }),
 );
 
 test.each([
