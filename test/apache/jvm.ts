@@ -95,7 +95,9 @@ export async function makeArchive(profile: Classpath, version: string): Promise<
   const archive = archiveOf(profile);
   const source = fileURLToPath(new URL(loader, import.meta.url));
   const stamp = `${archive}.for`;
-  const made = [version, ...OPTIONS, ...jarsOf(profile), readFileSync(source, 'utf8')].join('\n');
+  // Each run of the tests has another temporary directory, and an archive does not mind.
+  const options = OPTIONS.filter((option) => !option.startsWith('-D'));
+  const made = [version, ...options, ...jarsOf(profile), readFileSync(source, 'utf8')].join('\n');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === made) return;
   process.stderr.write(`making an archive of Apache's classes (${profile}) ...\n`);
   rmSync(archive, { force: true });
