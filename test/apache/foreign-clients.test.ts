@@ -2,17 +2,14 @@
  * Clients that are not Apache's, each halfway through a file when the active NameNode is killed: Rust's `hdfs-native`,
  * Go's `colinmarc/hdfs`, and Python's `hdfs` over WebHDFS. All ride through the same failover of one lab.
  */
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
-import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { root } from '../cluster/lab-fixture.js';
+import { goProgram } from './go.js';
 import { TestLab } from './lab.js';
 import { pythonPackages } from './python.js';
-
-const run = promisify(execFile);
 
 const CONTENT = `
 import json, sys, time
@@ -94,21 +91,9 @@ class Client {
 const lab = new TestLab();
 const clients = new Map<'native' | 'web' | 'go', Client>();
 
-/** The program's path; undefined where there is no Go. */
-async function goProgram(): Promise<string | undefined> {
-  const hasGo = await run('go', ['version']).then(
-    () => true,
-    () => false,
-  );
-  if (!hasGo) return undefined;
-  const program = resolve('.cache/go/foreign-client');
-  await run('go', ['build', '-buildvcs=false', '-o', program, '.'], { cwd: join(root, 'test/apache/go') });
-  return program;
-}
-
 beforeAll(async () => {
   const packages = await pythonPackages('hdfs==2.7.3', 'hdfs-native==0.14.7');
-  const program = await goProgram();
+  const program = await goProgram('hdfs');
   await lab.up('configs/fast');
   const user = userInfo().username;
   const env = { HADOOP_CONF_DIR: lab.conf, HADOOP_USER_NAME: user, PYTHONPATH: packages };
