@@ -4,6 +4,7 @@
  *
  * - `ReadOnlyRefusesWrites`: a server that calls itself read-only refuses writes and syncs as such, and no other does.
  *   That nothing is left of a refused write is judged with the history (`MultiAtomic`).
+ * - `ReadOnlyKeepsTree`: what such a server shows may be old, but it has the nodes that it had before the storm.
  * - `ReadsWithoutQuorum`: when the servers are parted and nothing else is wrong, each of these clients gets to read.
  * - `Converges`: when they are together again, each finds its way back to one that has a quorum.
  */
@@ -103,6 +104,8 @@ export class ReadOnlyTimes {
       else if (random.below(2) === 0 || !(isReadOnly || working())) {
         connection.getData(SHARED_KEYS[0], undefined, (code) => {
           if (code === ErrorCode.OK) this.#lastReads.set(host.id, isReadOnly);
+          if (code === ErrorCode.NONODE)
+            this.#run.report('ReadOnlyKeepsTree', clock.nowMs(), `${connection.server} has lost ${SHARED_KEYS[0]}`);
           next();
         });
       } else if (random.below(4) === 0) connection.sync('/', (code) => written('a sync', code));

@@ -209,6 +209,8 @@ function prepared(run: Run, name: ScenarioName): Staged {
         await client.connected(15_000);
         for (const path of ['/w', '/k', '/e', '/s', '/m', ...SHARED_KEYS]) await client.create(path, Buffer.from('0'));
         await client.close();
+        // Without a quorum a server shows what it has, so each has to have these.
+        if (readOnly !== undefined) for (const machine of machines) await nodesOf(host, machine);
       });
       if (!made) report('Converges', world.nowMs, 'the ensemble does not come up in 20 s');
       for (const id of clients) cluster.start(id);
