@@ -1,9 +1,23 @@
 /**
  * Faults that ZooKeeper's releases have had, as they would look in this code; the numbers are those of its tracker.
- * 1192, 1343 and 2355 are in mutants.ts. Two are held by tests of their own, since no storm shows them: 3145 needs a
- * fuzzy snapshot (test/zookeeper/tree/random.test.ts), 3642 and 5094 one that breaks off (quorum-peer.test.ts).
+ * 1192, 1343 and 2355 are in mutants.ts. No storm can show 3145, since it needs a fuzzy snapshot and ours are not: it is
+ * held by test/zookeeper/tree/random.test.ts.
  */
+import type { Strike } from '../../src/drill/sim/strikes.js';
 import type { Mutant } from './mutants.js';
+
+/** A server falls behind, and is cut off while its snapshot trickles in. Then the readers come. */
+const BROKEN_SNAPSHOT: readonly Strike[] = [
+  { atMs: 0, type: 'kill', target: 'zk1', forMs: 7000 },
+  ...['r1', 'r2'].map((target): Strike => ({ atMs: 0, type: 'kill', target, forMs: 15_000 })),
+  {
+    atMs: 7000,
+    type: 'fault',
+    fault: { type: 'bandwidth', from: ['*'], to: ['m1'], bytesPerSecond: 1500 },
+    forMs: 2500,
+  },
+  { atMs: 9500, type: 'fault', fault: { type: 'cut', from: ['m1'], to: ['m2', 'm3'] }, forMs: 8000 },
+];
 
 export const ZAB_MUTANTS: readonly Mutant[] = [
   {
@@ -48,6 +62,16 @@ export const ZAB_MUTANTS: readonly Mutant[] = [
     scenario: 'zk',
     caughtBy: ['NoCrash'],
     from: 5,
+  },
+  {
+    name: '3642, 5094: a learner whose snapshot broke off goes on with half a tree',
+    file: 'zookeeper/zab/ensemble-peer.ts',
+    find: ' === this.#storage.history.lastCommitted',
+    replace: ' !== undefined',
+    scenario: 'readonly',
+    caughtBy: ['ReadOnlyKeepsTree'],
+    strikes: BROKEN_SNAPSHOT,
+    from: 9,
   },
   {
     name: '3104: a snapshot holds less than its zxid says',

@@ -49,6 +49,10 @@ export class Link {
     return latency + latenessMs(this.#state, random);
   }
 
+  get isNarrow(): boolean {
+    return this.#state.bytesPerSecond !== undefined;
+  }
+
   /** How long so many bytes take to be sent. */
   transmissionMs(bytes: number): number {
     const { bytesPerSecond } = this.#state;

@@ -14,6 +14,8 @@ const LOW_MARK_BYTES = 256 * 1024;
 const WINDOW_BYTES = 256 * 1024;
 /** Longest piece that one `onData` gets, as with Node's sockets. */
 const PIECE_BYTES = 64 * 1024;
+/** Over a narrow link bytes trickle, so that what is long can break off in its middle. */
+const PACKET_BYTES = 1460;
 const LINGER_MS = 2000;
 /** One in so many pieces is torn in two on its way. */
 const TEAR_ONE_IN = 24;
@@ -166,10 +168,11 @@ export class SimStream implements Stream {
     const bytes = pending.length === 1 ? bufferOf(pending[0]!) : Buffer.concat(pending, this.#pendingBytes);
     this.#pending = [];
     this.#pendingBytes = 0;
-    if (bytes.length <= PIECE_BYTES) this.#queue.push({ kind: 'data', bytes });
+    const most = this.#out.isNarrow ? PACKET_BYTES : PIECE_BYTES;
+    if (bytes.length <= most) this.#queue.push({ kind: 'data', bytes });
     else
-      for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-        this.#queue.push({ kind: 'data', bytes: bytes.subarray(at, at + PIECE_BYTES) });
+      for (let at = 0; at < bytes.length; at += most)
+        this.#queue.push({ kind: 'data', bytes: bytes.subarray(at, at + most) });
     this.#queueBytes += bytes.length;
     this.#pump();
   }
