@@ -1,7 +1,7 @@
 /**
  * Faults that ZooKeeper's releases have had, as they would look in this code; the numbers are those of its tracker.
- * 1192, 1343 and 2355 are in mutants.ts. No storm can show 3145, since it needs a fuzzy snapshot and ours are not: it is
- * held by test/zookeeper/tree/random.test.ts.
+ * 1192, 1343 and 2355 are in mutants.ts. No storm can show 3145, since it needs a fuzzy snapshot and ours are not: it
+ * is held by test/zookeeper/tree/random.test.ts.
  */
 import type { Strike } from '../../src/drill/sim/strikes.js';
 import type { Mutant } from './mutants.js';
