@@ -112,6 +112,7 @@ const CODES = {
   SessionExpired: true,
   SessionMoved: true,
   SystemError: true,
+  ThrottledOp: true,
   Unimplemented: true,
   UnknownError: true,
   UnknownSession: true,

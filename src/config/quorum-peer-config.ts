@@ -9,6 +9,7 @@
 import { LabError } from '../base/errors.js';
 import type { Endpoint } from '../base/endpoint.js';
 import { listenHost } from './hadoop/nameservice.js';
+import { THROTTLE_DEFAULTS, type Throttles } from './throttle-config.js';
 import type { AdminServerConfig, MetricsConfig } from './zookeeper/web-faces.js';
 
 /** Where the others reach a server. */
@@ -89,22 +90,6 @@ export interface TlsConfig {
   readonly checksHost: boolean;
 }
 
-/** `zookeeper.connection_throttle_*`: server/connection-throttle.ts says how it works. */
-export interface ConnectionThrottleConfig {
-  /** 0: no throttle. */
-  readonly tokens: number;
-  /** In so many milliseconds come `fillCount` tokens. */
-  readonly fillTimeMs: number;
-  readonly fillCount: number;
-  /** How often the chance to be turned away is thought over; -1: there is none. */
-  readonly freezeTimeMs: number;
-  readonly dropIncrease: number;
-  readonly dropDecrease: number;
-  readonly decreaseRatio: number;
-  /** Tokens for a session that is made, and for one that is taken up; undefined: one each. */
-  readonly weights: { readonly created: number; readonly renewed: number } | undefined;
-}
-
 /** How servers log in to each other by SASL. */
 export interface QuorumAuthConfig {
   /** What we say when we connect; undefined: we do not log in. */
@@ -118,7 +103,7 @@ export interface QuorumAuthConfig {
 /** As the names of the files end. */
 export type SnapshotCompression = 'none' | 'gz' | 'snappy';
 
-export interface QuorumPeerConfig {
+export interface QuorumPeerConfig extends Throttles {
   /** 'standalone' when zoo.cfg names no servers (or one only): no election, no ports but the client's. */
   readonly mode: 'quorum' | 'standalone';
   /** `myid`. 1 in standalone mode (Apache's own sessions start from server id 1 there). */
@@ -159,6 +144,8 @@ export interface QuorumPeerConfig {
   readonly epochPatienceMs: number;
   /** Ticks for connecting to the leader; 0: initLimit. */
   readonly connectToLearnerMasterLimit: number;
+  /** `zookeeper.leaderConnectDelayDuringRetryMs`: a learner knocks at its leader's port for four times as long. */
+  readonly leaderRetryMs: number;
   readonly dataDir: string;
   /** Equal to dataDir when zoo.cfg does not set it. */
   readonly dataLogDir: string;
@@ -213,9 +200,6 @@ export interface QuorumPeerConfig {
   readonly maxCnxns: number;
   /** `zookeeper.nio.sessionlessCnxnTimeout`: a connection that gets no session is closed after this time. */
   readonly sessionlessTimeoutMs: number;
-  readonly connectionThrottle: ConnectionThrottleConfig;
-  /** `zookeeper.request_throttle_max_requests`: of all clients, that are not answered; 0: no limit. */
-  readonly maxRequests: number;
   /** `zookeeper.forceSync`: off, the log is not synced before a transaction is acknowledged. */
   readonly forceSync: boolean;
   /** `zookeeper.preAllocSize`: by so much a file of the log is made longer before it is needed. */
@@ -272,6 +256,7 @@ export const QUORUM_PEER_DEFAULTS = Object.freeze({
   syncLimit: 5,
   epochPatienceMs: -1,
   connectToLearnerMasterLimit: 0,
+  leaderRetryMs: 100,
   snapCount: 100_000,
   snapSizeLimitBytes: 4 * 1024 ** 3,
   commitLogCount: 500,
@@ -300,17 +285,7 @@ export const QUORUM_PEER_DEFAULTS = Object.freeze({
   audit: false,
   maxCnxns: 0,
   sessionlessTimeoutMs: 10_000,
-  connectionThrottle: Object.freeze({
-    tokens: 0,
-    fillTimeMs: 1,
-    fillCount: 1,
-    freezeTimeMs: -1,
-    dropIncrease: 0.02,
-    dropDecrease: 0.002,
-    decreaseRatio: 0,
-    weights: undefined,
-  }),
-  maxRequests: 0,
+  ...THROTTLE_DEFAULTS,
   forceSync: true,
   preAllocBytes: 0,
   fsyncWarningMs: 1000,

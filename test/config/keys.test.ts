@@ -164,7 +164,20 @@ const SAMPLES: Samples = {
   'quorum.auth.serverRequireSasl': ['true', 'quorumAuth'],
   'quorum.auth.learner.saslLoginContext': ['Other', 'quorumAuth'],
   'quorum.auth.server.saslLoginContext': ['Other', 'quorumAuth'],
-  request_throttle_max_requests: ['6', 'maxRequests'],
+  ...Object.fromEntries(
+    [
+      ...['globalOutstandingLimit', 'request_throttle_max_requests', 'request_throttle_stall_time'],
+      ...['throttled_op_wait_time', 'largeRequestThreshold', 'largeRequestMaxBytes'],
+    ].map((name) => [name, ['6', 'requestThrottle'] as const]),
+  ),
+  request_throttle_drop_stale: ['false', 'requestThrottle'],
+  request_stale_connection_check: ['false', 'requestThrottle'],
+  request_stale_latency_check: ['true', 'requestThrottle'],
+  'leader.maxConcurrentSnapSyncs': ['6', 'observerThrottle'],
+  'leader.maxConcurrentDiffSyncs': ['6', 'observerThrottle'],
+  'observer.reconnectDelayMs': ['6', 'observerThrottle'],
+  'observer.election.DelayMs': ['6', 'observerThrottle'],
+  leaderConnectDelayDuringRetryMs: ['6', 'leaderRetryMs'],
   ...Object.fromEntries(
     [
       ...['tokens', 'fill_time', 'fill_count', 'freeze_time', 'drop_increase', 'drop_decrease', 'decrease_ratio'],

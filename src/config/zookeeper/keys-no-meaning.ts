@@ -75,20 +75,12 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
     watcherCleanIntervalInSeconds watcherCleanThreadsNum maxInProcessingDeadWatchers`,
   ),
   ...group('both', 'answers are made anew each time', 'maxResponseCacheSize maxGetChildrenResponseCacheSize'),
-  ...group(
-    'both',
-    'a request that waits is taken as soon as there is room; none is too large or too old',
-    `request_throttle_stall_time request_throttle_drop_stale request_stale_connection_check
-    request_stale_latency_check throttled_op_wait_time largeRequestMaxBytes largeRequestThreshold`,
-  ),
-  ...group('both', 'always 1000 requests of one connection', 'globalOutstandingLimit=1000'),
   ...group('both', 'initLimit and syncLimit bound it', 'quorumCnxnTimeoutMs'),
+  ...group('both', 'acknowledgements are not logged', 'leader.ackLoggingFrequency'),
   ...group(
     'both',
-    'decided here without a setting',
-    `leader.maxConcurrentSnapSyncs leader.maxConcurrentDiffSyncs
-    leader.ackLoggingFrequency leaderConnectDelayDuringRetryMs observer.reconnectDelayMs observer.election.DelayMs
-    observerMaster.sizeLimit`,
+    'a follower carries observers to the leader, and keeps nothing for them',
+    'observerMaster.sizeLimit',
   ),
   ...group('property', 'small packets are never held back', 'follower.nodelay=true leader.nodelay=true'),
   ...group('both', "the system's own", 'tcpKeepAlive=false clientTcpKeepAlive=false'),

@@ -162,6 +162,7 @@ function propertiesOf(settings: Settings, syncEnabled: boolean): Partial<QuorumP
     fourLetterWordWhitelist: fourLetterWords(settings.get('zookeeper.4lw.commands.whitelist'), readOnlyEnabled),
     syncEnabled: settings.flag('zookeeper.observer.syncEnabled', syncEnabled),
     epochPatienceMs: settings.integer('zookeeper.leader.maxTimeToWaitForEpoch', QUORUM_PEER_DEFAULTS.epochPatienceMs),
+    leaderRetryMs: settings.integer('zookeeper.leaderConnectDelayDuringRetryMs', QUORUM_PEER_DEFAULTS.leaderRetryMs),
     leaderServes: settings.get('zookeeper.leaderServes') !== 'no',
     juteMaxBuffer,
     juteExtraBytes: Math.max(1024, settings.integer('zookeeper.jute.maxbuffer.extrasize', juteMaxBuffer)),

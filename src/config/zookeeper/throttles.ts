@@ -1,11 +1,48 @@
-/** How much at a time a server takes from its clients. Mirrors how BlueThrottle and RequestThrottler read it. */
-import type { ConnectionThrottleConfig, QuorumPeerConfig } from '../quorum-peer-config.js';
+/**
+ * How much at a time a server takes from clients and observers. Mirrors how BlueThrottle, RequestThrottler,
+ * ZooKeeperServer, LearnerMaster and Observer read it.
+ */
+import { THROTTLE_DEFAULTS } from '../throttle-config.js';
+import type { ConnectionThrottleConfig, RequestThrottleConfig, Throttles } from '../throttle-config.js';
 import type { Settings } from './settings.js';
 
-export function throttlesOf(settings: Settings): Pick<QuorumPeerConfig, 'connectionThrottle' | 'maxRequests'> {
+export function throttlesOf(settings: Settings): Throttles {
+  const usual = THROTTLE_DEFAULTS.observerThrottle;
   return {
     connectionThrottle: connectionThrottleOf(settings),
-    maxRequests: settings.integer('zookeeper.request_throttle_max_requests', 0),
+    requestThrottle: requestThrottleOf(settings),
+    observerThrottle: {
+      snapSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentSnapSyncs', usual.snapSyncs),
+      diffSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentDiffSyncs', usual.diffSyncs),
+      reconnectDelayMs: settings.integer('zookeeper.observer.reconnectDelayMs', usual.reconnectDelayMs),
+      electionDelayMs: settings.integer('zookeeper.observer.election.DelayMs', usual.electionDelayMs),
+    },
+  };
+}
+
+/** Apache's server starts with fewer than one, and fails each time it is elected. */
+function syncsOf(settings: Settings, name: string, usual: number): number {
+  const count = settings.integer(name, usual);
+  if (count > 0) return count;
+  throw settings.refusal(name, `${count} is not positive`, `write 1 or more; ${usual} is usual`);
+}
+
+function requestThrottleOf(settings: Settings): RequestThrottleConfig {
+  const usual = THROTTLE_DEFAULTS.requestThrottle;
+  const positive = (name: string, otherwise: number): number => {
+    const value = settings.integer(name, otherwise);
+    return value > 0 ? value : otherwise;
+  };
+  return {
+    outstandingLimit: settings.integer('zookeeper.globalOutstandingLimit', usual.outstandingLimit),
+    maxRequests: settings.integer('zookeeper.request_throttle_max_requests', usual.maxRequests),
+    stallMs: positive('zookeeper.request_throttle_stall_time', usual.stallMs),
+    dropsStale: settings.flag('zookeeper.request_throttle_drop_stale', usual.dropsStale),
+    staleWhenClosed: settings.flag('zookeeper.request_stale_connection_check', usual.staleWhenClosed),
+    staleWhenTimedOut: settings.flag('zookeeper.request_stale_latency_check', usual.staleWhenTimedOut),
+    opWaitMs: settings.integer('zookeeper.throttled_op_wait_time', usual.opWaitMs),
+    largeThresholdBytes: positive('zookeeper.largeRequestThreshold', usual.largeThresholdBytes),
+    largeMaxBytes: positive('zookeeper.largeRequestMaxBytes', usual.largeMaxBytes),
   };
 }
 

@@ -6,6 +6,7 @@
 import { ZooKeeperClient } from '../../zookeeper/client/client.js';
 import { quorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { QuorumPeerConfig, QuorumServer } from '../../config/quorum-peer-config.js';
+import { THROTTLE_DEFAULTS } from '../../config/throttle-config.js';
 import { startQuorumPeer } from '../../zookeeper/quorum-peer.js';
 import { sleep, type Host } from '../../host/host.js';
 import { hasCode } from '../../base/errors.js';
@@ -38,6 +39,19 @@ const SHAPES = [
 
 const CHANGING = { voters: 3, observers: 2 };
 const READ_ONLY = { readOnlyEnabled: true, localSessions: 'upgraded', fourLetterWordWhitelist: ['isro'] } as const;
+
+/** So little at a time that requests queue, grow too old and outlive their connections; observers take turns. */
+const throttled = (dropsStale: boolean): Partial<QuorumPeerConfig> => ({
+  requestThrottle: {
+    ...THROTTLE_DEFAULTS.requestThrottle,
+    outstandingLimit: 6,
+    maxRequests: 2,
+    opWaitMs: TICK_MS,
+    dropsStale,
+    staleWhenTimedOut: true,
+  },
+  observerThrottle: { snapSyncs: 1, diffSyncs: 1, reconnectDelayMs: TICK_MS, electionDelayMs: TICK_MS },
+});
 
 /** Participants 1, 2, ... on m1, m2, ... and, behind them, observers. */
 export function ensembleServers(voters: number, observers: number): readonly QuorumServer[] {
@@ -110,6 +124,7 @@ function prepared(run: Run, name: ScenarioName): Staged {
       commitLogCount: 5 + random.below(40),
       // Any length of the log is read for learners, or hardly any.
       snapshotSizeFactor: snapCount % 3 === 0 ? 0.33 : 0,
+      ...(snapCount % 5 === 0 ? throttled(snapCount % 2 === 0) : {}),
       ...(changing ? { reconfigEnabled: true, skipAcl: true, file: '/conf/zoo.cfg' } : {}),
       ...(name === 'readonly' ? READ_ONLY : {}),
       autopurge: { snapRetainCount: 3, purgeIntervalHours: random.below(2) === 0 ? 0 : 2 / 3600 },
@@ -282,7 +297,7 @@ async function nodesOf(host: Host, machine: string): Promise<ZkServerView['nodes
       return nodes;
     } catch (error) {
       // The servers may still be finding together.
-      if (!hasCode(error, 'ConnectionLoss', 'SessionExpired', 'OperationTimeout')) throw error;
+      if (!hasCode(error, 'ConnectionLoss', 'SessionExpired', 'OperationTimeout', 'ThrottledOp')) throw error;
       void client.close();
       nodes.clear();
       await sleep(host.clock, 200);

@@ -34,6 +34,7 @@ export const ErrorCode = {
   RECONFIGDISABLED: -123,
   SESSIONCLOSEDREQUIRESASLAUTH: -124,
   QUOTAEXCEEDED: -125,
+  THROTTLEDOP: -127,
 } as const;
 export type ErrorCode = (typeof ErrorCode)[keyof typeof ErrorCode];
 

@@ -160,7 +160,7 @@ function connection(one: ClientConnection, brief: boolean): JsonValue {
   const summary = {
     remote_socket_address: javaSocket(one),
     interest_ops: one.interestOps,
-    outstanding_requests: one.waiting,
+    outstanding_requests: one.unanswered,
     packets_received: one.packetsReceived,
     packets_sent: one.packetsSent,
   };

@@ -38,6 +38,7 @@ const names: ReadonlyMap<number, string> = new Map<number, string>([
   [ErrorCode.RECONFIGDISABLED, 'Reconfig is disabled'],
   [ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH, 'Session closed because client failed to authenticate'],
   [ErrorCode.QUOTAEXCEEDED, 'Quota has exceeded'],
+  [ErrorCode.THROTTLEDOP, 'Op throttled due to high load'],
 ]);
 
 /** What KeeperException prints for a code: `NoNode` for -101, `Directory not empty` for -111. */
@@ -62,6 +63,7 @@ const singleWords: ReadonlyMap<number, LabErrorCode> = new Map<number, LabErrorC
   [ErrorCode.RECONFIGDISABLED, 'ReconfigDisabled'],
   [ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH, 'SessionClosedRequireSaslAuth'],
   [ErrorCode.QUOTAEXCEEDED, 'QuotaExceeded'],
+  [ErrorCode.THROTTLEDOP, 'ThrottledOp'],
 ]);
 
 /** `KeeperErrorCode = NoNode for /a`; `data.code` holds the number. */

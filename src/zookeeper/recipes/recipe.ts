@@ -61,12 +61,13 @@ export type RecipeEffect<News> =
   /** The ensemble refuses for good (NoAuth, for one). Nothing more is asked until there is another wish. */
   | { readonly type: 'refuse'; readonly code: number; readonly path: string };
 
-/** Nobody knows whether the request was carried out. */
+/** Nobody knows whether the request was carried out; or it was not, and may be asked again. */
 const UNANSWERED: readonly number[] = [
   ErrorCode.CONNECTIONLOSS,
   ErrorCode.OPERATIONTIMEOUT,
   ErrorCode.REQUESTTIMEOUT,
   ErrorCode.SESSIONMOVED,
+  ErrorCode.THROTTLEDOP,
 ];
 
 export abstract class Recipe<Wish, News> implements Machine<RecipeInput<Wish>, RecipeEffect<News>> {

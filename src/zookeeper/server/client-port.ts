@@ -18,13 +18,13 @@ export interface PortOwner {
   packet(connection: ClientConnection, frame: Buffer): void;
   /** The answer; the connection is over after it. `argument`: the mask that follows `stmk`. */
   fourLetterWord(word: string, argument: bigint): string | Promise<string>;
+  /** True: requests pile up, and it has to wait for an answer; `pump` is called then. */
+  holds(connection: ClientConnection): boolean;
   readonly stats: ServerStats;
   /** Nothing comes over this connection any more. */
   gone(connection: ClientConnection): void;
 }
 
-/** Requests of one connection that may wait; beyond it the client is not read from. */
-const MAX_WAITING = 1000;
 const HIGH_WATER_BYTES = 1 << 20;
 
 export class ClientPort implements ConnectionOwner {
@@ -38,8 +38,6 @@ export class ClientPort implements ConnectionOwner {
   #secure: Listener | undefined;
   #idleTimer: Timer | undefined;
   #dirty: ClientConnection[] = [];
-  /** Not read from while others' requests take all the room. */
-  readonly #held = new Set<ClientConnection>();
 
   constructor(host: Host, config: QuorumPeerConfig, owner: PortOwner) {
     this.#host = host;
@@ -171,10 +169,7 @@ export class ClientPort implements ConnectionOwner {
       }
     } catch (error) {
       if (!hasCode(error, 'MALFORMED')) throw error;
-      const session = connection.sessionId === 0n ? '' : `, session ${sessionText(connection.sessionId)}`;
-      const { host, port } = connection.stream.remote;
-      this.#host.log.warn(`closing the connection of ${host}:${port}${session}: ${error.message}`);
-      this.end(connection);
+      this.hangUp(connection, error.message);
     } finally {
       connection.pumping = false;
     }
@@ -182,12 +177,9 @@ export class ClientPort implements ConnectionOwner {
 
   #mayRead(connection: ClientConnection): boolean {
     if (connection.state === 'closed') return false;
-    const isFull = this.#isFull();
-    if (isFull) this.#held.add(connection);
     const wait =
-      isFull ||
       connection.state === 'opening' ||
-      connection.waiting >= MAX_WAITING ||
+      this.#owner.holds(connection) ||
       connection.stream.queuedBytes > HIGH_WATER_BYTES;
     if (wait !== connection.paused) {
       connection.paused = wait;
@@ -195,15 +187,6 @@ export class ClientPort implements ConnectionOwner {
       else connection.stream.resume();
     }
     return !wait;
-  }
-
-  /** All clients together have as many requests here as may be. */
-  #isFull(): boolean {
-    const { maxRequests } = this.#config;
-    if (maxRequests <= 0) return false;
-    let count = 0;
-    for (const { waiting } of this.connections) count += waiting;
-    return count >= maxRequests;
   }
 
   /** True: the connection is for one; it is answered and over, or has yet to say all. */
@@ -240,15 +223,23 @@ export class ClientPort implements ConnectionOwner {
     this.#owner.stats.packetsSent++;
   }
 
+  notified(bytes: number): void {
+    this.#owner.stats.watchBytes += bytes;
+  }
+
   #flush(): void {
     const dirty = this.#dirty;
     this.#dirty = [];
     for (const connection of dirty) connection.flush();
-    if (this.#held.size === 0) return;
-    // Something has been answered.
-    const held = [...this.#held];
-    this.#held.clear();
-    for (const connection of held) this.pump(connection);
+  }
+
+  /** As `end`, and the log says why. */
+  hangUp(connection: ClientConnection, why: string): void {
+    if (connection.state === 'closed') return;
+    const session = connection.sessionId === 0n ? '' : `, session ${sessionText(connection.sessionId)}`;
+    const { host, port } = connection.stream.remote;
+    this.#host.log.warn(`closing the connection of ${host}:${port}${session}: ${why}`);
+    this.end(connection);
   }
 
   /** Sends what is queued, then closes. */
@@ -279,7 +270,6 @@ export class ClientPort implements ConnectionOwner {
       connection.state = 'closed';
       this.#owner.gone(connection);
     }
-    this.#held.delete(connection);
     if (!this.connections.delete(connection)) return;
     const count = (this.#byAddress.get(connection.address) ?? 1) - 1;
     if (count === 0) this.#byAddress.delete(connection.address);

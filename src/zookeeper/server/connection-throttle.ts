@@ -3,7 +3,7 @@
  * bucket keeps running dry, some are turned away by chance. Mirrors
  * org.apache.zookeeper.server.BlueThrottle.
  */
-import type { ConnectionThrottleConfig } from '../../config/quorum-peer-config.js';
+import type { ConnectionThrottleConfig } from '../../config/throttle-config.js';
 import type { Clock } from '../../host/host.js';
 import type { Random } from '../../base/prng.js';
 

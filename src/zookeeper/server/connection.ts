@@ -14,7 +14,7 @@ import { opLetters } from '../../wire/zookeeper/op.js';
 import type { TxnResult } from '../tree/txn-result.js';
 import type { Readers, Watcher } from '../tree/watches.js';
 import { FrameReader } from './frames.js';
-import type { ClientRequest, OrderEffect, OrderInput, RequestOrder } from './request-order.js';
+import type { ClientRequest, OrderEffect, OrderInput } from './request-order.js';
 import { Latency } from '../latency.js';
 
 /** What a connection asks of its server. */
@@ -23,6 +23,8 @@ export interface ConnectionOwner {
   dirty(connection: ClientConnection): void;
   /** A packet is on its way, whatever it is. */
   sent(): void;
+  /** A watch has fired, in a packet of so many bytes. */
+  notified(bytes: number): void;
 }
 
 /** handshake: no ConnectRequest yet; opening: the ensemble is asked about the session; open; closed. */
@@ -34,8 +36,7 @@ export class ClientConnection implements Watcher {
   /** It came to the port for TLS alone. */
   readonly isSecure: boolean;
   readonly frames: FrameReader;
-  /** Both from the moment on in which the connection has a session. */
-  order: RequestOrder<TxnResult> | undefined;
+  /** From the moment on in which the connection has a session. */
   requests: Driver<OrderInput<TxnResult>, OrderEffect<TxnResult>> | undefined;
   readonly latency = new Latency();
   readonly establishedMs: number;
@@ -55,6 +56,10 @@ export class ClientConnection implements Watcher {
   pumping = false;
   /** Of the packets being handled one has already kept its session alive. */
   touched = false;
+  /** What request-throttler.ts counts: requests without an answer, those of them that it has admitted, large ones. */
+  unanswered = 0;
+  inProcess = 0;
+  largeBytes = 0;
   packetsReceived = 0;
   packetsSent = 0;
   /** Bytes of the last packet. */
@@ -88,11 +93,6 @@ export class ClientConnection implements Watcher {
   /** When it is closed if nothing more is heard from it: its time-out, rounded up to the next bucket. */
   get idleUntilMs(): number {
     return (Math.floor((this.lastHeardMs + this.timeoutMs) / this.#bucketMs) + 1) * this.#bucketMs;
-  }
-
-  /** Requests that are not answered. */
-  get waiting(): number {
-    return this.order === undefined ? 0 : this.order.waiting;
   }
 
   /** Java's selection keys: 1 read, 4 write. */
@@ -150,7 +150,7 @@ export class ClientConnection implements Watcher {
     const at = this.mark;
     const w = this.begin().i32(Xid.notification).i64(-1n).i32(0);
     writeWatcherEvent(w, { type, state: KeeperState.SyncConnected, path });
-    this.finish(at);
+    this.#owner.notified(this.finish(at));
   }
 
   /** Plain bytes: four-letter words. */

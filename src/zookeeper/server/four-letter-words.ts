@@ -176,7 +176,7 @@ function server(view: ServerView, withClients: boolean): string {
 function connectionLine(connection: ClientConnection, brief: boolean): string {
   const { latency } = connection;
   let text = ` ${javaSocket(connection)}[${connection.interestOps}]`;
-  text += `(queued=${connection.waiting},recved=${connection.packetsReceived},sent=${connection.packetsSent}`;
+  text += `(queued=${connection.unanswered},recved=${connection.packetsReceived},sent=${connection.packetsSent}`;
   if (!brief && connection.sessionId !== 0n) {
     text += `,sid=${sessionText(connection.sessionId)},lop=${connection.lastOperation}`;
     text += `,est=${connection.establishedMs},to=${connection.timeoutMs}`;

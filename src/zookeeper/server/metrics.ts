@@ -87,6 +87,9 @@ export function metrics(view: ServerView): readonly Metric[] {
     ['bytes_received_count', stats.bytesReceived],
     ['commit_count', stats.commits],
     ['proposal_count', stats.proposals.count],
+    ['response_bytes', stats.responseBytes],
+    ['watch_bytes', stats.watchBytes],
+    ...Object.entries(stats.throttling),
     ...Object.entries(status.counts),
   ];
   return [
@@ -124,6 +127,7 @@ export function summaries({ stats, status, tree }: ServerView): readonly Summary
   return [
     ...Object.entries(status.times).map(([name, of]) => ({ name, of })),
     ...FIRED.map(([what, type]) => ({ name: `node_${what}_watch_count`, of: tree.dataWatches.fired.get(type)! })),
+    { name: 'request_throttle_queue_time_ms', of: stats.throttleQueueTime, isAdvanced: true },
     { name: 'readlatency', of: stats.readLatency, isAdvanced: true },
     { name: 'updatelatency', of: stats.updateLatency, isAdvanced: true },
     { name: 'propagation_latency', of: stats.propagation.all, isAdvanced: true },
@@ -133,10 +137,10 @@ export function summaries({ stats, status, tree }: ServerView): readonly Summary
   ];
 }
 
-/** Requests that are not answered. */
+/** Requests that are being carried out: not those that queue for it. */
 export function outstanding(view: ServerView): number {
   let count = 0;
-  for (const connection of view.connections) count += connection.waiting;
+  for (const connection of view.connections) count += connection.inProcess;
   return count;
 }
 

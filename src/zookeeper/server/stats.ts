@@ -39,6 +39,17 @@ export class ServerStats {
   packetsReceived = 0;
   packetsSent = 0;
   bytesReceived = 0;
+  responseBytes = 0;
+  watchBytes = 0;
+  /** By the names of the metrics. */
+  readonly throttling = {
+    throttled_ops: 0,
+    stale_requests: 0,
+    stale_requests_dropped: 0,
+    request_throttle_wait_count: 0,
+    large_requests_rejected: 0,
+  };
+  readonly throttleQueueTime = new Distribution();
   authFailures = 0;
   /** Clients that said which ensemble they look for: this one, another, or none. */
   readonly ensembleAuth = { success: 0, fail: 0, skip: 0 };

@@ -14,6 +14,7 @@ import { LabError } from '../../base/errors.js';
 import { Driver } from '../../base/machine.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { Endpoint, Host } from '../../host/host.js';
+import type { Id } from '../../wire/zookeeper/data/acl.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
 import { Op, opKind } from '../../wire/zookeeper/op.js';
 import type { Consensus, ReplicatedServer, Request, Snapshot, SnapshotSink, Txn } from '../contract.js';
@@ -29,6 +30,7 @@ import { answerRead } from './reads.js';
 import { answerSync, answerWrite, hasMoved } from './replies.js';
 import { Replica } from './replica.js';
 import { HEADER_BYTES, RequestOrder, type ClientRequest, type OrderEffect } from './request-order.js';
+import { RequestThrottler } from './request-throttler.js';
 import { SessionOpeningShell, reachedZxid } from './session-opening-shell.js';
 import type { ShownMembers } from './shown-members.js';
 import type { Latency } from '../latency.js';
@@ -56,6 +58,7 @@ class Server implements ZooKeeperServer, PortOwner {
   readonly #replica: Replica;
   readonly #port: ClientPort;
   readonly #sessions: SessionOpeningShell;
+  readonly #throttler: RequestThrottler;
   readonly stats = new ServerStats();
   readonly #authentication: Authentication;
   readonly #startedMs: number;
@@ -68,6 +71,16 @@ class Server implements ZooKeeperServer, PortOwner {
     this.#startedMs = host.clock.nowMs();
     this.#port = new ClientPort(host, config, this);
     this.#authentication = new Authentication(host, config, this.stats);
+    this.#throttler = new RequestThrottler(config.requestThrottle, host.clock, {
+      admit: (connection, frame, identities, sinceMs, isLate) =>
+        this.#admit(connection, frame, identities, sinceMs, isLate),
+      drop: (connection, why) => this.#port.hangUp(connection, why),
+      eased: (connection) => this.#port.pump(connection),
+      // As there: each voter has the share of one follower.
+      sharers: () =>
+        this.#mode === 'leader' || this.#mode === 'follower' ? Math.max(1, this.members.active.voters.length - 1) : 1,
+      stats: this.stats,
+    });
     this.#replica = new Replica(host, config, {
       expired: (sessionId) => this.#sessions.expire(sessionId),
       reconfigured: (request, version) => consensus.reconfigured(request, version),
@@ -143,7 +156,9 @@ class Server implements ZooKeeperServer, PortOwner {
     }
     this.#replica.serve(mode);
     this.#sessions.serve(this.#serving());
-    if (!this.#serving()) this.#port.dismissAll();
+    if (this.#serving()) return;
+    this.#throttler.clear();
+    this.#port.dismissAll();
   }
 
   /** To clients, a leader that does not serve them (leaderServes=no) is like one that looks for its ensemble. */
@@ -234,10 +249,14 @@ class Server implements ZooKeeperServer, PortOwner {
     return diskUse(this.#host.disk, this.#config).then((use) => fourLetterWord(word, argument, this.view, use));
   }
 
+  holds(connection: ClientConnection): boolean {
+    return this.#throttler.holds(connection);
+  }
+
   gone(connection: ClientConnection): void {
     this.#sessions.gone(connection);
     connection.requests?.stop();
-    connection.order = undefined;
+    this.#throttler.gone(connection);
     const { tree } = this.#replica;
     tree.dataWatches.removeAll(connection);
     tree.childWatches.removeAll(connection);
@@ -246,9 +265,7 @@ class Server implements ZooKeeperServer, PortOwner {
   // --- requests
 
   #takeRequests(connection: ClientConnection): void {
-    const order = new RequestOrder<TxnResult>();
-    connection.order = order;
-    connection.requests = new Driver(order, {
+    connection.requests = new Driver(new RequestOrder<TxnResult>(), {
       // The order sets no timer and does not ask for the time.
       clock: { nowMs: () => connection.lastHeardMs, after: this.#host.clock.after },
       carryOut: (effect) => this.#carryOutRequest(connection, effect),
@@ -266,9 +283,27 @@ class Server implements ZooKeeperServer, PortOwner {
         ? this.#authentication.packet(connection, op, xid, frame.subarray(HEADER_BYTES))
         : this.#authentication.admits(connection, xid);
     if (!stays) this.#port.end(connection);
-    if (!stays || kind === 'connection') return;
+    else if (kind !== 'connection') this.#throttler.take(connection, frame);
+  }
+
+  #admit(
+    connection: ClientConnection,
+    frame: Buffer,
+    identities: readonly Id[],
+    receivedMs: number,
+    isLate: boolean,
+  ): void {
+    const xid = frame.readInt32BE(0);
+    const op = frame.readInt32BE(4);
+    const kind = opKind(op);
+    if (connection.state === 'closed') {
+      // Nobody waits for the answer, but a write is still a write.
+      if (kind === 'ensemble' && !isLate) this.#submitOrphan(connection.sessionId, xid, op, frame, identities);
+      return;
+    }
     if (!connection.touched) {
-      if (!this.#replica.touch(connection.sessionId, connection.timeoutMs)) return;
+      if (!this.#replica.touch(connection.sessionId, connection.timeoutMs))
+        return this.#throttler.finished(connection, frame);
       connection.touched = true;
     }
     if (kind === undefined || kind === 'server') {
@@ -277,14 +312,20 @@ class Server implements ZooKeeperServer, PortOwner {
       this.#port.end(connection);
       return;
     }
-    const { identities, lastHeardMs: receivedMs } = connection;
     const isOurs = op === Op.closeSession && this.#replica.local?.has(connection.sessionId) === true;
-    const refusal =
-      this.#config.eagerAclCheck && kind === 'ensemble' && this.#mode !== 'standalone'
+    const refusal = isLate
+      ? ErrorCode.THROTTLEDOP
+      : this.#config.eagerAclCheck && kind === 'ensemble' && this.#mode !== 'standalone'
         ? earlyRefusal(this.#replica.tree, op, frame.subarray(HEADER_BYTES), identities)
         : undefined;
-    const isQueued = kind === 'local' && this.#consensus.isBusy;
+    const isQueued = kind === 'local' && !isLate && this.#consensus.isBusy;
     connection.requests!.feed({ type: 'request', xid, op, frame, identities, receivedMs, isOurs, refusal, isQueued });
+  }
+
+  #submitOrphan(sessionId: bigint, xid: number, op: number, frame: Buffer, identities: readonly Id[]): void {
+    const { local } = this.#replica;
+    if (op === Op.closeSession && local?.has(sessionId) === true) local.close(sessionId);
+    else if (this.#mode !== 'read-only') this.#submit(sessionId, xid, op, frame.subarray(HEADER_BYTES), identities);
   }
 
   #carryOutRequest(connection: ClientConnection, effect: OrderEffect<TxnResult>): void {
@@ -342,6 +383,8 @@ class Server implements ZooKeeperServer, PortOwner {
     this.stats.latency.add(latencyMs);
     ofItsKind.add(latencyMs);
     this.stats.responses.add(connection.lastSentBytes);
+    this.stats.responseBytes += connection.lastSentBytes;
+    this.#throttler.finished(connection, request.frame);
   }
 
   #submit(sessionId: bigint, cxid: number, op: number, body: Buffer, authInfo: Request['authInfo']): void {

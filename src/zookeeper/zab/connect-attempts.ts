@@ -4,16 +4,18 @@
  * org.apache.zookeeper.server.quorum.Learner.
  */
 
-/** Apache waits 100 ms each time and gives up after five attempts; so do we, as late. */
-const RETRY_DELAYS_MS = [10, 20, 40, 80, 100, 100, 100];
+/** Of `retryMs`. Apache waits all of it each time and gives up after five attempts; so do we, as late. */
+const RETRY_PERCENTS = [10, 20, 40, 80, 100, 100, 100];
 
 export class ConnectAttempts {
   readonly #limitMs: number;
+  readonly #retryMs: number;
   #sinceMs = 0;
   #count = 0;
 
-  /** `limitMs`: for all attempts together. */
-  constructor(limitMs: number) {
+  /** `limitMs`: for all attempts together; `retryMs`: between two of them, at most. */
+  constructor(limitMs: number, retryMs: number) {
+    this.#retryMs = Math.max(0, retryMs);
     this.#limitMs = limitMs;
   }
 
@@ -29,8 +31,10 @@ export class ConnectAttempts {
 
   /** It led to nothing: how long to wait before the next one; undefined if there is none. */
   pauseMs(nowMs: number): number | undefined {
-    const delayMs = RETRY_DELAYS_MS[this.#count - 1];
-    return delayMs === undefined || this.#leftMs(nowMs) <= delayMs ? undefined : delayMs;
+    const percent = RETRY_PERCENTS[this.#count - 1];
+    if (percent === undefined) return undefined;
+    const delayMs = (this.#retryMs * percent) / 100;
+    return this.#leftMs(nowMs) <= delayMs ? undefined : delayMs;
   }
 
   #leftMs(nowMs: number): number {

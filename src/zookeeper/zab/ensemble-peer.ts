@@ -195,7 +195,8 @@ export class EnsemblePeer implements Consensus {
 
   // --- looking
 
-  #look(): void {
+  /** `delayMs`: until others are asked. */
+  #look(delayMs = 0): void {
     this.#mode = 'looking';
     this.#host.log.info('LOOKING');
     this.#lookingSinceMs = this.#host.clock.nowMs();
@@ -207,15 +208,10 @@ export class EnsemblePeer implements Consensus {
     // The vote tells of our history, which must not be less after a crash.
     this.#storage.whenDurable(() => {
       if (this.#stopped) return;
-      if (this.#server!.lastProcessedZxid === this.#storage.history.lastCommitted) {
-        this.#openRound();
-        return;
-      }
+      const open = (): void => this.#after(delayMs, () => this.#openRound());
+      if (this.#server!.lastProcessedZxid === this.#storage.history.lastCommitted) open();
       // A snapshot that could not be read has left nothing in memory.
-      this.#storage.reload(this.#server!).then(
-        () => this.#openRound(),
-        (error: unknown) => this.#host.exit(1, String(error)),
-      );
+      else this.#storage.reload(this.#server!).then(open, (error: unknown) => this.#host.exit(1, String(error)));
     });
   }
 
@@ -271,8 +267,19 @@ export class EnsemblePeer implements Consensus {
     // Where leading or following fails again and again, there is no haste. A leader must not be late for those who
     // knock.
     const longestMs = state === PeerState.LEADING ? LONGEST_LEADER_PAUSE_MS : LONGEST_PAUSE_MS;
-    if (this.#fruitless < 2) begin();
-    else this.#pause = this.#host.clock.after(Math.min(FIRST_PAUSE_MS * 2 ** (this.#fruitless - 2), longestMs), begin);
+    const pauseMs = this.#fruitless < 2 ? 0 : Math.min(FIRST_PAUSE_MS * 2 ** (this.#fruitless - 2), longestMs);
+    this.#after(pauseMs + (state === PeerState.OBSERVING ? this.#observerDelayMs('reconnectDelayMs') : 0), begin);
+  }
+
+  #after(delayMs: number, go: () => void): void {
+    if (delayMs <= 0) go();
+    else if (!this.#stopped) this.#pause = this.#host.clock.after(delayMs, go);
+  }
+
+  /** So that observers do not all come at once. */
+  #observerDelayMs(which: 'reconnectDelayMs' | 'electionDelayMs'): number {
+    const longestMs = this.#config.observerThrottle[which];
+    return longestMs <= 0 ? 0 : this.#host.random.below(longestMs);
   }
 
   // --- leading and following
@@ -381,6 +388,6 @@ export class EnsemblePeer implements Consensus {
     this.#learning = undefined;
     this.#then = then;
     this.#fruitless++;
-    this.#look();
+    this.#look(this.#members.isVoter(this.sid) ? 0 : this.#observerDelayMs('electionDelayMs'));
   }
 }

@@ -83,5 +83,7 @@ export interface LearnerConfig {
   readonly syncLimit: number;
   /** Ticks for connecting, all attempts together; 0: initLimit. */
   readonly connectToLearnerMasterLimit: number;
+  /** Between two attempts to connect, at most. */
+  readonly leaderRetryMs: number;
   readonly wantSnapshot: boolean;
 }

@@ -55,6 +55,7 @@ export class LearnerShell {
       initLimit: config.initLimit,
       syncLimit: config.syncLimit,
       connectToLearnerMasterLimit: config.connectToLearnerMasterLimit,
+      leaderRetryMs: config.leaderRetryMs,
     });
     this.#driver = new Driver<LearnerInput, LearnerEffect>(this.#learner, {
       clock: host.clock,

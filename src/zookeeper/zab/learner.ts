@@ -65,7 +65,7 @@ export class Learner implements Machine<LearnerInput, LearnerEffect> {
     this.#registration = new Registration(config);
     this.#members = new HeardMembers(config);
     const { connectToLearnerMasterLimit, initLimit, tickTimeMs } = config;
-    this.#attempts = new ConnectAttempts((connectToLearnerMasterLimit || initLimit) * tickTimeMs);
+    this.#attempts = new ConnectAttempts((connectToLearnerMasterLimit || initLimit) * tickTimeMs, config.leaderRetryMs);
   }
 
   /** The leader's, once it has told it. */

@@ -20,7 +20,10 @@ const WEB = [...JETTY, 'jetty-util-ajax', 'javax.servlet-api', 'jackson-databind
 export class ZooServers {
   readonly directory = mkdtempSync(join(tmpdir(), 'halab-zoo-'));
   readonly #network = nextNetwork();
-  readonly #running = new Map<number, { stop(): Promise<void>; output(): string }>();
+  readonly #running = new Map<
+    number,
+    { stop(): Promise<void>; output(): string; signal?(signal: NodeJS.Signals): void }
+  >();
 
   host(sid: number): string {
     return `${this.#network}.${sid}`;
@@ -80,11 +83,23 @@ export class ZooServers {
     });
     return {
       output: () => server.output(),
+      signal: (signal: NodeJS.Signals) => server.kill(signal),
       async stop() {
         server.kill();
         await server.exited;
       },
     };
+  }
+
+  /** One of Apache's stands still while this is done. */
+  async frozen<T>(sid: number, meanwhile: () => Promise<T>): Promise<T> {
+    const server = this.#running.get(sid)!;
+    server.signal!('SIGSTOP');
+    try {
+      return await meanwhile();
+    } finally {
+      server.signal!('SIGCONT');
+    }
   }
 
   output(sid: number): string {

@@ -120,7 +120,7 @@ describe('a slow or greedy client', () => {
     consensus.hold = true;
     for (let i = 0; i < 1500; i++) client.send(...set('/zookeeper', 'x'));
     await host.settle();
-    expect(consensus.held.length).toBe(1000);
+    expect(consensus.held.length).toBe(1001);
     consensus.hold = false;
     consensus.release();
     expect(await client.replies()).toHaveLength(1500);

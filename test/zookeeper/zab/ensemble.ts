@@ -261,6 +261,7 @@ export class TraceEnsemble {
       reconfigEnabled: false,
       ...LIMITS,
       connectToLearnerMasterLimit: 0,
+      leaderRetryMs: 100,
       wantSnapshot: false,
     });
     const input: LearnerInput = { type: 'start', lastZxid, lastCommitted, acceptedEpoch, currentEpoch };

@@ -60,6 +60,7 @@ function learnerTrace(): (command: Command) => readonly string[] {
           initLimit: 5,
           syncLimit: 2,
           connectToLearnerMasterLimit: number('connectLimit'),
+          leaderRetryMs: number('retry') || 100,
           wantSnapshot: options['wantSnapshot'] !== undefined,
         });
         truncatable = options['truncatable'] !== 'no';
