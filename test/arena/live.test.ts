@@ -118,7 +118,7 @@ describe('processes', () => {
   // The active is fenced a moment later, which is not what it died of.
   test.each(['zk3', 'active'])('%s just vanishes', async (target) => {
     const { id } = (await arena.resolve([target]))[0]!;
-    const pid = Number(readFileSync(`${lab.dir}/pids/${id}.pid`, 'utf8').split('\n')[0]);
+    const pid = Number(readFileSync(`${lab.dir}/pids/${id}.pid`, 'utf8'));
     process.kill(pid, 'SIGKILL');
     await happened('its end to be told', () => ends.length > 0);
     expect(ends).toEqual([{ role: id, how: 'crash', code: 1, reason: `process ${pid} is gone` }]);

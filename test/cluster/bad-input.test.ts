@@ -244,8 +244,9 @@ describe('beside a running ensemble', () => {
   test('a pid file of a dead process, and of one whose pid another has', async () => {
     expect(await at.halab('shell', 'm1', '-c', 'true')).toMatchObject({ code: 0 });
     expect((await at.halab('start', 'zookeeper')).code).toBe(0);
-    writeFileSync(join(at.dir, 'pids', 'jn1.pid'), '4194000\n1\n');
-    writeFileSync(join(at.dir, 'pids', 'jn2.pid'), `${process.pid}\n1\n`);
+    writeFileSync(join(at.dir, 'pids', 'jn1.pid'), '4194000\n');
+    writeFileSync(join(at.dir, 'pids', 'jn2.pid'), `${process.pid}\n`);
+    writeFileSync(join(at.dir, 'pids', '.jn2.pid.birth'), `${process.pid}\n1\n`);
     writeFileSync(join(at.dir, 'pids', 'jn3.pid'), 'garbage\n');
     expect(
       rolesOf(await at.status())

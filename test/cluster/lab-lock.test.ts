@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 afterAll(() => at.end());
 
-const pidOf = (id: string): number => Number(readFileSync(join(at.dir, 'pids', `${id}.pid`), 'utf8').split('\n')[0]);
+const pidOf = (id: string): number => Number(readFileSync(join(at.dir, 'pids', `${id}.pid`), 'utf8'));
 
 describe('commands at once', () => {
   test('start, from two sides and twice: one process', async () => {

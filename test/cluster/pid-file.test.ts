@@ -18,8 +18,8 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 test('a living process, its death, and its being paused', async () => {
   const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
   writePidFile(file, child.pid!);
-  // Other scripts read the first line.
-  expect(readFileSync(file, 'utf8').split('\n')[0]).toBe(String(child.pid));
+  // `kill $(cat FILE)` must meet no other number.
+  expect(readFileSync(file, 'utf8')).toBe(`${child.pid}\n`);
   expect(readPidFile(file)).toMatchObject({ kind: 'alive', pid: child.pid, facts: { paused: false } });
   process.kill(child.pid!, 'SIGSTOP');
   for (let found = readPidFile(file); found.kind !== 'alive' || !found.facts.paused; found = readPidFile(file))
@@ -31,11 +31,13 @@ test('a living process, its death, and its being paused', async () => {
 });
 
 test('a pid that another process has now', () => {
-  writeFileSync(file, `${process.pid}\n1\n`);
+  writePidFile(file, process.pid);
+  writeFileSync(join(dir, '.x.pid.birth'), `${process.pid}\n1\n`);
   expect(readPidFile(file)).toEqual({ kind: 'stale', pid: process.pid, reused: true });
 });
 
 test('a file with a pid alone, as other scripts write it, is believed; nonsense is not', () => {
+  writePidFile(file, process.ppid);
   writeFileSync(file, `${process.pid}\n`);
   expect(readPidFile(file)).toMatchObject({ kind: 'alive', pid: process.pid });
   writeFileSync(file, 'nonsense\n');
