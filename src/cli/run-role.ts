@@ -40,9 +40,15 @@ interface Prepared {
 
 const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly string[]) => Promise<Prepared>>> = {
   async zookeeper(context, [file, confDir]) {
-    const [{ loadZooConfig, systemProperties, zooEnvironment }, { startQuorumPeer }, { OVERLAYS }] = await Promise.all([
+    const [
+      { loadZooConfig, systemProperties, zooEnvironment },
+      { startQuorumPeer },
+      { convertLevelLog },
+      { OVERLAYS },
+    ] = await Promise.all([
       import('../config/zoo.js'),
       import('../zookeeper/quorum-peer.js'),
+      import('../zookeeper/storage/level-log.js'),
       import('../config/profile.js'),
     ]);
     const path = file ?? zooFileFromEnv(context.env);
@@ -58,7 +64,14 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
     const host = hostFor(context, context.id ?? `zk${loaded.sid}`);
     host.log.info(`Reading configuration from: ${path}`);
     warn(host, warnings);
-    return { host, start: () => startQuorumPeer(host, config) };
+    const start = async (): Promise<RunningRole> => {
+      await convertLevelLog(host, config, async (store) => {
+        const { openLevelStore } = await import('../host/live/store.js');
+        return openLevelStore(join(context.root ?? '', store), store);
+      });
+      return startQuorumPeer(host, config);
+    };
+    return { host, start };
   },
 
   async journalnode(context) {

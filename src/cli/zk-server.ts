@@ -12,7 +12,7 @@ import { roleHere, whereAmI, whereAmIWith } from '../cluster/here.js';
 import { nodeFlags, roleProgram } from '../cluster/launch.js';
 import { readPidFile, removePidFile, writePidFile } from '../cluster/pid-file.js';
 import { userName } from '../cluster/surroundings.js';
-import { readLines, zooEnvironment } from '../config/zoo.js';
+import { isJmxDisabled, readLines, systemProperties, zooEnvironment } from '../config/zoo.js';
 import { daemonOf, locked, start, stop, type Daemon } from './daemon.js';
 import { enterLab } from './enter-lab.js';
 import { runRole, zooFileFromEnv } from './run-role.js';
@@ -126,8 +126,11 @@ async function placeOf(file: string | undefined, given: string | undefined): Pro
 }
 
 function greet({ config, env }: Place): void {
-  const disabled = env['JMXDISABLE'] ?? '';
-  notice(disabled === '' || disabled === 'false' ? 'ZooKeeper JMX enabled by default' : 'JMX disabled by user request');
+  notice(isJmxDisabled(env) ? 'JMX disabled by user request' : 'ZooKeeper JMX enabled by default');
+  // The line above is the script's own, for those who compare. Who really asks for JMX is told.
+  const port = systemProperties(env).get('com.sun.management.jmxremote.port');
+  if (port !== undefined)
+    notice(`${port.from}: JMX is not offered: nothing listens on ${port.value}; see the AdminServer's /commands`);
   notice(`Using config: ${config}`);
 }
 

@@ -1,5 +1,5 @@
 /** ZooKeeper's configuration: what other folders use of config/zookeeper. */
-export { envFilesIn, systemProperties, zooEnvironment } from './zookeeper/jvm-flags.js';
+export { envFilesIn, isJmxDisabled, systemProperties, zooEnvironment } from './zookeeper/jvm-flags.js';
 export { clientLogin, clientPacketLimit, clientTls } from './zookeeper/client-settings.js';
 export { clientOf, loadZooConfig, sessionLimits, zooConfigOf } from './zookeeper/load.js';
 export { Settings } from './zookeeper/settings.js';

@@ -28,8 +28,7 @@ export interface RunningQuorumPeer extends RunningRole {
 
 /**
  * Resolves when the ports are open and history is loaded; the ensemble forms afterwards. Rejects LabError
- * ADDRESS_IN_USE, ADDRESS_NOT_AVAILABLE, LOCKED, CORRUPT, FOREIGN_LOG, BAD_CONFIG, each naming the port, directory or
- * file.
+ * ADDRESS_IN_USE, ADDRESS_NOT_AVAILABLE, LOCKED, CORRUPT, BAD_CONFIG, each naming the port, directory or file.
  */
 export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promise<RunningQuorumPeer> {
   const host = withIpv6(on);

@@ -1,9 +1,10 @@
 /** zkServer.sh beside any lab: its lines and exit codes, and an ensemble of servers that it started. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { openLevelStore } from '../../src/host/live/store.js';
 import { LabFixture, masters, root, run, type Ran } from './lab-fixture.js';
 
 const script = join(root, 'lab/bin/zkServer.sh');
@@ -128,6 +129,25 @@ describe('one server', () => {
         'Client port not found. Looking for secureClientPort in the static config.\n' +
         'Unable to find either secure or unsecure client port in any configs. Terminating.\n',
     });
+  });
+
+  test("the LevelDB of this lab's first release is converted; who asks for JMX hears that there is none", async () => {
+    const [port] = await ports(1);
+    const at = conf('zk', `dataDir=@\nclientPort=${port}\n`, { 'java.env': 'JMXPORT=9999\n' });
+    started.push(at);
+    const store = await openLevelStore(join(at, 'data/version-2/txnlog'), 'txnlog');
+    const lines = readFileSync(join(root, 'test/zookeeper/storage/level-log.txt'), 'latin1').trim().split('\n');
+    const entries = lines.map((line) => line.split(' ').map((hex) => Buffer.from(hex, 'hex')));
+    await store.batch(
+      entries.map(([put, value]) => ({ put: put!, value: value! })),
+      { sync: false },
+    );
+    await store.close();
+    expect(await ours(at, 'start')).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('JMXPORT: JMX is not offered: nothing listens on 9999'),
+    });
+    expect((await run(shell, ['-server', `127.0.0.1:${port}`, 'get', '/r1-1'])).out).toContain('changed');
   });
 
   test('ZOO_DATADIR_AUTOCREATE_DISABLE in zookeeper-env.sh, JMXDISABLE in java.env', async () => {

@@ -24,6 +24,7 @@ const VARIABLES = [
   'ZOO_LOG_DIR',
   'ZOO_DATADIR_AUTOCREATE_DISABLE',
   'JMXDISABLE',
+  'JMXPORT',
 ] as const;
 
 /** Those that are there, in the order in which they are read. */
@@ -45,12 +46,19 @@ export interface SystemProperty {
 
 export type SystemProperties = ReadonlyMap<string, SystemProperty>;
 
+/** As zkServer.sh reads JMXDISABLE. */
+export function isJmxDisabled(env: NodeJS.ProcessEnv): boolean {
+  return !['', 'false'].includes(env['JMXDISABLE'] ?? '');
+}
+
 /** What `-D` says; of a name given twice the last counts, and JVMFLAGS comes behind SERVER_JVMFLAGS. */
 export function systemProperties(env: NodeJS.ProcessEnv, side: 'server' | 'client' = 'server'): SystemProperties {
   const out = new Map<string, SystemProperty>();
   const may = 'ZOO_DATADIR_AUTOCREATE_DISABLE';
   if (side === 'server' && (env[may] ?? '') !== '')
     out.set('zookeeper.datadir.autocreate', { value: 'false', from: may });
+  const jmxPort = side === 'server' && !isJmxDisabled(env) ? (env['JMXPORT'] ?? '') : '';
+  if (jmxPort !== '') out.set('com.sun.management.jmxremote.port', { value: jmxPort, from: 'JMXPORT' });
   for (const from of [side === 'server' ? 'SERVER_JVMFLAGS' : 'CLIENT_JVMFLAGS', 'JVMFLAGS'])
     for (const [name, value] of Object.entries(systemPropertiesIn(env[from]))) out.set(name, { value, from });
   return out;

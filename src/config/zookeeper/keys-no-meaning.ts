@@ -121,6 +121,11 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
     'a matter of logs and of JMX, which are not there',
     'jmx.* log.dir log.file log.threshold root.logger',
   ),
+  ...group(
+    'property',
+    "JMX is not offered, and nothing listens there; the AdminServer's /commands has what it tells",
+    'com.sun.management.jmxremote.port',
+  ),
   ...group('both', "for ZooKeeper's own tests", 'testingonly.initialZxid'),
 
   // System properties of clients.

@@ -25,16 +25,10 @@ export async function mayBegin({ disk }: Host, config: QuorumPeerConfig): Promis
   return asked || config.autoCreateDb || config.mode === 'standalone';
 }
 
-/** Rejects LabError BAD_CONFIG where the two are swapped, FOREIGN_LOG for a log that only older labs read. */
+/** Rejects LabError BAD_CONFIG where the two are swapped. */
 export async function checkDirectories(disk: Disk, snapDir: string, logDir: string): Promise<void> {
-  const logs = (await disk.list(logDir)) ?? [];
-  if (logs.includes('txnlog'))
-    throw new LabError('FOREIGN_LOG', `${logDir}/txnlog is the log of an older release of this lab`, {
-      remedy:
-        `move ${logDir} and ${snapDir} away and start this server again: it copies its history from the leader, as ` +
-        'long as the other servers are a majority. halab down --wipe removes the state of a whole lab',
-    });
   if (snapDir === logDir) return;
+  const logs = (await disk.list(logDir)) ?? [];
   const misplaced = (directory: string, what: string): LabError =>
     new LabError('BAD_CONFIG', `${directory} has ${what}: check if dataLogDir and dataDir are right`, {
       remedy: 'let each of the two keys name the directory that it named before',

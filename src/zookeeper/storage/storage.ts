@@ -89,7 +89,7 @@ export class Storage {
     return { times: { fsynctime: syncs, snapshottime: this.#snapshots.writes, ...this.#loads }, slowSyncs };
   }
 
-  /** Rejects LabError LOCKED, DISK_FAILED, BAD_CONFIG, FOREIGN_LOG. */
+  /** Rejects LabError LOCKED, DISK_FAILED, BAD_CONFIG. */
   static async open(host: Host, config: QuorumPeerConfig): Promise<Storage> {
     const snapDir = `${config.dataDir}/version-2`;
     const logDir = `${config.dataLogDir}/version-2`;

@@ -535,7 +535,7 @@ test('an empty snapshot, as a full disk leaves it, is none', async () => {
   });
 });
 
-test('directories that are swapped, or of an older lab, are refused', async () => {
+test('directories that are swapped are refused', async () => {
   const world = machine();
   await process(world, async (host) => {
     await host.disk.writeFile('/log/version-2/snapshot.0', Buffer.from('ZKSN'));
@@ -543,8 +543,6 @@ test('directories that are swapped, or of an older lab, are refused', async () =
       code: 'BAD_CONFIG',
       message: expect.stringContaining('/log/version-2 has snapshot files') as string,
     });
-    await host.disk.makeDirectory('/log/version-2/txnlog');
-    await expect(Storage.open(host, config)).rejects.toMatchObject({ code: 'FOREIGN_LOG' });
   });
 });
 
