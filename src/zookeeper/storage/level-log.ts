@@ -110,6 +110,7 @@ async function settleSnapshots(host: Host, store: OldStore, directory: string): 
   // History had begun anew with this snapshot from a leader, whose file may not have its name yet.
   const incoming = await noted('incoming');
   const snapshots = new Snapshots(host, directory, 'none');
+  await snapshots.clean();
   for (const name of (await disk.list(directory)) ?? []) {
     const path = `${directory}/${name}`;
     if (name === `snapshot.${incoming?.toString(16)}.incoming`)
