@@ -15,13 +15,19 @@ const LONGEST = [
   ...['tree/large', 'server/tls'],
 ];
 
+/** Many seeds, many changed bytes or one lab after the other: `--mode campaigns` has these, `--mode quick` the rest. */
+const CAMPAIGNS = [
+  ...['sim/holds', 'sim/mutants', 'sim/hostile/*', 'namenode/crash.sim', 'drill/predict/governing'],
+  ...['cluster/strangers', 'cluster/damaged', 'cluster/full-disk', 'cluster/cycles', 'cluster/hostile'],
+].map((name) => `test/${name}.test.ts`);
+
 // Tests against Apache's own processes have a configuration of their own (test/apache).
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   plugins: [importCompiled],
   test: {
     root: fileURLToPath(new URL('..', import.meta.url)),
-    include: ['test/**/*.test.ts'],
-    exclude: ['test/apache/**', 'test/bench/**', 'node_modules/**'],
+    include: mode === 'campaigns' ? CAMPAIGNS : ['test/**/*.test.ts'],
+    exclude: ['test/apache/**', 'test/bench/**', 'node_modules/**', ...(mode === 'quick' ? CAMPAIGNS : [])],
     pool: 'forks',
     execArgv: [...V8_FLAGS],
     server: { deps: { external: [/\/dist\//] } },
@@ -39,4 +45,4 @@ export default defineConfig({
     expect: { poll: { timeout: 120_000, interval: 250 } },
     teardownTimeout: 10_000,
   },
-});
+}));

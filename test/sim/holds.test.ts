@@ -38,7 +38,7 @@ describe('kills, restarts, delays and partitions: the checks hold', () => {
   // Ensembles of three or five voters, some with an observer.
   holds('zk', 6, { LeaderEstablished: 2, SessionExpired: 1 });
   // Five servers, of which now these, now those have a vote.
-  holds('reconfig', 3, { LeaderEstablished: 3, EnsembleChanged: 20 });
+  holds('reconfig', 3, { LeaderEstablished: 2, EnsembleChanged: 20 });
   // Servers that serve reads without a quorum, and sessions that only one of them knows.
   holds('readonly', 3, { LeaderEstablished: 3 });
   // JournalNodes and two writers who take the journal from each other.

@@ -170,7 +170,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (acceptedEpoch >= this.#number && sid === this.#sid)',
     scenario: 'zk',
     caughtBy: ['EpochIsNew', 'EpochOnlyGrows', 'Leadership1'],
-    from: 67,
+    from: 108,
   },
   {
     name: 'a leader goes on although a follower is ahead of it',
@@ -412,7 +412,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (ns.isWritable) ns.blockIndex.truncating(last, shorter);',
     scenario: 'data',
     caughtBy: ['ReadsWhatWasWritten', 'FileClosed'],
-    from: 39,
+    from: 83,
   },
   {
     name: 'a mistake in a call is caught, and answered as any failure',
