@@ -83,6 +83,8 @@ export class RequestThrottler {
   }
 
   finished(connection: ClientConnection, frame: Buffer): void {
+    // `gone` has given back all that it had.
+    if (connection.state === 'closed') return;
     connection.unanswered--;
     connection.inProcess--;
     this.#inProcess--;

@@ -1,8 +1,8 @@
 /**
  * The server half of a ZooKeeper server: here its rooms meet. The client port (client-port.ts) brings packets, session
- * opening (session-opening.ts) and the order of requests (request-order.ts) decide, and the replica (replica.ts) holds
- * what committed transactions change. How transactions become committed is the Consensus's business. Mirrors
- * org.apache.zookeeper.server.ZooKeeperServer and FinalRequestProcessor.
+ * opening (session-opening.ts), the throttler (request-throttler.ts) and the order of requests (request-order.ts)
+ * decide, and the replica (replica.ts) holds what committed transactions change. How transactions become committed is
+ * the Consensus's business. Mirrors org.apache.zookeeper.server.ZooKeeperServer and FinalRequestProcessor.
  *
  * Calling order: create; listen(); the peer restores history (restore, replay...); setServing(mode); apply... ;
  * setServing('looking') when the ensemble is lost; close(). Clients are only served in a serving mode.
