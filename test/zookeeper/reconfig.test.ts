@@ -72,6 +72,23 @@ describe('an ensemble that may change', () => {
     expect(await ensemble.word(4, 'srvr')).toContain('Mode: observer');
   });
 
+  test('an observer without whose vote a change cannot end is not sent away for too many syncs', async () => {
+    const observerThrottle = { snapSyncs: 1, diffSyncs: 1, reconnectDelayMs: 1000, electionDelayMs: 0 };
+    const ensemble = ensembleOf(2, { observers: 1, config: { observerThrottle } });
+    ensemble.launch(1, 2, 3, 4);
+    const leader = await ensemble.serving(5000, 1, 2, 3, 4);
+    const [back, gone] = [1, 2, 3].filter((sid) => sid !== leader) as [number, number];
+    await ensemble.client(async (client) => {
+      for (const sid of [back, gone]) ensemble.cluster.pause(`zk${sid}`);
+      // The leader alone logs it.
+      await client.reconfig({ ...NOTHING, joiningServers: line(4) }).catch(() => undefined);
+    }, leader);
+    ensemble.kill(back, gone);
+    ensemble.launch(back);
+    await ensemble.serving(30_000, leader, back, 4);
+    expect(await membersOf(ensemble, leader)).toContain('server.4=m4:2888:3888:participant');
+  });
+
   test('a server whose new client port is taken goes on without one, until it gets another', async () => {
     const ensemble = ensembleOf(5);
     ensemble.launch(1, 2, 3);

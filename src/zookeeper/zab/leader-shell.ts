@@ -301,13 +301,13 @@ export class LeaderShell {
    * them.
    */
   #synchronize(id: LearnerId, sid: number, plan: SyncPlan, committed: bigint, observer: boolean): void {
-    const { config, host, storage, server } = this.#context;
+    const { config, host, members, storage, server } = this.#context;
     const connection = this.#connections.get(id);
     if (connection === undefined) return;
     const syncing = plan.mode === 'SNAP' ? 'snapSyncs' : 'diffSyncs';
     const others = [...this.#connections.values()].filter((other) => other.syncing === syncing).length;
-    // A quorum may need each follower; an observer comes again.
-    if (observer && others >= config.observerThrottle[syncing])
+    // An observer comes again. A quorum may need each follower, and an observer that is about to get a vote.
+    if (observer && !members.isVoter(sid) && others >= config.observerThrottle[syncing])
       return this.#hangUp(connection, `too many concurrent syncs: ${others} learners get the same as server ${sid}`);
     connection.syncing = syncing;
     const { lastZxid } = storage.history;
