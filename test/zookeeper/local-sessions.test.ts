@@ -4,7 +4,7 @@ import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { SimulatedEnsemble } from './simulated-ensemble.js';
 
 async function ensembleWith(localSessions: 'only' | 'upgraded'): Promise<[SimulatedEnsemble, number, number]> {
-  const ensemble = new SimulatedEnsemble(1, { config: { localSessions } });
+  const ensemble = new SimulatedEnsemble(1, { config: { localSessions, syncLimit: 20 } });
   ensemble.launch(1, 2, 3);
   const leader = await ensemble.serving(1000, 1, 2, 3);
   return [ensemble, leader, leader === 1 ? 2 : 1];
@@ -53,4 +53,22 @@ test('are made sessions of the ensemble for an ephemeral node, which moves with 
     other,
   );
   expect(ensemble.violations).toEqual([]);
+});
+
+test("a late write of a session that is over is not taken for a local session's", async () => {
+  const [ensemble, leader, follower] = await ensembleWith('upgraded');
+  await ensemble.client(
+    async (client) => {
+      await client.create('/e', null, { mode: CreateMode.EPHEMERAL });
+      const [first] = client.connection.server!.split(':');
+      ensemble.world.inflict({ type: 'cut', from: [first!], to: [`m${leader}`] }, { forMs: 5000 });
+      await expect(client.create('/late', null)).rejects.toMatchObject({ code: 'ConnectionLoss' });
+      await client.connected(1000);
+      await client.close();
+    },
+    follower,
+    6 - leader - follower,
+  );
+  await ensemble.pass(10_000);
+  expect(await ensemble.client((client) => client.exists('/late'), leader)).toBeUndefined();
 });

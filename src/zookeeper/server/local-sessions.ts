@@ -14,10 +14,15 @@ import { ErrorCode } from '../../wire/zookeeper/error-code.js';
 import { Op } from '../../wire/zookeeper/op.js';
 import { SessionTracker } from './session-tracker.js';
 
+/** So many sessions that are over are remembered, at least: more than end while a request is on its way. */
+const MOST_ENDED = 50_000;
+
 export class LocalSessions {
   readonly tracker: SessionTracker;
   readonly #sid: number;
   readonly #timeouts = new Map<bigint, number>();
+  /** The latest ones, and those before them. */
+  #ended = [new Set<bigint>(), new Set<bigint>()] as const;
 
   /** `expired` is told of each session that was not heard from in time, and must close it. */
   constructor(clock: Clock, tickMs: number, sid: number, expired: (sessionId: bigint) => void) {
@@ -42,10 +47,20 @@ export class LocalSessions {
     return timeoutMs;
   }
 
+  /**
+   * As leader: a session of the ensemble is over. What it has asked for at a server that it has left may still be on
+   * its way, and would be taken for a local session's, behind its later writes. Apache's leader takes it.
+   */
+  ended(sessionId: bigint): void {
+    const [latest] = this.#ended;
+    if (latest.add(sessionId).size >= MOST_ENDED) this.#ended = [new Set(), latest];
+  }
+
   /** As leader, of a session that the ensemble does not know: the ErrorCode for its request. */
   check(sessionId: bigint, ownsNode: boolean): number {
     const ours = this.has(sessionId);
     if (ownsNode) return ours ? ErrorCode.EPHEMERALONLOCALSESSION : ErrorCode.SESSIONEXPIRED;
+    if (this.#ended.some((ended) => ended.has(sessionId))) return ErrorCode.SESSIONEXPIRED;
     // Another server's: only that one knows whether it lives.
     return ours || Number(BigInt.asUintN(64, sessionId) >> 56n) !== (this.#sid & 0xff)
       ? ErrorCode.OK

@@ -162,6 +162,7 @@ export class Replica {
       for (const path of this.tree.ephemerals.get(clientId) ?? []) this.audit?.ephemeralDeleted(path, clientId);
       this.#touched.delete(clientId);
       this.tracker?.remove(clientId);
+      if (this.tracker !== undefined) this.local?.ended(clientId);
     }
     const result = this.tree.apply(header, record);
     this.lastZxid = zxid;
