@@ -1,6 +1,7 @@
 /** Stores that Java's keytool has written; their password is `secret`. */
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { generateKeyPairSync, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { readKeyStore } from '../../src/config/zookeeper/key-store.js';
 import { store, storeBytes } from './stores/stores.js';
 
@@ -29,6 +30,11 @@ test('another password, a file that is cut short, and bytes of any kind are refu
     for (let length = 0; length < bytes.length; length += 61)
       expect(() => readKeyStore(bytes.subarray(0, length), 'secret', name)).toThrow(`${name}: `);
   }
-  const { publicKey } = generateKeyPairSync('ed25519');
-  expect(() => readKeyStore(publicKey.export({ type: 'spki', format: 'der' }), '', 'x')).toThrow('x: cannot be read');
+  // A sequence of anything: of a tag without a length, for one.
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 40 }), (body) => {
+      expect(() => readKeyStore(Buffer.of(0x30, body.length, ...body), '', 'x')).toThrow('x: cannot be read');
+    }),
+    { numRuns: 2000, examples: [[Uint8Array.of(2)]] },
+  );
 });

@@ -121,7 +121,7 @@ interface Der {
 }
 
 function read(bytes: Buffer): Der {
-  const first = bytes[1]!;
+  const first = bytes.readUInt8(1);
   const sizeBytes = first < 0x80 ? 0 : first & 0x7f;
   const length = sizeBytes === 0 ? first : bytes.readUIntBE(2, sizeBytes);
   const end = 2 + sizeBytes + length;
