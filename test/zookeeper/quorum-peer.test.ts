@@ -558,3 +558,15 @@ test.each([
   await ensemble.pass(4000);
   expect(ensemble.exits.map((exit) => exit.split(' ')[0])).toEqual(ended);
 });
+
+test('a write right behind a sync is answered, though one batch could commit it with the write before', async () => {
+  const ensemble = new SimulatedEnsemble(1);
+  ensemble.launch(1, 2, 3);
+  await ensemble.serving(1000, 1, 2, 3);
+  for (const sid of ensemble.sids) {
+    await ensemble.client(
+      (client) => Promise.all([client.create(`/a${sid}`, null), client.sync('/'), client.create(`/b${sid}`, null)]),
+      sid,
+    );
+  }
+});

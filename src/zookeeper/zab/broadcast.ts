@@ -221,7 +221,10 @@ export class Broadcast {
    * the ensemble.
    */
   #takeCommitted(): readonly Txn[] {
-    const through = this.#reached();
+    const reached = this.#reached();
+    // A sync is answered before anything behind it is committed: its session waits for the answers in that order.
+    const sync = this.#syncs[0]?.zxid;
+    const through = sync !== undefined && sync < reached ? sync : reached;
     const from = this.#oldest;
     let to = from;
     while (to < this.#proposals.length && this.#proposals[to]!.zxid <= through) to++;
