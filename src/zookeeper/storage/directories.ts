@@ -5,6 +5,7 @@
 import { LabError } from '../../base/errors.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { Disk, Host } from '../../host/host.js';
+import { COPY_FROM_LEADER } from './remedy.js';
 
 /** As Apache's ExitCode.UNABLE_TO_ACCESS_DATADIR. */
 const EXIT_CODE = 3;
@@ -43,8 +44,7 @@ export async function checkDirectories(disk: Disk, snapDir: string, logDir: stri
 export function noSnapshot(snapDir: string): LabError {
   return new LabError('CORRUPT', `No snapshot found, but there are log entries: none is in ${snapDir}`, {
     remedy:
-      'bring back the newest snapshot.* file; or move the version-2 directories of this server away and start it ' +
-      'again: it copies its history from the leader, as long as the other servers are a majority. Where the log ' +
-      'has everything from the beginning, snapshot.trust.empty=true starts without one',
+      `bring back the newest snapshot.* file; or ${COPY_FROM_LEADER}. Where the log has everything from the ` +
+      'beginning, snapshot.trust.empty=true starts without one',
   });
 }

@@ -4,6 +4,7 @@
  */
 import { LabError } from '../../base/errors.js';
 import type { Disk } from '../../host/host.js';
+import { COPY_FROM_LEADER } from './remedy.js';
 
 type EpochName = 'acceptedEpoch' | 'currentEpoch';
 
@@ -37,11 +38,7 @@ export async function readEpochs(
   throw new LabError(
     'CORRUPT',
     `${directory}: acceptedEpoch ${acceptedEpoch} is less than currentEpoch ${currentEpoch}`,
-    {
-      remedy:
-        'move the version-2 directories of this server away and start it again: it copies its history from the ' +
-        'leader, as long as the other servers are a majority',
-    },
+    { remedy: COPY_FROM_LEADER },
   );
 }
 

@@ -18,6 +18,7 @@ import type { Txn } from '../contract.js';
 import { DataTree } from '../tree/data-tree.js';
 import { SnapshotWriter } from '../tree/snapshot.js';
 import { LOG_NAME, filesIn, logPath } from './file-names.js';
+import { COPY_FROM_LEADER } from './remedy.js';
 import { Snapshots } from './snapshots.js';
 import { encodeTxns } from './txn-file.js';
 import { txnFromBytes } from './txn.js';
@@ -30,9 +31,6 @@ export interface OldStore {
 }
 
 const RECORD_HEADER_BYTES = 8;
-const REMEDY =
-  'move the version-2 directories of this server away and start it again: it copies its history from the leader, as ' +
-  'long as the other servers are a majority';
 
 /** Does nothing where there is no such log. Rejects LabError CORRUPT, FOREIGN_LOG, LOCKED, DISK_FULL. */
 export async function convertLevelLog(
@@ -48,23 +46,9 @@ export async function convertLevelLog(
   const lock = await disk.lock(`${logDir}/in_use.lock`);
   try {
     if ((await disk.stat(old)) !== undefined) {
-      if (names.some((name) => LOG_NAME.test(name)))
-        throw new LabError(
-          'FOREIGN_LOG',
-          `${old} is the log of an older release of this lab, and log.* lies beside it`,
-          {
-            remedy: 'move away the one that is not the history of this server',
-          },
-        );
+      if (names.some((name) => LOG_NAME.test(name))) throw twoLogs(old);
       const store = await open(old);
-      try {
-        await disk.remove(staging);
-        await disk.makeDirectory(staging);
-        await copyTxns(host, store, old, staging);
-        await settleSnapshots(host, store, `${dataDir}/version-2`);
-      } finally {
-        await store.close();
-      }
+      await stage(host, store, { old, staging, snapDir: `${dataDir}/version-2` }).finally(() => store.close());
       await disk.rename(old, `${staging}/txnlog`);
     }
     for (const { zxid, path } of await filesIn(disk, staging, LOG_NAME)) await disk.rename(path, logPath(logDir, zxid));
@@ -73,6 +57,19 @@ export async function convertLevelLog(
   } finally {
     await lock.release();
   }
+}
+
+function twoLogs(old: string): LabError {
+  return new LabError('FOREIGN_LOG', `${old} is the log of an older release of this lab, and log.* lies beside it`, {
+    remedy: 'move away the one that is not the history of this server',
+  });
+}
+
+async function stage(host: Host, store: OldStore, paths: Record<'old' | 'staging' | 'snapDir', string>): Promise<void> {
+  await host.disk.remove(paths.staging);
+  await host.disk.makeDirectory(paths.staging);
+  await copyTxns(host, store, paths.old, paths.staging);
+  await settleSnapshots(host, store, paths.snapDir);
 }
 
 async function copyTxns({ disk }: Host, store: OldStore, path: string, directory: string): Promise<void> {
@@ -97,7 +94,7 @@ function txnsOf(value: Buffer, place: string): Txn[] {
     const from = at + RECORD_HEADER_BYTES;
     const bytes = value.subarray(from, from > value.length ? from : from + value.readUInt32BE(at + 4));
     if (bytes.length === 0 || value.readUInt32BE(at) !== crc32(bytes))
-      throw new LabError('CORRUPT', `${place} is damaged: a checksum does not fit`, { remedy: REMEDY });
+      throw new LabError('CORRUPT', `${place} is damaged: a checksum does not fit`, { remedy: COPY_FROM_LEADER });
     txns.push(txnFromBytes(bytes));
     at = from + bytes.length;
   }

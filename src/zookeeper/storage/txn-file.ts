@@ -12,6 +12,7 @@ import { zxidText } from '../../base/zxid.js';
 import { piecesOf } from '../../host/files.js';
 import type { Disk } from '../../host/host.js';
 import type { Txn } from '../contract.js';
+import { COPY_FROM_LEADER } from './remedy.js';
 import { txnFromBytes } from './txn.js';
 
 const MAGIC = 0x5a4b4c47;
@@ -125,10 +126,7 @@ function refuseHole(path: string, offset: number, rest: Buffer): void {
       'CORRUPT',
       `${path} is damaged at byte ${offset}: whole transactions follow, the first of them ${zxidText(found.txn.zxid)}`,
       {
-        remedy:
-          'stop this server, move its version-2 directories away, and start it again: it copies its history from ' +
-          `the leader, as long as the other servers are a majority. A server alone goes on without what follows, if ` +
-          `the file is cut to ${offset} bytes`,
+        remedy: `${COPY_FROM_LEADER}. A server alone goes on without the rest, if the file is cut to ${offset} bytes`,
       },
     );
   }

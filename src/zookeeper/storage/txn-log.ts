@@ -12,6 +12,7 @@ import type { Txn } from '../contract.js';
 import { Distribution } from '../latency.js';
 import { LOG_NAME, fileOf, filesIn, logPath } from './file-names.js';
 import { follows } from './history.js';
+import { COPY_FROM_LEADER } from './remedy.js';
 import { FILE_HEADER_BYTES, encodeTxns, readTxnFile, recordBytes } from './txn-file.js';
 import type { TxnFileEnd } from './txn-file.js';
 
@@ -189,10 +190,7 @@ export class TxnLog {
   #hole(first: bigint, previous: bigint, next: bigint): LabError {
     const missing = `transactions between ${zxidText(previous)} and ${zxidText(next)} are missing`;
     return new LabError('CORRUPT', `${this.#path(first)}: ${missing}`, {
-      remedy:
-        `bring back the log.* file that has gone from ${this.#directory}; or stop this server, move its version-2 ` +
-        'directories away and start it again: it copies its history from the leader, as long as the other servers ' +
-        'are a majority',
+      remedy: `bring back the log.* file that has gone from ${this.#directory}; or ${COPY_FROM_LEADER}`,
     });
   }
 }
