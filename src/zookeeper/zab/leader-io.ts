@@ -14,6 +14,8 @@ import type { SyncPlan } from './synchronization.js';
 /** A connection to the quorum port, numbered by the shell. */
 export type LearnerId = number;
 
+export type SyncKind = 'snapSyncs' | 'diffSyncs';
+
 /** `tick`: every half tick. */
 export type LeaderTimer = 'tick';
 
@@ -94,6 +96,8 @@ export interface LeaderConfig {
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
+  /** While so many learners get a snapshot, or a part of the log, no observer gets the same. Left out: any number. */
+  readonly concurrentSyncs?: Readonly<Record<SyncKind, number>>;
   /**
    * For tests of the roll-over: the counter of the first transaction is one more (Apache:
    * zookeeper.testingonly.initialZxid).

@@ -34,8 +34,6 @@ interface Connection {
   readonly name: string;
   /** What waits until history has been sent. */
   held: Buffer[] | undefined;
-  /** How it is being synchronised, until it is up to date. */
-  syncing: 'snapSyncs' | 'diffSyncs' | undefined;
   drained: (() => void) | undefined;
   closed: boolean;
 }
@@ -63,6 +61,7 @@ export class LeaderShell {
       tickTimeMs: config.tickTimeMs,
       initLimit: config.initLimit,
       syncLimit: config.syncLimit,
+      concurrentSyncs: config.observerThrottle,
     });
     this.#driver = new Driver<LeaderInput, LeaderEffect>(this.#leader, {
       clock: host.clock,
@@ -135,7 +134,6 @@ export class LeaderShell {
       stream,
       name: hostPortText(stream.remote.host, stream.remote.port),
       held: undefined,
-      syncing: undefined,
       drained: undefined,
       closed: false,
     };
@@ -272,7 +270,6 @@ export class LeaderShell {
   #sendTo(id: LearnerId, p: QuorumPacket): void {
     const connection = this.#connections.get(id);
     if (connection === undefined) return;
-    if (p.type === PacketType.UPTODATE) connection.syncing = undefined;
     if (p.type === PacketType.LEADERINFO) this.#context.host.trace?.({ type: 'EpochTold', epoch: epochOf(p.zxid) });
     this.#write(connection, encodePacket(p));
   }
@@ -301,15 +298,9 @@ export class LeaderShell {
    * them.
    */
   #synchronize(id: LearnerId, sid: number, plan: SyncPlan, committed: bigint, observer: boolean): void {
-    const { config, host, members, storage, server } = this.#context;
+    const { host, storage, server } = this.#context;
     const connection = this.#connections.get(id);
     if (connection === undefined) return;
-    const syncing = plan.mode === 'SNAP' ? 'snapSyncs' : 'diffSyncs';
-    const others = [...this.#connections.values()].filter((other) => other.syncing === syncing).length;
-    // An observer comes again. A quorum may need each follower, and an observer that is about to get a vote.
-    if (observer && !members.isVoter(sid) && others >= config.observerThrottle[syncing])
-      return this.#hangUp(connection, `too many concurrent syncs: ${others} learners get the same as server ${sid}`);
-    connection.syncing = syncing;
     const { lastZxid } = storage.history;
     const snapshot = plan.mode === 'SNAP' ? server.snapshot() : undefined;
     const after = plan.mode === 'SNAP' ? server.lastProcessedZxid : plan.after;

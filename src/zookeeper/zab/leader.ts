@@ -33,13 +33,11 @@ import type { Membership } from '../membership.js';
 import { reconfigured, type EnsembleRules } from '../reconfig.js';
 import { Broadcast } from './broadcast.js';
 import type { LeaderConfig, LeaderEffect, LeaderInput, LearnerId } from './leader-io.js';
-import { LearnerHandlers, refusalOf, type LearnerHandler } from './learner-handlers.js';
+import { LearnerHandlers, refusalOf, untilPingMs, type LearnerHandler } from './learner-handlers.js';
 import { NewEpoch } from './new-epoch.js';
 import { planSynchronization } from './synchronization.js';
 
 const NOTHING: readonly LeaderEffect[] = [];
-/** Part of half a tick that is left to the answers to a PING. */
-const ANSWERS_TAKE = 0.1;
 
 export class Leader implements Machine<LeaderInput, LeaderEffect> {
   readonly #config: LeaderConfig;
@@ -170,15 +168,8 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
     effects.push({ type: 'hangUp', learner, reason });
   }
 
-  /**
-   * Every half tick, and so that the followers' answers, which say which sessions live, come in just before a tick of
-   * the clock: a session expires at the tick after its time-out; heard of just behind a tick, it would live one longer.
-   */
   #tickLater(effects: LeaderEffect[]): void {
-    const halfMs = this.#config.tickTimeMs / 2;
-    const delayMs = halfMs - ((this.#nowMs + halfMs * ANSWERS_TAKE) % halfMs);
-    // A timer may go off a moment early.
-    effects.push({ type: 'setTimer', timer: 'tick', delayMs: delayMs < halfMs / 2 ? delayMs + halfMs : delayMs });
+    effects.push({ type: 'setTimer', timer: 'tick', delayMs: untilPingMs(this.#config.tickTimeMs, this.#nowMs) });
   }
 
   #tick(effects: LeaderEffect[]): void {
@@ -195,7 +186,7 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
     for (const learner of this.#learners.all()) {
       const why = this.#learners.complaint(learner, this.#broadcast.nextFor(learner.sid), this.#nowMs);
       if (why !== undefined) this.#hangUp(learner.id, why, effects);
-      else if (learner.forwarding) this.#send(learner.id, PacketType.PING, zxid, effects);
+      else if (learner.sync !== undefined) this.#send(learner.id, PacketType.PING, zxid, effects);
     }
   }
 
@@ -313,13 +304,14 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
     const { sid, observer, peerLastZxid } = learner;
     const committed = this.#phase === 'broadcast' ? this.#broadcast.lastCommitted : this.#initialZxid;
     const plan = planSynchronization({ peerLastZxid, committed, floor });
+    const refusal = this.#learners.admit(learner, plan);
+    if (refusal !== undefined) return this.#hangUp(id, refusal, effects);
     // Also by DIFF: its disk may be another one than that which acknowledged more.
     this.#broadcast.takeBack(sid, plan.mode === 'SNAP' ? committed : plan.after);
     // A change that was under way when we came is agreed on with our epoch.
     const members = Buffer.from((this.#members.next ?? this.#members.active).text);
     effects.push({ type: 'synchronize', learner: id, sid, plan, committed, observer });
     this.#send(id, PacketType.NEWLEADER, this.#epoch.zxid, effects, members);
-    this.#learners.forward(learner);
   }
 
   #newLeaderAck(learner: LearnerHandler, p: QuorumPacket, effects: LeaderEffect[]): void {

@@ -6,7 +6,8 @@
 import { zxidText } from '../../base/zxid.js';
 import { ZAB_PROTOCOL_VERSION, type LearnerInfo } from '../../wire/zookeeper/quorum/payloads.js';
 import type { Electorate } from '../electorate.js';
-import type { LeaderConfig, LearnerId } from './leader-io.js';
+import type { LeaderConfig, LearnerId, SyncKind } from './leader-io.js';
+import type { SyncPlan } from './synchronization.js';
 
 export interface LearnerHandler {
   readonly id: LearnerId;
@@ -17,8 +18,8 @@ export interface LearnerHandler {
   /** What we wait for from it, or `serving`. */
   phase: 'info' | 'epoch' | 'ackEpoch' | 'election' | 'newLeaderAck' | 'established' | 'serving';
   peerLastZxid: bigint;
-  /** All that is proposed is sent to it. */
-  forwarding: boolean;
+  /** How it gets our history. From then on all that is proposed is sent to it. */
+  sync: SyncKind | undefined;
   readonly connectedMs: number;
   heardMs: number;
   /** The oldest proposal it has not acknowledged, as far as we look, and since when. */
@@ -28,6 +29,20 @@ export interface LearnerHandler {
 
 /** In these phases a learner waits for us, until a quorum of others has come as far. */
 const WAITING: readonly LearnerHandler['phase'][] = ['epoch', 'election', 'established'];
+
+/** Part of half a tick that is left to the answers to a PING. */
+const ANSWERS_TAKE = 0.1;
+
+/**
+ * A PING goes out every half tick, and so that the answers, which say which sessions live, come in just before a tick
+ * of the clock: a session expires at the tick after its time-out; heard of just behind a tick, it would live one more.
+ */
+export function untilPingMs(tickTimeMs: number, nowMs: number): number {
+  const halfMs = tickTimeMs / 2;
+  const delayMs = halfMs - ((nowMs + halfMs * ANSWERS_TAKE) % halfMs);
+  // A timer may go off a moment early.
+  return delayMs < halfMs / 2 ? delayMs + halfMs : delayMs;
+}
 
 /** Why this one may not learn from us, by what it says of itself. `version`: of our ensemble, where that may change. */
 export function refusalOf(info: LearnerInfo, version: bigint | undefined): string | undefined {
@@ -44,6 +59,7 @@ export class LearnerHandlers {
   readonly #members: Electorate;
   readonly #initMs: number;
   readonly #syncMs: number;
+  readonly #concurrentSyncs: LeaderConfig['concurrentSyncs'];
   readonly #handlers = new Map<LearnerId, LearnerHandler>();
   #followers: readonly LearnerId[] = [];
   #observers: readonly LearnerId[] = [];
@@ -53,6 +69,7 @@ export class LearnerHandlers {
     this.#members = members;
     this.#initMs = config.initLimit * config.tickTimeMs;
     this.#syncMs = config.syncLimit * config.tickTimeMs;
+    this.#concurrentSyncs = config.concurrentSyncs;
   }
 
   /** Those to whom proposals and COMMITs go. */
@@ -90,7 +107,7 @@ export class LearnerHandlers {
       observer: false,
       phase: 'info',
       peerLastZxid: 0n,
-      forwarding: false,
+      sync: undefined,
       connectedMs: nowMs,
       heardMs: nowMs,
       waitingFor: 0n,
@@ -103,15 +120,22 @@ export class LearnerHandlers {
     this.#choose();
   }
 
-  /** From now on it gets all that is proposed. */
-  forward(handler: LearnerHandler): void {
-    handler.forwarding = true;
+  /** From now on it gets our history by `plan`, and all that is proposed. Or it does not, for the reason given back. */
+  admit(handler: LearnerHandler, plan: SyncPlan): string | undefined {
+    const kind = plan.mode === 'SNAP' ? 'snapSyncs' : 'diffSyncs';
+    const others = [...this.all()].filter(({ sync, phase }) => sync === kind && phase !== 'serving').length;
+    // An observer comes again. A quorum may need each follower, and an observer that is about to get a vote.
+    const canWait = handler.observer && !this.#members.isVoter(handler.sid);
+    if (canWait && others >= (this.#concurrentSyncs?.[kind] ?? Infinity))
+      return `too many concurrent syncs: ${others} learners get the same as server ${handler.sid}`;
+    handler.sync = kind;
     handler.waitingFor = 0n;
     this.#choose();
+    return undefined;
   }
 
   #choose(): void {
-    const forwarding = [...this.#handlers.values()].filter((handler) => handler.forwarding);
+    const forwarding = [...this.#handlers.values()].filter(({ sync }) => sync !== undefined);
     this.#followers = forwarding.filter(({ observer }) => !observer).map(({ id }) => id);
     this.#observers = forwarding.filter(({ observer }) => observer).map(({ id }) => id);
   }
