@@ -429,7 +429,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: "this.#made = 'no';",
     scenario: 'recipes',
     caughtBy: ['Lock', 'SharedLock', 'Election'],
-    from: 126,
+    from: 154,
   },
   {
     name: 'a leader that resigns deletes again, and hits the next one',

@@ -9,7 +9,7 @@ import { endpointsOf, textsOf, type PeerPort } from '../peer-endpoints.js';
 import type { ClientConnection } from '../server/connection.js';
 import { environment, VERSION } from '../server/environment.js';
 import { javaSocket, type ServerView } from '../server/four-letter-words.js';
-import { alive, outstanding, resetConnections } from '../server/metrics.js';
+import { alive, resetConnections } from '../server/metrics.js';
 import { numberRows, stateRows } from '../server/monitor.js';
 import { averageText, type Sizes } from '../server/stats.js';
 import type { DiskUse } from '../storage/disk-use.js';
@@ -220,7 +220,7 @@ function serverStats({ view, dataBytes, logBytes }: CommandContext): Fields {
       client_response_stats: sizes(stats.responses),
       provider_null: false,
       server_state: mode,
-      outstanding_requests: outstanding(view),
+      outstanding_requests: view.outstanding,
       min_latency: stats.latency.min,
       avg_latency: new JavaNumber(averageText(stats.latency.average)),
       max_latency: stats.latency.max,

@@ -16,7 +16,7 @@ import type { ClientConnection } from './connection.js';
 import type { Membership } from '../membership.js';
 import { sessionText } from './session-id.js';
 import type { SessionTracker } from './session-tracker.js';
-import { alive, outstanding, resetConnections } from './metrics.js';
+import { alive, resetConnections } from './metrics.js';
 import { numberRows, stateRows } from './monitor.js';
 import { environment, VERSION } from './environment.js';
 import type { ServerStats } from './stats.js';
@@ -31,6 +31,8 @@ export interface ServerView extends Pick<Host, 'machine' | 'memory' | 'openFiles
   readonly stats: ServerStats;
   readonly status: ReturnType<Consensus['status']>;
   readonly connections: ReadonlySet<ClientConnection>;
+  /** Requests that are being carried out: not those that queue for it. */
+  readonly outstanding: number;
   readonly sessions: ReadonlyMap<bigint, number>;
   readonly tracker: SessionTracker | undefined;
   /** Of sessions that only this server knows. */
@@ -167,7 +169,7 @@ function server(view: ServerView, withClients: boolean): string {
   text += `Latency min/avg/max: ${stats.latency.min}/${averageText(stats.latency.average)}/${stats.latency.max}\n`;
   text += `Received: ${stats.packetsReceived}\nSent: ${stats.packetsSent}\nConnections: ${alive(view)}\n`;
   text +=
-    `Outstanding: ${outstanding(view)}\nZxid: ${hex(view.lastZxid)}\nMode: ${view.mode}\nNode count: ` +
+    `Outstanding: ${view.outstanding}\nZxid: ${hex(view.lastZxid)}\nMode: ${view.mode}\nNode count: ` +
     `${view.tree.nodeCount}\n`;
   if (view.mode === 'leader') text += `Proposal sizes last/min/max: ${stats.proposals.toString()}\n`;
   return text;

@@ -36,7 +36,7 @@ export function metrics(view: ServerView): readonly Metric[] {
     ['packets_received', stats.packetsReceived],
     ['packets_sent', stats.packetsSent],
     ['num_alive_connections', alive(view)],
-    ['outstanding_requests', outstanding(view)],
+    ['outstanding_requests', view.outstanding],
     ['uptime', Math.floor(view.uptimeMs)],
     ['znode_count', tree.nodeCount],
     ['watch_count', tree.dataWatches.size + tree.childWatches.size],
@@ -135,13 +135,6 @@ export function summaries({ stats, status, tree }: ServerView): readonly Summary
     { name: 'quorum_ack_latency', of: stats.propagation.leader, isAdvanced: true },
     { name: 'commit_propagation_latency', of: stats.propagation.learner, isAdvanced: true },
   ];
-}
-
-/** Requests that are being carried out: not those that queue for it. */
-export function outstanding(view: ServerView): number {
-  let count = 0;
-  for (const connection of view.connections) count += connection.inProcess;
-  return count;
 }
 
 /** Connections that are more than a word. */

@@ -53,11 +53,6 @@ export class RequestOrder<Result> implements Machine<OrderInput<Result>, OrderEf
   readonly #waiting: ClientRequest[] = [];
   #closing = false;
 
-  /** Requests that are not answered. */
-  get waiting(): number {
-    return this.#waiting.length;
-  }
-
   step(input: OrderInput<Result>): readonly OrderEffect<Result>[] {
     switch (input.type) {
       case 'request':

@@ -39,7 +39,6 @@ export class RequestThrottler {
   readonly #queue = new Set<Queued>();
   /** Of these a request was dropped. */
   readonly #invalid = new WeakSet<ClientConnection>();
-  /** Requests that are admitted and not answered. */
   #inProcess = 0;
   #largeBytes = 0;
   #stall: Timer | undefined;
@@ -50,6 +49,11 @@ export class RequestThrottler {
     this.#config = config;
     this.#clock = clock;
     this.#owner = owner;
+  }
+
+  /** Requests that are admitted and not answered. */
+  get inProcess(): number {
+    return this.#inProcess;
   }
 
   /** True: it is not read from until it gets an answer. */

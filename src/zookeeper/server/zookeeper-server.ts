@@ -218,6 +218,7 @@ class Server implements ZooKeeperServer, PortOwner {
       stats: this.stats,
       status: this.#consensus.status(),
       connections: this.#port.connections,
+      outstanding: this.#throttler.inProcess,
       sessions,
       tracker,
       localSessions: local?.tracker,
@@ -324,8 +325,19 @@ class Server implements ZooKeeperServer, PortOwner {
 
   #submitOrphan(sessionId: bigint, xid: number, op: number, frame: Buffer, identities: readonly Id[]): void {
     const { local } = this.#replica;
-    if (op === Op.closeSession && local?.has(sessionId) === true) local.close(sessionId);
-    else if (this.#mode !== 'read-only') this.#submit(sessionId, xid, op, frame.subarray(HEADER_BYTES), identities);
+    if (op === Op.closeSession && local?.has(sessionId) === true) this.#closeLocal(sessionId);
+    else if (this.#mode !== 'read-only') this.#submitAsked(sessionId, xid, op, frame, identities);
+  }
+
+  #submitAsked(sessionId: bigint, xid: number, op: number, frame: Buffer, identities: readonly Id[]): void {
+    const body = frame.subarray(HEADER_BYTES);
+    this.#sessions.upgrade(sessionId, op, body);
+    this.#submit(sessionId, xid, op, body, identities);
+  }
+
+  #closeLocal(sessionId: bigint): void {
+    this.#replica.local?.close(sessionId);
+    this.#host.emit({ type: 'SessionClosed', session: sessionId });
   }
 
   #carryOutRequest(connection: ClientConnection, effect: OrderEffect<TxnResult>): void {
@@ -334,21 +346,15 @@ class Server implements ZooKeeperServer, PortOwner {
     switch (effect.type) {
       case 'submit': {
         const { xid, op, frame, identities } = effect.request;
-        if (this.#mode === 'read-only') {
-          const refusal = result(Op.error, ErrorCode.NOTREADONLY, '');
-          connection.requests!.feed({ type: 'applied', op: Op.error, cxid: xid, result: refusal });
-          return;
-        }
-        const body = frame.subarray(HEADER_BYTES);
-        this.#sessions.upgrade(connection.sessionId, op, body);
-        this.#submit(connection.sessionId, xid, op, body, identities);
+        if (this.#mode !== 'read-only') return this.#submitAsked(connection.sessionId, xid, op, frame, identities);
+        const refusal = result(Op.error, ErrorCode.NOTREADONLY, '');
+        connection.requests!.feed({ type: 'applied', op: Op.error, cxid: xid, result: refusal });
         return;
       }
       case 'close':
-        this.#replica.local?.close(connection.sessionId);
+        this.#closeLocal(connection.sessionId);
         connection.replyHeader(effect.request.xid, lastZxid, ErrorCode.OK);
         this.#answered(connection, effect.request, this.stats.updateLatency);
-        this.#host.emit({ type: 'SessionClosed', session: connection.sessionId });
         return;
       case 'read':
         if (effect.request.refusal === undefined) answerRead(tree, connection, effect.request, lastZxid);

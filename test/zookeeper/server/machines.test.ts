@@ -24,10 +24,7 @@ function orderTrace(): (command: Command) => readonly string[] {
     const name = Object.entries(Op).find(([, code]) => code === op)![0];
     return `${effect.type} ${xid} ${name}${effect.type === 'reply' ? `: ${effect.result}` : ''}`;
   };
-  group.add<OrderInput<string>, OrderEffect<string>>('session', order, {
-    text,
-    state: () => `${order.waiting} not answered`,
-  });
+  group.add<OrderInput<string>, OrderEffect<string>>('session', order, { text });
   return (command) => {
     const { name, args } = command;
     const xid = Number(args[0]);
