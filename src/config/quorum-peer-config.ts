@@ -200,6 +200,12 @@ export interface QuorumPeerConfig extends Throttles {
   readonly maxCnxns: number;
   /** `zookeeper.nio.sessionlessCnxnTimeout`: a connection that gets no session is closed after this time. */
   readonly sessionlessTimeoutMs: number;
+  /** `zookeeper.digest.enabled`: transactions and snapshots carry the tree's digest, and it is compared. */
+  readonly digestEnabled: boolean;
+  /** `zookeeper.closeSessionTxn.enabled`: a session's end names the nodes that go with it. */
+  readonly closeSessionTxnEnabled: boolean;
+  /** `zookeeper.quorumCnxnTimeoutMs`: who connects to the election port says so soon who it is; 0: in `syncLimit`. */
+  readonly quorumCnxnTimeoutMs: number;
   /** `zookeeper.forceSync`: off, the log is not synced before a transaction is acknowledged. */
   readonly forceSync: boolean;
   /** `zookeeper.preAllocSize`: by so much a file of the log is made longer before it is needed. */
@@ -286,6 +292,9 @@ export const QUORUM_PEER_DEFAULTS = Object.freeze({
   maxCnxns: 0,
   sessionlessTimeoutMs: 10_000,
   ...THROTTLE_DEFAULTS,
+  digestEnabled: true,
+  closeSessionTxnEnabled: true,
+  quorumCnxnTimeoutMs: 0,
   forceSync: true,
   preAllocBytes: 0,
   fsyncWarningMs: 1000,

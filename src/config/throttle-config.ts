@@ -53,7 +53,18 @@ export interface ObserverThrottleConfig {
   readonly electionDelayMs: number;
 }
 
+/** How transactions are gathered for one sync of the log. */
+export interface FlushConfig {
+  /** `flushDelay`: for so long behind a sync the next one may wait for more; 0: it never does. */
+  readonly delayMs: number;
+  /** `maxWriteQueuePollTime`: it waits no longer when nothing has come for so long. */
+  readonly pollMs: number;
+  /** `maxBatchSize`: nor when it has so many; 0: any number. */
+  readonly batchTxns: number;
+}
+
 export interface Throttles {
+  readonly flush: FlushConfig;
   readonly connectionThrottle: ConnectionThrottleConfig;
   readonly requestThrottle: RequestThrottleConfig;
   readonly observerThrottle: ObserverThrottleConfig;
@@ -81,5 +92,6 @@ export const THROTTLE_DEFAULTS: Throttles = Object.freeze({
     largeThresholdBytes: Number.POSITIVE_INFINITY,
     largeMaxBytes: 100 * 1024 * 1024,
   }),
+  flush: Object.freeze({ delayMs: 0, pollMs: 0, batchTxns: 1000 }),
   observerThrottle: Object.freeze({ snapSyncs: 10, diffSyncs: 100, reconnectDelayMs: 0, electionDelayMs: 200 }),
 });

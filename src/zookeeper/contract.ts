@@ -42,8 +42,8 @@ export interface Request {
  */
 export interface Snapshot {
   readonly zxid: bigint;
-  /** The sum over all nodes, as transactions have it. */
-  readonly digest: bigint;
+  /** The sum over all nodes, as transactions have it; undefined where they have none. */
+  readonly digest: bigint | undefined;
   /** The server has dropped the state in the middle of it: what was taken is of no use. */
   readonly isLost: boolean;
   /** About so many bytes more; undefined: there is no more. `room`: where they are put, if they fit. */

@@ -93,7 +93,7 @@ export const ZAB_MUTANTS: readonly Mutant[] = [
   },
   {
     name: '4882: the log goes on behind a write that failed',
-    file: 'zookeeper/storage/storage.ts',
+    file: 'zookeeper/storage/write-queue.ts',
     find: 'await this.#log.append(txns);',
     replace: 'await this.#log.append(txns).catch(() => this.#log.roll().catch(() => {}));',
     scenario: 'zk',
@@ -125,7 +125,7 @@ export const ZAB_MUTANTS: readonly Mutant[] = [
     replace: '',
     scenario: 'zk',
     caughtBy: ['Converges'],
-    from: 4,
+    from: 20,
   },
   {
     name: '1514: an election goes back to an earlier round',

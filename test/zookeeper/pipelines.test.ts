@@ -21,6 +21,7 @@ const ENSEMBLES: Record<string, EnsembleOptions> = {
   'one voter': { voters: 1, observers: 1 },
   'a standalone server': { voters: 1, config: { mode: 'standalone' } },
   'local sessions': { observers: 1, config: { localSessions: 'upgraded' } },
+  'delayed syncs': { observers: 1, config: { flush: { delayMs: 9, pollMs: 3, batchTxns: 20 } } },
   'early refusals': { observers: 1, config: { eagerAclCheck: true } },
   'tight throttles': { observers: 1, config: { requestThrottle: TIGHT, localSessions: 'upgraded' } },
 };

@@ -570,3 +570,20 @@ test('a write right behind a sync is answered, though one batch could commit it 
     );
   }
 });
+
+test.each([
+  ['syncLimit ticks', { syncLimit: 4 }, 2000],
+  ['quorumCnxnTimeoutMs', { quorumCnxnTimeoutMs: 7000 }, 7000],
+])('who says nothing at the election port is hung up on after %s', async (_, config, limitMs) => {
+  const ensemble = new SimulatedEnsemble(1, { config });
+  ensemble.launch(1, 2, 3);
+  await ensemble.serving(1000, 1, 2, 3);
+  const beganMs = ensemble.world.nowMs;
+  await ensemble.process(
+    ({ net }) =>
+      new Promise((resolve) => {
+        net.connect({ host: 'm1', port: 3888 }, { timeoutMs: 1000 }, { onData: () => {}, onClose: () => resolve() });
+      }),
+  );
+  expect(ensemble.world.nowMs - beganMs).toBeCloseTo(limitMs, -2);
+});

@@ -56,8 +56,6 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
     'snapshots are always synced, and laid out as those of 3.8.4',
     'forceSnapshotSync=false serializeLastProcessedZxid.enabled',
   ),
-  ...group('both', 'a close names the nodes that go with the session', 'closeSessionTxn.enabled=true'),
-  ...group('both', 'digests of the tree are always computed', 'digest.enabled=true'),
   ...group(
     'both',
     'one loop does what threads do there',
@@ -67,7 +65,6 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
     leader.closeSocketAsync learner.closeSocketAsync learner.asyncSending bitHashCacheSize
     follower.skipLearnerRequestToNextProcessor forward_learner_requests_to_commit_processor_disabled`,
   ),
-  ...group('both', 'whatever is queued is synced together, at once', 'flushDelay maxWriteQueuePollTime maxBatchSize'),
   ...group(
     'both',
     'one way to keep watches',
@@ -75,7 +72,6 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
     watcherCleanIntervalInSeconds watcherCleanThreadsNum maxInProcessingDeadWatchers`,
   ),
   ...group('both', 'answers are made anew each time', 'maxResponseCacheSize maxGetChildrenResponseCacheSize'),
-  ...group('both', 'initLimit and syncLimit bound it', 'quorumCnxnTimeoutMs'),
   ...group('both', 'acknowledgements are not logged', 'leader.ackLoggingFrequency'),
   ...group(
     'both',

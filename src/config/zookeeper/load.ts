@@ -195,6 +195,9 @@ function propertiesOf(settings: Settings, syncEnabled: boolean): Partial<QuorumP
       settings.integer('znode.container.maxPerMinute', QUORUM_PEER_DEFAULTS.containersPerMinute),
     ),
     containerUnusedMs: Math.max(0, settings.integer('znode.container.maxNeverUsedIntervalMs', 0)),
+    digestEnabled: settings.flag('zookeeper.digest.enabled', true),
+    closeSessionTxnEnabled: settings.flag('zookeeper.closeSessionTxn.enabled', true),
+    quorumCnxnTimeoutMs: Math.max(0, settings.integer('zookeeper.quorumCnxnTimeoutMs', 0)),
     forceSync: settings.get('zookeeper.forceSync') !== 'no',
     snapSizeLimitBytes:
       1024 * settings.integer('zookeeper.snapSizeLimitInKb', QUORUM_PEER_DEFAULTS.snapSizeLimitBytes / 1024),

@@ -8,9 +8,15 @@ import type { Settings } from './settings.js';
 
 export function throttlesOf(settings: Settings): Throttles {
   const usual = THROTTLE_DEFAULTS.observerThrottle;
+  const delayMs = settings.integer('zookeeper.flushDelay', 0);
   return {
     connectionThrottle: connectionThrottleOf(settings),
     requestThrottle: requestThrottleOf(settings),
+    flush: {
+      delayMs,
+      pollMs: settings.integer('zookeeper.maxWriteQueuePollTime', Math.trunc(delayMs / 3)),
+      batchTxns: settings.integer('zookeeper.maxBatchSize', THROTTLE_DEFAULTS.flush.batchTxns),
+    },
     observerThrottle: {
       snapSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentSnapSyncs', usual.snapSyncs),
       diffSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentDiffSyncs', usual.diffSyncs),

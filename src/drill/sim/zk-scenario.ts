@@ -53,6 +53,13 @@ const throttled = (dropsStale: boolean): Partial<QuorumPeerConfig> => ({
   observerThrottle: { snapSyncs: 1, diffSyncs: 1, reconnectDelayMs: TICK_MS, electionDelayMs: TICK_MS },
 });
 
+/** Syncs wait for more, and transactions lack a part of what 3.6 has added to them. */
+const unusualLog = (digestEnabled: boolean): Partial<QuorumPeerConfig> => ({
+  flush: { delayMs: 60, pollMs: 20, batchTxns: 4 },
+  closeSessionTxnEnabled: false,
+  digestEnabled,
+});
+
 /** Participants 1, 2, ... on m1, m2, ... and, behind them, observers. */
 export function ensembleServers(voters: number, observers: number): readonly QuorumServer[] {
   return Array.from(
@@ -125,6 +132,7 @@ function prepared(run: Run, name: ScenarioName): Staged {
       // Any length of the log is read for learners, or hardly any.
       snapshotSizeFactor: snapCount % 3 === 0 ? 0.33 : 0,
       ...(snapCount % 5 === 0 ? throttled(snapCount % 2 === 0) : {}),
+      ...(snapCount % 7 === 0 ? unusualLog(snapCount % 2 === 0) : {}),
       ...(changing ? { reconfigEnabled: true, skipAcl: true, file: '/conf/zoo.cfg' } : {}),
       ...(name === 'readonly' ? READ_ONLY : {}),
       autopurge: { snapRetainCount: 3, purgeIntervalHours: random.below(2) === 0 ? 0 : 2 / 3600 },

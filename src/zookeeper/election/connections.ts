@@ -25,8 +25,6 @@ import type { Electorate } from '../electorate.js';
 import { listenAsPeer } from '../listen.js';
 import { endpointsOf, textsOf } from '../peer-endpoints.js';
 
-/** How long a connection may take to say who it is. */
-const HANDSHAKE_TIMEOUT_MS = 5000;
 /**
  * Between two attempts to reach a server while we look for a leader. Apache waits for its next notification, up to a
  * minute.
@@ -36,6 +34,14 @@ const RETRY_MS = 500;
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 /** Servers that are not in our ensemble: more than these are turned away. */
 const MAX_STRANGERS = 32;
+
+interface Timeouts {
+  /** QuorumCnxManager.cnxTO, and what holds where another address can be tried. */
+  readonly connectMs: number;
+  readonly reachabilityMs: number;
+  /** How long who has connected may take to say who it is. */
+  readonly handshakeMs: number;
+}
 
 interface Peer {
   readonly sid: number;
@@ -59,7 +65,7 @@ export class ElectionConnections {
   readonly #members: Electorate;
   readonly #own: () => QuorumServer;
   readonly #listenOnAllIPs: boolean;
-  readonly #timeouts: { readonly connectMs: number; readonly reachabilityMs: number };
+  readonly #timeouts: Timeouts;
   readonly #deliver: (from: number, notification: Notification) => void;
   readonly #peers = new Map<number, Peer>();
   readonly #strangers = new Set<Stream>();
@@ -75,8 +81,7 @@ export class ElectionConnections {
       /** Our own line, whether or not we are in the ensemble. */
       readonly own: () => QuorumServer;
       readonly listenOnAllIPs: boolean;
-      /** QuorumCnxManager.cnxTO, and what holds where another address can be tried. */
-      readonly timeouts: { readonly connectMs: number; readonly reachabilityMs: number };
+      readonly timeouts: Timeouts;
     },
     deliver: (from: number, notification: Notification) => void,
   ) {
@@ -261,10 +266,9 @@ export class ElectionConnections {
     let receive: ((chunk: Buffer) => void) | undefined;
     this.#strangers.add(stream);
     const from = hostPortText(stream.remote.host, stream.remote.port);
-    const handshake = this.#host.clock.after(HANDSHAKE_TIMEOUT_MS, () => {
-      this.#host.log.warn(
-        `election: ${from} did not say who it is within ${HANDSHAKE_TIMEOUT_MS} ms; connection closed`,
-      );
+    const { handshakeMs } = this.#timeouts;
+    const handshake = this.#host.clock.after(handshakeMs, () => {
+      this.#host.log.warn(`election: ${from} did not say who it is within ${handshakeMs} ms; connection closed`);
       stream.destroy();
     });
     return {

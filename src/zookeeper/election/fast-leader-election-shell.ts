@@ -54,7 +54,11 @@ export class FastLeaderElectionShell {
         members,
         own: () => owner.own(),
         listenOnAllIPs: config.quorumListenOnAllIPs,
-        timeouts: { connectMs: config.cnxTimeoutMs, reachabilityMs: config.reachabilityTimeoutMs },
+        timeouts: {
+          connectMs: config.cnxTimeoutMs,
+          reachabilityMs: config.reachabilityTimeoutMs,
+          handshakeMs: config.quorumCnxnTimeoutMs || config.syncLimit * config.tickTimeMs,
+        },
       },
       (from, notification) => {
         host.log.info(notificationText(machine.state, from, notification));

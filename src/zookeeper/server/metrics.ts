@@ -28,6 +28,12 @@ export interface Summary {
   readonly isAdvanced?: true;
 }
 
+/** One such series for each child of the root. */
+export interface SummarySet {
+  readonly name: string;
+  readonly of: ReadonlyMap<string, Distribution>;
+}
+
 export function metrics(view: ServerView): readonly Metric[] {
   const { stats, tree, status, config } = view;
   const gauges: [string, number][] = [
@@ -113,6 +119,13 @@ export function quotaMetrics({ tree: { quotas } }: ServerView): readonly MetricS
     gauge('count_usage', 'count'),
     gauge('bytes_usage', 'bytes'),
     { name: 'quota_exceeded_error_per_namespace', kind: 'counter', of: [...quotas.refusals] },
+  ];
+}
+
+export function trafficSummaries({ tree: { traffic } }: ServerView): readonly SummarySet[] {
+  return [
+    { name: 'read_per_namespace', of: traffic.reads },
+    { name: 'write_per_namespace', of: traffic.writes },
   ];
 }
 

@@ -3,7 +3,7 @@
  * and the way in which DefaultMetricsProvider shows metrics; where Prometheus has them, they are called as there.
  */
 import type { ServerView } from './four-letter-words.js';
-import { metrics, quotaMetrics, summaries, type Summary } from './metrics.js';
+import { metrics, quotaMetrics, summaries, trafficSummaries, type Summary } from './metrics.js';
 import { prometheusRows } from './prometheus.js';
 import { averageText } from './stats.js';
 
@@ -41,6 +41,9 @@ function plainRows(view: ServerView): readonly Row[] {
       of.map(([namespace, value]): Row => [`${namespace}_${name}`, String(value)]),
     ),
     ...summaries(view).flatMap((summary) => summaryRows(summary)),
+    ...trafficSummaries(view).flatMap((set) =>
+      [...set.of].flatMap(([namespace, of]) => summaryRows({ name: `${namespace}_${set.name}`, of })),
+    ),
   ];
 }
 

@@ -3,13 +3,14 @@
  * too. Mirrors org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider (simpleclient 0.9: a counter's name is
  * its own).
  */
+import type { Distribution } from '../latency.js';
 import type { ServerView } from './four-letter-words.js';
-import { metrics, quotaMetrics, summaries } from './metrics.js';
+import { metrics, quotaMetrics, summaries, trafficSummaries } from './metrics.js';
 
 interface Sample {
   /** `_count` or `_sum` of a summary. */
   readonly suffix?: string;
-  readonly label?: readonly [name: string, value: string];
+  readonly labels?: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
@@ -23,9 +24,9 @@ export function prometheusText(view: ServerView): string {
   const lines: string[] = [];
   for (const { name, kind, samples } of families(view)) {
     lines.push(`# HELP ${name} ${name}`, `# TYPE ${name} ${kind}`);
-    for (const { suffix = '', label, value } of samples) {
-      const text = label === undefined ? '' : `{${label[0]}="${label[1].replace(/["\\]/g, '\\$&')}",}`;
-      lines.push(`${name}${suffix}${text} ${javaDouble(value)}`);
+    for (const { suffix = '', labels = {}, value } of samples) {
+      const pairs = Object.entries(labels).map(([key, text]) => `${key}="${text.replace(/["\\]/g, '\\$&')}",`);
+      lines.push(`${name}${suffix}${braced(pairs.join(''))} ${javaDouble(value)}`);
     }
   }
   return `${lines.join('\n')}\n`;
@@ -34,26 +35,32 @@ export function prometheusText(view: ServerView): string {
 /** Each number with its name for `mntr`: `fsynctime{quantile="0.5"}`. */
 export function prometheusRows(view: ServerView): readonly (readonly [string, string])[] {
   return families(view).flatMap(({ name, samples }) =>
-    samples.map(({ suffix = '', label, value }) => {
-      const text = label === undefined ? '' : `{${label[0]}="${label[1]}"}`;
-      return [`${name}${suffix}${text}`, javaDouble(value)] as const;
+    samples.map(({ suffix = '', labels = {}, value }) => {
+      const pairs = Object.entries(labels).map(([key, text]) => `${key}="${text}"`);
+      return [`${name}${suffix}${braced(pairs.join(','))}`, javaDouble(value)] as const;
     }),
   );
+}
+
+const braced = (text: string): string => (text === '' ? '' : `{${text}}`);
+
+function summarySamples(of: Distribution, parts: readonly number[], labels: Sample['labels'] = {}): Sample[] {
+  return [
+    ...parts.map((part) => ({ labels: { ...labels, quantile: String(part) }, value: of.quantile(part) })),
+    { suffix: '_count', labels, value: of.count },
+    { suffix: '_sum', labels, value: of.sum },
+  ];
 }
 
 function families(view: ServerView): readonly Family[] {
   const all: Family[] = metrics(view).map(({ name, kind, value }) => ({ name, kind, samples: [{ value }] }));
   for (const { name, kind, of } of quotaMetrics(view))
-    all.push({ name, kind, samples: of.map(([namespace, value]) => ({ label: ['key', namespace], value })) });
-  for (const { name, of, isAdvanced } of summaries(view)) {
-    const parts = (isAdvanced === true ? [0.5, 0.9, 0.99] : [0.5]).map(
-      (part): Sample => ({ label: ['quantile', String(part)], value: of.quantile(part) }),
-    );
-    const sums: Sample[] = [
-      { suffix: '_count', value: of.count },
-      { suffix: '_sum', value: of.sum },
-    ];
-    all.push({ name, kind: 'summary', samples: [...parts, ...sums] });
+    all.push({ name, kind, samples: of.map(([namespace, value]) => ({ labels: { key: namespace }, value })) });
+  for (const { name, of, isAdvanced } of summaries(view))
+    all.push({ name, kind: 'summary', samples: summarySamples(of, isAdvanced === true ? [0.5, 0.9, 0.99] : [0.5]) });
+  for (const { name, of } of trafficSummaries(view)) {
+    const samples = [...of].flatMap(([key, one]) => summarySamples(one, [0.5], { key }));
+    all.push({ name, kind: 'summary', samples });
   }
   return view.config.metrics?.exportJvmInfo === true ? [...all, ...processFamilies(view)] : all;
 }
@@ -68,8 +75,8 @@ function processFamilies({ memory: memoryOf, machine, openFiles, wallMs, uptimeM
     name: `jvm_memory_bytes_${name}`,
     kind: 'gauge',
     samples: [
-      { label: ['area', 'heap'], value: heap },
-      { label: ['area', 'nonheap'], value: beside },
+      { labels: { area: 'heap' }, value: heap },
+      { labels: { area: 'nonheap' }, value: beside },
     ],
   });
   const one = (name: string, kind: string, value: number): Family => ({
@@ -85,8 +92,8 @@ function processFamilies({ memory: memoryOf, machine, openFiles, wallMs, uptimeM
       name: 'jvm_gc_collection_seconds',
       kind: 'summary',
       samples: collectors.flatMap(({ name, runs, timeMs }): Sample[] => [
-        { suffix: '_count', label: ['gc', name], value: runs },
-        { suffix: '_sum', label: ['gc', name], value: timeMs / 1000 },
+        { suffix: '_count', labels: { gc: name }, value: runs },
+        { suffix: '_sum', labels: { gc: name }, value: timeMs / 1000 },
       ]),
     },
     one('cpu_seconds_total', 'counter', cpuTimeUs / 1e6),

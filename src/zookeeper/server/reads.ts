@@ -74,7 +74,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (!mayRead(tree, node, identities)) return ErrorCode.NOAUTH;
       if (watch) tree.dataWatches.add(path, connection);
       const w = ok();
-      writeBuffer(w, node.data);
+      writeBuffer(w, dataOf(tree, path, node));
       node.writeClientStat(w, tree.options.extendedTypes);
       break;
     }
@@ -85,6 +85,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (node !== undefined && !mayRead(tree, node, identities)) return ErrorCode.NOAUTH;
       if (watch) tree.dataWatches.add(path, connection);
       if (node === undefined) return ErrorCode.NONODE;
+      tree.traffic.read(path, 0);
       node.writeClientStat(ok(), tree.options.extendedTypes);
       break;
     }
@@ -96,7 +97,7 @@ function dispatch(tree: DataTree, connection: ClientConnection, request: ClientR
       if (!mayRead(tree, node, identities)) return ErrorCode.NOAUTH;
       if (watch) tree.childWatches.add(path, connection);
       const w = ok();
-      writeUstrings(w, childrenOf(node));
+      writeUstrings(w, childrenOf(tree, path, node));
       if (request.op === Op.getChildren2) node.writeClientStat(w, tree.options.extendedTypes);
       break;
     }
@@ -202,8 +203,8 @@ function readPart(
   const node = tree.node(path);
   if (node === undefined) return { op: Op.error, err: ErrorCode.NONODE };
   if (!mayRead(tree, node, identities)) return { op: Op.error, err: ErrorCode.NOAUTH };
-  if (part.op === Op.getData) return { op: part.op, data: node.data, stat: tree.statOf(node) };
-  return { op: part.op, children: childrenOf(node) };
+  if (part.op === Op.getData) return { op: part.op, data: dataOf(tree, path, node), stat: tree.statOf(node) };
+  return { op: part.op, children: childrenOf(tree, path, node) };
 }
 
 function reply(connection: ClientConnection, xid: number, zxid: bigint): number {
@@ -254,9 +255,18 @@ function mayRead(tree: DataTree, node: DataNode, identities: readonly Id[]): boo
   return tree.permits(tree.aclOf(node), Perms.READ, identities);
 }
 
+function dataOf({ traffic }: DataTree, path: string, { data }: DataNode): Buffer | null {
+  traffic.read(path, data?.length ?? 0);
+  return data;
+}
+
 /** In Apache's order: there are clients that take the first. */
-function childrenOf(node: DataNode): string[] {
-  return inHashOrder(node.children, String, 8);
+function childrenOf({ traffic }: DataTree, path: string, node: DataNode): string[] {
+  const names = inHashOrder(node.children, String, 8);
+  let bytes = 0;
+  for (const name of names) bytes += name.length;
+  traffic.read(path, bytes);
+  return names;
 }
 
 /** A digest is as good as the password's hash: only administrators of a node see it. */

@@ -132,9 +132,22 @@ export class Replica {
   prepare(request: Request, zxid: bigint): Txn {
     const { juteMaxBuffer, juteExtraBytes } = this.#config;
     const prepared = this.#preparer.prepare(request, zxid, BigInt(this.#host.clock.wallMs()));
-    const txn = new PreparedTransaction(prepared);
+    const txn = new PreparedTransaction(this.#asConfigured(prepared));
     if (txn.bytes.length <= juteMaxBuffer + juteExtraBytes) return txn;
     return new PreparedTransaction(this.#preparer.shortened(prepared));
+  }
+
+  /** Without what 3.6 has added, where that is switched off. */
+  #asConfigured(txn: DecodedTxn): DecodedTxn {
+    const { digestEnabled, closeSessionTxnEnabled } = this.#config;
+    if (digestEnabled && closeSessionTxnEnabled) return txn;
+    const { header, record, digest } = txn;
+    const isBare = record.kind === 'closeSession' && !closeSessionTxnEnabled;
+    return {
+      header,
+      record: isBare ? { kind: 'closeSession', txn: undefined } : record,
+      digest: digestEnabled ? digest : undefined,
+    };
   }
 
   apply(txn: Txn): TxnResult {
@@ -166,9 +179,12 @@ export class Replica {
     }
     const result = this.tree.apply(header, record);
     this.lastZxid = zxid;
-    if (digest !== undefined) this.#check(digest);
-    // Over a snapshot that is ahead of its zxid, the tree is no server's tree at that zxid.
-    if (digest === undefined || this.#hasAgreed) this.digests.add(zxid, this.tree.digest);
+    if (!this.#config.digestEnabled) this.digests.add(zxid, 0);
+    else {
+      if (digest !== undefined) this.#check(digest);
+      // Over a snapshot that is ahead of its zxid, the tree is no server's tree at that zxid.
+      if (digest === undefined || this.#hasAgreed) this.digests.add(zxid, this.tree.digest);
+    }
     if (record.kind === 'closeSession') this.#host.trace?.({ type: 'SessionEndedAt', session: clientId, zxid });
     return result;
   }
@@ -188,7 +204,7 @@ export class Replica {
   }
 
   snapshot(): Snapshot {
-    return new SnapshotWriter(this.tree, this.sessions, this.lastZxid);
+    return new SnapshotWriter(this.tree, this.sessions, this.lastZxid, this.#config);
   }
 
   restore(zxid: bigint): SnapshotSink {

@@ -64,8 +64,10 @@ export async function writeSnapshotFile(
       }
     }
     seal();
-    append(new ByteWriter(20).i64(snapshot.zxid).i32(DIGEST_VERSION).i64(snapshot.digest).take());
-    seal();
+    if (snapshot.digest !== undefined) {
+      append(new ByteWriter(20).i64(snapshot.zxid).i32(DIGEST_VERSION).i64(snapshot.digest).take());
+      seal();
+    }
     file.append(compressor.end());
     await file.sync();
   } finally {

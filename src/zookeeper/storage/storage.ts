@@ -1,8 +1,7 @@
 /**
- * What a server keeps on disk, and the one queue through which everything gets there: transactions, truncations,
- * snapshots from a leader, epochs. What is queued becomes durable in that order; transactions that queue up while the
- * disk is busy go down in one synced batch. Stands where org.apache.zookeeper.server.persistence.FileTxnSnapLog and
- * SyncRequestProcessor do, on the same files:
+ * What a server keeps on disk: transactions, snapshots, epochs. All gets there through one queue (write-queue.ts), and
+ * becomes durable in that order. Stands where org.apache.zookeeper.server.persistence.FileTxnSnapLog does, on the same
+ * files:
  *
  * dataDir/version-2/     snapshot.<zxid>, acceptedEpoch, currentEpoch
  * dataLogDir/version-2/  log.<zxid>
@@ -12,7 +11,6 @@
 import { LabError, assert } from '../../base/errors.js';
 import { epochOf, zxidText } from '../../base/zxid.js';
 import type { Host } from '../../host/host.js';
-import { shortDigest } from '../../wire/zookeeper/txn/short-digest.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { ReplicatedServer, Snapshot, Txn } from '../contract.js';
 import { checkDirectories, mayBegin, noSnapshot } from './directories.js';
@@ -23,11 +21,7 @@ import { LogForLearners } from './log-for-learners.js';
 import { oldFiles } from './old-files.js';
 import { Snapshots } from './snapshots.js';
 import { TxnLog } from './txn-log.js';
-
-type Queued =
-  | { readonly append: readonly Txn[] }
-  | { readonly work: () => Promise<void> }
-  | { readonly durable: () => void };
+import { WriteQueue } from './write-queue.js';
 
 /** Exit code when the disk fails, as Apache's ExitCode.UNEXPECTED_ERROR. */
 const DISK_FAILED_EXIT_CODE = 1;
@@ -57,10 +51,7 @@ export class Storage {
   readonly #config: QuorumPeerConfig;
   /** Everything after this zxid is on disk: that of the snapshot with which we started, or were given. */
   #base = 0n;
-  #queue: Queued[] = [];
-  #running = false;
-  #closed = false;
-  #idle: (() => void)[] = [];
+  readonly #queue: WriteQueue;
   #saving: Saving | undefined;
   readonly #loads = new LoadTimes();
   /** False: there is only a log, and it is trusted, or nothing. */
@@ -71,6 +62,7 @@ export class Storage {
   private constructor(host: Host, config: QuorumPeerConfig, log: TxnLog, lock: { release(): Promise<void> }) {
     this.#host = host;
     this.#log = log;
+    this.#queue = new WriteQueue(host, log, config.flush, (error) => this.#failed(error));
     this.#lock = lock;
     this.#snapDir = `${config.dataDir}/version-2`;
     this.#logDir = `${config.dataLogDir}/version-2`;
@@ -86,7 +78,8 @@ export class Storage {
   /** How long the disk took, by the names of the metrics, and how often a sync took too long. */
   get effort() {
     const { syncs, slowSyncs } = this.#log;
-    return { times: { fsynctime: syncs, snapshottime: this.#snapshots.writes, ...this.#loads }, slowSyncs };
+    const ofLog = { fsynctime: syncs, sync_processor_batch_size: this.#queue.batchSizes };
+    return { times: { ...ofLog, snapshottime: this.#snapshots.writes, ...this.#loads }, slowSyncs };
   }
 
   /** Rejects LabError LOCKED, DISK_FAILED, BAD_CONFIG. */
@@ -200,7 +193,7 @@ export class Storage {
     for (const txn of txns) this.history.append(txn);
     if (!this.logs) return;
     for (const txn of txns) this.#count(txn);
-    this.#enqueue({ append: txns });
+    this.#queue.add({ append: txns });
   }
 
   setAcceptedEpoch(epoch: bigint): void {
@@ -215,12 +208,12 @@ export class Storage {
 
   /** Does this when all that was queued before is durable, and before anything that is queued later. */
   after(work: () => Promise<void>): void {
-    this.#enqueue({ work });
+    this.#queue.add({ work });
   }
 
   /** Calls back once all that was queued before is durable; in the order of the calls, never within one. */
   whenDurable(callback: () => void): void {
-    this.#enqueue({ durable: callback });
+    this.#queue.add({ durable: callback });
   }
 
   /**
@@ -267,7 +260,7 @@ export class Storage {
 
   /** Keeps a snapshot of committed history, and begins a new file of the log. False if one is being written already. */
   saveSnapshot(take: () => Snapshot): boolean {
-    if (this.#saving !== undefined || this.#closed) return false;
+    if (this.#saving !== undefined || this.#queue.isClosed) return false;
     const saving: Saving = { snapshot: take(), done: undefined };
     this.#saving = saving;
     this.logged = { txns: 0, bytes: 0 };
@@ -334,59 +327,18 @@ export class Storage {
 
   /** Waits for the queue, then closes the log; a snapshot on its way is given up. Idempotent. */
   async close(): Promise<void> {
-    if (this.#closed) return;
-    if (this.#running || this.#queue.length > 0) await new Promise<void>((resolve) => this.#idle.push(resolve));
-    if (this.#closed) return;
-    this.#closed = true;
+    if (this.#queue.isClosed) return;
+    await this.#queue.drained();
+    if (this.#queue.isClosed) return;
+    this.#queue.close();
     await this.#stopSaving();
     await this.#log.roll();
     await this.#lock.release();
   }
 
-  /** Begins behind all that the caller has for us now. */
-  #enqueue(entry: Queued): void {
-    if (this.#closed) return;
-    this.#queue.push(entry);
-    if (this.#running) return;
-    this.#running = true;
-    Promise.resolve()
-      .then(() => this.#run())
-      .catch((error: unknown) => this.#failed(error));
-  }
-
-  async #run(): Promise<void> {
-    while (this.#queue.length > 0 && !this.#closed) {
-      const head = this.#queue[0]!;
-      if ('work' in head) {
-        this.#queue.shift();
-        await head.work();
-        continue;
-      }
-      let count = 0;
-      const txns: Txn[] = [];
-      for (const entry of this.#queue) {
-        if ('work' in entry) break;
-        if ('append' in entry) for (const txn of entry.append) txns.push(txn);
-        count++;
-      }
-      const batch = this.#queue.slice(0, count);
-      this.#queue = this.#queue.slice(count);
-      if (txns.length > 0) {
-        await this.#log.append(txns);
-        if (this.#host.trace !== undefined) {
-          for (const txn of txns)
-            this.#host.trace({ type: 'TxnLogged', zxid: txn.zxid, digest: shortDigest(txn.bytes) });
-        }
-      }
-      for (const entry of batch) if ('durable' in entry) entry.durable();
-    }
-    this.#running = false;
-    for (const resolve of this.#idle.splice(0)) resolve();
-  }
-
   #failed(error: unknown): void {
-    if (this.#closed) return;
-    this.#closed = true;
+    if (this.#queue.isClosed) return;
+    this.#queue.close();
     this.#host.exit(
       DISK_FAILED_EXIT_CODE,
       error instanceof LabError ? error.toString() : `storage failed: ${(error as Error).stack ?? String(error)}`,

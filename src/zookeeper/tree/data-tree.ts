@@ -25,6 +25,7 @@ import { NONE } from './path-index.js';
 import { CONFIG_PATH, PROC_PATH, canonical, parentOf } from './path.js';
 import { QUOTA_PATH, Quotas } from './quota.js';
 import type { SnapshotWriter } from './snapshot.js';
+import { Traffic } from './traffic.js';
 import { result, type TxnResult } from './txn-result.js';
 import { WatchTable, type Readers } from './watches.js';
 
@@ -52,6 +53,7 @@ export class DataTree {
     (path) => this.#find(path),
     (node, data) => this.#replaceData(node, data),
   );
+  readonly traffic = new Traffic();
   /** Those that are being written. */
   readonly snapshots = new Set<SnapshotWriter>();
   #digest = 0;
@@ -255,6 +257,7 @@ export class DataTree {
     // As it was created, before a quota counts anything into it. `create` answers with the path alone.
     const stat = type === Op.create ? undefined : this.statOf(node);
     this.quotas.created(path, data);
+    this.traffic.written(path, data?.length ?? 0);
     this.dataWatches.trigger(path, WatchEventType.NodeCreated, this.#readers(acl));
     this.childWatches.trigger(
       parentPath === '' ? '/' : parentPath,
@@ -280,6 +283,7 @@ export class DataTree {
     // Only over such a snapshot has it children: those of a later node of its name, which the log makes again.
     if (node.childCount === 0) this.#remove(node, path, zxid);
     else for (const one of node.subtree.reverse()) this.#remove(one, one.path, zxid);
+    this.traffic.written(path, 0);
     const told = this.dataWatches.trigger(path, WatchEventType.NodeDeleted, readers);
     this.childWatches.trigger(path, WatchEventType.NodeDeleted, readers, told);
     this.childWatches.trigger(
@@ -313,6 +317,7 @@ export class DataTree {
     this.#dataSize += grown;
     const stat = this.statOf(node);
     this.quotas.changed(path, grown, 0);
+    this.traffic.written(path, data?.length ?? 0);
     this.dataWatches.trigger(path, WatchEventType.NodeDataChanged, this.#readers(this.aclOf(node)));
     return result(header.type, ErrorCode.OK, path, stat);
   }

@@ -25,7 +25,7 @@ const SLASH = 0x2f;
 
 export class SnapshotWriter implements Snapshot {
   readonly zxid: bigint;
-  readonly digest: bigint;
+  readonly digest: bigint | undefined;
   readonly #tree: DataTree;
   readonly #table: NodeTable;
   /** By row, 0 where the node is still to be written. Rows beyond it are of later nodes. */
@@ -39,11 +39,11 @@ export class SnapshotWriter implements Snapshot {
   #state: 'open' | 'complete' | 'lost' = 'open';
 
   /** `sessions`: id -> time-out in milliseconds. */
-  constructor(tree: DataTree, sessions: ReadonlyMap<bigint, number>, zxid: bigint) {
+  constructor(tree: DataTree, sessions: ReadonlyMap<bigint, number>, zxid: bigint, { digestEnabled = true } = {}) {
     this.#tree = tree;
     this.#table = tree.table;
     this.zxid = zxid;
-    this.digest = BigInt(tree.digest);
+    this.digest = digestEnabled ? BigInt(tree.digest) : undefined;
     this.#isDone = new Uint8Array(tree.table.rows.limit);
     this.#left = tree.table.size;
     this.#row = tree.table.rows.get(NONE, Column.next);

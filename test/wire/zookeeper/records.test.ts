@@ -242,22 +242,26 @@ describe('transactions', () => {
       .record({ path: ustring, acl, version: int })
       .map((txn): [number, TxnRecord] => [Op.setACL, { kind: 'setACL', txn }]),
     fc
-      .record({ paths2Delete: ustrings })
+      .record({ paths2Delete: ustrings.map((names) => names.map((name) => `/${name}`)) })
       .map((txn): [number, TxnRecord] => [Op.closeSession, { kind: 'closeSession', txn }]),
     fc.record({ err: int }).map((txn): [number, TxnRecord] => [Op.error, { kind: 'error', txn }]),
     fc.constant<[number, TxnRecord]>([Op.closeSession, { kind: 'closeSession', txn: undefined }]),
   );
-  const digest = fc.option(fc.record({ version: int, treeDigest: long }), { nil: undefined });
+  const digest = fc.option(fc.record({ version: fc.integer({ min: 2 }), treeDigest: long }), { nil: undefined });
 
   test('are read back as they were written, with and without a digest', () => {
     fc.assert(
       fc.property(header, records, digest, (head, [type, record], tail) => {
         const full = { ...head, type };
-        // Before 3.6 neither existed.
-        const with36 = record.kind === 'closeSession' && record.txn === undefined ? undefined : tail;
-        expect(decodeTxn(encodeTxn(full, record, with36))).toEqual({ header: full, record, digest: with36 });
+        expect(decodeTxn(encodeTxn(full, record, tail))).toEqual({ header: full, record, digest: tail });
       }),
     );
+  });
+
+  test("a session's end that names one short path is as long as one that has a digest alone", () => {
+    const head = { clientId: 1n, cxid: 1, zxid: 2n, time: 3n, type: Op.closeSession };
+    const record = { kind: 'closeSession', txn: { paths2Delete: ['/abc'] } } as const;
+    expect(decodeTxn(encodeTxn(head, record))).toEqual({ header: head, record, digest: undefined });
   });
 
   test('a create of before 3.4 does not say how often its parent has changed', () => {

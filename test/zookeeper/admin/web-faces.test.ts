@@ -104,6 +104,8 @@ test('Prometheus gets the numbers under the names of Apache', async () => {
   expect(text).toMatch(/^snapshottime_count 1\.0$/m);
   expect(text).toMatch(/^startup_txns_loaded_count 1\.0$/m);
   expect(text).toMatch(/^node_changed_watch_count\{quantile="0\.5",\} NaN$/m);
+  expect(text).toMatch(/^write_per_namespace\{key="\w+",quantile="0\.5",\} \d.*\nwrite_per_namespace_count\{key=/m);
+  expect(text).toMatch(/^sync_processor_batch_size_sum [1-9]/m);
   expect(text).toMatch(/^connection_drop_count \d/m);
   expect(text).toMatch(/^# TYPE readlatency summary\nreadlatency\{quantile="0\.5",\} \d/m);
   expect(text).toMatch(/^readlatency_count \d+\.0\nreadlatency_sum/m);

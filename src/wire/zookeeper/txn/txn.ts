@@ -35,6 +35,8 @@ import type { SetDataTxn } from './set-data-txn.js';
 import { readTxnDigest, writeTxnDigest } from './txn-digest.js';
 import type { TxnDigest } from './txn-digest.js';
 
+const DIGEST_BYTES = 12;
+
 export type TxnRecord =
   | { readonly kind: 'create'; readonly txn: CreateTxn }
   | { readonly kind: 'createContainer'; readonly txn: CreateContainerTxn }
@@ -45,7 +47,7 @@ export type TxnRecord =
   | { readonly kind: 'check'; readonly txn: CheckVersionTxn }
   | { readonly kind: 'multi'; readonly txn: MultiTxn }
   | { readonly kind: 'createSession'; readonly txn: CreateSessionTxn }
-  /** `txn` is undefined before 3.6: the record was empty and the tree's own list of ephemeral nodes counts. */
+  /** `txn` is undefined where there is no record (`lacksRecord`): the tree's own list of ephemeral nodes counts. */
   | { readonly kind: 'closeSession'; readonly txn: CloseSessionTxn | undefined }
   | { readonly kind: 'error'; readonly txn: ErrorTxn };
 
@@ -67,11 +69,18 @@ export function encodeTxn(header: TxnHeader, record: TxnRecord, digest?: TxnDige
 export function decodeTxn(bytes: Uint8Array): DecodedTxn {
   const r = new ByteReader(bytes);
   const header = readTxnHeader(r);
-  // Before 3.6 a closeSession had no record at all.
-  const bare = header.type === Op.closeSession && r.remaining === 0;
+  const bare = header.type === Op.closeSession && lacksRecord(bytes.subarray(bytes.length - r.remaining));
   const record: TxnRecord = bare ? { kind: 'closeSession', txn: undefined } : readTxnRecord(r, header.type);
-  const digest = r.remaining >= 12 ? readTxnDigest(r) : undefined;
+  const digest = r.remaining >= DIGEST_BYTES ? readTxnDigest(r) : undefined;
   return { header, record, digest };
+}
+
+/**
+ * A closeSession has none before 3.6, nor with closeSessionTxn.enabled=false, where the digest follows all the same.
+ * Apache's server has to be told which it is. But a list of a digest's length has one path, and no digest version 1.
+ */
+function lacksRecord(rest: Uint8Array): boolean {
+  return rest.length === 0 || (rest.length === DIGEST_BYTES && new ByteReader(rest).i32() !== 1);
 }
 
 /** Throws LabError MALFORMED. */
