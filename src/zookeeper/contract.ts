@@ -131,7 +131,7 @@ export interface Consensus {
   readonly isBusy: boolean;
   /**
    * Hands a request to the leader's pipeline (this server may be the leader). Dropped without a word if there is none:
-   * the client's connection is closed by setServing then.
+   * the client's connection is closed by setServing then. No transaction is applied within this call, or `revalidate`.
    */
   submit(request: Request): void;
   /** Learner: asks the leader whether the session is alive and makes us its server. */

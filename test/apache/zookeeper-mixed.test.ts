@@ -3,7 +3,9 @@
  * synchronization in both directions, and sessions that move from one make of server to the other.
  */
 import { afterEach, describe, expect, test } from 'vitest';
+import { createLiveHost } from '../../src/host/live/index.js';
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
+import { pipelined } from '../zookeeper/pipelined.js';
 import { eventually } from './apache.js';
 import { MixedEnsemble } from './zookeeper-mixed/ensemble.js';
 import type { Make } from './zookeeper-mixed/ensemble.js';
@@ -51,6 +53,9 @@ describe.each(compositions)('%s', (_, makes) => {
       await client.close();
     }
     for (const sid of [1, 2, 3]) await everywhere(`/by-${sid}`, `from ${sid}`, 1, 2, 3);
+    const host = createLiveHost({ id: 'pipelines' });
+    const sessions = [1, 2, 3].map(async (sid) => pipelined(host, await ensemble.client(sid), `/pipeline-${sid}`));
+    expect((await Promise.all(sessions)).flat()).toEqual([]);
 
     await ensemble.settled(1, 2, 3);
     await ensemble.stop(3);

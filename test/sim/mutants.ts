@@ -359,7 +359,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'return session;',
     scenario: 'zk',
     caughtBy: ['EphemeralOutlivesSession'],
-    from: 6,
+    from: 29,
   },
   {
     name: 'a failed multi without rollback',

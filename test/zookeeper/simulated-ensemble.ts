@@ -24,6 +24,8 @@ export interface EnsembleOptions {
   readonly voters?: number;
   readonly observers?: number;
   readonly config?: Partial<QuorumPeerConfig>;
+  /** As in WorldOptions. */
+  readonly turnMs?: number;
   /** Over it, for each server. */
   readonly own?: (sid: number) => Partial<QuorumPeerConfig>;
 }
@@ -48,8 +50,11 @@ export class SimulatedEnsemble {
   readonly #standing = new Map<number, Standing>();
   #clients = 0;
 
-  constructor(seed: number, { voters = 3, observers = 0, config = {}, own = () => ({}) }: EnsembleOptions = {}) {
-    this.world = createWorld({ seed });
+  constructor(
+    seed: number,
+    { voters = 3, observers = 0, config = {}, own = () => ({}), turnMs = 0 }: EnsembleOptions = {},
+  ) {
+    this.world = createWorld({ seed, turnMs });
     this.cluster = new SimCluster(this.world);
     const { world, cluster } = this;
     const { report } = this.#violations;

@@ -71,6 +71,8 @@ export async function runSeed(scenario: Scenario, seed: number, options: SeedOpt
   let staged: Staged | undefined;
   const world = createWorld({
     seed,
+    // In every third run the processes are busy.
+    turnMs: seed % 3 === 0 ? 2 : 0,
     runCommand: (command, by, host) => staged?.runCommand?.(command, by, host) ?? { exitCode: 0 },
   });
   const notes: string[] = [];

@@ -29,6 +29,8 @@ export interface SimHostParts {
   readonly kernel: Kernel;
   readonly instance: Instance;
   readonly startWallMs: number;
+  /** As in WorldOptions. */
+  readonly turnMs: number;
   readonly net: Net;
   readonly disk: Disk;
   readonly random: Random;
@@ -43,6 +45,10 @@ export function simHost(parts: SimHostParts): Host {
   const random = kernel.random;
   /** As Node's: a millisecond at least, and never exact. Less would let a rest of a rounding error stop the time. */
   const late = (delayMs: number): number => Math.max(1, delayMs) + random.unit();
+  const atTurnsEnd: (() => void)[] = [];
+  const endTurn = (): void => {
+    for (const callback of atTurnsEnd.splice(0)) instance.schedule(0, callback);
+  };
 
   const clock: Clock = {
     nowMs: () => kernel.nowMs,
@@ -58,7 +64,10 @@ export function simHost(parts: SimHostParts): Host {
       }
       return { cancel: () => scheduled.cancel() };
     },
-    soon: (callback) => void instance.schedule(0, callback),
+    soon(callback): void {
+      if (parts.turnMs === 0) instance.schedule(0, callback);
+      else if (atTurnsEnd.push(callback) === 1) instance.schedule(parts.turnMs * random.unit(), endTurn);
+    },
   };
 
   const exec: Exec = {

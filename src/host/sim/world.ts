@@ -28,6 +28,11 @@ export interface WorldOptions {
   readonly seed: number | bigint;
   /** Milliseconds since 1970 at virtual time 0. */
   readonly startWallMs?: number;
+  /**
+   * A turn of a process's event loop takes up to so long, and what arrives in it comes before `clock.soon` calls back:
+   * a busy process finds several sockets ready at once. By default a turn takes no time, and holds one arrival.
+   */
+  readonly turnMs?: number;
   /** Commands that roles run; by default each succeeds. */
   readonly runCommand?: RunCommand;
 }
@@ -56,6 +61,7 @@ export class World {
   readonly #queue = new EventQueue();
   readonly #random: SeededRandom;
   readonly #startWallMs: number;
+  readonly #turnMs: number;
   readonly #runCommand: RunCommand;
   readonly #machines = new Map<string, Machine>();
   readonly #byAddress = new Map<string, Machine>();
@@ -70,10 +76,16 @@ export class World {
   readonly #kernel: Ticking<Kernel>;
   readonly #wiring: Wiring;
 
-  constructor({ seed, startWallMs = DEFAULT_START_WALL_MS, runCommand = () => ({ exitCode: 0 }) }: WorldOptions) {
+  constructor({
+    seed,
+    startWallMs = DEFAULT_START_WALL_MS,
+    turnMs = 0,
+    runCommand = () => ({ exitCode: 0 }),
+  }: WorldOptions) {
     this.seed = seed;
     this.#random = new SeededRandom(seed);
     this.#startWallMs = startWallMs;
+    this.#turnMs = turnMs;
     this.#runCommand = runCommand;
     const queue = this.#queue;
     const kernel: Ticking<Kernel> = {
@@ -216,6 +228,7 @@ export class World {
       kernel: this.#kernel,
       instance,
       startWallMs: this.#startWallMs,
+      turnMs: this.#turnMs,
       net: simNet(this.#wiring, machine, instance),
       disk: simDisk(this.#kernel, machine, instance),
       random: this.#random.fork(),
