@@ -204,7 +204,7 @@ export interface QuorumPeerConfig extends Throttles {
   readonly digestEnabled: boolean;
   /** `zookeeper.closeSessionTxn.enabled`: a session's end names the nodes that go with it. */
   readonly closeSessionTxnEnabled: boolean;
-  /** `zookeeper.quorumCnxnTimeoutMs`: who connects to the election port says so soon who it is; 0: in `syncLimit`. */
+  /** `zookeeper.quorumCnxnTimeoutMs`: the time for a handshake at the election port; 0: `syncLimit` ticks. */
   readonly quorumCnxnTimeoutMs: number;
   /** `zookeeper.forceSync`: off, the log is not synced before a transaction is acknowledged. */
   readonly forceSync: boolean;

@@ -39,7 +39,7 @@ interface Timeouts {
   /** QuorumCnxManager.cnxTO, and what holds where another address can be tried. */
   readonly connectMs: number;
   readonly reachabilityMs: number;
-  /** How long who has connected may take to say who it is. */
+  /** How long a connection may take to say who it is. */
   readonly handshakeMs: number;
 }
 

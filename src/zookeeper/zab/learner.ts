@@ -85,7 +85,7 @@ export class Learner implements Machine<LearnerInput, LearnerEffect> {
       this.#received(input.packet, effects);
       return effects;
     }
-    // Who asks is in the middle of a client's requests: the tree must not change under it.
+    // The server is in the middle of a client's requests when it asks: the tree must not change under it.
     if (input.type !== 'request' && input.type !== 'revalidate') this.#flush(effects);
     switch (input.type) {
       case 'turn':

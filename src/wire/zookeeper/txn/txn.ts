@@ -76,8 +76,8 @@ export function decodeTxn(bytes: Uint8Array): DecodedTxn {
 }
 
 /**
- * A closeSession has none before 3.6, nor with closeSessionTxn.enabled=false, where the digest follows all the same.
- * Apache's server has to be told which it is. But a list of a digest's length has one path, and no digest version 1.
+ * A closeSession has no record before 3.6, nor with closeSessionTxn.enabled=false, where a digest follows all the same.
+ * The bytes tell which it is: a list of paths in 12 bytes begins with the count 1, a digest with its version, 2.
  */
 function lacksRecord(rest: Uint8Array): boolean {
   return rest.length === 0 || (rest.length === DIGEST_BYTES && new ByteReader(rest).i32() !== 1);
