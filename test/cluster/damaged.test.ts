@@ -90,7 +90,7 @@ describe('told, with the file and what to do', () => {
       'zk1',
       'epochs that contradict each other',
       () => writeFileSync(join(zk, 'version-2/currentEpoch'), '99'),
-      /acceptedEpoch \d is less than currentEpoch 99\n +move/,
+      /acceptedEpoch \d is less than currentEpoch 99\n +stop this server, move/,
     ],
     [
       'zk1',
