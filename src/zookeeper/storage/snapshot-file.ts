@@ -13,13 +13,13 @@ import { LabError } from '../../base/errors.js';
 import type { Clock, Disk } from '../../host/host.js';
 import { SnapshotCutter } from '../../wire/zookeeper/snapshot-cutter.js';
 import type { Snapshot, SnapshotSink } from '../contract.js';
+import { DIGEST_VERSION } from '../tree/digest.js';
 import { compressorFor, contentOf, magicOf } from './compressed.js';
 
 const MAGIC = 0x5a4b534e;
 const VERSION = 2;
 const HEADER_BYTES = 16;
 const SEAL_BYTES = 13;
-const DIGEST_VERSION = 2;
 
 /** What is serialized at once: a millisecond's work, or a few. */
 const PIECE_BYTES = { plain: 1 << 19, compressed: 1 << 16 };

@@ -172,7 +172,10 @@ export class Quotas {
 }
 
 /** The child of the root that `path` is, or is below. */
-const namespaceOf = (path: string): string => path.split('/')[1] ?? '';
+export function namespaceOf(path: string): string {
+  const end = path.indexOf('/', 1);
+  return path.slice(1, end < 0 ? path.length : end);
+}
 
 const limitOf = (limits: ReadonlyMap<string, number>, hard: string, soft: string): number =>
   valueOf(limits, hard) > -1 ? valueOf(limits, hard) : valueOf(limits, soft);

@@ -3,11 +3,13 @@
  * `write_per_namespace`. Mirrors updateReadStat and updateWriteStat of org.apache.zookeeper.server.DataTree.
  */
 import { Distribution } from '../latency.js';
+import { namespaceOf } from './quota.js';
 
 /** What is counted is never forgotten, so there is an end to it. Apache's server has none. */
 const MOST_NAMESPACES = 1000;
 const LONGEST_NAME = 255;
-const STAT_BYTES = 68;
+/** A Stat as a client gets it. */
+const CLIENT_STAT_BYTES = 68;
 
 export class Traffic {
   readonly reads = new Map<string, Distribution>();
@@ -15,7 +17,7 @@ export class Traffic {
 
   /** `bytes`: of the data, or of the children's names. */
   read(path: string, bytes: number): void {
-    count(this.reads, path, bytes + STAT_BYTES);
+    count(this.reads, path, bytes + CLIENT_STAT_BYTES);
   }
 
   written(path: string, bytes: number): void {
@@ -24,8 +26,7 @@ export class Traffic {
 }
 
 function count(all: Map<string, Distribution>, path: string, bytes: number): void {
-  const end = path.indexOf('/', 1);
-  const name = path.slice(1, end < 0 ? path.length : end);
+  const name = namespaceOf(path);
   let counted = all.get(name);
   if (counted === undefined) {
     if (name === '' || name.length > LONGEST_NAME || all.size >= MOST_NAMESPACES) return;
