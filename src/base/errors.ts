@@ -49,6 +49,7 @@ const CODES = {
   LOCKED: true,
   MALFORMED: true,
   MYID_MISSING: true,
+  NEWER_FORMAT: true,
   NOT_BUILT: true,
   NOT_FORMATTED: true,
   NOT_FOUND: true,
