@@ -29,6 +29,11 @@ export interface Host {
    * live).
    */
   readonly trace: ((event: TraceEvent) => void) | undefined;
+  /**
+   * Whether this lower-case name is one of the lab's or this machine's. It asks no resolver and ignores faults. Absent
+   * outside a live lab, where the names of a cluster are not known.
+   */
+  readonly isLocalName?: ((name: string) => boolean) | undefined;
   /** What this process takes of its machine, in bytes, for who watches it; absent where it is simulated. */
   readonly memory?: () => Memory;
   /** The same of processors and collectors; loads are since the last look. */
