@@ -49,6 +49,7 @@ function failure(module, task, errors) {
 export default class Failures {
   onTestRunEnd(modules, unhandled) {
     let passed = 0;
+    let skipped = 0;
     const failures = unhandled.map((error) => ['FAILED outside of a test', ...told(error)].join('\n'));
     for (const module of modules) {
       // A file that does not load, or whose hooks fail, may hold no failed test, but failed all the same.
@@ -57,9 +58,10 @@ export default class Failures {
       for (const test of module.children.allTests()) {
         const { state, errors = [] } = test.result();
         if (state === 'passed') passed++;
+        if (state === 'skipped') skipped++;
         if (state === 'failed') failures.push(failure(module, test, errors));
       }
     }
-    writeFileSync(process.env.CI_REPORT, JSON.stringify({ passed, failures }));
+    writeFileSync(process.env.CI_REPORT, JSON.stringify({ passed, skipped, failures }));
   }
 }

@@ -9,6 +9,8 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 // Whatever a test leaves behind goes with the last one.
 const directory = mkdtempSync(join(tmpdir(), 'halab-tests-'));
 process.env['TMPDIR'] = directory;
+// Tests must neither list nor stop the user's own labs.
+process.env['XDG_STATE_HOME'] = join(directory, 'state');
 process.once('exit', () => {
   try {
     rmSync(directory, { recursive: true, force: true, maxRetries: 5 });

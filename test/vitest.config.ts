@@ -19,6 +19,7 @@ const LONGEST = [
 const CAMPAIGNS = [
   ...['sim/holds', 'sim/mutants', 'sim/hostile/*', 'namenode/crash.sim', 'drill/predict/governing'],
   ...['cluster/strangers', 'cluster/damaged', 'cluster/full-disk', 'cluster/cycles', 'cluster/hostile'],
+  '**/*.slow',
 ].map((name) => `test/${name}.test.ts`);
 
 // Tests against Apache's own processes have a configuration of their own (test/apache).

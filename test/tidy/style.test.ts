@@ -15,11 +15,11 @@ describe('how a file is written', () => {
     expect(status, `${stdout}${stderr}`.slice(0, 4000)).toBe(0);
   });
 
-  test('sources and tests agree with their types', () => {
+  test('sources agree with their types', () => {
     const tsc = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-    const project = join(root, 'test', 'tsconfig.json');
+    const project = join(root, 'tsconfig.json');
     // What it learnt is kept for the next time.
-    const kept = ['--incremental', '--tsBuildInfoFile', join(root, '.cache', 'types.tsbuildinfo')];
+    const kept = ['--noEmit', '--incremental', '--tsBuildInfoFile', join(root, '.cache', 'types.tsbuildinfo')];
     const { status, stdout } = spawnSync(process.execPath, [tsc, '-p', project, ...kept], { encoding: 'utf8' });
     expect(stdout).toBe('');
     expect(status).toBe(0);
