@@ -8,8 +8,10 @@ export function nearestWord(
 ): string | undefined {
   let best: string | undefined;
   let least = most + 1;
+  const lower = word.toLowerCase();
   for (const candidate of allowed) {
-    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase(), least);
+    if (Math.abs(word.length - candidate.length) >= least) continue;
+    const distance = editDistance(lower, candidate.toLowerCase(), least);
     if (distance < least) {
       least = distance;
       best = candidate;
@@ -20,20 +22,33 @@ export function nearestWord(
 
 /** Letters to add, drop, change or swap with their neighbour; `limit` is as good as more. */
 function editDistance(a: string, b: string, limit: number): number {
-  if (Math.abs(a.length - b.length) >= limit) return limit;
+  // Configuration keys share long prefixes, which cost nothing.
+  let start = 0;
+  while (start < a.length && a[start] === b[start]) start++;
+  const [rows, columns] = [a.length - start, b.length - start];
   let beforeLast: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, column) => column);
-  for (let row = 1; row <= a.length; row++) {
+  let last: number[] = [];
+  for (let column = 0; column <= Math.min(columns, limit); column++) last.push(column);
+  for (let row = 1; row <= rows; row++) {
+    // A cell that is `limit` or more columns off the diagonal costs at least `limit`, and is not computed.
     const line = [row];
-    for (let column = 1; column <= b.length; column++) {
-      const same = a[row - 1] === b[column - 1];
-      let cost = Math.min(last[column]! + 1, line[column - 1]! + 1, last[column - 1]! + (same ? 0 : 1));
-      if (row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1])
-        cost = Math.min(cost, beforeLast[column - 2]! + 1);
+    let cheapest = row;
+    for (let column = 1; column <= Math.min(columns, row + limit); column++) {
+      let cost = limit;
+      if (row - column < limit) {
+        const i = start + row - 1;
+        const j = start + column - 1;
+        const replace = (last[column - 1] ?? limit) + (a[i] === b[j] ? 0 : 1);
+        cost = Math.min((last[column] ?? limit) + 1, line[column - 1]! + 1, replace);
+        if (row > 1 && column > 1 && a[i] === b[j - 1] && a[i - 1] === b[j])
+          cost = Math.min(cost, (beforeLast[column - 2] ?? limit) + 1);
+      }
       line.push(cost);
+      cheapest = Math.min(cheapest, cost);
     }
+    if (cheapest >= limit) return limit;
     beforeLast = last;
     last = line;
   }
-  return Math.min(limit, last[b.length]!);
+  return Math.min(limit, last[columns] ?? limit);
 }

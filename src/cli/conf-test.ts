@@ -1,8 +1,9 @@
 /** `hadoop conftest`: whether files are such as a Hadoop configuration has. Mirrors org.apache.hadoop.util.ConfTest. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { attributesOf, childrenOf, elementName, parseXml, textOf } from '../config/hadoop/xml.js';
+import { readInputFile } from '../config/input-file.js';
 import { textIn } from '../config/text-file.js';
 import { notice, print } from './terminal.js';
 
@@ -41,7 +42,7 @@ export function confTest(argv: readonly string[], confDir: string): number {
   if (files.length === 0) return ending(1, 'No input file to validate');
   let isGood = true;
   for (const file of files) {
-    const faults = faultsIn(readFileSync(file), file);
+    const faults = faultsIn(readInputFile(file, { allowPipe: true }), file);
     if (faults.length === 0) print(`${file}: valid`);
     else {
       isGood = false;

@@ -12,7 +12,7 @@ export interface SeedsOptions {
 
 /** Results come in the order in which runs end. Rejects with what a thread died of. */
 export async function runSeeds({ jobs, threads, onResult }: SeedsOptions): Promise<void> {
-  const queue = [...jobs];
+  const queue = jobs.values();
   const workers: Worker[] = [];
   const thread = (): Promise<void> =>
     new Promise((resolve, reject) => {
@@ -20,7 +20,7 @@ export async function runSeeds({ jobs, threads, onResult }: SeedsOptions): Promi
       workers.push(worker);
       let job: DrillJob | undefined;
       const next = (): void => {
-        job = queue.shift();
+        job = queue.next().value;
         if (job === undefined) resolve();
         else worker.postMessage(job);
       };
@@ -32,7 +32,7 @@ export async function runSeeds({ jobs, threads, onResult }: SeedsOptions): Promi
       next();
     });
   try {
-    await Promise.all(Array.from({ length: Math.min(threads, queue.length) }, thread));
+    await Promise.all(Array.from({ length: Math.min(threads, jobs.length) }, thread));
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
   }

@@ -6,6 +6,7 @@
  */
 import { connect, createServer } from 'node:net';
 import { LabError } from '../base/errors.js';
+import { checkLimit } from '../base/limits.js';
 import type { Draft } from './draft.js';
 import type { Plan, PlannedHost } from './plan.js';
 
@@ -64,6 +65,7 @@ export async function allotAddresses(draft: Draft, dir: string, options: AllotOp
   const seed = hash(`${draft.name}:${dir}`);
   const isNew = ({ name }: { readonly name: string }): boolean => !before.some((host) => host.name === name);
   const joining = draft.hosts.filter(isNew);
+  checkLimit('hosts', before.length + joining.length, draft.source);
   const place: Place = (find) =>
     draft.hosts.map((host) => {
       const had = before.find(({ name }) => name === host.name);

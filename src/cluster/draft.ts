@@ -4,6 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
+import { checkLimit } from '../base/limits.js';
 import { ownFile, readEnsemble, zooFileFor, type Ensemble, type EnsembleFiles } from '../config/ensemble.js';
 import type { MappedService } from '../base/cluster-map.js';
 import { findHadoopDirs, type Copies } from '../config/hadoop/copies.js';
@@ -77,6 +78,7 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
   const { cluster, ensemble } = described;
   const derived = given === undefined ? dataNodeHosts(cluster) : undefined;
   const topology = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  checkLimit('hosts', topology.hosts.length, topology.source);
   let dataNodes = 0;
   const isOnlyHost = topology.hosts.filter(({ roles }) => roles.includes('datanode')).length === 1;
   const dataNodesOn = (host: TopologyHost): readonly PlannedRole[] => {
@@ -104,6 +106,7 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
   for (const { host } of dead)
     if (!hosts.some(({ name, aliases = [] }) => [name, ...aliases].some((known) => sameHost(known, host))))
       hosts.push({ name: host, wanted: undefined, roles: [] });
+  checkLimit('hosts', hosts.length, topology.source);
   const [service, ...others] = clusterServices(cluster).map(
     ({ id, journal, automaticFailover, electionZnode }): MappedService => ({
       nameservice: id,

@@ -19,7 +19,10 @@ export interface JavaProperty {
 
 /** As java.lang.String.trim: blanks and control characters, but no others that Unicode calls white space. */
 export function javaTrim(text: string): string {
-  return text.replace(/^[\0- ]+|[\0- ]+$/g, '');
+  let [start, end] = [0, text.length];
+  while (start < end && text[start]! <= ' ') start++;
+  while (end > start && text[end - 1]! <= ' ') end--;
+  return text.slice(start, end);
 }
 
 /** Throws LabError `BAD_CONFIG` naming file and line at a broken `\u` escape. */
@@ -30,15 +33,25 @@ export function parseJavaProperties(text: string, file: string): JavaProperty[] 
     const line = at + 1;
     let logical = lines[at]!.replace(/^[ \t\f]+/, '');
     if (logical === '' || logical.startsWith('#') || logical.startsWith('!')) continue;
-    while (/(?:^|[^\\])(?:\\\\)*\\$/.test(logical) && at + 1 < lines.length) {
-      logical = logical.slice(0, -1) + lines[++at]!.replace(/^[ \t\f]+/, '');
+    const parts: string[] = [];
+    while (isContinued(logical) && at + 1 < lines.length) {
+      parts.push(logical.slice(0, -1));
+      logical = lines[++at]!.replace(/^[ \t\f]+/, '');
     }
+    logical = parts.join('') + logical;
     const end = keyEnd(logical);
     const rest = logical.slice(end).replace(/^[ \t\f]*[=:]?[ \t\f]*/, '');
     const raw = unescape(rest, file, line);
     out.push({ key: javaTrim(unescape(logical.slice(0, end), file, line)), raw, value: javaTrim(raw), line, file });
   }
   return out;
+}
+
+/** Whether the line ends with an odd number of backslashes. */
+function isContinued(line: string): boolean {
+  let count = 0;
+  while (line[line.length - 1 - count] === '\\') count++;
+  return count % 2 === 1;
 }
 
 /** The key ends at the first `=`, `:` or blank that no backslash precedes. */

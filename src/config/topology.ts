@@ -3,17 +3,21 @@
  * YAML, checked with line numbers; or derived from the user's files alone, which name every host already. Directories
  * are relative to the file.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { LineCounter, isMap, isScalar, isSeq, parseDocument, type Node, type Scalar } from 'yaml';
+import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import { LabError } from '../base/errors.js';
+import { checkLimit, LIMITS } from '../base/limits.js';
+import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Ensemble, EnsembleFiles } from './ensemble.js';
 import type { Nameservice } from './hadoop/cluster.js';
 import { findHadoopDirs } from './hadoop/copies.js';
 import { entriesOf } from './hadoop/image-env.js';
 import { hostKey } from './hadoop/nameservice.js';
+import { readIfRelevant, readInputFile } from './input-file.js';
 import { PROFILES, isProfile, type Profile } from './profile.js';
 import { textIn } from './text-file.js';
+import { readYaml, scalarText, type ParsedYaml, type YamlErrorFactory } from './yaml.js';
 
 export const ROLE_NAMES = ['zookeeper', 'journalnode', 'namenode', 'zkfc', 'datanode'] as const;
 export type RoleName = (typeof ROLE_NAMES)[number];
@@ -38,35 +42,33 @@ export interface Topology {
   readonly hosts: readonly TopologyHost[];
 }
 
-const KEYS = ['name', 'profile', 'hadoop', 'zookeeper', 'hosts', 'datanodes'];
+/** The newest format that this release reads. A file without `version` is version 1. */
+const VERSION = 1;
+const KEYS = ['name', 'profile', 'hadoop', 'zookeeper', 'hosts', 'datanodes', 'version'];
 /** Where `datanodes` run: one process has so many ports and directories to itself. */
 const MANY_HOST = 'datanodes';
-const MOST_DATANODES = 1000;
+const MOST_DATANODES = LIMITS.dataNodes.max;
 const HOST_KEYS = ['address', 'roles'];
 const NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$/;
 
 /** Reads a topology file. Throws LabError `CONFIG_MISSING`, `BAD_TOPOLOGY` naming file, line and key. */
 export function readTopology(file: string): Topology {
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(file);
-  } catch (error) {
-    throw new LabError('CONFIG_MISSING', `${file}: cannot be read: ${(error as Error).message}`, {
-      remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
-    });
-  }
+  const bytes = readInputFile(file, {
+    limit: 'yamlBytes',
+    remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
+  });
   return parseTopology(textIn(bytes, file), resolve(file));
 }
 
 export function parseTopology(text: string, file: string): Topology {
-  const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const bad = (at: number | undefined, problem: string, remedy: string): LabError => {
-    const line = at === undefined ? 1 : lines.linePos(at).line;
-    return new LabError('BAD_TOPOLOGY', `${file}: line ${line}: ${problem}`, { remedy, data: { file, line } });
-  };
-  const first = document.errors[0];
-  if (first !== undefined) throw bad(first.pos[0], first.message, 'mend the YAML at this line');
+  const invalid: YamlErrorFactory = (line, problem, remedy) =>
+    new LabError('BAD_TOPOLOGY', `${file}: line ${line}: ${problem}`, { remedy, data: { file, line } });
+  return readYaml(text, file, invalid, (yaml) => topologyFrom(yaml, file, invalid));
+}
+
+function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: YamlErrorFactory): Topology {
+  const bad = (at: number | undefined, problem: string, remedy: string): LabError =>
+    invalid(at === undefined ? 1 : lines.linePos(at).line, problem, remedy);
   const root = document.contents;
   if (!isMap(root))
     throw bad(
@@ -76,10 +78,18 @@ export function parseTopology(text: string, file: string): Topology {
     );
 
   const startOf = (node: unknown): number | undefined => (node as Node | null | undefined)?.range?.[0] ?? undefined;
+  const version = root.get('version');
+  refuseNewerFormat(file, version, VERSION);
+  if (root.has('version') && version !== VERSION)
+    throw bad(startOf(root.get('version', true)), 'version is not a format version', `Write version: ${VERSION}.`);
   const entries = new Map<string, { key: Scalar; value: unknown }>();
   for (const { key, value } of root.items) {
     if (!isScalar(key) || !KEYS.includes(String(key.value)))
-      throw bad(startOf(key), `unknown key ${String((key as Scalar).value)}`, `the keys are ${KEYS.join(', ')}`);
+      throw bad(
+        startOf(key),
+        `unknown key ${isScalar(key) ? scalarText(key) : String(key)}`,
+        `the keys are ${KEYS.join(', ')}`,
+      );
     entries.set(String(key.value), { key, value });
   }
   const string = (name: string, fallback: string): string => {
@@ -101,7 +111,13 @@ export function parseTopology(text: string, file: string): Topology {
     for (const { key, value } of entry.value.items) {
       if (!isScalar(key) || !isScalar(value) || typeof value.value !== 'string')
         throw bad(startOf(key), 'zookeeper: not a host and its file', 'write zookeeper: {m1: m1/zoo.cfg}');
-      byHost[String(key.value)] = at(value.value);
+      if (!NAME.test(scalarText(key)))
+        throw bad(
+          startOf(key),
+          `zookeeper: "${scalarText(key)}" is not a host name`,
+          'use letters, digits, ., _ and -',
+        );
+      byHost[scalarText(key)] = at(value.value);
     }
     return { shared: undefined, byHost };
   };
@@ -129,8 +145,13 @@ export function parseTopology(text: string, file: string): Topology {
       'list the hosts, each with its roles: m1: [zookeeper, journalnode]',
     );
   }
+  checkLimit(
+    'hosts',
+    hostsEntry.value.items.length + (entries.has('datanodes') ? 1 : 0),
+    `${file}: line ${lines.linePos(startOf(hostsEntry.key) ?? 0).line}: hosts`,
+  );
   for (const { key, value } of hostsEntry.value.items) {
-    const hostName = isScalar(key) ? String(key.value) : '';
+    const hostName = isScalar(key) ? scalarText(key) : '';
     if (!NAME.test(hostName))
       throw bad(startOf(key), `"${hostName}" is no host name`, 'use letters, digits, ., _ and -');
     let address: string | undefined;
@@ -173,8 +194,6 @@ export function parseTopology(text: string, file: string): Topology {
         throw bad(startOf(item), `hosts.${hostName}: ${role} is there twice`, 'one of a kind runs on a host');
       roles.push(role as RoleName);
     }
-    if (hosts.some((other) => other.name === hostName))
-      throw bad(startOf(key), `host ${hostName} is there twice`, 'give every host a name of its own');
     if (address !== undefined && hosts.some((other) => other.address === address))
       throw bad(
         startOf(value),
@@ -259,7 +278,8 @@ function zooFilesIn(dir: string): EnsembleFiles {
 
 /** A client may have a file of that name, with settings of its own. */
 function isServers(file: string): boolean {
-  return /^[ \t]*(dataDir|tickTime|clientPort|server\.\d+)[ \t]*[=:]/m.test(readFileSync(file, 'latin1'));
+  const serverKey = /^[ \t]*(dataDir|tickTime|clientPort|server\.\d+)[ \t]*[=:]/m;
+  return readIfRelevant(file, (bytes) => serverKey.test(bytes.toString('latin1'))) !== undefined;
 }
 
 /** The hosts and roles that the files themselves name. Of a name written in two ways, the first way counts. */

@@ -1,5 +1,6 @@
 /** `halab export kubernetes`: a campaign of the simulator as a Job for a cluster of machines. Prints YAML. */
 import { LabError } from '../../base/errors.js';
+import { checkOptionLimit } from '../../base/limits.js';
 import { kubernetesYaml } from '../../drill/sim/kubernetes-job.js';
 import { Exit } from '../terminal.js';
 
@@ -13,6 +14,8 @@ interface Options {
   readonly claim?: string;
 }
 
+const DNS_LABEL_LENGTH = 63;
+
 export async function exportCommand(_what: 'kubernetes', { jobName, ...options }: Options): Promise<number> {
   for (const [option, name] of [
     ['--job-name', jobName],
@@ -22,6 +25,20 @@ export async function exportCommand(_what: 'kubernetes', { jobName, ...options }
       throw new LabError('USAGE', `${option} ${name}: not a name in Kubernetes`, {
         remedy: 'Take at most 63 small letters, digits and hyphens, with a letter or digit at both ends.',
       });
+  checkOptionLimit('shards', options.shards, `--shards ${options.shards}`);
+  const perShard = Math.ceil(options.runs / options.shards);
+  checkOptionLimit('runs', perShard, `--runs ${options.runs} makes ${perShard} runs per shard`);
+  const lastPod = `${jobName}-${options.shards - 1}`;
+  if (lastPod.length > DNS_LABEL_LENGTH)
+    throw new LabError(
+      'USAGE',
+      `--job-name ${jobName}: the pod host name ${lastPod} exceeds Kubernetes' limit of ${DNS_LABEL_LENGTH} characters`,
+      { remedy: `Use a name of at most ${DNS_LABEL_LENGTH - (lastPod.length - jobName.length)} characters.` },
+    );
+  if (!/^[!-~]+$/.test(options.image))
+    throw new LabError('USAGE', `--image ${JSON.stringify(options.image)}: not an image reference`, {
+      remedy: 'Use [registry/]name[:tag][@digest].',
+    });
   if (options.shards > options.runs)
     throw new LabError('USAGE', `${options.shards} shards for ${options.runs} runs: some would have none`, {
       remedy: 'Give fewer --shards or more --runs.',

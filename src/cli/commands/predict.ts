@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { LabError } from '../../base/errors.js';
+import { checkOptionLimit, type LimitName } from '../../base/limits.js';
 import type { Profile } from '../../config/profile.js';
 import { FAILURE_NAMES, type FailureName } from '../../drill/predict/failure-name.js';
 import { plotOf } from '../../drill/predict/plot.js';
@@ -40,9 +41,9 @@ export async function predictCommand(source: string, options: PredictCommandOpti
     profile: options.profile,
     nameservice: options.ns,
     failures: options.failure ?? FAILURE_NAMES,
-    runs: options.findings === true ? 0 : whole('--runs', options.runs, 1),
+    runs: options.findings === true ? 0 : whole('--runs', options.runs, 1, 'runs'),
     seed: whole('--seed', options.seed, 0),
-    threads: options.jobs === undefined ? availableParallelism() : whole('--jobs', options.jobs, 1),
+    threads: options.jobs === undefined ? availableParallelism() : whole('--jobs', options.jobs, 1, 'jobs'),
     vary: options.vary,
     begin: workerThread,
     onProgress: shown.tell,
@@ -55,10 +56,11 @@ export async function predictCommand(source: string, options: PredictCommandOpti
   return strict ? Exit.FAILED : Exit.OK;
 }
 
-function whole(option: string, text: string, least: number): number {
+function whole(option: string, text: string, least: number, limit?: LimitName): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < least)
     throw new LabError('USAGE', `${option} ${text}: not a whole number of at least ${least}`);
+  if (limit !== undefined) checkOptionLimit(limit, value, `${option} ${text}`);
   return value;
 }
 

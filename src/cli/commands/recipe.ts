@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { connectStringOf } from '../../base/cluster-map.js';
 import { durationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
+import { LIMITS } from '../../base/limits.js';
 import { clientHost } from '../../cluster/client-host.js';
 import { commandsDir } from '../../cluster/environment.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
@@ -32,8 +33,8 @@ interface RecipeOptions extends PlaceOptions {
 type Message = { readonly said: Said } | { readonly counts: Counts };
 
 /** Each is a process. */
-const MOST_LIVE_CLIENTS = 32;
-const MOST_CLIENTS = 1000;
+const MOST_LIVE_CLIENTS = LIMITS.liveClients.max;
+const MOST_CLIENTS = LIMITS.simulatedClients.max;
 const CONNECT_MS = 5000;
 const SESSION_MS = 10_000;
 

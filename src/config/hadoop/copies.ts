@@ -7,6 +7,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { checkLimit } from '../../base/limits.js';
 import { manifestsIn } from './config-maps.js';
 import { entriesOf, readImageEnv } from './image-env.js';
 import type { LoadedConfiguration } from './load.js';
@@ -28,7 +29,13 @@ export function findHadoopDirs(dir: string): readonly string[] {
   const manifests = (at: string): boolean => manifestsIn(at).length > 0;
   const tries = [[sites, NEAR] as const, [sites, DEEPEST] as const, [manifests, DEEPEST] as const];
   for (const [holds, depth] of tries) {
-    const found = findBelow(dir, holds, depth);
+    let searched = 0;
+    const counted = (at: string): boolean => {
+      checkLimit('directories', ++searched, `searching ${dir} for core-site.xml and hdfs-site.xml`);
+      return holds(at);
+    };
+    const found = findBelow(dir, counted, depth);
+    checkLimit('hosts', found.length, `${dir}: copies of the configuration`);
     if (found.length > 0) return found;
   }
   return [];

@@ -4,6 +4,7 @@
  * written, a value that leads back to itself is left alone.
  */
 import { LabError } from '../../base/errors.js';
+import { limitError, LIMITS } from '../../base/limits.js';
 
 const MAX_SUBSTITUTIONS = 20;
 /** Innermost first: a name holds no `$`, brace or blank. */
@@ -18,6 +19,7 @@ export interface Surroundings {
 export function expand(text: string, lookup: (key: string) => string | undefined, around: Surroundings): string {
   if (!text.includes('${')) return text;
   let current = text;
+  let substituted = 0;
   for (let count = 0; count < MAX_SUBSTITUTIONS; count++) {
     const match = VARIABLE.exec(current);
     if (match === null) return current;
@@ -28,6 +30,8 @@ export function expand(text: string, lookup: (key: string) => string | undefined
         : ownValue(around.properties, name)) ?? lookup(name);
     if (value === undefined) return current;
     if (value.includes(match[0])) return text;
+    substituted += value.length;
+    if (substituted > LIMITS.substitutedBytes.max) throw limitError('substitutedBytes', match[0]);
     current = current.slice(0, match.index) + value + current.slice(match.index + match[0].length);
   }
   throw new LabError('BAD_CONFIG', `more than ${MAX_SUBSTITUTIONS} variables to expand in: ${text}`, {

@@ -4,6 +4,7 @@
  */
 import { LabError } from '../../base/errors.js';
 import { isAddress, isWildcard, parseHostPort as parseAddress } from '../../base/host-port.js';
+import { checkLimit, type LimitName } from '../../base/limits.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import type { Configuration } from './contract.js';
 
@@ -122,12 +123,18 @@ export function keySet(conf: Configuration, key: string, nameserviceId?: string,
 }
 
 export function nameserviceIds(conf: Configuration): readonly string[] {
-  return conf.getList('dfs.nameservices');
+  return limitedList(conf, 'dfs.nameservices', 'nameservices');
+}
+
+function limitedList(conf: Configuration, key: string, limit: LimitName): readonly string[] {
+  const list = conf.getList(key);
+  checkLimit(limit, list.length, `${conf.sourceOf(key)}: ${key}`);
+  return list;
 }
 
 /** Ids of the NameNodes of a nameservice; the chapter's `dfs.ha.namenodes.<ns>`. */
 export function nameNodeIds(conf: Configuration, nameserviceId: string): readonly string[] {
-  return conf.getList(suffixed('dfs.ha.namenodes', nameserviceId));
+  return limitedList(conf, suffixed('dfs.ha.namenodes', nameserviceId), 'hosts');
 }
 
 /**
@@ -168,7 +175,7 @@ export const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
 
 /** Throws LabError `BAD_CONFIG` where the key names one that dfs.nameservices does not. */
 function namedIn(conf: Configuration, key: string): readonly string[] {
-  const asked = conf.getList(key);
+  const asked = limitedList(conf, key, 'nameservices');
   const all = nameserviceIds(conf);
   const unknown = asked.find((id) => !all.includes(id));
   if (unknown !== undefined) {
@@ -339,13 +346,9 @@ export function parseQuorumJournal(
       remedy: 'write qjournal://m1:8485;m2:8485;m3:8485/journal-name',
     });
   }
-  return {
-    nodes: match[1]!
-      .split(';')
-      .filter((part) => part.trim() !== '')
-      .map((part) => parseHostPort(part, 8485, where)),
-    journal: match[2]!,
-  };
+  const nodes = match[1]!.split(';').filter((part) => part.trim() !== '');
+  checkLimit('hosts', nodes.length, where);
+  return { nodes: nodes.map((part) => parseHostPort(part, 8485, where)), journal: match[2]! };
 }
 
 /**
@@ -363,8 +366,7 @@ export function zooKeeperQuorum(
     });
   }
   const where = `${conf.sourceOf('ha.zookeeper.quorum')}: ha.zookeeper.quorum`;
-  return text
-    .replace(/\/.*$/, '')
-    .split(',')
-    .map((part) => parseServer(part, 2181, where));
+  const servers = text.replace(/\/.*$/, '').split(',');
+  checkLimit('hosts', servers.length, where);
+  return servers.map((part) => parseServer(part, 2181, where));
 }

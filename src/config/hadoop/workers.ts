@@ -2,8 +2,10 @@
  * The hosts that run DataNodes, by the file that Hadoop's scripts read beside the site files: `workers`, or `slaves` as
  * it was called before Hadoop 3. Mirrors hadoop_connect_to_hosts of hadoop-functions.sh.
  */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readInputFile } from '../input-file.js';
+import { lenientTextIn } from '../text-file.js';
 
 export interface Workers {
   readonly file: string;
@@ -19,9 +21,9 @@ export function readWorkers(dir: string): Workers | undefined {
 
 /** A host a word; `#` begins a comment. */
 export function hostsIn(file: string): readonly string[] {
-  return readFileSync(file, 'utf8')
+  return lenientTextIn(readInputFile(file))
     .split('\n')
-    .flatMap((line) => hostList(line.replace(/#.*$/, '')));
+    .flatMap((line) => hostList(line.replace(/#.*/s, '')));
 }
 
 export const hostList = (text: string): string[] => text.split(/[\s,]+/).filter((name) => name !== '');

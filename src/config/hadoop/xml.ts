@@ -3,12 +3,16 @@
  * `<source>`, comments, CDATA, xi:include with fallback. What a later file does to an earlier one is load.ts's
  * business. Mirrors the parser of org.apache.hadoop.conf.Configuration.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
+import { unescape } from 'node:querystring';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
-import { LabError } from '../../base/errors.js';
+import { LabError, messageOf } from '../../base/errors.js';
+import { checkLimit, LIMITS } from '../../base/limits.js';
+import { readInputFile } from '../input-file.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { textIn } from '../text-file.js';
+import { checkXmlLimits } from './xml-limits.js';
 import { xmlFault } from './xml-faults.js';
 
 export interface Property {
@@ -29,8 +33,22 @@ const TEXT = '#text';
 const ATTRIBUTES = ':@';
 /** Under this key the parser keeps where an element begins. */
 const METADATA = XMLParser.getMetaDataSymbol() as symbol;
-/** Includes that include each other would never end. */
-const MAX_INCLUDE_DEPTH = 16;
+
+/** What a top-level file and everything that it includes have used of the limits. */
+interface Usage {
+  readonly root: string;
+  includes: number;
+  size: number;
+}
+
+function addSize(usage: Usage, size: number): void {
+  usage.size += size;
+  checkLimit('fileBytes', usage.size, `${usage.root} with its includes and entities`);
+}
+
+function addInclude(usage: Usage): void {
+  checkLimit('includes', ++usage.includes, usage.root);
+}
 
 /** What holds for one file while it is read. */
 interface Reading {
@@ -38,6 +56,7 @@ interface Reading {
   /** Where relative includes are looked for first, as Hadoop finds them on its class path. */
   readonly confDir: string;
   readonly depth: number;
+  readonly usage: Usage;
   readonly lineOf: (node: Node) => number;
 }
 
@@ -46,38 +65,41 @@ interface Reading {
  * file and line if it is no well-formed XML, has another root element than `configuration`, or includes what cannot be
  * read.
  */
-export function readPropertyFile(file: string, confDir = dirname(file), depth = 0): Property[] {
-  if (depth > MAX_INCLUDE_DEPTH) {
-    throw new LabError('BAD_CONFIG', `${file}: includes nest deeper than ${MAX_INCLUDE_DEPTH}`, {
-      remedy: 'remove the xi:include that leads back to its own file',
-    });
-  }
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(file);
-  } catch (error) {
-    throw new LabError('CONFIG_MISSING', `${file}: cannot be read: ${(error as Error).message}`, {
-      remedy: 'give a directory that holds this file with --config, or set HADOOP_CONF_DIR',
-    });
-  }
-  return parseProperties(textIn(bytes, file), file, confDir, depth);
+export function readPropertyFile(file: string, confDir = dirname(file)): Property[] {
+  return parseProperties(readXmlText(file), file, confDir);
 }
 
-export function parseProperties(text: string, file: string, confDir: string, depth = 0): Property[] {
-  const { nodes, lineOf } = parseXml(withEntityFiles(text, file, confDir), file);
+function readXmlText(file: string): string {
+  const remedy = 'give a directory that holds this file with --config, or set HADOOP_CONF_DIR';
+  return textIn(readInputFile(file, { remedy }), file);
+}
+
+export function parseProperties(text: string, file: string, confDir: string): Property[] {
   const out: Property[] = [];
-  collect(nodes, { file, confDir, depth, lineOf }, out);
+  collectFile(text, { file, confDir, depth: 0, usage: { root: file, includes: 0, size: 0 } }, out);
   return out;
 }
 
-/** Throws LabError `BAD_CONFIG` if it is not well-formed. */
-export function parseXml(text: string, file: string): { readonly nodes: readonly Node[]; lineOf: Reading['lineOf'] } {
+function collectFile(text: string, source: Omit<Reading, 'lineOf'>, out: Property[]): void {
+  addSize(source.usage, text.length);
+  const { nodes, lineOf } = parseXml(withEntityFiles(text, source), source.file, (size) => addSize(source.usage, size));
+  collect(nodes, { ...source, lineOf }, out);
+}
+
+/** Throws LabError `BAD_CONFIG` if it is not well-formed, `TOO_LARGE`. `onExpansion` gets the size that entities add. */
+export function parseXml(
+  text: string,
+  file: string,
+  onExpansion?: (size: number) => void,
+): { readonly nodes: readonly Node[]; lineOf: Reading['lineOf'] } {
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   if (bare.trim() === '') {
     throw new LabError('BAD_CONFIG', `${file}: line 1: the file is empty`, {
       remedy: 'write at least <configuration></configuration>',
     });
   }
+  const expansion = checkXmlLimits(bare, file);
+  onExpansion?.(expansion);
   const verdict = XMLValidator.validate(bare, { allowBooleanAttributes: false });
   if (verdict !== true) {
     const { problem, mend } = saidOf(verdict.err.msg);
@@ -98,8 +120,24 @@ export function parseXml(text: string, file: string): { readonly nodes: readonly
     // Also those by number.
     htmlEntities: true,
     captureMetaData: true,
+    // checkXmlLimits has enforced our limits, with better messages; the parser's own must not be lower.
+    maxNestedTags: LIMITS.nesting.max + 1,
+    processEntities: {
+      enabled: true,
+      maxEntitySize: LIMITS.fileBytes.max,
+      maxExpandedLength: LIMITS.fileBytes.max,
+      maxEntityCount: LIMITS.fileBytes.max,
+    },
   });
-  return { nodes: parser.parse(bare) as Node[], lineOf: lineCounter(bare) };
+  try {
+    return { nodes: parser.parse(bare) as Node[], lineOf: lineCounter(bare) };
+  } catch (error) {
+    throw new LabError('BAD_CONFIG', `${file}: unsupported XML: ${messageOf(error)}`, {
+      remedy: 'Use plain <property> elements with a <name> and a <value>.',
+      data: { file },
+      cause: error,
+    });
+  }
 }
 
 /** The parser's words for what people do most: properties without the element around them, a line of text above all. */
@@ -121,16 +159,20 @@ function badXml(file: string, line: number, problem: string, text = '', mend = '
 }
 
 /** Files that entities stand for (`<!ENTITY name SYSTEM "file">`), put in where those are named. */
-function withEntityFiles(text: string, file: string, confDir: string): string {
+function withEntityFiles(text: string, { file, confDir, usage }: Omit<Reading, 'lineOf'>): string {
   let whole = text;
   for (const [declaration, name, , href] of text.matchAll(/<!ENTITY\s+([^\s%]+)\s+SYSTEM\s+(["'])(.*?)\2\s*>/g)) {
+    addInclude(usage);
     const found = placesOf(href!, file, confDir).find((path) => existsSync(path));
     if (found === undefined) {
       const line = text.slice(0, text.indexOf(declaration)).split('\n').length;
       throw badXml(file, line, `the entity ${name} stands for ${href}, which does not exist`);
     }
-    const content = textIn(readFileSync(found), found);
-    whole = whole.replace(declaration, '').replaceAll(`&${name};`, () => content);
+    const content = readXmlText(found);
+    whole = whole.replace(declaration, '').replaceAll(`&${name};`, () => {
+      addSize(usage, content.length);
+      return content;
+    });
   }
   return whole;
 }
@@ -210,11 +252,13 @@ function propertyOf(node: Node, { file, lineOf }: Reading): Property | undefined
 function include(node: Node, reading: Reading, out: Property[]): void {
   const href = attributesOf(node)['href'];
   if (href === undefined) return;
-  const { file, confDir, depth } = reading;
+  const { file, confDir, depth, usage } = reading;
+  addInclude(usage);
   const tried = placesOf(href, file, confDir);
   const found = tried.find((path) => existsSync(path));
   if (found !== undefined) {
-    out.push(...readPropertyFile(found, confDir, depth + 1));
+    checkLimit('includeDepth', depth + 1, `${file}: line ${reading.lineOf(node)}: the include of ${found}`);
+    collectFile(readXmlText(found), { file: found, confDir, depth: depth + 1, usage }, out);
     return;
   }
   const fallback = childrenOf(node).find((child) => elementName(child) === 'fallback');
@@ -232,6 +276,6 @@ function include(node: Node, reading: Reading, out: Property[]): void {
 /** Where an include may be: below the configuration directory, else beside the file that includes it. */
 function placesOf(href: string, file: string, confDir: string): string[] {
   if (/^(?!file:)[a-z][a-z0-9+.-]+:/i.test(href)) return [];
-  const path = href.startsWith('file:') ? decodeURIComponent(href.replace(/^file:(\/\/)?/, '')) : href;
+  const path = href.startsWith('file:') ? unescape(href.replace(/^file:(\/\/)?/, '')) : href;
   return isAbsolute(path) ? [path] : [join(confDir, path), join(dirname(file), path)];
 }

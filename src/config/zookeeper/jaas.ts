@@ -2,8 +2,8 @@
  * The file that `-Djava.security.auth.login.config` names: sections with login modules and their options. Mirrors
  * sun.security.provider.ConfigFile, as far as ZooKeeper looks at it.
  */
-import { readFileSync } from 'node:fs';
 import { LabError, messageOf } from '../../base/errors.js';
+import { readInputFile } from '../input-file.js';
 
 export interface LoginModule {
   readonly className: string;
@@ -63,7 +63,7 @@ export function jaasSection(path: string, from: string, name: string): ReadonlyM
   const file = path.replace(/^=/, '').replace(/^file:/, '');
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = readInputFile(file).toString('utf8');
   } catch (error) {
     throw new LabError('BAD_CONFIG', `${from}: ${messageOf(error)}`, { remedy: `give the path of a file: ${REMEDY}` });
   }

@@ -1,8 +1,9 @@
 /**
  * The number of the server that runs here: the first line of myid in its dataDir. Mirrors QuorumPeerConfig.setupMyId.
  */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readInputFile } from '../input-file.js';
 import { badFile, parseLong } from './values.js';
 
 /** What Apache takes for "no number": -1 in the file is as good as no file. */
@@ -15,7 +16,9 @@ const UNSET = -1n;
 export function readMyId(directory: string, shownAs = directory): number | undefined {
   const path = join(directory, 'myid');
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
-  const [first = ''] = readFileSync(path, 'utf8').split(/\r\n|\n|\r/, 1);
+  const [first = ''] = readInputFile(path)
+    .toString('utf8')
+    .split(/\r\n|\n|\r/, 1);
   const sid = parseLong(first);
   if (sid === undefined || !Number.isSafeInteger(Number(sid))) {
     const blanks = first === first.trim() ? '' : ': no blanks';

@@ -3,8 +3,8 @@
  * and what there is to say of keys that mean nothing. What depends on myid, on directories and on system properties is
  * load.ts' business. Mirrors the first half of QuorumPeerConfig.parse and parseProperties.
  */
-import { readFileSync } from 'node:fs';
-import { LabError, messageOf } from '../../base/errors.js';
+import { checkLimit } from '../../base/limits.js';
+import { readInputFile } from '../input-file.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
@@ -46,14 +46,7 @@ const NO_FILE = 'write conf/zoo.cfg here, give the path of one, or set ZOOCFGDIR
 
 /** Java reads properties byte by byte, as ISO 8859-1. */
 function readText(file: string, remedy: string): string {
-  try {
-    return readFileSync(file, 'latin1');
-  } catch (error) {
-    throw new LabError('CONFIG_MISSING', `${file}: cannot be read: ${messageOf(error)}`, {
-      remedy,
-      data: { file, exitCode: 2 },
-    });
-  }
+  return readInputFile(file, { limit: 'zooBytes', remedy, exitCode: 2 }).toString('latin1');
 }
 
 export function parseZoo(text: string, file: string, overlay: Readonly<Record<string, string>> = {}): ZooFile {
@@ -64,6 +57,7 @@ export function parseZoo(text: string, file: string, overlay: Readonly<Record<st
   for (const [key, value] of Object.entries(overlay))
     properties.set(key, { key, raw: value, value, line: 0, file: 'profile' });
   readDynamicFile(file, properties);
+  checkLimit('hosts', [...properties.keys()].filter((key) => key.startsWith('server.')).length, `${file}: server.N`);
   for (const property of properties.values()) checkKey(property, warnings);
   const servers = serversOf(properties.values(), warnings);
   const groups = groupsOf(properties.values(), servers);

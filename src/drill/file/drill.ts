@@ -2,12 +2,15 @@
  * A drill file: what cluster, what is done to it and when, what is to come of it, and what is to be learned. Read whole
  * before anything runs; what only a running cluster can say (whether `nn7` is there) is said then.
  */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { LineCounter, parseDocument } from 'yaml';
+import { isMap, isSeq } from 'yaml';
 import { LabError } from '../../base/errors.js';
+import { checkLimit } from '../../base/limits.js';
+import { refuseNewerFormat } from '../../base/stored-format.js';
+import { readInputFile } from '../../config/input-file.js';
 import { PROFILES, type Profile } from '../../config/profile.js';
 import { textIn } from '../../config/text-file.js';
+import { readYaml, type ParsedYaml, type YamlErrorFactory } from '../../config/yaml.js';
 import { expectations, type Expectation } from './expect.js';
 import { attempt, Reading, refuse, refuseWord, top, type Place, type Problem } from './reading.js';
 import { either, may, must, object, scalar, turned, word, type Shape } from './shape.js';
@@ -152,8 +155,12 @@ const workload: Shape<DrillWorkload> = turned(
   },
 );
 
+/** The newest format that this release reads. */
+const VERSION = 1;
+
 const drillShape = object('a drill', {
   $schema: may(text, 'Where the JSON Schema of this file lies: editors complete from it.'),
+  version: may(count(1, VERSION), 'Version of the file format (default: 1).'),
   drill: must(stepName, 'Its name.'),
   title: must(text, 'One line: what happens.'),
   lesson: must(text, 'What is to be learned.'),
@@ -212,10 +219,11 @@ function checkReferences(
     if (!allowed.includes(name))
       attempt(() => refuseWord({ reading, path, line }, undefined, { kind: 'step', word: name }, allowed));
   };
-  all.forEach(({ line, when, action }, index) => {
-    const before = all.slice(0, index).flatMap(({ name }) => name ?? []);
+  const before: string[] = [];
+  all.forEach(({ line, name, when, action }, index) => {
     if (when.when === 'step') check(line, `steps[${index}].after`, when.step, before);
     if (action.does === 'heal') for (const step of action.steps) check(line, `steps[${index}].heal`, step, before);
+    if (name !== undefined) before.push(name);
   });
   expected.forEach(({ line, after }, index) => {
     if (after !== undefined) check(line, `expect[${index}].after`, after, ['start', ...known]);
@@ -224,29 +232,31 @@ function checkReferences(
 
 /** Throws LabError `BAD_DRILL` that names file, line and key of all that is wrong. */
 export function parseDrill(source: string, file: string): Drill {
-  const lines = new LineCounter();
-  const document = parseDocument(source, { lineCounter: lines, prettyErrors: false });
-  const reading = new Reading(document, lines);
-  const broken = document.errors[0];
-  if (broken !== undefined) {
-    const { line } = lines.linePos(broken.pos[0]);
-    throw badDrill(file, [{ line, path: '', message: broken.message, remedy: 'mend the YAML at this line' }]);
+  const invalid: YamlErrorFactory = (line, message, remedy) => badDrill(file, [{ line, path: '', message, remedy }]);
+  return readYaml(source, file, invalid, (yaml) => drillFrom(yaml, file));
+}
+
+function drillFrom({ document: { contents }, lines }: ParsedYaml, file: string): Drill {
+  const reading = new Reading(lines);
+  if (isMap(contents)) {
+    refuseNewerFormat(file, contents.get('version'), VERSION);
+    for (const key of ['steps', 'expect']) {
+      const list = contents.get(key);
+      if (isSeq(list)) checkLimit('drillSteps', list.items.length, `${file}: line ${reading.lineOf(list)}: ${key}`);
+    }
   }
-  const read = attempt(() => whole.read(reading.resolve(document.contents), top(reading)));
+  const read = attempt(() => whole.read(reading.resolve(contents), top(reading)));
   if (read === undefined || reading.problems.length > 0) throw badDrill(file, reading.problems);
   return { file, ...read };
 }
 
 /** Throws LabError `CONFIG_MISSING`, `BAD_DRILL`. */
 export function readDrill(file: string): Drill {
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(file);
-  } catch (error) {
-    throw new LabError('CONFIG_MISSING', `${file}: cannot be read: ${(error as Error).message}`, {
-      remedy: 'give the name of a shipped drill (halab drill list) or a drill file',
-    });
-  }
+  const bytes = readInputFile(file, {
+    limit: 'yamlBytes',
+    allowPipe: true,
+    remedy: 'give the name of a shipped drill (halab drill list) or a drill file',
+  });
   return parseDrill(textIn(bytes, file), resolve(file));
 }
 

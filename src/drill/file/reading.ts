@@ -2,7 +2,7 @@
  * Reading a YAML file whose form is known: where in the file one stands, and what was found wrong, all of it before
  * anybody is told. What is right where is shape.ts's affair.
  */
-import { isAlias, isMap, isNode, isScalar, isSeq, type Document, type LineCounter, type Node } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, type LineCounter, type Node } from 'yaml';
 import { nearestWord } from '../../base/nearest.js';
 
 export interface Problem {
@@ -18,18 +18,15 @@ export class Noted extends Error {}
 
 export class Reading {
   readonly problems: Problem[] = [];
-  readonly #document: Document;
   readonly #lines: LineCounter;
 
-  constructor(document: Document, lines: LineCounter) {
-    this.#document = document;
+  constructor(lines: LineCounter) {
     this.#lines = lines;
   }
 
-  /** What an alias stands for; undefined for what is empty. */
+  /** Returns undefined for an empty value. */
   resolve(node: unknown): Node | undefined {
-    const real = isAlias(node) ? node.resolve(this.#document) : node;
-    return isNode(real) ? real : undefined;
+    return isNode(node) ? node : undefined;
   }
 
   lineOf(node: unknown): number | undefined {

@@ -4,6 +4,7 @@
  * and drill.ts.
  */
 import { isMap, isScalar, isSeq } from 'yaml';
+import { scalarText } from '../../config/yaml.js';
 import { attempt, Noted, refuse, refuseWord, within, written, type Place } from './reading.js';
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
@@ -33,7 +34,7 @@ export function scalar<T>(
     schema,
     read(node, place) {
       if (!isScalar(node) || node.value === null) return expected(place, node, what);
-      const value = parse(String(node.value), node.value);
+      const value = parse(scalarText(node), node.value);
       return value === undefined ? expected(place, node, what) : value;
     },
   };

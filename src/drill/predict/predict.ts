@@ -1,6 +1,7 @@
 /** Runs what a prediction needs and puts it together. Printing is the command line's business. */
 import { noNameservice } from '../../base/cluster-map.js';
-import { LabError } from '../../base/errors.js';
+import { hasCode, LabError } from '../../base/errors.js';
+import { checkOptionLimit } from '../../base/limits.js';
 import { draftPlan, type Drafted, type KeyOverrides } from '../../cluster/draft.js';
 import { withoutHa } from '../../config/hadoop/without-ha.js';
 import type { Profile } from '../../config/profile.js';
@@ -41,6 +42,10 @@ export async function predict(options: PredictOptions): Promise<Report> {
     id,
   ]);
   const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixes);
+  const total = runs * options.failures.length * (variation?.values.length ?? 1);
+  checkOptionLimit('runs', total, `--runs ${runs} for every failure and value makes ${total} runs`);
+  const tooLarge = subject.refused.find((error) => hasCode(error, 'TOO_LARGE'));
+  if (tooLarge !== undefined) throw tooLarge;
   const withHa = subject.services.find(({ nameNodeIds }) => nameNodeIds.length > 1);
   const nameservice = options.nameservice ?? (withHa ?? subject.services[0])?.id;
   const known = subject.services.map(({ id }) => id);
@@ -51,7 +56,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
   try {
     drafted = await draftPlan(source, { profile, keys });
   } catch (error) {
-    if (!(error instanceof LabError)) throw error;
+    if (!(error instanceof LabError) || error.code === 'TOO_LARGE') throw error;
     refused.push(error);
   }
   if (drafted?.cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1) === true) throw withoutHa();
@@ -80,7 +85,8 @@ export async function predict(options: PredictOptions): Promise<Report> {
   );
   const answers = await answersTo(jobs, options);
   const outcome = (failure: FailureName, of: KeyOverrides) => {
-    const mine = jobs.filter((job) => job.failure === failure && job.keys === of).map((job) => answers.get(job)!);
+    const first = (rounds.findIndex((round) => round.keys === of) * failures.length + failures.indexOf(failure)) * runs;
+    const mine = jobs.slice(first, first + runs).map((job) => answers.get(job)!);
     const samples = mine.flatMap((answer): Sample[] => ('sample' in answer ? [answer.sample] : []));
     const failed = mine.find((answer) => 'error' in answer);
     return { outcome: outcomeOf(samples), error: failed === undefined ? undefined : textOf(failed) };

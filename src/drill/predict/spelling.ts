@@ -25,6 +25,8 @@ const HADOOP_NAMES: ReadonlySet<string> = new Set(
   ].filter(whole),
 );
 
+const HADOOP_NAME_LIST = [...HADOOP_NAMES];
+
 /** Keys that a nameservice or a NameNode may have to itself, by a suffix. */
 const SUFFIXED: readonly string[] = [
   'dfs.client.failover.proxy.provider',
@@ -70,9 +72,9 @@ export function withoutSuffix(key: string): { readonly base: string; readonly su
 /** The known key that this was meant to be; undefined if none is near. `suffixes`: ids that may stand behind a key. */
 export function nearestHadoopKey(key: string, suffixes: readonly string[]): string | undefined {
   const suffix = suffixes.find((candidate) => key.endsWith(`.${candidate}`));
-  if (suffix === undefined) return nearest(key, [...HADOOP_NAMES]);
+  if (suffix === undefined) return nearest(key, HADOOP_NAME_LIST);
   const found = nearest(key.slice(0, -suffix.length - 1), SUFFIXED);
-  return found === undefined ? nearest(key, [...HADOOP_NAMES]) : `${found}.${suffix}`;
+  return found === undefined ? nearest(key, HADOOP_NAME_LIST) : `${found}.${suffix}`;
 }
 
 export function isZooKey(key: string): boolean {

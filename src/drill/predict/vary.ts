@@ -1,5 +1,6 @@
 /** `--vary KEY=a..b[:steps]` or `KEY=a,b,c`: which key, and which values it takes in turn. */
 import { LabError } from '../../base/errors.js';
+import { checkOptionLimit, LIMITS } from '../../base/limits.js';
 import type { KeyOverrides } from '../../cluster/draft.js';
 import { currentName } from '../../config/hadoop/deprecated.js';
 import { findHadoopKey } from '../../config/hadoop/keys.js';
@@ -14,7 +15,7 @@ export interface Variation {
 }
 
 const STEPS = 5;
-const MOST_STEPS = 50;
+const MOST_STEPS = LIMITS.variedValues.max;
 
 /** `suffixes`: nameservices and NameNodes that may stand behind a key. Throws LabError `USAGE`. */
 export function parseVariation(text: string, suffixes: readonly string[] = []): Variation {
@@ -26,6 +27,7 @@ export function parseVariation(text: string, suffixes: readonly string[] = []): 
   const range = /^(-?\d+)([a-z]*)\.\.(-?\d+)([a-z]*)(?::(\d+))?$/.exec(values);
   if (range === null && values.includes('..'))
     throw usage(text, `"${values}" is no range`, 'write a..b or a..b:steps with whole numbers, 1s..60s for instance');
+  checkOptionLimit('variedValues', Number(range?.[5] ?? values.split(',').length), `--vary ${key}`);
   return { key, of, values: range === null ? values.split(',').map((value) => value.trim()) : steps(text, range) };
 }
 
@@ -35,7 +37,7 @@ function steps(text: string, range: RegExpExecArray): readonly string[] {
     throw usage(text, `${unit} and ${otherUnit} are two units`, 'give both ends in one unit');
   const [from, to] = [Number(first), Number(last)];
   const most = count === undefined ? STEPS : Number(count);
-  if (most < 1 || most > MOST_STEPS) throw usage(text, `${most} steps`, `take 1 to ${MOST_STEPS}`);
+  if (most < 1) throw usage(text, `${most} steps`, `take 1 to ${MOST_STEPS}`);
   const all = Array.from({ length: most }, (_, index) =>
     most === 1 ? from : Math.round(from + ((to - from) * index) / (most - 1)),
   );

@@ -3,6 +3,7 @@
  * their index. Text only; no cluster is touched.
  */
 import { Document } from 'yaml';
+import { YAML_OUTPUT } from '../../config/yaml.js';
 
 export interface KubernetesOptions {
   readonly name: string;
@@ -85,7 +86,7 @@ export function kubernetesJob(options: KubernetesOptions): Record<string, unknow
 export function kubernetesYaml(options: KubernetesOptions): string {
   const { name, image, shards, claim } = options;
   const pod = `job-name=${name},batch.kubernetes.io/job-completion-index=$i`;
-  const document = new Document(kubernetesJob(options), { aliasDuplicateObjects: false });
+  const document = new Document(kubernetesJob(options), YAML_OUTPUT);
   const last = shards - 1;
   const fetch =
     claim === undefined

@@ -314,7 +314,7 @@ describe('what is said of a mistake', () => {
   });
 
   test('an include that includes itself', () => {
-    expect(() => load('<xi:include xmlns:xi="x" href="hdfs-site.xml"/>')).toThrow(/nest deeper/);
+    expect(() => load('<xi:include xmlns:xi="x" href="hdfs-site.xml"/>')).toThrow(/limit on include depth/);
   });
 
   test.each([

@@ -159,7 +159,7 @@ describe('what is refused', () => {
   test('YAML that is none', () => {
     expect(problemsOf('drill: [\n')).toHaveLength(1);
     expect(problemsOf('')).toEqual(['1 : nothing is not a drill']);
-    expect(problemsOf(`${HEAD}title: u\n${STEP}${TAIL}`)).toEqual(['4 : Map keys must be unique']);
+    expect(problemsOf(`${HEAD}title: u\n${STEP}${TAIL}`)).toEqual(['4 : duplicate key title']);
   });
 
   test('a file that is not there', () => {
