@@ -5,10 +5,10 @@
 import { CommanderError } from 'commander';
 import { runCampaign, runTimed, type TimedResult } from '../drill/sim/many.js';
 import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
-import { Tally, type CampaignLine } from '../drill/sim/summary.js';
+import { SHARD_FORMAT, Tally, type CampaignLine } from '../drill/sim/summary.js';
 import { progressLine } from './progress-line.js';
 import { mergeCommand } from './sim/merge.js';
-import { contradiction, simOptions, type SimOptions } from './sim/options.js';
+import { contradiction, simOptions, withAliases, type SimOptions } from './sim/options.js';
 import { reportSeed } from './sim/report.js';
 import { systematicCommand } from './sim/systematic.js';
 import { tellRun, tellShrunk, tellSummary } from './sim/tell.js';
@@ -26,7 +26,7 @@ export async function simCommand(args: readonly string[]): Promise<number> {
     if (!(error instanceof CommanderError)) throw error;
     return error.exitCode === 0 ? Exit.OK : Exit.USAGE;
   }
-  const options = command.opts<SimOptions>();
+  const options = withAliases(command.opts<SimOptions>());
   const wrong = contradiction(options);
   if (wrong !== undefined) {
     notice(`halab sim: ${wrong}`);
@@ -71,7 +71,8 @@ async function many(options: SimOptions): Promise<number> {
   };
   if (options.json && options.runs !== undefined) {
     const campaign = { scenarios, firstSeed: first, lastSeed: last };
-    print(JSON.stringify({ campaign, shard: options.shard ?? { index: 0, of: 1 } } satisfies CampaignLine));
+    const shard = options.shard ?? { index: 0, of: 1 };
+    print(JSON.stringify({ campaign, shard, format: SHARD_FORMAT } satisfies CampaignLine));
   }
   const startedMs = performance.now();
   const tally = new Tally();

@@ -3,7 +3,7 @@
  * `hdfs --config DIR` and zkCli, which know no lab, reach it. `hostSettings` is for a role on a host that shares its
  * address with others.
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { xmlText } from '../base/xml-text.js';
@@ -22,7 +22,7 @@ export function addressing(lab: Lab): (text: string) => string {
   );
   const names = [...byName.keys()]
     .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[.\\]/g, '\\$&'))
+    .map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
     .join('|');
   const pattern = new RegExp(`(^|[/;,\\s=])(${names})((?::\\d+)*)(?=$|[/;,\\s:])`, 'gi');
   return (text) =>
@@ -133,6 +133,32 @@ const MARK = 'written by halab conf';
 const marked = (text: string): string =>
   text.startsWith('<?xml') ? text.replace('?>\n', `?>\n<!-- ${MARK} -->\n`) : `# ${MARK}\n${text}`;
 
+/** The text of a regular file; empty for anything else. */
+const textOf = (path: string): string =>
+  statSync(path, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(path, 'utf8') : '';
+
+/** Whether `text` is laid out exactly as `propertiesXml` does it. */
+const isGeneratedXml = (text: string): boolean =>
+  text.replace(/ {2}<property>\n {4}<name>[^<]*<\/name>\n {4}<value>[^<]*<\/value>\n {2}<\/property>\n/g, '') ===
+  propertiesXml([]);
+
+/**
+ * Whether `halab conf` wrote this file. The first release left no mark. Its output is recognized by its exact layout,
+ * in a directory that also has its log4j.properties and the setting that it added to core-site.xml.
+ */
+function isWrittenByConf(directory: string, name: string): boolean {
+  const text = textOf(join(directory, name));
+  if (text.includes(MARK)) return true;
+  const isOldOutput =
+    textOf(join(directory, 'log4j.properties')) === LOG4J &&
+    textOf(join(directory, 'core-site.xml')).includes('<name>hadoop.security.token.service.use_ip</name>');
+  if (!isOldOutput || text === '') return false;
+  if (name.endsWith('.xml')) return isGeneratedXml(text);
+  // Only settings, without comments or blank lines, and every server on a loopback address.
+  const lines = text.trimEnd().split('\n');
+  return lines.every((line) => /^[^#!\s=]+=/.test(line) && !/^server\.[^=]*=(?!127\.)/.test(line));
+}
+
 /** Writes core-site.xml, hdfs-site.xml, zoo.cfg where there are ZooKeepers, log4j.properties; returns their paths. */
 export function renderClient(lab: Lab, described: Described, directory: string): readonly string[] {
   makeDirectory(directory);
@@ -144,7 +170,10 @@ export function renderClient(lab: Lab, described: Described, directory: string):
     ['log4j.properties', LOG4J],
   ];
   const paths = files.map(([name]) => join(directory, name));
-  const users = paths.find((path) => existsSync(path) && !readFileSync(path, 'utf8').includes(MARK));
+  const users = paths.find(
+    (path, index) =>
+      lstatSync(path, { throwIfNoEntry: false }) !== undefined && !isWrittenByConf(directory, files[index]![0]),
+  );
   if (users !== undefined)
     throw new LabError('BAD_PATH', `${users} is there already, and not of \`halab conf\``, {
       remedy: 'name another directory: nothing of yours is written over',
@@ -153,6 +182,12 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   return paths;
 }
 
+/** Escapes text for a Java properties file, so that a line end in a value cannot begin another setting. */
+const escapeProperty = (text: string): string =>
+  text.replace(/\\|[^ -~]/g, (unit) =>
+    unit === '\\' ? '\\\\' : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+
 /** zoo.cfg as it is, with addresses; for a client the client port of the first server stands for all. */
 export function zooText(lab: Lab, zoo: ZooFile, host: PlannedHost): string {
   const readdress = addressing(lab);
@@ -160,7 +195,8 @@ export function zooText(lab: Lab, zoo: ZooFile, host: PlannedHost): string {
   // Hosts that share an address cannot share the port that is meant where none is written.
   if (host.portShift !== 0 && !zoo.properties.has('admin.serverPort'))
     lines.push(`admin.serverPort=${shifted(8080, host.portShift)}`);
-  for (const [key, { value }] of zoo.properties) {
+  for (const [name, property] of zoo.properties) {
+    const [key, value] = [escapeProperty(name).replace(/[ =:#!]/g, '\\$&'), escapeProperty(property.value)];
     if (key.startsWith('server.')) lines.push(`${key}=${readdress(value)}`);
     else if (key === 'clientPort') lines.push(`${key}=${shifted(Number(value), host.portShift)}`);
     else if (key === 'admin.serverPort' || key === 'metricsProvider.httpPort') {

@@ -16,7 +16,10 @@ export interface Recorded {
   readonly notes: readonly string[];
 }
 
-/** Rejects LabError `UNKNOWN_TARGET`; `CORRUPT` where not even the result can be read. */
+/**
+ * Rejects LabError `UNKNOWN_TARGET`, `NEWER_FORMAT`; `CORRUPT` where not even the result can be read; a disk error
+ * where the entries exist but cannot be read now.
+ */
 export async function readRecorded(runsDir: string, name: string): Promise<Recorded> {
   const run = readRun(runsDir, name);
   const entries: Entry[] = [];
@@ -25,7 +28,7 @@ export async function readRecorded(runsDir: string, name: string): Promise<Recor
     for await (const entry of run.entries()) entries.push(entry);
   } catch (error) {
     // A result tells much without its entries, and what is there of them is worth showing.
-    if (!hasCode(error, 'CORRUPT', 'LOCKED', 'DISK_FAILED')) throw error;
+    if (!hasCode(error, 'CORRUPT', 'LOCKED')) throw error;
     notes.push(run.state === 'running' ? 'the run goes on: what happened is shown when it has ended' : told(error));
   }
   return {

@@ -5,6 +5,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasCode } from '../base/errors.js';
 import { isAlive } from '../host/live/lock-file.js';
 import { readRunFile, type RunFile } from './run-file.js';
 
@@ -61,7 +62,9 @@ export async function prune(runsDir: string, retention: Retention): Promise<void
     let damaged = false;
     try {
       file = readRunFile(dir);
-    } catch {
+    } catch (error) {
+      // Only the release that wrote it can tell whether it is finished, or worth keeping.
+      if (hasCode(error, 'NEWER_FORMAT')) continue;
       damaged = true;
     }
     const madeMs = file?.recordedAtMs ?? (await stat(dir).catch(() => undefined))?.mtimeMs ?? Date.now();

@@ -9,6 +9,8 @@ import { LabError } from '../base/errors.js';
 import { narrowed } from '../base/event-json.js';
 import type { RoleKind } from '../base/events.js';
 import type { FaultInForce } from '../base/fault.js';
+import { shellWord } from '../base/shell-word.js';
+import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Omitted } from './gather.js';
 
 /** What is known when a run begins. */
@@ -88,7 +90,7 @@ export async function writeRunFile(dir: string, file: RunFile): Promise<void> {
   await rename(beside, path);
 }
 
-/** Undefined where there is none. Throws LabError `CORRUPT`. */
+/** Undefined where there is none. Throws LabError `CORRUPT` or `NEWER_FORMAT`. */
 export function readRunFile(dir: string): RunFile | undefined {
   const path = join(dir, NAME);
   let text: string;
@@ -104,6 +106,7 @@ export function readRunFile(dir: string): RunFile | undefined {
   } catch (error) {
     throw damaged(path, (error as Error).message, dir);
   }
+  refuseNewerFormat(path, value?.format, 1);
   if (value?.format !== 1)
     throw damaged(path, `format ${String(value?.format)} is not one that this program knows`, dir);
   const { id, meta, writer } = value;
@@ -114,7 +117,7 @@ export function readRunFile(dir: string): RunFile | undefined {
 
 export function damaged(path: string, why: string, dir: string, cause?: unknown): LabError {
   return new LabError('CORRUPT', `${path}: damaged recording: ${why}`, {
-    remedy: `the other recordings are not concerned; remove this one (rm -r ${dir}) or move it aside`,
+    remedy: `the other recordings are not concerned; remove this one (rm -r ${shellWord(dir)}) or move it aside`,
     data: { path },
     cause,
   });

@@ -1,8 +1,8 @@
 /** The runs of a directory: listed, found by a part of their name, read, removed. Listing opens no store. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
-import { openLevelStore } from '../host/live/store.js';
+import { openStoreCopy } from '../host/live/store-copy.js';
 import { entryOf } from './codec.js';
 import type { Entry } from './entry.js';
 import { entriesDir } from './recording.js';
@@ -10,7 +10,9 @@ import { bytesOf, isBeingWritten, removeDirectory, RUN_ID } from './retention.js
 import { damaged, readRunFile, type RunFile } from './run-file.js';
 
 /** `unfinished`: its process ended before the run did. */
-export type RunState = 'running' | 'finished' | 'unfinished' | 'damaged';
+type ReadableState = 'running' | 'finished' | 'unfinished';
+/** `newer`: it was written in a format that this release does not know yet. */
+export type RunState = ReadableState | 'damaged' | 'newer';
 
 interface Listed {
   readonly id: string;
@@ -19,12 +21,13 @@ interface Listed {
 }
 
 export type ListedRun =
-  | (Listed & { readonly state: Exclude<RunState, 'damaged'>; readonly file: RunFile })
-  | (Listed & { readonly state: 'damaged'; readonly damage: string });
+  | (Listed & { readonly state: ReadableState; readonly file: RunFile })
+  | (Listed & { readonly state: 'damaged'; readonly damage: string })
+  | (Listed & { readonly state: 'newer'; readonly refusal: LabError });
 
 export interface RecordedRun {
   readonly file: RunFile;
-  readonly state: Exclude<RunState, 'damaged'>;
+  readonly state: ReadableState;
   /**
    * In the order of time. Throws LabError `CORRUPT` once it has given what is there, if something is missing; `LOCKED`
    * while the run goes on.
@@ -52,7 +55,10 @@ export function listRuns(runsDir: string): readonly ListedRun[] {
       if (file === undefined) continue;
       found.push({ run: { ...listed, state: stateOf(file), file }, atMs: file.recordedAtMs });
     } catch (error) {
-      found.push({ run: { ...listed, state: 'damaged', damage: messageOf(error) }, atMs: timeOfId(id) });
+      const run: ListedRun = hasCode(error, 'NEWER_FORMAT')
+        ? { ...listed, state: 'newer', refusal: error }
+        : { ...listed, state: 'damaged', damage: messageOf(error) };
+      found.push({ run, atMs: timeOfId(id) });
     }
   }
   return found.sort((a, b) => b.atMs - a.atMs || (a.run.id < b.run.id ? 1 : -1)).map(({ run }) => run);
@@ -85,7 +91,7 @@ export function newestRunOf(runsDir: string, lab: string): { file: RunFile; stat
   return undefined;
 }
 
-function stateOf(file: RunFile): Exclude<RunState, 'damaged'> {
+function stateOf(file: RunFile): ReadableState {
   if (file.result !== undefined) return 'finished';
   return isBeingWritten(file) ? 'running' : 'unfinished';
 }
@@ -104,7 +110,7 @@ export function findRun(runsDir: string, name: string): ListedRun {
   const exact = runs.find(({ id }) => id === name);
   if (exact !== undefined) return exact;
   if (name === 'latest' && runs.length > 0) return runs[0]!;
-  const byDrill = runs.find((run) => run.state !== 'damaged' && run.file.meta.drill === name);
+  const byDrill = runs.find((run) => 'file' in run && run.file.meta.drill === name);
   if (byDrill !== undefined) return byDrill;
   const begun = name === '' ? [] : runs.filter(({ id }) => id.startsWith(name));
   if (begun.length === 1) return begun[0]!;
@@ -124,34 +130,33 @@ export function findRun(runsDir: string, name: string): ListedRun {
   });
 }
 
-/** Throws LabError `CORRUPT` for one whose `run.json` cannot be read. */
+/** Throws LabError `CORRUPT` or `NEWER_FORMAT` for one whose `run.json` cannot be read. */
 export function readRun(runsDir: string, name: string): RecordedRun {
   const found = findRun(runsDir, name);
+  if (found.state === 'newer') throw found.refusal;
   if (found.state === 'damaged') {
     readRunFile(found.dir);
     throw damaged(found.dir, found.damage, found.dir);
   }
   const { file, state, dir } = found;
-  return { file, state, entries: () => entriesOf(dir, file) };
+  return { file, state, entries: () => entriesOf(dir, file, state) };
 }
 
-async function* entriesOf(dir: string, file: RunFile): AsyncIterable<Entry> {
+async function* entriesOf(dir: string, file: RunFile, state: ReadableState): AsyncIterable<Entry> {
   const path = entriesDir(dir);
+  if (state === 'running') {
+    throw new LabError('LOCKED', `${path}: in use by another process, ${file.writer.pid}`, {
+      remedy: 'the run goes on: wait until it has ended',
+    });
+  }
   const told = (error: unknown): never => {
-    if (hasCode(error, 'CORRUPT')) throw damaged(path, messageOf(error), dir, error);
-    if (!hasCode(error, 'LOCKED')) throw error;
-    throw new LabError(
-      'LOCKED',
-      `${path}: in use by another process${isBeingWritten(file) ? `, ${file.writer.pid}` : ''}`,
-      {
-        remedy: isBeingWritten(file)
-          ? 'the run goes on: wait until it has ended'
-          : 'another command reads it: wait until it has ended',
-        cause: error,
-      },
-    );
+    throw hasCode(error, 'CORRUPT') ? damaged(path, messageOf(error), dir, error) : error;
   };
-  const store = await openLevelStore(path, path).catch(told);
+  const store = await openStoreCopy(path).catch((error: unknown) => {
+    // If the whole run is gone, it was removed meanwhile and is not damaged.
+    if (hasCode(error, 'NOT_FOUND') && existsSync(dir)) throw damaged(path, 'its entries are missing', dir, error);
+    return told(error);
+  });
   let count = 0;
   try {
     for await (const [, value] of store.entries({})) {

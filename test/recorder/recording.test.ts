@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/recorder/entry.js';
+import { readRecorded } from '../../src/drill/recorded.js';
 import { openRecording } from '../../src/recorder/recording.js';
 import { findRun, listRuns, readRun, removeRun } from '../../src/recorder/runs.js';
 import { operation, sampleMeta, summary } from './sample.js';
@@ -78,7 +79,7 @@ describe('a recording', () => {
     recording.append({ kind: 'step', wallMs: 1, role: 'drill', index: 0, phase: 'begun', text: 'cut m1' });
     recording.append({ kind: 'fault', wallMs: 1, role: 'drill', phase: 'begun', fault });
     await expect
-      .poll(() => listRuns(dir).map((run) => (run.state === 'damaged' ? [] : [run.state, run.file.progress])))
+      .poll(() => listRuns(dir).map((run) => ('file' in run ? [run.state, run.file.progress] : [])))
       .toEqual([['running', { steps: [{ index: 0, phase: 'begun', text: 'cut m1', wallMs: 1 }], faults: [fault] }]]);
     await expect(all(readRun(dir, 'latest').entries())).rejects.toMatchObject({
       code: 'LOCKED',
@@ -127,9 +128,7 @@ describe('a process that was killed', () => {
       recording.append({ kind: 'step', wallMs: 2, role: 'drill', index: 0, phase: 'begun', text: 'kill active' });
       setInterval(() => {}, 1000);`;
     const child = spawn(process.execPath, ['--input-type=module', '-e', program], { stdio: 'inherit' });
-    await expect
-      .poll(() => listRuns(dir).map((run) => run.state !== 'damaged' && run.file.progress.steps.length))
-      .toEqual([1]);
+    await expect.poll(() => listRuns(dir).map((run) => 'file' in run && run.file.progress.steps.length)).toEqual([1]);
     expect(listRuns(dir)[0]!.state).toBe('running');
     child.kill('SIGKILL');
     await once(child, 'exit');
@@ -168,7 +167,7 @@ describe('a damaged recording', () => {
     const torn = await recorded(dir, 'torn');
     writeFileSync(join(dir, torn, 'run.json'), readFileSync(join(dir, torn, 'run.json'), 'utf8').slice(0, 40));
     const later = await recorded(dir, 'later');
-    writeFileSync(join(dir, later, 'run.json'), '{"format":2}');
+    writeFileSync(join(dir, later, 'run.json'), '{"format":"x"}');
 
     for (const id of [headless, emptied]) {
       await expect(all(readRun(dir, id).entries()), id).rejects.toMatchObject({
@@ -178,7 +177,7 @@ describe('a damaged recording', () => {
       });
     }
     expect(() => readRun(dir, torn)).toThrow(/run.json: damaged recording: /);
-    expect(() => readRun(dir, later)).toThrow(/format 2 is not one that this program knows/);
+    expect(() => readRun(dir, later)).toThrow(/format x is not one that this program knows/);
     expect(await all(readRun(dir, whole).entries())).toHaveLength(1);
     expect(Object.fromEntries(listRuns(dir).map((run) => [run.id, run.state]))).toEqual({
       [whole]: 'finished',
@@ -188,6 +187,36 @@ describe('a damaged recording', () => {
       [later]: 'damaged',
     });
   });
+});
+
+test('a recording in a newer format is refused as newer, and retention leaves it alone', async () => {
+  const dir = fresh();
+  const newer = await recorded(dir, 'a');
+  writeFileSync(join(dir, newer, 'run.json'), '{"format":2}');
+  expect(() => readRun(dir, newer)).toThrow(expect.objectContaining({ code: 'NEWER_FORMAT' }));
+  const last = await openRecording(dir, { ...sampleMeta, drill: 'b' }, { retention: { runs: 1, bytes: 1 } });
+  await last.close();
+  expect(Object.fromEntries(listRuns(dir).map((run) => [run.id, run.state]))).toEqual({
+    [newer]: 'newer',
+    [last.id]: 'unfinished',
+  });
+});
+
+test('concurrent readers all get every entry, and leave the recording unchanged', async () => {
+  const dir = fresh();
+  const id = await recorded(dir, 'shared');
+  const files = () => readdirSync(join(dir, id, 'entries')).sort();
+  const before = files();
+  const read = await Promise.all([1, 2, 3, 4].map(() => readRecorded(dir, id)));
+  expect(read.map(({ entries, notes }) => [entries.length, notes])).toEqual(Array(4).fill([1, []]));
+  expect(files()).toEqual(before);
+});
+
+test('a run that is removed before its entries are read is an error, not a damaged recording', async () => {
+  const dir = fresh();
+  const run = readRun(dir, await recorded(dir, 'gone'));
+  await removeRun(dir, 'gone');
+  await expect(all(run.entries())).rejects.toMatchObject({ code: 'NOT_FOUND' });
 });
 
 describe('retention', () => {

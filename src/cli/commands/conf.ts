@@ -1,5 +1,6 @@
 /** `halab conf DIR`: configuration with which Apache's own programs reach the lab. */
 import { resolve } from 'node:path';
+import { shellWord } from '../../base/shell-word.js';
 import { draftPlan } from '../../cluster/draft.js';
 import { openLab } from '../../cluster/lab.js';
 import { renderClient } from '../../cluster/render.js';
@@ -16,5 +17,8 @@ export async function conf(directory: string, options: PlaceOptions & { json?: b
   } = await draftPlan(lab.plan.source, { profile: lab.plan.profile });
   const files = renderClient(lab, described, resolve(directory));
   if (options.json === true) printJson({ name: lab.plan.name, files });
-  else print(`${files.join('\n')}\nwith Apache's own: hdfs --config ${resolve(directory)} haadmin -getAllServiceState`);
+  else
+    print(
+      `${files.join('\n')}\nwith Apache's own: hdfs --config ${shellWord(resolve(directory))} haadmin -getAllServiceState`,
+    );
 }

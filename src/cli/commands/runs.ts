@@ -19,13 +19,17 @@ export async function runs(options: PlaceOptions & { json?: boolean; remove?: re
     return;
   }
   print(table([['RUN', 'DRILL', 'MODE', 'VERDICT', 'OUTAGE', 'TOOK', 'WHEN'], ...found.map(row)]));
-  for (const run of found) if (run.state === 'damaged') notice(run.damage);
+  for (const run of found) {
+    if (run.state === 'damaged') notice(run.damage);
+    if (run.state === 'newer') notice(run.refusal.toString());
+  }
 }
 
 /** A run as `--json` prints it. */
 function listed(run: ListedRun): unknown {
   const { id, dir, bytes, state } = run;
   if (run.state === 'damaged') return { id, dir, bytes, state, damage: run.damage };
+  if (run.state === 'newer') return { id, dir, bytes, state, format: run.refusal.data['found'] };
   const { meta, result, recordedAtMs, lab } = run.file;
   return {
     id,
@@ -45,7 +49,7 @@ function listed(run: ListedRun): unknown {
 }
 
 function row(run: ListedRun): readonly string[] {
-  if (run.state === 'damaged') return [run.id, '-', '-', 'damaged', '-', '-', '-'];
+  if (!('file' in run)) return [run.id, '-', '-', run.state, '-', '-', '-'];
   const { meta, result, recordedAtMs } = run.file;
   return [
     run.id,

@@ -15,6 +15,7 @@ export interface SimOptions {
   readonly scenario: ScenarioName | 'all';
   readonly json?: true;
   readonly trace?: true;
+  readonly log?: true;
   readonly report?: string;
   readonly faults?: readonly Strike[];
   readonly systematic?: true;
@@ -31,8 +32,8 @@ export function simOptions(): Command {
     )
     .addOption(new Option('--runs <n>', 'so many seeds').argParser(wholeNumber).conflicts(['seed', 'seeds']))
     .option('--first-seed <n>', 'the first of them', wholeNumber, 1)
-    .addOption(new Option('--seed <n>', 'one seed').argParser(wholeNumber).conflicts('seeds'))
-    .option('--seeds <a..b>', 'from a to b (default: 1..20)', seedRange)
+    .addOption(new Option('--seed <n>', 'one seed').argParser(wholeNumber))
+    .option('--seeds <a..b>', 'from a to b (default: 1..20); overrides --seed', seedRange)
     .option('--shard <i/n>', 'of these only the seeds whose rest by n is i, from 0', shardOf)
     .addOption(
       new Option(
@@ -47,13 +48,23 @@ export function simOptions(): Command {
     )
     .option('--json', 'print one JSON object a run')
     .option('--trace', 'with --seed: print what happens, as it happens')
+    .option('--log', 'like --trace, but ignored with more than one seed')
     .option('--report <file>', 'with --seed and --scenario: write a page about the run (HTML)')
     .option('--faults <file>', 'with --seed: these faults, instead of those that the seed draws', strikesIn)
     .option('--systematic', 'of one seed: instead of a storm, faults of 2 s at each step of a failover (zk, ha)')
     .option('--no-shrink', 'do not look for the shortest list of faults that fails the first failing seed')
     .option('--stop-early', 'end a run at its first violation')
-    .option('--jobs <n>', 'threads', wholeNumber, availableParallelism())
+    .option('--jobs <n>', 'threads; 0 means 1', wholeNumber, availableParallelism())
     .exitOverride();
+}
+
+/** Resolves the spellings that the first release accepted: `--log`, `--jobs 0`, and `--seed` beside `--seeds`. */
+export function withAliases({ seed, seeds, log, ...others }: SimOptions): SimOptions {
+  const options = { ...others, jobs: Math.max(1, others.jobs) };
+  const isTracedRange = log === true && seeds !== undefined && seeds.first === seeds.last;
+  if (seeds !== undefined && !isTracedRange) return { ...options, seeds };
+  const only = seeds?.first ?? seed;
+  return only === undefined ? options : { ...options, seed: only, ...(log === true ? { trace: true } : {}) };
 }
 
 /** What cannot go together, in words. */
@@ -69,7 +80,6 @@ export function contradiction(options: SimOptions): string | undefined {
     return '--systematic has no steps of qjm: each failed call of it is tried by the test of test/journal/failed-calls';
   if (options.systematic && (options.runs !== undefined || options.seeds !== undefined || options.shard !== undefined))
     return '--systematic tries the steps of one seed: give --seed';
-  if (options.jobs < 1) return '--jobs: there is no run without a thread';
   return undefined;
 }
 

@@ -1,4 +1,5 @@
 /** What runs of the simulator came to, in words for a terminal. */
+import { shellWord } from '../../base/shell-word.js';
 import type { SeedResult } from '../../drill/sim/campaign.js';
 import { SCENARIOS } from '../../drill/sim/scenarios.js';
 import { shrinkSeed, type ShrinkLimits } from '../../drill/sim/shrink.js';
@@ -10,7 +11,7 @@ import { print } from '../terminal.js';
 const MOST_SHOWN = 5;
 
 export const repeatLine = ({ seed, scenario }: Pick<SeedResult, 'seed' | 'scenario'>): string =>
-  `halab sim --seed ${seed} --scenario ${scenario}`;
+  `halab sim --seed ${seed} --scenario ${shellWord(scenario)}`;
 
 export function tellRun(result: SeedResult, more = ''): void {
   const { scenario, seed, verdict, virtualMs, events, faults, eventLogDigest, violations, notes } = result;

@@ -6,6 +6,7 @@ import { parse, YAMLError } from 'yaml';
 import { LabError } from '../../base/errors.js';
 import { FAULT_TYPES, type Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
+import { refuseNewerFormat } from '../../base/stored-format.js';
 import type { SimCluster } from '../../arena/sim-cluster.js';
 
 export type Blow =
@@ -111,6 +112,8 @@ export function parseStrikes(text: string, file: string): readonly Strike[] {
     if (error instanceof YAMLError) throw bad(error.message);
     throw error;
   }
+  // Format 1 is a bare list; any later one is a mapping that states its `format`.
+  refuseNewerFormat(file, (list as { format?: unknown } | null)?.format, 1);
   if (!Array.isArray(list)) throw bad('not a list of faults');
   return list.map((entry: unknown, index) => {
     const wrong = wrongWith(entry);

@@ -4,7 +4,8 @@
  * all shards can be added up, and what is missing is told.
  */
 import { LabError } from '../../base/errors.js';
-import { seedsOf, type Shard, type TimedResult } from './many.js';
+import { refuseNewerFormat } from '../../base/stored-format.js';
+import type { Shard, TimedResult } from './many.js';
 import type { ScenarioName } from './scenario.js';
 
 export interface Campaign {
@@ -13,7 +14,11 @@ export interface Campaign {
   readonly lastSeed: number;
 }
 
+export const SHARD_FORMAT = 1;
+
 export interface CampaignLine {
+  /** Absent means 1. */
+  readonly format?: number;
   readonly campaign: Campaign;
   readonly shard: Shard;
 }
@@ -66,7 +71,9 @@ export class Tally {
   }
 }
 
-/** Adds up the shards' files. Throws LabError BAD_CONFIG for a file that is none, or of another campaign. */
+/**
+ * Adds up the shards' files. Throws LabError BAD_CONFIG for a file that is none, or of another campaign; NEWER_FORMAT.
+ */
 export function mergeShards(files: readonly { readonly name: string; readonly text: string }[]): Merged {
   const tally = new Tally();
   const made = new Set<string>();
@@ -80,8 +87,10 @@ export function mergeShards(files: readonly { readonly name: string; readonly te
     lines.forEach((line, index) => {
       if (line.trim() === '') return;
       const value = objectOf(line, name, index + 1);
+      refuseNewerFormat(name, value['format'], SHARD_FORMAT);
       if ('campaign' in value) {
         head = value as unknown as CampaignLine;
+        if (!isCampaignLine(head)) throw bad(name, `line ${index + 1} does not describe a campaign and a shard`);
         campaign ??= { line: head, file: name };
         if (!isSame(head, campaign.line)) throw bad(name, `of another campaign than ${campaign.file}`);
         shards.add(head.shard.index);
@@ -89,6 +98,7 @@ export function mergeShards(files: readonly { readonly name: string; readonly te
       }
       if (head === undefined) throw bad(name, 'does not begin with the line that names its campaign');
       const result = value as unknown as TimedResult;
+      if (!isResult(result)) throw bad(name, `line ${index + 1} is not the result of a run`);
       const key = `${result.scenario} ${result.seed}`;
       // A shard that was begun again has made some of its runs twice.
       if (made.has(key)) return;
@@ -104,7 +114,8 @@ export function mergeShards(files: readonly { readonly name: string; readonly te
   let due = 0;
   for (const index of shards) {
     const { firstSeed, lastSeed, scenarios } = line.campaign;
-    for (const _ of seedsOf(firstSeed, lastSeed, { index, of: line.shard.of })) due += scenarios.length;
+    const seedsUpTo = (seed: number): number => Math.floor((seed - index) / line.shard.of);
+    due += (seedsUpTo(lastSeed) - seedsUpTo(firstSeed - 1)) * scenarios.length;
   }
   return {
     ...tally.summary(),
@@ -113,6 +124,20 @@ export function mergeShards(files: readonly { readonly name: string; readonly te
     missingShards,
     missingRuns: due - tally.runs,
   };
+}
+
+/** The largest `n` that `--shard i/n` accepts. */
+const MAX_SHARDS = 999_999;
+
+function isCampaignLine({ campaign, shard }: Partial<CampaignLine>): boolean {
+  const numbers = [campaign?.firstSeed, campaign?.lastSeed, shard?.index, shard?.of];
+  if (!Array.isArray(campaign?.scenarios) || !numbers.every(Number.isSafeInteger)) return false;
+  return shard!.index >= 0 && shard!.index < shard!.of && shard!.of <= MAX_SHARDS;
+}
+
+function isResult({ scenario, seed, verdict, virtualMs, tookMs, violations }: Partial<TimedResult>): boolean {
+  if (typeof scenario !== 'string' || ![seed, virtualMs, tookMs].every(Number.isFinite)) return false;
+  return verdict === 'held' || (verdict === 'violated' && typeof violations?.[0]?.check === 'string');
 }
 
 function isSame(a: CampaignLine, b: CampaignLine): boolean {

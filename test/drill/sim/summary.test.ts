@@ -72,3 +72,20 @@ test('violations are told by seed, and no more than a few slow runs are kept', (
   expect(slowest.map(({ seed }) => seed)).toEqual([39, 38, 37, 36, 35]);
   expect(runs).toBe(23);
 });
+
+test('results in a newer format are refused as newer, whatever their shape', () => {
+  expect(() => mergeShards([{ name: 'f', text: '{"format":2,"plan":[]}\n' }])).toThrow(
+    expect.objectContaining({ code: 'NEWER_FORMAT', data: { file: 'f', found: 2, supported: 1 } }),
+  );
+});
+
+test('JSON of the wrong shape is refused with its line', () => {
+  for (const text of ['{"campaign":1}', '{"campaign":null}', head(3), head(0, 1e9)])
+    expect(() => mergeShards([{ name: 'g', text }])).toThrow('g: line 1 does not describe a campaign');
+  for (const line of ['{}', '[]', JSON.stringify(result(3, { verdict: 'violated' }))])
+    expect(() => mergeShards([{ name: 'h', text: `${head(0)}\n${line}\n` }])).toThrow('h: line 2 is not the result');
+});
+
+test('missing runs are counted without enumerating the seeds', () => {
+  expect(mergeShards([{ name: 'i', text: head(1, 4, 4e14) }]).missingRuns).toBe(1e14);
+});
