@@ -57,7 +57,7 @@ describe('--vary', () => {
     ['tickTime', 'does not say KEY=a..b'],
     ['tickTime=1s..2m', 'two units'],
     ['tickTime=1..x', 'is no range'],
-    ['tickTime=1..2:100', '100 steps'],
+    ['tickTime=1..2:1001', 'limit on values of a varied key (at most 1,000)'],
   ])('refused: %s', (text, problem) => {
     expect(() => parseVariation(text, ['ns1'])).toThrow(problem);
   });
