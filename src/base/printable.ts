@@ -26,3 +26,8 @@ export function printable(text: string): string {
     control === '\n' || control === '\t' || (control === '\r' && text[at + 1] === '\n') ? control : escaped(control),
   );
 }
+
+/** A log message: printable, with continuation lines indented so that none can pass for a record of its own. */
+export function printableMessage(text: string): string {
+  return printable(text).replace(/\n(?=\S)/g, '\n\t');
+}

@@ -1,5 +1,6 @@
 /** What Hadoop's clients log on standard error beside what they print: the lines that people look for and search. */
 import { logDate } from '../base/java-date.js';
+import { printableMessage } from '../base/printable.js';
 import type { Host } from '../host/host.js';
 import type { RpcClientOptions } from '../wire/hadoop/rpc/client.js';
 import { addressOf, socketAddressText } from '../zkfc/target-text.js';
@@ -11,7 +12,7 @@ export type ClientLog = (level: 'INFO' | 'WARN', message: string) => void;
 export function clientLog(host: Host, err: (line: string) => void, shown = 'info'): ClientLog {
   const hidden = { warn: ['INFO'], error: ['INFO', 'WARN'] }[shown] ?? [];
   return (level, message) => {
-    if (!hidden.includes(level)) err(`${logDate(host.clock.wallMs())} ${level} ${message}`);
+    if (!hidden.includes(level)) err(`${logDate(host.clock.wallMs())} ${level} ${printableMessage(message)}`);
   };
 }
 

@@ -16,7 +16,7 @@ import { Items } from './fs-shell/items.js';
 import { generalHelp, generalUsage, helpOf, isCommand, REPLACED, usageOf } from './fs-shell/usage.js';
 import { walkAll } from './fs-shell/walk.js';
 import { clientUser, hadoopConfiguration, hostFor, type RoleContext } from './role-context.js';
-import { notice } from './terminal.js';
+import { notice, writeOut } from './terminal.js';
 
 export interface FsShellWorld {
   readonly host: Host;
@@ -63,7 +63,7 @@ export async function fsShell(args: readonly string[], context: RoleContext): Pr
 }
 
 function toStdout(bytes: Uint8Array | string): void | Promise<void> {
-  if (!process.stdout.write(bytes)) return new Promise((resolve) => process.stdout.once('drain', resolve));
+  if (!writeOut(bytes)) return new Promise((resolve) => process.stdout.once('drain', resolve));
 }
 
 export async function runFsShell(args: readonly string[], world: FsShellWorld): Promise<number> {

@@ -1,4 +1,5 @@
 /** A yes-or-no question, as Hadoop's tools ask it. Mirrors ToolRunner.confirmPrompt. */
+import { writeErr } from './terminal.js';
 import { typedLines, type Typed } from './typed-lines.js';
 
 /**
@@ -8,7 +9,7 @@ import { typedLines, type Typed } from './typed-lines.js';
 export async function confirm(
   question: string,
   lines: Typed = typedLines(),
-  tell: (text: string) => void = (text) => void process.stderr.write(text),
+  tell: (text: string) => void = writeErr,
 ): Promise<boolean> {
   for (;;) {
     tell(`${question} (Y or N) `);

@@ -6,7 +6,7 @@ import { hostname } from 'node:os';
 import type { AdminTool } from './admin/admin-tool.js';
 import type { DfsadminWorld } from './dfsadmin/admin.js';
 import { clientUser, hadoopConfiguration, hostFor, roleContext, type Invocation } from './role-context.js';
-import { notice, print } from './terminal.js';
+import { notice, print, writeErr, writeOut } from './terminal.js';
 
 type Tool = (args: readonly string[], invocation: Invocation) => Promise<number>;
 
@@ -21,8 +21,8 @@ const CLASSPATH_USAGE = `classpath [--glob|--jar <path>|-h|--help] :
 `;
 
 const console = {
-  out: (text: string): void => void process.stdout.write(text),
-  err: (text: string): void => void process.stderr.write(text),
+  out: (text: string): void => void writeOut(text),
+  err: writeErr,
 };
 
 /** What a client of NameNodes needs. */

@@ -3,6 +3,7 @@
  * that repeats it, event for event; the first one is shrunk to the faults that matter.
  */
 import { CommanderError } from 'commander';
+import { checkOptionLimit } from '../base/limits.js';
 import { runCampaign, runTimed, type TimedResult } from '../drill/sim/many.js';
 import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
 import { SHARD_FORMAT, Tally, type CampaignLine } from '../drill/sim/summary.js';
@@ -32,6 +33,9 @@ export async function simCommand(args: readonly string[]): Promise<number> {
     notice(`halab sim: ${wrong}`);
     return Exit.USAGE;
   }
+  checkOptionLimit('jobs', options.jobs, `--jobs ${options.jobs}`);
+  if (options.shard !== undefined)
+    checkOptionLimit('shards', options.shard.of, `--shard ${options.shard.index}/${options.shard.of}`);
   if (options.systematic) return systematicCommand(options, options.seed ?? options.firstSeed);
   return options.seed === undefined ? many(options) : one(options, options.seed);
 }
@@ -69,6 +73,8 @@ async function many(options: SimOptions): Promise<number> {
     first: options.firstSeed,
     last: options.firstSeed + (options.runs ?? 20) - 1,
   };
+  const given = options.seeds === undefined ? `--runs ${options.runs}` : `--seeds ${first}..${last}`;
+  checkOptionLimit('runs', Math.ceil((last - first + 1) / (options.shard?.of ?? 1)), given);
   if (options.json && options.runs !== undefined) {
     const campaign = { scenarios, firstSeed: first, lastSeed: last };
     const shard = options.shard ?? { index: 0, of: 1 };

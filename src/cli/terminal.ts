@@ -4,16 +4,48 @@
  */
 import { hasCode } from '../base/errors.js';
 import { narrowed } from '../base/event-json.js';
+import { printable, printableLine } from '../base/printable.js';
 import { faultText } from '../host/live/errors.js';
 
 export const Exit = { OK: 0, FAILED: 1, USAGE: 2 } as const;
 
+let escapingCommands = 0;
+
+/**
+ * While `command` runs, control characters are escaped in pipes and files too. That suits halab's own commands, whose
+ * output may reach a terminal through `tee` or a CI log. Apache's commands keep Apache's exact output there.
+ */
+export async function withEscapedOutput<T>(command: () => Promise<T>): Promise<T> {
+  escapingCommands++;
+  try {
+    return await command();
+  } finally {
+    escapingCommands--;
+  }
+}
+
+const shownOn = (stream: NodeJS.WriteStream, text: string): string =>
+  stream.isTTY === true || escapingCommands > 0 ? printable(text) : text;
+
+/**
+ * Writes to standard output. On a terminal, control characters in text are escaped; bytes (`hdfs dfs -cat`) are never
+ * changed. Returns false if the caller should wait for `drain`.
+ */
+export function writeOut(data: string | Uint8Array): boolean {
+  return process.stdout.write(typeof data === 'string' ? shownOn(process.stdout, data) : data);
+}
+
+/** Writes to standard error. On a terminal, control characters are escaped. */
+export function writeErr(text: string): void {
+  process.stderr.write(shownOn(process.stderr, text));
+}
+
 export function print(text: string): void {
-  process.stdout.write(`${text}\n`);
+  writeOut(`${text}\n`);
 }
 
 export function notice(text: string): void {
-  process.stderr.write(`${text}\n`);
+  writeErr(`${text}\n`);
 }
 
 export function printJson(value: unknown): void {
@@ -27,7 +59,8 @@ export function report(error: unknown, program = 'halab'): number {
 }
 
 /** Columns as wide as their longest cell. */
-export function table(rows: readonly (readonly string[])[]): string {
+export function table(cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(printableLine));
   const widths: number[] = [];
   for (const row of rows)
     row.forEach((cell, index) => {

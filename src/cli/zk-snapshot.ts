@@ -9,7 +9,7 @@ import { zxidText } from '../base/zxid.js';
 import { SNAPSHOT_NAME } from '../zookeeper/storage/file-names.js';
 import type { DataNode } from '../zookeeper/tree/data-node.js';
 import type { DataTree } from '../zookeeper/tree/data-tree.js';
-import { Exit, notice, print, report } from './terminal.js';
+import { Exit, notice, print, report, writeOut } from './terminal.js';
 import { onHost } from './zk-files/on-host.js';
 import { readSnapshot, type SnapshotContent } from './zk-files/snapshot-tree.js';
 
@@ -87,7 +87,7 @@ function long(value: bigint): string {
 /** For NCDU, and so in its form: a directory is a list that begins with itself. */
 function printJson(tree: DataTree): void {
   let inode = 1000;
-  const write = (text: string): void => void process.stdout.write(text);
+  const write = (text: string): void => void writeOut(text);
   const isDirectory = ({ childCount }: DataNode): boolean => childCount > 0;
   const enter = (at: string, node: DataNode): void => {
     const size = node.dataLength;

@@ -8,7 +8,7 @@ import { basename } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { decodeTxn } from '../wire/zookeeper/txn/txn.js';
 import { OptionFault, posixOptions, type PosixLine, type PosixOption } from './posix-options.js';
-import { Exit, notice, print, report } from './terminal.js';
+import { Exit, notice, print, report, writeOut } from './terminal.js';
 import { typedLines } from './typed-lines.js';
 import { headerOf, mended, recordsOf, type LogRecord } from './zk-files/log-records.js';
 import { onHost } from './zk-files/on-host.js';
@@ -114,7 +114,7 @@ function teller(): (record: LogRecord, before?: string) => void {
       text = `not readable: ${error.message}`;
     }
     // Some end their line themselves.
-    process.stdout.write(before + text.replace(/\n?$/, '\n'));
+    writeOut(before + text.replace(/\n?$/, '\n'));
   };
 }
 

@@ -2,7 +2,7 @@
  * The only file that knows blessed: puts a frame on the terminal and hands keys over. blessed is loaded when a terminal
  * is there, so lines and pictures never pay for it.
  */
-import type { Line, Style } from './text.js';
+import { rowText, type Line, type Style } from './text.js';
 
 export interface Painter {
   readonly width: number;
@@ -15,31 +15,34 @@ export interface Painter {
   close(): void;
 }
 
-const TAGS: Record<Style, readonly [string, string]> = {
-  plain: ['', ''],
-  dim: ['{grey-fg}', '{/grey-fg}'],
-  strong: ['{bold}', '{/bold}'],
-  good: ['{green-fg}', '{/green-fg}'],
-  wait: ['{yellow-fg}', '{/yellow-fg}'],
-  bad: ['{red-fg}{bold}', '{/bold}{/red-fg}'],
-  mark: ['{cyan-fg}', '{/cyan-fg}'],
-  key: ['{magenta-fg}{bold}', '{/bold}{/magenta-fg}'],
-  selected: ['{inverse}', '{/inverse}'],
+/**
+ * SGR parameters, which blessed reads from its content. Its tags stay off: it interprets `{center}` and `{|}` even
+ * when their braces were escaped.
+ */
+const SGR: Record<Style, readonly number[]> = {
+  plain: [],
+  dim: [90],
+  strong: [1],
+  good: [32],
+  wait: [33],
+  bad: [31, 1],
+  mark: [36],
+  key: [35, 1],
+  selected: [7],
 };
 
 export function blessedText(line: Line): string {
   return line
-    .map(({ text, style }) => {
-      const [open, close] = TAGS[style];
-      return `${open}${text.replace(/[{}]/g, (brace) => (brace === '{' ? '{open}' : '{close}'))}${close}`;
-    })
+    .map(({ text, style }) =>
+      style === 'plain' ? rowText(text) : `\u001b[${SGR[style].join(';')}m${rowText(text)}\u001b[0m`,
+    )
     .join('');
 }
 
 export async function openPainter(title: string): Promise<Painter> {
   const { default: blessed } = await import('blessed');
-  const screen = blessed.screen({ smartCSR: true, fullUnicode: true, title, autoPadding: false });
-  const box = blessed.box({ parent: screen, top: 0, left: 0, width: '100%', height: '100%', tags: true, wrap: false });
+  const screen = blessed.screen({ smartCSR: true, fullUnicode: true, title: rowText(title), autoPadding: false });
+  const box = blessed.box({ parent: screen, top: 0, left: 0, width: '100%', height: '100%', tags: false, wrap: false });
   return {
     get width() {
       return screen.width as number;

@@ -2,6 +2,7 @@
  * Styled text: what a frame is made of. A painter (blessed), the SVG and the plain lines each turn it into their own
  * form, so that a screen is tested as text.
  */
+import { printableLine } from '../base/printable.js';
 
 /** A closed set of meanings; painters choose the colours. */
 export const STYLES = ['plain', 'dim', 'strong', 'good', 'wait', 'bad', 'mark', 'key', 'selected'] as const;
@@ -14,8 +15,11 @@ export interface Span {
 
 export type Line = readonly Span[];
 
+/** Text for one row of a screen: line ends and tabs become spaces, other control characters are escaped. */
+export const rowText = (text: string): string => printableLine(text.replace(/(\r?\n|\t)[ \t]*/g, ' '));
+
 export function span(text: string, style: Style = 'plain'): Span {
-  return { text, style };
+  return { text: rowText(text), style };
 }
 
 /** The characters without their styles. */
@@ -46,8 +50,9 @@ export function fit(line: Line, width: number): Line {
 
 /** One cell of a table, cut or filled to its width; numbers align right. */
 export function cell(text: string, width: number, style: Style = 'plain', align: 'left' | 'right' = 'left'): Span {
-  const characters = [...text];
+  const shown = rowText(text);
+  const characters = [...shown];
   if (characters.length > width) return span(width > 0 ? characters.slice(0, width - 1).join('') + '…' : '', style);
   const blanks = ' '.repeat(width - characters.length);
-  return span(align === 'left' ? text + blanks : blanks + text, style);
+  return span(align === 'left' ? shown + blanks : blanks + shown, style);
 }

@@ -91,7 +91,14 @@ describe('the screen', () => {
   });
 
   test('braces in a message are not taken for markup', () => {
-    expect(blessedText([span('{x}', 'bad')])).toBe('{red-fg}{bold}{open}x{close}{/bold}{/red-fg}');
+    expect(blessedText([span('{x}', 'bad')])).toBe('\u001b[31;1m{x}\u001b[0m');
+  });
+
+  test('control characters in a message are escaped, and the frame keeps its size', () => {
+    const message = { text: 'a\u001b[2J\u009b\n  b', style: 'bad' } as const;
+    const lines = renderFrame({ ...failedOver(), message }, { width: 120, height: 40 });
+    expect(lines.map(plainText).join('\n')).toContain('a\\u001b[2J\\u009b b');
+    expect(new Set(lines.map(lineWidth))).toEqual(new Set([120]));
   });
 });
 

@@ -9,7 +9,7 @@ import { junitXml } from '../../drill/report/junit.js';
 import { markdown } from '../../drill/report/markdown.js';
 import { plainReport } from '../../drill/report/text.js';
 import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson } from '../terminal.js';
+import { notice, print, printJson, writeOut } from '../terminal.js';
 
 interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;
@@ -42,7 +42,7 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
 
 /** `-` is the standard output. */
 async function put(file: string, text: string): Promise<void> {
-  if (file === '-') process.stdout.write(text);
+  if (file === '-') writeOut(text);
   else {
     await writeFile(file, text);
     notice(`wrote ${file}`);

@@ -1,9 +1,13 @@
 /** `halab sim merge`: the results of a campaign's shards, added up. */
-import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
+import { readInputFile } from '../../config/input-file.js';
 import { mergeShards } from '../../drill/sim/summary.js';
 import { Exit, notice, print, printJson } from '../terminal.js';
 import { repeatLine, tellSummary } from './tell.js';
+
+/** TextDecoder drops a byte-order mark. */
+const textOf = (file: string): string =>
+  new TextDecoder().decode(readInputFile(file, { limit: 'shardBytes', allowPipe: true }));
 
 /** Returns the exit code: 0 all runs are there and held, 1 not so, 2 wrong usage. */
 export function mergeCommand(args: readonly string[]): number {
@@ -18,7 +22,7 @@ export function mergeCommand(args: readonly string[]): number {
     if (!(error instanceof CommanderError)) throw error;
     return error.exitCode === 0 ? Exit.OK : Exit.USAGE;
   }
-  const merged = mergeShards(command.args.map((name) => ({ name, text: readFileSync(name, 'utf8') })));
+  const merged = mergeShards(command.args.map((name) => ({ name, text: textOf(name) })));
   const { violated, missingShards, missingRuns, shards } = merged;
   if (command.opts<{ json?: true }>().json) printJson(merged);
   else {

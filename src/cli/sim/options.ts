@@ -1,7 +1,7 @@
 /** The options of `halab sim`, and which of them go together. */
 import { availableParallelism } from 'node:os';
-import { readFileSync } from 'node:fs';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { readInputFile } from '../../config/input-file.js';
 import type { Shard } from '../../drill/sim/many.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../drill/sim/scenario.js';
 import { parseStrikes, type Strike } from '../../drill/sim/strikes.js';
@@ -102,5 +102,5 @@ function shardOf(text: string): Shard {
 }
 
 function strikesIn(file: string): readonly Strike[] {
-  return parseStrikes(readFileSync(file, 'utf8'), file);
+  return parseStrikes(readInputFile(file, { limit: 'yamlBytes', allowPipe: true }).toString('utf8'), file);
 }

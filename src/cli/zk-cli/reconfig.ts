@@ -1,6 +1,6 @@
 /** `reconfig`: changes the ensemble's members. Mirrors org.apache.zookeeper.cli.ReconfigCommand. */
-import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/errors.js';
+import { readInputFile } from '../../config/input-file.js';
 import { CliFailure, wrongUsage, type CliCommand } from './command.js';
 import { parseOptions } from './options.js';
 import { printStat } from './stat-lines.js';
@@ -47,7 +47,8 @@ function versionFrom(text: string | undefined): bigint {
 /** The server.N lines of a file; whether they make an ensemble, the server says. */
 function membersIn(file: string): string {
   try {
-    return readFileSync(file, 'utf8')
+    return readInputFile(file, { allowPipe: true })
+      .toString('utf8')
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => line.startsWith('server.'))

@@ -1,4 +1,5 @@
 /** A run as Markdown: for an issue, a pull request's summary, a wiki. */
+import { printableLine } from '../../base/printable.js';
 import type { RunResult } from '../result.js';
 import { PHASES } from '../stopwatch.js';
 import { handoverText, lengthText, momentText, PHASE_WORDS, plural } from './words.js';
@@ -11,7 +12,7 @@ export function markdown(result: RunResult, notes: readonly string[] = []): stri
     head(result),
     result.error === undefined ? '' : `> ${inline(result.error)}`,
     ...notes.map((note) => `> Note: ${inline(note)}`),
-    result.lesson === '' ? '' : result.lesson.trim(),
+    result.lesson.trim().split(/\r?\n/).map(inline).join('\n'),
     result.explanation.length === 0 ? '' : result.explanation.map((sentence) => `- ${inline(sentence)}`).join('\n'),
     client(result),
     failovers(result),
@@ -27,7 +28,7 @@ export function markdown(result: RunResult, notes: readonly string[] = []): stri
 
 function head({ verdict, drill, mode, seed, profile, id, durationMs }: RunResult): string {
   const how = mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
-  const facts = [`drill \`${drill}\``, how, `profile ${profile}`, lengthText(durationMs), `run \`${id}\``];
+  const facts = [`drill ${code(drill)}`, how, `profile ${inline(profile)}`, lengthText(durationMs), `run ${code(id)}`];
   return [`**${MARKS[verdict]}**`, ...facts].join(' · ');
 }
 
@@ -49,7 +50,7 @@ function failovers({ failovers: all }: RunResult): string {
     `## ${plural(all.length, 'failover')}`,
     '',
     row(['', 'at', 'total', ...PHASES.map((phase) => PHASE_WORDS[phase].name)]),
-    row(['---', ...Array.from({ length: PHASES.length + 2 }, () => '---:')]),
+    `| --- |${' ---: |'.repeat(PHASES.length + 2)}`,
     ...all.map((failover) =>
       row([
         handoverText(failover),
@@ -70,7 +71,7 @@ function expectations({ expectations: all }: RunResult): string {
     '## What was expected',
     '',
     row(['', 'expectation', 'at', 'what was seen']),
-    row(['---', '---', '---:', '---']),
+    '| --- | --- | ---: | --- |',
     ...all.map(({ held, text, atMs, detail }) => row([held ? '✅' : '❌', text, `${momentText(atMs)} s`, detail])),
   ].join('\n');
 }
@@ -99,7 +100,8 @@ function steps({ steps: all }: RunResult): string {
 const row = (cells: readonly string[]): string => `| ${cells.map((cell) => inline(cell)).join(' | ')} |`;
 
 /** Between more backticks than it holds in a row. */
-function code(text: string): string {
+function code(given: string): string {
+  const text = printableLine(given);
   const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
   if (longest === 0) return `\`${text}\``;
   const fence = '`'.repeat(longest + 1);
@@ -108,9 +110,15 @@ function code(text: string): string {
 
 /** On one line, and nothing of it taken for markup. */
 function inline(text: string): string {
-  return text
-    .replace(/\s*\n\s*/g, ' ')
-    .replace(/[\\|<>*_`[\]#]/g, (character) =>
-      character === '<' ? '&lt;' : character === '>' ? '&gt;' : `\\${character}`,
-    );
+  const words = text.split(/[\n\t]/).map((piece) => piece.trim());
+  return (
+    printableLine(words.filter((piece) => piece !== '').join(' '))
+      .replace(/[\\|*_`[\]#~$]/g, '\\$&')
+      .replace(/&(?=\\?#?\w+;)/g, '&amp;')
+      .replaceAll('<', '&lt;')
+      .replaceAll('>', '&gt;')
+      // At the start of a line these would begin a list or a rule, or underline a heading.
+      .replace(/^(?=[-+=]+(\s|$))/, '\\')
+      .replace(/^(\d+)(?=[.)](\s|$))/, '$1\\')
+  );
 }

@@ -29,7 +29,8 @@ export type TimedResult = SeedResult & {
 
 /** The seeds of a campaign, or of one of its shards, in order. */
 export function* seedsOf(firstSeed: number, lastSeed: number, shard: Shard = { index: 0, of: 1 }): Generator<number> {
-  for (let seed = firstSeed; seed <= lastSeed; seed++) if (seed % shard.of === shard.index) yield seed;
+  const first = firstSeed + ((shard.index - (firstSeed % shard.of) + shard.of) % shard.of);
+  for (let seed = first; seed <= lastSeed; seed += shard.of) yield seed;
 }
 
 function* jobsOf({ scenarios, firstSeed, lastSeed, shard, stopEarly = false }: CampaignOptions): Generator<Job> {

@@ -2,11 +2,11 @@
  * What a storm does to a simulated cluster, as data: drawn by faults.ts, carried out here, kept in a file so that a run
  * can be repeated with these and no others. Each ends by itself.
  */
-import { parse, YAMLError } from 'yaml';
 import { LabError } from '../../base/errors.js';
 import { FAULT_TYPES, type Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
 import { refuseNewerFormat } from '../../base/stored-format.js';
+import { readYaml } from '../../config/yaml.js';
 import type { SimCluster } from '../../arena/sim-cluster.js';
 
 export type Blow =
@@ -105,13 +105,8 @@ export function parseStrikes(text: string, file: string): readonly Strike[] {
       remedy: 'Give a list as halab sim writes it when it has shrunk a failing seed.',
       data: { file },
     });
-  let list: unknown;
-  try {
-    list = parse(text);
-  } catch (error) {
-    if (error instanceof YAMLError) throw bad(error.message);
-    throw error;
-  }
+  const invalid = (line: number, problem: string): LabError => bad(`line ${line}: ${problem}`);
+  const list: unknown = readYaml(text, file, invalid, ({ document }) => document.toJS());
   // Format 1 is a bare list; any later one is a mapping that states its `format`.
   refuseNewerFormat(file, (list as { format?: unknown } | null)?.format, 1);
   if (!Array.isArray(list)) throw bad('not a list of faults');

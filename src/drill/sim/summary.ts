@@ -126,7 +126,7 @@ export function mergeShards(files: readonly { readonly name: string; readonly te
   };
 }
 
-/** The largest `n` that `--shard i/n` accepts. */
+/** The largest `n` that `--shard i/n` has accepted in any release. */
 const MAX_SHARDS = 999_999;
 
 function isCampaignLine({ campaign, shard }: Partial<CampaignLine>): boolean {

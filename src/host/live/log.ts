@@ -1,5 +1,6 @@
 /** A role's log as lines that read like Hadoop's: `2026-11-21 10:00:00,123 INFO  zk1: text`. */
 import { logDate } from '../../base/java-date.js';
+import { printableMessage } from '../../base/printable.js';
 import { LOG_THRESHOLDS, type Log, type LogThreshold } from '../host.js';
 import type { Sink } from './sink.js';
 
@@ -24,7 +25,7 @@ export function lineLog(
     return (message) => {
       if (rank < lowest) return;
       if (name !== 'debug') counts[name]++;
-      const line = `${logDate(wallMs())} ${label} ${id}: ${message}`;
+      const line = `${logDate(wallMs())} ${label} ${id}: ${printableMessage(message)}`;
       for (const sink of sinks) sink.write(line);
     };
   };

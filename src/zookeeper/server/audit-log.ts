@@ -5,6 +5,7 @@
  */
 import { ByteReader } from '../../base/bytes.js';
 import { hasCode } from '../../base/errors.js';
+import { printableLine } from '../../base/printable.js';
 import type { Log } from '../../host/host.js';
 import { readCreateTtlRequest } from '../../wire/zookeeper/client/create-ttl.js';
 import { readCreateRequest } from '../../wire/zookeeper/client/create.js';
@@ -68,18 +69,14 @@ export class AuditLog {
 
   #write({ session, user, ip, operation, znode, znode_type, acl, result }: Entry): void {
     const fields = Object.entries({ session, user, ip, operation, znode, znode_type, acl, result });
+    // Clients choose the names: none may look like the end of its field, or like another line.
     this.#log.info(
       fields
         .filter(([, value]) => value !== undefined)
-        .map(([name, value]) => `${name}=${onOneLine(value!)}`)
+        .map(([name, value]) => `${name}=${printableLine(value!)}`)
         .join('\t'),
     );
   }
-}
-
-/** Names are the clients' own: none may look like the end of its field, or like another line. */
-function onOneLine(text: string): string {
-  return text.replace(/[\u0000-\u001f\u007f-\u009f]/g, (control) => JSON.stringify(control).slice(1, -1));
 }
 
 function deeds({ op, frame }: ClientRequest, { err, path, parts }: TxnResult): readonly Entry[] {

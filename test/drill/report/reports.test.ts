@@ -156,3 +156,19 @@ describe('the comparison', () => {
     ).toBe(true);
   });
 });
+
+test.each([
+  ['<img src=x onerror=alert(1)>', '&lt;img src=x onerror=alert(1)&gt;'],
+  ['![a](http://x.invalid/) *b* `c` ~~d~~ $e$', '!\\[a\\](http://x.invalid/) \\*b\\* \\`c\\` \\~\\~d\\~\\~ \\$e\\$'],
+  ['one\n===\n\n    code\n- item\n2. item\n---\n# head', 'one\n\\===\n\ncode\n\\- item\n2\\. item\n\\---\n\\# head'],
+  ['&lt; &#60; a & b', '&amp;lt; &amp;\\#60; a & b'],
+  ['\u001b[2J\rx', '\\\\u001b\\[2J\\\\rx'],
+])('the lesson %j is text in Markdown', (lesson, expected) => {
+  expect(markdown({ ...killActive.result, lesson })).toContain(`\n\n${expected}\n\n`);
+});
+
+test('names and the repeat line cannot leave their code spans in Markdown', () => {
+  const text = markdown({ ...killActive.result, drill: 'a`<b>', repeat: 'halab\n\n<script>' });
+  expect(text).toContain('drill `` a`<b> ``');
+  expect(text).toContain('Repeat it: `halab\\n\\n<script>`');
+});
