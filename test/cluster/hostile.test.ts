@@ -117,20 +117,20 @@ const rpc = (): Buffer[] => [
   Buffer.concat([hrpc, int(11), Buffer.alloc(11, 0x80)]),
   Buffer.from([0x68, 0x72, 0x70, 0x63, 4, 0, 0, 0]),
   Buffer.from([0x68, 0x72, 0x70, 0x63, 9, 0, 0xdf, 0, 0, 0, 3, 1, 2, 3]),
-  Buffer.from('GET / HTTP/1.1\r\nHost: x\r\n\r\n'),
+  Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'),
 ];
 
 const http = (): Buffer[] =>
   [
     'GET /'.padEnd(200_000, 'a'),
     'GET / HTTP/1.1\r\n' + 'X: y\r\n'.repeat(50_000),
-    'GET /getJournal?jid=../../../etc&segmentTxId=1&storageInfo=x HTTP/1.1\r\nHost: x\r\n\r\n',
-    'GET /getJournal?jid=hdfs-cluster&segmentTxId=-9&storageInfo=:::: HTTP/1.1\r\nHost: x\r\n\r\n',
-    'GET /imagetransfer?getimage=1&txid=../../x&storageInfo=-66 HTTP/1.1\r\nHost: x\r\n\r\n',
-    'PUT /imagetransfer?txid=99999999&imageFile=IMAGE HTTP/1.1\r\nHost: x\r\nContent-Length: ' +
+    'GET /getJournal?jid=../../../etc&segmentTxId=1&storageInfo=x HTTP/1.1\r\nHost: localhost\r\n\r\n',
+    'GET /getJournal?jid=hdfs-cluster&segmentTxId=-9&storageInfo=:::: HTTP/1.1\r\nHost: localhost\r\n\r\n',
+    'GET /imagetransfer?getimage=1&txid=../../x&storageInfo=-66 HTTP/1.1\r\nHost: localhost\r\n\r\n',
+    'PUT /imagetransfer?txid=99999999&imageFile=IMAGE HTTP/1.1\r\nHost: localhost\r\nContent-Length: ' +
       '999999999999999\r\n\r\nabc',
-    'PUT /imagetransfer HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nffffffffffffffff\r\n',
-    'GET /jmx?qry=%zz%00*((((( HTTP/1.1\r\nHost: x\r\n\r\n',
+    'PUT /imagetransfer HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nffffffffffffffff\r\n',
+    'GET /jmx?qry=%zz%00*((((( HTTP/1.1\r\nHost: localhost\r\n\r\n',
     'BREW /pot HTCPCP/1.0\r\n\r\n',
     '\r\n\r\n\r\n',
     'GET / HTTP/1.1\r\nContent-Length: -5\r\n\r\n',

@@ -1,5 +1,6 @@
 /** An HTTP/1.1 client over a Host's streams, one connection a request: fetches segments and images, uploads images. */
 import { LabError } from '../../base/errors.js';
+import { endpointText } from '../../base/host-port.js';
 import type { Endpoint, Host, Stream, Timer } from '../../host/host.js';
 import { BodyStream, BodyWriter, encodeHead, isStreamed, readBody, writeBody } from './body.js';
 import type { BodySource } from './body.js';
@@ -131,7 +132,7 @@ class Exchange {
           : body.length;
     const framing = streamed && length === undefined ? 'chunked' : 'length';
     const all: Record<string, string> = {
-      Host: `${endpoint.host}:${endpoint.port}`,
+      Host: endpointText(endpoint),
       Accept: '*/*',
       Connection: 'close',
       ...headers,

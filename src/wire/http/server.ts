@@ -3,9 +3,11 @@
  * for images. One request of a connection is served at a time; the next is read when the answer is out.
  */
 import { LabError, messageOf } from '../../base/errors.js';
+import { printable } from '../../base/printable.js';
 import type { Endpoint, Host, Listener, Stream, StreamHandler, Timer, TlsServer } from '../../host/host.js';
 import { BodyStream, BodyWriter, encodeHead, isStreamed, writeBody } from './body.js';
 import type { BodySource } from './body.js';
+import { foreignRequestReason } from './foreign-requests.js';
 import { RequestParser } from './parser.js';
 import type { HttpHeaders, RequestHead } from './parser.js';
 
@@ -37,7 +39,8 @@ export interface HttpServer {
 
 /**
  * A handler's rejection is answered with 500 and its message. `idleMs`: a connection that is silent for so long is
- * closed. Rejects as `host.net.listen` does.
+ * closed. Requests from web pages of other sites get 403 and never reach the handler (foreign-requests.ts). Rejects as
+ * `host.net.listen` does.
  */
 export async function createHttpServer(
   host: Host,
@@ -67,6 +70,8 @@ export async function createHttpServer(
 
 const IDLE_MS = 60_000;
 const MAX_AHEAD_BYTES = 256 * 1024;
+
+const REFUSAL_HEADERS = { 'Content-Type': 'text/plain;charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
 
 const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',
@@ -197,7 +202,11 @@ class Connection implements StreamHandler {
     let keep = head.version === '1.1' ? !connection.includes('close') : connection.includes('keep-alive');
     let response: HttpResponse;
     try {
-      response = await this.#handler(requestOf(head, body, this.#stream.remote.host));
+      const refusal = foreignRequestReason(this.#host, head);
+      response =
+        refusal === undefined
+          ? await this.#handler(requestOf(head, body, this.#stream.remote.host))
+          : { status: 403, headers: REFUSAL_HEADERS, body: `${printable(refusal)}\n` };
     } catch (error) {
       const status = error instanceof LabError && typeof error.data['status'] === 'number' ? error.data['status'] : 500;
       if (status === 500)
