@@ -8,6 +8,7 @@ import { mappedRoles, seenBy } from '../base/cluster-map.js';
 import type { HaState } from '../base/events.js';
 import { LabError } from '../base/errors.js';
 import { atAddress } from '../cluster/addresses.js';
+import { ensureChroot } from '../cluster/chroot.js';
 import type { Drafted } from '../cluster/draft.js';
 import { mapOfPlan, type PlannedHost } from '../cluster/plan.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
@@ -232,9 +233,10 @@ export class SimLab {
     const servers = [...this.roles.values()].filter((each) => each.kind === 'zookeeper');
     const alone = servers.every(({ config }) => config.mode === 'standalone');
     await this.until('ZooKeeper to elect a leader', () => alone || this.#leaderKnown);
-    const exitCode = await this.asProcess(zkfc!.host, 'formatZK', (host) =>
-      formatZk(host, role.config, { force: true, nonInteractive: true, confirm: async () => true }),
-    );
+    const exitCode = await this.asProcess(zkfc!.host, 'formatZK', async (host) => {
+      await ensureChroot(host, role.config);
+      return formatZk(host, role.config, { force: true, nonInteractive: true, confirm: async () => true });
+    });
     if (exitCode !== 0) throw failed('zkfc -formatZK', exitCode);
   }
 

@@ -7,6 +7,8 @@ import { LabError } from '../base/errors.js';
 import { checkLimit } from '../base/limits.js';
 import { ownFile, readEnsemble, zooFileFor, type Ensemble, type EnsembleFiles } from '../config/ensemble.js';
 import type { MappedService } from '../base/cluster-map.js';
+import { classWarnings } from '../config/hadoop/class-names.js';
+import { unreadEmbeddedFiles } from '../config/hadoop/config-maps.js';
 import { findHadoopDirs, type Copies } from '../config/hadoop/copies.js';
 import { clusterServices, hadoopCluster, type HadoopCluster } from '../config/hadoop/cluster.js';
 import { THE_LAB } from '../config/hadoop/for-lab.js';
@@ -133,6 +135,8 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
       ...cluster.conf.warnings,
       ...withoutEffect(cluster.conf),
       ...misspelt(cluster.conf),
+      ...classWarnings(cluster.conf),
+      ...unreadEmbeddedFiles(cluster.conf.dir),
       ...ensemble.warnings,
       ...(dead.length === 0
         ? []

@@ -5,6 +5,7 @@ import { hasCode, LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
 import { formatZk } from '../zkfc/format-zk.js';
+import { ensureChroot } from './chroot.js';
 import { zkfcConfigOn } from './election-auth.js';
 import type { Lab } from './lab.js';
 import { hostOf, hostsTable, type PlannedRole } from './plan.js';
@@ -23,8 +24,10 @@ export async function formatElection(lab: Lab, role: PlannedRole, conf: Configur
   });
   const patient = { ...config, sessionTimeoutMs: Math.max(config.sessionTimeoutMs, SESSION_TIMEOUT_MS) };
   const host = hostOfRole(lab, role);
-  const format = (): Promise<number> =>
-    formatZk(host, patient, { force: false, nonInteractive: true, confirm: async () => false });
+  const format = async (): Promise<number> => {
+    await ensureChroot(host, patient);
+    return formatZk(host, patient, { force: false, nonInteractive: true, confirm: async () => false });
+  };
   // There is a leader: on a busy machine one session may fail all the same.
   const code = await format().catch((error: unknown) => {
     if (!hasCode(error, 'NO_ZOOKEEPER')) throw error;

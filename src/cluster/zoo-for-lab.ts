@@ -18,6 +18,7 @@ import {
   zooEnvironment,
   type ZooFile,
 } from '../config/zoo.js';
+import { isManifestName } from '../config/manifests.js';
 import { parseJavaProperties } from '../config/properties.js';
 
 /** Lines that make servers or clients prove who they are, or speak TLS. */
@@ -61,7 +62,7 @@ async function forLab(file: string, { hadKerberos, quorum, overlay }: Surroundin
     securePort > 0 &&
     (plainPort === undefined || (plainPort !== securePort && quorum.some(({ port }) => port === securePort)));
   if (fault === undefined && !isSecure && !(hadKerberos && logins.length > 0))
-    return text === written ? zoo : { ...zoo, isWritten: true };
+    return text === written && !isManifestName(file) ? zoo : { ...zoo, isWritten: true };
 
   const off = [...logins, ...TLS.filter(set)].map((key) => `${key}=false`);
   const lines = [text.replace(UNWANTED, '#$&'), ...off, ...(isSecure ? [`clientPort=${securePort}`] : []), ''];
@@ -90,7 +91,7 @@ export async function environmentOfCopy(zoo: ZooFile): Promise<NodeJS.ProcessEnv
 }
 
 /** A copy of the directory has the file with the servers beside zoo.cfg, and not where the cluster's hosts have it. */
-function withServersBeside(text: string, file: string): string {
+export function withServersBeside(text: string, file: string): string {
   const pointer = parseJavaProperties(text, file).findLast(({ key }) => key === 'dynamicConfigFile')?.value;
   if (pointer === undefined || existsSync(pointer)) return text;
   const beside = join(dirname(file), basename(pointer));

@@ -21,6 +21,9 @@ export interface EnsembleServer {
   readonly peerPorts: readonly number[];
 }
 
+/** What a lab assumes where there is no zoo.cfg. The tick is that of ZooKeeper's sample file. */
+export const SAMPLE_ZOO = { tickTime: 2000, dataDir: '/var/lib/zookeeper' } as const;
+
 /** Where the files of an ensemble are. */
 export interface EnsembleFiles {
   /** For every host that has none of its own; undefined: there is none. */
@@ -210,7 +213,7 @@ function fromQuorum(
   if (quorum.length === 0) return { source, servers: [], shared: undefined, own: [], written: undefined, warnings: [] };
   const port = quorum.every((server) => server.port === quorum[0]!.port) ? quorum[0]!.port : undefined;
   const needed = {
-    ...(zoo === undefined ? { tickTime: 2000, dataDir: '/var/lib/zookeeper' } : {}),
+    ...(zoo === undefined ? SAMPLE_ZOO : {}),
     initLimit: 10,
     syncLimit: 5,
     ...(port === undefined ? {} : { clientPort: port }),

@@ -5,7 +5,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
+import { isMap, isScalar, isSeq, stringify, type Node, type Scalar } from 'yaml';
 import { LabError } from '../base/errors.js';
 import { checkLimit, LIMITS } from '../base/limits.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
@@ -15,9 +15,10 @@ import { findHadoopDirs } from './hadoop/copies.js';
 import { entriesOf } from './hadoop/image-env.js';
 import { hostKey } from './hadoop/nameservice.js';
 import { readIfRelevant, readInputFile } from './input-file.js';
+import { findEmbedded } from './manifests.js';
 import { PROFILES, isProfile, type Profile } from './profile.js';
 import { textIn } from './text-file.js';
-import { readYaml, scalarText, type ParsedYaml, type YamlErrorFactory } from './yaml.js';
+import { readYaml, scalarText, YAML_OUTPUT, type ParsedYaml, type YamlErrorFactory } from './yaml.js';
 
 export const ROLE_NAMES = ['zookeeper', 'journalnode', 'namenode', 'zkfc', 'datanode'] as const;
 export type RoleName = (typeof ROLE_NAMES)[number];
@@ -225,6 +226,15 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
   };
 }
 
+/** The text of a topology file for these hosts, with the Hadoop and ZooKeeper files in its own directory. */
+export function topologyYaml(name: string, hosts: readonly TopologyHost[]): string {
+  const listed = hosts
+    .filter(({ dataNodes }) => dataNodes === undefined)
+    .map(({ name: host, address, roles }) => [host, address === undefined ? roles : { address, roles }] as const);
+  const datanodes = hosts.find(({ dataNodes }) => dataNodes !== undefined)?.dataNodes;
+  return stringify({ name, profile: 'production', hadoop: '.', hosts: new Map(listed), datanodes }, YAML_OUTPUT);
+}
+
 /** A topology file, a directory that holds topology.yaml, or a directory of files from which one is derived. */
 export function locateTopology(path: string): { kind: 'file'; file: string } | { kind: 'directory'; dir: string } {
   const absolute = resolve(path);
@@ -237,7 +247,17 @@ export function locateTopology(path: string): { kind: 'file'; file: string } | {
 /** The zoo.cfg of one of several servers: zoo1.cfg, as ZooKeeper's guide has it. */
 const NUMBERED = /^((?:zoo|zk|zookeeper)[-_.]?\d+)\.(?:cfg|conf|properties)$/;
 
-/** As zooFilesIn; where the Hadoop files lie further down, and these do not lie above them, those nearest to them. */
+const SHARED_NAMES = ['zoo.cfg', 'zookeeper.properties', 'zookeeper.conf'];
+
+/** Whether findZooFiles may take a file of this name for a server's configuration. */
+export function isZooFileName(name: string): boolean {
+  return SHARED_NAMES.includes(name) || NUMBERED.test(name);
+}
+
+/**
+ * As zooFilesIn; where the Hadoop files lie further down, and these do not lie above them, those nearest to them.
+ * Failing that, a manifest that embeds zoo.cfg.
+ */
 export function findZooFiles(dir: string): EnsembleFiles {
   const here = zooFilesIn(dir);
   if (hasSome(here)) return here;
@@ -246,6 +266,10 @@ export function findZooFiles(dir: string): EnsembleFiles {
     const found = zooFilesIn(at);
     if (hasSome(found)) return found;
     at = dirname(at);
+  }
+  for (const at of new Set([dir, first ?? dir])) {
+    const manifest = findEmbedded(at, ['zoo.cfg']);
+    if (manifest !== undefined) return { shared: manifest.file, byHost: {} };
   }
   return here;
 }
@@ -259,9 +283,9 @@ export function hasSome({ shared, byHost }: EnsembleFiles): boolean {
  * and below it HOST/zoo.cfg or HOST/conf/zoo.cfg.
  */
 function zooFilesIn(dir: string): EnsembleFiles {
-  const shared = ['zoo.cfg', 'zookeeper.properties', 'zookeeper.conf']
-    .map((name) => join(dir, name))
-    .find((file) => existsSync(file) && (file.endsWith('zoo.cfg') || isServers(file)));
+  const shared = SHARED_NAMES.map((name) => join(dir, name)).find(
+    (file) => existsSync(file) && (file.endsWith('zoo.cfg') || isServers(file)),
+  );
   // Whoever reads the directory's files says what is wrong with it.
   const entries = entriesOf(dir);
   const numbered = entries.flatMap(({ name }): [string, string][] => {

@@ -3,17 +3,23 @@
  * in a directory of their own. What runs from there is the drill's cluster, live or simulated, and `halab up` makes the
  * same one of it.
  */
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { LabError } from '../base/errors.js';
-import { xmlText } from '../base/xml-text.js';
+import { BOOK_SERVER, quorumOf } from '../cluster/hadoop-conf.js';
 import { packageRoot } from '../cluster/package-root.js';
+import { withServersBeside } from '../cluster/zoo-for-lab.js';
+import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble.js';
+import { withoutFiles } from '../config/hadoop/cluster.js';
+import { findHadoopDirs } from '../config/hadoop/copies.js';
+import { loadConfiguration } from '../config/hadoop/load.js';
 import { OVERLAYS } from '../config/profile.js';
-import { findZooFiles, locateTopology, readTopology, type Topology } from '../config/topology.js';
+import { findZooFiles, hasSome, locateTopology, readTopology, topologyYaml } from '../config/topology.js';
+import type { RoleName, TopologyHost } from '../config/topology.js';
+import { envFilesIn, parseZoo, readZooText } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import type { Drill, DrillTopology } from './file/drill.js';
-
-type Keys = readonly (readonly [key: string, value: string])[];
+import { copyFile, copySite, type Keys } from './site-copy.js';
 
 /** Where a drill's cluster comes from, for people. */
 export function topologyText({ topology }: Drill): string {
@@ -27,7 +33,7 @@ export function writeClusterFiles(drill: Drill, into: string): string {
   const { hadoop, zoo } = OVERLAYS[drill.profile];
   makeDirectory(into);
   const { topology } = drill;
-  const base = pathOf(topology, drill.file);
+  const base = topologyPathOf(drill);
   const located = locateTopology(base);
   const given = located.kind === 'file' ? readTopology(located.file) : undefined;
   const hadoopDir = given?.hadoopDir ?? resolve(base);
@@ -35,80 +41,72 @@ export function writeClusterFiles(drill: Drill, into: string): string {
     throw new LabError('CONFIG_MISSING', `${drill.file}: topology: ${hadoopDir}: no such directory`, {
       remedy: 'write book, fast, or the path of a topology YAML or of a directory with core-site.xml and hdfs-site.xml',
     });
-  copyFiles(hadoopDir, into);
-  for (const name of ['core-site.xml', 'hdfs-site.xml'])
-    for (const key of drill.overrides.unset) takeOut(join(into, name), key);
   const counted = topology.kind === 'counted' ? countedKeys(topology) : { hadoop: [], zoo: [] };
-  addToSite(join(into, 'hdfs-site.xml'), [...counted.hadoop, ...Object.entries(hadoop), ...drill.overrides.hadoop]);
-  const zooKeys = [...counted.zoo, ...Object.entries(zoo), ...drill.overrides.zoo];
   const files = given?.zooFiles ?? findZooFiles(hadoopDir);
-  const all = [
-    ...(files.shared === undefined ? [] : [['zoo.cfg', files.shared] as const]),
-    ...Object.entries(files.byHost).map(([host, file]) => [join(host, 'zoo.cfg'), file] as const),
-  ];
-  for (const [name, file] of all) addToZoo(file, join(into, name), zooKeys, topology.kind === 'counted');
+  const found = findHadoopDirs(hadoopDir);
+  if (found.length === 0 && !hasSome(files)) throw withoutFiles(hadoopDir);
+  // As in `halab up`, an ensemble without Hadoop files gets the default HDFS cluster.
+  const dirs = found.length === 0 ? [join(packageRoot, 'configs', 'book')] : found;
+  const quorum: Keys = found.length === 0 ? [[QUORUM, quorumIn(files, hadoopDir)]] : [];
+  const hadoopKeys = [...quorum, ...counted.hadoop, ...Object.entries(hadoop), ...drill.overrides.hadoop];
+  const copies = dirs.map((dir) => (dirs.length === 1 ? into : join(into, relative(hadoopDir, dir))));
+  for (const [index, dir] of dirs.entries()) copySite(dir, copies[index]!, hadoopKeys, drill.overrides.unset);
+
+  const zooKeys = [...counted.zoo, ...Object.entries(zoo), ...drill.overrides.zoo];
+  if (files.shared !== undefined) copyZoo(files.shared, into, zooKeys, topology.kind === 'counted');
+  for (const [host, file] of Object.entries(files.byHost)) copyZoo(file, join(into, host), zooKeys, false);
+  if (!hasSome(files) && zooKeys.length > 0) writeZoo(defaultZoo(copies[0]!), into, zooKeys, false);
+
+  const hosts = topology.kind === 'counted' ? countedHosts(topology) : given?.hosts;
+  if (hosts === undefined) return into;
   const path = join(into, 'topology.yaml');
-  if (topology.kind === 'counted') writeFileSync(path, countedTopology(drill.name, topology));
-  else if (given !== undefined) writeFileSync(path, topologyYaml(drill.name, given));
-  else return into;
+  writeFileSync(path, topologyYaml(drill.name, hosts));
   return path;
 }
 
-function pathOf(topology: DrillTopology, file: string): string {
+const QUORUM = 'ha.zookeeper.quorum';
+
+/** The topology file or configuration directory that a drill starts from. */
+export function topologyPathOf({ topology, file }: Drill): string {
   if (topology.kind === 'counted') return join(packageRoot, 'configs', 'book', 'topology.yaml');
   const { name } = topology;
   if (name === 'book' || name === 'fast') return join(packageRoot, 'configs', name, 'topology.yaml');
   return isAbsolute(name) ? name : join(dirname(file), name);
 }
 
-/** Only what lies there itself: a configuration directory has no more that a configuration could mean. */
-function copyFiles(from: string, to: string): void {
-  for (const entry of readdirSync(from, { withFileTypes: true }))
-    if (entry.isFile() && entry.name !== 'topology.yaml') copyFileSync(join(from, entry.name), join(to, entry.name));
+const zooTextOf = (file: string): string => withServersBeside(readZooText(file), file);
+
+function quorumIn(files: EnsembleFiles, source: string): string {
+  return quorumOf(readEnsemble(files, [BOOK_SERVER], source, {}, (file) => parseZoo(zooTextOf(file), file)));
 }
 
-function takeOut(file: string, key: string): void {
-  if (!existsSync(file)) return;
-  const properties = /<property>(?:(?!<\/property>)[^])*<\/property>\s*/g;
-  const text = readFileSync(file, 'utf8').replace(properties, (property) =>
-    /<name>\s*([^<]*?)\s*<\/name>/.exec(property)?.[1] === key ? '' : property,
-  );
-  writeFileSync(file, text);
+/** What a lab assumes without a zoo.cfg. The servers are added from ha.zookeeper.quorum when it is read. */
+function defaultZoo(hadoopDir: string): string {
+  const servers = (loadConfiguration(hadoopDir).get(QUORUM) ?? '').replace(/\/.*/s, '').split(',');
+  const port = servers.length === 1 ? { clientPort: /:(\d+)$/.exec(servers[0]!)?.[1] ?? BOOK_SERVER.port } : {};
+  return Object.entries({ ...SAMPLE_ZOO, ...port })
+    .map(([key, value]) => `${key}=${value}`)
+    .join('\n');
 }
 
-function addToSite(file: string, keys: Keys): void {
-  const text = existsSync(file)
-    ? readFileSync(file, 'utf8')
-    : '<?xml version="1.0"?>\n<configuration>\n</configuration>\n';
-  const added = keys.map(
-    ([key, value]) =>
-      `  <property>\n    <name>${xmlText(key)}</name>\n    <value>${xmlText(value)}</value>\n  </property>\n`,
-  );
-  const end = text.lastIndexOf('</configuration>');
-  if (end < 0) throw new LabError('BAD_CONFIG', `${file}: there is no </configuration>`, { remedy: 'mend the file' });
-  writeFileSync(file, `${text.slice(0, end)}${added.join('')}${text.slice(end)}`);
+function copyZoo(from: string, dir: string, keys: Keys, withoutServers: boolean): void {
+  writeZoo(zooTextOf(from), dir, keys, withoutServers);
+  for (const file of envFilesIn(dirname(from))) copyFile(file, join(dir, basename(file)));
 }
 
-function addToZoo(from: string, to: string, keys: Keys, withoutServers: boolean): void {
-  const ours = new Set(keys.map(([key]) => key));
-  const lines = readFileSync(from, 'utf8')
-    .split('\n')
-    .filter((line) => {
-      const key = /^\s*([^\s=:#!]+)/.exec(line)?.[1] ?? '';
-      return !ours.has(key) && !(withoutServers && key.startsWith('server.'));
-    });
-  mkdirSync(dirname(to), { recursive: true });
-  writeFileSync(to, `${lines.join('\n')}\n${keys.map(([key, value]) => `${key}=${value}\n`).join('')}`);
-}
-
-function topologyYaml(name: string, { hosts, zooFiles }: Topology): string {
-  const own = Object.keys(zooFiles.byHost);
-  const lines = hosts.map(({ name: host, address, roles }) => {
-    const list = `[${roles.join(', ')}]`;
-    return `  ${host}: ${address === undefined ? list : `{address: ${address}, roles: ${list}}`}`;
+/** `text` is ISO 8859-1, as ZooKeeper reads it. Replaced lines become comments, so that line numbers stay. */
+function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean): void {
+  const ours = new Map(keys);
+  const lines = text.split(/\r\n|\r|\n/).map((line) => {
+    const key = /^\s*([^\s=:#!]+)/.exec(line)?.[1] ?? '';
+    return ours.has(key) || (withoutServers && key.startsWith('server.')) ? `#${line}` : line;
   });
-  const zoo = own.length === 0 ? '' : `zookeeper: {${own.map((host) => `${host}: ${host}/zoo.cfg`).join(', ')}}\n`;
-  return `name: ${name}\nprofile: production\nhadoop: .\n${zoo}hosts:\n${lines.join('\n')}\n`;
+  const added = [...ours].map(([key, value]) => `${key}=${value}\n`).join('');
+  makeDirectory(dir);
+  writeFileSync(
+    join(dir, 'zoo.cfg'),
+    Buffer.concat([Buffer.from(`${lines.join('\n')}\n`, 'latin1'), Buffer.from(added)]),
+  );
 }
 
 // --- so many of each, one a host: the book's cluster in another size
@@ -145,14 +143,12 @@ function countedKeys({ zookeepers, journalNodes, nameNodes }: Counted): { hadoop
   };
 }
 
-function countedTopology(name: string, { zookeepers, journalNodes, nameNodes }: Counted): string {
-  const lines = hostsOf(Math.max(zookeepers, journalNodes, nameNodes)).map((host, index) => {
-    const roles = [
-      ...(index < zookeepers ? ['zookeeper'] : []),
-      ...(index < journalNodes ? ['journalnode'] : []),
-      ...(index < nameNodes ? ['namenode', 'zkfc'] : []),
-    ];
-    return `  ${host}: [${roles.join(', ')}]\n`;
+function countedHosts({ zookeepers, journalNodes, nameNodes }: Counted): readonly TopologyHost[] {
+  return hostsOf(Math.max(zookeepers, journalNodes, nameNodes)).map((name, index) => {
+    const roles: RoleName[] = [];
+    if (index < zookeepers) roles.push('zookeeper');
+    if (index < journalNodes) roles.push('journalnode');
+    if (index < nameNodes) roles.push('namenode', 'zkfc');
+    return { name, address: undefined, roles };
   });
-  return `name: ${name}\nprofile: production\nhadoop: .\nzookeeper: zoo.cfg\nhosts:\n${lines.join('')}`;
 }

@@ -384,7 +384,7 @@ const SYNTAX: readonly ZooCase[] = [
   { ...bare('dataDir=@/data\nclientPort=2181\u000b'), gives: { client: { host: '0.0.0.0', port: 2181 } } },
   {
     ...bare('\ufefftickTime=1000\ndataDir=@/data'),
-    warns: /begins with a byte order mark/,
+    warns: /line 1: a byte order mark hides tickTime from ZooKeeper/,
     gives: { tickTimeMs: 3000 },
   },
   {

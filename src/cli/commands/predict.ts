@@ -9,7 +9,7 @@ import { checkOptionLimit, type LimitName } from '../../base/limits.js';
 import type { Profile } from '../../config/profile.js';
 import { FAILURE_NAMES, type FailureName } from '../../drill/predict/failure-name.js';
 import { plotOf } from '../../drill/predict/plot.js';
-import { predict } from '../../drill/predict/predict.js';
+import { hasFailedRuns, predict } from '../../drill/predict/predict.js';
 import { workerThread } from '../../drill/predict/runs.js';
 import { reportText } from '../predict-text.js';
 import { Exit, notice, print, printJson } from '../terminal.js';
@@ -53,7 +53,9 @@ export async function predictCommand(source: string, options: PredictCommandOpti
   if (options.json === true) printJson(report);
   else print(reportText(report, Math.min(WIDEST, process.stdout.columns ?? WIDEST)));
   const strict = options.strict === true && report.findings.some(({ severity }) => severity === 'error');
-  return strict ? Exit.FAILED : Exit.OK;
+  const failed = hasFailedRuns(report);
+  if (failed) notice('halab: the prediction is incomplete: simulated runs failed or could not start (see above)');
+  return strict || failed ? Exit.FAILED : Exit.OK;
 }
 
 function whole(option: string, text: string, least: number, limit?: LimitName): number {

@@ -3,20 +3,23 @@
  * below it, a few blanks in; or as the variables from which an image writes them. What Helm would write such a manifest
  * from is a template, and no manifest.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { entriesOf, LONGEST, settingsIn, type ImageEnv } from './image-env.js';
+import { embeddedFiles, findManifests, type Manifest } from '../manifests.js';
+import { settingsIn, type ImageEnv } from './image-env.js';
 import { parseProperties } from './xml.js';
 
-const SITE = /^( *)["']?(core|hdfs)-site\.xml["']?: *[|>][-+\d]* *\n((?:\1 .*(?:\n|$)| *\n)+)/gm;
+/** Files that the lab reads from a directory, but not from a manifest. */
+const NOT_READ = ['hadoop-env.sh', 'hadoop-policy.xml', 'zookeeper-env.sh', 'java.env'];
 
 /** Those that say something. */
-export function manifestsIn(dir: string): readonly { readonly file: string; readonly text: string }[] {
-  return entriesOf(dir)
-    .filter((entry) => entry.isFile() && /\.ya?ml$/.test(entry.name))
-    .map(({ name }) => join(dir, name))
-    .map((file) => ({ file, text: readFileSync(file, 'utf8').slice(0, LONGEST).replaceAll('\r\n', '\n') }))
-    .filter(({ text }) => text.search(SITE) >= 0 || /^ *["']?HDFS(-SITE\.XML|_CONF)_/m.test(text));
+export function manifestsIn(dir: string): readonly Manifest[] {
+  return findManifests(
+    dir,
+    (text) =>
+      embeddedFiles(text, ['core-site.xml', 'hdfs-site.xml']).length > 0 ||
+      /^ *["']?HDFS(-SITE\.XML|_CONF)_/m.test(text),
+  );
 }
 
 /** Throws LabError `BAD_CONFIG` naming the manifest and its line. */
@@ -25,13 +28,19 @@ export function readConfigMaps(dir: string): ImageEnv {
   const properties = (site: 'core' | 'hdfs'): ImageEnv['core'] =>
     manifests.flatMap(({ file, text }) => [
       ...settingsIn(text, file)[site],
-      ...[...text.matchAll(SITE)]
-        .filter(([, , name]) => name === site)
-        .flatMap(({ index, 3: body }) => {
-          const before = text.slice(0, index).replace(/[^\n]/g, '');
-          // Behind empty lines a declaration would come too late.
-          return parseProperties(`${before}\n${body!.replace(/^\s*<\?xml[^>]*\?>/, '')}`, file, dir);
-        }),
+      ...embeddedFiles(text, [`${site}-site.xml`]).flatMap((embedded) =>
+        // Behind empty lines a declaration would come too late.
+        parseProperties(embedded.text.replace(/^(\s*)<\?xml[^>]*\?>/, '$1'), file, dir),
+      ),
     ]);
   return { files: manifests.map(({ file }) => file), core: properties('core'), hdfs: properties('hdfs') };
+}
+
+/** Warnings about embedded files that would affect the cluster but are not read. */
+export function unreadEmbeddedFiles(dir: string): readonly string[] {
+  return findManifests(dir, (text) => embeddedFiles(text, NOT_READ).length > 0).flatMap(({ file, text }) =>
+    embeddedFiles(text, NOT_READ)
+      .filter(({ name }) => !existsSync(join(dir, name)))
+      .map(({ name }) => `${file}: the embedded ${name} is not read; to apply it, save it as ${join(dir, name)}`),
+  );
 }

@@ -21,7 +21,8 @@ import {
   suffixed,
   zooKeeperQuorum,
 } from './nameservice.js';
-import { nameNodesApart } from './one-host.js';
+import { nameNodesApart, type Apart } from './one-host.js';
+import { ownDataNodeNames, ownNameNodeAddresses } from './per-host.js';
 
 /** The source of such a value. */
 export const THE_LAB = 'the lab';
@@ -66,7 +67,19 @@ type Step = (conf: LoadedConfiguration) => LoadedConfiguration;
 
 /** The same configuration where there is nothing to set. What is wrong in it, whoever makes a cluster of it tells. */
 export const forLab: Step = (conf) =>
-  after(conf, withoutWhatNoLabHas, anywhere, ofOneCluster, withJournals, withQuorum, withFileSystem, alone, apart);
+  after(
+    conf,
+    withoutWhatNoLabHas,
+    anywhere,
+    ofOneCluster,
+    withJournals,
+    withQuorum,
+    withFileSystem,
+    alone,
+    amending(ownDataNodeNames),
+    amending(ownNameNodeAddresses),
+    amending(nameNodesApart),
+  );
 
 /** With what a client's copy leaves out, and no more: the cluster that the files are about. */
 export const wholeCluster: Step = (conf) => after(conf, ofOneCluster, withJournals);
@@ -189,9 +202,11 @@ function alone(conf: LoadedConfiguration): LoadedConfiguration {
   return conf.amended(new Map([['dfs.nameservices', conf.get(INTERNAL)!]]), THE_LAB, []);
 }
 
-function apart(conf: LoadedConfiguration): LoadedConfiguration {
-  const { settings, warnings } = nameNodesApart(conf);
-  return conf.amended(settings, THE_LAB, warnings);
+function amending(changesOf: (conf: LoadedConfiguration) => Apart): Step {
+  return (conf) => {
+    const { settings, warnings } = changesOf(conf);
+    return conf.amended(settings, THE_LAB, warnings);
+  };
 }
 
 /** Without it Hadoop's clients take the nameservice for a host. */

@@ -3,15 +3,16 @@
  * bde2020's (`HDFS_CONF_dfs_nameservices=c`: three underscores are a hyphen, two are one, one is a dot), `config` of
  * apache/hadoop's and flokkr's (`HDFS-SITE.XML_dfs.nameservices=c`), and the same within a compose file.
  */
-import { readdirSync, readFileSync, type Dirent } from 'node:fs';
+import { readdirSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
+import { readIfRelevant } from '../input-file.js';
+import { lenientTextIn } from '../text-file.js';
 import type { Property } from './xml.js';
 
 const NAMES = /(^|\.)env$|^([\w-]+-)?config$|^(docker-)?compose[\w.-]*\.ya?ml$/;
 /** Of a list, of a map, of `export`: quotes may stand around all of it, or around the value. */
-const LINE = /^\s*(?:- +|export +)?["']?(CORE|HDFS)(?:-SITE\.XML_([^=:\s]+)|_CONF_(\w+))["']?(?:=|: +)(.*?)\s*$/;
-/** No such file is longer. */
-export const LONGEST = 200_000;
+const LINE = /^\s*(?:- +|export +)?["']?(CORE|HDFS)(?:-SITE\.XML_([^=:\s]+)|_CONF_(\w+))["']?(?:=|: +)(.*)$/;
+const MENTION = /(CORE|HDFS)(-SITE\.XML|_CONF)_/;
 
 export interface ImageEnv {
   /** Those that say something. */
@@ -21,10 +22,13 @@ export interface ImageEnv {
 }
 
 export function readImageEnv(dir: string): ImageEnv {
-  const entries = entriesOf(dir).filter((entry) => entry.isFile() && NAMES.test(entry.name));
+  const entries = entriesOf(dir).filter((entry) => NAMES.test(entry.name));
   const found = entries
     .map(({ name }) => join(dir, name))
-    .map((file) => ({ file, ...settingsIn(readFileSync(file, 'utf8').slice(0, LONGEST), file) }))
+    .flatMap((file) => {
+      const bytes = readIfRelevant(file, (found) => MENTION.test(lenientTextIn(found)));
+      return bytes === undefined ? [] : [{ file, ...settingsIn(lenientTextIn(bytes), file) }];
+    })
     .filter(({ core, hdfs }) => core.length + hdfs.length > 0);
   return {
     files: found.map(({ file }) => file),
@@ -36,7 +40,7 @@ export function readImageEnv(dir: string): ImageEnv {
 export function settingsIn(text: string, file: string): Pick<ImageEnv, 'core' | 'hdfs'> {
   const found = { CORE: [] as Property[], HDFS: [] as Property[] };
   for (const [index, line] of text.split('\n').entries()) {
-    const [, site, plain, coded, value] = LINE.exec(line) ?? [];
+    const [, site, plain, coded, value] = LINE.exec(line.trimEnd()) ?? [];
     if (site === undefined) continue;
     const name = plain ?? decoded(coded!);
     const bare = value!.replace(/^(["'])(.*)\1$/, '$2').replace(/["']$/, '');

@@ -21,7 +21,8 @@ export const WORKING_DATANODE_KEYS: Readonly<Record<string, string>> = {
   'dfs.datanode.du.reserved.calculator': "one of Hadoop's four: bytes, percent, the more or the less of the two",
   'dfs.datanode.du.reserved.pct': 'percent of each directory that are left for others',
   'dfs.datanode.failed.volumes.tolerated': 'directories that may fail before it ends',
-  'dfs.datanode.hostname': 'what NameNodes and clients are told',
+  'dfs.datanode.hostname':
+    'the name that a DataNode reports; in a lab only `-D` sets it, because hosts share the files',
   'dfs.datanode.http.address': '/jmx, /conf',
   'dfs.datanode.ipc.address': 'recovery of blocks, dfsadmin',
   'dfs.datanode.max.transfer.threads': 'transfers at once; more are refused',

@@ -114,7 +114,7 @@ export const WORKING_KEYS: Readonly<Record<string, string>> = {
   'dfs.namenode.lifeline.rpc-bind-host': 'where the socket is bound',
   'dfs.namenode.name.dir': 'images; absolute paths or file: addresses',
   'dfs.namenode.name.dir.restore':
-    'what -restoreFailedStorage check answers: a directory that failed is tried again in any case',
+    'whether a name directory that failed is tried again; if not, it gets no images until a restart',
   'dfs.namenode.num.checkpoints.retained': 'images kept',
   'dfs.namenode.num.extra.edits.retained': 'transactions kept behind the oldest image',
   'dfs.namenode.posix.acl.inheritance.enabled': "a default list stands in for the client's umask",
@@ -180,6 +180,6 @@ export const WORKING_KEYS: Readonly<Record<string, string>> = {
   'ipc.client.kill.max': 'how many at a time',
   'ipc.maximum.data.length': 'longest request that a server takes',
   'ipc.maximum.response.length': 'longest answer that a client takes',
-  'ipc.ping.interval': 'how often a waiting caller says that it is there',
+  'ipc.ping.interval': 'how often an RPC client pings a server while it waits for a response',
   'ipc.server.max.connections': 'further ones are closed; 0: none is',
 };

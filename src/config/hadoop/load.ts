@@ -14,7 +14,7 @@ import { expand, type Surroundings } from './expand.js';
 import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 import { readConfigMaps } from './config-maps.js';
-import { readImageEnv } from './image-env.js';
+import { readImageEnv, type ImageEnv } from './image-env.js';
 import { RANGES } from './ranges.js';
 import { parseBoolean, parseDecimal, parseInteger, parseList, parseSize, parseTimeMs, timeKindOf } from './values.js';
 import { readPropertyFile, type Property } from './xml.js';
@@ -54,6 +54,9 @@ export interface LoadOptions {
   readonly asImages?: boolean;
 }
 
+/** The source of a value that was set with `-D`, `-fs` or `-jt`. */
+export const COMMAND_LINE = 'the command line';
+
 const NOTHING_AROUND: Surroundings = { env: {}, properties: {} };
 
 /** A Configuration, and what its reader should be told though nothing failed. */
@@ -82,21 +85,20 @@ export interface LoadedConfiguration extends Configuration {
  * and line if one is malformed, `CONFIG_MISSING` if one cannot be read.
  */
 export function loadConfiguration(dir: string, options: LoadOptions = {}): LoadedConfiguration {
-  const [core, hdfs] = ['core-site.xml', 'hdfs-site.xml'].map((name) => {
-    const path = join(dir, name);
-    return existsSync(path) ? { path, properties: readPropertyFile(path, dir) } : undefined;
-  });
-  if (core === undefined && hdfs === undefined && options.asImages === true) {
+  const { core, hdfs, files } = readSites(dir, options.asImages === true);
+  return configurationFrom(dir, [core, hdfs], files, options);
+}
+
+/** The properties of both site files as written, and the files that they come from. `asImages`: see LoadOptions. */
+export function readSites(dir: string, asImages: boolean): ImageEnv {
+  const paths = ['core-site.xml', 'hdfs-site.xml'].map((name) => join(dir, name));
+  const files = paths.filter((path) => existsSync(path));
+  if (files.length === 0 && asImages) {
     const env = readImageEnv(dir);
-    const image = env.files.length > 0 ? env : readConfigMaps(dir);
-    return configurationFrom(dir, [image.core, image.hdfs], image.files, options);
+    return env.files.length > 0 ? env : readConfigMaps(dir);
   }
-  return configurationFrom(
-    dir,
-    [core?.properties ?? [], hdfs?.properties ?? []],
-    [core, hdfs].flatMap((file) => (file === undefined ? [] : [file.path])),
-    options,
-  );
+  const [core = [], hdfs = []] = paths.map((path) => (files.includes(path) ? readPropertyFile(path, dir) : []));
+  return { core, hdfs, files };
 }
 
 /** A Configuration from keys alone, over the defaults: for tests and the simulator. */
@@ -162,7 +164,7 @@ function configurationFrom(
 
 function say(settings: Map<string, Setting>, { properties = [], fs, jt }: CommandLine): void {
   const set = (writtenAs: string, value: string): void => {
-    settings.set(currentName(writtenAs), { value, source: 'the command line', writtenAs });
+    settings.set(currentName(writtenAs), { value, source: COMMAND_LINE, writtenAs });
   };
   if (fs !== undefined) set('fs.defaultFS', defaultFsOf(fs));
   if (jt !== undefined) {

@@ -5,6 +5,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readInputFile } from '../input-file.js';
+import { findEmbedded } from '../manifests.js';
 import { lenientTextIn } from '../text-file.js';
 
 export interface Workers {
@@ -16,14 +17,18 @@ export interface Workers {
 /** Undefined where there is no such file. */
 export function readWorkers(dir: string): Workers | undefined {
   const file = [join(dir, 'workers'), join(dir, 'slaves')].find(isFile);
-  return file === undefined ? undefined : { file, hosts: [...new Set(hostsIn(file))] };
+  if (file !== undefined) return { file, hosts: [...new Set(hostsIn(file))] };
+  const embedded = findEmbedded(dir, ['workers', 'slaves']);
+  return embedded && { file: embedded.file, hosts: [...new Set(hostsInText(embedded.text))] };
 }
 
 /** A host a word; `#` begins a comment. */
 export function hostsIn(file: string): readonly string[] {
-  return lenientTextIn(readInputFile(file))
-    .split('\n')
-    .flatMap((line) => hostList(line.replace(/#.*/s, '')));
+  return hostsInText(lenientTextIn(readInputFile(file)));
+}
+
+function hostsInText(text: string): readonly string[] {
+  return text.split('\n').flatMap((line) => hostList(line.replace(/#.*/s, '')));
 }
 
 export const hostList = (text: string): string[] => text.split(/[\s,]+/).filter((name) => name !== '');

@@ -107,7 +107,11 @@ export const WORKING_KEYS: readonly ZooKeeperKey[] = [
   works('metricsProvider.httpHost', 'zoo.cfg', 'address of /metrics', 'text'),
   works('metricsProvider.httpPort', 'zoo.cfg', 'port of /metrics, 7000 where not set'),
   works('metricsProvider.exportJvmInfo', 'zoo.cfg', "the process's memory is among the metrics"),
-  works('authProvider.*', 'both', 'of the classes that come with ZooKeeper: digest, ip, sasl, x509 and ensemble'),
+  works(
+    'authProvider.*',
+    'both',
+    'the providers that come with ZooKeeper (digest, ip, sasl, x509, ensemble); any other class is skipped with a warning',
+  ),
   works('DigestAuthenticationProvider.enabled', 'both', '"false": the scheme digest is not there'),
   works('DigestAuthenticationProvider.digestAlg', 'both', 'SHA1 where not set'),
   works('enforce.auth.enabled', 'both', 'clients have to authenticate by one of enforce.auth.schemes'),

@@ -5,6 +5,7 @@
 import { LabError } from '../../base/errors.js';
 import type { JavaProperty } from '../properties.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
+import { invisibleIn } from './invisible.js';
 
 /** ExitCode.INVALID_INVOCATION: a configuration that is refused. */
 const INVALID_INVOCATION = 2;
@@ -21,7 +22,7 @@ export function bad(property: JavaProperty, problem: string, remedy: string): La
       ? FILL_IN
       : hasComment(property)
         ? 'a comment needs a line of its own: remove what begins with #'
-        : remedy,
+        : (invisibleIn(property)?.remedy ?? remedy),
     data: { file, key, line, exitCode: INVALID_INVOCATION },
   });
 }

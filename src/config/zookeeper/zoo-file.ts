@@ -5,9 +5,12 @@
  */
 import { checkLimit } from '../../base/limits.js';
 import { readInputFile } from '../input-file.js';
+import { embeddedFiles, isManifestName } from '../manifests.js';
+import { lenientTextIn } from '../text-file.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
+import { invisibleIn, isHiddenComment, visibleKey } from './invisible.js';
 import { askWhetherMeant, findFileKey, findProperty, meantFileKey } from './keys.js';
 import { bad, badFile, boolean, hasComment, integer, long, placeOf, portNumber } from './values.js';
 
@@ -32,8 +35,16 @@ export function readZooFile(file: string, overlay: Readonly<Record<string, strin
   return parseZoo(readZooText(file), file, overlay);
 }
 
-/** Throws LabError `CONFIG_MISSING`. */
+/** Throws LabError `CONFIG_MISSING`. Of a Kubernetes manifest, returns the embedded zoo.cfg. */
 export function readZooText(file: string): string {
+  if (isManifestName(file)) {
+    const manifest = lenientTextIn(readInputFile(file, { remedy: NO_FILE, exitCode: 2 }));
+    const [embedded] = embeddedFiles(manifest, ['zoo.cfg']);
+    if (embedded !== undefined) {
+      checkLimit('zooBytes', embedded.text.trimStart().length, `${file}: zoo.cfg`);
+      return Buffer.from(embedded.text).toString('latin1');
+    }
+  }
   return readText(file, NO_FILE);
 }
 
@@ -62,8 +73,11 @@ export function parseZoo(text: string, file: string, overlay: Readonly<Record<st
   const servers = serversOf(properties.values(), warnings);
   const groups = groupsOf(properties.values(), servers);
   const dataDir = directory(properties.get('dataDir'), warnings);
-  if (properties.has(`${BYTE_ORDER_MARK}dataDir`))
-    throw badFile(file, 'line 1: a byte order mark hides dataDir from ZooKeeper', 'save it as UTF-8 without a mark');
+  const hidden = [...properties.values()].find((property) => visibleKey(property) === 'dataDir');
+  if (dataDir === undefined && hidden !== undefined) {
+    const { problem, remedy } = invisibleIn(hidden)!;
+    throw badFile(file, `line ${hidden.line}: ${problem}`, remedy);
+  }
   if (dataDir === undefined) throw badFile(file, 'dataDir is not set', 'add a line dataDir=/directory/for/snapshots');
   directory(properties.get('dataLogDir'), warnings);
   checkNumbers(properties, warnings);
@@ -87,14 +101,13 @@ export function parseZoo(text: string, file: string, overlay: Readonly<Record<st
   };
 }
 
-/** As Java reads it, byte by byte. */
-const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf';
-
 function collect(text: string, file: string, warnings: string[]): Map<string, JavaProperty> {
   const properties = new Map<string, JavaProperty>();
-  if (text.startsWith(BYTE_ORDER_MARK))
-    warnings.push(`${file}: line 1: begins with a byte order mark, which ZooKeeper takes for a part of its first key`);
   for (const property of parseJavaProperties(text, file)) {
+    if (isHiddenComment(property)) continue;
+    const invisible = invisibleIn(property);
+    if (invisible !== undefined)
+      warnings.push(`${file}: line ${property.line}: ${invisible.problem}; ${invisible.remedy}`);
     if (hasComment(property)) warnings.push(`${placeOf(property)}: what begins with # is a part of the value`);
     const before = properties.get(property.key);
     if (before !== undefined && before.value !== property.value)
@@ -132,7 +145,7 @@ function checkKey(property: JavaProperty, warnings: string[]): void {
   const { key, value } = property;
   const entry = findFileKey(key);
   if (entry === undefined) {
-    warnings.push(`${placeOf(property)}: ${whatUnknownMeans(key)}`);
+    if (visibleKey(property) === key) warnings.push(`${placeOf(property)}: ${whatUnknownMeans(key)}`);
     return;
   }
   if (entry.type === 'integer') integer(property);

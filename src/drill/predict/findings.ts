@@ -2,6 +2,7 @@
 import { LabError } from '../../base/errors.js';
 import { THE_LAB } from '../../config/hadoop/for-lab.js';
 import { SEVERITIES, type Finding, type Rule } from './finding.js';
+import { CLASS_RULES } from './rules/classes.js';
 import { DISK_RULES } from './rules/disks.js';
 import { FENCING_RULES } from './rules/fencing.js';
 import { HEALTH_RULES } from './rules/health.js';
@@ -9,6 +10,7 @@ import { NAME_RULES } from './rules/names.js';
 import { QUORUM_RULES } from './rules/quorum.js';
 import { SESSION_RULES } from './rules/session.js';
 import { STANDBY_RULES } from './rules/standby.js';
+import { ZOO_SYNTAX_RULES } from './rules/zoo-syntax.js';
 import { ZOOKEEPER_RULES } from './rules/zookeeper.js';
 import type { Subject } from './subject.js';
 
@@ -16,9 +18,11 @@ export const RULES: readonly Rule[] = [
   ...FENCING_RULES,
   ...QUORUM_RULES,
   ...NAME_RULES,
+  ...CLASS_RULES,
   ...SESSION_RULES,
   ...HEALTH_RULES,
   ...ZOOKEEPER_RULES,
+  ...ZOO_SYNTAX_RULES,
   ...STANDBY_RULES,
   ...DISK_RULES,
 ];

@@ -3,6 +3,7 @@ import { noNameservice } from '../../base/cluster-map.js';
 import { hasCode, LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { draftPlan, type Drafted, type KeyOverrides } from '../../cluster/draft.js';
+import { unknownClasses } from '../../config/hadoop/class-names.js';
 import { withoutHa } from '../../config/hadoop/without-ha.js';
 import type { Profile } from '../../config/profile.js';
 import type { FailureName } from './failure-name.js';
@@ -60,16 +61,24 @@ export async function predict(options: PredictOptions): Promise<Report> {
     refused.push(error);
   }
   if (drafted?.cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1) === true) throw withoutHa();
-  const failures = options.failures.filter(
+  const automatic = options.failures.filter(
     (name) => drafted?.draft.automaticFailover === true || !failureOf(name).needsZkfc,
   );
+  const isStandalone = drafted !== undefined && drafted.ensemble.servers.length < 2;
+  const failures = automatic.filter((name) => !isStandalone || name !== 'zookeeper-leader-killed');
   const notes = [
     ...subject.notes,
+    ...(runs > 0 && unknownClasses(subject.conf).some(({ failsInLab }) => failsInLab)
+      ? ['the configured proxy provider is unknown: application times assume ConfiguredFailoverProxyProvider']
+      : []),
     ...(runs === 0 ? [] : commandsNotRun(subject)).map(
       (command) => `shell(${command}) is not run: it is taken to succeed at once, so add what it takes`,
     ),
-    ...(drafted !== undefined && failures.length < options.failures.length
+    ...(drafted !== undefined && automatic.length < options.failures.length
       ? ['failover is by hand: what waits for a person has no time, and is left out']
+      : []),
+    ...(runs > 0 && failures.length < automatic.length
+      ? ['zookeeper-leader-killed is left out: with fewer than two ZooKeeper servers there is no leader election']
       : []),
   ];
   const rounds =
@@ -99,7 +108,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
       const draftedNow = drafted;
       predicted = failures.map((failure) => {
         const { outcome: found, error } = outcome(failure, keys);
-        return predictedOf(draftedNow, failure, found, error);
+        return predictedOf(draftedNow, subject, failure, found, error);
       });
     } else
       varied = {
@@ -123,6 +132,12 @@ export async function predict(options: PredictOptions): Promise<Report> {
     varied,
     findings: findingsOf(subject, refused),
   };
+}
+
+/** Whether runs were requested, and one of them failed or the cluster could not be simulated at all. */
+export function hasFailedRuns({ runs, hosts, predicted, varied }: Report): boolean {
+  const results = [...predicted, ...(varied?.failures.flatMap(({ points }) => points) ?? [])];
+  return (runs > 0 && hosts === 0) || results.some(({ error }) => error !== undefined);
 }
 
 /** One nameservice fails at a time: only that one is simulated. */

@@ -7,7 +7,7 @@ import { failureOf } from './failure.js';
 import type { Finding, Where } from './finding.js';
 import { additionsOf, APPLICATION_KEYS, GOVERNORS, type Addition, type Governor } from './governing.js';
 import type { Outcome } from './sample.js';
-import { hadoopWhere, zooWhere } from './subject.js';
+import { hadoopWhere, zooWhere, type Subject } from './subject.js';
 
 /** A key with what it says here. `unseen`: not in a simulated run. */
 export interface Governing extends Where {
@@ -65,7 +65,13 @@ export interface Report {
   readonly findings: readonly Finding[];
 }
 
-export function predictedOf(drafted: Drafted, failure: FailureName, outcome: Outcome, error?: string): Predicted {
+export function predictedOf(
+  drafted: Drafted,
+  subject: Subject,
+  failure: FailureName,
+  outcome: Outcome,
+  error?: string,
+): Predicted {
   const { title, meaning } = failureOf(failure);
   const { conf } = drafted.cluster;
   return {
@@ -75,20 +81,29 @@ export function predictedOf(drafted: Drafted, failure: FailureName, outcome: Out
     outcome,
     governed: Object.entries(GOVERNORS[failure]).map(([phase, keys]) => ({
       phase: phase as Phase,
-      keys: keys.filter(({ when }) => when?.(drafted) !== false).map((governor) => governingOf(drafted, governor)),
+      keys: keys
+        .filter(({ when }) => when?.(drafted) !== false)
+        .map((governor) => governingOf(drafted, subject, governor)),
     })),
-    applicationKeys: APPLICATION_KEYS.map((governor) => governingOf(drafted, governor)),
+    applicationKeys: APPLICATION_KEYS.map((governor) => governingOf(drafted, subject, governor)),
     additions: additionsOf(failure, conf),
     error,
   };
 }
 
-function governingOf({ cluster: { conf }, ensemble, draft }: Drafted, { key, of, unseen }: Governor): Governing {
+function governingOf(
+  { cluster: { conf }, ensemble, draft }: Drafted,
+  { zoo }: Subject,
+  { key, of, unseen }: Governor,
+): Governing {
   if (of === 'hadoop') return { ...hadoopWhere(conf, key), unseen: unseen === true, source: conf.sourceOf(key) };
   const host = ensemble.servers[0]?.host ?? draft.hosts[0]!.name;
   const file = zooFileFor(ensemble, host)!;
   const where = zooWhere(file, key, ZOO_DEFAULTS[key]);
   const own = file.properties.get(key);
+  // The lab fills in what the user's zoo.cfg lacks, and writes one where there is none.
+  if (own !== undefined && own.line > 0 && !zoo.some((written) => written.file.properties.has(key)))
+    return { ...where, file: undefined, line: undefined, unseen: unseen === true, source: 'default' };
   return {
     ...where,
     file: where.line === undefined ? undefined : where.file,

@@ -8,6 +8,9 @@ import type { SeededRandom } from '../../base/prng.js';
 import type { Arena } from '../../arena/arena.js';
 import { sleep } from '../../host/host.js';
 import { isSettled, rolesOf, type ClusterState } from '../../observe/cluster-state.js';
+import { HARequestSource } from '../../wire/hadoop/gen/ha-service-protocol.js';
+import { haServiceProtocol } from '../../wire/hadoop/protocols/ha-service.js';
+import { createRpcClient } from '../../wire/hadoop/rpc/client.js';
 import { found } from './found.js';
 import { gracefulFailover } from './failure.js';
 
@@ -27,7 +30,22 @@ export async function shuffle(arena: Arena, random: SeededRandom): Promise<void>
     await sleep(arena.clock, RECONNECT_MS);
   }
   if (otherActive && arena.map.automaticFailover) await gracefulFailover(arena);
+  if (!arena.map.automaticFailover) await activateFirstNameNode(arena);
   await settled(arena, (state) => isSettled(state) && rolesOf(state).every(({ answers }) => answers));
+}
+
+/** Without ZKFCs all NameNodes start as standby, until an operator runs `hdfs haadmin -transitionToActive`. */
+async function activateFirstNameNode(arena: Arena): Promise<void> {
+  const { address, ports } = mappedRoles(arena.map).find(({ kind }) => kind === 'namenode')!;
+  const rpc = createRpcClient(arena.client('admin'), { user: 'hdfs' });
+  const request = { reqInfo: { reqSource: HARequestSource.REQUEST_BY_USER } };
+  try {
+    await rpc.call(haServiceProtocol, 'transitionToActive', { host: address, port: ports[0]! }, request, {
+      timeoutMs: LIMIT_MS,
+    });
+  } finally {
+    rpc.close();
+  }
 }
 
 function leads(state: ClusterState): string | undefined {

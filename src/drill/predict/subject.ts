@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { readCluster } from '../../cluster/hadoop-conf.js';
 import { sharedEdits } from '../../config/hadoop/cluster.js';
+import { unreadEmbeddedFiles } from '../../config/hadoop/config-maps.js';
 import { ownerOf, withOwnName } from '../../config/ensemble.js';
 import { forLab, wholeCluster } from '../../config/hadoop/for-lab.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
@@ -135,7 +136,7 @@ export async function readSubject(path: string): Promise<Subject> {
   return {
     dir,
     conf,
-    notes: forLab(written).warnings.slice(written.warnings.length),
+    notes: [...forLab(written).warnings.slice(written.warnings.length), ...unreadEmbeddedFiles(conf.dir)],
     nameserviceIds: nameserviceIds(conf),
     services,
     quorum,

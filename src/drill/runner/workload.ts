@@ -3,6 +3,7 @@ import { connectStringOf } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { OperationFact } from '../../recorder/entry.js';
+import { refuseMisspeltProvider } from '../../config/hadoop/class-names.js';
 import { clientOptionsFrom } from '../../namenode/client/config.js';
 import type { NamedEndpoint } from '../../namenode/client/failover-proxy-shell.js';
 import type { DrillWorkload } from '../file/drill.js';
@@ -52,6 +53,7 @@ export class Clients {
     if (hdfs !== undefined) {
       const nameNodes = nameNodesOf(arena.map);
       const known = ['patient', 'configured'].includes(hdfs.client) ? nameNodes : [wired(nameNodes, hdfs.client)];
+      if (hdfs.client === 'configured') refuseMisspeltProvider(arena.conf, arena.map.nameservice);
       const client = clientOptionsFrom(arena.conf, { user, ha: hdfs.client === 'configured' });
       this.#hdfs = new Workload(arena.client(HDFS_CLIENT), nameNodes, {
         user,

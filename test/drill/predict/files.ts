@@ -19,6 +19,7 @@ const HADOOP: Readonly<Record<string, string>> = {
   [`dfs.namenode.lifeline.rpc-address.${NS}.nn1`]: 'm1:8050',
   [`dfs.namenode.lifeline.rpc-address.${NS}.nn2`]: 'm2:8050',
   'dfs.namenode.name.dir': '/data/nn',
+  'dfs.namenode.name.dir.restore': 'true',
   'dfs.journalnode.edits.dir': '/data/jn',
   'dfs.datanode.data.dir': '/data/dn',
   'dfs.namenode.shared.edits.dir': `qjournal://j1:8485;j2:8485;j3:8485/${NS}`,
@@ -55,7 +56,7 @@ export interface Change {
 
 const escape = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
-function site(values: Readonly<Record<string, string | null>>): string {
+export function site(values: Readonly<Record<string, string | null>>): string {
   const properties = Object.entries(values).flatMap(([name, value]) =>
     value === null ? [] : [`  <property><name>${name}</name><value>${escape(value)}</value></property>`],
   );

@@ -1,5 +1,5 @@
 /** Each rule finds what it is for, in a configuration that is sound otherwise, and nothing in one that is sound. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findingsOf, RULES } from '../../../src/drill/predict/findings.js';
@@ -7,6 +7,13 @@ import { readSubject } from '../../../src/drill/predict/subject.js';
 import { directoryWith, type Change } from './files.js';
 
 const idsOf = async (dir: string): Promise<string[]> => findingsOf(await readSubject(dir)).map(({ id }) => id);
+
+const PROVIDER = 'dfs.client.failover.proxy.provider.ns1';
+
+function journalsAt(pattern: string): Change {
+  const nodes = ['0', '1', '2'].map((ordinal) => `${pattern.replace('N', ordinal)}:8485`);
+  return { hadoop: { 'dfs.namenode.shared.edits.dir': `qjournal://${nodes.join(';')}/ns1` } };
+}
 
 const CASES: Readonly<Record<string, readonly Change[]>> = {
   'no-fencing': [{ hadoop: { 'dfs.ha.fencing.methods': null } }, { hadoop: { 'dfs.ha.fencing.methods': '# later' } }],
@@ -139,6 +146,27 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
     { hadoop: { 'dfs.image.transfer.timeout': '1000' } },
     { hadoop: { 'dfs.image.transfer.bandwidthPerSec': '10240' } },
   ],
+  'checkpoints-stop-silently': [{ hadoop: { 'dfs.namenode.name.dir.restore': null } }],
+  'journal-name-vanishes': [
+    'jn-N.jn.demo.svc.cluster.local',
+    'jn-N.hdfs.demo.svc',
+    'jn-N.jn',
+    'jn-N.hdfs-headless',
+  ].map(journalsAt),
+  'misspelt-class': [
+    { hadoop: { [PROVIDER]: 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvder' } },
+    { hadoop: { [PROVIDER]: 'ConfiguredFailoverProxyProvider' } },
+    { hadoop: { [PROVIDER]: 'org.apache.hadop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider' } },
+    { hadoop: { 'net.topology.node.switch.mapping.impl': 'org.apache.hadoop.hdfs.net.TableMapping' } },
+    { hadoop: { 'ipc.8020.callqueue.impl': 'org.apache.hadoop.ipc.FairCallQeue' } },
+  ],
+  'unknown-class': [
+    { hadoop: { [PROVIDER]: 'com.example.ConfiguredFailoverProxyProvider' } },
+    { hadoop: { 'dfs.namenode.audit.loggers': 'default, com.example.Audit' } },
+    { hadoop: { 'io.compression.codecs': 'org.apache.hadoop.io.compress.LzoCodec' } },
+  ],
+  'zoo-invisible-character': [{ zoo: { '\u00a0maxClientCnxns': '100' } }, { zoo: { dataDir: '/data/zk\u00a0' } }],
+  'zoo-comment-in-value': [{ zoo: { dataDir: '/x # comment' } }],
   'election-open-to-all': [{ hadoop: { 'ha.zookeeper.acl': null } }],
   'data-in-tmp': [
     { zoo: { dataDir: '/tmp/zookeeper' } },
@@ -151,6 +179,28 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
 
 test('a sound configuration gives no finding', async () => {
   expect(findingsOf(await readSubject(directoryWith()))).toEqual([]);
+});
+
+test.each(['jn-N.demo.svc.cluster.local', 'jn-N.example.com', 'jn-N.internal', 'jn-N'])(
+  'JournalNodes at %s are not taken for pods',
+  async (pattern) => {
+    expect(await idsOf(directoryWith(journalsAt(pattern)))).toEqual([]);
+  },
+);
+
+test('a byte order mark in zoo.cfg is named as the cause, and is harmless before a comment', async () => {
+  const text = readFileSync(join(directoryWith(), 'zoo.cfg'), 'utf8');
+  const findings = async (zoo: string) => findingsOf(await readSubject(directoryWith({ files: { 'zoo.cfg': zoo } })));
+  expect(await findings(`\ufeff${text}`)).toMatchObject([
+    // The consequence: ZooKeeper falls back to a tick of 3 s.
+    { id: 'session-shorter-than-sync' },
+    {
+      title: 'a byte order mark hides tickTime from ZooKeeper',
+      where: [{ key: 'tickTime', line: 1 }],
+      remedy: 'save the file as UTF-8 without a byte order mark',
+    },
+  ]);
+  expect(await findings(`\ufeff# comment\n${text}`)).toEqual([]);
 });
 
 describe('each rule finds what it is for', () => {
@@ -259,6 +309,7 @@ describe('a NameNode alone is no HA that something is missing from', () => {
 describe('the shipped configurations and those of strangers give what is true of them', () => {
   const usual = [
     'autopurge-off',
+    'checkpoints-stop-silently',
     'client-waits-for-ever',
     'election-open-to-all',
     'fencing-waits-for-the-host',

@@ -3,6 +3,7 @@ import type { Rule } from '../finding.js';
 import { AUTOMATIC, hadoopWhere, zooWhere, type Subject } from '../subject.js';
 import { minutes } from '../finding.js';
 import { keySet, sameHost, type HostPort } from '../../../config/hadoop/nameservice.js';
+import { visibleKey } from '../../../config/zookeeper/invisible.js';
 import { findProperty, meantFileKey } from '../../../config/zookeeper/keys.js';
 import { isHadoopKey, isZooKey, nearest, nearestHadoopKey, withoutSuffix } from '../spelling.js';
 
@@ -260,8 +261,9 @@ export const NAME_RULES: readonly Rule[] = [
     severity: 'warning',
     look: ({ zoo }) =>
       zoo.flatMap(({ file }) =>
-        [...file.properties.values()].flatMap(({ key }) => {
-          if (isZooKey(key)) return [];
+        [...file.properties.values()].flatMap((line) => {
+          const { key } = line;
+          if (isZooKey(key) || visibleKey(line) !== key) return [];
           const property = findProperty(key);
           const meant = meantFileKey(key);
           return [

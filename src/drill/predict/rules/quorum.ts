@@ -62,6 +62,17 @@ function byOtherNames({ quorum, servers }: Subject): boolean {
   );
 }
 
+/**
+ * Whether this is the name of a StatefulSet's pod: `pod-0.service.namespace.svc...`, or `pod-0.service` where the
+ * service is recognizably named after the pods. `service.namespace.svc...` names a Service, which outlives its pods.
+ */
+function isPodName(host: string): boolean {
+  const [pod = '', service = '', third, fourth] = host.toLowerCase().split('.');
+  const set = /^(.+)-\d+$/.exec(pod)?.[1];
+  if (set === undefined || third === 'svc') return false;
+  return fourth === 'svc' || (third === undefined && (service.startsWith(set) || service.endsWith('-headless')));
+}
+
 export const QUORUM_RULES: readonly Rule[] = [
   {
     id: 'ensemble-tolerates-nothing',
@@ -154,6 +165,29 @@ export const QUORUM_RULES: readonly Rule[] = [
           remedy: 'give each JournalNode a host of its own',
         })),
       ),
+  },
+  {
+    id: 'journal-name-vanishes',
+    severity: 'warning',
+    look: ({ conf, services }) =>
+      services.flatMap(({ id, journal, journalKey }) => {
+        const pods = (journal?.nodes ?? []).map(({ host }) => host).filter(isPodName);
+        if (pods.length === 0) return [];
+        return [
+          {
+            title: `a failover of ${id} needs the DNS name of every JournalNode pod to resolve`,
+            why:
+              `Kubernetes removes the DNS record of a pod, such as ${pods[0]}, when the pod is gone or not ready. A ` +
+              'NameNode that is becoming active resolves all JournalNode names, and exits with "Unable to construct ' +
+              'journal" if one fails, although a majority is running (HDFS-4957). Losing one node that runs both the ' +
+              'active NameNode and a JournalNode is enough.',
+            where: [hadoopWhere(conf, journalKey)],
+            remedy:
+              'give each JournalNode its own ClusterIP Service and use those names here (publishNotReadyAddresses ' +
+              'helps only while the pod exists); rehearse it with halab drill run journalnode-name-vanishes',
+          },
+        ];
+      }),
   },
   {
     id: 'namenodes-share-host',

@@ -9,6 +9,7 @@ const PERIOD = 'dfs.namenode.checkpoint.period';
 const TXNS = 'dfs.namenode.checkpoint.txns';
 const TRANSFER = 'dfs.image.transfer.timeout';
 const BANDWIDTH = 'dfs.image.transfer.bandwidthPerSec';
+const RESTORE = 'dfs.namenode.name.dir.restore';
 const ACL = 'ha.zookeeper.acl';
 
 export const STANDBY_RULES: readonly Rule[] = [
@@ -49,6 +50,27 @@ export const STANDBY_RULES: readonly Rule[] = [
             'on a busy cluster, and until then a second failure has nobody to take over.',
           where: [hadoopWhere(conf, CHECKPOINTS)],
           remedy: `remove ${CHECKPOINTS} (default true)`,
+        },
+      ];
+    },
+  },
+  {
+    id: 'checkpoints-stop-silently',
+    severity: 'warning',
+    look: ({ conf, services }) => {
+      const hasStandby = services.some(({ nameNodeIds }) => nameNodeIds.length > 1);
+      if (!hasStandby || !conf.getBoolean(CHECKPOINTS) || conf.getBoolean(RESTORE)) return [];
+      return [
+        {
+          title: 'write errors can stop checkpoints until the standby is restarted',
+          why:
+            'A standby stops using a name directory after a write error, even when the disk recovers. With no ' +
+            'directory left it keeps running and only logs the failed checkpoints. Edits are no longer purged, so ' +
+            "the JournalNodes' disks fill up and restarts take longer and longer.",
+          where: [hadoopWhere(conf, RESTORE)],
+          remedy:
+            `set ${RESTORE} to true, and alert on the active's LastCheckpointTime or ` +
+            'TransactionsSinceLastCheckpoint; rehearse it with halab drill run standby-stops-checkpointing',
         },
       ];
     },

@@ -1,0 +1,72 @@
+/**
+ * Copies one Hadoop configuration directory for a drill. The site files are rewritten from their parsed properties,
+ * because their source may be included files, a manifest or an image's environment, none of which a copy would find.
+ */
+import { copyFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LIMITS } from '../base/limits.js';
+import { xmlText } from '../base/xml-text.js';
+import { currentName } from '../config/hadoop/deprecated.js';
+import { entriesOf } from '../config/hadoop/image-env.js';
+import { readSites } from '../config/hadoop/load.js';
+import { readWorkers } from '../config/hadoop/workers.js';
+import type { Property } from '../config/hadoop/xml.js';
+import { isManifestName } from '../config/manifests.js';
+import { isZooFileName } from '../config/topology.js';
+import { envFilesIn } from '../config/zoo.js';
+import { makeDirectory } from '../host/live/make-directory.js';
+
+export type Keys = readonly (readonly [key: string, value: string])[];
+
+const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'];
+
+/** `set` overrides every value, final ones too. Throws LabError for files that cannot be read. */
+export function copySite(from: string, to: string, set: Keys, unset: readonly string[]): void {
+  const { core, hdfs, files } = readSites(from, true);
+  const removed = new Set([...unset, ...set.map(([key]) => key)].map(currentName));
+  const kept = (properties: readonly Property[]): readonly Property[] =>
+    properties.filter(({ name }) => !removed.has(currentName(name)));
+  const added = set.map(([name, value]): Property => ({ name, value, final: false, file: '', line: 0 }));
+  makeDirectory(to);
+  copyOtherFiles(from, to);
+  const [coreFile, hdfsFile] = SITE_FILES as [string, string];
+  // The absence of core-site.xml is significant: the lab then derives ha.zookeeper.quorum.
+  if (core.length > 0 || files.includes(join(from, coreFile))) writeFileSync(join(to, coreFile), siteXml(kept(core)));
+  writeFileSync(join(to, hdfsFile), siteXml([...kept(hdfs), ...added]));
+  const workers = readWorkers(from);
+  if (workers !== undefined && isManifestName(workers.file))
+    writeFileSync(join(to, 'workers'), `${workers.hosts.join('\n')}\n`);
+}
+
+/** Replaces `to`, which may be a read-only copy from before. */
+export function copyFile(from: string, to: string): void {
+  rmSync(to, { force: true });
+  copyFileSync(from, to);
+}
+
+/** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files and the topology are written apart. */
+function copyOtherFiles(from: string, to: string): void {
+  const zooEnvFiles = envFilesIn(from);
+  for (const { name } of entriesOf(from)) {
+    const file = join(from, name);
+    if (SITE_FILES.includes(name) || isManifestName(name) || isZooFileName(name) || zooEnvFiles.includes(file))
+      continue;
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isFile() === true && stats.size <= LIMITS.fileBytes.max) copyFile(file, join(to, name));
+  }
+}
+
+/** Keeps each property on its original line where possible, so that messages about the copy fit the user's file. */
+function siteXml(properties: readonly Property[]): string {
+  let xml = '<configuration>';
+  let line = 1;
+  for (const { name, value, final, line: original } of properties) {
+    const breaks = Math.max(original === line ? 0 : 1, original - line);
+    const element =
+      `<property><name>${xmlText(name)}</name>${value === undefined ? '' : `<value>${xmlText(value)}</value>`}` +
+      `${final ? '<final>true</final>' : ''}</property>`;
+    xml += `${'\n'.repeat(breaks)}  ${element}`;
+    line += breaks + element.split('\n').length - 1;
+  }
+  return `${xml}\n</configuration>\n`;
+}
