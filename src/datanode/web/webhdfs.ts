@@ -133,14 +133,17 @@ async function append({ path, parameters, request, client, done }: Asked): Promi
   return { status: 200, body: '' };
 }
 
-/** What came before the client of the web broke off stays, and the file stays open until its lease ends. */
+/** Writes the body and closes the file. If the upload breaks off, the file is closed with the bytes that arrived. */
 async function pour(body: AsyncIterable<Buffer>, sink: Sink): Promise<void> {
   try {
-    for await (const bytes of body) {
-      const wait = sink.write(bytes);
-      if (wait !== undefined) await wait;
+    try {
+      for await (const bytes of body) {
+        const wait = sink.write(bytes);
+        if (wait !== undefined) await wait;
+      }
+    } finally {
+      await sink.close();
     }
-    await sink.close();
   } catch (error) {
     sink.abort();
     throw error;

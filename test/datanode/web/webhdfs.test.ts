@@ -1,5 +1,6 @@
 /** Files over plain HTTP: to a NameNode first, and to the DataNode that it names. */
 import { createHash } from 'node:crypto';
+import { connect } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startDataCluster, type DataCluster } from '../../namenode/client/data-cluster.js';
 
@@ -114,3 +115,24 @@ test('what is refused is refused as over RPC, and nobody speaks for another unas
   expect(await as('user.name=hdfs')).toBe(200);
   expect((await fetch(Location.replace('namenoderpcaddress=ns1', 'namenoderpcaddress=127.0.0.1:1'))).status).toBe(400);
 });
+
+test.each([
+  ['PUT', 'CREATE', ''],
+  ['POST', 'APPEND', 'a'],
+])(
+  'when the uploader of %s %s hangs up, the file is closed with the bytes that arrived',
+  async (method, op, before) => {
+    const path = `/broken-${op}`;
+    if (before !== '') await send('PUT', path, 'op=CREATE', Buffer.from(before));
+    const redirect = await fetch(url(path, `op=${op}`), { method, redirect: 'manual' });
+    const { host, hostname, port, pathname, search } = new URL(redirect.headers.get('location')!);
+    const socket = connect({ host: hostname, port: Number(port) }).resume();
+    socket.end(`${method} ${pathname}${search} HTTP/1.1\r\nHost: ${host}\r\nContent-Length: 100000\r\n\r\nzzzzz`);
+    const read = async () => (await fetch(url(path, 'op=OPEN'))).text();
+    await expect.poll(read, { interval: 20, timeout: 30_000 }).toBe(`${before}zzzzz`);
+    const append = async () => (await send('POST', path, 'op=APPEND', Buffer.from('y'))).status;
+    // The bytes are readable a moment before the lease is released.
+    await expect.poll(append, { interval: 20, timeout: 30_000 }).toBe(200);
+    expect(await read()).toBe(`${before}zzzzzy`);
+  },
+);
