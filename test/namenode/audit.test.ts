@@ -100,3 +100,16 @@ test('the users who ask most, over windows that move on', () => {
     },
   ]);
 });
+
+test('control characters in a user name or a path cannot forge a record', () => {
+  const lines: string[] = [];
+  const core = {
+    host: { clock: { nowMs: () => 0, wallMs: () => 0 } },
+    config: { limits: LIMITS, audit: { write: (line: string) => lines.push(line), quiet: [] } },
+  } as unknown as NameNodeCore;
+  const handlers = audited(core, { getFileInfo: (_, call) => call.reply({}) }, 'rpc');
+  handlers.getFileInfo!({ src: '/\u009b' }, { user: 'a\nb\tcmd=delete', reply() {} } as unknown as RpcCall<never>);
+  const fields = lines[0]!.split('\t');
+  expect(fields).toHaveLength(8);
+  expect(fields.join('')).not.toMatch(/\p{Cc}/u);
+});

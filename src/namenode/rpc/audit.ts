@@ -3,6 +3,7 @@
  * and a count for TopUserOpCounts. Mirrors FSNamesystem.logAuditEvent.
  */
 import { logDate } from '../../base/java-date.js';
+import { printableLine } from '../../base/printable.js';
 import { modeText } from '../../base/mode-text.js';
 import type { clientNamenodeProtocol } from '../../wire/hadoop/protocols/client-namenode.js';
 import { JavaException } from '../../wire/hadoop/rpc/exceptions.js';
@@ -145,7 +146,7 @@ class AuditedCall implements RpcCall<unknown> {
       `proto=${this.#proto}`,
       ...contextOf(this.#call, audit),
     ];
-    audit.write(`${logDate(host.clock.wallMs())} INFO FSNamesystem.audit: ${fields.join('\t')}`);
+    audit.write(`${logDate(host.clock.wallMs())} INFO FSNamesystem.audit: ${fields.map(printableLine).join('\t')}`);
   }
 }
 
