@@ -53,9 +53,13 @@ function schemesOf(settings: Settings, hasSecurePort: boolean): readonly string[
   for (const [name, value] of settings.all()) {
     if (!name.startsWith('zookeeper.authProvider.')) continue;
     const scheme = value.startsWith(PACKAGE) ? PROVIDERS[value.slice(PACKAGE.length)] : undefined;
-    if (scheme === undefined)
-      throw settings.refusal(name, `no provider ${value} is offered`, `use one of ${PACKAGE}*: ${providerNames()}`);
-    schemes.add(scheme);
+    if (scheme !== undefined) schemes.add(scheme);
+    // Apache's server also continues without a provider that it cannot load.
+    else
+      settings.warnings.push(
+        `${settings.place(name)}: Problems loading ${value}: the server runs without this provider. ` +
+          `The lab has ${PACKAGE}*: ${providerNames()}`,
+      );
   }
   return [...schemes];
 }

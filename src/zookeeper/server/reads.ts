@@ -38,14 +38,12 @@ import type { ClientRequest } from './request-order.js';
 
 /**
  * Which watches a WatcherType means, in either table. A lasting one is in both, and goes as a whole: not with those of
- * getData or getChildren (ZOOKEEPER-4471).
+ * getData or getChildren (ZOOKEEPER-4471). The types that ZooKeeper 3.9 added are missing: 3.8.4 refuses them.
  */
 const WATCHES_OF: ReadonlyMap<number, { readonly child: number; readonly data: number }> = new Map([
   [WatcherType.Children, { child: WatchMode.once, data: 0 }],
   [WatcherType.Data, { child: 0, data: WatchMode.once }],
   [WatcherType.Any, { child: ALL_MODES, data: ALL_MODES }],
-  [WatcherType.Persistent, { child: WatchMode.persistent, data: WatchMode.persistent }],
-  [WatcherType.PersistentRecursive, { child: WatchMode.recursive, data: WatchMode.recursive }],
 ]);
 
 /** Answers one request, with an error reply if it must. `zxid`: last applied here. */

@@ -33,11 +33,14 @@ test('a one-shot watch does not end a lasting one on the same path', async () =>
   await writer.call(...set('/a', '3'));
   expect(await watcher.events()).toEqual(['3 /a']);
   // ZOOKEEPER-4471, 4472: a lasting one goes as such.
-  for (const type of [WatcherType.Data, WatcherType.Children, WatcherType.Persistent])
+  for (const type of [WatcherType.Data, WatcherType.Children])
     expect((await remove(type)).err).toBe(ErrorCode.NOWATCHER);
+  // ZooKeeper 3.8.4 does not know the watcher types of 3.9.
+  for (const type of [WatcherType.Persistent, WatcherType.PersistentRecursive])
+    expect((await remove(type)).err).toBe(ErrorCode.MARSHALLINGERROR);
   await writer.call(...set('/a', '4'));
   expect(await watcher.events()).toEqual(['3 /a']);
-  expect((await remove(WatcherType.PersistentRecursive)).err).toBe(0);
+  expect((await remove(WatcherType.Any)).err).toBe(0);
   await writer.call(...del('/a/b'));
   expect(await watcher.events()).toEqual([]);
 });
