@@ -60,6 +60,8 @@ export class JournalShell {
   readonly #calls = new Map<number, Responder>();
   /** What came while the disk is read anew. */
   #backlog: JournalInput[] | undefined;
+  /** The last reload failed with a disk error. The next input triggers another one. */
+  #needsReload = false;
   #appended = { firstTxid: 0n, lastTxid: 0n };
   #closed: Promise<void> | undefined;
   /** Who waits until the journal has come to rest, and what is done then. */
@@ -187,7 +189,11 @@ export class JournalShell {
   }
 
   #feed(input: JournalInput): void {
-    if (this.#backlog === undefined) this.#driver.feed(input);
+    if (this.#needsReload) {
+      this.#needsReload = false;
+      this.#backlog = [input];
+      void this.#reload(this.#journal);
+    } else if (this.#backlog === undefined) this.#driver.feed(input);
     else this.#backlog.push(input);
   }
 
@@ -258,11 +264,14 @@ export class JournalShell {
       case 'refuse':
         this.#takeCall(effect.call)?.refuse(effect.refusal);
         return;
-      case 'close': {
-        const { end, resolve, reject } = this.#rests.shift()!;
-        return end().then(resolve, reject);
-      }
+      case 'close':
+        return this.#endRest();
     }
+  }
+
+  #endRest(): Promise<void> {
+    const { end, resolve, reject } = this.#rests.shift()!;
+    return end().then(resolve, reject);
   }
 
   #takeCall(number: number): Responder | undefined {
@@ -347,24 +356,23 @@ export class JournalShell {
 
   /**
    * After a failed effect the disk alone knows what is true: calls under way are refused, and the disk is read anew.
-   * Exits the role if even that fails, and at once if it is the disk that is full or fails: what it acknowledged is
-   * there, and the others are a majority without it.
+   * Like Apache's JournalNode, the process survives write errors. No segment is open after the reload, so it refuses
+   * edits until the writer starts the next one.
    */
   #failed(error: unknown): void {
-    const reason = reasonOf(error);
+    this.#refuseCalls(reasonOf(error));
+    this.#backlog = this.#rests.map(() => ({ type: 'close' }));
+    void this.#reload(this.#journal);
+  }
+
+  #refuseCalls(reason: string): void {
+    this.#host.log.error(`${this.directory.root}: ${reason}`);
     let message = `${reason} ; journal id: ${this.journalId}`;
     for (const responder of this.#calls.values()) {
       responder.refuse(ioException(message).refusal);
       message = `an earlier batch could not be written ; journal id: ${this.journalId}`;
     }
     this.#calls.clear();
-    if (hasCode(error, 'DISK_FULL', 'DISK_FAILED')) {
-      this.#host.exit(1, `${this.directory.root} cannot be written: ${String(error)}`);
-      return;
-    }
-    this.#host.log.error(`${this.directory.root}: ${reason}`);
-    this.#backlog = this.#rests.map(() => ({ type: 'close' }));
-    void this.#reload(this.#journal);
   }
 
   /** `before`: whose knowledge of what is committed may be newer than the disk's. */
@@ -381,7 +389,12 @@ export class JournalShell {
       this.#driver = this.#drive(this.#journal);
       this.#cache?.clear();
     } catch (fatal) {
-      this.#host.exit(1, `${this.directory.root}: cannot be read after a failure: ${reasonOf(fatal)}`);
+      if (hasCode(fatal, 'DISK_FULL', 'DISK_FAILED')) {
+        // Loading can write: it takes the lock of a new directory and completes an interrupted upgrade.
+        this.#refuseCalls(fatal.message);
+        this.#needsReload = true;
+        while (this.#rests.length > 0) void this.#endRest();
+      } else this.#host.exit(1, `${this.directory.root}: cannot be read after a failure: ${reasonOf(fatal)}`);
       return;
     }
     const waiting = this.#backlog!;

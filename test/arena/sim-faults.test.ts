@@ -106,22 +106,11 @@ describe('disks and clocks', () => {
     expect(two.ms).toBeGreaterThan(1000);
   });
 
-  test('full, read-only, failing syncs: a JournalNode ends, and the others carry on', async () => {
-    for (const [type, words] of [
-      ['fullDisk', 'no space left'],
-      ['readOnlyDisk', 'read-only'],
-      ['failingSync', 'input/output error'],
-    ] as const) {
-      const { ended, ms } = await written({ type, on: ['jn1'] });
-      expect(ms).toBeLessThan(1000);
-      expect(ended.filter((end) => end.startsWith('jn1')).join()).toContain(words);
-    }
-  });
-
   test('a majority of disks full: the active ends itself', async () => {
     const { ended, ms } = await written({ type: 'fullDisk', on: ['jn1', 'jn2'] }, 30_000);
     expect(ms).toBeUndefined();
     expect(ended.some((end) => /^nn\d exit/.test(end))).toBe(true);
+    expect(ended.filter((end) => end.startsWith('jn'))).toEqual([]);
   });
 
   test('a kill that loses what was not synced', async () => {

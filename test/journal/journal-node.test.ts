@@ -315,7 +315,7 @@ describe('on real files', () => {
 
 describe('with a disk that is full', () => {
   it(
-    'ends, naming its directory, leaves the writer its majority, takes part again when it is started with room, and ' +
+    'stays up, leaves the writer its majority, takes part again from the next segment after the disk heals, and ' +
       'fetches what it missed',
     async () => {
       const world = createWorld({ seed: 3 });
@@ -370,14 +370,8 @@ describe('with a disk that is full', () => {
           host.clock.after(100, resolve);
         });
         expect(journal.status()[1]).toMatchObject({ outOfSync: true });
-        expect(ends).toEqual([
-          expect.stringMatching(
-            /^j2 exit \/jn\/book cannot be written: \/jn\/book\/current\/edits_inprogress_\d+: no space left/,
-          ),
-        ]);
         await journal.finalizeSegment(1n, 10n);
         world.heal();
-        start('j2');
         await new Promise<void>((resolve) => {
           host.clock.after(100, resolve);
         });
@@ -399,8 +393,8 @@ describe('with a disk that is full', () => {
         expect(segment('j2')).toEqual(segment('j1'));
         done = true;
       });
-      await world.run({ untilMs: 60_000, until: () => done || ends.length > 1 });
-      expect(ends).toHaveLength(1);
+      await world.run({ untilMs: 60_000, until: () => done || ends.length > 0 });
+      expect(ends).toEqual([]);
       expect(done).toBe(true);
     },
   );

@@ -297,7 +297,8 @@ export class JournalDirectory {
 
   /** Closes whatever is open, come what may: before the state is loaded anew. */
   async abandon(): Promise<void> {
-    await this.closeSegment().catch(() => undefined);
+    // The write of last-writer-epoch can outlast a failed sync, and the reload must see its result.
+    await Promise.allSettled([this.#open?.begun, this.closeSegment()]);
   }
 
   async rename(from: string, to: string): Promise<void> {
