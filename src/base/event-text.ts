@@ -105,6 +105,8 @@ function described(event: LabEvent): Description {
       return { text: `lost the journal quorum: ${event.reason}`, style: 'bad' };
     case 'CheckpointSaved':
       return { text: `checkpoint saved at txid ${event.txid}`, style: 'dim' };
+    case 'CheckpointFailed':
+      return { text: `checkpoint failed at txid ${event.txid}: ${event.reason}`, style: 'bad' };
     case 'DataNodeLost':
       return { text: `DataNode ${event.dataNode} is dead to it`, style: 'bad' };
     case 'SafeModeLeft':

@@ -45,6 +45,8 @@ export type LabEvent =
   | { type: 'BecameStandby'; txid: bigint }
   | { type: 'QuorumLost'; reason: string }
   | { type: 'CheckpointSaved'; txid: bigint }
+  /** A standby could not write an image. It keeps running. */
+  | { type: 'CheckpointFailed'; txid: bigint; reason: string }
   /** Not heard of for too long; `dataNode` is its address for data transfer. */
   | { type: 'DataNodeLost'; dataNode: string }
   | { type: 'SafeModeLeft' }
@@ -113,6 +115,8 @@ export type TraceEvent =
   /** One from a leader is on disk, too. */
   | { type: 'SnapshotStored'; zxid: bigint }
   | { type: 'HistoryLoaded'; zxid: bigint; currentEpoch: bigint; acceptedEpoch: bigint }
+  /** After a write error the server starts again from its disk, within the same process. */
+  | { type: 'MemoryDiscarded' }
   | { type: 'LeaderServing'; epoch: bigint; zxid: bigint }
   /** A server that looks for a leader tells of its candidate. */
   | { type: 'VoteTold'; round: bigint }

@@ -6,11 +6,17 @@
 import { LabError, messageOf } from './errors.js';
 import { inForceAt } from './fault-policy.js';
 import type { FaultInForce } from './fault.js';
+import { refuseNewerFormat } from './stored-format.js';
+
+/** The `format` field of the file. A file without one has format 1; format 2 added the fault type `unresolved`. */
+const FORMAT = 2;
 
 /** A role and where it listens. */
 export interface FaultPlace {
   readonly role: string;
   readonly host: string;
+  /** The host's other names. */
+  readonly aliases?: readonly string[] | undefined;
   readonly address: string;
   readonly ports: readonly number[];
 }
@@ -26,23 +32,28 @@ export interface FaultFile {
 
 export const NO_FAULTS: FaultFile = Object.freeze({ version: 0, lastFault: 0, faults: [], places: [] });
 
-/** Throws LabError `MALFORMED`. */
-export function parseFaultFile(text: string): FaultFile {
-  let value: Partial<FaultFile> | null;
+export function faultFileText(file: FaultFile): string {
+  return `${JSON.stringify({ format: FORMAT, ...file }, null, 2)}\n`;
+}
+
+/** Throws LabError `NEWER_FORMAT` or `MALFORMED`, naming `path`. */
+export function parseFaultFile(text: string, path: string): FaultFile {
+  let value: (Partial<FaultFile> & { readonly format?: unknown }) | null;
   try {
-    value = JSON.parse(text) as Partial<FaultFile> | null;
+    value = JSON.parse(text) as typeof value;
   } catch (error) {
-    throw malformed(messageOf(error));
+    throw malformed(path, messageOf(error));
   }
-  if (typeof value?.version !== 'number') throw malformed('it has no version');
+  refuseNewerFormat(path, value?.format, FORMAT);
+  if (typeof value?.version !== 'number') throw malformed(path, 'it has no version');
   const { version, lastFault = 0, faults = [], places = [] } = value;
-  if (![faults, places].every(Array.isArray)) throw malformed('faults and places are lists');
+  if (![faults, places].every(Array.isArray)) throw malformed(path, 'faults and places are lists');
   return { version, lastFault, faults, places };
 }
 
-function malformed(what: string): LabError {
-  return new LabError('MALFORMED', `the file of the faults in force is damaged: ${what}`, {
-    remedy: 'make it anew with `halab heal`',
+function malformed(path: string, what: string): LabError {
+  return new LabError('MALFORMED', `${path}: the file of the faults in force is damaged: ${what}`, {
+    remedy: 'run `halab heal` to replace it',
   });
 }
 

@@ -64,7 +64,8 @@ function covers(from: readonly Party[], to: readonly Party[], a: Place, b: Place
 export function linkState(faults: readonly FaultInForce[], a: Place, b: Place): LinkState {
   let state = SOUND_LINK;
   for (const { fault } of faults) {
-    if (!('from' in fault) || fault.type === 'refuse' || fault.type === 'halfOpen') continue;
+    if (!('from' in fault) || fault.type === 'refuse' || fault.type === 'halfOpen' || fault.type === 'unresolved')
+      continue;
     const there = covers(fault.from, fault.to, a, b);
     if (!there && (fault.oneWay === true || !covers(fault.from, fault.to, b, a))) continue;
     state = worse(state, fault);
@@ -119,6 +120,27 @@ export function silencing(faults: readonly FaultInForce[], a: Place, b: Place): 
     ({ fault }) =>
       fault.type === 'halfOpen' && (covers(fault.from, fault.to, a, b) || covers(fault.from, fault.to, b, a)),
   );
+}
+
+/** Whether `asker` cannot resolve the name of the host that `places` are on. */
+export function isUnresolved(faults: readonly FaultInForce[], asker: Place, places: readonly Place[]): boolean {
+  return faults.some(
+    ({ fault }) =>
+      fault.type === 'unresolved' &&
+      namedBy(fault.from, asker) !== undefined &&
+      places.some((place) => place.host !== asker.host && namedBy(fault.to, place) !== undefined),
+  );
+}
+
+/**
+ * The faults that apply to a name that a process resolved once, at its start: those that were in force then and still
+ * are.
+ */
+export function inForceSince(
+  faults: readonly FaultInForce[],
+  atStart: readonly FaultInForce[],
+): readonly FaultInForce[] {
+  return faults.filter(({ id }) => atStart.some((fault) => fault.id === id));
 }
 
 export function diskState(faults: readonly FaultInForce[], place: Place): DiskState {

@@ -34,6 +34,8 @@ export function describeFault(fault: Fault): string {
       return `refused: ${named(fault.from)} → ${named(fault.to)}${port(fault)}`;
     case 'halfOpen':
       return `half-open: ${between(fault)}`;
+    case 'unresolved':
+      return `name does not resolve: ${named(fault.to)}${fault.from.includes('*') ? '' : `, for ${named(fault.from)}`}`;
     case 'slowDisk':
       return `disk ${fault.delayMs}${give(fault.jitterMs)} ms slower: ${named(fault.on)}`;
     case 'fullDisk':

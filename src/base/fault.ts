@@ -33,7 +33,12 @@ export type NetworkFault =
    * Connections that are open when this begins stay open and silent, both ways; new ones are fine. When it ends, the
    * silent ones are reset: what a firewall does that forgot them.
    */
-  | { readonly type: 'halfOpen'; readonly from: readonly Party[]; readonly to: readonly Party[] };
+  | { readonly type: 'halfOpen'; readonly from: readonly Party[]; readonly to: readonly Party[] }
+  /**
+   * The names of the hosts in `to` (a role stands for its host) do not resolve for `from`. A host still resolves its own
+   * name. Addresses, open connections and addresses that a process has cached keep working.
+   */
+  | { readonly type: 'unresolved'; readonly from: readonly Party[]; readonly to: readonly Party[] };
 
 interface On {
   readonly on: readonly Party[];
@@ -63,6 +68,7 @@ export const FAULT_TYPES = [
   'bandwidth',
   'refuse',
   'halfOpen',
+  'unresolved',
   'slowDisk',
   'fullDisk',
   'readOnlyDisk',

@@ -80,6 +80,11 @@ export function addFaultCommands(halab: Command, { run, placed, json }: Tools): 
     'connections that are open stay silent; new ones are fine',
     async () => (await commands()).halfOpen,
   );
+  onNet(
+    'unresolve <targets...>',
+    'make the DNS names of hosts stop resolving (a role stands for its host)',
+    async () => (await commands()).unresolve,
+  ).option('--from <party>', 'only for these roles or hosts');
 
   const disk = group('disk', 'break the disk of roles or hosts');
   const disks = () => import('./commands/disk.js');

@@ -3,7 +3,8 @@
  * it says. Mirrors org.apache.hadoop.hdfs.tools.DelegationTokenFetcher.
  */
 import { Admin, type DfsadminWorld } from './dfsadmin/admin.js';
-import { CommandFault } from './fs-shell/fault.js';
+import { ACCESS_CONTROL } from './dfsadmin/fault.js';
+import { CommandFault, LineFault } from './fs-shell/fault.js';
 import { GENERIC_USAGE } from './generic-options.js';
 import { OptionFault, posixOptions, type PosixLine, type PosixOption } from './posix-options.js';
 
@@ -59,12 +60,15 @@ export async function fetchdt(words: readonly string[], world: DfsadminWorld): P
   }
   const admin = new Admin(world);
   try {
-    const fs = values.get('webservice') ?? (await admin.fileSystem());
-    if (typeof fs !== 'string') await admin.ask(fs, 'getDelegationToken', { renewer: values.get('renewer') ?? '' }, []);
-    err(`ERROR: Failed to fetch token from ${typeof fs === 'string' ? fs : world.conf.get('fs.defaultFS')}`);
+    const url = values.get('webservice')?.replace(/^http(s?):\/\//, (_, secure: string) => `${secure}webhdfs://`);
+    const fs = await (url === undefined ? admin.fileSystem() : admin.fileSystemOf(`${url}/`));
+    await admin.ask(fs, 'getDelegationToken', { renewer: values.get('renewer') ?? '' }, []);
+    if (fs.uri.startsWith('webhdfs:') && !world.conf.getBoolean('ipc.client.fallback-to-simple-auth-allowed'))
+      throw new CommandFault(`${ACCESS_CONTROL}: The client is configured to only allow connecting to secure cluster`);
+    err(`ERROR: Failed to fetch token from ${url === undefined ? world.conf.get('fs.defaultFS') : fs.uri}`);
     return 0;
   } catch (error) {
-    if (!(error instanceof CommandFault)) throw error;
+    if (!(error instanceof CommandFault || error instanceof LineFault)) throw error;
     err(`Exception in thread "main" ${error.message}`);
     return 1;
   } finally {

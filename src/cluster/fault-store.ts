@@ -16,7 +16,7 @@ import {
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode, LabError } from '../base/errors.js';
-import { NO_FAULTS, parseFaultFile, type FaultFile, type FaultPlace } from '../base/fault-file.js';
+import { faultFileText, NO_FAULTS, parseFaultFile, type FaultFile, type FaultPlace } from '../base/fault-file.js';
 import { inForceAt } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
 import { diskError, systemCode } from '../host/live/errors.js';
@@ -30,7 +30,7 @@ const CARRY_LIMIT_MS = 5000;
 const LOCK_WAIT_MS = 5000;
 const POLL_MS = 5;
 
-/** What the file holds, ended faults included. Throws LabError `MALFORMED`, `DISK_FAILED`. */
+/** What the file holds, ended faults included. Throws LabError `NEWER_FORMAT`, `MALFORMED`, `DISK_FAILED`. */
 export function readFaultFile(lab: Lab): FaultFile {
   const path = faultsFile(lab.dir);
   let text: string;
@@ -40,7 +40,7 @@ export function readFaultFile(lab: Lab): FaultFile {
     if (systemCode(error) === 'ENOENT') return NO_FAULTS;
     throw diskError(error, path);
   }
-  return parseFaultFile(text);
+  return parseFaultFile(text, path);
 }
 
 /** No fault outlives the processes that carry it. */
@@ -71,7 +71,7 @@ export async function changeFaults(lab: Lab, edit: (before: Change) => Change): 
     });
     file = { version: before.version + 1, lastFault, faults, places: placesOf(lab) };
     waiting = running(lab);
-    writeFileSync(`${path}.new`, `${JSON.stringify(file, null, 2)}\n`);
+    writeFileSync(`${path}.new`, faultFileText(file));
     renameSync(`${path}.new`, path);
   } catch (error) {
     throw diskError(error, path);
@@ -112,10 +112,11 @@ async function takeFaultLock(path: string): Promise<{ release(): Promise<void> }
 }
 
 function placesOf({ plan }: Lab): readonly FaultPlace[] {
-  return plan.hosts.flatMap(({ name, address, roles }) =>
+  return plan.hosts.flatMap(({ name, aliases, address, roles }) =>
     roles.map(({ id, ports, httpPort }) => ({
       role: id,
       host: name,
+      aliases,
       address,
       ports: [...new Set([...ports, ...(httpPort === undefined ? [] : [httpPort])])],
     })),

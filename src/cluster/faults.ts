@@ -3,7 +3,15 @@
  * (fault-store.ts); what cannot be is refused here, with the reason. Whole hosts lose their power in power.ts.
  */
 import { LabError, unreachable } from '../base/errors.js';
-import { inForceAt, isRefused, linkState, silencing, SOUND_LINK, type Place } from '../base/fault-policy.js';
+import {
+  inForceAt,
+  isRefused,
+  isUnresolved,
+  linkState,
+  silencing,
+  SOUND_LINK,
+  type Place,
+} from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
 import type { Fault, FaultInForce, NetworkFault, Party } from '../base/fault.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
@@ -87,6 +95,10 @@ function checkFault(lab: Lab, fault: Fault): void {
   if ('on' in fault) {
     if (fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: whose?`);
   } else if (!touchesAnybody(lab, fault)) {
+    if (fault.type === 'unresolved')
+      throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no lookup`, {
+        remedy: 'Name a host or a role, and with --from a different host. A host always resolves its own name.',
+      });
     throw new LabError('UNSUPPORTED', `${describeFault(fault)}: nothing passes there that could be broken`, {
       remedy:
         'a role needs no network to reach itself, and a fault between hosts does not part roles that share one: ' +
@@ -123,6 +135,7 @@ function wrongNumber(fault: Fault): string | undefined {
       return Number.isFinite(fault.byMs) && fault.byMs !== 0 ? undefined : 'a step of nothing';
     case 'cut':
     case 'halfOpen':
+    case 'unresolved':
     case 'fullDisk':
     case 'readOnlyDisk':
     case 'failingSync':
@@ -145,6 +158,8 @@ function touchesAnybody({ plan }: Lab, fault: NetworkFault): boolean {
           return isRefused(inForce, a, b, fault.port ?? 0);
         case 'halfOpen':
           return silencing(inForce, a, b).length > 0;
+        case 'unresolved':
+          return b.host !== undefined && isUnresolved(inForce, a, [b]);
         default:
           return linkState(inForce, a, b) !== SOUND_LINK;
       }

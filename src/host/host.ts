@@ -145,6 +145,11 @@ export interface ConnectOptions {
   readonly timeoutMs: number;
   /** Where a name has several addresses, each attempt in a row takes the next of them; 0, the first, is the usual. */
   readonly attempt?: number;
+  /**
+   * Look the name up for this connection. By default a name that resolved when the process started keeps its address,
+   * because Apache's servers resolve their configured peers once. This matters only under the fault `unresolved`.
+   */
+  readonly lookUp?: boolean;
   readonly tls?: TlsClient | undefined;
 }
 

@@ -107,6 +107,7 @@ export class NameNodeCore {
       files: this.files,
       safeMode: this.safeMode,
       writer: this.writer,
+      sharedEdits: this.sharedEdits,
       lifetime: this.lifetime,
       catchUp: async (upTo) => {
         await this.catchUp(upTo);

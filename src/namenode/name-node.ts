@@ -2,8 +2,8 @@
  * A NameNode: `startNameNode` and what comes before it, `formatNameNode`, `bootstrapStandby` and
  * `initializeSharedEdits`.
  *
- * Start: directories locked, newest image loaded, ports open, then standby (with HA) or active (without). The HTTP port
- * is open before the image is loaded, so that probes see `initializing`. Mirrors
+ * Start: directories locked, newest image loaded, shared edits read, RPC ports open, then standby (with HA) or active
+ * (without). The HTTP port is open before the image is loaded, so that probes see `initializing`. Mirrors
  * org.apache.hadoop.hdfs.server.namenode.NameNode.
  */
 import type { Host } from '../host/host.js';
@@ -55,6 +55,7 @@ export async function startNameNode(
   first: 'ACTIVE' | 'STANDBY' = config.haEnabled ? 'STANDBY' : 'ACTIVE',
 ): Promise<RunningNameNode> {
   const directories = new NameDirectories(host, config.imageDirs, config.editsDirs);
+  directories.restoresFailed = config.restoresFailedStorage;
   const open: { close(): Promise<void> }[] = [];
   const undo = async (): Promise<void> => {
     for (const server of open.reverse()) await server.close();
@@ -75,6 +76,7 @@ export async function startNameNode(
     await loadNewestImage(core);
     await core.proxyUsers.refresh();
     web.attach(core);
+    if (first === 'STANDBY') await loadSharedEdits(core);
     core.blocks.start();
     const gate = new Gate(core);
     if (first === 'ACTIVE') await core.ha.transitionTo(first);
@@ -106,6 +108,16 @@ export async function startNameNode(
       return stopping;
     },
   };
+}
+
+async function loadSharedEdits({ sharedEdits, tailer }: NameNodeCore): Promise<void> {
+  try {
+    await sharedEdits.resolveJournalNodes();
+    await tailer.loadEdits();
+  } catch (error) {
+    await sharedEdits.close();
+    throw error;
+  }
 }
 
 async function openRpc(

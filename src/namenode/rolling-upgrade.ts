@@ -13,7 +13,6 @@ import type { Checkpoints } from './image/checkpoints.js';
 import type { NameDirectories } from './image/name-directories.js';
 import { saveImage, type SavedImage } from './image/save-image.js';
 import type { NamespaceInfo } from './image/storage-info.js';
-import { isDiskFailure, type Lifetime } from './lifetime.js';
 import type { Namespace } from './namespace/namespace.js';
 
 export interface RollingUpgradeParts {
@@ -23,7 +22,6 @@ export interface RollingUpgradeParts {
   readonly namespace: Namespace;
   readonly checkpoints: Checkpoints;
   readonly writer: EditLogWriter;
-  readonly lifetime: Lifetime;
   readonly haEnabled: boolean;
 }
 
@@ -157,7 +155,7 @@ export class RollingUpgrade {
   segmentEnded(): void {
     if (!this.#isImageDue) return;
     this.#isImageDue = false;
-    const { namespace, info, checkpoints, lifetime, host } = this.#parts;
+    const { namespace, info, checkpoints, host } = this.#parts;
     host.log.info('Triggering a rollback fsimage for rolling upgrade.');
     const image = saveImage(namespace, info.namespaceId);
     checkpoints.keep(image, 'IMAGE_ROLLBACK').then(
@@ -165,10 +163,7 @@ export class RollingUpgrade {
         this.rollbackSaved(image.txid);
         this.onRollbackImage(image);
       },
-      (error: unknown) => {
-        if (isDiskFailure(error)) lifetime.fatal(`Error: no image can be saved: ${String(error)}`);
-        else host.log.error(`No image to go back to could be saved: ${messageOf(error)}`);
-      },
+      (error: unknown) => host.log.error(`The rollback image could not be saved: ${messageOf(error)}`),
     );
   }
 

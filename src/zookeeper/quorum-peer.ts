@@ -12,6 +12,7 @@ import type { QuorumPeerConfig } from '../config/quorum-peer-config.js';
 import { WebFaces } from './admin/web-faces.js';
 import type { Consensus } from './contract.js';
 import { authenticatedNet } from './quorum-auth.js';
+import { rejoin, type Rejoining } from './rejoin.js';
 import { createZooKeeperServer } from './server/zookeeper-server.js';
 import type { ZooKeeperServer } from './server/zookeeper-server.js';
 import { MemberFiles } from './storage/member-files.js';
@@ -36,6 +37,65 @@ export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promi
     host.log.warn('Either no config or no quorum defined in config, running in standalone mode');
   else for (const line of [`Starting quorum peer, myid=${config.sid}`, ...tlsLines(config)]) host.log.info(line);
   await checkMyId(host, config);
+  let running: Parts | undefined;
+  let rejoining: Rejoining | undefined;
+  const run = (parts: Parts): void => {
+    running = parts;
+    const { storage, consensus, server, snapshots } = parts;
+    if (consensus instanceof EnsemblePeer)
+      storage.onLogFailure = (error) => {
+        host.log.error(`Severe unrecoverable error, from thread : SyncThread:${config.sid}: ${error.message}`);
+        snapshots.stop();
+        const left = consensus.withdraw(error.message);
+        const close = (): Promise<void> => left.then(() => parts.close(() => storage.discard()));
+        const reopen = async (): Promise<void> => {
+          host.trace?.({ type: 'MemoryDiscarded' });
+          run(await openParts(host, config, false));
+        };
+        rejoining = rejoin(host, config, { close, reopen });
+      };
+    rejoining = undefined;
+    snapshots.start();
+    consensus.start(server, snapshots);
+  };
+  const first = await openParts(host, config, true);
+  const { audit } = first.server;
+  const { host: address, port } = config.client ?? { host: 'none', port: 0 };
+  host.emit({ type: 'RoleStarted', kind: 'zookeeper', address, port });
+  run(first);
+  audit?.server('serverStart', 'success');
+  let stopping: Promise<void> | undefined;
+  const stop = async (): Promise<void> => {
+    await rejoining?.cancel();
+    await running!.close();
+  };
+  return {
+    kind: 'zookeeper',
+    get server() {
+      return running!.server;
+    },
+    get consensus() {
+      return running!.consensus;
+    },
+    stop: () => {
+      if (stopping === undefined) audit?.server('serverStop', 'invoked');
+      return (stopping ??= stop());
+    },
+  };
+}
+
+/** Everything that depends on what was loaded from disk. All of it is replaced after a write error. */
+interface Parts {
+  readonly storage: Storage;
+  readonly consensus: Standalone | EnsemblePeer;
+  readonly server: ZooKeeperServer;
+  readonly snapshots: SnapshotSchedule;
+  /** Only the first call has an effect. */
+  close(closeStorage?: () => Promise<void>): Promise<void>;
+}
+
+/** Loads the history and opens the ports. `isStart`: a failure ends the process. */
+async function openParts(host: Host, config: QuorumPeerConfig, isStart: boolean): Promise<Parts> {
   const members = await MemberFiles.open(host, config);
   const storage = await Storage.open(host, config);
   const consensus =
@@ -43,17 +103,17 @@ export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promi
       ? new Standalone(host, config.sid, storage)
       : new EnsemblePeer(amongServers(host, config), config, storage, members);
   const server = createZooKeeperServer(host, config, consensus);
-  const { audit } = server;
   const faces = new WebFaces(host, config, server, consensus);
   const snapshots = new SnapshotSchedule(host, config, storage, server);
-  let stopping: Promise<void> | undefined;
-  const stop = async (): Promise<void> => {
-    snapshots.stop();
-    await faces.close();
-    await consensus.stop();
-    await server.close();
-    await storage.close();
-  };
+  let closing: Promise<void> | undefined;
+  const close: Parts['close'] = (closeStorage = () => storage.close()) =>
+    (closing ??= (async () => {
+      snapshots.stop();
+      await faces.close();
+      await consensus.stop();
+      await server.close();
+      await closeStorage();
+    })());
   try {
     await faces.open();
     // One alone takes its port first, as there: whoever asks meanwhile hears that it does not serve yet.
@@ -67,25 +127,14 @@ export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promi
       await server.listen();
     }
   } catch (error) {
-    host.log.error('Unexpected exception, exiting abnormally');
-    audit?.server('serverStart', 'failure');
-    await stop();
+    if (isStart) {
+      host.log.error('Unexpected exception, exiting abnormally');
+      server.audit?.server('serverStart', 'failure');
+    }
+    await close();
     throw error;
   }
-  snapshots.start();
-  const { host: address, port } = config.client ?? { host: 'none', port: 0 };
-  host.emit({ type: 'RoleStarted', kind: 'zookeeper', address, port });
-  consensus.start(server, snapshots);
-  audit?.server('serverStart', 'success');
-  return {
-    kind: 'zookeeper',
-    server,
-    consensus,
-    stop: () => {
-      if (stopping === undefined) audit?.server('serverStop', 'invoked');
-      return (stopping ??= stop());
-    },
-  };
+  return { storage, consensus, server, snapshots, close };
 }
 
 /** As a Java server, which is also reached by IPv6 where it listens at 0.0.0.0. */

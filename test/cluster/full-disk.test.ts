@@ -1,10 +1,9 @@
 /**
- * A disk that takes no more: the role says which directory, and ends; the others go on and the lab serves; started
- * again with room, it has what it acknowledged. The limit is one on the size of a process's files (RLIMIT_FSIZE):
- * writes beyond it fail as they do on a full disk, in the middle of a record, and nobody has to be root.
+ * Real write errors in a live lab: each role reports the file, only the active NameNode exits, and nothing acknowledged
+ * is lost. RLIMIT_FSIZE makes writes fail in the middle of a record, as a full disk does, and needs no root.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -67,45 +66,26 @@ describe.runIf(possible)('a full disk', () => {
       if (Date.now() > end) throw new Error(`not within ${limitMs} ms: ${what}`);
   };
 
-  /** Leaves the role so much room and sees it end as it should; resolves with what its log said. */
-  async function fill(role: RoleStatus, roomBytes: number, work?: () => Promise<unknown>): Promise<string> {
-    const others = rolesOf(await at.status())
-      .filter(({ id }) => id !== role.id)
-      .map(({ id, pid }) => ({ id, pid }));
-    const sinceMs = Date.now();
-    // What it has to say must find room in its log.
-    execFileSync('prlimit', [
-      '--pid',
-      String(role.pid),
-      `--fsize=${statSync(logFile(at.dir, role.id)).size + roomBytes}`,
-    ]);
-    const gone = (): boolean => readPidFile(pidFile(at.dir, role.id)).kind !== 'alive';
-    if (work === undefined) await until(`${role.id} to end`, gone);
-    else while (!gone()) await work();
-    const said = readFileSync(logFile(at.dir, role.id), 'utf8')
-      .split('\n')
-      .filter((line) => / ERROR |^ {2}\S/.test(line))
-      .slice(-2)
-      .join('\n');
-    const stopped = readEvents(at.dir, sinceMs).filter((event) => event.type === 'RoleStopped');
-    expect(stopped.map((event) => [event.role, event.type === 'RoleStopped' ? event.code : 0])).toEqual([[role.id, 1]]);
-    // It is served, and nobody else has minded.
-    const served = Date.now();
-    await workload.nextAcknowledged(served);
-    const left = rolesOf(await at.status()).filter(({ id }) => id !== role.id);
-    expect(left.map(({ id, pid }) => ({ id, pid }))).toEqual(others);
-    expect((await at.status()).hosts.flatMap(({ roles }) => roles).find(({ id }) => id === role.id)).toMatchObject({
-      state: 'dead',
-    });
-    return said;
+  const logOf = ({ id }: RoleStatus): string => readFileSync(logFile(at.dir, id), 'utf8');
+  const limit = ({ pid }: RoleStatus, bytes: number | string): void =>
+    void execFileSync('prlimit', ['--pid', String(pid), `--fsize=${bytes}:unlimited`]);
+  /** The limit applies to the role's log too, which needs room for the error. */
+  const fill = (role: RoleStatus, roomBytes: number): void => limit(role, logOf(role).length + roomBytes);
+  const pids = async () => rolesOf(await at.status()).map(({ id, pid }) => ({ id, pid }));
+
+  /** Fills the disk until the role logs `error`, checks that no process exits and writes go on, and heals the disk. */
+  async function survives(role: RoleStatus, roomBytes: number, error: RegExp, work = () => sleep(20)): Promise<void> {
+    const before = await pids();
+    fill(role, roomBytes);
+    while (!error.test(logOf(role))) await work();
+    await workload.nextAcknowledged(Date.now());
+    limit(role, 'unlimited');
+    expect(await pids()).toEqual(before);
   }
 
   test('of a JournalNode', async () => {
     const role = await find(({ id }) => id === 'jn3');
-    expect(await fill(role, 4096)).toMatch(
-      /1: \/root\/journalnode\/\S+ cannot be written: .*edits_inprogress_\d+: .*too large.*\n {2}check the disk/i,
-    );
-    expect(await at.halab('start', role.id)).toMatchObject({ code: 0 });
+    await survives(role, 4096, /ERROR .*\/root\/journalnode\/\S+: .*edits_inprogress_\d+: .*too large/i);
     const written = BigInt((await find(({ id }) => id === 'nn1')).txid!);
     await expect.poll(async () => BigInt((await find(({ id }) => id === role.id)).txid ?? 0) > written).toBe(true);
   });
@@ -117,7 +97,7 @@ describe.runIf(possible)('a full disk', () => {
     await client.connected(10_000);
     await client.create('/filled', null);
     let acknowledged = 0;
-    const said = await fill(role, 100_000, () =>
+    await survives(role, 100_000, /Severe unrecoverable error.*version-2\/log\.\w+: .*file too large/i, () =>
       client.setData('/filled', Buffer.alloc(4000), -1).then(
         () => {
           acknowledged += 1;
@@ -125,11 +105,7 @@ describe.runIf(possible)('a full disk', () => {
         () => sleep(10),
       ),
     );
-    expect(said).toMatch(
-      /Exiting with status 1: \/root\/zookeeper\/data\/version-2\/log\.\w+: .*file too large.*\n {2}check the disk/i,
-    );
     await client.close();
-    expect(await at.halab('start', role.id)).toMatchObject({ code: 0 });
     // Asked itself, as far as it has come.
     const there = new ZooKeeperClient(clientHost(lab, 'client-zk'), {
       connectString: `${role.address}:2181`,
@@ -144,14 +120,14 @@ describe.runIf(possible)('a full disk', () => {
   test('of the standby NameNode, whose image finds no room', async () => {
     await until('some namespace', () => workload.acknowledged.length > 400);
     const role = await find(({ haState }) => haState === 'STANDBY');
-    const said = await fill(role, 4096);
-    expect(said).toMatch(
-      /1: Error: no image can be saved: \/root\S+\/current\/fsimage\.ckpt_\d+: .*too large.*\n {2}check the disk/i,
+    await survives(role, 4096, /Exception in doCheckpoint: \/root\S+\/current\/fsimage\.ckpt_\d+: .*too large/i);
+    await until('the next checkpoint to fail', () => logOf(role).includes('No image directories available!'));
+    expect(readdirSync(join(hostRoot(at.dir, role.host), 'root/hdfs/namenode/current')).join()).not.toContain('.ckpt_');
+    const restartedMs = Date.now();
+    expect(await at.halab('restart', role.id)).toMatchObject({ code: 0 });
+    await until('a checkpoint', () =>
+      readEvents(at.dir, restartedMs).some((event) => event.type === 'CheckpointSaved' && event.role === role.id),
     );
-    expect(await at.halab('start', role.id)).toMatchObject({ code: 0 });
-    // By now it may save another one, of a later transaction.
-    const halfWritten = /fsimage\.ckpt_\d+/.exec(said)![0];
-    expect(readdirSync(join(hostRoot(at.dir, role.host), 'root/hdfs/namenode/current'))).not.toContain(halfWritten);
   });
 
   test('of the active NameNode: the other takes over, and nothing acknowledged is lost', async () => {
@@ -163,9 +139,10 @@ describe.runIf(possible)('a full disk', () => {
       )
       .toBe(1);
     const role = await find(({ haState }) => haState === 'ACTIVE');
-    expect(await fill(role, 4096)).toMatch(
-      /Error: (no edits directory is left|an image cannot be saved): \/root\S+: .*too large.*\n {2}check the disk/i,
-    );
+    fill(role, 4096);
+    await until(`${role.id} to exit`, () => readPidFile(pidFile(at.dir, role.id)).kind !== 'alive');
+    expect(logOf(role)).toMatch(/Exiting with status 1: Error: no edits directory is left: \/root\S+: .*too large/i);
+    await workload.nextAcknowledged(Date.now());
     expect((await at.status()).active).not.toBe(role.id);
     expect(await at.halab('start', role.id)).toMatchObject({ code: 0 });
     await workload.stop();

@@ -77,6 +77,7 @@ it("the time-outs of a writer are Hadoop's", () => {
     connectRetriesOnTimeouts: 45,
     connectRetryIntervalMs: 1000,
     maxIdleMs: 10_000,
+    pingIntervalMs: 60_000,
     maxResponseLength: 128 * 1024 * 1024,
   });
 });

@@ -116,3 +116,13 @@ export function refuse(targets: readonly string[], options: NetOptions): Promise
 export function halfOpen(from: string, to: string, options: NetOptions): Promise<void> {
   return inflict(options, async (lab) => [{ type: 'halfOpen', ...(await between(lab, from, to, {})) }]);
 }
+
+export function unresolve(targets: readonly string[], options: NetOptions): Promise<void> {
+  return inflict(options, async (lab) => [
+    {
+      type: 'unresolved',
+      from: options.from === undefined ? ['*'] : await partiesOf(lab, options.from),
+      to: await partiesOf(lab, ...targets),
+    },
+  ]);
+}

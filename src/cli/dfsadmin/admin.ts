@@ -72,7 +72,6 @@ export class Admin {
       realUser,
       ...ipcClientFrom(conf),
       connectRetries: 0,
-      pingIntervalMs: conf.getTimeMs('ipc.ping.interval'),
     });
   }
 

@@ -9,6 +9,7 @@ export interface IpcClientKeys {
   readonly connectRetriesOnTimeouts: number;
   readonly connectRetryIntervalMs: number;
   readonly maxIdleMs?: number;
+  readonly pingIntervalMs?: number;
   /** Of one answer, bytes. */
   readonly maxResponseLength?: number;
 }
@@ -20,6 +21,7 @@ export function ipcClientFrom(conf: Configuration): IpcClientKeys {
     connectRetriesOnTimeouts: conf.getInt('ipc.client.connect.max.retries.on.timeouts'),
     connectRetryIntervalMs: conf.getTimeMs('ipc.client.connect.retry.interval'),
     maxIdleMs: conf.getInt('ipc.client.connection.maxidletime'),
+    pingIntervalMs: conf.getTimeMs('ipc.ping.interval'),
     maxResponseLength: conf.getInt('ipc.maximum.response.length'),
   };
 }

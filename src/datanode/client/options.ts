@@ -9,6 +9,8 @@ export interface DataClientOptions {
   readonly socketTimeoutMs: number;
   /** dfs.client.use.datanode.hostname */
   readonly useHostName: boolean;
+  /** ipc.ping.interval */
+  readonly pingIntervalMs?: number;
 }
 
 /** A DataNode's place in a pipeline. */

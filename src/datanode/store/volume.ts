@@ -186,7 +186,8 @@ export class Volume {
     try {
       const version = `${this.path}/current/VERSION`;
       if ((await this.#host.disk.stat(version)) === undefined) return `${version} is gone`;
-      await this.#host.disk.writeFile(probe, Buffer.from('x'));
+      // No sync: Apache's DiskChecker does not notice a disk whose syncs fail, and the DataNode keeps running.
+      await (await this.#host.disk.openAppend(probe, { lazy: true })).close();
       await this.#host.disk.remove(probe, { lazy: true });
       return undefined;
     } catch (error) {

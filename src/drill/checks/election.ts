@@ -73,6 +73,12 @@ export function election(first: readonly string[], report: Report, servers = fir
         `${newer.map((other) => `${other} has ${text(pastOf(other))}`).join(' and ')}`,
     );
 
+  const forget = (role: string): void => {
+    voting.delete(role);
+    rounds.delete(role);
+    leads.delete(role);
+  };
+
   return {
     onEvent(event, nowMs) {
       const { role } = event;
@@ -118,14 +124,13 @@ export function election(first: readonly string[], report: Report, servers = fir
         default:
       }
     },
-    onEnd(role) {
-      voting.delete(role);
-      rounds.delete(role);
-      leads.delete(role);
-    },
+    onEnd: forget,
     onTrace(event) {
       const { role, nowMs } = event;
       switch (event.type) {
+        case 'MemoryDiscarded':
+          forget(role);
+          break;
         case 'VoteTold': {
           const before = rounds.get(role) ?? event.round;
           if (event.round < before)

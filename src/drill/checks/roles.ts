@@ -5,8 +5,20 @@
 import type { Check, Report } from './check.js';
 
 /** What a role may end with whose disk takes nothing more. */
-export const DISK_GIVES_UP =
-  /no space left on the disk|read-only file system|input\/output error|Too many failed volumes/;
+const DISK_GIVES_UP = /no space left on the disk|read-only file system|input\/output error|Too many failed volumes/;
+
+/**
+ * Whether a disk error is a legitimate reason for this exit. No role can start on a broken disk. Once running, a
+ * JournalNode survives every write error, a ZooKeeper server all but a failed snapshot, and a NameNode all but the loss
+ * of its edit log.
+ */
+export function mayExitOnDiskError(role: string, reason: string): boolean {
+  if (!DISK_GIVES_UP.test(reason)) return false;
+  if (reason.startsWith('could not start')) return true;
+  if (role.startsWith('jn')) return false;
+  if (role.startsWith('zk')) return reason.includes('/snapshot.');
+  return !role.startsWith('nn') || reason.includes('edits');
+}
 
 /** What JavaScript says of a mistake in a program, and the edit log of a change that was made and cannot be written. */
 const MISTAKE =

@@ -54,6 +54,9 @@ export function zabDurability(report: Report): Check {
               `${role} logs ${zxidText(event.zxid)} with current epoch ${begun.get(role)} on disk already`,
             );
           break;
+        case 'MemoryDiscarded':
+          loaded.delete(`${role} ${event.incarnation}`);
+          break;
         case 'SnapshotRestored':
           // At the start, from disk: the log behind it follows.
           if (!loaded.has(`${role} ${event.incarnation}`)) break;

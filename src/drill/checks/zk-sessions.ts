@@ -68,6 +68,9 @@ export function zkSessions(report: Report): Check {
         case 'EphemeralDeleted':
           of(role, event.session).delete(event.path);
           break;
+        case 'MemoryDiscarded':
+          ephemerals.delete(role);
+          break;
         case 'SnapshotRestored':
           // Those that the snapshot holds were just told of, with its zxid.
           keep(role, (zxid) => zxid === event.zxid);

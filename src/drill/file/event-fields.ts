@@ -40,6 +40,7 @@ export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {
   BecameStandby: ['txid'],
   QuorumLost: ['reason'],
   CheckpointSaved: ['txid'],
+  CheckpointFailed: ['txid', 'reason'],
   DataNodeLost: ['dataNode'],
   SafeModeLeft: [],
   RegisteredWithNameNode: ['nameNode'],

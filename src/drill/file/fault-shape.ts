@@ -42,12 +42,13 @@ const netFields = object(
       object('from, to', { from, to }),
       'What is open now stays open and silent; new connections are fine.',
     ),
+    unresolve: may(targets, 'The DNS names of these hosts stop resolving. A role stands for its host.'),
   },
-  { oneOf: ['cut', 'isolate', 'delay', 'loss', 'bandwidth', 'refuse', 'halfOpen'] },
+  { oneOf: ['cut', 'isolate', 'delay', 'loss', 'bandwidth', 'refuse', 'halfOpen', 'unresolve'] },
 );
 
 export const net: Shape<Fault> = turned(netFields, (given): Fault => {
-  const { cut, isolate, delay, loss, bandwidth, refuse, halfOpen } = given;
+  const { cut, isolate, delay, loss, bandwidth, refuse, halfOpen, unresolve } = given;
   const between = (part: { from: readonly string[]; to: readonly string[]; oneWay?: boolean }) => ({
     from: part.from,
     to: part.to,
@@ -71,6 +72,7 @@ export const net: Shape<Fault> = turned(netFields, (given): Fault => {
       to: refuse.to,
       ...(refuse.port === undefined ? {} : { port: refuse.port }),
     };
+  if (unresolve !== undefined) return { type: 'unresolved', from: ['*'], to: unresolve };
   return { type: 'halfOpen', from: halfOpen!.from, to: halfOpen!.to };
 });
 

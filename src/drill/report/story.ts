@@ -111,6 +111,7 @@ const FAMILIES: Readonly<Record<Fault['type'], Band['family']>> = {
   bandwidth: 'network',
   refuse: 'network',
   halfOpen: 'network',
+  unresolved: 'network',
   slowDisk: 'disk',
   fullDisk: 'disk',
   readOnlyDisk: 'disk',

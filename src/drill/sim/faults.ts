@@ -152,6 +152,7 @@ export function scheduleFaults(
         );
       }
       case 'refuse':
+      case 'unresolved':
         return fault({ type: kind, from: ['*'], to: [victim] });
       case 'halfOpen': {
         const to = random.below(2) === 0 ? pick(plan.services) : pick(others);

@@ -17,7 +17,7 @@ import { election } from '../checks/election.js';
 import { ha, judgeNamespace } from '../checks/ha.js';
 import type { NamespaceOperation } from '../checks/ha.js';
 import { qjm } from '../checks/qjm.js';
-import { DISK_GIVES_UP, rolesLive } from '../checks/roles.js';
+import { mayExitOnDiskError, rolesLive } from '../checks/roles.js';
 import { zabDurability } from '../checks/zab-durability.js';
 import { zabOrder } from '../checks/zab-order.js';
 import { zkSessions } from '../checks/zk-sessions.js';
@@ -45,6 +45,7 @@ const GIVES_UP = [
   // A NameNode that loses its journal.
   'failed for required journal',
   'requiring NN shutdown',
+  'could not start: Unable to construct journal',
   // A ZKFC that cannot reach ZooKeeper.
   'Unable to connect to ZooKeeper',
   'Failed to reEstablish connection with ZooKeeper',
@@ -152,7 +153,7 @@ function prepared(run: Run, isAboutData: boolean): Staged {
       zkSessions(report),
       dataNodes(report),
       rolesLive(
-        (_role, reason) => DISK_GIVES_UP.test(reason) || GIVES_UP.some((words) => reason.includes(words)),
+        (role, reason) => mayExitOnDiskError(role, reason) || GIVES_UP.some((words) => reason.includes(words)),
         report,
       ),
     ],
@@ -169,6 +170,7 @@ function prepared(run: Run, isAboutData: boolean): Staged {
         bandwidth: 1,
         refuse: 1,
         halfOpen: 2,
+        unresolved: 1,
         slowDisk: 2,
         fullDisk: 2,
         readOnlyDisk: 1,

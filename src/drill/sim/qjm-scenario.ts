@@ -7,7 +7,7 @@ import type { NamespaceInfo, QuorumJournal } from '../../journal/writer/api.js';
 import { OpBatch } from '../../wire/edits/ops/batch.js';
 import { opDigests } from '../../wire/edits/segment/digest.js';
 import { judgeEdits, judgeSegments, qjm } from '../checks/qjm.js';
-import { DISK_GIVES_UP, rolesLive } from '../checks/roles.js';
+import { mayExitOnDiskError, rolesLive } from '../checks/roles.js';
 import { momentsOf } from './faults.js';
 import { addJournalNodes, finalizedSegments } from './journal-nodes.js';
 import { addClients, addMachines, MACHINES } from './machines.js';
@@ -156,10 +156,7 @@ export const qjmScenario: Scenario = {
     const nodes = ['jn1', 'jn2', 'jn3'];
 
     return {
-      checks: [
-        qjm(nodes.length, acknowledged, report),
-        rolesLive((_role, reason) => DISK_GIVES_UP.test(reason), report),
-      ],
+      checks: [qjm(nodes.length, acknowledged, report), rolesLive(mayExitOnDiskError, report)],
       faults: {
         weights: {
           kill: 5,

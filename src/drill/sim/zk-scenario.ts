@@ -11,7 +11,7 @@ import { startQuorumPeer } from '../../zookeeper/quorum-peer.js';
 import { sleep, type Host } from '../../host/host.js';
 import { hasCode } from '../../base/errors.js';
 import { election } from '../checks/election.js';
-import { DISK_GIVES_UP, rolesLive } from '../checks/roles.js';
+import { mayExitOnDiskError, rolesLive } from '../checks/roles.js';
 import { zabDurability } from '../checks/zab-durability.js';
 import { zabOrder } from '../checks/zab-order.js';
 import { judgeZkEnd, judgeZkHistory } from '../checks/zk-history.js';
@@ -190,7 +190,7 @@ function prepared(run: Run, name: ScenarioName): Staged {
       zabOrder(voters, report, servers),
       zabDurability(report),
       zkSessions(report),
-      rolesLive((_role, reason) => DISK_GIVES_UP.test(reason), report),
+      rolesLive(mayExitOnDiskError, report),
     ],
     faults: {
       weights: {

@@ -12,7 +12,9 @@ import {
   clockOffsetMs,
   diskState,
   inForceAt,
+  inForceSince,
   isRefused,
+  isUnresolved,
   latenessMs,
   linkState,
   silencing,
@@ -63,6 +65,7 @@ export class LiveFaults {
   readonly #self: Place;
   #file: FaultFile = NO_FAULTS;
   #faults: readonly FaultInForce[] = [];
+  readonly #faultsAtStart: readonly FaultInForce[];
   readonly #streams = new Map<LiveStream, Followed>();
   /** Connects that cannot get through, or are late: told whenever the faults change. */
   readonly #waiting = new Set<() => void>();
@@ -77,6 +80,7 @@ export class LiveFaults {
     // Watched before it is read: what changes in between is seen.
     this.#watch();
     this.#read();
+    this.#faultsAtStart = this.#faults;
   }
 
   /** Undefined while it is sound. */
@@ -95,6 +99,16 @@ export class LiveFaults {
   /** Resolves when what depends on the disk's state has followed. */
   onDiskChange(listener: () => Promise<void>): void {
     this.#diskListeners.push(listener);
+  }
+
+  /** Whether a fault keeps this process from resolving a name. `cached`: it resolved the name at its start. */
+  hidesName(name: string, cached: boolean): boolean {
+    if (this.#faults.length === 0) return false;
+    const wanted = name.toLowerCase();
+    const places = this.#file.places.filter(({ host, aliases = [] }) =>
+      [host, ...aliases].some((each) => each.toLowerCase() === wanted),
+    );
+    return isUnresolved(cached ? inForceSince(this.#faults, this.#faultsAtStart) : this.#faults, this.#self, places);
   }
 
   // --- connections ---
@@ -217,10 +231,10 @@ export class LiveFaults {
     const { file, log } = this.#options;
     let read: FaultFile;
     try {
-      read = parseFaultFile(readFileSync(file, 'utf8'));
+      read = parseFaultFile(readFileSync(file, 'utf8'), file);
     } catch (error) {
       if (systemCode(error) !== 'ENOENT') {
-        log.warn(`${file}: ${messageOf(error)}; the faults stay as they are`);
+        log.warn(`${messageOf(error)}; the faults stay as they are`);
         return;
       }
       read = NO_FAULTS;

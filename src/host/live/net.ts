@@ -29,6 +29,12 @@ function answers(host: string, port: number): Promise<boolean> {
   }).catch(() => false); // a wrong port, which the connection itself will tell
 }
 
+const hiddenName = (name: string): LabError =>
+  new LabError('HOST_UNKNOWN', `host name ${name} does not resolve`, {
+    remedy: 'An injected fault hides this name: see `halab status`, and end it with `halab heal`.',
+    data: { host: name },
+  });
+
 export interface LiveNetOptions {
   /** The role's own address. */
   readonly address?: string | undefined;
@@ -41,7 +47,12 @@ export function liveNet({ address, hosts }: LiveNetOptions, faults?: LiveFaults)
   const known = (name: string): string | undefined =>
     hosts?.get(name.toLowerCase()) ?? (isIP(name) === 0 ? undefined : name);
 
+  /** An address needs no lookup, even where it is what the configuration calls a host. */
+  const isHidden = (name: string, cached: boolean): boolean =>
+    faults?.hidesName(name, cached) === true && isIP(name) === 0;
+
   async function resolve(name: string): Promise<readonly string[]> {
+    if (isHidden(name, false)) throw hiddenName(name);
     const at = known(name);
     if (at !== undefined) return [at];
     try {
@@ -101,13 +112,13 @@ export function liveNet({ address, hosts }: LiveNetOptions, faults?: LiveFaults)
   }
 
   function connect(endpoint: Endpoint, options: ConnectOptions, handler: StreamHandler): Stream {
-    const { timeoutMs, attempt = 0, tls } = options;
+    const { timeoutMs, attempt = 0, lookUp = false, tls } = options;
     if (tls !== undefined)
       return secureConnect(
         tls,
         endpoint,
         handler,
-        (below) => connect(endpoint, { timeoutMs, attempt }, below),
+        (below) => connect(endpoint, { timeoutMs, attempt, lookUp }, below),
         aliasesOf,
       );
     const socket = new Socket({ allowHalfOpen: true });
@@ -151,7 +162,8 @@ export function liveNet({ address, hosts }: LiveNetOptions, faults?: LiveFaults)
       }
     };
     const to = known(endpoint.host) ?? (endpoint.host === 'localhost' ? MACHINE : undefined);
-    if (to === MACHINE && address !== undefined && address !== MACHINE && isLoopback(address))
+    if (isHidden(endpoint.host, !lookUp)) process.nextTick(() => stream.fail(hiddenName(endpoint.host)));
+    else if (to === MACHINE && address !== undefined && address !== MACHINE && isLoopback(address))
       void answers(address, endpoint.port).then((here) => go(here ? address : MACHINE));
     else if (to !== undefined) process.nextTick(go, to);
     else

@@ -168,7 +168,7 @@ export function simDisk(kernel: Kernel, machine: DiskMachine, process: Process):
         if (node === undefined) throw FileSystem.notFound(from);
         checkWritable(to);
         files.rename(from, to, node, options?.lazy === true);
-        checkSync(to);
+        if (options?.lazy !== true) checkSync(to);
       }),
 
     link: (from, to, options) =>
@@ -176,14 +176,14 @@ export function simDisk(kernel: Kernel, machine: DiskMachine, process: Process):
         const node = fileAt(from);
         checkWritable(to);
         files.put(to, node);
-        checkSync(to);
+        if (options?.lazy !== true) checkSync(to);
       }),
 
     remove: (path, options) =>
       operation(nameMs(options), () => {
         if (place.disk.failure === 'readOnly') checkWritable(path);
         files.take(path);
-        checkSync(path);
+        if (options?.lazy !== true) checkSync(path);
       }),
 
     space: (path) =>

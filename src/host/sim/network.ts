@@ -1,8 +1,9 @@
 /** A process's Net: ports and connections of its machine over the world's links. */
 import { LabError } from '../../base/errors.js';
 import type { LabErrorCode } from '../../base/errors.js';
+import { inForceSince, isUnresolved } from '../../base/fault-policy.js';
 import { isWildcard } from '../../base/host-port.js';
-import type { Endpoint, Listener, Net, Stream, StreamHandler } from '../host.js';
+import type { ConnectOptions, Endpoint, Listener, Net, Stream, StreamHandler } from '../host.js';
 import type { Kernel, Process } from './kernel.js';
 import type { FaultTable } from './fault-table.js';
 import type { Links } from './links.js';
@@ -68,6 +69,17 @@ export function simNet(wiring: Wiring, machine: NetworkMachine, process: Process
     name === 'localhost' ? '127.0.0.1' : (wiring.addressOf(name) ?? (isAddress(name) ? name : undefined));
   const machineAt = (address: string): NetworkMachine | undefined =>
     wiring.machineAt(address) ?? (address === '127.0.0.1' ? machine : undefined);
+  const faultsAtStart = wiring.faults.inForce;
+
+  /** As `addressOf`, under the faults in force. `cached`: the process resolved the name at its start. */
+  function lookUpName(name: string, cached: boolean): string | undefined {
+    const address = addressOf(name);
+    const { inForce } = wiring.faults;
+    if (address === undefined || inForce.length === 0 || isAddress(name)) return address;
+    const target = machineAt(address);
+    const faults = cached ? inForceSince(inForce, faultsAtStart) : inForce;
+    return target !== undefined && isUnresolved(faults, here, places.on(target.name)) ? undefined : address;
+  }
 
   function listen(endpoint: Endpoint, accept: (stream: Stream) => StreamHandler): Promise<Listener> {
     return new Promise((resolve, reject) => {
@@ -94,8 +106,8 @@ export function simNet(wiring: Wiring, machine: NetworkMachine, process: Process
     });
   }
 
-  function connect(endpoint: Endpoint, { timeoutMs }: { timeoutMs: number }, handler: StreamHandler): Stream {
-    const address = addressOf(endpoint.host);
+  function connect(endpoint: Endpoint, { timeoutMs, lookUp = false }: ConnectOptions, handler: StreamHandler): Stream {
+    const address = lookUpName(endpoint.host, !lookUp);
     const target = address === undefined ? undefined : machineAt(address);
     const local = { host: machine.address, port: machine.stack.nextPort() };
     const stream = new SimStream(kernel, process, machine, { local, remote: endpoint });
@@ -160,7 +172,7 @@ export function simNet(wiring: Wiring, machine: NetworkMachine, process: Process
   function resolve(name: string): Promise<readonly string[]> {
     return new Promise((done, failed) => {
       process.schedule(0.2, () => {
-        const address = addressOf(name);
+        const address = lookUpName(name, false);
         if (address === undefined)
           failed(new LabError('HOST_UNKNOWN', `host name ${name} does not resolve`, { data: { host: name } }));
         else done([address]);

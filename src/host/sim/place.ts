@@ -37,6 +37,11 @@ export class Places {
     return place;
   }
 
+  /** The host itself, and every role that has run on it. */
+  on(host: string): readonly Place[] {
+    return [{ role: '', host }, ...[...this.#places.values()].filter((place) => place.host === host)];
+  }
+
   /** These are in force from now on. */
   obey(faults: readonly FaultInForce[]): void {
     this.#faults = faults;

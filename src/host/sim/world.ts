@@ -203,14 +203,12 @@ export class World {
     const { instance, host } = this.#enter(machine, id);
     instance.schedule(0.5 + this.#random.unit(), () => {
       const failed = (error: unknown): void =>
-        instance.dispatch(() =>
-          instance.finish({
-            how: 'exit',
-            code: 1,
-            reason: `could not start: ${messageOf(error)}`,
-            error,
-          }),
-        );
+        instance.dispatch(() => {
+          const reason = `could not start: ${messageOf(error)}`;
+          // A live role that fails to start reports it in the same way.
+          host.emit({ type: 'RoleStopped', code: 1, reason });
+          instance.finish({ how: 'exit', code: 1, reason, error });
+        });
       void Promise.resolve(main(host)).catch(failed);
     });
     return instance;

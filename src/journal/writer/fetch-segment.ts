@@ -21,6 +21,8 @@ export async function* fetchSegment(
   if (match === null || address === undefined)
     throw new LabError('HTTP_STATUS', `${url}: segments are fetched over http:// only`);
   const endpoint = { host: address.host, port: address.port ?? 80 };
+  // Unlike an RPC address, a URL is resolved for every request.
+  await host.net.resolve(endpoint.host);
   const response = await httpRequest(host, {
     endpoint,
     path: match[2]!,

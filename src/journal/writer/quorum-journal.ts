@@ -44,6 +44,7 @@ class QuorumJournalFace implements QuorumJournal {
     this.#rpc = createRpcClient(host, {
       user: options.rpcUser,
       connectTimeoutMs,
+      pingIntervalMs: config.pingIntervalMs,
       ...(connectRetries === undefined ? {} : { connectRetries }),
       ...(connectRetriesOnTimeouts === undefined ? {} : { connectRetriesOnTimeouts }),
       ...(connectRetryIntervalMs === undefined ? {} : { connectRetryIntervalMs }),

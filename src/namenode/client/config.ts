@@ -33,6 +33,7 @@ export function clientOptionsFrom(
     hedges: ha && conf.getList('dfs.nameservices').some((id) => providerOf(conf, id) === HEDGING),
     callTimeoutMs: conf.getInt('ipc.client.rpc-timeout.ms'),
     connectTimeoutMs: conf.getLimitMs('ipc.client.connect.timeout'),
+    pingIntervalMs: conf.getTimeMs('ipc.ping.interval'),
     maxResponseLength: conf.getInt('ipc.maximum.response.length'),
     connectRetriesOnTimeouts: conf.getInt(
       ha ? 'dfs.client.failover.connection.retries.on.timeouts' : 'ipc.client.connect.max.retries.on.timeouts',

@@ -37,6 +37,7 @@ export function dfsClientOptionsFrom(conf: Configuration, user: string): DfsClie
   return {
     user,
     socketTimeoutMs,
+    pingIntervalMs: conf.getTimeMs('ipc.ping.interval'),
     useHostName: conf.getBoolean('dfs.client.use.datanode.hostname'),
     replication: conf.getInt('dfs.replication'),
     blockSize: conf.getSize('dfs.blocksize'),

@@ -31,6 +31,7 @@ export interface ClientOptions extends Omit<FailoverOptions, 'nameNodes'> {
   readonly realUser?: string | undefined;
   readonly callerContext?: string | undefined;
   readonly maxResponseLength?: number;
+  readonly pingIntervalMs?: number;
   /** One attempt's limit, from sending to the answer; 0: none. */
   readonly callTimeoutMs: number;
   readonly connectTimeoutMs: number;
@@ -105,6 +106,7 @@ export class FailoverProxyShell {
       callerContext: options.callerContext,
       ...(options.maxResponseLength === undefined ? {} : { maxResponseLength: options.maxResponseLength }),
       connectTimeoutMs: options.connectTimeoutMs,
+      pingIntervalMs: options.pingIntervalMs,
       connectRetries: 0,
       connectPausesMs: options.connectPausesMs,
       ...(options.onConnectRetry === undefined ? {} : { onConnectRetry: options.onConnectRetry }),

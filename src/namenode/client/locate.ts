@@ -43,9 +43,9 @@ export async function locate(
 async function visibleLength(
   host: Host,
   { b: block, locs }: LocatedBlockProto,
-  { user, useHostName, socketTimeoutMs }: DataClientOptions & { readonly user: string },
+  { user, useHostName, socketTimeoutMs, pingIntervalMs }: DataClientOptions & { readonly user: string },
 ): Promise<bigint> {
-  const rpc = createRpcClient(host, { user, connectRetries: 0, connectRetriesOnTimeouts: 0 });
+  const rpc = createRpcClient(host, { user, pingIntervalMs, connectRetries: 0, connectRetriesOnTimeouts: 0 });
   try {
     let unreachable: unknown;
     for (const { id } of locs) {

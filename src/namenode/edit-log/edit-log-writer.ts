@@ -33,19 +33,23 @@ export class EditLogWriter {
   #epoch = 0n;
   /** Of all times as the active. */
   readonly syncs = new Rate();
+  readonly appends = new Rate();
   edits = 0;
-  /** What `dfsadmin -restoreFailedStorage` set: edits and images try a directory that failed again in any case. */
-  restoresFailed: boolean;
 
   constructor(parts: EditLogWriterParts) {
     this.#parts = parts;
-    this.restoresFailed = parts.config.restoresFailedStorage;
     this.localJournals = parts.directories.editsDirs.map((dir) => new LocalJournal(parts.host, dir));
+  }
+
+  /** A standby that lost a directory to a write error becomes active without it. */
+  get journalsInService(): readonly LocalJournal[] {
+    return this.localJournals.filter(({ dir }) => !this.#parts.directories.failed.has(dir));
   }
 
   /** Nobody else writes any more when it resolves: with the last transaction of the shared journal (0 without one). */
   async takeOver(): Promise<bigint> {
-    const recovered = Promise.all(this.localJournals.map((journal) => journal.recoverUnfinalized()));
+    await this.#parts.sharedEdits.resolveJournalNodes();
+    const recovered = Promise.all(this.journalsInService.map((journal) => journal.recoverUnfinalized()));
     const [shared] = await Promise.all([this.#becomeWriter(), recovered]);
     if (shared === undefined) return 0n;
     this.#epoch = shared.epoch;
@@ -93,10 +97,11 @@ export class EditLogWriter {
     const { host, config, directories, sharedEdits, lifetime } = this.#parts;
     return new EditLog(host, {
       shared: sharedEdits.journal,
-      local: this.localJournals,
+      local: this.journalsInService,
       required: config.requiredEditsDirs,
       minimum: config.minimumEditsDirs,
       noteSegment: (txid) => directories.noteSegment(txid),
+      onAppend: (tookMs, nowMs) => this.appends.add(tookMs, nowMs),
       onSync: (edits, tookMs) => {
         this.syncs.add(tookMs, host.clock.nowMs());
         this.edits += edits;

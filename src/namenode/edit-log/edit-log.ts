@@ -29,6 +29,8 @@ export interface EditLogOptions {
   /** A segment that begins here holds edits: it has to be found from now on. */
   readonly noteSegment: (txid: bigint) => Promise<void>;
   readonly onFatal: (error: Error) => void;
+  /** An edit was serialized into the batch. */
+  readonly onAppend?: (tookMs: number, nowMs: number) => void;
   /** So many edits have just become durable together. */
   readonly onSync?: (edits: number, tookMs: number) => void;
 }
@@ -122,7 +124,9 @@ export class EditLog implements EditSink {
     const startedMs = clock.nowMs();
     const txid = this.#lastTxid + 1n;
     this.#batch.append(op, txid);
-    this.#statistics.appended(clock.nowMs() - startedMs);
+    const nowMs = clock.nowMs();
+    this.#statistics.appended(nowMs - startedMs);
+    this.#options.onAppend?.(nowMs - startedMs, nowMs);
     this.#lastTxid = txid;
     this.#schedule();
     return txid;

@@ -2,10 +2,12 @@
  * The shared journal of the moment (dfs.namenode.shared.edits.dir): opened when it is first needed. A journal that has
  * been a writer is done with; the next use opens another. What is read and written is others' business.
  */
-import { LabError } from '../../base/errors.js';
+import { hasCode, LabError } from '../../base/errors.js';
+import { endpointText } from '../../base/host-port.js';
 import type { Host } from '../../host/host.js';
 import type { QuorumJournal } from '../../journal/writer/api.js';
 import { openQuorumJournal } from '../../journal/writer/quorum-journal.js';
+import { parseQuorumJournalUri } from '../../journal/writer/uri.js';
 import type { NameNodeConfig } from '../config.js';
 import type { NamespaceInfo } from '../image/storage-info.js';
 
@@ -29,10 +31,39 @@ export class SharedEdits {
     return this.#journal;
   }
 
+  /**
+   * Looks up the name of every JournalNode. Apache does so whenever it constructs the journal: at start-up and at each
+   * transition between standby and active. One name that does not resolve is fatal, quorum or not (HDFS-4957).
+   */
+  async resolveJournalNodes(): Promise<void> {
+    const uri = this.#config.sharedEdits;
+    if (uri !== undefined) await resolveJournalNodes(this.#host, uri);
+  }
+
   async close(): Promise<void> {
     const journal = this.#journal;
     this.#journal = undefined;
     await journal?.close();
+  }
+}
+
+/** Rejects LabError `HOST_UNKNOWN` with the text of FSEditLog.createJournal. */
+export async function resolveJournalNodes({ net }: Host, uri: string): Promise<void> {
+  for (const node of parseQuorumJournalUri(uri).nodes) {
+    try {
+      await net.resolve(node.host);
+    } catch (error) {
+      if (!hasCode(error, 'HOST_UNKNOWN')) throw error;
+      throw new LabError(
+        'HOST_UNKNOWN',
+        `Unable to construct journal, ${uri}: java.net.UnknownHostException: ${endpointText(node)}`,
+        {
+          remedy: `Every name in dfs.namenode.shared.edits.dir must resolve, even if its JournalNode is down: ${node.host}.`,
+          data: error.data,
+          cause: error,
+        },
+      );
+    }
   }
 }
 

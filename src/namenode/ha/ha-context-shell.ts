@@ -9,6 +9,7 @@ import { Driver, type Carried } from '../../base/machine.js';
 import type { Host, Timer } from '../../host/host.js';
 import type { NameNodeConfig } from '../config.js';
 import type { EditLogWriter } from '../edit-log/edit-log-writer.js';
+import type { SharedEdits } from '../edit-log/shared-edits.js';
 import type { Lifetime } from '../lifetime.js';
 import { HadoopError } from '../namespace/errors.js';
 import type { Namespace } from '../namespace/namespace.js';
@@ -33,6 +34,7 @@ export interface HaContextParts {
   readonly files: Files;
   readonly safeMode: SafeMode;
   readonly writer: EditLogWriter;
+  readonly sharedEdits: SharedEdits;
   readonly lifetime: Lifetime;
   /** Applies all that was acknowledged; it ends at `upTo`, or later. */
   readonly catchUp: (upTo: bigint) => Promise<void>;
@@ -171,12 +173,15 @@ export class HaContextShell {
     ];
   }
 
-  #stopActiveServices(): Promise<void> {
+  async #stopActiveServices(): Promise<void> {
     for (const timer of this.#timers) timer.cancel();
     this.#timers = [];
     this.#parts.host.log.info('Stopping services started for active state');
     this.#parts.files.blocks.becomeStandby();
-    return this.#parts.writer.close();
+    const { writer, sharedEdits, lifetime } = this.#parts;
+    await writer.close();
+    // A standby constructs the journal again, for reading.
+    if (!lifetime.isEnding) await sharedEdits.resolveJournalNodes();
   }
 
   #announce(from: HaState, to: HaTarget): void {

@@ -150,7 +150,7 @@ export class Checkpoints {
       if (tooMany > 0) from = starts[tooMany] ?? needed;
     }
     if (from === 0n) return;
-    for (const journal of writer.localJournals) await journal.purge(from);
+    for (const journal of writer.journalsInService) await journal.purge(from);
     if (writer.isOpen) sharedEdits.journal?.purge(from);
   }
 }

@@ -117,6 +117,8 @@ export async function uploadImage(
   const path =
     `/imagetransfer?txid=${image.txid}&storageInfo=${encodeURIComponent(storageInfoText(info))}` +
     `&File-Length=${image.bytes.length}&imageFile=${kind}`;
+  // Unlike an RPC address, a URL is resolved for every request.
+  await host.net.resolve(to.host);
   const response = await httpRequest(host, {
     endpoint: to,
     method: 'PUT',

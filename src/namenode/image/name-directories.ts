@@ -52,8 +52,10 @@ export class NameDirectories {
   #locks: { release(): Promise<void> }[] = [];
   /** Where images and transaction ids are written to. */
   #place: 'current' | 'current.new' = 'current';
-  /** What could not be written there the last time. */
+  /** Directories that were taken out of service after a write error. They get no images and no seen_txid. */
   readonly failed = new Set<string>();
+  /** dfs.namenode.name.dir.restore, or `dfsadmin -restoreFailedStorage`: failed directories are tried again. */
+  restoresFailed = false;
   /** Nothing is kept of what there was before an upgrade; as of `lock`. */
   isUpgradeFinalized = true;
 
@@ -234,15 +236,29 @@ export class NameDirectories {
 
   /** Edits are in a new segment that begins here. A directory that fails is told, and the others are enough. */
   async noteSegment(txid: bigint): Promise<void> {
-    for (const dir of this.all) {
+    for (const dir of this.#inService(this.all)) {
       try {
         await this.#writeSeenTxid(dir, txid);
-        this.failed.delete(dir);
+        this.#restore(dir);
       } catch (error) {
-        this.failed.add(dir);
         this.#host.log.warn(`writeTransactionIdToStorage failed on ${dir}: ${messageOf(error)}`);
+        this.#remove(dir);
       }
     }
+  }
+
+  #inService(dirs: readonly string[]): readonly string[] {
+    return this.restoresFailed ? dirs : dirs.filter((dir) => !this.failed.has(dir));
+  }
+
+  #remove(dir: string): void {
+    this.#host.log.error(`Error reported on storage directory ${dir}`);
+    this.#host.log.warn(`About to remove corresponding storage: ${dir}`);
+    this.failed.add(dir);
+  }
+
+  #restore(dir: string): void {
+    if (this.failed.delete(dir)) this.#host.log.info(`restoring dir ${dir}`);
   }
 
   /** The greatest of all directories; 0 if there is none. Rejects CORRUPT where none can be read. */
@@ -319,25 +335,38 @@ export class NameDirectories {
 
   /**
    * Image first under another name, then its digest, then the name: an image without a digest is never taken for one. A
-   * directory that fails is left out, and told; rejects with its fault where none is left.
+   * directory that fails is taken out of service; rejects with its error if none is left. As in Apache, an image that
+   * was received from another process (`isReceived`) and does not fit leaves the directory in service.
    */
-  async writeImage(txid: bigint, bytes: Buffer, md5: string, kind: ImageKind = 'IMAGE'): Promise<void> {
+  async writeImage(
+    txid: bigint,
+    bytes: Buffer,
+    md5: string,
+    kind: ImageKind = 'IMAGE',
+    { isReceived = false }: { readonly isReceived?: boolean } = {},
+  ): Promise<void> {
     const name = imageName(txid, kind);
+    const dirs = this.#inService(this.imageDirs);
+    if (dirs.length === 0)
+      throw new LabError('DISK_FAILED', 'No image directories available!', {
+        remedy: 'Repair the disk, then run "hdfs dfsadmin -restoreFailedStorage true" or restart the NameNode.',
+      });
     let failed = 0;
-    for (const dir of this.imageDirs) {
+    for (const dir of dirs) {
       const place = `${dir}/${this.#place}`;
       const temporary = `${place}/fsimage.ckpt_${txid.toString().padStart(19, '0')}`;
       try {
         await this.#host.disk.writeFile(temporary, bytes);
         await this.#host.disk.writeFile(`${place}/${name}.md5`, Buffer.from(md5FileText(md5, name)));
         await this.#host.disk.rename(temporary, `${place}/${name}`);
+        this.#restore(dir);
       } catch (error) {
         // What is half there only takes room.
         await this.#host.disk.remove(temporary).catch(() => undefined);
         failed += 1;
-        this.failed.add(dir);
-        if (failed === this.imageDirs.length) throw error;
-        this.#host.log.error(`${dir}: image ${txid} could not be saved there: ${messageOf(error)}`);
+        this.#host.log.error(`Unable to save image for ${dir}: ${messageOf(error)}`);
+        if (!(isReceived && hasCode(error, 'DISK_FULL'))) this.#remove(dir);
+        if (failed === dirs.length) throw error;
       }
     }
   }
@@ -382,7 +411,7 @@ export class NameDirectories {
     const txids = [...new Set(images.map(({ txid }) => txid))];
     const kept = txids.slice(0, Math.max(1, retained));
     for (const { txid, path } of images) {
-      if (kept.includes(txid)) continue;
+      if (kept.includes(txid) || this.failed.has(path.slice(0, path.lastIndexOf('/current/')))) continue;
       await this.#host.disk.remove(path);
       await this.#host.disk.remove(`${path}.md5`);
     }

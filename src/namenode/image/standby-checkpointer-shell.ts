@@ -7,7 +7,6 @@ import type { Host } from '../../host/host.js';
 import type { BlockManager } from '../blocks/block-manager.js';
 import type { NameNodeConfig } from '../config.js';
 import type { StandbyService } from '../ha/ha-context-shell.js';
-import { isDiskFailure, type Lifetime } from '../lifetime.js';
 import type { Namespace } from '../namespace/namespace.js';
 import type { Checkpoints } from './checkpoints.js';
 import type { ImageKind } from './name-directories.js';
@@ -23,7 +22,6 @@ export interface CheckpointerParts {
   readonly namespace: Namespace;
   readonly blocks: Pick<BlockManager, 'map' | 'writing'>;
   readonly checkpoints: Checkpoints;
-  readonly lifetime: Lifetime;
   readonly ha: { readonly state: HaState };
   readonly rollingUpgrade: {
     onRollbackImage: (image: SavedImage) => void;
@@ -56,7 +54,11 @@ export class StandbyCheckpointerShell implements StandbyService {
   }
 
   start(): void {
-    if (this.#parts.config.standbyCheckpoints) this.#driver.feed({ type: 'start' });
+    if (!this.#parts.config.standbyCheckpoints) return;
+    this.#driver.feed({ type: 'start' });
+    // The edits that were read during start-up may have produced one.
+    if (this.#rollback !== undefined && this.#parts.ha.state === 'INITIALIZING')
+      this.#driver.feed({ type: 'rollbackSaved' });
   }
 
   stop(): Promise<void> {
@@ -92,21 +94,22 @@ export class StandbyCheckpointerShell implements StandbyService {
   }
 
   async #save(): Promise<void> {
-    const { host, checkpoints, lifetime, rollingUpgrade } = this.#parts;
+    const { host, checkpoints, namespace, rollingUpgrade } = this.#parts;
+    let hasImage = false;
     try {
       if (rollingUpgrade.lacksImage) await this.#fetchRollback();
       // Nobody has one any more: like Hadoop, better go back to this moment than to none.
       const kind = rollingUpgrade.lacksImage ? 'IMAGE_ROLLBACK' : 'IMAGE';
       const image = await checkpoints.save(kind);
+      hasImage = true;
       if (kind === 'IMAGE_ROLLBACK') rollingUpgrade.rollbackSaved(image.txid);
       await this.#upload(image, kind);
       host.log.info('Checkpoint finished successfully.');
     } catch (error) {
-      // A standby that can keep nothing could not be the active, either.
-      if (isDiskFailure(error)) lifetime.fatal(`Error: no image can be saved: ${String(error)}`);
-      else host.log.error(`Exception in doCheckpoint: ${messageOf(error)}`);
+      host.log.error(`Exception in doCheckpoint: ${messageOf(error)}`);
+      if (!hasImage) host.emit({ type: 'CheckpointFailed', txid: namespace.lastTxid, reason: messageOf(error) });
     } finally {
-      this.#driver.feed({ type: 'saved' });
+      this.#driver.feed({ type: hasImage ? 'saved' : 'notSaved' });
     }
   }
 

@@ -13,6 +13,8 @@ export type CheckpointerInput =
   | { readonly type: 'seen'; readonly txid: bigint; readonly imageTxid: bigint; readonly isTruncating?: boolean }
   /** The image is saved and offered, or it was tried in vain. */
   | { readonly type: 'saved' }
+  /** The image could not be written. The checkpoint stays due. */
+  | { readonly type: 'notSaved' }
   /** There is an image to go back to. */
   | { readonly type: 'rollbackSaved' }
   /** Somebody took it, or had it, or else nobody did. */
@@ -22,7 +24,7 @@ export type CheckpointerInput =
 export type CheckpointerEffect =
   /** Answered by `seen`. */
   | { readonly type: 'look' }
-  /** Nobody waits for it: a transition may come meanwhile. Answered by `saved`. */
+  /** Nobody waits for it: a transition may come meanwhile. Answered by `saved` or `notSaved`. */
   | { readonly type: 'save' }
   /** Does not wait for an image that is being saved. Answered by `rollbackOffered`. */
   | { readonly type: 'offerRollback' }
@@ -77,6 +79,9 @@ export class StandbyCheckpointer implements Machine<CheckpointerInput, Checkpoin
         // Of a long one the end counts: the active refuses the next image if it comes too soon after this one.
         this.#lastMs = nowMs;
         return NOTHING;
+      case 'notSaved':
+        this.#saving = false;
+        return NOTHING;
     }
   }
 
@@ -97,8 +102,8 @@ export class StandbyCheckpointer implements Machine<CheckpointerInput, Checkpoin
         : `it has been ${Math.floor(sinceMs / 1000)} seconds since the last checkpoint, which exceeds the configured ` +
           `interval ${Math.floor(periodMs / 1000)}`;
     const told: CheckpointerEffect = { type: 'say', text: `Triggering checkpoint because ${why}` };
-    this.#lastMs = nowMs;
     if (newTxns === 0n) {
+      this.#lastMs = nowMs;
       const text =
         'A checkpoint was triggered but the Standby Node has not received any transactions since the last checkpoint ' +
         `at txid ${txid}. Skipping...`;

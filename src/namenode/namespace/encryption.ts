@@ -4,6 +4,7 @@
  */
 import { XAttrProto_XAttrNamespaceProto as Space } from '../../wire/hadoop/gen/xattr.js';
 import type { Inode } from './inode.js';
+import type { Namespace } from './namespace.js';
 
 const ZONE = 'hdfs.crypto.encryption.zone';
 
@@ -18,4 +19,11 @@ export function encryptionZoneOf(inode: Inode): Inode | undefined {
   let at: Inode | undefined = inode;
   while (at !== undefined && zoneXAttr(at) === undefined) at = at.parent;
   return at;
+}
+
+/** The root directories of all zones. Visits every inode. */
+export function encryptionZones(ns: Namespace): Inode[] {
+  const zones: Inode[] = [];
+  for (const inode of ns.inodes()) if (zoneXAttr(inode) !== undefined) zones.push(inode);
+  return zones;
 }

@@ -100,8 +100,8 @@ export function adminCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       }),
     ),
     restoreFailedStorage: gate.superUserOperation('UNCHECKED', ({ arg }, call) => {
-      if (arg !== 'check') core.writer.restoresFailed = arg === 'true';
-      call.reply({ result: core.writer.restoresFailed });
+      if (arg !== 'check') core.directories.restoresFailed = arg === 'true';
+      call.reply({ result: core.directories.restoresFailed });
     }),
     ...upgradeCalls(core, gate),
     metaSave: gate.superUserOperation('READ', ({ filename }, call) => {

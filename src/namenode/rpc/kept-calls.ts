@@ -21,7 +21,7 @@ import {
 } from '../namespace/cache-pools.js';
 import type { Needs } from '../namespace/cache-pools.js';
 import { ecPolicyMessage, ecPolicyOf } from '../namespace/ec-policy-message.js';
-import { encryptionZoneOf, zoneXAttr } from '../namespace/encryption.js';
+import { encryptionZoneOf, encryptionZones, zoneXAttr } from '../namespace/encryption.js';
 import {
   EcState,
   addPolicy,
@@ -205,7 +205,7 @@ export function keptCalls(core: NameNodeCore, gate: Gate): ClientHandlers {
       call.reply(zone === undefined ? {} : { zone: zoneMessage(zone) });
     }),
     listEncryptionZones: gate.superUserOperation('READ', ({ id }, call) => {
-      const zones = [...ns.inodes()].filter((inode) => BigInt(inode.id) > id && zoneXAttr(inode) !== undefined);
+      const zones = encryptionZones(ns).filter((inode) => BigInt(inode.id) > id);
       zones.sort((a, b) => a.id - b.id);
       call.reply({ zones: zones.slice(0, ZONES).map(zoneMessage), hasMore: zones.length > ZONES });
     }),

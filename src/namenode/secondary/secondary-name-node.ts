@@ -41,6 +41,8 @@ export class SecondaryNameNode {
     const { limits, ipcClient } = config.nameNode;
     this.#rpc = createRpcClient(host, { user: limits.superUser, ...ipcClient });
     this.#directories = new NameDirectories(host, config.imageDirs, []);
+    // As in Apache, a secondary tries a failed directory again at every checkpoint.
+    this.#directories.restoresFailed = true;
   }
 
   /** Rejects LabError `LOCKED`. */

@@ -48,6 +48,7 @@ export class EditLogTailerShell implements StandbyService {
       user: config.limits.superUser,
       connectRetries: 0,
       connectTimeoutMs: config.ipcClient.connectTimeoutMs,
+      pingIntervalMs: config.ipcClient.pingIntervalMs,
     });
     const { tailEditsPeriodMs, tailEditsBackoffMaxMs: backoffMaxMs, logRollPeriodMs, peers } = config;
     const times = { tailEditsPeriodMs, backoffMaxMs, logRollPeriodMs };
@@ -60,6 +61,23 @@ export class EditLogTailerShell implements StandbyService {
   /** Monotonic time of the last reading that went well; 0 before the first. */
   get lastTailMs(): number {
     return this.#lastTailMs;
+  }
+
+  /**
+   * Applies the finalized segments of the shared journal during start-up, as FSImage.loadFSImage does. JournalNodes
+   * that do not answer are skipped after the timeout. Rejects if the edits have a gap or cannot be applied.
+   */
+  async loadEdits(): Promise<void> {
+    const { host, namespace, sharedEdits } = this.#parts;
+    const imageTxid = namespace.lastTxid;
+    try {
+      await tailOnce(namespace, sharedEdits, { inProgressOk: false, onlyDurable: true });
+    } catch (error) {
+      if (isPermanent(error)) throw error;
+      host.log.warn(unreadJournal(sharedEdits.journal!, error));
+    }
+    const txid = namespace.lastTxid;
+    if (txid > imageTxid) host.emit({ type: 'EditsCaughtUp', txid, edits: Number(txid - imageTxid) });
   }
 
   start(): void {
@@ -130,7 +148,7 @@ export class EditLogTailerShell implements StandbyService {
       if (whole) safeMode.caughtUp();
       return { type: 'tailed', txid: namespace.lastTxid, edits };
     } catch (error) {
-      const fatal = hasCode(error, 'EDITS_GAP', 'CORRUPT', 'UNSUPPORTED_OP', 'MALFORMED');
+      const fatal = isPermanent(error);
       return {
         type: 'tailFailed',
         reason: fatal ? messageOf(error) : unreadJournal(sharedEdits.journal!, error),
@@ -157,4 +175,9 @@ export class EditLogTailerShell implements StandbyService {
       },
     );
   }
+}
+
+/** True if reading the edits again cannot help. */
+function isPermanent(error: unknown): boolean {
+  return hasCode(error, 'EDITS_GAP', 'CORRUPT', 'UNSUPPORTED_OP', 'MALFORMED');
 }

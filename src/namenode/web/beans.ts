@@ -176,7 +176,7 @@ function activity(core: NameNodeCore): Attributes {
     FilesInGetListingOps: namespace.listed,
     TotalFileOps: counts.reduce((sum, [, count]) => sum + count, 0),
     TransactionsNumOps: writer.edits,
-    TransactionsAvgTime: 0,
+    TransactionsAvgTime: writer.appends.averageMs,
     TransactionsBatchedInSync: writer.edits - writer.syncs.count,
     SyncsNumOps: writer.syncs.count,
     SyncsAvgTime: writer.syncs.averageMs,

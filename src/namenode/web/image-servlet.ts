@@ -6,7 +6,6 @@ import { LabError, messageOf } from '../../base/errors.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http/server.js';
 import { Rate } from '../../wire/hadoop/rpc/server-metrics.js';
 import { md5Of, parseMd5File } from '../../wire/fsimage/container.js';
-import { isDiskFailure } from '../lifetime.js';
 import type { NameNodeCore } from '../core.js';
 import { imageIdentity } from '../image/load-image.js';
 import { imageName } from '../image/name-directories.js';
@@ -44,7 +43,6 @@ export class ImageServlet {
       if (answer.status === 200) this.rates[what].add(clock.nowMs() - startMs, clock.nowMs());
       return answer;
     } catch (error) {
-      if (isPut && isDiskFailure(error)) this.#core.lifetime.fatal(`Error: an image cannot be saved: ${String(error)}`);
       return refuse(410, `${isPut ? 'PutImage' : 'GetImage'} failed. ${messageOf(error)}`);
     }
   }
@@ -144,7 +142,7 @@ export class ImageServlet {
             `${core.info.namespaceId} at ${txid}`,
         );
       }
-      await directories.writeImage(txid, bytes, md5, kind);
+      await directories.writeImage(txid, bytes, md5, kind, { isReceived: true });
       if (kind === 'IMAGE_ROLLBACK') core.rollingUpgrade.rollbackSaved(txid);
       await checkpoints.saved(txid);
       return { status: 200, body: '' };

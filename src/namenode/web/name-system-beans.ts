@@ -3,6 +3,7 @@ import { isoDate } from '../../base/java-date.js';
 import { LazyBean, type Bean } from '../../wire/http/jmx.js';
 import type { NameNodeCore } from '../core.js';
 import { stateText } from '../ha/operation-category.js';
+import { encryptionZones } from '../namespace/encryption.js';
 import type { Counts } from './counts.js';
 
 const TYPE = 'org.apache.hadoop.hdfs.server.namenode.FSNamesystem';
@@ -25,8 +26,7 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
     CapacityRemaining: counts.remaining,
     ProvidedCapacityTotal: 0,
     TotalLoad: counts.load,
-    NumEncryptionZones: 0,
-    CurrentTokensCount: 0,
+    CurrentTokensCount: core.namespace.kept.tokens.size,
     BlocksTotal: counts.blocks,
     FilesTotal: counts.files,
     PendingReplicationBlocks: counts.pending,
@@ -105,6 +105,7 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
       BlockCapacity: counts.blocks,
       StaleDataNodes: counts.stale,
       ...shared,
+      NumEncryptionZones: encryptionZones(core.namespace).length,
     })),
     bean('FSNamesystemState', TYPE, () => ({
       MaxObjects: config.limits.maxObjects,
@@ -125,6 +126,7 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
       NumStaleDataNodes: counts.stale,
       BlockDeletionStartTime: core.lifetime.startedWallMs + config.blocks.deletionDelayMs,
       ...shared,
+      NumEncryptionZones: encryptionZones(core.namespace).length,
     })),
     bean('ReplicatedBlocksState', TYPE, () => replicated),
     bean('ECBlockGroupsState', TYPE, () => ({ ...striped, EnabledEcPolicies: counts.enabledEcPolicies })),

@@ -13,7 +13,7 @@ export function ifItHasQuorum(
   let text = '';
   const stream = host.net.connect(
     endpoint,
-    { timeoutMs: LIMIT_MS, attempt, tls },
+    { timeoutMs: LIMIT_MS, attempt, lookUp: true, tls },
     {
       onOpen: () => stream.write(Buffer.from('isro')),
       onData: (chunk) => {

@@ -43,7 +43,7 @@ export class ServerStream {
     this.#maxFrameBytes = options.maxFrameBytes ?? MAX_FRAME_BYTES;
     this.#stream = host.net.connect(
       endpoint,
-      { timeoutMs: options.timeoutMs, attempt: options.attempt ?? 0, tls: options.tls },
+      { timeoutMs: options.timeoutMs, attempt: options.attempt ?? 0, lookUp: true, tls: options.tls },
       {
         onOpen: () => {
           if (!this.#over) handler.opened();

@@ -6,9 +6,10 @@
  * dataDir/version-2/     snapshot.<zxid>, acceptedEpoch, currentEpoch
  * dataLogDir/version-2/  log.<zxid>
  *
- * A disk that fails ends the process: a log with a hole would be worse than no server (ZOOKEEPER-4882).
+ * After a write error nothing more is written, because a log with a hole would lose data (ZOOKEEPER-4882). The owner
+ * may replace this Storage with a new one (`onLogFailure`); otherwise the process exits.
  */
-import { LabError, assert } from '../../base/errors.js';
+import { LabError, assert, hasCode } from '../../base/errors.js';
 import { epochOf, zxidText } from '../../base/zxid.js';
 import type { Host } from '../../host/host.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
@@ -25,6 +26,8 @@ import { WriteQueue } from './write-queue.js';
 
 /** Exit code when the disk fails, as Apache's ExitCode.UNEXPECTED_ERROR. */
 const DISK_FAILED_EXIT_CODE = 1;
+/** Apache's ExitCode.TXNLOG_ERROR_TAKING_SNAPSHOT. */
+const SNAPSHOT_FAILED_EXIT_CODE = 10;
 
 const MAX_ZXID = (1n << 63n) - 1n;
 
@@ -58,11 +61,13 @@ export class Storage {
   hasSnapshot = true;
   /** What the log has behind the last snapshot. */
   logged = { txns: 0, bytes: 0 };
+  /** Called instead of exiting when a queued write fails with a disk error. The callee must then `discard` this. */
+  onLogFailure: ((error: LabError) => void) | undefined;
 
   private constructor(host: Host, config: QuorumPeerConfig, log: TxnLog, lock: { release(): Promise<void> }) {
     this.#host = host;
     this.#log = log;
-    this.#queue = new WriteQueue(host, log, config.flush, (error) => this.#failed(error));
+    this.#queue = new WriteQueue(host, log, config.flush, (error) => this.#queueFailed(error));
     this.#lock = lock;
     this.#snapDir = `${config.dataDir}/version-2`;
     this.#logDir = `${config.dataLogDir}/version-2`;
@@ -103,7 +108,10 @@ export class Storage {
       longestTxnBytes: config.juteMaxBuffer + config.juteExtraBytes,
     });
     const storage = new Storage(host, config, log, lock);
-    await storage.#snapshots.clean();
+    await storage.#snapshots.clean().catch(async (error: unknown) => {
+      await lock.release();
+      throw error;
+    });
     return storage;
   }
 
@@ -272,7 +280,7 @@ export class Storage {
           this.#saving = undefined;
           this.hasSnapshot = true;
         },
-        (error: unknown) => this.#failed(error),
+        (error: unknown) => this.#failed(error, SNAPSHOT_FAILED_EXIT_CODE),
       );
     });
     return true;
@@ -336,11 +344,28 @@ export class Storage {
     await this.#lock.release();
   }
 
-  #failed(error: unknown): void {
+  /** Releases the files and the lock after `onLogFailure`. What was not synced may or may not be on disk. */
+  async discard(): Promise<void> {
+    await this.#stopSaving();
+    await this.#log.roll().catch(() => undefined);
+    await this.#lock.release();
+  }
+
+  #queueFailed(error: unknown): void {
+    if (this.#queue.isClosed) return;
+    if (this.onLogFailure === undefined || !hasCode(error, 'DISK_FULL', 'DISK_FAILED')) {
+      this.#failed(error, DISK_FAILED_EXIT_CODE);
+      return;
+    }
+    this.#queue.close();
+    this.onLogFailure(error);
+  }
+
+  #failed(error: unknown, exitCode: number): void {
     if (this.#queue.isClosed) return;
     this.#queue.close();
     this.#host.exit(
-      DISK_FAILED_EXIT_CODE,
+      exitCode,
       error instanceof LabError ? error.toString() : `storage failed: ${(error as Error).stack ?? String(error)}`,
     );
   }

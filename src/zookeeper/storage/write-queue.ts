@@ -46,6 +46,7 @@ export class WriteQueue {
   /** Nothing more is done, and nobody is called back. */
   close(): void {
     this.#closed = true;
+    for (const resolve of this.#idle.splice(0)) resolve();
   }
 
   async drained(): Promise<void> {

@@ -140,9 +140,19 @@ export class EnsemblePeer implements Consensus {
     this.#pause?.cancel();
     this.#patience?.cancel();
     this.#learning?.stop();
-    await this.#leaveObservers();
-    await this.#leading?.stop();
-    await this.#election.stop();
+    await Promise.all([this.#leaveObservers(), this.#leading?.stop(), this.#election.stop()]);
+  }
+
+  /** Leaves the ensemble for good. The server keeps its client port and reports that it is not serving. */
+  withdraw(reason: string): Promise<void> {
+    this.#reportEnd(reason);
+    this.#mode = 'looking';
+    this.#leaderSid = undefined;
+    const stopped = this.stop();
+    this.#leading = undefined;
+    this.#learning = undefined;
+    this.#server!.setServing('looking');
+    return stopped;
   }
 
   get mode(): Consensus['mode'] {
@@ -377,6 +387,15 @@ export class EnsemblePeer implements Consensus {
   #ended(reason: string, then: AfterTheEnd): void {
     void this.#leaveObservers();
     if (this.#stopped) return;
+    this.#reportEnd(reason);
+    this.#leading = undefined;
+    this.#learning = undefined;
+    this.#then = then;
+    this.#fruitless++;
+    this.#look(this.#members.isVoter(this.sid) ? 0 : this.#observerDelayMs('electionDelayMs'));
+  }
+
+  #reportEnd(reason: string): void {
     const leader = this.#leaderSid;
     const led = this.#leading !== undefined;
     if (led) this.#host.emit({ type: 'LeadershipEnded', reason });
@@ -384,10 +403,5 @@ export class EnsemblePeer implements Consensus {
     this.#host.log.warn(
       `${led ? 'Shutdown called. For the reason' : 'Exception when following the leader'}: ${reason}`,
     );
-    this.#leading = undefined;
-    this.#learning = undefined;
-    this.#then = then;
-    this.#fruitless++;
-    this.#look(this.#members.isVoter(this.sid) ? 0 : this.#observerDelayMs('electionDelayMs'));
   }
 }

@@ -32,10 +32,12 @@ export interface RpcClientOptions extends ConnectOptions {
   readonly callerContext?: string | undefined;
   /** Every call tells the furthest state that any server has told of, and observers show no older one. */
   readonly aligned?: boolean;
+  /** Look names up for every connection, instead of keeping the addresses they had when the process started. */
+  readonly lookUp?: boolean;
   /** ipc.client.connection.maxidletime */
   readonly maxIdleMs?: number;
-  /** ipc.ping.interval: sent while an answer is awaited and nothing arrives. */
-  readonly pingIntervalMs?: number;
+  /** ipc.ping.interval: sent while an answer is awaited and nothing arrives. 0: never. */
+  readonly pingIntervalMs?: number | undefined;
   /** ipc.maximum.response.length, bytes. */
   readonly maxResponseLength?: number;
   /** The server ended a connection on which no answer was due: the first that is known of its death. */
@@ -97,6 +99,9 @@ const DEFAULTS = {
   pingIntervalMs: 60_000,
 } as const;
 
+/** The longest delay that a timer accepts. */
+const NEVER_MS = 2 ** 31 - 1;
+
 export function createRpcClient(host: Host, options: RpcClientOptions): RpcClient {
   return new Client(host, options);
 }
@@ -110,6 +115,7 @@ class Client implements RpcClient, ConnectionOwner {
   readonly maxIdleMs: number;
   readonly pingIntervalMs: number;
   readonly maxResponseLength: number | undefined;
+  readonly lookUp: boolean;
   #lastCallId = -1;
   #seenStateId = -(1n << 63n);
   #closed = false;
@@ -118,8 +124,10 @@ class Client implements RpcClient, ConnectionOwner {
     this.host = host;
     this.#options = options;
     this.maxIdleMs = options.maxIdleMs ?? DEFAULTS.maxIdleMs;
-    this.pingIntervalMs = options.pingIntervalMs ?? DEFAULTS.pingIntervalMs;
+    const { pingIntervalMs = DEFAULTS.pingIntervalMs } = options;
+    this.pingIntervalMs = pingIntervalMs > 0 ? pingIntervalMs : NEVER_MS;
     this.maxResponseLength = options.maxResponseLength;
+    this.lookUp = options.lookUp ?? false;
     this.clientId = Buffer.alloc(16);
     this.clientId.writeBigUInt64BE(host.random.bits64(), 0);
     this.clientId.writeBigUInt64BE(host.random.bits64(), 8);

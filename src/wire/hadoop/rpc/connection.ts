@@ -40,6 +40,7 @@ export interface ConnectionOwner {
   readonly clientId: Buffer;
   readonly maxIdleMs: number;
   readonly pingIntervalMs: number;
+  readonly lookUp: boolean;
   readonly maxResponseLength: number | undefined;
   /** It is closed, and nothing is sent on it any more. */
   forget(connection: Connection): void;
@@ -91,7 +92,7 @@ export class Connection {
     let opened = false;
     const stream = this.#host.net.connect(
       endpoint,
-      { timeoutMs: connectTimeoutMs },
+      { timeoutMs: connectTimeoutMs, lookUp: this.#owner.lookUp },
       {
         onOpen: () => {
           opened = true;
