@@ -1,0 +1,71 @@
+/**
+ * The command lines whose exit codes and JSON fields are recorded for each release. They run in this order, in bash,
+ * in one scratch directory that has a copy of configs/. A line that ends in `# fails` is recorded with its exit code;
+ * any other line is recorded only for the releases in which it succeeds. Add lines freely, but never edit one.
+ */
+
+const ON_M1 = 'halab shell m1 --dir lab --';
+const http = (url) => `${ON_M1} sh -c 'curl -fsS --noproxy "*" "http://$HALAB_ADDRESS:${url}"'`;
+
+export const WITHOUT_LAB = [
+  'halab --version',
+  'halab no-such-command # fails',
+  'halab up --no-such-flag # fails',
+  'halab up no-such-file.yaml --dir none # fails',
+  'halab status --dir none # fails',
+  'halab down --dir none --json',
+  'halab sim --seed 1 --scenario qjm --json',
+  'halab sim --seed 1 --scenario qjm --log',
+  'halab sim --seed 1 --scenario qjm --trace',
+  'halab sim --seed 9 --seeds 1..2 --scenario qjm --jobs 0 --log --stop-early --json',
+  'halab sim --seeds 2..1 # fails',
+  'halab sim --runs 2 --shard 0/2 --scenario qjm --jobs 1 --json | tee shard',
+  'halab sim merge shard --json # fails',
+  'halab drill list --json',
+  'halab drill show kill-active --json',
+  'halab drill new mine.yaml',
+  'halab drill check mine.yaml --json',
+  'halab drill run kill-active --sim --record --dir recorded --json',
+  'halab drill run kill-active --sim --runs 2 --jobs 1 --json',
+  'halab runs --dir recorded --json',
+  'halab show latest --dir recorded --json',
+  'halab show no-such-run --dir recorded # fails',
+  'halab compare latest latest --dir recorded --json',
+  'halab dash --replay latest --dir recorded --svg replay.svg',
+  'halab predict configs/book --failure active-killed --runs 1 --jobs 1 --json',
+  'halab recipe --json',
+  'halab recipe lock --sim --for 500ms --json',
+  'halab export kubernetes --runs 10 --shards 2',
+];
+
+export const WITH_LAB = [
+  'halab up configs/fast --dir lab --timeout 240 --json',
+  'halab status --dir lab --timeout 60000 --json',
+  'halab status --dir lab --timeout 0',
+  'halab conf conf --dir lab --json',
+  'halab dash --dir lab --once',
+  'halab shell m1 --dir lab -c "exit 7" # fails',
+  'halab kill no-such-role --dir lab # fails',
+  `${ON_M1} hdfs haadmin -getAllServiceState`,
+  `${ON_M1} hdfs haadmin -no-such-command # fails`,
+  `${ON_M1} hdfs getconf -namenodes`,
+  `${ON_M1} hdfs dfs -mkdir /directory`,
+  `${ON_M1} hdfs dfs -ls /no-such-path # fails`,
+  `${ON_M1} zkCli.sh get /no-such-node # fails`,
+  `${ON_M1} zkServer.sh status`,
+  ...['50070/', '50070/dfshealth.html', '50070/jmx', '50070/conf', '8480/', '8480/jmx'].map(http),
+  ...['50070/stacks', '50070/startupProgress', '50070/logs/', '9864/jmx', '8080/commands/ruok'].map(http),
+  'halab kill-active --dir lab --json',
+  'halab pause zk-follower --dir lab --json',
+  'halab resume all --dir lab --json',
+  'halab kill jn3 --dir lab --json',
+  'halab start jn3 --dir lab --json',
+  'halab restart jn3 --dir lab --json',
+  'halab stop jn3 --dir lab --json',
+  'halab disk wipe jn3 --dir lab --json',
+  'halab net delay m2 m3 1ms --for 10m --dir lab --json',
+  'halab disk slow zk3 1ms --dir lab --json',
+  'halab clock step zk3 +1s --dir lab --json',
+  'halab heal f1 f2 f3 --dir lab --json',
+  'halab down --wipe --dir lab --json',
+];

@@ -1,0 +1,72 @@
+/** Files that earlier releases wrote or shipped are read as those releases read them. Labs: labs.slow.test.ts. */
+import { createHash } from 'node:crypto';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { draftPlan } from '../../src/cluster/draft.js';
+import { readDrill } from '../../src/drill/file/drill.js';
+import { halab } from '../cli/said.js';
+import { filesOf, missingFrom, releases } from './releases.js';
+
+async function jsonOf(...words) {
+  const { code, out, err } = await halab(...words, '--json');
+  expect(code, err).toBe(0);
+  return JSON.parse(out);
+}
+
+describe.each(releases)('files of release $name', (release) => {
+  const { dir, expected } = filesOf(release);
+  const lab = join(dir, 'lab');
+
+  test.each(Object.entries(expected.topologies))('topology %s', async (file, { name, profile, roles }) => {
+    const { draft } = await draftPlan(join(dir, file));
+    expect(draft).toMatchObject({ name, profile });
+    const planned = draft.hosts.flatMap((host) => host.roles.map(({ id }) => `${id} on ${host.name}`));
+    expect(missingFrom(planned, roles)).toEqual([]);
+  });
+
+  test.each(Object.entries(expected.drills))('drill %s', (file, recorded) => {
+    const { name, title, lesson, profile, steps, expectations } = readDrill(join(dir, file));
+    expect({ name, title, lesson, profile, steps: steps.length, expectations: expectations.length }).toEqual(recorded);
+  });
+
+  test.each(Object.entries(expected.recordings))('recording %s', async (id, { result, entriesDigest }) => {
+    expect(await jsonOf('show', id, '--dir', lab)).toMatchObject(result);
+    const { out } = await halab('show', id, '--dir', lab, '--entries');
+    expect(createHash('sha256').update(out).digest('hex')).toBe(entriesDigest);
+    const page = await halab('show', id, '--dir', lab, '--html', '-');
+    expect(page).toMatchObject({ code: 0, out: expect.stringContaining(id), err: '' });
+  });
+
+  if (expected.shards.length > 0) {
+    test('shard results, alone and together with a shard of this release', async () => {
+      const [first, second] = expected.shards.map((file) => join(dir, file));
+      expect(await jsonOf('sim', 'merge', first, second)).toMatchObject(expected.merged);
+      const { out } = await halab(...'sim --runs 4 --shard 1/2 --scenario qjm --jobs 1 --json'.split(' '));
+      expect(JSON.parse(out.split('\n')[0]).format).toBe(1);
+      writeFileSync(second, out);
+      expect(await jsonOf('sim', 'merge', first, second)).toMatchObject({ runs: 4, missingRuns: 0 });
+    });
+  }
+
+  test('conf replaces the files that this release wrote', async () => {
+    const copy = join(dir, 'conf-copy');
+    cpSync(join(dir, 'conf'), copy, { recursive: true });
+    const { files } = await jsonOf('conf', copy, '--dir', lab);
+    expect(files.map((file) => readFileSync(file, 'utf8').includes('written by halab conf'))).toEqual(
+      Array(4).fill(true),
+    );
+  });
+});
+
+test.each(['core-site.xml', 'hdfs-site.xml', 'zoo.cfg', 'log4j.properties'])(
+  "conf refuses the user's %s among the unmarked files of the first release",
+  async (name) => {
+    const { dir } = filesOf({ name: 'c4f082b' });
+    const file = join(dir, 'conf', name);
+    appendFileSync(file, name.endsWith('.xml') ? '<!-- mine -->\n' : '# mine\n');
+    const before = readFileSync(file, 'utf8');
+    expect((await halab('conf', join(dir, 'conf'), '--dir', join(dir, 'lab'))).code).toBe(1);
+    expect(readFileSync(file, 'utf8')).toBe(before);
+  },
+);

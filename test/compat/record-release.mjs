@@ -1,0 +1,153 @@
+/**
+ * Records a release for the compatibility tests, by running it:
+ *
+ *     node test/compat/record-release.mjs BUILT_CHECKOUT NAME
+ *
+ * It writes two files to releases/NAME. interface.json lists commands, flags, programs, drill keywords, exit codes and
+ * JSON fields. files.json.gz holds files that the release wrote or shipped, and expected.json, which is what the
+ * release itself read from them. Record a release once, and never edit the result.
+ */
+import { createHash } from 'node:crypto';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { pack } from './archive.mjs';
+import { WITH_LAB, WITHOUT_LAB } from './calls.mjs';
+import { commandsOf, fieldsOf, keywordsOf, programsOf, runLine } from './surface.mjs';
+
+const [checkout, name] = process.argv.slice(2);
+if (name === undefined) throw new Error('usage: node record-release.mjs BUILT_CHECKOUT NAME');
+const root = fs.realpathSync(resolve(checkout));
+const target = fileURLToPath(new URL(`releases/${name}`, import.meta.url));
+
+/** Only fields that are present in this many runs are recorded: the others depend on timing. */
+const RUNS = 3;
+
+const TOPOLOGIES = {
+  'addresses.yaml': `name: my_lab.1
+hadoop: book
+zookeeper: book/zoo.cfg
+hosts:
+  m1: {address: 127.61.7.1, roles: [zookeeper, journalnode, namenode, zkfc]}
+  m2: {roles: [zookeeper, journalnode, namenode, zkfc]}
+  m3: [zookeeper, journalnode]
+`,
+  'many-datanodes.yaml': `hadoop: book
+zookeeper: {m1: book/zoo.cfg, m2: book/zoo.cfg, m3: book/zoo.cfg}
+datanodes: 7
+hosts:
+  m1: [zookeeper, journalnode, namenode, zkfc]
+  m2: [zookeeper, journalnode, namenode, zkfc]
+  m3: [zookeeper, journalnode]
+`,
+};
+
+/** Calls `work` with a new directory that has the release's configs/, and a function that runs a line there. */
+async function inScratch(work) {
+  const cwd = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'halab-release-')));
+  fs.cpSync(join(root, 'configs'), join(cwd, 'configs'), { recursive: true });
+  try {
+    return await work(cwd, (line) => runLine(root, cwd, line));
+  } finally {
+    await runLine(root, cwd, 'halab down --dir lab');
+    fs.rmSync(cwd, { recursive: true });
+  }
+}
+
+async function recordCalls() {
+  const calls = {};
+  for (let round = 0; round < RUNS; round++) {
+    await inScratch(async (_cwd, run) => {
+      for (const line of [...WITHOUT_LAB, ...WITH_LAB]) {
+        const { code, out, err } = await run(line);
+        const isKnown = line.endsWith('# fails') ? !/unknown command '(?!no-such)|too many arg/.test(err) : code === 0;
+        const before = calls[line];
+        if (round > 0 && before?.code !== (isKnown ? code : undefined)) throw new Error(`not repeatable: ${line}`);
+        if (!isKnown) {
+          if (round === 0) console.log(`not in this release (exit ${code}): ${line}`);
+          continue;
+        }
+        const fields = line.includes('--json') ? fieldsOf(out) : [];
+        calls[line] = { code, fields: fields.filter((field) => before?.fields.includes(field) ?? true) };
+      }
+    });
+  }
+  return calls;
+}
+
+async function recordFiles(cwd, run, commands) {
+  const must = async (line) => {
+    const { code, out, err } = await run(line);
+    if (code !== 0) throw new Error(`${line}: exit ${code}\n${err}`);
+    return out;
+  };
+  const expected = { topologies: {}, drills: {}, recordings: {}, shards: [], reads: {} };
+
+  for (const [file, text] of Object.entries(TOPOLOGIES)) fs.writeFileSync(join(cwd, 'configs', file), text);
+  for (const file of ['book/topology.yaml', 'fast/topology.yaml', ...Object.keys(TOPOLOGIES)]) {
+    if ((await run(`halab shell --topology configs/${file} --dir plan -c true`)).code !== 0) continue;
+    const plan = JSON.parse(fs.readFileSync(join(cwd, 'plan/lab.json'), 'utf8'));
+    const roles = plan.hosts.flatMap((host) => host.roles.map(({ id }) => `${id} on ${host.name}`));
+    expected.topologies[`configs/${file}`] = { name: plan.name, profile: plan.profile, roles };
+    fs.rmSync(join(cwd, 'plan'), { recursive: true });
+  }
+
+  await must('halab up configs/fast --dir lab');
+  const onM1 = (line) => `halab shell m1 --dir lab -c '${line}'`;
+  await must(onM1('hdfs dfs -mkdir -p /kept/directory && zkCli.sh create /kept znode-data'));
+  const reads = { 'hdfs dfs -ls /kept': '/kept/directory', 'zkCli.sh get /kept': 'znode-data' };
+  // The first release has no DataNodes.
+  if ((await run(onM1('echo file-data | hdfs dfs -put - /kept/file'))).code === 0)
+    reads['hdfs dfs -cat /kept/file'] = 'file-data';
+  for (const [line, text] of Object.entries(reads)) {
+    if (!(await must(onM1(line))).includes(text)) throw new Error(`${line} does not print ${text}`);
+    expected.reads[onM1(line)] = text;
+  }
+  await must('halab kill-active --dir lab');
+  await must('halab conf conf --dir lab && halab down --dir lab');
+  // Logs describe the machine.
+  for (const log of fs.readdirSync(join(cwd, 'lab/logs'))) fs.truncateSync(join(cwd, 'lab/logs', log));
+
+  if (commands.includes('drill')) {
+    fs.cpSync(join(root, 'lab/drills'), join(cwd, 'drills'), { recursive: true });
+    fs.rmSync(join(cwd, 'drills/schema.json'));
+    await must('halab drill new drills/template.yaml');
+    // Its first line is the relative path of the release's schema.
+    const template = join(cwd, 'drills/template.yaml');
+    fs.writeFileSync(template, fs.readFileSync(template, 'utf8').replace(/=.*/, '=schema.json'));
+    for (const file of fs.readdirSync(join(cwd, 'drills'))) {
+      const { steps, expectations, ...drill } = JSON.parse(await must(`halab drill show drills/${file} --json`));
+      const { name, title, lesson, profile } = drill;
+      const counts = { steps: steps.length, expectations: expectations.length };
+      expected.drills[`drills/${file}`] = { name, title, lesson, profile, ...counts };
+    }
+    await must('halab drill run drills/kill-active.yaml --sim --record --dir lab');
+    for (const { id } of JSON.parse(await must('halab runs --dir lab --json'))) {
+      const entries = await must(`halab show ${id} --dir lab --entries`);
+      expected.recordings[id] = {
+        result: JSON.parse(await must(`halab show ${id} --dir lab --json`)),
+        entriesDigest: createHash('sha256').update(entries).digest('hex'),
+      };
+    }
+  }
+  if (commands.includes('sim --shard <>')) {
+    expected.shards = ['shard-0.ndjson', 'shard-1.ndjson'];
+    for (const [index, file] of expected.shards.entries())
+      await must(`halab sim --runs 4 --shard ${index}/2 --scenario qjm --json > ${file}`);
+    expected.merged = JSON.parse(await must(`halab sim merge ${expected.shards.join(' ')} --json`));
+  }
+  fs.rmSync(join(cwd, 'state'), { recursive: true, force: true });
+  fs.writeFileSync(join(cwd, 'expected.json'), JSON.stringify(expected));
+  pack(cwd, join(target, 'files.json.gz'), { '@WORK@': cwd, '@RELEASE@': root });
+}
+
+fs.mkdirSync(target, { recursive: true });
+const commands = await inScratch((_cwd, run) =>
+  commandsOf(async (words) => (await run(`halab ${words.join(' ')} --help`)).out),
+);
+const schema = join(root, 'lab/drills/schema.json');
+const keywords = fs.existsSync(schema) ? keywordsOf(JSON.parse(fs.readFileSync(schema, 'utf8'))) : [];
+await inScratch((cwd, run) => recordFiles(cwd, run, commands));
+const recorded = { commands, programs: programsOf(root), keywords, calls: await recordCalls() };
+fs.writeFileSync(join(target, 'interface.json'), `${JSON.stringify(recorded, null, 1)}\n`);

@@ -1,0 +1,97 @@
+/** Describes a release's interface as flat lists of strings, so that a removal is a missing element. */
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+
+/** Runs a line in bash with the release at `root` on the PATH. All its state stays below `cwd`. */
+export function runLine(root, cwd, line) {
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(HALAB|HADOOP)_/.test(name));
+  const env = {
+    ...Object.fromEntries(inherited),
+    PATH: [join(root, 'lab/bin'), process.env.PATH].join(delimiter),
+    XDG_STATE_HOME: join(cwd, 'state'),
+  };
+  return new Promise((resolve) => {
+    const args = ['--norc', '-o', 'pipefail', '-c', line];
+    const child = execFile('bash', args, { cwd, env, maxBuffer: 2 ** 26 }, (error, out, err) =>
+      resolve({ code: error?.code ?? (error === null ? 0 : 128), out, err }),
+    );
+    child.stdin.end();
+  });
+}
+
+/** The entries of a section of `--help`, each on one line. */
+function section(help, title) {
+  const body = new RegExp(`^${title}:\\n((?: .*\\n?)*)`, 'm').exec(help)?.[1] ?? '';
+  const entries = body.replace(/\n {3,}/g, ' ').split('\n');
+  return entries.filter((entry) => entry.trim() !== '').map((entry) => entry.trim());
+}
+
+/** Every command, flag and listed choice: `net cut`, `up --wait <>`, `up --wait <> started`. */
+export async function commandsOf(helpOf, words = []) {
+  const help = await helpOf(words);
+  const found = words.length === 0 ? [] : [words.join(' ')];
+  for (const entry of section(help, 'Options')) {
+    const [flags] = entry.split(/ {2}/);
+    const choices = /\(choices: (.*?)(, default|\))/.exec(entry)?.[1].match(/[\w-]+/g) ?? [];
+    for (const flag of flags.match(/(?<=^|\s)--?[\w-]+/g)) {
+      const option = [...words, flag, ...(flags.includes('<') ? ['<>'] : [])].join(' ');
+      found.push(option, ...choices.map((choice) => `${option} ${choice}`));
+    }
+  }
+  const names = section(help, 'Commands').map((entry) => entry.split(/[ |]/)[0]);
+  for (const name of names) if (name !== 'help') found.push(...(await commandsOf(helpOf, [...words, name])));
+  return found;
+}
+
+/** The programs that users call by their path, or that `halab shell` provides. */
+export function programsOf(root) {
+  const inFolder = (folder) => readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
+  return [
+    ...inFolder('lab/bin'),
+    ...inFolder('lab/hosts-bin'),
+    ...inFolder('lab').filter((path) => path.endsWith('.sh')),
+  ];
+}
+
+/** The keywords of the drill schema, each with the keywords that enclose it: `steps net cut oneWay`. */
+export function keywordsOf(schema) {
+  const found = new Set();
+  const visit = (node, path, references) => {
+    if (typeof node !== 'object' || node === null) return;
+    if (typeof node.$ref === 'string' && !references.includes(node.$ref)) {
+      const target = node.$ref
+        .split('/')
+        .slice(1)
+        .reduce((parent, key) => parent[key], schema);
+      visit(target, path, [...references, node.$ref]);
+    }
+    for (const value of node.enum ?? ('const' in node ? [node.const] : []))
+      found.add([...path, `= ${value}`].join(' '));
+    for (const [name, child] of Object.entries(node.properties ?? {})) {
+      found.add([...path, name].join(' '));
+      visit(child, [...path, name], references);
+    }
+    const alternatives = [...(node.oneOf ?? []), ...(node.anyOf ?? []), ...(node.allOf ?? [])];
+    for (const child of [node.items, node.additionalProperties, ...alternatives]) visit(child, path, references);
+  };
+  visit(schema, [], []);
+  return [...found];
+}
+
+/** Fields whose keys are data, not names: the counts of events in a simulated run. */
+const MAPS = ['seen'];
+
+/** The path and type of every field in a JSON text, or in lines of JSON: `.hosts[].roles[].pid number`. */
+export function fieldsOf(text) {
+  const found = new Set();
+  const visit = (value, path) => {
+    if (value === null) return;
+    if (path !== '') found.add(`${path} ${Array.isArray(value) ? 'array' : typeof value}`);
+    if (Array.isArray(value)) for (const item of value) visit(item, `${path}[]`);
+    else if (typeof value === 'object' && !MAPS.includes(path.split('.').at(-1)))
+      for (const [key, child] of Object.entries(value)) visit(child, `${path}.${key}`);
+  };
+  for (const document of text.split(/\n(?=[{[])/)) if (document.trim() !== '') visit(JSON.parse(document), '');
+  return [...found];
+}
