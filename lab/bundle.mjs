@@ -27,6 +27,7 @@ const dist = process.argv[2] ?? join(root, 'dist');
 const PROGRAMS = {
   main: 'cli/main.js',
   role: 'cli/role.js',
+  cleanup: 'cli/cleanup.js',
   hadoop: 'cli/hadoop.js',
   hdfs: 'cli/hdfs.js',
   jps: 'cli/jps.js',

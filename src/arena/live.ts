@@ -15,7 +15,9 @@ import { labSeenBy, mapOfPlan, type Lab, type PlannedRole } from '../cluster/pla
 import { healAll, losePower, restorePower } from '../cluster/power.js';
 import { createProber } from '../cluster/probe.js';
 import { corruptRole, dropSegment, wipeRole } from '../cluster/role-data.js';
+import { labScripts } from '../cluster/script-choice.js';
 import { startRoles } from '../cluster/start.js';
+import { TASK_MARK } from '../cluster/strays.js';
 import { exitCodeOfChild } from '../host/live/index.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
 import type { Arena } from './arena.js';
@@ -35,7 +37,11 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
   const lab = labSeenBy(whole, nameservice);
   const map = mapOfPlan(lab.plan);
   const firstHost = lab.plan.hosts[0]!.name;
-  const conf = await readHadoop(hadoopDirOf(lab, firstHost), { profile: lab.plan.profile, inLab: true });
+  const conf = await readHadoop(hadoopDirOf(lab, firstHost), {
+    profile: lab.plan.profile,
+    inLab: true,
+    scripts: labScripts(lab.dir),
+  });
   const prober = createProber(lab);
   const { clock } = clientHost(lab, 'client-arena');
   let watch: LiveWatch | undefined;
@@ -119,7 +125,8 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
       await dropSegment(lab, plannedOne(role));
     },
 
-    command: (argv, { host = firstHost, stdin = '' } = {}) => run(argv, shellEnvironment(lab, host), stdin),
+    command: (argv, { host = firstHost, stdin = '' } = {}) =>
+      run(argv, { ...shellEnvironment(lab, host), ...TASK_MARK }, stdin),
     listen(listener) {
       watch ??= new LiveWatch(lab, clock, concernsOnly(whole, map));
       const leave = watch.add(listener);

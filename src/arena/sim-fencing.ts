@@ -3,6 +3,7 @@
  * bash; `ssh`, as sshfence calls it, is a connection to a simulated sshd on the target's machine, so that it meets cut
  * links, dark hosts and refused ports as everybody does.
  */
+import { modelCommand } from '../base/trivial-command.js';
 import type { Host } from '../host/host.js';
 import type { Command, CommandResult, Machine, RunCommand } from '../host/sim/index.js';
 import type { Service } from './sim-cluster.js';
@@ -34,44 +35,11 @@ export function simulatedFencing(options: FencingOptions = {}): RunCommand {
 
 // --- bash
 
-/** `true`, `false`, `exit N`, `sleep N`, `echo …`, `:` and what they are by path, with `;` or `&&` between, as `-e`. */
 function shell({ file, args, env }: Command, options: FencingOptions, unknown: (text: string) => void): CommandResult {
   const text = args.at(-1) ?? file;
-  const stdout: string[] = [];
-  let tookMs = BASH_MS;
-  for (const part of text.split(/;|&&/).map((word) => word.trim())) {
-    const [name = '', ...words] = part.split(/\s+/);
-    switch (name.replace(/^(\/usr)?\/bin\//, '')) {
-      case '':
-      case ':':
-      case 'true':
-        break;
-      case 'false':
-        return { exitCode: 1, stdout, tookMs };
-      case 'exit':
-        return { exitCode: Number(words[0] ?? '0') & 255, stdout, tookMs };
-      case 'sleep':
-        tookMs += sleepMs(words[0]);
-        break;
-      case 'echo':
-        stdout.push(words.join(' ').replace(/\$\{?(\w+)\}?/g, (_all, key: string) => env[key] ?? ''));
-        break;
-      default:
-        unknown(text);
-        if ((options.unknownExitCode ?? 0) !== 0) return { exitCode: options.unknownExitCode!, stdout, tookMs };
-    }
-  }
-  return { exitCode: 0, stdout, tookMs };
-}
-
-const SLEEP_UNITS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-/** Longer than any run. */
-const FOR_EVER_MS = 1e12;
-
-function sleepMs(word = '0'): number {
-  const match = /^([\d.]+)([smhd]?)$/.exec(word);
-  if (match === null) return word === 'infinity' ? FOR_EVER_MS : 0;
-  return Number(match[1]) * SLEEP_UNITS[match[2] === '' ? 's' : match[2]!]!;
+  const { callsUnknown, exitCode, stdout, sleepMs } = modelCommand(text, env, options.unknownExitCode);
+  if (callsUnknown) unknown(text);
+  return { exitCode, stdout, tookMs: BASH_MS + sleepMs };
 }
 
 // --- ssh

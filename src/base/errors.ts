@@ -64,6 +64,7 @@ const CODES = {
   NO_TAKEOVER: true,
   NO_ZOOKEEPER: true,
   OTHER_TOPOLOGY: true,
+  OUTSIDE_LAB: true,
   PORT_FORBIDDEN: true,
   QUORUM_LOST: true,
   REMOTE: true,

@@ -48,7 +48,8 @@ export function daemonEnvironment(
   told: Readonly<Record<string, string>>,
 ): Promise<NodeJS.ProcessEnv> {
   if (here !== undefined) return Promise.resolve(env);
-  return withHadoopEnv(roleContext({ env: { ...env, ...told } }).confDir, env);
+  const { confDir, scripts } = roleContext({ env: { ...env, ...told } });
+  return withHadoopEnv(confDir, env, scripts);
 }
 
 /** Undefined if the lab's host has no such role. */

@@ -5,7 +5,7 @@
 import { hostname } from 'node:os';
 import { LabError } from '../base/errors.js';
 import { whereAmI, type Here } from '../cluster/here.js';
-import { reread } from '../cluster/lab.js';
+import { reread, reviewScripts } from '../cluster/lab.js';
 import { underLabLock } from '../cluster/lab-lock.js';
 import { hostOf, rolesToRun } from '../cluster/plan.js';
 import { hadoopCluster, journalNodesOf } from '../config/hadoop/cluster.js';
@@ -13,6 +13,7 @@ import { daemonEnvironment, daemonOf, start, stop, type Daemon, type DaemonKind 
 import { asScript } from './hdfs.js';
 import { ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
 import { hadoopConfiguration, localNames, roleContext, type Invocation } from './role-context.js';
+import { consentOf } from './script-consent.js';
 import { notice, print } from './terminal.js';
 
 /** Daemons of one kind, with their hosts. */
@@ -51,6 +52,7 @@ export async function dfsScript(what: 'start' | 'stop', argv: readonly string[])
     };
     const found = whereAmI(env);
     const here = found === undefined || what === 'stop' ? found : { ...found, lab: await reread(found.lab) };
+    if (here !== undefined && what === 'start') await reviewScripts(here.lab, consentOf());
     const told = toldBy(options);
     const known = await daemonEnvironment(here, env, told);
     const daemonHere: DaemonHere = (kind, on) => daemonOf(kind, words[kind], on, known, told)!;

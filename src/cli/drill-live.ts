@@ -5,8 +5,10 @@ import { join, resolve } from 'node:path';
 import { openLiveArena } from '../arena/live.js';
 import { LabError } from '../base/errors.js';
 import { bringDown } from '../cluster/down.js';
+import { guardLab } from '../cluster/guard.js';
 import { openOrMakeLab } from '../cluster/lab.js';
-import { checkVacant } from '../cluster/lab-directory.js';
+import { checkVacant, claimDirectory } from '../cluster/lab-directory.js';
+import type { Consent } from '../cluster/script-review.js';
 import { drillDir, stateDir } from '../cluster/state-dir.js';
 import { userName } from '../cluster/surroundings.js';
 import { bringUp } from '../cluster/up.js';
@@ -16,21 +18,20 @@ import type { RunResult } from '../drill/result.js';
 import { runDrill, type RunDrillOptions } from '../drill/runner/run.js';
 import { metaOf } from '../drill/runner/words.js';
 import { openRecording, type Recording } from '../recorder/recording.js';
+import { onInterrupt } from './interrupt.js';
 
 export interface LiveOptions extends Pick<RunDrillOptions, 'onStep' | 'onStepDone' | 'onExpectation' | 'say'> {
   /** Where the lab is made and stays; without it, in a directory that goes with it. */
   readonly dir?: string | undefined;
   readonly name?: string | undefined;
   readonly repeat: string;
+  readonly consent?: Consent | undefined;
   /** Directory of recordings; undefined: it is not recorded. */
   readonly runs: string | undefined;
   readonly notice: (text: string) => void;
 }
 
 const UP_LIMIT_MS = 120_000;
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
-/** As a shell says of a program that SIGINT ended. */
-const INTERRUPTED = 130;
 
 /** Rejects LabError of the configuration, or if the lab does not come up; then it is taken down as well. */
 export async function runLive(drill: Drill, options: LiveOptions): Promise<RunResult> {
@@ -42,25 +43,37 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
       remedy: 'a drill makes one of its own: give another --dir, or remove it with `halab down --wipe`',
     });
   checkVacant(dir, []);
+  claimDirectory(dir, [drillDir(dir)]);
+  const guard = guardLab(dir, kept === undefined ? 'wipe' : 'down');
+  const removeTemporary = (): void => {
+    if (kept === undefined) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
+  };
   try {
     const topology = writeClusterFiles(drill, drillDir(dir));
     const place = { dir, name: options.name ?? drill.name };
-    const { lab, described, warnings } = await openOrMakeLab(place, { topology });
+    const { lab, described, warnings } = await openOrMakeLab(place, { topology, consent: options.consent });
     for (const warning of warnings) notice(`warning: ${warning}`);
     const down = async (): Promise<void> => void (await bringDown(lab, { wipe: kept === undefined, notice }));
     // The lab's processes are nobody's children: who breaks off must not leave them behind.
-    const breakOff = (): void => {
+    const interruption = new AbortController();
+    let starting: Promise<unknown> | undefined;
+    const removeHandlers = onInterrupt(async () => {
       notice('interrupted: the lab is taken down');
-      void down().finally(() => process.exit(INTERRUPTED));
-    };
-    for (const signal of SIGNALS) process.once(signal, breakOff);
+      interruption.abort();
+      await starting?.catch(() => {});
+      await down();
+      removeTemporary();
+      guard.dismiss();
+    });
     try {
       if (drill.begin !== 'bare')
-        await bringUp(lab, described, {
+        starting = bringUp(lab, described, {
           wait: drill.begin === 'settled' ? 'active' : 'started',
           limitMs: UP_LIMIT_MS,
           notice,
+          signal: interruption.signal,
         });
+      await starting;
       const arena = await openLiveArena(lab);
       const meta = metaOf(drill, arena.map, { mode: 'live', repeat });
       let recording: Recording | undefined;
@@ -82,10 +95,12 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
         await arena.close();
       }
     } finally {
-      await down();
-      for (const signal of SIGNALS) process.off(signal, breakOff);
+      // After an interruption the handler takes the lab down and ends the process.
+      await (interruption.signal.aborted ? new Promise(() => {}) : down());
+      removeHandlers();
     }
   } finally {
-    if (kept === undefined) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
+    removeTemporary();
+    guard.dismiss();
   }
 }

@@ -21,7 +21,7 @@ import {
   type Invocation,
   type RoleContext,
 } from './role-context.js';
-import { notice, print, report } from './terminal.js';
+import { notice, print, report, writeErr, writeOut } from './terminal.js';
 
 const USAGE = `Usage: hdfs [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]
 
@@ -301,8 +301,8 @@ async function haadmin(args: readonly string[], invocation: Invocation): Promise
     await hadoopConfiguration(context),
     args,
     {
-      out: (text) => void process.stdout.write(text),
-      err: (text) => void process.stderr.write(text),
+      out: (text) => void writeOut(text),
+      err: writeErr,
       lines: typedLines(),
     },
     { user: userName(), hostName: plain.hostName, quiet: isQuiet(plain) },

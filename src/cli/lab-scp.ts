@@ -34,7 +34,8 @@ async function copy(command: 'rsync' | 'scp', argv: readonly string[]): Promise<
   };
   const places = words.map(placeOf);
   const between = words.some((word, at) => word.includes(':') && places[at] !== undefined);
-  if (!between || places.includes(undefined)) return realCommand(command, argv);
+  const outside = words.flatMap((word, at) => (places[at] === undefined ? [word.replace(/^[^:]*@|:.*$/gs, '')] : []));
+  if (!between || outside.length > 0) return realCommand(command, argv, outside);
   const to = places.at(-1)!;
   const from = words.slice(0, -1);
   // The directories that a page has made on each host are not there before a role needs them.

@@ -11,6 +11,8 @@ import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../base/errors.js';
 import { linkState, type Place } from '../base/fault-policy.js';
+import { shellWord } from '../base/shell-word.js';
+import type { UserScript } from '../base/user-script.js';
 import { accepts } from '../cluster/addresses.js';
 import { hostsCommandsDir } from '../cluster/environment.js';
 import { readFaults } from '../cluster/faults.js';
@@ -19,10 +21,13 @@ import type { Lab } from '../cluster/lab.js';
 import { writeLabEvent } from '../cluster/lab-events.js';
 import { readPidFile } from '../cluster/pid-file.js';
 import { hostsTable, type PlannedHost } from '../cluster/plan.js';
+import { permits, readScriptChoice, saveScriptChoice } from '../cluster/script-choice.js';
+import { decide } from '../cluster/script-review.js';
 import { hostRoot, pidFile } from '../cluster/state-dir.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
 import { shell } from './commands/shell.js';
 import { foreignWord } from './foreign-word.js';
+import { consentOf } from './script-consent.js';
 import { notice, print, report } from './terminal.js';
 
 const SSH_FAILED = 255;
@@ -41,7 +46,11 @@ async function ssh(argv: readonly string[]): Promise<number> {
   const { name, command } = wordsOf(argv);
   const here = whereAmI();
   const host = here && hostCalled(here, name);
-  if (here === undefined || host === undefined) return realCommand('ssh', argv);
+  if (here !== undefined && host === undefined && process.env['HALAB_SSHFENCE'] !== undefined) {
+    notice(`ssh: ${name} is not a host of this lab, so sshfence does not connect to it`);
+    return SSH_FAILED;
+  }
+  if (here === undefined || host === undefined) return realCommand('ssh', argv, [name]);
   const { lab } = here;
   if (!(await isReached(lab, host, argv))) {
     notice(`ssh: connect to host ${name} port 22: Connection timed out`);
@@ -130,8 +139,33 @@ function killListener(lab: Lab, host: PlannedHost, port: number): number {
   return killed;
 }
 
-/** Of this machine, for what is none of the lab's. */
-export async function realCommand(name: 'rsync' | 'scp' | 'ssh', argv: readonly string[]): Promise<number> {
+/** Whether the lab's decision about scripts lets `command` reach these hosts outside the lab. */
+async function mayLeave(dir: string, command: string, hosts: readonly string[]): Promise<boolean> {
+  const scripts = hosts.map((host): UserScript => ({ kind: 'ssh', command: `${command} ${host}` }));
+  const stored = readScriptChoice(dir);
+  const choice = await decide(stored, scripts, consentOf());
+  if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
+  return scripts.every((script) => permits(choice, script));
+}
+
+/** Of this machine, for what is none of the lab's. `outside`: the hosts that it would reach. */
+export async function realCommand(
+  name: 'rsync' | 'scp' | 'ssh',
+  argv: readonly string[],
+  outside: readonly string[] = [],
+): Promise<number> {
+  const dir = whereAmI()?.lab.dir;
+  if (
+    dir !== undefined &&
+    !(await mayLeave(
+      dir,
+      name,
+      outside.filter((host) => host !== ''),
+    ))
+  ) {
+    notice(`${name}: stubbed, not run: ${[name, ...argv].map(shellWord).join(' ')}`);
+    return 0;
+  }
   const path = (process.env['PATH'] ?? '')
     .split(delimiter)
     .filter((directory) => directory !== hostsCommandsDir)

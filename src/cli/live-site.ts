@@ -3,19 +3,28 @@ import { spawnSync } from 'node:child_process';
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
 import { readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { belowRoot } from '../base/below-root.js';
 import { messageOf } from '../base/errors.js';
+import { STUB_SCRIPTS, type ScriptPolicy } from '../base/user-script.js';
 import { fileSink, type Sink } from '../host/live/sink.js';
 import type { LiveHost } from '../host/live/index.js';
+import { DEFAULT_RACK } from '../namenode/blocks/racks.js';
 import type { Site } from '../namenode/site.js';
 
 /** Hadoop waits for ever, and nobody is served meanwhile. */
 const SCRIPT_LIMIT_MS = 10_000;
 
 /** `mark`: in the names of logs that several roles would write in one directory. */
-export function liveSite(host: LiveHost, logDirectory: () => Promise<string>, mark = ''): Site {
+export function liveSite(
+  host: LiveHost,
+  logDirectory: () => Promise<string>,
+  mark = '',
+  mayRun: ScriptPolicy = STUB_SCRIPTS,
+): Site {
   return {
     readFile: (path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined),
     runScript(script, argument) {
+      if (!mayRun({ kind: 'topology', command: script })) return DEFAULT_RACK;
       const { status, error, stdout, stderr } = spawnSync(script, [argument], {
         encoding: 'utf8',
         timeout: SCRIPT_LIMIT_MS,
@@ -24,7 +33,7 @@ export function liveSite(host: LiveHost, logDirectory: () => Promise<string>, ma
       host.log.warn(`${script} ${argument}: ${error?.message ?? (stderr.trim() || `exit code ${status}`)}`);
       return undefined;
     },
-    writeLogFile: async (name, text) => writeFile(join(await logDirectory(), name), text),
+    writeLogFile: async (name, text) => writeFile(belowRoot(await logDirectory(), name), text),
     appendLog(name) {
       const file = logDirectory().then((directory) => fileSink(join(directory, name.replace(/(?=\.log$)/, mark))));
       let sink: Sink | undefined;

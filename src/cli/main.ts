@@ -3,11 +3,12 @@
  * usage.
  */
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { SCRIPT_MODES } from '../base/user-script.js';
 import { FAILURE_NAMES, type FailureName } from '../drill/predict/failure-name.js';
 import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
 import type { ActOptions } from './commands/act.js';
 import { addFaultCommands, TARGETS } from './fault-commands.js';
-import { Exit, report } from './terminal.js';
+import { Exit, report, withEscapedOutput } from './terminal.js';
 import { version } from './version.js';
 
 /** Runs a command's function; its number is the exit code. */
@@ -31,8 +32,17 @@ function placed(command: Command): Command {
 
 const json = (command: Command): Command => command.option('--json', 'print JSON');
 
+const scripted = (command: Command): Command =>
+  command.addOption(
+    new Option(
+      '--scripts <mode>',
+      'run or stub the fence, topology and *-env.sh scripts of your configuration (default: ask; without a terminal, run)',
+    ).choices(SCRIPT_MODES),
+  );
+
 function milliseconds(text: string): string {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError('It is not a number of milliseconds above 0.');
+  const value = Number(text);
+  if (!(value >= 0 && value < 2 ** 31)) throw new InvalidArgumentError('It is not a number of milliseconds.');
   return text;
 }
 
@@ -58,7 +68,7 @@ function program(): Command {
     .showHelpAfterError('(halab --help shows what there is)')
     .helpCommand(false);
 
-  json(placed(halab.command('up')))
+  scripted(json(placed(halab.command('up'))))
     .description('start a lab: format on first use, wait until one NameNode is active')
     .argument(
       '[topology]',
@@ -73,7 +83,12 @@ function program(): Command {
   json(placed(halab.command('down')))
     .description('stop all processes of a lab')
     .option('--wipe', 'remove its state too: everything it holds is gone')
+    .option('--all', 'every lab that `halab list` shows')
     .action(run(async () => (await import('./commands/down.js')).down));
+
+  json(halab.command('list'))
+    .description('list your labs and whether they are running')
+    .action(run(async () => (await import('./commands/list.js')).list));
 
   json(placed(halab.command('status')))
     .description('who is active, who holds the lock, what each process does')
@@ -89,7 +104,7 @@ function program(): Command {
     .option('--speed <times>', 'how fast: 4 is four times life (default: 1)')
     .action(run(async () => (await import('./commands/dash.js')).dash));
 
-  placed(halab.command('shell'))
+  scripted(placed(halab.command('shell')))
     .description('a shell on a host of the lab, with hdfs, zkServer.sh, zkCli.sh, start-dfs.sh, jps; starts nothing')
     .argument('[host]', 'which host (default: the first)')
     .argument('[command...]', 'run this instead of an interactive shell (after --)')
@@ -223,7 +238,7 @@ function program(): Command {
     .option('--claim <name>', 'a PersistentVolumeClaim for the results (default: they are the logs)')
     .action(run(async () => (await import('./commands/export.js')).exportCommand));
 
-  placed(halab.command('start-here'))
+  scripted(placed(halab.command('start-here')))
     .description('up, then the dashboard: what `npm start` does')
     .action(run(async () => (await import('./commands/start-here.js')).startHere));
 
@@ -250,7 +265,7 @@ function addDrillCommands(halab: Command): void {
     .description('what a drill does, what it expects and what it teaches')
     .argument('<drill>', 'name, or file')
     .action(run(async () => (await commands()).showDrill));
-  json(placed(drill.command('run')))
+  scripted(json(placed(drill.command('run'))))
     .description('run a drill in a lab of its own, which is taken down afterwards; or in virtual time')
     .argument('<drills...>', 'names or files, one after the other; all: every drill that comes along')
     .option('--sim', 'in virtual time: the same drill, over seeds')
@@ -277,7 +292,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const halab = program();
   for (const command of halab.commands) command.exitOverride();
   try {
-    await halab.parseAsync([...argv], { from: 'user' });
+    await withEscapedOutput(() => halab.parseAsync([...argv], { from: 'user' }));
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander has printed help or the fault already.

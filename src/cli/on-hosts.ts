@@ -4,6 +4,7 @@
  */
 import { LabError } from '../base/errors.js';
 import { whereAmI } from '../cluster/here.js';
+import { reviewScripts } from '../cluster/lab.js';
 import { hostOf } from '../cluster/plan.js';
 import {
   daemonOf,
@@ -17,16 +18,18 @@ import {
   type Spoken,
 } from './daemon.js';
 import type { DaemonMode } from './hdfs-script.js';
+import { consentOf } from './script-consent.js';
 import { notice, print } from './terminal.js';
 
-export function doDaemon(daemon: Daemon, mode: DaemonMode): Promise<Spoken> {
+export async function doDaemon(daemon: Daemon, mode: DaemonMode): Promise<Spoken> {
   switch (mode) {
     case 'start':
+      if (daemon.place !== undefined) await reviewScripts(daemon.place.here.lab, consentOf());
       return start(daemon);
     case 'stop':
       return locked(daemon, () => stop(daemon));
     case 'status':
-      return Promise.resolve(status(daemon));
+      return status(daemon);
   }
 }
 

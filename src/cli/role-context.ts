@@ -2,17 +2,24 @@
  * Where a role runs: in a lab, as its environment says (HALAB_…, written by cluster/environment.ts), or alone on this
  * machine. Knows what every role's start has in common: the Host, the configuration, which NameNode this is.
  */
+import { existsSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
+import type { ScriptPolicy } from '../base/user-script.js';
+import { Boundary } from '../cluster/boundary.js';
+import { confinedNet } from '../cluster/confined-net.js';
 import { readHostsFile } from '../cluster/hosts-file.js';
+import { labExec } from '../cluster/lab-exec.js';
 import { hostSetup } from '../cluster/package-root.js';
+import { processScripts } from '../cluster/script-choice.js';
 import { stateDir } from '../cluster/state-dir.js';
 import { clientUser, surroundings, userName } from '../cluster/surroundings.js';
 import { isProfile, type Profile } from '../config/profile.js';
 import { createLiveHost, LOG_LEVELS, type LiveHost, type LogLevel } from '../host/live/index.js';
 import type { CommandLine, LoadedConfiguration } from '../config/hadoop/load.js';
 import type { NameNodeAddress } from '../config/hadoop/nameservice.js';
+import { notice } from './terminal.js';
 
 /** What a command line and an environment say of where and how a command runs. */
 export interface Invocation {
@@ -51,6 +58,10 @@ export interface RoleContext {
   readonly commandLine: CommandLine;
   readonly logLevel: string | undefined;
   readonly env: NodeJS.ProcessEnv;
+  /** Whether the user's scripts may run. */
+  readonly scripts: ScriptPolicy;
+  /** In a lab: the addresses that it may use. */
+  readonly boundary: Boundary | undefined;
 }
 
 export function roleContext(invocation: Invocation = {}): RoleContext {
@@ -63,6 +74,7 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
       remedy: 'unset it, or use production or fast',
     });
   const hostsFile = set('HALAB_HOSTS');
+  const boundary = hostsFile === undefined ? undefined : boundaryOf(hostsFile, set('HALAB_ADDRESS'));
   const settings = Object.entries(JSON.parse(set('HALAB_SETTINGS') ?? '{}') as Record<string, string>);
   return {
     id: set('HALAB_ID'),
@@ -77,6 +89,8 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
     eventsFile: set('HALAB_EVENTS'),
     faultsFile: set('HALAB_FAULTS'),
     env,
+    scripts: processScripts(env, warnOnce),
+    boundary,
     command,
     commandLine:
       settings.length === 0
@@ -90,14 +104,37 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
   };
 }
 
+const boundaries = new Map<string, Boundary>();
+
+/** One for the process, so that it knows every configuration that the process has read. */
+function boundaryOf(hostsFile: string, address: string | undefined): Boundary {
+  const key = `${address} ${hostsFile}`;
+  let hosts: ReadonlyMap<string, string> = new Map();
+  // A process can outlive its lab's directory.
+  const read = (): ReadonlyMap<string, string> => {
+    if (existsSync(hostsFile)) hosts = readHostsFile(hostsFile);
+    return hosts;
+  };
+  if (!boundaries.has(key)) boundaries.set(key, new Boundary({ hosts: read, address, typed: process.argv.slice(2) }));
+  return boundaries.get(key)!;
+}
+
+const warned = new Set<string>();
+
+/** On standard error, which is a role's log. The configuration is read before there is a Host. */
+function warnOnce(text: string): void {
+  if (!warned.has(text)) notice(`halab: ${text}`);
+  warned.add(text);
+}
+
 /** What Hadoop logs as INFO is left out. */
 export const isQuiet = ({ logLevel }: RoleContext): boolean => logLevel === 'warn' || logLevel === 'error';
 
 /** hadoop.log.dir, as Hadoop's scripts find it; a lab has its own. */
-export async function logDirectory({ confDir, command, env }: RoleContext): Promise<string> {
+export async function logDirectory({ confDir, command, env, scripts }: RoleContext): Promise<string> {
   const lab = env['HALAB_DIR'];
   if (lab !== undefined) return stateDir(lab).logsDir;
-  return (await surroundings(confDir, command, env)).properties['hadoop.log.dir'] ?? tmpdir();
+  return (await surroundings(confDir, command, env, scripts)).properties['hadoop.log.dir'] ?? tmpdir();
 }
 
 /** The Host a role runs on; its log goes to standard error, which a supervisor points at the role's log file. */
@@ -105,7 +142,7 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
   const level = context.logLevel;
   // A log that can take no more (its disk is full, its reader gone) loses lines, not the role.
   if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => {});
-  return createLiveHost({
+  const host = createLiveHost({
     id,
     address: context.address,
     root: context.root,
@@ -119,6 +156,14 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
       ? { logLevel: level as LogLevel }
       : {}),
   });
+  const { boundary, env } = context;
+  if (boundary === undefined) return host;
+  const warn = options.quiet === true ? warnOnce : (text: string) => host.log.warn(text);
+  return Object.freeze<LiveHost>({
+    ...host,
+    net: confinedNet(host.net, boundary, warn),
+    exec: labExec(host.exec, processScripts(env, warn), env),
+  });
 }
 
 /** What fences may have been started in a lab's shell, whose lines mean other things: a script is none of them. */
@@ -129,7 +174,14 @@ function forScripts(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 
 export async function hadoopConfiguration(context: RoleContext): Promise<LoadedConfiguration> {
   const { readHadoop } = await import('../cluster/hadoop-conf.js');
-  return readHadoop(context.confDir, { ...context, inLab: context.env['HALAB_DIR'] !== undefined });
+  const conf = await readHadoop(context.confDir, { ...context, inLab: context.env['HALAB_DIR'] !== undefined });
+  context.boundary?.addConfiguration(() =>
+    [...conf.settings().keys()].map((key) => ({
+      where: `${conf.sourceOf(key)}: ${key}`,
+      value: conf.entries().get(key) ?? '',
+    })),
+  );
+  return conf;
 }
 
 /** The NameNode of the configuration that this host is, by its rpc-address. Throws LabError `BAD_CONFIG`. */

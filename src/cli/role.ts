@@ -4,6 +4,7 @@
  */
 import { exitCodeOf } from '../base/errors.js';
 import { logDate } from '../base/java-date.js';
+import { printableMessage } from '../base/printable.js';
 import { faultText } from '../host/live/errors.js';
 import { genericOptions } from './generic-options.js';
 import { onceOnly, takesWords } from './once-only.js';
@@ -27,6 +28,7 @@ start().catch((error: unknown) => {
   const code = exitCodeOf(error);
   // It is no role yet and has no log of its own; its last word reads like one all the same.
   const name = process.env['HALAB_ID'] ?? kind;
-  process.stderr.write(`${logDate(Date.now())} ERROR ${name}: Exiting with status ${code}: ${faultText(error)}\n`);
+  const why = printableMessage(faultText(error));
+  process.stderr.write(`${logDate(Date.now())} ERROR ${name}: Exiting with status ${code}: ${why}\n`);
   process.exit(code);
 });

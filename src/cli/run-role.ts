@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { belowRoot } from '../base/below-root.js';
 import { LabError, exitCodeOf } from '../base/errors.js';
 import { isWildcard } from '../base/host-port.js';
 import { passGate, type GateWord } from '../cluster/gate.js';
@@ -52,7 +53,11 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
       import('../config/profile.js'),
     ]);
     const path = file ?? zooFileFromEnv(context.env);
-    const env = await zooEnvironment(context.env, confDir ?? context.env['ZOOCFGDIR'] ?? dirname(path));
+    const env = await zooEnvironment(
+      context.env,
+      confDir ?? context.env['ZOOCFGDIR'] ?? dirname(path),
+      context.scripts,
+    );
     const options = {
       ...(context.root === undefined ? {} : { root: context.root }),
       overlay: OVERLAYS[context.profile].zoo,
@@ -60,6 +65,7 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
     };
     const { config: loaded, warnings } = sayingSo(() => loadZooConfig(path, options));
     checkPlace(context, loaded, path);
+    context.boundary?.addConfiguration(() => loaded.servers.map(({ host: value }) => ({ where: path, value })));
     const config = confinedTo(context.address, loaded);
     const host = hostFor(context, context.id ?? `zk${loaded.sid}`);
     host.log.info(`Reading configuration from: ${path}`);
@@ -67,7 +73,7 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
     const start = async (): Promise<RunningRole> => {
       await convertLevelLog(host, config, async (store) => {
         const { openLevelStore } = await import('../host/live/store.js');
-        return openLevelStore(join(context.root ?? '', store), store);
+        return openLevelStore(belowRoot(context.root, store), store);
       });
       return startQuorumPeer(host, config);
     };
@@ -107,7 +113,12 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
       nameNodeId,
       user: userName(),
       reread: () => daemonConfiguration(context),
-      site: liveSite(host, () => logDirectory(context), context.env['HALAB_DIR'] === undefined ? '' : `-${host.id}`),
+      site: liveSite(
+        host,
+        () => logDirectory(context),
+        context.env['HALAB_DIR'] === undefined ? '' : `-${host.id}`,
+        context.scripts,
+      ),
       ...(context.address === undefined ? {} : { address: context.address }),
     });
     return {
@@ -269,13 +280,15 @@ export async function runRole(kind: string, args: readonly string[] = [], invoca
   process.on('unhandledRejection', fatal);
 
   let running: RunningRole | undefined;
+  let preparing: Promise<{ exitCode: number }> | undefined;
   let stopping = false;
   const stop = (signal: string): void => {
     if (stopping) return;
     stopping = true;
     host.log.info(`stopping: ${signal}`);
     setTimeout(() => host.exit(0, `stopped after ${STOP_LIMIT_MS} ms of waiting`), STOP_LIMIT_MS).unref();
-    Promise.resolve(running?.stop()).then(() => host.exit(0, 'stopped'), fatal);
+    // A format that is cut short would leave journals without an image.
+    Promise.resolve(running?.stop() ?? preparing).then(() => host.exit(0, 'stopped'), fatal);
   };
   process.on('SIGTERM', () => stop('SIGTERM'));
   process.on('SIGINT', () => stop('SIGINT'));
@@ -284,7 +297,8 @@ export async function runRole(kind: string, args: readonly string[] = [], invoca
 
   try {
     const word = await passGate();
-    const outcome = await first?.[word]?.();
+    preparing = first?.[word]?.();
+    const outcome = await preparing;
     if (outcome !== undefined && outcome.exitCode !== 0)
       throw new LabError('FORMAT_FAILED', `${word} ended with code ${outcome.exitCode}`, {
         remedy: 'see the lines above',

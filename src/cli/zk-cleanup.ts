@@ -3,7 +3,7 @@
  * oldest of them, also while it runs. Mirrors bin/zkCleanup.sh and org.apache.zookeeper.server.PurgeTxnLog.
  */
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { belowRoot } from '../base/below-root.js';
 import { readLines } from '../config/zoo.js';
 import { oldFiles } from '../zookeeper/storage/old-files.js';
 import { enterLab } from './enter-lab.js';
@@ -47,11 +47,11 @@ async function cleanUp(given: readonly string[]): Promise<number> {
   if (Number(count) < LEAST) return refuse(`count should be greater than or equal to ${LEAST}`);
   const root = context.root ?? '';
   for (const directory of directories)
-    if (!existsSync(join(root, directory))) return refuse(`Path '${directory}' does not exist. `);
+    if (!existsSync(belowRoot(root, directory))) return refuse(`Path '${directory}' does not exist. `);
   const { disk } = hostFor(context, 'zkCleanup', { quiet: true });
   const { paths } = await oldFiles(disk, `${dataDir}/version-2`, `${dataLogDir}/version-2`, Number(count));
   for (const path of paths) {
-    const changed = statSync(join(root, path)).mtime;
+    const changed = statSync(belowRoot(root, path)).mtime;
     const when = changed.toLocaleString('en-US', { dateStyle: 'medium', timeStyle: 'medium' }).replace('\u202f', ' ');
     print(`Removing file: ${when}\t${path}`);
     await disk.remove(path);

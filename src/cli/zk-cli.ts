@@ -88,12 +88,14 @@ async function zkCli(argv: readonly string[]): Promise<number> {
   }
   const timeoutMs = Number(options.timeout);
   const confDir = process.env['ZOOCFGDIR'];
-  const env = confDir === undefined ? process.env : await zooEnvironment(process.env, confDir);
+  const context = roleContext();
+  const env = confDir === undefined ? process.env : await zooEnvironment(process.env, confDir, context.scripts);
   const properties = new Map(systemProperties(env, 'client'));
   const { clientFile } = options;
   if (clientFile !== undefined)
     for (const { key, value } of readLines(clientFile).values()) properties.set(key, { value, from: clientFile });
-  const shell = new ZkShell(hostFor(roleContext(), 'zkcli', { quiet: true }), {
+  // Its servers are the lab's, or typed after -server or `connect`.
+  const shell = new ZkShell(hostFor({ ...context, boundary: undefined }, 'zkcli', { quiet: true }), {
     server,
     timeoutMs,
     maxPacketBytes: clientPacketLimit(properties),

@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { belowRoot } from '../base/below-root.js';
 import { readLines } from '../config/zoo.js';
 import { enterLab } from './enter-lab.js';
 import { roleContext } from './role-context.js';
@@ -63,7 +64,7 @@ function initialize(argv: readonly string[]): number {
   const dataDir = lines.get('dataDir')?.value ?? '';
   if (dataDir === '') return refuse(`Unable to determine dataDir from ${file}`);
   const dataLogDir = lines.get('dataLogDir')?.value;
-  const inRoot = (...path: string[]): string => join(context.root ?? '', ...path);
+  const inRoot = (...path: string[]): string => belowRoot(context.root, join(...path));
   if (options.force) print('Force enabled, data/txnlog directories will be re-initialized');
   else
     for (const [what, directory] of [['data', dataDir] as const, ['txnlog', dataLogDir] as const])

@@ -4,6 +4,7 @@
  * prints the mode.
  */
 import { readFileSync } from 'node:fs';
+import { belowRoot } from '../base/below-root.js';
 import { isWildcard, splitHostPort } from '../base/host-port.js';
 import { fourLetterWord, parseServerReport } from '../observe/four-letter.js';
 import { clientTls, readLines, systemProperties } from '../config/zoo.js';
@@ -36,6 +37,7 @@ export async function tellStatus(file: string, env: NodeJS.ProcessEnv): Promise<
   if (isSecure) properties.set('zookeeper.client.secure', { value: 'true', from: 'secureClientPort' });
   // In a lab, a server that listens everywhere listens on its host's address.
   const asked = address === undefined || isWildcard(address) ? (context.address ?? '127.0.0.1') : address;
+  context.boundary?.addConfiguration(() => [{ where: file, value: asked }]);
   const host = asked.replace(/^\[|\]$/g, '');
   const text = await fourLetterWord(
     hostFor(context, 'zkServer', { quiet: true }),
@@ -65,7 +67,7 @@ function clientPort(lines: Lines, root: string): { address: string | undefined; 
   const port = lines.get('clientPort')?.value;
   const asWritten = { address, port: port === '' ? undefined : port };
   if (port !== undefined && /^\d+$/.test(port)) return asWritten;
-  const myid = numberIn(`${root}${lines.get('dataDir')?.value ?? ''}/myid`);
+  const myid = numberIn(belowRoot(root, `${lines.get('dataDir')?.value ?? ''}/myid`));
   if (myid === undefined) {
     print('myid could not be determined, will not able to locate clientPort in the server configs.');
     return asWritten;

@@ -15,6 +15,7 @@ import { userName } from '../cluster/surroundings.js';
 import { isJmxDisabled, readLines, systemProperties, zooEnvironment } from '../config/zoo.js';
 import { daemonOf, locked, start, stop, type Daemon } from './daemon.js';
 import { enterLab } from './enter-lab.js';
+import { roleContext } from './role-context.js';
 import { runRole, zooFileFromEnv } from './run-role.js';
 import { Exit, notice, print, report } from './terminal.js';
 import { tellStatus } from './zk-server-status.js';
@@ -111,7 +112,8 @@ async function run(verb: Verb, place: Place): Promise<number> {
 
 /** A bare name lies in ZOOCFGDIR; a path is one. */
 async function placeOf(file: string | undefined, given: string | undefined): Promise<Place> {
-  const env = given === undefined ? process.env : await zooEnvironment(process.env, given);
+  const { scripts } = roleContext();
+  const env = given === undefined ? process.env : await zooEnvironment(process.env, given, scripts);
   const isPath = file !== undefined && (isAbsolute(file) || file.includes('/') || given === undefined);
   const config = isPath
     ? file
@@ -121,7 +123,7 @@ async function placeOf(file: string | undefined, given: string | undefined): Pro
     config,
     file: resolve(config),
     confDir,
-    env: given === undefined ? await zooEnvironment(process.env, confDir) : env,
+    env: given === undefined ? await zooEnvironment(process.env, confDir, scripts) : env,
   };
 }
 

@@ -3,6 +3,8 @@
  * and everybody, keeps no files of its own and logs nothing.
  */
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
+import { Boundary } from './boundary.js';
+import { confinedNet } from './confined-net.js';
 import { hostsTable, type Lab } from './plan.js';
 import { faultsFile } from './state-dir.js';
 
@@ -18,6 +20,10 @@ export function clientHost(lab: Lab | undefined, id: string): LiveHost {
       hosts: lab && hostsTable(lab.plan),
       faults: lab && { file: faultsFile(lab.dir), host: undefined },
     });
+    if (lab !== undefined) {
+      const boundary = new Boundary({ hosts: () => hostsTable(lab.plan) });
+      host = Object.freeze({ ...host, net: confinedNet(host.net, boundary, () => {}) });
+    }
     made.set(key, host);
   }
   return host;

@@ -2,10 +2,11 @@
 import { hasCode } from '../base/errors.js';
 import { stopProcess, stopRoles } from './control.js';
 import { forgetFaults } from './fault-store.js';
-import type { Lab } from './lab.js';
-import { removeLab } from './lab-directory.js';
+import { openLab, type Lab } from './lab.js';
+import { isLabDirectory, removeLab } from './lab-directory.js';
 import { takeLabLock } from './lab-lock.js';
 import { rolesOfPlan } from './plan.js';
+import { unregisterLab } from './registry.js';
 import { strayProcesses } from './strays.js';
 
 export interface Downed {
@@ -17,10 +18,40 @@ export interface Downed {
   readonly kept: readonly string[];
 }
 
+export interface DownedAt extends Downed {
+  /** Undefined if the plan is lost or damaged. */
+  readonly name: string | undefined;
+  readonly dir: string;
+  readonly wiped: boolean;
+}
+
+/** Brings down whatever is left of the lab in `dir`. Rejects LabError `NEWER_FORMAT`, `BAD_LAB`. */
+export async function bringDownAt(
+  dir: string,
+  options: { readonly wipe: boolean; readonly notice?: (text: string) => void },
+): Promise<DownedAt> {
+  const isLab = isLabDirectory(dir);
+  const wipe = options.wipe && isLab;
+  let lab: Lab | undefined;
+  try {
+    lab = openLab({ dir, name: undefined });
+  } catch (error) {
+    if (!hasCode(error, 'NO_LAB') && !(isLab && hasCode(error, 'BAD_LAB'))) throw error;
+  }
+  const downed = lab === undefined ? await bringDownUnplanned(dir, wipe) : await bringDown(lab, { ...options, wipe });
+  return { ...downed, name: lab?.plan.name, dir, wiped: wipe };
+}
+
 /** The same where the plan is lost or damaged: processes outlive the directory that somebody has removed. */
 export async function bringDownUnplanned(dir: string, wipe: boolean): Promise<Downed> {
   const strays = await stopStrays(dir);
-  return { killed: [], strays, kept: wipe ? removeLab(dir) : [] };
+  return { killed: [], strays, kept: wipe ? remove(dir) : [] };
+}
+
+function remove(dir: string): readonly string[] {
+  const kept = removeLab(dir);
+  unregisterLab(dir);
+  return kept;
 }
 
 async function stopStrays(dir: string): Promise<readonly number[]> {
@@ -47,8 +78,7 @@ export async function bringDown(
     const killed = await stopRoles(lab, rolesOfPlan(lab.plan), options.wipe === true ? 1500 : undefined);
     const strays = await stopStrays(lab.dir);
     forgetFaults(lab);
-    const hosts = lab.plan.hosts.map(({ name }) => name);
-    const kept = options.wipe === true ? removeLab(lab.dir, hosts) : [];
+    const kept = options.wipe === true ? remove(lab.dir) : [];
     return { killed: killed.map((role) => role.id), strays, kept };
   } finally {
     await lock?.release();

@@ -5,6 +5,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
 import { checkLimit } from '../base/limits.js';
+import type { ScriptPolicy } from '../base/user-script.js';
 import { ownFile, readEnsemble, zooFileFor, type Ensemble, type EnsembleFiles } from '../config/ensemble.js';
 import type { MappedService } from '../base/cluster-map.js';
 import { classWarnings } from '../config/hadoop/class-names.js';
@@ -67,6 +68,8 @@ export interface DraftOverrides {
   readonly name?: string | undefined;
   readonly profile?: Profile | undefined;
   readonly keys?: KeyOverrides | undefined;
+  /** Whether bash may read env files. By default it may not. */
+  readonly scripts?: ScriptPolicy | undefined;
 }
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
@@ -76,7 +79,7 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
   const profile = overrides.profile ?? given?.profile ?? 'production';
   const hadoopDir = given?.hadoopDir ?? (located as { dir: string }).dir;
   const files = given?.zooFiles ?? findZooFiles(hadoopDir);
-  const described = await describe(hadoopDir, files, profile, overrides.keys);
+  const described = await describe(hadoopDir, files, profile, overrides);
   const { cluster, ensemble } = described;
   const derived = given === undefined ? dataNodeHosts(cluster) : undefined;
   const topology = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
@@ -158,7 +161,7 @@ async function describe(
   hadoopDir: string,
   files: EnsembleFiles,
   profile: Profile,
-  { hadoop = {}, zoo = {} }: KeyOverrides = {},
+  { keys: { hadoop = {}, zoo = {} } = {}, scripts }: DraftOverrides,
 ): Promise<Described> {
   if (statSync(hadoopDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
     throw new LabError(
@@ -171,16 +174,16 @@ async function describe(
   }
   const commandLine = { properties: Object.entries(hadoop) };
   const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
-  const options = { profile, commandLine, inLab: true };
+  const options = { profile, commandLine, inLab: true, scripts };
   const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
-  const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay }) : undefined;
+  const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts }) : undefined;
   const { conf, copies } = isBook
     ? { conf: await readBookOn(readEnsemble(files, [BOOK_SERVER], hadoopDir, overlay, book), hadoopDir, options) }
     : await readCluster(hadoopDir, options);
   const cluster = clusterOf(conf);
   const source = conf.sourceOf(QUORUM);
   const hadKerberos = conf.sourceOf('hadoop.security.authentication') === THE_LAB;
-  const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay }));
+  const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts }));
   const ensemble = readEnsemble(files, cluster.quorum, source, overlay, read);
   if (source !== THE_LAB || ensemble.shared?.servers.length === 0 || !hasSome(files))
     return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten: isBook };

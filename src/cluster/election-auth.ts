@@ -13,6 +13,7 @@ import { parseAuths } from '../zkfc/zookeeper-security.js';
 import { hadoopDirOf } from './environment.js';
 import { readHadoop } from './hadoop-conf.js';
 import type { Lab } from './lab.js';
+import { labScripts } from './script-choice.js';
 
 type Options = Parameters<typeof zkfcConfigFrom>[1];
 
@@ -56,7 +57,11 @@ function contentOf(conf: Configuration, name: string, value: string, { nameservi
 
 /** What to say who one is. Rejects LabError of the configuration. */
 export async function electionAuth(lab: Lab): Promise<Credentials> {
-  const conf = await readHadoop(hadoopDirOf(lab, lab.plan.hosts[0]!.name), { profile: lab.plan.profile, inLab: true });
+  const conf = await readHadoop(hadoopDirOf(lab, lab.plan.hosts[0]!.name), {
+    profile: lab.plan.profile,
+    inLab: true,
+    scripts: labScripts(lab.dir),
+  });
   const nameNodeId = lab.plan.hosts.flatMap((host) => host.roles).find((role) => role.kind === 'zkfc')?.nameNodeId;
   if (nameNodeId === undefined) return {};
   return credentialsOf(conf, { nameserviceId: lab.plan.nameservice, nameNodeId });

@@ -2,12 +2,13 @@
  * What a role's process is told through its environment, and what a shell on a lab's host sees. One place writes it,
  * one place (cli/role-context.ts) reads it; outside a lab none of it is set and everything is the machine's own.
  */
-import { accessSync, closeSync, constants, existsSync, openSync, readSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { installationsOn } from './installations.js';
 import type { Lab } from './lab.js';
 import { hostSetup, packageRoot } from './package-root.js';
 import { hostOf, type PlannedRole } from './plan.js';
+import { attendanceEnvironment } from './script-choice.js';
+import { hostsCommandsDir, pathBetweenHosts } from './ssh-path.js';
 import { eventsFile, faultsFile, hostConf, hostRoot, stateDir } from './state-dir.js';
 import { userName } from './surroundings.js';
 
@@ -33,6 +34,7 @@ export function hostEnvironment(lab: Lab, hostName: string): Record<string, stri
 export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, string> {
   return {
     ...hostEnvironment(lab, role.host),
+    ...attendanceEnvironment(),
     HALAB_ID: role.id,
     HALAB_EVENTS: eventsFile(lab.dir, role.id),
     // Its host may have a NameNode of each nameservice.
@@ -90,35 +92,7 @@ export function zooFileOf(lab: Lab, hostName: string, sid?: number): string {
   return join(hostConf(lab.dir, name), servers.length > 1 ? `zoo${server!.sid}.cfg` : 'zoo.cfg');
 }
 
-/** lab/hosts-bin: commands between the hosts of a lab. */
-export const hostsCommandsDir = join(packageRoot, 'lab', 'hosts-bin');
-
-/**
- * The PATH of a shell and of what fences: the lab's `ssh` stands in it before the machine's. Only an `ssh` that
- * somebody wrote to rehearse with comes before the lab's: the first one in the PATH, if it is a script.
- */
-export function pathBetweenHosts(env: NodeJS.ProcessEnv = process.env): string {
-  const path = (env['PATH'] ?? '/usr/bin:/bin').split(delimiter).filter((entry) => entry !== hostsCommandsDir);
-  const first = path.findIndex((entry) => existsSync(join(entry, 'ssh')));
-  const own = first >= 0 && isScript(join(path[first]!, 'ssh'));
-  path.splice(own ? first + 1 : 0, 0, hostsCommandsDir);
-  return path.join(delimiter);
-}
-
-/** It begins with `#!`. */
-function isScript(file: string): boolean {
-  let descriptor: number | undefined;
-  try {
-    accessSync(file, constants.X_OK);
-    descriptor = openSync(file, 'r');
-    const start = Buffer.alloc(2);
-    return readSync(descriptor, start, 0, 2, 0) === 2 && start.toString('latin1') === '#!';
-  } catch {
-    return false;
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
-  }
-}
+export { hostsCommandsDir, pathBetweenHosts };
 
 /** lab/bin: the commands by the names their users know. */
 export const commandsDir = join(packageRoot, 'lab', 'bin');

@@ -17,7 +17,7 @@ import type { Described } from './draft.js';
 import { zooFileOf } from './environment.js';
 import type { Lab } from './lab.js';
 import { hostOf, rolesOfPlan, type PlannedRole } from './plan.js';
-import { hostRoot } from './state-dir.js';
+import { hostPath } from './state-dir.js';
 import { userName } from './surroundings.js';
 
 /**
@@ -30,7 +30,7 @@ export function writeMyIds(lab: Lab, { ensemble }: Described): void {
     .filter(({ kind }) => kind === 'zookeeper')
     .map((role) => ({
       role,
-      dataDir: join(hostRoot(lab.dir, role.host), zooFileFor(ensemble, role.host, role.sid)!.dataDir),
+      dataDir: hostPath(lab.dir, role.host, zooFileFor(ensemble, role.host, role.sid)!.dataDir),
     }));
   const areNew = servers.every(({ dataDir }) => !existsSync(join(dataDir, 'myid')));
   for (const { role, dataDir } of servers) {
@@ -49,7 +49,7 @@ export function lateServers(lab: Lab, { ensemble }: Described): readonly Planned
     if (role.kind !== 'zookeeper') return [];
     const { servers, groups, dataDir } = zooFileFor(ensemble, role.host, role.sid)!;
     const votes = groups === undefined && servers.some(({ sid, type }) => sid === role.sid && type === 'participant');
-    const history = join(hostRoot(lab.dir, role.host), dataDir, 'version-2');
+    const history = hostPath(lab.dir, role.host, dataDir, 'version-2');
     return votes ? [{ role, isEmpty: contentOf(history).length === 0 }] : [];
   });
   const empty = voters.filter(({ isEmpty }) => isEmpty).map(({ role }) => role);
@@ -61,7 +61,7 @@ export function lateServers(lab: Lab, { ensemble }: Described): readonly Planned
 
 /** As writeMyIds, for one server whose file has not been read yet. */
 export function writeMyId(lab: Lab, role: PlannedRole): void {
-  writeNumber(role, join(hostRoot(lab.dir, role.host), readZooFile(zooFileOf(lab, role.host, role.sid)).dataDir));
+  writeNumber(role, hostPath(lab.dir, role.host, readZooFile(zooFileOf(lab, role.host, role.sid)).dataDir));
 }
 
 function writeNumber(role: PlannedRole, dataDir: string): void {
@@ -114,7 +114,7 @@ export function journalDirectory(lab: Lab, role: PlannedRole, conf: LoadedConfig
     conf.saying({ properties: Object.entries(role.settings ?? {}) }),
   );
   const directory = editsDirs[lab.plan.nameservice] ?? editsDir;
-  return join(hostRoot(lab.dir, role.host), directory, lab.plan.journal, 'current');
+  return hostPath(lab.dir, role.host, directory, lab.plan.journal, 'current');
 }
 
 function imageDirectories(lab: Lab, role: PlannedRole, conf: Configuration): readonly string[] {
@@ -124,7 +124,7 @@ function imageDirectories(lab: Lab, role: PlannedRole, conf: Configuration): rea
     user: userName(),
     address: hostOf(lab.plan, role.host).address,
   });
-  return imageDirs.map((dir) => join(hostRoot(lab.dir, role.host), dir));
+  return imageDirs.map((dir) => hostPath(lab.dir, role.host, dir));
 }
 
 /**

@@ -2,6 +2,7 @@
  * The one place where a process of the lab reads a Hadoop configuration, with all that Hadoop lets have a say in it.
  */
 import { join } from 'node:path';
+import type { ScriptPolicy } from '../base/user-script.js';
 import type { Ensemble } from '../config/ensemble.js';
 import { Copies, findHadoopDirs } from '../config/hadoop/copies.js';
 import { forLab } from '../config/hadoop/for-lab.js';
@@ -16,6 +17,8 @@ export interface ReadOptions {
   readonly command?: string | undefined;
   readonly commandLine?: CommandLine;
   readonly env?: NodeJS.ProcessEnv;
+  /** Whether bash may read hadoop-env.sh. By default it may not. */
+  readonly scripts?: ScriptPolicy | undefined;
   /** With what a lab sets above them, so that they run there. */
   readonly inLab?: boolean;
   /** Also what images of Hadoop write the files from; in a lab always. */
@@ -26,7 +29,7 @@ export interface ReadOptions {
 export async function readHadoop(confDir: string, options: ReadOptions): Promise<LoadedConfiguration> {
   const { profile, command, commandLine = {}, env, inLab = false, asImages = inLab } = options;
   const conf = loadConfiguration(confDir, {
-    around: await surroundings(confDir, command, env),
+    around: await surroundings(confDir, command, env, options.scripts),
     overlay: OVERLAYS[profile].hadoop,
     overlaySource: `profile ${profile}`,
     commandLine,

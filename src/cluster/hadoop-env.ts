@@ -1,10 +1,10 @@
 /**
- * hadoop-env.sh of a configuration directory, read as Hadoop's scripts read it: by bash, which alone knows what the
- * file means. What it exports is seen by `${env.NAME}` in values; of what it sets without exporting, only the variables
- * below count. Where there is no such file, nothing is run.
+ * hadoop-env.sh of a configuration directory (config/env-files.ts reads it). What it exports is seen by `${env.NAME}`
+ * in values; of what it sets without exporting, only the variables below count.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { STUB_SCRIPTS, type ScriptPolicy } from '../base/user-script.js';
 import { afterEnvFiles } from '../config/env-files.js';
 
 /** Variables whose flags end up on the command line of Hadoop's JVMs, besides those of a command (optionsOf). */
@@ -27,7 +27,11 @@ export function jvmFlagsOf(command: string | undefined, env: NodeJS.ProcessEnv):
 }
 
 /** The environment as it is behind the file. Rejects LabError `BAD_CONFIG`. */
-export async function withHadoopEnv(confDir: string, env: NodeJS.ProcessEnv): Promise<NodeJS.ProcessEnv> {
+export async function withHadoopEnv(
+  confDir: string,
+  env: NodeJS.ProcessEnv,
+  scripts: ScriptPolicy = STUB_SCRIPTS,
+): Promise<NodeJS.ProcessEnv> {
   const file = join(confDir, 'hadoop-env.sh');
   if (!existsSync(file)) return env;
   const kept = [
@@ -36,5 +40,5 @@ export async function withHadoopEnv(confDir: string, env: NodeJS.ProcessEnv): Pr
     'HDFS_AUDIT_LOGGER',
     ...DAEMONS.flatMap((name) => [`HDFS_${name.toUpperCase()}_OPTS`, `HADOOP_${name.toUpperCase()}_OPTS`]),
   ];
-  return afterEnvFiles([file], kept, { ...env, HADOOP_CONF_DIR: confDir });
+  return afterEnvFiles([file], kept, { ...env, HADOOP_CONF_DIR: confDir }, scripts);
 }

@@ -1,18 +1,24 @@
 /** A lab on disk: its plan and its place. Making one writes the state directory and starts nothing. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { LabError, messageOf } from '../base/errors.js';
+import { hasCode, LabError, messageOf } from '../base/errors.js';
+import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Profile } from '../config/profile.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import { allotAddresses } from './addresses.js';
-import { draftPlan, type Described } from './draft.js';
-import { checkVacant, isLabDirectory } from './lab-directory.js';
+import type { Described } from './draft.js';
+import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './lab-directory.js';
+import { checkNames } from './names.js';
+import { isPresent, ownedPaths } from './ownership.js';
 import { packageRoot } from './package-root.js';
 import type { Lab, Plan } from './plan.js';
 import { giveJournals } from './join-journal.js';
+import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { replan } from './replan.js';
-import { faultsFile, hostRoot, stateDir, type LabPlace } from './state-dir.js';
+import { readScriptChoice, saveScriptChoice } from './script-choice.js';
+import { draftWithConsent, type Consent } from './script-review.js';
+import { hostHome, hostRoot, stateDir, type LabPlace } from './state-dir.js';
 
 export type { Lab } from './plan.js';
 
@@ -22,6 +28,8 @@ export interface LabOptions {
   readonly profile?: Profile | undefined;
   /** All hosts on 127.0.0.1, ports shifted: what systems without loopback aliases get by themselves. */
   readonly oneAddress?: boolean | undefined;
+  /** How to decide about the user's scripts. Without it, only the lab's stored decision applies. */
+  readonly consent?: Consent | undefined;
 }
 
 /** A lab together with the files that it was made from, as they were read now. */
@@ -45,9 +53,11 @@ export function openLab(place: LabPlace): Lab {
   }
   try {
     const { startedAt, ...plan } = JSON.parse(text) as Plan & { startedAt?: number };
+    refuseNewerFormat(labFile, plan.version, 1);
     if (plan.version !== 1 || !Array.isArray(plan.hosts)) throw new Error('not a lab of this version');
     return { dir, plan: completed(plan), startedAt };
   } catch (error) {
+    if (hasCode(error, 'NEWER_FORMAT')) throw error;
     throw new LabError('BAD_LAB', `${labFile}: ${messageOf(error)}`, {
       remedy: isLabDirectory(dir)
         ? `remove ${dir} (halab down --wipe) and start anew`
@@ -76,14 +86,21 @@ export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): 
 }
 
 async function reopen(lab: Lab, options: LabOptions): Promise<OpenedLab> {
-  const { draft, warnings, ...described } = await draftPlan(options.topology ?? lab.plan.source, {
-    name: lab.plan.name,
-    profile: options.profile ?? lab.plan.profile,
-  });
+  const stored = readScriptChoice(lab.dir);
+  const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile };
+  const { drafted, choice } = await draftWithConsent(
+    options.topology ?? lab.plan.source,
+    overrides,
+    stored,
+    options.consent,
+  );
+  checkNames(drafted);
+  const { draft, warnings, ...described } = drafted;
   const plan = await replan(draft, lab);
   const changed: Lab = { ...lab, plan };
   // Somebody may have removed a part of it.
-  makeDirectories(changed);
+  await makeDirectories(changed, described, lab.plan.hosts);
+  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
   const told = [...warnings];
@@ -96,31 +113,50 @@ async function reopen(lab: Lab, options: LabOptions): Promise<OpenedLab> {
 }
 
 async function make(place: LabPlace, options: LabOptions): Promise<OpenedLab> {
-  const { draft, warnings, ...described } = await draftPlan(options.topology ?? bookTopology(), {
-    name: place.name,
-    profile: options.profile,
-  });
+  const overrides = { name: place.name, profile: options.profile };
+  const { drafted, choice } = await draftWithConsent(
+    options.topology ?? bookTopology(),
+    overrides,
+    undefined,
+    options.consent,
+  );
+  checkNames(drafted);
+  const { draft, warnings, ...described } = drafted;
   const state = stateDir(place.dir);
   checkVacant(
     state.dir,
-    draft.hosts.map(({ name }) => name),
+    draft.hosts.map(({ name }) => hostRoot(state.dir, name)),
   );
   const plan = await allotAddresses(draft, state.dir, {
     oneAddress: options.oneAddress === true || process.env['HALAB_ONE_ADDRESS'] === '1',
   });
   const lab: Lab = { dir: state.dir, plan, startedAt: undefined };
-  makeDirectories(lab);
+  await makeDirectories(lab, described, []);
+  if (choice !== undefined) saveScriptChoice(lab.dir, choice);
   writeHostsFile(lab);
   await renderHosts(lab, described);
   saveLab(lab);
   return { lab, described, made: true, warnings };
 }
 
-function makeDirectories({ dir, plan }: Lab): void {
-  const { eventsDir, pidsDir, logsDir } = stateDir(dir);
+/** The directory of a host that is not among `before` may exist only if it holds metadata for that host. */
+async function makeDirectories(lab: Lab, described: Described, before: Plan['hosts']): Promise<void> {
+  const { dir, plan } = lab;
+  const owned = new Set([...(ownedPaths(dir) ?? []), ...before.map(({ name }) => hostRoot(dir, name))]);
+  const given = plan.hosts.filter(({ name }) => !owned.has(hostRoot(dir, name)) && isPresent(hostRoot(dir, name)));
+  for (const { name } of given) {
+    const { storageOn } = await import('./storage-dirs.js');
+    checkGiven(dir, hostRoot(dir, name), storageOn(lab, name, described));
+  }
   const roots = plan.hosts.map((host) => hostRoot(dir, host.name));
-  for (const directory of [dir, eventsDir, pidsDir, logsDir, dirname(faultsFile(dir)), ...roots])
-    makeDirectory(directory);
+  const homes = plan.hosts.map((host) => hostHome(dir, host.name));
+  claimDirectory(
+    dir,
+    [...roots, ...homes],
+    given.map(({ name }) => hostRoot(dir, name)),
+  );
+  for (const root of roots) makeDirectory(root);
+  registerLab(dir);
 }
 
 function writeHostsFile({ dir, plan }: Lab): void {
@@ -134,6 +170,20 @@ export async function reread(lab: Lab): Promise<Lab> {
     (opened) => opened.lab,
     () => lab,
   );
+}
+
+/**
+ * Obtains a decision about scripts that were added to the lab's files since it was last opened. A configuration that
+ * does not load is left to the role that reads it.
+ */
+export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promise<void> {
+  const stored = readScriptChoice(dir);
+  try {
+    const { choice } = await draftWithConsent(plan.source, { profile: plan.profile }, stored, consent);
+    if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+  }
 }
 
 export function saveLab(lab: Lab): void {

@@ -155,7 +155,8 @@ function statusOf(
 function faultsOf(lab: Lab): LabStatus['faults'] {
   try {
     return readFaults(lab);
-  } catch {
+  } catch (error) {
+    if (hasCode(error, 'NEWER_FORMAT')) throw error;
     return [];
   }
 }

@@ -41,14 +41,14 @@ function fromPs(pid: number): ProcessFacts | undefined {
     line = execFileSync('ps', ['-o', 'stat=,lstart=', '-p', String(pid)], {
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'ignore'],
-      env: { ...process.env, LC_ALL: 'C' },
+      env: { ...process.env, LC_ALL: 'C', TZ: 'UTC0' },
     }).trim();
   } catch {
     return undefined;
   }
   const match = /^(\S+)\s+(.+)$/.exec(line);
   if (match === null || match[1]!.startsWith('Z')) return undefined;
-  const started = Date.parse(match[2]!);
+  const started = Date.parse(`${match[2]!} UTC`);
   return {
     birth: match[2]!,
     paused: match[1]!.startsWith('T'),

@@ -3,15 +3,20 @@
  * one address, the whole configuration with every host:port replaced. Nothing is written where each host has an address
  * of its own and files that do.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { LabError } from '../base/errors.js';
 import { ownFile, zooFileFor } from '../config/ensemble.js';
 import { configurationOf, type LoadedConfiguration } from '../config/hadoop/load.js';
+import { readInputFile } from '../config/input-file.js';
+import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
 import type { Described } from './draft.js';
 import { zooFileOf } from './environment.js';
+import { own } from './ownership.js';
 import { hostOf, type Lab } from './plan.js';
 import { hostSettings, siteFiles, zooText } from './render.js';
+import { labScripts } from './script-choice.js';
 import { hostConf } from './state-dir.js';
 import { environmentOfCopy } from './zoo-for-lab.js';
 
@@ -32,11 +37,20 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
       files.push([name, text]);
       // What a server reads beside zoo.cfg has to lie beside this one too.
       const beside = zoo === undefined ? [] : envFilesIn(dirname(zoo.file));
-      if (beside.length > 0 && Object.keys(await environmentOfCopy(zoo!)).length > 0)
-        for (const file of beside) files.push([basename(file), readFileSync(file, 'utf8')]);
+      if (beside.length > 0 && Object.keys(await environmentOfCopy(zoo!, labScripts(lab.dir))).length > 0)
+        for (const file of beside) files.push([basename(file), lenientTextIn(readInputFile(file))]);
     }
     const directory = hostConf(lab.dir, host.name);
-    if (files.length > 0) mkdirSync(directory, { recursive: true });
+    if (files.length === 0) continue;
+    if (own(lab.dir, [directory]).length > 0)
+      throw new LabError(
+        'BAD_LAB',
+        `${directory} was not created by the lab, which needs that name for its own files`,
+        {
+          remedy: 'Move it out of the lab directory.',
+        },
+      );
+    mkdirSync(directory, { recursive: true });
     for (const [name, text] of files) writeFileSync(join(directory, name), text);
   }
 }

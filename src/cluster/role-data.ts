@@ -2,55 +2,33 @@
 import { closeSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { mappedServices, serves } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import { readZooFile } from '../config/zoo.js';
-import { dataNodeConfigFrom } from '../datanode/config.js';
 import { diskError } from '../host/live/errors.js';
-import { journalNodeConfigFrom } from '../journal/config.js';
 import { newestSegment, noSegments } from '../journal/names.js';
-import { nameNodeConfigFrom } from '../namenode/config.js';
 import { hadoopDirOf, zooFileOf } from './environment.js';
 import { readHadoop } from './hadoop-conf.js';
+import { isOccupied, isOwned } from './ownership.js';
 import { readPidFile } from './pid-file.js';
-import { hostOf, type Lab, type PlannedRole } from './plan.js';
-import { hostRoot, pidFile } from './state-dir.js';
-import { userName } from './surroundings.js';
+import type { Lab, PlannedRole } from './plan.js';
+import { labScripts } from './script-choice.js';
+import { pidFile } from './state-dir.js';
+import { hadoopStorage, zooKeeperStorage } from './storage-dirs.js';
 
-/** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing. */
+/** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for what is not the lab's. */
 async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
-  const below = (paths: readonly string[]): readonly string[] =>
-    [...new Set(paths)].map((path) => join(hostRoot(lab.dir, role.host), path));
-  const { profile } = lab.plan;
-  const services = mappedServices(lab.plan).filter(({ nameservice }) => serves(role, nameservice));
-  const commandLine = { properties: Object.entries(role.settings ?? {}) };
-  const conf = () => readHadoop(hadoopDirOf(lab, role.host), { profile, commandLine, inLab: true });
-  switch (role.kind) {
-    case 'zookeeper': {
-      const { dataDir, properties } = readZooFile(zooFileOf(lab, role.host, role.sid));
-      const dataLogDir = properties.get('dataLogDir')?.value ?? dataDir;
-      return below([dataDir, dataLogDir].map((directory) => join(directory, 'version-2')));
-    }
-    case 'journalnode': {
-      const { editsDir, editsDirs } = journalNodeConfigFrom(await conf());
-      return below(services.map(({ nameservice, journal }) => join(editsDirs[nameservice] ?? editsDir, journal)));
-    }
-    case 'namenode': {
-      const { imageDirs, editsDirs } = nameNodeConfigFrom(await conf(), {
-        nameserviceId: services[0]!.nameservice,
-        nameNodeId: role.nameNodeId!,
-        user: userName(),
-        address: hostOf(lab.plan, role.host).address,
-      });
-      return below([...imageDirs, ...editsDirs]);
-    }
-    case 'datanode': {
-      const { dataDirs } = dataNodeConfigFrom(await conf(), { user: userName(), hostName: role.host });
-      return below(dataDirs.map(({ path }) => path));
-    }
-    case 'zkfc':
-      throw new LabError('UNSUPPORTED', `${role.id} keeps nothing on its disk`);
-  }
+  if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} keeps nothing on its disk`);
+  const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };
+  const directories =
+    role.kind === 'zookeeper'
+      ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid))).map((at) => join(at, 'version-2'))
+      : hadoopStorage(lab, role, await readHadoop(hadoopDirOf(lab, role.host), options));
+  const foreign = directories.find((directory) => isOccupied(directory) && !isOwned(lab.dir, directory));
+  if (foreign !== undefined)
+    throw new LabError('BAD_LAB', `${foreign} was not created by the lab, or links to a place outside it`, {
+      remedy: 'The lab changes only its own files. Change or remove this directory yourself.',
+    });
+  return directories;
 }
 
 /** Resolves with the directories that are gone. Rejects LabError `ALREADY_RUNNING`, `UNSUPPORTED`. */

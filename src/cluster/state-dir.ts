@@ -2,6 +2,7 @@
  * Where a lab keeps what it needs to know: one directory, laid out as below. Nothing else knows these names.
  *
  *   lab.json   the plan: hosts, addresses, roles, whose configuration (written when the lab is made)
+ *   owned.json what the lab has created here (ownership.ts)        scripts.json  whether the user's scripts run
  *   hosts      address and names of each host, as /etc/hosts has them
  *   m1/ …      one root a host: what roles keep at absolute paths (/root/hdfs/namenode) lies below it
  *   conf/      m1/zoo.cfg … where the user's own files do not do: no zoo.cfg, or hosts that share an address
@@ -12,13 +13,17 @@
  *   runs/      recordings of drills, of a lab that lies outside the state home
  *   drill/     the files of a drill's cluster
  */
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { belowRoot } from '../base/below-root.js';
 import { LabError } from '../base/errors.js';
 
-/** Beside the roots of hosts. What has no line here stays when the lab is removed. */
+/** Beside the roots of hosts. */
 const NAMES = {
   plan: 'lab.json',
+  owned: 'owned.json',
+  scripts: 'scripts.json',
   hosts: 'hosts',
   conf: 'conf',
   homes: 'homes',
@@ -32,9 +37,22 @@ const NAMES = {
   drill: 'drill',
 } as const;
 
-/** Whether a lab has an entry of this name in its directory; some are written under another name first. */
-export const isStateName = (name: string): boolean =>
-  Object.values<string>(NAMES).includes(name) || name === `${NAMES.plan}.new` || name.startsWith(`${NAMES.lock}.`);
+const FILES: readonly string[] = [NAMES.plan, NAMES.scripts, NAMES.hosts, NAMES.lock, NAMES.shell];
+
+/** The plain files that a lab writes at the top of its directory, apart from its record. */
+export const labFiles = (dir: string): readonly string[] => FILES.map((name) => join(dir, name));
+export const isFileOfLab = (name: string): boolean => name === NAMES.owned || FILES.includes(name);
+/** The temporary names under which the lock and the JSON files are written. */
+export const isScratchName = (name: string): boolean =>
+  /^(lock\.\d+\.\d+(\.stale)?|(lab|owned|scripts)\.json(\.\d+)?\.new)$/.test(name);
+
+export const isPathComponent = (name: string): boolean => !/^\.{0,2}$/.test(name) && !/[/\0]/.test(name);
+
+/** A host name or role id as part of a path. names.ts refuses bad ones first; this also covers an edited lab.json. */
+function component(name: string): string {
+  if (isPathComponent(name)) return name;
+  throw new LabError('BAD_LAB', `"${name}" cannot be a file name in a lab`, { remedy: 'Use a name without "/".' });
+}
 
 export interface StateDir {
   readonly dir: string;
@@ -61,25 +79,41 @@ export function stateDir(dir: string): StateDir {
 }
 
 /** What the lab writes for a host in place of the user's files. */
-export const hostConf = (dir: string, host: string): string => join(dir, NAMES.conf, host);
+export const hostConf = (dir: string, host: string): string => join(dir, NAMES.conf, component(host));
 /** Where a shell on the host finds its installations (installations.ts). */
-export const hostHome = (dir: string, host: string): string => join(dir, NAMES.homes, host);
-export const hostRoot = (dir: string, host: string): string => join(dir, host);
-export const pidFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${id}.pid`);
+export const hostHome = (dir: string, host: string): string => join(dir, NAMES.homes, component(host));
+export const hostRoot = (dir: string, host: string): string => join(dir, component(host));
+/** Where a path of the host's configuration is stored. */
+export const hostPath = (dir: string, host: string, ...path: readonly string[]): string =>
+  belowRoot(hostRoot(dir, host), join(...path));
+export const pidFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.pid`);
 /** What a process waits at before it begins (gate.ts). */
-export const gateFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${id}.gate`);
+export const gateFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.gate`);
 /** What is broken on purpose (base/fault-file.ts). */
 export const faultsFile = (dir: string): string => join(dir, NAMES.faults, 'in-force.json');
+/** The lab and the role that a pid file belongs to; undefined for a pid file outside a lab. */
+export function roleOfPidFile(path: string): { readonly dir: string; readonly id: string } | undefined {
+  const role = { dir: dirname(dirname(path)), id: basename(path, '.pid') };
+  return basename(dirname(path)) === NAMES.pids && existsSync(stateDir(role.dir).eventsDir) ? role : undefined;
+}
+export const ownedFile = (dir: string): string => join(dir, NAMES.owned);
+/** Recordings of a lab outside the state home. */
+export const ownRunsDir = (dir: string): string => join(dir, NAMES.runs);
+/** The decision about the user's scripts (script-choice.ts). */
+export const scriptsFile = (dir: string): string => join(dir, NAMES.scripts);
 /** The files of a drill's cluster. */
 export const drillDir = (dir: string): string => join(dir, NAMES.drill);
 export const shellFile = (dir: string): string => join(dir, NAMES.shell);
-export const logFile = (dir: string, id: string): string => join(dir, NAMES.logs, `${id}.log`);
-export const eventsFile = (dir: string, id: string): string => join(dir, NAMES.events, `${id}.ndjson`);
+export const logFile = (dir: string, id: string): string => join(dir, NAMES.logs, `${component(id)}.log`);
+export const eventsFile = (dir: string, id: string): string => join(dir, NAMES.events, `${component(id)}.ndjson`);
 
 /** `$XDG_STATE_HOME/halab`, by default `~/.local/state/halab`: one directory a lab. */
 export function stateHome(env: NodeJS.ProcessEnv = process.env): string {
   const base = env['XDG_STATE_HOME'];
-  return join(base !== undefined && base.startsWith('/') ? base : join(homedir(), '.local', 'state'), 'halab');
+  return join(
+    base !== undefined && base.startsWith('/') ? base : join(env['HOME'] || homedir(), '.local', 'state'),
+    'halab',
+  );
 }
 
 /**

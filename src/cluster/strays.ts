@@ -1,23 +1,30 @@
-/**
- * Role processes of a lab that no pid file speaks of: found by the lab's directory in their environment. Linux only.
- */
-import { readdirSync, readFileSync } from 'node:fs';
+/** Processes of labs, found by the lab's directory in their environment, with or without a pid file. */
+import { realpathSync } from 'node:fs';
+import { labEnvironments, type LabVariables } from './process-environment.js';
 
-/** Pids, ascending. Shells and commands of the lab are not among them: only roles carry HALAB_ID. */
+/** Marks a command that a drill runs, so that it is stopped with the lab. */
+export const TASK_MARK = { HALAB_TASK: '1' } as const;
+
+/** A user's shells and commands in a lab are not among its processes: they have neither HALAB_ID nor the mark. */
+export function labProcesses(): ReadonlyMap<number, LabVariables> {
+  const isOwn = (env: LabVariables): boolean => env.HALAB_ID !== undefined || env.HALAB_TASK !== undefined;
+  return new Map([...labEnvironments()].filter(([pid, env]) => pid !== process.pid && isOwn(env)));
+}
+
+/** Pids, ascending. */
 export function strayProcesses(labDir: string): readonly number[] {
-  if (process.platform !== 'linux') return [];
-  const out: number[] = [];
-  for (const name of readdirSync('/proc')) {
-    if (!/^\d+$/.test(name) || Number(name) === process.pid) continue;
-    let environment: string;
-    try {
-      environment = readFileSync(`/proc/${name}/environ`, 'latin1');
-    } catch {
-      continue; // another user's, or gone
-    }
-    const entries = environment.split('\0');
-    if (entries.includes(`HALAB_DIR=${labDir}`) && entries.some((entry) => entry.startsWith('HALAB_ID=')))
-      out.push(Number(name));
+  return [...labProcesses()].flatMap(([pid, env]) => (isOfLab(env, labDir) ? [pid] : [])).sort((a, b) => a - b);
+}
+
+export function isOfLab(env: LabVariables | undefined, labDir: string): boolean {
+  return env?.HALAB_DIR !== undefined && (env.HALAB_DIR === labDir || canonical(env.HALAB_DIR) === canonical(labDir));
+}
+
+/** The path without symbolic links, if it exists. */
+export function canonical(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
   }
-  return out.sort((a, b) => a - b);
 }

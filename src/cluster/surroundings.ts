@@ -5,6 +5,7 @@
  */
 import { homedir, release, tmpdir, userInfo } from 'node:os';
 import { delimiter, join, sep } from 'node:path';
+import type { ScriptPolicy } from '../base/user-script.js';
 import type { Surroundings } from '../config/hadoop/expand.js';
 import { systemPropertiesIn } from '../config/jvm-flags.js';
 import { jvmFlagsOf, withHadoopEnv } from './hadoop-env.js';
@@ -19,8 +20,9 @@ export async function surroundings(
   confDir: string,
   command?: string,
   env: NodeJS.ProcessEnv = process.env,
+  scripts?: ScriptPolicy,
 ): Promise<Surroundings> {
-  return surroundingsIn(await withHadoopEnv(confDir, env), command);
+  return surroundingsIn(await withHadoopEnv(confDir, env, scripts), command);
 }
 
 export function surroundingsIn(env: NodeJS.ProcessEnv, command?: string): Surroundings {

@@ -12,6 +12,7 @@ import type { Described } from './draft.js';
 import { forgetFaults } from './fault-store.js';
 import { checkFormattable, lateServers, lookWhatIsFormatted, writeMyIds } from './first-use.js';
 import { openGate, type GateWord } from './gate.js';
+import { guardLab, type Guard } from './guard.js';
 import { saveLab, type Lab } from './lab.js';
 import { takeLabLock } from './lab-lock.js';
 import { launch, type LaunchOptions } from './launch.js';
@@ -30,6 +31,8 @@ export interface UpOptions {
   readonly limitMs?: number;
   /** Something a user should know, as it happens. */
   readonly notice?: (text: string) => void;
+  /** Aborts the start, which then fails with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 const DEFAULT_LIMIT_MS = 60_000;
@@ -40,14 +43,19 @@ const LOST_ZOOKEEPER = /SessionExpired|ConnectionLoss|Unable to connect to ZooKe
 export async function bringUp(lab: Lab, described: Described, options: UpOptions): Promise<LabStatus> {
   const { release } = await takeLabLock(lab, { waitMs: options.limitMs ?? DEFAULT_LIMIT_MS, notice: options.notice });
   const started: PlannedRole[] = [];
-  const start = new Start(lab, described, options, started);
+  const guard = guardLab(lab.dir, 'stop');
+  const start = new Start(lab, described, options, started, guard);
+  const { signal } = options;
+  const aborted = new Promise<never>((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason)));
   try {
-    return await start.run();
+    signal?.throwIfAborted();
+    return await Promise.race([start.run(), aborted]);
   } catch (error) {
     await start.giveUp();
     await stopRoles(lab, started, 2000);
     throw error;
   } finally {
+    guard.dismiss();
     await start.close();
     await release();
   }
@@ -63,16 +71,18 @@ class Start {
   readonly #described: Described;
   readonly #options: UpOptions;
   readonly #started: PlannedRole[];
+  readonly #guard: Guard;
   readonly #deadline: number;
   #loaded: Promise<Prober> | undefined;
   readonly #formattings: Promise<void>[] = [];
   #isGivenUp = false;
 
-  constructor(lab: Lab, described: Described, options: UpOptions, started: PlannedRole[]) {
+  constructor(lab: Lab, described: Described, options: UpOptions, started: PlannedRole[], guard: Guard) {
     this.#lab = lab;
     this.#described = described;
     this.#options = options;
     this.#started = started;
+    this.#guard = guard;
     this.#deadline = Date.now() + (options.limitMs ?? DEFAULT_LIMIT_MS);
   }
 
@@ -143,10 +153,10 @@ class Start {
     let { bare } = found;
     let others: readonly PlannedRole[] = [];
     const hasJournal = found.journalNodes.length > 0 || journalNodes.length === 0;
+    // A starting NameNode reads the shared edits, and a format needs every JournalNode, not a majority.
+    await Promise.all(journalNodes.map((role) => this.#open(role)));
     if (first.length > 0 && hasJournal) this.#begin(first, 'start');
     else {
-      // Every JournalNode is formatted with the namespace, so all have to answer, not a majority.
-      await Promise.all(journalNodes.map((role) => this.#open(role)));
       // A name directory that somebody brought along: its edits go to the journal.
       const word = first.length > 0 ? 'adopt' : 'format';
       if (word === 'format') [first, bare] = [bare.slice(0, 1), bare.slice(1)];
@@ -270,7 +280,8 @@ class Start {
 
   #launch(roles: readonly PlannedRole[], options: LaunchOptions = {}): void {
     for (const role of roles) {
-      if (this.#runs(role)) continue;
+      if (this.#isGivenUp || this.#runs(role)) continue;
+      this.#guard.add(role.id);
       const { stale } = launch(this.#lab, role, options);
       if (!this.#started.includes(role)) this.#started.push(role);
       if (stale !== undefined)
@@ -280,6 +291,7 @@ class Start {
 
   /** Only those that this call started wait for it. */
   #begin(roles: readonly PlannedRole[], word: GateWord): void {
+    if (this.#isGivenUp) return;
     for (const role of roles) if (this.#started.includes(role)) openGate(this.#lab.dir, role.id, word);
   }
 

@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { isWildcard } from '../base/host-port.js';
+import type { ScriptPolicy } from '../base/user-script.js';
 import type { EnsembleFiles } from '../config/ensemble.js';
 import type { HostPort } from '../config/hadoop/nameservice.js';
 import {
@@ -39,6 +40,7 @@ export interface Surroundings {
   /** Where clients look for the servers. */
   readonly quorum: readonly HostPort[];
   readonly overlay: Readonly<Record<string, string>>;
+  readonly scripts?: ScriptPolicy | undefined;
 }
 
 /** Each file read once. Rejects LabError `CONFIG_MISSING`, `BAD_CONFIG`, also where only a server would find it. */
@@ -49,11 +51,11 @@ export async function readForLab(files: EnsembleFiles, around: Surroundings): Pr
   return (file) => found.get(file)!;
 }
 
-async function forLab(file: string, { hadKerberos, quorum, overlay }: Surroundings): Promise<ZooFile> {
+async function forLab(file: string, { hadKerberos, quorum, overlay, scripts }: Surroundings): Promise<ZooFile> {
   const written = readZooText(file);
   const text = anywhere(withServersBeside(written, file));
   const zoo = parseZoo(text, file, overlay);
-  const fault = faultOf(zoo, await zooEnvironment(process.env, dirname(file)));
+  const fault = faultOf(zoo, await zooEnvironment(process.env, dirname(file), scripts));
   const set = (key: string): boolean => zoo.properties.get(key)?.value.toLowerCase() === 'true';
   const logins = LOGINS.filter(set);
   const securePort = Number(zoo.properties.get('secureClientPort')?.value);
@@ -83,8 +85,8 @@ async function forLab(file: string, { hadKerberos, quorum, overlay }: Surroundin
  * What zookeeper-env.sh and java.env beside the user's zoo.cfg say to a server that reads the lab's copy: all of it, or
  * nothing where some of it asks for what the copy does without.
  */
-export async function environmentOfCopy(zoo: ZooFile): Promise<NodeJS.ProcessEnv> {
-  const env = await zooEnvironment({}, dirname(zoo.file));
+export async function environmentOfCopy(zoo: ZooFile, scripts?: ScriptPolicy): Promise<NodeJS.ProcessEnv> {
+  const env = await zooEnvironment({}, dirname(zoo.file), scripts);
   const said = systemProperties(env);
   const asks = LOGINS.some((key) => said.get(`zookeeper.${key}`)?.value.toLowerCase() === 'true');
   return asks || faultOf(zoo, env) !== undefined ? {} : env;

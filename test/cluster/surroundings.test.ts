@@ -18,7 +18,9 @@ async function valueOf(text: string, env: NodeJS.ProcessEnv = {}, options: Parti
     join(dir, 'hdfs-site.xml'),
     `<configuration><property><name>x</name><value>${text}</value></property></configuration>`,
   );
-  return (await readHadoop(dir, { profile: 'production', env: { PATH, ...env }, ...options })).get('x');
+  return (await readHadoop(dir, { profile: 'production', env: { PATH, ...env }, scripts: () => true, ...options })).get(
+    'x',
+  );
 }
 
 test.each([

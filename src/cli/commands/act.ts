@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { control, stopRoles } from '../../cluster/control.js';
-import { openLab, type Lab } from '../../cluster/lab.js';
+import { openLab, reviewScripts, type Lab } from '../../cluster/lab.js';
 import { underLabLock } from '../../cluster/lab-lock.js';
 import { readPidFile } from '../../cluster/pid-file.js';
 import { hostOf, type PlannedRole } from '../../cluster/plan.js';
@@ -16,6 +16,7 @@ import { startRoles } from '../../cluster/start.js';
 import { pidFile, placeOf } from '../../cluster/state-dir.js';
 import { resolveTargets } from '../../cluster/targets.js';
 import { forMsOf, type BreakOptions } from '../inflict.js';
+import { consentOf } from '../script-consent.js';
 import { notice, print, printJson } from '../terminal.js';
 
 export type Verb = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
@@ -45,6 +46,7 @@ export async function act(verb: Verb, targets: readonly string[], options: ActOp
   const lab = openLab(placeOf(options));
   const roles = await resolveTargets(lab, targets);
   const tell = (text: string): void => notice(`halab: ${text}`);
+  if (verb === 'start' || verb === 'restart') await reviewScripts(lab, consentOf());
   const hosts = options.powerLoss === true ? wholeHosts(lab, targets, roles) : undefined;
   const done = hosts === undefined ? await perform(lab, verb, roles, tell) : await powerOff(lab, hosts, roles);
   if (options.json === true) printJson({ name: lab.plan.name, action: verb, roles: done });

@@ -1,51 +1,51 @@
-/** `halab down [--wipe]` */
-import { bringDown, bringDownUnplanned } from '../../cluster/down.js';
-import { openLab, type Lab } from '../../cluster/lab.js';
-import { isLabDirectory } from '../../cluster/lab-directory.js';
+/** `halab down [--wipe] [--all]` */
+import { LabError } from '../../base/errors.js';
+import { bringDownAt, type DownedAt } from '../../cluster/down.js';
+import { knownLabs } from '../../cluster/registry.js';
 import { placeOf } from '../../cluster/state-dir.js';
-import { hasCode } from '../../base/errors.js';
 import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson } from '../terminal.js';
+import { Exit, notice, print, printJson, report } from '../terminal.js';
 
-export async function down(options: PlaceOptions & { wipe?: boolean; json?: boolean }): Promise<void> {
-  const place = placeOf(options);
-  const { dir } = place;
-  const isLab = isLabDirectory(dir);
-  const wipe = options.wipe === true && isLab;
-  let lab: Lab | undefined;
-  try {
-    lab = openLab(place);
-  } catch (error) {
-    if (!hasCode(error, 'NO_LAB') && !(isLab && hasCode(error, 'BAD_LAB'))) throw error;
+interface DownOptions extends PlaceOptions {
+  readonly wipe?: boolean;
+  readonly all?: boolean;
+  readonly json?: boolean;
+}
+
+export async function down(options: DownOptions): Promise<number> {
+  const one = (dir: string): Promise<DownedAt> =>
+    bringDownAt(dir, { wipe: options.wipe === true, notice: (text) => notice(`halab: ${text}`) });
+  if (options.all !== true) {
+    const downed = await one(placeOf(options).dir);
+    if (options.json === true) printJson(jsonOf(downed));
+    else print(textOf(downed));
+    return Exit.OK;
   }
-  const name = lab?.plan.name;
-  const { killed, strays, kept } =
-    lab === undefined
-      ? await bringDownUnplanned(dir, wipe)
-      : await bringDown(lab, {
-          wipe,
-          notice: (text) => notice(`halab: ${text}`),
-        });
-  if (lab === undefined && !wipe && strays.length === 0 && options.json !== true) {
-    print(`no lab in ${dir}: nothing to stop`);
-    return;
-  }
-  if (options.json === true) {
-    printJson({
-      name,
-      dir,
-      wiped: wipe,
-      killed,
-      strays,
-      ...(kept.length === 0 ? {} : { kept }),
-    });
-    return;
-  }
+  if (options.dir !== undefined || options.name !== undefined)
+    throw new LabError('USAGE', '--all cannot be combined with --name or --dir', { remedy: 'Leave one of them out.' });
+  const labs = knownLabs().filter(({ processes }) => processes > 0 || options.wipe === true);
+  // A lab that cannot be stopped must not keep the others running.
+  const results = await Promise.allSettled(labs.map(({ dir }) => one(dir)));
+  const downed = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  if (options.json === true) printJson(downed.map(jsonOf));
+  else if (labs.length === 0) print('No lab is running.');
+  else for (const each of downed) print(textOf(each, true));
+  for (const result of results) if (result.status === 'rejected') report(result.reason);
+  return downed.length === labs.length ? Exit.OK : Exit.FAILED;
+}
+
+function jsonOf({ name, dir, wiped, killed, strays, kept }: DownedAt): object {
+  return { name, dir, wiped, killed, strays, ...(kept.length === 0 ? {} : { kept }) };
+}
+
+function textOf({ name, dir, wiped, killed, strays, kept }: DownedAt, withDir = false): string {
+  if (name === undefined && !wiped && strays.length === 0) return `no lab in ${dir}: nothing to stop`;
+  const lab = name === undefined ? `the lab in ${dir}` : `lab ${name}${withDir && !wiped ? ` in ${dir}` : ''}`;
   const removed = kept.length === 0 ? `${dir} is removed` : `its state is removed from ${dir}`;
-  print(
-    [name === undefined ? `the lab in ${dir} is down` : `lab ${name} is down`, ...(wipe ? [removed] : [])].join(', '),
-  );
-  if (killed.length > 0) print(`  did not stop in time and were killed: ${killed.join(', ')}`);
-  if (strays.length > 0) print(`  stopped without a pid file: ${strays.join(', ')}`);
-  if (kept.length > 0) print(`  not the lab's, and still there: ${kept.join(', ')}`);
+  return [
+    `${lab} is down${wiped ? `, ${removed}` : ''}`,
+    ...(killed.length > 0 ? [`  did not stop in time and were killed: ${killed.join(', ')}`] : []),
+    ...(strays.length > 0 ? [`  stopped without a pid file: ${strays.join(', ')}`] : []),
+    ...(kept.length > 0 ? [`  not the lab's, and still there: ${kept.join(', ')}`] : []),
+  ].join('\n');
 }

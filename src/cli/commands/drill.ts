@@ -3,8 +3,13 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { checkOptionLimit } from '../../base/limits.js';
+import { printableLine } from '../../base/printable.js';
+import { shellWord } from '../../base/shell-word.js';
 import { draftPlan } from '../../cluster/draft.js';
+import type { Consent } from '../../cluster/script-review.js';
 import { placeOf, runsDir } from '../../cluster/state-dir.js';
+import { stubAndReport } from '../../config/env-files.js';
 import { topologyText, writeClusterFiles } from '../../drill/cluster-files.js';
 import type { Drill } from '../../drill/file/drill.js';
 import { readDrill } from '../../drill/file/drill.js';
@@ -21,6 +26,7 @@ import { runSeeds } from '../drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
 import { drillsDir, findDrill, shippedDrills } from '../drills.js';
 import type { PlaceOptions } from '../place-options.js';
+import { consentOf, type ScriptOptions } from '../script-consent.js';
 import { simCommand } from '../sim-commands.js';
 import { Exit, notice, print, printJson, table } from '../terminal.js';
 
@@ -54,7 +60,7 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
       ...steps.map((text, index) => `${index === 0 ? 'steps     ' : '          '}${index + 1}. ${text}`),
       ...expectations.map((text, index) => `${index === 0 ? 'expected  ' : '          '}${text}`),
       '',
-      `run it: halab drill run ${nameOrFile}; in virtual time: halab drill run ${nameOrFile} --sim`,
+      `run it: ${runLine(nameOrFile)}; in virtual time: ${runLine(nameOrFile)} --sim`,
       drill.file,
     ].join('\n'),
   );
@@ -62,23 +68,41 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
 
 /** Every file is looked at; the first fault of one does not hide those of another. */
 export async function checkDrills(files: readonly string[], { json }: Json): Promise<number> {
+  const valid: Drill[] = [];
   const checked = files.map((file) => {
     try {
       const drill = readDrill(file);
+      valid.push(drill);
       return { file, drill: drill.name, sound: true };
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       return { file, sound: false, error: error.toString(), problems: error.data['problems'] };
     }
   });
+  for (const drill of valid) await warnOfEnvFiles(drill);
   if (json === true) printJson(checked);
   else for (const { file, drill, sound, error } of checked) sound ? print(`${file}: drill ${drill}`) : notice(error!);
   return checked.every(({ sound }) => sound) ? Exit.OK : Exit.FAILED;
 }
 
+/** Reports the lines of the topology's env files that only a shell could evaluate. It runs nothing. */
+async function warnOfEnvFiles({ topology, file }: Drill): Promise<void> {
+  if (topology.kind !== 'named' || ['book', 'fast'].includes(topology.name)) return;
+  const warnings = new Set<string>();
+  await draftPlan(resolve(dirname(file), topology.name), { scripts: stubAndReport(warnings) }).catch(
+    (error: unknown) => {
+      // The drill's own keys may complete the configuration, and its run reports what is wrong.
+      if (!(error instanceof LabError)) throw error;
+    },
+  );
+  for (const warning of warnings) notice(`halab: warning: ${warning}`);
+}
+
 export async function newDrill(file: string): Promise<void> {
   if (!/\.ya?ml$/.test(file))
-    throw new LabError('USAGE', `${file}: a drill's name ends in .yaml`, { remedy: `halab drill new ${file}.yaml` });
+    throw new LabError('USAGE', `${file}: a drill's name ends in .yaml`, {
+      remedy: `halab drill new ${shellWord(`${file}.yaml`)}`,
+    });
   if (existsSync(file)) throw new LabError('USAGE', `${file} is there already`, { remedy: 'choose another name' });
   const name =
     basename(file)
@@ -86,11 +110,11 @@ export async function newDrill(file: string): Promise<void> {
       .replace(/[^A-Za-z0-9-]+/g, '-')
       .replace(/^[^A-Za-z]+/, '') || 'drill';
   const schema = relative(dirname(resolve(file)), join(drillsDir, 'schema.json'));
-  writeFileSync(file, drillTemplate(name, schema), { flag: 'wx' });
-  print(`${file} is written; it runs as it stands: halab drill run ${file}`);
+  writeFileSync(file, drillTemplate(name, printableLine(schema)), { flag: 'wx' });
+  print(`${file} is written; it runs as it stands: ${runLine(file)}`);
 }
 
-export interface RunOptions extends PlaceOptions, Json {
+export interface RunOptions extends PlaceOptions, ScriptOptions, Json {
   readonly sim?: boolean;
   readonly runs: string;
   readonly seed?: string;
@@ -103,8 +127,10 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
   const chosen = [...new Set(names.flatMap((name) => (name === 'all' ? shippedDrills() : name)))].map((name) => ({
     name,
     drill: ofNameservice(findDrill(name), options.ns),
+    consent: consentOf(options),
   }));
   const runs = wholeNumber('--runs', options.runs, 1);
+  checkOptionLimit('runs', chosen.length * runs, `--runs ${options.runs}`);
   const isOne = chosen.length * runs === 1;
   if (options.sim !== true) {
     if (options.seed !== undefined)
@@ -117,6 +143,7 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
     return liveRuns(chosen, runs, options);
   }
   const seed = options.seed === undefined ? undefined : wholeNumber('--seed', options.seed, 0);
+  for (const { drill } of chosen) await warnOfEnvFiles(drill);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));
   try {
     const simulated = chosen.map(({ name, drill }, index) => ({
@@ -135,6 +162,10 @@ interface Chosen {
   /** As the command line has it: a name, or a file. */
   readonly name: string;
   readonly drill: Drill;
+}
+
+interface Live extends Chosen {
+  readonly consent: Consent;
 }
 
 interface Simulated extends Chosen {
@@ -172,7 +203,7 @@ function progress({ json }: Json) {
 }
 
 /** One after the other, whatever becomes of one. */
-async function liveRuns(chosen: readonly Chosen[], runs: number, options: RunOptions): Promise<number> {
+async function liveRuns(chosen: readonly Live[], runs: number, options: RunOptions): Promise<number> {
   const tallies = chosen.map(({ drill }) => new Tally(drill.name));
   for (const [index, each] of chosen.entries())
     for (let run = 1; run <= runs; run++) {
@@ -183,14 +214,15 @@ async function liveRuns(chosen: readonly Chosen[], runs: number, options: RunOpt
   return endOf(tallies, options);
 }
 
-async function live({ name, drill }: Chosen, options: RunOptions): Promise<RunResult> {
+async function live({ name, drill, consent }: Live, options: RunOptions): Promise<RunResult> {
   const tell = options.json === true ? notice : print;
   tell(`${drill.name}: ${drill.title}`);
   const result = await runLive(drill, {
     ...progress(options),
     dir: options.dir,
     name: options.name,
-    repeat: `halab drill run ${name}`,
+    consent,
+    repeat: runLine(name, options),
     runs: options.record === false ? undefined : runsDir(placeOf(options)),
     notice: (text) => notice(`halab: ${text}`),
   });
@@ -205,7 +237,7 @@ async function one({ name, drill, topology, seed }: Simulated, options: RunOptio
     ...progress(options),
     drafted: await draftPlan(topology),
     seed,
-    repeat: repeatLine(name, seed),
+    repeat: repeatLine(name, seed, options),
     runCommand: simCommand,
     ...(options.record === true ? { record: (entry) => void entries.push(entry) } : {}),
   });
@@ -225,17 +257,24 @@ async function one({ name, drill, topology, seed }: Simulated, options: RunOptio
 /** Of one drill, while its runs go on. */
 const FAILURES_TOLD = 10;
 
-const repeatLine = (nameOrFile: string, seed: number): string => `halab drill run ${nameOrFile} --sim --seed ${seed}`;
+function runLine(nameOrFile: string, { ns, scripts }: Partial<RunOptions> = {}): string {
+  const words = [nameOrFile.replace(/^-/, './-'), ...(ns === undefined ? [] : ['--ns', ns])];
+  return `halab drill run ${words.map(shellWord).join(' ')}${scripts === undefined ? '' : ` --scripts ${scripts}`}`;
+}
+
+const repeatLine = (nameOrFile: string, seed: number, options: RunOptions): string =>
+  `${runLine(nameOrFile, options)} --sim --seed ${seed}`;
 
 /** All drills share the threads, and what V8 has learnt in them. Each is told when its last run has ended. */
 async function many(simulated: readonly Simulated[], runs: number, options: RunOptions): Promise<number> {
   const threads =
     options.jobs === undefined ? Math.max(1, availableParallelism() - 1) : wholeNumber('--jobs', options.jobs, 1);
+  checkOptionLimit('jobs', threads, `--jobs ${threads}`);
   const tallies = new Map(simulated.map(({ drill, topology }) => [topology, new Tally(drill.name)]));
   const jobs = simulated.flatMap(({ name, drill, topology, seed: first }) =>
     Array.from({ length: runs }, (_, index) => {
       const seed = first + index;
-      return { file: drill.file, topology, seed, repeat: repeatLine(name, seed) };
+      return { file: drill.file, topology, seed, repeat: repeatLine(name, seed, options) };
     }),
   );
   let shown = performance.now();

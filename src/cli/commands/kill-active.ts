@@ -4,6 +4,8 @@ import type { Arena } from '../../arena/arena.js';
 import { openLiveArena } from '../../arena/live.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { LabError, messageOf } from '../../base/errors.js';
+import { checkOptionLimit } from '../../base/limits.js';
+import { shellWord } from '../../base/shell-word.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
 import { placeOf, runsDir } from '../../cluster/state-dir.js';
 import { userName } from '../../cluster/surroundings.js';
@@ -41,6 +43,7 @@ export async function killActive(options: KillOptions): Promise<number> {
   const rounds = Number(options.rounds);
   if (!Number.isInteger(rounds) || rounds < 1)
     throw new LabError('USAGE', `--rounds ${options.rounds}: not a number of rounds`);
+  checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
   const limitMs = secondsOf(options.timeout);
   const place = placeOf(options);
   const lab = openLab(place);
@@ -90,12 +93,13 @@ async function carryOut(arena: Arena, lab: Lab, options: Rounds): Promise<number
 async function oneRound(
   arena: Arena,
   lab: Lab,
-  { target, limitMs, runs }: Rounds,
+  { target, limitMs, runs, ns }: Rounds,
   say: (text: string) => void,
 ): Promise<RoundResult> {
   const { profile, source } = lab.plan;
   const drill = killDrill(arena, target, limitMs, profile, Math.random());
-  const repeat = `halab kill-active${target === 'active' ? '' : ` --target ${target}`}`;
+  const nameservice = ns === undefined ? '' : ` --ns ${shellWord(ns)}`;
+  const repeat = `halab kill-active${target === 'active' ? '' : ` --target ${target}`}${nameservice}`;
   const meta = { ...metaOf(drill, arena.map, { mode: 'live', repeat }), source };
   let from: string | undefined;
   let killed: readonly string[] = [];

@@ -5,6 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
 import { commandsDir, shellEnvironment } from '../../cluster/environment.js';
 import { openOrMakeLab, type Lab } from '../../cluster/lab.js';
 import { hostOf } from '../../cluster/plan.js';
@@ -12,9 +13,10 @@ import { placeOf, shellFile } from '../../cluster/state-dir.js';
 import type { Profile } from '../../config/profile.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../place-options.js';
+import { consentOf, type ScriptOptions } from '../script-consent.js';
 import { notice } from '../terminal.js';
 
-export interface ShellOptions extends PlaceOptions {
+export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly command?: string;
   readonly topology?: string;
   readonly profile?: Profile;
@@ -27,7 +29,7 @@ export async function shell(
   command: readonly string[],
   options: ShellOptions,
 ): Promise<number> {
-  const { lab, made, warnings } = await openOrMakeLab(placeOf(options), options);
+  const { lab, made, warnings } = await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
   // Whoever types several lines need not read them before each.
   if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
@@ -48,15 +50,11 @@ function rcFile(lab: Lab): string {
   const path = shellFile(lab.dir);
   writeFileSync(
     path,
-    `[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\nPATH=${shellQuote(commandsDir)}:$PATH\n` +
+    `[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\nPATH=${shellWord(commandsDir)}:$PATH\n` +
       `PS1='[$HALAB_PROMPT \\W]\\$ '\n` +
       `PROMPT_COMMAND='[[ $PATH == *"$_halab_lab/bin"* ]] || . "$HALAB_DIR/${basename(path)}"'\n`,
   );
   return path;
-}
-
-function shellQuote(text: string): string {
-  return `'${text.replace(/'/g, `'\\''`)}'`;
 }
 
 async function runIn(file: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {

@@ -2,11 +2,12 @@
 import { openLab } from '../../cluster/lab.js';
 import { placeOf } from '../../cluster/state-dir.js';
 import type { PlaceOptions } from '../place-options.js';
+import type { ScriptOptions } from '../script-consent.js';
 import { notice } from '../terminal.js';
 import { watch } from './dash.js';
 import { startLab } from './up.js';
 
-export async function startHere(options: PlaceOptions): Promise<void> {
+export async function startHere(options: PlaceOptions & ScriptOptions): Promise<void> {
   notice('halab: starting the lab …');
   await startLab(undefined, options, 60_000);
   const lab = openLab(placeOf(options));

@@ -6,10 +6,12 @@ import { placeOf } from '../../cluster/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { bringUp } from '../../cluster/up.js';
 import type { Profile } from '../../config/profile.js';
+import { onInterrupt } from '../interrupt.js';
 import type { PlaceOptions } from '../place-options.js';
+import { consentOf, type ScriptOptions } from '../script-consent.js';
 import { notice, print, printJson } from '../terminal.js';
 
-export interface UpCommandOptions extends PlaceOptions {
+export interface UpCommandOptions extends PlaceOptions, ScriptOptions {
   readonly wait: 'active' | 'started';
   readonly profile?: Profile;
   readonly timeout: string;
@@ -34,15 +36,29 @@ export async function startLab(
     topology,
     profile: options.profile,
     oneAddress: options.oneAddress,
+    consent: { ...consentOf(options), repeats: true },
   });
   for (const warning of warnings) notice(`halab: warning: ${warning}`);
-  return {
-    status: await bringUp(lab, described, {
-      wait: options.wait ?? 'active',
-      limitMs,
-      notice: (text) => notice(`halab: ${text}`),
-    }),
-  };
+  const interruption = new AbortController();
+  const starting = bringUp(lab, described, {
+    wait: options.wait ?? 'active',
+    limitMs,
+    notice: (text) => notice(`halab: ${text}`),
+    signal: interruption.signal,
+  });
+  const removeHandlers = onInterrupt(async () => {
+    notice('halab: interrupted; stopping the processes that this command started');
+    interruption.abort();
+    await starting.catch(() => {});
+  });
+  try {
+    return { status: await starting };
+  } catch (error) {
+    // After an interruption the handler ends the process.
+    return interruption.signal.aborted ? new Promise<never>(() => {}) : Promise.reject(error);
+  } finally {
+    removeHandlers();
+  }
 }
 
 export function secondsOf(text: string): number {

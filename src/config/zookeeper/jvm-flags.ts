@@ -1,13 +1,14 @@
 /**
  * System properties as ZooKeeper's scripts hand them to its programs: `-Dname=value` in SERVER_JVMFLAGS
  * (CLIENT_JVMFLAGS for clients) and JVMFLAGS, from the environment and from zookeeper-env.sh and java.env beside
- * zoo.cfg. The two files are shell: bash reads them, as zkEnv.sh has it read them. Mirrors bin/zkEnv.sh and
+ * zoo.cfg. The two files are shell, and config/env-files.ts reads them. Mirrors bin/zkEnv.sh and
  * bin/zkServer.sh.
  *
  * Other flags (-Xmx, -XX:...) are the JVM's own affair, and there is none.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { STUB_SCRIPTS, type ScriptPolicy } from '../../base/user-script.js';
 import { afterEnvFiles } from '../env-files.js';
 import { systemPropertiesIn } from '../jvm-flags.js';
 
@@ -33,9 +34,13 @@ export function envFilesIn(directory: string): readonly string[] {
 }
 
 /** The environment behind the env files of a configuration directory. Rejects LabError `BAD_CONFIG`. */
-export function zooEnvironment(env: NodeJS.ProcessEnv, directory: string): Promise<NodeJS.ProcessEnv> {
+export function zooEnvironment(
+  env: NodeJS.ProcessEnv,
+  directory: string,
+  scripts: ScriptPolicy = STUB_SCRIPTS,
+): Promise<NodeJS.ProcessEnv> {
   const files = envFilesIn(directory);
-  return afterEnvFiles(files, VARIABLES, files.length === 0 ? env : { ...env, ZOOCFGDIR: directory });
+  return afterEnvFiles(files, VARIABLES, files.length === 0 ? env : { ...env, ZOOCFGDIR: directory }, scripts);
 }
 
 export interface SystemProperty {

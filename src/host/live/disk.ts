@@ -4,7 +4,8 @@
  */
 import { linkSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { belowRoot } from '../../base/below-root.js';
 import type { Disk } from '../host.js';
 import { openAppendFile } from './append-file.js';
 import type { DiskTrouble } from './disk-trouble.js';
@@ -24,7 +25,7 @@ function whole(file: OpenFile, path: string): Promise<Buffer> {
 const look = (path: string) => statSync(path, { throwIfNoEntry: false });
 
 export function liveDisk({ root = '' }: { root?: string | undefined }, trouble?: DiskTrouble): Disk {
-  const real = (path: string): string => (root === '' ? path : join(root, path));
+  const real = (path: string): string => belowRoot(root, path);
 
   /** Runs `work` on the real path; errors name the role's own. */
   async function on<T>(path: string, work: (real: string) => Promise<T>): Promise<T> {

@@ -13,6 +13,7 @@ import { DiskTrouble } from './disk-trouble.js';
 import { eventLine } from './event-log.js';
 import { createLiveExec } from './exec.js';
 import { LiveFaults, type FaultSource } from './faults.js';
+import { localNames } from './local-names.js';
 import { lineLog, type LogLevel } from './log.js';
 import { liveNet } from './net.js';
 import { watchMachine } from './machine.js';
@@ -92,6 +93,7 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
     exec: createLiveExec(options.env ?? process.env),
     emit,
     trace: undefined,
+    isLocalName: options.hosts && localNames(options.hosts),
     memory() {
       const { heapUsed, heapTotal, external, rss: resident } = process.memoryUsage();
       return { heapUsed, heapTotal, external, resident, heapLimit: getHeapStatistics().heap_size_limit };

@@ -1,0 +1,27 @@
+/** The program that a guard (cluster/guard.ts) runs when its command has died: `cleanup.js stop|down|wipe DIR [ID...]`. */
+import { stopRoles } from '../cluster/control.js';
+import { bringDownAt } from '../cluster/down.js';
+import { CLEANUPS } from '../cluster/guard.js';
+import { openLab } from '../cluster/lab.js';
+import { underLabLock } from '../cluster/lab-lock.js';
+import { rolesOfPlan } from '../cluster/plan.js';
+import { report } from './terminal.js';
+
+const STOP_LIMIT_MS = 2000;
+
+async function cleanUp([word, dir, ...ids]: readonly string[]): Promise<void> {
+  const cleanup = CLEANUPS.find((known) => known === word);
+  if (cleanup === undefined || dir === undefined) return;
+  if (cleanup !== 'stop') {
+    await bringDownAt(dir, { wipe: cleanup === 'wipe' });
+    return;
+  }
+  const lab = openLab({ dir, name: undefined });
+  const roles = rolesOfPlan(lab.plan).filter(({ id }) => ids.includes(id));
+  // If another command holds the lock already, it has taken over these roles.
+  await underLabLock(lab, { waitMs: 0 }, () => stopRoles(lab, roles, STOP_LIMIT_MS));
+}
+
+cleanUp(process.argv.slice(2)).catch((error: unknown) => {
+  process.exitCode = report(error);
+});

@@ -1,0 +1,48 @@
+/** `halab list`: every lab of this user. */
+import { hasCode, LabError } from '../../base/errors.js';
+import { openLab } from '../../cluster/lab.js';
+import { readPidFile } from '../../cluster/pid-file.js';
+import { rolesToRun } from '../../cluster/plan.js';
+import { knownLabs, type KnownLab } from '../../cluster/registry.js';
+import { pidFile } from '../../cluster/state-dir.js';
+import { print, printJson, table } from '../terminal.js';
+
+interface Listed {
+  readonly name: string | null;
+  readonly dir: string;
+  /** `orphaned`: processes are running whose lab directory is gone. */
+  readonly state: 'up' | 'partial' | 'down' | 'orphaned' | 'damaged' | 'newer';
+  readonly running: number;
+  readonly roles: number | null;
+  readonly source: string | null;
+}
+
+export async function list({ json }: { readonly json?: boolean }): Promise<void> {
+  const labs = knownLabs().map(describe);
+  if (json === true) printJson(labs);
+  else if (labs.length === 0) print('There are no labs. Start one with `halab up`.');
+  else {
+    const rows = labs.map(({ name, state, running, roles, dir }) => [
+      name ?? '-',
+      state,
+      roles === null ? String(running) : `${running}/${roles}`,
+      dir,
+    ]);
+    print(table([['NAME', 'STATE', 'PROCESSES', 'DIRECTORY'], ...rows]));
+  }
+}
+
+function describe({ dir, processes }: KnownLab): Listed {
+  try {
+    const { plan } = openLab({ dir, name: undefined });
+    const roles = rolesToRun(plan);
+    const alive = roles.filter(({ id }) => readPidFile(pidFile(dir, id)).kind === 'alive').length;
+    const running = alive === 0 ? processes : alive;
+    const state = alive === roles.length ? 'up' : running === 0 ? 'down' : 'partial';
+    return { name: plan.name, dir, state, running, roles: roles.length, source: plan.source };
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    const state = hasCode(error, 'NO_LAB') ? 'orphaned' : hasCode(error, 'NEWER_FORMAT') ? 'newer' : 'damaged';
+    return { name: null, dir, state, running: processes, roles: null, source: null };
+  }
+}

@@ -1,0 +1,77 @@
+/** Reads the variables that tie a process to a lab from its environment: from /proc on Linux, elsewhere from `ps`. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+
+const NAMES = ['HALAB_DIR', 'HALAB_ID', 'HALAB_TASK', 'HOME', 'XDG_STATE_HOME'] as const;
+export type LabVariables = Partial<Record<(typeof NAMES)[number], string>>;
+
+const onLinux = process.platform === 'linux';
+
+/** Undefined if the process is gone, is another user's, or is in no lab. */
+export function labEnvironmentOf(pid: number): LabVariables | undefined {
+  return onLinux ? fromProc(pid) : fromPs(['-p', String(pid)]).get(pid);
+}
+
+/** This user's processes that have HALAB_DIR, by pid. */
+export function labEnvironments(): ReadonlyMap<number, LabVariables> {
+  if (!onLinux) return fromPs(['-U', String(process.getuid?.())]);
+  const pids = readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? [Number(name)] : []));
+  return new Map(
+    pids.flatMap((pid) => {
+      const env = fromProc(pid);
+      return env === undefined ? [] : [[pid, env] as const];
+    }),
+  );
+}
+
+function fromProc(pid: number): LabVariables | undefined {
+  try {
+    const env = variablesIn(readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
+    // Root can read the environment of every user.
+    return env !== undefined && statSync(`/proc/${pid}`).uid === process.getuid?.() ? env : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** `ps e` appends the environment to the command, separated by blanks only. */
+function fromPs(selection: readonly string[]): ReadonlyMap<number, LabVariables> {
+  const found = new Map<number, LabVariables>();
+  const environmentOf = (line: string, command: string): readonly string[] =>
+    line
+      .slice(command.length)
+      .trim()
+      .split(/ (?=[A-Za-z_]\w*=)/);
+  // An argument that looks like a variable, as in `grep HALAB_DIR=...`, must not count.
+  const commands = psLines('ww', selection);
+  for (const [pid, line] of psLines('eww', selection)) {
+    const command = commands.get(pid);
+    const env =
+      command !== undefined && line.startsWith(command) ? variablesIn(environmentOf(line, command)) : undefined;
+    if (env !== undefined) found.set(pid, env);
+  }
+  return found;
+}
+
+function psLines(flags: string, selection: readonly string[]): ReadonlyMap<number, string> {
+  let output: string;
+  try {
+    output = execFileSync('ps', [flags, '-o', 'pid=,command=', ...selection], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+      maxBuffer: 256 * 2 ** 20,
+    });
+  } catch {
+    return new Map();
+  }
+  return new Map([...output.matchAll(/^ *(\d+) (.*)$/gm)].map(([, pid, line]) => [Number(pid), line!]));
+}
+
+function variablesIn(entries: readonly string[]): LabVariables | undefined {
+  const env: LabVariables = {};
+  for (const name of NAMES) {
+    const entry = entries.find((each) => each.startsWith(`${name}=`));
+    if (entry !== undefined) env[name] = entry.slice(name.length + 1);
+  }
+  return env.HALAB_DIR === undefined ? undefined : env;
+}

@@ -1,0 +1,127 @@
+/** Finds the scripts in a user's configuration before a live lab runs any, and obtains a decision about them. */
+import { LabError } from '../base/errors.js';
+import { modelCommand } from '../base/trivial-command.js';
+import type { ScriptMode, UserScript } from '../base/user-script.js';
+import { unevaluatedWarnings } from '../config/env-files.js';
+import type { LoadedConfiguration } from '../config/hadoop/load.js';
+import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
+import { draftPlan, type Drafted, type DraftOverrides } from './draft.js';
+import { permits, scriptKey, scriptText, type ScriptChoice } from './script-choice.js';
+import { ownSsh } from './ssh-path.js';
+
+/** How a command obtains the user's decision. */
+export interface Consent {
+  /** The value of `--scripts`. */
+  readonly mode?: ScriptMode | undefined;
+  /** Absent without a terminal. */
+  readonly ask?: ((scripts: readonly UserScript[]) => Promise<ScriptMode>) | undefined;
+  readonly warn: (text: string) => void;
+  /** Also name the scripts that an earlier command has announced. */
+  readonly repeats?: boolean;
+}
+
+/** Returns the decision that covers `scripts`: `before`, if it needs no change. Without `consent` it never changes. */
+export async function decide(
+  before: ScriptChoice | undefined,
+  scripts: readonly UserScript[],
+  consent: Consent | undefined,
+): Promise<ScriptChoice | undefined> {
+  if (consent === undefined) return before;
+  const { mode, ask, warn, repeats = false } = consent;
+  const known = before?.announced ?? [];
+  const fresh = scripts.filter((script) => !known.includes(scriptKey(script)));
+  const choose = (chosen: ScriptMode, decidedBy: ScriptChoice['decidedBy']): ScriptChoice => ({
+    mode: chosen,
+    decidedBy,
+    announced: [...known, ...fresh.map(scriptKey)],
+  });
+  const isFinal = before?.mode === 'stub' || before?.decidedBy === 'flag';
+  let choice = before;
+  if (mode !== undefined) choice = choose(mode, 'flag');
+  else if (scripts.length === 0) return before;
+  else if (isFinal) choice = fresh.length === 0 ? before : choose(before.mode, before.decidedBy);
+  else if (fresh.length > 0 || (before?.decidedBy === 'default' && ask !== undefined)) {
+    if (ask !== undefined) return choose(await ask(scripts), 'answer');
+    choice = choose('run', 'default');
+  }
+  for (const script of repeats ? scripts : fresh)
+    warn(
+      choice?.mode === 'run'
+        ? `${scriptText(script)} runs on this machine; --scripts stub prevents this`
+        : `${scriptText(script)} is stubbed; --scripts run runs it`,
+    );
+  return choice;
+}
+
+export interface Reviewed {
+  readonly drafted: Drafted;
+  readonly choice: ScriptChoice | undefined;
+}
+
+/** `draftPlan` for a live lab: no env file is run before the decision. Rejects as `draftPlan` does. */
+export async function draftWithConsent(
+  path: string,
+  overrides: DraftOverrides,
+  before: ScriptChoice | undefined,
+  consent: Consent | undefined,
+): Promise<Reviewed> {
+  const envFiles = new Map<string, UserScript>();
+  const draft = (choice: ScriptChoice | undefined): Promise<Drafted> =>
+    draftPlan(path, {
+      ...overrides,
+      scripts(script) {
+        const lines = script.unevaluated?.slice(0, 5).map(({ line }) => line) ?? [];
+        envFiles.set(script.command, { ...script, source: `line${lines.length > 1 ? 's' : ''} ${lines.join(', ')}` });
+        return permits(choice, script);
+      },
+    });
+  // The configuration may be incomplete until an env file has run.
+  const first = await draft(undefined).catch((error: unknown) => {
+    if (error instanceof LabError && envFiles.size > 0) return error;
+    throw error;
+  });
+  const listed = [...envFiles.values(), ...(first instanceof LabError ? [] : scriptsIn(first.cluster.conf))];
+  const choice = await decide(before, listed, consent);
+  if ([...envFiles.values()].some((script) => permits(choice, script))) {
+    const drafted = await draft(choice);
+    const once = consent && { ...consent, repeats: false };
+    return { drafted, choice: await decide(choice, scriptsIn(drafted.cluster.conf), once) };
+  }
+  const skipped = [...envFiles.values()].flatMap(unevaluatedWarnings);
+  if (!(first instanceof LabError)) return { drafted: { ...first, warnings: [...first.warnings, ...skipped] }, choice };
+  for (const warning of skipped) consent?.warn(warning);
+  throw first;
+}
+
+const FENCING = /^dfs\.ha\.fencing\.methods(\.|$)/;
+const TOPOLOGY_SCRIPT = 'net.topology.script.file.name';
+
+/** The programs that the roles would start with this configuration. */
+export function scriptsIn(conf: LoadedConfiguration, env: NodeJS.ProcessEnv = process.env): readonly UserScript[] {
+  const scripts = [...conf.settings().keys()]
+    .filter((key) => FENCING.test(key))
+    .flatMap((key) =>
+      methodsOf(conf.get(key) ?? '').flatMap(({ kind, argument = '' }): UserScript[] => {
+        const source = conf.sourceOf(key);
+        const ssh = kind === 'sshfence' ? ownSsh(env) : undefined;
+        const commands = kind === 'shell' ? argument.split(',') : ssh === undefined ? [] : [ssh];
+        return commands
+          .filter((command) => !modelCommand(command).isTrivial)
+          .map((command) => ({ kind: 'fence', command, source }));
+      }),
+    );
+  const topology = conf.get(TOPOLOGY_SCRIPT) ?? '';
+  if (topology !== '' && conf.get('net.topology.node.switch.mapping.impl')?.endsWith('.ScriptBasedMapping') === true)
+    scripts.push({ kind: 'topology', command: topology, source: conf.sourceOf(TOPOLOGY_SCRIPT) });
+  return [...new Map(scripts.map((script) => [scriptKey(script), script])).values()];
+}
+
+/** A ZKFC refuses a value that does not parse, and runs nothing of it. */
+function methodsOf(value: string): readonly FencingMethod[] {
+  try {
+    return parseFencingMethods(value);
+  } catch (error) {
+    if (error instanceof LabError) return [];
+    throw error;
+  }
+}
