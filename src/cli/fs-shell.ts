@@ -34,6 +34,8 @@ export interface FsShellWorld {
   readonly stdin: AsyncIterable<Buffer>;
   /** What `file:///` and local names mean; absent: they are refused. */
   readonly disk?: () => Promise<FileSystem>;
+  /** See FileSystemsOptions. */
+  readonly inLab?: boolean;
   readonly confirm: (question: string) => Promise<boolean>;
 }
 
@@ -58,6 +60,7 @@ export async function fsShell(args: readonly string[], context: RoleContext): Pr
     logLevel: context.logLevel,
     stdin: { [Symbol.asyncIterator]: () => (process.stdin as AsyncIterable<Buffer>)[Symbol.asyncIterator]() },
     disk: async () => (await import('./fs-shell/local-disk.js')).thisMachine,
+    inLab: context.env['HALAB_DIR'] !== undefined,
     confirm: async (question) => (await import('./hdfs-confirm.js')).confirm(question),
   });
 }

@@ -17,7 +17,7 @@ beforeEach(() => void (root = mkdtempSync(join(tmpdir(), 'fs-shell-local-'))));
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 /** Names are relative to a directory of the test's own; its `home` is the user's. */
-async function dfs(line: string, properties: Record<string, string> = {}) {
+async function dfs(line: string, properties: Record<string, string> = {}, inLab = false) {
   let out = '';
   let err = '';
   const code = await runFsShell(line.split(' '), {
@@ -29,6 +29,7 @@ async function dfs(line: string, properties: Record<string, string> = {}) {
     err: (text) => void (err += `${text}\n`),
     stdin: (async function* () {})(),
     confirm: async () => false,
+    inLab,
     disk: async () => ({ ...thisMachine, workingDirectory: root, homeDirectory: join(root, 'home') }),
   });
   return { code, out: out.trimEnd(), err: err.trimEnd().replaceAll(root, 'ROOT') };
@@ -168,4 +169,29 @@ test('what a pattern fits', () => {
   }
   for (const pattern of ['[', '[]', '[[]]', '{', '\\', '[b-a]'])
     expect(() => nameMatcher(pattern)).toThrow('Illegal file pattern: ');
+});
+
+test("in a lab, the configuration cannot lead to the machine's disk, but a typed file: path can", async () => {
+  make('mine/file');
+  const link = 'fs.viewfs.mounttable.default.link./data';
+  const viewFs = { 'fs.defaultFS': 'viewfs:///', [link]: `file://${root}` };
+  for (const [line, properties, key] of [
+    [`-rm -r ${root}/mine`, {}, 'fs.defaultFS'],
+    ['-rm -r mine', {}, 'fs.defaultFS'],
+    [`-put -f mine/file ${root}/copy`, {}, 'fs.defaultFS'],
+    ['-rm -r /data/mine', viewFs, link],
+  ] as const) {
+    const { code, err } = await dfs(line, properties, true);
+    expect([code, err], line).toEqual([1, expect.stringMatching(`${key} \\(.*\\) points to this machine's disk`)]);
+  }
+  expect([existsSync(join(root, 'mine/file')), existsSync(join(root, 'copy'))]).toEqual([true, false]);
+  expect(await dfs('-cat /data/mine/file', viewFs)).toMatchObject({ code: 0, out: 'mine/file' });
+  expect(await dfs(`-rm -r file://${root}/mine`, {}, true)).toMatchObject({ code: 0 });
+  expect(existsSync(join(root, 'mine'))).toBe(false);
+});
+
+test('a ViewFs link whose target is not a full URI is refused with its key', async () => {
+  const link = 'fs.viewfs.mounttable.default.link./data';
+  const { code, err } = await dfs('-ls /data', { 'fs.defaultFS': 'viewfs:///', [link]: '/elsewhere' });
+  expect([code, err]).toEqual([1, expect.stringContaining(`${link}: write the target /elsewhere as`)]);
 });

@@ -6,6 +6,7 @@
 import { LabError, messageOf } from '../../base/errors.js';
 import { parseHostPort } from '../../base/host-port.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
+import { COMMAND_LINE } from '../../config/hadoop/load.js';
 import { addressedNameNodes, keySet, nameNodesOf, nameserviceIds } from '../../config/hadoop/nameservice.js';
 import { umaskOf } from '../../config/hadoop/umask.js';
 import type { Host } from '../../host/host.js';
@@ -73,6 +74,8 @@ export interface FileSystemsOptions {
   readonly logLevel?: string | undefined;
   /** What `file:///` means; absent: it is refused. */
   readonly disk?: () => Promise<FileSystem>;
+  /** In a lab, only the command line may lead to this machine's disk, never the configuration. */
+  readonly inLab?: boolean;
 }
 
 interface Opened extends FileSystem {
@@ -134,6 +137,7 @@ export class FileSystems {
     if (path.scheme === undefined && path.authority !== undefined)
       throw new CommandFault('No FileSystem for scheme "null"');
     const scheme = path.scheme?.toLowerCase() ?? this.#default.scheme;
+    if (scheme === 'file' && path.scheme === undefined) this.#refuseConfiguredDisk('fs.defaultFS');
     if (scheme === 'file' && path.authority === undefined && this.#options.disk !== undefined) return this.local();
     const authority = path.authority ?? (scheme === this.#default.scheme ? this.#default.authority : '');
     if (scheme === 'viewfs') return this.#view(authority);
@@ -143,6 +147,16 @@ export class FileSystems {
     return this.#at(authority, whole(authority, path));
   }
 
+  /** Throws CommandFault in a lab, unless `key`, which leads to this machine's disk, was set on the command line. */
+  #refuseConfiguredDisk(key: string): void {
+    const { conf, inLab } = this.#options;
+    if (inLab !== true || conf.sourceOf(key) === COMMAND_LINE) return;
+    throw new CommandFault(
+      `${key} (${conf.sourceOf(key)}) points to this machine's disk, which is outside the lab. ` +
+        'Set it to an hdfs:// URI, or type a file:/// path.',
+    );
+  }
+
   async #view(authority: string, scheme: 'viewfs' | 'hdfs' = 'viewfs'): Promise<FileSystem> {
     const uri = `${scheme}://${authority}`;
     const known = this.#others.get(uri);
@@ -150,8 +164,12 @@ export class FileSystems {
     const { viewFs } = await import('./view-fs.js');
     const { conf, user, host } = this.#options;
     // A link may lead to all kinds; to hdfs:// itself, and not to what lies over it.
-    const open = (target: string): Promise<FileSystem> =>
-      /^hdfs:/i.test(target) ? this.#at(target.replace(/^\w+:\/\//, ''), target) : this.of(parsePath(`${target}/`));
+    const open = (target: string, key: string): Promise<FileSystem> => {
+      if (/^file:/i.test(target)) this.#refuseConfiguredDisk(key);
+      return /^hdfs:/i.test(target)
+        ? this.#at(target.replace(/^\w+:\/\//, ''), target)
+        : this.of(parsePath(`${target}/`));
+    };
     const newDirectory = newDirectoryOf(conf);
     const opened = viewFs({ uri, conf, user, startedMs: host.clock.wallMs(), newDirectory, open });
     this.#others.set(uri, opened);

@@ -20,6 +20,8 @@ interface Link {
   readonly at: string;
   /** `hdfs://ns1/warehouse` */
   readonly target: string;
+  /** The configuration key that defines it. */
+  readonly key: string;
 }
 
 export interface ViewFsOptions {
@@ -29,8 +31,8 @@ export interface ViewFsOptions {
   readonly user: string;
   readonly startedMs: number;
   readonly newDirectory: FileSystem['newDirectory'];
-  /** The file system of a link's target. */
-  readonly open: (uri: string) => Promise<FileSystem>;
+  /** The file system of a link's target; `key` defines the link. */
+  readonly open: (uri: string, key: string) => Promise<FileSystem>;
 }
 
 /** Where a request names files. */
@@ -45,7 +47,8 @@ export function viewFs(options: ViewFsOptions): FileSystem {
   const written = linksOf(conf, table);
   const { links } = written;
   // Without a table what is overloaded stays what it was.
-  const fallback = written.fallback ?? (isOverloaded && links.length === 0 ? { at: '', target: uri } : undefined);
+  const fallback =
+    written.fallback ?? (isOverloaded && links.length === 0 ? { at: '', target: uri, key: 'fs.hdfs.impl' } : undefined);
   const asSymlinks = (conf.get('fs.viewfs.mount.links.as.symlinks') ?? String(!isOverloaded)) === 'true';
   const first = links[0] ?? fallback;
   if (first === undefined)
@@ -56,9 +59,10 @@ export function viewFs(options: ViewFsOptions): FileSystem {
   const linkOf = (path: string): Link | undefined =>
     links.find(({ at }) => path === at || path.startsWith(`${at}/`)) ??
     (path === '/' || childrenOf(path).length > 0 ? undefined : fallback);
-  const beyond = async ({ at, target }: Link, path: string): Promise<{ fs: FileSystem; path: string }> => {
-    const [, uri, base] = /^(\w+:\/\/[^/]*)(.*?)\/*$/.exec(target)!;
-    return { fs: await open(uri!), path: `${base}${path.slice(at.length)}`.replace(/\/$/, '') || '/' };
+  const beyond = async ({ at, target, key }: Link, path: string): Promise<{ fs: FileSystem; path: string }> => {
+    const [, uri, base] = /^(\w+:\/\/[^/]*)(.*?)\/*$/.exec(target) ?? [];
+    if (uri === undefined) throw new CommandFault(`${key}: write the target ${target} as scheme://authority/path`);
+    return { fs: await open(uri, key), path: `${base}${path.slice(at.length)}`.replace(/\/$/, '') || '/' };
   };
   const statusOf = (name: string, fileType: FileType): HdfsFileStatusProto => ({
     fileType,
@@ -224,9 +228,9 @@ function linksOf(conf: Configuration, table: string): { links: readonly Link[]; 
   for (const [key, target] of conf.entries()) {
     if (!key.startsWith(prefix)) continue;
     const entry = key.slice(prefix.length);
-    if (entry.startsWith('link.')) links.push({ at: entry.slice('link.'.length).replace(/\/+$/, ''), target });
-    else if (entry === 'linkMergeSlash') links.push({ at: '', target });
-    else if (entry === 'linkFallback') fallback = { at: '', target };
+    if (entry.startsWith('link.')) links.push({ at: entry.slice('link.'.length).replace(/\/+$/, ''), target, key });
+    else if (entry === 'linkMergeSlash') links.push({ at: '', target, key });
+    else if (entry === 'linkFallback') fallback = { at: '', target, key };
     else if (entry.startsWith('link'))
       throw new CommandFault(`${key}: the lab's client knows link, linkFallback and linkMergeSlash`);
     else if (entry !== 'homedir')

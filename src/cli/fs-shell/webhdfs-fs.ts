@@ -116,6 +116,10 @@ const changeAcl =
   };
 
 const ANSWERS: Answers = {
+  async getDelegationToken({ renewer }, web) {
+    await web.json('GET GETDELEGATIONTOKEN', '/', { renewer: renewer === '' ? undefined : renewer });
+    return {};
+  },
   async getFileInfo({ src }, web) {
     const found = await orNothing(web.json<{ FileStatus: StatusJson }>('GET GETFILESTATUS', src));
     return found === undefined ? {} : { fs: statusOf(found.FileStatus) };
