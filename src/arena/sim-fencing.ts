@@ -55,7 +55,7 @@ function ssh(args: readonly string[], host: Host): Promise<CommandResult> {
     let answer = '';
     const stream = host.net.connect(
       { host: name, port },
-      { timeoutMs: 1000 * seconds },
+      { timeoutMs: 1000 * seconds, lookUp: true },
       {
         onOpen: () => {
           stream.write(Buffer.from(`${command}\n`));

@@ -10,7 +10,8 @@ import { readFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../base/errors.js';
-import { linkState, type Place } from '../base/fault-policy.js';
+import { isUnresolved, linkState, type Place } from '../base/fault-policy.js';
+import { isAddress } from '../base/host-port.js';
 import { shellWord } from '../base/shell-word.js';
 import type { UserScript } from '../base/user-script.js';
 import { accepts } from '../cluster/addresses.js';
@@ -52,6 +53,11 @@ async function ssh(argv: readonly string[]): Promise<number> {
   }
   if (here === undefined || host === undefined) return realCommand('ssh', argv, [name]);
   const { lab } = here;
+  const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
+  if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
+    notice(`ssh: Could not resolve hostname ${name}: Name or service not known`);
+    return SSH_FAILED;
+  }
   if (!(await isReached(lab, host, argv))) {
     notice(`ssh: connect to host ${name} port 22: Connection timed out`);
     return SSH_FAILED;
@@ -103,9 +109,11 @@ function wordsOf(argv: readonly string[]): { readonly name: string; readonly com
 const TCP_PATIENCE_MS = 127_000;
 const POLL_MS = 50;
 
+const ownPlace = (): Place => ({ role: process.env['HALAB_ID'] ?? 'client-ssh', host: process.env['HALAB_HOST'] });
+
 /** False when the time to connect is up. Somebody who asks from a ZKFC's process is that ZKFC to the faults. */
 async function isReached(lab: Lab, host: PlannedHost, argv: readonly string[]): Promise<boolean> {
-  const here: Place = { role: process.env['HALAB_ID'] ?? 'client-ssh', host: process.env['HALAB_HOST'] };
+  const here = ownPlace();
   const there: Place = { role: 'sshd', host: host.name };
   const seconds = argv.map((word) => /^ConnectTimeout=(\d+)$/.exec(word)?.[1]).find((found) => found !== undefined);
   const deadline = Date.now() + (seconds === undefined ? TCP_PATIENCE_MS : Number(seconds) * 1000);

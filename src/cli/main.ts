@@ -249,7 +249,7 @@ function program(): Command {
 function refuseEmpty(command: Command): void {
   const values = command.optsWithGlobals();
   const options = [command, command.parent!].flatMap((one) => one.options);
-  const option = options.find((one) => values[one.attributeName()] === '');
+  const option = options.find((one) => one.long !== '--command' && values[one.attributeName()] === '');
   const argument = command.registeredArguments.find((_, index) => command.processedArgs[index] === '');
   if (option !== undefined) command.error(`error: option '${option.flags}' is empty`);
   if (argument !== undefined) command.error(`error: argument '${argument.name()}' is empty`);

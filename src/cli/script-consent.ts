@@ -21,7 +21,7 @@ export function consentOf({ scripts }: ScriptOptions = {}): Consent {
 }
 
 async function ask(scripts: readonly UserScript[]): Promise<ScriptMode> {
-  notice('These commands would run on this machine, as you, with the host names from your configuration:\n');
+  notice('These commands would run on this machine with your permissions, and could reach real hosts:\n');
   for (const script of scripts) notice(`  ${scriptText(script)}`);
   notice('\n  stub  Log each command and treat it as successful (default)\n  run   Run the commands\n');
   const prompt = (): void => void process.stderr.write('Stub or run? [stub] ');

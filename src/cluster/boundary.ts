@@ -27,7 +27,7 @@ function hostsIn(text: string): readonly string[] {
 /** The hosts in `scheme://host` and `host:port`, and in the value of `-fs`. A path or a file name is not a host. */
 function typedHosts(argv: readonly string[]): ReadonlySet<string> {
   const pieces = argv.flatMap((word, at) =>
-    argv[at - 1] === '-fs' ? [word] : (word.match(/\/\/[^/\s]+|(?<![^=,;\s])[^=,;/\s]+:\d+/g) ?? []),
+    argv[at - 1] === '-fs' ? [word] : (word.match(/:\/\/[^/\s]+|(?<![^=,;\s])[^=,;/\s]+:\d+/g) ?? []),
   );
   return new Set(pieces.flatMap(hostsIn));
 }

@@ -44,6 +44,8 @@ export class HaServices {
       connectRetryIntervalMs: config.connectRetryIntervalMs,
       connectRetriesOnTimeouts: config.connectRetriesOnTimeouts,
       pingIntervalMs: config.pingIntervalMs,
+      // Apache's ZKFC resolves the other NameNode again for each fencing.
+      lookUp: true,
       ...told,
     });
   }

@@ -47,7 +47,7 @@ describe('connections', () => {
     expect(boundaryWith(typed).destination('vip.invalid')).toBe('vip.invalid');
   });
 
-  test.each(['/backup/vip.invalid', 'vip.invalid', '/logs/vip.invalid:8020'])(
+  test.each(['/backup//vip.invalid', 'vip.invalid', '/logs/vip.invalid:8020'])(
     'do not take the path %s for a host',
     (path) => {
       expect(() => boundaryWith(['-rm', path]).destination('vip.invalid')).toThrow('not a host of this lab');

@@ -136,8 +136,8 @@ describe('an existing lab', () => {
 
 describe('a name that cannot be a file name', () => {
   test.each([
-    ['dfs.namenode.rpc-address.hdfs-cluster.nn2', '..:9000', '".." is not a valid host name'],
-    ['dfs.namenode.http-address.hdfs-cluster.nn2', '$(id):50070', '"$(id)" is not a valid host name'],
+    ['ha.zookeeper.quorum', 'm1:2181,a`id`:2181', '"a`id`" is not a valid host name'],
+    ['ha.zookeeper.quorum', 'm1:2181,-oProxy:2181', '"-oProxy" is not a valid host name'],
     ['ha.zookeeper.quorum', 'm1:2181,m2:2181,hosts:2181', `"hosts" is the name of one of the lab's own files`],
   ])('is refused with file, line and key: %s=%s', async (key, value, problem) => {
     const box = new Sandbox();
@@ -153,7 +153,7 @@ describe('a name that cannot be a file name', () => {
     await expect(make(ids)).rejects.toThrow(/line \d+: dfs.ha.namenodes.hdfs-cluster: "..\/nn2" cannot be part of/);
     zoo.edit('zoo.cfg', (text) => `server.4=..:2888:3888\n${text}`);
     await expect(make(zoo)).rejects.toThrow('zoo.cfg: line 1: server.4: ".."');
-    put(join(workers.conf, 'workers'), 'm1\n../victim\n');
-    await expect(make(workers)).rejects.toThrow('workers: line 2: "../victim"');
+    put(join(workers.conf, 'workers'), 'm1\n..\n');
+    await expect(make(workers)).rejects.toThrow('workers: line 2: ".."');
   });
 });

@@ -5,7 +5,7 @@ import { readPidFile } from '../../cluster/pid-file.js';
 import { rolesToRun } from '../../cluster/plan.js';
 import { knownLabs, type KnownLab } from '../../cluster/registry.js';
 import { pidFile } from '../../cluster/state-dir.js';
-import { print, printJson, table } from '../terminal.js';
+import { notice, print, printJson, table } from '../terminal.js';
 
 interface Listed {
   readonly name: string | null;
@@ -29,6 +29,7 @@ export async function list({ json }: { readonly json?: boolean }): Promise<void>
       dir,
     ]);
     print(table([['NAME', 'STATE', 'PROCESSES', 'DIRECTORY'], ...rows]));
+    notice('\nSelect a lab with --dir DIRECTORY. `halab down --all` stops them all.');
   }
 }
 
