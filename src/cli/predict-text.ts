@@ -167,7 +167,9 @@ function whereText({ key, value, file, line }: Where): string {
 function oneLine(value: string | undefined): string {
   return (value ?? '')
     .trim()
-    .split(/\s*\n\s*/)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
     .join(', ');
 }
 

@@ -2,10 +2,10 @@
  * ha.zookeeper.acl and ha.zookeeper.auth as a lab's ZKFCs have them. Either may be `@/path`, a file that its user
  * wrote: it is read where it was written, on this machine, not below a host's root (src/ARCHITECTURE.md, paths).
  */
-import { LabError, messageOf } from '../base/errors.js';
+import { LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { keySet } from '../config/hadoop/nameservice.js';
-import { readInputFile } from '../config/input-file.js';
+import { readInputFile, unreadableReason } from '../config/input-file.js';
 import { clientLogin, clientTls } from '../config/zookeeper/client-settings.js';
 import type { Credentials } from '../observe/election-reader.js';
 import { zkfcConfigFrom, type ZkfcConfig } from '../zkfc/config.js';
@@ -48,10 +48,14 @@ function contentOf(conf: Configuration, name: string, value: string, { nameservi
     return readInputFile(path).toString('utf8').trim();
   } catch (error) {
     const key = keySet(conf, name, nameserviceId, nameNodeId);
-    throw new LabError('BAD_CONFIG', `${conf.sourceOf(key)}: ${key}: ${messageOf(error)}`, {
-      remedy: 'write the value into that file, or into the configuration',
-      data: { key, path },
-    });
+    throw new LabError(
+      'BAD_CONFIG',
+      `${conf.sourceOf(key)}: ${key}: ${path} cannot be read: ${unreadableReason(error)}`,
+      {
+        remedy: 'write the value into that file, or into the configuration',
+        data: { key, path },
+      },
+    );
   }
 }
 

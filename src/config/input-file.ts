@@ -1,5 +1,6 @@
 /** Reads files that the user supplies, without blocking on a special file and without reading past a size limit. */
 import { closeSync, constants, openSync, readSync, statSync, type Stats } from 'node:fs';
+import { basename } from 'node:path';
 import { LabError, messageOf } from '../base/errors.js';
 import { checkLimit, LIMITS, type LimitName } from '../base/limits.js';
 
@@ -23,12 +24,13 @@ export function readInputFile(file: string, options: InputOptions = {}): Buffer 
   const unreadable = (reason: string): LabError =>
     new LabError('CONFIG_MISSING', `${file}: cannot be read: ${reason}`, {
       remedy,
-      data: { file, ...(exitCode === undefined ? {} : { exitCode }) },
+      data: { file, reason, ...(exitCode === undefined ? {} : { exitCode }) },
     });
   try {
     const stats = statSync(file);
     if (isNullDevice(stats)) return Buffer.alloc(0);
-    if (!stats.isFile() && !(allowPipe && stats.isFIFO())) throw unreadable(`it is ${kindOf(stats)}, not a file`);
+    if (!stats.isFile() && !(allowPipe && stats.isFIFO()))
+      throw unreadable(`${basename(file)} is ${kindOf(stats)}, not a file`);
     checkLimit(limit, stats.size, file);
     // Pipes and files in /proc report no size.
     const bytes = readPrefix(file, LIMITS[limit].max + 1);
@@ -38,6 +40,12 @@ export function readInputFile(file: string, options: InputOptions = {}): Buffer 
   } catch (error) {
     throw error instanceof LabError ? error : unreadable(messageOf(error));
   }
+}
+
+/** Why readInputFile failed, for a caller that names the file in its own message. */
+export function unreadableReason(error: unknown): string {
+  const reason = error instanceof LabError ? error.data['reason'] : undefined;
+  return typeof reason === 'string' ? reason : messageOf(error);
 }
 
 /**

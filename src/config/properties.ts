@@ -47,6 +47,13 @@ export function parseJavaProperties(text: string, file: string): JavaProperty[] 
   return out;
 }
 
+/** One line that parseJavaProperties reads back as this key and value. */
+export function propertyLine(key: string, value: string): string {
+  const escaped = (text: string): string =>
+    text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll('\r', '\\r');
+  return `${escaped(key).replace(/[ \t\f=:#!]/g, '\\$&')}=${escaped(value)}`;
+}
+
 /** Whether the line ends with an odd number of backslashes. */
 function isContinued(line: string): boolean {
   let count = 0;

@@ -50,6 +50,8 @@ export function scalarText({ value, source }: Scalar): string {
 }
 
 function parse(source: string, file: string, invalid: YamlErrorFactory): ParsedYaml {
+  if (source.trimStart().startsWith('```'))
+    throw invalid(1, 'the file starts with a Markdown code fence', 'Remove the lines that start with ```.');
   const lines = new LineCounter();
   // The library's check for duplicate keys takes quadratic time; resolveAliases does it instead.
   const composer = new Composer({ uniqueKeys: false });
@@ -72,7 +74,11 @@ function* tokens(source: string, file: string, lines: LineCounter): Generator<CS
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(source)) {
-    yield* parser.next(lexeme);
+    for (const token of parser.next(lexeme)) {
+      yield token;
+      // Only the first syntax error is reported.
+      if (token.type === 'error') return;
+    }
     // The stack also holds the document and the current scalar.
     if (parser.stack.length - 2 > LIMITS.nesting.max)
       throw limitError('nesting', `${file}: line ${lines.linePos(parser.offset).line}`);

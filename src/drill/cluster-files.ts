@@ -14,6 +14,7 @@ import { withoutFiles } from '../config/hadoop/cluster.js';
 import { findHadoopDirs } from '../config/hadoop/copies.js';
 import { loadConfiguration } from '../config/hadoop/load.js';
 import { OVERLAYS } from '../config/profile.js';
+import { propertyLine } from '../config/properties.js';
 import { findZooFiles, hasSome, locateTopology, readTopology, topologyYaml } from '../config/topology.js';
 import type { RoleName, TopologyHost } from '../config/topology.js';
 import { envFilesIn, parseZoo, readZooText } from '../config/zoo.js';
@@ -101,7 +102,7 @@ function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean
     const key = /^\s*([^\s=:#!]+)/.exec(line)?.[1] ?? '';
     return ours.has(key) || (withoutServers && key.startsWith('server.')) ? `#${line}` : line;
   });
-  const added = [...ours].map(([key, value]) => `${key}=${value}\n`).join('');
+  const added = [...ours].map(([key, value]) => `${propertyLine(key, value)}\n`).join('');
   makeDirectory(dir);
   writeFileSync(
     join(dir, 'zoo.cfg'),

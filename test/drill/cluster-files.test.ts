@@ -120,6 +120,13 @@ test.each(['z1:2181,z2:2181,z3:2181', 'z1:2200'])('ZooKeeper settings apply with
   expect(hosts).toEqual((await summary(dir)).hosts);
 });
 
+test('a ZooKeeper setting stays one setting, and digits stay as written', async () => {
+  const config = 'config: {zoo: {myOwnSetting: "a\\ndataDir=/x"}, hadoop: {fs.permissions.umask-mode: 027}}';
+  const { zoo, hadoop } = await summary(drillFiles(directoryWith(), config));
+  expect(zoo[0]).toMatchObject({ myOwnSetting: 'a\ndataDir=/x', dataDir: '/data/zk' });
+  expect(hadoop['fs.permissions.umask-mode']).toBe('027');
+});
+
 test('overrides beat final values, and unset removes a key in every spelling', async () => {
   const dir = directoryWith({
     files: {

@@ -46,7 +46,7 @@ export async function recipe(name: string | undefined, options: RecipeOptions): 
   const { clients, client } = options;
   const most = options.sim === true ? MOST_CLIENTS : MOST_LIVE_CLIENTS;
   if (clients > most)
-    throw new LabError('USAGE', `--clients ${clients}: at most ${most}`, {
+    throw new LabError('USAGE', `--clients ${clients}: exceeds the limit on recipe clients (at most ${most})`, {
       remedy: options.sim === true ? 'take fewer' : 'take fewer, or --sim, where a client is no process',
     });
   if (client !== undefined && (options.sim === true || client > clients))

@@ -38,8 +38,7 @@ const GROUPS: readonly (readonly [note: string, keys: string])[] = [
     `dfs.journalnode.kerberos.internal.spnego.principal dfs.journalnode.kerberos.principal
     dfs.journalnode.keytab.file dfs.namenode.delegation.* dfs.namenode.kerberos.internal.spnego.principal
     dfs.namenode.kerberos.principal dfs.namenode.kerberos.principal.pattern dfs.namenode.keytab.file
-    dfs.namenode.send.qop.enabled ipc.client.connect.max.retries.on.sasl
-    ipc.client.fallback-to-simple-auth-allowed`,
+    dfs.namenode.send.qop.enabled ipc.client.connect.max.retries.on.sasl`,
   ],
   ['web addresses take whoever asks, with a name or without', 'hadoop.http.authentication.*'],
   [

@@ -180,6 +180,7 @@ export const WORKING_KEYS: Readonly<Record<string, string>> = {
   'ipc.client.kill.max': 'how many at a time',
   'ipc.maximum.data.length': 'longest request that a server takes',
   'ipc.maximum.response.length': 'longest answer that a client takes',
+  'ipc.client.fallback-to-simple-auth-allowed': 'read by `fetchdt --webservice` only',
   'ipc.ping.interval': 'how often an RPC client pings a server while it waits for a response',
   'ipc.server.max.connections': 'further ones are closed; 0: none is',
 };

@@ -6,7 +6,8 @@
  */
 import { join } from 'node:path';
 import { existsSync } from 'node:fs';
-import { LabError, messageOf } from '../../base/errors.js';
+import { hasCode, LabError, messageOf } from '../../base/errors.js';
+import { checkLimit, limitError } from '../../base/limits.js';
 import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { currentName } from './deprecated.js';
@@ -159,7 +160,24 @@ function configurationFrom(
 
   for (const file of options.commandLine?.files ?? []) if (existsSync(file)) apply(readPropertyFile(file, dir));
   say(settings, options.commandLine ?? {});
-  return new Loaded(dir, files, warnings, settings, options.around ?? NOTHING_AROUND);
+  const around = options.around ?? NOTHING_AROUND;
+  checkSubstitutions(dir, settings, around);
+  return new Loaded(dir, files, warnings, settings, around);
+}
+
+/** Refuses variables that make a small file large. Other problems with a value are reported when it is read. */
+function checkSubstitutions(dir: string, settings: ReadonlyMap<string, Setting>, around: Surroundings): void {
+  const lookup = (key: string): string | undefined =>
+    settings.get(currentName(key))?.value ?? defaultOf(currentName(key));
+  let total = 0;
+  for (const { value, source, writtenAs } of settings.values()) {
+    try {
+      total += expand(value, lookup, around).length - value.length;
+    } catch (error) {
+      if (hasCode(error, 'TOO_LARGE')) throw limitError('substitutedBytes', `${source}: ${writtenAs}`);
+    }
+    checkLimit('fileBytes', total, `${dir} with its variables substituted`);
+  }
 }
 
 function say(settings: Map<string, Setting>, { properties = [], fs, jt }: CommandLine): void {
@@ -189,6 +207,7 @@ class Loaded implements LoadedConfiguration {
   readonly warnings: readonly string[];
   readonly #settings: ReadonlyMap<string, Setting>;
   readonly #around: Surroundings;
+  #set: ReadonlyMap<string, string> | undefined;
   #raw: ReadonlyMap<string, string> | undefined;
   #expanded: ReadonlyMap<string, string> | undefined;
 
@@ -303,7 +322,7 @@ class Loaded implements LoadedConfiguration {
   }
 
   settings(): ReadonlyMap<string, string> {
-    return new Map([...this.#settings.keys()].map((name) => [name, this.#getOrWritten(name)]));
+    return (this.#set ??= new Map([...this.#settings.keys()].map((name) => [name, this.#getOrWritten(name)])));
   }
 
   #declared(): string[] {

@@ -18,12 +18,15 @@ const MEANT = [...KNOWN].filter((key) => /^(dfs|ha|fs\.(trash|checkpoint)|hadoop
 /** What to say of each. */
 export function misspelt(conf: LoadedConfiguration): readonly string[] {
   const keys = [...conf.settings().keys()].filter((key) => /^(dfs|ha|fs|hadoop\.tmp)\b/.test(key));
-  const ids = keys
-    .filter((key) => /^dfs\.(nameservices$|ha\.namenodes\.)/.test(key))
-    .flatMap((key) => conf.getList(key).map((id) => `.${id}`));
+  const ids = new Set(
+    keys.filter((key) => /^dfs\.(nameservices$|ha\.namenodes\.)/.test(key)).flatMap((key) => conf.getList(key)),
+  );
+  // An id may contain dots itself; its first part is enough to find where the suffix begins.
+  const firstParts = new Set([...ids].map((id) => id.split('.')[0]));
   return keys.flatMap((key) => {
-    const suffix = ids.map((id) => key.indexOf(id)).filter((at) => at > 0);
-    const base = key.slice(0, Math.min(key.length, ...suffix));
+    const parts = key.split('.');
+    const suffixAt = parts.findIndex((part, index) => index > 0 && firstParts.has(part));
+    const base = suffixAt < 0 ? key : parts.slice(0, suffixAt).join('.');
     if (KNOWN.has(base) || findHadoopKey(base) !== undefined || findHadoopKey(key) !== undefined) return [];
     const meant = nearestWord(base, MEANT, 2);
     if (meant === undefined) return [];

@@ -1,4 +1,5 @@
 /** Checks an XML text against the input limits in one linear pass, before a parser builds anything from it. */
+import { LabError } from '../../base/errors.js';
 import { checkLimit, limitError, LIMITS } from '../../base/limits.js';
 
 /** Constructs that may contain `<` and `&` without meaning, with their terminators. */
@@ -15,9 +16,11 @@ const TOKEN = new RegExp(
   'g',
 );
 
-/** Returns the number of characters that internal entities add. Throws LabError `TOO_LARGE`. */
+/** Returns the number of characters that internal entities add. Throws LabError `TOO_LARGE`, `BAD_CONFIG`. */
 export function checkXmlLimits(text: string, file: string): number {
-  const entities = new Map<string, number>();
+  const entities = new Map<string, string>();
+  const nested = new Set<string>();
+  const place = (at: number): string => `${file}: line ${text.slice(0, at).split('\n').length}`;
   const tokens = new RegExp(TOKEN);
   let depth = 0;
   let expansion = 0;
@@ -27,11 +30,20 @@ export function checkXmlLimits(text: string, file: string): number {
       const end = text.indexOf(OPAQUE[opaque]!, tokens.lastIndex);
       if (end < 0) break;
       tokens.lastIndex = end;
-    } else if (declared !== undefined) entities.set(declared, value!.length);
-    else if (used !== undefined) expansion += entities.get(used) ?? 0;
-    else if (close !== undefined) depth = Math.max(0, depth - 1);
-    else if (open !== undefined && ++depth > LIMITS.nesting.max)
-      throw limitError('nesting', `${file}: line ${text.slice(0, token.index).split('\n').length}`);
+    } else if (declared !== undefined) {
+      entities.set(declared, value!);
+      if (value!.includes('&')) nested.add(declared);
+    } else if (used !== undefined) {
+      const replacement = entities.get(used) ?? '';
+      // The parser would leave such a reference in the value, unexpanded.
+      if (nested.has(used))
+        throw new LabError('BAD_CONFIG', `${place(token.index)}: the entity &${used}; contains another reference`, {
+          remedy: 'Nested entities are not supported. Write the text directly, or use a ${variable}.',
+          data: { file },
+        });
+      expansion += replacement.length;
+    } else if (close !== undefined) depth = Math.max(0, depth - 1);
+    else if (open !== undefined && ++depth > LIMITS.nesting.max) throw limitError('nesting', place(token.index));
   }
   checkLimit('fileBytes', text.length + expansion, `${file} with its entities`);
   return expansion;

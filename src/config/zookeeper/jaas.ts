@@ -2,8 +2,8 @@
  * The file that `-Djava.security.auth.login.config` names: sections with login modules and their options. Mirrors
  * sun.security.provider.ConfigFile, as far as ZooKeeper looks at it.
  */
-import { LabError, messageOf } from '../../base/errors.js';
-import { readInputFile } from '../input-file.js';
+import { LabError } from '../../base/errors.js';
+import { readInputFile, unreadableReason } from '../input-file.js';
 
 export interface LoginModule {
   readonly className: string;
@@ -65,7 +65,9 @@ export function jaasSection(path: string, from: string, name: string): ReadonlyM
   try {
     text = readInputFile(file).toString('utf8');
   } catch (error) {
-    throw new LabError('BAD_CONFIG', `${from}: ${messageOf(error)}`, { remedy: `give the path of a file: ${REMEDY}` });
+    throw new LabError('BAD_CONFIG', `${from}: ${unreadableReason(error)}`, {
+      remedy: `give the path of a file: ${REMEDY}`,
+    });
   }
   const modules = parseJaas(text, file).get(name);
   const kerberos = modules?.find(({ className }) => /Krb5LoginModule$/.test(className));

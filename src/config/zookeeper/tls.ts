@@ -2,8 +2,8 @@
  * Keys and certificates of clients, of the port for clients (`zookeeper.ssl.*`) and of the ports between servers
  * (`zookeeper.ssl.quorum.*`). Mirrors org.apache.zookeeper.common.X509Util.
  */
-import { LabError, messageOf } from '../../base/errors.js';
-import { readInputFile } from '../input-file.js';
+import { LabError } from '../../base/errors.js';
+import { readInputFile, unreadableReason } from '../input-file.js';
 import type { TlsConfig } from '../quorum-peer-config.js';
 import { readKeyStore, type KeyStore } from './key-store.js';
 
@@ -83,7 +83,7 @@ function storeOf(source: PropertySource, name: string): KeyStore | undefined {
     try {
       return readInputFile(path);
     } catch (error) {
-      throw badProperty(source, key, messageOf(error), 'give the path of a file that can be read');
+      throw badProperty(source, key, unreadableReason(error), 'give the path of a file that can be read');
     }
   };
   const passwordFile = source.get(`${name}.passwordPath`) ?? '';

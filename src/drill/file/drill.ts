@@ -12,7 +12,16 @@ import { PROFILES, type Profile } from '../../config/profile.js';
 import { textIn } from '../../config/text-file.js';
 import { readYaml, type ParsedYaml, type YamlErrorFactory } from '../../config/yaml.js';
 import { expectations, type Expectation } from './expect.js';
-import { attempt, Reading, refuse, refuseWord, top, type Place, type Problem } from './reading.js';
+import {
+  attempt,
+  Reading,
+  refuse,
+  refuseWord,
+  TooManyProblemsError,
+  top,
+  type Place,
+  type Problem,
+} from './reading.js';
 import { either, may, must, object, scalar, turned, word, type Shape } from './shape.js';
 import { stepName, steps, type Step } from './steps.js';
 import { count, flag, overrides, text, time } from './words.js';
@@ -245,7 +254,12 @@ function drillFrom({ document: { contents }, lines }: ParsedYaml, file: string):
       if (isSeq(list)) checkLimit('drillSteps', list.items.length, `${file}: line ${reading.lineOf(list)}: ${key}`);
     }
   }
-  const read = attempt(() => whole.read(reading.resolve(contents), top(reading)));
+  let read: Omit<Drill, 'file'> | undefined;
+  try {
+    read = attempt(() => whole.read(reading.resolve(contents), top(reading)));
+  } catch (error) {
+    if (!(error instanceof TooManyProblemsError)) throw error;
+  }
   if (read === undefined || reading.problems.length > 0) throw badDrill(file, reading.problems);
   return { file, ...read };
 }

@@ -16,6 +16,11 @@ export interface Problem {
 /** Thrown once a problem has been noted, for whoever reads a list or a mapping to go on behind it. */
 export class Noted extends Error {}
 
+/** Thrown to stop reading a file with more problems than a user would read. */
+export class TooManyProblemsError extends Error {}
+
+const MOST_PROBLEMS = 100;
+
 export class Reading {
   readonly problems: Problem[] = [];
   readonly #lines: LineCounter;
@@ -57,7 +62,7 @@ export function within(place: Place, key: string | number, keyNode: unknown): Pl
 export function refuse(place: Place, node: unknown, message: string, remedy: string): never {
   const line = place.reading.lineOf(node) ?? place.line;
   place.reading.problems.push({ line, path: place.path, message, remedy });
-  throw new Noted(message);
+  throw place.reading.problems.length < MOST_PROBLEMS ? new Noted(message) : new TooManyProblemsError(message);
 }
 
 /** Reads this part; undefined if something was wrong in it, which has been noted. */
