@@ -1,11 +1,12 @@
 /** The machine that a NameNode runs on, for what its configuration names there (namenode/site.ts). */
 import { spawnSync } from 'node:child_process';
-import { createReadStream, existsSync, readFileSync } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { belowRoot } from '../base/below-root.js';
 import { messageOf } from '../base/errors.js';
 import { STUB_SCRIPTS, type ScriptPolicy } from '../base/user-script.js';
+import { readInputFile } from '../config/input-file.js';
 import { fileSink, type Sink } from '../host/live/sink.js';
 import type { LiveHost } from '../host/live/index.js';
 import { DEFAULT_RACK } from '../namenode/blocks/racks.js';
@@ -22,7 +23,7 @@ export function liveSite(
   mayRun: ScriptPolicy = STUB_SCRIPTS,
 ): Site {
   return {
-    readFile: (path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined),
+    readFile: (path) => (existsSync(path) ? readInputFile(path).toString('utf8') : undefined),
     runScript(script, argument) {
       if (!mayRun({ kind: 'topology', command: script })) return DEFAULT_RACK;
       const { status, error, stdout, stderr } = spawnSync(script, [argument], {

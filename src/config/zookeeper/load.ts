@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isWildcard } from '../../base/host-port.js';
 import type { Endpoint } from '../../base/endpoint.js';
+import { belowRoot } from '../../base/below-root.js';
 import { LabError } from '../../base/errors.js';
 import {
   quorumPeerConfig,
@@ -54,7 +55,7 @@ export function loadZooConfig(file: string, options: ZooOptions = {}): LoadedZoo
   const settings = new Settings(zoo, options.properties);
   const root = options.root ?? '';
   // Also read, for its directory to say which server this is, where a standalone one has it.
-  const loaded = configOf(zoo, settings, readMyId(root + zoo.dataDir, zoo.dataDir), root);
+  const loaded = configOf(zoo, settings, readMyId(belowRoot(root, zoo.dataDir), zoo.dataDir), root);
   const { dataDir, dataLogDir } = loaded.config;
   if (!settings.flag('zookeeper.datadir.autocreate', true)) checkThere(zoo, root, [dataDir, dataLogDir], settings);
   return loaded;
@@ -323,9 +324,9 @@ function checkEnsemble(
   }
   const numbers = zoo.servers.map((server) => server.sid).join(', ');
   if (myid === undefined)
-    throw new LabError('MYID_MISSING', `${zoo.file}: ${join(root + zoo.dataDir, 'myid')} file is missing`, {
+    throw new LabError('MYID_MISSING', `${zoo.file}: ${join(belowRoot(root, zoo.dataDir), 'myid')} file is missing`, {
       remedy: `write this server's number into it, one of ${numbers}`,
-      data: { dataDir: root + zoo.dataDir, exitCode: 2 },
+      data: { dataDir: belowRoot(root, zoo.dataDir), exitCode: 2 },
     });
   if (!zoo.servers.some(({ sid }) => sid === myid))
     throw new LabError(
@@ -340,7 +341,9 @@ function checkEnsemble(
 
 /** Directories that must be there when none may be made. */
 function checkThere(zoo: ZooFile, root: string, directories: readonly string[], settings: Settings): void {
-  const missing = directories.map((directory) => join(root + directory, 'version-2')).find((path) => !existsSync(path));
+  const missing = directories
+    .map((directory) => join(belowRoot(root, directory), 'version-2'))
+    .find((path) => !existsSync(path));
   if (missing === undefined) return;
   throw new LabError('NOT_FOUND', `${missing} is missing, and none may be made`, {
     remedy: `make it, or take out ${settings.place('zookeeper.datadir.autocreate')} (${zoo.file})`,

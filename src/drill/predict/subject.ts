@@ -7,6 +7,7 @@ import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { readCluster } from '../../cluster/hadoop-conf.js';
+import { stubAndReport } from '../../config/env-files.js';
 import { sharedEdits } from '../../config/hadoop/cluster.js';
 import { unreadEmbeddedFiles } from '../../config/hadoop/config-maps.js';
 import { ownerOf, withOwnName } from '../../config/ensemble.js';
@@ -91,7 +92,9 @@ export async function readSubject(path: string): Promise<Subject> {
     throw new LabError('CONFIG_MISSING', `${dir}: no such directory`, {
       remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
     });
-  const { conf: written } = await readCluster(dir, { profile: 'production' });
+  const unevaluated = new Set<string>();
+  const scripts = stubAndReport(unevaluated);
+  const { conf: written } = await readCluster(dir, { profile: 'production', scripts });
   const conf = wholeCluster(written);
   const refused: LabError[] = [];
   const attempt = <T>(read: () => T): T | undefined => {
@@ -125,7 +128,7 @@ export async function readSubject(path: string): Promise<Subject> {
     ...(files.shared === undefined ? [] : [{ name: undefined, file: files.shared }]),
   ];
   for (const { name, file } of places) {
-    const flags = systemProperties(await zooEnvironment(process.env, dirname(file)));
+    const flags = systemProperties(await zooEnvironment(process.env, dirname(file), scripts));
     const found = attempt(() => {
       const read = name === undefined ? withOwnName(readZooFile(file), quorum) : readZooFile(file);
       const { host, sid } = name === undefined ? {} : ownerOf(name, read);
@@ -136,7 +139,11 @@ export async function readSubject(path: string): Promise<Subject> {
   return {
     dir,
     conf,
-    notes: [...forLab(written).warnings.slice(written.warnings.length), ...unreadEmbeddedFiles(conf.dir)],
+    notes: [
+      ...forLab(written).warnings.slice(written.warnings.length),
+      ...unreadEmbeddedFiles(conf.dir),
+      ...unevaluated,
+    ],
     nameserviceIds: nameserviceIds(conf),
     services,
     quorum,

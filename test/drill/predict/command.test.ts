@@ -30,6 +30,21 @@ describe('halab predict', () => {
     expect((await halab(directoryWith(), '--findings', '--strict')).code).toBe(0);
   });
 
+  test('env files are not executed, and their unevaluated lines are reported', async () => {
+    const files = { 'hadoop-env.sh': 'A=1\nexport B=$(hostname)\n', 'java.env': 'C=`hostname`\n' };
+    const { out } = await halab(directoryWith({ files }), '--findings', '--json');
+    expect(JSON.parse(out).notes).toEqual([
+      expect.stringContaining('hadoop-env.sh: line 2'),
+      expect.stringContaining('java.env: line 1'),
+    ]);
+  });
+
+  test('exits 1 if no run can start', async () => {
+    const { code, err } = await halab(directoryWith({ zoo: { dataDir: null } }));
+    expect(code).toBe(1);
+    expect(err).toContain('the prediction is incomplete');
+  });
+
   test('JSON', async () => {
     const { out } = await halab(bad, '--findings', '--json');
     expect(JSON.parse(out).findings[0]).toMatchObject({ id: 'fencing-needs-the-host', severity: 'error' });

@@ -1,5 +1,6 @@
 /** Rules about dfs.ha.fencing.methods: can the old active be fenced when it matters, and how long does it take? */
 import { LabError } from '../../../base/errors.js';
+import { modelCommand } from '../../../base/trivial-command.js';
 import { keySet } from '../../../config/hadoop/nameservice.js';
 import { parseFencingMethods, type FencingMethod } from '../../../zkfc/fencing/methods.js';
 import { seconds, type Finding, type Rule, type Where } from '../finding.js';
@@ -33,7 +34,7 @@ function fencings({ conf, services }: Subject): readonly Fencing[] {
 export function commandsNotRun(subject: Subject): readonly string[] {
   const methods = fencings(subject).flatMap(({ methods: found }) => found ?? []);
   const commands = methods.flatMap((method) => (method.kind === 'shell' ? (method.argument ?? []) : []));
-  return [...new Set(commands)].filter((command) => !/^\s*(\/\S*\/)?(true|false|:|exit|sleep|echo)\b/.test(command));
+  return [...new Set(commands)].filter((command) => !modelCommand(command).isTrivial);
 }
 
 function keysOf({ id, nameNodeIds }: Service, conf: Subject['conf']): readonly string[] {
