@@ -3,7 +3,8 @@
  * is told is gathered for a moment and written behind the run's back; whatever the disk does, the run goes on, and is
  * told once.
  */
-import { mkdir } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { chmod, mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../base/errors.js';
 import type { FaultInForce } from '../base/fault.js';
@@ -132,14 +133,19 @@ function idStem(meta: RunMeta, atMs: number): string {
   return [day.replaceAll('-', ''), time.replaceAll(':', ''), drill, ...seed].join('-');
 }
 
+/** Recordings contain the user's host names and configuration values. */
+const PRIVATE = 0o700;
+
 async function newRun(runsDir: string, stem: string): Promise<{ id: string; dir: string }> {
   try {
+    const isNew = !existsSync(runsDir);
     makeDirectory(runsDir);
+    if (isNew) await chmod(runsDir, PRIVATE);
     for (let n = 1; ; n++) {
       const id = n === 1 ? stem : `${stem}-${n}`;
       const dir = join(runsDir, id);
       try {
-        await mkdir(dir);
+        await mkdir(dir, { mode: PRIVATE });
         return { id, dir };
       } catch (error) {
         if (systemCode(error) !== 'EEXIST' || n === 1000) throw error;

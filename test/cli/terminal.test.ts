@@ -1,7 +1,10 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { LabError } from '../../src/base/errors.js';
 import { print, printJson, report, table, withEscapedOutput, writeOut } from '../../src/cli/terminal.js';
-import { saidBy } from './said.js';
+import { halab, saidBy } from './said.js';
 
 const RAW = 'a\u001b]0;title\u0007\u009b\rb';
 const ESCAPED = 'a\\u001b]0;title\\u0007\\u009b\\rb';
@@ -51,4 +54,12 @@ test('a table cell cannot add a row or shift a column', () => {
       ['d', 'e'],
     ]),
   ).toBe('a\\nb  c\nd     e');
+});
+
+test("halab's own commands escape a drill's text even in a pipe", async () => {
+  [process.stdout.isTTY, process.stderr.isTTY] = [false, false];
+  const file = join(mkdtempSync(join(tmpdir(), 'halab-text-')), 'd.yaml');
+  const steps = 'steps: [{wait: 1s}]\nexpect: [{outage: {atMost: 60s}}]';
+  writeFileSync(file, `drill: d\ntitle: t\nlesson: ${JSON.stringify(RAW)}\n${steps}\n`);
+  expect((await halab('drill', 'show', file)).out).toContain(`\n${ESCAPED}\n`);
 });

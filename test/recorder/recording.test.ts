@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
@@ -217,6 +218,12 @@ test('a run that is removed before its entries are read is an error, not a damag
   const run = readRun(dir, await recorded(dir, 'gone'));
   await removeRun(dir, 'gone');
   await expect(all(run.entries())).rejects.toMatchObject({ code: 'NOT_FOUND' });
+});
+
+test('recordings are private to their owner', async () => {
+  const dir = join(fresh(), 'runs');
+  const id = await recorded(dir, 'private');
+  expect([dir, join(dir, id)].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o700]);
 });
 
 describe('retention', () => {

@@ -4,6 +4,7 @@ import { shellWord } from '../../base/shell-word.js';
 import { draftPlan } from '../../cluster/draft.js';
 import { openLab } from '../../cluster/lab.js';
 import { renderClient } from '../../cluster/render.js';
+import { labScripts } from '../../cluster/script-choice.js';
 import { placeOf } from '../../cluster/state-dir.js';
 import type { PlaceOptions } from '../place-options.js';
 import { print, printJson } from '../terminal.js';
@@ -14,11 +15,9 @@ export async function conf(directory: string, options: PlaceOptions & { json?: b
     draft: _draft,
     warnings: _warnings,
     ...described
-  } = await draftPlan(lab.plan.source, { profile: lab.plan.profile });
+  } = await draftPlan(lab.plan.source, { profile: lab.plan.profile, scripts: labScripts(lab.dir) });
   const files = renderClient(lab, described, resolve(directory));
+  const target = shellWord(resolve(directory));
   if (options.json === true) printJson({ name: lab.plan.name, files });
-  else
-    print(
-      `${files.join('\n')}\nwith Apache's own: hdfs --config ${shellWord(resolve(directory))} haadmin -getAllServiceState`,
-    );
+  else print(`${files.join('\n')}\nwith Apache's own: hdfs --config ${target} haadmin -getAllServiceState`);
 }

@@ -68,7 +68,7 @@ test("a lab role's server answers 403 with the reason, without calling its handl
   const live = createLiveHost({ id: 'nn1', hosts: new Map([['m1', '127.0.0.1']]) });
   const calls = [];
   const net = { ...live.net, resolve: async (name) => void calls.push(`resolve ${name}`) };
-  const server = await createHttpServer({ ...live, ...LAB, net }, { host: 'm1', port: 0 }, ({ path }) => {
+  const server = await createHttpServer({ ...live, net }, { host: 'm1', port: 0 }, ({ path }) => {
     calls.push(path);
     return { status: 200, body: 'served' };
   });
