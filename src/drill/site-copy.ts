@@ -44,7 +44,7 @@ export function copyFile(from: string, to: string): void {
   copyFileSync(from, to);
 }
 
-/** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files and the topology are written apart. */
+/** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files are written separately. */
 function copyOtherFiles(from: string, to: string): void {
   const zooEnvFiles = envFilesIn(from);
   for (const { name } of entriesOf(from)) {

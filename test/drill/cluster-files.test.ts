@@ -2,20 +2,23 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { simCommand } from '../../src/cli/sim-commands.js';
 import { draftPlan } from '../../src/cluster/draft.js';
 import { zooFileFor } from '../../src/config/ensemble.js';
 import { writeClusterFiles } from '../../src/drill/cluster-files.js';
 import { parseDrill } from '../../src/drill/file/drill.js';
+import { runSimulated } from '../../src/drill/runner/simulated.js';
 import { directoryWith, site } from './predict/files.js';
 
 const BOOK = join(import.meta.dirname, '../../configs/book');
 const scratch = () => mkdtempSync(join(tmpdir(), 'drill-files-'));
 
 function drillFiles(dir: string, more = 'profile: production') {
-  const text = `drill: d\ntitle: t\nlesson: l\ntopology: ${dir}\nsteps: [{wait: 1s}]\nexpect: [{outage: {atMost: 1s}}]\n`;
-  return writeClusterFiles(parseDrill(text + more, '/d.yaml'), scratch());
+  const text = `drill: d\ntitle: t\nlesson: l\ntopology: ${dir}\nsteps: [{wait: 1s}]\n`;
+  return writeClusterFiles(parseDrill(`${text}expect: [{outage: {atMost: 1s}}]\n${more}`, '/d.yaml'), scratch());
 }
 
 async function summary(path: string) {
@@ -152,6 +155,17 @@ test('the env file beside a zoo.cfg in another directory is copied', () => {
     writeFileSync(at('zookeeper', 'java.env'), 'JVMFLAGS=-Dzookeeper.skipACL=yes\n');
   });
   expect(read(join(drillFiles(dir), 'zookeeper', 'java.env'))).toContain('skipACL');
+});
+
+test("a drill's configured client fails on a misspelt proxy provider", async () => {
+  const text = `drill: d\ntitle: t\nlesson: l\nsteps: [{wait: 1s}]\nexpect: [{outage: {atMost: 1s}}]
+workload: {hdfs: {client: configured}}
+config: {hadoop: {dfs.client.failover.proxy.provider.hdfs-cluster: ConfiguredFailoverProxyProvider}}`;
+  const drill = parseDrill(text, '/d.yaml');
+  const drafted = await draftPlan(writeClusterFiles(drill, scratch()));
+  const result = await runSimulated(drill, { drafted, seed: 1, repeat: '', runCommand: simCommand });
+  expect(result.verdict).not.toBe('passed');
+  expect(inspect(result, { depth: 4 })).toContain("Couldn't create proxy provider");
 });
 
 test('properties keep their line numbers', async () => {

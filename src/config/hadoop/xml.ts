@@ -86,7 +86,7 @@ function collectFile(text: string, source: Omit<Reading, 'lineOf'>, out: Propert
   collect(nodes, { ...source, lineOf }, out);
 }
 
-/** Throws LabError `BAD_CONFIG` if it is not well-formed, `TOO_LARGE`. `onExpansion` gets the size that entities add. */
+/** Throws LabError `BAD_CONFIG` if it is not well-formed, `TOO_LARGE`. `onExpansion` gets what entities add. */
 export function parseXml(
   text: string,
   file: string,

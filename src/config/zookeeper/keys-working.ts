@@ -110,7 +110,7 @@ export const WORKING_KEYS: readonly ZooKeeperKey[] = [
   works(
     'authProvider.*',
     'both',
-    'the providers that come with ZooKeeper (digest, ip, sasl, x509, ensemble); any other class is skipped with a warning',
+    "ZooKeeper's own providers (digest, ip, sasl, x509, ensemble); any other class is skipped with a warning",
   ),
   works('DigestAuthenticationProvider.enabled', 'both', '"false": the scheme digest is not there'),
   works('DigestAuthenticationProvider.digestAlg', 'both', 'SHA1 where not set'),
