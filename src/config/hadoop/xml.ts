@@ -5,7 +5,6 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { unescape } from 'node:querystring';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { LabError, messageOf } from '../../base/errors.js';
 import { checkLimit, LIMITS } from '../../base/limits.js';
@@ -273,9 +272,18 @@ function include(node: Node, reading: Reading, out: Property[]): void {
   collect(childrenOf(fallback), reading, out);
 }
 
+/** Returns the text unchanged if a `%` in it does not start a valid escape. */
+function percentDecoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
 /** Where an include may be: below the configuration directory, else beside the file that includes it. */
 function placesOf(href: string, file: string, confDir: string): string[] {
   if (/^(?!file:)[a-z][a-z0-9+.-]+:/i.test(href)) return [];
-  const path = href.startsWith('file:') ? unescape(href.replace(/^file:(\/\/)?/, '')) : href;
+  const path = href.startsWith('file:') ? percentDecoded(href.replace(/^file:(\/\/)?/, '')) : href;
   return isAbsolute(path) ? [path] : [join(confDir, path), join(dirname(file), path)];
 }
