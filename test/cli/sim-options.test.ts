@@ -36,8 +36,8 @@ test('a directory or a broken alias instead of a file gives no stack trace', asy
   const dir = mkdtempSync(join(tmpdir(), 'halab-sim-'));
   writeFileSync(join(dir, 'faults'), '- *nothing\n');
   for (const [words, problem] of [
-    [['merge', dir], 'it is a directory'],
-    [['--seed', '1', '--scenario', 'qjm', '--faults', dir], 'it is a directory'],
+    [['merge', dir], 'is a directory, not a file'],
+    [['--seed', '1', '--scenario', 'qjm', '--faults', dir], 'is a directory, not a file'],
     [['--seed', '1', '--scenario', 'qjm', '--faults', join(dir, 'faults')], 'line 1: the alias *nothing has no anchor'],
   ] as const) {
     const { code, err } = await halab('sim', ...words);
