@@ -1,10 +1,16 @@
 /** The one translation from a path on a lab host to a path on this machine. */
-import { join, posix } from 'node:path';
 
 /**
  * Where `path` of the host with this `root` is stored. A relative path starts at the root, and `..` stops there, as it
  * does at `/`. Without a root, which means outside a lab, the path is unchanged.
  */
 export function belowRoot(root: string | undefined, path: string): string {
-  return root === undefined || root === '' ? path : join(root, posix.join('/', path));
+  if (root === undefined || root === '') return path;
+  const names: string[] = [];
+  for (const name of path.split('/')) {
+    if (name === '..') names.pop();
+    else if (name !== '' && name !== '.') names.push(name);
+  }
+  // The root itself keeps its slash, so that a suffix such as `.tmp` names a file inside it.
+  return `${root}/${names.join('/')}`;
 }

@@ -1,4 +1,4 @@
-/** The program that a guard (cluster/guard.ts) runs when its command has died: `cleanup.js stop|down|wipe DIR [ID...]`. */
+/** What a guard (cluster/guard.ts) runs when its command has died: `cleanup.js stop|down|wipe DIR [ID...]`. */
 import { stopRoles } from '../cluster/control.js';
 import { bringDownAt } from '../cluster/down.js';
 import { CLEANUPS } from '../cluster/guard.js';

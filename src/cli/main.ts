@@ -36,7 +36,7 @@ const scripted = (command: Command): Command =>
   command.addOption(
     new Option(
       '--scripts <mode>',
-      'run or stub the fence, topology and *-env.sh scripts of your configuration (default: ask; without a terminal, run)',
+      'run or stub your fence, topology and *-env.sh scripts (default: ask; without a terminal, run)',
     ).choices(SCRIPT_MODES),
   );
 

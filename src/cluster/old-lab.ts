@@ -18,7 +18,7 @@ import {
 
 /** What Hadoop and ZooKeeper keep directly in a storage directory. */
 export const STORAGE_ENTRY =
-  /^(current|previous(\.checkpoint)?|\w+\.tmp|in_use\.lock|edits\.sync|version-2|myid|initialize|zookeeper_server\.pid)$/;
+  /^(current|previous(\.checkpoint)?|\w+\.tmp|in_use\.lock|edits\.sync|version-2|myid|initialize|\w+_server\.pid)$/;
 
 /** The paths that the lab in `dir` has created. Undefined if there is no lab. */
 export function ownedByOldLab(dir: string): readonly string[] | undefined {

@@ -49,7 +49,7 @@ function isProvenOtherwise(path: string, pid: number, facts: ProcessFacts, birth
 
 let bootId: string | undefined;
 
-/** Start times are unique only within one boot, and a copy of a lab's directory does not own the original's processes. */
+/** Start times are unique only within one boot, and a copy of a lab does not own the original's processes. */
 function scopeOf(path: string): string {
   bootId ??= linesOf('/proc/sys/kernel/random/boot_id')[0] ?? '';
   return `${bootId} ${statSync(dirname(path), { throwIfNoEntry: false })?.ino}`;

@@ -15,7 +15,7 @@ import { labScripts } from './script-choice.js';
 import { pidFile } from './state-dir.js';
 import { hadoopStorage, zooKeeperStorage } from './storage-dirs.js';
 
-/** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for what is not the lab's. */
+/** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for foreign files. */
 async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
   if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} keeps nothing on its disk`);
   const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };

@@ -7,10 +7,11 @@ import { checkOptionLimit } from '../../base/limits.js';
 import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
 import { draftPlan } from '../../cluster/draft.js';
+import { packageRoot } from '../../cluster/package-root.js';
 import type { Consent } from '../../cluster/script-review.js';
 import { placeOf, runsDir } from '../../cluster/state-dir.js';
 import { stubAndReport } from '../../config/env-files.js';
-import { topologyText, writeClusterFiles } from '../../drill/cluster-files.js';
+import { topologyPathOf, topologyText, writeClusterFiles } from '../../drill/cluster-files.js';
 import type { Drill } from '../../drill/file/drill.js';
 import { readDrill } from '../../drill/file/drill.js';
 import { plainReport } from '../../drill/report/text.js';
@@ -86,15 +87,14 @@ export async function checkDrills(files: readonly string[], { json }: Json): Pro
 }
 
 /** Reports the lines of the topology's env files that only a shell could evaluate. It runs nothing. */
-async function warnOfEnvFiles({ topology, file }: Drill): Promise<void> {
-  if (topology.kind !== 'named' || ['book', 'fast'].includes(topology.name)) return;
+async function warnOfEnvFiles(drill: Drill): Promise<void> {
+  const path = topologyPathOf(drill);
+  if (path.startsWith(join(packageRoot, 'configs'))) return;
   const warnings = new Set<string>();
-  await draftPlan(resolve(dirname(file), topology.name), { scripts: stubAndReport(warnings) }).catch(
-    (error: unknown) => {
-      // The drill's own keys may complete the configuration, and its run reports what is wrong.
-      if (!(error instanceof LabError)) throw error;
-    },
-  );
+  await draftPlan(path, { scripts: stubAndReport(warnings) }).catch((error: unknown) => {
+    // The drill's own keys may complete the configuration, and its run reports what is wrong.
+    if (!(error instanceof LabError)) throw error;
+  });
   for (const warning of warnings) notice(`halab: warning: ${warning}`);
 }
 
