@@ -2,8 +2,9 @@
 drill: failing-fsync
 title: A JournalNode's fsync fails
 lesson: |
-  A sync that failed once says nothing about what is on the disk: a node that goes on as if it were may not be trusted
-  again. The others are a majority, and nothing is acknowledged on its word.
+  After a failed fsync, nothing is known about what reached the disk. The JournalNode stays up, refuses the edits and
+  reads its directory again. The other two are a quorum, so clients notice nothing. It takes part again from the first
+  edit log roll after the disk has recovered.
 steps:
   - name: blow
     at: 2s
@@ -14,3 +15,4 @@ expect:
   - failovers: {atMost: 0}
   - failed: {atMost: 0}
   - {state: {$active: active}, always: true, for: 8s}
+  - {event: RoleStopped, never: true}

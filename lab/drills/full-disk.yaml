@@ -2,8 +2,9 @@
 drill: full-disk
 title: A JournalNode's disk is full
 lesson: |
-  What it cannot write it does not acknowledge; the other two do, and the service goes on. It is a warning, not an
-  outage: the second full disk would end the active.
+  The JournalNode stays up, logs the error and refuses the edits. The other two are a quorum, so clients notice nothing.
+  It takes part again from the first edit log roll after the disk has room. Treat it as a warning: a second full disk
+  would make the active NameNode exit.
 steps:
   - name: blow
     at: 2s
@@ -15,3 +16,4 @@ expect:
   - failed: {atMost: 0}
   - {event: QuorumLost, never: true}
   - {state: {$active: active}, always: true, for: 8s}
+  - {event: RoleStopped, never: true}
