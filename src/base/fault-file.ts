@@ -5,7 +5,7 @@
  */
 import { LabError, messageOf } from './errors.js';
 import { inForceAt } from './fault-policy.js';
-import type { FaultInForce } from './fault.js';
+import { FAULT_TYPES, type FaultInForce } from './fault.js';
 import { refuseNewerFormat } from './stored-format.js';
 
 /** The `format` field of the file. A file without one has format 1; format 2 added the fault type `unresolved`. */
@@ -48,6 +48,8 @@ export function parseFaultFile(text: string, path: string): FaultFile {
   if (typeof value?.version !== 'number') throw malformed(path, 'it has no version');
   const { version, lastFault = 0, faults = [], places = [] } = value;
   if (![faults, places].every(Array.isArray)) throw malformed(path, 'faults and places are lists');
+  if (!faults.every((entry) => FAULT_TYPES.includes(entry?.fault?.type)))
+    throw malformed(path, 'it lists a fault of no known type');
   return { version, lastFault, faults, places };
 }
 

@@ -2,7 +2,7 @@
  * Faults of a lab on this machine: begun, listed, ended. They are one file that all its processes follow
  * (fault-store.ts); what cannot be is refused here, with the reason. Whole hosts lose their power in power.ts.
  */
-import { LabError, unreachable } from '../base/errors.js';
+import { hasCode, LabError, unreachable } from '../base/errors.js';
 import {
   inForceAt,
   isRefused,
@@ -68,7 +68,7 @@ export async function inflictFaults(
  * for an id that is not in force, `NOT_READY`.
  */
 export async function healFaults(lab: Lab, ids?: readonly string[]): Promise<readonly FaultInForce[]> {
-  if (ids === undefined && readFaultFile(lab).faults.length === 0) return [];
+  if (ids === undefined && hasNothingToHeal(lab)) return [];
   let ended: readonly FaultInForce[] = [];
   await changeFaults(lab, ({ faults, lastFault }) => {
     const unknown = ids?.find((id) => !faults.some((fault) => fault.id === id));
@@ -81,6 +81,16 @@ export async function healFaults(lab: Lab, ids?: readonly string[]): Promise<rea
     return { faults: faults.filter((fault) => !ended.includes(fault)), lastFault };
   });
   return ended;
+}
+
+/** False for a damaged file, which healing replaces. */
+function hasNothingToHeal(lab: Lab): boolean {
+  try {
+    return readFaultFile(lab).faults.length === 0;
+  } catch (error) {
+    if (hasCode(error, 'MALFORMED')) return false;
+    throw error;
+  }
 }
 
 // --- what cannot be ---

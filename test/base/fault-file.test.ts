@@ -28,8 +28,11 @@ test('a newer format is refused as newer, whatever its shape, without advice to 
   );
 });
 
-test.each(['', '{', 'null', '{"version": 1, "faults": {}}'])('%j is damaged, and the error names the file', (text) => {
-  expect(() => parseFaultFile(text, PATH)).toThrow(
-    expect.objectContaining({ code: 'MALFORMED', message: expect.stringContaining(PATH) }),
-  );
-});
+test.each(['', '{', 'null', '{"version": 1, "faults": {}}', '{"version": 1, "faults": [null]}'])(
+  '%j is damaged, and the error names the file',
+  (text) => {
+    expect(() => parseFaultFile(text, PATH)).toThrow(
+      expect.objectContaining({ code: 'MALFORMED', message: expect.stringContaining(PATH) }),
+    );
+  },
+);

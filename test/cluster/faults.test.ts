@@ -1,4 +1,5 @@
 /** Partitions, a dark host and lost power in a lab of plain processes, under writes: takeover, healing, no loss. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hasCode } from '../../src/base/errors.js';
 import { clientHost } from '../../src/cluster/client-host.js';
@@ -7,6 +8,7 @@ import { openLab } from '../../src/cluster/lab.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../../src/cluster/plan.js';
 import { healAll, losePower, restorePower } from '../../src/cluster/power.js';
 import { createProber, probeLab, type Prober } from '../../src/cluster/probe.js';
+import { faultsFile } from '../../src/cluster/state-dir.js';
 import { writableTogether, type Workload } from '../../src/drill/writer.js';
 import { readEvents } from '../../src/cluster/events.js';
 import { isSettled } from '../../src/observe/cluster-state.js';
@@ -140,6 +142,7 @@ test('--for: a fault ends by itself, a pause is undone', async () => {
 test.each([
   [['net', 'cut', 'nn1', 'nn1'], 1, /nothing passes there/],
   [['net', 'cut', 'm1', 'm9'], 2, /unknown target m9/],
+  [['net', 'unresolve', 'm1', '--from', 'nn1'], 1, /always resolves its own name/],
   [['net', 'dark', 'nn1'], 2, /nn1 is no host/],
   [['net', 'halves', 'm1,m2', 'm2'], 2, /m2 stands on both sides/],
   [['net', 'loss', 'm1', 'm2', '200%'], 2, /chance/],
@@ -152,6 +155,16 @@ test.each([
   const [command, ...rest] = words;
   const ran = await at.halab(command, ...rest);
   expect([ran.code, ran.err]).toEqual([code, expect.stringMatching(why)]);
+  expect(readFaults(lab)).toEqual([]);
+});
+
+test('heal refuses a fault file of a newer release and keeps it, but replaces a damaged one', async () => {
+  const path = faultsFile(lab.dir);
+  writeFileSync(path, '{"format": 99}');
+  expect(await at.halab('heal')).toMatchObject({ code: 1, err: expect.stringContaining('newer release') });
+  expect(readFileSync(path, 'utf8')).toBe('{"format": 99}');
+  writeFileSync(path, '{');
+  expect(await at.halab('heal')).toMatchObject({ code: 0 });
   expect(readFaults(lab)).toEqual([]);
 });
 
