@@ -1,4 +1,5 @@
 /** What a client needs of a Hadoop configuration: dfs.client.failover.*, dfs.client.retry.*, ipc.client.*. */
+import { PROXY_PROVIDERS } from '../../config/hadoop/class-names.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import type { ClientOptions } from './failover-proxy-shell.js';
 import type { ObserverOptions } from './observer-reads.js';
@@ -9,7 +10,7 @@ const HA_PACKAGE = 'org.apache.hadoop.hdfs.server.namenode.ha.';
 /** How clients find the active: `ConfiguredFailoverProxyProvider`, ... Undefined for what is not Hadoop's. */
 export function providerOf(conf: Configuration, nameserviceId: string): string | undefined {
   const name = conf.get(`dfs.client.failover.proxy.provider.${nameserviceId}`);
-  return name?.startsWith(HA_PACKAGE) === true ? name.slice(HA_PACKAGE.length) : undefined;
+  return name !== undefined && PROXY_PROVIDERS.includes(name) ? name.slice(HA_PACKAGE.length) : undefined;
 }
 
 /**
