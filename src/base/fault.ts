@@ -35,8 +35,8 @@ export type NetworkFault =
    */
   | { readonly type: 'halfOpen'; readonly from: readonly Party[]; readonly to: readonly Party[] }
   /**
-   * The names of the hosts in `to` (a role stands for its host) do not resolve for `from`. A host still resolves its own
-   * name. Addresses, open connections and addresses that a process has cached keep working.
+   * The names of the hosts in `to` (a role stands for its host) do not resolve for `from`. A host still resolves its
+   * own name. Addresses, open connections and addresses that a process has cached keep working.
    */
   | { readonly type: 'unresolved'; readonly from: readonly Party[]; readonly to: readonly Party[] };
 

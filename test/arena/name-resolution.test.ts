@@ -21,12 +21,13 @@ test('running roles keep the addresses that they resolved, also when they reconn
 
 test('the standby exits while becoming active, and no NameNode starts until the name is back (HDFS-4957)', () =>
   inSimulatedCluster(async (lab) => {
-    const { id } = await lab.role('standby');
+    const { id, host } = await lab.role('standby');
     await lab.arena.inflict(unresolved('jn3'));
     await lab.kill('active');
     await lab.pass(5000);
     expect(lab.exits).toEqual([expect.stringMatching(NO_JOURNAL)]);
     await expect(lab.start(id)).rejects.toThrow(NO_JOURNAL);
+    expect((await lab.hdfs('namenode -format -force', host)).stderr).toMatch(NO_JOURNAL);
     await lab.arena.heal();
     await lab.start(id);
     expect(await lab.hdfs('dfs -mkdir /a')).toMatchObject({ exitCode: 0 });

@@ -123,3 +123,16 @@ test('whoever was not there gets the way back, too: a new standby, and one that 
   expect(await upgrade(pair, Action.QUERY)).toMatchObject({ createdRollbackImages: true });
   expect(pair.trouble).toEqual([]);
 });
+
+test('a standby that reads the start of the upgrade during its own start-up uploads the rollback image', async () => {
+  const pair = new NameNodePair(4, { 'dfs.namenode.checkpoint.txns': '1000000' });
+  await pair.up();
+  pair.stopWriting();
+  pair.cluster.kill('nn2');
+  await upgrade(pair, Action.START);
+  // Further segments keep the standby loading edits until its image is saved.
+  for (let i = 0; i < 20; i++) await pair.wait(pair.call('nn1', 'rollEdits', {}));
+  pair.cluster.release('nn2');
+  await pair.pass(2000);
+  expect(await rollbacks(pair, 'nn1')).toHaveLength(1);
+});

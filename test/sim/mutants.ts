@@ -181,7 +181,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (false) {',
     scenario: 'zk',
     caughtBy: ['LeaderMostRecent', 'LeaderLogCompleteness'],
-    from: 45,
+    from: 165,
   },
   {
     name: 'a leader tells of its epoch before its disk has it',
@@ -412,7 +412,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (ns.isWritable) ns.blockIndex.truncating(last, shorter);',
     scenario: 'data',
     caughtBy: ['ReadsWhatWasWritten', 'FileClosed'],
-    from: 83,
+    from: 112,
   },
   {
     name: 'a mistake in a call is caught, and answered as any failure',

@@ -26,7 +26,7 @@ export class SharedEdits {
   /** To read from or to become the writer of; undefined without HA. */
   get journal(): QuorumJournal | undefined {
     if (this.#journal === undefined && this.#config.sharedEdits !== undefined) {
-      this.#journal = openSharedJournal(this.#host, this.#config, this.#info);
+      this.#journal = quorumJournalAt(this.#config.sharedEdits, this.#host, this.#config, this.#info);
     }
     return this.#journal;
   }
@@ -48,7 +48,7 @@ export class SharedEdits {
 }
 
 /** Rejects LabError `HOST_UNKNOWN` with the text of FSEditLog.createJournal. */
-export async function resolveJournalNodes({ net }: Host, uri: string): Promise<void> {
+async function resolveJournalNodes({ net }: Host, uri: string): Promise<void> {
   for (const node of parseQuorumJournalUri(uri).nodes) {
     try {
       await net.resolve(node.host);
@@ -58,7 +58,7 @@ export async function resolveJournalNodes({ net }: Host, uri: string): Promise<v
         'HOST_UNKNOWN',
         `Unable to construct journal, ${uri}: java.net.UnknownHostException: ${endpointText(node)}`,
         {
-          remedy: `Every name in dfs.namenode.shared.edits.dir must resolve, even if its JournalNode is down: ${node.host}.`,
+          remedy: `Make ${node.host} resolve. Every name in dfs.namenode.shared.edits.dir must, even with a quorum.`,
           data: error.data,
           cause: error,
         },
@@ -67,10 +67,20 @@ export async function resolveJournalNodes({ net }: Host, uri: string): Promise<v
   }
 }
 
-export function openSharedJournal(host: Host, config: NameNodeConfig, nsInfo: NamespaceInfo): QuorumJournal {
+/** For the tools. Rejects LabError `BAD_CONFIG` or `HOST_UNKNOWN`. */
+export async function openSharedJournal(
+  host: Host,
+  config: NameNodeConfig,
+  nsInfo: NamespaceInfo,
+): Promise<QuorumJournal> {
   if (config.sharedEdits === undefined) throw new LabError('BAD_CONFIG', 'dfs.namenode.shared.edits.dir is not set');
+  await resolveJournalNodes(host, config.sharedEdits);
+  return quorumJournalAt(config.sharedEdits, host, config, nsInfo);
+}
+
+function quorumJournalAt(uri: string, host: Host, config: NameNodeConfig, nsInfo: NamespaceInfo): QuorumJournal {
   return openQuorumJournal(host, {
-    uri: config.sharedEdits,
+    uri,
     nsInfo,
     config: config.quorumJournal,
     rpcUser: config.limits.superUser,

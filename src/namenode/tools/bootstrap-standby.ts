@@ -166,7 +166,7 @@ async function editsAvailable(
   print: (line: string) => void,
 ): Promise<boolean> {
   if (imageTxid === currentTxid) return true;
-  const shared = openSharedJournal(host, config, info);
+  const shared = await openSharedJournal(host, config, info);
   let reached = imageTxid;
   let why = '';
   try {

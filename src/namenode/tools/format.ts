@@ -43,7 +43,7 @@ export async function formatNameNode(
     ...(options.clusterId === undefined ? {} : { clusterId: options.clusterId }),
   });
   const directories = new NameDirectories(host, config.imageDirs, config.editsDirs);
-  const shared = config.sharedEdits === undefined ? undefined : openSharedJournal(host, config, info);
+  const shared = config.sharedEdits === undefined ? undefined : await openSharedJournal(host, config, info);
   try {
     const local = directories.all.map((dir) => ({
       name: storageDirectoryText(dir),

@@ -29,7 +29,7 @@ export async function initializeSharedEdits(
   }
   const directories = new NameDirectories(host, config.imageDirs, config.editsDirs);
   const info = await directories.readInfo();
-  const shared = openSharedJournal(host, config, info);
+  const shared = await openSharedJournal(host, config, info);
   try {
     await directories.lock();
     if (!(await confirmFormat([await journalItem(host, shared)], options, print))) return { exitCode: 1 };

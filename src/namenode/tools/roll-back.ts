@@ -22,7 +22,7 @@ export async function rollBackUpgrade(host: Host, config: NameNodeConfig): Promi
   const directories = new NameDirectories(host, config.imageDirs, config.editsDirs);
   const info = await directories.readInfo();
   await refuseBesideActive(host, config);
-  const shared = config.sharedEdits === undefined ? undefined : openSharedJournal(host, config, info);
+  const shared = config.sharedEdits === undefined ? undefined : await openSharedJournal(host, config, info);
   try {
     await directories.lock();
     const image = await directories.newestReadable('IMAGE_ROLLBACK');

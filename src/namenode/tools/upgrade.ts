@@ -105,7 +105,7 @@ export async function rollBackNameNode(
     await directories.lock();
     const previous = await readPrevious(host, directories);
     const info = previous ?? (await directories.readInfo());
-    const shared = config.sharedEdits === undefined ? undefined : openSharedJournal(host, config, info);
+    const shared = config.sharedEdits === undefined ? undefined : await openSharedJournal(host, config, info);
     try {
       const canShared = shared !== undefined && (await canRollBack(shared, info));
       if (previous === undefined && !canShared)

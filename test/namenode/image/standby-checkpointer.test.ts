@@ -29,3 +29,13 @@ test('a long one is followed by the next a period after its end: sooner the acti
   expect(seen(9n, 5n, 7_200_000)).toEqual([]);
   expect(seen(9n, 5n, 9_000_000)).toEqual(['save']);
 });
+
+test('a checkpoint that could not be saved is tried again at the next check', () => {
+  const machine = new StandbyCheckpointer({ checkPeriodMs: 60_000, periodMs: 3_600_000, txns: 1000 });
+  const saves = (nowMs: number) =>
+    machine.step({ type: 'seen', txid: 5n, imageTxid: 0n }, nowMs).some(({ type }) => type === 'save');
+  machine.step({ type: 'start' }, 0);
+  expect(saves(3_600_000)).toBe(true);
+  machine.step({ type: 'notSaved' }, 3_600_100);
+  expect(saves(3_660_000)).toBe(true);
+});

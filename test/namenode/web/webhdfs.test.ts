@@ -84,3 +84,11 @@ test('what alerts on an HA pair read: who lags behind, how the standby follows, 
   expect(activity!['EditLogTailTimeNumOps']).toBeGreaterThan(0);
   expect(activity).toMatchObject({ NumEditLogLoadedAvgCount: expect.any(Number), PutImageNumOps: 0 });
 });
+
+test('TransactionsAvgTime is measured', async () => {
+  await cluster.mkdirs(0, '/timed');
+  const { host, port } = cluster.nn[0].config.http;
+  const answer = await fetch(`http://${host}:${port}/jmx?qry=Hadoop:service=NameNode,name=NameNodeActivity`);
+  const { beans } = (await answer.json()) as { beans: { TransactionsAvgTime: number }[] };
+  expect(beans[0]!.TransactionsAvgTime).toBeGreaterThan(0);
+});
