@@ -4,7 +4,7 @@
  */
 import { createServer, type Server } from 'node:net';
 
-/** Away from what labs take (src/cluster/addresses.ts): 127.20 to 127.59, sixteen blocks each. */
+/** Away from what labs take (src/cluster/plan/addresses.ts): 127.20 to 127.59, sixteen blocks each. */
 const BLOCKS = 40 * 16;
 const NETWORKS = 16;
 const LATCH_PORT = 7000;

@@ -7,17 +7,17 @@ import { V8_FLAGS } from './v8-flags.js';
 
 /** Whole labs, and clusters in virtual time. */
 const LONGEST = [
-  ...['cluster/strangers', 'sim/holds', 'sim/mutants', 'drill/report/html', 'cluster/failover', 'book/chapter'],
+  ...['cluster/strangers', 'sim/holds', 'sim/mutants', 'report/html', 'cluster/failover', 'book/chapter'],
   ...['cluster/damaged', 'cluster/bad-input', 'cluster/sshfence', 'cluster/zk-server', 'cluster/faults', 'arena/live'],
-  ...['arena/sim-failover', 'cluster/cycles', 'drill/predict/governing', 'cluster/plain', 'tidy/style'],
+  ...['arena/sim-failover', 'cluster/cycles', 'predict/governing', 'cluster/plain', 'tidy/style'],
   ...['arena/outages', 'cluster/full-disk', 'cluster/lab-lock', 'cli/drill', 'namenode/failover', 'arena/sim-files'],
-  ...['cli/fs-shell-data', 'hostile/frames', 'image/checkpoint', 'hostile/calls', 'zkfc/failover'],
+  ...['tools/fs-shell-data', 'hostile/frames', 'image/checkpoint', 'hostile/calls', 'zkfc/failover'],
   ...['tree/large', 'server/tls'],
 ];
 
 /** Many seeds, many changed bytes or one lab after the other: `--mode campaigns` has these, `--mode quick` the rest. */
 const CAMPAIGNS = [
-  ...['sim/holds', 'sim/mutants', 'sim/hostile/*', 'namenode/crash.sim', 'drill/predict/governing'],
+  ...['sim/holds', 'sim/mutants', 'sim/hostile/*', 'namenode/crash.sim', 'predict/governing'],
   ...['cluster/strangers', 'cluster/damaged', 'cluster/full-disk', 'cluster/cycles', 'cluster/hostile'],
   '**/*.slow',
 ].map((name) => `test/${name}.test.ts`);

@@ -1,4 +1,4 @@
 #!/bin/sh
-# As ZooKeeper's. The program is src/cli/zk-initialize.ts.
+# As ZooKeeper's. The program is src/tools/zookeeper/zk-initialize.ts.
 here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
 exec node "$here/../run.mjs" zk-initialize "$@"

@@ -1,4 +1,4 @@
 #!/bin/sh
-# As ZooKeeper's. The program is src/cli/zk-txn-log.ts.
+# As ZooKeeper's. The program is src/tools/zookeeper/zk-txn-log.ts.
 here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
 exec node "$here/../run.mjs" zk-txn-log "$@"

@@ -7,12 +7,12 @@ import { hasCode } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { inForceAt } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
-import { tailEvents } from '../cluster/events.js';
-import { readFaultFile } from '../cluster/fault-store.js';
-import { followLogs } from '../cluster/log-lines.js';
-import { readPidFile } from '../cluster/pid-file.js';
-import { rolesOfPlan, type Lab } from '../cluster/plan.js';
-import { pidFile } from '../cluster/state-dir.js';
+import { tailEvents } from '../cluster/process/events.js';
+import { readFaultFile } from '../cluster/faults/fault-store.js';
+import { followLogs } from '../cluster/process/log-lines.js';
+import { readPidFile } from '../cluster/process/pid-file.js';
+import { rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
+import { pidFile } from '../cluster/state/state-dir.js';
 import type { Clock } from '../host/host.js';
 import type { ArenaListener, RoleEnded } from './arena.js';
 

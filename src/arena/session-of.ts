@@ -4,8 +4,8 @@
  */
 import { controllerOf, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
-import { readEvents } from '../cluster/events.js';
-import { mapOfPlan, type Lab } from '../cluster/plan.js';
+import { readEvents } from '../cluster/process/events.js';
+import { mapOfPlan, type Lab } from '../cluster/plan/plan.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 
 /** Rejects LabError `NO_SUCH_ROLE_NOW` where it has none, `UNSUPPORTED` where nobody can tell. */

@@ -7,7 +7,7 @@
  */
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
-import type { Drafted } from '../cluster/draft.js';
+import type { Drafted } from '../cluster/plan/draft.js';
 import { credentialsOf } from '../cluster/election-auth.js';
 import type { Credentials } from '../observe/election-reader.js';
 import { sleep, type Host } from '../host/host.js';

@@ -3,14 +3,14 @@ import { durationMs, durationText } from '../base/duration.js';
 import { LabError } from '../base/errors.js';
 import { describeFault } from '../base/fault-text.js';
 import type { Fault, FaultInForce, Party } from '../base/fault.js';
-import { inflictFaults } from '../cluster/faults.js';
+import { inflictFaults } from '../cluster/faults/faults.js';
 import { openLab, type Lab } from '../cluster/lab.js';
-import { mapOfPlan } from '../cluster/plan.js';
+import { mapOfPlan } from '../cluster/plan/plan.js';
 import { probeLab } from '../cluster/probe.js';
-import { placeOf } from '../cluster/state-dir.js';
+import { placeOf } from '../cluster/state/state-dir.js';
 import { resolveParties } from '../observe/targets.js';
-import type { PlaceOptions } from './place-options.js';
-import { print, printJson } from './terminal.js';
+import type { PlaceOptions } from '../tools/shared/place-options.js';
+import { print, printJson } from '../tools/shared/terminal.js';
 
 export interface BreakOptions extends PlaceOptions {
   readonly json?: boolean;

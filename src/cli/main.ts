@@ -4,12 +4,12 @@
  */
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { SCRIPT_MODES } from '../base/user-script.js';
-import { FAILURE_NAMES, type FailureName } from '../drill/predict/failure-name.js';
-import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
+import { FAILURE_NAMES, type FailureName } from '../predict/failure-name.js';
+import { SCENARIO_NAMES } from '../campaign/scenario.js';
 import type { ActOptions } from './commands/act.js';
 import { addFaultCommands, TARGETS } from './fault-commands.js';
-import { Exit, report, withEscapedOutput } from './terminal.js';
-import { version } from './version.js';
+import { Exit, report, withEscapedOutput } from '../tools/shared/terminal.js';
+import { version } from '../tools/shared/version.js';
 
 /** Runs a command's function; its number is the exit code. */
 function run<A extends unknown[]>(
@@ -112,7 +112,7 @@ function program(): Command {
     .option('--topology <topology>', 'for a lab that is not there yet')
     .addOption(new Option('--profile <profile>', 'for a lab that is not there yet').choices(['production', 'fast']))
     .option('--one-address', 'for a lab that is not there yet: all hosts on 127.0.0.1')
-    .action(run(async () => (await import('./commands/shell.js')).shell));
+    .action(run(async () => (await import('../tools/hosts/shell.js')).shell));
 
   json(placed(halab.command('conf')))
     .description(

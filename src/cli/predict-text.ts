@@ -1,10 +1,10 @@
 /** A prediction in words for a terminal: times, the phases with the keys that govern them, findings. */
 import { isAbsolute, relative } from 'node:path';
-import { SEVERITIES, type Finding, type Where } from '../drill/predict/finding.js';
-import type { Addition } from '../drill/predict/governing.js';
-import type { Governing, Predicted, Report, Varied } from '../drill/predict/prediction.js';
-import type { Outcome, Spread } from '../drill/predict/sample.js';
-import { table } from './terminal.js';
+import { SEVERITIES, type Finding, type Where } from '../predict/finding.js';
+import type { Addition } from '../predict/governing.js';
+import type { Governing, Predicted, Report, Varied } from '../predict/prediction.js';
+import type { Outcome, Spread } from '../predict/sample.js';
+import { table } from '../tools/shared/terminal.js';
 
 /** Phases shorter than this say nothing. */
 const WORTH_MS = 100;

@@ -4,16 +4,16 @@
  */
 import { CommanderError } from 'commander';
 import { checkOptionLimit } from '../base/limits.js';
-import { runCampaign, runTimed, type TimedResult } from '../drill/sim/many.js';
-import { SCENARIO_NAMES } from '../drill/sim/scenario.js';
-import { SHARD_FORMAT, Tally, type CampaignLine } from '../drill/sim/summary.js';
+import { runCampaign, runTimed, type TimedResult } from '../campaign/many.js';
+import { SCENARIO_NAMES } from '../campaign/scenario.js';
+import { SHARD_FORMAT, Tally, type CampaignLine } from '../campaign/summary.js';
 import { progressLine } from './progress-line.js';
 import { mergeCommand } from './sim/merge.js';
 import { contradiction, simOptions, withAliases, type SimOptions } from './sim/options.js';
 import { reportSeed } from './sim/report.js';
 import { systematicCommand } from './sim/systematic.js';
 import { tellRun, tellShrunk, tellSummary } from './sim/tell.js';
-import { Exit, notice, print } from './terminal.js';
+import { Exit, notice, print } from '../tools/shared/terminal.js';
 
 const SHRINK_LIMITS = { runs: 300, ms: 120_000 };
 

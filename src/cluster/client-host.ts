@@ -3,10 +3,10 @@
  * and everybody, keeps no files of its own and logs nothing.
  */
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
-import { Boundary } from './boundary.js';
-import { confinedNet } from './confined-net.js';
-import { hostsTable, type Lab } from './plan.js';
-import { faultsFile } from './state-dir.js';
+import { Boundary } from './sandbox/boundary.js';
+import { confinedNet } from './sandbox/confined-net.js';
+import { hostsTable, type Lab } from './plan/plan.js';
+import { faultsFile } from './state/state-dir.js';
 
 const made = new Map<string, LiveHost>();
 

@@ -1,13 +1,13 @@
 /** `halab down`: no process of the lab is left, whatever state they were in; with `wipe`, nothing else either. */
 import { hasCode } from '../base/errors.js';
-import { stopProcess, stopRoles } from './control.js';
-import { forgetFaults } from './fault-store.js';
+import { stopProcess, stopRoles } from './process/control.js';
+import { forgetFaults } from './faults/fault-store.js';
 import { openLab, type Lab } from './lab.js';
-import { isLabDirectory, removeLab } from './lab-directory.js';
-import { takeLabLock } from './lab-lock.js';
-import { rolesOfPlan } from './plan.js';
+import { isLabDirectory, removeLab } from './directory/lab-directory.js';
+import { takeLabLock } from './process/lab-lock.js';
+import { rolesOfPlan } from './plan/plan.js';
 import { unregisterLab } from './registry.js';
-import { strayProcesses } from './strays.js';
+import { strayProcesses } from './process/strays.js';
 
 export interface Downed {
   /** Ids of those that had to be killed. */

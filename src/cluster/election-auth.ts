@@ -10,10 +10,10 @@ import { clientLogin, clientTls } from '../config/zookeeper/client-settings.js';
 import type { Credentials } from '../observe/election-reader.js';
 import { zkfcConfigFrom, type ZkfcConfig } from '../zkfc/config.js';
 import { parseAuths } from '../zkfc/zookeeper-security.js';
-import { hadoopDirOf } from './environment.js';
-import { readHadoop } from './hadoop-conf.js';
+import { hadoopDirOf } from './process/environment.js';
+import { readHadoop } from './plan/hadoop-conf.js';
 import type { Lab } from './lab.js';
-import { labScripts } from './script-choice.js';
+import { labScripts } from './state/script-choice.js';
 
 type Options = Parameters<typeof zkfcConfigFrom>[1];
 

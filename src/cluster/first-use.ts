@@ -13,12 +13,12 @@ import { readZooFile } from '../config/zoo.js';
 import { diskError } from '../host/live/errors.js';
 import { journalNodeConfigFrom } from '../journal/config.js';
 import { nameNodeConfigFrom } from '../namenode/config.js';
-import type { Described } from './draft.js';
-import { zooFileOf } from './environment.js';
+import type { Described } from './plan/draft.js';
+import { zooFileOf } from './process/environment.js';
 import type { Lab } from './lab.js';
-import { hostOf, rolesOfPlan, type PlannedRole } from './plan.js';
-import { hostPath } from './state-dir.js';
-import { userName } from './surroundings.js';
+import { hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { hostPath } from './state/state-dir.js';
+import { userName } from './plan/surroundings.js';
 
 /**
  * Writes the number of each ZooKeeper server into its myid, where there is none. Where there is none at all, they are

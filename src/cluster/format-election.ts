@@ -5,12 +5,12 @@ import { hasCode, LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
 import { formatZk } from '../zkfc/format-zk.js';
-import { ensureChroot } from './chroot.js';
+import { ensureChroot } from './plan/chroot.js';
 import { zkfcConfigOn } from './election-auth.js';
 import type { Lab } from './lab.js';
-import { hostOf, hostsTable, type PlannedRole } from './plan.js';
-import { faultsFile, hostRoot, logFile } from './state-dir.js';
-import { userName } from './surroundings.js';
+import { hostOf, hostsTable, type PlannedRole } from './plan/plan.js';
+import { faultsFile, hostRoot, logFile } from './state/state-dir.js';
+import { userName } from './plan/surroundings.js';
 
 /** This session is over in a moment. On a busy machine its start may take longer than the lock of a ZKFC lives. */
 const SESSION_TIMEOUT_MS = 30_000;

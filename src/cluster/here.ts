@@ -2,9 +2,9 @@
 import { serves } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import { isCalled } from '../config/hadoop/copies.js';
-import { hadoopDirOf, zooFileOf } from './environment.js';
+import { hadoopDirOf, zooFileOf } from './process/environment.js';
 import { openLab, reread, type Lab } from './lab.js';
-import { hostOf, type PlannedHost, type PlannedRole } from './plan.js';
+import { hostOf, type PlannedHost, type PlannedRole } from './plan/plan.js';
 
 export interface Here {
   readonly lab: Lab;

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { mappedServices } from '../base/cluster-map.js';
 import { diskError } from '../host/live/errors.js';
 import { parseEditsName } from '../journal/names.js';
-import type { Described } from './draft.js';
+import type { Described } from './plan/draft.js';
 import { journalDirectory } from './first-use.js';
-import { labSeenBy, rolesOfPlan, type Lab, type PlannedRole } from './plan.js';
+import { labSeenBy, rolesOfPlan, type Lab, type PlannedRole } from './plan/plan.js';
 
 /** Returns what a user should know. Throws LabError `DISK_FULL`, `DISK_FAILED`. */
 export function giveJournals(before: Lab, lab: Lab, { cluster: { conf } }: Described): readonly string[] {

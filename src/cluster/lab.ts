@@ -5,22 +5,22 @@ import { hasCode, LabError, messageOf } from '../base/errors.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Profile } from '../config/profile.js';
 import { makeDirectory } from '../host/live/make-directory.js';
-import { allotAddresses } from './addresses.js';
-import type { Described } from './draft.js';
-import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './lab-directory.js';
-import { checkNames } from './names.js';
-import { isPresent, ownedPaths } from './ownership.js';
-import { packageRoot } from './package-root.js';
-import type { Lab, Plan } from './plan.js';
+import { allotAddresses } from './plan/addresses.js';
+import type { Described } from './plan/draft.js';
+import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
+import { checkNames } from './plan/names.js';
+import { isPresent, ownedPaths } from './directory/ownership.js';
+import { packageRoot } from '../config/package-root.js';
+import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { replan } from './replan.js';
-import { readScriptChoice, saveScriptChoice } from './script-choice.js';
+import { readScriptChoice, saveScriptChoice } from './state/script-choice.js';
 import { draftWithConsent, type Consent } from './script-review.js';
-import { hostHome, hostRoot, stateDir, type LabPlace } from './state-dir.js';
+import { hostHome, hostRoot, stateDir, type LabPlace } from './state/state-dir.js';
 
-export type { Lab } from './plan.js';
+export type { Lab } from './plan/plan.js';
 
 export interface LabOptions {
   /** Topology file, or a directory with one or with the configuration files. Absent: the book's. */
@@ -145,7 +145,7 @@ async function makeDirectories(lab: Lab, described: Described, before: Plan['hos
   const owned = new Set([...(ownedPaths(dir) ?? []), ...before.map(({ name }) => hostRoot(dir, name))]);
   const given = plan.hosts.filter(({ name }) => !owned.has(hostRoot(dir, name)) && isPresent(hostRoot(dir, name)));
   for (const { name } of given) {
-    const { storageOn } = await import('./storage-dirs.js');
+    const { storageOn } = await import('./directory/storage-dirs.js');
     checkGiven(dir, hostRoot(dir, name), storageOn(lab, name, described));
   }
   const roots = plan.hosts.map((host) => hostRoot(dir, host.name));

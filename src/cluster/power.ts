@@ -4,12 +4,12 @@
  * started.
  */
 import type { Fault, FaultInForce } from '../base/fault.js';
-import { control } from './control.js';
-import { healFaults, inflictFaults, readFaults } from './faults.js';
-import { readPidFile } from './pid-file.js';
-import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from './plan.js';
+import { control } from './process/control.js';
+import { healFaults, inflictFaults, readFaults } from './faults/faults.js';
+import { readPidFile } from './process/pid-file.js';
+import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from './plan/plan.js';
 import { startRoles, type StartOptions } from './start.js';
-import { pidFile } from './state-dir.js';
+import { pidFile } from './state/state-dir.js';
 
 /** Resolves when their processes are gone. Rejects LabError `UNKNOWN_TARGET`, `NOT_RUNNING`, `NOT_READY`. */
 export async function losePower(lab: Lab, hosts: readonly string[]): Promise<readonly FaultInForce[]> {

@@ -11,13 +11,13 @@ import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-s
 import { observeAll } from '../observe/federation.js';
 import { createObserver, unseen, type ObserverOptions } from '../observe/observer.js';
 import { clientHost } from './client-host.js';
-import { readFaults } from './faults.js';
+import { readFaults } from './faults/faults.js';
 import type { Lab } from './lab.js';
-import { readPidFile } from './pid-file.js';
-import { labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan.js';
-import { pssKb } from './processes.js';
-import { pidFile } from './state-dir.js';
-import { userName } from './surroundings.js';
+import { readPidFile } from './process/pid-file.js';
+import { labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { pssKb } from './process/processes.js';
+import { pidFile } from './state/state-dir.js';
+import { userName } from './plan/surroundings.js';
 import type { LabStatus, RoleStatus } from './status.js';
 
 export interface ProbeOptions {

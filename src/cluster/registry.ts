@@ -2,10 +2,10 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { entriesIn } from './old-lab.js';
-import { isPresent } from './ownership.js';
-import { stateDir, stateHome } from './state-dir.js';
-import { canonical, labProcesses } from './strays.js';
+import { entriesIn } from './directory/old-lab.js';
+import { isPresent } from './directory/ownership.js';
+import { stateDir, stateHome } from './state/state-dir.js';
+import { canonical, labProcesses } from './process/strays.js';
 
 /** No lab name begins with a dot. */
 const linksDir = (env: NodeJS.ProcessEnv): string => join(stateHome(env), '.labs');

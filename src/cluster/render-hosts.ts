@@ -11,14 +11,14 @@ import { configurationOf, type LoadedConfiguration } from '../config/hadoop/load
 import { readInputFile } from '../config/input-file.js';
 import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
-import type { Described } from './draft.js';
-import { zooFileOf } from './environment.js';
-import { own } from './ownership.js';
-import { hostOf, type Lab } from './plan.js';
-import { hostSettings, siteFiles, zooText } from './render.js';
-import { labScripts } from './script-choice.js';
-import { hostConf } from './state-dir.js';
-import { environmentOfCopy } from './zoo-for-lab.js';
+import type { Described } from './plan/draft.js';
+import { zooFileOf } from './process/environment.js';
+import { own } from './directory/ownership.js';
+import { hostOf, type Lab } from './plan/plan.js';
+import { hostSettings, siteFiles, zooText } from './plan/render.js';
+import { labScripts } from './state/script-choice.js';
+import { hostConf } from './state/state-dir.js';
+import { environmentOfCopy } from './plan/zoo-for-lab.js';
 
 export async function renderHosts(lab: Lab, described: Described): Promise<void> {
   const { ensemble } = described;

@@ -3,11 +3,11 @@
  * What a changed cluster would lose is refused.
  */
 import { LabError } from '../base/errors.js';
-import { allotAddresses } from './addresses.js';
-import type { Draft } from './draft.js';
-import { readPidFile } from './pid-file.js';
-import { rolesOfPlan, type Lab, type Plan, type PlannedRole } from './plan.js';
-import { pidFile } from './state-dir.js';
+import { allotAddresses } from './plan/addresses.js';
+import type { Draft } from './plan/draft.js';
+import { readPidFile } from './process/pid-file.js';
+import { rolesOfPlan, type Lab, type Plan, type PlannedRole } from './plan/plan.js';
+import { pidFile } from './state/state-dir.js';
 
 /** The files as they are now, at the addresses that the hosts have. Rejects LabError `OTHER_TOPOLOGY`. */
 export async function replan(draft: Draft, { dir, plan }: Lab): Promise<Plan> {

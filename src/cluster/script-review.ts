@@ -5,9 +5,9 @@ import type { ScriptMode, UserScript } from '../base/user-script.js';
 import { unevaluatedWarnings } from '../config/env-files.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
-import { draftPlan, type Drafted, type DraftOverrides } from './draft.js';
-import { permits, scriptKey, scriptText, type ScriptChoice } from './script-choice.js';
-import { ownSsh } from './ssh-path.js';
+import { draftPlan, type Drafted, type DraftOverrides } from './plan/draft.js';
+import { permits, scriptKey, scriptText, type ScriptChoice } from './state/script-choice.js';
+import { ownSsh } from './sandbox/ssh-path.js';
 
 /** How a command obtains the user's decision. */
 export interface Consent {

@@ -2,20 +2,20 @@
  * Starts single roles of a lab and waits until each answers; what dies while it starts is told with the end of its log.
  */
 import { hasCode } from '../base/errors.js';
-import { checkPort, portInUse } from './addresses.js';
-import { stopRoles } from './control.js';
-import { parseEvent } from './events.js';
-import { readFaults } from './faults.js';
+import { checkPort, portInUse } from './plan/addresses.js';
+import { stopRoles } from './process/control.js';
+import { parseEvent } from './process/events.js';
+import { readFaults } from './faults/faults.js';
 import { writeMyId } from './first-use.js';
 import type { Lab } from './lab.js';
-import { underLabLock } from './lab-lock.js';
-import { launch } from './launch.js';
-import { LineTail } from './line-tail.js';
-import { readPidFile, removePidFile } from './pid-file.js';
-import { hostOf, type PlannedRole } from './plan.js';
+import { underLabLock } from './process/lab-lock.js';
+import { launch } from './process/launch.js';
+import { LineTail } from './state/line-tail.js';
+import { readPidFile, removePidFile } from './process/pid-file.js';
+import { hostOf, type PlannedRole } from './plan/plan.js';
 import { createProber } from './probe.js';
-import { waitFor } from './ready.js';
-import { eventsFile, pidFile } from './state-dir.js';
+import { waitFor } from './process/ready.js';
+import { eventsFile, pidFile } from './state/state-dir.js';
 
 export interface StartOptions {
   readonly limitMs?: number;

@@ -1,7 +1,7 @@
 /** The roles of a lab that a name means now (observe/targets.ts), looked up by a probe where the name moves. */
 import { resolveRoles } from '../observe/targets.js';
 import type { Lab } from './lab.js';
-import { mapOfPlan, rolesOfPlan, type PlannedRole } from './plan.js';
+import { mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { probeLab } from './probe.js';
 
 /** Rejects LabError `UNKNOWN_TARGET`, `NO_SUCH_ROLE_NOW`. */

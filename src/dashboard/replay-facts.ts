@@ -2,7 +2,7 @@
 import type { StampedEvent } from '../base/events.js';
 import { zxidText } from '../base/zxid.js';
 import type { RoleStatus } from '../cluster/status.js';
-import type { State } from '../drill/report/states.js';
+import type { State } from '../report/states.js';
 
 export interface Facts {
   readonly of: ReadonlyMap<string, Partial<RoleStatus>>;

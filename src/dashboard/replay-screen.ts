@@ -1,6 +1,6 @@
 /** A recording on the dashboard's screen: time passes as fast as the user likes, stands still, or goes step by step. */
 import type { StampedEvent } from '../base/events.js';
-import type { RunResult } from '../drill/result.js';
+import type { RunResult } from '../report/result.js';
 import type { Entry } from '../recorder/entry.js';
 import { renderFrame } from './frame.js';
 import { statusLines } from './lines.js';

@@ -6,9 +6,9 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { LabError } from '../base/errors.js';
-import { BOOK_SERVER, quorumOf } from '../cluster/hadoop-conf.js';
-import { packageRoot } from '../cluster/package-root.js';
-import { withServersBeside } from '../cluster/zoo-for-lab.js';
+import { BOOK_SERVER, quorumOf } from '../cluster/plan/hadoop-conf.js';
+import { packageRoot } from '../config/package-root.js';
+import { withServersBeside } from '../cluster/plan/zoo-for-lab.js';
 import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble.js';
 import { withoutFiles } from '../config/hadoop/cluster.js';
 import { findHadoopDirs } from '../config/hadoop/copies.js';

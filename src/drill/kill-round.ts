@@ -6,13 +6,13 @@ import { mappedRoles } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import type { Arena } from '../arena/arena.js';
 import { rolesOf } from '../observe/cluster-state.js';
-import { FailoverProxyShell, HADOOP_CLIENT } from '../namenode/client/failover-proxy-shell.js';
+import { FailoverProxyShell, HADOOP_CLIENT } from '../hdfs-client/failover-proxy-shell.js';
 import type { Profile } from '../config/profile.js';
 import { parseDrill, type Drill } from './file/drill.js';
-import type { ClientView, RunResult } from './result.js';
+import type { ClientView, RunResult } from '../report/result.js';
 import { pause } from './runner/story.js';
-import type { FailoverTimes } from './stopwatch.js';
-import { nameNodesOf } from './writer.js';
+import type { FailoverTimes } from '../report/stopwatch.js';
+import { nameNodesOf } from '../workload/writer.js';
 
 export const KILL_TARGETS = ['active', 'zkfc', 'zk-leader', 'jn', 'host'] as const;
 export type KillTarget = (typeof KILL_TARGETS)[number];

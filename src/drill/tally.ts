@@ -1,6 +1,6 @@
 /** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
-import type { RunResult } from './result.js';
-import { timeText } from './time-text.js';
+import type { RunResult } from '../report/result.js';
+import { timeText } from '../report/time-text.js';
 
 export class Tally {
   readonly drill: string;

@@ -21,7 +21,7 @@ import { quorumJournalConfigFrom } from '../journal/writer/config.js';
 import type { QuorumJournalConfig } from '../journal/writer/config.js';
 import type { ChecksumTypeProto } from '../wire/hadoop/gen/hdfs.js';
 import { blockConfigFrom, type BlockConfig } from './blocks/config.js';
-import { checksumTypeOf } from './client/data-config.js';
+import { checksumTypeOf } from '../hdfs-client/data-config.js';
 import { namespaceLimitsFrom, type NamespaceLimits } from './namespace/limits.js';
 import { resourceConfigFrom, type ResourceConfig } from './resources.js';
 import type { ServicePolicy } from '../wire/hadoop/rpc/service-authorization.js';

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startDataCluster, type DataCluster } from '../namenode/client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../hdfs-client/data-cluster.js';
 import { StorageTypeProto } from '../../src/wire/hadoop/gen/hdfs.js';
 import { java, stopAll, type JavaResult } from './apache.js';
 

@@ -3,11 +3,11 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runDfsadmin } from '../../src/cli/dfsadmin/dfsadmin.js';
+import { runDfsadmin } from '../../src/tools/hadoop/dfsadmin/dfsadmin.js';
 import { loadConfiguration } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { addressOf } from '../../src/zkfc/target-text.js';
-import { startDataCluster, type DataCluster } from '../namenode/client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../hdfs-client/data-cluster.js';
 import { stopAll, tools } from './apache.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'halab-dfsadmin-data-'));

@@ -1,10 +1,10 @@
-/** Hadoop's own classes: test/cli/exit-codes.ts holds what they end with and say for lines that are wrong. */
+/** Hadoop's own classes: test/tools/exit-codes.ts holds what they end with and say for lines that are wrong. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { writeCliConf } from '../cli/cli-conf.js';
-import { TOOL_CASES, type ExitCase } from '../cli/exit-codes.js';
+import { writeCliConf } from '../tools/cli-conf.js';
+import { TOOL_CASES, type ExitCase } from '../tools/exit-codes.js';
 import { java, stopAll, tools, type JavaResult } from './apache.js';
 
 const CLASSES: Readonly<Record<string, string>> = {

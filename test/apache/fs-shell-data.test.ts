@@ -1,6 +1,6 @@
 /**
  * `hdfs dfs` with data on Apache's own NameNode and DataNodes: Hadoop's shell and ours must both give the transcript
- * that ours gives on our own roles (test/cli/fs-shell-data.test.ts), and files of the same content.
+ * that ours gives on our own roles (test/tools/fs-shell-data.test.ts), and files of the same content.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { loadConfiguration } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
-import { dataCases, dataSession, dataTranscript, makeDisk, WEB_LINES, webLines } from '../cli/fs-shell-data.js';
+import { dataCases, dataSession, dataTranscript, makeDisk, WEB_LINES, webLines } from '../tools/fs-shell-data.js';
 import { nextNetwork } from '../network.js';
 import { WHATEVER_THE_LOAD } from '../placement.js';
 import { eventually, javac, startJava, stopAll, tools } from './apache.js';
@@ -55,7 +55,7 @@ afterAll(async () => {
 });
 
 test('a session', async () => {
-  const transcript = readFileSync(fileURLToPath(new URL('../cli/fs-shell-data.transcript', import.meta.url)), 'utf8');
+  const transcript = readFileSync(fileURLToPath(new URL('../tools/fs-shell-data.transcript', import.meta.url)), 'utf8');
   const outcomes = await tools('org.apache.hadoop.fs.FsShell', dataCases(theirs), {
     classpath: 'hadoop',
     conf,
@@ -75,7 +75,7 @@ test('a session', async () => {
 });
 
 test("ours by way of Apache's WebHDFS", async () => {
-  const transcript = readFileSync(fileURLToPath(new URL('../cli/fs-shell-data.transcript', import.meta.url)), 'utf8');
+  const transcript = readFileSync(fileURLToPath(new URL('../tools/fs-shell-data.transcript', import.meta.url)), 'utf8');
   const place = { hdfs: `webhdfs://${nameNode}:9870/web`, disk: join(directory, 'web') };
   mkdirSync(place.disk);
   makeDisk(place.disk);

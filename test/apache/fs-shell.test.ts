@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SESSION, transcript, wordsOf } from '../cli/fs-shell-session.js';
+import { SESSION, transcript, wordsOf } from '../tools/fs-shell-session.js';
 import { startCluster, type Cluster } from '../namenode/cluster-fixture.js';
 import { stopAll, tools } from './apache.js';
 
@@ -36,7 +36,7 @@ test('a session', async () => {
     SESSION.map((line) => ({ words: wordsOf(line, names) })),
     { classpath: 'hadoop', conf, env: { HADOOP_USER_NAME: 'hdfs' } },
   );
-  const ours = readFileSync(fileURLToPath(new URL('../cli/fs-shell.transcript', import.meta.url)), 'utf8');
+  const ours = readFileSync(fileURLToPath(new URL('../tools/fs-shell.transcript', import.meta.url)), 'utf8');
   expect(
     transcript(
       outcomes.map(({ code, stdout, stderr }) => ({ code, out: stdout, err: stderr })),

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { oev } from '../../src/cli/oev/oev.js';
-import { oiv } from '../../src/cli/oiv/oiv.js';
+import { oev } from '../../src/tools/hadoop/oev/oev.js';
+import { oiv } from '../../src/tools/hadoop/oiv/oiv.js';
 import { stopAll, tools } from './apache.js';
 
-const given = (name: string): string => fileURLToPath(new URL(`../cli/offline/${name}`, import.meta.url));
+const given = (name: string): string => fileURLToPath(new URL(`../tools/offline/${name}`, import.meta.url));
 const work = mkdtempSync(join(tmpdir(), 'halab-offline-'));
 afterAll(async () => {
   await stopAll();

@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startDataCluster, type DataCluster } from '../namenode/client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../hdfs-client/data-cluster.js';
 import { pythonPackages } from './python.js';
 
 const run = promisify(execFile);

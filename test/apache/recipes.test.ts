@@ -8,7 +8,7 @@ import { createLiveHost } from '../../src/host/live/index.js';
 import type { Standing } from '../../src/zookeeper/recipes/holder.js';
 import { Lock } from '../../src/zookeeper/recipes/lock.js';
 import { RecipeSession } from '../../src/zookeeper/recipes/recipe-session.js';
-import { startZooKeeper } from '../cli/zk-fixture.js';
+import { startZooKeeper } from '../tools/zk-fixture.js';
 import { javac } from './apache.js';
 import { jvmOptions } from './jvm.js';
 import { pythonPackages } from './python.js';

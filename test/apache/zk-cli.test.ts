@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { ZK_CLI_LINES } from '../cli/zk-cli-lines.js';
-import { startZooKeeper, transcript, typeAt, type Answer } from '../cli/zk-fixture.js';
+import { ZK_CLI_LINES } from '../tools/zk-cli-lines.js';
+import { startZooKeeper, transcript, typeAt, type Answer } from '../tools/zk-fixture.js';
 import { java, javac, stopAll } from './apache.js';
 
 const conf = mkdtempSync(join(tmpdir(), 'halab-logback-'));

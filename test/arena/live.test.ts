@@ -11,8 +11,8 @@ import type { StampedEvent } from '../../src/base/events.js';
 import { hasCode } from '../../src/base/errors.js';
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { openLab } from '../../src/cluster/lab.js';
-import type { Lab } from '../../src/cluster/plan.js';
-import { waitFor } from '../../src/cluster/ready.js';
+import type { Lab } from '../../src/cluster/plan/plan.js';
+import { waitFor } from '../../src/cluster/process/ready.js';
 import { isSettled, rolesOf, type ClusterState } from '../../src/observe/cluster-state.js';
 import { LabFixture, masters } from '../cluster/lab-fixture.js';
 

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { writer } from './sim-writer.js';
 
 interface Kind {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { sessionOf } from '../../src/arena/session-of.js';
 import { mappedRoles } from '../../src/base/cluster-map.js';
-import type { Lab } from '../../src/cluster/plan.js';
+import type { Lab } from '../../src/cluster/plan/plan.js';
 import { sampleMap, sampleState } from '../observe/sample.js';
 
 let dir: string;

@@ -5,13 +5,13 @@
 import { describe, expect, test } from 'vitest';
 import { openSimArena, runInSim, type SimArena } from '../../src/arena/sim.js';
 import type { StampedEvent } from '../../src/base/events.js';
-import { draftPlan, type Drafted } from '../../src/cluster/draft.js';
-import { election } from '../../src/drill/checks/election.js';
-import { Violations } from '../../src/drill/checks/check.js';
-import { ha } from '../../src/drill/checks/ha.js';
-import { qjm } from '../../src/drill/checks/qjm.js';
-import { watchArena } from '../../src/drill/checks/watch.js';
-import { zabOrder } from '../../src/drill/checks/zab-order.js';
+import { draftPlan, type Drafted } from '../../src/cluster/plan/draft.js';
+import { election } from '../../src/checks/election.js';
+import { Violations } from '../../src/checks/check.js';
+import { ha } from '../../src/checks/ha.js';
+import { qjm } from '../../src/checks/qjm.js';
+import { watchArena } from '../../src/checks/watch.js';
+import { zabOrder } from '../../src/checks/zab-order.js';
 import { sleep } from '../../src/host/host.js';
 import { writer } from './sim-writer.js';
 

@@ -4,7 +4,7 @@ import { openSimArena, runInSim, type SimArena } from '../../src/arena/sim.js';
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import type { Fault } from '../../src/base/fault.js';
 import type { RoleEnded } from '../../src/arena/arena.js';
-import { draftPlan, type Drafted } from '../../src/cluster/draft.js';
+import { draftPlan, type Drafted } from '../../src/cluster/plan/draft.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { sleep } from '../../src/host/host.js';
 import { client } from './sim-writer.js';

@@ -1,8 +1,8 @@
 /** `hdfs dfs -put` in the simulator while the active NameNode and a DataNode are killed: the file is whole. */
 import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
-import { simCommand } from '../../src/cli/sim-commands.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { simCommand } from '../../src/api/sim-commands.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { sleep } from '../../src/host/host.js';
 
 const text = Array.from({ length: 300_000 }, (_, line) => `line ${line}\n`).join('');

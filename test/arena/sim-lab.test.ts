@@ -8,7 +8,7 @@ import { createSimLab } from '../../src/arena/sim-lab.js';
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { createWorld } from '../../src/host/sim/index.js';
 import { sleep } from '../../src/host/host.js';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { sleep } from '../../src/host/host.js';
 
 test('SASL is demanded of clients: the lock is held, seen, and changes hands', async () => {

@@ -1,8 +1,8 @@
 /** The default cluster in the simulator, with a record of what its roles did, for tests that inject faults. */
 import { openSimArena, runInSim, type SimArena } from '../../src/arena/sim.js';
 import type { StampedEvent } from '../../src/base/events.js';
-import { simCommand } from '../../src/cli/sim-commands.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { simCommand } from '../../src/api/sim-commands.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { sleep } from '../../src/host/host.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 

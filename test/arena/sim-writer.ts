@@ -1,12 +1,8 @@
 /** Clients of a simulated arena's NameNodes. */
 import type { Arena } from '../../src/arena/arena.js';
 import { mappedRoles } from '../../src/base/cluster-map.js';
-import { Workload } from '../../src/drill/writer.js';
-import {
-  FailoverProxyShell,
-  HADOOP_CLIENT,
-  type NamedEndpoint,
-} from '../../src/namenode/client/failover-proxy-shell.js';
+import { Workload } from '../../src/workload/writer.js';
+import { FailoverProxyShell, HADOOP_CLIENT, type NamedEndpoint } from '../../src/hdfs-client/failover-proxy-shell.js';
 
 function nameNodes(arena: Arena): readonly NamedEndpoint[] {
   return mappedRoles(arena.map)

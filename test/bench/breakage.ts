@@ -3,12 +3,12 @@
  * breaks, and the time to the next acknowledged write is taken. Same writer, same way of breaking, same way of
  * measuring, whoever's the processes are. What the clusters do themselves is in apache-cluster.ts and lab-cluster.ts.
  */
-import { EnsembleWriter } from '../../src/drill/ensemble-writer.js';
-import { Workload } from '../../src/drill/writer.js';
+import { EnsembleWriter } from '../../src/workload/ensemble-writer.js';
+import { Workload } from '../../src/workload/writer.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import type { Endpoint } from '../../src/host/host.js';
 import { createLiveHost } from '../../src/host/live/index.js';
-import type { NamedEndpoint } from '../../src/namenode/client/failover-proxy-shell.js';
+import type { NamedEndpoint } from '../../src/hdfs-client/failover-proxy-shell.js';
 import { haRpcConfigFrom } from '../../src/zkfc/config.js';
 import { HaServices } from '../../src/zkfc/ha-service.js';
 import { eventually } from '../apache/apache.js';

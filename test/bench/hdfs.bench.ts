@@ -6,7 +6,7 @@
  */
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { pssKb } from '../../src/cluster/processes.js';
+import { pssKb } from '../../src/cluster/process/processes.js';
 import type { Endpoint } from '../../src/host/host.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';

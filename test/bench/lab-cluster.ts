@@ -1,13 +1,13 @@
 /** A lab as a cluster to be broken and measured beside Apache's (breakage.ts). */
-import { control } from '../../src/cluster/control.js';
+import { control } from '../../src/cluster/process/control.js';
 import { openLab, type Lab } from '../../src/cluster/lab.js';
-import { hostOf, rolesOfPlan, type PlannedRole } from '../../src/cluster/plan.js';
+import { hostOf, rolesOfPlan, type PlannedRole } from '../../src/cluster/plan/plan.js';
 import { createProber, type Prober } from '../../src/cluster/probe.js';
 import { startRoles } from '../../src/cluster/start.js';
 import { isSettled, rolesOf, type ClusterState } from '../../src/observe/cluster-state.js';
 import { hasCode } from '../../src/base/errors.js';
 import type { Endpoint } from '../../src/host/host.js';
-import type { NamedEndpoint } from '../../src/namenode/client/failover-proxy-shell.js';
+import type { NamedEndpoint } from '../../src/hdfs-client/failover-proxy-shell.js';
 import { eventually } from '../apache/apache.js';
 import { TestLab } from '../apache/lab.js';
 import type { BreakableCluster } from './breakage.js';

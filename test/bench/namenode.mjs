@@ -79,7 +79,7 @@ async function compare() {
 async function measure(dist, clientDist, seconds, port) {
   const directory = mkdtempSync(join(tmpdir(), 'halab-bench-'));
   // With the heap that a lab of this build gives its NameNodes.
-  const { nodeFlags } = await import(join(dist, 'cluster/launch.js'));
+  const { nodeFlags } = await import(join(dist, 'cluster/process/launch.js'));
   const args = [...nodeFlags('namenode'), fileURLToPath(import.meta.url), '--server', dist, directory, String(port)];
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const rates = {};

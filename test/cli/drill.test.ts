@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { RunResult } from '../../src/drill/result.js';
+import type { RunResult } from '../../src/report/result.js';
 import { root, run } from '../cluster/lab-fixture.js';
-import { halab } from './said.js';
+import { halab } from '../tools/said.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-drills-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

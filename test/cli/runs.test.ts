@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openRecording } from '../../src/recorder/recording.js';
-import type { RunResult } from '../../src/drill/result.js';
-import { hostile, killActive, type Sample } from '../drill/report/samples.js';
-import { halab as halabAnywhere, type Said } from './said.js';
+import type { RunResult } from '../../src/report/result.js';
+import { hostile, killActive, type Sample } from '../report/samples.js';
+import { halab as halabAnywhere, type Said } from '../tools/said.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-shown-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { simOptions, withAliases, type SimOptions } from '../../src/cli/sim/options.js';
-import { halab } from './said.js';
+import { halab } from '../tools/said.js';
 
 const parsed = (line: string) => withAliases(simOptions().parse(line.split(' '), { from: 'user' }).opts<SimOptions>());
 

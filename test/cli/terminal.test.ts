@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { LabError } from '../../src/base/errors.js';
-import { print, printJson, report, table, withEscapedOutput, writeOut } from '../../src/cli/terminal.js';
-import { halab, saidBy } from './said.js';
+import { print, printJson, report, table, withEscapedOutput, writeOut } from '../../src/tools/shared/terminal.js';
+import { halab, saidBy } from '../tools/said.js';
 
 const RAW = 'a\u001b]0;title\u0007\u009b\rb';
 const ESCAPED = 'a\\u001b]0;title\\u0007\\u009b\\rb';

@@ -6,8 +6,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { draftPlan, type Drafted } from '../../src/cluster/draft.js';
-import { environmentOfCopy } from '../../src/cluster/zoo-for-lab.js';
+import { draftPlan, type Drafted } from '../../src/cluster/plan/draft.js';
+import { environmentOfCopy } from '../../src/cluster/plan/zoo-for-lab.js';
 
 let dir: string;
 beforeEach(() => {

@@ -1,7 +1,7 @@
 /** A process in a lab uses the lab's addresses and those that the user typed, and no others. */
 import { describe, expect, test } from 'vitest';
-import { Boundary } from '../../src/cluster/boundary.js';
-import { confinedNet } from '../../src/cluster/confined-net.js';
+import { Boundary } from '../../src/cluster/sandbox/boundary.js';
+import { confinedNet } from '../../src/cluster/sandbox/confined-net.js';
 
 const OWN = '127.70.0.11';
 

@@ -3,9 +3,9 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { draftPlan } from '../../src/cluster/draft.js';
-import { readHadoop } from '../../src/cluster/hadoop-conf.js';
-import { directoryWith } from '../drill/predict/files.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
+import { readHadoop } from '../../src/cluster/plan/hadoop-conf.js';
+import { directoryWith } from '../predict/files.js';
 
 describe('settings that name one host', () => {
   test('dfs.datanode.hostname is ignored with a warning, unless it is on the command line', async () => {

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
-import { readPidFile } from '../../src/cluster/pid-file.js';
-import { gateFile, pidFile } from '../../src/cluster/state-dir.js';
+import { readPidFile } from '../../src/cluster/process/pid-file.js';
+import { gateFile, pidFile } from '../../src/cluster/state/state-dir.js';
 import type { LabStatus, RoleStatus } from '../../src/cluster/status.js';
 import { LabFixture } from './lab-fixture.js';
 

@@ -3,8 +3,8 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readEvents, tailEvents } from '../../src/cluster/events.js';
-import { LineTail } from '../../src/cluster/line-tail.js';
+import { readEvents, tailEvents } from '../../src/cluster/process/events.js';
+import { LineTail } from '../../src/cluster/state/line-tail.js';
 
 let dir: string;
 beforeEach(() => {

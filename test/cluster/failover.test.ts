@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { RoundResult } from '../../src/drill/kill-round.js';
-import type { Shown } from '../../src/drill/recipes/shown.js';
+import type { Shown } from '../../src/campaign/recipes/shown.js';
 import { LabFixture, root, run } from './lab-fixture.js';
 
 const lab = new LabFixture();

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { gateEnvironment, openGate, passGate } from '../../src/cluster/gate.js';
+import { gateEnvironment, openGate, passGate } from '../../src/cluster/process/gate.js';
 
 let dir: string;
 beforeEach(() => {

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { openLab } from '../../src/cluster/lab.js';
 import { probeLab, type ProbeOptions } from '../../src/cluster/probe.js';
-import { strayProcesses } from '../../src/cluster/strays.js';
+import { strayProcesses } from '../../src/cluster/process/strays.js';
 import type { LabStatus } from '../../src/cluster/status.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, type Lab } from '../../src/cluster/lab.js';
-import { takeLabLock } from '../../src/cluster/lab-lock.js';
-import { stateDir } from '../../src/cluster/state-dir.js';
+import { takeLabLock } from '../../src/cluster/process/lab-lock.js';
+import { stateDir } from '../../src/cluster/state/state-dir.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture, root } from './lab-fixture.js';
 

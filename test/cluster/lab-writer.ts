@@ -1,8 +1,8 @@
 /** A writer on a live lab, and what of its acknowledged writes is not there in the end. */
 import { clientHost } from '../../src/cluster/client-host.js';
-import { mapOfPlan, type Lab } from '../../src/cluster/plan.js';
-import { userName } from '../../src/cluster/surroundings.js';
-import { missingOf, nameNodesOf, Workload } from '../../src/drill/writer.js';
+import { mapOfPlan, type Lab } from '../../src/cluster/plan/plan.js';
+import { userName } from '../../src/cluster/plan/surroundings.js';
+import { missingOf, nameNodesOf, Workload } from '../../src/workload/writer.js';
 
 export function writerOn(lab: Lab, directory: string, pauseMs: number): Workload {
   return new Workload(clientHost(lab, 'client-writer'), nameNodesOf(mapOfPlan(lab.plan)), {

@@ -3,8 +3,8 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { followLogs, parseLogLine } from '../../src/cluster/log-lines.js';
-import type { Lab, PlannedRole } from '../../src/cluster/plan.js';
+import { followLogs, parseLogLine } from '../../src/cluster/process/log-lines.js';
+import type { Lab, PlannedRole } from '../../src/cluster/plan/plan.js';
 import { logDate } from '../../src/base/java-date.js';
 
 const wallMs = Date.UTC(2026, 10, 25, 17, 0, 0, 123);

@@ -13,7 +13,7 @@ const at = new LabFixture();
 afterAll(() => at.end());
 
 test('a name directory is brought along, and its metadata lives through a failover', async () => {
-  const image = join(root, 'test/cli/offline/fsimage');
+  const image = join(root, 'test/tools/offline/fsimage');
   const bytes = readFileSync(image);
   const { namespaceId, txid } = imageIdentity(bytes);
   const current = join(at.dir, 'm1/root/hdfs/namenode/current');

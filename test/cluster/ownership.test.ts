@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bringDownAt } from '../../src/cluster/down.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
-import { rolesOfPlan } from '../../src/cluster/plan.js';
+import { rolesOfPlan } from '../../src/cluster/plan/plan.js';
 import { knownLabs } from '../../src/cluster/registry.js';
-import { wipeRole } from '../../src/cluster/role-data.js';
+import { wipeRole } from '../../src/cluster/faults/role-data.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 
 const make = async (box) => (await openOrMakeLab(box.place, { topology: box.conf })).lab;

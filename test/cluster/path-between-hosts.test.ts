@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { hostsCommandsDir, pathBetweenHosts } from '../../src/cluster/environment.js';
+import { hostsCommandsDir, pathBetweenHosts } from '../../src/cluster/process/environment.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'halab-path-'));

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { goneWithin, stopProcess } from '../../src/cluster/control.js';
-import { readPidFile, removePidFile, writePidFile } from '../../src/cluster/pid-file.js';
+import { goneWithin, stopProcess } from '../../src/cluster/process/control.js';
+import { readPidFile, removePidFile, writePidFile } from '../../src/cluster/process/pid-file.js';
 
 let dir: string;
 let file: string;

@@ -5,10 +5,10 @@ import { cpSync, mkdirSync, mkdtempSync, renameSync, utimesSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readPidFile, writePidFile } from '../../src/cluster/pid-file.js';
-import { processFacts } from '../../src/cluster/processes.js';
-import { pidFile } from '../../src/cluster/state-dir.js';
-import { strayProcesses } from '../../src/cluster/strays.js';
+import { readPidFile, writePidFile } from '../../src/cluster/process/pid-file.js';
+import { processFacts } from '../../src/cluster/process/processes.js';
+import { pidFile } from '../../src/cluster/state/state-dir.js';
+import { strayProcesses } from '../../src/cluster/process/strays.js';
 import { put } from './sandbox-fixture.js';
 
 function labDir() {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { zooText } from '../../src/cluster/render.js';
+import { zooText } from '../../src/cluster/plan/render.js';
 import { parseJavaProperties } from '../../src/config/properties.js';
 
 test('a rendered zoo.cfg has the same settings, whatever their keys and values contain', () => {

@@ -5,8 +5,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:f
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { accepts } from '../../src/cluster/addresses.js';
-import { labProcesses } from '../../src/cluster/strays.js';
+import { accepts } from '../../src/cluster/plan/addresses.js';
+import { labProcesses } from '../../src/cluster/process/strays.js';
 import { root, run } from './lab-fixture.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 

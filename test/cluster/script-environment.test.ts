@@ -1,10 +1,15 @@
 /** A script that fences finds the same on its host, whether `halab up` or somebody in a shell has started the ZKFC. */
 import { afterAll, expect, test, vi } from 'vitest';
-import { hostFor, roleContext } from '../../src/cli/role-context.js';
-import { commandsDir, hostsCommandsDir, roleEnvironment, shellEnvironment } from '../../src/cluster/environment.js';
+import { hostFor, roleContext } from '../../src/tools/shared/role-context.js';
+import {
+  commandsDir,
+  hostsCommandsDir,
+  roleEnvironment,
+  shellEnvironment,
+} from '../../src/cluster/process/environment.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
-import { rolesOfPlan } from '../../src/cluster/plan.js';
-import { hostHome } from '../../src/cluster/state-dir.js';
+import { rolesOfPlan } from '../../src/cluster/plan/plan.js';
+import { hostHome } from '../../src/cluster/state/state-dir.js';
 import { LabFixture, masters } from './lab-fixture.js';
 
 const at = new LabFixture();

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { modelCommand } from '../../src/base/trivial-command.js';
 import { STUB_SCRIPTS } from '../../src/base/user-script.js';
-import { labExec } from '../../src/cluster/lab-exec.js';
+import { labExec } from '../../src/cluster/sandbox/lab-exec.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
-import { processScripts } from '../../src/cluster/script-choice.js';
+import { processScripts } from '../../src/cluster/state/script-choice.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 
 function withScripts() {

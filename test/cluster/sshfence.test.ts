@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { OVERLAYS } from '../../src/config/profile.js';
-import { logFile } from '../../src/cluster/state-dir.js';
+import { logFile } from '../../src/cluster/state/state-dir.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
 import { copyMasters, LabFixture } from './lab-fixture.js';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { openLab } from '../../src/cluster/lab.js';
 import { createProber } from '../../src/cluster/probe.js';
-import { waitFor } from '../../src/cluster/ready.js';
+import { waitFor } from '../../src/cluster/process/ready.js';
 import { rolesOf, servicesOf } from '../../src/observe/cluster-state.js';
 import type { LabStatus } from '../../src/cluster/status.js';
 import { LabFixture, root } from './lab-fixture.js';

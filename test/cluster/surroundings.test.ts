@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readHadoop, type ReadOptions } from '../../src/cluster/hadoop-conf.js';
+import { readHadoop, type ReadOptions } from '../../src/cluster/plan/hadoop-conf.js';
 
 let dir: string;
 beforeEach(() => {

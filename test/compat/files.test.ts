@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { readDrill } from '../../src/drill/file/drill.js';
-import { halab } from '../cli/said.js';
+import { halab } from '../tools/said.js';
 import { filesOf, missingFrom, releases } from './releases.js';
 
 async function jsonOf(...words) {

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { drillSchema } from '../../src/drill/file/drill.js';
-import { halab } from '../cli/said.js';
+import { halab } from '../tools/said.js';
 import { WITH_LAB, WITHOUT_LAB } from './calls.mjs';
 import { missingFrom, releases, root } from './releases.js';
 import { commandsOf, fieldsOf, keywordsOf, programsOf } from './surface.mjs';

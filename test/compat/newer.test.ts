@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { halab } from '../cli/said.js';
+import { halab } from '../tools/said.js';
 import { filesOf } from './releases.js';
 
 const RUN = '20270101-000000-future';

@@ -8,13 +8,13 @@ import { LabError } from '../../src/base/errors.js';
 import { LIMITS, maximumText, type LimitName } from '../../src/base/limits.js';
 import { exportCommand } from '../../src/cli/commands/export.js';
 import { predictCommand } from '../../src/cli/commands/predict.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { readPropertyFile } from '../../src/config/hadoop/xml.js';
 import { readInputFile } from '../../src/config/input-file.js';
 import { parseTopology, readTopology } from '../../src/config/topology.js';
 import { readZooFile } from '../../src/config/zoo.js';
 import { parseDrill, readDrill } from '../../src/drill/file/drill.js';
-import { directoryWith } from '../drill/predict/files.js';
+import { directoryWith } from '../predict/files.js';
 
 const scratch = (name = 'file') => join(mkdtempSync(join(tmpdir(), 'limits-')), name);
 const list = (count: number, item: (index: number) => string, separator = '') =>

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseTopology } from '../../src/config/topology.js';
 import { parseDrill } from '../../src/drill/file/drill.js';
-import { kubernetesYaml } from '../../src/drill/sim/kubernetes-job.js';
+import { kubernetesYaml } from '../../src/campaign/kubernetes-job.js';
 
 const TOPOLOGY = 'name: a\nhadoop: conf\nhosts:\n  m1: [zookeeper, datanode]\n  m2: [zookeeper, datanode]\n';
 const DRILL = 'drill: d\ntitle: t\nlesson: l\nsteps:\n  - kill: active\nexpect:\n  - outage: {atMost: 60s}\n';

@@ -6,7 +6,7 @@ import { Replay } from '../../src/dashboard/replay.js';
 import { played, replayLines, replayPicture } from '../../src/dashboard/replay-screen.js';
 import { plainText } from '../../src/dashboard/text.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
-import { hostile, killActive, storm } from '../drill/report/samples.js';
+import { hostile, killActive, storm } from '../report/samples.js';
 
 process.env['TZ'] = 'UTC';
 

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { simCommand } from '../../src/cli/sim-commands.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { simCommand } from '../../src/api/sim-commands.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { zooFileFor } from '../../src/config/ensemble.js';
 import { writeClusterFiles } from '../../src/drill/cluster-files.js';
 import { parseDrill } from '../../src/drill/file/drill.js';
 import { runSimulated } from '../../src/drill/runner/simulated.js';
-import { directoryWith, site } from './predict/files.js';
+import { directoryWith, site } from '../predict/files.js';
 
 const BOOK = join(import.meta.dirname, '../../configs/book');
 const scratch = () => mkdtempSync(join(tmpdir(), 'drill-files-'));

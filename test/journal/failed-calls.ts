@@ -7,8 +7,8 @@
 import type { LabEvent, StampedEvent, StampedTrace, TraceEvent } from '../../src/base/events.js';
 import { Driver } from '../../src/base/machine.js';
 import { SeededRandom } from '../../src/base/prng.js';
-import { Violations } from '../../src/drill/checks/check.js';
-import { judgeEdits, judgeSegments, qjm } from '../../src/drill/checks/qjm.js';
+import { Violations } from '../../src/checks/check.js';
+import { judgeEdits, judgeSegments, qjm } from '../../src/checks/qjm.js';
 import { Journal } from '../../src/journal/state/journal.js';
 import type { JournalEffect, JournalInput, PrepareRecoveryReply } from '../../src/journal/state/types.js';
 import type { WriterEffect, WriterInput, WriterRequest } from '../../src/journal/writer/state/types.js';

@@ -1,6 +1,6 @@
 /** A JournalNode whose disk was replaced: what the writer's warning tells to do is enough. */
 import { expect, test } from 'vitest';
-import { finalizedSegments } from '../../src/drill/sim/journal-nodes.js';
+import { finalizedSegments } from '../../src/campaign/journal-nodes.js';
 import type { Disk } from '../../src/host/host.js';
 import { NameNodePair } from '../namenode/name-node-pair.js';
 

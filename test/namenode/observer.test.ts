@@ -1,8 +1,8 @@
 /** An observer shows its clients no older state than they have seen, and leaves to others what is not a reader's. */
 import { expect, test } from 'vitest';
 import type { HaState, StampedEvent } from '../../src/base/events.js';
-import { MACHINES } from '../../src/drill/sim/machines.js';
-import { FailoverProxyShell, HADOOP_CLIENT } from '../../src/namenode/client/failover-proxy-shell.js';
+import { MACHINES } from '../../src/campaign/machines.js';
+import { FailoverProxyShell, HADOOP_CLIENT } from '../../src/hdfs-client/failover-proxy-shell.js';
 import type { NameNodeCore } from '../../src/namenode/core.js';
 import type { Gate } from '../../src/namenode/rpc/gate.js';
 import { readCalls } from '../../src/namenode/rpc/read-calls.js';

@@ -1,7 +1,7 @@
 /** Two keys together: NameNodes that wait in safe mode for a DataNode, and do not become active in safe mode. */
 import { expect, test } from 'vitest';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
-import { draftPlan } from '../../src/cluster/draft.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { sleep } from '../../src/host/host.js';
 
 const hadoop = { 'dfs.namenode.safemode.min.datanodes': '1', 'dfs.ha.nn.not-become-active-in-safemode': 'true' };

@@ -1,7 +1,7 @@
 /** An observer over a lab's map alone, without the lab's pid files: it sees what `halab status` does. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLab } from '../../src/cluster/lab.js';
-import { mapOfPlan } from '../../src/cluster/plan.js';
+import { mapOfPlan } from '../../src/cluster/plan/plan.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
 import { createObserver, type Observer } from '../../src/observe/observer.js';

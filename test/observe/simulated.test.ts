@@ -1,10 +1,10 @@
 /** An observer in the simulator's virtual time: the book's cluster as it settles, breaks and fails over. */
 import { expect, test } from 'vitest';
 import type { ClusterMap } from '../../src/base/cluster-map.js';
-import { Violations } from '../../src/drill/checks/check.js';
-import { watch } from '../../src/drill/sim/campaign.js';
+import { Violations } from '../../src/checks/check.js';
+import { watch } from '../../src/campaign/campaign.js';
 import { SimCluster } from '../../src/arena/sim-cluster.js';
-import { haScenario } from '../../src/drill/sim/ha-scenario.js';
+import { haScenario } from '../../src/campaign/ha-scenario.js';
 import { runProcess } from '../../src/arena/sim-process.js';
 import { createWorld, type World } from '../../src/host/sim/index.js';
 import { isSettled, rolesOf, type ClusterState } from '../../src/observe/cluster-state.js';

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { Entry } from '../../src/recorder/entry.js';
-import { readRecorded } from '../../src/drill/recorded.js';
+import { readRecorded } from '../../src/report/recorded.js';
 import { openRecording } from '../../src/recorder/recording.js';
 import { findRun, listRuns, readRun, removeRun } from '../../src/recorder/runs.js';
 import { operation, sampleMeta, summary } from './sample.js';

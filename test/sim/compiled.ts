@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import type { SeedResult } from '../../src/drill/sim/campaign.js';
-import type { ScenarioName } from '../../src/drill/sim/scenario.js';
-import type { Strike } from '../../src/drill/sim/strikes.js';
+import type { SeedResult } from '../../src/campaign/campaign.js';
+import type { ScenarioName } from '../../src/campaign/scenario.js';
+import type { Strike } from '../../src/campaign/strikes.js';
 import { V8_FLAGS } from '../v8-flags.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -119,7 +119,7 @@ export function runSeedOf(
       child.off('exit', died);
       resolve(result as SeedResult);
     });
-    child.send({ url: pathToFileURL(join(directory, 'drill/sim/many.js')).href, scenario, seed, strikes });
+    child.send({ url: pathToFileURL(join(directory, 'campaign/many.js')).href, scenario, seed, strikes });
   });
 }
 

@@ -4,8 +4,8 @@
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { contradiction, simOptions, type SimOptions } from '../../src/cli/sim/options.js';
-import type { SeedResult } from '../../src/drill/sim/campaign.js';
-import type { ScenarioName } from '../../src/drill/sim/scenario.js';
+import type { SeedResult } from '../../src/campaign/campaign.js';
+import type { ScenarioName } from '../../src/campaign/scenario.js';
 import { dist, endRuns, failures, runSeedOf, simulate } from './compiled.js';
 
 afterAll(endRuns);

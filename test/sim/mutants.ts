@@ -2,8 +2,8 @@
  * Faults put into the code on purpose, as data: each is one line changed, and the check that has to notice. They show
  * that the checks are able to fail.
  */
-import type { ScenarioName } from '../../src/drill/sim/scenario.js';
-import type { Strike } from '../../src/drill/sim/strikes.js';
+import type { ScenarioName } from '../../src/campaign/scenario.js';
+import type { Strike } from '../../src/campaign/strikes.js';
 import type { Mutation } from './compiled.js';
 
 export interface Mutant extends Mutation {

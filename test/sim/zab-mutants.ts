@@ -3,7 +3,7 @@
  * 1192, 1343 and 2355 are in mutants.ts. No storm can show 3145, since it needs a fuzzy snapshot and ours are not: it
  * is held by test/zookeeper/tree/random.test.ts.
  */
-import type { Strike } from '../../src/drill/sim/strikes.js';
+import type { Strike } from '../../src/campaign/strikes.js';
 import type { Mutant } from './mutants.js';
 
 /** A server falls behind, and is cut off while its snapshot trickles in. Then the readers come. */

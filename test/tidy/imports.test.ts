@@ -21,16 +21,26 @@ const allowed: Record<string, readonly string[]> = {
   config: ['base'],
   zookeeper: role,
   journal: role,
-  namenode: [...role, 'src/journal/writer/', 'src/journal/config.ts', 'src/datanode/client/'],
-  datanode: [...role, 'src/namenode/client/'],
+  namenode: [...role, 'src/journal/writer/', 'src/journal/config.ts', 'hdfs-client'],
+  datanode: [...role, 'hdfs-client'],
+  'hdfs-client': role,
   zkfc: [...role, 'src/zookeeper/client/'],
   observe: [...role, 'src/zookeeper/client/'],
   cluster: ['base', 'host', 'wire', 'config', 'observe', ...roles],
   arena: ['base', 'host', 'wire', 'config', 'observe', 'cluster', ...roles],
   recorder: ['base', 'host'],
-  drill: ['base', 'host', 'wire', 'config', 'observe', 'cluster', 'arena', 'recorder', ...roles],
-  dashboard: ['base', 'wire', 'config', 'observe', 'cluster', 'recorder', 'drill'],
+  dashboard: ['base', 'wire', 'config', 'observe', 'cluster', 'recorder', 'drill', 'report', 'workload'],
 };
+
+/** Imports point to the right, type imports included, so folders form no cycle. */
+const LAYERS = [
+  ...['cli', 'index.ts', 'dashboard', 'api', 'predict', 'campaign', 'drill', 'report', 'workload', 'checks'],
+  ...['tools/hadoop', 'tools/zookeeper', 'tools/hosts', 'tools/daemon', 'tools/shared', 'arena', 'recorder'],
+  ...['cluster', 'cluster/faults', 'cluster/process', 'cluster/sandbox', 'cluster/directory', 'cluster/plan'],
+  ...['cluster/state', 'observe', 'zkfc', 'datanode', 'namenode', 'hdfs-client', 'journal', 'zookeeper'],
+  ...['config', 'wire', 'host', 'base'],
+];
+const layerOf = (path) => LAYERS.findLastIndex((layer) => `${path}/`.startsWith(`src/${layer}/`));
 
 describe('who may import whom', () => {
   for (const [folder, may] of Object.entries(allowed)) {
@@ -43,11 +53,18 @@ describe('who may import whom', () => {
     });
   }
 
-  test('only cli, cluster, arena, drill and recorder choose a host', () => {
+  test('every file is in a layer, and no import points upwards', () => {
+    const inner = srcImports.filter(({ to }) => to.startsWith('src/'));
+    const bad = inner.filter(({ from, to }) => layerOf(from) < 0 || layerOf(from) > layerOf(to));
+    expect(bad.map(({ from, to }) => `${from} -> ${to}`)).toEqual([]);
+  });
+
+  test('only the layers above observe choose a host', () => {
     const bad = srcImports.filter(
       ({ from, to, typeOnly }) =>
         /^src\/host\/(live|sim)\//.test(to) &&
-        !['host', 'cli', 'drill', 'arena', 'cluster', 'recorder'].includes(folderOf(from)) &&
+        folderOf(from) !== 'host' &&
+        (folderOf(from) === 'dashboard' || layerOf(from) >= LAYERS.indexOf('observe')) &&
         !typeOnly,
     );
     expect(bad.map(({ from, to }) => `${from} -> ${to}`)).toEqual([]);

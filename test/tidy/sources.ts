@@ -48,7 +48,7 @@ export function importsOf({ path, text }: Source): Import[] {
 /** `cli` of `src/cli/commands/up.ts`; a package's name is its own folder. */
 export const folderOf = (path: string): string => (path.startsWith('src/') ? path.split('/')[1]! : path);
 
-export const roles = ['zookeeper', 'journal', 'namenode', 'datanode', 'zkfc'];
+export const roles = ['zookeeper', 'journal', 'namenode', 'datanode', 'zkfc', 'hdfs-client'];
 
 export const src = sourcesIn('src');
 export const tests = sourcesIn('test');

@@ -5,9 +5,9 @@
 import type { StampedEvent } from '../../src/base/events.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { SimCluster } from '../../src/arena/sim-cluster.js';
-import { MACHINES, addMachines } from '../../src/drill/sim/machines.js';
+import { MACHINES, addMachines } from '../../src/campaign/machines.js';
 import { runProcess } from '../../src/arena/sim-process.js';
-import { CONNECT_STRING, addEnsemble } from '../../src/drill/sim/zk-scenario.js';
+import { CONNECT_STRING, addEnsemble } from '../../src/campaign/zk-scenario.js';
 import type { Host } from '../../src/host/host.js';
 import type { RunningRole } from '../../src/host/role.js';
 import { createWorld } from '../../src/host/sim/index.js';

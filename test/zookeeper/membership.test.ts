@@ -1,6 +1,6 @@
 /** Quorums of groups and weights, and the text that servers tell each other. */
 import { expect, test } from 'vitest';
-import { ensembleServers } from '../../src/drill/sim/zk-scenario.js';
+import { ensembleServers } from '../../src/campaign/zk-scenario.js';
 import { Membership } from '../../src/zookeeper/membership.js';
 import { SimulatedEnsemble } from './simulated-ensemble.js';
 

@@ -8,7 +8,7 @@ import { PacketStream } from '../../src/wire/zookeeper/quorum/packet-stream.js';
 import { PacketType } from '../../src/wire/zookeeper/quorum/packet-type.js';
 import { encodeLearnerInfo } from '../../src/wire/zookeeper/quorum/payloads.js';
 import { quorumPeerConfig } from '../../src/config/quorum-peer-config.js';
-import { ensembleServers } from '../../src/drill/sim/zk-scenario.js';
+import { ensembleServers } from '../../src/campaign/zk-scenario.js';
 import type { Endpoint, Net } from '../../src/host/host.js';
 import { createWorld } from '../../src/host/sim/index.js';
 import { startQuorumPeer } from '../../src/zookeeper/quorum-peer.js';

@@ -1,6 +1,6 @@
 /** Servers that come and go while their ensemble works, simulated: what an operator and a client see of it. */
 import { describe, expect, test } from 'vitest';
-import { ensembleServers } from '../../src/drill/sim/zk-scenario.js';
+import { ensembleServers } from '../../src/campaign/zk-scenario.js';
 import type { ReconfigRequest } from '../../src/wire/zookeeper/client/reconfig.js';
 import { digestIdentity } from '../../src/zookeeper/tree/access.js';
 import { SimulatedEnsemble, type EnsembleOptions } from './simulated-ensemble.js';

@@ -1,18 +1,18 @@
 /**
- * An ensemble on the simulator's own cluster (src/drill/sim), under its checks, for tests that say themselves what
+ * An ensemble on the simulator's own cluster (src/campaign), under its checks, for tests that say themselves what
  * happens and when. How servers stand is read off their events.
  */
-import { Violations } from '../../src/drill/checks/check.js';
-import { election } from '../../src/drill/checks/election.js';
-import { zabDurability } from '../../src/drill/checks/zab-durability.js';
-import { zabOrder } from '../../src/drill/checks/zab-order.js';
-import { zkSessions } from '../../src/drill/checks/zk-sessions.js';
-import { watch } from '../../src/drill/sim/campaign.js';
+import { Violations } from '../../src/checks/check.js';
+import { election } from '../../src/checks/election.js';
+import { zabDurability } from '../../src/checks/zab-durability.js';
+import { zabOrder } from '../../src/checks/zab-order.js';
+import { zkSessions } from '../../src/checks/zk-sessions.js';
+import { watch } from '../../src/campaign/campaign.js';
 import { SimCluster } from '../../src/arena/sim-cluster.js';
-import { addMachines } from '../../src/drill/sim/machines.js';
+import { addMachines } from '../../src/campaign/machines.js';
 import { runProcess } from '../../src/arena/sim-process.js';
-import type { Run } from '../../src/drill/sim/scenario.js';
-import { addEnsemble } from '../../src/drill/sim/zk-scenario.js';
+import type { Run } from '../../src/campaign/scenario.js';
+import { addEnsemble } from '../../src/campaign/zk-scenario.js';
 import type { StampedEvent } from '../../src/base/events.js';
 import type { QuorumPeerConfig } from '../../src/config/quorum-peer-config.js';
 import { sleep, type Host } from '../../src/host/host.js';

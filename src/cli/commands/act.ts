@@ -6,18 +6,18 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
-import { control, stopRoles } from '../../cluster/control.js';
+import { control, stopRoles } from '../../cluster/process/control.js';
 import { openLab, reviewScripts, type Lab } from '../../cluster/lab.js';
-import { underLabLock } from '../../cluster/lab-lock.js';
-import { readPidFile } from '../../cluster/pid-file.js';
-import { hostOf, type PlannedRole } from '../../cluster/plan.js';
+import { underLabLock } from '../../cluster/process/lab-lock.js';
+import { readPidFile } from '../../cluster/process/pid-file.js';
+import { hostOf, type PlannedRole } from '../../cluster/plan/plan.js';
 import { losePower, restorePower } from '../../cluster/power.js';
 import { startRoles } from '../../cluster/start.js';
-import { pidFile, placeOf } from '../../cluster/state-dir.js';
+import { pidFile, placeOf } from '../../cluster/state/state-dir.js';
 import { resolveTargets } from '../../cluster/targets.js';
 import { forMsOf, type BreakOptions } from '../inflict.js';
-import { consentOf } from '../script-consent.js';
-import { notice, print, printJson } from '../terminal.js';
+import { consentOf } from '../../tools/shared/script-consent.js';
+import { notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export type Verb = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 

@@ -1,9 +1,9 @@
 /** `halab compare A B`: two recorded runs side by side. */
-import { placeOf, runsDir } from '../../cluster/state-dir.js';
-import { readRecorded } from '../../drill/recorded.js';
-import { compareRuns } from '../../drill/report/compare.js';
-import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson, table } from '../terminal.js';
+import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
+import { readRecorded } from '../../report/recorded.js';
+import { compareRuns } from '../../report/compare.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
 export async function compare(a: string, b: string, options: PlaceOptions & { json?: boolean }): Promise<void> {
   const dir = runsDir(placeOf(options));

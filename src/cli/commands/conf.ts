@@ -1,13 +1,13 @@
 /** `halab conf DIR`: configuration with which Apache's own programs reach the lab. */
 import { resolve } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
-import { draftPlan } from '../../cluster/draft.js';
+import { draftPlan } from '../../cluster/plan/draft.js';
 import { openLab } from '../../cluster/lab.js';
-import { renderClient } from '../../cluster/render.js';
-import { labScripts } from '../../cluster/script-choice.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import type { PlaceOptions } from '../place-options.js';
-import { print, printJson } from '../terminal.js';
+import { renderClient } from '../../cluster/plan/render.js';
+import { labScripts } from '../../cluster/state/script-choice.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
 
 export async function conf(directory: string, options: PlaceOptions & { json?: boolean }): Promise<void> {
   const lab = openLab(placeOf(options));

@@ -1,18 +1,18 @@
 /** `halab dash`: the dashboard on a terminal, lines elsewhere. */
 import { writeFile } from 'node:fs/promises';
 import { LabError } from '../../base/errors.js';
-import { readEvents, tailEvents } from '../../cluster/events.js';
+import { readEvents, tailEvents } from '../../cluster/process/events.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
 import { createProber } from '../../cluster/probe.js';
 import { healAll } from '../../cluster/power.js';
-import { placeOf, runsDir } from '../../cluster/state-dir.js';
+import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { resolveTargets } from '../../cluster/targets.js';
 import { drillViewOf } from '../../dashboard/drill-view.js';
 import type { DashboardSources } from '../../dashboard/index.js';
-import { readRecorded } from '../../drill/recorded.js';
+import { readRecorded } from '../../report/recorded.js';
 import { newestRunOf } from '../../recorder/runs.js';
-import type { PlaceOptions } from '../place-options.js';
-import { notice, print } from '../terminal.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print } from '../../tools/shared/terminal.js';
 import { perform } from './act.js';
 
 export interface WatchOptions {

@@ -2,11 +2,11 @@
 import { durationMs } from '../../base/duration.js';
 import type { DiskFault } from '../../base/fault.js';
 import { openLab } from '../../cluster/lab.js';
-import { corruptRole, dropSegment, wipeRole } from '../../cluster/role-data.js';
-import { placeOf } from '../../cluster/state-dir.js';
+import { corruptRole, dropSegment, wipeRole } from '../../cluster/faults/role-data.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
 import { resolveTargets } from '../../cluster/targets.js';
 import { inflict, partiesOf, type BreakOptions } from '../inflict.js';
-import { print, printJson } from '../terminal.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
 
 export function slow(
   targets: readonly string[],

@@ -2,9 +2,9 @@
 import { LabError } from '../../base/errors.js';
 import { bringDownAt, type DownedAt } from '../../cluster/down.js';
 import { knownLabs } from '../../cluster/registry.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import type { PlaceOptions } from '../place-options.js';
-import { Exit, notice, print, printJson, report } from '../terminal.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { Exit, notice, print, printJson, report } from '../../tools/shared/terminal.js';
 
 interface DownOptions extends PlaceOptions {
   readonly wipe?: boolean;

@@ -3,9 +3,9 @@ import { openLiveArena } from '../../arena/live.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { openLab } from '../../cluster/lab.js';
 import { resolveTargets } from '../../cluster/targets.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import type { PlaceOptions } from '../place-options.js';
-import { print, printJson } from '../terminal.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
 
 export async function expire(targets: readonly string[], options: PlaceOptions & { json?: boolean }): Promise<void> {
   const lab = openLab(placeOf(options));

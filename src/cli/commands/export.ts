@@ -1,8 +1,8 @@
 /** `halab export kubernetes`: a campaign of the simulator as a Job for a cluster of machines. Prints YAML. */
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
-import { kubernetesYaml } from '../../drill/sim/kubernetes-job.js';
-import { Exit } from '../terminal.js';
+import { kubernetesYaml } from '../../campaign/kubernetes-job.js';
+import { Exit } from '../../tools/shared/terminal.js';
 
 interface Options {
   readonly runs: number;

@@ -1,11 +1,11 @@
 /** `halab heal [ID…]`: without ids, everything that is broken. */
 import { describeFault } from '../../base/fault-text.js';
-import { healFaults } from '../../cluster/faults.js';
+import { healFaults } from '../../cluster/faults/faults.js';
 import { openLab } from '../../cluster/lab.js';
 import { healAll } from '../../cluster/power.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson } from '../terminal.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export async function heal(ids: readonly string[], options: PlaceOptions & { json?: boolean }): Promise<void> {
   const lab = openLab(placeOf(options));

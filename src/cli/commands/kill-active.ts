@@ -7,17 +7,17 @@ import { LabError, messageOf } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
-import { placeOf, runsDir } from '../../cluster/state-dir.js';
-import { userName } from '../../cluster/surroundings.js';
+import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
+import { userName } from '../../cluster/plan/surroundings.js';
 import { withoutHa } from '../../config/hadoop/without-ha.js';
 import { killDrill, rejoinQuorum, roundOf, type KillTarget, type RoundResult } from '../../drill/kill-round.js';
 import { runDrill } from '../../drill/runner/run.js';
 import { metaOf } from '../../drill/runner/words.js';
-import { PHASES } from '../../drill/stopwatch.js';
+import { PHASES } from '../../report/stopwatch.js';
 import { openRecording, type Recording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
-import type { PlaceOptions } from '../place-options.js';
-import { Exit, notice, print, printJson, table } from '../terminal.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
 import { secondsOf } from './up.js';
 
 export interface KillOptions extends PlaceOptions {

@@ -1,11 +1,11 @@
 /** `halab list`: every lab of this user. */
 import { hasCode, LabError } from '../../base/errors.js';
 import { openLab } from '../../cluster/lab.js';
-import { readPidFile } from '../../cluster/pid-file.js';
-import { rolesToRun } from '../../cluster/plan.js';
+import { readPidFile } from '../../cluster/process/pid-file.js';
+import { rolesToRun } from '../../cluster/plan/plan.js';
 import { knownLabs, type KnownLab } from '../../cluster/registry.js';
-import { pidFile } from '../../cluster/state-dir.js';
-import { notice, print, printJson, table } from '../terminal.js';
+import { pidFile } from '../../cluster/state/state-dir.js';
+import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
 interface Listed {
   readonly name: string | null;

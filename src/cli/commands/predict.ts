@@ -7,12 +7,12 @@ import { availableParallelism } from 'node:os';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit, type LimitName } from '../../base/limits.js';
 import type { Profile } from '../../config/profile.js';
-import { FAILURE_NAMES, type FailureName } from '../../drill/predict/failure-name.js';
-import { plotOf } from '../../drill/predict/plot.js';
-import { hasFailedRuns, predict } from '../../drill/predict/predict.js';
-import { workerThread } from '../../drill/predict/runs.js';
+import { FAILURE_NAMES, type FailureName } from '../../predict/failure-name.js';
+import { plotOf } from '../../predict/plot.js';
+import { hasFailedRuns, predict } from '../../predict/predict.js';
+import { workerThread } from '../../predict/runs.js';
 import { reportText } from '../predict-text.js';
-import { Exit, notice, print, printJson } from '../terminal.js';
+import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export interface PredictCommandOptions {
   readonly failure?: readonly FailureName[];

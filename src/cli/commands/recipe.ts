@@ -1,6 +1,6 @@
 /**
  * `halab recipe [NAME]`: plays a ZooKeeper recipe with several clients, each a process of its own, against the running
- * lab, or in a simulated ensemble. The plays are drill/recipes; the recipes are zookeeper/recipes.
+ * lab, or in a simulated ensemble. The plays are campaign/recipes; the recipes are zookeeper/recipes.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
@@ -9,16 +9,16 @@ import { durationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { LIMITS } from '../../base/limits.js';
 import { clientHost } from '../../cluster/client-host.js';
-import { commandsDir } from '../../cluster/environment.js';
+import { commandsDir } from '../../cluster/process/environment.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import { joinPlays, pathOf } from '../../drill/recipes/company.js';
-import { nameOf, SETTLE_MS, type Said } from '../../drill/recipes/play.js';
-import { PLAY_NAMES, PLAYS, type PlayName } from '../../drill/recipes/plays.js';
-import { lineOf, shownOf, textOf, type Counts, type Shown } from '../../drill/recipes/shown.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import { joinPlays, pathOf } from '../../campaign/recipes/company.js';
+import { nameOf, SETTLE_MS, type Said } from '../../campaign/recipes/play.js';
+import { PLAY_NAMES, PLAYS, type PlayName } from '../../campaign/recipes/plays.js';
+import { lineOf, shownOf, textOf, type Counts, type Shown } from '../../campaign/recipes/shown.js';
 import { ZooKeeperClient } from '../../zookeeper/client/client.js';
-import type { PlaceOptions } from '../place-options.js';
-import { Exit, notice, print, printJson, table } from '../terminal.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
 interface RecipeOptions extends PlaceOptions {
   readonly json?: boolean;
@@ -55,7 +55,7 @@ export async function recipe(name: string | undefined, options: RecipeOptions): 
     });
   const forMs = durationMs(options.for, '--for');
   if (options.sim === true) {
-    const { playSimulated } = await import('../../drill/recipes/simulated.js');
+    const { playSimulated } = await import('../../campaign/recipes/simulated.js');
     return tell(await playSimulated(play, { clients, seed: options.seed, forMs }), options);
   }
   const lab = labOf(options);

@@ -6,12 +6,12 @@ import { once } from 'node:events';
 import { LabError } from '../../base/errors.js';
 import { endpointText, parseHostPort } from '../../base/host-port.js';
 import { openLab } from '../../cluster/lab.js';
-import { hostOf, hostsTable, rolesOfPlan } from '../../cluster/plan.js';
+import { hostOf, hostsTable, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { startRelay, type Route } from '../../host/relay.js';
-import { eventsFile, faultsFile, placeOf } from '../../cluster/state-dir.js';
+import { eventsFile, faultsFile, placeOf } from '../../cluster/state/state-dir.js';
 import { createLiveHost } from '../../host/live/index.js';
-import type { PlaceOptions } from '../place-options.js';
-import { print, printJson } from '../terminal.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
 
 export async function relay(
   role: string,

@@ -1,9 +1,9 @@
 /** `halab runs [--json] [--remove RUN...]`: what is recorded. */
-import { placeOf, runsDir } from '../../cluster/state-dir.js';
+import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { listRuns, removeRun, type ListedRun } from '../../recorder/runs.js';
-import { lengthText } from '../../drill/report/words.js';
-import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson, table } from '../terminal.js';
+import { lengthText } from '../../report/words.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
 export async function runs(options: PlaceOptions & { json?: boolean; remove?: readonly string[] }): Promise<void> {
   const dir = runsDir(placeOf(options));

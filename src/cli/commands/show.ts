@@ -2,14 +2,14 @@
 import { writeFile } from 'node:fs/promises';
 import { narrowed } from '../../base/event-json.js';
 import { LabError } from '../../base/errors.js';
-import { placeOf, runsDir } from '../../cluster/state-dir.js';
-import { readRecorded, type Recorded } from '../../drill/recorded.js';
-import { htmlReport } from '../../drill/report/html.js';
-import { junitXml } from '../../drill/report/junit.js';
-import { markdown } from '../../drill/report/markdown.js';
-import { plainReport } from '../../drill/report/text.js';
-import type { PlaceOptions } from '../place-options.js';
-import { notice, print, printJson, writeOut } from '../terminal.js';
+import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
+import { readRecorded, type Recorded } from '../../report/recorded.js';
+import { htmlReport } from '../../report/html.js';
+import { junitXml } from '../../report/junit.js';
+import { markdown } from '../../report/markdown.js';
+import { plainReport } from '../../report/text.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print, printJson, writeOut } from '../../tools/shared/terminal.js';
 
 interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;

@@ -1,9 +1,9 @@
 /** `npm start`: the lab is brought up, and shown. It goes on when the dashboard is left. */
 import { openLab } from '../../cluster/lab.js';
-import { placeOf } from '../../cluster/state-dir.js';
-import type { PlaceOptions } from '../place-options.js';
-import type { ScriptOptions } from '../script-consent.js';
-import { notice } from '../terminal.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import type { ScriptOptions } from '../../tools/shared/script-consent.js';
+import { notice } from '../../tools/shared/terminal.js';
 import { watch } from './dash.js';
 import { startLab } from './up.js';
 

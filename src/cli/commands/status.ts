@@ -1,15 +1,15 @@
 /** `halab status [--json]` */
 import { openLab } from '../../cluster/lab.js';
 import { probeLab } from '../../cluster/probe.js';
-import { placeOf } from '../../cluster/state-dir.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
 import type { LabStatus, RoleStatus } from '../../cluster/status.js';
 import { serves } from '../../base/cluster-map.js';
 import { zxidText } from '../../base/zxid.js';
 import { faultLine } from '../inflict.js';
 import { forEach, rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
 import { serviceText } from '../../observe/data-nodes.js';
-import type { PlaceOptions } from '../place-options.js';
-import { print, printJson, table } from '../terminal.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { print, printJson, table } from '../../tools/shared/terminal.js';
 
 export async function status(options: PlaceOptions & { json?: boolean; timeout: string }): Promise<void> {
   const found = await probeLab(openLab(placeOf(options)), { timeoutMs: Math.max(1, Number(options.timeout) || 1000) });

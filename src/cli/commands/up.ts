@@ -2,14 +2,14 @@
 import { LabError } from '../../base/errors.js';
 import { openOrMakeLab } from '../../cluster/lab.js';
 import { servicesOf } from '../../observe/cluster-state.js';
-import { placeOf } from '../../cluster/state-dir.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { bringUp } from '../../cluster/up.js';
 import type { Profile } from '../../config/profile.js';
-import { onInterrupt } from '../interrupt.js';
-import type { PlaceOptions } from '../place-options.js';
-import { consentOf, type ScriptOptions } from '../script-consent.js';
-import { notice, print, printJson } from '../terminal.js';
+import { onInterrupt } from '../../tools/shared/interrupt.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
+import { notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export interface UpCommandOptions extends PlaceOptions, ScriptOptions {
   readonly wait: 'active' | 'started';

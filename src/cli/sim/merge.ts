@@ -1,8 +1,8 @@
 /** `halab sim merge`: the results of a campaign's shards, added up. */
 import { Command, CommanderError } from 'commander';
 import { readInputFile } from '../../config/input-file.js';
-import { mergeShards } from '../../drill/sim/summary.js';
-import { Exit, notice, print, printJson } from '../terminal.js';
+import { mergeShards } from '../../campaign/summary.js';
+import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 import { repeatLine, tellSummary } from './tell.js';
 
 /** TextDecoder drops a byte-order mark. */

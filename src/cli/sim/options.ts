@@ -2,9 +2,9 @@
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { readInputFile } from '../../config/input-file.js';
-import type { Shard } from '../../drill/sim/many.js';
-import { SCENARIO_NAMES, type ScenarioName } from '../../drill/sim/scenario.js';
-import { parseStrikes, type Strike } from '../../drill/sim/strikes.js';
+import type { Shard } from '../../campaign/many.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../../campaign/scenario.js';
+import { parseStrikes, type Strike } from '../../campaign/strikes.js';
 
 export interface SimOptions {
   readonly seed?: number;

@@ -1,11 +1,11 @@
 /** `halab sim --seed S --report FILE`: the page that a drill's run has, about a simulated storm. */
 import { writeFileSync } from 'node:fs';
-import type { SeedOptions, SeedResult } from '../../drill/sim/campaign.js';
-import { recordSeed } from '../../drill/sim/recorded-seed.js';
-import type { ScenarioName } from '../../drill/sim/scenario.js';
-import { SCENARIOS } from '../../drill/sim/scenarios.js';
-import { htmlReport } from '../../drill/report/html.js';
-import { notice } from '../terminal.js';
+import type { SeedOptions, SeedResult } from '../../campaign/campaign.js';
+import { recordSeed } from '../../campaign/recorded-seed.js';
+import type { ScenarioName } from '../../campaign/scenario.js';
+import { SCENARIOS } from '../../campaign/scenarios.js';
+import { htmlReport } from '../../report/html.js';
+import { notice } from '../../tools/shared/terminal.js';
 import { repeatLine } from './tell.js';
 
 export async function reportSeed(

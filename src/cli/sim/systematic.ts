@@ -1,11 +1,11 @@
 /** `halab sim --systematic`: faults at every step of a failover, and what they came to. */
 import { writeFileSync } from 'node:fs';
-import { runJobs } from '../../drill/sim/many.js';
-import { describeBlow, formatStrikes } from '../../drill/sim/strikes.js';
-import { Tally } from '../../drill/sim/summary.js';
-import { trialsOf, type SystematicScenario, type Trial } from '../../drill/sim/systematic.js';
+import { runJobs } from '../../campaign/many.js';
+import { describeBlow, formatStrikes } from '../../campaign/strikes.js';
+import { Tally } from '../../campaign/summary.js';
+import { trialsOf, type SystematicScenario, type Trial } from '../../campaign/systematic.js';
 import { progressLine } from '../progress-line.js';
-import { Exit, notice, print } from '../terminal.js';
+import { Exit, notice, print } from '../../tools/shared/terminal.js';
 import type { SimOptions } from './options.js';
 import { repeatLine, tellSummary } from './tell.js';
 

@@ -1,12 +1,12 @@
 /** What runs of the simulator came to, in words for a terminal. */
 import { shellWord } from '../../base/shell-word.js';
-import type { SeedResult } from '../../drill/sim/campaign.js';
-import { SCENARIOS } from '../../drill/sim/scenarios.js';
-import { shrinkSeed, type ShrinkLimits } from '../../drill/sim/shrink.js';
-import { describeBlow, formatStrikes } from '../../drill/sim/strikes.js';
-import type { Summary } from '../../drill/sim/summary.js';
+import type { SeedResult } from '../../campaign/campaign.js';
+import { SCENARIOS } from '../../campaign/scenarios.js';
+import { shrinkSeed, type ShrinkLimits } from '../../campaign/shrink.js';
+import { describeBlow, formatStrikes } from '../../campaign/strikes.js';
+import type { Summary } from '../../campaign/summary.js';
 import { writeFileSync } from 'node:fs';
-import { print } from '../terminal.js';
+import { print } from '../../tools/shared/terminal.js';
 
 const MOST_SHOWN = 5;
 

@@ -11,7 +11,7 @@ import { bindProtocol, type BoundProtocol } from '../../wire/hadoop/rpc/server.j
 import type { RpcCall } from '../../wire/hadoop/rpc/spec.js';
 import { storageLocations, type StorageLocation } from '../config.js';
 import { ioException } from '../refusal.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { deletePool } from '../store/delete-pool.js';
 import type { TransferNode } from '../transfer/node.js';
 import { answer } from './answer.js';

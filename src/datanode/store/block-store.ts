@@ -5,7 +5,7 @@
  */
 import type { Host } from '../../host/host.js';
 import { StorageTypeProto, type ExtendedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { ioException, outOfSpace, replicaExists, replicaNotFound } from '../refusal.js';
 import { copyBytes, truncateReplica } from './block-writer.js';
 import { takeOwnFiles } from './pool-upgrade.js';

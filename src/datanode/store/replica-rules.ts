@@ -3,7 +3,7 @@
  * writes to it has been stopped before it is asked. Mirrors the checks of FsDatasetImpl.
  */
 import type { ExtendedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { ioException, recoveryInProgress, replicaExists, replicaNotFound } from '../refusal.js';
 import { ReplicaState, stateName, type Replica } from './replica.js';
 

@@ -12,7 +12,7 @@ import {
 import { exceptionText } from '../refusal.js';
 import { BlockSource } from '../store/block-source.js';
 import type { Replica } from '../store/replica.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { accuseIfDamaged, type TransferNode } from './node.js';
 import { sendBlock } from './send-block.js';
 

@@ -11,7 +11,7 @@ import { StorageTypeProto } from '../../wire/hadoop/gen/hdfs.js';
 import { exceptionText, ioException } from '../refusal.js';
 import { BlockWriter } from '../store/block-writer.js';
 import type { Replica } from '../store/replica.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { BlockReceiver } from './block-receiver.js';
 import { transferEndpoint, type TransferNode } from './node.js';
 

@@ -16,7 +16,7 @@ import type { DatanodeInfoProto, ExtendedBlockProto, StorageTypeProto } from '..
 import { ioException } from '../refusal.js';
 import { BlockSource } from '../store/block-source.js';
 import { ReplicaState, type Replica } from '../store/replica.js';
-import { blockText } from '../client/options.js';
+import { blockText } from '../../hdfs-client/blocks/options.js';
 import { transferEndpoint, type TransferNode } from './node.js';
 import { sendBlock } from './send-block.js';
 

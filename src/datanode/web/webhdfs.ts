@@ -6,12 +6,12 @@
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import type { Host } from '../../host/host.js';
-import { callsOver } from '../../namenode/client/call.js';
-import { clientOptionsFrom } from '../../namenode/client/config.js';
-import { dfsClientOptionsFrom } from '../../namenode/client/data-config.js';
-import { DfsClient } from '../../namenode/client/dfs-client.js';
-import { FailoverProxyShell } from '../../namenode/client/failover-proxy-shell.js';
-import type { Sink } from '../../namenode/client/file-data.js';
+import { callsOver } from '../../hdfs-client/call.js';
+import { clientOptionsFrom } from '../../hdfs-client/config.js';
+import { dfsClientOptionsFrom } from '../../hdfs-client/data-config.js';
+import { DfsClient } from '../../hdfs-client/dfs-client.js';
+import { FailoverProxyShell } from '../../hdfs-client/failover-proxy-shell.js';
+import type { Sink } from '../../hdfs-client/file-data.js';
 import { JavaException, remoteClassName, remoteException } from '../../wire/hadoop/rpc/exceptions.js';
 import type { HttpRequest, HttpResponse } from '../../wire/http/server.js';
 import { staticUser } from '../../wire/http/web-user.js';

@@ -5,12 +5,12 @@
 import type { Timer } from '../../host/host.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Expectation } from '../file/expect.js';
-import type { ExpectationResult } from '../result.js';
+import type { ExpectationResult } from '../../report/result.js';
 import { isHeard, lookFor, matcherOf } from './finder.js';
 import type { Names } from './names.js';
 import { pause, type Happening, type Story } from './story.js';
 import { expectationText } from './words.js';
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 
 export interface ExpectationsOptions {
   readonly arena: Arena;

@@ -3,9 +3,9 @@ import { controllerOf, mappedRoles, type ClusterMap, type MappedRole } from '../
 import type { StampedEvent } from '../../base/events.js';
 import type { Party } from '../../base/fault.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
-import type { Failover } from '../result.js';
-import { failoverTimes } from '../stopwatch.js';
-import type { Acknowledged } from '../writer.js';
+import type { Failover } from '../../report/result.js';
+import { failoverTimes } from '../../report/stopwatch.js';
+import type { Acknowledged } from '../../workload/writer.js';
 
 /** Something that was done. */
 export interface Blow {

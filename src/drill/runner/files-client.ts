@@ -1,12 +1,12 @@
 /** The clients of a drill that write files with bytes, through whatever happens to NameNodes and DataNodes. */
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { Arena } from '../../arena/arena.js';
-import { callsOver } from '../../namenode/client/call.js';
-import { dfsClientFor, type DfsClient } from '../../namenode/client/dfs-client.js';
-import { FailoverProxyShell } from '../../namenode/client/failover-proxy-shell.js';
+import { callsOver } from '../../hdfs-client/call.js';
+import { dfsClientFor, type DfsClient } from '../../hdfs-client/dfs-client.js';
+import { FailoverProxyShell } from '../../hdfs-client/failover-proxy-shell.js';
 import type { FilesWorkload } from '../file/drill.js';
-import { judgeFiles, writeFiles, type WrittenFile } from '../files.js';
-import { nameNodesOf, PATIENT } from '../writer.js';
+import { judgeFiles, writeFiles, type WrittenFile } from '../../workload/files.js';
+import { nameNodesOf, PATIENT } from '../../workload/writer.js';
 import type { ClientsOptions } from './workload.js';
 
 const CLIENT = 'client-3';

@@ -1,11 +1,11 @@
 /** Expectations that are known only when all is over: outages, counts of writes, phases, failovers. */
 import type { Drill } from '../file/drill.js';
 import type { Claim, Range } from '../file/expect.js';
-import type { Failover } from '../result.js';
+import type { Failover } from '../../report/result.js';
 import type { Expectations } from './expectations.js';
 import type { Story } from './story.js';
 
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 import type { Clients } from './workload.js';
 
 interface Facts {

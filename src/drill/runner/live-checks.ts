@@ -4,10 +4,10 @@
  */
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { Arena } from '../../arena/arena.js';
-import { Violations, type Violation } from '../checks/check.js';
-import { ha } from '../checks/ha.js';
-import { qjm } from '../checks/qjm.js';
-import { rolesLive } from '../checks/roles.js';
+import { Violations, type Violation } from '../../checks/check.js';
+import { ha } from '../../checks/ha.js';
+import { qjm } from '../../checks/qjm.js';
+import { rolesLive } from '../../checks/roles.js';
 import type { Story } from './story.js';
 
 export interface LiveChecks {

@@ -3,8 +3,8 @@ import { mappedRoles } from '../../base/cluster-map.js';
 import type { Arena } from '../../arena/arena.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry, Fact, OperationFact } from '../../recorder/entry.js';
-import type { RunResult } from '../result.js';
-import { SeenStates } from '../seen-states.js';
+import type { RunResult } from '../../report/result.js';
+import { SeenStates } from '../../report/seen-states.js';
 import type { Story } from './story.js';
 
 export interface RunRecorder {

@@ -9,12 +9,12 @@ import type { Party } from '../../base/fault.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
-import type { Violation } from '../checks/check.js';
+import type { Violation } from '../../checks/check.js';
 import type { Drill } from '../file/drill.js';
 import { OVERLAYS } from '../../config/profile.js';
-import { explain } from '../explain.js';
-import type { ExpectationResult, Failover, RunResult, StepResult } from '../result.js';
-import { writableTogether } from '../writer.js';
+import { explain } from '../../report/explain.js';
+import type { ExpectationResult, Failover, RunResult, StepResult } from '../../report/result.js';
+import { writableTogether } from '../../workload/writer.js';
 import { Expectations } from './expectations.js';
 import { failoversOf, type Blow } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
@@ -25,7 +25,7 @@ import { recordStory } from './record.js';
 import { Steps } from './steps.js';
 import { isChange, pause, Story } from './story.js';
 import { stepText } from './words.js';
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 import { Clients } from './workload.js';
 
 export interface RunDrillOptions {

@@ -1,19 +1,19 @@
 /** A drill in virtual time, at one seed: a simulated cluster of the drill's files, under all checks. */
 import { openSimArena, runInSim, type SimArena, type SimCommand } from '../../arena/sim.js';
 import type { ArenaListener } from '../../arena/arena.js';
-import type { Draft, Drafted } from '../../cluster/draft.js';
-import { Violations, type Check } from '../checks/check.js';
-import { dataNodes } from '../checks/data.js';
-import { election } from '../checks/election.js';
-import { ha } from '../checks/ha.js';
-import { qjm } from '../checks/qjm.js';
-import { rolesLive } from '../checks/roles.js';
-import { listenerOf } from '../checks/watch.js';
-import { zabDurability } from '../checks/zab-durability.js';
-import { zabOrder } from '../checks/zab-order.js';
-import { zkSessions } from '../checks/zk-sessions.js';
+import type { Draft, Drafted } from '../../cluster/plan/draft.js';
+import { Violations, type Check } from '../../checks/check.js';
+import { dataNodes } from '../../checks/data.js';
+import { election } from '../../checks/election.js';
+import { ha } from '../../checks/ha.js';
+import { qjm } from '../../checks/qjm.js';
+import { rolesLive } from '../../checks/roles.js';
+import { listenerOf } from '../../checks/watch.js';
+import { zabDurability } from '../../checks/zab-durability.js';
+import { zabOrder } from '../../checks/zab-order.js';
+import { zkSessions } from '../../checks/zk-sessions.js';
 import type { Drill } from '../file/drill.js';
-import type { RunResult } from '../result.js';
+import type { RunResult } from '../../report/result.js';
 import { runDrill, type RunDrillOptions } from './run.js';
 import { metaOf } from './words.js';
 

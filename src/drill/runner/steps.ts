@@ -5,13 +5,13 @@ import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Party } from '../../base/fault.js';
 import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js';
-import type { StepResult } from '../result.js';
+import type { StepResult } from '../../report/result.js';
 import { lookFor, matcherOf } from './finder.js';
 import type { Names } from './names.js';
 import { runStorm } from './storm.js';
 import { pause, type Happening, type Story } from './story.js';
 import { actionText, seenText, stepText } from './words.js';
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 
 export interface StepsOptions {
   readonly arena: Arena;

@@ -10,7 +10,7 @@ import type { Fault, Party } from '../../base/fault.js';
 import { concerned, describeFault } from '../../base/fault-text.js';
 import type { Random } from '../../base/prng.js';
 import type { StormAction, StormKind } from '../file/steps.js';
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 import { pause } from './story.js';
 
 const RESTART_AFTER_MS = 700;

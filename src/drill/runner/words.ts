@@ -5,7 +5,7 @@ import type { EventClaim, LogClaim, StateClaim } from '../file/claims.js';
 import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import { topologyText } from '../cluster-files.js';
-import { timeText } from '../time-text.js';
+import { timeText } from '../../report/time-text.js';
 import type { Drill } from '../file/drill.js';
 import type { Action, Step, When } from '../file/steps.js';
 

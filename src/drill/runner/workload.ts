@@ -4,13 +4,13 @@ import { LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import { refuseMisspeltProvider } from '../../config/hadoop/class-names.js';
-import { clientOptionsFrom } from '../../namenode/client/config.js';
-import type { NamedEndpoint } from '../../namenode/client/failover-proxy-shell.js';
+import { clientOptionsFrom } from '../../hdfs-client/config.js';
+import type { NamedEndpoint } from '../../hdfs-client/failover-proxy-shell.js';
 import type { DrillWorkload } from '../file/drill.js';
 import type { Writer } from '../file/expect.js';
-import { EnsembleWriter } from '../ensemble-writer.js';
-import type { ClientView } from '../result.js';
-import { missingOf, nameNodesOf, Workload, type Acknowledged } from '../writer.js';
+import { EnsembleWriter } from '../../workload/ensemble-writer.js';
+import type { ClientView } from '../../report/result.js';
+import { missingOf, nameNodesOf, Workload, type Acknowledged } from '../../workload/writer.js';
 import { FilesClient } from './files-client.js';
 
 const HDFS_CLIENT = 'client-1';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { hadoopCluster } from '../../../src/config/hadoop/cluster.js';
 import { configurationOf } from '../../../src/config/hadoop/load.js';
 import { readWorkers } from '../../../src/config/hadoop/workers.js';
-import { dataNodeHosts } from '../../../src/cluster/data-node-hosts.js';
+import { dataNodeHosts } from '../../../src/cluster/plan/data-node-hosts.js';
 
 const base = {
   'dfs.nameservices': 'c',

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startDataCluster, type DataCluster } from '../../namenode/client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../../hdfs-client/data-cluster.js';
 
 let data: DataCluster;
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Entry } from '../../../src/recorder/entry.js';
 import { parseDrill } from '../../../src/drill/file/drill.js';
-import type { RunResult } from '../../../src/drill/result.js';
+import type { RunResult } from '../../../src/report/result.js';
 import { runDrill } from '../../../src/drill/runner/run.js';
 import { metaOf } from '../../../src/drill/runner/words.js';
 import { FakeArena, MAP } from './fake-arena.js';

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { simCommand } from '../../../src/cli/sim-commands.js';
-import { draftPlan } from '../../../src/cluster/draft.js';
+import { simCommand } from '../../../src/api/sim-commands.js';
+import { draftPlan } from '../../../src/cluster/plan/draft.js';
 import { writeClusterFiles } from '../../../src/drill/cluster-files.js';
 import { parseDrill } from '../../../src/drill/file/drill.js';
-import type { RunResult } from '../../../src/drill/result.js';
+import type { RunResult } from '../../../src/report/result.js';
 import { runSimulated } from '../../../src/drill/runner/simulated.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-test-'));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { AdminState } from '../../../src/namenode/blocks/data-node.js';
 import { DatanodeReportTypeProto } from '../../../src/wire/hadoop/gen/client-namenode-protocol.js';
-import { startDataCluster, type DataCluster } from '../client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../../hdfs-client/data-cluster.js';
 
 let lab: DataCluster;
 beforeAll(async () => {

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startDataCluster, type DataCluster } from '../client/data-cluster.js';
+import { startDataCluster, type DataCluster } from '../../hdfs-client/data-cluster.js';
 
 let data: DataCluster;
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { ByteReader } from '../../../src/base/bytes.js';
 import { LabError } from '../../../src/base/errors.js';
-import { oiv } from '../../../src/cli/oiv/oiv.js';
+import { oiv } from '../../../src/tools/hadoop/oiv/oiv.js';
 import { replay } from '../../../src/namenode/edit-log/replay.js';
 import { loadImage } from '../../../src/namenode/image/load-image.js';
 import { saveImage } from '../../../src/namenode/image/save-image.js';
@@ -19,7 +19,7 @@ import { SEGMENT_HEADER_SIZE } from '../../../src/wire/edits/segment/header.js';
 import { scanOps } from '../../../src/wire/edits/segment/scan.js';
 import { newNamespace } from '../namespace/new-namespace.js';
 
-const given = (name: string): Buffer => readFileSync(new URL(`../../cli/offline/${name}`, import.meta.url));
+const given = (name: string): Buffer => readFileSync(new URL(`../../tools/offline/${name}`, import.meta.url));
 const work = mkdtempSync(join(tmpdir(), 'halab-image-'));
 afterAll(() => rmSync(work, { recursive: true, force: true }));
 

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Machine } from '../../../src/base/machine.js';
-import { FailoverProxy, type FailoverEffect, type FailoverInput } from '../../../src/namenode/client/failover-proxy.js';
+import { FailoverProxy, type FailoverEffect, type FailoverInput } from '../../../src/hdfs-client/failover-proxy.js';
 import { HaContext, type HaEffect, type HaInput } from '../../../src/namenode/ha/ha-context.js';
 import { refusedInState } from '../../../src/namenode/ha/operation-category.js';
 import { runTrace, TraceGroup, valueText, type Command } from '../../trace.js';

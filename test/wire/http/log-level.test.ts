@@ -1,6 +1,6 @@
 /** `hadoop daemonlog` against a daemon's web face (Hadoop's TestLogLevel, with its values). */
 import { expect, test } from 'vitest';
-import { daemonLog } from '../../../src/cli/daemon-log.js';
+import { daemonLog } from '../../../src/tools/hadoop/daemon-log.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { daemonPages } from '../../../src/wire/http/daemon-pages.js';
 import { createHttpServer } from '../../../src/wire/http/server.js';

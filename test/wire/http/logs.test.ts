@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { liveSite } from '../../../src/cli/live-site.js';
+import { liveSite } from '../../../src/tools/daemon/live-site.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { datedHeaders, fixedHeaders } from '../../../src/wire/http/common-headers.js';
 import { logsAnswer } from '../../../src/wire/http/logs.js';

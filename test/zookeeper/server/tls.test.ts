@@ -5,7 +5,7 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls, createSecureContext } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/prng.js';
-import { tellStatus } from '../../../src/cli/zk-server-status.js';
+import { tellStatus } from '../../../src/tools/zookeeper/zk-server-status.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { CreateMode } from '../../../src/wire/zookeeper/client/modes.js';
 import { ANYONE, Perms } from '../../../src/wire/zookeeper/data/acl.js';

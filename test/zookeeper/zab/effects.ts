@@ -1,7 +1,7 @@
 /** Packets, effects and transactions of leaders and learners as traces show and make them. */
 import { ByteWriter } from '../../../src/base/bytes.js';
 import { zxidText } from '../../../src/base/zxid.js';
-import { ensembleServers } from '../../../src/drill/sim/zk-scenario.js';
+import { ensembleServers } from '../../../src/campaign/zk-scenario.js';
 import { Op } from '../../../src/wire/zookeeper/op.js';
 import type { QuorumPacket } from '../../../src/wire/zookeeper/quorum/packet.js';
 import { packetTypeName, PacketType } from '../../../src/wire/zookeeper/quorum/packet-type.js';

@@ -1,0 +1,28 @@
+/** The drills that ship with the lab, and those of a user: found by name or by file. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabError } from '../base/errors.js';
+import { packageRoot } from '../config/package-root.js';
+import { readDrill, type Drill } from '../drill/file/drill.js';
+import { nearestWord } from '../base/nearest.js';
+
+export const drillsDir = join(packageRoot, 'lab', 'drills');
+
+/** Names, sorted. */
+export function shippedDrills(): readonly string[] {
+  return readdirSync(drillsDir)
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => name.slice(0, -'.yaml'.length))
+    .sort();
+}
+
+/** A name of a shipped drill, or a file. Throws LabError `BAD_DRILL`, `UNKNOWN_TARGET`. */
+export function findDrill(nameOrFile: string): Drill {
+  if (/[/\\]|\.ya?ml$/.test(nameOrFile)) return readDrill(nameOrFile);
+  const file = join(drillsDir, `${nameOrFile}.yaml`);
+  if (existsSync(file)) return readDrill(file);
+  const near = nearestWord(nameOrFile, shippedDrills());
+  throw new LabError('UNKNOWN_TARGET', `no drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`, {
+    remedy: 'see `halab drill list`, or give the path of a drill file',
+  });
+}

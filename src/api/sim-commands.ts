@@ -1,0 +1,154 @@
+/**
+ * The lab's commands in a simulated arena: the very code of `hdfs haadmin`, `hdfs dfsadmin`, `hdfs dfs`, `hdfs namenode
+ * -format` and its like, `hdfs zkfc -formatZK` and `zkCli.sh`, over a simulated Host. Whatever needs this machine is
+ * refused.
+ */
+import { connectStringOf } from '../base/cluster-map.js';
+import type { CommandResult } from '../arena/arena.js';
+import type { SimCommand, SimCommandPlace } from '../arena/sim.js';
+import { exitCodeOf, LabError } from '../base/errors.js';
+import { bootstrapStandby, formatNameNode, initializeSharedEdits } from '../namenode/name-node.js';
+import { formatZk } from '../zkfc/format-zk.js';
+import { runDfsadmin } from '../tools/hadoop/dfsadmin/dfsadmin.js';
+import '../tools/hadoop/fs-shell/at-once.js';
+import { runFsShell } from '../tools/hadoop/fs-shell.js';
+import { runHaadmin } from '../tools/hadoop/haadmin/haadmin.js';
+import { genericOptions } from '../tools/shared/generic-options.js';
+import { confirm } from '../tools/shared/hdfs-confirm.js';
+import { nameNodeAction } from '../tools/daemon/namenode-options.js';
+import type { Typed } from '../tools/shared/typed-lines.js';
+import { ZkShell } from '../tools/zookeeper/zk-cli/shell.js';
+import { zkCliOptions } from '../tools/zookeeper/zk-cli.js';
+
+interface Terminal {
+  out(text: string): void;
+  err(text: string): void;
+  readonly lines: Typed;
+}
+
+/** As a shell would tell of it: what is wrong with a command is printed, and its exit code says so. */
+export const simCommand: SimCommand = async (argv, place): Promise<CommandResult> => {
+  let stdout = '';
+  let stderr = '';
+  const typed = place.stdin.split('\n').slice(0, place.stdin.endsWith('\n') ? -1 : undefined);
+  if (place.stdin === '') typed.length = 0;
+  const terminal: Terminal = {
+    out: (text) => void (stdout += text),
+    err: (text) => void (stderr += text),
+    lines: { next: async () => typed.shift() },
+  };
+  let exitCode: number;
+  try {
+    exitCode = await run(argv, place, terminal);
+  } catch (error) {
+    if (!(error instanceof LabError) || error.code === 'UNSUPPORTED') throw error;
+    stderr += `${argv[0]}: ${error.toString()}\n`;
+    exitCode = exitCodeOf(error);
+  }
+  return { exitCode, stdout, stderr };
+};
+
+function unsupported(argv: readonly string[]): LabError {
+  return new LabError('UNSUPPORTED', `${argv.join(' ')} cannot run in the simulator`, {
+    remedy:
+      'hdfs haadmin, hdfs dfsadmin, hdfs dfs, hdfs namenode -format, -bootstrapStandby, -initializeSharedEdits, ' +
+      'hdfs zkfc -formatZK and zkCli.sh can; or run it live',
+  });
+}
+
+function run(argv: readonly string[], place: SimCommandPlace, terminal: Terminal): Promise<number> {
+  const { host, hostName, lab } = place;
+  const line =
+    (tell: (text: string) => void) =>
+    (text: string): void =>
+      tell(`${text}\n`);
+  const [program = '', ...words] = argv;
+  if (program === 'zkCli.sh') return zkCli(words, place, terminal);
+  const [command = '', ...typed] = words;
+  const { commandLine, argv: args, fault } = genericOptions(typed);
+  const { files = [], properties = [], fs } = commandLine;
+  const isClient = ['haadmin', 'dfsadmin', 'dfs'].includes(command);
+  if (program !== 'hdfs' || fault !== undefined || files.length > 0) throw unsupported(argv);
+  if (!isClient && (properties.length > 0 || fs !== undefined)) throw unsupported(argv);
+  const conf = lab.conf.saying(commandLine);
+  switch (command) {
+    case 'haadmin':
+      return runHaadmin(host, conf, args, terminal, { user: lab.user, hostName });
+    case 'dfsadmin':
+    case 'dfs': {
+      const localName = `${hostName}/${lab.world.machine(hostName).address}`;
+      const { user } = lab;
+      const world = { host, conf, user, localName, err: line(terminal.err) };
+      if (command === 'dfsadmin') return runDfsadmin(args, { ...world, out: line(terminal.out) });
+      return runFsShell(args, {
+        ...world,
+        write: (bytes) => terminal.out(typeof bytes === 'string' ? bytes : Buffer.from(bytes).toString()),
+        stdin: typedBytes(place.stdin),
+        confirm: (question) => confirm(question, terminal.lines, terminal.err),
+      });
+    }
+    case 'namenode':
+      return nameNode(argv, args, place, terminal);
+    case 'zkfc':
+      if (args[0] !== '-formatZK') throw unsupported(argv);
+      return formatZk(host, roleOn(place, 'zkfc').config, {
+        force: args.includes('-force'),
+        nonInteractive: args.includes('-nonInteractive'),
+        confirm(warning, question) {
+          terminal.err(`${warning}\n`);
+          return confirm(question, terminal.lines, terminal.err);
+        },
+      });
+    default:
+      throw unsupported(argv);
+  }
+}
+
+async function* typedBytes(text: string): AsyncGenerator<Buffer> {
+  yield Buffer.from(text);
+}
+
+/** The NameNode or ZKFC of the host on which the command runs. */
+function roleOn<Kind extends 'namenode' | 'zkfc'>({ hostName, lab }: SimCommandPlace, kind: Kind) {
+  for (const role of lab.roles.values())
+    if (role.kind === kind && role.role.host === hostName) return role as Extract<typeof role, { readonly kind: Kind }>;
+  throw new LabError('UNKNOWN_TARGET', `${hostName} has no ${kind}`, { remedy: 'say on which host the command runs' });
+}
+
+async function nameNode(
+  argv: readonly string[],
+  args: readonly string[],
+  place: SimCommandPlace,
+  terminal: Terminal,
+): Promise<number> {
+  const action = nameNodeAction(args);
+  if (!('interactive' in action)) throw unsupported(argv);
+  const { config } = roleOn(place, 'namenode');
+  const options = {
+    ...action,
+    print: (text: string) => terminal.err(`${text}\n`),
+    confirm: (question: string) => confirm(question.replace(/ \(Y or N\) *$/, ''), terminal.lines, terminal.err),
+  };
+  switch (action.type) {
+    case 'format':
+      return (await formatNameNode(place.host, config, options)).exitCode;
+    case 'bootstrapStandby':
+      return (await bootstrapStandby(place.host, config, options)).exitCode;
+    case 'initializeSharedEdits':
+      return (await initializeSharedEdits(place.host, config, options)).exitCode;
+  }
+}
+
+async function zkCli(words: readonly string[], { host, lab }: SimCommandPlace, terminal: Terminal): Promise<number> {
+  const error = (text: string): void => terminal.err(`${text}\n`);
+  const { server, timeout, command } = zkCliOptions(words, error);
+  if (command.length === 0) throw unsupported(['zkCli.sh', ...words]);
+  const shell = new ZkShell(host, {
+    server: server ?? connectStringOf(lab.map),
+    timeoutMs: Number(timeout),
+    out: (text) => terminal.out(`${text}\n`),
+    error,
+  });
+  await shell.run(command);
+  return shell.exitCode;
+}

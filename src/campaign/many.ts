@@ -1,0 +1,85 @@
+/** A campaign: many seeds of one or more scenarios, on as many threads as wanted. */
+import { startSimThread } from './sim-thread.js';
+import { runSeed } from './campaign.js';
+import type { SeedOptions, SeedResult } from './campaign.js';
+import type { ScenarioName } from './scenario.js';
+import { SCENARIOS } from './scenarios.js';
+import type { Job } from './worker.js';
+
+/** One part of a campaign: the seeds whose rest by `of` is `index`. */
+export interface Shard {
+  readonly index: number;
+  readonly of: number;
+}
+
+export interface CampaignOptions extends SeedOptions {
+  readonly scenarios: readonly ScenarioName[];
+  readonly firstSeed: number;
+  readonly lastSeed: number;
+  readonly shard?: Shard | undefined;
+  /** Threads. With 1, all runs in this one. */
+  readonly jobs: number;
+  readonly onResult: (result: TimedResult) => void;
+}
+
+export type TimedResult = SeedResult & {
+  /** In real time. */
+  readonly tookMs: number;
+};
+
+/** The seeds of a campaign, or of one of its shards, in order. */
+export function* seedsOf(firstSeed: number, lastSeed: number, shard: Shard = { index: 0, of: 1 }): Generator<number> {
+  const first = firstSeed + ((shard.index - (firstSeed % shard.of) + shard.of) % shard.of);
+  for (let seed = first; seed <= lastSeed; seed += shard.of) yield seed;
+}
+
+function* jobsOf({ scenarios, firstSeed, lastSeed, shard, stopEarly = false }: CampaignOptions): Generator<Job> {
+  for (const seed of seedsOf(firstSeed, lastSeed, shard))
+    for (const scenario of scenarios) yield { scenario, seed, options: { stopEarly } };
+}
+
+export async function runTimed(scenario: ScenarioName, seed: number, options: SeedOptions): Promise<TimedResult> {
+  const beganMs = performance.now();
+  const result = await runSeed(SCENARIOS[scenario], seed, options);
+  return { ...result, tookMs: Math.round(performance.now() - beganMs) };
+}
+
+/** Results come in the order in which runs end. Rejects with what a worker died of. */
+export function runCampaign(options: CampaignOptions): Promise<void> {
+  return runJobs(jobsOf(options), options.jobs, options.onResult);
+}
+
+/** The same for runs that somebody else has thought out. */
+export async function runJobs<J extends Job>(
+  jobs: Iterable<J>,
+  threads: number,
+  onResult: (result: TimedResult, job: J) => void,
+): Promise<void> {
+  if (threads <= 1) {
+    for (const job of jobs) onResult(await runTimed(job.scenario, job.seed, job.options), job);
+    return;
+  }
+  const queue = jobs[Symbol.iterator]();
+  await Promise.all(
+    Array.from(
+      { length: threads },
+      () =>
+        new Promise<void>((resolve, reject) => {
+          const worker = startSimThread(new URL('./worker.js', import.meta.url));
+          let job: J | undefined;
+          const next = (): void => {
+            const taken = queue.next();
+            job = taken.done === true ? undefined : taken.value;
+            if (job === undefined) void worker.terminate().then(() => resolve());
+            else worker.postMessage({ scenario: job.scenario, seed: job.seed, options: job.options } satisfies Job);
+          };
+          worker.on('message', (result: TimedResult) => {
+            onResult(result, job!);
+            next();
+          });
+          worker.on('error', reject);
+          next();
+        }),
+    ),
+  );
+}

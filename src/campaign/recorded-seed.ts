@@ -1,0 +1,185 @@
+/**
+ * One seed, told as a drill's run is: a result and the entries of a recording, for the same reports. What a storm has
+ * not (steps, expectations) stays empty.
+ */
+import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
+import type { StampedEvent } from '../base/events.js';
+import { concerned, describeFault } from '../base/fault-text.js';
+import type { Entry } from '../recorder/entry.js';
+import type { RunResult } from '../report/result.js';
+import { failoversOf, type Blow } from '../drill/runner/failovers.js';
+import { longestGap } from '../drill/runner/workload.js';
+import { runSeed, type SeedOptions, type SeedResult } from './campaign.js';
+import type { ClientOperation, Run, Scenario, Staged } from './scenario.js';
+import { describeBlow, type Strike } from './strikes.js';
+
+export interface RecordedSeed {
+  readonly seed: SeedResult;
+  readonly result: RunResult;
+  readonly entries: readonly Entry[];
+}
+
+const KINDS: Readonly<Record<string, MappedRole['kind']>> = {
+  zk: 'zookeeper',
+  jn: 'journalnode',
+  nn: 'namenode',
+  zkfc: 'zkfc',
+  dn: 'datanode',
+};
+
+/** `repeat`: the one line that repeats it. */
+export async function recordSeed(
+  scenario: Scenario,
+  seed: number,
+  repeat: string,
+  options: SeedOptions = {},
+): Promise<RecordedSeed> {
+  const entries: Entry[] = [];
+  const events: StampedEvent[] = [];
+  const blows: Blow[] = [];
+  const strikes: Strike[] = [];
+  let staged: { readonly run: Run; readonly scene: Staged } | undefined;
+  let startedAtMs = 0;
+  const ran = await runSeed(scenario, seed, {
+    ...options,
+    onStaged(run, scene) {
+      staged = { run, scene };
+      const { world } = run;
+      startedAtMs = world.wallMs();
+      world.observe({
+        onEvent: (event) => {
+          events.push(event);
+          const { wallMs, role, ...fact } = event;
+          entries.push({ kind: 'event', event: fact, wallMs, role });
+        },
+        onFault: ({ phase, fault }) => {
+          if (phase === 'ended') blows.push({ atMs: world.wallMs(), text: `${describeFault(fault.fault)} is over` });
+          entries.push({ kind: 'fault', phase, fault, wallMs: world.wallMs(), role: 'storm' });
+        },
+        onLog: (role, level, text) => {
+          if (level === 'warn' || level === 'error')
+            entries.push({ kind: 'log', level, text, wallMs: world.wallMs(), role });
+        },
+      });
+    },
+    onStrike(strike) {
+      strikes.push(strike);
+      const wallMs = staged!.run.world.wallMs();
+      const targets = 'target' in strike ? [strike.target] : 'machine' in strike ? [strike.machine] : [];
+      blows.push({
+        atMs: wallMs,
+        text: describeBlow(strike),
+        met: strike.type === 'fault' ? concerned(strike) : targets,
+      });
+      if (strike.type !== 'fault')
+        entries.push({ kind: 'action', text: describeBlow(strike), targets, wallMs, role: 'storm' });
+    },
+  });
+  const { run, scene } = staged!;
+  const map = mapOf(run);
+  const operations = scene.operations ?? [];
+  entries.push(...operations.flatMap((operation) => operationEntry(operation, startedAtMs)));
+  entries.sort((a, b) => a.wallMs - b.wallMs);
+  const held = ran.verdict === 'held';
+  entries.push({
+    kind: 'verdict',
+    verdict: held ? 'passed' : 'failed',
+    text: held ? 'every promise was kept' : ran.violations.map(({ message }) => message).join('; '),
+    wallMs: run.world.wallMs(),
+    role: 'storm',
+  });
+  return {
+    seed: ran,
+    entries,
+    result: {
+      id: `sim-${scenario.name}-${seed}`,
+      drill: `sim-${scenario.name}`,
+      title: `A storm over ${TITLES[scenario.name]}, seed ${seed}`,
+      mode: 'sim',
+      seed,
+      profile: 'fast',
+      source: `the simulator's scenario ${scenario.name}`,
+      startedAtMs,
+      durationMs: ran.virtualMs,
+      hosts: map.hosts.map(({ name, roles }) => ({ name, roles: roles.map(({ id, kind }) => ({ id, kind })) })),
+      verdict: held ? 'passed' : 'failed',
+      steps: [],
+      expectations: [],
+      violations: ran.violations,
+      failovers: failoversOf({ map, before: undefined, events, startedAtMs, blows, acknowledged: [] }),
+      client: clientOf(operations, ran),
+      explanation: [`${strikes.length} faults struck; ${ran.notes.at(-1) ?? 'nothing was noted'}.`],
+      lesson: '',
+      repeat,
+    },
+  };
+}
+
+const TITLES = {
+  zk: 'an ensemble',
+  reconfig: 'an ensemble that changes',
+  readonly: 'an ensemble that serves reads without a quorum',
+  qjm: 'a quorum journal',
+  ha: 'the whole cluster',
+  data: 'the whole cluster, with files',
+  recipes: 'clients that use recipes',
+} as const;
+
+function mapOf({ cluster, world }: Run): ClusterMap {
+  const hosts = new Map<string, MappedRole[]>();
+  for (const { id, machine } of cluster.services) {
+    const kind = KINDS[/^[a-z]+/.exec(id)?.[0] ?? ''];
+    if (kind === undefined) continue;
+    const number = id.replace(/\D/g, '');
+    const own = kind === 'namenode' || kind === 'zkfc' ? { nameNodeId: `nn${number}` } : {};
+    const role: MappedRole = { id, kind, host: machine, address: world.machine(machine).address, ports: [], ...own };
+    hosts.set(machine, [...(hosts.get(machine) ?? []), role]);
+  }
+  return {
+    name: 'simulated',
+    nameservice: 'hdfs-cluster',
+    journal: 'hdfs-cluster',
+    automaticFailover: true,
+    electionZnode: '',
+    hosts: [...hosts].map(([name, roles]) => ({ name, address: world.machine(name).address, roles })),
+  };
+}
+
+function operationEntry(
+  { client, kind, path, startMs, endMs, outcome }: ClientOperation,
+  startedAtMs: number,
+): Entry[] {
+  // Asked, and never answered before the end.
+  if (endMs === undefined) return [];
+  return [
+    {
+      kind: 'operation',
+      operation: {
+        operation: kind,
+        path,
+        tookMs: endMs - startMs,
+        outcome: outcome === 'ok' ? 'acknowledged' : 'failed',
+        retries: 0,
+      },
+      wallMs: startedAtMs + Math.floor(endMs),
+      role: client,
+    },
+  ];
+}
+
+function clientOf(operations: readonly ClientOperation[], { violations }: SeedResult): RunResult['client'] {
+  const answered = operations.filter(({ endMs }) => endMs !== undefined);
+  if (answered.length === 0) return undefined;
+  const acknowledged = answered.filter(({ outcome }) => outcome === 'ok');
+  const ends = acknowledged.map(({ endMs }) => endMs!);
+  const first = operations.reduce((least, { startMs }) => Math.min(least, startMs), Infinity);
+  const gap = longestGap(ends, first, Math.max(first, ...ends));
+  return {
+    acknowledged: acknowledged.length,
+    retried: 0,
+    failed: operations.length - acknowledged.length,
+    longestOutageMs: Math.round(gap.lengthMs),
+    longestOutageAtMs: Math.round(gap.sinceMs),
+    lost: violations.filter(({ check }) => check === 'AcknowledgedWriteKept').map(({ message }) => message),
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * The record of what a lab has created in its directory. A recorded directory belongs to the lab with everything in it.
+ * Nothing else is ever overwritten or deleted.
+ */
+import { lstatSync, realpathSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { entriesIn, ownedByOldLab } from './old-lab.js';
+import { ownedFile } from '../state/state-dir.js';
+import { readStateFile, writeStateFile } from '../state/state-file.js';
+
+const VERSION = 1;
+
+export const isWithin = (parent: string, path: string): boolean => {
+  const way = relative(parent, path);
+  return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
+};
+
+export const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+
+/** Whether anything but an empty directory is there. */
+export function isOccupied(path: string): boolean {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && (!stats.isDirectory() || entriesIn(path).length > 0);
+}
+
+/** Whether the lab in `dir` has a record. Throws LabError `NEWER_FORMAT`. */
+export const hasRecord = (dir: string): boolean => recorded(dir) !== undefined;
+
+/** Absolute paths. Undefined if `dir` is not a lab's directory. Throws LabError `NEWER_FORMAT`. */
+export function ownedPaths(dir: string): readonly string[] | undefined {
+  return recorded(dir) ?? ownedByOldLab(dir);
+}
+
+function recorded(dir: string): readonly string[] | undefined {
+  const paths = readStateFile(ownedFile(dir), VERSION)?.['paths'];
+  if (!Array.isArray(paths)) return undefined;
+  return paths.map((path) => join(dir, String(path))).filter((path) => isWithin(dir, path) && !isWithin(path, dir));
+}
+
+/**
+ * Records those of `paths` that are absent or empty, and all of `given`. Call it before creating them. Returns those of
+ * `paths` that exist and are not the lab's.
+ */
+export function own(dir: string, paths: readonly string[], given: readonly string[] = []): readonly string[] {
+  const stored = recorded(dir);
+  const before = stored ?? ownedByOldLab(dir) ?? [];
+  const known = new Set([...before, ...given]);
+  const foreign = new Set(paths.filter((path) => !known.has(path) && isOccupied(path)));
+  const after = new Set([...known, ...paths.filter((path) => !foreign.has(path))]);
+  if (after.size !== stored?.length)
+    writeStateFile(ownedFile(dir), { version: VERSION, paths: [...after].map((path) => relative(dir, path)) });
+  return [...foreign];
+}
+
+/** Whether `path` is in a recorded directory, and no symbolic link leads it out of the lab. */
+export function isOwned(dir: string, path: string): boolean {
+  return (ownedPaths(dir) ?? []).some((owned) => isWithin(owned, path)) && staysInside(dir, path);
+}
+
+/** Whether `path`, which need not exist, is inside `dir` once symbolic links are followed. */
+export function staysInside(dir: string, path: string): boolean {
+  let existing = path;
+  while (!isPresent(existing)) existing = dirname(existing);
+  try {
+    return isWithin(realpathSync(dir), realpathSync(existing));
+  } catch {
+    // A link whose target is missing.
+    return false;
+  }
+}

@@ -1,0 +1,181 @@
+/**
+ * The file of the faults in force: read, changed by one command at a time, and waited for until every running role says
+ * that it carries the change. A role that is paused reads it when it goes on.
+ */
+import {
+  closeSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hasCode, LabError } from '../../base/errors.js';
+import { faultFileText, NO_FAULTS, parseFaultFile, type FaultFile, type FaultPlace } from '../../base/fault-file.js';
+import { inForceAt } from '../../base/fault-policy.js';
+import type { FaultInForce } from '../../base/fault.js';
+import { diskError, systemCode } from '../../host/live/errors.js';
+import { takeLock } from '../../host/live/lock-file.js';
+import { readPidFile } from '../process/pid-file.js';
+import { rolesOfPlan, type Lab } from '../plan/plan.js';
+import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';
+
+/** So long a role may take to carry a change. */
+const CARRY_LIMIT_MS = 5000;
+const LOCK_WAIT_MS = 5000;
+const POLL_MS = 5;
+
+/** What the file holds, ended faults included. Throws LabError `NEWER_FORMAT`, `MALFORMED`, `DISK_FAILED`. */
+export function readFaultFile(lab: Lab): FaultFile {
+  const path = faultsFile(lab.dir);
+  let text: string;
+  try {
+    text = readFileSync(path, 'utf8');
+  } catch (error) {
+    if (systemCode(error) === 'ENOENT') return NO_FAULTS;
+    throw diskError(error, path);
+  }
+  return parseFaultFile(text, path);
+}
+
+/** No fault outlives the processes that carry it. */
+export function forgetFaults(lab: Lab): void {
+  rmSync(faultsFile(lab.dir), { force: true });
+}
+
+export interface Change {
+  readonly faults: readonly FaultInForce[];
+  readonly lastFault: number;
+}
+
+/**
+ * Replaces the faults in force by what `edit` makes of them, and resolves with the file when all running roles carry
+ * it. Rejects LabError `NOT_READY` naming those that do not (the change stands all the same), and as `edit` throws.
+ */
+export async function changeFaults(lab: Lab, edit: (before: Change) => Change): Promise<FaultFile> {
+  const path = faultsFile(lab.dir);
+  mkdirSync(dirname(path), { recursive: true });
+  const lock = await takeFaultLock(join(dirname(path), 'lock'));
+  let file: FaultFile;
+  let waiting: Waiting[];
+  try {
+    const before = soundFile(lab);
+    const { faults, lastFault } = edit({
+      faults: inForceAt(before.faults, Date.now()),
+      lastFault: before.lastFault,
+    });
+    file = { version: before.version + 1, lastFault, faults, places: placesOf(lab) };
+    waiting = running(lab);
+    writeFileSync(`${path}.new`, faultFileText(file));
+    renameSync(`${path}.new`, path);
+  } catch (error) {
+    throw diskError(error, path);
+  } finally {
+    await lock.release();
+  }
+  const late = await untilCarried(lab, waiting, file.version);
+  if (late.length > 0) {
+    throw new LabError('NOT_READY', `the faults are written, but ${late.join(', ')} did not take them up in time`, {
+      remedy: `is it a process of this release of the lab (Apache's need a relay), and not stuck? See its log`,
+      data: { roles: late },
+    });
+  }
+  return file;
+}
+
+/** A damaged file is replaced; roles went on with what they had. */
+function soundFile(lab: Lab): FaultFile {
+  try {
+    return readFaultFile(lab);
+  } catch (error) {
+    if (!hasCode(error, 'MALFORMED')) throw error;
+    // Above whatever they may have read.
+    return { ...NO_FAULTS, version: Date.now() };
+  }
+}
+
+async function takeFaultLock(path: string): Promise<{ release(): Promise<void> }> {
+  const deadline = Date.now() + LOCK_WAIT_MS;
+  for (;;) {
+    try {
+      return await takeLock(path, path);
+    } catch (error) {
+      if (!hasCode(error, 'LOCKED') || Date.now() > deadline) throw diskError(error, path);
+      await sleep(POLL_MS);
+    }
+  }
+}
+
+function placesOf({ plan }: Lab): readonly FaultPlace[] {
+  return plan.hosts.flatMap(({ name, aliases, address, roles }) =>
+    roles.map(({ id, ports, httpPort }) => ({
+      role: id,
+      host: name,
+      aliases,
+      address,
+      ports: [...new Set([...ports, ...(httpPort === undefined ? [] : [httpPort])])],
+    })),
+  );
+}
+
+/** A role whose word is awaited, and how much of its events is old. */
+interface Waiting {
+  readonly id: string;
+  offset: number;
+}
+
+function isRunning(lab: Lab, id: string): boolean {
+  const found = readPidFile(pidFile(lab.dir, id));
+  return found.kind === 'alive' && !found.facts.paused;
+}
+
+function running(lab: Lab): Waiting[] {
+  return rolesOfPlan(lab.plan)
+    .filter(({ id }) => isRunning(lab, id))
+    .map(({ id }) => ({ id, offset: eventsSince(eventsFile(lab.dir, id), Infinity).end }));
+}
+
+/** Ids of those that have not said so in time; what has ended or was paused meanwhile is not waited for. */
+async function untilCarried(lab: Lab, waiting: readonly Waiting[], version: number): Promise<readonly string[]> {
+  const deadline = Date.now() + CARRY_LIMIT_MS;
+  let left = waiting;
+  while (left.length > 0) {
+    left = left.filter((role) => {
+      const { text, end } = eventsSince(eventsFile(lab.dir, role.id), role.offset);
+      role.offset = end;
+      return ![...text.matchAll(/"type":"FaultsApplied","version":(\d+)}/g)].some(
+        ([, said]) => Number(said) >= version,
+      );
+    });
+    if (left.length === 0) break;
+    const late = Date.now() >= deadline;
+    if (late) left = left.filter(({ id }) => isRunning(lab, id));
+    if (late) break;
+    await sleep(POLL_MS);
+  }
+  return left.map(({ id }) => id);
+}
+
+/** Whole lines from `offset` on. */
+function eventsSince(path: string, offset: number): { readonly text: string; readonly end: number } {
+  let descriptor: number;
+  try {
+    descriptor = openSync(path, 'r');
+  } catch {
+    return { text: '', end: 0 };
+  }
+  try {
+    const { size } = fstatSync(descriptor);
+    if (size <= offset) return { text: '', end: Math.min(size, offset) };
+    const bytes = Buffer.alloc(size - offset);
+    const whole = bytes.lastIndexOf(10, readSync(descriptor, bytes, 0, bytes.length, offset) - 1) + 1;
+    return { text: bytes.toString('utf8', 0, whole), end: offset + whole };
+  } finally {
+    closeSync(descriptor);
+  }
+}

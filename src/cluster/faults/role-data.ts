@@ -1,0 +1,116 @@
+/** What a role of a lab keeps on its disk: found, wiped, damaged. The way to the configuration is the role's own. */
+import { closeSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { LabError } from '../../base/errors.js';
+import { readZooFile } from '../../config/zoo.js';
+import { diskError } from '../../host/live/errors.js';
+import { newestSegment, noSegments } from '../../journal/names.js';
+import { hadoopDirOf, zooFileOf } from '../process/environment.js';
+import { readHadoop } from '../plan/hadoop-conf.js';
+import { isOccupied, isOwned } from '../directory/ownership.js';
+import { readPidFile } from '../process/pid-file.js';
+import type { Lab, PlannedRole } from '../plan/plan.js';
+import { labScripts } from '../state/script-choice.js';
+import { pidFile } from '../state/state-dir.js';
+import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
+
+/** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for foreign files. */
+async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+  if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} keeps nothing on its disk`);
+  const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };
+  const directories =
+    role.kind === 'zookeeper'
+      ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid))).map((at) => join(at, 'version-2'))
+      : hadoopStorage(lab, role, await readHadoop(hadoopDirOf(lab, role.host), options));
+  const foreign = directories.find((directory) => isOccupied(directory) && !isOwned(lab.dir, directory));
+  if (foreign !== undefined)
+    throw new LabError('BAD_LAB', `${foreign} was not created by the lab, or links to a place outside it`, {
+      remedy: 'The lab changes only its own files. Change or remove this directory yourself.',
+    });
+  return directories;
+}
+
+/** Resolves with the directories that are gone. Rejects LabError `ALREADY_RUNNING`, `UNSUPPORTED`. */
+export async function wipeRole(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+  if (readPidFile(pidFile(lab.dir, role.id)).kind === 'alive') {
+    throw new LabError('ALREADY_RUNNING', `${role.id} is running, and would write on into what is gone`, {
+      remedy: `stop it first: halab stop ${role.id}`,
+    });
+  }
+  const directories = await directoriesOf(lab, role);
+  for (const directory of directories) rmSync(directory, { recursive: true, force: true });
+  return directories;
+}
+
+/** So many bytes in the middle of a file. */
+const DAMAGE_BYTES = 64;
+const DATA: Readonly<Partial<Record<PlannedRole['kind'], RegExp>>> = {
+  zookeeper: /^(log|snapshot)\./,
+  journalnode: /^edits_/,
+  // Its own edits are there twice: the JournalNodes have them.
+  namenode: /^fsimage_(rollback_)?\d+$/,
+  // Not its checksums.
+  datanode: /^blk_\d+$/,
+};
+
+/** Damages the newest file of data; resolves with its path. Rejects LabError `NOT_FOUND`, `UNSUPPORTED`. */
+export async function corruptRole(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+  const directories = await directoriesOf(lab, role);
+  const newest = directories
+    .flatMap(filesBelow)
+    .filter(({ name, size }) => DATA[role.kind]!.test(name) && size > 0)
+    .sort((a, b) => b.changedMs - a.changedMs)[0];
+  if (newest === undefined)
+    throw new LabError('NOT_FOUND', `${directories.join(', ')}: no file of data is there to be damaged`);
+  const length = Math.min(DAMAGE_BYTES, newest.size);
+  try {
+    const descriptor = openSync(newest.path, 'r+');
+    try {
+      writeSync(descriptor, randomBytes(length), 0, length, Math.floor((newest.size - length) / 2));
+    } finally {
+      closeSync(descriptor);
+    }
+  } catch (error) {
+    throw diskError(error, newest.path);
+  }
+  return [newest.path];
+}
+
+/**
+ * Removes the newest finalized segment of edits of a JournalNode, as a hand that clears up would; resolves with its
+ * path. Rejects LabError `NOT_FOUND`, `UNSUPPORTED`.
+ */
+export async function dropSegment(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+  if (role.kind !== 'journalnode') throw noSegments(role.id);
+  const directories = await directoriesOf(lab, role);
+  const paths = directories.flatMap(filesBelow).map(({ path }) => path);
+  const newest = newestSegment(paths, directories);
+  try {
+    rmSync(newest);
+  } catch (error) {
+    throw diskError(error, newest);
+  }
+  return [newest];
+}
+
+interface Found {
+  readonly name: string;
+  readonly path: string;
+  readonly size: number;
+  readonly changedMs: number;
+}
+
+function filesBelow(directory: string): readonly Found[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true, recursive: true })
+      .filter((entry) => entry.isFile())
+      .map(({ name, parentPath }) => {
+        const path = join(parentPath, name);
+        const { size, mtimeMs } = statSync(path);
+        return { name, path, size, changedMs: mtimeMs };
+      });
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * Loopback addresses for the hosts of a lab: each host gets one of its own in 127.0.0.0/8, from a range that the lab's
+ * name decides and that is checked to be free, so that several labs stand side by side and every host keeps the
+ * production ports. Where the system has only 127.0.0.1 (macOS without aliases), all hosts share it and ports are
+ * shifted.
+ */
+import { connect, createServer } from 'node:net';
+import { LabError } from '../../base/errors.js';
+import { checkLimit } from '../../base/limits.js';
+import type { Draft } from './draft.js';
+import type { Plan, PlannedHost } from './plan.js';
+
+export type PortVerdict = 'free' | 'in-use' | 'no-address' | 'forbidden';
+
+/** Tries to listen, and lets go at once. */
+export function checkPort(address: string, port: number): Promise<PortVerdict> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      resolve(error.code === 'EADDRNOTAVAIL' ? 'no-address' : error.code === 'EACCES' ? 'forbidden' : 'in-use');
+    });
+    server.listen({ host: address, port, exclusive: true }, () => server.close(() => resolve('free')));
+  });
+}
+
+/** Somebody listens there. */
+export function accepts(address: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: address, port }, () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.on('error', () => resolve(false));
+  });
+}
+
+/** Ranges tried before giving up; each is one 127.x.y.0/24. */
+const RANGES = 32;
+/** Shift between the ports of two hosts that share an address; another one where some distance of ports is met. */
+const SHIFT = 101;
+
+/** FNV-1a: only has to spread names. */
+function hash(text: string): number {
+  let value = 0x811c9dc5;
+  for (const byte of Buffer.from(text)) value = Math.imul(value ^ byte, 0x01000193) >>> 0;
+  return value;
+}
+
+type Seat = Pick<PlannedHost, 'address' | 'portShift'>;
+/** All hosts, those that are new where `find` puts them: each with a number that no other has. */
+type Place = (find: (number: number, wanted: string | undefined) => Seat) => readonly PlannedHost[];
+
+export interface AllotOptions {
+  readonly oneAddress?: boolean;
+  /** Hosts that have theirs already, and keep it. */
+  readonly before?: readonly PlannedHost[];
+}
+
+/**
+ * Gives every host an address. Rejects LabError `ADDRESS_IN_USE` naming address and port where an address asked for in
+ * the topology has a port in use, or no range is free.
+ */
+export async function allotAddresses(draft: Draft, dir: string, options: AllotOptions = {}): Promise<Plan> {
+  const { before = [] } = options;
+  const seed = hash(`${draft.name}:${dir}`);
+  const isNew = ({ name }: { readonly name: string }): boolean => !before.some((host) => host.name === name);
+  const joining = draft.hosts.filter(isNew);
+  checkLimit('hosts', before.length + joining.length, draft.source);
+  const place: Place = (find) =>
+    draft.hosts.map((host) => {
+      const had = before.find(({ name }) => name === host.name);
+      const { address, portShift } = had ?? find(before.length + joining.indexOf(host), host.wanted);
+      return atAddress(host, address, portShift);
+    });
+  const sharesOne =
+    before.length > 0
+      ? before[0]!.portShift !== 0
+      : options.oneAddress === true || (await checkPort('127.64.0.1', 0)) === 'no-address';
+  if (sharesOne) return { ...strip(draft), hosts: await onOneAddress(draft.name, seed, place, isNew) };
+  let last = 0;
+  for (let attempt = 0; attempt < RANGES; attempt++) {
+    const range = seed + attempt * 7919;
+    // 127.64-191: away from what people use by hand.
+    const prefix = `127.${64 + (range % 128)}.${(range >>> 8) % 256}`;
+    const hosts = place((index, wanted) => ({ address: wanted ?? `${prefix}.${index + 11}`, portShift: 0 }));
+    const taken = await firstTaken(hosts.filter(isNew));
+    if (taken === undefined) return { ...strip(draft), hosts };
+    if (draft.hosts.some((host) => host.wanted === taken.address))
+      throw portInUse(taken.address, taken.port, taken.role);
+    last = taken.port;
+  }
+  // One server on 0.0.0.0 holds its port on every address.
+  throw new LabError(
+    'ADDRESS_IN_USE',
+    `no free range of loopback addresses for lab ${draft.name} after ${RANGES} tries: port ${last} is taken`,
+    { remedy: `find out by whom with \`ss -ltnp | grep ':${last} '\` (or lsof -i :${last}) and stop it` },
+  );
+}
+
+function strip(draft: Draft): Omit<Plan, 'hosts'> {
+  const { hosts: _hosts, ...rest } = draft;
+  return rest;
+}
+
+async function onOneAddress(
+  name: string,
+  seed: number,
+  place: Place,
+  isNew: (host: PlannedHost) => boolean,
+): Promise<readonly PlannedHost[]> {
+  for (let attempt = 0; attempt < RANGES; attempt++) {
+    const base = 1000 * (1 + ((seed + attempt * 13) % 40));
+    const hosts = place((index) => ({
+      address: '127.0.0.1',
+      portShift: (base + index * (SHIFT + 2 * attempt)) % 40_000,
+    }));
+    const all = hosts.flatMap((host) => host.roles.flatMap((role) => role.ports));
+    if (new Set(all).size === all.length && (await firstTaken(hosts.filter(isNew))) === undefined) return hosts;
+  }
+  throw new LabError('ADDRESS_IN_USE', `no free ports on 127.0.0.1 for lab ${name}`, {
+    remedy: 'stop other labs (halab down)',
+  });
+}
+
+/** A host of a draft at its address, with the ports that it has there. */
+export function atAddress(host: Draft['hosts'][number], address: string, portShift: number): PlannedHost {
+  const roles = host.roles.map((role) => ({
+    ...role,
+    ports: role.ports.map((port) => shifted(port, portShift)),
+    ...(role.httpPort === undefined ? {} : { httpPort: shifted(role.httpPort, portShift) }),
+    ...(role.settings === undefined ? {} : { settings: shiftedIn(role.settings, portShift) }),
+  }));
+  const { wanted: _wanted, ...rest } = host;
+  return { ...rest, address, portShift, roles };
+}
+
+/** Where a role is to listen is among its settings. */
+function shiftedIn(settings: Readonly<Record<string, string>>, portShift: number): Record<string, string> {
+  const moved = (value: string): string =>
+    value.replace(
+      /^(0\.0\.0\.0:)(\d+)$/,
+      (_whole, host: string, port: string) => host + shifted(Number(port), portShift),
+    );
+  return Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, moved(value)]));
+}
+
+/** A port moved by a host's shift, kept below 65536. */
+export function shifted(port: number, shift: number): number {
+  return shift === 0 ? port : 1024 + ((port + shift - 1024) % (65_535 - 1024));
+}
+
+async function firstTaken(
+  hosts: readonly PlannedHost[],
+): Promise<{ address: string; port: number; role: string } | undefined> {
+  const checks = hosts.flatMap((host) =>
+    host.roles.flatMap((role) => role.ports.map((port) => ({ address: host.address, port, role: role.id }))),
+  );
+  const verdicts = await Promise.all(checks.map((check) => checkPort(check.address, check.port)));
+  return checks[verdicts.findIndex((verdict) => verdict !== 'free')];
+}
+
+export function portInUse(address: string, port: number, role: string): LabError {
+  return new LabError('ADDRESS_IN_USE', `${role} needs ${address}:${port}, which another process holds`, {
+    remedy:
+      `find it with \`ss -ltnp | grep ':${port} '\` (or lsof -i :${port}) and stop it, or give the host ` +
+      `another address in the topology`,
+    data: { address, port, role },
+  });
+}

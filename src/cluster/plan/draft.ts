@@ -1,0 +1,223 @@
+/**
+ * From a topology, or from a directory of files alone, to the plan of a lab, before its hosts have addresses. The
+ * user's files are read here, once, and what is read goes on to whoever needs it.
+ */
+import { existsSync, statSync } from 'node:fs';
+import { LabError } from '../../base/errors.js';
+import { checkLimit } from '../../base/limits.js';
+import type { ScriptPolicy } from '../../base/user-script.js';
+import { ownFile, readEnsemble, zooFileFor, type Ensemble, type EnsembleFiles } from '../../config/ensemble.js';
+import type { MappedService } from '../../base/cluster-map.js';
+import { classWarnings } from '../../config/hadoop/class-names.js';
+import { unreadEmbeddedFiles } from '../../config/hadoop/config-maps.js';
+import { findHadoopDirs, type Copies } from '../../config/hadoop/copies.js';
+import { clusterServices, hadoopCluster, type HadoopCluster } from '../../config/hadoop/cluster.js';
+import { THE_LAB } from '../../config/hadoop/for-lab.js';
+import { isWildcard } from '../../base/host-port.js';
+import { LOOPBACK, sameHost } from '../../config/hadoop/nameservice.js';
+import { withoutEffect } from '../../config/hadoop/keys.js';
+import { misspelt } from '../../config/hadoop/misspelt.js';
+import { whyNobodyTakesOver } from '../../config/hadoop/without-ha.js';
+import { OVERLAYS, type Profile } from '../../config/profile.js';
+import { FILL_IN, TEMPLATE } from '../../config/template.js';
+import {
+  deriveTopology,
+  findZooFiles,
+  hasSome,
+  locateTopology,
+  readTopology,
+  type Topology,
+  type TopologyHost,
+} from '../../config/topology.js';
+import { dataNodeHosts } from './data-node-hosts.js';
+import { checkDraft, unserved } from './draft-checks.js';
+import { BOOK_SERVER, quorumOf, readBookOn, readCluster } from './hadoop-conf.js';
+import { withSameHosts } from './same-hosts.js';
+import { readForLab } from './zoo-for-lab.js';
+import type { Plan, PlannedHost, PlannedRole } from './plan.js';
+import { planDataNodes, planRoles } from './plan-roles.js';
+
+/** A plan before addresses are allotted. */
+export type Draft = Omit<Plan, 'hosts'> & {
+  readonly hosts: readonly (Omit<PlannedHost, 'address' | 'portShift'> & { readonly wanted: string | undefined })[];
+};
+
+/** What a configuration says of a cluster, and the ensemble that goes with it. */
+export interface Described {
+  readonly cluster: HadoopCluster;
+  readonly ensemble: Ensemble;
+  /** Of the Hadoop files, where there are several. */
+  readonly copies?: Copies | undefined;
+  /** What Hadoop's files are to say comes from elsewhere, too: the lab writes them for its hosts. */
+  readonly isWritten?: boolean;
+}
+
+export interface Drafted extends Described {
+  readonly draft: Draft;
+  readonly warnings: readonly string[];
+}
+
+/** Keys that hold above what the files and the profile say, final or not; the sources of such values say so. */
+export interface KeyOverrides {
+  readonly hadoop?: Readonly<Record<string, string>>;
+  /** Lines of zoo.cfg. */
+  readonly zoo?: Readonly<Record<string, string>>;
+}
+
+export interface DraftOverrides {
+  readonly name?: string | undefined;
+  readonly profile?: Profile | undefined;
+  readonly keys?: KeyOverrides | undefined;
+  /** Whether bash may read env files. By default it may not. */
+  readonly scripts?: ScriptPolicy | undefined;
+}
+
+/** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
+export async function draftPlan(path: string, overrides: DraftOverrides = {}): Promise<Drafted> {
+  const located = locateTopology(path);
+  const given = located.kind === 'file' ? readTopology(located.file) : undefined;
+  const profile = overrides.profile ?? given?.profile ?? 'production';
+  const hadoopDir = given?.hadoopDir ?? (located as { dir: string }).dir;
+  const files = given?.zooFiles ?? findZooFiles(hadoopDir);
+  const described = await describe(hadoopDir, files, profile, overrides);
+  const { cluster, ensemble } = described;
+  const derived = given === undefined ? dataNodeHosts(cluster) : undefined;
+  const topology = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  checkLimit('hosts', topology.hosts.length, topology.source);
+  let dataNodes = 0;
+  const isOnlyHost = topology.hosts.filter(({ roles }) => roles.includes('datanode')).length === 1;
+  const dataNodesOn = (host: TopologyHost): readonly PlannedRole[] => {
+    const planned = planDataNodes(dataNodes + 1, host, described, isOnlyHost);
+    dataNodes += planned.reduce((sum, { count = 1 }) => sum + count, 0);
+    return planned;
+  };
+  const hosts: Draft['hosts'][number][] = topology.hosts.map((host) => {
+    const isWritten = ensemble.written !== undefined || ownFile(ensemble.own, host.name)?.written !== undefined;
+    const zooFile = isWritten ? undefined : zooFileFor(ensemble, host.name)?.file;
+    const aliases = aliasesOf(topology, host.name, described);
+    return {
+      name: host.name,
+      ...(aliases.length === 0 ? {} : { aliases }),
+      ...(zooFile === undefined ? {} : { zooFile }),
+      wanted: host.address,
+      roles: host.roles.flatMap((kind) =>
+        kind === 'datanode' ? dataNodesOn(host) : planRoles(kind, host.name, topology.source, described),
+      ),
+    };
+  });
+  checkDraft(topology, hosts, described);
+  const dead = unserved(described);
+  // Hosts that run nothing: a name that the lab does not know might be one of somebody's own network.
+  for (const { host } of dead)
+    if (!hosts.some(({ name, aliases = [] }) => [name, ...aliases].some((known) => sameHost(known, host))))
+      hosts.push({ name: host, wanted: undefined, roles: [] });
+  checkLimit('hosts', hosts.length, topology.source);
+  const [service, ...others] = clusterServices(cluster).map(
+    ({ id, journal, automaticFailover, electionZnode }): MappedService => ({
+      nameservice: id,
+      journal: journal.name,
+      automaticFailover,
+      electionZnode,
+    }),
+  );
+  const draft: Draft = {
+    version: 1,
+    name: overrides.name ?? topology.name,
+    profile,
+    source: topology.source,
+    hadoopDir: cluster.conf.dir,
+    ...(described.copies === undefined && described.isWritten !== true ? {} : { hasCopies: true }),
+    ...service!,
+    ...(others.length === 0 ? {} : { others }),
+    hosts,
+  };
+  return {
+    ...described,
+    draft,
+    warnings: [
+      ...cluster.conf.warnings,
+      ...withoutEffect(cluster.conf),
+      ...misspelt(cluster.conf),
+      ...classWarnings(cluster.conf),
+      ...unreadEmbeddedFiles(cluster.conf.dir),
+      ...ensemble.warnings,
+      ...(dead.length === 0
+        ? []
+        : [
+            `${cluster.conf.sourceOf('ha.zookeeper.quorum')}: ha.zookeeper.quorum: no ZooKeeper server of ` +
+              `${ensemble.source} listens on ${dead.map(({ host, port }) => `${host}:${port}`).join(', ')}`,
+          ]),
+      ...(derived?.warning === undefined ? [] : [derived.warning]),
+      ...(cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1)
+        ? [whyNobodyTakesOver(cluster.conf)]
+        : []),
+    ],
+  };
+}
+
+const QUORUM = 'ha.zookeeper.quorum';
+
+async function describe(
+  hadoopDir: string,
+  files: EnsembleFiles,
+  profile: Profile,
+  { keys: { hadoop = {}, zoo = {} } = {}, scripts }: DraftOverrides,
+): Promise<Described> {
+  if (statSync(hadoopDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
+    throw new LabError(
+      'CONFIG_MISSING',
+      `${hadoopDir}: ${existsSync(hadoopDir) ? 'neither a directory nor a .yaml file' : 'no such directory'}`,
+      {
+        remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
+      },
+    );
+  }
+  const commandLine = { properties: Object.entries(hadoop) };
+  const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
+  const options = { profile, commandLine, inLab: true, scripts };
+  const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
+  const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts }) : undefined;
+  const { conf, copies } = isBook
+    ? { conf: await readBookOn(readEnsemble(files, [BOOK_SERVER], hadoopDir, overlay, book), hadoopDir, options) }
+    : await readCluster(hadoopDir, options);
+  const cluster = clusterOf(conf);
+  const source = conf.sourceOf(QUORUM);
+  const hadKerberos = conf.sourceOf('hadoop.security.authentication') === THE_LAB;
+  const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts }));
+  const ensemble = readEnsemble(files, cluster.quorum, source, overlay, read);
+  if (source !== THE_LAB || ensemble.shared?.servers.length === 0 || !hasSome(files))
+    return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten: isBook };
+  // A guess, where the Hadoop files say nothing: zoo.cfg knows.
+  const known = quorumOf(ensemble);
+  const warning = `${ensemble.source}: ${QUORUM} is not set: it is ${known}`;
+  const told = conf.amended(new Map([[QUORUM, known]]), THE_LAB, [warning]);
+  return { cluster: hadoopCluster(told), ensemble, copies, isWritten: true };
+}
+
+/** What the files lack may be there, under a name with a slip in it; or a tool has yet to write it. */
+function clusterOf(conf: HadoopCluster['conf']): HadoopCluster {
+  try {
+    const cluster = hadoopCluster(conf);
+    clusterServices(cluster);
+    return cluster;
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    const { code, message, remedy = '', data } = error;
+    const remedies = TEMPLATE.test(message) ? [FILL_IN] : [...misspelt(conf), remedy];
+    throw new LabError(code, message, { remedy: remedies.join('\n  '), data, cause: error });
+  }
+}
+
+/** Names that only a NameNode's further addresses, or ZooKeeper's other files, have: its host answers to them too. */
+function aliasesOf(topology: Topology, host: string, { cluster, ensemble }: Described): string[] {
+  const known = (name: string): boolean => topology.hosts.some((other) => sameHost(other.name, name));
+  const names = cluster.nameservices
+    .flatMap(({ nameNodes }) => nameNodes)
+    .filter(({ rpc }) => sameHost(rpc.host, host))
+    .flatMap(({ serviceRpc, lifelineRpc, http, https }) => [serviceRpc, lifelineRpc, http, https])
+    .flatMap((address) => (address === undefined ? [] : [address.host.toLowerCase()]));
+  for (const server of ensemble.servers)
+    if (sameHost(server.host, host)) names.push(...(server.aliases ?? []).map((name) => name.toLowerCase()));
+  const own = sameHost(host, LOOPBACK[0]!) ? LOOPBACK.filter((name) => name !== host.toLowerCase()) : [];
+  return [...own, ...new Set(names.filter((name) => !known(name) && !isWildcard(name)))];
+}

@@ -1,0 +1,70 @@
+/**
+ * The one place where a process of the lab reads a Hadoop configuration, with all that Hadoop lets have a say in it.
+ */
+import { join } from 'node:path';
+import type { ScriptPolicy } from '../../base/user-script.js';
+import type { Ensemble } from '../../config/ensemble.js';
+import { Copies, findHadoopDirs } from '../../config/hadoop/copies.js';
+import { forLab } from '../../config/hadoop/for-lab.js';
+import { loadConfiguration, type CommandLine, type LoadedConfiguration } from '../../config/hadoop/load.js';
+import { OVERLAYS, type Profile } from '../../config/profile.js';
+import { packageRoot } from '../../config/package-root.js';
+import { surroundings } from './surroundings.js';
+
+export interface ReadOptions {
+  readonly profile: Profile;
+  /** The subcommand of `hdfs`; absent for what speaks for the whole lab. */
+  readonly command?: string | undefined;
+  readonly commandLine?: CommandLine;
+  readonly env?: NodeJS.ProcessEnv;
+  /** Whether bash may read hadoop-env.sh. By default it may not. */
+  readonly scripts?: ScriptPolicy | undefined;
+  /** With what a lab sets above them, so that they run there. */
+  readonly inLab?: boolean;
+  /** Also what images of Hadoop write the files from; in a lab always. */
+  readonly asImages?: boolean;
+}
+
+/** Rejects LabError `BAD_CONFIG`, `CONFIG_MISSING`. */
+export async function readHadoop(confDir: string, options: ReadOptions): Promise<LoadedConfiguration> {
+  const { profile, command, commandLine = {}, env, inLab = false, asImages = inLab } = options;
+  const conf = loadConfiguration(confDir, {
+    around: await surroundings(confDir, command, env, options.scripts),
+    overlay: OVERLAYS[profile].hadoop,
+    overlaySource: `profile ${profile}`,
+    commandLine,
+    asImages,
+  });
+  return inLab ? forLab(conf) : conf;
+}
+
+/** The same of a directory that holds the files itself, or somewhere below it, or several copies of them there. */
+export async function readCluster(
+  dir: string,
+  options: ReadOptions,
+): Promise<{ readonly conf: LoadedConfiguration; readonly copies?: Copies }> {
+  const dirs = findHadoopDirs(dir);
+  if (dirs.length < 2) return { conf: await readHadoop(dirs[0] ?? dir, { asImages: true, ...options }) };
+  const written = await Promise.all(dirs.map((each) => readHadoop(each, { ...options, inLab: false, asImages: true })));
+  const copies = new Copies(dir, written);
+  const conf = copies.merged();
+  return { conf: options.inLab === true ? forLab(conf) : conf, copies };
+}
+
+/** Where a ZooKeeper server runs that stands alone, and so names no host. */
+export const BOOK_SERVER = { host: 'm1', port: 2181 };
+
+/** As ha.zookeeper.quorum has it. */
+export function quorumOf({ servers }: Ensemble): string {
+  return servers
+    .flatMap(({ host, clientPort }) => (clientPort === undefined ? [] : [`${host}:${clientPort}`]))
+    .join(',');
+}
+
+/** For an ensemble with no Hadoop files beside it: the book's cluster, which elects its NameNodes there. */
+export async function readBookOn(ensemble: Ensemble, dir: string, options: ReadOptions): Promise<LoadedConfiguration> {
+  const book = await readHadoop(join(packageRoot, 'configs/book'), options);
+  return book.amended(new Map([['ha.zookeeper.quorum', quorumOf(ensemble)]]), ensemble.source, [
+    `${dir}: there is no core-site.xml or hdfs-site.xml: the HDFS cluster of ${book.dir} runs on its ZooKeeper`,
+  ]);
+}

@@ -1,0 +1,207 @@
+/**
+ * The user's configuration with addresses instead of names. `renderClient` is `halab conf DIR`: with it Apache's
+ * `hdfs --config DIR` and zkCli, which know no lab, reach it. `hostSettings` is for a role on a host that shares its
+ * address with others.
+ */
+import { lstatSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabError } from '../../base/errors.js';
+import { xmlText } from '../../base/xml-text.js';
+import { zooFileFor } from '../../config/ensemble.js';
+import { suffixed } from '../../config/hadoop/nameservice.js';
+import type { ZooFile } from '../../config/zoo.js';
+import { makeDirectory } from '../../host/live/make-directory.js';
+import { shifted } from './addresses.js';
+import type { Described } from './draft.js';
+import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
+
+/** Replaces `name:port` and bare names in host positions by what the lab gave them. */
+export function addressing(lab: Lab): (text: string) => string {
+  const byName = new Map(
+    lab.plan.hosts.flatMap((host) => [host.name, ...(host.aliases ?? [])].map((name) => [name.toLowerCase(), host])),
+  );
+  const names = [...byName.keys()]
+    .sort((a, b) => b.length - a.length)
+    .map((name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+    .join('|');
+  const pattern = new RegExp(`(^|[/;,\\s=])(${names})((?::\\d+)*)(?=$|[/;,\\s:])`, 'gi');
+  return (text) =>
+    text.replace(pattern, (_whole, before: string, name: string, ports: string) => {
+      const host = byName.get(name.toLowerCase())!;
+      const moved = ports.replace(/\d+/g, (port) => String(shifted(Number(port), host.portShift)));
+      return `${before}${host.address}${moved}`;
+    });
+}
+
+/** Keys whose value holds host names. Others keep theirs: a directory called m1 is no host. */
+const ADDRESS_KEY = new RegExp(
+  '^(fs\\.defaultFS|ha\\.zookeeper\\.quorum|dfs\\.(namenode|journalnode|datanode)\\.(.*-)?address' +
+    '|dfs\\.namenode\\.(rpc|http|https|servicerpc|lifeline\\.rpc|shared\\.edits)[.-].*' +
+    '|dfs\\.journalnode\\.(rpc|http)-address|fs\\.viewfs\\.mounttable\\..*\\.link)',
+);
+
+/** The user's settings with addresses. */
+function clientSettings(lab: Lab, { cluster }: Described): Map<string, string> {
+  const readdress = addressing(lab);
+  const out = new Map<string, string>();
+  for (const [key, value] of cluster.conf.settings()) out.set(key, ADDRESS_KEY.test(key) ? readdress(value) : value);
+  for (const { id, nameNodes, journal } of cluster.nameservices) {
+    for (const { nameNodeId, rpc, http, serviceRpc, lifelineRpc } of nameNodes) {
+      const { address, portShift } = hostOf(lab.plan, rpc.host);
+      const ports = { rpc: rpc.port, http: http.port, servicerpc: serviceRpc?.port, 'lifeline.rpc': lifelineRpc?.port };
+      for (const [name, port] of Object.entries(ports))
+        if (port !== undefined)
+          out.set(suffixed(`dfs.namenode.${name}-address`, id, nameNodeId), `${address}:${shifted(port, portShift)}`);
+    }
+    const provider = `dfs.client.failover.proxy.provider.${id}`;
+    // A client needs it under the nameservice's name; without it Hadoop takes the nameservice for a host.
+    if (journal.nodes.length > 0 && !out.has(provider)) {
+      out.set(
+        provider,
+        out.get('dfs.client.failover.proxy.provider') ??
+          'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider',
+      );
+    }
+  }
+  // Addresses of 127.0.0.0/8 have no names to look up: a client that tried would wait for the resolver.
+  out.set('hadoop.security.token.service.use_ip', 'true');
+  return out;
+}
+
+/** ViewFs: all nameservices as one tree, where the user has not made one. */
+function mountTable({ cluster: { conf, nameservices } }: Described): readonly (readonly [string, string])[] {
+  const named = /^viewfs:\/\/([^/]+)/.exec(conf.get('fs.defaultFS') ?? '')?.[1] ?? 'default';
+  const table = `fs.viewfs.mounttable.${named}.link`;
+  if (nameservices.length < 2 || [...conf.settings().keys()].some((key) => key.startsWith(table))) return [];
+  return nameservices
+    .filter(({ journal }) => journal.nodes.length > 0)
+    .map(({ id }) => [`${table}./${id}`, `hdfs://${id}/`] as const);
+}
+
+/** For a role on this host: wildcards stay, their ports are the host's own. */
+export function hostSettings(lab: Lab, host: PlannedHost, described: Described): ReadonlyMap<string, string> {
+  const settings = clientSettings(lab, described);
+  const local = (key: string, fallback: string): void => {
+    settings.set(
+      key,
+      (settings.get(key) ?? fallback).replace(/\d+$/, (port) => String(shifted(Number(port), host.portShift))),
+    );
+  };
+  local('dfs.journalnode.rpc-address', '0.0.0.0:8485');
+  local('dfs.journalnode.http-address', '0.0.0.0:8480');
+  local('dfs.datanode.address', '0.0.0.0:9866');
+  local('dfs.datanode.ipc.address', '0.0.0.0:9867');
+  local('dfs.datanode.http.address', '0.0.0.0:9864');
+  for (const { kind, nameservices: [id = lab.plan.nameservice] = [], nameNodeId, ports } of rolesOfPlan(lab.plan))
+    if (kind === 'zkfc') settings.set(`dfs.ha.zkfc.port.${id}.${nameNodeId}`, String(ports[0]));
+  settings.set('dfs.ha.zkfc.port', String(shifted(8019, host.portShift)));
+  // All addresses are this host's.
+  for (const { kind, nameservices, nameNodeId, settings: own } of host.roles)
+    if (kind === 'namenode' && nameNodeId && own === undefined)
+      settings.set(suffixed('dfs.ha.namenode.id', nameservices?.[0]), nameNodeId);
+  return settings;
+}
+
+function propertiesXml(settings: Iterable<readonly [string, string]>): string {
+  const body = [...settings].map(
+    ([name, value]) =>
+      `  <property>\n    <name>${xmlText(name)}</name>\n    <value>${xmlText(value)}</value>\n  </property>\n`,
+  );
+  return `<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n${body.join('')}</configuration>\n`;
+}
+
+const CORE_KEY = /^(fs\.|ha\.|hadoop\.|io\.|ipc\.|net\.)/;
+
+/** core-site.xml and hdfs-site.xml. */
+export function siteFiles(settings: ReadonlyMap<string, string>): [name: string, text: string][] {
+  return [
+    ['core-site.xml', propertiesXml([...settings].filter(([key]) => CORE_KEY.test(key)))],
+    ['hdfs-site.xml', propertiesXml([...settings].filter(([key]) => !CORE_KEY.test(key)))],
+  ];
+}
+
+const LOG4J = `log4j.rootLogger=WARN,console
+log4j.appender.console=org.apache.log4j.ConsoleAppender
+log4j.appender.console.target=System.err
+log4j.appender.console.layout=org.apache.log4j.PatternLayout
+log4j.appender.console.layout.ConversionPattern=%d{ISO8601} %-5p %c{1}: %m%n
+`;
+
+/** In each file that `halab conf` has written, and may write anew. */
+const MARK = 'written by halab conf';
+
+const marked = (text: string): string =>
+  text.startsWith('<?xml') ? text.replace('?>\n', `?>\n<!-- ${MARK} -->\n`) : `# ${MARK}\n${text}`;
+
+/** The text of a regular file; empty for anything else. */
+const textOf = (path: string): string =>
+  statSync(path, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(path, 'utf8') : '';
+
+/** Whether `text` is laid out exactly as `propertiesXml` does it. */
+const isGeneratedXml = (text: string): boolean =>
+  text.replace(/ {2}<property>\n {4}<name>[^<]*<\/name>\n {4}<value>[^<]*<\/value>\n {2}<\/property>\n/g, '') ===
+  propertiesXml([]);
+
+/**
+ * Whether `halab conf` wrote this file. The first release left no mark. Its output is recognized by its exact layout,
+ * in a directory that also has its log4j.properties and the setting that it added to core-site.xml.
+ */
+function isWrittenByConf(directory: string, name: string): boolean {
+  const text = textOf(join(directory, name));
+  if (text.includes(MARK)) return true;
+  const isOldOutput =
+    textOf(join(directory, 'log4j.properties')) === LOG4J &&
+    textOf(join(directory, 'core-site.xml')).includes('<name>hadoop.security.token.service.use_ip</name>');
+  if (!isOldOutput || text === '') return false;
+  if (name.endsWith('.xml')) return isGeneratedXml(text);
+  // Only settings, without comments or blank lines, and every server on a loopback address.
+  const lines = text.trimEnd().split('\n');
+  return lines.every((line) => /^[^#!\s=]+=/.test(line) && !/^server\.[^=]*=(?!127\.)/.test(line));
+}
+
+/** Writes core-site.xml, hdfs-site.xml, zoo.cfg where there are ZooKeepers, log4j.properties; returns their paths. */
+export function renderClient(lab: Lab, described: Described, directory: string): readonly string[] {
+  makeDirectory(directory);
+  const first = lab.plan.hosts.find((host) => host.roles.some((role) => role.kind === 'zookeeper'));
+  const zoo = first === undefined ? undefined : zooFileFor(described.ensemble, first.name);
+  const files: [string, string][] = [
+    ...siteFiles(new Map([...clientSettings(lab, described), ...mountTable(described)])),
+    ...(first === undefined || zoo === undefined ? [] : [['zoo.cfg', zooText(lab, zoo, first)] as [string, string]]),
+    ['log4j.properties', LOG4J],
+  ];
+  const paths = files.map(([name]) => join(directory, name));
+  const users = paths.find(
+    (path, index) =>
+      lstatSync(path, { throwIfNoEntry: false }) !== undefined && !isWrittenByConf(directory, files[index]![0]),
+  );
+  if (users !== undefined)
+    throw new LabError('BAD_PATH', `${users} is there already, and not of \`halab conf\``, {
+      remedy: 'name another directory: nothing of yours is written over',
+    });
+  files.forEach(([, text], index) => writeFileSync(paths[index]!, marked(text)));
+  return paths;
+}
+
+/** Escapes text for a Java properties file, so that a line end in a value cannot begin another setting. */
+const escapeProperty = (text: string): string =>
+  text.replace(/\\|[^ -~]/g, (unit) =>
+    unit === '\\' ? '\\\\' : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+
+/** zoo.cfg as it is, with addresses; for a client the client port of the first server stands for all. */
+export function zooText(lab: Lab, zoo: ZooFile, host: PlannedHost): string {
+  const readdress = addressing(lab);
+  const lines: string[] = [];
+  // Hosts that share an address cannot share the port that is meant where none is written.
+  if (host.portShift !== 0 && !zoo.properties.has('admin.serverPort'))
+    lines.push(`admin.serverPort=${shifted(8080, host.portShift)}`);
+  for (const [name, property] of zoo.properties) {
+    const [key, value] = [escapeProperty(name).replace(/[ =:#!]/g, '\\$&'), escapeProperty(property.value)];
+    if (key.startsWith('server.')) lines.push(`${key}=${readdress(value)}`);
+    else if (key === 'clientPort') lines.push(`${key}=${shifted(Number(value), host.portShift)}`);
+    else if (key === 'admin.serverPort' || key === 'metricsProvider.httpPort') {
+      lines.push(`${key}=${shifted(Number(value), host.portShift)}`);
+    } else lines.push(`${key}=${value}`);
+  }
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,39 @@
+/**
+ * ZooKeeper's hosts where zoo.cfg calls them by other names than ha.zookeeper.quorum does: by address here and by name
+ * there. A real host answers to both; of a lab's host one becomes the name, and the other a further name.
+ */
+import type { Ensemble } from '../../config/ensemble.js';
+import { journalNodesOf, type HadoopCluster } from '../../config/hadoop/cluster.js';
+import { sameHost } from '../../config/hadoop/nameservice.js';
+
+/** As many as the quorum names, and none by the same name: then they are the same, in that order. */
+export function withSameHosts(ensemble: Ensemble, cluster: HadoopCluster): Ensemble {
+  const { servers, source, warnings } = ensemble;
+  const { quorum } = cluster;
+  const strangers =
+    servers.length === quorum.length &&
+    servers.every(({ host, clientPort }, at) => {
+      return clientPort === quorum[at]!.port && !quorum.some((other) => sameHost(other.host, host));
+    });
+  if (servers.length === 0 || !strangers) return ensemble;
+  const others = [
+    ...journalNodesOf(cluster),
+    ...cluster.nameservices.flatMap((each) => each.nameNodes.map((n) => n.rpc)),
+  ];
+  const isOthers = (name: string): boolean => others.some(({ host }) => sameHost(host, name));
+  const byQuorum = !servers.some(({ host }) => isOthers(host));
+  if (!byQuorum && quorum.some(({ host }) => isOthers(host))) return ensemble;
+  const pairs = servers.map(({ host }, at) => `${host} is ${quorum[at]!.host}`).join(', ');
+  return {
+    ...ensemble,
+    servers: servers.map((server, at) => {
+      const named = quorum[at]!.host;
+      const [host, other] = byQuorum ? [named, server.host] : [server.host, named];
+      return { ...server, host, aliases: [other, ...(server.aliases ?? [])] };
+    }),
+    warnings: [
+      ...warnings,
+      `${source} and ha.zookeeper.quorum name ZooKeeper's hosts differently: taken that ${pairs}`,
+    ],
+  };
+}

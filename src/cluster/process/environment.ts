@@ -1,0 +1,99 @@
+/**
+ * What a role's process is told through its environment, and what a shell on a lab's host sees. One place writes it,
+ * one place (tools/shared/role-context.ts) reads it; outside a lab none of it is set and everything is the machine's
+ * own.
+ */
+import { basename, delimiter, dirname, join } from 'node:path';
+import { installationsOn } from './installations.js';
+import type { Lab } from '../plan/plan.js';
+import { hostSetup, packageRoot } from '../../config/package-root.js';
+import { hostOf, type PlannedRole } from '../plan/plan.js';
+import { attendanceEnvironment } from '../state/script-choice.js';
+import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
+import { eventsFile, faultsFile, hostConf, hostRoot, stateDir } from '../state/state-dir.js';
+import { userName } from '../plan/surroundings.js';
+
+/** For everything that runs on a host of a lab. */
+export function hostEnvironment(lab: Lab, hostName: string): Record<string, string> {
+  const host = hostOf(lab.plan, hostName);
+  const zooFile = zooFileOf(lab, hostName);
+  return {
+    HALAB_DIR: lab.dir,
+    HALAB_HOST: host.name,
+    HALAB_ADDRESS: host.address,
+    HALAB_ROOT: hostRoot(lab.dir, host.name),
+    HALAB_HOSTS: stateDir(lab.dir).hostsFile,
+    HALAB_FAULTS: faultsFile(lab.dir),
+    HALAB_PROFILE: lab.plan.profile,
+    HADOOP_CONF_DIR: hadoopDirOf(lab, hostName),
+    ZOOCFGDIR: dirname(zooFile),
+    ZOOCFG: basename(zooFile),
+  };
+}
+
+/** For a role's process. */
+export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, string> {
+  return {
+    ...hostEnvironment(lab, role.host),
+    ...attendanceEnvironment(),
+    HALAB_ID: role.id,
+    HALAB_EVENTS: eventsFile(lab.dir, role.id),
+    // Its host may have a NameNode of each nameservice.
+    ...(role.nameNodeId === undefined || role.nameservices === undefined ? {} : { HALAB_NS: role.nameservices[0]! }),
+    ...(role.settings === undefined ? {} : { HALAB_SETTINGS: JSON.stringify(role.settings) }),
+    ...(role.count === undefined ? {} : { HALAB_DATANODES: String(role.count) }),
+    ...(role.kind === 'zkfc' ? commandsOn(lab, role.host, process.env) : {}),
+  };
+}
+
+/** What a line finds there, typed into a shell or run to fence. */
+function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<string, string> {
+  return {
+    ...installationsOn(lab, hostName, {
+      bin: commandsDir,
+      hadoopConf: hadoopDirOf(lab, hostName),
+      zookeeperConf: dirname(zooFileOf(lab, hostName)),
+    }),
+    PATH: [...new Set([commandsDir, ...pathBetweenHosts(env).split(delimiter)])].join(delimiter),
+    HOSTNAME: hostName,
+  };
+}
+
+/** For a shell on a host of the lab, and for its commands: what Hadoop's scripts and ours look at. */
+export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv {
+  const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = process.env;
+  return {
+    ...rest,
+    ...hostEnvironment(lab, hostName),
+    ...commandsOn(lab, hostName, rest),
+    BASH_ENV: hostSetup,
+    // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
+    SHLVL: String(Number(rest['SHLVL']) || 1),
+    HALAB_PROMPT: `${userName()}@${hostName}`,
+    HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
+  };
+}
+
+/**
+ * The user's own files. Written when the lab was made: where hosts share an address, files with shifted ports; where
+ * there are several copies, what they say together.
+ */
+export function hadoopDirOf(lab: Lab, hostName: string): string {
+  const { name, portShift } = hostOf(lab.plan, hostName);
+  return portShift === 0 && lab.plan.hasCopies !== true ? lab.plan.hadoopDir : hostConf(lab.dir, name);
+}
+
+/** `sid`: whose, where the host has several servers; else that of the first. */
+export function zooFileOf(lab: Lab, hostName: string, sid?: number): string {
+  const { name, portShift, zooFile, roles } = hostOf(lab.plan, hostName);
+  const servers = roles.filter(({ kind }) => kind === 'zookeeper');
+  const server = servers.find((role) => role.sid === sid) ?? servers[0];
+  const users = server?.zooFile ?? zooFile;
+  if (portShift === 0 && users !== undefined) return users;
+  return join(hostConf(lab.dir, name), servers.length > 1 ? `zoo${server!.sid}.cfg` : 'zoo.cfg');
+}
+
+export { hostsCommandsDir, pathBetweenHosts };
+
+/** lab/bin: the commands by the names their users know. */
+export const commandsDir = join(packageRoot, 'lab', 'bin');

@@ -1,0 +1,89 @@
+/**
+ * What pages and scripts call by its whole path, in a shell on a lab's host: `$HADOOP_HOME/bin/hdfs`,
+ * `sbin/start-dfs.sh`, `etc/hadoop`, `$ZOOKEEPER_HOME/bin/zkCli.sh`. Links to what the lab has in their place. And the
+ * names of the hosts, for curl: no other program of the machine knows them.
+ */
+import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { hostOf, hostsTable, type Lab, type PlannedRole } from '../plan/plan.js';
+import { hostHome, logFile } from '../state/state-dir.js';
+import { userName } from '../plan/surroundings.js';
+
+export interface Installed {
+  readonly bin: string;
+  readonly hadoopConf: string;
+  readonly zookeeperConf: string;
+}
+
+/** Makes them, and tells the variables that name them. */
+export function installationsOn(lab: Lab, hostName: string, { bin, hadoopConf, zookeeperConf }: Installed) {
+  const home = hostHome(lab.dir, hostOf(lab.plan, hostName).name);
+  const hadoop = join(home, 'hadoop');
+  const zookeeper = join(home, 'zookeeper');
+  linkTo(bin, join(hadoop, 'bin'), join(hadoop, 'sbin'), join(zookeeper, 'bin'));
+  linkTo(hadoopConf, join(hadoop, 'etc', 'hadoop'));
+  linkTo(zookeeperConf, join(zookeeper, 'conf'));
+  for (const logs of [join(hadoop, 'logs'), join(zookeeper, 'logs')]) mkdirSync(logs, { recursive: true });
+  const curlFile = join(home, '.curlrc');
+  const curlText = curlSettings(lab, hostName);
+  if (!existsSync(curlFile) || readFileSync(curlFile, 'utf8') !== curlText) writeFileSync(curlFile, curlText);
+  return {
+    HADOOP_HOME: hadoop,
+    HADOOP_COMMON_HOME: hadoop,
+    HADOOP_HDFS_HOME: hadoop,
+    ZOOKEEPER_HOME: zookeeper,
+    ZK_HOME: zookeeper,
+    CURL_HOME: home,
+  };
+}
+
+/** The role's log by the name under which pages look for it, `logs/hadoop-root-namenode-m1.log` of its host. */
+export function nameLog(lab: Lab, { id, kind, host }: PlannedRole): void {
+  const several = hostOf(lab.plan, host).roles.filter((role) => role.kind === kind).length > 1;
+  const who = several ? `${userName()}-${id}` : userName();
+  const home = hostHome(lab.dir, host);
+  const link =
+    kind === 'zookeeper'
+      ? join(home, 'zookeeper', 'logs', `zookeeper-${who}-server-${host}.out`)
+      : join(home, 'hadoop', 'logs', `hadoop-${who}-${kind}-${host}.log`);
+  try {
+    linkTo(logFile(lab.dir, id), link);
+  } catch {
+    // It is but a name: a disk that is full is told by who needs it.
+  }
+}
+
+function linkTo(target: string, ...links: readonly string[]): void {
+  for (const link of links) {
+    try {
+      if (readlinkSync(link) === target) continue;
+    } catch {
+      // There is none yet.
+    }
+    mkdirSync(dirname(link), { recursive: true });
+    rmSync(link, { force: true });
+    try {
+      symlinkSync(target, link);
+    } catch (error) {
+      // Another shell was faster.
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+    }
+  }
+}
+
+/** Redirects go by names too. `localhost` is this host where one of its roles listens, else the machine. */
+function curlSettings(lab: Lab, hostName: string): string {
+  const { address, roles } = hostOf(lab.plan, hostName);
+  const names = hostsTable(lab.plan);
+  const ports = names.has('localhost') ? [] : roles.flatMap((role) => role.ports);
+  const users = join(homedir(), '.curlrc');
+  const lines = [
+    ...[...names].map(([name, at]) => `connect-to = "${name}::${at}:"`),
+    ...['localhost', '127.0.0.1'].flatMap((here) =>
+      ports.map((port) => `connect-to = "${here}:${port}:${address}:${port}"`),
+    ),
+    ...(existsSync(users) ? [`config = "${users.replace(/["\\]/g, '\\$&')}"`] : []),
+  ];
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,45 @@
+/** The logs of a lab's roles as they are written, line by line. Lines that belong to the one before are left out. */
+import { statSync } from 'node:fs';
+import type { LogLevel } from '../../host/live/index.js';
+import { LineTail } from '../state/line-tail.js';
+import { rolesOfPlan, type Lab } from '../plan/plan.js';
+import { logFile } from '../state/state-dir.js';
+
+export interface RoleLogLine {
+  readonly wallMs: number;
+  readonly role: string;
+  readonly level: LogLevel;
+  readonly text: string;
+}
+
+/** As host/live/log.ts and log4j write it. */
+const LINE = /^(\d{4})-(\d\d)-(\d\d) (\d\d):(\d\d):(\d\d),(\d{3}) (DEBUG|INFO|WARN|ERROR|FATAL)\s+(?:\S+: )?(.*)$/;
+
+const LEVELS: Readonly<Record<string, LogLevel>> = {
+  DEBUG: 'debug',
+  INFO: 'info',
+  WARN: 'warn',
+  ERROR: 'error',
+  FATAL: 'error',
+};
+
+export function parseLogLine(role: string, line: string): RoleLogLine | undefined {
+  const found = LINE.exec(line);
+  if (found === null) return undefined;
+  const [year, month, day, hour, minute, second, ms] = found.slice(1, 8).map(Number);
+  return {
+    wallMs: new Date(year!, month! - 1, day, hour, minute, second, ms).getTime(),
+    role,
+    level: LEVELS[found[8]!]!,
+    text: found[9]!,
+  };
+}
+
+/** From what the logs hold now on. Returns how to read what was added since. */
+export function followLogs(lab: Lab): () => readonly RoleLogLine[] {
+  const tails = rolesOfPlan(lab.plan).map(({ id }) => {
+    const path = logFile(lab.dir, id);
+    return { id, tail: new LineTail(path, statSync(path, { throwIfNoEntry: false })?.size ?? 0) };
+  });
+  return () => tails.flatMap(({ id, tail }) => tail.read().flatMap((line) => parseLogLine(id, line) ?? []));
+}

@@ -1,0 +1,98 @@
+/** Which addresses a process in a lab may connect to or listen on. */
+import { LabError } from '../../base/errors.js';
+import { isAddress, isLoopback, isWildcard } from '../../base/host-port.js';
+
+export interface BoundaryOptions {
+  /** The lab's addresses by lower-case name. It is called again for an unknown host, because hosts can join. */
+  readonly hosts: () => ReadonlyMap<string, string>;
+  /** The address of the lab host that the process runs on. */
+  readonly address?: string | undefined;
+  /** The command line that the user typed. */
+  readonly typed?: readonly string[];
+}
+
+/** A configuration value, with the place to name in an error. */
+export interface ConfiguredValue {
+  readonly where: string;
+  readonly value: string;
+}
+
+const THIS_MACHINE = ['localhost', '127.0.0.1', '::1'];
+
+/** The words of `text` that could be hosts, in lower case. */
+function hostsIn(text: string): readonly string[] {
+  return [...text.toLowerCase().matchAll(/\[([^\]]+)\]|[\p{L}\p{N}_.-]+/gu)].map(([word, inner]) => inner ?? word);
+}
+
+/** The hosts in `scheme://host` and `host:port`, and in the value of `-fs`. A path or a file name is not a host. */
+function typedHosts(argv: readonly string[]): ReadonlySet<string> {
+  const pieces = argv.flatMap((word, at) =>
+    argv[at - 1] === '-fs' ? [word] : (word.match(/:\/\/[^/\s]+|(?<![^=,;\s])[^=,;/\s]+:\d+/g) ?? []),
+  );
+  return new Set(pieces.flatMap(hostsIn));
+}
+
+export class Boundary {
+  readonly #options: BoundaryOptions;
+  readonly #typed: ReadonlySet<string>;
+  readonly #configurations: (() => Iterable<ConfiguredValue>)[] = [];
+  readonly #initial: ReadonlyMap<string, string>;
+  #addresses: ReadonlySet<string>;
+  #hasLeft = false;
+
+  constructor(options: BoundaryOptions) {
+    this.#options = options;
+    this.#typed = typedHosts(options.typed ?? []);
+    this.#initial = options.hosts();
+    this.#addresses = new Set(this.#initial.values());
+  }
+
+  /** Registers values that the process has read from files. They are searched only for a host outside the lab. */
+  addConfiguration(values: () => Iterable<ConfiguredValue>): void {
+    this.#configurations.push(values);
+  }
+
+  /** The host to connect to in place of `host`, usually the same. Throws LabError `OUTSIDE_LAB`. */
+  destination(host: string): string {
+    const name = host.toLowerCase();
+    const inside = this.#inside(host);
+    if (inside !== undefined) return inside;
+    if (this.#typed.has(name)) {
+      this.#hasLeft ||= !THIS_MACHINE.includes(name);
+      return host;
+    }
+    const where = this.#whereConfigured(name);
+    const { address } = this.#options;
+    const meansOwnHost = isWildcard(name) || (THIS_MACHINE.includes(name) && (where !== undefined || !isAddress(name)));
+    if (meansOwnHost && address !== undefined) return address;
+    // A peer named it: a DataNode that joined from this machine, or one of a cluster whose address the user typed.
+    if (where === undefined && (this.#hasLeft || (isAddress(name) && isLoopback(name)))) return host;
+    throw new LabError(
+      'OUTSIDE_LAB',
+      `${where === undefined ? '' : `${where}: `}${host} is not a host of this lab, so the lab does not connect to it`,
+      { remedy: 'To reach it on purpose, type its address on the command line.', data: { host } },
+    );
+  }
+
+  /** The address to listen on in place of `host`: the process's own, unless `host` is in the lab or was typed. */
+  bindAddress(host: string): string {
+    const isChosen = !isWildcard(host) && this.#typed.has(host.toLowerCase());
+    return isChosen ? host : (this.#inside(host) ?? this.#options.address ?? '127.0.0.1');
+  }
+
+  /** A lab host as the Net of this process can resolve it; undefined for any other host. */
+  #inside(host: string): string | undefined {
+    const name = host.toLowerCase();
+    if (this.#initial.has(name) || this.#addresses.has(name)) return host;
+    const now = this.#options.hosts();
+    this.#addresses = new Set(now.values());
+    return this.#addresses.has(name) ? host : now.get(name);
+  }
+
+  #whereConfigured(name: string): string | undefined {
+    const names = THIS_MACHINE.includes(name) ? THIS_MACHINE : [name];
+    for (const values of this.#configurations)
+      for (const { where, value } of values()) if (hostsIn(value).some((word) => names.includes(word))) return where;
+    return undefined;
+  }
+}

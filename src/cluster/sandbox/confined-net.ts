@@ -1,0 +1,44 @@
+/** The Net of a process in a lab: every connection, listener and name lookup passes the lab's Boundary first. */
+import { Socket } from 'node:net';
+import { hasCode, LabError } from '../../base/errors.js';
+import { isAddress, isWildcard } from '../../base/host-port.js';
+import type { Net } from '../../host/host.js';
+import { LiveStream } from '../../host/live/stream.js';
+import type { Boundary } from './boundary.js';
+
+/** `warn` receives each distinct refusal once, because callers often replace the error with Apache's wording. */
+export function confinedNet(net: Net, boundary: Boundary, warn: (text: string) => void): Net {
+  const warned = new Set<string>();
+  const destination = (host: string): string | LabError => {
+    try {
+      return boundary.destination(host);
+    } catch (error) {
+      if (!hasCode(error, 'OUTSIDE_LAB')) throw error;
+      if (!warned.has(host)) warn(`${error.message}. ${error.remedy}`);
+      warned.add(host);
+      return error;
+    }
+  };
+  return Object.freeze<Net>({
+    listen(endpoint, accept, options) {
+      const host = boundary.bindAddress(endpoint.host);
+      if (host !== endpoint.host && !isWildcard(endpoint.host))
+        warn(`${endpoint.host} is not a host of this lab; listening on ${host}:${endpoint.port} instead.`);
+      return net.listen({ ...endpoint, host }, accept, options);
+    },
+    connect(endpoint, options, handler) {
+      const host = destination(endpoint.host);
+      if (typeof host === 'string')
+        return net.connect(host === endpoint.host ? endpoint : { ...endpoint, host }, options, handler);
+      const refused = new LiveStream(new Socket(), endpoint);
+      refused.start(handler);
+      refused.fail(host);
+      return refused;
+    },
+    async resolve(name) {
+      const host = isAddress(name) ? name : destination(name);
+      if (typeof host === 'string') return net.resolve(host);
+      throw new LabError('HOST_UNKNOWN', host.message, { data: host.data, cause: host });
+    },
+  });
+}

@@ -1,0 +1,32 @@
+/** The child processes of a role or command in a lab, all of which are fence commands, under the script policy. */
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { modelCommand } from '../../base/trivial-command.js';
+import type { ScriptPolicy } from '../../base/user-script.js';
+import type { Exec } from '../../host/host.js';
+import { hostsCommandsDir, ownSsh } from './ssh-path.js';
+
+const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/** `env` is the environment that `exec` gives its children. */
+export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv): Exec {
+  return {
+    async run(command): ReturnType<Exec['run']> {
+      if (command.file === 'ssh') {
+        const own = ownSsh(env);
+        const useOwn = own !== undefined && mayRun({ kind: 'fence', command: own });
+        // The marker makes the lab's ssh refuse hosts outside the lab: this host name comes from the configuration.
+        const marked = { ...command.env, HALAB_SSHFENCE: '1' };
+        return exec.run({ ...command, env: marked, file: useOwn ? own : join(hostsCommandsDir, 'ssh') });
+      }
+      const text = command.args.at(-1) ?? command.file;
+      const { isTrivial, exitCode, stdout, sleepMs } = modelCommand(text, { ...env, ...command.env } as Variables);
+      if (!isTrivial) return mayRun({ kind: 'fence', command: text }) ? exec.run(command) : { exitCode: 0 };
+      for (const line of stdout) command.onStdout(line);
+      if (sleepMs > 0) await sleep(Math.min(sleepMs, MAX_TIMER_MS));
+      return { exitCode };
+    },
+  };
+}
+
+type Variables = Readonly<Record<string, string>>;

@@ -1,0 +1,79 @@
+/** A lab's stored decision about the user's scripts, and the policies that its processes derive from it. */
+import { isatty } from 'node:tty';
+import { printableLine } from '../../base/printable.js';
+import { RUN_SCRIPTS, type ScriptMode, type ScriptPolicy, type UserScript } from '../../base/user-script.js';
+import { readStateFile, writeStateFile } from './state-file.js';
+import { scriptsFile } from './state-dir.js';
+
+const VERSION = 1;
+/** Set for a role that was started without a terminal. */
+const UNATTENDED = 'HALAB_UNATTENDED';
+
+export interface ScriptChoice {
+  readonly mode: ScriptMode;
+  /** `flag` covers every script. The others cover those in `announced`; `default` means that there was no terminal. */
+  readonly decidedBy: 'flag' | 'answer' | 'default';
+  readonly announced: readonly string[];
+}
+
+export const scriptKey = ({ kind, command }: UserScript): string => `${kind} ${command}`;
+
+const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
+  'env-file': 'environment file',
+  fence: 'fence command',
+  topology: 'topology script',
+  ssh: 'remote command',
+};
+
+/** One line that names the script and where it comes from. */
+export function scriptText({ kind, command, source }: UserScript): string {
+  return printableLine(`${KIND_NAMES[kind]} ${command}${source === undefined ? '' : ` (${source})`}`);
+}
+
+/** Throws LabError `NEWER_FORMAT`. A damaged file counts as no decision. */
+export function readScriptChoice(dir: string): ScriptChoice | undefined {
+  const stored = readStateFile(scriptsFile(dir), VERSION);
+  return Array.isArray(stored?.['announced']) ? (stored as unknown as ScriptChoice) : undefined;
+}
+
+export function saveScriptChoice(dir: string, { mode, decidedBy, announced }: ScriptChoice): void {
+  writeStateFile(scriptsFile(dir), { version: VERSION, mode, decidedBy, announced });
+}
+
+export function permits(choice: ScriptChoice | undefined, script: UserScript): boolean {
+  return choice?.mode === 'run' && (choice.decidedBy === 'flag' || choice.announced.includes(scriptKey(script)));
+}
+
+/** Allows what the lab's stored decision covers. */
+export function labScripts(dir: string): ScriptPolicy {
+  return (script) => permits(readScriptChoice(dir), script);
+}
+
+/** Whether this process can ask the user a question. */
+export const hasTerminal = (): boolean => isatty(0) && isatty(2);
+
+/** Tells a role whether the command that starts it has a terminal. */
+export const attendanceEnvironment = (): Record<string, string> => ({ [UNATTENDED]: hasTerminal() ? '' : '1' });
+
+/**
+ * The policy of a role or an Apache command with this environment. Outside a lab every script runs, as with Apache's
+ * programs. In a lab, a script that the stored decision does not cover runs only if there is no terminal.
+ */
+export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => void): ScriptPolicy {
+  const dir = env['HALAB_DIR'];
+  if (dir === undefined || dir === '') return RUN_SCRIPTS;
+  const isRole = env['HALAB_ID'] !== undefined;
+  return (script) => {
+    const choice = readScriptChoice(dir);
+    if (permits(choice, script)) return true;
+    const isUnattended = isRole ? env[UNATTENDED] === '1' : !hasTerminal();
+    if (choice?.mode !== 'stub' && isUnattended) {
+      warn(`Running ${scriptText(script)} on this machine. Use \`halab up --scripts stub\` to prevent this.`);
+      return true;
+    }
+    // Every command reads the env files, and `halab up` has reported them.
+    if (isRole || script.kind !== 'env-file' || choice?.mode !== 'stub')
+      warn(`Stubbed ${scriptText(script)}: it was not run. Use \`halab up --scripts run\` to run it.`);
+    return false;
+  };
+}

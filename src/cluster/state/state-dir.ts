@@ -1,0 +1,152 @@
+/**
+ * Where a lab keeps what it needs to know: one directory, laid out as below. Nothing else knows these names.
+ *
+ *   lab.json   the plan: hosts, addresses, roles, whose configuration (written when the lab is made)
+ *   owned.json what the lab has created here (ownership.ts)        scripts.json  whether the user's scripts run
+ *   hosts      address and names of each host, as /etc/hosts has them
+ *   m1/ …      one root a host: what roles keep at absolute paths (/root/hdfs/namenode) lies below it
+ *   conf/      m1/zoo.cfg … where the user's own files do not do: no zoo.cfg, or hosts that share an address
+ *   homes/     m1/hadoop, m1/zookeeper: what `halab shell` calls $HADOOP_HOME and $ZOOKEEPER_HOME
+ *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …
+ *   lock       held while one command changes the lab        bashrc  of `halab shell`
+ *   faults/    in-force.json: what is broken on purpose now; every process of the lab watches the directory
+ *   runs/      recordings of drills, of a lab that lies outside the state home
+ *   drill/     the files of a drill's cluster
+ */
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
+import { belowRoot } from '../../base/below-root.js';
+import { LabError } from '../../base/errors.js';
+
+/** Beside the roots of hosts. */
+const NAMES = {
+  plan: 'lab.json',
+  owned: 'owned.json',
+  scripts: 'scripts.json',
+  hosts: 'hosts',
+  conf: 'conf',
+  homes: 'homes',
+  logs: 'logs',
+  pids: 'pids',
+  events: 'events',
+  lock: 'lock',
+  shell: 'bashrc',
+  faults: 'faults',
+  runs: 'runs',
+  drill: 'drill',
+} as const;
+
+const FILES: readonly string[] = [NAMES.plan, NAMES.scripts, NAMES.hosts, NAMES.lock, NAMES.shell];
+
+/** The plain files that a lab writes at the top of its directory, apart from its record. */
+export const labFiles = (dir: string): readonly string[] => FILES.map((name) => join(dir, name));
+export const isFileOfLab = (name: string): boolean => name === NAMES.owned || FILES.includes(name);
+/** The temporary names under which the lock and the JSON files are written. */
+export const isScratchName = (name: string): boolean =>
+  /^(lock\.\d+\.\d+(\.stale)?|(lab|owned|scripts)\.json(\.\d+)?\.new)$/.test(name);
+
+export const isPathComponent = (name: string): boolean => !/^\.{0,2}$/.test(name) && !/[/\0]/.test(name);
+
+/** A host name or role id as part of a path. names.ts refuses bad ones first; this also covers an edited lab.json. */
+function component(name: string): string {
+  if (isPathComponent(name)) return name;
+  throw new LabError('BAD_LAB', `"${name}" cannot be a file name in a lab`, { remedy: 'Use a name without "/".' });
+}
+
+export interface StateDir {
+  readonly dir: string;
+  readonly labFile: string;
+  readonly hostsFile: string;
+  readonly eventsDir: string;
+  readonly pidsDir: string;
+  readonly logsDir: string;
+  /** Held while one command changes the lab. */
+  readonly lockFile: string;
+}
+
+export function stateDir(dir: string): StateDir {
+  const absolute = resolve(dir);
+  return {
+    dir: absolute,
+    labFile: join(absolute, NAMES.plan),
+    hostsFile: join(absolute, NAMES.hosts),
+    eventsDir: join(absolute, NAMES.events),
+    pidsDir: join(absolute, NAMES.pids),
+    logsDir: join(absolute, NAMES.logs),
+    lockFile: join(absolute, NAMES.lock),
+  };
+}
+
+/** What the lab writes for a host in place of the user's files. */
+export const hostConf = (dir: string, host: string): string => join(dir, NAMES.conf, component(host));
+/** Where a shell on the host finds its installations (installations.ts). */
+export const hostHome = (dir: string, host: string): string => join(dir, NAMES.homes, component(host));
+export const hostRoot = (dir: string, host: string): string => join(dir, component(host));
+/** Where a path of the host's configuration is stored. */
+export const hostPath = (dir: string, host: string, ...path: readonly string[]): string =>
+  belowRoot(hostRoot(dir, host), join(...path));
+export const pidFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.pid`);
+/** What a process waits at before it begins (gate.ts). */
+export const gateFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.gate`);
+/** What is broken on purpose (base/fault-file.ts). */
+export const faultsFile = (dir: string): string => join(dir, NAMES.faults, 'in-force.json');
+/** The lab and the role that a pid file belongs to; undefined for a pid file outside a lab. */
+export function roleOfPidFile(path: string): { readonly dir: string; readonly id: string } | undefined {
+  const role = { dir: dirname(dirname(path)), id: basename(path, '.pid') };
+  return basename(dirname(path)) === NAMES.pids && existsSync(stateDir(role.dir).eventsDir) ? role : undefined;
+}
+export const ownedFile = (dir: string): string => join(dir, NAMES.owned);
+/** Recordings of a lab outside the state home. */
+export const ownRunsDir = (dir: string): string => join(dir, NAMES.runs);
+/** The decision about the user's scripts (script-choice.ts). */
+export const scriptsFile = (dir: string): string => join(dir, NAMES.scripts);
+/** The files of a drill's cluster. */
+export const drillDir = (dir: string): string => join(dir, NAMES.drill);
+export const shellFile = (dir: string): string => join(dir, NAMES.shell);
+export const logFile = (dir: string, id: string): string => join(dir, NAMES.logs, `${component(id)}.log`);
+export const eventsFile = (dir: string, id: string): string => join(dir, NAMES.events, `${component(id)}.ndjson`);
+
+/** `$XDG_STATE_HOME/halab`, by default `~/.local/state/halab`: one directory a lab. */
+export function stateHome(env: NodeJS.ProcessEnv = process.env): string {
+  const base = env['XDG_STATE_HOME'];
+  return join(
+    base !== undefined && base.startsWith('/') ? base : join(env['HOME'] || homedir(), '.local', 'state'),
+    'halab',
+  );
+}
+
+/**
+ * Where runs of drills are recorded: beside the labs of the state home, so that they outlive their lab; below a lab
+ * that has a directory of its own elsewhere.
+ */
+export function runsDir(place: LabPlace, env: NodeJS.ProcessEnv = process.env): string {
+  const home = stateHome(env);
+  return join(dirname(place.dir) === home ? home : place.dir, NAMES.runs);
+}
+
+export interface LabPlace {
+  readonly dir: string;
+  /** Undefined where only a directory was named. */
+  readonly name: string | undefined;
+}
+
+/** Which lab is meant: `--dir`, else `--name`, else the shell's own (HALAB_DIR), else the one called `book`. */
+export function placeOf(
+  options: { dir?: string | undefined; name?: string | undefined },
+  env: NodeJS.ProcessEnv = process.env,
+): LabPlace {
+  if (options.name !== undefined && !/^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$/.test(options.name)) {
+    throw new LabError('USAGE', `"${options.name}" is no name for a lab`, {
+      remedy: 'use letters, digits, ., _ and -',
+    });
+  }
+  if (options.name === NAMES.runs)
+    throw new LabError('USAGE', `"${NAMES.runs}" is no name for a lab: recordings lie there`, {
+      remedy: 'choose another',
+    });
+  if (options.dir !== undefined) return { dir: resolve(options.dir), name: options.name };
+  if (options.name !== undefined) return { dir: join(stateHome(env), options.name), name: options.name };
+  if (env['HALAB_DIR'] !== undefined && env['HALAB_DIR'] !== '') return { dir: env['HALAB_DIR'], name: undefined };
+  return { dir: join(stateHome(env), 'book'), name: undefined };
+}

@@ -1,0 +1,162 @@
+/** Runs what a prediction needs and puts it together. Printing is the command line's business. */
+import { noNameservice } from '../base/cluster-map.js';
+import { hasCode, LabError } from '../base/errors.js';
+import { checkOptionLimit } from '../base/limits.js';
+import { draftPlan, type Drafted, type KeyOverrides } from '../cluster/plan/draft.js';
+import { unknownClasses } from '../config/hadoop/class-names.js';
+import { withoutHa } from '../config/hadoop/without-ha.js';
+import type { Profile } from '../config/profile.js';
+import type { FailureName } from './failure-name.js';
+import { failureOf } from './failure.js';
+import { findingsOf } from './findings.js';
+import { predictedOf, type Predicted, type Report, type Varied } from './prediction.js';
+import { runJobs, type Answer, type Measurer } from './runs.js';
+import { outcomeOf, type Job, type Sample } from './sample.js';
+import { commandsNotRun } from './rules/fencing.js';
+import { readSubject, type Subject } from './subject.js';
+import { parseVariation, withValue } from './vary.js';
+
+export interface PredictOptions {
+  /** Topology, or directory. */
+  readonly source: string;
+  readonly profile?: Profile | undefined;
+  /** Of several, the one that fails; default: the first with a second NameNode. */
+  readonly nameservice?: string | undefined;
+  readonly failures: readonly FailureName[];
+  /** Of each failure; 0: findings alone. */
+  readonly runs: number;
+  /** Of the first run; the others follow. */
+  readonly seed: number;
+  readonly threads: number;
+  /** `KEY=a..b[:steps]` */
+  readonly vary?: string | undefined;
+  readonly begin: () => { readonly measure: Measurer; readonly end: () => void };
+  readonly onProgress?: (done: number, all: number) => void;
+}
+
+/** Rejects LabError: `USAGE` of the variation, `BAD_CONFIG` without HA, and what readSubject rejects with. */
+export async function predict(options: PredictOptions): Promise<Report> {
+  const { source, profile, runs, seed } = options;
+  const subject = await readSubject(source);
+  const suffixes = subject.services.flatMap(({ id, nameNodeIds }) => [
+    ...nameNodeIds.map((nameNode) => `${id}.${nameNode}`),
+    id,
+  ]);
+  const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixes);
+  const total = runs * options.failures.length * (variation?.values.length ?? 1);
+  checkOptionLimit('runs', total, `--runs ${runs} for every failure and value makes ${total} runs`);
+  const tooLarge = subject.refused.find((error) => hasCode(error, 'TOO_LARGE'));
+  if (tooLarge !== undefined) throw tooLarge;
+  const withHa = subject.services.find(({ nameNodeIds }) => nameNodeIds.length > 1);
+  const nameservice = options.nameservice ?? (withHa ?? subject.services[0])?.id;
+  const known = subject.services.map(({ id }) => id);
+  if (nameservice !== undefined && !known.includes(nameservice)) throw noNameservice(nameservice, known.join(', '));
+  const keys = onlyOf(subject, nameservice);
+  const refused: LabError[] = [];
+  let drafted: Drafted | undefined;
+  try {
+    drafted = await draftPlan(source, { profile, keys });
+  } catch (error) {
+    if (!(error instanceof LabError) || error.code === 'TOO_LARGE') throw error;
+    refused.push(error);
+  }
+  if (drafted?.cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1) === true) throw withoutHa();
+  const automatic = options.failures.filter(
+    (name) => drafted?.draft.automaticFailover === true || !failureOf(name).needsZkfc,
+  );
+  const isStandalone = drafted !== undefined && drafted.ensemble.servers.length < 2;
+  const failures = automatic.filter((name) => !isStandalone || name !== 'zookeeper-leader-killed');
+  const notes = [
+    ...subject.notes,
+    ...(runs > 0 && unknownClasses(subject.conf).some(({ failsInLab }) => failsInLab)
+      ? ['the configured proxy provider is unknown: application times assume ConfiguredFailoverProxyProvider']
+      : []),
+    ...(runs === 0 ? [] : commandsNotRun(subject)).map(
+      (command) => `shell(${command}) is not run: it is taken to succeed at once, so add what it takes`,
+    ),
+    ...(drafted !== undefined && automatic.length < options.failures.length
+      ? ['failover is by hand: what waits for a person has no time, and is left out']
+      : []),
+    ...(runs > 0 && failures.length < automatic.length
+      ? ['zookeeper-leader-killed is left out: with fewer than two ZooKeeper servers there is no leader election']
+      : []),
+  ];
+  const rounds =
+    drafted === undefined || runs === 0
+      ? []
+      : variation === undefined
+        ? [{ value: undefined, keys }]
+        : variation.values.map((value) => ({ value, keys: withValue(keys, variation, value) }));
+  const jobs = rounds.flatMap((round) =>
+    failures.flatMap((failure) =>
+      Array.from({ length: runs }, (_, index) => ({ source, profile, keys: round.keys, failure, seed: seed + index })),
+    ),
+  );
+  const answers = await answersTo(jobs, options);
+  const outcome = (failure: FailureName, of: KeyOverrides) => {
+    const first = (rounds.findIndex((round) => round.keys === of) * failures.length + failures.indexOf(failure)) * runs;
+    const mine = jobs.slice(first, first + runs).map((job) => answers.get(job)!);
+    const samples = mine.flatMap((answer): Sample[] => ('sample' in answer ? [answer.sample] : []));
+    const failed = mine.find((answer) => 'error' in answer);
+    return { outcome: outcomeOf(samples), error: failed === undefined ? undefined : textOf(failed) };
+  };
+
+  let predicted: readonly Predicted[] = [];
+  let varied: Varied | undefined;
+  if (drafted !== undefined && rounds.length > 0) {
+    if (variation === undefined) {
+      const draftedNow = drafted;
+      predicted = failures.map((failure) => {
+        const { outcome: found, error } = outcome(failure, keys);
+        return predictedOf(draftedNow, subject, failure, found, error);
+      });
+    } else
+      varied = {
+        key: variation.key,
+        failures: failures.map((failure) => ({
+          failure,
+          title: failureOf(failure).title,
+          points: rounds.map((round) => ({ value: round.value!, ...outcome(failure, round.keys) })),
+        })),
+      };
+  }
+  return {
+    source,
+    nameservice,
+    profile: drafted?.draft.profile ?? profile ?? 'production',
+    hosts: drafted?.draft.hosts.length ?? 0,
+    runs,
+    seed,
+    notes,
+    predicted,
+    varied,
+    findings: findingsOf(subject, refused),
+  };
+}
+
+/** Whether runs were requested, and one of them failed or the cluster could not be simulated at all. */
+export function hasFailedRuns({ runs, hosts, predicted, varied }: Report): boolean {
+  const results = [...predicted, ...(varied?.failures.flatMap(({ points }) => points) ?? [])];
+  return (runs > 0 && hosts === 0) || results.some(({ error }) => error !== undefined);
+}
+
+/** One nameservice fails at a time: only that one is simulated. */
+function onlyOf({ nameserviceIds }: Subject, nameservice: string | undefined): KeyOverrides {
+  if (nameserviceIds.length < 2 || nameservice === undefined) return {};
+  return { hadoop: { 'dfs.internal.nameservices': nameservice } };
+}
+
+async function answersTo(jobs: readonly Job[], options: PredictOptions): Promise<ReadonlyMap<Job, Answer>> {
+  const answers = new Map<Job, Answer>();
+  await runJobs(jobs, options.threads, options.begin, (job, answer) => {
+    answers.set(job, answer);
+    options.onProgress?.(answers.size, jobs.length);
+  });
+  return answers;
+}
+
+function textOf(answer: Answer): string {
+  if (!('error' in answer)) return '';
+  const { text, remedy } = answer.error;
+  return remedy === undefined ? text : `${text}; ${remedy}`;
+}

@@ -1,0 +1,115 @@
+/** What is predicted of a configuration: its failures with their times and keys, a varied key, and the findings. */
+import type { Drafted } from '../cluster/plan/draft.js';
+import { zooFileFor } from '../config/ensemble.js';
+import type { Phase } from '../report/stopwatch.js';
+import type { FailureName } from './failure-name.js';
+import { failureOf } from './failure.js';
+import type { Finding, Where } from './finding.js';
+import { additionsOf, APPLICATION_KEYS, GOVERNORS, type Addition, type Governor } from './governing.js';
+import type { Outcome } from './sample.js';
+import { hadoopWhere, zooWhere, type Subject } from './subject.js';
+
+/** A key with what it says here. `unseen`: not in a simulated run. */
+export interface Governing extends Where {
+  readonly unseen: boolean;
+  /** What else than a file says it: a profile, the command line. */
+  readonly source: string;
+}
+
+export interface PhaseGoverned {
+  readonly phase: Phase;
+  readonly keys: readonly Governing[];
+}
+
+export interface Predicted {
+  readonly failure: FailureName;
+  readonly title: string;
+  /** What the time means, where it is not the time to the next write. */
+  readonly meaning: string | undefined;
+  readonly outcome: Outcome;
+  readonly governed: readonly PhaseGoverned[];
+  /** For how long an application waits beyond that. */
+  readonly applicationKeys: readonly Governing[];
+  /** What Apache's programs add. */
+  readonly additions: readonly Addition[];
+  /** Why there is no time: the first error of a run. */
+  readonly error: string | undefined;
+}
+
+export interface VariedPoint {
+  readonly value: string;
+  readonly outcome: Outcome;
+  readonly error: string | undefined;
+}
+
+export interface Varied {
+  readonly key: string;
+  readonly failures: readonly {
+    readonly failure: FailureName;
+    readonly title: string;
+    readonly points: readonly VariedPoint[];
+  }[];
+}
+
+export interface Report {
+  readonly source: string;
+  readonly nameservice: string | undefined;
+  readonly profile: string;
+  readonly hosts: number;
+  readonly runs: number;
+  readonly seed: number;
+  /** What was left out of the simulation, and why. */
+  readonly notes: readonly string[];
+  readonly predicted: readonly Predicted[];
+  readonly varied: Varied | undefined;
+  readonly findings: readonly Finding[];
+}
+
+export function predictedOf(
+  drafted: Drafted,
+  subject: Subject,
+  failure: FailureName,
+  outcome: Outcome,
+  error?: string,
+): Predicted {
+  const { title, meaning } = failureOf(failure);
+  const { conf } = drafted.cluster;
+  return {
+    failure,
+    title,
+    meaning,
+    outcome,
+    governed: Object.entries(GOVERNORS[failure]).map(([phase, keys]) => ({
+      phase: phase as Phase,
+      keys: keys
+        .filter(({ when }) => when?.(drafted) !== false)
+        .map((governor) => governingOf(drafted, subject, governor)),
+    })),
+    applicationKeys: APPLICATION_KEYS.map((governor) => governingOf(drafted, subject, governor)),
+    additions: additionsOf(failure, conf),
+    error,
+  };
+}
+
+function governingOf(
+  { cluster: { conf }, ensemble, draft }: Drafted,
+  { zoo }: Subject,
+  { key, of, unseen }: Governor,
+): Governing {
+  if (of === 'hadoop') return { ...hadoopWhere(conf, key), unseen: unseen === true, source: conf.sourceOf(key) };
+  const host = ensemble.servers[0]?.host ?? draft.hosts[0]!.name;
+  const file = zooFileFor(ensemble, host)!;
+  const where = zooWhere(file, key, ZOO_DEFAULTS[key]);
+  const own = file.properties.get(key);
+  // The lab fills in what the user's zoo.cfg lacks, and writes one where there is none.
+  if (own !== undefined && own.line > 0 && !zoo.some((written) => written.file.properties.has(key)))
+    return { ...where, file: undefined, line: undefined, unseen: unseen === true, source: 'default' };
+  return {
+    ...where,
+    file: where.line === undefined ? undefined : where.file,
+    unseen: unseen === true,
+    source: own === undefined ? 'default' : own.line === 0 ? own.file : `${own.file}: line ${own.line}`,
+  };
+}
+
+const ZOO_DEFAULTS: Readonly<Record<string, string>> = { tickTime: '3000', syncLimit: '5' };

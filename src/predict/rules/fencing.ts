@@ -1,0 +1,194 @@
+/** Rules about dfs.ha.fencing.methods: can the old active be fenced when it matters, and how long does it take? */
+import { LabError } from '../../base/errors.js';
+import { modelCommand } from '../../base/trivial-command.js';
+import { keySet } from '../../config/hadoop/nameservice.js';
+import { parseFencingMethods, type FencingMethod } from '../../zkfc/fencing/methods.js';
+import { seconds, type Finding, type Rule, type Where } from '../finding.js';
+import { hadoopWhere, type Service, type Subject } from '../subject.js';
+
+const METHODS = 'dfs.ha.fencing.methods';
+const KEYS = 'dfs.ha.fencing.ssh.private-key-files';
+
+interface Fencing {
+  readonly where: Where;
+  /** Undefined: they do not parse, for this reason. */
+  readonly methods: readonly FencingMethod[] | undefined;
+  readonly problem: string;
+}
+
+/** What each NameNode's fencing is, told once where several have the same. */
+function fencings({ conf, services }: Subject): readonly Fencing[] {
+  const keys = new Set(services.flatMap((service) => keysOf(service, conf)));
+  return [...keys].map((key) => {
+    const where = hadoopWhere(conf, key);
+    try {
+      return { where, methods: parseFencingMethods(where.value ?? ''), problem: '' };
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      return { where, methods: undefined, problem: error.message };
+    }
+  });
+}
+
+/** Commands of `shell(...)` that a simulated run does not carry out. */
+export function commandsNotRun(subject: Subject): readonly string[] {
+  const methods = fencings(subject).flatMap(({ methods: found }) => found ?? []);
+  const commands = methods.flatMap((method) => (method.kind === 'shell' ? (method.argument ?? []) : []));
+  return [...new Set(commands)].filter((command) => !modelCommand(command).isTrivial);
+}
+
+function keysOf({ id, nameNodeIds }: Service, conf: Subject['conf']): readonly string[] {
+  return nameNodeIds.map((nameNode) => keySet(conf, METHODS, id, nameNode));
+}
+
+/** `shell(/bin/true)` and its like: it succeeds and does nothing. */
+export function doesNothing({ kind, argument }: FencingMethod): boolean {
+  return kind === 'shell' && /^\s*(\/(usr\/)?bin\/)?(true|:|exit 0)\s*$/.test(argument ?? '');
+}
+
+function each(look: (methods: readonly FencingMethod[], where: Where, subject: Subject) => Said | undefined) {
+  return (subject: Subject) =>
+    fencings(subject).flatMap(({ methods, where }) => {
+      if (methods === undefined || methods.length === 0) return [];
+      return look(methods, where, subject) ?? [];
+    });
+}
+
+type Said = Omit<Finding, 'id' | 'severity'>;
+
+const list = (methods: readonly FencingMethod[]): string =>
+  methods.map(({ kind, argument }) => (argument === undefined ? kind : `${kind}(${argument})`)).join(', ');
+
+export const FENCING_RULES: readonly Rule[] = [
+  {
+    id: 'no-fencing',
+    severity: 'error',
+    look: (subject) =>
+      fencings(subject)
+        .filter(({ methods }) => methods?.length === 0)
+        .map(({ where }) => ({
+          title: 'no fencing method is configured',
+          why: 'A ZKFC refuses to start without one, and haadmin -failover refuses too: there is no failover at all.',
+          where: [where],
+          remedy: `set ${METHODS}, for example to sshfence and, on the next line, shell(/path/to/power-off-script)`,
+        })),
+  },
+  {
+    id: 'fencing-unreadable',
+    severity: 'error',
+    look: (subject) =>
+      fencings(subject)
+        .filter(({ methods }) => methods === undefined)
+        .map(({ where, problem }) => ({
+          title: `the fencing methods cannot be read: ${problem}`,
+          why: 'A ZKFC that cannot read them does not start.',
+          where: [where],
+          remedy: 'write one method a line: sshfence, sshfence(user:port), shell(command)',
+        })),
+  },
+  {
+    id: 'fencing-needs-the-host',
+    severity: 'error',
+    look: each((methods, where) => {
+      if (methods.some(({ kind }) => kind === 'shell')) return undefined;
+      return {
+        title: `fencing cannot succeed when the active's host is dark: ${list(methods)} alone`,
+        why:
+          'sshfence must log in to the host that is gone. It fails, the standby tries again and again, and HDFS has ' +
+          'no active NameNode until the host answers or a person steps in.',
+        where: [where],
+        remedy:
+          'add a method that works without that host on the line below: shell(/path/to/power-switch-script); ' +
+          'with a quorum journal, which lets only one NameNode write, shell(/bin/true) will do',
+      };
+    }),
+  },
+  {
+    id: 'fencing-waits-for-the-host',
+    severity: 'warning',
+    look: each((methods, where, { conf }) => {
+      const first = methods.findIndex(({ kind }) => kind === 'shell');
+      const before = methods.slice(0, first).filter(({ kind }) => kind === 'sshfence').length;
+      if (first < 0 || before === 0) return undefined;
+      const timeout = 'dfs.ha.fencing.ssh.connect-timeout';
+      const waitMs = before * conf.getTimeMs(timeout);
+      if (waitMs < 10_000) return undefined;
+      return {
+        title: `a dark host costs ${seconds(waitMs)} in sshfence before ${list([methods[first]!])} has its turn`,
+        why:
+          'Methods are tried in turn. A host without power neither accepts nor refuses a connection, so that ' +
+          'sshfence waits for its whole time-out while HDFS has no active NameNode.',
+        where: [where, hadoopWhere(conf, timeout)],
+        remedy: `set ${timeout} to 5000: an ssh daemon that lives answers within that`,
+      };
+    }),
+  },
+  {
+    id: 'fencing-does-nothing',
+    severity: 'warning',
+    look: each((methods, where) => {
+      if (!methods.every(doesNothing)) return undefined;
+      return {
+        title: `nothing is fenced: ${list(methods)} alone`,
+        why:
+          'The journal lets only one NameNode write, so that no edit is lost. But an old active that was frozen or ' +
+          'cut off goes on answering reads from an old namespace until it tries to write, and its clients stay with ' +
+          'it.',
+        where: [where],
+        remedy: 'put sshfence, or a script that cuts the power, in front of it, and keep it as the last resort',
+      };
+    }),
+  },
+  {
+    id: 'fencing-without-time-out',
+    severity: 'warning',
+    look: each((methods, where) => {
+      const found = methods.filter(
+        (method) => method.kind === 'shell' && !doesNothing(method) && !/\btimeout\b/.test(method.argument ?? ''),
+      );
+      if (found.length === 0) return undefined;
+      return {
+        title: `${list(found)} may run for ever`,
+        why:
+          'Hadoop sets no time-out on a fencing command. A script that waits for a management board which does not ' +
+          'answer stops the failover, and no later method is tried.',
+        where: [where],
+        remedy: `bound it: shell(timeout 20 ${found[0]!.argument ?? ''})`,
+      };
+    }),
+  },
+  {
+    id: 'sshfence-without-key',
+    severity: 'error',
+    look: each((methods, where, { conf }) => {
+      if (!methods.some(({ kind }) => kind === 'sshfence') || conf.getList(KEYS).length > 0) return undefined;
+      return {
+        title: 'sshfence has no private key to log in with',
+        why: 'Hadoop brings its own ssh client, which uses no agent and no ~/.ssh: without a key every login fails.',
+        where: [hadoopWhere(conf, KEYS), where],
+        remedy: `set ${KEYS} to the key file of the user that runs the ZKFCs`,
+      };
+    }),
+  },
+  {
+    id: 'graceful-fence-of-dark-host',
+    severity: 'note',
+    look: ({ conf, services }) => {
+      if (!services.some(({ automaticFailover }) => automaticFailover)) return [];
+      const retries = 'ha.failover-controller.graceful-fence.connection.retries';
+      const timeout = 'ipc.client.connect.timeout';
+      const waitMs = (1 + conf.getInt(retries)) * conf.getTimeMs(timeout);
+      if (waitMs < 15_000) return [];
+      return [
+        {
+          title: `a dark host costs up to ${seconds(waitMs)} before any fencing method is tried`,
+          why:
+            'The new active first asks the old one to step down. A host that answers nothing lets each attempt to ' +
+            'connect run into its time-out.',
+          where: [hadoopWhere(conf, timeout), hadoopWhere(conf, retries)],
+          remedy: `in the ZKFCs' configuration, set ${timeout} to 5000, or ${retries} to 0`,
+        },
+      ];
+    },
+  },
+];

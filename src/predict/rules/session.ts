@@ -1,0 +1,147 @@
+/** Rules about the ZKFC's session with ZooKeeper: how long it really is, and whether that length is wise. */
+import { sameHost } from '../../config/hadoop/nameservice.js';
+import { zooWhere, hadoopWhere, type Subject, type ZooSubject } from '../subject.js';
+import { seconds, type Rule, type Where } from '../finding.js';
+
+const SESSION = 'ha.zookeeper.session-timeout.ms';
+/** ZooKeeper's own stalls (an election, a slow sync, a host under load) are mostly shorter. */
+const SHORT_MS = 5000;
+const LONG_MS = 30_000;
+
+/** What each different zoo.cfg makes of the session that is asked for. */
+function granted({ conf, zoo }: Subject): readonly { readonly ms: number; readonly from: ZooSubject }[] {
+  const asked = conf.getTimeMs(SESSION);
+  const seen = new Map<number, ZooSubject>();
+  for (const one of zoo) {
+    const { minSessionTimeoutMs, maxSessionTimeoutMs } = one.limits;
+    const ms = Math.min(maxSessionTimeoutMs, Math.max(minSessionTimeoutMs, asked));
+    if (!seen.has(ms)) seen.set(ms, one);
+  }
+  return [...seen].map(([ms, from]) => ({ ms, from }));
+}
+
+function limitWhere({ file, limits }: ZooSubject, which: 'min' | 'max'): Where {
+  const key = `${which}SessionTimeout`;
+  const where = zooWhere(file, key);
+  return where.value === undefined ? zooWhere(file, 'tickTime', String(limits.tickTimeMs)) : where;
+}
+
+const automatic = ({ services }: Subject): boolean => services.some(({ automaticFailover }) => automaticFailover);
+
+export const SESSION_RULES: readonly Rule[] = [
+  {
+    id: 'session-clamped',
+    severity: 'warning',
+    look: (subject) => {
+      const asked = subject.conf.getTimeMs(SESSION);
+      return granted(subject)
+        .filter(({ ms }) => ms !== asked)
+        .map(({ ms, from }) => {
+          const bound = ms < asked ? 'max' : 'min';
+          return {
+            title: `the session lasts ${seconds(ms)}, not ${seconds(asked)}`,
+            why:
+              `ZooKeeper grants ${seconds(from.limits.minSessionTimeoutMs)} to ` +
+              `${seconds(from.limits.maxSessionTimeoutMs)} (2 to 20 ticks where ${bound}SessionTimeout is not set) ` +
+              'and says so to nobody: a lost ZKFC or host is noticed after the time that ZooKeeper grants.',
+            where: [hadoopWhere(subject.conf, SESSION), limitWhere(from, bound)],
+            remedy:
+              bound === 'min'
+                ? `lower tickTime or minSessionTimeout in zoo.cfg, or ask for ${ms}`
+                : `raise maxSessionTimeout in zoo.cfg to ${asked}, or ask for ${ms}`,
+          };
+        });
+    },
+  },
+  {
+    id: 'session-short',
+    severity: 'warning',
+    look: (subject) => {
+      if (!automatic(subject)) return [];
+      return granted(subject)
+        .filter(({ ms, from }) => ms < SHORT_MS || ms < 3 * from.limits.tickTimeMs)
+        .map(({ ms, from }) => ({
+          title: `a session of ${seconds(ms)} ends in a pause that harms nobody`,
+          why:
+            'A ZKFC whose host stalls for so long, by a garbage collection, a slow disk under ZooKeeper or a network ' +
+            'that stutters, loses the lock, and its healthy NameNode is fenced. ZooKeeper counts in ticks of ' +
+            `${seconds(from.limits.tickTimeMs)}: a client pings after a third of its session.`,
+          where: [hadoopWhere(subject.conf, SESSION), zooWhere(from.file, 'tickTime', String(from.limits.tickTimeMs))],
+          remedy: `set ${SESSION} to 10000 (Hadoop's default), at least three ticks`,
+        }));
+    },
+  },
+  {
+    id: 'session-long',
+    severity: 'note',
+    look: (subject) => {
+      if (!automatic(subject)) return [];
+      return granted(subject)
+        .filter(({ ms }) => ms > LONG_MS)
+        .map(({ ms }) => ({
+          title: `a lost host or ZKFC is noticed after ${seconds(ms)}`,
+          why:
+            'Until the session of the lost ZKFC is over nobody takes over, and HDFS stands still. A NameNode that ' +
+            'merely crashes is noticed at once all the same.',
+          where: [hadoopWhere(subject.conf, SESSION)],
+          remedy: `set ${SESSION} to 10000 unless your hosts are known to stall for longer`,
+        }));
+    },
+  },
+  {
+    id: 'namenode-with-zookeeper',
+    severity: 'note',
+    look: (subject) => {
+      const shared = subject.services.flatMap(({ nameNodes }) =>
+        nameNodes.filter(({ rpc }) => subject.servers.some(({ host }) => sameHost(host, rpc.host))),
+      );
+      const first = subject.zoo[0];
+      if (!automatic(subject) || shared.length === 0 || first === undefined || subject.servers.length < 3) return [];
+      const lagMs = Number(first.file.properties.get('syncLimit')?.value ?? 5) * first.limits.tickTimeMs;
+      return [
+        {
+          title: `a host that goes dark may take ZooKeeper's leader with the active NameNode: ${seconds(lagMs)} more`,
+          why:
+            'Followers wait syncLimit ticks for a leader that is silent, and the next one counts every session anew: ' +
+            'only then the session of the lost ZKFC ends.',
+          where: [
+            ...shared.map(({ nameserviceId, nameNodeId }) =>
+              hadoopWhere(subject.conf, `dfs.namenode.rpc-address.${nameserviceId}.${nameNodeId}`),
+            ),
+            zooWhere(first.file, 'syncLimit', '5'),
+          ],
+          remedy: 'give ZooKeeper hosts of its own, or lower syncLimit',
+        },
+      ];
+    },
+  },
+  {
+    id: 'session-shorter-than-sync',
+    severity: 'warning',
+    look: (subject) => {
+      if (!automatic(subject)) return [];
+      return granted(subject).flatMap(({ ms, from }) => {
+        if (from.file.servers.length < 2) return [];
+        const limit = Number(from.file.properties.get('syncLimit')?.value ?? 5);
+        const lagMs = limit * from.limits.tickTimeMs;
+        if (!(lagMs > ms)) return [];
+        return [
+          {
+            title:
+              `a follower may be cut off for ${seconds(lagMs)} before it lets its clients go; the session is ` +
+              `${seconds(ms)}`,
+            why:
+              'A ZKFC whose server is cut off from the leader stays with it until syncLimit ticks are over. By then ' +
+              'its session has expired, and a healthy active is fenced for the sake of one ZooKeeper server.',
+            where: [
+              zooWhere(from.file, 'syncLimit', '5'),
+              zooWhere(from.file, 'tickTime', String(from.limits.tickTimeMs)),
+              hadoopWhere(subject.conf, SESSION),
+            ],
+            remedy: `let syncLimit times tickTime be at most ${SESSION}`,
+          },
+        ];
+      });
+    },
+  },
+];

@@ -1,0 +1,43 @@
+/** Rules about text in zoo.cfg that ZooKeeper reads differently than its author intended. */
+import { hasComment } from '../../config/zookeeper/values.js';
+import { invisibleIn, visibleKey } from '../../config/zookeeper/invisible.js';
+import type { Rule } from '../finding.js';
+import { zooWhere } from '../subject.js';
+
+export const ZOO_SYNTAX_RULES: readonly Rule[] = [
+  {
+    id: 'zoo-invisible-character',
+    severity: 'warning',
+    look: ({ zoo }) =>
+      zoo.flatMap(({ file }) =>
+        [...file.properties.values()].flatMap((property) => {
+          const found = invisibleIn(property);
+          if (found === undefined) return [];
+          return [
+            {
+              title: found.problem,
+              why: 'ZooKeeper reads zoo.cfg as ISO 8859-1, so the character becomes part of the key or value.',
+              where: [{ ...zooWhere(file, property.key), key: visibleKey(property) }],
+              remedy: found.remedy,
+            },
+          ];
+        }),
+      ),
+  },
+  {
+    id: 'zoo-comment-in-value',
+    severity: 'warning',
+    look: ({ zoo }) =>
+      zoo.flatMap(({ file }) =>
+        [...file.properties.values()].filter(hasComment).map(({ key, value }) => ({
+          title: `the comment after ${key} is part of its value`,
+          why: `zoo.cfg has no end-of-line comments: ZooKeeper uses the whole text "${value}".`,
+          where: [zooWhere(file, key)],
+          remedy: /^data(Log)?Dir$/.test(key)
+            ? 'move the comment to its own line; if a server has already run with this file, stop it first and move ' +
+              'its data out of the directory whose name includes the comment'
+            : 'move the comment to its own line',
+        })),
+      ),
+  },
+];

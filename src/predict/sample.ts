@@ -1,0 +1,88 @@
+/** One measured failure, and what many of them say together. */
+import type { KeyOverrides } from '../cluster/plan/draft.js';
+import type { Profile } from '../config/profile.js';
+import { PHASES, type Phase } from '../report/stopwatch.js';
+import type { FailureName } from './failure-name.js';
+
+export interface Job {
+  /** Topology, or directory. */
+  readonly source: string;
+  readonly profile: Profile | undefined;
+  readonly keys: KeyOverrides;
+  readonly failure: FailureName;
+  readonly seed: number;
+}
+
+export interface Sample {
+  /** Undefined: not within the limit. */
+  readonly totalMs: number | undefined;
+  /** So long it was waited. */
+  readonly limitMs: number;
+  /** Undefined where it left no trace: it is counted into the next one. */
+  readonly phases: Readonly<Partial<Record<Phase, number>>>;
+  /**
+   * When an application that was connected, with the client settings of the configuration, wrote again; `ms` undefined:
+   * not within two minutes. Absent: there is nothing to wait for.
+   */
+  readonly application?: { readonly ms: number | undefined };
+}
+
+export interface Spread {
+  readonly count: number;
+  readonly least: number;
+  readonly p5: number;
+  readonly median: number;
+  readonly mean: number;
+  readonly p95: number;
+  readonly most: number;
+}
+
+/** Undefined of nothing. Between two values the percentile lies between them. */
+export function spreadOf(values: readonly number[]): Spread | undefined {
+  if (values.length === 0) return undefined;
+  const sorted = [...values].sort((a, b) => a - b);
+  const at = (share: number): number => {
+    const place = share * (sorted.length - 1);
+    const low = Math.floor(place);
+    const high = Math.min(low + 1, sorted.length - 1);
+    return sorted[low]! + (sorted[high]! - sorted[low]!) * (place - low);
+  };
+  return {
+    count: sorted.length,
+    least: sorted[0]!,
+    p5: at(0.05),
+    median: at(0.5),
+    mean: sorted.reduce((sum, value) => sum + value, 0) / sorted.length,
+    p95: at(0.95),
+    most: sorted.at(-1)!,
+  };
+}
+
+/** Of one failure under one configuration. */
+export interface Outcome {
+  readonly runs: number;
+  /** Runs that came to an end within the limit. */
+  readonly ended: number;
+  readonly limitMs: number;
+  /** Undefined: none ended. */
+  readonly total: Spread | undefined;
+  readonly phases: readonly { readonly phase: Phase; readonly spread: Spread }[];
+  /** Of `waited` runs in which an application had to wait, it wrote again in those that `spread` counts. */
+  readonly application: { readonly waited: number; readonly spread: Spread | undefined };
+}
+
+export function outcomeOf(samples: readonly Sample[]): Outcome {
+  const total = samples.flatMap(({ totalMs }) => totalMs ?? []);
+  const waited = samples.flatMap(({ application }) => application ?? []);
+  return {
+    runs: samples.length,
+    ended: total.length,
+    limitMs: Math.max(0, ...samples.map(({ limitMs }) => limitMs)),
+    total: spreadOf(total),
+    phases: PHASES.flatMap((phase) => {
+      const spread = spreadOf(samples.flatMap(({ phases }) => phases[phase] ?? []));
+      return spread === undefined ? [] : [{ phase, spread }];
+    }),
+    application: { waited: waited.length, spread: spreadOf(waited.flatMap(({ ms }) => ms ?? [])) },
+  };
+}

@@ -1,0 +1,87 @@
+/** Keys by their right names: what a key that nobody knows was most likely meant to be. */
+import { CODE_DEFAULTS } from '../config/hadoop/defaults.js';
+import { DEPRECATED_KEYS } from '../config/hadoop/deprecated.js';
+import { CORE_DEFAULTS } from '../config/hadoop/gen/core-default.js';
+import { HDFS_DEFAULTS } from '../config/hadoop/gen/hdfs-default.js';
+import { findHadoopKey, HADOOP_KEYS } from '../config/hadoop/keys.js';
+import { nearestWord } from '../base/nearest.js';
+import { findFileKey } from '../config/zookeeper/keys.js';
+
+const whole = (key: string): boolean => !/[*[]/.test(key);
+
+const HADOOP_NAMES: ReadonlySet<string> = new Set(
+  [
+    ...Object.keys(HDFS_DEFAULTS),
+    ...Object.keys(CORE_DEFAULTS),
+    ...Object.keys(CODE_DEFAULTS),
+    ...DEPRECATED_KEYS.keys(),
+    ...HADOOP_KEYS.map(({ key }) => key),
+    'dfs.client.failover.proxy.provider',
+    'dfs.cluster.administrators',
+    'dfs.nameservice.id',
+    'dfs.permissions.superusergroup',
+    'hadoop.security.group.mapping.ldap.search.attr.memberof',
+    'hadoop.security.group.mapping.ldap.url',
+  ].filter(whole),
+);
+
+const HADOOP_NAME_LIST = [...HADOOP_NAMES];
+
+/** Keys that a nameservice or a NameNode may have to itself, by a suffix. */
+const SUFFIXED: readonly string[] = [
+  'dfs.client.failover.proxy.provider',
+  'dfs.ha.automatic-failover.enabled',
+  'dfs.ha.fencing.methods',
+  'dfs.ha.namenode.id',
+  'dfs.ha.namenodes',
+  'dfs.ha.zkfc.port',
+  'dfs.journalnode.edits.dir',
+  'dfs.namenode.edits.dir',
+  'dfs.namenode.http-address',
+  'dfs.namenode.http-bind-host',
+  'dfs.namenode.https-address',
+  'dfs.namenode.https-bind-host',
+  'dfs.namenode.lifeline.rpc-address',
+  'dfs.namenode.lifeline.rpc-bind-host',
+  'dfs.namenode.name.dir',
+  'dfs.namenode.rpc-address',
+  'dfs.namenode.rpc-bind-host',
+  'dfs.namenode.servicerpc-address',
+  'dfs.namenode.servicerpc-bind-host',
+  'dfs.namenode.shared.edits.dir',
+  'ha.zookeeper.acl',
+  'ha.zookeeper.auth',
+  'ha.zookeeper.parent-znode',
+  'ha.zookeeper.quorum',
+  'ha.zookeeper.session-timeout.ms',
+];
+
+/** Anybody may add a file system, by its scheme. */
+const FILE_SYSTEM = /^fs\.(AbstractFileSystem\.)?[\w-]+\.impl$/;
+
+export function isHadoopKey(key: string): boolean {
+  return FILE_SYSTEM.test(key) || HADOOP_NAMES.has(key) || findHadoopKey(key) !== undefined;
+}
+
+/** The key with its suffix taken off, if it is one of those that may have one. */
+export function withoutSuffix(key: string): { readonly base: string; readonly suffix: string } | undefined {
+  const base = SUFFIXED.find((candidate) => key.startsWith(`${candidate}.`));
+  return base === undefined ? undefined : { base, suffix: key.slice(base.length + 1) };
+}
+
+/** The known key that this was meant to be; undefined if none is near. `suffixes`: ids that may stand behind a key. */
+export function nearestHadoopKey(key: string, suffixes: readonly string[]): string | undefined {
+  const suffix = suffixes.find((candidate) => key.endsWith(`.${candidate}`));
+  if (suffix === undefined) return nearest(key, HADOOP_NAME_LIST);
+  const found = nearest(key.slice(0, -suffix.length - 1), SUFFIXED);
+  return found === undefined ? nearest(key, HADOOP_NAME_LIST) : `${found}.${suffix}`;
+}
+
+export function isZooKey(key: string): boolean {
+  return findFileKey(key) !== undefined;
+}
+
+/** The word that takes the fewest changes: at most two, and one in a short word. Case alone is none. */
+export function nearest(word: string, words: readonly string[]): string | undefined {
+  return nearestWord(word, words, word.length < 6 ? 1 : 2);
+}

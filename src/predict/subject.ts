@@ -1,0 +1,197 @@
+/**
+ * A user's configuration as rules look at it. `cluster/plan/draft.ts` refuses what no lab can be made of; here the same
+ * files are read part by part, and a part that is wrong leaves the others to be looked at: what was refused is kept.
+ * Findings are about the files as production has them: a lab's profile is left out.
+ */
+import { statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { LabError } from '../base/errors.js';
+import { readCluster } from '../cluster/plan/hadoop-conf.js';
+import { stubAndReport } from '../config/env-files.js';
+import { sharedEdits } from '../config/hadoop/cluster.js';
+import { unreadEmbeddedFiles } from '../config/hadoop/config-maps.js';
+import { ownerOf, withOwnName } from '../config/ensemble.js';
+import { forLab, wholeCluster } from '../config/hadoop/for-lab.js';
+import type { LoadedConfiguration } from '../config/hadoop/load.js';
+import {
+  keySet,
+  nameNodeIds,
+  nameNodesOf,
+  nameserviceIds,
+  ownNameserviceIds,
+  sameHost,
+  zooKeeperQuorum,
+  type HostPort,
+  type NameNodeAddress,
+} from '../config/hadoop/nameservice.js';
+import { findZooFiles, locateTopology, readTopology } from '../config/topology.js';
+import {
+  clientOf,
+  readZooFile,
+  sessionLimits,
+  Settings,
+  systemProperties,
+  zooEnvironment,
+  type ZooFile,
+} from '../config/zoo.js';
+import type { QuorumServer } from '../config/quorum-peer-config.js';
+import type { Where } from './finding.js';
+
+export interface Service {
+  readonly id: string;
+  /** Those whose addresses can be read. */
+  readonly nameNodes: readonly NameNodeAddress[];
+  readonly nameNodeIds: readonly string[];
+  /** Undefined where dfs.namenode.shared.edits.dir cannot be read, and for a NameNode alone, which shares none. */
+  readonly journal: { readonly name: string; readonly nodes: readonly HostPort[] } | undefined;
+  readonly journalKey: string;
+  readonly automaticFailover: boolean;
+}
+
+/** One zoo.cfg with its system properties. `host` is set where every host, or every server, has a file of its own. */
+export interface ZooSubject {
+  readonly host: string | undefined;
+  /** Whose it is where a host has several. */
+  readonly sid?: number | undefined;
+  readonly file: ZooFile;
+  readonly settings: Settings;
+  readonly limits: ReturnType<typeof sessionLimits>;
+}
+
+export interface ZooServer {
+  readonly sid: number;
+  readonly host: string;
+  readonly clientPort: number | undefined;
+  readonly type: QuorumServer['type'];
+}
+
+export interface Subject {
+  readonly dir: string;
+  readonly conf: LoadedConfiguration;
+  /** What is set in place of something in the files (config/hadoop/for-lab.ts). */
+  readonly notes: readonly string[];
+  /** All that dfs.nameservices names. */
+  readonly nameserviceIds: readonly string[];
+  /** Those that are served here and name their NameNodes in dfs.ha.namenodes: others have no HA to find fault with. */
+  readonly services: readonly Service[];
+  /** Of ha.zookeeper.quorum. */
+  readonly quorum: readonly HostPort[];
+  /** Empty where there is no zoo.cfg. */
+  readonly zoo: readonly ZooSubject[];
+  readonly servers: readonly ZooServer[];
+  /** What could not be read, and why. */
+  readonly refused: readonly LabError[];
+}
+
+/** Rejects LabError `CONFIG_MISSING`, `BAD_TOPOLOGY`, and `BAD_CONFIG` of a Hadoop file that is no XML. */
+export async function readSubject(path: string): Promise<Subject> {
+  const located = locateTopology(path);
+  const topology = located.kind === 'file' ? readTopology(located.file) : undefined;
+  const dir = topology?.hadoopDir ?? (located as { dir: string }).dir;
+  if (statSync(dir, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new LabError('CONFIG_MISSING', `${dir}: no such directory`, {
+      remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
+    });
+  const unevaluated = new Set<string>();
+  const scripts = stubAndReport(unevaluated);
+  const { conf: written } = await readCluster(dir, { profile: 'production', scripts });
+  const conf = wholeCluster(written);
+  const refused: LabError[] = [];
+  const attempt = <T>(read: () => T): T | undefined => {
+    try {
+      return read();
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      refused.push(error);
+      return undefined;
+    }
+  };
+
+  const own = (attempt(() => ownNameserviceIds(conf)) ?? []).filter((id) => nameNodeIds(conf, id).length > 0);
+  const services = own.map((id): Service => {
+    const ids = nameNodeIds(conf, id);
+    const journal = attempt(() => sharedEdits(conf, id));
+    return {
+      id,
+      nameNodeIds: ids,
+      nameNodes: attempt(() => nameNodesOf(conf, id)) ?? [],
+      journal: journal?.nodes.length === 0 ? undefined : journal,
+      journalKey: keySet(conf, 'dfs.namenode.shared.edits.dir', id, ids[0]),
+      automaticFailover: attempt(() => conf.getBoolean(keySet(conf, AUTOMATIC, id))) ?? false,
+    };
+  });
+  const quorum = (conf.get('ha.zookeeper.quorum') ?? '') === '' ? [] : (attempt(() => zooKeeperQuorum(conf)) ?? []);
+  const files = topology?.zooFiles ?? findZooFiles(dir);
+  const zoo: ZooSubject[] = [];
+  const places = [
+    ...Object.entries(files.byHost).map(([name, file]) => ({ name, file })),
+    ...(files.shared === undefined ? [] : [{ name: undefined, file: files.shared }]),
+  ];
+  for (const { name, file } of places) {
+    const flags = systemProperties(await zooEnvironment(process.env, dirname(file), scripts));
+    const found = attempt(() => {
+      const read = name === undefined ? withOwnName(readZooFile(file), quorum) : readZooFile(file);
+      const { host, sid } = name === undefined ? {} : ownerOf(name, read);
+      return { host, sid, file: read, settings: new Settings(read, flags), limits: sessionLimits(read) };
+    });
+    if (found !== undefined) zoo.push(found);
+  }
+  return {
+    dir,
+    conf,
+    notes: [
+      ...forLab(written).warnings.slice(written.warnings.length),
+      ...unreadEmbeddedFiles(conf.dir),
+      ...unevaluated,
+    ],
+    nameserviceIds: nameserviceIds(conf),
+    services,
+    quorum,
+    zoo,
+    servers: attempt(() => serversOf(zoo)) ?? [],
+    refused,
+  };
+}
+
+export const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
+
+/** Every server once; a wildcard stands for the host whose file it is. */
+function serversOf(zoo: readonly ZooSubject[]): ZooServer[] {
+  const servers = new Map<number, ZooServer>();
+  for (const { host, sid: mine, file } of zoo)
+    for (const { sid, host: named, type } of file.servers) {
+      const own = host !== undefined && (named === '0.0.0.0' || named === '::') ? host : named;
+      const isOthers = host !== undefined && (!sameHost(host, own) || (mine ?? sid) !== sid);
+      if (servers.has(sid) && own === named && isOthers) continue;
+      servers.set(sid, { sid, host: own, type, clientPort: clientOf(file, sid)?.port });
+    }
+  return [...servers.values()].sort((a, b) => a.sid - b.sid);
+}
+
+/** Of a key of Hadoop's, as it was written. */
+export function hadoopWhere(conf: LoadedConfiguration, key: string): Where {
+  const found = /^(.*): line (\d+)$/s.exec(conf.sourceOf(key));
+  let value: string | undefined;
+  try {
+    value = conf.get(key);
+  } catch {
+    value = undefined; // what cannot be expanded has an error of its own
+  }
+  return {
+    key: conf.writtenAs(key),
+    value,
+    file: found?.[1],
+    line: found === null ? undefined : Number(found[2]),
+  };
+}
+
+/** Of a line of zoo.cfg; `value` is what holds where it is not set. */
+export function zooWhere(file: ZooFile, key: string, value?: string): Where {
+  const property = file.properties.get(key);
+  return {
+    key,
+    value: property?.value ?? value,
+    file: property?.file ?? file.file,
+    line: property === undefined || property.line === 0 ? undefined : property.line,
+  };
+}

@@ -1,0 +1,90 @@
+/** What clients saw over time: acknowledged writes and failures a bucket, and the gaps. Pure. */
+import type { Entry } from '../recorder/entry.js';
+
+/** So many acknowledgements, evenly from one moment to the other (the same one for a single operation). */
+interface Acks {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly count: number;
+}
+
+export interface ClientStory {
+  readonly acks: readonly Acks[];
+  readonly failuresMs: readonly number[];
+  /** The longest first. */
+  readonly gaps: readonly Gap[];
+}
+
+export interface Gap {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Gaps worth a mark, so many. */
+const LEAST_GAP_MS = 100;
+const GAPS = 5;
+/** The longest outage, and those of failovers, are worth one sooner. */
+const LEAST_TOLD_MS = 20;
+
+/**
+ * `told`: the longest outage as the result has it; the gap that it is about is drawn as it was told. `spans`: where
+ * gaps are looked for more closely.
+ */
+export function clientStory(
+  entries: readonly Entry[],
+  startedAtMs: number,
+  told: Gap | undefined,
+  spans: readonly Gap[] = [],
+): ClientStory {
+  const acks: Acks[] = [];
+  const failuresMs: number[] = [];
+  const gaps: Gap[] = [];
+  for (const entry of entries) {
+    const atMs = entry.wallMs - startedAtMs;
+    if (entry.kind === 'operation') {
+      if (entry.operation.outcome === 'failed') failuresMs.push(atMs);
+      else acks.push({ fromMs: atMs, toMs: atMs, count: 1 });
+    } else if (entry.kind === 'operations') {
+      const { acknowledged, failed, firstAckMs, lastAckMs, longestPauseMs, longestPauseAtMs } = entry.operations;
+      if (failed > 0) failuresMs.push(atMs);
+      if (firstAckMs === undefined || lastAckMs === undefined) continue;
+      acks.push({ fromMs: firstAckMs - startedAtMs, toMs: lastAckMs - startedAtMs, count: acknowledged });
+      const pauseMs = longestPauseAtMs - startedAtMs;
+      if (longestPauseMs >= LEAST_TOLD_MS) gaps.push({ fromMs: pauseMs, toMs: pauseMs + longestPauseMs });
+    }
+  }
+  acks.sort((a, b) => a.fromMs - b.fromMs);
+  let lastMs: number | undefined;
+  for (const { fromMs, toMs } of acks) {
+    if (lastMs !== undefined && fromMs - lastMs >= LEAST_TOLD_MS) gaps.push({ fromMs: lastMs, toMs: fromMs });
+    lastMs = Math.max(lastMs ?? toMs, toMs);
+  }
+  return { acks, failuresMs, gaps: chosen(gaps, told, spans) };
+}
+
+const overlaps = (a: Gap, b: Gap): boolean => a.toMs > b.fromMs && a.fromMs < b.toMs;
+
+function chosen(gaps: readonly Gap[], told: Gap | undefined, spans: readonly Gap[]): readonly Gap[] {
+  const others = gaps
+    .filter((gap) => told === undefined || !overlaps(gap, told))
+    .sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
+  const isWorth = told !== undefined && told.toMs - told.fromMs >= LEAST_TOLD_MS;
+  const long = others.filter(({ fromMs, toMs }) => toMs - fromMs >= LEAST_GAP_MS).slice(0, GAPS - (isWorth ? 1 : 0));
+  const near = spans.flatMap((span) => others.find((gap) => overlaps(gap, span)) ?? []);
+  return [...(isWorth ? [told] : []), ...new Set([...long, ...near])];
+}
+
+/** How many acknowledgements fall into each of `count` buckets from `fromMs` to `toMs`. */
+export function bucketsOf(acks: readonly Acks[], fromMs: number, toMs: number, count: number): readonly number[] {
+  const out = Array.from({ length: count }, () => 0);
+  const widthMs = (toMs - fromMs) / count;
+  if (!(widthMs > 0)) return out;
+  const at = (ms: number): number => Math.floor((ms - fromMs) / widthMs);
+  for (const ack of acks) {
+    if (ack.toMs < fromMs || ack.fromMs >= toMs) continue;
+    const [first, last] = [at(ack.fromMs), at(ack.toMs)];
+    for (let bucket = Math.max(first, 0); bucket <= Math.min(last, count - 1); bucket++)
+      out[bucket]! += ack.count / (last - first + 1);
+  }
+  return out;
+}

@@ -1,0 +1,84 @@
+/** Two runs side by side: what the second one does differently, with its sign; percent where there is a whole. */
+import type { RunResult } from './result.js';
+import { PHASES } from './stopwatch.js';
+import { lengthText, PHASE_WORDS } from './words.js';
+
+export interface Compared {
+  readonly what: string;
+  readonly a: string;
+  readonly b: string;
+  /** `+120 ms`, `-3`; empty where both are the same, or nothing can be said. */
+  readonly difference: string;
+  /** `+18 %`; empty where the first is nothing. */
+  readonly percent: string;
+}
+
+export function compareRuns(a: RunResult, b: RunResult): readonly Compared[] {
+  const rows: Compared[] = [
+    words('verdict', a.verdict, b.verdict),
+    words('drill', a.drill, b.drill),
+    words('mode', modeOf(a), modeOf(b)),
+    words('profile', a.profile, b.profile),
+    length('duration', a.durationMs, b.durationMs),
+    length('longest outage', a.client?.longestOutageMs, b.client?.longestOutageMs),
+    count('acknowledged', a.client?.acknowledged, b.client?.acknowledged),
+    count('tried again', a.client?.retried, b.client?.retried),
+    count('failed', a.client?.failed, b.client?.failed),
+    count('lost', a.client?.lost.length, b.client?.lost.length),
+    count('failovers', a.failovers.length, b.failovers.length),
+    count('broken promises', a.violations.length, b.violations.length),
+  ];
+  for (let n = 0; n < Math.max(a.failovers.length, b.failovers.length); n++) {
+    const [first, second] = [a.failovers[n]?.times, b.failovers[n]?.times];
+    rows.push(length(`failover ${n + 1}`, first?.totalMs, second?.totalMs));
+    for (const phase of PHASES)
+      rows.push(length(`  ${PHASE_WORDS[phase].name}`, first?.phases[phase], second?.phases[phase]));
+  }
+  const expected = new Set([...a.expectations, ...b.expectations].map(({ text }) => text));
+  for (const text of expected) rows.push(words(`expected: ${text}`, heldOf(a, text), heldOf(b, text)));
+  return rows.filter((row) => row.a !== NOTHING || row.b !== NOTHING);
+}
+
+const NOTHING = '-';
+
+function modeOf({ mode, seed }: RunResult): string {
+  return seed === undefined ? mode : `${mode}, seed ${seed}`;
+}
+
+/** Of several with the same words: held only if all did. */
+function heldOf(run: RunResult, text: string): string {
+  const all = run.expectations.filter((expectation) => expectation.text === text);
+  if (all.length === 0) return NOTHING;
+  return all.every(({ held }) => held) ? 'held' : 'not held';
+}
+
+const words = (what: string, a: string, b: string): Compared => ({
+  what,
+  a,
+  b,
+  difference: a === b ? '' : 'differs',
+  percent: '',
+});
+
+const length = (what: string, a: number | undefined, b: number | undefined): Compared =>
+  compared(what, a, b, lengthText);
+
+const count = (what: string, a: number | undefined, b: number | undefined): Compared => compared(what, a, b, String);
+
+function compared(
+  what: string,
+  a: number | undefined,
+  b: number | undefined,
+  text: (value: number) => string,
+): Compared {
+  const [first, second] = [a, b].map((value) => (value === undefined ? undefined : Math.round(value)));
+  const by = first === undefined || second === undefined ? 0 : second - first;
+  const sign = by > 0 ? '+' : '-';
+  return {
+    what,
+    a: first === undefined ? NOTHING : text(first),
+    b: second === undefined ? NOTHING : text(second),
+    difference: by === 0 ? '' : `${sign}${text(Math.abs(by))}`,
+    percent: by === 0 || first === 0 ? '' : `${sign}${Math.round((Math.abs(by) / first!) * 100)} %`,
+  };
+}

@@ -1,0 +1,104 @@
+/** The drawn part of the page: the whole run, then each failover (or the outage, where there was none) near by. */
+import { xmlText } from '../base/xml-text.js';
+import type { Entry } from '../recorder/entry.js';
+import type { Failover, RunResult } from './result.js';
+import { drawFigure } from './draw.js';
+import { layoutFigure, type NamedSpan, type View } from './layout.js';
+import type { Figure } from './figure.js';
+import { storyOf, type Story } from './story.js';
+import { handoverText, lengthText, momentText, phasesOf, PHASE_WORDS } from './words.js';
+
+/** So many failovers are shown near by; a run that flaps has more. */
+const NEAR_BY = 6;
+
+export function timelineSection(result: RunResult, entries: readonly Entry[]): string {
+  const story = storyOf(result, entries);
+  const whole: View = {
+    fromMs: 0,
+    toMs: story.durationMs,
+    zeroMs: 0,
+    close: false,
+    spans: result.failovers.map((failover, index) => wholeSpan(failover, index, result.failovers.length)),
+  };
+  const views = nearBy(result, story);
+  const more = result.failovers.length - NEAR_BY;
+  return [
+    '<h2>Timeline</h2>',
+    figure(
+      layoutFigure(story, whole),
+      `the whole run, ${lengthText(story.durationMs)}`,
+      'The whole run. Bars are states, dots are events (hover for what they say).',
+    ),
+    ...views.map(({ title, caption, view }) => {
+      const drawn = layoutFigure(story, view);
+      const absent = story.lanes
+        .map(({ role }) => role)
+        .filter((role) => drawn.lanes.every((lane) => lane.role !== role));
+      const rest = absent.length === 0 ? '' : ` Nothing happened meanwhile at ${absent.join(', ')}.`;
+      return `<h3>${xmlText(title)}</h3>\n${figure(drawn, title, caption + rest)}`;
+    }),
+    ...(more > 0 ? [`<p class="note">${more} more failovers are in the table of events.</p>`] : []),
+  ].join('\n');
+}
+
+function figure(drawn: Figure, label: string, caption: string): string {
+  return `<figure>\n${drawFigure(drawn, label)}\n<figcaption>${xmlText(caption)}</figcaption>\n</figure>`;
+}
+
+function nameOf(failover: Failover, index: number, of: number): string {
+  const number = of > 1 ? `failover ${index + 1}` : 'failover';
+  return `${number} ${handoverText(failover)}: ${lengthText(failover.times.totalMs)}`;
+}
+
+function wholeSpan(failover: Failover, index: number, of: number): NamedSpan {
+  const { beganMs, times } = failover;
+  const name = nameOf(failover, index, of);
+  const text = of > 2 ? `${index + 1}: ${lengthText(times.totalMs)}` : name;
+  return { fromMs: beganMs, toMs: beganMs + times.totalMs, text, title: `${name}, from ${momentText(beganMs)} s` };
+}
+
+interface NearBy {
+  readonly title: string;
+  readonly caption: string;
+  readonly view: View;
+}
+
+function nearBy(result: RunResult, story: Story): readonly NearBy[] {
+  const { failovers, client } = result;
+  const around = (fromMs: number, lengthMs: number): Pick<View, 'fromMs' | 'toMs' | 'zeroMs' | 'close'> => {
+    const margin = Math.max(20, lengthMs * 0.1);
+    return {
+      fromMs: Math.max(0, fromMs - margin),
+      // The names of the last phases stand there.
+      toMs: Math.min(story.durationMs, fromMs + lengthMs + 2 * margin),
+      zeroMs: fromMs,
+      close: true,
+    };
+  };
+  const views = failovers.slice(0, NEAR_BY).map((failover, index): NearBy => {
+    const phases = phasesOf(failover);
+    const name = nameOf(failover, index, failovers.length);
+    return {
+      title: name.charAt(0).toUpperCase() + name.slice(1),
+      caption: `${phases.map(({ phase }) => `${PHASE_WORDS[phase].name}: ${PHASE_WORDS[phase].what}`).join('; ')}.`,
+      view: {
+        ...around(failover.beganMs, failover.times.totalMs),
+        spans: phases.map(({ phase, beganMs, lengthMs }) => {
+          const text = `${PHASE_WORDS[phase].name} ${lengthText(lengthMs)}`;
+          return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${PHASE_WORDS[phase].what}` };
+        }),
+      },
+    };
+  });
+  if (views.length > 0 || client === undefined || client.longestOutageMs < 20) return views;
+  const { longestOutageMs, longestOutageAtMs } = client;
+  // An outage that is most of the run is near enough in the first picture.
+  if (longestOutageMs > story.durationMs / 2) return [];
+  return [
+    {
+      title: `The longest outage: ${lengthText(longestOutageMs)}`,
+      caption: 'No NameNode took over.',
+      view: { ...around(longestOutageAtMs, longestOutageMs), spans: [] },
+    },
+  ];
+}

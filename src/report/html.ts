@@ -1,0 +1,171 @@
+/**
+ * A run as one page that needs nothing else: it opens from a file, loads nothing, and its own policy allows no more
+ * than the style and the script that it holds.
+ */
+import { createHash } from 'node:crypto';
+import { xmlText } from '../base/xml-text.js';
+import type { Entry } from '../recorder/entry.js';
+import type { RunResult } from './result.js';
+import { eventsSection } from './html-events.js';
+import { timelineSection } from './html-timeline.js';
+import { PAGE_SCRIPT } from './page-script.js';
+import { PAGE_STYLE } from './page-style.js';
+import { dateText, handoverText, lengthText, momentText, plural } from './words.js';
+
+export function htmlReport(result: RunResult, entries: readonly Entry[], notes: readonly string[] = []): string {
+  const policy = `default-src 'none'; style-src '${digest(PAGE_STYLE)}'; script-src '${digest(PAGE_SCRIPT)}'`;
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${xmlText(`${result.verdict}: ${result.title}`)}</title>`,
+    `<style>${PAGE_STYLE}</style>`,
+    '</head>',
+    '<body>',
+    '<main>',
+    head(result),
+    figures(result),
+    result.error === undefined ? '' : `<p class="error">${xmlText(result.error)}</p>`,
+    ...notes.map((note) => `<p class="note">${xmlText(note)}</p>`),
+    lesson(result),
+    explanation(result),
+    timelineSection(result, entries),
+    expectations(result),
+    violations(result),
+    lost(result),
+    steps(result),
+    `<h2>Repeat it</h2>\n<pre><code>${xmlText(result.repeat)}</code></pre>`,
+    eventsSection(result, entries),
+    `<footer>Run ${xmlText(result.id)}, from ${xmlText(result.source)}.</footer>`,
+    '</main>',
+    `<script>${PAGE_SCRIPT}</script>`,
+    '</body>',
+    '</html>',
+    '',
+  ]
+    .filter((part, index, all) => part !== '' || index === all.length - 1)
+    .join('\n');
+}
+
+const digest = (text: string): string => `sha256-${createHash('sha256').update(text).digest('base64')}`;
+
+function head({ verdict, drill, mode, seed, profile, title, startedAtMs }: RunResult): string {
+  const how = mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
+  // A simulated run has no date.
+  const facts = [`drill ${drill}`, how, `profile ${profile}`, ...(mode === 'live' ? [dateText(startedAtMs)] : [])];
+  return [
+    '<header>',
+    `<div class="over">${facts.map((fact) => `<span>${xmlText(fact)}</span>`).join('')}</div>`,
+    `<h1>${xmlText(title)}</h1>`,
+    `<span class="badge ${verdict}">${verdict}</span>`,
+    '</header>',
+  ].join('\n');
+}
+
+function figures({ client, failovers, durationMs }: RunResult): string {
+  const items: [name: string, value: string, isBad?: boolean][] = [];
+  if (client !== undefined) {
+    items.push(['longest outage', lengthText(client.longestOutageMs)]);
+    items.push(['acknowledged writes', client.acknowledged.toLocaleString('en-US')]);
+    items.push(['tried again / failed', `${client.retried} / ${client.failed}`]);
+    items.push(['lost', String(client.lost.length), client.lost.length > 0]);
+  }
+  const [only] = failovers;
+  if (failovers.length > 1) items.push(['failovers', String(failovers.length)]);
+  else items.push(['failover', only === undefined ? 'none' : handoverText(only)]);
+  items.push(['the run took', lengthText(durationMs)]);
+  const cells = items.map(
+    ([name, value, isBad]) =>
+      `<div><dt>${name}</dt><dd${isBad === true ? ' class="bad"' : ''}>${xmlText(value)}</dd></div>`,
+  );
+  return `<dl class="figures">\n${cells.join('\n')}\n</dl>`;
+}
+
+/** Prose is wrapped where its author's file was: an empty line parts paragraphs, no other does. */
+function lesson({ lesson: text }: RunResult): string {
+  const paragraphs = text.split(/\n\s*\n/).filter((each) => each.trim() !== '');
+  if (paragraphs.length === 0) return '';
+  return `<div class="lesson">${paragraphs.map((each) => `<p>${xmlText(each.trim())}</p>`).join('')}</div>`;
+}
+
+function explanation({ explanation: sentences }: RunResult): string {
+  if (sentences.length === 0) return '';
+  const items = sentences.map((each) => `<li>${xmlText(each)}</li>`);
+  return ['<h2>What happened</h2>', '<ol class="why">', ...items, '</ol>'].join('\n');
+}
+
+function expectations({ expectations: all }: RunResult): string {
+  if (all.length === 0) return '';
+  const rows = all.map(({ held, text, atMs, detail }) =>
+    row([
+      [held ? 'held' : 'not held', held ? 'held' : 'not-held'],
+      [text, ''],
+      [detail, 't-dim'],
+      [`${momentText(atMs)} s`, 'number'],
+    ]),
+  );
+  return section('What was expected', ['', 'expectation', 'what was seen', 'at'], rows);
+}
+
+function violations({ violations: all }: RunResult): string {
+  if (all.length === 0) return '';
+  const rows = all.map(({ check, atMs, message }) =>
+    row([
+      [check, 'not-held'],
+      [message, ''],
+      [`${momentText(atMs)} s`, 'number'],
+    ]),
+  );
+  return section(
+    plural(all.length, 'promise was', 'promises were') + ' broken',
+    ['promise', 'what was seen', 'at'],
+    rows,
+  );
+}
+
+const SHOWN_LOST = 50;
+
+function lost({ client }: RunResult): string {
+  if (client === undefined || client.lost.length === 0) return '';
+  const more = client.lost.length - SHOWN_LOST;
+  const rows = [
+    ...client.lost.slice(0, SHOWN_LOST).map((each) => row([[each, 't-bad']])),
+    ...(more > 0 ? [row([[`… and ${more} more`, 't-dim']])] : []),
+  ];
+  return section('Acknowledged, and not there', ['what'], rows);
+}
+
+function steps({ steps: all }: RunResult): string {
+  if (all.length === 0) return '';
+  const rows = all.map(({ text, begunMs, doneMs, error }) =>
+    row([
+      [`${momentText(begunMs)} s`, 'number'],
+      [text, ''],
+      error !== undefined
+        ? [error, 't-bad']
+        : doneMs === undefined
+          ? ['not done', 't-wait']
+          : [`done in ${lengthText(doneMs - begunMs)}`, 't-dim'],
+    ]),
+  );
+  return section('Steps', ['at', 'step', ''], rows);
+}
+
+function row(cells: readonly (readonly [text: string, name: string])[]): string {
+  return `<tr>${cells
+    .map(([text, name]) => `<td${name === '' ? '' : ` class="${name}"`}>${xmlText(text)}</td>`)
+    .join('')}</tr>`;
+}
+
+function section(title: string, columns: readonly string[], rows: readonly string[]): string {
+  const heads = columns.map((name) => `<th${name === 'at' ? ' class="number"' : ''}>${name}</th>`);
+  return [
+    `<h2>${title}</h2>`,
+    `<div class="scroll"><table><thead><tr>${heads.join('')}</tr></thead><tbody>`,
+    ...rows,
+    '</tbody></table></div>',
+  ].join('\n');
+}

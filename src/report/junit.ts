@@ -1,0 +1,106 @@
+/**
+ * JUnit XML, as CI systems read it: a testsuite a run, a testcase for each expectation and for each promise that was
+ * broken. The rules it keeps (those of the schemas in use, Jenkins' and Ant's): `testsuites` holds `testsuite`s, each
+ * with name, tests, failures, errors, skipped, time, timestamp (no zone), hostname, and in this order properties,
+ * testcase*, system-out, system-err; a testcase has name, classname, time and at most one of failure, error, skipped;
+ * counts agree with what is there; only characters that XML 1.0 allows.
+ */
+import { xmlText } from '../base/xml-text.js';
+import type { RunResult } from './result.js';
+import { phasesOf } from './words.js';
+
+interface Case {
+  readonly name: string;
+  readonly atMs: number;
+  readonly fault?: { readonly element: 'failure' | 'error'; readonly type: string; readonly message: string };
+}
+
+export function junitXml(results: readonly RunResult[]): string {
+  const suites = results.map(suite);
+  const sum = (key: 'tests' | 'failures' | 'errors'): number => suites.reduce((all, each) => all + each[key], 0);
+  const seconds = results.reduce((all, { durationMs }) => all + durationMs, 0) / 1000;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="halab" tests="${sum('tests')}" failures="${sum('failures')}" errors="${sum('errors')}" ` +
+      `time="${seconds.toFixed(3)}">`,
+    ...suites.map(({ text }) => text),
+    '</testsuites>',
+    '',
+  ].join('\n');
+}
+
+function suite(result: RunResult): { text: string; tests: number; failures: number; errors: number } {
+  const cases = casesOf(result);
+  const count = (element: 'failure' | 'error'): number =>
+    cases.filter(({ fault }) => fault?.element === element).length;
+  const [failures, errors] = [count('failure'), count('error')];
+  const name = `${result.drill} (${result.mode}${result.seed === undefined ? '' : `, seed ${result.seed}`})`;
+  const lines = [
+    `<testsuite name="${xmlText(name)}" tests="${cases.length}" failures="${failures}" errors="${errors}" ` +
+      `skipped="0" time="${seconds(result.durationMs)}" timestamp="${timestamp(result.startedAtMs)}" ` +
+      `hostname="localhost">`,
+    '  <properties>',
+    ...properties(result).map(([key, value]) => `    <property name="${xmlText(key)}" value="${xmlText(value)}"/>`),
+    '  </properties>',
+    ...cases.map((each) => testcase(result.drill, each)),
+    `  <system-out>${xmlText([...result.explanation, `repeat: ${result.repeat}`].join('\n'))}</system-out>`,
+    '</testsuite>',
+  ];
+  return { text: lines.map((line) => `  ${line}`).join('\n'), tests: cases.length, failures, errors };
+}
+
+/** A run always has a case: one that was broken before anything was expected, too. */
+function casesOf({ expectations, violations, verdict, error, durationMs }: RunResult): readonly Case[] {
+  const cases: Case[] = [
+    ...expectations.map(({ text, line, held, atMs, detail }) => ({
+      name: line > 0 ? `line ${line}: ${text}` : text,
+      atMs,
+      ...(held ? {} : { fault: { element: 'failure' as const, type: 'expectation', message: detail } }),
+    })),
+    ...violations.map(({ check, atMs, message }) => ({
+      name: `promise ${check}`,
+      atMs,
+      fault: { element: 'failure' as const, type: 'promise', message },
+    })),
+  ];
+  if (verdict === 'broken') {
+    const message = error ?? 'the drill could not be carried out';
+    cases.push({ name: 'carried out', atMs: durationMs, fault: { element: 'error', type: 'broken', message } });
+  } else if (violations.length === 0) cases.push({ name: 'every promise was kept', atMs: durationMs });
+  return cases;
+}
+
+function testcase(drill: string, { name, atMs, fault }: Case): string {
+  const open = `  <testcase name="${xmlText(name)}" classname="halab.${xmlText(drill)}" time="${seconds(atMs)}"`;
+  if (fault === undefined) return `${open}/>`;
+  const { element, type, message } = fault;
+  const text = xmlText(message);
+  return `${open}>\n    <${element} type="${type}" message="${text}">${text}</${element}>\n  </testcase>`;
+}
+
+function properties(result: RunResult): readonly (readonly [string, string])[] {
+  const { id, title, profile, source, client, failovers } = result;
+  return [
+    ['run', id],
+    ['title', title],
+    ['verdict', result.verdict],
+    ['profile', profile],
+    ['source', source],
+    ...(client === undefined
+      ? []
+      : ([
+          ['acknowledged', String(client.acknowledged)],
+          ['lost', String(client.lost.length)],
+          ['longestOutageMs', client.longestOutageMs.toFixed(0)],
+        ] as const)),
+    ...failovers.flatMap((failover, index) =>
+      phasesOf(failover).map(
+        ({ phase, lengthMs }) => [`failover.${index + 1}.${phase}Ms`, lengthMs.toFixed(0)] as const,
+      ),
+    ),
+  ];
+}
+
+const seconds = (ms: number): string => (Math.max(0, ms) / 1000).toFixed(3);
+
+const timestamp = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19);

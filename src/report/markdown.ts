@@ -1,0 +1,124 @@
+/** A run as Markdown: for an issue, a pull request's summary, a wiki. */
+import { printableLine } from '../base/printable.js';
+import type { RunResult } from './result.js';
+import { PHASES } from './stopwatch.js';
+import { handoverText, lengthText, momentText, PHASE_WORDS, plural } from './words.js';
+
+const MARKS = { passed: '✅ passed', failed: '❌ failed', broken: '⚠️ broken' } as const;
+
+export function markdown(result: RunResult, notes: readonly string[] = []): string {
+  return [
+    `# ${inline(result.title)}`,
+    head(result),
+    result.error === undefined ? '' : `> ${inline(result.error)}`,
+    ...notes.map((note) => `> Note: ${inline(note)}`),
+    result.lesson.trim().split(/\r?\n/).map(inline).join('\n'),
+    result.explanation.length === 0 ? '' : result.explanation.map((sentence) => `- ${inline(sentence)}`).join('\n'),
+    client(result),
+    failovers(result),
+    expectations(result),
+    violations(result),
+    steps(result),
+    `Repeat it: ${code(result.repeat)}`,
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n')
+    .concat('\n');
+}
+
+function head({ verdict, drill, mode, seed, profile, id, durationMs }: RunResult): string {
+  const how = mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
+  const facts = [`drill ${code(drill)}`, how, `profile ${inline(profile)}`, lengthText(durationMs), `run ${code(id)}`];
+  return [`**${MARKS[verdict]}**`, ...facts].join(' · ');
+}
+
+function client({ client: view }: RunResult): string {
+  if (view === undefined) return '';
+  const lost = view.lost.length === 0 ? '0 lost' : `**${view.lost.length} lost**`;
+  const lines = [
+    `Client: longest outage **${lengthText(view.longestOutageMs)}**, ${view.acknowledged} acknowledged, ` +
+      `${view.retried} tried again, ${view.failed} failed, ${lost}.`,
+    ...view.lost.slice(0, 10).map((lost) => `- lost: ${inline(lost)}`),
+    ...(view.lost.length > 10 ? [`- … and ${view.lost.length - 10} more`] : []),
+  ];
+  return lines.join('\n');
+}
+
+function failovers({ failovers: all }: RunResult): string {
+  if (all.length === 0) return '';
+  return [
+    `## ${plural(all.length, 'failover')}`,
+    '',
+    row(['', 'at', 'total', ...PHASES.map((phase) => PHASE_WORDS[phase].name)]),
+    `| --- |${' ---: |'.repeat(PHASES.length + 2)}`,
+    ...all.map((failover) =>
+      row([
+        handoverText(failover),
+        `${momentText(failover.beganMs)} s`,
+        lengthText(failover.times.totalMs),
+        ...PHASES.map((phase) => {
+          const length = failover.times.phases[phase];
+          return length === undefined ? '–' : lengthText(length);
+        }),
+      ]),
+    ),
+  ].join('\n');
+}
+
+function expectations({ expectations: all }: RunResult): string {
+  if (all.length === 0) return '';
+  return [
+    '## What was expected',
+    '',
+    row(['', 'expectation', 'at', 'what was seen']),
+    '| --- | --- | ---: | --- |',
+    ...all.map(({ held, text, atMs, detail }) => row([held ? '✅' : '❌', text, `${momentText(atMs)} s`, detail])),
+  ].join('\n');
+}
+
+function violations({ violations: all }: RunResult): string {
+  if (all.length === 0) return '';
+  return [
+    '## Promises that were broken',
+    '',
+    ...all.map(({ check, atMs, message }) => `- **${inline(check)}** at ${momentText(atMs)} s: ${inline(message)}`),
+  ].join('\n');
+}
+
+function steps({ steps: all }: RunResult): string {
+  if (all.length === 0) return '';
+  return [
+    '## Steps',
+    '',
+    ...all.map(({ text, begunMs, doneMs, error }) => {
+      const end = error !== undefined ? `: ❌ ${inline(error)}` : doneMs === undefined ? ': not done' : '';
+      return `1. \`${momentText(begunMs)} s\` ${inline(text)}${end}`;
+    }),
+  ].join('\n');
+}
+
+const row = (cells: readonly string[]): string => `| ${cells.map((cell) => inline(cell)).join(' | ')} |`;
+
+/** Between more backticks than it holds in a row. */
+function code(given: string): string {
+  const text = printableLine(given);
+  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
+  if (longest === 0) return `\`${text}\``;
+  const fence = '`'.repeat(longest + 1);
+  return `${fence} ${text} ${fence}`;
+}
+
+/** On one line, and nothing of it taken for markup. */
+function inline(text: string): string {
+  const words = text.split(/[\n\t]/).map((piece) => piece.trim());
+  return (
+    printableLine(words.filter((piece) => piece !== '').join(' '))
+      .replace(/[\\|*_`[\]#~$]/g, '\\$&')
+      .replace(/&(?=\\?#?\w+;)/g, '&amp;')
+      .replaceAll('<', '&lt;')
+      .replaceAll('>', '&gt;')
+      // At the start of a line these would begin a list or a rule, or underline a heading.
+      .replace(/^(?=[-+=]+(\s|$))/, '\\')
+      .replace(/^(\d+)(?=[.)](\s|$))/, '$1\\')
+  );
+}

@@ -1,0 +1,75 @@
+/** How reports say lengths, moments and names. */
+import { PHASES, type Phase } from './stopwatch.js';
+
+/** `767 ms`, `1.24 s`, `71.0 s`, `12 min 5 s`. */
+export function lengthText(ms: number): string {
+  const rounded = Math.round(ms);
+  if (Math.abs(rounded) < 1000) return `${rounded} ms`;
+  const seconds = ms / 1000;
+  if (Math.abs(seconds) < 9.995) return `${seconds.toFixed(2)} s`;
+  if (Math.abs(seconds) < 599.95) return `${seconds.toFixed(1)} s`;
+  const whole = Math.round(seconds);
+  return `${Math.floor(whole / 60)} min ${whole % 60} s`;
+}
+
+/** A moment of a run: seconds since it began, `12.345`. */
+export function momentText(ms: number): string {
+  return (ms / 1000).toFixed(3);
+}
+
+/** `12.345 s to 12.845 s (500 ms)` */
+export function rangeText(fromMs: number, toMs: number): string {
+  return `${momentText(fromMs)} s to ${momentText(toMs)} s (${lengthText(toMs - fromMs)})`;
+}
+
+/** `2026-11-25 16:59:02 UTC` */
+export function dateText(wallMs: number): string {
+  return `${new Date(wallMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+}
+
+export const PHASE_WORDS: Readonly<Record<Phase, { readonly name: string; readonly what: string }>> = {
+  detect: { name: 'detect', what: 'until the ZKFC beside it, or the ensemble, noticed' },
+  expire: { name: 'expire', what: "until the lock's session was over" },
+  elect: { name: 'elect', what: 'until another ZKFC held the lock' },
+  fence: { name: 'fence', what: 'until the old active was fenced and the new one was asked' },
+  recover: { name: 'recover', what: 'until a majority of JournalNodes had the same edits' },
+  catchUp: { name: 'catch up', what: 'until the new active had applied them' },
+  serve: { name: 'serve', what: 'until a client had its first write acknowledged' },
+};
+
+export interface PhaseLength {
+  readonly phase: Phase;
+  readonly beganMs: number;
+  readonly lengthMs: number;
+}
+
+/** The phases that left a trace, one after the other, from when the failover began. */
+export function phasesOf(failover: {
+  readonly beganMs: number;
+  readonly times: { readonly phases: Readonly<Record<Phase, number | undefined>> };
+}): readonly PhaseLength[] {
+  const out: PhaseLength[] = [];
+  let atMs = failover.beganMs;
+  for (const phase of PHASES) {
+    const lengthMs = failover.times.phases[phase];
+    if (lengthMs === undefined) continue;
+    out.push({ phase, beganMs: atMs, lengthMs });
+    atMs += lengthMs;
+  }
+  return out;
+}
+
+/** `nn1 → nn2` */
+export function handoverText({ from, to }: { readonly from: string | undefined; readonly to: string }): string {
+  return from === undefined ? to : `${from} → ${to}`;
+}
+
+export function plural(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
+/** Cut in the middle of nothing: at the end, with an ellipsis. */
+export function cut(text: string, characters: number): string {
+  const all = [...text];
+  return all.length <= characters ? text : `${all.slice(0, Math.max(1, characters - 1)).join('')}…`;
+}

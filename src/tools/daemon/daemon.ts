@@ -1,0 +1,251 @@
+/**
+ * `--daemon start|stop|status`: a role in the background under a pid file, with the wording and exit codes of Hadoop's
+ * scripts. In a lab the pid file and log are the lab's; outside they are where HADOOP_PID_DIR and HADOOP_LOG_DIR say.
+ */
+import { statSync } from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { accepts, checkPort, portInUse } from '../../cluster/plan/addresses.js';
+import { stopProcess } from '../../cluster/process/control.js';
+import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
+import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
+import { underLabLock } from '../../cluster/process/lab-lock.js';
+import { launch, nodeFlags, spawnDetached, type RoleKindName } from '../../cluster/process/launch.js';
+import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
+import { writeMyId } from '../../cluster/first-use.js';
+import type { PlannedRole } from '../../cluster/plan/plan.js';
+import { lastError } from '../../cluster/process/ready.js';
+import { logFile, pidFile } from '../../cluster/state/state-dir.js';
+import { userName } from '../../cluster/plan/surroundings.js';
+import { roleContext } from '../shared/role-context.js';
+import { notice } from '../shared/terminal.js';
+
+const STOP_TIMEOUT_S = 5;
+
+/** A SecondaryNameNode is no role of a lab: it belongs to a NameNode without HA. */
+export type DaemonKind = RoleKindName | 'secondarynamenode';
+
+export interface Daemon {
+  /** As the scripts call it: `namenode`. */
+  readonly name: string;
+  readonly kind: DaemonKind;
+  readonly pidFile: string;
+  readonly logFile: string;
+  /** In a lab. */
+  readonly place: { readonly here: Here; readonly role: PlannedRole } | undefined;
+  readonly args: readonly string[];
+  /** What its process is told besides: a configuration directory or log level asked for. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** HADOOP_STOP_TIMEOUT */
+  readonly stopSeconds?: number;
+}
+
+/** Outside a lab, hadoop-env.sh may say where the files of a daemon are, too. */
+export function daemonEnvironment(
+  here: Here | undefined,
+  env: NodeJS.ProcessEnv,
+  told: Readonly<Record<string, string>>,
+): Promise<NodeJS.ProcessEnv> {
+  if (here !== undefined) return Promise.resolve(env);
+  const { confDir, scripts } = roleContext({ env: { ...env, ...told } });
+  return withHadoopEnv(confDir, env, scripts);
+}
+
+/** Undefined if the lab's host has no such role. */
+export function daemonOf(
+  kind: DaemonKind,
+  args: readonly string[] = [],
+  here: Here | undefined = whereAmI(),
+  env: NodeJS.ProcessEnv = process.env,
+  told: Readonly<Record<string, string>> = {},
+): Daemon | undefined {
+  const stopSeconds = Number(env['HADOOP_STOP_TIMEOUT'] ?? STOP_TIMEOUT_S) || STOP_TIMEOUT_S;
+  if (here !== undefined) {
+    const said = args.flatMap((word) => {
+      const [, key, value] = /^(?:-D)?(dfs\.[^=]+)=(.+)$/.exec(word) ?? [];
+      return key === undefined ? [] : ([[key, value!]] as const);
+    });
+    const confDir = told['HADOOP_CONF_DIR'] ?? env['HADOOP_CONF_DIR'];
+    const role =
+      kind === 'secondarynamenode' ? undefined : roleHere(here, kind, { properties: new Map(said), confDir });
+    if (role === undefined) return undefined;
+    // The lab's own files hold what this copy of them says, and what the others do.
+    const { hasCopies = false, source } = here.lab.plan;
+    const isCopy = hasCopies && confDir !== undefined && resolve(confDir).startsWith(source);
+    const { HADOOP_CONF_DIR: _copy, ...others } = told;
+    return {
+      name: kind,
+      kind,
+      pidFile: pidFile(here.lab.dir, role.id),
+      logFile: logFile(here.lab.dir, role.id),
+      place: { here, role },
+      args,
+      env: isCopy ? others : told,
+      stopSeconds,
+    };
+  }
+  const ident = env['HADOOP_IDENT_STRING'] ?? userName();
+  const pids = env['HADOOP_PID_DIR'] ?? tmpdir();
+  const logs =
+    env['HADOOP_LOG_DIR'] ?? (env['HADOOP_HOME'] === undefined ? tmpdir() : join(env['HADOOP_HOME'], 'logs'));
+  return {
+    name: kind,
+    kind,
+    pidFile: join(pids, `hadoop-${ident}-${kind}.pid`),
+    logFile: join(logs, `hadoop-${ident}-${kind}-${hostname()}.log`),
+    place: undefined,
+    args,
+    env: told,
+    stopSeconds,
+  };
+}
+
+export interface Spoken {
+  readonly code: number;
+  /** What to print, each a line; `error` on standard error. */
+  readonly out: readonly string[];
+  readonly error: readonly string[];
+}
+
+const silent = (code: number): Spoken => ({ code, out: [], error: [] });
+
+/** 0 runs; 1 is gone and left its pid file; 3 does not run. */
+export function status(daemon: Daemon): Spoken {
+  const found = readPidFile(daemon.pidFile);
+  switch (found.kind) {
+    case 'alive':
+      return { code: 0, out: [`${daemon.name} is running as process ${found.pid}.`], error: [] };
+    case 'stale':
+      return {
+        code: 1,
+        out: [`${daemon.name} is not running, but ${daemon.pidFile} is left of process ${found.pid ?? '?'}.`],
+        error: [],
+      };
+    case 'absent':
+      return notRunning(daemon.name);
+  }
+}
+
+/** Also where no such daemon belongs. */
+export const notRunning = (name: string): Spoken => ({ code: 3, out: [`${name} is not running.`], error: [] });
+
+/** How long a role may take to open its port, or to say anything; one that takes longer lives all the same. */
+const LIMIT_MS = 15_000;
+/**
+ * Outside a lab nothing says which port: from its first word on it is watched for as long as Hadoop's scripts do, and a
+ * little.
+ */
+const WATCH_MS = 1500;
+
+/** Starts it and sees that it lives. In a lab, under its lock until it is launched. */
+export async function start(daemon: Daemon): Promise<Spoken> {
+  const logged = sizeOf(daemon.logFile);
+  const launched = await locked(daemon, () => launchOnce(daemon));
+  if ('refused' in launched) return launched.refused;
+  const { notes } = launched;
+  if (await livesOn(daemon, logged)) return { code: 0, out: [], error: notes };
+  const why = lastError(daemon.logFile) ?? 'it said nothing';
+  await locked(daemon, async () => {
+    if (readPidFile(daemon.pidFile).kind !== 'alive') removePidFile(daemon.pidFile);
+  });
+  return {
+    code: 1,
+    out: [],
+    error: [...notes, `ERROR: ${daemon.name} ended at once: ${why}`, `  its log is ${daemon.logFile}`],
+  };
+}
+
+/** Outside a lab there is no lock: there, as with Hadoop's scripts, the pid file is all. */
+export function locked<T>(daemon: Daemon, work: () => Promise<T>): Promise<T> {
+  return daemon.place === undefined ? work() : underLabLock(daemon.place.here.lab, { notice }, work);
+}
+
+async function launchOnce(
+  daemon: Daemon,
+): Promise<{ readonly refused: Spoken } | { readonly notes: readonly string[] }> {
+  const found = readPidFile(daemon.pidFile);
+  if (found.kind === 'alive') {
+    return {
+      refused: {
+        code: 1,
+        out: [],
+        error: [
+          `${daemon.name} is running as process ${found.pid}.  Stop it first and ensure ${daemon.pidFile} file is ` +
+            `empty before retry.`,
+        ],
+      },
+    };
+  }
+  const notes = found.kind === 'stale' ? [`removed ${daemon.pidFile}: process ${found.pid ?? '?'} is gone`] : [];
+  removePidFile(daemon.pidFile);
+  if (daemon.place !== undefined) {
+    const { here, role } = daemon.place;
+    for (const port of role.ports) {
+      if ((await checkPort(here.host.address, port)) === 'in-use') {
+        return {
+          refused: {
+            code: 1,
+            out: [],
+            error: [...notes, `ERROR: ${portInUse(here.host.address, port, role.id).toString()}`],
+          },
+        };
+      }
+    }
+  }
+  if (daemon.place?.role.kind === 'zookeeper') writeMyId(daemon.place.here.lab, daemon.place.role);
+  begin(daemon);
+  return { notes };
+}
+
+function begin(daemon: Daemon): void {
+  if (daemon.place !== undefined) {
+    launch(daemon.place.here.lab, daemon.place.role, { args: daemon.args, env: daemon.env });
+    return;
+  }
+  const pid = spawnDetached(nodeFlags(daemon.kind), [daemon.kind, ...daemon.args], daemon.env ?? {}, daemon.logFile);
+  writePidFile(daemon.pidFile, pid);
+}
+
+/** `logged`: how long its log was before. */
+async function livesOn(daemon: Daemon, logged: number): Promise<boolean> {
+  const port =
+    daemon.place === undefined
+      ? undefined
+      : { host: daemon.place.here.host.address, port: daemon.place.role.ports[0]! };
+  let deadline = Date.now() + LIMIT_MS;
+  let hasSpoken = false;
+  while (Date.now() < deadline) {
+    if (readPidFile(daemon.pidFile).kind !== 'alive') return false;
+    if (port !== undefined && (await accepts(port.host, port.port))) return true;
+    if (port === undefined && !hasSpoken && sizeOf(daemon.logFile) > logged) {
+      hasSpoken = true;
+      deadline = Date.now() + WATCH_MS;
+    }
+    await sleep(20);
+  }
+  return readPidFile(daemon.pidFile).kind === 'alive';
+}
+
+function sizeOf(file: string): number {
+  return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+}
+
+/** In a lab, the caller holds its lock: several may be stopped at once (`locked`). */
+export async function stop(daemon: Daemon): Promise<Spoken> {
+  const found = readPidFile(daemon.pidFile);
+  if (found.kind !== 'alive') {
+    removePidFile(daemon.pidFile);
+    return silent(0);
+  }
+  const { stopSeconds: seconds = STOP_TIMEOUT_S } = daemon;
+  const orderly = await stopProcess(found.pid, seconds * 1000);
+  removePidFile(daemon.pidFile);
+  return {
+    code: 0,
+    out: [],
+    error: orderly
+      ? []
+      : [`WARNING: ${daemon.name} did not stop gracefully after ${seconds} seconds: Trying to kill with kill -9`],
+  };
+}

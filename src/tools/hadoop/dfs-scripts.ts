@@ -1,0 +1,139 @@
+/**
+ * What start-dfs.sh and stop-dfs.sh do: the HDFS daemons of all hosts, in the order and with the lines of Hadoop's
+ * scripts. There is no ssh: in a lab every host is this machine, and outside one all must be.
+ */
+import { hostname } from 'node:os';
+import { LabError } from '../../base/errors.js';
+import { whereAmI, type Here } from '../../cluster/here.js';
+import { reread, reviewScripts } from '../../cluster/lab.js';
+import { underLabLock } from '../../cluster/process/lab-lock.js';
+import { hostOf, rolesToRun } from '../../cluster/plan/plan.js';
+import { hadoopCluster, journalNodesOf } from '../../config/hadoop/cluster.js';
+import { daemonEnvironment, daemonOf, start, stop, type Daemon, type DaemonKind } from '../daemon/daemon.js';
+import { asScript } from './hdfs.js';
+import { ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
+import { hadoopConfiguration, localNames, roleContext, type Invocation } from '../shared/role-context.js';
+import { consentOf } from '../shared/script-consent.js';
+import { notice, print } from '../shared/terminal.js';
+
+/** Daemons of one kind, with their hosts. */
+interface Step {
+  readonly kind: DaemonKind;
+  readonly daemons: readonly { readonly host: string; readonly daemon: Daemon }[];
+}
+
+const LINES: Readonly<Record<DaemonKind, (hosts: string) => string>> = {
+  namenode: (hosts) => `namenodes on [${hosts}]`,
+  datanode: () => 'datanodes',
+  secondarynamenode: (hosts) => `secondary namenodes [${hosts}]`,
+  journalnode: (hosts) => `journal nodes [${hosts}]`,
+  zkfc: (hosts) => `ZK Failover Controllers on NN hosts [${hosts}]`,
+  zookeeper: (hosts) => `ZooKeeper servers [${hosts}]`,
+};
+
+const USAGE = {
+  start: 'Usage: start-dfs.sh [-upgrade|-rollback] [-clusterId]\n',
+  stop: 'Usage: stop-dfs.sh\n',
+};
+
+/** The daemon of a kind, in a lab on this host of it. */
+type DaemonHere = (kind: DaemonKind, here?: Here) => Daemon;
+
+/** With the options of all Hadoop's scripts in front. The exit code is 0, or the number of steps that failed. */
+export async function dfsScript(what: 'start' | 'stop', argv: readonly string[]): Promise<void> {
+  const env = { ...process.env };
+  process.exitCode = await asScript(`${what}-dfs.sh`, USAGE[what], env, async () => {
+    const options = scriptOptions(argv, roleContext({ env }).confDir);
+    const [option = '', ...more] = what === 'start' ? options.argv : [];
+    if (!['', '-upgrade', '-rollback'].includes(option)) throw new ScriptFault('');
+    const words: Partial<Record<DaemonKind, readonly string[]>> = {
+      namenode: option === '-upgrade' ? [option, ...more] : more,
+      datanode: option === '-rollback' ? [option] : [],
+    };
+    const found = whereAmI(env);
+    const here = found === undefined || what === 'stop' ? found : { ...found, lab: await reread(found.lab) };
+    if (here !== undefined && what === 'start') await reviewScripts(here.lab, consentOf());
+    const told = toldBy(options);
+    const known = await daemonEnvironment(here, env, told);
+    const daemonHere: DaemonHere = (kind, on) => daemonOf(kind, words[kind], on, known, told)!;
+    const { confDir } = options;
+    const steps =
+      here === undefined
+        ? await stepsHere(daemonHere, confDir === undefined ? { env } : { env, confDir })
+        : stepsInLab(daemonHere, here);
+    return forAllHosts(what, here, steps);
+  });
+}
+
+async function forAllHosts(what: 'start' | 'stop', here: Here | undefined, steps: readonly Step[]): Promise<number> {
+  const locked = <T>(work: () => Promise<T>): Promise<T> =>
+    here === undefined ? work() : underLabLock(here.lab, { notice }, work);
+  let failed = 0;
+  const running: Promise<void>[] = [];
+  for (const { kind, daemons } of steps) {
+    const hosts = [...new Set(daemons.map(({ host }) => host))].join(' ');
+    print(`${what === 'start' ? 'Starting' : 'Stopping'} ${LINES[kind](hosts)}`);
+    const onAll = (): Promise<number[]> =>
+      Promise.all(
+        daemons.map(async ({ host, daemon }) => {
+          const spoken = what === 'start' ? await start(daemon) : await stop(daemon);
+          for (const text of spoken.out) print(`${host}: ${text}`);
+          for (const text of spoken.error) notice(`${host}: ${text}`);
+          return spoken.code;
+        }),
+      );
+    const step = (what === 'start' ? onAll() : locked(onAll)).then((codes) => {
+      if (codes.some((code) => code !== 0)) failed++;
+    });
+    // A NameNode looks for its JournalNodes at once: those may not wait until it is seen to live.
+    if (what === 'start') running.push(step);
+    else await step;
+  }
+  await Promise.all(running);
+  return failed;
+}
+
+function stepsInLab(daemonHere: DaemonHere, { lab }: Here): readonly Step[] {
+  const all = rolesToRun(lab.plan);
+  const step = (kind: Exclude<DaemonKind, 'secondarynamenode'>): Step => ({
+    kind,
+    daemons: all
+      .filter((role) => role.kind === kind)
+      .map((role) => {
+        const { host } = role;
+        return { host, daemon: daemonHere(kind, { lab, host: { ...hostOf(lab.plan, host), roles: [role] } }) };
+      }),
+  });
+  const optional = [step('journalnode'), step('zkfc')].filter(({ daemons }) => daemons.length > 0);
+  return [step('namenode'), step('datanode'), ...optional];
+}
+
+/** Outside a lab: what the configuration has on this machine. Rejects LabError `NO_LAB` where it names another. */
+async function stepsHere(daemonHere: DaemonHere, invocation: Invocation): Promise<readonly Step[]> {
+  const conf = await hadoopConfiguration(roleContext(invocation));
+  const cluster = hadoopCluster(conf);
+  const { nameservices, dataNodes } = cluster;
+  const nameNodes = nameservices.flatMap((service) => service.nameNodes.map(({ rpc }) => rpc.host));
+  const withHa = nameservices.some((service) => service.nameNodes.length > 1);
+  const secondary = (conf.get('dfs.namenode.secondary.http-address') ?? '').replace(/:\d+$/, '');
+  const steps: readonly (readonly [DaemonKind, readonly string[]])[] = [
+    ['namenode', nameNodes.length === 0 ? [hostname()] : nameNodes],
+    ['datanode', dataNodes.workers?.hosts ?? ['localhost']],
+    ['secondarynamenode', withHa ? [] : [secondary === '0.0.0.0' ? hostname() : secondary]],
+    ['journalnode', journalNodesOf(cluster).map(({ host }) => host)],
+    ['zkfc', nameservices.some(({ automaticFailover }) => automaticFailover) ? nameNodes : []],
+  ];
+  const hosts = [...new Set(steps.flatMap(([, names]) => names))];
+  const local = await localNames(hosts);
+  const elsewhere = hosts.filter((host) => host !== hostname() && !local.has(host));
+  if (elsewhere.length > 0)
+    throw new LabError('NO_LAB', `${elsewhere.join(', ')}: no host of this machine, and there is no ssh here`, {
+      remedy: 'run it in `halab shell`, or start each daemon on its host with `hdfs --daemon start NAME`',
+    });
+  return steps
+    .filter(([, names]) => names.length > 0)
+    .map(([kind, names]) => ({
+      kind,
+      daemons: [...new Set(names)].map((host) => ({ host, daemon: daemonHere(kind) })),
+    }));
+}

@@ -1,0 +1,188 @@
+/**
+ * What `ssh HOST COMMAND` does between the hosts of a lab, which have no sshd. Keys are not looked at; any other host
+ * is left to the real ssh. A line is run as `halab shell HOST -c` runs it, so that scripts with a loop over all hosts
+ * do what they do on the cluster they come from, save for what would be done to this machine. So does sshfence: a real
+ * `fuser -k` would kill the NameNodes of all hosts, which share a port, so the two commands of SshFenceByTcpPort are
+ * done to the lab's own processes. To a fencing method a host whose roles were all killed or paused is one that does
+ * not answer; who types may go there and start them. One that a fault keeps from here lets ssh wait for its time-out.
+ */
+import { readFileSync } from 'node:fs';
+import { delimiter } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../base/errors.js';
+import { isUnresolved, linkState, type Place } from '../../base/fault-policy.js';
+import { isAddress } from '../../base/host-port.js';
+import { shellWord } from '../../base/shell-word.js';
+import type { UserScript } from '../../base/user-script.js';
+import { accepts } from '../../cluster/plan/addresses.js';
+import { hostsCommandsDir } from '../../cluster/process/environment.js';
+import { readFaults } from '../../cluster/faults/faults.js';
+import { whereAmI, type Here } from '../../cluster/here.js';
+import type { Lab } from '../../cluster/lab.js';
+import { writeLabEvent } from '../../cluster/process/lab-events.js';
+import { readPidFile } from '../../cluster/process/pid-file.js';
+import { hostsTable, type PlannedHost } from '../../cluster/plan/plan.js';
+import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
+import { decide } from '../../cluster/script-review.js';
+import { hostRoot, pidFile } from '../../cluster/state/state-dir.js';
+import { sameHost } from '../../config/hadoop/nameservice.js';
+import { shell } from './shell.js';
+import { foreignWord } from './foreign-word.js';
+import { consentOf } from '../shared/script-consent.js';
+import { notice, print, report } from '../shared/terminal.js';
+
+const SSH_FAILED = 255;
+const NO_SUCH_COMMAND = 127;
+
+export async function main(argv: readonly string[]): Promise<void> {
+  try {
+    process.exitCode = await ssh(argv);
+  } catch (error) {
+    report(error, 'ssh');
+    process.exitCode = SSH_FAILED;
+  }
+}
+
+async function ssh(argv: readonly string[]): Promise<number> {
+  const { name, command } = wordsOf(argv);
+  const here = whereAmI();
+  const host = here && hostCalled(here, name);
+  if (here !== undefined && host === undefined && process.env['HALAB_SSHFENCE'] !== undefined) {
+    notice(`ssh: ${name} is not a host of this lab, so sshfence does not connect to it`);
+    return SSH_FAILED;
+  }
+  if (here === undefined || host === undefined) return realCommand('ssh', argv, [name]);
+  const { lab } = here;
+  const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
+  if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
+    notice(`ssh: Could not resolve hostname ${name}: Name or service not known`);
+    return SSH_FAILED;
+  }
+  if (!(await isReached(lab, host, argv))) {
+    notice(`ssh: connect to host ${name} port 22: Connection timed out`);
+    return SSH_FAILED;
+  }
+  const kill = /\bfuser -v -k -n tcp (\d+)$/.exec(command);
+  const look = /^nc -z \S+ (\d+)$/.exec(command);
+  const fences = kill !== null || look !== null || process.env['HALAB_ID'] !== undefined;
+  if (fences && !answers(lab, host)) {
+    notice(`ssh: connect to host ${name} port 22: No route to host`);
+    return SSH_FAILED;
+  }
+  if (kill !== null) return killListener(lab, host, Number(kill[1]));
+  if (look !== null) return (await accepts(host.address, Number(look[1]))) ? 0 : 1;
+  // Without a command it is a shell, or reads what to do.
+  const line = command === '' && !process.stdin.isTTY ? readFileSync(0, 'utf8') : command;
+  if (line === '') return shell(host.name, [], { dir: lab.dir });
+  const foreign = foreignWord(line);
+  if (foreign !== undefined) {
+    notice(`ssh: ${host.name} shares this machine, where ${foreign} would be done: it is not`);
+    return NO_SUCH_COMMAND;
+  }
+  process.env['HALAB_REMOTE'] = host.name;
+  process.chdir(hostRoot(lab.dir, host.name));
+  return shell(host.name, [], { dir: lab.dir, command: line });
+}
+
+/** `localhost` is the host that somebody is on. */
+export function hostCalled({ lab: { plan }, host: own }: Here, name: string): PlannedHost | undefined {
+  const address = hostsTable(plan).get(name.toLowerCase());
+  const called = plan.hosts.find(
+    (host) => sameHost(host.name, name) || (host.portShift === 0 && [address, name].includes(host.address)),
+  );
+  return called ?? (['localhost', '127.0.0.1'].includes(name) ? own : undefined);
+}
+
+/** Letters of options that take a value. */
+const WITH_VALUE = /^-[BbcDEeFIiJLlmOoPpQRSWw]$/;
+
+function wordsOf(argv: readonly string[]): { readonly name: string; readonly command: string } {
+  let at = 0;
+  for (; at < argv.length && argv[at]!.startsWith('-'); at++) if (WITH_VALUE.test(argv[at]!)) at++;
+  const name = (argv[at] ?? '').replace(/^.*@/, '');
+  // Options may stand behind the host as well.
+  for (at++; at < argv.length && /^-\w/.test(argv[at]!); at++) if (WITH_VALUE.test(argv[at]!)) at++;
+  return { name, command: argv.slice(at).join(' ') };
+}
+
+/** Without a ConnectTimeout, TCP gives up after its last SYN. */
+const TCP_PATIENCE_MS = 127_000;
+const POLL_MS = 50;
+
+const ownPlace = (): Place => ({ role: process.env['HALAB_ID'] ?? 'client-ssh', host: process.env['HALAB_HOST'] });
+
+/** False when the time to connect is up. Somebody who asks from a ZKFC's process is that ZKFC to the faults. */
+async function isReached(lab: Lab, host: PlannedHost, argv: readonly string[]): Promise<boolean> {
+  const here = ownPlace();
+  const there: Place = { role: 'sshd', host: host.name };
+  const seconds = argv.map((word) => /^ConnectTimeout=(\d+)$/.exec(word)?.[1]).find((found) => found !== undefined);
+  const deadline = Date.now() + (seconds === undefined ? TCP_PATIENCE_MS : Number(seconds) * 1000);
+  for (;;) {
+    const faults = readFaults(lab);
+    if (!linkState(faults, here, there).cut && !linkState(faults, there, here).cut) return true;
+    if (Date.now() >= deadline) return false;
+    await sleep(POLL_MS);
+  }
+}
+
+/** A host on which nothing has been started yet, or all was stopped in order, has nothing against it. */
+function answers(lab: Lab, host: PlannedHost): boolean {
+  const found = host.roles.map(({ id }) => readPidFile(pidFile(lab.dir, id)));
+  return (
+    found.every(({ kind }) => kind === 'absent') || found.some((file) => file.kind === 'alive' && !file.facts.paused)
+  );
+}
+
+/** As fuser: 0 if something was killed, 1 if nothing listens there. */
+function killListener(lab: Lab, host: PlannedHost, port: number): number {
+  let killed = 1;
+  for (const { id, ports } of host.roles) {
+    const found = readPidFile(pidFile(lab.dir, id));
+    if (!ports.includes(port) || found.kind !== 'alive') continue;
+    process.kill(found.pid, 'SIGKILL');
+    writeLabEvent(lab, { type: 'RoleKilled', target: id, pid: found.pid });
+    print(`${port}/tcp: ${found.pid} (${id})`);
+    killed = 0;
+  }
+  return killed;
+}
+
+/** Whether the lab's decision about scripts lets `command` reach these hosts outside the lab. */
+async function mayLeave(dir: string, command: string, hosts: readonly string[]): Promise<boolean> {
+  const scripts = hosts.map((host): UserScript => ({ kind: 'ssh', command: `${command} ${host}` }));
+  const stored = readScriptChoice(dir);
+  const choice = await decide(stored, scripts, consentOf());
+  if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
+  return scripts.every((script) => permits(choice, script));
+}
+
+/** Of this machine, for what is none of the lab's. `outside`: the hosts that it would reach. */
+export async function realCommand(
+  name: 'rsync' | 'scp' | 'ssh',
+  argv: readonly string[],
+  outside: readonly string[] = [],
+): Promise<number> {
+  const dir = whereAmI()?.lab.dir;
+  if (
+    dir !== undefined &&
+    !(await mayLeave(
+      dir,
+      name,
+      outside.filter((host) => host !== ''),
+    ))
+  ) {
+    notice(`${name}: stubbed, not run: ${[name, ...argv].map(shellWord).join(' ')}`);
+    return 0;
+  }
+  const path = (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .filter((directory) => directory !== hostsCommandsDir)
+    .join(delimiter);
+  const { execa } = await import('execa');
+  const ended = await execa(name, argv, { env: { PATH: path }, stdio: 'inherit', reject: false });
+  if (ended.exitCode === undefined && ended.signal === undefined) {
+    notice(`${name}: ${messageOf(ended.cause)}`);
+    return ended.code === 'ENOENT' ? NO_SUCH_COMMAND : SSH_FAILED;
+  }
+  return ended.exitCode ?? SSH_FAILED;
+}

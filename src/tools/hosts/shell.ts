@@ -1,0 +1,69 @@
+/**
+ * `halab shell [HOST]`: bash as if on that host of the lab. Makes the lab's state directory if there is none, and
+ * starts nothing: a chapter's manual sequence begins here.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { LabError, messageOf } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
+import { commandsDir, shellEnvironment } from '../../cluster/process/environment.js';
+import { openOrMakeLab, type Lab } from '../../cluster/lab.js';
+import { hostOf } from '../../cluster/plan/plan.js';
+import { placeOf, shellFile } from '../../cluster/state/state-dir.js';
+import type { Profile } from '../../config/profile.js';
+import { exitCodeOfChild } from '../../host/live/index.js';
+import type { PlaceOptions } from '../shared/place-options.js';
+import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
+import { notice } from '../shared/terminal.js';
+
+export interface ShellOptions extends PlaceOptions, ScriptOptions {
+  readonly command?: string;
+  readonly topology?: string;
+  readonly profile?: Profile;
+  readonly oneAddress?: boolean;
+}
+
+/** Resolves with the shell's (or the command's) exit code. */
+export async function shell(
+  hostName: string | undefined,
+  command: readonly string[],
+  options: ShellOptions,
+): Promise<number> {
+  const { lab, made, warnings } = await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
+  // Whoever types several lines need not read them before each.
+  if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
+  const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
+  const env = shellEnvironment(lab, host.name);
+  if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
+  if (command.length > 0) return runIn(command[0]!, command.slice(1), env);
+  if (made)
+    notice(
+      `lab ${lab.plan.name} is made, nothing runs yet: zkServer.sh start, hdfs --daemon start journalnode, hdfs ` +
+        `namenode -format, … or halab up`,
+    );
+  return runIn('bash', ['--rcfile', rcFile(lab), '-i'], env);
+}
+
+/** The user's own settings would set the prompt; they are read first. Who reads /etc/profile gets all of it again. */
+function rcFile(lab: Lab): string {
+  mkdirSync(lab.dir, { recursive: true });
+  const path = shellFile(lab.dir);
+  writeFileSync(
+    path,
+    `[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\nPATH=${shellWord(commandsDir)}:$PATH\n` +
+      `PS1='[$HALAB_PROMPT \\W]\\$ '\n` +
+      `PROMPT_COMMAND='[[ $PATH == *"$_halab_lab/bin"* ]] || . "$HALAB_DIR/${basename(path)}"'\n`,
+  );
+  return path;
+}
+
+async function runIn(file: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
+  // Ctrl-C is for what runs in the shell.
+  process.on('SIGINT', () => {});
+  const { execa } = await import('execa');
+  const ended = await execa(file, args, { env, extendEnv: false, stdio: 'inherit', reject: false });
+  if (ended.exitCode !== undefined || ended.signal !== undefined) return exitCodeOfChild(ended);
+  throw new LabError('SHELL_FAILED', `cannot run ${file}: ${messageOf(ended.cause)}`, {
+    remedy: ended.code === 'ENOENT' ? `is ${file} installed?` : 'see the message',
+  });
+}

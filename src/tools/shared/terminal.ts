@@ -1,0 +1,77 @@
+/**
+ * How commands speak: results on standard output, everything else on standard error, exit codes 0, 1 (failed), 2
+ * (usage).
+ */
+import { hasCode } from '../../base/errors.js';
+import { narrowed } from '../../base/event-json.js';
+import { printable, printableLine } from '../../base/printable.js';
+import { faultText } from '../../host/live/errors.js';
+
+export const Exit = { OK: 0, FAILED: 1, USAGE: 2 } as const;
+
+let escapingCommands = 0;
+
+/**
+ * While `command` runs, control characters are escaped in pipes and files too. That suits halab's own commands, whose
+ * output may reach a terminal through `tee` or a CI log. Apache's commands keep Apache's exact output there.
+ */
+export async function withEscapedOutput<T>(command: () => Promise<T>): Promise<T> {
+  escapingCommands++;
+  try {
+    return await command();
+  } finally {
+    escapingCommands--;
+  }
+}
+
+const shownOn = (stream: NodeJS.WriteStream, text: string): string =>
+  stream.isTTY === true || escapingCommands > 0 ? printable(text) : text;
+
+/**
+ * Writes to standard output. On a terminal, control characters in text are escaped; bytes (`hdfs dfs -cat`) are never
+ * changed. Returns false if the caller should wait for `drain`.
+ */
+export function writeOut(data: string | Uint8Array): boolean {
+  return process.stdout.write(typeof data === 'string' ? shownOn(process.stdout, data) : data);
+}
+
+/** Writes to standard error. On a terminal, control characters are escaped. */
+export function writeErr(text: string): void {
+  process.stderr.write(shownOn(process.stderr, text));
+}
+
+export function print(text: string): void {
+  writeOut(`${text}\n`);
+}
+
+export function notice(text: string): void {
+  writeErr(`${text}\n`);
+}
+
+export function printJson(value: unknown): void {
+  print(JSON.stringify(value, narrowed, 2));
+}
+
+/** Prints the error for a person and gives the exit code. */
+export function report(error: unknown, program = 'halab'): number {
+  notice(`${program}: ${faultText(error)}`);
+  return hasCode(error, 'USAGE', 'UNKNOWN_TARGET') ? Exit.USAGE : Exit.FAILED;
+}
+
+/** Columns as wide as their longest cell. */
+export function table(cells: readonly (readonly string[])[]): string {
+  const rows = cells.map((row) => row.map(printableLine));
+  const widths: number[] = [];
+  for (const row of rows)
+    row.forEach((cell, index) => {
+      widths[index] = Math.max(widths[index] ?? 0, cell.length);
+    });
+  return rows
+    .map((row) =>
+      row
+        .map((cell, index) => (index === row.length - 1 ? cell : cell.padEnd(widths[index]!)))
+        .join('  ')
+        .trimEnd(),
+    )
+    .join('\n');
+}

@@ -1,0 +1,69 @@
+/** `halab predict` as a program: exit codes, usage, JSON. Findings alone: no runs. */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { main } from '../../src/cli/main.js';
+import { directoryWith } from './files.js';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  process.exitCode = 0;
+});
+
+async function halab(...args: readonly string[]): Promise<{ code: unknown; out: string; err: string }> {
+  let [out, err] = ['', ''];
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((out += String(text)), true));
+  vi.spyOn(process.stderr, 'write').mockImplementation((text) => ((err += String(text)), true));
+  process.exitCode = undefined;
+  await main(['predict', ...args]);
+  const code = process.exitCode;
+  vi.restoreAllMocks();
+  return { code, out, err };
+}
+
+const bad = directoryWith({ hadoop: { 'dfs.ha.fencing.methods': 'sshfence' } });
+
+describe('halab predict', () => {
+  test('errors are findings, and fail only where that is asked for', async () => {
+    const { code, out } = await halab(bad, '--findings');
+    expect(code).toBe(0);
+    expect(out).toContain('error: fencing cannot succeed');
+    expect((await halab(bad, '--findings', '--strict')).code).toBe(1);
+    expect((await halab(directoryWith(), '--findings', '--strict')).code).toBe(0);
+  });
+
+  test('env files are not executed, and their unevaluated lines are reported', async () => {
+    const files = { 'hadoop-env.sh': 'A=1\nexport B=$(hostname)\n', 'java.env': 'C=`hostname`\n' };
+    const { out } = await halab(directoryWith({ files }), '--findings', '--json');
+    expect(JSON.parse(out).notes).toEqual([
+      expect.stringContaining('hadoop-env.sh: line 2'),
+      expect.stringContaining('java.env: line 1'),
+    ]);
+  });
+
+  test('exits 1 if no run can start', async () => {
+    const { code, err } = await halab(directoryWith({ zoo: { dataDir: null } }));
+    expect(code).toBe(1);
+    expect(err).toContain('the prediction is incomplete');
+  });
+
+  test('JSON', async () => {
+    const { out } = await halab(bad, '--findings', '--json');
+    expect(JSON.parse(out).findings[0]).toMatchObject({ id: 'fencing-needs-the-host', severity: 'error' });
+  });
+
+  test.each<[string, readonly string[], string]>([
+    ['no such failure', ['--failure', 'earthquake'], 'There is active-killed'],
+    ['no runs', ['--runs', '0'], 'not a whole number of at least 1'],
+    ['a misspelt key', ['--vary', 'ticktime=1..2'], 'is tickTime meant?'],
+    ['a picture of nothing', ['--svg', 'x.svg'], '--vary is missing'],
+  ])('%s is wrong usage', async (_what, args, text) => {
+    const { code, err } = await halab(bad, ...args);
+    expect(code).toBe(2);
+    expect(err).toContain(text);
+  });
+
+  test('no such directory', async () => {
+    const { code, err } = await halab('/no/such/place');
+    expect(code).toBe(1);
+    expect(err).toContain('/no/such/place: no such directory');
+  });
+});

@@ -1,0 +1,33 @@
+import { describe, expect, test } from 'vitest';
+import { cut, lengthText, phasesOf, plural } from '../../src/report/words.js';
+import { hostile } from './samples.js';
+
+test.each([
+  [0, '0 ms'],
+  [0.4, '0 ms'],
+  [767.4, '767 ms'],
+  [999.6, '1.00 s'],
+  [1240, '1.24 s'],
+  [9996, '10.0 s'],
+  [71_040, '71.0 s'],
+  [599_960, '10 min 0 s'],
+  [725_400, '12 min 5 s'],
+])('%d ms is %s', (ms, text) => {
+  expect(lengthText(ms)).toBe(text);
+});
+
+describe('phases', () => {
+  test('follow one another, and add up to the total; one without a trace is counted into the next', () => {
+    const [failover] = hostile.result.failovers;
+    const phases = phasesOf(failover!);
+    expect(phases.map(({ phase }) => phase)).toEqual(['detect', 'expire', 'elect', 'fence', 'recover', 'serve']);
+    expect(phases.at(-1)!.beganMs + phases.at(-1)!.lengthMs).toBe(failover!.beganMs + failover!.times.totalMs);
+  });
+});
+
+test('names are cut to characters, not to halves of them', () => {
+  expect(cut('namenode', 8)).toBe('namenode');
+  expect(cut('namenode-1', 8)).toBe('namenod…');
+  expect(cut('😀😀😀', 2)).toBe('😀…');
+  expect(plural(1, 'failover')).toBe('1 failover');
+});
