@@ -1,24 +1,21 @@
 /** A drill on this machine: a lab of its own is made, broken and taken down. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
 import { openLiveArena } from '../arena/live.js';
+import { untilAborted } from '../base/abort.js';
 import { LabError } from '../base/errors.js';
-import { bringDown } from '../cluster/down.js';
-import { guardLab } from '../cluster/process/guard.js';
-import { openOrMakeLab } from '../cluster/lab.js';
-import { checkVacant, claimDirectory } from '../cluster/directory/lab-directory.js';
-import type { Consent } from '../cluster/script-review.js';
-import { drillDir, stateDir } from '../cluster/state/state-dir.js';
+import type { Described } from '../cluster/plan/draft.js';
+import { envOf, type Lab } from '../cluster/plan/plan.js';
 import { userName } from '../cluster/plan/surroundings.js';
-import { bringUp } from '../cluster/up.js';
+import type { Consent } from '../cluster/script-review.js';
+import { stateDir } from '../cluster/state/state-dir.js';
 import { writeClusterFiles } from '../drill/cluster-files.js';
 import type { Drill } from '../drill/file/drill.js';
-import type { RunResult } from '../report/result.js';
 import { runDrill, type RunDrillOptions } from '../drill/runner/run.js';
 import { metaOf } from '../drill/runner/words.js';
 import { openRecording, type Recording } from '../recorder/recording.js';
-import { onInterrupt } from '../tools/shared/interrupt.js';
+import type { RunResult } from '../report/result.js';
+import { openPrivateLab, type PrivateLab } from './private-lab.js';
+import type { Environment } from './types.js';
 
 export interface LiveOptions extends Pick<RunDrillOptions, 'onStep' | 'onStepDone' | 'onExpectation' | 'say'> {
   /** Where the lab is made and stays; without it, in a directory that goes with it. */
@@ -29,78 +26,56 @@ export interface LiveOptions extends Pick<RunDrillOptions, 'onStep' | 'onStepDon
   /** Directory of recordings; undefined: it is not recorded. */
   readonly runs: string | undefined;
   readonly notice: (text: string) => void;
+  readonly env?: Environment | undefined;
+  /** Aborting takes the lab down; the run then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called when the lab is up, before the first step. `finish` is awaited after the run, while the lab is still up. */
+  readonly alongside?: (lab: Lab, described: Described) => Promise<{ finish(): Promise<void> }>;
 }
 
 const UP_LIMIT_MS = 120_000;
 
 /** Rejects LabError of the configuration, or if the lab does not come up; then it is taken down as well. */
 export async function runLive(drill: Drill, options: LiveOptions): Promise<RunResult> {
-  const { notice, repeat, runs } = options;
-  const kept = options.dir === undefined ? undefined : resolve(options.dir);
-  const dir = kept ?? mkdtempSync(join(tmpdir(), `halab-${drill.name}-`));
-  if (existsSync(stateDir(dir).labFile))
-    throw new LabError('ALREADY_RUNNING', `${dir} holds a lab already`, {
+  const { dir, name = drill.name, env, consent, notice, signal } = options;
+  signal?.throwIfAborted();
+  if (dir !== undefined && existsSync(stateDir(dir).labFile))
+    throw new LabError('ALREADY_RUNNING', `${stateDir(dir).dir} holds a lab already`, {
       remedy: 'a drill makes one of its own: give another --dir, or remove it with `halab down --wipe`',
     });
-  checkVacant(dir, []);
-  claimDirectory(dir, [drillDir(dir)]);
-  const guard = guardLab(dir, kept === undefined ? 'wipe' : 'down');
-  const removeTemporary = (): void => {
-    if (kept === undefined) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
-  };
+  const writeFiles = (into: string): string => writeClusterFiles(drill, into);
+  const owned = await openPrivateLab({ dir, name, env, consent, notice, writeFiles });
   try {
-    const topology = writeClusterFiles(drill, drillDir(dir));
-    const place = { dir, name: options.name ?? drill.name };
-    const { lab, described, warnings } = await openOrMakeLab(place, { topology, consent: options.consent });
-    for (const warning of warnings) notice(`warning: ${warning}`);
-    const down = async (): Promise<void> => void (await bringDown(lab, { wipe: kept === undefined, notice }));
-    // The lab's processes are nobody's children: who breaks off must not leave them behind.
-    const interruption = new AbortController();
-    let starting: Promise<unknown> | undefined;
-    const removeHandlers = onInterrupt(async () => {
-      notice('interrupted: the lab is taken down');
-      interruption.abort();
-      await starting?.catch(() => {});
-      await down();
-      removeTemporary();
-      guard.dismiss();
-    });
-    try {
-      if (drill.begin !== 'bare')
-        starting = bringUp(lab, described, {
-          wait: drill.begin === 'settled' ? 'active' : 'started',
-          limitMs: UP_LIMIT_MS,
-          notice,
-          signal: interruption.signal,
-        });
-      await starting;
-      const arena = await openLiveArena(lab);
-      const meta = metaOf(drill, arena.map, { mode: 'live', repeat });
-      let recording: Recording | undefined;
-      try {
-        const result = await runDrill(drill, arena, {
-          ...options,
-          user: userName(),
-          meta,
-          async onBegin(begun) {
-            if (runs !== undefined) recording = await openRecording(runs, begun, { lab: dir, onTrouble: notice });
-          },
-          record: (entry) => recording?.append(entry),
-        });
-        const told = recording === undefined ? result : { ...result, id: recording.id };
-        await recording?.finish(told);
-        return told;
-      } finally {
-        await recording?.close();
-        await arena.close();
-      }
-    } finally {
-      // After an interruption the handler takes the lab down and ends the process.
-      await (interruption.signal.aborted ? new Promise(() => {}) : down());
-      removeHandlers();
-    }
+    for (const warning of owned.warnings) notice(`warning: ${warning}`);
+    const wait = drill.begin === 'settled' ? 'active' : 'started';
+    if (drill.begin !== 'bare') await owned.start({ wait, limitMs: UP_LIMIT_MS, signal });
+    return await untilAborted(runIn(owned, drill, options), signal);
   } finally {
-    removeTemporary();
-    guard.dismiss();
+    await owned.stop();
+  }
+}
+
+async function runIn({ lab, described }: PrivateLab, drill: Drill, options: LiveOptions): Promise<RunResult> {
+  const { notice, repeat, runs } = options;
+  const arena = await openLiveArena(lab);
+  let recording: Recording | undefined;
+  try {
+    const companion = await options.alongside?.(lab, described);
+    const result = await runDrill(drill, arena, {
+      ...options,
+      user: userName(envOf(lab)),
+      meta: metaOf(drill, arena.map, { mode: 'live', repeat }),
+      async onBegin(begun) {
+        if (runs !== undefined) recording = await openRecording(runs, begun, { lab: lab.dir, onTrouble: notice });
+      },
+      record: (entry) => recording?.append(entry),
+    });
+    await companion?.finish();
+    const told = recording === undefined ? result : { ...result, id: recording.id };
+    await recording?.finish(told);
+    return told;
+  } finally {
+    await recording?.close();
+    await arena.close();
   }
 }

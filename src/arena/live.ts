@@ -40,6 +40,7 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
   const conf = await readHadoop(hadoopDirOf(lab, firstHost), {
     profile: lab.plan.profile,
     inLab: true,
+    env: lab.env,
     scripts: labScripts(lab.dir),
   });
   const prober = createProber(lab);

@@ -13,7 +13,7 @@ async function cleanUp([word, dir, ...ids]: readonly string[]): Promise<void> {
   const cleanup = CLEANUPS.find((known) => known === word);
   if (cleanup === undefined || dir === undefined) return;
   if (cleanup !== 'stop') {
-    await bringDownAt(dir, { wipe: cleanup === 'wipe' });
+    await bringDownAt(dir, { wipe: cleanup === 'wipe', kill: true });
     return;
   }
   const lab = openLab({ dir, name: undefined });

@@ -4,6 +4,7 @@
  */
 import { Argument, Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { SCRIPT_MODES } from '../base/user-script.js';
+import { PROFILES } from '../config/profile.js';
 import { FAILURE_NAMES, type FailureName } from '../predict/failure-name.js';
 import { SCENARIO_NAMES } from '../campaign/scenario.js';
 import type { ActOptions } from './commands/act.js';
@@ -57,6 +58,12 @@ function count(text: string): number {
   return Number(text);
 }
 
+function property(text: string, before: Readonly<Record<string, string>> = {}): Record<string, string> {
+  const [, key, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  if (key === undefined) throw new InvalidArgumentError('Expected KEY=VALUE.');
+  return { ...before, [key]: value! };
+}
+
 function program(): Command {
   const halab = new Command('halab')
     .description(
@@ -78,7 +85,21 @@ function program(): Command {
     .addOption(new Option('--profile <profile>', "timers: Apache's, or short ones").choices(['production', 'fast']))
     .option('--timeout <seconds>', 'give up after', '60')
     .option('--one-address', 'put all hosts on 127.0.0.1 and shift their ports')
+    .option('--foreground', 'keep running, and stop the lab when standard input closes or the parent process ends')
     .action(run(async () => (await import('./commands/up.js')).up));
+
+  halab
+    .command('run')
+    .description('run a command against a private lab, clean up, and exit with its code')
+    .usage('[options] -- <command...>')
+    .argument('<command...>', 'it finds the lab through HADOOP_CONF_DIR, HALAB_NAMENODES, HALAB_WEBHDFS and `halab`')
+    .option('--topology <topology>', 'topology file or configuration directory (default: the default cluster)')
+    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones").choices(PROFILES).default('fast'))
+    .option('-D, --define <key=value>', 'override a Hadoop property; can be repeated', property)
+    .addOption(new Option('--scripts <mode>', 'run or stub your scripts').choices(SCRIPT_MODES).default('stub'))
+    .option('--dir <dir>', "keep the lab's data and logs in this directory")
+    .option('--start-timeout <seconds>', 'how long the lab may take to start', '120')
+    .action(run(async () => (await import('./commands/run.js')).runCommand));
 
   json(placed(halab.command('down')))
     .description('stop all processes of a lab')

@@ -10,13 +10,19 @@ import { faultsFile } from './state/state-dir.js';
 
 const made = new Map<string, LiveHost>();
 
+/** After a lab is down: the next one in its directory may have other addresses. */
+export function forgetClientHosts(dir: string): void {
+  for (const key of made.keys()) if (key.startsWith(`${dir}\0`)) made.delete(key);
+}
+
 /** The same one again for the same lab and id: each lives as long as the process. */
 export function clientHost(lab: Lab | undefined, id: string): LiveHost {
-  const key = `${lab?.dir ?? ''} ${id}`;
+  const key = `${lab?.dir ?? ''}\0${id}`;
   let host = made.get(key);
   if (host === undefined) {
     host = createLiveHost({
       id,
+      env: lab?.env,
       hosts: lab && hostsTable(lab.plan),
       faults: lab && { file: faultsFile(lab.dir), host: undefined },
     });

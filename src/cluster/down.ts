@@ -1,6 +1,8 @@
 /** `halab down`: no process of the lab is left, whatever state they were in; with `wipe`, nothing else either. */
 import { hasCode } from '../base/errors.js';
-import { stopProcess, stopRoles } from './process/control.js';
+import { forgetClientHosts } from './client-host.js';
+import { release } from './plan/reservation.js';
+import { killProcess, stopProcess, stopRoles } from './process/control.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { openLab, type Lab } from './lab.js';
 import { isLabDirectory, removeLab } from './directory/lab-directory.js';
@@ -28,7 +30,7 @@ export interface DownedAt extends Downed {
 /** Brings down whatever is left of the lab in `dir`. Rejects LabError `NEWER_FORMAT`, `BAD_LAB`. */
 export async function bringDownAt(
   dir: string,
-  options: { readonly wipe: boolean; readonly notice?: (text: string) => void },
+  options: { readonly wipe: boolean; readonly kill?: boolean; readonly notice?: (text: string) => void },
 ): Promise<DownedAt> {
   const isLab = isLabDirectory(dir);
   const wipe = options.wipe && isLab;
@@ -48,9 +50,9 @@ export async function bringDownUnplanned(dir: string, wipe: boolean): Promise<Do
   return { killed: [], strays, kept: wipe ? remove(dir) : [] };
 }
 
-function remove(dir: string): readonly string[] {
+function remove(dir: string, env?: NodeJS.ProcessEnv): readonly string[] {
   const kept = removeLab(dir);
-  unregisterLab(dir);
+  unregisterLab(dir, env);
   return kept;
 }
 
@@ -60,12 +62,17 @@ async function stopStrays(dir: string): Promise<readonly number[]> {
   return strays;
 }
 
+/** SIGKILL to every process of the lab at once. */
+async function killAll(dir: string): Promise<void> {
+  await Promise.all(strayProcesses(dir).map(killProcess));
+}
+
 /** How long another command may go on. */
 const LOCK_WAIT_MS = 5000;
 
 export async function bringDown(
   lab: Lab,
-  options: { wipe?: boolean; notice?: (text: string) => void } = {},
+  options: { wipe?: boolean; kill?: boolean; notice?: (text: string) => void } = {},
 ): Promise<Downed> {
   const lock = await takeLabLock(lab, { waitMs: LOCK_WAIT_MS, notice: options.notice }).catch((error: unknown) => {
     if (!hasCode(error, 'LOCKED', 'DISK_FULL', 'DISK_FAILED')) throw error;
@@ -75,12 +82,15 @@ export async function bringDown(
     return undefined;
   });
   try {
+    if (options.kill === true) await killAll(lab.dir);
     const killed = await stopRoles(lab, rolesOfPlan(lab.plan), options.wipe === true ? 1500 : undefined);
     const strays = await stopStrays(lab.dir);
     forgetFaults(lab);
-    const kept = options.wipe === true ? remove(lab.dir) : [];
+    const kept = options.wipe === true ? remove(lab.dir, lab.env) : [];
     return { killed: killed.map((role) => role.id), strays, kept };
   } finally {
+    forgetClientHosts(lab.dir);
+    await release(lab.dir);
     await lock?.release();
   }
 }

@@ -64,6 +64,7 @@ export async function electionAuth(lab: Lab): Promise<Credentials> {
   const conf = await readHadoop(hadoopDirOf(lab, lab.plan.hosts[0]!.name), {
     profile: lab.plan.profile,
     inLab: true,
+    env: lab.env,
     scripts: labScripts(lab.dir),
   });
   const nameNodeId = lab.plan.hosts.flatMap((host) => host.roles).find((role) => role.kind === 'zkfc')?.nameNodeId;

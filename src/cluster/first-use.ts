@@ -16,7 +16,7 @@ import { nameNodeConfigFrom } from '../namenode/config.js';
 import type { Described } from './plan/draft.js';
 import { zooFileOf } from './process/environment.js';
 import type { Lab } from './lab.js';
-import { hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { envOf, hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { hostPath } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 
@@ -121,7 +121,7 @@ function imageDirectories(lab: Lab, role: PlannedRole, conf: Configuration): rea
   const { imageDirs } = nameNodeConfigFrom(conf, {
     nameserviceId: lab.plan.nameservice,
     nameNodeId: role.nameNodeId!,
-    user: userName(),
+    user: userName(envOf(lab)),
     address: hostOf(lab.plan, role.host).address,
   });
   return imageDirs.map((dir) => hostPath(lab.dir, role.host, dir));

@@ -8,7 +8,7 @@ import { formatZk } from '../zkfc/format-zk.js';
 import { ensureChroot } from './plan/chroot.js';
 import { zkfcConfigOn } from './election-auth.js';
 import type { Lab } from './lab.js';
-import { hostOf, hostsTable, type PlannedRole } from './plan/plan.js';
+import { envOf, hostOf, hostsTable, type PlannedRole } from './plan/plan.js';
 import { faultsFile, hostRoot, logFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 
@@ -20,7 +20,7 @@ export async function formatElection(lab: Lab, role: PlannedRole, conf: Configur
   const config = zkfcConfigOn(conf, {
     nameserviceId: lab.plan.nameservice,
     nameNodeId: role.nameNodeId!,
-    user: userName(),
+    user: userName(envOf(lab)),
   });
   const patient = { ...config, sessionTimeoutMs: Math.max(config.sessionTimeoutMs, SESSION_TIMEOUT_MS) };
   const host = hostOfRole(lab, role);

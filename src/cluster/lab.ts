@@ -9,7 +9,7 @@ import { allotAddresses } from './plan/addresses.js';
 import type { Described } from './plan/draft.js';
 import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
 import { checkNames } from './plan/names.js';
-import { isPresent, ownedPaths } from './directory/ownership.js';
+import { hasRecord, isPresent, ownedPaths } from './directory/ownership.js';
 import { packageRoot } from '../config/package-root.js';
 import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
@@ -30,6 +30,8 @@ export interface LabOptions {
   readonly oneAddress?: boolean | undefined;
   /** How to decide about the user's scripts. Without it, only the lab's stored decision applies. */
   readonly consent?: Consent | undefined;
+  /** False leaves no trace in the state home: `halab list` then shows the lab only while it runs. */
+  readonly isListed?: boolean;
 }
 
 /** A lab together with the files that it was made from, as they were read now. */
@@ -55,7 +57,7 @@ export function openLab(place: LabPlace): Lab {
     const { startedAt, ...plan } = JSON.parse(text) as Plan & { startedAt?: number };
     refuseNewerFormat(labFile, plan.version, 1);
     if (plan.version !== 1 || !Array.isArray(plan.hosts)) throw new Error('not a lab of this version');
-    return { dir, plan: completed(plan), startedAt };
+    return { dir, plan: completed(plan), startedAt, env: place.env };
   } catch (error) {
     if (hasCode(error, 'NEWER_FORMAT')) throw error;
     throw new LabError('BAD_LAB', `${labFile}: ${messageOf(error)}`, {
@@ -87,7 +89,7 @@ export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): 
 
 async function reopen(lab: Lab, options: LabOptions): Promise<OpenedLab> {
   const stored = readScriptChoice(lab.dir);
-  const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile };
+  const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? lab.plan.source,
     overrides,
@@ -98,8 +100,10 @@ async function reopen(lab: Lab, options: LabOptions): Promise<OpenedLab> {
   const { draft, warnings, ...described } = drafted;
   const plan = await replan(draft, lab);
   const changed: Lab = { ...lab, plan };
+  const isOld = !hasRecord(lab.dir);
   // Somebody may have removed a part of it.
   await makeDirectories(changed, described, lab.plan.hosts);
+  if (isOld) registerLab(lab.dir, lab.env);
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
@@ -113,7 +117,7 @@ async function reopen(lab: Lab, options: LabOptions): Promise<OpenedLab> {
 }
 
 async function make(place: LabPlace, options: LabOptions): Promise<OpenedLab> {
-  const overrides = { name: place.name, profile: options.profile };
+  const overrides = { name: place.name, profile: options.profile, env: place.env };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? bookTopology(),
     overrides,
@@ -128,10 +132,11 @@ async function make(place: LabPlace, options: LabOptions): Promise<OpenedLab> {
     draft.hosts.map(({ name }) => hostRoot(state.dir, name)),
   );
   const plan = await allotAddresses(draft, state.dir, {
-    oneAddress: options.oneAddress === true || process.env['HALAB_ONE_ADDRESS'] === '1',
+    oneAddress: options.oneAddress === true || (place.env ?? process.env)['HALAB_ONE_ADDRESS'] === '1',
   });
-  const lab: Lab = { dir: state.dir, plan, startedAt: undefined };
+  const lab: Lab = { dir: state.dir, plan, startedAt: undefined, env: place.env };
   await makeDirectories(lab, described, []);
+  if (options.isListed !== false) registerLab(lab.dir, lab.env);
   if (choice !== undefined) saveScriptChoice(lab.dir, choice);
   writeHostsFile(lab);
   await renderHosts(lab, described);
@@ -156,7 +161,6 @@ async function makeDirectories(lab: Lab, described: Described, before: Plan['hos
     given.map(({ name }) => hostRoot(dir, name)),
   );
   for (const root of roots) makeDirectory(root);
-  registerLab(dir);
 }
 
 function writeHostsFile({ dir, plan }: Lab): void {

@@ -14,7 +14,7 @@ import { clientHost } from './client-host.js';
 import { readFaults } from './faults/faults.js';
 import type { Lab } from './lab.js';
 import { readPidFile } from './process/pid-file.js';
-import { labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { envOf, labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { pssKb } from './process/processes.js';
 import { pidFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
@@ -47,7 +47,7 @@ export async function probeLab(lab: Lab, options: ProbeOptions = {}): Promise<La
 export function createProber(lab: Lab): Prober {
   const map = mapOfPlan(lab.plan);
   const options: ObserverOptions = {
-    user: userName(),
+    user: userName(envOf(lab)),
     explain: ({ id }, error) => {
       const starting = (processOf(lab, id, []).uptimeMs ?? 0) < STARTING_MS && hasCode(error, 'CONNECT_REFUSED');
       return starting ? 'starting' : messageOf(error);

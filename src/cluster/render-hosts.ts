@@ -3,9 +3,8 @@
  * one address, the whole configuration with every host:port replaced. Nothing is written where each host has an address
  * of its own and files that do.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { LabError } from '../base/errors.js';
 import { ownFile, zooFileFor } from '../config/ensemble.js';
 import { configurationOf, type LoadedConfiguration } from '../config/hadoop/load.js';
 import { readInputFile } from '../config/input-file.js';
@@ -13,7 +12,7 @@ import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
 import type { Described } from './plan/draft.js';
 import { zooFileOf } from './process/environment.js';
-import { own } from './directory/ownership.js';
+import { ownDirectory } from './directory/ownership.js';
 import { hostOf, type Lab } from './plan/plan.js';
 import { hostSettings, siteFiles, zooText } from './plan/render.js';
 import { labScripts } from './state/script-choice.js';
@@ -42,15 +41,7 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
     }
     const directory = hostConf(lab.dir, host.name);
     if (files.length === 0) continue;
-    if (own(lab.dir, [directory]).length > 0)
-      throw new LabError(
-        'BAD_LAB',
-        `${directory} was not created by the lab, which needs that name for its own files`,
-        {
-          remedy: 'Move it out of the lab directory.',
-        },
-      );
-    mkdirSync(directory, { recursive: true });
+    ownDirectory(lab.dir, directory);
     for (const [name, text] of files) writeFileSync(join(directory, name), text);
   }
 }

@@ -80,12 +80,15 @@ export async function draftWithConsent(
     if (error instanceof LabError && envFiles.size > 0) return error;
     throw error;
   });
-  const listed = [...envFiles.values(), ...(first instanceof LabError ? [] : scriptsIn(first.cluster.conf))];
+  const listed = [
+    ...envFiles.values(),
+    ...(first instanceof LabError ? [] : scriptsIn(first.cluster.conf, overrides.env)),
+  ];
   const choice = await decide(before, listed, consent);
   if ([...envFiles.values()].some((script) => permits(choice, script))) {
     const drafted = await draft(choice);
     const once = consent && { ...consent, repeats: false };
-    return { drafted, choice: await decide(choice, scriptsIn(drafted.cluster.conf), once) };
+    return { drafted, choice: await decide(choice, scriptsIn(drafted.cluster.conf, overrides.env), once) };
   }
   const skipped = [...envFiles.values()].flatMap(unevaluatedWarnings);
   if (!(first instanceof LabError)) return { drafted: { ...first, warnings: [...first.warnings, ...skipped] }, choice };

@@ -4,6 +4,7 @@
  * answer. What was started is stopped again if something fails.
  */
 import { randomUUID } from 'node:crypto';
+import { untilAborted } from '../base/abort.js';
 import { controllerOf, mappedServices } from '../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
 import { accepts, checkPort, portInUse } from './plan/addresses.js';
@@ -17,7 +18,7 @@ import { saveLab, type Lab } from './lab.js';
 import { takeLabLock } from './process/lab-lock.js';
 import { launch, type LaunchOptions } from './process/launch.js';
 import { readPidFile, removePidFile } from './process/pid-file.js';
-import { hostOf, labSeenBy, mapOfPlan, rolesOfPlan, rolesToRun, type PlannedRole } from './plan/plan.js';
+import { envOf, hostOf, labSeenBy, mapOfPlan, rolesOfPlan, rolesToRun, type PlannedRole } from './plan/plan.js';
 import type { Prober } from './probe.js';
 import { waitFor } from './process/ready.js';
 import { configurationOn } from './render-hosts.js';
@@ -43,13 +44,11 @@ const LOST_ZOOKEEPER = /SessionExpired|ConnectionLoss|Unable to connect to ZooKe
 export async function bringUp(lab: Lab, described: Described, options: UpOptions): Promise<LabStatus> {
   const { release } = await takeLabLock(lab, { waitMs: options.limitMs ?? DEFAULT_LIMIT_MS, notice: options.notice });
   const started: PlannedRole[] = [];
-  const guard = guardLab(lab.dir, 'stop');
+  const guard = guardLab(lab.dir, 'stop', envOf(lab));
   const start = new Start(lab, described, options, started, guard);
-  const { signal } = options;
-  const aborted = new Promise<never>((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason)));
   try {
-    signal?.throwIfAborted();
-    return await Promise.race([start.run(), aborted]);
+    options.signal?.throwIfAborted();
+    return await untilAborted(start.run(), options.signal);
   } catch (error) {
     await start.giveUp();
     await stopRoles(lab, started, 2000);

@@ -22,6 +22,8 @@ import { makeDirectory } from '../host/live/make-directory.js';
 import type { Drill, DrillTopology } from './file/drill.js';
 import { copyFile, copySite, type Keys } from './site-copy.js';
 
+type ClusterSource = Pick<Drill, 'name' | 'file' | 'profile' | 'topology' | 'overrides'>;
+
 /** Where a drill's cluster comes from, for people. */
 export function topologyText({ topology }: Drill): string {
   if (topology.kind === 'named') return topology.name;
@@ -30,7 +32,7 @@ export function topologyText({ topology }: Drill): string {
 }
 
 /** Writes the files; returns the topology to start from. Throws LabError of the files that it reads. */
-export function writeClusterFiles(drill: Drill, into: string): string {
+export function writeClusterFiles(drill: ClusterSource, into: string): string {
   const { hadoop, zoo } = OVERLAYS[drill.profile];
   makeDirectory(into);
   const { topology } = drill;
@@ -68,7 +70,7 @@ export function writeClusterFiles(drill: Drill, into: string): string {
 const QUORUM = 'ha.zookeeper.quorum';
 
 /** The topology file or configuration directory that a drill starts from. */
-export function topologyPathOf({ topology, file }: Drill): string {
+export function topologyPathOf({ topology, file }: ClusterSource): string {
   if (topology.kind === 'counted') return join(packageRoot, 'configs', 'book', 'topology.yaml');
   const { name } = topology;
   if (name === 'book' || name === 'fast') return join(packageRoot, 'configs', name, 'topology.yaml');

@@ -1,5 +1,6 @@
 /** `halab dash`: the dashboard on a terminal, lines elsewhere. */
 import { writeFile } from 'node:fs/promises';
+import { perform } from '../../api/processes.js';
 import { LabError } from '../../base/errors.js';
 import { readEvents, tailEvents } from '../../cluster/process/events.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
@@ -13,7 +14,6 @@ import { readRecorded } from '../../report/recorded.js';
 import { newestRunOf } from '../../recorder/runs.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print } from '../../tools/shared/terminal.js';
-import { perform } from './act.js';
 
 export interface WatchOptions {
   readonly lines?: boolean;

@@ -1,11 +1,8 @@
 /** `halab disk …`: disks that are slow, full, read-only or forgetful; and data that is wiped or damaged at once. */
-import { durationMs } from '../../base/duration.js';
-import type { DiskFault } from '../../base/fault.js';
+import { diskFaults } from '../../api/faults.js';
 import { openLab } from '../../cluster/lab.js';
-import { corruptRole, dropSegment, wipeRole } from '../../cluster/faults/role-data.js';
 import { placeOf } from '../../cluster/state/state-dir.js';
-import { resolveTargets } from '../../cluster/targets.js';
-import { inflict, partiesOf, type BreakOptions } from '../inflict.js';
+import { inflict, type BreakOptions } from '../inflict.js';
 import { print, printJson } from '../../tools/shared/terminal.js';
 
 export function slow(
@@ -13,28 +10,24 @@ export function slow(
   time: string,
   options: BreakOptions & { jitter?: string },
 ): Promise<void> {
-  return inflict(options, async (lab) => [
-    {
-      type: 'slowDisk',
-      on: await partiesOf(lab, ...targets),
-      delayMs: durationMs(time, 'slow'),
-      ...(options.jitter === undefined ? {} : { jitterMs: durationMs(options.jitter, '--jitter') }),
-    },
-  ]);
+  return inflict(options, (lab, given) => diskFaults(lab).slow(targets, time, given));
 }
 
-export function broken(
-  type: Exclude<DiskFault['type'], 'slowDisk'>,
-  targets: readonly string[],
-  options: BreakOptions,
-): Promise<void> {
-  return inflict(options, async (lab) => [{ type, on: await partiesOf(lab, ...targets) }]);
+const BROKEN = {
+  fullDisk: 'full',
+  readOnlyDisk: 'readOnly',
+  failingSync: 'failSync',
+  unsyncedLost: 'loseUnsynced',
+} as const;
+
+export function broken(type: keyof typeof BROKEN, targets: readonly string[], options: BreakOptions): Promise<void> {
+  return inflict(options, (lab, given) => diskFaults(lab)[BROKEN[type]](targets, given));
 }
 
 const AT_ONCE = {
-  wipe: { done: 'wiped', act: wipeRole },
-  corrupt: { done: 'damaged', act: corruptRole },
-  'drop-segment': { done: 'dropped', act: dropSegment },
+  wipe: { done: 'wiped', act: 'wipe' },
+  corrupt: { done: 'damaged', act: 'corrupt' },
+  'drop-segment': { done: 'dropped', act: 'dropSegment' },
 } as const;
 
 export async function atOnce(
@@ -43,10 +36,8 @@ export async function atOnce(
   options: BreakOptions,
 ): Promise<void> {
   const lab = openLab(placeOf(options));
-  const roles = await resolveTargets(lab, targets);
   const { done: word, act } = AT_ONCE[what];
-  const done = [];
-  for (const role of roles) done.push({ id: role.id, done: word, paths: await act(lab, role) });
+  const done = (await diskFaults(lab)[act](targets)).map(({ id, paths }) => ({ id, done: word, paths }));
   if (options.json === true) printJson({ name: lab.plan.name, action: what, roles: done });
   else for (const { id, paths } of done) print(`${id} ${word}: ${paths.join(', ')}`);
 }

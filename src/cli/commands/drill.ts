@@ -2,6 +2,8 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { ofNameservice, repeatLine, runInSimulator } from '../../api/run-drill.js';
+import { wholeNumber } from '../../api/whole-number.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { printableLine } from '../../base/printable.js';
@@ -16,20 +18,17 @@ import type { Drill } from '../../drill/file/drill.js';
 import { readDrill } from '../../drill/file/drill.js';
 import { plainReport } from '../../report/text.js';
 import type { ExpectationResult, RunResult } from '../../report/result.js';
-import { runSimulated } from '../../drill/runner/simulated.js';
 import { expectationText, stepText } from '../../drill/runner/words.js';
 import { Tally } from '../../drill/tally.js';
 import { timeText } from '../../report/time-text.js';
-import type { Entry } from '../../recorder/entry.js';
-import { openRecording } from '../../recorder/recording.js';
 import { runLive } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
 import { drillsDir, findDrill, shippedDrills } from '../../api/drills.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
-import { simCommand } from '../../api/sim-commands.js';
 import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
+import { interruptible } from '../interrupt.js';
 
 interface Json {
   readonly json?: boolean;
@@ -61,7 +60,7 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
       ...steps.map((text, index) => `${index === 0 ? 'steps     ' : '          '}${index + 1}. ${text}`),
       ...expectations.map((text, index) => `${index === 0 ? 'expected  ' : '          '}${text}`),
       '',
-      `run it: ${runLine(nameOrFile)}; in virtual time: ${runLine(nameOrFile)} --sim`,
+      `run it: ${repeatLine(nameOrFile)}; in virtual time: ${repeatLine(nameOrFile)} --sim`,
       drill.file,
     ].join('\n'),
   );
@@ -111,7 +110,7 @@ export async function newDrill(file: string): Promise<void> {
       .replace(/^[^A-Za-z]+/, '') || 'drill';
   const schema = relative(dirname(resolve(file)), join(drillsDir, 'schema.json'));
   writeFileSync(file, drillTemplate(name, printableLine(schema)), { flag: 'wx' });
-  print(`${file} is written; it runs as it stands: ${runLine(file)}`);
+  print(`${file} is written; it runs as it stands: ${repeatLine(file)}`);
 }
 
 export interface RunOptions extends PlaceOptions, ScriptOptions, Json {
@@ -144,6 +143,7 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
   }
   const seed = options.seed === undefined ? undefined : wholeNumber('--seed', options.seed, 0);
   for (const { drill } of chosen) await warnOfEnvFiles(drill);
+  if (isOne) return one(chosen[0]!, seed ?? chosen[0]!.drill.seed ?? 1, options);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));
   try {
     const simulated = chosen.map(({ name, drill }, index) => ({
@@ -152,7 +152,7 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
       topology: writeClusterFiles(drill, join(files, String(index))),
       seed: seed ?? drill.seed ?? 1,
     }));
-    return isOne ? await one(simulated[0]!, options) : await many(simulated, runs, options);
+    return await many(simulated, runs, options);
   } finally {
     rmSync(files, { recursive: true, force: true });
   }
@@ -172,21 +172,6 @@ interface Simulated extends Chosen {
   readonly topology: string;
   /** The first. */
   readonly seed: number;
-}
-
-/** Live and simulated alike. */
-function ofNameservice(drill: Drill, nameservice: string | undefined): Drill {
-  if (nameservice === undefined) return drill;
-  const { overrides } = drill;
-  const hadoop = [...overrides.hadoop, ['dfs.internal.nameservices', nameservice] as const];
-  return { ...drill, overrides: { ...overrides, hadoop } };
-}
-
-function wholeNumber(option: string, text: string, least: number): number {
-  const value = Number(text);
-  if (!Number.isInteger(value) || value < least)
-    throw new LabError('USAGE', `${option} ${text}: not a whole number from ${least} on`);
-  return value;
 }
 
 const exitOf = ({ verdict }: RunResult): number => (verdict === 'passed' ? Exit.OK : Exit.FAILED);
@@ -217,64 +202,50 @@ async function liveRuns(chosen: readonly Live[], runs: number, options: RunOptio
 async function live({ name, drill, consent }: Live, options: RunOptions): Promise<RunResult> {
   const tell = options.json === true ? notice : print;
   tell(`${drill.name}: ${drill.title}`);
-  const result = await runLive(drill, {
+  const how = {
     ...progress(options),
     dir: options.dir,
     name: options.name,
     consent,
-    repeat: runLine(name, options),
+    repeat: repeatLine(name, { ...options, seed: undefined }),
     runs: options.record === false ? undefined : runsDir(placeOf(options)),
-    notice: (text) => notice(`halab: ${text}`),
-  });
+    notice: (text: string) => notice(`halab: ${text}`),
+  };
+  const result = await interruptible(
+    (signal) => runLive(drill, { ...how, signal }),
+    'interrupted: the lab is taken down',
+  );
   if (options.json === true) printJson(result);
   else print(`\n${plainReport(result)}`);
   return result;
 }
 
-async function one({ name, drill, topology, seed }: Simulated, options: RunOptions): Promise<number> {
-  const entries: Entry[] = [];
-  const result = await runSimulated(drill, {
+async function one({ name, drill }: Chosen, seed: number, options: RunOptions): Promise<number> {
+  const result = await runInSimulator(drill, seed, {
     ...progress(options),
-    drafted: await draftPlan(topology),
-    seed,
-    repeat: repeatLine(name, seed, options),
-    runCommand: simCommand,
-    ...(options.record === true ? { record: (entry) => void entries.push(entry) } : {}),
+    repeat: repeatLine(name, { ...options, seed }),
+    runs: options.record === true ? runsDir(placeOf(options)) : undefined,
+    notice,
   });
-  let told = result;
-  if (options.record === true) {
-    const recording = await openRecording(runsDir(placeOf(options)), result, { onTrouble: notice });
-    for (const entry of entries) recording.append(entry);
-    told = { ...result, id: recording.id };
-    await recording.finish(told);
-    await recording.close();
-  }
-  if (options.json === true) printJson(told);
-  else print(`\n${plainReport(told)}`);
-  return exitOf(told);
+  if (options.json === true) printJson(result);
+  else print(`\n${plainReport(result)}`);
+  return exitOf(result);
 }
 
 /** Of one drill, while its runs go on. */
 const FAILURES_TOLD = 10;
 
-function runLine(nameOrFile: string, { ns, scripts }: Partial<RunOptions> = {}): string {
-  const words = [nameOrFile.replace(/^-/, './-'), ...(ns === undefined ? [] : ['--ns', ns])];
-  return `halab drill run ${words.map(shellWord).join(' ')}${scripts === undefined ? '' : ` --scripts ${scripts}`}`;
-}
-
-const repeatLine = (nameOrFile: string, seed: number, options: RunOptions): string =>
-  `${runLine(nameOrFile, options)} --sim --seed ${seed}`;
-
 /** All drills share the threads, and what V8 has learnt in them. Each is told when its last run has ended. */
 async function many(simulated: readonly Simulated[], runs: number, options: RunOptions): Promise<number> {
   const threads =
-    options.jobs === undefined ? Math.max(1, availableParallelism() - 1) : wholeNumber('--jobs', options.jobs, 1);
-  checkOptionLimit('jobs', threads, `--jobs ${threads}`);
+    options.jobs === undefined
+      ? Math.max(1, availableParallelism() - 1)
+      : wholeNumber('--jobs', options.jobs, 1, 'jobs');
   const tallies = new Map(simulated.map(({ drill, topology }) => [topology, new Tally(drill.name)]));
   const jobs = simulated.flatMap(({ name, drill, topology, seed: first }) =>
     Array.from({ length: runs }, (_, index) => {
       const seed = first + index;
-      return { file: drill.file, topology, seed, repeat: repeatLine(name, seed, options) };
+      return { file: drill.file, topology, seed, repeat: repeatLine(name, { ...options, seed }) };
     }),
   );
   let shown = performance.now();

@@ -1,8 +1,7 @@
 /** `halab net …`: what stands between roles and hosts. Each is one or more faults of base/fault.ts. */
-import { durationMs } from '../../base/duration.js';
+import { netFaults } from '../../api/faults.js';
 import { LabError } from '../../base/errors.js';
-import type { Lab } from '../../cluster/lab.js';
-import { inflict, partiesOf, type BreakOptions } from '../inflict.js';
+import { inflict, type BreakOptions } from '../inflict.js';
 
 export interface NetOptions extends BreakOptions {
   readonly oneWay?: boolean;
@@ -12,117 +11,58 @@ export interface NetOptions extends BreakOptions {
   readonly over?: string;
 }
 
-async function between(
-  lab: Lab,
-  from: string,
-  to: string,
-  { oneWay }: NetOptions,
-): Promise<{ from: readonly string[]; to: readonly string[]; oneWay?: boolean }> {
-  const [a, b] = [await partiesOf(lab, from), await partiesOf(lab, to)];
-  return { from: a, to: b, ...(oneWay === true ? { oneWay } : {}) };
-}
-
-/** Also `halves`, where nobody may be in both. */
 export function cut(from: string, to: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [{ type: 'cut', ...(await between(lab, from, to, options)) }]);
+  return inflict(options, (lab, given) => netFaults(lab).cut(from, to, given));
 }
 
 export function halves(one: string, other: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => {
-    const parts = await between(lab, one, other, options);
-    const both = parts.from.find((party) => parts.to.includes(party));
-    if (both !== undefined) throw new LabError('USAGE', `${both} stands on both sides`);
-    return [{ type: 'cut', ...parts }];
-  });
+  return inflict(options, (lab, given) => netFaults(lab).halves(one, other, given));
 }
 
-/** From everybody, clients too; of a host, its roles still see each other. */
 export function isolate(targets: readonly string[], options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [
-    {
-      type: 'cut',
-      from: await partiesOf(lab, ...targets),
-      to: ['*'],
-      ...(options.oneWay === true ? { oneWay: true } : {}),
-    },
-  ]);
+  return inflict(options, (lab, given) => netFaults(lab).isolate(targets, given));
 }
 
 export function dark(hosts: readonly string[], options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => {
-    const parties = await partiesOf(lab, ...hosts);
-    const role = parties.find((party) => !lab.plan.hosts.some(({ name }) => name === party));
-    if (role !== undefined)
-      throw new LabError('USAGE', `${role} is no host: only a host goes dark`, {
-        remedy: `cut a role off with \`halab net isolate ${role}\``,
-      });
-    return [{ type: 'cut', from: parties, to: ['*'] }];
-  });
+  return inflict(options, (lab, given) => netFaults(lab).dark(hosts, given));
 }
 
 export function bridge(one: string, other: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => {
-    const parts = await between(lab, one, other, {});
-    const over = await partiesOf(lab, options.over!);
-    const both = over.find((party) => [...parts.from, ...parts.to].includes(party));
-    if (both !== undefined) throw new LabError('USAGE', `${both} is the bridge, and cannot be one of its ends`);
-    return [{ type: 'cut', ...parts }];
-  });
+  return inflict(options, (lab, given) => netFaults(lab).bridge(one, other, { ...given, over: options.over! }));
 }
 
 export function delay(from: string, to: string, time: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [
-    {
-      type: 'delay',
-      ...(await between(lab, from, to, options)),
-      delayMs: durationMs(time, 'delay'),
-      ...(options.jitter === undefined ? {} : { jitterMs: durationMs(options.jitter, '--jitter') }),
-    },
-  ]);
+  return inflict(options, (lab, given) => netFaults(lab).delay(from, to, time, given));
 }
 
 export function loss(from: string, to: string, part: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => {
+  return inflict(options, (lab, given) => {
     const match = /^(\d+(?:\.\d+)?)(%?)$/.exec(part);
     if (match === null) throw new LabError('USAGE', `loss ${part}: no part`, { remedy: 'write it as 30% or as 0.3' });
-    const chance = Number(match[1]) / (match[2] === '%' ? 100 : 1);
-    return [{ type: 'loss', ...(await between(lab, from, to, options)), chance }];
+    return netFaults(lab).loss(from, to, Number(match[1]) / (match[2] === '%' ? 100 : 1), given);
   });
 }
 
 const SUFFIXES: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3 };
 
 export function bandwidth(from: string, to: string, rate: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => {
+  return inflict(options, (lab, given) => {
     const match = /^(\d+(?:\.\d+)?)([KMG]?)$/i.exec(rate);
     if (match === null)
       throw new LabError('USAGE', `bandwidth ${rate}: no rate`, { remedy: 'write bytes a second, as 500, 64K or 1M' });
-    const bytesPerSecond = Number(match[1]) * SUFFIXES[match[2]!.toUpperCase()]!;
-    return [{ type: 'bandwidth', ...(await between(lab, from, to, options)), bytesPerSecond }];
+    return netFaults(lab).bandwidth(from, to, Number(match[1]) * SUFFIXES[match[2]!.toUpperCase()]!, given);
   });
 }
 
 export function refuse(targets: readonly string[], options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [
-    {
-      type: 'refuse',
-      from: options.from === undefined ? ['*'] : await partiesOf(lab, options.from),
-      to: await partiesOf(lab, ...targets),
-      ...(options.port === undefined ? {} : { port: Number(options.port) }),
-    },
-  ]);
+  const port = options.port === undefined ? undefined : Number(options.port);
+  return inflict(options, (lab, given) => netFaults(lab).refuse(targets, { ...given, port }));
 }
 
 export function halfOpen(from: string, to: string, options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [{ type: 'halfOpen', ...(await between(lab, from, to, {})) }]);
+  return inflict(options, (lab, given) => netFaults(lab).halfOpen(from, to, given));
 }
 
 export function unresolve(targets: readonly string[], options: NetOptions): Promise<void> {
-  return inflict(options, async (lab) => [
-    {
-      type: 'unresolved',
-      from: options.from === undefined ? ['*'] : await partiesOf(lab, options.from),
-      to: await partiesOf(lab, ...targets),
-    },
-  ]);
+  return inflict(options, (lab, given) => netFaults(lab).unresolve(targets, given));
 }

@@ -3,14 +3,13 @@
  * with before production does. Nothing is started.
  */
 import { writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { predict } from '../../api/predict.js';
+import { wholeNumber } from '../../api/whole-number.js';
 import { LabError } from '../../base/errors.js';
-import { checkOptionLimit, type LimitName } from '../../base/limits.js';
 import type { Profile } from '../../config/profile.js';
-import { FAILURE_NAMES, type FailureName } from '../../predict/failure-name.js';
+import type { FailureName } from '../../predict/failure-name.js';
 import { plotOf } from '../../predict/plot.js';
-import { hasFailedRuns, predict } from '../../predict/predict.js';
-import { workerThread } from '../../predict/runs.js';
+import { hasFailedRuns } from '../../predict/predict.js';
 import { reportText } from '../predict-text.js';
 import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 
@@ -36,16 +35,14 @@ export async function predictCommand(source: string, options: PredictCommandOpti
       remedy: 'add --vary KEY=a..b',
     });
   const shown = progress();
-  const report = await predict({
-    source,
+  const report = await predict(source, {
     profile: options.profile,
     nameservice: options.ns,
-    failures: options.failure ?? FAILURE_NAMES,
-    runs: options.findings === true ? 0 : whole('--runs', options.runs, 1, 'runs'),
-    seed: whole('--seed', options.seed, 0),
-    threads: options.jobs === undefined ? availableParallelism() : whole('--jobs', options.jobs, 1, 'jobs'),
+    failures: options.failure,
+    runs: options.findings === true ? 0 : wholeNumber('--runs', options.runs, 1, 'runs'),
+    seed: wholeNumber('--seed', options.seed, 0),
+    jobs: options.jobs === undefined ? undefined : wholeNumber('--jobs', options.jobs, 1, 'jobs'),
     vary: options.vary,
-    begin: workerThread,
     onProgress: shown.tell,
   });
   shown.end();
@@ -56,14 +53,6 @@ export async function predictCommand(source: string, options: PredictCommandOpti
   const failed = hasFailedRuns(report);
   if (failed) notice('halab: the prediction is incomplete: simulated runs failed or could not start (see above)');
   return strict || failed ? Exit.FAILED : Exit.OK;
-}
-
-function whole(option: string, text: string, least: number, limit?: LimitName): number {
-  const value = Number(text);
-  if (!Number.isSafeInteger(value) || value < least)
-    throw new LabError('USAGE', `${option} ${text}: not a whole number of at least ${least}`);
-  if (limit !== undefined) checkOptionLimit(limit, value, `${option} ${text}`);
-  return value;
 }
 
 /** On a terminal one line that is written over; elsewhere a line for each tenth. */

@@ -6,7 +6,7 @@ import { placeOf } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { bringUp } from '../../cluster/up.js';
 import type { Profile } from '../../config/profile.js';
-import { onInterrupt } from '../../tools/shared/interrupt.js';
+import { interruptible } from '../interrupt.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { notice, print, printJson } from '../../tools/shared/terminal.js';
@@ -16,11 +16,13 @@ export interface UpCommandOptions extends PlaceOptions, ScriptOptions {
   readonly profile?: Profile;
   readonly timeout: string;
   readonly oneAddress?: boolean;
+  readonly foreground?: boolean;
   readonly json?: boolean;
 }
 
 export async function up(topology: string | undefined, options: UpCommandOptions): Promise<void> {
   const limitMs = secondsOf(options.timeout);
+  if (options.foreground === true) return (await import('./up-foreground.js')).upForeground(topology, options, limitMs);
   const begun = performance.now();
   const { status } = await startLab(topology, options, limitMs);
   if (options.json === true) printJson(status);
@@ -39,32 +41,14 @@ export async function startLab(
     consent: { ...consentOf(options), repeats: true },
   });
   for (const warning of warnings) notice(`halab: warning: ${warning}`);
-  const interruption = new AbortController();
-  const starting = bringUp(lab, described, {
-    wait: options.wait ?? 'active',
-    limitMs,
-    notice: (text) => notice(`halab: ${text}`),
-    signal: interruption.signal,
-  });
-  const removeHandlers = onInterrupt(async () => {
-    notice('halab: interrupted; stopping the processes that this command started');
-    interruption.abort();
-    await starting.catch(() => {});
-  });
-  try {
-    return { status: await starting };
-  } catch (error) {
-    // After an interruption the handler ends the process.
-    return interruption.signal.aborted ? new Promise<never>(() => {}) : Promise.reject(error);
-  } finally {
-    removeHandlers();
-  }
+  const how = { wait: options.wait ?? 'active', limitMs, notice: (text: string) => notice(`halab: ${text}`) };
+  return { status: await interruptible((signal) => bringUp(lab, described, { ...how, signal })) };
 }
 
-export function secondsOf(text: string): number {
+export function secondsOf(text: string, option = '--timeout'): number {
   const seconds = Number(text);
   if (!(seconds > 0))
-    throw new LabError('USAGE', `--timeout ${text}: not a number of seconds`, { remedy: 'give a number above 0' });
+    throw new LabError('USAGE', `${option} ${text}: not a number of seconds`, { remedy: 'give a number above 0' });
   return seconds * 1000;
 }
 

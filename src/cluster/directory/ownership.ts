@@ -2,8 +2,9 @@
  * The record of what a lab has created in its directory. A recorded directory belongs to the lab with everything in it.
  * Nothing else is ever overwritten or deleted.
  */
-import { lstatSync, realpathSync } from 'node:fs';
+import { lstatSync, mkdirSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { LabError } from '../../base/errors.js';
 import { entriesIn, ownedByOldLab } from './old-lab.js';
 import { ownedFile } from '../state/state-dir.js';
 import { readStateFile, writeStateFile } from '../state/state-file.js';
@@ -50,6 +51,15 @@ export function own(dir: string, paths: readonly string[], given: readonly strin
   if (after.size !== stored?.length)
     writeStateFile(ownedFile(dir), { version: VERSION, paths: [...after].map((path) => relative(dir, path)) });
   return [...foreign];
+}
+
+/** Records and creates a directory. Throws LabError `BAD_LAB` if the user has one of that name. */
+export function ownDirectory(dir: string, path: string): void {
+  if (own(dir, [path]).length > 0)
+    throw new LabError('BAD_LAB', `${path} was not created by the lab, which needs that name for its own files`, {
+      remedy: 'Move it out of the lab directory.',
+    });
+  mkdirSync(path, { recursive: true });
 }
 
 /** Whether `path` is in a recorded directory, and no symbolic link leads it out of the lab. */

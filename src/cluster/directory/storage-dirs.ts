@@ -8,7 +8,7 @@ import { dataNodeConfigFrom } from '../../datanode/config.js';
 import { journalNodeConfigFrom } from '../../journal/config.js';
 import { nameNodeConfigFrom } from '../../namenode/config.js';
 import type { Described } from '../plan/draft.js';
-import { hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
+import { envOf, hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
 import { hostPath } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 
@@ -38,13 +38,13 @@ export function hadoopStorage(lab: Lab, role: PlannedRole, shared: LoadedConfigu
       const { imageDirs, editsDirs } = nameNodeConfigFrom(conf, {
         nameserviceId: services[0]!.nameservice,
         nameNodeId: role.nameNodeId!,
-        user: userName(),
+        user: userName(envOf(lab)),
         address: hostOf(lab.plan, role.host).address,
       });
       return onHost(lab, role, [...imageDirs, ...editsDirs]);
     }
     case 'datanode': {
-      const { dataDirs } = dataNodeConfigFrom(conf, { user: userName(), hostName: role.host });
+      const { dataDirs } = dataNodeConfigFrom(conf, { user: userName(envOf(lab)), hostName: role.host });
       return onHost(
         lab,
         role,

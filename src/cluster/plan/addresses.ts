@@ -9,6 +9,7 @@ import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
 import type { Draft } from './draft.js';
 import type { Plan, PlannedHost } from './plan.js';
+import { reserve } from './reservation.js';
 
 export type PortVerdict = 'free' | 'in-use' | 'no-address' | 'forbidden';
 
@@ -36,6 +37,8 @@ export function accepts(address: string, port: number): Promise<boolean> {
 
 /** Ranges tried before giving up; each is one 127.x.y.0/24. */
 const RANGES = 32;
+/** A range is reserved on its first address, at one of the 256 UDP ports from here on. */
+const MARKER_PORTS = 20_000;
 /** Shift between the ports of two hosts that share an address; another one where some distance of ports is met. */
 const SHIFT = 101;
 
@@ -76,13 +79,15 @@ export async function allotAddresses(draft: Draft, dir: string, options: AllotOp
     before.length > 0
       ? before[0]!.portShift !== 0
       : options.oneAddress === true || (await checkPort('127.64.0.1', 0)) === 'no-address';
-  if (sharesOne) return { ...strip(draft), hosts: await onOneAddress(draft.name, seed, place, isNew) };
+  if (sharesOne) return { ...strip(draft), hosts: await onOneAddress(draft.name, dir, seed, place, isNew) };
   let last = 0;
   for (let attempt = 0; attempt < RANGES; attempt++) {
     const range = seed + attempt * 7919;
     // 127.64-191: away from what people use by hand.
     const prefix = `127.${64 + (range % 128)}.${(range >>> 8) % 256}`;
     const hosts = place((index, wanted) => ({ address: wanted ?? `${prefix}.${index + 11}`, portShift: 0 }));
+    const marker = { host: `${prefix}.1`, port: MARKER_PORTS + ((range >>> 8) % 256) };
+    if (before.length === 0 && !(await reserve(dir, [marker]))) continue;
     const taken = await firstTaken(hosts.filter(isNew));
     if (taken === undefined) return { ...strip(draft), hosts };
     if (draft.hosts.some((host) => host.wanted === taken.address))
@@ -104,6 +109,7 @@ function strip(draft: Draft): Omit<Plan, 'hosts'> {
 
 async function onOneAddress(
   name: string,
+  dir: string,
   seed: number,
   place: Place,
   isNew: (host: PlannedHost) => boolean,
@@ -115,6 +121,8 @@ async function onOneAddress(
       portShift: (base + index * (SHIFT + 2 * attempt)) % 40_000,
     }));
     const all = hosts.flatMap((host) => host.roles.flatMap((role) => role.ports));
+    const endpoints = all.map((port) => ({ host: '127.0.0.1', port }));
+    if (hosts.every(isNew) && !(await reserve(dir, endpoints))) continue;
     if (new Set(all).size === all.length && (await firstTaken(hosts.filter(isNew))) === undefined) return hosts;
   }
   throw new LabError('ADDRESS_IN_USE', `no free ports on 127.0.0.1 for lab ${name}`, {

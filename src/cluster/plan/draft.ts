@@ -70,6 +70,8 @@ export interface DraftOverrides {
   readonly keys?: KeyOverrides | undefined;
   /** Whether bash may read env files. By default it may not. */
   readonly scripts?: ScriptPolicy | undefined;
+  /** What `${env.NAME}` and the JVM flags are taken from. Default: this process's environment. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
@@ -161,7 +163,7 @@ async function describe(
   hadoopDir: string,
   files: EnsembleFiles,
   profile: Profile,
-  { keys: { hadoop = {}, zoo = {} } = {}, scripts }: DraftOverrides,
+  { keys: { hadoop = {}, zoo = {} } = {}, scripts, env }: DraftOverrides,
 ): Promise<Described> {
   if (statSync(hadoopDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
     throw new LabError(
@@ -174,16 +176,16 @@ async function describe(
   }
   const commandLine = { properties: Object.entries(hadoop) };
   const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
-  const options = { profile, commandLine, inLab: true, scripts };
+  const options = { profile, commandLine, inLab: true, scripts, env };
   const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
-  const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts }) : undefined;
+  const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts, env }) : undefined;
   const { conf, copies } = isBook
     ? { conf: await readBookOn(readEnsemble(files, [BOOK_SERVER], hadoopDir, overlay, book), hadoopDir, options) }
     : await readCluster(hadoopDir, options);
   const cluster = clusterOf(conf);
   const source = conf.sourceOf(QUORUM);
   const hadKerberos = conf.sourceOf('hadoop.security.authentication') === THE_LAB;
-  const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts }));
+  const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts, env }));
   const ensemble = readEnsemble(files, cluster.quorum, source, overlay, read);
   if (source !== THE_LAB || ensemble.shared?.servers.length === 0 || !hasSome(files))
     return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten: isBook };

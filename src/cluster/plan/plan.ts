@@ -61,7 +61,11 @@ export interface Lab {
   readonly plan: Plan;
   /** Milliseconds since 1970 of the last `up`. */
   readonly startedAt: number | undefined;
+  /** The environment of its processes, if it is not this process's own. It is not stored. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
 }
+
+export const envOf = (lab: Lab): NodeJS.ProcessEnv => lab.env ?? process.env;
 
 export function rolesOfPlan(plan: Plan): readonly PlannedRole[] {
   return plan.hosts.flatMap((host) => host.roles);

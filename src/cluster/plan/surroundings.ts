@@ -69,8 +69,8 @@ function hadoopProperties(env: NodeJS.ProcessEnv): Record<string, string> {
 }
 
 /** The user that Hadoop's SIMPLE authentication names: HADOOP_USER_NAME, or the one who runs this. */
-export function userName(): string {
-  const asked = process.env['HADOOP_USER_NAME'];
+export function userName(env: NodeJS.ProcessEnv = process.env): string {
+  const asked = env['HADOOP_USER_NAME'];
   return asked !== undefined && asked !== '' ? asked : systemUser();
 }
 

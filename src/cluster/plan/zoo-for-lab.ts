@@ -41,6 +41,7 @@ export interface Surroundings {
   readonly quorum: readonly HostPort[];
   readonly overlay: Readonly<Record<string, string>>;
   readonly scripts?: ScriptPolicy | undefined;
+  readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
 /** Each file read once. Rejects LabError `CONFIG_MISSING`, `BAD_CONFIG`, also where only a server would find it. */
@@ -51,11 +52,14 @@ export async function readForLab(files: EnsembleFiles, around: Surroundings): Pr
   return (file) => found.get(file)!;
 }
 
-async function forLab(file: string, { hadKerberos, quorum, overlay, scripts }: Surroundings): Promise<ZooFile> {
+async function forLab(
+  file: string,
+  { hadKerberos, quorum, overlay, scripts, env = process.env }: Surroundings,
+): Promise<ZooFile> {
   const written = readZooText(file);
   const text = anywhere(withServersBeside(written, file));
   const zoo = parseZoo(text, file, overlay);
-  const fault = faultOf(zoo, await zooEnvironment(process.env, dirname(file), scripts));
+  const fault = faultOf(zoo, await zooEnvironment(env, dirname(file), scripts));
   const set = (key: string): boolean => zoo.properties.get(key)?.value.toLowerCase() === 'true';
   const logins = LOGINS.filter(set);
   const securePort = Number(zoo.properties.get('secureClientPort')?.value);

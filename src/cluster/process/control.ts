@@ -99,9 +99,13 @@ export async function stopProcess(pid: number, limitMs: number): Promise<boolean
   send(pid, 'SIGTERM');
   send(pid, 'SIGCONT');
   if (await goneWithin(pid, limitMs)) return true;
+  await killProcess(pid);
+  return false;
+}
+
+export async function killProcess(pid: number): Promise<void> {
   send(pid, 'SIGKILL');
   await goneWithin(pid, DYING_LIMIT_MS);
-  return false;
 }
 
 function send(pid: number, signal: NodeJS.Signals): void {

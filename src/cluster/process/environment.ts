@@ -7,7 +7,7 @@ import { basename, delimiter, dirname, join } from 'node:path';
 import { installationsOn } from './installations.js';
 import type { Lab } from '../plan/plan.js';
 import { hostSetup, packageRoot } from '../../config/package-root.js';
-import { hostOf, type PlannedRole } from '../plan/plan.js';
+import { envOf, hostOf, type PlannedRole } from '../plan/plan.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { eventsFile, faultsFile, hostConf, hostRoot, stateDir } from '../state/state-dir.js';
@@ -42,7 +42,7 @@ export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, str
     ...(role.nameNodeId === undefined || role.nameservices === undefined ? {} : { HALAB_NS: role.nameservices[0]! }),
     ...(role.settings === undefined ? {} : { HALAB_SETTINGS: JSON.stringify(role.settings) }),
     ...(role.count === undefined ? {} : { HALAB_DATANODES: String(role.count) }),
-    ...(role.kind === 'zkfc' ? commandsOn(lab, role.host, process.env) : {}),
+    ...(role.kind === 'zkfc' ? commandsOn(lab, role.host, envOf(lab)) : {}),
   };
 }
 
@@ -61,7 +61,7 @@ function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<
 
 /** For a shell on a host of the lab, and for its commands: what Hadoop's scripts and ours look at. */
 export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv {
-  const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = process.env;
+  const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = envOf(lab);
   return {
     ...rest,
     ...hostEnvironment(lab, hostName),
@@ -69,7 +69,7 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
     BASH_ENV: hostSetup,
     // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
     SHLVL: String(Number(rest['SHLVL']) || 1),
-    HALAB_PROMPT: `${userName()}@${hostName}`,
+    HALAB_PROMPT: `${userName(envOf(lab))}@${hostName}`,
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
   };
 }

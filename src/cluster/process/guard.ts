@@ -20,13 +20,13 @@ export interface Guard {
 /** Collects the lines as further arguments. An empty line dismisses it. */
 const WAIT = 'while IFS= read -r line; do [ -n "$line" ] || exit 0; set -- "$@" "$line"; done; exec "$@"';
 
-export function guardLab(dir: string, cleanup: Cleanup): Guard {
+export function guardLab(dir: string, cleanup: Cleanup, env: NodeJS.ProcessEnv): Guard {
   const program = join(packageRoot, 'dist', 'bundle', 'cleanup.js');
   // Its own session keeps a terminal's signals from it. Without these variables it is not one of the lab's processes.
   const child = spawn('/bin/sh', ['-c', WAIT, 'halab-guard', process.execPath, program, cleanup, dir], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
-    env: { ...process.env, HALAB_ID: undefined, HALAB_TASK: undefined },
+    env: { ...env, NODE_EXTRA_CA_CERTS: undefined, HALAB_ID: undefined, HALAB_TASK: undefined },
     cwd: '/',
   });
   // If it cannot start, the command still cleans up after everything but SIGKILL.

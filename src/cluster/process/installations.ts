@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { hostOf, hostsTable, type Lab, type PlannedRole } from '../plan/plan.js';
+import { envOf, hostOf, hostsTable, type Lab, type PlannedRole } from '../plan/plan.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 
@@ -41,7 +41,7 @@ export function installationsOn(lab: Lab, hostName: string, { bin, hadoopConf, z
 /** The role's log by the name under which pages look for it, `logs/hadoop-root-namenode-m1.log` of its host. */
 export function nameLog(lab: Lab, { id, kind, host }: PlannedRole): void {
   const several = hostOf(lab.plan, host).roles.filter((role) => role.kind === kind).length > 1;
-  const who = several ? `${userName()}-${id}` : userName();
+  const who = several ? `${userName(envOf(lab))}-${id}` : userName(envOf(lab));
   const home = hostHome(lab.dir, host);
   const link =
     kind === 'zookeeper'

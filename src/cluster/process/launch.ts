@@ -13,7 +13,7 @@ import { roleEnvironment, zooFileOf } from './environment.js';
 import { packageRoot } from '../../config/package-root.js';
 import { closeGate, gateEnvironment } from './gate.js';
 import { nameLog } from './installations.js';
-import type { PlannedRole } from '../plan/plan.js';
+import { envOf, type PlannedRole } from '../plan/plan.js';
 import { readPidFile, removePidFile, writePidFile } from './pid-file.js';
 import { logFile, pidFile } from '../state/state-dir.js';
 import { writeLabEvent } from './lab-events.js';
@@ -68,7 +68,7 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
   if (before.kind === 'stale') removePidFile(path);
   const env = {
     // glibc's heaps for other threads are a megabyte a process that is hardly used; Hadoop's scripts set this as well.
-    MALLOC_ARENA_MAX: process.env['MALLOC_ARENA_MAX'] ?? '2',
+    MALLOC_ARENA_MAX: envOf(lab)['MALLOC_ARENA_MAX'] ?? '2',
     ...roleEnvironment(lab, role),
     ...(options.gated === true ? gateEnvironment(lab.dir, role.id) : {}),
     ...options.env,
@@ -80,6 +80,7 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
     [...roleArguments(lab, role), ...(options.args ?? [])],
     env,
     logFile(lab.dir, role.id),
+    envOf(lab),
   );
   try {
     writePidFile(path, pid);
@@ -102,6 +103,7 @@ export function spawnDetached(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
   log: string,
+  inherited: NodeJS.ProcessEnv = process.env,
 ): number {
   if (!existsSync(roleProgram)) {
     throw new LabError('NOT_BUILT', `${roleProgram} is missing`, { remedy: 'run `npm ci && npm run build`' });
@@ -114,7 +116,7 @@ export function spawnDetached(
       detached: true,
       stdio: ['ignore', output, output],
       // Reading a machine's certificates doubles the start of a Node that never speaks TLS.
-      env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, UV_THREADPOOL_SIZE: '4', ...env },
+      env: { ...inherited, NODE_EXTRA_CA_CERTS: undefined, UV_THREADPOOL_SIZE: '4', ...env },
       cwd: '/',
     });
     // Without a listener a failed spawn would throw out of nowhere; the pid tells.

@@ -11,7 +11,7 @@
  *   lock       held while one command changes the lab        bashrc  of `halab shell`
  *   faults/    in-force.json: what is broken on purpose now; every process of the lab watches the directory
  *   runs/      recordings of drills, of a lab that lies outside the state home
- *   drill/     the files of a drill's cluster
+ *   drill/     the files of a drill's cluster        .client/  configuration for the clients of a private lab
  */
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -35,6 +35,7 @@ const NAMES = {
   faults: 'faults',
   runs: 'runs',
   drill: 'drill',
+  client: '.client',
 } as const;
 
 const FILES: readonly string[] = [NAMES.plan, NAMES.scripts, NAMES.hosts, NAMES.lock, NAMES.shell];
@@ -101,6 +102,8 @@ export const ownedFile = (dir: string): string => join(dir, NAMES.owned);
 export const ownRunsDir = (dir: string): string => join(dir, NAMES.runs);
 /** The decision about the user's scripts (script-choice.ts). */
 export const scriptsFile = (dir: string): string => join(dir, NAMES.scripts);
+/** The configuration and commands for clients outside the lab (api/client-environment.ts). */
+export const clientDir = (dir: string): string => join(dir, NAMES.client);
 /** The files of a drill's cluster. */
 export const drillDir = (dir: string): string => join(dir, NAMES.drill);
 export const shellFile = (dir: string): string => join(dir, NAMES.shell);
@@ -129,6 +132,8 @@ export interface LabPlace {
   readonly dir: string;
   /** Undefined where only a directory was named. */
   readonly name: string | undefined;
+  /** Default: this process's. */
+  readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
 /** Which lab is meant: `--dir`, else `--name`, else the shell's own (HALAB_DIR), else the one called `book`. */

@@ -1,0 +1,49 @@
+/** What a client outside the lab needs to reach it: addresses, configuration files and environment variables. */
+import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { connectStringOf } from '../base/cluster-map.js';
+import { hostPortText } from '../base/host-port.js';
+import { ownDirectory } from '../cluster/directory/ownership.js';
+import type { Described } from '../cluster/plan/draft.js';
+import { envOf, hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../cluster/plan/plan.js';
+import { renderClient } from '../cluster/plan/render.js';
+import { commandsDir } from '../cluster/process/environment.js';
+import { clientDir } from '../cluster/state/state-dir.js';
+import type { Endpoints, Environment } from './types.js';
+
+export function endpointsOf({ plan }: Lab): Endpoints {
+  const addressOf = ({ host }: PlannedRole): string => hostOf(plan, host).address;
+  const roles = rolesOfPlan(plan).filter(({ kind }) => kind === 'namenode');
+  const nameNodes = roles.map((role) => ({
+    id: role.id,
+    rpc: hostPortText(addressOf(role), role.ports[0]!),
+    webhdfs: `http://${hostPortText(addressOf(role), role.httpPort!)}`,
+  }));
+  // Without HA there is no logical name.
+  const authority = plan.journal === '' ? nameNodes[0]!.rpc : plan.nameservice;
+  return { fs: `hdfs://${authority}`, nameNodes, zookeeper: connectStringOf(plan, addressOf) };
+}
+
+/** Writes the client configuration into the lab's directory. Returns `env` with the variables that lead to the lab. */
+export function clientEnvironment(lab: Lab, described: Described, env: Environment = envOf(lab)): Environment {
+  const dir = clientDir(lab.dir);
+  const [conf, bin] = [join(dir, 'conf'), join(dir, 'bin')];
+  ownDirectory(lab.dir, dir);
+  renderClient(lab, described, conf);
+  rmSync(bin, { recursive: true, force: true });
+  mkdirSync(bin);
+  symlinkSync(join(commandsDir, 'halab'), join(bin, 'halab'));
+  const { fs, nameNodes, zookeeper } = endpointsOf(lab);
+  return {
+    // Those of an enclosing lab would mislead the lab's commands.
+    ...Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('HALAB_'))),
+    HADOOP_CONF_DIR: conf,
+    HALAB_DIR: lab.dir,
+    HALAB_FS: fs,
+    HALAB_NAMENODES: nameNodes.map(({ rpc }) => rpc).join(','),
+    HALAB_WEBHDFS: nameNodes.map(({ webhdfs }) => webhdfs).join(','),
+    HALAB_ZOOKEEPER: zookeeper,
+    // The lab's `hdfs` and `zkCli.sh` come last, so that they do not hide Apache's.
+    PATH: [bin, env['PATH'] ?? '/usr/bin:/bin', commandsDir].join(delimiter),
+  };
+}

@@ -1,0 +1,26 @@
+/** `predict`: failure times and findings from configuration files. */
+import { availableParallelism } from 'node:os';
+import { LabError } from '../base/errors.js';
+import { FAILURE_NAMES } from '../predict/failure-name.js';
+import { predict as runPrediction } from '../predict/predict.js';
+import type { Report } from '../predict/prediction.js';
+import { workerThread } from '../predict/runs.js';
+import type { PredictOptions } from './run-types.js';
+import { wholeNumber } from './whole-number.js';
+
+/** `source` is a topology file or a configuration directory. */
+export async function predict(source: string, options: PredictOptions = {}): Promise<Report> {
+  const { failures = FAILURE_NAMES, runs = 20, seed = 1, jobs = availableParallelism() } = options;
+  const unknown = failures.find((name) => !FAILURE_NAMES.includes(name));
+  if (unknown !== undefined)
+    throw new LabError('USAGE', `Unknown failure ${unknown}.`, { remedy: `Use ${FAILURE_NAMES.join(', ')}.` });
+  return runPrediction({
+    ...options,
+    source,
+    failures,
+    runs: wholeNumber('runs', runs, 0, 'runs'),
+    seed: wholeNumber('seed', seed, 0),
+    threads: wholeNumber('jobs', jobs, 1, 'jobs'),
+    begin: workerThread,
+  });
+}

@@ -1,0 +1,81 @@
+/** A lab that belongs to this process: it is stopped with `stop`, or by its guard when the process dies. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { LabError } from '../base/errors.js';
+import { shellWord } from '../base/shell-word.js';
+import { checkVacant, claimDirectory, isLabDirectory } from '../cluster/directory/lab-directory.js';
+import { ownDirectory } from '../cluster/directory/ownership.js';
+import { bringDown } from '../cluster/down.js';
+import { openOrMakeLab, type LabOptions, type OpenedLab } from '../cluster/lab.js';
+import { guardLab } from '../cluster/process/guard.js';
+import { strayProcesses } from '../cluster/process/strays.js';
+import { drillDir } from '../cluster/state/state-dir.js';
+import { bringUp, type UpOptions } from '../cluster/up.js';
+import type { Environment } from './types.js';
+
+export interface PrivateLabOptions extends LabOptions {
+  /** Where the lab is made and stays. Without it, a temporary directory is used and removed. */
+  readonly dir?: string | undefined;
+  readonly name?: string | undefined;
+  readonly env?: Environment | undefined;
+  /** Writes the configuration into the given directory, and returns the topology to use. */
+  readonly writeFiles?: ((into: string) => string) | undefined;
+  readonly notice?: ((text: string) => void) | undefined;
+}
+
+export interface PrivateLab extends OpenedLab {
+  /** Starts the roles. If it fails, the caller still has to stop the lab. */
+  start(options: UpOptions): Promise<void>;
+  /** Idempotent. */
+  stop(): Promise<void>;
+}
+
+/** Starts no role. Rejects LabError `ALREADY_RUNNING`, `BAD_LAB`, or an error of the configuration. */
+export async function openPrivateLab(options: PrivateLabOptions): Promise<PrivateLab> {
+  const { name, env = process.env, writeFiles, notice = () => {} } = options;
+  const isTemporary = options.dir === undefined;
+  const dir = isTemporary ? mkdtempSync(join(env['TMPDIR'] || tmpdir(), 'halab-')) : resolve(options.dir);
+  if (!isTemporary && strayProcesses(dir).length > 0)
+    throw new LabError('ALREADY_RUNNING', `The lab in ${dir} is already running.`, {
+      remedy: `Use another directory, or stop it: halab down --dir ${shellWord(dir)}`,
+    });
+  if (isTemporary) claimDirectory(dir, []);
+  const guard = guardLab(dir, isTemporary ? 'wipe' : 'down', env);
+  const finish = (): void => {
+    if (isTemporary) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
+    guard.dismiss();
+  };
+  let opened: OpenedLab;
+  try {
+    if (writeFiles !== undefined) {
+      if (!isLabDirectory(dir)) checkVacant(dir, []);
+      claimDirectory(dir, []);
+      ownDirectory(dir, drillDir(dir));
+    }
+    const topology = writeFiles?.(drillDir(dir)) ?? options.topology;
+    opened = await openOrMakeLab({ dir, name, env }, { ...options, topology, isListed: !isTemporary });
+  } catch (error) {
+    finish();
+    throw error;
+  }
+  let starting: Promise<unknown> = Promise.resolve();
+  let stopping: Promise<void> | undefined;
+  const stop = async (): Promise<void> => {
+    await starting.catch(() => {});
+    // Nobody reads a temporary lab's data afterwards, so an orderly shutdown would only cost time.
+    await bringDown(opened.lab, { wipe: isTemporary, kill: isTemporary, notice });
+    finish();
+  };
+  return {
+    ...opened,
+    start: async (how) => {
+      starting = bringUp(opened.lab, opened.described, { notice, ...how });
+      await starting;
+    },
+    stop: () => {
+      stopping ??= stop();
+      return stopping;
+    },
+  };
+}

@@ -1,0 +1,87 @@
+/** `runDrill`: one drill, on live processes or in the simulator. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { shellWord } from '../base/shell-word.js';
+import { draftPlan } from '../cluster/plan/draft.js';
+import { writeClusterFiles } from '../drill/cluster-files.js';
+import type { Drill } from '../drill/file/drill.js';
+import { runSimulated } from '../drill/runner/simulated.js';
+import { openRecording } from '../recorder/recording.js';
+import type { Entry } from '../recorder/entry.js';
+import type { RunResult } from '../report/result.js';
+import { runLive, type LiveOptions } from './drill-live.js';
+import { findDrill } from './drills.js';
+import type { RunDrillOptions } from './run-types.js';
+import { simCommand } from './sim-commands.js';
+import { defaultEnvironment } from './start-lab.js';
+
+/** Resolves with the result whatever the verdict. Rejects LabError if the drill or its cluster is invalid. */
+export async function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Promise<RunResult> {
+  const {
+    sim = false,
+    scripts = 'stub',
+    env = defaultEnvironment(),
+    recordTo: runs,
+    onWarning: notice = () => {},
+  } = options;
+  const drill = ofNameservice(findDrill(nameOrFile), options.nameservice);
+  const seed = options.seed ?? drill.seed ?? 1;
+  const repeat = repeatLine(nameOrFile, { ns: options.nameservice, seed: sim ? seed : undefined });
+  const common = { ...options, runs, notice, repeat, env };
+  return sim
+    ? runInSimulator(drill, seed, common)
+    : runLive(drill, { ...common, consent: { mode: scripts, warn: notice } });
+}
+
+/** In a federated cluster, the drill's nameservice runs alone. */
+export function ofNameservice(drill: Drill, nameservice: string | undefined): Drill {
+  if (nameservice === undefined) return drill;
+  const { overrides } = drill;
+  const hadoop = [...overrides.hadoop, ['dfs.internal.nameservices', nameservice] as const];
+  return { ...drill, overrides: { ...overrides, hadoop } };
+}
+
+interface Repeated {
+  readonly ns?: string | undefined;
+  readonly scripts?: string | undefined;
+  /** Of a simulated run. */
+  readonly seed?: number | undefined;
+}
+
+/** The command that repeats a run. */
+export function repeatLine(nameOrFile: string, { ns, scripts, seed }: Repeated = {}): string {
+  const words = [
+    nameOrFile.replace(/^-/, './-'),
+    ...(ns === undefined ? [] : ['--ns', ns]),
+    ...(scripts === undefined ? [] : ['--scripts', scripts]),
+    ...(seed === undefined ? [] : ['--sim', '--seed', String(seed)]),
+  ];
+  return `halab drill run ${words.map(shellWord).join(' ')}`;
+}
+
+export async function runInSimulator(drill: Drill, seed: number, options: LiveOptions): Promise<RunResult> {
+  const { runs, notice, env, signal } = options;
+  signal?.throwIfAborted();
+  const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));
+  try {
+    const entries: Entry[] = [];
+    const result = await runSimulated(drill, {
+      ...options,
+      drafted: await draftPlan(writeClusterFiles(drill, files), { env }),
+      seed,
+      runCommand: simCommand,
+      ...(runs === undefined ? {} : { record: (entry) => void entries.push(entry) }),
+    });
+    signal?.throwIfAborted();
+    if (runs === undefined) return result;
+    const recording = await openRecording(runs, result, { onTrouble: notice });
+    for (const entry of entries) recording.append(entry);
+    const recorded = { ...result, id: recording.id };
+    await recording.finish(recorded);
+    await recording.close();
+    return recorded;
+  } finally {
+    rmSync(files, { recursive: true, force: true });
+  }
+}

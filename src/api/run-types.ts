@@ -1,0 +1,56 @@
+/** The options of `runDrill`, `simulate` and `predict`. */
+import type { ScriptMode } from '../base/user-script.js';
+import type { TimedResult } from '../campaign/many.js';
+import type { ScenarioName } from '../campaign/scenario.js';
+import type { Profile } from '../config/profile.js';
+import type { FailureName } from '../predict/failure-name.js';
+import type { ExpectationResult } from '../report/result.js';
+import type { Environment } from './types.js';
+
+export interface RunDrillOptions {
+  /** Run in the simulator, in virtual time. */
+  readonly sim?: boolean;
+  /** With `sim`. Default: the drill's seed, or 1. */
+  readonly seed?: number;
+  /** The nameservice of a federated cluster that the drill is about. */
+  readonly nameservice?: string;
+  /** Keep the live lab's data in this directory. */
+  readonly dir?: string;
+  /** Write a recording into this directory. Default: none. */
+  readonly recordTo?: string;
+  /** Default: `stub`. */
+  readonly scripts?: ScriptMode;
+  readonly env?: Environment;
+  readonly signal?: AbortSignal;
+  readonly onStep?: (text: string, index: number) => void;
+  readonly onExpectation?: (result: ExpectationResult) => void;
+  readonly onWarning?: (text: string) => void;
+}
+
+export interface SimulateOptions {
+  /** Default: all. */
+  readonly scenarios?: readonly ScenarioName[];
+  /** The first seed. Default: 1. */
+  readonly seed?: number;
+  /** Seeds per scenario. Default: 20. */
+  readonly runs?: number;
+  /** Threads. Default: 1, the calling thread. */
+  readonly jobs?: number;
+  readonly onResult?: (result: TimedResult) => void;
+}
+
+export interface PredictOptions {
+  /** Default: all. */
+  readonly failures?: readonly FailureName[] | undefined;
+  /** Simulated runs per failure; 0 gives the findings only. Default: 20. */
+  readonly runs?: number | undefined;
+  /** Default: 1. */
+  readonly seed?: number | undefined;
+  readonly profile?: Profile | undefined;
+  readonly nameservice?: string | undefined;
+  /** `KEY=a..b[:steps]` or `KEY=a,b,c`: compare several values of one key. */
+  readonly vary?: string | undefined;
+  /** Threads. Default: one per core. */
+  readonly jobs?: number | undefined;
+  readonly onProgress?: (done: number, total: number) => void;
+}

@@ -1,0 +1,129 @@
+/** The object that `startLab` returns. */
+import { readFile } from 'node:fs/promises';
+import { LabError } from '../base/errors.js';
+import { healFaults } from '../cluster/faults/faults.js';
+import { openLab } from '../cluster/lab.js';
+import { labSeenBy, type Lab } from '../cluster/plan/plan.js';
+import { healAll } from '../cluster/power.js';
+import { probeLab } from '../cluster/probe.js';
+import { tailEvents } from '../cluster/process/events.js';
+import { logFile } from '../cluster/state/state-dir.js';
+import { resolveTargets } from '../cluster/targets.js';
+import { waitForWritable } from '../cluster/writable.js';
+import type { Profile } from '../config/profile.js';
+import { endpointsOf } from './client-environment.js';
+import { diskFaults, inject, millisecondsOf, namesOf, netFaults, stepClock } from './faults.js';
+import type { PrivateLab } from './private-lab.js';
+import { expireSession, perform, powerOff, wholeHosts, type Done, type Verb } from './processes.js';
+import type { Environment, RunningLab, Target, WaitOptions } from './types.js';
+
+const WAIT_TIMEOUT = '1m';
+
+interface Facts {
+  readonly env: Environment;
+  readonly warnings: readonly string[];
+  readonly profile: Profile;
+  readonly signal: AbortSignal | undefined;
+}
+
+export function runningLab(owned: PrivateLab, { env, warnings, profile, signal }: Facts): RunningLab {
+  // As saved by the start, with its time.
+  const lab: Lab = openLab({ dir: owned.lab.dir, name: undefined, env: owned.lab.env });
+  const stopped = new AbortController();
+  const orStopped = (other: AbortSignal | undefined): AbortSignal =>
+    other === undefined ? stopped.signal : AbortSignal.any([stopped.signal, other]);
+
+  /** A call on a stopped lab could start a process that nothing would stop. */
+  const whileRunning =
+    <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
+    async (...args: Args): Promise<Result> => {
+      stopped.signal.throwIfAborted();
+      return call(...args);
+    };
+  const allWhileRunning = <Calls extends object>(calls: Calls): Calls =>
+    Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, whileRunning(call)])) as Calls;
+
+  const affected = (done: readonly Done[], verb: Verb): readonly string[] =>
+    done.filter(({ pid }) => verb === 'stop' || pid !== undefined).map(({ id }) => id);
+  const act = (verb: Verb) => async (target: Target) =>
+    affected(await perform(lab, verb, await resolveTargets(lab, namesOf(target))), verb);
+  const waitForActive = async ({
+    timeout = WAIT_TIMEOUT,
+    nameservice,
+    signal: other,
+  }: WaitOptions = {}): Promise<string> =>
+    waitForWritable(labSeenBy(lab, nameservice), millisecondsOf(timeout, 'timeout'), orStopped(other));
+
+  const stop = async (): Promise<void> => {
+    signal?.removeEventListener('abort', stopOnAbort);
+    stopped.abort(new LabError('CLOSED', `The lab in ${lab.dir} has been stopped.`));
+    await owned.stop();
+  };
+  // A failure shows when the owner calls `stop`.
+  const stopOnAbort = (): void => void stop().catch(() => {});
+  signal?.addEventListener('abort', stopOnAbort);
+
+  type Calls = Omit<
+    RunningLab,
+    | 'dir'
+    | 'confDir'
+    | 'endpoints'
+    | 'env'
+    | 'warnings'
+    | 'net'
+    | 'disk'
+    | 'events'
+    | 'stop'
+    | typeof Symbol.asyncDispose
+  >;
+  const calls: Calls = {
+    waitForActive,
+    failover: async (options = {}) => {
+      const { failOver } = await import('./failover.js');
+      await failOver(labSeenBy(lab, options.nameservice), await waitForActive(options), options.to);
+      return waitForActive(options);
+    },
+    status: async () => ({ ...(await probeLab(lab)), profile }),
+    logs: async (target) => {
+      const roles = await resolveTargets(lab, namesOf(target));
+      return (await Promise.all(roles.map(({ id }) => readFile(logFile(lab.dir, id), 'utf8').catch(() => '')))).join(
+        '',
+      );
+    },
+    kill: async (target, { powerLoss = false } = {}) => {
+      if (!powerLoss) return act('kill')(target);
+      const roles = await resolveTargets(lab, namesOf(target));
+      return affected(await powerOff(lab, wholeHosts(lab, namesOf(target), roles), roles), 'kill');
+    },
+    pause: act('pause'),
+    resume: act('resume'),
+    terminate: act('stop'),
+    start: act('start'),
+    restart: act('restart'),
+    expire: async (target) => {
+      const roles = await resolveTargets(lab, namesOf(target));
+      for (const role of roles) await expireSession(lab, role);
+      return roles.map(({ id }) => id);
+    },
+    stepClock: (target, byMs, options) => stepClock(lab, target, byMs, options),
+    inject: (fault, options) => inject(lab, fault, options),
+    heal: async (...faults) => {
+      const ids = faults.map((fault) => (typeof fault === 'string' ? fault : fault.id));
+      await (ids.length === 0 ? healAll(lab) : healFaults(lab, ids));
+    },
+  };
+  return {
+    dir: lab.dir,
+    confDir: env['HADOOP_CONF_DIR']!,
+    endpoints: endpointsOf(lab),
+    env,
+    warnings,
+    ...allWhileRunning(calls),
+    net: allWhileRunning(netFaults(lab)),
+    disk: allWhileRunning(diskFaults(lab)),
+    events: ({ since = Date.now(), signal: other } = {}) =>
+      tailEvents(lab.dir, { sinceMs: since, pollMs: 25, settleMs: 25, signal: orStopped(other) }),
+    stop,
+    [Symbol.asyncDispose]: stop,
+  };
+}

@@ -1,0 +1,174 @@
+/** The types of the public API for live labs. lab/guide/api.md is the manual. */
+import type { StampedEvent } from '../base/events.js';
+import type { Fault, FaultInForce } from '../base/fault.js';
+import type { ScriptMode } from '../base/user-script.js';
+import type { LabStatus } from '../cluster/status.js';
+import type { Profile } from '../config/profile.js';
+
+/** A process (`nn1`), a host (`m1`), a kind (`journalnode`), an alias (`active`, `zk-leader`), or a list of these. */
+export type Target = string | readonly string[];
+/** Milliseconds, or text with a unit: `'200ms'`, `'20s'`, `'2m'`. */
+export type Duration = number | string;
+export type Environment = Readonly<Record<string, string | undefined>>;
+export type Settings = Readonly<Record<string, string | number | boolean>>;
+
+export interface StartLabOptions {
+  /** A topology file or a configuration directory. Default: three hosts with two NameNodes and three DataNodes. */
+  readonly topology?: string | undefined;
+  /** `fast` shortens every timer. Default: the topology's profile, or `production`. */
+  readonly profile?: Profile | undefined;
+  /** Hadoop properties that override the topology's files and the profile. */
+  readonly config?: Settings | undefined;
+  /** Lines of zoo.cfg that override the topology's files and the profile. */
+  readonly zoo?: Settings | undefined;
+  /** Keep the lab's data in this directory, also after `stop`. Default: a temporary directory that `stop` removes. */
+  readonly dir?: string | undefined;
+  /** The environment of the lab's processes. Default: this process's, without NODE_OPTIONS and NODE_V8_COVERAGE. */
+  readonly env?: Environment | undefined;
+  /** Whether the fence, topology and env scripts of the configuration run. Default: `stub`. */
+  readonly scripts?: ScriptMode | undefined;
+  /** Aborting cancels the start, or stops the running lab. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long the start may take. Default: two minutes. */
+  readonly timeout?: Duration | undefined;
+}
+
+export interface NameNodeEndpoint {
+  /** `nn1` */
+  readonly id: string;
+  /** `127.70.1.11:9000` */
+  readonly rpc: string;
+  /** `http://127.70.1.11:50070`; the REST API is below `/webhdfs/v1`. */
+  readonly webhdfs: string;
+}
+
+/** Addresses that any client on this machine can use. They never contain the lab's host names. */
+export interface Endpoints {
+  /** `hdfs://hdfs-cluster`, for clients that read `confDir`. */
+  readonly fs: string;
+  readonly nameNodes: readonly NameNodeEndpoint[];
+  /** ZooKeeper's connect string. */
+  readonly zookeeper: string;
+}
+
+export interface FaultOptions {
+  /** End the fault after this time. Default: when it is healed. */
+  readonly for?: Duration | undefined;
+}
+
+export interface LinkOptions extends FaultOptions {
+  /** Affect only the traffic from the first target to the second. */
+  readonly oneWay?: boolean | undefined;
+}
+
+export interface JitterOptions extends FaultOptions {
+  /** Add a random delay of up to this much. */
+  readonly jitter?: Duration | undefined;
+}
+
+export interface FromOptions extends FaultOptions {
+  /** Affect only these callers. Default: all. */
+  readonly from?: Target | undefined;
+}
+
+/** The commands of `halab net`. They affect the lab's own processes and this API, not third-party clients. */
+export interface NetFaults {
+  /** Drop all traffic between `a` and `b`, without resets. */
+  cut(a: Target, b: Target, options?: LinkOptions): Promise<FaultInForce>;
+  isolate(target: Target, options?: LinkOptions): Promise<FaultInForce>;
+  halves(a: Target, b: Target, options?: LinkOptions): Promise<FaultInForce>;
+  /** `a` and `b` cannot reach each other, and both reach `over`. */
+  bridge(a: Target, b: Target, options: FaultOptions & { readonly over: Target }): Promise<FaultInForce>;
+  /** Make whole hosts unreachable. */
+  dark(hosts: Target, options?: FaultOptions): Promise<FaultInForce>;
+  delay(a: Target, b: Target, by: Duration, options?: LinkOptions & JitterOptions): Promise<FaultInForce>;
+  /** `chance` is between 0 and 1. */
+  loss(a: Target, b: Target, chance: number, options?: LinkOptions): Promise<FaultInForce>;
+  bandwidth(a: Target, b: Target, bytesPerSecond: number, options?: LinkOptions): Promise<FaultInForce>;
+  /** Refuse new connections. */
+  refuse(target: Target, options?: FromOptions & { readonly port?: number | undefined }): Promise<FaultInForce>;
+  /** Silence the connections that are open now; new ones work. */
+  halfOpen(a: Target, b: Target, options?: FaultOptions): Promise<FaultInForce>;
+  /** Make the targets' host names fail to resolve. */
+  unresolve(target: Target, options?: FromOptions): Promise<FaultInForce>;
+}
+
+export interface DiskChange {
+  readonly id: string;
+  readonly paths: readonly string[];
+}
+
+/** The commands of `halab disk`. */
+export interface DiskFaults {
+  slow(target: Target, by: Duration, options?: JitterOptions): Promise<FaultInForce>;
+  full(target: Target, options?: FaultOptions): Promise<FaultInForce>;
+  readOnly(target: Target, options?: FaultOptions): Promise<FaultInForce>;
+  failSync(target: Target, options?: FaultOptions): Promise<FaultInForce>;
+  /** A kill loses what was not synced. */
+  loseUnsynced(target: Target, options?: FaultOptions): Promise<FaultInForce>;
+  /** Delete the storage of stopped processes. */
+  wipe(target: Target): Promise<readonly DiskChange[]>;
+  /** Damage the newest data file. */
+  corrupt(target: Target): Promise<readonly DiskChange[]>;
+  /** Delete a JournalNode's newest finalized segment. */
+  dropSegment(target: Target): Promise<readonly DiskChange[]>;
+}
+
+export interface WaitOptions {
+  /** Default: one minute. */
+  readonly timeout?: Duration | undefined;
+  /** Required in a federated lab. */
+  readonly nameservice?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface EventOptions {
+  /** Milliseconds since 1970; 0 includes the start. Default: the time of the call. */
+  readonly since?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A lab that `startLab` has started. Methods on processes resolve with the ids of those that they affected. */
+export interface RunningLab extends AsyncDisposable {
+  readonly dir: string;
+  /** Holds core-site.xml, hdfs-site.xml and zoo.cfg for clients. */
+  readonly confDir: string;
+  readonly endpoints: Endpoints;
+  /** The environment for a client process: HADOOP_CONF_DIR, the endpoints, and `halab` on the PATH. */
+  readonly env: Environment;
+  /** What the lab changed or ignored in the configuration. */
+  readonly warnings: readonly string[];
+
+  /** Resolves with the id of a NameNode once it has acknowledged a write. */
+  waitForActive(options?: WaitOptions): Promise<string>;
+  /** Graceful failover, as `hdfs haadmin -failover`; by default to the first standby. Resolves with the new active. */
+  failover(options?: WaitOptions & { readonly to?: string | undefined }): Promise<string>;
+  status(): Promise<LabStatus>;
+  /** Events in time order, until the lab stops or the signal aborts. */
+  events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
+  /** The log of one process, or of several in turn. */
+  logs(target: Target): Promise<string>;
+
+  /** SIGKILL. With `powerLoss`, whole hosts become unreachable and lose what they had not synced. */
+  kill(target: Target, options?: { readonly powerLoss?: boolean | undefined }): Promise<readonly string[]>;
+  /** SIGSTOP. */
+  pause(target: Target): Promise<readonly string[]>;
+  resume(target: Target): Promise<readonly string[]>;
+  /** SIGTERM: an orderly stop of these processes, as `halab stop`. */
+  terminate(target: Target): Promise<readonly string[]>;
+  start(target: Target): Promise<readonly string[]>;
+  restart(target: Target): Promise<readonly string[]>;
+  /** Expire the ZooKeeper session of ZKFCs. */
+  expire(target: Target): Promise<readonly string[]>;
+  readonly net: NetFaults;
+  readonly disk: DiskFaults;
+  /** Move the wall clock by a positive or negative number of milliseconds. */
+  stepClock(target: Target, byMs: number, options?: FaultOptions): Promise<FaultInForce>;
+  /** Inject a fault given as data. Its parties are process ids, host names or `*`. */
+  inject(fault: Fault, options?: FaultOptions): Promise<FaultInForce>;
+  /** End these faults. Without arguments: end all faults, resume paused processes and start killed ones. */
+  heal(...faults: readonly (FaultInForce | string)[]): Promise<void>;
+
+  /** Stop every process and remove the temporary directory. It can be called more than once. */
+  stop(): Promise<void>;
+}

@@ -1,0 +1,54 @@
+/** `halab run [options] -- COMMAND`: a private lab for the lifetime of one command. */
+import { isatty } from 'node:tty';
+import { execa } from 'execa';
+import { startLabWith } from '../../api/start-lab.js';
+import type { Environment, Settings } from '../../api/types.js';
+import { LabError, messageOf } from '../../base/errors.js';
+import { TASK_MARK } from '../../cluster/process/strays.js';
+import type { Profile } from '../../config/profile.js';
+import { exitCodeOfChild } from '../../host/live/index.js';
+import type { ScriptOptions } from '../../tools/shared/script-consent.js';
+import { notice } from '../../tools/shared/terminal.js';
+import { interruptible, SIGNALS } from '../interrupt.js';
+import { secondsOf } from './up.js';
+
+export interface RunCommandOptions extends ScriptOptions {
+  readonly topology?: string;
+  readonly profile: Profile;
+  readonly define?: Settings;
+  readonly dir?: string;
+  readonly startTimeout: string;
+}
+
+const NOT_FOUND = 127;
+const NOT_EXECUTABLE = 126;
+
+/** Resolves with the command's exit code. */
+export async function runCommand(command: readonly string[], options: RunCommandOptions): Promise<number> {
+  const { topology, profile, define: config, dir, scripts: mode = 'stub' } = options;
+  const timeout = secondsOf(options.startTimeout, '--start-timeout');
+  const lab = await interruptible((signal) =>
+    startLabWith({ topology, profile, config, dir, timeout, signal }, { mode }),
+  );
+  try {
+    for (const warning of lab.warnings) notice(`halab: warning: ${warning}`);
+    return await runChild(command, { ...lab.env, ...TASK_MARK });
+  } finally {
+    await lab.stop();
+  }
+}
+
+async function runChild([file, ...args]: readonly string[], env: Environment): Promise<number> {
+  if (file === undefined) throw new LabError('USAGE', 'Missing command.', { remedy: 'Use halab run -- COMMAND.' });
+  const child = execa(file, args, { env, extendEnv: false, stdio: 'inherit', reject: false, cleanup: false });
+  // The command decides what a signal means. A terminal sends Ctrl-C to it directly.
+  const forward = (signal: NodeJS.Signals): void => {
+    if (signal !== 'SIGINT' || !isatty(0)) child.kill(signal);
+  };
+  for (const signal of SIGNALS) process.on(signal, forward);
+  const ended = await child;
+  for (const signal of SIGNALS) process.off(signal, forward);
+  if (ended.exitCode !== undefined || ended.signal !== undefined) return exitCodeOfChild(ended);
+  notice(`halab: cannot run ${file}: ${ended.code === 'ENOENT' ? 'command not found' : messageOf(ended.cause)}`);
+  return ended.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE;
+}

@@ -1,0 +1,34 @@
+/** Ctrl-C, SIGTERM and a closed terminal, for commands that undo their work before they exit. */
+import { notice } from '../tools/shared/terminal.js';
+
+export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** As a shell reports a program that SIGINT ended. */
+const INTERRUPTED = 130;
+
+/**
+ * Runs `work` with a signal that aborts on the first interruption. The process then exits with code 130 once `work` has
+ * settled. A second interruption ends it at once.
+ */
+export async function interruptible<T>(
+  work: (signal: AbortSignal) => Promise<T>,
+  message = 'interrupted; stopping the processes that this command started',
+): Promise<T> {
+  const interruption = new AbortController();
+  const remove = (): void => {
+    for (const signal of SIGNALS) process.off(signal, handle);
+  };
+  const handle = (): void => {
+    remove();
+    // The terminal may be gone.
+    process.stderr.on('error', () => {});
+    notice(`halab: ${message}`);
+    interruption.abort();
+  };
+  for (const signal of SIGNALS) process.on(signal, handle);
+  try {
+    return await work(interruption.signal);
+  } finally {
+    remove();
+    if (interruption.signal.aborted) process.exit(INTERRUPTED);
+  }
+}

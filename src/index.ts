@@ -1,0 +1,43 @@
+/** halab's public API. lab/guide/api.md is the manual. Each function loads its code when it is first called. */
+import type { PredictOptions, RunDrillOptions, SimulateOptions } from './api/run-types.js';
+import type { RunningLab, StartLabOptions } from './api/types.js';
+import type { Summary as SimulationSummary } from './campaign/summary.js';
+import type { Report as Prediction } from './predict/prediction.js';
+import type { RunResult as DrillResult } from './report/result.js';
+
+export type * from './api/run-types.js';
+export type * from './api/types.js';
+export { LabError, type LabErrorCode } from './base/errors.js';
+export type { StampedEvent as LabEvent } from './base/events.js';
+export type { Fault, FaultInForce } from './base/fault.js';
+export type { LabStatus, RoleStatus } from './cluster/status.js';
+export type { DrillResult, Prediction, SimulationSummary };
+
+/**
+ * Starts a private cluster and resolves when one NameNode is active and the DataNodes have registered. Its processes
+ * end with `stop`, or when this process ends.
+ *
+ * @example
+ * const lab = await startLab({ profile: 'fast' });
+ * await lab.kill('active');
+ * await lab.waitForActive(); // the other NameNode
+ * await lab.stop();
+ */
+export async function startLab(options?: StartLabOptions): Promise<RunningLab> {
+  return (await import('./api/start-lab.js')).startLab(options);
+}
+
+/** Runs a bundled drill or a drill file, as `halab drill run` does. Resolves with the result whatever the verdict. */
+export async function runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillResult> {
+  return (await import('./api/run-drill.js')).runDrill(nameOrFile, options);
+}
+
+/** Runs random fault schedules in virtual time, as `halab sim` does. */
+export async function simulate(options?: SimulateOptions): Promise<SimulationSummary> {
+  return (await import('./api/simulate.js')).simulate(options);
+}
+
+/** Predicts failover times for a topology file or configuration directory, as `halab predict` does. */
+export async function predict(source: string, options?: PredictOptions): Promise<Prediction> {
+  return (await import('./api/predict.js')).predict(source, options);
+}
