@@ -1,7 +1,7 @@
 /** Stores that Java's keytool has written; their password is `secret`. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readKeyStore } from '../../src/config/zookeeper/key-store.js';
 import { store, storeBytes } from './stores/stores.js';
 
@@ -37,4 +37,37 @@ test('another password, a file that is cut short, and bytes of any kind are refu
     }),
     { numRuns: 2000, examples: [[Uint8Array.of(2)]] },
   );
+});
+
+test.each([
+  ['keytool-legacy.p12', 'secret'], // The defaults of Java 8: RC2, 3DES and a SHA-1 MAC.
+  ['keytool-secret-key.p12', 'secret'], // An RSASSA-PSS key, and an AES key that is ignored.
+  ['openssl.p12', 'secret'],
+  ['openssl-legacy.p12', 'secret'],
+  ['openssl-unicode.p12', 'sécret€'],
+  ['openssl-empty.p12', ''],
+  ['openssl-no-mac.p12', 'secret'],
+  ['openssl-unencrypted.p12', 'secret'],
+])('reads the key and the unchanged certificate of %s', (name, password) => {
+  const { key, certificates } = readKeyStore(storeBytes(name), password, name);
+  expect(subjects(certificates)).toEqual(['CN=other']);
+  const certificate = new X509Certificate(certificates[0]);
+  expect(certificate.checkPrivateKey(createPrivateKey(key))).toBe(true);
+  expect(certificate.verify(certificate.publicKey)).toBe(true);
+});
+
+test('the MAC detects a wrong password and any changed content byte, even if nothing is encrypted', () => {
+  const bytes = storeBytes('openssl-unencrypted.p12');
+  const failed = 'x.p12: cannot be read: the integrity check failed';
+  expect(() => readKeyStore(bytes, 'guess', 'x.p12')).toThrow(failed);
+  // The MAC covers the octet string that starts at offset 30.
+  for (let at = 30; at < 30 + bytes.readUInt16BE(28); at++) {
+    const changed = Buffer.from(bytes);
+    changed[at] ^= 1;
+    expect(() => readKeyStore(changed, 'secret', 'x.p12'), `byte ${at}`).toThrow(failed);
+  }
+});
+
+test('names an unsupported algorithm', () => {
+  expect(() => store('openssl-camellia.p12')).toThrow('the algorithm 1.2.392.200011.61.1.1.1.2 is not supported');
 });

@@ -24,6 +24,8 @@ describe('what a role may touch', () => {
       if (!to.startsWith('node:')) return false;
       // Pure computations, and reading the user's files, which is what config is for.
       if (['node:crypto', 'node:zlib'].includes(to)) return false;
+      // Loads node-forge on first use.
+      if (from === 'src/config/zookeeper/pkcs12.ts' && to === 'node:module') return false;
       return !(folderOf(from) === 'config' && ['node:fs', 'node:path', 'node:child_process', 'node:os'].includes(to));
     });
     expect(bad.map(({ from, to }) => `${from} -> ${to}`)).toEqual([]);

@@ -2,8 +2,16 @@
  * Keys and certificates from the files that Java keeps them in: PEM, PKCS12 and JKS, by what is inside, whatever the
  * file is called. Mirrors what java.security.KeyStore reads; a store's key has the store's own password.
  */
-import { createDecipheriv, createHash, createPrivateKey, pbkdf2Sync, X509Certificate } from 'node:crypto';
+import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
 import { LabError } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
+import {
+  encryptedKeyData,
+  IntegrityError,
+  readPkcs12,
+  UnsupportedAlgorithmError,
+  type StoreEntries,
+} from './pkcs12.js';
 
 export interface KeyStore {
   /** PEM, unencrypted; undefined where there are certificates alone. */
@@ -29,27 +37,26 @@ export function readKeyStore(bytes: Buffer, password: string, file: string): Key
     });
   } catch (error) {
     if (error instanceof LabError) throw error;
-    if (error instanceof Unknown)
+    if (error instanceof UnsupportedAlgorithmError)
       throw bad(
-        `is encrypted by ${error.message}, which is not offered`,
-        `write it anew: keytool -importkeystore -srckeystore ${file} -destkeystore new.p12 -deststoretype PKCS12`,
+        `cannot be read: the algorithm ${error.message} is not supported`,
+        `convert it: keytool -importkeystore -srckeystore ${shellWord(file)} -destkeystore new.p12`,
       );
-    throw bad('cannot be read: its password is another one, or it is damaged', 'see the password beside its location');
+    if (error instanceof IntegrityError)
+      throw bad(
+        'cannot be read: the integrity check failed, so the password is wrong or the file was modified',
+        'check the password property of this store, or restore the file',
+      );
+    throw bad(
+      'cannot be read: the password is wrong or the file is damaged',
+      'check the password property of this store',
+    );
   }
-}
-
-/** An algorithm. */
-class Unknown extends Error {}
-
-interface Found {
-  /** DER of PKCS8. */
-  readonly keys: readonly Buffer[];
-  readonly certificates: readonly Buffer[];
 }
 
 const PKCS8 = { type: 'pkcs8', format: 'der' } as const;
 
-function ordered({ keys, certificates }: Found): KeyStore {
+function ordered({ keys, certificates }: StoreEntries): KeyStore {
   const all = certificates.map((der) => new X509Certificate(der));
   if (keys[0] === undefined) return { key: undefined, certificates: all.map(String) };
   const key = createPrivateKey({ key: keys[0], ...PKCS8 });
@@ -69,9 +76,9 @@ const sha1 = (...parts: readonly (string | Buffer)[]): Buffer =>
     .digest();
 
 /** The last twenty bytes vouch for all others. */
-function readJks(bytes: Buffer, password: string): Found {
+function readJks(bytes: Buffer, password: string): StoreEntries {
   const sum = sha1(utf16(password), 'Mighty Aphrodite', bytes.subarray(0, -20));
-  if (!sum.equals(bytes.subarray(-20))) throw new RangeError('wrong password');
+  if (!sum.equals(bytes.subarray(-20))) throw new IntegrityError();
   let at = 12;
   const take = (length: number): Buffer => {
     if (length < 0 || at + length > bytes.length) throw new RangeError('cut short');
@@ -92,7 +99,7 @@ function readJks(bytes: Buffer, password: string): Found {
     take(8);
     if (!isKey) certificate();
     else {
-      keys.push(openJksKey(children(read(block()).body)[1]!.body, password));
+      keys.push(openJksKey(encryptedKeyData(block()), password));
       for (let chain = take(4).readUInt32BE(0); chain > 0; chain--) certificate();
     }
   }
@@ -110,86 +117,4 @@ function openJksKey(sealed: Buffer, password: string): Buffer {
   }
   if (!sha1(secret, key).equals(sealed.subarray(-20))) throw new RangeError('wrong password');
   return key;
-}
-
-// --- PKCS12 (RFC 7292)
-
-interface Der {
-  readonly tag: number;
-  readonly body: Buffer;
-  readonly whole: Buffer;
-}
-
-function read(bytes: Buffer): Der {
-  const first = bytes.readUInt8(1);
-  const sizeBytes = first < 0x80 ? 0 : first & 0x7f;
-  const length = sizeBytes === 0 ? first : bytes.readUIntBE(2, sizeBytes);
-  const end = 2 + sizeBytes + length;
-  if (end > bytes.length) throw new RangeError('cut short');
-  return { tag: bytes[0]!, body: bytes.subarray(2 + sizeBytes, end), whole: bytes.subarray(0, end) };
-}
-
-function children(body: Buffer): readonly Der[] {
-  const found: Der[] = [];
-  for (let rest = body; rest.length > 0; rest = rest.subarray(found.at(-1)!.whole.length)) found.push(read(rest));
-  return found;
-}
-
-/** The one thing inside. */
-const inner = ({ body }: Der): Der => read(body);
-const oid = ({ body }: Der): string => body.toString('hex');
-
-const PKCS7 = '2a864886f70d0107';
-const BAG = '2a864886f70d010c0a01';
-
-function readPkcs12(bytes: Buffer, password: string): Found {
-  const [, safe] = children(read(bytes).body);
-  const keys: Buffer[] = [];
-  const certificates: Buffer[] = [];
-  // ContentInfo := type OID, [0] content
-  for (const part of children(inner(inner(children(safe!.body)[1]!)).body)) {
-    const [type, content] = children(part.body);
-    const bags =
-      oid(type!) === `${PKCS7}01` ? inner(content!).body : decrypt(children(inner(content!).body)[1]!, password);
-    for (const bag of children(read(bags).body)) {
-      const [kind, value] = children(bag.body);
-      const held = inner(value!);
-      if (oid(kind!) === `${BAG}01`) keys.push(held.whole);
-      if (oid(kind!) === `${BAG}02`)
-        keys.push(createPrivateKey({ key: held.whole, ...PKCS8, passphrase: password }).export(PKCS8));
-      if (oid(kind!) === `${BAG}03`) certificates.push(inner(children(held.body)[1]!).body);
-    }
-  }
-  return { keys, certificates };
-}
-
-const CIPHERS: Readonly<Record<string, readonly [cipher: string, keyBytes: number]>> = {
-  '60864801650304012a': ['aes-256-cbc', 32],
-  '608648016503040116': ['aes-192-cbc', 24],
-  '608648016503040102': ['aes-128-cbc', 16],
-};
-const DIGESTS: Readonly<Record<string, string>> = {
-  '2a864886f70d0207': 'sha1',
-  '2a864886f70d0209': 'sha256',
-  '2a864886f70d020a': 'sha384',
-  '2a864886f70d020b': 'sha512',
-};
-
-/** EncryptedContentInfo := type OID, algorithm, [0] bytes; the algorithm is PBES2 (RFC 8018). */
-function decrypt(info: Der, password: string): Buffer {
-  const [, algorithm, sealed] = children(info.body);
-  const [scheme, parameters] = children(algorithm!.body);
-  if (oid(scheme!) !== '2a864886f70d01050d') throw new Unknown('an algorithm of old (RC2, 3DES)');
-  const [derivation, encryption] = children(parameters!.body);
-  const [salt, rounds, ...more] = children(children(derivation!.body)[1]!.body);
-  const digestOf = more.find(({ tag }) => tag === 0x30);
-  const digest = digestOf === undefined ? 'sha1' : DIGESTS[oid(inner(digestOf))];
-  const [method, iv] = children(encryption!.body);
-  const cipher = CIPHERS[oid(method!)];
-  if (cipher === undefined || digest === undefined) throw new Unknown('an algorithm that is not AES');
-  const count = rounds!.body.readUIntBE(0, rounds!.body.length);
-  if (count > 10_000_000) throw new RangeError('rounds without end');
-  const key = pbkdf2Sync(password, salt!.body, count, cipher[1], digest);
-  const opened = createDecipheriv(cipher[0], key, iv!.body);
-  return Buffer.concat([opened.update(sealed!.body), opened.final()]);
 }
