@@ -27,7 +27,8 @@ export interface Check {
   finish?(nowMs: number): void;
 }
 
-export type Report = (check: string, atMs: number, message: string) => void;
+/** `stateOf` names the role whose own stored state contradicts its past, if the violation is of that kind. */
+export type Report = (check: string, atMs: number, message: string, stateOf?: string) => void;
 
 /** Gathers violations; the same one again and again is told once. */
 export class Violations {

@@ -41,7 +41,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
   const kept = (role: string, epoch: bigint, what: string, nowMs: number): void => {
     const promise = promised.get(role) ?? 0n;
     if (epoch < promise)
-      report('PromiseKept', nowMs, `${role} promised epoch ${promise}, yet ${what} of epoch ${epoch}`);
+      report('PromiseKept', nowMs, `${role} promised epoch ${promise}, yet ${what} of epoch ${epoch}`, role);
   };
 
   return {
@@ -51,7 +51,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         case 'EpochPromised': {
           const before = promised.get(role) ?? 0n;
           if (event.epoch <= before)
-            report('PromiseOnlyGrows', nowMs, `${role} promises epoch ${event.epoch} after ${before}`);
+            report('PromiseOnlyGrows', nowMs, `${role} promises epoch ${event.epoch} after ${before}`, role);
           else promised.set(role, event.epoch);
           break;
         }
@@ -69,6 +69,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
               nowMs,
               `${role} accepts ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ${event.epoch}; ` +
                 `the best copies end at ${[...possible].join(' or ')}`,
+              role,
             );
           }
           let epochs = accepts.get(event.firstTxid);
@@ -80,6 +81,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
                 nowMs,
                 `${role} accepts ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ` +
                   `${event.epoch}; a majority had accepted ${last} in epoch ${epoch}`,
+                role,
               );
             }
           }
@@ -160,6 +162,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
             nowMs,
             `${role} accepted an end of segment ${event.firstTxid} in epoch ${accepted}, but ` +
               `${event.acceptedInEpoch === undefined ? 'knows of none' : `says ${event.acceptedInEpoch}`}`,
+            role,
           );
         }
       } else if (event.type === 'EditsAcknowledged') {

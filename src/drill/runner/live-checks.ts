@@ -22,8 +22,8 @@ export function liveChecks(arena: Arena, story: Story): LiveChecks {
   const nodes = mappedRoles(arena.map).filter(({ kind }) => kind === 'journalnode').length;
   const checks = [
     ha(violations.report, { fencingWorks: false }),
-    qjm(nodes, new Map(), (check, atMs, message) => {
-      if (![...wiped].some((role) => message.startsWith(`${role} `))) violations.report(check, atMs, message);
+    qjm(nodes, new Map(), (check, atMs, message, stateOf) => {
+      if (stateOf === undefined || !wiped.has(stateOf)) violations.report(check, atMs, message);
     }),
     // A role may end with a reason, which a drill's expectations look at; it never throws.
     rolesLive(() => true, violations.report),
