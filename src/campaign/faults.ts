@@ -1,17 +1,18 @@
 /**
- * A storm drawn from a seed, in the lab's one vocabulary (base/fault.ts), beside kill, pause and power loss; strikes.ts
+ * A storm drawn from a seed, in the lab's one vocabulary (base/random-fault.ts); strikes.ts
  * carries it out. Each strike ends by itself after a while and is told as it happens. Beside those that come by chance
  * there are those that come at a bad moment: within milliseconds of an event, to whom it happened, mostly.
  */
-import { FAULT_TYPES, type Fault, type Party } from '../base/fault.js';
+import type { Fault, Party } from '../base/fault.js';
 import type { LabEvent } from '../base/events.js';
 import type { SeededRandom } from '../base/prng.js';
 import type { SimCluster } from '../arena/sim-cluster.js';
+import { RANDOM_FAULT_KINDS, type RandomFaultKind } from '../base/random-fault.js';
 import { carryOut, type Blow, type Strike } from './strikes.js';
 
 export interface FaultPlan {
   /** Weights; a fault without one does not happen. */
-  readonly weights: Partial<Record<FaultKind, number>>;
+  readonly weights: Partial<Record<RandomFaultKind, number>>;
   /** Mean time between two faults. */
   readonly meanGapMs: number;
   readonly longestMs: number;
@@ -24,14 +25,8 @@ export interface FaultPlan {
   readonly machines: readonly string[];
 }
 
-/** A cut comes as a partition, an isolation or a bridge. */
-const [, ...OTHER_FAULTS] = FAULT_TYPES;
-
-export const FAULT_KINDS = ['kill', 'power', 'pause', 'partition', 'isolate', 'bridge', ...OTHER_FAULTS] as const;
-export type FaultKind = (typeof FAULT_KINDS)[number];
-
 /** What may follow on an event. `turn`: whoever was cut off comes back, and this one is cut off. */
-const AT_A_MOMENT = ['kill', 'kill', 'kill', 'power', 'pause', 'isolate', 'partition', 'turn', 'turn'] as const;
+const AT_A_MOMENT = ['kill', 'kill', 'kill', 'powerLoss', 'pause', 'isolate', 'cut', 'turn', 'turn'] as const;
 const SOON_MS = 6;
 
 /** The same chance for all of these. */
@@ -49,9 +44,9 @@ export function scheduleFaults(
 ): void {
   const { world } = cluster;
   const beganMs = world.nowMs;
-  const kinds = FAULT_KINDS.flatMap((kind) => Array.from({ length: plan.weights[kind] ?? 0 }, () => kind));
+  const kinds = RANDOM_FAULT_KINDS.flatMap((kind) => Array.from({ length: plan.weights[kind] ?? 0 }, () => kind));
   const gapMs = (): number => -Math.log(1 - random.unit()) * plan.meanGapMs;
-  const atAMoment = AT_A_MOMENT.filter((kind) => kind !== 'power' || kinds.includes(kind));
+  const atAMoment = AT_A_MOMENT.filter((kind) => kind !== 'powerLoss' || kinds.includes(kind));
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
 
   const prey = new Map<LabEvent['type'], string>();
@@ -79,14 +74,14 @@ export function scheduleFaults(
         'target' in event && plan.services.includes(event.target) ? cluster.machineOf(event.target) : undefined;
       const apart = target !== undefined && target !== cluster.machineOf(role) && random.below(2) === 0;
       const victim = apart || random.below(3) === 0 ? role : anyone();
-      const kind = apart ? 'partition' : pick(atAMoment);
+      const kind = apart ? 'cut' : pick(atAMoment);
       world.at(apart ? 0 : SOON_MS * random.unit() * random.unit(), () => {
         if (world.nowMs < untilMs) strike(kind, victim, apart ? target : undefined);
       });
     },
   });
 
-  function strike(kind: FaultKind | 'turn', victim: string, from?: string): void {
+  function strike(kind: RandomFaultKind | 'turn', victim: string, from?: string): void {
     for (const blow of draw(kind, victim, from)) {
       onStrike({ atMs: world.nowMs - beganMs, ...blow });
       carryOut(cluster, blow);
@@ -94,7 +89,7 @@ export function scheduleFaults(
   }
 
   /** `victim`: a service, or its machine. `from`: what it is parted from, by chance if absent. */
-  function draw(kind: FaultKind | 'turn', victim: string, from?: string): readonly Blow[] {
+  function draw(kind: RandomFaultKind | 'turn', victim: string, from?: string): readonly Blow[] {
     const home = cluster.machineOf(victim);
     const others = plan.machines.filter((name) => name !== home);
     const machine = plan.machines.includes(home) ? home : pick(plan.machines);
@@ -107,14 +102,14 @@ export function scheduleFaults(
         return [{ type: 'kill', target: victim, forMs }];
       case 'unsyncedLost':
         return [{ type: 'kill', target: victim, forMs, losesUnsynced: true }];
-      case 'power': {
+      case 'powerLoss': {
         // One machine, or all at once.
         const machines = random.below(6) === 0 ? plan.machines : [machine];
         return machines.map((name) => ({ type: 'power', machine: name, forMs: forMs + 300 * random.unit() }));
       }
       case 'pause':
         return [{ type: 'pause', target: victim, forMs }];
-      case 'partition': {
+      case 'cut': {
         // Hosts, or one process alone: then also from what shares its host.
         const alone = from === undefined && random.below(3) === 0;
         const here = alone ? victim : home;

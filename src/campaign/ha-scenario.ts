@@ -160,9 +160,9 @@ function prepared(run: Run, isAboutData: boolean): Staged {
     faults: {
       weights: {
         kill: 5,
-        power: onlyFlushes ? 0 : 3,
+        powerLoss: onlyFlushes ? 0 : 3,
         pause: 6,
-        partition: 5,
+        cut: 5,
         isolate: 4,
         bridge: 2,
         delay: 2,

@@ -160,9 +160,9 @@ export const qjmScenario: Scenario = {
       faults: {
         weights: {
           kill: 5,
-          power: 3,
+          powerLoss: 3,
           pause: 4,
-          partition: 7,
+          cut: 7,
           isolate: 3,
           bridge: 1,
           delay: 2,

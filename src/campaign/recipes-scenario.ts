@@ -49,7 +49,7 @@ export const recipesScenario: Scenario = {
     return {
       checks: [rolesLive(() => true, report)],
       faults: {
-        weights: { kill: 4, pause: 5, partition: 5, isolate: 4, delay: 2, halfOpen: 1 },
+        weights: { kill: 4, pause: 5, cut: 5, isolate: 4, delay: 2, halfOpen: 1 },
         moments: {},
         prey: ['LeaderEstablished'],
         meanGapMs: 500 + random.below(1500),

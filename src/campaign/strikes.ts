@@ -4,18 +4,13 @@
  */
 import { LabError } from '../base/errors.js';
 import { FAULT_TYPES, type Fault } from '../base/fault.js';
-import { describeFault } from '../base/fault-text.js';
+import { describeInjection, type Injection } from '../base/random-fault.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import { readYaml } from '../config/yaml.js';
 import type { SimCluster } from '../arena/sim-cluster.js';
 
-export type Blow =
-  | { readonly type: 'kill'; readonly target: string; readonly forMs: number; readonly losesUnsynced?: true }
-  | { readonly type: 'pause'; readonly target: string; readonly forMs: number }
-  | { readonly type: 'power'; readonly machine: string; readonly forMs: number }
-  /** The network is whole again, and whoever stood still goes on. */
-  | { readonly type: 'relief' }
-  | { readonly type: 'fault'; readonly fault: Fault; readonly forMs: number };
+/** `relief` heals the network and resumes every paused role. */
+export type Blow = Injection | { readonly type: 'relief' };
 
 /** `atMs`: virtual time since the storm began. */
 export type Strike = { readonly atMs: number } & Blow;
@@ -80,17 +75,7 @@ export function carryOutAll(cluster: SimCluster, strikes: readonly Strike[], onS
 
 export function describeBlow(blow: Blow): string {
   if (blow.type === 'relief') return 'the network is whole, whoever stood still goes on';
-  const forMs = ` for ${Math.round(blow.forMs)} ms`;
-  switch (blow.type) {
-    case 'kill':
-      return `kill ${blow.target}${blow.losesUnsynced === true ? ', with what it has not synced,' : ''}${forMs}`;
-    case 'pause':
-      return `pause ${blow.target}${forMs}`;
-    case 'power':
-      return `power loss of ${blow.machine}${forMs}`;
-    case 'fault':
-      return `${describeFault(blow.fault)}${forMs}`;
-  }
+  return `${describeInjection(blow)} for ${Math.round(blow.forMs)} ms`;
 }
 
 /** A file's text: one line a strike, so that lines can be taken out by hand. */

@@ -195,9 +195,9 @@ function prepared(run: Run, name: ScenarioName): Staged {
     faults: {
       weights: {
         kill: 5,
-        power: 3,
+        powerLoss: 3,
         pause: 3,
-        partition: 4,
+        cut: 4,
         isolate: 3,
         bridge: 1,
         delay: 3,

@@ -4,16 +4,18 @@
  * supervisor would. Simulated, the seed decides; live, the recording tells what struck.
  */
 import type { Arena } from '../../arena/arena.js';
-import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
+import { mappedRoles, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
 import { hasCode } from '../../base/errors.js';
 import type { Fault, Party } from '../../base/fault.js';
-import { concerned, describeFault } from '../../base/fault-text.js';
+import { concerned } from '../../base/fault-text.js';
 import type { Random } from '../../base/prng.js';
-import type { StormAction, StormKind } from '../file/steps.js';
+import { describeInjection, type Injection, type RandomFaultKind } from '../../base/random-fault.js';
+import type { StormAction } from '../file/steps.js';
 import { timeText } from '../../report/time-text.js';
 import { pause } from './story.js';
 
 const RESTART_AFTER_MS = 700;
+const MAX_CLOCK_STEP_MS = 3_600_000;
 
 export interface StormOptions {
   readonly arena: Arena;
@@ -51,33 +53,40 @@ export async function runStorm({ arena, storm, forMs, onAction, onStrike }: Stor
     for (const { id } of roles) struck.set(id, struck.get(id)! - 1);
   }
 
-  async function strike(kind: StormKind, lastsMs: number): Promise<void> {
-    const role = pick(random, mappedRoles(arena.map));
-    const others = arena.map.hosts.map(({ name }) => name).filter((name) => name !== role.host);
-    const tell = (text: string, targets: readonly string[], met = targets): void => {
-      const told = `${text} for ${timeText(lastsMs)}`;
+  async function inject(injection: Injection): Promise<void> {
+    const lastsMs = injection.forMs;
+    const roles = mappedRoles(arena.map);
+    const tell = (targets: readonly string[], met = targets): void => {
+      const told = `${describeInjection(injection)} for ${timeText(lastsMs)}`;
       onStrike(told, met);
       onAction(told, targets);
     };
-    switch (kind) {
-      case 'kill':
-        tell(`kill ${role.id}`, [role.id]);
-        await down([role], lastsMs, () => arena.kill([role]));
-        return restart([role]);
-      case 'pause':
-        tell(`pause ${role.id}`, [role.id]);
-        await bear(() => arena.pause([role]));
-        await pause(arena, lastsMs);
-        return arena.resume([role]);
-      case 'powerLoss': {
-        tell(`cut the power of ${role.host}`, [role.host]);
-        const roles = mappedRoles(arena.map).filter(({ host }) => host === role.host);
-        await down(roles, lastsMs, () => arena.losePower([role.host]));
-        return arena.restorePower([role.host]);
+    switch (injection.type) {
+      case 'kill': {
+        const { target, losesUnsynced } = injection;
+        const killed = roles.filter(({ id }) => id === target);
+        tell([target]);
+        if (losesUnsynced) await arena.inflict({ type: 'unsyncedLost', on: [target] }, { forMs: lastsMs });
+        await down(killed, lastsMs, () => arena.kill(killed));
+        return restart(killed);
       }
-      default: {
-        const fault = faultOf(kind, role, others.length === 0 ? ['*'] : [pick(random, others)], random);
-        tell(describeFault(fault), 'on' in fault ? fault.on : fault.from, concerned({ fault }));
+      case 'pause': {
+        const paused = roles.filter(({ id }) => id === injection.target);
+        tell([injection.target]);
+        await bear(() => arena.pause(paused));
+        await pause(arena, lastsMs);
+        return arena.resume(paused);
+      }
+      case 'power': {
+        const { machine } = injection;
+        const onHost = roles.filter(({ host }) => host === machine);
+        tell([machine]);
+        await down(onHost, lastsMs, () => arena.losePower([machine]));
+        return arena.restorePower([machine]);
+      }
+      case 'fault': {
+        const { fault } = injection;
+        tell('on' in fault ? fault.on : fault.from, concerned({ fault }));
         await arena.inflict(fault, { forMs: lastsMs });
         return pause(arena, lastsMs);
       }
@@ -89,7 +98,7 @@ export async function runStorm({ arena, storm, forMs, onAction, onStrike }: Stor
       await pause(arena, Math.min(2 * storm.everyMs * random.unit(), endMs - arena.clock.nowMs()));
       if (arena.clock.nowMs() >= endMs) break;
       const lastsMs = Math.round(200 + (storm.longestMs - 200) * random.unit());
-      undoing.push(bear(() => strike(pick(random, storm.kinds), lastsMs)));
+      undoing.push(bear(() => inject(draw(pick(random, storm.kinds), arena.map, lastsMs, random))));
     }
     // More may come while the last ones end.
     for (let done = 0; done < undoing.length; done++) await undoing[done];
@@ -110,9 +119,27 @@ async function bear(act: () => Promise<void>): Promise<void> {
 
 const pick = <T>(random: Random, list: readonly T[]): T => list[random.below(list.length)]!;
 
-type FaultKind = Exclude<StormKind, 'kill' | 'pause' | 'powerLoss'>;
+function draw(kind: RandomFaultKind, map: ClusterMap, forMs: number, random: Random): Injection {
+  const role = pick(random, mappedRoles(map));
+  switch (kind) {
+    case 'kill':
+    case 'pause':
+      return { type: kind, target: role.id, forMs };
+    case 'unsyncedLost':
+      return { type: 'kill', target: role.id, forMs, losesUnsynced: true };
+    case 'powerLoss':
+      return { type: 'power', machine: role.host, forMs };
+    default: {
+      const others = map.hosts.map(({ name }) => name).filter((name) => name !== role.host);
+      return { type: 'fault', fault: faultOf(kind, role, others, random), forMs };
+    }
+  }
+}
 
-function faultOf(kind: FaultKind, { id, host }: MappedRole, to: readonly Party[], random: Random): Fault {
+type FaultKind = Exclude<RandomFaultKind, 'kill' | 'pause' | 'unsyncedLost' | 'powerLoss'>;
+
+function faultOf(kind: FaultKind, { id, host }: MappedRole, others: readonly string[], random: Random): Fault {
+  const to = others.length === 0 ? ['*'] : [pick(random, others)];
   const from = [random.below(2) === 0 ? id : host];
   const on = [random.below(2) === 0 ? id : host];
   switch (kind) {
@@ -120,6 +147,15 @@ function faultOf(kind: FaultKind, { id, host }: MappedRole, to: readonly Party[]
       return { type: 'cut', from, to, ...(random.below(3) === 0 ? { oneWay: true } : {}) };
     case 'isolate':
       return { type: 'cut', from: [host], to: ['*'] };
+    case 'bridge': {
+      // Only the role's host reaches both sides. With fewer than three hosts this is a plain cut.
+      const rest = others.filter((name) => !to.includes(name));
+      return { type: 'cut', from: rest.length === 0 ? [host] : rest, to };
+    }
+    case 'unresolved':
+      return { type: 'unresolved', from: to, to: [host] };
+    case 'clock':
+      return { type: 'clock', on: [host], byMs: random.below(2 * MAX_CLOCK_STEP_MS) - MAX_CLOCK_STEP_MS };
     case 'delay':
       return { type: 'delay', from, to, delayMs: 20 + random.below(280), jitterMs: random.below(200) };
     case 'loss':
