@@ -19,12 +19,15 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
+import { copyDeclarations } from './declarations.mjs';
+import { bundledLicenses } from './licenses.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = process.argv[2] ?? join(root, 'dist');
 
 /** What a user runs, and what a process of ours is told to run. */
 const PROGRAMS = {
+  index: 'index.js',
   main: 'cli/main.js',
   role: 'tools/daemon/role.js',
   cleanup: 'cli/cleanup.js',
@@ -82,7 +85,7 @@ const bundle = await rolldown({
 // CommonJS, since Node loads it with less ado: no resolving of URLs, no facade for each of its own modules.
 const to = join(dist, '.bundle');
 rmSync(to, { recursive: true, force: true });
-await bundle.write({
+const { output } = await bundle.write({
   dir: to,
   format: 'cjs',
   dynamicImportInCjs: false,
@@ -95,6 +98,14 @@ writeFileSync(join(to, 'package.json'), '{"type":"commonjs"}\n');
 copyFileSync(join(root, 'lab', 'load.cjs'), join(to, 'load.js'));
 for (const name of Object.keys(PROGRAMS))
   writeFileSync(join(to, `${name}.js`), `module.exports = require('./load.js')('./${name}-program.js');\n`);
+
+// Node finds the named exports of a CommonJS module by scanning its text, so the API entry lists them. `import` and
+// `require` then share one instance, and `instanceof LabError` works across both.
+const api = output.find(({ fileName }) => fileName === 'index-program.js').exports;
+const entry = api.map((name) => `exports.${name} = api.${name};\n`).join('');
+writeFileSync(join(to, 'index.js'), `const api = require('./load.js')('./index-program.js');\n${entry}`);
+writeFileSync(join(to, 'THIRD-PARTY-LICENSES.txt'), bundledLicenses(output.flatMap(({ moduleIds }) => moduleIds)));
+copyDeclarations(dist, join(dist, 'types'));
 
 /**
  * A lab or a dashboard that was started before loads some of its code when it first needs it: at the next failover,

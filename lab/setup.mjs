@@ -12,15 +12,20 @@ import { fileURLToPath } from 'node:url';
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const buildStamp = join(root, 'dist', '.halab-sources');
 
+/** Overrides what `prepare` inherits from an outer `npm install --global`, `--omit=dev` or `npm pack --dry-run`. */
+const IN_THIS_CHECKOUT = ['--global=false', '--location=project', '--include=dev', '--dry-run=false'];
+
 function fail(message, remedy) {
   process.stderr.write(`halab set-up: ${message}\n  ${remedy}\n`);
   process.exit(1);
 }
 
-function run(command, args, remedy) {
+function run(command, args, remedy, env = process.env) {
   const result = spawnSync(command, args, {
     cwd: root,
-    stdio: ['ignore', 'inherit', 'inherit'],
+    env,
+    // Standard output belongs to the caller, such as `npm pack --json`.
+    stdio: ['ignore', 2, 2],
     shell: process.platform === 'win32',
   });
   if (result.error) fail(`cannot run ${command}: ${result.error.message}`, remedy);
@@ -59,8 +64,8 @@ function sourcesDigest() {
     }
   };
   visit(join(root, 'src'));
-  for (const file of ['tsconfig.json', 'package-lock.json', 'lab/bundle.mjs', 'lab/load.cjs'])
-    hash.update(readFileSync(join(root, file)));
+  const scripts = ['lab/bundle.mjs', 'lab/declarations.mjs', 'lab/licenses.mjs', 'lab/load.cjs'];
+  for (const file of ['tsconfig.json', 'package-lock.json', ...scripts]) hash.update(readFileSync(join(root, file)));
   return hash.digest('hex');
 }
 
@@ -72,12 +77,16 @@ if (major < 20 || (major === 20 && minor < 19)) {
   );
 }
 
+// `npm ci` runs this script again as `prepare`. The outer run does the build.
+if (process.env.HALAB_INSTALLING === root) process.exit(0);
+
 if (!installed()) {
   process.stderr.write('halab set-up: installing packages (npm ci) ...\n');
   run(
     'npm',
-    ['ci', '--no-audit', '--no-fund', '--loglevel=error'],
+    ['ci', ...IN_THIS_CHECKOUT, '--no-audit', '--no-fund', '--loglevel=error'],
     'npm must reach its registry once; behind a proxy set `npm config set proxy`.',
+    { ...process.env, HALAB_INSTALLING: root },
   );
 }
 

@@ -66,7 +66,7 @@ describe('nothing is dead', () => {
       named.includes(`'${name}'`) ||
       named.includes(`'${name}/`) ||
       commandsOf(name).some((command) => new RegExp(`(^|\\s|/)${command}\\s`, 'm').test(named));
-    expect(Object.keys(dependencies!).filter((name) => !imported.has(name))).toEqual([]);
+    expect(Object.keys(dependencies!).filter((name) => !imported.has(name) && !name.startsWith('@types/'))).toEqual([]);
     expect(Object.keys(devDependencies!).filter((name) => !isUsed(name) && !name.startsWith('@types/'))).toEqual([]);
   });
 
@@ -106,6 +106,7 @@ describe('everything has its place', () => {
       '.gitignore',
       'CHANGELOG.md',
       'LICENSE',
+      'NOTICE',
       'README.md',
       'configs',
       'lab',
@@ -130,7 +131,7 @@ describe('everything has its place', () => {
   });
 
   test('every tested folder mirrors a source folder', () => {
-    const own = new Set(['apache', 'bench', 'book', 'compat', 'sim', 'tidy', 'lab']);
+    const own = new Set(['apache', 'bench', 'book', 'compat', 'examples', 'sim', 'tidy', 'lab']);
     const folders = new Set(
       tests.map(({ path }) => relative('test', path).split(sep)[0]!).filter((name) => !/\.(ts|mjs)$/.test(name)),
     );
