@@ -16,6 +16,16 @@ export function shippedDrills(): readonly string[] {
     .sort();
 }
 
+/** The failures that matter to an HDFS client. */
+const CLIENT_DRILLS: readonly string[] = ['kill-active', 'graceful-failover', 'freeze-active', 'lose-host'];
+
+/** Replaces the sets `all` and `clients` by the names of their drills, and removes duplicates. */
+export function expandDrillSets(names: readonly string[]): readonly string[] {
+  const expand = (name: string): readonly string[] =>
+    name === 'all' ? shippedDrills() : name === 'clients' ? CLIENT_DRILLS : [name];
+  return [...new Set(names.flatMap(expand))];
+}
+
 /** A name of a shipped drill, or a file. Throws LabError `BAD_DRILL`, `UNKNOWN_TARGET`. */
 export function findDrill(nameOrFile: string): Drill {
   if (/[/\\]|\.ya?ml$/.test(nameOrFile)) return readDrill(nameOrFile);

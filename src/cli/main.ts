@@ -94,11 +94,17 @@ function program(): Command {
     .usage('[options] -- <command...>')
     .argument('<command...>', 'it finds the lab through HADOOP_CONF_DIR, HALAB_NAMENODES, HALAB_WEBHDFS and `halab`')
     .option('--topology <topology>', 'topology file or configuration directory (default: the default cluster)')
-    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones").choices(PROFILES).default('fast'))
+    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones (default: fast)").choices(PROFILES))
     .option('-D, --define <key=value>', 'override a Hadoop property; can be repeated', property)
     .addOption(new Option('--scripts <mode>', 'run or stub your scripts').choices(SCRIPT_MODES).default('stub'))
     .option('--dir <dir>', "keep the lab's data and logs in this directory")
-    .option('--start-timeout <seconds>', 'how long the lab may take to start', '120')
+    .addOption(
+      new Option('--start-timeout <seconds>', 'how long the lab may take to start').default('120').conflicts('drill'),
+    )
+    .option('--drill <name...>', 'repeat the command during each drill; `clients` is the set for HDFS clients')
+    .option('--timeout <seconds>', 'with --drill: time limit for one run of the command (default: 60)')
+    .option('--json', 'with --drill: print the results as JSON')
+    .option('--junit <file>', 'with --drill: also write the results as JUnit XML')
     .action(run(async () => (await import('./commands/run.js')).runCommand));
 
   json(placed(halab.command('down')))

@@ -9,13 +9,44 @@ import { xmlText } from '../base/xml-text.js';
 import type { RunResult } from './result.js';
 import { phasesOf } from './words.js';
 
-interface Case {
+export interface Case {
   readonly name: string;
   readonly atMs: number;
-  readonly fault?: { readonly element: 'failure' | 'error'; readonly type: string; readonly message: string };
+  readonly skipped?: boolean;
+  readonly fault?: {
+    readonly element: 'failure' | 'error';
+    readonly type: string;
+    readonly message: string;
+    /** The element's text; by default, the message. */
+    readonly details?: string;
+  };
+}
+
+export interface Suite {
+  readonly name: string;
+  readonly classname: string;
+  readonly startedAtMs: number;
+  readonly durationMs: number;
+  readonly properties: readonly (readonly [string, string])[];
+  readonly cases: readonly Case[];
+  readonly output: string;
 }
 
 export function junitXml(results: readonly RunResult[]): string {
+  return suitesXml(
+    results.map((result) => ({
+      name: `${result.drill} (${result.mode}${result.seed === undefined ? '' : `, seed ${result.seed}`})`,
+      classname: `halab.${result.drill}`,
+      startedAtMs: result.startedAtMs,
+      durationMs: result.durationMs,
+      properties: properties(result),
+      cases: casesOf(result),
+      output: [...result.explanation, `repeat: ${result.repeat}`].join('\n'),
+    })),
+  );
+}
+
+export function suitesXml(results: readonly Suite[]): string {
   const suites = results.map(suite);
   const sum = (key: 'tests' | 'failures' | 'errors'): number => suites.reduce((all, each) => all + each[key], 0);
   const seconds = results.reduce((all, { durationMs }) => all + durationMs, 0) / 1000;
@@ -29,21 +60,21 @@ export function junitXml(results: readonly RunResult[]): string {
   ].join('\n');
 }
 
-function suite(result: RunResult): { text: string; tests: number; failures: number; errors: number } {
-  const cases = casesOf(result);
+function suite(result: Suite): { text: string; tests: number; failures: number; errors: number } {
+  const { name, cases } = result;
   const count = (element: 'failure' | 'error'): number =>
     cases.filter(({ fault }) => fault?.element === element).length;
   const [failures, errors] = [count('failure'), count('error')];
-  const name = `${result.drill} (${result.mode}${result.seed === undefined ? '' : `, seed ${result.seed}`})`;
+  const skipped = cases.filter((each) => each.skipped === true).length;
   const lines = [
     `<testsuite name="${xmlText(name)}" tests="${cases.length}" failures="${failures}" errors="${errors}" ` +
-      `skipped="0" time="${seconds(result.durationMs)}" timestamp="${timestamp(result.startedAtMs)}" ` +
+      `skipped="${skipped}" time="${seconds(result.durationMs)}" timestamp="${timestamp(result.startedAtMs)}" ` +
       `hostname="localhost">`,
     '  <properties>',
-    ...properties(result).map(([key, value]) => `    <property name="${xmlText(key)}" value="${xmlText(value)}"/>`),
+    ...result.properties.map(([key, value]) => `    <property name="${xmlText(key)}" value="${xmlText(value)}"/>`),
     '  </properties>',
-    ...cases.map((each) => testcase(result.drill, each)),
-    `  <system-out>${xmlText([...result.explanation, `repeat: ${result.repeat}`].join('\n'))}</system-out>`,
+    ...cases.map((each) => testcase(result.classname, each)),
+    `  <system-out>${xmlText(result.output)}</system-out>`,
     '</testsuite>',
   ];
   return { text: lines.map((line) => `  ${line}`).join('\n'), tests: cases.length, failures, errors };
@@ -70,12 +101,13 @@ function casesOf({ expectations, violations, verdict, error, durationMs }: RunRe
   return cases;
 }
 
-function testcase(drill: string, { name, atMs, fault }: Case): string {
-  const open = `  <testcase name="${xmlText(name)}" classname="halab.${xmlText(drill)}" time="${seconds(atMs)}"`;
+function testcase(classname: string, { name, atMs, skipped, fault }: Case): string {
+  const open = `  <testcase name="${xmlText(name)}" classname="${xmlText(classname)}" time="${seconds(atMs)}"`;
+  if (skipped === true) return `${open}>\n    <skipped/>\n  </testcase>`;
   if (fault === undefined) return `${open}/>`;
-  const { element, type, message } = fault;
+  const { element, type, message, details = message } = fault;
   const text = xmlText(message);
-  return `${open}>\n    <${element} type="${type}" message="${text}">${text}</${element}>\n  </testcase>`;
+  return `${open}>\n    <${element} type="${type}" message="${text}">${xmlText(details)}</${element}>\n  </testcase>`;
 }
 
 function properties(result: RunResult): readonly (readonly [string, string])[] {

@@ -2,30 +2,32 @@
 import { isatty } from 'node:tty';
 import { execa } from 'execa';
 import { startLabWith } from '../../api/start-lab.js';
-import type { Environment, Settings } from '../../api/types.js';
+import type { Environment } from '../../api/types.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import { TASK_MARK } from '../../cluster/process/strays.js';
-import type { Profile } from '../../config/profile.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
-import type { ScriptOptions } from '../../tools/shared/script-consent.js';
 import { notice } from '../../tools/shared/terminal.js';
 import { interruptible, SIGNALS } from '../interrupt.js';
+import type { RunDrillsOptions } from './run-drills.js';
 import { secondsOf } from './up.js';
 
-export interface RunCommandOptions extends ScriptOptions {
-  readonly topology?: string;
-  readonly profile: Profile;
-  readonly define?: Settings;
-  readonly dir?: string;
+export interface RunCommandOptions extends Partial<RunDrillsOptions> {
   readonly startTimeout: string;
 }
 
+const DRILL_OPTIONS = ['timeout', 'json', 'junit'] as const;
 const NOT_FOUND = 127;
 const NOT_EXECUTABLE = 126;
 
 /** Resolves with the command's exit code. */
 export async function runCommand(command: readonly string[], options: RunCommandOptions): Promise<number> {
-  const { topology, profile, define: config, dir, scripts: mode = 'stub' } = options;
+  const { drill, topology, profile = 'fast', define: config, dir, scripts: mode = 'stub' } = options;
+  if (drill !== undefined) return (await import('./run-drills.js')).runDrills(command, { ...options, drill });
+  const misplaced = DRILL_OPTIONS.find((name) => options[name] !== undefined);
+  if (misplaced !== undefined)
+    throw new LabError('USAGE', `--${misplaced} requires --drill.`, {
+      remedy: "Add --drill clients, or put the command's own options after --.",
+    });
   const timeout = secondsOf(options.startTimeout, '--start-timeout');
   const lab = await interruptible((signal) =>
     startLabWith({ topology, profile, config, dir, timeout, signal }, { mode }),

@@ -1,0 +1,27 @@
+"""Run with: pip install -r requirements.txt && pytest"""
+import json
+import os
+import subprocess
+
+import pytest
+from hdfs_native import Client
+
+
+@pytest.fixture
+def lab():
+    """A private lab. It stops when its standard input closes, also if pytest is killed."""
+    command = ["halab", "up", "--profile", "fast", "--foreground", "--json"]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        yield json.loads(process.stdout.readline())
+
+
+def test_open_file_survives_failover(lab):
+    client = Client(lab["endpoints"]["fs"], config_dir=lab["confDir"])
+
+    with client.create("/file") as file:
+        file.write(b"before ")
+        subprocess.run(["halab", "kill", "active"], env=os.environ | lab["env"], check=True)
+        file.write(b"after")
+
+    with client.read("/file") as file:
+        assert file.read() == b"before after"

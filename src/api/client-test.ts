@@ -1,0 +1,171 @@
+/** Tests a client: repeats a user's command as the workload of drills, each in a private lab. */
+import { resolve } from 'node:path';
+import { LabError } from '../base/errors.js';
+import type { ScriptMode } from '../base/user-script.js';
+import { TASK_MARK } from '../cluster/process/strays.js';
+import type { Profile } from '../config/profile.js';
+import type { Drill } from '../drill/file/drill.js';
+import type { Claim } from '../drill/file/expect.js';
+import {
+  type ClientDrillResult,
+  type ClientTestResult,
+  type CommandRun,
+  failedWhileHealthy,
+  judgeRuns,
+  succeeded,
+} from '../report/client-test.js';
+import type { RunResult } from '../report/result.js';
+import { clientEnvironment } from './client-environment.js';
+import { CommandRunner } from './client-test-command.js';
+import { runLive } from './drill-live.js';
+import { expandDrillSets, findDrill } from './drills.js';
+import type { Environment } from './types.js';
+
+export interface ClientTestOptions {
+  /** Names of bundled drills or sets, or paths of drill files. */
+  readonly drills: readonly string[];
+  /** The environment that the command and the labs start from. */
+  readonly env: Environment;
+  /** Time limit for one run of the command (default: 60 s). */
+  readonly timeoutMs?: number | undefined;
+  /** Replaces each drill's topology: `book`, `fast`, a topology file or a configuration directory. */
+  readonly topology?: string | undefined;
+  /** Replaces each drill's profile. */
+  readonly profile?: Profile | undefined;
+  /** Hadoop keys to set over each drill's own. */
+  readonly config?: Readonly<Record<string, string>> | undefined;
+  /** Keeps the lab of a single drill in this directory. */
+  readonly dir?: string | undefined;
+  /** Default: `stub`. */
+  readonly scripts?: ScriptMode | undefined;
+  /** Stops the command and the current lab. The test then rejects. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onStart?: (drill: Pick<Drill, 'name' | 'title'>) => void;
+  readonly onResult?: (result: ClientDrillResult) => void;
+  /** Receives the labs' warnings. */
+  readonly onNotice?: (text: string) => void;
+}
+
+const DEFAULT_TIMEOUT_MS = 60_000;
+/** The second run shows that the command is repeatable, and gives its duration with warm caches. */
+const HEALTHY_RUNS = 2;
+/** Expectations about the built-in workload, which the command replaces. */
+const WORKLOAD_CLAIMS: readonly Claim['claims'][] = ['error', 'outage', 'writes', 'phase'];
+
+/** Rejects LabError if a drill is invalid, a lab does not start or the command cannot be started. */
+export async function testClient(command: readonly string[], options: ClientTestOptions): Promise<ClientTestResult> {
+  const drills = expandDrillSets(options.drills).map((name) => forClient(findDrill(name), options));
+  if (options.dir !== undefined && drills.length > 1)
+    throw new LabError('USAGE', '--dir keeps the lab of a single drill.', { remedy: 'Omit it, or name one drill.' });
+  const results: ClientDrillResult[] = [];
+  for (const drill of drills) {
+    options.signal?.throwIfAborted();
+    options.onStart?.(drill);
+    const result = await runOne(drill, command, options);
+    results.push(result);
+    options.onResult?.(result);
+    if (failedWhileHealthy(result)) break;
+  }
+  const survived = results.every(({ outcome }) => outcome === 'survived');
+  return { command, survived, drills: results, skipped: drills.slice(results.length).map(({ name }) => name) };
+}
+
+/** The drill without its own workload, on the user's cluster, healed at the end. */
+function forClient(drill: Drill, { topology, profile, config = {} }: ClientTestOptions): Drill {
+  if (drill.begin !== 'settled')
+    throw new LabError(
+      'USAGE',
+      `${drill.file}: begin: ${drill.begin}: a client test needs a healthy lab to start from`,
+      {
+        remedy: 'Choose a drill with `begin: settled`, such as those of --drill clients.',
+      },
+    );
+  const name = topology === undefined || topology === 'book' || topology === 'fast' ? topology : resolve(topology);
+  return {
+    ...drill,
+    topology: name === undefined ? drill.topology : { kind: 'named', name },
+    profile: profile ?? drill.profile,
+    overrides: { ...drill.overrides, hadoop: [...drill.overrides.hadoop, ...Object.entries(config)] },
+    workload: { hdfs: undefined, files: undefined, ensemble: undefined },
+    expectations: drill.expectations.filter(({ claim }) => !WORKLOAD_CLAIMS.includes(claim.claims)),
+    heals: true,
+  };
+}
+
+/** Ends a drill before its first step. */
+class HealthyRunError extends Error {}
+
+async function runOne(
+  drill: Drill,
+  command: readonly string[],
+  options: ClientTestOptions,
+): Promise<ClientDrillResult> {
+  const { env, dir, signal, onNotice: notice = () => {}, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const startedAtMs = Date.now();
+  const runs: CommandRun[] = [];
+  let [faultAtMs, healedAtMs] = [Infinity, Infinity];
+  let [closed, hasFailed] = [false, false];
+  const runner = new CommandRunner(command, timeoutMs);
+  const close = (): void => {
+    closed = true;
+    runner.close();
+  };
+
+  async function runOnce(labEnv: Environment): Promise<CommandRun> {
+    signal?.throwIfAborted();
+    const run = await runner.run({ ...labEnv, ...TASK_MARK, HALAB_DRILL: drill.name, HALAB_RUN: `${runs.length + 1}` });
+    signal?.throwIfAborted();
+    // Only the first failure's output is reported.
+    runs.push(hasFailed || succeeded(run) ? { ...run, output: '' } : run);
+    hasFailed ||= !succeeded(run);
+    return run;
+  }
+
+  /** Resolves after the first run that started on the healed lab. */
+  async function repeat(labEnv: Environment): Promise<void> {
+    while (!closed) if ((await runOnce(labEnv)).startMs >= healedAtMs) return;
+  }
+
+  let result: RunResult | undefined;
+  signal?.addEventListener('abort', close);
+  try {
+    result = await runLive(drill, {
+      env,
+      dir,
+      signal,
+      notice,
+      consent: { mode: options.scripts ?? 'stub', warn: notice },
+      repeat: '',
+      runs: undefined,
+      onStep(_text, index) {
+        if (drill.steps[index]?.action.does !== 'wait') faultAtMs = Math.min(faultAtMs, performance.now());
+      },
+      async alongside(lab, described) {
+        const labEnv = clientEnvironment(lab, described, env);
+        while (runs.length < HEALTHY_RUNS) if (!succeeded(await runOnce(labEnv))) throw new HealthyRunError();
+        const repeating = repeat(labEnv);
+        repeating.catch(() => {}); // `finish` reports it
+        return {
+          finish() {
+            healedAtMs = performance.now();
+            return repeating;
+          },
+        };
+      },
+    });
+  } catch (error) {
+    if (!(error instanceof HealthyRunError)) throw error;
+  } finally {
+    signal?.removeEventListener('abort', close);
+    close();
+  }
+  const durations = drill.steps.flatMap(({ forMs }) => forMs ?? []);
+  const longestFaultMs = durations.length === 0 ? undefined : Math.max(...durations);
+  return {
+    drill: drill.name,
+    title: drill.title,
+    ...judgeRuns({ runs, faultAtMs, healedAtMs, longestFaultMs, drill: result }),
+    startedAtMs,
+    durationMs: Date.now() - startedAtMs,
+  };
+}

@@ -1,0 +1,52 @@
+/** `halab run --drill NAME... -- COMMAND`: tests a client against drills and reports the results. */
+import { writeFile } from 'node:fs/promises';
+import { testClient } from '../../api/client-test.js';
+import { LabError, messageOf } from '../../base/errors.js';
+import type { Profile } from '../../config/profile.js';
+import { clientTestText, clientTestXml } from '../../report/client-test-text.js';
+import type { ScriptOptions } from '../../tools/shared/script-consent.js';
+import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
+import { interruptible } from '../interrupt.js';
+import { secondsOf } from './up.js';
+
+export interface RunDrillsOptions extends ScriptOptions {
+  readonly drill: readonly string[];
+  readonly topology?: string;
+  readonly profile?: Profile;
+  readonly define?: Readonly<Record<string, string>>;
+  readonly dir?: string;
+  /** Seconds. */
+  readonly timeout?: string;
+  readonly json?: boolean;
+  readonly junit?: string;
+}
+
+/** Resolves with 0 if the command survived every drill. */
+export async function runDrills(command: readonly string[], options: RunDrillsOptions): Promise<number> {
+  const { drill: drills, topology, profile, define: config, scripts, dir, timeout, json, junit } = options;
+  const timeoutMs = timeout === undefined ? undefined : secondsOf(timeout);
+  // An unwritable file is reported before the drills run, and an earlier report cannot pass for this one.
+  if (junit !== undefined) await writeReport(junit, '');
+  const result = await interruptible((signal) =>
+    testClient(command, {
+      ...{ drills, topology, profile, config, scripts, dir, timeoutMs, signal },
+      env: process.env,
+      onStart: ({ name, title }) => notice(`${name}: ${title}`),
+      onResult: ({ outcome }) => notice(`  ${outcome}`),
+      onNotice: (text) => notice(`halab: ${text}`),
+    }),
+  );
+  if (json === true) printJson(result);
+  else print(`\n${clientTestText(result)}`);
+  if (junit !== undefined) await writeReport(junit, clientTestXml(result));
+  return result.survived ? Exit.OK : Exit.FAILED;
+}
+
+async function writeReport(file: string, text: string): Promise<void> {
+  await writeFile(file, text).catch((cause: unknown) => {
+    throw new LabError('USAGE', `--junit ${file}: ${messageOf(cause)}`, {
+      remedy: 'Give a file in a directory that exists and is writable.',
+      cause,
+    });
+  });
+}

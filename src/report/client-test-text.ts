@@ -1,0 +1,76 @@
+/** The result of a client test as a table and as JUnit XML. */
+import { shellWord } from '../base/shell-word.js';
+import { table } from '../tools/shared/terminal.js';
+import type { ClientDrillResult, ClientTestResult, FailedRun } from './client-test.js';
+import { type Case, suitesXml } from './junit.js';
+import { timeText } from './time-text.js';
+
+export function clientTestText({ drills, skipped }: ClientTestResult): string {
+  const details = drills.flatMap((result) => {
+    const lines = detailsOf(result);
+    return lines.length === 0 ? [] : [`${result.drill}:`, ...lines.map((line) => `  ${line}`.trimEnd()), ''];
+  });
+  const rows = [
+    ['DRILL', 'RESULT', 'STALL', 'HEALTHY RUN', 'RUNS', 'FAILED'],
+    ...drills.map(({ drill, outcome, stallMs, healthyMs, runs }) => [
+      drill,
+      outcome,
+      stallMs === null ? '-' : `${(stallMs / 1000).toFixed(1)} s`,
+      healthyMs === null ? '-' : timeText(healthyMs),
+      String(runs.before + runs.during + runs.after),
+      String(runs.failed),
+    ]),
+    ...skipped.map((drill) => [drill, 'skipped']),
+  ];
+  const survived = drills.filter(({ outcome }) => outcome === 'survived').length;
+  const total = drills.length + skipped.length;
+  const summary = `The command survived ${survived} of ${total} drill${total === 1 ? '' : 's'}.`;
+  return [...details, table(rows), '', summary].join('\n');
+}
+
+export function clientTestXml(result: ClientTestResult): string {
+  const { command, drills, skipped } = result;
+  return suitesXml([
+    {
+      name: 'halab run --drill',
+      classname: 'halab.client',
+      startedAtMs: drills[0]?.startedAtMs ?? 0,
+      durationMs: drills.reduce((sum, { durationMs }) => sum + durationMs, 0),
+      properties: [
+        ['command', command.map(shellWord).join(' ')],
+        ...drills.flatMap(({ drill, stallMs }) =>
+          stallMs === null ? [] : [[`${drill}.stallMs`, `${stallMs}`] as const],
+        ),
+      ],
+      cases: [...drills.map(caseOf), ...skipped.map((name) => ({ name, atMs: 0, skipped: true }))],
+      output: clientTestText(result),
+    },
+  ]);
+}
+
+function caseOf(result: ClientDrillResult): Case {
+  const { drill: name, durationMs: atMs, outcome } = result;
+  if (outcome === 'survived') return { name, atMs };
+  const lines = detailsOf(result);
+  const element = outcome === 'failed' ? 'failure' : 'error';
+  return { name, atMs, fault: { element, type: outcome, message: lines[0] ?? outcome, details: lines.join('\n') } };
+}
+
+function detailsOf({ outcome, error, firstFailure, stallMs, warnings }: ClientDrillResult): readonly string[] {
+  return [
+    ...(error === null ? [] : [error]),
+    ...(firstFailure === null ? [] : failureLines(firstFailure)),
+    ...(outcome === 'failed' && stallMs === null ? ['The command still failed after the lab was healed.'] : []),
+    ...warnings.map((warning) => `Warning: ${warning}`),
+  ];
+}
+
+const OUTPUT_LINES = 40;
+
+function failureLines({ run, durationMs, exitCode, signal, timedOut, output }: FailedRun): readonly string[] {
+  const ending = timedOut ? 'timed out' : signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;
+  const heading = `Run ${run} ${ending} after ${timeText(durationMs)}`;
+  if (output.trim() === '') return [`${heading}, without output.`];
+  const lines = output.trimEnd().split(/\r?\n/).slice(-OUTPUT_LINES);
+  return [`${heading}.`, ...lines.map((line) => `| ${line}`)];
+}

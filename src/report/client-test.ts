@@ -1,0 +1,144 @@
+/** The result of a client test: what the runs of a user's command during a drill amount to. */
+import type { RunResult } from './result.js';
+import { timeText } from './time-text.js';
+
+/** One run of the command. Times are in milliseconds on a monotonic clock. */
+export interface CommandRun {
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly exitCode: number | null;
+  readonly signal: string | null;
+  readonly timedOut: boolean;
+  /** The end of its standard output and standard error. */
+  readonly output: string;
+}
+
+export interface FailedRun extends Omit<CommandRun, 'startMs' | 'endMs'> {
+  /** Its number in the drill, from 1, as in HALAB_RUN. */
+  readonly run: number;
+  readonly durationMs: number;
+}
+
+export interface ClientDrillResult {
+  readonly drill: string;
+  readonly title: string;
+  /**
+   * `survived`: every run exited with code 0 within the timeout, including one that started after the lab was healed.
+   * `failed`: a run that ended after the first fault did not. `inconclusive`: the client was not tested; see `error`.
+   */
+  readonly outcome: 'survived' | 'failed' | 'inconclusive';
+  readonly error: string | null;
+  /**
+   * The longest time between two successful exits, the second after the first fault, minus `healthyMs`. Null if the
+   * outcome is inconclusive or the last run failed.
+   */
+  readonly stallMs: number | null;
+  /** The median duration of the successful runs before the first fault. */
+  readonly healthyMs: number | null;
+  /** Runs that ended before the first fault, that overlapped the drill, and that started after the lab was healed. */
+  readonly runs: { readonly before: number; readonly during: number; readonly after: number; readonly failed: number };
+  readonly firstFailure: FailedRun | null;
+  /** Reasons to doubt that the drill tested what it describes. */
+  readonly warnings: readonly string[];
+  readonly startedAtMs: number;
+  readonly durationMs: number;
+}
+
+export interface ClientTestResult {
+  readonly command: readonly string[];
+  /** Whether the command survived every drill. */
+  readonly survived: boolean;
+  readonly drills: readonly ClientDrillResult[];
+  /** Drills that were not run, because the command had failed on a healthy lab. */
+  readonly skipped: readonly string[];
+}
+
+/** What was observed during one drill. Times are on the clock of the runs. */
+export interface Observed {
+  readonly runs: readonly CommandRun[];
+  /** When the first fault was injected; Infinity if none was. */
+  readonly faultAtMs: number;
+  /** When the drill had ended and the lab was healed; Infinity if that point was not reached. */
+  readonly healedAtMs: number;
+  /** The longest `for` among the drill's steps. */
+  readonly longestFaultMs: number | undefined;
+  /** Undefined if the drill was not started. */
+  readonly drill: Pick<RunResult, 'error' | 'steps' | 'expectations' | 'violations'> | undefined;
+}
+
+export type Judgement = Omit<ClientDrillResult, 'drill' | 'title' | 'startedAtMs' | 'durationMs'>;
+
+export const succeeded = ({ exitCode, timedOut }: CommandRun): boolean => exitCode === 0 && !timedOut;
+
+export const failedWhileHealthy = ({ firstFailure, runs }: Pick<Judgement, 'firstFailure' | 'runs'>): boolean =>
+  firstFailure !== null && firstFailure.run <= runs.before;
+
+export function judgeRuns(observed: Observed): Judgement {
+  const { runs, faultAtMs, healedAtMs } = observed;
+  const before = runs.filter(({ endMs }) => endMs <= faultAtMs);
+  const after = runs.filter(({ startMs, endMs }) => startMs >= healedAtMs && endMs > faultAtMs).length;
+  const failed = runs.filter((run) => !succeeded(run)).length;
+  const counts = { before: before.length, during: runs.length - before.length - after, after, failed };
+  const firstFailure = firstFailureOf(runs);
+  const healthyMs = median(before.filter(succeeded).map(({ startMs, endMs }) => Math.round(endMs - startMs)));
+  const error = whyInconclusive(observed, counts, firstFailure);
+  return {
+    outcome: error !== null ? 'inconclusive' : failed > 0 ? 'failed' : 'survived',
+    error,
+    stallMs: error === null && healthyMs !== null ? stallOf(observed, healthyMs) : null,
+    healthyMs,
+    runs: counts,
+    firstFailure,
+    warnings: error === null ? warningsOf(observed, healthyMs ?? 0) : [],
+  };
+}
+
+function firstFailureOf(runs: readonly CommandRun[]): FailedRun | null {
+  const index = runs.findIndex((run) => !succeeded(run));
+  const first = runs[index];
+  if (first === undefined) return null;
+  const { startMs, endMs, ...rest } = first;
+  return { run: index + 1, durationMs: Math.round(endMs - startMs), ...rest };
+}
+
+function median(values: readonly number[]): number | null {
+  return [...values].sort((a, b) => a - b)[(values.length - 1) >> 1] ?? null;
+}
+
+function whyInconclusive({ drill }: Observed, runs: Judgement['runs'], firstFailure: FailedRun | null): string | null {
+  if (failedWhileHealthy({ firstFailure, runs }))
+    return firstFailure?.run === 1
+      ? 'The command failed on a healthy lab. Try it with `halab run -- COMMAND` first.'
+      : 'The command succeeded, then failed on a healthy lab. It must be repeatable: use $HALAB_RUN in its paths.';
+  const error = drill?.error ?? drill?.steps.find((step) => step.error !== undefined)?.error;
+  if (error !== undefined) return `The drill could not be carried out: ${error}`;
+  const [violation] = drill?.violations ?? [];
+  if (violation !== undefined) return `The lab failed the check ${violation.check}: ${violation.message}`;
+  if (runs.during === 0 || runs.after === 0) return 'No run of the command overlapped a fault.';
+  return null;
+}
+
+function stallOf({ runs, faultAtMs }: Observed, healthyMs: number): number | null {
+  const successes = runs.filter(succeeded);
+  if (successes.at(-1) !== runs.at(-1)) return null;
+  let longestMs = 0;
+  let previousMs = faultAtMs;
+  for (const { endMs } of successes) {
+    if (endMs > faultAtMs) longestMs = Math.max(longestMs, endMs - previousMs);
+    previousMs = endMs;
+  }
+  return Math.max(0, Math.round(longestMs - healthyMs));
+}
+
+function warningsOf({ drill, faultAtMs, healedAtMs, longestFaultMs }: Observed, healthyMs: number): readonly string[] {
+  const warnings = (drill?.expectations ?? [])
+    .filter(({ held }) => !held)
+    .map(({ text, detail }) => `The drill expected ${text}: ${detail}`);
+  const faultMs = longestFaultMs ?? healedAtMs - faultAtMs;
+  if (healthyMs > faultMs)
+    warnings.push(
+      `A run takes ${timeText(healthyMs)}, but the fault lasts only ${timeText(faultMs)}, so the command may have ` +
+        'made no call during it. Use a shorter command.',
+    );
+  return warnings;
+}

@@ -1,0 +1,129 @@
+import { XMLParser, XMLValidator } from 'fast-xml-parser';
+import { describe, expect, test } from 'vitest';
+import { judgeRuns } from '../../src/report/client-test.js';
+import { clientTestText, clientTestXml } from '../../src/report/client-test-text.js';
+
+/** Back-to-back runs from time 0, each given as a duration or as [duration, fields]. */
+function runsOf(...specs) {
+  let endMs = 0;
+  return specs.map((spec) => {
+    const [durationMs, fields] = [spec].flat();
+    endMs += durationMs;
+    return { startMs: endMs - durationMs, endMs, exitCode: 0, signal: null, timedOut: false, output: '', ...fields };
+  });
+}
+
+const passed = { steps: [], expectations: [], violations: [] };
+const exit3 = { exitCode: 3, output: 'first line\n<b>StandbyException</b>\u001b[0m\n' };
+const judge = (runs, more = {}) =>
+  judgeRuns({ runs, faultAtMs: 1150, healedAtMs: 3000, longestFaultMs: 1000, drill: passed, ...more });
+
+describe('judging the runs', () => {
+  test('the stall is the longest wait for a success, less a healthy run; a cold first run does not count', () => {
+    expect(judge(runsOf(900, 100, 100, 700, 600, 600, 100))).toEqual({
+      outcome: 'survived',
+      error: null,
+      stallMs: 600,
+      healthyMs: 100,
+      runs: { before: 3, during: 3, after: 1, failed: 0 },
+      firstFailure: null,
+      warnings: [],
+    });
+  });
+
+  test('failed runs fail the drill and count as stalled time', () => {
+    expect(judge(runsOf(900, 100, 100, [900, exit3], [900, { exitCode: 4 }], 100, 100))).toMatchObject({
+      outcome: 'failed',
+      stallMs: 1800,
+      runs: { failed: 2 },
+      firstFailure: { run: 4, exitCode: 3, durationMs: 900 },
+    });
+  });
+
+  test('a run that exits with 0 after its timeout has failed', () => {
+    expect(judge(runsOf(900, 100, [2000, { timedOut: true }], 100)).outcome).toBe('failed');
+  });
+
+  test('a command that does not recover has no stall', () => {
+    expect(judge(runsOf(900, 100, 2000, [100, exit3]))).toMatchObject({ outcome: 'failed', stallMs: null });
+  });
+
+  test.each([
+    ['the first run fails', runsOf([100, exit3]), { faultAtMs: Infinity, healedAtMs: Infinity }, /failed on a healthy/],
+    ['a later run fails before the fault', runsOf(900, 100, [100, exit3], 2000, 100), {}, /must be repeatable/],
+    ['no fault was injected', runsOf(900, 100, 2000, 100), { faultAtMs: Infinity }, /No run .* overlapped/],
+    ['no run follows the drill', runsOf(900, 100, 2000), {}, /No run/],
+    ['the drill broke', runsOf(900, 100, 2000, 100), { drill: { ...passed, error: 'no nn7' } }, /no nn7/],
+    ['a step failed', runsOf(900, 100, 2000, 100), { drill: { ...passed, steps: [{ error: 'exit 1' }] } }, /exit 1/],
+    [
+      'the lab did not recover',
+      runsOf(900, 100, 2000, [100, exit3]),
+      { drill: { ...passed, violations: [{ check: 'Converges', message: 'no active' }] } },
+      /Converges: no active/,
+    ],
+  ])('inconclusive: %s', (_name, runs, more, error) => {
+    expect(judge(runs, more)).toMatchObject({
+      outcome: 'inconclusive',
+      error: expect.stringMatching(error),
+      stallMs: null,
+    });
+  });
+
+  test('a missed expectation and a run longer than the fault are warnings', () => {
+    const expectations = [{ held: false, text: 'BecameActive', detail: 'not seen' }, { held: true }];
+    const result = judge(runsOf(500, 500, 2000, 500), { longestFaultMs: 400, drill: { ...passed, expectations } });
+    expect(result).toMatchObject({
+      outcome: 'survived',
+      warnings: [expect.stringContaining('BecameActive: not seen'), expect.stringContaining('lasts only 400 ms')],
+    });
+  });
+});
+
+describe('reports', () => {
+  const drill = (name, runs) => ({ drill: name, title: name, startedAtMs: 0, durationMs: 4000, ...judge(runs) });
+  const result = {
+    command: ['sh', '-c', 'a && b'],
+    survived: false,
+    drills: [
+      drill('good', runsOf(900, 100, 2000, 100)),
+      drill('bad', runsOf(900, 100, 2000, [100, exit3])),
+      drill('unclear', runsOf([100, { exitCode: null, signal: 'SIGKILL', timedOut: true }])),
+    ],
+    skipped: ['later'],
+  };
+
+  test('the table follows the output of the failures', () => {
+    const text = clientTestText(result);
+    expect(text).toContain('bad:\n  Run 4 exited with code 3 after 100 ms.\n  | first line\n');
+    expect(text).toContain('Run 1 timed out after 100 ms, without output.');
+    expect(text.split('\n').slice(-7)).toEqual([
+      'DRILL    RESULT        STALL  HEALTHY RUN  RUNS  FAILED',
+      'good     survived      1.9 s  100 ms       4     0',
+      'bad      failed        -      100 ms       4     1',
+      'unclear  inconclusive  -      -            1     1',
+      'later    skipped',
+      '',
+      'The command survived 1 of 4 drills.',
+    ]);
+  });
+
+  test('JUnit has a case for each drill, and output stays text', () => {
+    const xml = clientTestXml(result);
+    expect(XMLValidator.validate(xml)).toBe(true);
+    expect(xml).not.toContain('\u001b');
+    const { testsuite } = new XMLParser({ ignoreAttributes: false, attributeNamePrefix: '' }).parse(xml).testsuites;
+    expect(testsuite).toMatchObject({
+      tests: '4',
+      failures: '1',
+      errors: '1',
+      skipped: '1',
+      properties: { property: [{ value: "sh -c 'a && b'" }, { name: 'good.stallMs', value: '1900' }] },
+      testcase: [
+        { name: 'good' },
+        { name: 'bad', failure: { '#text': expect.stringContaining('<b>StandbyException</b>') } },
+        { name: 'unclear', error: { type: 'inconclusive' } },
+        { name: 'later', skipped: '' },
+      ],
+    });
+  });
+});
