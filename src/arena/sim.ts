@@ -57,6 +57,7 @@ const LOOK_MS = 1000;
 /** So long a look is as good as a new one, if nothing has happened. */
 const FRESH_MS = 100;
 const EXPIRE_LIMIT_MS = 30_000;
+const HOLD_POLL_MS = 5;
 
 /** Rejects LabError of the configuration, of what was set up, or `SIM_STUCK`. */
 export async function openSimArena(options: SimArenaOptions): Promise<SimArena> {
@@ -219,7 +220,9 @@ class Simulated implements SimArena {
   // --- faults
 
   async inflict(...[fault, options]: Parameters<Arena['inflict']>): ReturnType<Arena['inflict']> {
-    return this.world.inflict(fault, options);
+    const inForce = this.world.inflict(fault, options);
+    if (fault.type === 'hold') await this.#untilHoldsApplied();
+    return inForce;
   }
 
   faults(): ReturnType<Arena['faults']> {
@@ -229,6 +232,11 @@ class Simulated implements SimArena {
   async heal(ids?: readonly string[]): Promise<void> {
     this.world.heal(ids);
     if (ids === undefined) await this.#machines.mend();
+    await this.#untilHoldsApplied();
+  }
+
+  async #untilHoldsApplied(): Promise<void> {
+    while (this.world.isApplyingHolds) await sleep(this.clock, HOLD_POLL_MS);
   }
 
   async expireSession(role: MappedRole): Promise<void> {

@@ -107,6 +107,8 @@ function described(event: LabEvent): Description {
       return { text: `checkpoint saved at txid ${event.txid}`, style: 'dim' };
     case 'CheckpointFailed':
       return { text: `checkpoint failed at txid ${event.txid}: ${event.reason}`, style: 'bad' };
+    case 'ReplyLost':
+      return { text: `reply to ${event.operation} ${event.path} lost at txid ${event.txid}`, style: 'bad' };
     case 'DataNodeLost':
       return { text: `DataNode ${event.dataNode} is dead to it`, style: 'bad' };
     case 'SafeModeLeft':

@@ -50,6 +50,8 @@ export type LabEvent =
   /** Not heard of for too long; `dataNode` is its address for data transfer. */
   | { type: 'DataNodeLost'; dataNode: string }
   | { type: 'SafeModeLeft' }
+  /** Under the hold `lost-reply`, a write became durable and its reply was discarded. */
+  | { type: 'ReplyLost'; operation: string; path: string; txid: bigint }
   // DataNode; a NameNode is told by its host:port
   | { type: 'RegisteredWithNameNode'; nameNode: string }
   /** From now on it obeys this one alone: the newest that said it is active. */

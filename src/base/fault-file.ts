@@ -8,7 +8,7 @@ import { inForceAt } from './fault-policy.js';
 import { FAULT_TYPES, type FaultInForce } from './fault.js';
 import { refuseNewerFormat } from './stored-format.js';
 
-/** The `format` field of the file. A file without one has format 1; format 2 added the fault type `unresolved`. */
+/** The `format` field of the file. A file without one has format 1; format 2 added `unresolved` and `hold`. */
 const FORMAT = 2;
 
 /** A role and where it listens. */

@@ -2,7 +2,7 @@
  * What the faults in force mean for one direction of one connection, one disk, one clock. Pure: the live edge, the
  * relay and the simulator ask here, so that the same words mean the same everywhere.
  */
-import type { Fault, FaultInForce, Party } from './fault.js';
+import type { Fault, FaultInForce, HeldState, Party } from './fault.js';
 import type { Random } from './prng.js';
 
 /** Somebody on the network. A client or probe outside all hosts has an id of its own and no host. */
@@ -178,6 +178,18 @@ export function clockOffsetMs(faults: readonly FaultInForce[], place: Place): nu
   for (const { fault } of faults)
     if (fault.type === 'clock' && namedBy(fault.on, place) !== undefined) offset += fault.byMs;
   return offset;
+}
+
+/** A `hold` fault as the process that it names sees it. */
+export interface Hold {
+  readonly id: string;
+  readonly state: HeldState;
+}
+
+export function holdsOn(faults: readonly FaultInForce[], place: Place): readonly Hold[] {
+  return faults.flatMap(({ id, fault }) =>
+    fault.type === 'hold' && namedBy(fault.on, place) !== undefined ? [{ id, state: fault.state }] : [],
+  );
 }
 
 /** Those in force at this moment of the wall clock. */

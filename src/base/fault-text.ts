@@ -48,6 +48,8 @@ export function describeFault(fault: Fault): string {
       return `unsynced data is lost at a kill: ${named(fault.on)}`;
     case 'clock':
       return `clock ${fault.byMs >= 0 ? '+' : '−'}${Math.abs(fault.byMs)} ms: ${named(fault.on)}`;
+    case 'hold':
+      return `hold ${fault.state}: ${named(fault.on)}`;
   }
 }
 

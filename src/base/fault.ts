@@ -59,7 +59,14 @@ export type DiskFault =
 /** The wall clock stands off by so much (a step, there and, when it is healed, back); monotonic time is not touched. */
 export type ClockFault = { readonly type: 'clock'; readonly byMs: number } & On;
 
-export type Fault = NetworkFault | DiskFault | ClockFault;
+/** The states in which a NameNode can be held. lab/guide/faults.md describes what clients see in each. */
+export const HELD_STATES = ['no-active', 'startup', 'safe-mode', 'unresponsive', 'lost-reply'] as const;
+export type HeldState = (typeof HELD_STATES)[number];
+
+/** The NameNodes in `on` enter a state and stay in it. Other roles ignore this fault. */
+export type HoldFault = { readonly type: 'hold'; readonly state: HeldState } & On;
+
+export type Fault = NetworkFault | DiskFault | ClockFault | HoldFault;
 
 export const FAULT_TYPES = [
   'cut',
@@ -75,6 +82,7 @@ export const FAULT_TYPES = [
   'failingSync',
   'unsyncedLost',
   'clock',
+  'hold',
 ] as const satisfies readonly Fault['type'][];
 
 /** One that is in force. Times are the wall clock's, milliseconds since 1970. */

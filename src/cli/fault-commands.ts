@@ -7,6 +7,15 @@ export const TARGETS =
   'zk-follower, jn:minority, all';
 const PARTY = 'roles, hosts (m1), names as active or zk-leader, * for everybody; several with commas';
 
+const HOLD_HELP = `
+States (default target):
+  no-active     every NameNode is a standby (namenode)
+  startup       RPC is refused, and WebHDFS reports startup mode (active)
+  safe-mode     writes fail with SafeModeException (namenode)
+  unresponsive  calls are accepted and never answered; no failover (active)
+  lost-reply    the next write is applied, its reply is lost, and the other
+                NameNode takes over (active)`;
+
 /** What main.ts gives every command. */
 interface Tools {
   run<A extends unknown[]>(load: () => Promise<(...args: A) => Promise<number | void>>): (...args: A) => Promise<void>;
@@ -128,6 +137,14 @@ export function addFaultCommands(halab: Command, { run, placed, json }: Tools): 
     async () => (await import('./commands/clock.js')).step,
   ).addOption(FOR());
 
+  add(
+    halab,
+    'hold <state> [target]',
+    'hold NameNodes in a state that clients must handle, until it is healed',
+    async () => (await import('./commands/hold.js')).hold,
+  )
+    .addOption(FOR())
+    .addHelpText('after', HOLD_HELP);
   add(
     halab,
     'expire <targets...>',

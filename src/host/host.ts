@@ -9,6 +9,7 @@
  */
 import type { Endpoint } from '../base/endpoint.js';
 import type { LabEvent, TraceEvent } from '../base/events.js';
+import type { Hold } from '../base/fault-policy.js';
 import type { Random } from '../base/prng.js';
 
 export type { Endpoint } from '../base/endpoint.js';
@@ -34,6 +35,8 @@ export interface Host {
    * outside a live lab, where the names of a cluster are not known.
    */
   readonly isLocalName?: ((name: string) => boolean) | undefined;
+  /** The `hold` faults that name this process. Absent outside a lab. */
+  readonly holds?: Holds | undefined;
   /** What this process takes of its machine, in bytes, for who watches it; absent where it is simulated. */
   readonly memory?: () => Memory;
   /** The same of processors and collectors; loads are since the last look. */
@@ -45,6 +48,15 @@ export interface Host {
    * this code; the simulated host crashes the machine's process. Nothing of the role runs afterwards.
    */
   exit(code: number, reason: string): void;
+}
+
+export interface Holds {
+  current(): readonly Hold[];
+  /**
+   * Registers the process's one listener, which is called when `current` may have changed. Injecting or healing a fault
+   * completes when the listener's promise resolves.
+   */
+  onChange(listener: () => Promise<void>): void;
 }
 
 export interface Memory {

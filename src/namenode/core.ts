@@ -11,6 +11,7 @@ import { EditLogWriter } from './edit-log/edit-log-writer.js';
 import { replayLocal } from './edit-log/replay-local.js';
 import { SharedEdits } from './edit-log/shared-edits.js';
 import { HaContextShell } from './ha/ha-context-shell.js';
+import { HeldStates } from './held-states.js';
 import { Checkpoints } from './image/checkpoints.js';
 import type { NameDirectories } from './image/name-directories.js';
 import { StandbyCheckpointerShell } from './image/standby-checkpointer-shell.js';
@@ -47,6 +48,7 @@ export class NameNodeCore {
   readonly rollingUpgrade: RollingUpgrade;
   readonly tailer: EditLogTailerShell;
   readonly ha: HaContextShell;
+  readonly held: HeldStates;
   readonly proxyUsers: ConfiguredProxyUsers;
   readonly stateContext = new StateContext(this);
   readonly topUsers: TopUsers | undefined;
@@ -116,6 +118,7 @@ export class NameNodeCore {
       standbyServices: [this.tailer, new StandbyCheckpointerShell(this)],
       activeServices: [this.resources, new TrashEmptier(host, config.trash, this.namespace, this.safeMode)],
     });
+    this.held = new HeldStates(this);
   }
 
   get haEnabled(): boolean {

@@ -17,6 +17,7 @@ import type { Handlers } from '../wire/hadoop/rpc/spec.js';
 import { HostLists } from './blocks/host-lists.js';
 import type { NameNodeConfig } from './config.js';
 import { NameNodeCore } from './core.js';
+import type { ClientPorts } from './held-states.js';
 import { NameDirectories } from './image/name-directories.js';
 import { loadNewestImage } from './image/load-namespace.js';
 import { fillNew } from './image/new-directories.js';
@@ -80,12 +81,10 @@ export async function startNameNode(
     core.blocks.start();
     const gate = new Gate(core);
     if (first === 'ACTIVE') await core.ha.transitionTo(first);
-    const calls = clientCalls(core, gate);
-    web.serveClients(localCalls(audited(core, calls, 'webhdfs')));
-    core.rpcServers = await openRpc(host, core, gate, audited(core, calls, 'rpc'));
-    open.push(...core.rpcServers);
+    const ports = clientPorts(core, gate, web);
+    open.push(ports);
+    await core.held.start(ports);
     host.emit({ type: 'RoleStarted', kind: 'namenode', address: config.rpc.host, port: config.rpc.port });
-    host.log.info(`NameNode RPC up at: ${config.rpc.host}:${config.rpc.port}`);
     if (first === 'STANDBY') await core.ha.transitionTo(first);
   } catch (error) {
     await undo();
@@ -118,6 +117,29 @@ async function loadSharedEdits({ sharedEdits, tailer }: NameNodeCore): Promise<v
     await sharedEdits.close();
     throw error;
   }
+}
+
+/** The RPC ports and WebHDFS. */
+function clientPorts(core: NameNodeCore, gate: Gate, web: WebFace): ClientPorts {
+  const { host, config, held, lifetime } = core;
+  const calls = clientCalls(core, gate);
+  const close = async (): Promise<void> => {
+    const servers = core.rpcServers;
+    core.rpcServers = [];
+    web.detach();
+    for (const server of servers.toReversed()) await server.close();
+  };
+  return {
+    async open() {
+      if (core.rpcServers.length > 0 || lifetime.isEnding) return;
+      web.attach(core);
+      web.serveClients(localCalls(audited(core, calls, 'webhdfs')));
+      core.rpcServers = await openRpc(host, core, gate, held.queueing(audited(core, calls, 'rpc')));
+      host.log.info(`NameNode RPC up at: ${config.rpc.host}:${config.rpc.port}`);
+      if (lifetime.isEnding) await close();
+    },
+    close,
+  };
 }
 
 async function openRpc(

@@ -33,6 +33,8 @@ export class SafeMode {
   #status: 'threshold' | 'extension' | 'off' = 'threshold';
   /** Until somebody ends it. */
   #entered: 'byHand' | 'noRoom' | undefined = undefined;
+  /** By the hold `safe-mode`: like `byHand`, except that `leave` does not end it. */
+  #held = false;
   /** The namespace is as new as it was to be had at the start. */
   #caughtUp = false;
   /** When the edits were read, and when it first ended: for who watches a start. */
@@ -49,7 +51,7 @@ export class SafeMode {
   }
 
   get isOn(): boolean {
-    return this.#entered !== undefined || this.#status !== 'off';
+    return this.#held || this.#entered !== undefined || this.#status !== 'off';
   }
 
   /**
@@ -115,7 +117,7 @@ export class SafeMode {
   #end(): void {
     this.#monitor?.cancel();
     this.#status = 'off';
-    if (this.#entered !== undefined) return;
+    if (this.#held || this.#entered !== undefined) return;
     this.leftMs ??= this.#parts.clock.nowMs();
     this.#parts.log.info('STATE* Safe mode is OFF');
     this.#parts.left();
@@ -124,6 +126,20 @@ export class SafeMode {
   /** `noRoom`: there is too little for edits. What was entered by hand ends by hand. */
   enter(why: 'byHand' | 'noRoom' = 'byHand'): void {
     if (why === 'byHand' || this.#entered === undefined) this.#entered = why;
+  }
+
+  get isHeld(): boolean {
+    return this.#held;
+  }
+
+  hold(): void {
+    this.#held = true;
+  }
+
+  /** Ends the hold. Safe mode stays on if it is also on for another reason. */
+  release(): void {
+    this.#held = false;
+    if (this.#status === 'off') this.#end();
   }
 
   get isForRoom(): boolean {
@@ -159,7 +175,7 @@ export class SafeMode {
   /** FSNamesystem.getSafeModeTip */
   get tip(): string {
     const command = 'Use "hdfs dfsadmin -safemode leave" to turn safe mode off.';
-    if (this.#entered === 'byHand') return `It was turned on manually. ${command}`;
+    if (this.#held || this.#entered === 'byHand') return `It was turned on manually. ${command}`;
     if (this.#entered === 'noRoom')
       return (
         'Resources are low on NN. Please add or free up more resourcesthen turn off safe mode manually. NOTE:  If ' +
@@ -204,7 +220,7 @@ export class SafeMode {
   check(what: string, haActive: boolean): void {
     if (!this.isOn) return;
     const words = `${what}. Name node is in safe mode.\n${this.tip} NamenodeHostName:${this.#parts.hostName}`;
-    if (haActive && this.#entered === undefined) {
+    if (haActive && !this.#held && this.#entered === undefined) {
       throw new HadoopError('RetriableException', `org.apache.hadoop.hdfs.server.namenode.SafeModeException: ${words}`);
     }
     throw new HadoopError('SafeModeException', words);

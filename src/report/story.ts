@@ -118,6 +118,7 @@ const FAMILIES: Readonly<Record<Fault['type'], Band['family']>> = {
   failingSync: 'disk',
   unsyncedLost: 'disk',
   clock: 'clock',
+  hold: 'network',
 };
 
 function bandsOf(entries: readonly Entry[], { hosts, startedAtMs }: RunResult, durationMs: number): readonly Band[] {

@@ -129,7 +129,8 @@ interface Waiting {
   offset: number;
 }
 
-function isRunning(lab: Lab, id: string): boolean {
+/** Whether the role's process is alive and not paused. */
+export function isRunning(lab: Lab, id: string): boolean {
   const found = readPidFile(pidFile(lab.dir, id));
   return found.kind === 'alive' && !found.facts.paused;
 }

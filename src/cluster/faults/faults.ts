@@ -13,7 +13,7 @@ import {
   type Place,
 } from '../../base/fault-policy.js';
 import { describeFault } from '../../base/fault-text.js';
-import type { Fault, FaultInForce, NetworkFault, Party } from '../../base/fault.js';
+import { HELD_STATES, type Fault, type FaultInForce, type NetworkFault, type Party } from '../../base/fault.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
@@ -143,6 +143,8 @@ function wrongNumber(fault: Fault): string | undefined {
     }
     case 'clock':
       return Number.isFinite(fault.byMs) && fault.byMs !== 0 ? undefined : 'a step of nothing';
+    case 'hold':
+      return HELD_STATES.includes(fault.state) ? undefined : `the state must be one of ${HELD_STATES.join(', ')}`;
     case 'cut':
     case 'halfOpen':
     case 'unresolved':

@@ -43,6 +43,7 @@ export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {
   CheckpointFailed: ['txid', 'reason'],
   DataNodeLost: ['dataNode'],
   SafeModeLeft: [],
+  ReplyLost: ['operation', 'path', 'txid'],
   RegisteredWithNameNode: ['nameNode'],
   ActiveAcknowledged: ['nameNode', 'txid'],
   HealthChanged: ['from', 'to'],

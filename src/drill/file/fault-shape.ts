@@ -1,6 +1,7 @@
-/** `net`, `disk` and `clock` in a drill: a fault of base/fault.ts, its parties as the drill names them. */
-import type { Fault } from '../../base/fault.js';
-import { may, must, object, turned, type Shape } from './shape.js';
+/** `net`, `disk`, `clock` and `hold` in a drill: a fault of base/fault.ts, its parties as the drill names them. */
+import { HELD_STATES, type Fault } from '../../base/fault.js';
+import { DEFAULT_HOLD_TARGETS } from '../../observe/hold-targets.js';
+import { either, may, must, object, turned, word, type Shape } from './shape.js';
 import { chance, count, flag, offset, rate, targets, time } from './words.js';
 
 const from = must(targets, 'Whom the fault parts …');
@@ -112,4 +113,20 @@ export const disk: Shape<Fault> = turned(diskFields, (given): Fault => {
 export const clock: Shape<Fault> = turned(
   object('on and by', { on, by: must(offset, 'How far the wall clock stands off.') }),
   (given): Fault => ({ type: 'clock', on: given.on, byMs: given.by }),
+);
+
+const heldState = word('state', HELD_STATES);
+
+export const hold: Shape<Fault> = turned(
+  either(
+    object('a mapping with state and on', {
+      state: must(heldState, 'The state to hold.'),
+      on: may(targets, 'NameNodes or their hosts. Default: all for no-active and safe-mode, otherwise the active.'),
+    }),
+    heldState,
+  ),
+  (given): Fault => {
+    const { state, on } = typeof given === 'string' ? { state: given, on: undefined } : given;
+    return { type: 'hold', state, on: on ?? [DEFAULT_HOLD_TARGETS[state]] };
+  },
 );

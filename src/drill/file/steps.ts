@@ -9,7 +9,7 @@ import {
   type LogClaim,
   type StateClaim,
 } from './claims.js';
-import { clock, disk, net } from './fault-shape.js';
+import { clock, disk, hold, net } from './fault-shape.js';
 import { refuse, type Place } from './reading.js';
 import {
   either,
@@ -229,6 +229,7 @@ const others = {
   net: may(net, 'A fault of the network. With `for`: healed then.'),
   disk: may(disk, 'A fault of disks.'),
   clock: may(clock, 'A wall clock that stands off.'),
+  hold: may(hold, 'Holds NameNodes in a state until it is healed, or for the time in `for`.'),
   heal: may(oneOrMore(stepName), '`all`, or the steps whose faults end.'),
   run: may(run, "One of the lab's commands: hdfs, haadmin, zkCli.sh, …"),
   wait: may(time, 'Nothing, for so long.'),
@@ -251,7 +252,7 @@ const fields = {
 type Given = ObjectOf<typeof fields>;
 
 /** What can be undone. */
-const LASTING: readonly string[] = ['kill', 'stop', 'pause', 'powerLoss', 'net', 'disk', 'clock', 'storm'];
+const LASTING: readonly string[] = ['kill', 'stop', 'pause', 'powerLoss', 'net', 'disk', 'clock', 'hold', 'storm'];
 
 export const steps: Shape<readonly Step[]> = listOf(
   turned(object('a step', fields, { oneOf: ACTIONS, atMostOne: [['at', 'after']] }), (given, place, node): Step => {
@@ -285,7 +286,7 @@ function actionOf(given: Given, place: Place, node: unknown): Action {
   }
   const { net: network, disk: disks, clock: clocks, heal, run: command, wait } = given;
   if (given.storm !== undefined) return given.storm;
-  const fault = network ?? disks ?? clocks;
+  const fault = network ?? disks ?? clocks ?? given.hold;
   if (fault !== undefined) return { does: 'fault', fault };
   if (heal !== undefined) {
     if (heal.includes('all') && heal.length > 1) refuse(place, node, 'all and more', 'write heal: all');

@@ -7,6 +7,7 @@ import { hasCode, LabError } from '../../base/errors.js';
 import type { Fault, Party } from '../../base/fault.js';
 import type { Arena } from '../../arena/arena.js';
 import { nearestWord } from '../../base/nearest.js';
+import { resolveHold } from '../../observe/hold-targets.js';
 
 export class Names {
   readonly #arena: Arena;
@@ -53,6 +54,10 @@ export class Names {
 
   /** The fault with its parties looked up now. */
   async fault(fault: Fault): Promise<Fault> {
+    if (fault.type === 'hold') {
+      const arena = this.#arena;
+      return resolveHold(arena.map, fault.state, this.#plain(fault.on), (timeoutMs) => arena.observe({ timeoutMs }));
+    }
     if ('on' in fault) return { ...fault, on: await this.parties(fault.on) };
     const [from, to] = [await this.parties(fault.from), await this.parties(fault.to)];
     return { ...fault, from, to };

@@ -11,6 +11,7 @@ import { nextEndMs, NO_FAULTS, parseFaultFile, type FaultFile } from '../../base
 import {
   clockOffsetMs,
   diskState,
+  holdsOn,
   inForceAt,
   inForceSince,
   isRefused,
@@ -26,7 +27,7 @@ import {
 } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { Random } from '../../base/prng.js';
-import type { Log } from '../host.js';
+import type { Holds, Log } from '../host.js';
 import { systemCode } from './errors.js';
 import type { LiveStream } from './stream.js';
 
@@ -73,6 +74,13 @@ export class LiveFaults {
   #timer: NodeJS.Timeout | undefined;
   #disk: DiskState | undefined;
   #clockOffsetMs = 0;
+  #holdListener: (() => Promise<void>) | undefined;
+  readonly holds: Holds = {
+    current: () => holdsOn(this.#faults, this.#self),
+    onChange: (listener) => {
+      this.#holdListener = listener;
+    },
+  };
 
   constructor(options: Options) {
     this.#options = options;
@@ -267,6 +275,6 @@ export class LiveFaults {
     this.#clockOffsetMs = clockOffsetMs(faults, this.#self);
     const disk = diskState(faults, this.#self);
     this.#disk = disk === SOUND_DISK ? undefined : disk;
-    return Promise.all(this.#diskListeners.map((listener) => listener()));
+    return Promise.all([...this.#diskListeners.map((listener) => listener()), this.#holdListener?.()]);
   }
 }

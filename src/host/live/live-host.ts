@@ -93,6 +93,7 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
     exec: createLiveExec(options.env ?? process.env),
     emit,
     trace: undefined,
+    holds: faults?.holds,
     isLocalName: options.hosts && localNames(options.hosts),
     memory() {
       const { heapUsed, heapTotal, external, rss: resident } = process.memoryUsage();

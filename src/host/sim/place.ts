@@ -2,14 +2,16 @@
  * Where a process is, as faults name it, and what those in force mean for its disk and its clock. One for each role on
  * each machine, whichever process of it runs.
  */
-import { clockOffsetMs, diskState, SOUND_DISK, type DiskState, type Place } from '../../base/fault-policy.js';
+import { clockOffsetMs, diskState, holdsOn, SOUND_DISK, type DiskState, type Place } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
+import { SimHolds } from './holds.js';
 
 export class SimPlace implements Place {
   readonly role: string;
   readonly host: string;
   disk: DiskState = SOUND_DISK;
   clockOffsetMs = 0;
+  readonly holds = new SimHolds();
 
   constructor(role: string, host: string) {
     this.role = role;
@@ -19,6 +21,7 @@ export class SimPlace implements Place {
   obey(faults: readonly FaultInForce[]): void {
     this.disk = diskState(faults, this);
     this.clockOffsetMs = clockOffsetMs(faults, this);
+    this.holds.update(holdsOn(faults, this));
   }
 }
 
@@ -40,6 +43,10 @@ export class Places {
   /** The host itself, and every role that has run on it. */
   on(host: string): readonly Place[] {
     return [{ role: '', host }, ...[...this.#places.values()].filter((place) => place.host === host)];
+  }
+
+  get isApplyingHolds(): boolean {
+    return [...this.#places.values()].some(({ holds }) => holds.isApplying);
   }
 
   /** These are in force from now on. */

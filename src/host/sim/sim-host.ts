@@ -111,6 +111,7 @@ export function simHost(parts: SimHostParts): Host {
     random: parts.random,
     log: Object.freeze(log),
     exec: Object.freeze(exec),
+    holds: instance.place.holds.viewFor(instance),
     emit: (event) => {
       if (!instance.dead) parts.onEvent(event);
     },

@@ -185,6 +185,11 @@ export class World {
     this.#faults.heal(ids);
   }
 
+  /** Whether a running process is still entering or leaving a held state. */
+  get isApplyingHolds(): boolean {
+    return this.#places.isApplyingHolds;
+  }
+
   healNetwork(): void {
     this.heal(this.faults.filter(({ fault }) => 'from' in fault).map(({ id }) => id));
   }

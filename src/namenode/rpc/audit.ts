@@ -121,6 +121,12 @@ class AuditedCall implements RpcCall<unknown> {
     this.#record(!(isNothingDone && this.#command === 'delete'));
   }
 
+  /** Only a write that succeeded loses its reply. */
+  disconnect(): void {
+    this.#call.disconnect();
+    this.#record(true);
+  }
+
   /** What failed for another reason was neither allowed nor forbidden. */
   fail(className: string, message: string): void {
     this.#call.fail(className, message);

@@ -125,6 +125,7 @@ export function datanodeCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
       call.reply({});
     }),
     commitBlockSynchronization: mutation(core, gate, {
+      fromDataNode: true,
       name: 'commitBlockSynchronization',
       refusal: () => 'Cannot commitBlockSynchronization while in safe mode',
       path: (request) => `blk_${request.block.blockId}`,

@@ -25,7 +25,7 @@ function sourceOf(source: HARequestSource): RequestSource {
 }
 
 export function haCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
-  const { config, host, safeMode, ha } = core;
+  const { config, host, safeMode, ha, held } = core;
   const authorize = (call: RpcCall<unknown>): void => {
     if (config.limits.permissionsEnabled) checkSuperUser(gate.callerOf(call.user));
   };
@@ -54,6 +54,8 @@ export function haCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
       }
       authorize(call);
       checkEnabled();
+      if (to === 'ACTIVE' && held.unfitReason !== undefined)
+        throw new HadoopError('ServiceFailedException', held.unfitReason);
       gate.settle(
         call,
         ha.transitionTo(to).then(() => ({})),
@@ -66,6 +68,7 @@ export function haCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
         call,
         core.resources.areAvailable().then((available) => {
           const unhealthy = (why: string): HadoopError => new HadoopError('HealthCheckFailedException', why);
+          if (held.unfitReason !== undefined) throw unhealthy(held.unfitReason);
           if (core.haEnabled && !available) throw unhealthy('The NameNode has no resources available');
           if (config.notBecomeActiveInSafeMode && safeMode.isOn)
             throw unhealthy('The NameNode is configured to report UNHEALTHY to ZKFC in Safemode.');
@@ -76,6 +79,10 @@ export function haCalls(core: NameNodeCore, gate: Gate): BoundProtocol {
     getServiceStatus: guarded((_request, call) => {
       checkEnabled();
       const state = stateMessage(ha.state);
+      if (held.unfitReason !== undefined) {
+        call.reply({ state, readyToBecomeActive: false, notReadyReason: held.unfitReason });
+        return;
+      }
       if (ha.state === 'ACTIVE' || (ha.state === 'STANDBY' && !safeMode.isOn)) {
         call.reply({ state, readyToBecomeActive: true });
         return;

@@ -2,6 +2,7 @@
  * ClientProtocol for callers within this process, the web's: the same handlers as over RPC, with the same checks, and
  * no retry cache. Mirrors how NamenodeWebHdfsMethods asks NameNodeRpcServer.
  */
+import { LabError } from '../../base/errors.js';
 import type { clientNamenodeProtocol } from '../../wire/hadoop/protocols/client-namenode.js';
 import { remoteException } from '../../wire/hadoop/rpc/exceptions.js';
 import type { Handlers, RequestOf, ResponseOf, RpcCall } from '../../wire/hadoop/rpc/spec.js';
@@ -13,7 +14,7 @@ export interface LocalCaller {
   readonly remoteAddress: string;
 }
 
-/** Rejects with the exception that a client would have got, as LabError `REMOTE`. */
+/** Rejects with the exception that a client would have got, as LabError `REMOTE`; `CONNECTION_CLOSED` for none. */
 export type LocalCalls = <M extends keyof Methods>(
   method: M,
   request: RequestOf<Methods[M]>,
@@ -36,6 +37,7 @@ export function localCalls(handlers: Handlers<typeof clientNamenodeProtocol>): L
         clientId: NO_CLIENT,
         reply: (response) => resolve(response as never),
         fail: (className, message) => reject(remoteException(className, message)),
+        disconnect: () => reject(new LabError('CONNECTION_CLOSED', `the reply to ${method} was lost`)),
       };
       (handlers[method] as (request: unknown, call: RpcCall<unknown>) => void)(request, call);
     });

@@ -17,6 +17,8 @@ export interface MutationSpec<Request, Response, Value> {
   readonly path: (request: Request) => string;
   /** The superuser's alone: others are refused before safe mode is asked. */
   readonly adminOnly?: true;
+  /** Called by DataNodes, not by clients. */
+  readonly fromDataNode?: true;
   /** A client that asks again gets this answer, made from what the first call left in the retry cache. */
   readonly retried?: (payload: RetryPayload, request: Request) => Response;
   readonly apply: (request: Request, caller: Caller, call: RpcCall<Response>) => Applied<Value>;
@@ -42,6 +44,7 @@ export function mutation<Request, Response, Value>(
     if (safeMode.isOn) safeMode.check(spec.refusal(request), core.haEnabled);
     checkTexts(request);
     const { log } = writer;
+    const txidBefore = namespace.lastTxid;
     let applied: Applied<Value>;
     try {
       applied = spec.apply(request, caller, call);
@@ -55,6 +58,13 @@ export function mutation<Request, Response, Value>(
     const { txid } = applied;
     const response = spec.response(applied.value);
     host.trace?.({ type: 'MutationServed', path: spec.path(request), epoch: writer.epoch });
+    if (txid > txidBefore && spec.fromDataNode !== true && core.held.claimLostReply()) {
+      log.whenSynced(txid, () => {
+        host.emit({ type: 'ReplyLost', operation: spec.name, path: spec.path(request), txid });
+        void core.held.stepDown().then(() => call.disconnect());
+      });
+      return;
+    }
     if (txid <= log.syncedTxid) {
       call.reply(response);
       return;

@@ -34,12 +34,19 @@ export class WebFace {
   /** The namespace is loaded. */
   attach(core: NameNodeCore): void {
     this.#core = core;
-    this.#images = new ImageServlet(core);
+    this.#images ??= new ImageServlet(core);
   }
 
   /** What clients may ask over RPC can now be asked here, too. */
   serveClients(calls: LocalCalls): void {
     this.#calls = calls;
+  }
+
+  /** Answers as before `attach` and `serveClients` again. */
+  detach(): void {
+    this.#core = undefined;
+    this.#images = undefined;
+    this.#calls = undefined;
   }
 
   #answer(request: HttpRequest): HttpResponse | undefined | Promise<HttpResponse | undefined> {
@@ -91,6 +98,7 @@ export class WebFace {
       const { exceptionAnswer } = await import('../../wire/http/webhdfs-answer.js');
       return exceptionAnswer(remoteException(JavaException.RETRIABLE, 'Namenode is in startup mode'));
     }
+    await new Promise<void>((resolve) => core.held.whenResponsive(resolve));
     return (await import('./webhdfs/webhdfs.js')).serveWebHdfs(core, calls, request);
   }
 }

@@ -27,6 +27,8 @@ export interface HttpResponse {
   /** Streamed bodies go out chunked unless `length` says how many bytes they have. */
   readonly body?: BodySource;
   readonly length?: number;
+  /** Close the connection and send nothing. */
+  readonly disconnect?: true;
 }
 
 export type HttpHandler = (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
@@ -222,7 +224,7 @@ class Connection implements StreamHandler {
     }
     if (!this.#open) return;
     try {
-      keep = await this.#send(head, response, keep);
+      keep = response.disconnect !== true && (await this.#send(head, response, keep));
     } catch (error) {
       // The head is out: the only way to say that the body is not whole is to break the connection.
       if (this.#open)

@@ -2,6 +2,7 @@
  * `/webhdfs/v1/PATH?op=…`: the file system over HTTP, for whoever has no Hadoop client. Each operation is a call of
  * ClientProtocol under the caller's name. Mirrors NamenodeWebHdfsMethods; simple authentication only.
  */
+import { hasCode } from '../../../base/errors.js';
 import { TextFault } from '../../../wire/hadoop/attribute-text.js';
 import { JavaException, remoteException } from '../../../wire/hadoop/rpc/exceptions.js';
 import { exceptionAnswer, jsonAnswer } from '../../../wire/http/webhdfs-answer.js';
@@ -75,6 +76,7 @@ async function answerOf(core: NameNodeCore, calls: LocalCalls, request: HttpRequ
         calls(method, message, { user: core.config.limits.superUser, remoteAddress }),
     });
   } catch (error) {
+    if (hasCode(error, 'CONNECTION_CLOSED')) return { status: 500, disconnect: true };
     return exceptionAnswer(
       error instanceof TextFault ? remoteException(JavaException.HADOOP_ILLEGAL_ARGUMENT, error.message) : error,
     );

@@ -391,6 +391,12 @@ class ServedCall implements RpcCall<unknown> {
     this.#connection.answer(bytes, className.replace(/^.*[.$]/, ''), this.#startedMs);
   }
 
+  disconnect(): void {
+    this.#answerOnce();
+    this.#connection.outstanding -= 1;
+    this.#connection.end();
+  }
+
   #answerOnce(): void {
     if (this.answered)
       throw new LabError('ASSERTION', `${this.#incoming.protocol}.${this.#incoming.method} was answered twice`);

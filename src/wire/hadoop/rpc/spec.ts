@@ -42,6 +42,8 @@ export interface RpcCall<Response> {
   reply(response: Response): void;
   /** `className` is the Java exception's: `org.apache.hadoop.ipc.StandbyException`. */
   fail(className: string, message: string): void;
+  /** Closes the caller's connection in place of `reply` or `fail`. */
+  disconnect(): void;
 }
 
 export type Handlers<P extends ProtocolSpec> = {
