@@ -3,12 +3,15 @@
  * stamps each with time and role (`StampedEvent`); live, they are written as NDJSON, one a line, with bigints as
  * decimal strings. `TraceEvent`s are per-operation facts that only the simulator's checks read.
  */
+import type { LabErrorCode } from './errors.js';
+
 export type HaState = 'INITIALIZING' | 'ACTIVE' | 'STANDBY' | 'OBSERVER' | 'STOPPING';
 
 export type LabEvent =
   // any role
   | { type: 'RoleStarted'; kind: RoleKind; address: string; port: number }
-  | { type: 'RoleStopped'; code: number; reason: string }
+  /** `errorCode` is set if a LabError caused the exit. */
+  | { type: 'RoleStopped'; code: number; reason: string; errorCode?: LabErrorCode }
   /** It carries the faults in force as of this version of their file. */
   | { type: 'FaultsApplied'; version: number }
   // the supervisor, about a role

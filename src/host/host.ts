@@ -45,9 +45,10 @@ export interface Host {
   readonly openFiles?: () => { readonly count: number; readonly limit: number } | undefined;
   /**
    * The role cannot go on (disk failed, fatal protocol state): the live host logs, flushes and exits the process with
-   * this code; the simulated host crashes the machine's process. Nothing of the role runs afterwards.
+   * this code; the simulated host crashes the machine's process. Nothing of the role runs afterwards. `cause`
+   * is the error that led to the exit; its code is published in the RoleStopped event.
    */
-  exit(code: number, reason: string): void;
+  exit(code: number, reason: string, cause?: unknown): void;
 }
 
 export interface Holds {

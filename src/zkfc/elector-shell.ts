@@ -36,7 +36,7 @@ export interface ElectorCallbacks {
   held(): void;
   /** A `quit` or a `release` is carried out in full. */
   left(): void;
-  fatal(message: string): void;
+  fatal(message: string, cause?: unknown): void;
 }
 
 /** What the election's owner tells it. */
@@ -76,7 +76,7 @@ export class ElectorShell {
     this.#driver = new Driver<ElectorInput, ElectorEffect>(this.#machine, {
       clock: host.clock,
       carryOut: (effect) => this.#carryOut(effect),
-      failed: (error) => callbacks.fatal(messageOf(error)),
+      failed: (error) => callbacks.fatal(messageOf(error), error),
     });
   }
 

@@ -54,7 +54,7 @@ export class ZKFailoverControllerShell implements RunningRole {
     this.#driver = new Driver<ControllerInput, ControllerEffect>(this.#machine, {
       clock: host.clock,
       carryOut: (effect) => this.#carryOut(effect),
-      failed: (error) => this.#fatal(messageOf(error)),
+      failed: (error) => this.#fatal(messageOf(error), error),
     });
     this.#elector = new ElectorShell(host, electorConfig, {
       becomeActive: () => this.#driver.feed({ type: 'becomeActive' }),
@@ -62,7 +62,7 @@ export class ZKFailoverControllerShell implements RunningRole {
       fence: (data) => this.#driver.feed({ type: 'fence', data }),
       held: () => this.#driver.feed({ type: 'held' }),
       left: () => this.#driver.feed({ type: 'left' }),
-      fatal: (message) => this.#fatal(message),
+      fatal: (message, cause) => this.#fatal(message, cause),
     });
     this.#health = new HealthMonitorShell(host, config, text, {
       entered: (from, to) => {
@@ -209,10 +209,10 @@ export class ZKFailoverControllerShell implements RunningRole {
     );
   }
 
-  #fatal(message: string): void {
+  #fatal(message: string, cause?: unknown): void {
     if (this.#stopped) return;
     this.#host.log.error(`Fatal error occurred:${message}`);
-    const exit = (): void => this.#host.exit(1, `ZK Failover Controller failed: ${message}`);
+    const exit = (): void => this.#host.exit(1, `ZK Failover Controller failed: ${message}`, cause);
     void this.stop().then(exit, exit);
   }
 

@@ -21,6 +21,7 @@ import { inForceAt } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { diskError, systemCode } from '../../host/live/errors.js';
 import { takeLock } from '../../host/live/lock-file.js';
+import { parseEvent } from '../process/events.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';
@@ -149,9 +150,8 @@ async function untilCarried(lab: Lab, waiting: readonly Waiting[], version: numb
     left = left.filter((role) => {
       const { text, end } = eventsSince(eventsFile(lab.dir, role.id), role.offset);
       role.offset = end;
-      return ![...text.matchAll(/"type":"FaultsApplied","version":(\d+)}/g)].some(
-        ([, said]) => Number(said) >= version,
-      );
+      const events = text.split('\n').map(parseEvent);
+      return !events.some((event) => event?.type === 'FaultsApplied' && event.version >= version);
     });
     if (left.length === 0) break;
     const late = Date.now() >= deadline;

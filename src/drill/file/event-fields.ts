@@ -6,7 +6,7 @@ type FieldsOf<T extends Names> = Exclude<keyof Extract<LabEvent, { type: T }>, '
 
 export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {
   RoleStarted: ['kind', 'address', 'port'],
-  RoleStopped: ['code', 'reason'],
+  RoleStopped: ['code', 'reason', 'errorCode'],
   FaultsApplied: ['version'],
   RoleKilled: ['target', 'pid'],
   RolePaused: ['target', 'pid'],

@@ -184,10 +184,8 @@ class DrillRun {
         onStep(result.index, result.error === undefined ? 'done' : 'failed', result.text);
         this.#options.onStepDone?.(result);
       },
-      onAction: (text, targets) => {
-        if (text.startsWith('wipe')) for (const target of targets) forget(target);
-        onAction(text, targets);
-      },
+      onAction,
+      onWipe: forget,
       onStrike: (text, met) => this.#struck(text, met),
     });
   }

@@ -24,6 +24,8 @@ export interface StepsOptions {
   readonly onDone: (result: StepResult) => void;
   /** What was done to whom, in words. */
   readonly onAction: (text: string, targets: readonly string[]) => void;
+  /** Called before the storage of a role is wiped. */
+  readonly onWipe: (role: string) => void;
   /**
    * The moment in which a step acts: to find out who `active` is takes a while, and that is no part of an outage. Of a
    * storm each strike, with whom it meets, both ends of a link.
@@ -255,6 +257,7 @@ export class Steps {
       case 'expire':
         return each((role) => arena.expireSession(role));
       case 'wipe':
+        for (const id of ids) this.#options.onWipe(id);
         return each((role) => arena.wipe(role));
       case 'corrupt':
         return each((role) => arena.corrupt(role));
