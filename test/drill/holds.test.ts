@@ -5,7 +5,7 @@ import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { parseDrill } from '../../src/drill/file/drill.js';
 import { runSimulated } from '../../src/drill/runner/simulated.js';
 
-const drillOf = (steps: string, expectations = '  - {state: {cluster: settled}}\n') =>
+const drillOf = (steps: string, expectations = '  - {state: {cluster: settled}, atEnd: true}\n') =>
   parseDrill(`drill: d\ntitle: t\nlesson: l\nsteps:\n${steps}expect:\n${expectations}`, 'd.yaml');
 
 test('the short form has a default target, and the long form names one', () => {
@@ -17,7 +17,7 @@ test('the short form has a default target, and the long form names one', () => {
 });
 
 test('a misspelled state is reported with its line and a suggestion', () => {
-  expect(() => drillOf('  - hold: safemode\n')).toThrow(/d\.yaml:5.*did you mean safe-mode/s);
+  expect(() => drillOf('  - hold: safemode\n')).toThrow(/line 5: .*did you mean safe-mode/);
 });
 
 test('a writer stalls while no NameNode is active, survives a lost reply, and loses nothing', async () => {
