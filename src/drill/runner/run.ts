@@ -4,6 +4,7 @@
  * is shown to callbacks.
  */
 import type { Arena } from '../../arena/arena.js';
+import { untilAborted } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Party } from '../../base/fault.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
@@ -15,6 +16,7 @@ import { OVERLAYS } from '../../config/profile.js';
 import { explain } from '../../report/explain.js';
 import type { ExpectationResult, Failover, RunResult, StepResult } from '../../report/result.js';
 import { writableTogether } from '../../workload/writer.js';
+import { abortableArena } from './abortable-arena.js';
 import { Expectations } from './expectations.js';
 import { failoversOf, type Blow } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
@@ -42,6 +44,8 @@ export interface RunDrillOptions {
   readonly say?: (text: string) => void;
   /** The run begins: a recording can be opened. In virtual time nothing real may be waited for. */
   readonly onBegin?: (meta: RunMeta) => Promise<void> | void;
+  /** Aborting ends a live run at once, without healing. The run then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 const SETTLE_LIMIT_MS = 60_000;
@@ -50,7 +54,15 @@ const HEAL_EVERY_MS = 3000;
 
 /** Never rejects over what the drill does: what cannot be carried out is the verdict `broken`. */
 export async function runDrill(drill: Drill, arena: Arena, options: RunDrillOptions): Promise<RunResult> {
-  return new DrillRun(drill, arena, options).run();
+  const { signal } = options;
+  signal?.throwIfAborted();
+  if (signal === undefined || arena.kind !== 'live') return new DrillRun(drill, arena, options).run();
+  const run = new DrillRun(drill, abortableArena(arena, signal), options);
+  try {
+    return await untilAborted(run.run(), signal);
+  } finally {
+    if (signal.aborted) run.abandon();
+  }
 }
 
 class DrillRun {
@@ -62,6 +74,7 @@ class DrillRun {
   readonly #blows: Blow[] = [];
   readonly #violations: Violation[] = [];
   readonly #lookEveryMs: number;
+  #clients: Clients | undefined;
   #error: string | undefined;
   #break!: (error: unknown) => void;
   readonly #broken: Promise<never>;
@@ -95,6 +108,7 @@ class DrillRun {
         onOperation: recorder.operation,
         onTold: (client, error, wallMs) => this.#story.toldAClient(client, error, wallMs),
       });
+      this.#clients = clients;
       this.#story.hear((happening) => {
         if (isChange(happening)) clients?.stir();
       });
@@ -158,6 +172,12 @@ class DrillRun {
     await clients?.close().catch(() => {});
     this.#story.close();
     return told;
+  }
+
+  /** Releases what an aborted run holds. The clients may never finish closing, because their timers are gone. */
+  abandon(): void {
+    this.#story.close();
+    this.#clients?.close().catch(() => {});
   }
 
   #makeSteps(
