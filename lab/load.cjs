@@ -6,7 +6,7 @@
  */
 'use strict';
 const fs = require('node:fs');
-const { basename, join } = require('node:path');
+const { basename, join, sep } = require('node:path');
 const { Script } = require('node:vm');
 
 /** Parts of Node that take long to load, and that most processes never or seldom use: they come with the first use. */
@@ -25,7 +25,7 @@ function keptCode() {
   if (kept !== undefined) return kept;
   setImmediate(() => (kept = undefined));
   try {
-    kept = unpack(readForThisTurn(file));
+    kept = file === undefined ? new Map() : unpack(readForThisTurn(file));
   } catch {
     // The first start of this program.
     kept = new Map();
@@ -92,11 +92,25 @@ function unpack(bytes) {
   return new Map(names.map(([name, length]) => [name, bytes.subarray(at, (at += length))]));
 }
 
+/**
+ * Returns the directory for compiled code: HALAB_COMPILE_CACHE, or one beside the bundle. If halab is a dependency of a
+ * project there is no default, because the bundle is then inside that project.
+ */
+function cacheDirectory() {
+  const chosen = process.env.HALAB_COMPILE_CACHE;
+  // Installations must not share files: V8 tells two texts apart only by their length.
+  if (chosen) return join(chosen, __dirname);
+  const [project, ...below] = __dirname.split(`${sep}node_modules${sep}`);
+  return below.length > 0 && fs.existsSync(join(project, 'package.json')) ? undefined : join(__dirname, 'compiled');
+}
+
 module.exports = (path) => {
+  const cache = cacheDirectory();
+  if (cache === undefined) return load(path);
   // V8 refuses what another release, or one with other flags, has made: each has a directory of its own. It looks at
   // the length of a text alone: a process that outlives a build must not leave its old code to the new one.
   const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join('').replace(/[^\w=]+/g, '-').slice(0, 200);
-  const directory = join(__dirname, 'compiled', `${process.version}-${process.arch}${flags}`);
+  const directory = join(cache, `${process.version}-${process.arch}${flags}`);
   file = join(directory, `${basename(path)}-${fs.statSync(join(__dirname, path)).mtimeMs}`);
   // In the end, since by then V8 has compiled the functions that such a program calls.
   process.on('exit', () => {
@@ -105,8 +119,8 @@ module.exports = (path) => {
     const all = keptCode();
     if (hasWorked) additions++;
     try {
-      for (const [name, script] of scripts) all.set(name, script.createCachedData());
       fs.mkdirSync(directory, { recursive: true });
+      for (const [name, script] of scripts) all.set(name, script.createCachedData());
       // Whole or not at all, also after a loss of power.
       fs.writeFileSync(`${file}.${process.pid}`, pack([...all]), { flush: true });
       fs.renameSync(`${file}.${process.pid}`, file);
