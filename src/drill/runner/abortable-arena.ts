@@ -1,6 +1,6 @@
 /** Cuts a drill off from its cluster when a signal aborts, so that nothing of the run acts or waits afterwards. */
 import type { Arena } from '../../arena/arena.js';
-import type { Clock, Timer } from '../../host/host.js';
+import type { Clock, Host, Timer } from '../../host/host.js';
 
 /**
  * Returns a view of `arena` that freezes its callers at the abort: its asynchronous methods no longer run or settle,
@@ -24,7 +24,7 @@ export function abortableArena(arena: Arena, signal: AbortSignal): Arena {
     wallMs: () => clock.wallMs(),
     soon: (callback) => clock.soon(callback),
     every: (periodMs, callback) => track(() => clock.every(periodMs, callback)),
-    after(delayMs, callback) {
+    after(delayMs, callback): Timer {
       const timer: Timer = track(() =>
         clock.after(delayMs, () => {
           timer.cancel();
@@ -39,7 +39,7 @@ export function abortableArena(arena: Arena, signal: AbortSignal): Arena {
     clock: abortableClock(arena.clock),
     faults: () => arena.faults(),
     listen: (listener) => arena.listen(listener),
-    client(id) {
+    client(id): Host {
       const host = arena.client(id);
       return { ...host, clock: abortableClock(host.clock) };
     },
