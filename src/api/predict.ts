@@ -1,19 +1,16 @@
 /** `predict`: failure times and findings from configuration files. */
 import { availableParallelism } from 'node:os';
-import { LabError } from '../base/errors.js';
 import { FAILURE_NAMES } from '../predict/failure-name.js';
 import { predict as runPrediction } from '../predict/predict.js';
 import type { Report } from '../predict/prediction.js';
 import { workerThread } from '../predict/runs.js';
 import type { PredictOptions } from './run-types.js';
-import { wholeNumber } from './whole-number.js';
+import { checkChoice, wholeNumber } from './arguments.js';
 
 /** `source` is a topology file or a configuration directory. */
 export async function predict(source: string, options: PredictOptions = {}): Promise<Report> {
   const { failures = FAILURE_NAMES, runs = 20, seed = 1, jobs = availableParallelism() } = options;
-  const unknown = failures.find((name) => !FAILURE_NAMES.includes(name));
-  if (unknown !== undefined)
-    throw new LabError('USAGE', `Unknown failure ${unknown}.`, { remedy: `Use ${FAILURE_NAMES.join(', ')}.` });
+  for (const name of failures) checkChoice('failure', name, FAILURE_NAMES);
   return runPrediction({
     ...options,
     source,

@@ -1,9 +1,11 @@
 /** `startLab`: a private lab for a test or a program. */
 import { resolve } from 'node:path';
+import { SCRIPT_MODES } from '../base/user-script.js';
 import { bookTopology } from '../cluster/lab.js';
 import type { Consent } from '../cluster/script-review.js';
 import { locateTopology, readTopology } from '../config/topology.js';
-import type { Profile } from '../config/profile.js';
+import { PROFILES, type Profile } from '../config/profile.js';
+import { checkChoice } from './arguments.js';
 import { clientEnvironment } from './client-environment.js';
 import { millisecondsOf } from './faults.js';
 import { openPrivateLab, type PrivateLabOptions } from './private-lab.js';
@@ -19,7 +21,9 @@ export function defaultEnvironment(): Environment {
 }
 
 export async function startLab(options: StartLabOptions = {}): Promise<RunningLab> {
-  return startLabWith(options, { mode: options.scripts ?? 'stub' });
+  const { profile, scripts = 'stub' } = options;
+  if (profile !== undefined) checkChoice('profile', profile, PROFILES);
+  return startLabWith(options, { mode: checkChoice('scripts', scripts, SCRIPT_MODES) });
 }
 
 /** `startLab` with the caller's own way to decide about scripts, and to choose the lab's name and addresses. */

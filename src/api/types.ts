@@ -71,7 +71,7 @@ export interface FromOptions extends FaultOptions {
   readonly from?: Target | undefined;
 }
 
-/** The commands of `halab net`. They affect the lab's own processes and this API, not third-party clients. */
+/** The commands of `halab net`. Third-party clients meet cuts and refusals from `*`, but no delay, loss or limit. */
 export interface NetFaults {
   /** Drop all traffic between `a` and `b`, without resets. */
   cut(a: Target, b: Target, options?: LinkOptions): Promise<FaultInForce>;

@@ -159,7 +159,7 @@ test('a running lab with every directory hostile changes nothing outside it', as
     const halab = (command, ...args) => run(join(root, 'lab/bin/halab'), [command, '--dir', box.dir, ...args]);
     try {
       expect(await halab('up', box.conf, '--profile', 'fast', '--timeout', '200')).toMatchObject({ code: 0 });
-      const line = `echo data | hdfs dfs -put - /file && hdfs dfsadmin -metasave ${up}report.txt`;
+      const line = `echo data | hdfs dfs -put - /file && ! hdfs dfsadmin -metasave ${up}report.txt`;
       expect(await halab('shell', '-c', line)).toMatchObject({ code: 0 });
       expect(box.outside()).toEqual(before);
       await halab('kill', 'all');

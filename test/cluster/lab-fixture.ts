@@ -9,6 +9,7 @@ import { openLab } from '../../src/cluster/lab.js';
 import { probeLab, type ProbeOptions } from '../../src/cluster/probe.js';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
 import type { LabStatus } from '../../src/cluster/status.js';
+import { startLab, type RunningLab, type StartLabOptions } from '../../src/index.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The book's cluster with short timers and without DataNodes. */
@@ -58,6 +59,15 @@ export class LabFixture {
 
   readonly #environments = new Map<string, Readonly<Record<string, string>>>();
 
+  #started: RunningLab | undefined;
+
+  /** Starts this lab through the public API. `halab` and `on` then work on it, too. */
+  async start(options: StartLabOptions = {}): Promise<RunningLab> {
+    this.#environments.clear();
+    this.#started = await startLab({ dir: this.dir, timeout: '4m', ...options });
+    return this.#started;
+  }
+
   /** `halab …` on this lab. */
   halab(...args: readonly string[]): Promise<Ran> {
     const [command, ...rest] = args;
@@ -98,6 +108,7 @@ export class LabFixture {
 
   /** Nothing of it is left, in whatever state it is. */
   async end(): Promise<void> {
+    await this.#started?.stop();
     for (let left = this.processes(); left.length > 0; left = this.processes()) {
       for (const pid of left) kill(pid);
       await sleep(20);

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ofNameservice, repeatLine, runInSimulator } from '../../api/run-drill.js';
-import { wholeNumber } from '../../api/whole-number.js';
+import { wholeNumber } from '../../api/arguments.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { printableLine } from '../../base/printable.js';

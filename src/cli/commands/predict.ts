@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { predict } from '../../api/predict.js';
-import { wholeNumber } from '../../api/whole-number.js';
+import { wholeNumber } from '../../api/arguments.js';
 import { LabError } from '../../base/errors.js';
 import type { Profile } from '../../config/profile.js';
 import type { FailureName } from '../../predict/failure-name.js';

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { createReadStream, existsSync } from 'node:fs';
 import { readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { belowRoot } from '../../base/below-root.js';
 import { messageOf } from '../../base/errors.js';
 import { STUB_SCRIPTS, type ScriptPolicy } from '../../base/user-script.js';
 import { readInputFile } from '../../config/input-file.js';
@@ -34,7 +33,7 @@ export function liveSite(
       host.log.warn(`${script} ${argument}: ${error?.message ?? (stderr.trim() || `exit code ${status}`)}`);
       return undefined;
     },
-    writeLogFile: async (name, text) => writeFile(belowRoot(await logDirectory(), name), text),
+    writeLogFile: async (name, text) => writeFile(join(await logDirectory(), name), text),
     appendLog(name) {
       const file = logDirectory().then((directory) => fileSink(join(directory, name.replace(/(?=\.log$)/, mark))));
       let sink: Sink | undefined;

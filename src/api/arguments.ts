@@ -1,4 +1,4 @@
-/** Checks a count that a caller has given. */
+/** Checks of arguments, for callers that no type checker has seen. */
 import { LabError } from '../base/errors.js';
 import { checkOptionLimit, type LimitName } from '../base/limits.js';
 
@@ -9,4 +9,10 @@ export function wholeNumber(option: string, given: number | string, least: numbe
     throw new LabError('USAGE', `${option} ${given}: not a whole number of at least ${least}`);
   if (limit !== undefined) checkOptionLimit(limit, value, `${option} ${given}`);
   return value;
+}
+
+/** Throws LabError `USAGE` naming `what` and the choices. */
+export function checkChoice<Choice extends string>(what: string, given: Choice, choices: readonly Choice[]): Choice {
+  if (choices.includes(given)) return given;
+  throw new LabError('USAGE', `Unknown ${what} ${given}.`, { remedy: `Use one of ${choices.join(', ')}.` });
 }

@@ -1,0 +1,65 @@
+/** The API's functions that start no process. */
+import { mkdtempSync, readdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { allotAddresses } from '../../src/cluster/plan/addresses.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
+import { release, reserve } from '../../src/cluster/plan/reservation.js';
+import { predict, runDrill, simulate, startLab } from '../../src/index.js';
+import { masters, root } from '../cluster/lab-fixture.js';
+
+test('runDrill simulates a drill and records it where asked', async () => {
+  const recordTo = mkdtempSync(join(tmpdir(), 'halab-runs-'));
+  const steps = [];
+  const result = await runDrill('kill-active', { sim: true, seed: 7, recordTo, onStep: (text) => steps.push(text) });
+  expect(result).toMatchObject({ verdict: 'passed', repeat: 'halab drill run kill-active --sim --seed 7' });
+  expect(steps).toEqual(result.steps.map(({ text }) => text));
+  expect(readdirSync(recordTo)).toEqual([result.id]);
+});
+
+test('simulate runs the given seeds', async () => {
+  const seeds = [];
+  const summary = await simulate({ scenarios: ['qjm'], seed: 5, runs: 2, onResult: ({ seed }) => seeds.push(seed) });
+  expect([summary.runs, summary.violated, seeds]).toEqual([2, [], [5, 6]]);
+});
+
+test('predict gives findings without runs', async () => {
+  const { findings } = await predict(join(root, 'configs/book'), { runs: 0 });
+  expect(JSON.stringify(findings)).toContain('autopurge.purgeInterval');
+});
+
+test.each([
+  [() => runDrill('kill-activ'), 'UNKNOWN_TARGET', 'did you mean kill-active'],
+  [() => simulate({ scenarios: ['raft'] }), 'USAGE', 'Unknown scenario raft'],
+  [() => simulate({ runs: 1e9 }), 'USAGE', 'runs'],
+  [() => predict(masters, { failures: ['meteor'] }), 'USAGE', 'Unknown failure meteor'],
+  [() => startLab({ topology: join(root, 'nowhere') }), 'CONFIG_MISSING', 'nowhere'],
+  [() => startLab({ profile: 'quick' }), 'USAGE', 'profile'],
+  [() => startLab({ scripts: true }), 'USAGE', 'scripts'],
+  [() => startLab({ timeout: 'soon' }), 'USAGE', 'timeout soon'],
+])('a bad argument is a typed error: %s', async (call, code, message) => {
+  await expect(call()).rejects.toMatchObject({ name: 'LabError', code, message: expect.stringContaining(message) });
+});
+
+test.each([false, true])(
+  'a lab avoids addresses that are reserved but not yet bound (one address: %s)',
+  async (oneAddress) => {
+    const { draft } = await draftPlan(masters);
+    const dir = mkdtempSync(join(tmpdir(), 'halab-addresses-'));
+    const seatOf = async () => {
+      const { address, portShift, roles } = (await allotAddresses(draft, dir, { oneAddress })).hosts[0];
+      return { address, portShift, port: roles[0].ports[0] };
+    };
+    const first = await seatOf();
+    const [, , third] = first.address.split('.');
+    const marker = oneAddress
+      ? { host: first.address, port: first.port }
+      : { host: first.address.replace(/\d+$/, '1'), port: 20_000 + Number(third) };
+    expect(await reserve('another lab', [marker])).toBe(false);
+    await release(dir);
+    expect(await reserve('another lab', [marker])).toBe(true);
+    expect(await seatOf()).not.toEqual(first);
+    await Promise.all([release(dir), release('another lab')]);
+  },
+);
