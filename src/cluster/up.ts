@@ -12,6 +12,7 @@ import { stopRoles } from './process/control.js';
 import type { Described } from './plan/draft.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { checkFormattable, lateServers, lookWhatIsFormatted, writeMyIds } from './first-use.js';
+import { readEvents } from './process/events.js';
 import { openGate, type GateWord } from './process/gate.js';
 import { guardLab, type Guard } from './process/guard.js';
 import { saveLab, type Lab } from './lab.js';
@@ -37,8 +38,6 @@ export interface UpOptions {
 }
 
 const DEFAULT_LIMIT_MS = 60_000;
-/** How a ZKFC's last word says so. */
-const LOST_ZOOKEEPER = /SessionExpired|ConnectionLoss|Unable to connect to ZooKeeper/;
 
 /** Resolves with the lab as it stands. Rejects LabError; then what this call started is stopped. */
 export async function bringUp(lab: Lab, described: Described, options: UpOptions): Promise<LabStatus> {
@@ -58,6 +57,15 @@ export async function bringUp(lab: Lab, described: Described, options: UpOptions
     await start.close();
     await release();
   }
+}
+
+/** Whether the last process of a role exited because it lost ZooKeeper or could not reach it. */
+function lostZooKeeper(lab: Lab, { id }: PlannedRole): boolean {
+  const last = readEvents(lab.dir).findLast((event) =>
+    event.type === 'RoleLaunched' ? event.target === id : event.type === 'RoleStopped' && event.role === id,
+  );
+  const code = last?.type === 'RoleStopped' ? last.errorCode : undefined;
+  return code === 'NO_ZOOKEEPER' || code === 'ConnectionLoss' || code === 'SessionExpired';
 }
 
 /** A DataNode of which some NameNode has not heard yet would be missed after the next failover. */
@@ -233,7 +241,7 @@ class Start {
         return await this.#settled(all);
       } catch (error) {
         const ended = all.find(({ id }) => hasCode(error, 'ROLE_DIED') && error.data['role'] === id);
-        const isUsual = ended?.kind === 'namenode' || (ended?.kind === 'zkfc' && LOST_ZOOKEEPER.test(messageOf(error)));
+        const isUsual = ended?.kind === 'namenode' || (ended?.kind === 'zkfc' && lostZooKeeper(this.#lab, ended));
         if (ended === undefined || !isUsual || again.has(ended)) throw error;
         again.add(ended);
         this.#options.notice?.(`${messageOf(error)}; starting it again`);
