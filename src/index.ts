@@ -9,7 +9,7 @@ export type * from './api/run-types.js';
 export type * from './api/types.js';
 export { LabError, type LabErrorCode } from './base/errors.js';
 export type { StampedEvent as LabEvent } from './base/events.js';
-export type { Fault, FaultInForce } from './base/fault.js';
+export { HELD_STATES, type Fault, type FaultInForce, type HeldState } from './base/fault.js';
 export type { LabStatus, RoleStatus } from './cluster/status.js';
 export type { DrillResult, Prediction, SimulationSummary };
 

@@ -25,10 +25,11 @@ function partiesOf(lab: Lab, target: Target): Promise<readonly Party[]> {
   return resolveParties(mapOfPlan(lab.plan), namesOf(target), probe);
 }
 
+export const faultMs = (options: FaultOptions): number | undefined =>
+  options.for === undefined ? undefined : millisecondsOf(options.for, 'for');
+
 export function inject(lab: Lab, fault: Fault, options: FaultOptions = {}): Promise<FaultInForce> {
-  return inflictFault(lab, fault, {
-    forMs: options.for === undefined ? undefined : millisecondsOf(options.for, 'for'),
-  });
+  return inflictFault(lab, fault, { forMs: faultMs(options) });
 }
 
 const jitterOf = (jitter: Duration | undefined): { readonly jitterMs?: number } =>

@@ -12,7 +12,8 @@ import { resolveTargets } from '../cluster/targets.js';
 import { waitForWritable } from '../cluster/writable.js';
 import type { Profile } from '../config/profile.js';
 import { endpointsOf } from './client-environment.js';
-import { diskFaults, inject, millisecondsOf, namesOf, netFaults, stepClock } from './faults.js';
+import { diskFaults, faultMs, inject, millisecondsOf, namesOf, netFaults, stepClock } from './faults.js';
+import { hold } from './holds.js';
 import type { PrivateLab } from './private-lab.js';
 import { expireSession, perform, powerOff, wholeHosts, type Done, type Verb } from './processes.js';
 import type { Environment, RunningLab, Target, WaitOptions } from './types.js';
@@ -100,6 +101,8 @@ export function runningLab(owned: PrivateLab, { env, warnings, profile, signal }
     terminate: act('stop'),
     start: act('start'),
     restart: act('restart'),
+    hold: (state, options = {}) =>
+      hold(lab, state, { target: options.target && namesOf(options.target).join(), forMs: faultMs(options) }),
     expire: async (target) => {
       const roles = await resolveTargets(lab, namesOf(target));
       for (const role of roles) await expireSession(lab, role);

@@ -1,6 +1,6 @@
 /** The types of the public API for live labs. lab/guide/api.md is the manual. */
 import type { StampedEvent } from '../base/events.js';
-import type { Fault, FaultInForce } from '../base/fault.js';
+import type { Fault, FaultInForce, HeldState } from '../base/fault.js';
 import type { ScriptMode } from '../base/user-script.js';
 import type { LabStatus } from '../cluster/status.js';
 import type { Profile } from '../config/profile.js';
@@ -158,6 +158,8 @@ export interface RunningLab extends AsyncDisposable {
   terminate(target: Target): Promise<readonly string[]>;
   start(target: Target): Promise<readonly string[]>;
   restart(target: Target): Promise<readonly string[]>;
+  /** Hold NameNodes in a state until it is healed. Resolves when clients can observe the state. */
+  hold(state: HeldState, options?: FaultOptions & { readonly target?: Target | undefined }): Promise<FaultInForce>;
   /** Expire the ZooKeeper session of ZKFCs. */
   expire(target: Target): Promise<readonly string[]>;
   readonly net: NetFaults;

@@ -294,7 +294,7 @@ function addDrillCommands(halab: Command): void {
     .action(run(async () => (await commands()).showDrill));
   scripted(json(placed(drill.command('run'))))
     .description('run a drill in a lab of its own, which is taken down afterwards; or in virtual time')
-    .argument('<drills...>', 'names or files, one after the other; all: every drill that comes along')
+    .argument('<drills...>', 'names or files, one after the other; all: every bundled drill; clients: the client set')
     .option('--sim', 'in virtual time: the same drill, over seeds')
     .option('--ns <nameservice>', 'of several: the one that the drill is about, which then runs alone')
     .option('--runs <n>', 'how often; with --sim: over how many seeds', '1')

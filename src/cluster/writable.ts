@@ -1,6 +1,7 @@
 /** Finds the NameNode that accepts writes by making one: a NameNode can call itself active and still refuse them. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError, messageOf } from '../base/errors.js';
+import { WRITE_PROBE_CONTEXT } from '../base/write-probe.js';
 import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode.js';
 import { createRpcClient } from '../wire/hadoop/rpc/client.js';
 import { clientHost } from './client-host.js';
@@ -8,14 +9,14 @@ import { envOf, hostOf, rolesOfPlan, type Lab, type PlannedRole } from './plan/p
 import { userName } from './plan/surroundings.js';
 import { stateDir } from './state/state-dir.js';
 
-/** The caller context of the probe's calls, as it appears in the audit log. */
-export const WRITE_PROBE_CONTEXT = 'halab-probe';
+/** -1 as an unsigned number: keep the modification time. */
+const UNCHANGED = 2n ** 64n - 1n;
 const POLL_MS = 20;
 const CALL_TIMEOUT_MS = 5000;
 
 /**
- * Resolves with the id of the first NameNode of `lab` that acknowledges a write. The write sets the permission of `/` to
- * its current value. Rejects LabError `NOT_READY`, or with the signal's reason.
+ * Resolves with the id of the first NameNode of `lab` that acknowledges a write. The write sets the access time of `/`
+ * to its current value, which always logs an edit. Rejects LabError `NOT_READY`, or with the signal's reason.
  */
 export async function waitForWritable(lab: Lab, timeoutMs: number, signal?: AbortSignal): Promise<string> {
   signal?.throwIfAborted();
@@ -35,13 +36,8 @@ export async function waitForWritable(lab: Lab, timeoutMs: number, signal?: Abor
     for (;;) {
       try {
         const { fs } = await rpc.call(clientNamenodeProtocol, 'getFileInfo', endpoint, { src: '/' }, options);
-        await rpc.call(
-          clientNamenodeProtocol,
-          'setPermission',
-          endpoint,
-          { src: '/', permission: fs!.permission },
-          options,
-        );
+        const times = { src: '/', mtime: UNCHANGED, atime: fs!.access_time };
+        await rpc.call(clientNamenodeProtocol, 'setTimes', endpoint, times, options);
         return id;
       } catch (error) {
         if (!(error instanceof LabError)) throw error;

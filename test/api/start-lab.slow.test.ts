@@ -77,6 +77,19 @@ test('waitForActive does not take a NameNode that refuses writes; a kept directo
   expect((await webhdfs(again, await again.waitForActive(), '/kept?op=GETFILESTATUS')).status).toBe(200);
 });
 
+test('waitForActive needs the journal, and leaves a lost reply to the client', async () => {
+  const lab = await started({ topology: masters });
+  const active = await lab.waitForActive();
+  await lab.hold('lost-reply');
+  expect(await lab.waitForActive()).toBe(active);
+  await expect(webhdfs(lab, active, '/applied?op=MKDIRS', 'PUT')).rejects.toThrow('fetch failed');
+  const next = await lab.waitForActive();
+  expect([next === active, (await webhdfs(lab, next, '/applied?op=GETFILESTATUS')).status]).toEqual([false, 200]);
+  await lab.heal();
+  await lab.pause('journalnode');
+  await expect(lab.waitForActive({ timeout: 1000 })).rejects.toMatchObject({ code: 'NOT_READY' });
+});
+
 test('scripts are stubbed by default, and an aborted start leaves nothing', async () => {
   const box = new Sandbox();
   const mark = join(box.home, 'ran');

@@ -24,7 +24,7 @@ import { timeText } from '../../report/time-text.js';
 import { runLive } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
-import { drillsDir, findDrill, shippedDrills } from '../../api/drills.js';
+import { drillsDir, expandDrillSets, findDrill, shippedDrills } from '../../api/drills.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
@@ -123,7 +123,7 @@ export interface RunOptions extends PlaceOptions, ScriptOptions, Json {
 }
 
 export async function runDrillCommand(names: readonly string[], options: RunOptions): Promise<number> {
-  const chosen = [...new Set(names.flatMap((name) => (name === 'all' ? shippedDrills() : name)))].map((name) => ({
+  const chosen = expandDrillSets(names).map((name) => ({
     name,
     drill: ofNameservice(findDrill(name), options.ns),
     consent: consentOf(options),

@@ -2,6 +2,7 @@
  * Calls that change the namespace: safe mode, the retry cache, and an answer that waits until the edit is durable. A
  * call that found nothing to change waits, too, for what it saw: it may rest on an edit that is still on its way.
  */
+import { WRITE_PROBE_CONTEXT } from '../../base/write-probe.js';
 import type { RpcCall } from '../../wire/hadoop/rpc/spec.js';
 import type { NameNodeCore } from '../core.js';
 import { HadoopError } from '../namespace/errors.js';
@@ -58,7 +59,8 @@ export function mutation<Request, Response, Value>(
     const { txid } = applied;
     const response = spec.response(applied.value);
     host.trace?.({ type: 'MutationServed', path: spec.path(request), epoch: writer.epoch });
-    if (txid > txidBefore && spec.fromDataNode !== true && core.held.claimLostReply()) {
+    const isFromClient = spec.fromDataNode !== true && call.callerContext?.context !== WRITE_PROBE_CONTEXT;
+    if (txid > txidBefore && isFromClient && core.held.claimLostReply()) {
       log.whenSynced(txid, () => {
         host.emit({ type: 'ReplyLost', operation: spec.name, path: spec.path(request), txid });
         void core.held.stepDown().then(() => call.disconnect());

@@ -275,7 +275,7 @@ export async function runRole(kind: string, args: readonly string[] = [], invoca
     });
   const { host, start, first } = await starter(roleContext({ command: kind, ...invocation }), args);
 
-  const fatal = (error: unknown): void => host.exit(exitCodeOf(error), faultText(error));
+  const fatal = (error: unknown): void => host.exit(exitCodeOf(error), faultText(error), error);
   process.on('uncaughtException', fatal);
   process.on('unhandledRejection', fatal);
 
