@@ -1,10 +1,12 @@
 /** The held states in a live lab, through the CLI. Each is checked without waiting, as soon as the command returns. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openLab } from '../../src/cluster/lab.js';
 import { waitForWritable } from '../../src/cluster/writable.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
-import { LabFixture, masters } from './lab-fixture.js';
+import { copyMasters, LabFixture, masters } from './lab-fixture.js';
 
 const lab = new LabFixture();
 let nameNodes: Record<string, { address: string; port: number; httpPort?: number }>;
@@ -98,4 +100,19 @@ test('an unknown state and a NameNode that is not running are refused', async ()
   expect(await lab.halab('hold', 'frozen')).toMatchObject({ code: 2, err: expect.stringContaining('no-active, ') });
   await lab.halab('kill', 'nn2');
   expect((await lab.halab('hold', 'startup', 'nn2')).err).toContain('Cannot hold startup on nn2: not running');
+});
+
+test('sshfence finds no listener to kill on a NameNode that is held in startup', async () => {
+  const fenced = new LabFixture();
+  onTestFinished(() => fenced.end());
+  const conf = join(fenced.home, 'conf');
+  copyMasters(conf);
+  const site = join(conf, 'hdfs-site.xml');
+  writeFileSync(site, readFileSync(site, 'utf8').replace('shell(/bin/true)', 'sshfence'));
+  expect(await fenced.halab('up', conf, '--profile', 'fast')).toMatchObject({ code: 0 });
+  const { active } = await fenced.status();
+  expect(await fenced.halab('hold', 'startup')).toMatchObject({ code: 0 });
+  expect(await waitForWritable(openLab({ dir: fenced.dir, name: undefined }), 60_000)).toBe(other(active!));
+  await fenced.halab('heal', 'f1');
+  expect(rolesOf(await fenced.status()).find(({ id }) => id === active)).toMatchObject({ haState: 'STANDBY' });
 });

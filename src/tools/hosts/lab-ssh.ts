@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
-import { isUnresolved, linkState, type Place } from '../../base/fault-policy.js';
+import { holdsOn, isUnresolved, linkState, type Place } from '../../base/fault-policy.js';
 import { isAddress } from '../../base/host-port.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { UserScript } from '../../base/user-script.js';
@@ -134,11 +134,14 @@ function answers(lab: Lab, host: PlannedHost): boolean {
 }
 
 /** As fuser: 0 if something was killed, 1 if nothing listens there. */
-function killListener(lab: Lab, host: PlannedHost, port: number): number {
+async function killListener(lab: Lab, host: PlannedHost, port: number): Promise<number> {
   let killed = 1;
   for (const { id, ports } of host.roles) {
     const found = readPidFile(pidFile(lab.dir, id));
     if (!ports.includes(port) || found.kind !== 'alive') continue;
+    // A NameNode that is held in startup is alive, but has closed its RPC ports.
+    const isStarting = holdsOn(readFaults(lab), { role: id, host: host.name }).some(({ state }) => state === 'startup');
+    if (isStarting && !(await accepts(host.address, port))) continue;
     process.kill(found.pid, 'SIGKILL');
     writeLabEvent(lab, { type: 'RoleKilled', target: id, pid: found.pid });
     print(`${port}/tcp: ${found.pid} (${id})`);
