@@ -31,6 +31,9 @@ import { goodReplicas } from './replica-counts.js';
 import { sweep } from './sweep.js';
 import { UnderConstruction, isLastOfOpen } from './under-construction.js';
 
+/** Keeps timer jitter from counting as a pause when the recheck interval is very short. */
+const PAUSE_MARGIN_MS = 1000;
+
 export interface BlockManagerParts {
   readonly host: Host;
   readonly namespace: Namespace;
@@ -96,7 +99,14 @@ export class BlockManager implements BlockIndex {
   start(): void {
     const { host, config } = this.parts;
     this.#deadCheck?.cancel();
-    this.#deadCheck = host.clock.every(config.recheckMs, () => this.nodes.removeDead());
+    let lastCheckMs = host.clock.nowMs();
+    this.#deadCheck = host.clock.every(config.recheckMs, () => {
+      // After a pause of this process, heartbeats are waiting unread, so every DataNode would appear dead.
+      const wasPaused = host.clock.nowMs() - lastCheckMs > 2 * config.recheckMs + PAUSE_MARGIN_MS;
+      lastCheckMs = host.clock.nowMs();
+      if (wasPaused) host.log.warn('Skipping next heartbeat scan due to excessive pause');
+      else this.nodes.removeDead();
+    });
     this.administration.start();
   }
 
