@@ -26,7 +26,7 @@ async function dfs(...args: string[]) {
 /** Holds a state while `check` runs. `check` gets the URI of the NameNode that was active. */
 async function whileHeld(scheme: string, state: string, check: (uri: string) => Promise<void>) {
   const active = await waitForWritable(openLab({ dir: lab.dir, name: undefined }), 60_000);
-  const { address, port, httpPort } = rolesOf(await lab.status()).find(({ id }) => id === active)!;
+  const { address, port, httpPort } = rolesOf(await lab.status()).find(({ id }) => id === active);
   await lab.well('hold', state);
   try {
     await check(`${scheme}://${address}:${scheme === 'hdfs' ? port : httpPort}`);

@@ -35,7 +35,7 @@ class HoldSession extends Session {
   }
 
   mapped(id: string) {
-    return mappedRoles(this.arena.map).find((role) => role.id === id)!;
+    return mappedRoles(this.arena.map).find((role) => role.id === id);
   }
 
   /** One call without retries. Resolves with the response, `CLASS: message` or the code of a transport error. */
@@ -43,7 +43,7 @@ class HoldSession extends Session {
     const { address, ports } = this.mapped(id);
     const rpc = createRpcClient(this.arena.client('client-rpc'), { user: 'hdfs', connectRetries: 0 });
     return rpc
-      .call(clientNamenodeProtocol, method, { host: address, port: ports[0]! }, request, { timeoutMs })
+      .call(clientNamenodeProtocol, method, { host: address, port: ports[0] }, request, { timeoutMs })
       .catch((error) => (error.code === 'REMOTE' ? `${error.data.className}: ${error.message}` : error.code))
       .finally(() => rpc.close());
   }
@@ -61,7 +61,7 @@ class HoldSession extends Session {
     try {
       const { status, headers, body } = await httpRequest(this.arena.client('client-web'), request);
       const text = String(await readBody(body, 100_000));
-      if (status === 307) return this.http(method, headers.get('location')!, timeoutMs);
+      if (status === 307) return this.http(method, headers.get('location'), timeoutMs);
       return { status, ...(text === '' ? {} : JSON.parse(text)) };
     } catch (error) {
       return error.code;

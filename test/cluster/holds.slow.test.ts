@@ -23,7 +23,7 @@ const writable = () => waitForWritable(openLab({ dir: lab.dir, name: undefined }
 const other = (id: string) => (id === 'nn1' ? 'nn2' : 'nn1');
 
 async function web(id: string, method: string, path: string, signal?: AbortSignal) {
-  const { address, httpPort } = nameNodes[id]!;
+  const { address, httpPort } = nameNodes[id];
   const response = await fetch(`http://${address}:${httpPort}/webhdfs/v1${path}&user.name=${user}`, { method, signal });
   const body = await response.json();
   return `${response.status} ${body.RemoteException?.exception ?? body.boolean}`;
@@ -31,7 +31,7 @@ async function web(id: string, method: string, path: string, signal?: AbortSigna
 
 const connectRpc = (id: string) =>
   new Promise((resolve) => {
-    const socket = connect(nameNodes[id]!.port, nameNodes[id]!.address);
+    const socket = connect(nameNodes[id].port, nameNodes[id].address);
     socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code));
     socket.on('connect', () => resolve(socket.destroy() && 'open'));
   });
@@ -112,7 +112,7 @@ test('sshfence finds no listener to kill on a NameNode that is held in startup',
   expect(await fenced.halab('up', conf, '--profile', 'fast')).toMatchObject({ code: 0 });
   const { active } = await fenced.status();
   expect(await fenced.halab('hold', 'startup')).toMatchObject({ code: 0 });
-  expect(await waitForWritable(openLab({ dir: fenced.dir, name: undefined }), 60_000)).toBe(other(active!));
+  expect(await waitForWritable(openLab({ dir: fenced.dir, name: undefined }), 60_000)).toBe(other(active));
   await fenced.halab('heal', 'f1');
   expect(rolesOf(await fenced.status()).find(({ id }) => id === active)).toMatchObject({ haState: 'STANDBY' });
 });

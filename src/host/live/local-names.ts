@@ -19,5 +19,7 @@ function loopbackNames(hostsFile: string): readonly string[] {
     return [];
   }
   const entries = text.toLowerCase().replace(/#.*/g, '').split('\n');
-  return entries.map((entry) => entry.trim().split(/\s+/)).flatMap(([at, ...names]) => (isLoopback(at!) ? names : []));
+  return entries
+    .map((entry) => entry.trim().split(/\s+/))
+    .flatMap(([at = '', ...names]) => (isLoopback(at) ? names : []));
 }
