@@ -1,6 +1,7 @@
 /** WebHDFS of Apache's NameNode and DataNode and of ours under the same requests, made up by chance (lockstep.ts). */
 import { isDeepStrictEqual } from 'node:util';
 import { test } from 'vitest';
+import type { Exemption } from './exemptions.js';
 import { sendOn, startPair, type WebAnswer } from './hdfs-differential/pair.js';
 import { RandomRequests } from './hdfs-differential/web-requests.js';
 import { COUNT, Lockstep, seeds } from './lockstep.js';
@@ -41,18 +42,28 @@ const statusOf = (answer: string): string =>
     .slice(0, 3);
 const jsonOf = (answer: string): unknown => JSON.parse(answer.slice(answer.lastIndexOf('\n') + 1));
 
+const EXEMPT = {
+  errorPage: { reason: 'both answer 500, and the pages are not compared', cap: 24 },
+  nullOffset: { reason: 'Apache answers 500 to offset=null', cap: 3 },
+  snapshotRefusal: { reason: 'both refuse a call on .snapshot, for different reasons', cap: 3 },
+  snapshotChildren: { reason: "Apache counts a snapshot's children as they are now", cap: 3 },
+  inheritedPolicy: { reason: 'Apache forgets the inherited EC policy of a directory with an xattr', cap: 3 },
+  keyOrder: { reason: 'the order of the keys of an EC policy depends on the JVM', cap: 4 },
+};
+
 /** Where Hadoop's answer is an accident. */
-function isExcused(asked: string, theirs: string, own: string): boolean {
-  // It falls over an offset of "null", which is none here.
-  if (theirs === '500') return asked.includes('offset=null') && own !== '500';
-  const [isRefused, areGiven] = ['403', '200'].map((status) => [theirs, own].every((one) => statusOf(one) === status));
-  const without = (part: RegExp): boolean => theirs.replace(part, '') === own.replace(part, '');
-  // It counts a snapshot's children as they are now. Who may not go there and must not write there is told either.
-  if (asked.includes('/.snapshot?')) return isRefused! || without(/"childrenNum":\d+/g);
-  // A directory with any extended attribute forgets the erasure-coding policy of its parent.
-  if (/GETCONTENTSUMMARY/i.test(asked) && theirs.includes('"ecPolicy":""')) return without(/"ecPolicy":"[^"]*"/);
-  // In the order in which this JVM lists a class's methods.
-  return /GETECPOLICY/i.test(asked) && areGiven! && isDeepStrictEqual(jsonOf(theirs), jsonOf(own));
+function exemptionFor(asked: string, theirs: string, own: string): Exemption | undefined {
+  const bothHave = (status: string): boolean => [theirs, own].every((one) => statusOf(one) === status);
+  const equalWithout = (part: RegExp): boolean => theirs.replace(part, '') === own.replace(part, '');
+  if (theirs === '500') return asked.includes('offset=null') ? EXEMPT.nullOffset : undefined;
+  if (asked.includes('/.snapshot?')) {
+    if (bothHave('403')) return EXEMPT.snapshotRefusal;
+    return equalWithout(/"childrenNum":\d+/g) ? EXEMPT.snapshotChildren : undefined;
+  }
+  if (/GETCONTENTSUMMARY/i.test(asked) && theirs.includes('"ecPolicy":""'))
+    return equalWithout(/"ecPolicy":"[^"]*"/) ? EXEMPT.inheritedPolicy : undefined;
+  const isReordered = /GETECPOLICY/i.test(asked) && bothHave('200') && isDeepStrictEqual(jsonOf(theirs), jsonOf(own));
+  return isReordered ? EXEMPT.keyOrder : undefined;
 }
 
 test(`WebHDFS, seed ${seed}`, async () => {
@@ -61,10 +72,11 @@ test(`WebHDFS, seed ${seed}`, async () => {
   for (let left = COUNT; left > 0; left--) {
     const request = requests.next();
     const asked = `${request.method} ${request.target}`;
-    await servers.both(
+    const answer = await servers.both(
       asked,
       async (server) => (await sendOn(server, request)).map(textOf).join('\n'),
-      (theirs, own) => isExcused(asked, theirs, own),
+      (theirs, own) => exemptionFor(asked, theirs, own),
     );
+    if (/(^|\n)500$/.test(answer) && !asked.includes('offset=null')) servers.exemptions.use(EXEMPT.errorPage, asked);
   }
 }, 3_600_000);

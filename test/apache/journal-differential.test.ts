@@ -17,6 +17,8 @@ import { RpcDifferential } from './rpc-differential.js';
 /** The client's address; directories; how a file is described beside its name. */
 const CHANCE = / from client \S+|; location= null|EditLogFile\(file=|,first=[^)]*\)|\/\S*\/(?=edits_|book\b)/g;
 
+const BEHIND = { reason: 'a lagging JournalNode throws NewerTxnIdException (HDFS-16659)', cap: 3 };
+
 const home = mkdtempSync(join(tmpdir(), 'halab-differential-'));
 
 afterAll(async () => {
@@ -58,7 +60,9 @@ test.each(seeds(1))(
     for (let left = COUNT; left > 0; left--) {
       const call = left === COUNT ? calls.first() : calls.next();
       // HDFS-16659: who is behind says so, and not that there is nothing new.
-      const answer = await servers.both(call, (apache, ours) => apache.includes(':0}') && ours.includes('NewerTxnId'));
+      const answer = await servers.both(call, (apache, ours) =>
+        apache.includes(':0}') && ours.includes('NewerTxnId') ? BEHIND : undefined,
+      );
       if (!answer.startsWith('"')) calls.done(call);
     }
     servers.close();

@@ -17,6 +17,8 @@ import { RpcDifferential } from './rpc-differential.js';
 /** Names of snapshots by the time of day; which of several; the parent's owner, where Hadoop gives another's. */
 const CHANCE = /s\d{8}-\d{6}\.\d{3}|(?<=the subdirectory )\S+|(?<=parent=).*/g;
 
+const APACHE_NPE = { reason: 'Apache throws a NullPointerException', cap: 3 };
+
 const home = mkdtempSync(join(tmpdir(), 'halab-differential-'));
 
 afterAll(async () => {
@@ -74,7 +76,7 @@ test.each(seeds(1, 2))(
     });
     const calls = new RandomCalls(seed);
     for (let left = COUNT; left > 0; left--)
-      await servers.both(calls.next(), (apache) => apache.includes('NullPointerException'));
+      await servers.both(calls.next(), (apache) => (apache.includes('NullPointerException') ? APACHE_NPE : undefined));
     servers.close();
     await role.stop();
   },

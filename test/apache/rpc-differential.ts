@@ -3,6 +3,7 @@ import type { Endpoint } from '../../src/host/host.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { createRpcClient, type RpcClient } from '../../src/wire/hadoop/rpc/client.js';
 import type { ProtocolSpec } from '../../src/wire/hadoop/rpc/spec.js';
+import type { Exemption } from './exemptions.js';
 import { Lockstep } from './lockstep.js';
 
 export interface RandomCall {
@@ -63,8 +64,8 @@ export class RpcDifferential {
     return (await answerOf(this.#client, protocol, { host, port }, call)).replace(chance, '');
   }
 
-  /** Asks both, and gives back the answer; `excused` says which pairs may differ. */
-  both(call: RandomCall, excused?: (theirs: string, own: string) => boolean): Promise<string> {
+  /** Asks both, and gives back the answer; see Lockstep for `excused`. */
+  both(call: RandomCall, excused?: (theirs: string, own: string) => Exemption | undefined): Promise<string> {
     return this.#servers.both(lineOf(call), (host) => this.ask(host, call), excused);
   }
 

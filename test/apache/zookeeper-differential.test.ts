@@ -5,6 +5,7 @@
  */
 import { afterAll, expect, test } from 'vitest';
 import { eventually, stopAll } from './apache.js';
+import { Exemptions } from './exemptions.js';
 import { Side } from './zookeeper-differential/side.js';
 import { RandomSteps, type RandomStep } from './zookeeper-differential/steps.js';
 import type { Make } from './zookeeper-mixed/ensemble.js';
@@ -16,6 +17,7 @@ const PROPERTIES = ['zookeeper.extendedTypesEnabled=true', 'zookeeper.enforceQuo
 const CONTAINERS_STAY = 'znode.container.checkIntervalMs=100000000';
 /** Apache's server says yes where another client has such a watch, and gives children in the order of a hash. */
 const NOT_COMPARED = /^(checkWatches|removeWatches|multiRead) /;
+const WATCHES_AND_MULTI_READ = { reason: 'checkWatches, removeWatches and multiRead may differ', cap: 8 };
 
 /** Java's table of names never shrinks: where a node once had more children, Apache's server names them otherwise. */
 const MOST_OUT_OF_ORDER = 0.001;
@@ -108,6 +110,7 @@ test.each([1, 3])(
     const steps = new RandomSteps(seed);
     const asked: string[] = [];
     const sides = contestants.map(({ side }) => side);
+    const exemptions = new Exemptions(count);
     let outOfOrder = 0;
     for (let half = 0; half < 2; half++) {
       await start(contestants);
@@ -119,9 +122,12 @@ test.each([1, 3])(
         const answers = await Promise.all(sides.map((side) => side.ask(client, step)));
         const asksNow = asked.slice(-30).join('\n');
         const told = `SEED=${seed}, request ${asked.length}; received: ${contestants[1].make}\n${asksNow}`;
-        if (!NOT_COMPARED.test(step.name)) {
+        const differs = String(answers[1]) !== String(answers[0]);
+        if (NOT_COMPARED.test(step.name)) {
+          if (differs) exemptions.use(WATCHES_AND_MULTI_READ, told);
+        } else {
           expect(inOrder(answers[1]!), told).toEqual(inOrder(answers[0]!));
-          if (String(answers[1]) !== String(answers[0])) outOfOrder++;
+          if (differs) outOfOrder++;
         }
         learn(steps, step, client, answers[0]!);
         for (let other = 0; other < CLIENTS; other++)
