@@ -8,6 +8,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { repairGlobalGitInstall } from './global-git-install.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const buildStamp = join(root, 'dist', '.halab-sources');
@@ -77,8 +78,12 @@ if (major < 20 || (major === 20 && minor < 19)) {
   );
 }
 
+// An installed package is already built, and has no sources.
+if (!existsSync(join(root, 'tsconfig.json'))) process.exit(0);
 // `npm ci` runs this script again as `prepare`. The outer run does the build.
 if (process.env.HALAB_INSTALLING === root) process.exit(0);
+
+repairGlobalGitInstall(root);
 
 if (!installed()) {
   process.stderr.write('halab set-up: installing packages (npm ci) ...\n');
