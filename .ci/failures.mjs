@@ -49,16 +49,18 @@ function failure(module, task, errors) {
 export default class Failures {
   onTestRunEnd(modules, unhandled) {
     let passed = 0;
-    let skipped = 0;
+    const skipped = [];
     const failures = unhandled.map((error) => ['FAILED outside of a test', ...told(error)].join('\n'));
     for (const module of modules) {
       // A file that does not load, or whose hooks fail, may hold no failed test, but failed all the same.
       const suites = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
       if (suites.length > 0) failures.push(failure(module, module, suites));
       for (const test of module.children.allTests()) {
-        const { state, errors = [] } = test.result();
+        const { state, errors = [], note } = test.result();
         if (state === 'passed') passed++;
-        if (state === 'skipped') skipped++;
+        // A failed hook skips the tests below it, and is reported itself.
+        if ((state === 'skipped' || state === 'pending') && suites.length === 0)
+          skipped.push({ file: module.relativeModuleId, name: test.fullName, note });
         if (state === 'failed') failures.push(failure(module, test, errors));
       }
     }

@@ -38,16 +38,14 @@ describe.each(releases)('files of release $name', (release) => {
     expect(page).toMatchObject({ code: 0, out: expect.stringContaining(id), err: '' });
   });
 
-  if (expected.shards.length > 0) {
-    test('shard results, alone and together with a shard of this release', async () => {
-      const [first, second] = expected.shards.map((file) => join(dir, file));
-      expect(await jsonOf('sim', 'merge', first, second)).toMatchObject(expected.merged);
-      const { out } = await halab(...'sim --runs 4 --shard 1/2 --scenario qjm --jobs 1 --json'.split(' '));
-      expect(JSON.parse(out.split('\n')[0]).format).toBe(1);
-      writeFileSync(second, out);
-      expect(await jsonOf('sim', 'merge', first, second)).toMatchObject({ runs: 4, missingRuns: 0 });
-    });
-  }
+  test.runIf(expected.shards.length > 0)('shard results, alone and together with a shard of this release', async () => {
+    const [first, second] = expected.shards.map((file) => join(dir, file));
+    expect(await jsonOf('sim', 'merge', first, second)).toMatchObject(expected.merged);
+    const { out } = await halab(...'sim --runs 4 --shard 1/2 --scenario qjm --jobs 1 --json'.split(' '));
+    expect(JSON.parse(out.split('\n')[0]).format).toBe(1);
+    writeFileSync(second, out);
+    expect(await jsonOf('sim', 'merge', first, second)).toMatchObject({ runs: 4, missingRuns: 0 });
+  });
 
   test('conf replaces the files that this release wrote', async () => {
     const copy = join(dir, 'conf-copy');

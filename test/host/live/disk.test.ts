@@ -86,12 +86,12 @@ test('what is kept for root is neither used nor available', async () => {
   expect(Math.abs(availableBytes - bsize * bavail)).toBeLessThan(near);
 });
 
-test.each([false, true])('a full disk is an error that stays (synced: %s)', async (synced) => {
+test.for([false, true])('a full disk is an error that stays (synced: %s)', async (synced, { skip }) => {
   // /dev/full answers every write with ENOSPC.
   const full = await createLiveHost({ id: 'test2' })
     .disk.openAppend('/dev/full', { synced })
     .catch((error: unknown) => error);
-  if (full instanceof Error) return; // no such device here
+  if (full instanceof Error) skip(`cannot open /dev/full: ${full.message}`);
   const file = full as Awaited<ReturnType<typeof disk.openAppend>>;
   file.append(text('a'));
   await expect(file.sync()).rejects.toMatchObject({ code: 'DISK_FULL', message: expect.stringContaining('/dev/full') });

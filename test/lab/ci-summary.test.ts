@@ -1,0 +1,40 @@
+/** The closing lines of .ci/run. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+
+const summary = fileURLToPath(new URL('../../.ci/summary.mjs', import.meta.url));
+const report = (...skipped) => ({ 'test.json': JSON.stringify({ passed: 2, skipped, failures: [] }) });
+const file = 'test/zookeeper/server/conversation.test.ts';
+
+test.each([
+  [
+    'an expected skip',
+    report({ file, name: "record 'conversation'" }),
+    0,
+    /^skipped .*\n2 passed, 0 failed, 1 skipped\n$/,
+  ],
+  [
+    'another skip',
+    report({ file, name: 'other' }),
+    1,
+    /^UNEXPECTED SKIP .*other\n.*\n2 passed, 1 failed, 1 skipped\n$/,
+  ],
+  [
+    'a failed installation',
+    { ...report(), 'installing maven.failed': '' },
+    1,
+    /^FAILED installing maven\n2 passed, 1 f/,
+  ],
+  ['a missing report', { 'test.failed': '' }, 1, /no test passed\n0 passed, 1 failed, 0 skipped\n$/],
+])('%s', (_name, files, exitCode, output) => {
+  const directory = mkdtempSync(join(tmpdir(), 'halab-ci-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const { status, stdout } = spawnSync(process.execPath, [summary, directory, 'test'], { encoding: 'utf8' });
+  expect(stdout).toMatch(output);
+  expect(status).toBe(exitCode);
+});
