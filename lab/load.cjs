@@ -6,7 +6,7 @@
  */
 'use strict';
 const fs = require('node:fs');
-const { basename, join, sep } = require('node:path');
+const { basename, join, resolve, sep } = require('node:path');
 const { Script } = require('node:vm');
 
 /** Parts of Node that take long to load, and that most processes never or seldom use: they come with the first use. */
@@ -99,7 +99,7 @@ function unpack(bytes) {
 function cacheDirectory() {
   const chosen = process.env.HALAB_COMPILE_CACHE;
   // Installations must not share files: V8 tells two texts apart only by their length.
-  if (chosen) return join(chosen, __dirname);
+  if (chosen) return join(resolve(chosen), __dirname);
   const [project, ...below] = __dirname.split(`${sep}node_modules${sep}`);
   return below.length > 0 && fs.existsSync(join(project, 'package.json')) ? undefined : join(__dirname, 'compiled');
 }
