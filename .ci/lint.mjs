@@ -1,16 +1,31 @@
 // Lints the source and test files that were added after the release below. Older files are exempt, also when moved.
 import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const RELEASE = '7eb24f17';
 const cwd = fileURLToPath(new URL('..', import.meta.url));
-const git = (...args) => execFileSync('git', args, { cwd, encoding: 'utf8' }).split('\0');
+const git = (...args) =>
+  execFileSync('git', ['-c', 'core.quotePath=false', ...args], { cwd, encoding: 'utf8' })
+    .split('\n')
+    .filter(Boolean);
 
-const files = [
-  ...git('diff', '-z', '--name-only', '--find-renames', '-l0', '--diff-filter=A', RELEASE),
-  ...git('ls-files', '-z', '--others', '--exclude-standard'),
-].filter((path) => /\.(ts|mjs)$/.test(path));
+// Renames are followed commit by commit: after many edits, git no longer sees a moved file as the release's file.
+const RENAMES = ['--name-status', '--find-renames', '-l0', '--diff-filter=R'];
+const old = new Set(git('ls-tree', '-r', '--name-only', RELEASE));
+for (const line of [
+  ...git('log', '--reverse', '--topo-order', '--format=', ...RENAMES, `${RELEASE}..HEAD`),
+  ...git('diff', ...RENAMES, 'HEAD'),
+]) {
+  const [, from, to] = line.split('\t');
+  if (old.delete(from)) old.add(to);
+}
+
+const files = git('ls-files', '--cached', '--others', '--exclude-standard').filter(
+  (path) => /\.[cm]?[jt]s$/.test(path) && !old.has(path) && existsSync(join(cwd, path)),
+);
 const biome = 'node_modules/@biomejs/biome/bin/biome';
-const options = ['--config-path=test/lint.json', '--error-on-warnings'];
+const options = ['--config-path=test/lint.json', '--error-on-warnings', ...process.argv.slice(2)];
 const { status } = spawnSync(process.execPath, [biome, 'lint', ...options, ...files], { cwd, stdio: 'inherit' });
 process.exitCode = status ?? 1;

@@ -29,7 +29,7 @@ export const RANDOM_FAULT_KINDS = [
 
 export type RandomFaultKind = (typeof RANDOM_FAULT_KINDS)[number];
 
-/** An Injection is one drawn fault, which ends by itself after `forMs`. Fault lists (`sim --faults`) store this shape. */
+/** An Injection is one drawn fault that lasts `forMs`. Fault lists (`sim --faults`) store this shape. */
 export type Injection =
   | { readonly type: 'kill'; readonly target: string; readonly forMs: number; readonly losesUnsynced?: true }
   | { readonly type: 'pause'; readonly target: string; readonly forMs: number }

@@ -46,7 +46,9 @@ export function modelCommand(
         result.sleepMs += sleepMs(words[0]);
         break;
       case 'echo':
-        result.stdout.push(words.join(' ').replace(VARIABLE, (_all, a?: string, b?: string) => env[(a ?? b)!] ?? ''));
+        result.stdout.push(
+          words.join(' ').replace(VARIABLE, (_all, a?: string, b?: string) => env[a ?? b ?? ''] ?? ''),
+        );
         break;
       default:
         result.callsUnknown = true;
@@ -59,5 +61,5 @@ export function modelCommand(
 function sleepMs(word = '0'): number {
   const match = /^([\d.]+)([smhd]?)$/.exec(word);
   if (match === null) return word === 'infinity' ? FOREVER_MS : 0;
-  return Number(match[1]) * SLEEP_UNITS[match[2] === '' ? 's' : match[2]!]!;
+  return Number(match[1]) * (SLEEP_UNITS[match[2] || 's'] ?? 0);
 }

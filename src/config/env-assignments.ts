@@ -97,9 +97,9 @@ export class ShellVariables {
   }
 
   #andOr({ commands, operators }: AndOr): Outcome {
-    let outcome = this.#node(commands[0]!);
-    for (const [index, operator] of operators.entries())
-      if (outcome === (operator === '&&')) outcome = this.#node(commands[index + 1]!);
+    let outcome: Outcome;
+    for (const [index, command] of commands.entries())
+      if (index === 0 || outcome === (operators[index - 1] === '&&')) outcome = this.#node(command);
     return outcome;
   }
 
@@ -229,10 +229,10 @@ export class ShellVariables {
 
 /** The string comparisons of `test`. File tests would describe this machine, not the cluster's hosts. */
 function stringTest(words: readonly string[]): Outcome {
-  const [first, second, third] = words;
+  const [first, second = '', third] = words;
   if (words.length < 2) return first !== undefined && first !== '';
   if (words.length === 2 && (first === '-z' || first === '-n')) return (second === '') === (first === '-z');
-  if (words.length === 3 && ['=', '==', '!='].includes(second!)) return (first === third) === (second !== '!=');
+  if (words.length === 3 && ['=', '==', '!='].includes(second)) return (first === third) === (second !== '!=');
   return undefined;
 }
 

@@ -44,7 +44,7 @@ export function readInputFile(file: string, options: InputOptions = {}): Buffer 
 
 /** Why readInputFile failed, for a caller that names the file in its own message. */
 export function unreadableReason(error: unknown): string {
-  const reason = error instanceof LabError ? error.data['reason'] : undefined;
+  const reason = error instanceof LabError ? error.data.reason : undefined;
   return typeof reason === 'string' ? reason : messageOf(error);
 }
 

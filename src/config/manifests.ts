@@ -32,7 +32,7 @@ export function findManifests(dir: string, isRelevant: (text: string) => boolean
 /** The first manifest in `dir` that embeds a file with one of these names, and the text of that file. */
 export function findEmbedded(dir: string, names: readonly string[]): Manifest | undefined {
   const [found] = findManifests(dir, (text) => embeddedFiles(text, names).length > 0);
-  return found && { file: found.file, text: embeddedFiles(found.text, names)[0]!.text };
+  return found && { file: found.file, text: embeddedFiles(found.text, names)[0]?.text ?? '' };
 }
 
 /** A key, then a block scalar or the opening quote of a string. `kubectl get -o yaml` writes both forms. */
@@ -47,13 +47,14 @@ export function embeddedFiles(manifest: string, names: readonly string[]): reado
   const lines = manifest.split('\n');
   const found: EmbeddedFile[] = [];
   for (let at = 0; at < lines.length; at++) {
-    const [head = '', indent = '', name = '', quote] = ENTRY.exec(lines[at]!) ?? [];
+    const line = lines[at] ?? '';
+    const [head = '', indent = '', name = '', quote] = ENTRY.exec(line) ?? [];
     if (!names.includes(name)) continue;
     let end = at + 1;
-    while (end < lines.length && (lines[end]!.startsWith(`${indent} `) || lines[end]!.trim() === '')) end++;
+    while (lines[end]?.startsWith(`${indent} `) || lines[end]?.trim() === '') end++;
     const body = lines.slice(at + 1, end);
     const text =
-      quote === undefined ? `\n${unindented(body)}` : unquoted([lines[at]!.slice(head.length), ...body].join('\n'));
+      quote === undefined ? `\n${unindented(body)}` : unquoted([line.slice(head.length), ...body].join('\n'));
     if (text.trim() !== '') found.push({ name, text: '\n'.repeat(at) + text });
     checkLimit('includes', found.length, `the manifest with ${name}`);
     at = end - 1;

@@ -1,7 +1,7 @@
 /** Parses user-written YAML within the input limits. Topology files, drill files and fault lists share it. */
 import { Composer, isAlias, isMap, isNode, isScalar, isSeq, Lexer, LineCounter, Parser } from 'yaml';
 import type { CST, Document, Node, Scalar } from 'yaml';
-import { hasCode, LabError } from '../base/errors.js';
+import { assert, hasCode, LabError } from '../base/errors.js';
 import { checkLimit, limitError, LIMITS } from '../base/limits.js';
 
 export interface ParsedYaml {
@@ -65,8 +65,9 @@ function parse(source: string, file: string, invalid: YamlErrorFactory): ParsedY
     else if (!isScalar(next.contents) || next.contents.value !== null)
       throw invalid(lineAt(next.range[0]), 'a second YAML document starts here', 'Put each document in its own file.');
   }
-  resolveAliases(document!, file, (node) => lineAt(node.range?.[0] ?? 0), invalid);
-  return { document: document!, lines };
+  assert(document !== undefined, 'the composer yields a document even for empty input');
+  resolveAliases(document, file, (node) => lineAt(node.range?.[0] ?? 0), invalid);
+  return { document, lines };
 }
 
 /** Stops at excessive nesting before the recursive composer sees it. */

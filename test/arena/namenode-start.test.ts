@@ -23,7 +23,7 @@ test('with silent JournalNodes it is in startup mode for 20 s, and then becomes 
     await lab.pass(18_000);
     expect(await lab.role(id)).toMatchObject({ answers: false, detail: expect.stringContaining('refused') });
     const path = '/jmx?qry=Hadoop:service=NameNode,name=NameNodeStatus';
-    const request = { endpoint: { host, port: httpPort! }, path, connectTimeoutMs: 1000, timeoutMs: 1000 };
+    const request = { endpoint: { host, port: httpPort }, path, connectTimeoutMs: 1000, timeoutMs: 1000 };
     expect(String(await httpGet(lab.arena.client('client-web'), request, 10_000))).toContain('"initializing"');
     await started;
     expect(await lab.role(id)).toMatchObject({ haState: 'STANDBY' });

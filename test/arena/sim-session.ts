@@ -34,7 +34,7 @@ export class Session {
 
   async role(target: string) {
     const [{ id }] = (await this.arena.resolve([target])) as [never];
-    return rolesOf(await this.arena.observe()).find((role) => role.id === id)!;
+    return rolesOf(await this.arena.observe()).find((role) => role.id === id);
   }
 
   async kill(...targets: string[]) {

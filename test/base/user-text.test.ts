@@ -37,7 +37,7 @@ describe('shellWord', () => {
     const texts = ['', '~', '$(echo x)', '{a,b}', ...fc.sample(awkwardText, { numRuns: 300, seed: 1 })];
     const line = `printf '%s\\0' ${texts.map(shellWord).join(' ')}`;
     expect(printableLine(line)).toBe(line);
-    const read = execFileSync('bash', ['--norc', '-c', line], { encoding: 'utf8', env: { PATH: process.env['PATH'] } });
+    const read = execFileSync('bash', ['--norc', '-c', line], { encoding: 'utf8', env: { PATH: process.env.PATH } });
     expect(read.split('\0').slice(0, -1)).toEqual(texts);
   });
 });

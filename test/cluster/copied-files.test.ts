@@ -26,7 +26,7 @@ describe('settings that name one host', () => {
       'dfs.namenode.servicerpc-address': 'm2:8022',
     };
     const { cluster, warnings } = await draftPlan(directoryWith({ hadoop }));
-    expect(cluster.nameservices[0]!.nameNodes).toMatchObject(
+    expect(cluster.nameservices[0].nameNodes).toMatchObject(
       ['m1', 'm2'].map((host) => ({ http: { host, port: 50070 }, serviceRpc: { host, port: 8022 } })),
     );
     expect(warnings.filter((warning) => warning.includes('names a single host'))).toHaveLength(2);
@@ -50,7 +50,7 @@ describe('files in a ConfigMap', () => {
   test.each(['BLOCK_LITERAL', 'QUOTE_DOUBLE'] as const)('zoo.cfg and workers are read (%s)', async (style) => {
     const { dir, lines } = configMap(style);
     const { ensemble, cluster } = await draftPlan(dir);
-    const tickTime = ensemble.shared!.properties.get('tickTime')!;
+    const tickTime = ensemble.shared.properties.get('tickTime');
     expect(tickTime).toMatchObject({ value: '10000', file: join(dir, 'all.yaml') });
     expect(lines[tickTime.line - 1]).toContain('tickTime=10000');
     expect(ensemble.written).toContain('tickTime=10000');

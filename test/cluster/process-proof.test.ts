@@ -18,7 +18,7 @@ function labDir() {
 }
 
 async function processWith(env = {}) {
-  const child = spawn('sleep', ['600'], { env: { PATH: process.env['PATH'], ...env }, stdio: 'ignore' });
+  const child = spawn('sleep', ['600'], { env: { PATH: process.env.PATH, ...env }, stdio: 'ignore' });
   onTestFinished(() => child.kill('SIGKILL'));
   await once(child, 'spawn');
   return child.pid;

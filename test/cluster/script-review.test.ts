@@ -63,7 +63,7 @@ describe('in a terminal', () => {
 
   test('nothing is asked about a configuration without scripts', async () => {
     const box = new Sandbox();
-    put(join(box.conf, 'hadoop-env.sh'), 'export HADOOP_OS_TYPE=${HADOOP_OS_TYPE:-$(uname -s)}\n');
+    put(join(box.conf, 'hadoop-env.sh'), `export HADOOP_OS_TYPE=\${HADOOP_OS_TYPE:-$(uname -s)}\n`);
     const consent = { ask: () => expect.unreachable(), warn: () => expect.unreachable() };
     expect(await openOrMakeLab(box.place, { topology: box.conf, consent })).toMatchObject({ made: true });
   });
@@ -71,9 +71,9 @@ describe('in a terminal', () => {
   test('an env file that the configuration depends on is asked about first', async () => {
     const { box, open } = withScripts();
     put(join(box.conf, 'hadoop-env.sh'), 'export QUORUM=$(echo m1:2181)\nexport PORT=$(echo 9000)\n');
-    box.set('dfs.namenode.rpc-address.hdfs-cluster.nn1', 'm1:x${env.PORT#}');
+    box.set('dfs.namenode.rpc-address.hdfs-cluster.nn1', `m1:x\${env.PORT#}`);
     await expect(open({ answer: 'stub' })).rejects.toThrow('rpc-address');
-    box.set('dfs.namenode.rpc-address.hdfs-cluster.nn1', 'm1:${env.PORT}');
+    box.set('dfs.namenode.rpc-address.hdfs-cluster.nn1', `m1:\${env.PORT}`);
     const { lab } = await open({ answer: 'run' });
     expect(lab.plan.hosts[0].roles.find(({ id }) => id === 'nn1').ports[0]).toBe(9000);
   });
@@ -103,7 +103,7 @@ describe('fence commands', () => {
     const texts = [
       '/bin/true',
       '/usr/bin/false',
-      'echo off ${target_host}; sleep 0.001 && exit 3',
+      `echo off \${target_host}; sleep 0.001 && exit 3`,
       '/opt/off.sh; false',
     ];
     const results = await Promise.all(texts.map((text) => fence(text, lines)));
@@ -118,7 +118,7 @@ describe('fence commands', () => {
     'echo `reboot`',
     'echo x > file',
     'echo x | tee file',
-    'echo ${x:y}',
+    `echo \${x:y}`,
     '/opt/bin/true',
     'true.sh',
     'false && true; true',

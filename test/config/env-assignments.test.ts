@@ -7,7 +7,7 @@ import { RUN_SCRIPTS, STUB_SCRIPTS } from '../../src/base/user-script.js';
 import { ShellVariables } from '../../src/config/env-assignments.js';
 import { afterEnvFiles, stubAndReport } from '../../src/config/env-files.js';
 
-const ENV = { PATH: process.env['PATH'], SET: 'set', EMPTY: '' };
+const ENV = { PATH: process.env.PATH, SET: 'set', EMPTY: '' };
 
 function fileWith(text) {
   const file = join(mkdtempSync(join(tmpdir(), 'halab-env-')), 'hadoop-env.sh');
@@ -65,7 +65,7 @@ describe('what needs a shell', () => {
     'A=$$',
     'A=~/x',
     'A=(1 2)',
-    'A=${B%/*}',
+    `A=\${B%/*}`,
     'A=1 > file',
     'A=1 env',
     'A=1 &',

@@ -23,7 +23,7 @@ function drillFiles(dir: string, more = 'profile: production') {
 
 async function summary(path: string) {
   const { draft, cluster, ensemble } = await draftPlan(path);
-  const zoo = ensemble.servers.map(({ host, sid }) => zooFileFor(ensemble, host, sid)!);
+  const zoo = ensemble.servers.map(({ host, sid }) => zooFileFor(ensemble, host, sid));
   return {
     hosts: draft.hosts.map(({ name, wanted, roles }) => ({
       name,
@@ -106,7 +106,7 @@ const LAYOUTS: Record<string, () => string> = {
 };
 
 test.each(Object.keys(LAYOUTS))('a drill preserves %s', async (layout) => {
-  const dir = LAYOUTS[layout]!();
+  const dir = LAYOUTS[layout]();
   expect(await summary(drillFiles(dir))).toEqual(await summary(dir));
 });
 

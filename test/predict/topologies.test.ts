@@ -17,7 +17,7 @@ test('one ZooKeeper server with a chroot and no zoo.cfg', async () => {
   const report = await predictOnce(dir, ['zkfc-killed', 'zookeeper-leader-killed']);
   expect(report.predicted).toMatchObject([{ failure: 'zkfc-killed', error: undefined, outcome: { ended: 1 } }]);
   expect(report.notes).toContainEqual(expect.stringContaining('zookeeper-leader-killed is left out'));
-  expect(report.predicted[0]!.governed[0]!.keys).toContainEqual(
+  expect(report.predicted[0].governed[0].keys).toContainEqual(
     expect.objectContaining({ key: 'tickTime', source: 'default', file: undefined }),
   );
   expect(hasFailedRuns(report)).toBe(false);

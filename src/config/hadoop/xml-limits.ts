@@ -25,20 +25,20 @@ export function checkXmlLimits(text: string, file: string): number {
   let depth = 0;
   let expansion = 0;
   for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
-    const { opaque, declared, value, open, close, used } = token.groups!;
+    const { opaque, declared, value = '', open, close, used } = token.groups ?? {};
     if (opaque !== undefined) {
-      const end = text.indexOf(OPAQUE[opaque]!, tokens.lastIndex);
+      const end = text.indexOf(OPAQUE[opaque] ?? '>', tokens.lastIndex);
       if (end < 0) break;
       tokens.lastIndex = end;
     } else if (declared !== undefined) {
-      entities.set(declared, value!);
-      if (value!.includes('&')) nested.add(declared);
+      entities.set(declared, value);
+      if (value.includes('&')) nested.add(declared);
     } else if (used !== undefined) {
       const replacement = entities.get(used) ?? '';
       // The parser would leave such a reference in the value, unexpanded.
       if (nested.has(used))
         throw new LabError('BAD_CONFIG', `${place(token.index)}: the entity &${used}; contains another reference`, {
-          remedy: 'Nested entities are not supported. Write the text directly, or use a ${variable}.',
+          remedy: `Nested entities are not supported. Write the text directly, or use a \${variable}.`,
           data: { file },
         });
       expansion += replacement.length;

@@ -7,7 +7,8 @@ import { FakeArena, MAP } from './fake-arena.js';
 
 test('an aborted run rejects, leaves no timer, and neither continues nor heals', async () => {
   const steps =
-    'steps:\n  - {at: 1s, kill: nn1, for: 5s}\n  - {at: 3s, kill: nn2}\nexpect:\n  - {event: BecameActive, within: 9s}\n';
+    'steps:\n  - {at: 1s, kill: nn1, for: 5s}\n  - {at: 3s, kill: nn2}\n' +
+    'expect:\n  - {event: BecameActive, within: 9s}\n';
   const drill = parseDrill(`drill: d\ntitle: t\nlesson: l\nworkload: none\n${steps}`, 'd.yaml');
   const arena = Object.assign(new FakeArena(), { kind: 'live' });
   const controller = new AbortController();
