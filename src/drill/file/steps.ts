@@ -1,5 +1,6 @@
 /** The steps of a drill: when each comes, and the one thing that it does. */
 import type { Fault } from '../../base/fault.js';
+import { RANDOM_FAULT_KINDS, type RandomFaultKind } from '../../base/random-fault.js';
 import {
   eventClaim,
   eventFields,
@@ -57,8 +58,8 @@ export interface RunAction {
   readonly background: boolean;
 }
 
-/** What a storm may be made of. */
-export const STORM_KINDS = [
+/** The kinds that a storm without `of` draws from. Their order decides what a seed draws. */
+const DEFAULT_STORM_KINDS: readonly RandomFaultKind[] = [
   'kill',
   'pause',
   'powerLoss',
@@ -73,15 +74,14 @@ export const STORM_KINDS = [
   'fullDisk',
   'readOnlyDisk',
   'failingSync',
-] as const;
-export type StormKind = (typeof STORM_KINDS)[number];
+];
 
 export interface StormAction {
   readonly does: 'storm';
   /** Mean time between two faults. */
   readonly everyMs: number;
   readonly longestMs: number;
-  readonly kinds: readonly StormKind[];
+  readonly kinds: readonly RandomFaultKind[];
 }
 
 export type Action =
@@ -213,11 +213,11 @@ const storm: Shape<StormAction> = turned(
     every: may(time, 'Mean time between two faults (2 s).'),
     longest: may(time, 'How long one lasts at the most (6 s).'),
     of: may(
-      oneOrMore(word('a kind of fault', STORM_KINDS)),
+      oneOrMore(word('a kind of fault', RANDOM_FAULT_KINDS)),
       'Of these kinds alone; one that is named twice comes twice as often.',
     ),
   }),
-  ({ every = 2000, longest = 6000, of: kinds = STORM_KINDS }): StormAction => ({
+  ({ every = 2000, longest = 6000, of: kinds = DEFAULT_STORM_KINDS }): StormAction => ({
     does: 'storm',
     everyMs: every,
     longestMs: Math.max(longest, 200),

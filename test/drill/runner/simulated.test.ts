@@ -99,3 +99,20 @@ test('a storm strikes by chance and by seed, and nothing acknowledged is lost', 
   expect(await run(storm, 4)).toEqual(first);
   expect((await run(storm, 5)).client).not.toEqual(first.client);
 });
+
+test.each([
+  ['bridge', /^cut: /],
+  ['unresolved', /resolve/],
+  ['unsyncedLost', /^kill .* not synced/],
+  ['clock', /clock/],
+])('a storm can draw %s, as campaigns do', async (kind, description) => {
+  const storm = `{storm: {every: 500ms, longest: 1s, of: ${kind}}, for: 2s}`;
+  const text = `drill: d\ntitle: t\nlesson: l\nsteps:\n  - ${storm}\n`;
+  const drill = parseDrill(`${text}expect:\n  - acknowledged: {atLeast: 1}\n`, join(dir, 'd.yaml'));
+  const drafted = await draftPlan(writeClusterFiles(drill, join(dir, String(++count))));
+  const actions = [];
+  const record = (entry) => entry.kind === 'action' && actions.push(entry.text);
+  const result = await runSimulated(drill, { drafted, seed: 1, repeat: '', runCommand: simCommand, record });
+  expect(result).toMatchObject({ verdict: 'passed', client: { lost: [] } });
+  expect(actions).toContainEqual(expect.stringMatching(description));
+});
