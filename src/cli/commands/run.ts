@@ -1,8 +1,7 @@
 /** `halab run [options] -- COMMAND`: a private lab for the lifetime of one command. */
 import { isatty } from 'node:tty';
-import { execa } from 'execa';
+import { execa, type Result, type ResultPromise } from 'execa';
 import { startLabWith } from '../../api/start-lab.js';
-import type { Environment } from '../../api/types.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import { TASK_MARK } from '../../cluster/process/strays.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
@@ -28,28 +27,31 @@ export async function runCommand(command: readonly string[], options: RunCommand
     throw new LabError('USAGE', `--${misplaced} requires --drill.`, {
       remedy: "Add --drill clients, or put the command's own options after --.",
     });
+  const [file, ...args] = command;
+  if (!file) throw new LabError('USAGE', 'Missing command.', { remedy: 'Use halab run -- COMMAND.' });
   const timeout = secondsOf(options.startTimeout, '--start-timeout');
   const lab = await interruptible((signal) =>
     startLabWith({ topology, profile, config, dir, timeout, signal }, { mode }),
   );
+  let child: ResultPromise | undefined;
+  // The command decides what a signal means. A terminal sends Ctrl-C to it directly.
+  const forward = (signal: NodeJS.Signals): void => {
+    if (signal !== 'SIGINT' || !isatty(0)) child?.kill(signal);
+  };
+  // The handlers precede the command, so that an early signal reaches it, and stay until the lab has stopped.
+  for (const signal of SIGNALS) process.on(signal, forward);
   try {
     for (const warning of lab.warnings) notice(`halab: warning: ${warning}`);
-    return await runChild(command, { ...lab.env, ...TASK_MARK });
+    const env = { ...lab.env, ...TASK_MARK };
+    child = execa(file, args, { env, extendEnv: false, stdio: 'inherit', reject: false, cleanup: false });
+    return exitCodeOfRun(file, await child);
   } finally {
     await lab.stop();
+    for (const signal of SIGNALS) process.off(signal, forward);
   }
 }
 
-async function runChild([file, ...args]: readonly string[], env: Environment): Promise<number> {
-  if (file === undefined) throw new LabError('USAGE', 'Missing command.', { remedy: 'Use halab run -- COMMAND.' });
-  const child = execa(file, args, { env, extendEnv: false, stdio: 'inherit', reject: false, cleanup: false });
-  // The command decides what a signal means. A terminal sends Ctrl-C to it directly.
-  const forward = (signal: NodeJS.Signals): void => {
-    if (signal !== 'SIGINT' || !isatty(0)) child.kill(signal);
-  };
-  for (const signal of SIGNALS) process.on(signal, forward);
-  const ended = await child;
-  for (const signal of SIGNALS) process.off(signal, forward);
+function exitCodeOfRun(file: string, ended: Result): number {
   if (ended.exitCode !== undefined || ended.signal !== undefined) return exitCodeOfChild(ended);
   notice(`halab: cannot run ${file}: ${ended.code === 'ENOENT' ? 'command not found' : messageOf(ended.cause)}`);
   return ended.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE;
