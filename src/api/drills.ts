@@ -17,7 +17,17 @@ export function shippedDrills(): readonly string[] {
 }
 
 /** The failures that matter to an HDFS client. */
-const CLIENT_DRILLS: readonly string[] = ['kill-active', 'graceful-failover', 'freeze-active', 'lose-host'];
+const CLIENT_DRILLS: readonly string[] = [
+  'kill-active',
+  'graceful-failover',
+  'freeze-active',
+  'lose-host',
+  'no-active',
+  'namenode-in-startup',
+  'safe-mode',
+  'unresponsive-active',
+  'lost-reply',
+];
 
 /** Replaces the sets `all` and `clients` by the names of their drills, and removes duplicates. */
 export function expandDrillSets(names: readonly string[]): readonly string[] {
@@ -31,7 +41,10 @@ export function findDrill(nameOrFile: string): Drill {
   if (/[/\\]|\.ya?ml$/.test(nameOrFile)) return readDrill(nameOrFile);
   const file = join(drillsDir, `${nameOrFile}.yaml`);
   if (existsSync(file)) return readDrill(file);
-  const near = nearestWord(nameOrFile, shippedDrills());
+  const near = nearestWord(
+    nameOrFile,
+    [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile),
+  );
   throw new LabError('UNKNOWN_TARGET', `no drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`, {
     remedy: 'see `halab drill list`, or give the path of a drill file',
   });

@@ -1,18 +1,12 @@
-import { execFileSync } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
 import { CommandRunner } from '../../src/api/client-test-command.js';
+import { isRunning } from './is-running.js';
 
 function run(command, timeoutMs = 120_000) {
   const runner = new CommandRunner(command, timeoutMs);
   onTestFinished(() => runner.close());
-  return runner.run({ PATH: process.env['PATH'] });
+  return runner.run({ PATH: process.env.PATH });
 }
-
-/** A zombie has ended, whether or not anything reaps it. */
-const isRunning = (pid) =>
-  new RegExp(`^ *${Number(pid)} +[^Z ]`, 'm').test(
-    execFileSync('ps', ['-A', '-o', 'pid=,stat='], { encoding: 'utf8' }),
-  );
 
 test('a run keeps its exit code and the end of its output', async () => {
   const { exitCode, timedOut, output } = await run(['sh', '-c', 'seq 100000 >&2; exit 7']);

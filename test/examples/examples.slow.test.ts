@@ -1,0 +1,52 @@
+/** The examples of lab/examples, each run as its first line says. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { pythonPackages } from '../apache/python.js';
+import { root, run } from '../cluster/lab-fixture.js';
+
+const examples = join(root, 'lab/examples');
+const PATH = `${join(root, 'lab/bin')}:${process.env.PATH}`;
+
+/** The output of a shell command line that must succeed. */
+async function shell(dir, line, env = {}) {
+  const { code, out, err } = await run('sh', ['-c', `cd "$0" && ${line}`, dir], { PATH, NO_COLOR: '1', ...env });
+  expect(code, out + err).toBe(0);
+  return out;
+}
+
+async function pythonFor(example) {
+  const requirements = readFileSync(join(examples, example, 'requirements.txt'), 'utf8');
+  const PYTHONPATH = await pythonPackages(...requirements.trim().split('\n'));
+  expect(PYTHONPATH, 'python3 needs pip').toBeDefined();
+  return { PYTHONPATH, PYTHONDONTWRITEBYTECODE: '1' };
+}
+
+test('vitest', async () => {
+  // The copy is as deep in the checkout as the original, so that its dependency on halab resolves.
+  const copy = join(root, '.cache/examples/vitest');
+  cpSync(join(examples, 'vitest'), copy, { recursive: true });
+  expect(await shell(copy, 'npm install --no-audit --no-fund && npm test')).toMatch(/Tests +1 passed/);
+});
+
+test('pytest', async () => {
+  const out = await shell(join(examples, 'pytest'), 'python3 -m pytest -p no:cacheprovider', await pythonFor('pytest'));
+  expect(out).toContain('1 passed');
+});
+
+test('Go', async () => {
+  const out = await shell(join(examples, 'go'), 'halab run -- go test -count=1 -v .');
+  expect(out).toContain('--- PASS: TestDirectorySurvivesFailover');
+});
+
+test('the Python and Go workloads run on a healthy lab', async () => {
+  const script = [
+    'HALAB_RUN=1 python3 workloads/native.py',
+    'HALAB_RUN=2 python3 workloads/webhdfs.py',
+    'HALAB_RUN=3 go -C go run -buildvcs=false ./workload',
+    'hdfs dfs -count /work',
+  ].join(' && ');
+  const out = await shell(examples, `halab run -- sh -c '${script}'`, await pythonFor('workloads'));
+  // They leave one empty directory.
+  expect(out).toMatch(/^ +1 +0 +0 \/work$/m);
+});
