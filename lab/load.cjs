@@ -52,6 +52,7 @@ function readForThisTurn(path) {
  */
 const MOST_ADDITIONS = 5;
 const WORKED_MS = 5000;
+const STARTED_MS = 1000;
 let additions = 0;
 
 /** Of a program that runs on while another build has taken its place, the parts that it has yet to load lie apart. */
@@ -113,11 +114,12 @@ module.exports = (path) => {
   const directory = join(cache, `${process.version}-${process.arch}${flags}`);
   file = join(directory, `${basename(path)}-${fs.statSync(join(__dirname, path)).mtimeMs}`);
   // In the end, since by then V8 has compiled the functions that such a program calls.
-  process.on('exit', () => {
+  const save = () => {
     const hasWorked = process.uptime() * 1000 > WORKED_MS && additions < MOST_ADDITIONS;
     if (!isFresh && !hasWorked) return;
     const all = keptCode();
     if (hasWorked) additions++;
+    isFresh = false;
     try {
       fs.mkdirSync(directory, { recursive: true });
       for (const [name, script] of scripts) all.set(name, script.createCachedData());
@@ -127,6 +129,9 @@ module.exports = (path) => {
     } catch {
       // An installation that may not be written to, or a full disk: the next start compiles again.
     }
-  });
+  };
+  process.on('exit', save);
+  // The roles of a temporary lab end by SIGKILL, so code that was not cached is also saved once they have started.
+  setTimeout(() => isFresh && save(), STARTED_MS).unref();
   return load(path);
 };

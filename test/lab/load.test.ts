@@ -1,6 +1,6 @@
 /** How the programs of dist/bundle are loaded (lab/load.cjs). */
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,4 +24,14 @@ test('a part that another build has replaced is found by who runs on', () => {
   writePart('part-1.js', "exports.word = 'served';");
   mkdirSync(join(bundle, 'earlier'));
   expect(execFileSync(process.execPath, [join(bundle, 'role.js')], { encoding: 'utf8' })).toBe('served');
+});
+
+test('a program that ends by SIGKILL has cached its compiled code', () => {
+  copyFileSync(fileURLToPath(new URL('../../lab/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+  writeFileSync(join(bundle, 'killed.js'), "require('./load.js')('./killed-program.js');\n");
+  writePart('killed-program.js', "setTimeout(() => process.kill(process.pid, 'SIGKILL'), 1200);");
+  const cache = join(bundle, 'cache');
+  const { signal } = spawnSync(process.execPath, [join(bundle, 'killed.js')], { env: { HALAB_COMPILE_CACHE: cache } });
+  expect(signal).toBe('SIGKILL');
+  expect(readdirSync(cache, { recursive: true })).toContainEqual(expect.stringContaining('killed-program.js'));
 });
