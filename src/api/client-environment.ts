@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { connectStringOf } from '../base/cluster-map.js';
+import { assert } from '../base/errors.js';
 import { hostPortText } from '../base/host-port.js';
 import { ownDirectory } from '../cluster/directory/ownership.js';
 import type { Described } from '../cluster/plan/draft.js';
@@ -14,13 +15,17 @@ import type { Endpoints, Environment } from './types.js';
 export function endpointsOf({ plan }: Lab): Endpoints {
   const addressOf = ({ host }: PlannedRole): string => hostOf(plan, host).address;
   const roles = rolesOfPlan(plan).filter(({ kind }) => kind === 'namenode');
-  const nameNodes = roles.map((role) => ({
-    id: role.id,
-    rpc: hostPortText(addressOf(role), role.ports[0]!),
-    webhdfs: `http://${hostPortText(addressOf(role), role.httpPort!)}`,
-  }));
+  const nameNodes = roles.map((role) => {
+    const { id, ports, httpPort } = role;
+    assert(ports[0] !== undefined && httpPort !== undefined, `${id} has no ports`);
+    return {
+      id,
+      rpc: hostPortText(addressOf(role), ports[0]),
+      webhdfs: `http://${hostPortText(addressOf(role), httpPort)}`,
+    };
+  });
   // Without HA there is no logical name.
-  const authority = plan.journal === '' ? nameNodes[0]!.rpc : plan.nameservice;
+  const authority = plan.journal === '' ? nameNodes[0]?.rpc : plan.nameservice;
   return { fs: `hdfs://${authority}`, nameNodes, zookeeper: connectStringOf(plan, addressOf) };
 }
 
@@ -44,6 +49,6 @@ export function clientEnvironment(lab: Lab, described: Described, env: Environme
     HALAB_WEBHDFS: nameNodes.map(({ webhdfs }) => webhdfs).join(','),
     HALAB_ZOOKEEPER: zookeeper,
     // The lab's `hdfs` and `zkCli.sh` come last, so that they do not hide Apache's.
-    PATH: [bin, env['PATH'] ?? '/usr/bin:/bin', commandsDir].join(delimiter),
+    PATH: [bin, env.PATH ?? '/usr/bin:/bin', commandsDir].join(delimiter),
   };
 }

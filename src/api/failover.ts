@@ -1,5 +1,5 @@
 /** Graceful failover of a live lab, by the code of `hdfs haadmin -failover`. */
-import { LabError } from '../base/errors.js';
+import { assert, LabError } from '../base/errors.js';
 import { clientHost } from '../cluster/client-host.js';
 import { readHadoop } from '../cluster/plan/hadoop-conf.js';
 import { envOf, rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
@@ -12,10 +12,11 @@ import { runHaadmin } from '../tools/hadoop/haadmin/haadmin.js';
 
 /** `lab` is the view of one nameservice. Rejects LabError `FAILOVER_FAILED` with haadmin's message. */
 export async function failOver(lab: Lab, active: string, to = 'standby'): Promise<void> {
-  const from = rolesOfPlan(lab.plan).find(({ id }) => id === active)!;
+  const from = rolesOfPlan(lab.plan).find(({ id }) => id === active);
   const target = (await resolveTargets(lab, [to])).find(({ kind }) => kind === 'namenode');
   if (target === undefined)
     throw new LabError('UNKNOWN_TARGET', `${to} is not a NameNode.`, { remedy: 'Name a standby NameNode.' });
+  assert(from?.nameNodeId !== undefined && target.nameNodeId !== undefined, 'a NameNode has no id');
   const [env, scripts] = [envOf(lab), labScripts(lab.dir)];
   const conf = await readHadoop(hadoopDirOf(lab, from.host), { profile: lab.plan.profile, inLab: true, env, scripts });
   const host = clientHost(lab, 'client-haadmin');
@@ -25,7 +26,7 @@ export async function failOver(lab: Lab, active: string, to = 'standby'): Promis
     // Without automatic failover, haadmin itself may fence.
     { ...host, exec: labExec(host.exec, scripts, env) },
     conf,
-    ['-ns', lab.plan.nameservice, '-failover', from.nameNodeId!, target.nameNodeId!],
+    ['-ns', lab.plan.nameservice, '-failover', from.nameNodeId, target.nameNodeId],
     { out: collect, err: collect, lines: { next: async () => undefined } },
     { user: userName(env), quiet: true },
   );

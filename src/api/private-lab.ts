@@ -35,7 +35,7 @@ export interface PrivateLab extends OpenedLab {
 export async function openPrivateLab(options: PrivateLabOptions): Promise<PrivateLab> {
   const { name, env = process.env, writeFiles, notice = () => {} } = options;
   const isTemporary = options.dir === undefined;
-  const dir = isTemporary ? mkdtempSync(join(env['TMPDIR'] || tmpdir(), 'halab-')) : resolve(options.dir);
+  const dir = isTemporary ? mkdtempSync(join(env.TMPDIR || tmpdir(), 'halab-')) : resolve(options.dir);
   if (!isTemporary && strayProcesses(dir).length > 0)
     throw new LabError('ALREADY_RUNNING', `The lab in ${dir} is already running.`, {
       remedy: `Use another directory, or stop it: halab down --dir ${shellWord(dir)}`,

@@ -1,6 +1,6 @@
 /** Signals, starts and session expiry for the processes of a live lab. The CLI and the public API both use these. */
 import { mappedRoles } from '../base/cluster-map.js';
-import { LabError } from '../base/errors.js';
+import { assert, LabError } from '../base/errors.js';
 import { hostOf, type Lab, type PlannedRole } from '../cluster/plan/plan.js';
 import { losePower } from '../cluster/power.js';
 import { control, stopRoles } from '../cluster/process/control.js';
@@ -90,7 +90,9 @@ export async function expireSession(lab: Lab, { id, nameservices }: PlannedRole)
   const { openLiveArena } = await import('../arena/live.js');
   const arena = await openLiveArena(lab, nameservices?.[0] ?? lab.plan.nameservice);
   try {
-    await arena.expireSession(mappedRoles(arena.map).find((role) => role.id === id)!);
+    const zkfc = mappedRoles(arena.map).find((role) => role.id === id);
+    assert(zkfc !== undefined, `${id} is not in its nameservice`);
+    await arena.expireSession(zkfc);
   } finally {
     await arena.close();
   }

@@ -1,6 +1,6 @@
 /** The object that `startLab` returns. */
 import { readFile } from 'node:fs/promises';
-import { LabError } from '../base/errors.js';
+import { assert, LabError } from '../base/errors.js';
 import { healFaults } from '../cluster/faults/faults.js';
 import { openLab } from '../cluster/lab.js';
 import { labSeenBy, type Lab } from '../cluster/plan/plan.js';
@@ -115,9 +115,11 @@ export function runningLab(owned: PrivateLab, { env, warnings, profile, signal }
       await (ids.length === 0 ? healAll(lab) : healFaults(lab, ids));
     },
   };
+  const confDir = env.HADOOP_CONF_DIR;
+  assert(confDir !== undefined, 'the client environment has no configuration directory');
   return {
     dir: lab.dir,
-    confDir: env['HADOOP_CONF_DIR']!,
+    confDir,
     endpoints: endpointsOf(lab),
     env,
     warnings,

@@ -47,7 +47,8 @@ export function knownLabs(env: NodeJS.ProcessEnv = process.env): readonly KnownL
   ].filter((dir) => isPresent(stateDir(dir).labFile));
   const labs = new Map(stored.map((dir) => [canonical(dir), { dir, processes: 0 }]));
   for (const variables of labProcesses().values()) {
-    const dir = variables.HALAB_DIR!;
+    const dir = variables.HALAB_DIR;
+    if (dir === undefined) continue;
     const lab = labs.get(canonical(dir)) ?? (stateHome(variables) === home ? { dir, processes: 0 } : undefined);
     if (lab !== undefined) labs.set(canonical(dir), { ...lab, processes: lab.processes + 1 });
   }

@@ -1,6 +1,6 @@
 /** Finds the NameNode that accepts writes by making one: a NameNode can call itself active and still refuse them. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LabError, messageOf } from '../base/errors.js';
+import { assert, LabError, messageOf } from '../base/errors.js';
 import { WRITE_PROBE_CONTEXT } from '../base/write-probe.js';
 import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode.js';
 import { createRpcClient } from '../wire/hadoop/rpc/client.js';
@@ -31,17 +31,19 @@ export async function waitForWritable(lab: Lab, timeoutMs: number, signal?: Abor
   const nameNodes = rolesOfPlan(lab.plan).filter(({ kind }) => kind === 'namenode');
   const reasons = new Map(nameNodes.map(({ id }) => [id, 'no answer']));
   const poll = async ({ id, host, ports }: PlannedRole): Promise<string> => {
-    const endpoint = { host: hostOf(lab.plan, host).address, port: ports[0]! };
+    const [port] = ports;
+    assert(port !== undefined, `${id} has no port`);
+    const endpoint = { host: hostOf(lab.plan, host).address, port };
     const options = { timeoutMs: CALL_TIMEOUT_MS };
     for (;;) {
       try {
         const { fs } = await rpc.call(clientNamenodeProtocol, 'getFileInfo', endpoint, { src: '/' }, options);
-        const times = { src: '/', mtime: UNCHANGED, atime: fs!.access_time };
+        const times = { src: '/', mtime: UNCHANGED, atime: fs?.access_time ?? UNCHANGED };
         await rpc.call(clientNamenodeProtocol, 'setTimes', endpoint, times, options);
         return id;
       } catch (error) {
         if (!(error instanceof LabError)) throw error;
-        reasons.set(id, messageOf(error).split('\n')[0]!);
+        reasons.set(id, messageOf(error).split('\n')[0] ?? '');
       }
       await sleep(POLL_MS, undefined, { signal: over.signal });
     }

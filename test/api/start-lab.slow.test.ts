@@ -21,7 +21,7 @@ async function started(options = {}) {
 
 test('a lab fails over, takes faults, and leaves nothing behind', async () => {
   const box = new Sandbox();
-  const env = { PATH: process.env['PATH'], TMPDIR: join(box.home, 'tmp'), XDG_STATE_HOME: join(box.home, 'state') };
+  const env = { PATH: process.env.PATH, TMPDIR: join(box.home, 'tmp'), XDG_STATE_HOME: join(box.home, 'state') };
   mkdirSync(env.TMPDIR);
   const before = box.outside();
   const handlers = process.listenerCount('SIGINT');
@@ -94,7 +94,7 @@ test('scripts are stubbed by default, and an aborted start leaves nothing', asyn
   const box = new Sandbox();
   const mark = join(box.home, 'ran');
   put(join(box.conf, 'hadoop-env.sh'), `touch '${mark}'\n`);
-  const env = { PATH: process.env['PATH'], TMPDIR: box.dir };
+  const env = { PATH: process.env.PATH, TMPDIR: box.dir };
   mkdirSync(box.dir);
   const abort = new AbortController();
   const starting = startLab({ topology: box.conf, env, signal: abort.signal });

@@ -15,7 +15,7 @@ import { pssKb } from '../../src/cluster/process/processes.js';
 import { labProcesses } from '../../src/cluster/process/strays.js';
 import { cacheDirectory } from '../apache/jvm.js';
 
-const rounds = Number(process.env['ROUNDS'] ?? 5);
+const rounds = Number(process.env.ROUNDS ?? 5);
 const sources = join(import.meta.dirname, 'mini-cluster');
 const jars = join(cacheDirectory, 'mini-cluster');
 const classPath = `${jars}/*:${jars}`;

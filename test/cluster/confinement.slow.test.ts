@@ -16,7 +16,7 @@ import { ZOOKEEPER_KEYS } from '../../src/config/zookeeper/keys.js';
 import { root, run } from './lab-fixture.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 
-const seed = Number(process.env['SEED'] ?? 1);
+const seed = Number(process.env.SEED ?? 1);
 
 const NAMES_FILE = /(dirs?|files?|file\.name|filename|path|location|hosts|exclude|config)$/i;
 const NAMES_HOST = /(address|host|hostname|quorum)$/i;
@@ -48,7 +48,7 @@ const name = fc.oneof(
     'a/../../victim',
     '@VICTIM',
     '%2e%2e',
-    '$(touch${IFS}x)',
+    `$(touch\${IFS}x)`,
     '-rf',
     'logs',
     'lab.json',

@@ -67,7 +67,7 @@ function storageBelow(directory: string): readonly string[] {
     if (STORAGE_ENTRY.test(entry.name) || /\.cfg\.(dynamic|bak)/.test(entry.name)) return [path];
     return entry.isDirectory() ? storageBelow(path) : [];
   });
-  const isWhole = entries.every(({ name }, index) => found[index]![0] === join(directory, name));
+  const isWhole = entries.every(({ name }, index) => found[index]?.[0] === join(directory, name));
   return isWhole ? [directory] : found.flat();
 }
 

@@ -33,7 +33,7 @@ export function ownedPaths(dir: string): readonly string[] | undefined {
 }
 
 function recorded(dir: string): readonly string[] | undefined {
-  const paths = readStateFile(ownedFile(dir), VERSION)?.['paths'];
+  const paths = readStateFile(ownedFile(dir), VERSION)?.paths;
   if (!Array.isArray(paths)) return undefined;
   return paths.map((path) => join(dir, String(path))).filter((path) => isWithin(dir, path) && !isWithin(path, dir));
 }

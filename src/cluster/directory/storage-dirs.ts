@@ -1,6 +1,7 @@
 /** The storage directories of a lab's roles, as paths on this machine. */
 import { join } from 'node:path';
 import { mappedServices, serves } from '../../base/cluster-map.js';
+import { assert } from '../../base/errors.js';
 import { zooFileFor } from '../../config/ensemble.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import type { ZooFile } from '../../config/zoo.js';
@@ -14,11 +15,12 @@ import { userName } from '../plan/surroundings.js';
 
 /** Those of all roles on a host. */
 export function storageOn(lab: Lab, hostName: string, { cluster, ensemble }: Described): readonly string[] {
-  return hostOf(lab.plan, hostName).roles.flatMap((role) =>
-    role.kind === 'zookeeper'
-      ? zooKeeperStorage(lab, role, zooFileFor(ensemble, hostName, role.sid)!)
-      : hadoopStorage(lab, role, cluster.conf),
-  );
+  return hostOf(lab.plan, hostName).roles.flatMap((role) => {
+    if (role.kind !== 'zookeeper') return hadoopStorage(lab, role, cluster.conf);
+    const zoo = zooFileFor(ensemble, hostName, role.sid);
+    assert(zoo !== undefined, `${role.id} has no zoo.cfg`);
+    return zooKeeperStorage(lab, role, zoo);
+  });
 }
 
 export function zooKeeperStorage(lab: Lab, role: PlannedRole, { dataDir, properties }: ZooFile): readonly string[] {
@@ -36,8 +38,8 @@ export function hadoopStorage(lab: Lab, role: PlannedRole, shared: LoadedConfigu
     }
     case 'namenode': {
       const { imageDirs, editsDirs } = nameNodeConfigFrom(conf, {
-        nameserviceId: services[0]!.nameservice,
-        nameNodeId: role.nameNodeId!,
+        nameserviceId: services[0]?.nameservice,
+        nameNodeId: role.nameNodeId,
         user: userName(envOf(lab)),
         address: hostOf(lab.plan, role.host).address,
       });

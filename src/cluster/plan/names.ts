@@ -52,7 +52,7 @@ function placeOfName(name: string, { cluster: { conf, dataNodes }, ensemble, dra
     const lines = (readIfRelevant(file, () => true)?.toString() ?? '').split('\n');
     const index = lines.findIndex(mentions);
     if (index >= 0)
-      return `${file}: line ${index + 1}${/^\s*(server\.\d+)/.exec(lines[index]!)?.[1]?.replace(/^/, ': ') ?? ''}`;
+      return `${file}: line ${index + 1}${/^\s*(server\.\d+)/.exec(lines[index] ?? '')?.[1]?.replace(/^/, ': ') ?? ''}`;
   }
   return draft.source;
 }

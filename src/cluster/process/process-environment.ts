@@ -64,7 +64,7 @@ function psLines(flags: string, selection: readonly string[]): ReadonlyMap<numbe
   } catch {
     return new Map();
   }
-  return new Map([...output.matchAll(/^ *(\d+) (.*)$/gm)].map(([, pid, line]) => [Number(pid), line!]));
+  return new Map([...output.matchAll(/^ *(\d+) (.*)$/gm)].map(([, pid, line = '']) => [Number(pid), line]));
 }
 
 function variablesIn(entries: readonly string[]): LabVariables | undefined {

@@ -26,7 +26,7 @@ export function ownSsh(env: NodeJS.ProcessEnv): string | undefined {
 }
 
 function machinePath(env: NodeJS.ProcessEnv): string[] {
-  return (env['PATH'] ?? '/usr/bin:/bin').split(delimiter).filter((entry) => entry !== hostsCommandsDir);
+  return (env.PATH ?? '/usr/bin:/bin').split(delimiter).filter((entry) => entry !== hostsCommandsDir);
 }
 
 /** It begins with `#!`. */

@@ -33,7 +33,7 @@ export function scriptText({ kind, command, source }: UserScript): string {
 /** Throws LabError `NEWER_FORMAT`. A damaged file counts as no decision. */
 export function readScriptChoice(dir: string): ScriptChoice | undefined {
   const stored = readStateFile(scriptsFile(dir), VERSION);
-  return Array.isArray(stored?.['announced']) ? (stored as unknown as ScriptChoice) : undefined;
+  return Array.isArray(stored?.announced) ? (stored as unknown as ScriptChoice) : undefined;
 }
 
 export function saveScriptChoice(dir: string, { mode, decidedBy, announced }: ScriptChoice): void {
@@ -60,9 +60,9 @@ export const attendanceEnvironment = (): Record<string, string> => ({ [UNATTENDE
  * programs. In a lab, a script that the stored decision does not cover runs only if there is no terminal.
  */
 export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => void): ScriptPolicy {
-  const dir = env['HALAB_DIR'];
+  const dir = env.HALAB_DIR;
   if (dir === undefined || dir === '') return RUN_SCRIPTS;
-  const isRole = env['HALAB_ID'] !== undefined;
+  const isRole = env.HALAB_ID !== undefined;
   return (script) => {
     const choice = readScriptChoice(dir);
     if (permits(choice, script)) return true;

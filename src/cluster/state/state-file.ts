@@ -13,8 +13,8 @@ export function readStateFile(path: string, version: number): Fields | undefined
   } catch {
     return undefined;
   }
-  refuseNewerFormat(path, fields?.['version'], version);
-  return fields?.['version'] === version ? fields : undefined;
+  refuseNewerFormat(path, fields?.version, version);
+  return fields?.version === version ? fields : undefined;
 }
 
 /** Replaces the file atomically. Throws LabError `DISK_FULL`, `DISK_FAILED`. */
