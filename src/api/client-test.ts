@@ -1,4 +1,5 @@
 /** Tests a client: repeats a user's command as the workload of drills, each in a private lab. */
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { LabError } from '../base/errors.js';
 import type { ScriptMode } from '../base/user-script.js';
@@ -28,7 +29,7 @@ export interface ClientTestOptions {
   readonly env: Environment;
   /** Time limit for one run of the command (default: 60 s). */
   readonly timeoutMs?: number | undefined;
-  /** Replaces each drill's topology: `book`, `fast`, a topology file or a configuration directory. */
+  /** Replaces each drill's topology: a topology file or a configuration directory. */
   readonly topology?: string | undefined;
   /** Replaces each drill's profile. */
   readonly profile?: Profile | undefined;
@@ -54,6 +55,10 @@ const WORKLOAD_CLAIMS: readonly Claim['claims'][] = ['error', 'outage', 'writes'
 
 /** Rejects LabError if a drill is invalid, a lab does not start or the command cannot be started. */
 export async function testClient(command: readonly string[], options: ClientTestOptions): Promise<ClientTestResult> {
+  if (options.topology !== undefined && !existsSync(options.topology))
+    throw new LabError('USAGE', `--topology ${options.topology}: no such file or directory`, {
+      remedy: 'Give a topology file, or a directory with core-site.xml and hdfs-site.xml.',
+    });
   const drills = expandDrillSets(options.drills).map((name) => forClient(findDrill(name), options));
   if (options.dir !== undefined && drills.length > 1)
     throw new LabError('USAGE', '--dir keeps the lab of a single drill.', { remedy: 'Omit it, or name one drill.' });
@@ -80,10 +85,9 @@ function forClient(drill: Drill, { topology, profile, config = {} }: ClientTestO
         remedy: 'Choose a drill with `begin: settled`, such as those of --drill clients.',
       },
     );
-  const name = topology === undefined || topology === 'book' || topology === 'fast' ? topology : resolve(topology);
   return {
     ...drill,
-    topology: name === undefined ? drill.topology : { kind: 'named', name },
+    topology: topology === undefined ? drill.topology : { kind: 'named', name: resolve(topology) },
     profile: profile ?? drill.profile,
     overrides: { ...drill.overrides, hadoop: [...drill.overrides.hadoop, ...Object.entries(config)] },
     workload: { hdfs: undefined, files: undefined, ensemble: undefined },

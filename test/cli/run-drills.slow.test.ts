@@ -83,6 +83,7 @@ test.each([
   [['--drill', 'clients', '--timeout', 'soon'], '--timeout soon'],
   [['--drill', 'clients', '--junit', join(dir, 'missing/report.xml')], '--junit'],
   [['--drill', 'clients', '--dir', join(dir, 'kept')], 'a single drill'],
+  [['--drill', 'clients', '--topology', 'nowhere'], '--topology nowhere: no such'],
   [['--json'], '--json requires --drill'],
 ])('usage error %$ exits with code 2', async (args, message) => {
   expect(await run(halab, ['run', ...args, '--', 'true'])).toEqual({
