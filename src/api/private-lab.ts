@@ -12,6 +12,7 @@ import { guardLab } from '../cluster/process/guard.js';
 import { strayProcesses } from '../cluster/process/strays.js';
 import { drillDir } from '../cluster/state/state-dir.js';
 import { bringUp, type UpOptions } from '../cluster/up.js';
+import { watchRunner } from './runner-watch.js';
 import type { Environment } from './types.js';
 
 export interface PrivateLabOptions extends LabOptions {
@@ -42,9 +43,11 @@ export async function openPrivateLab(options: PrivateLabOptions): Promise<Privat
     });
   if (isTemporary) claimDirectory(dir, []);
   const guard = guardLab(dir, isTemporary ? 'wipe' : 'down', env);
+  const endWatch = watchRunner(guard.trigger);
   const finish = (): void => {
     if (isTemporary) rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
     guard.dismiss();
+    endWatch();
   };
   let opened: OpenedLab;
   try {
@@ -70,7 +73,7 @@ export async function openPrivateLab(options: PrivateLabOptions): Promise<Privat
   return {
     ...opened,
     start: async (how) => {
-      starting = bringUp(opened.lab, opened.described, { notice, ...how });
+      starting = bringUp(opened.lab, opened.described, { notice, memory: false, ...how });
       await starting;
     },
     stop: () => {

@@ -31,6 +31,8 @@ export interface UpOptions {
   /** `active`: one NameNode active, the others standby. `started`: every role answers. */
   readonly wait: 'active' | 'started';
   readonly limitMs?: number;
+  /** Whether the resulting status includes memory, which takes another probe. Default: true. */
+  readonly memory?: boolean;
   /** Something a user should know, as it happens. */
   readonly notice?: (text: string) => void;
   /** Aborts the start, which then fails with the signal's reason. */
@@ -203,6 +205,8 @@ class Start {
     if (dataNodes.length === 0) return;
     await Promise.all(nameNodes.map((role) => this.#open(role)));
     this.#begin(dataNodes, 'start');
+    // Probing the whole lab before this would only take processor time from the DataNodes.
+    await Promise.all(dataNodes.map((role) => this.#open(role)));
   }
 
   async #election(view: Lab): Promise<void> {
@@ -263,7 +267,7 @@ class Start {
         what: active ? 'one NameNode to become active' : 'every role to answer',
         limitMs: this.#left(),
         roles: all,
-        pollMs: 60,
+        pollMs: 20,
       },
       async () => {
         const prober = await this.#prober();
@@ -280,7 +284,8 @@ class Start {
         };
         // What is told in the end is a lab that answers, too: on a busy machine a second look may be too short for one.
         const settled = await look(false);
-        return !active || isSettled(settled) ? look(true) : undefined;
+        if (active && !isSettled(settled)) return undefined;
+        return this.#options.memory === false ? settled : look(true);
       },
     );
   }
@@ -327,7 +332,7 @@ class Start {
     const { address } = hostOf(this.#lab.plan, role.host);
     return waitFor(
       this.#lab,
-      { what: `${role.id} to listen on ${address}:${role.ports[0]}`, limitMs: this.#left(), roles: [role], pollMs: 25 },
+      { what: `${role.id} to listen on ${address}:${role.ports[0]}`, limitMs: this.#left(), roles: [role], pollMs: 10 },
       async () => ((await accepts(address, role.ports[0]!)) ? true : undefined),
     );
   }

@@ -10,6 +10,8 @@ import { LabError, startLab } from '../../src/index.js';
 import { LabFixture, masters, root } from '../cluster/lab-fixture.js';
 import { put, Sandbox } from '../cluster/sandbox-fixture.js';
 
+const index = pathToFileURL(join(root, 'dist/index.js'));
+
 const webhdfs = (lab, id, path, method = 'GET', body = undefined) =>
   fetch(`${lab.endpoints.nameNodes.find((node) => node.id === id).webhdfs}/webhdfs/v1${path}`, { method, body });
 
@@ -105,8 +107,25 @@ test('scripts are stubbed by default, and an aborted start leaves nothing', asyn
   expect([own(), readdirSync(box.dir), existsSync(mark)]).toEqual([[], [], false]);
 });
 
+test('a lab goes when the runner of its worker is killed, although the worker lives on', async () => {
+  const { home } = new Sandbox();
+  const worker = put(
+    join(home, 'worker.mjs'),
+    `const lab = await (await import('${index}')).startLab({ topology: process.argv[2], timeout: '4m' });
+    console.log(JSON.stringify([lab.dir, process.pid])); setInterval(() => {}, 1000);`,
+  );
+  const program = put(
+    join(home, 'runner.cjs'),
+    "require('node:child_process').fork(process.argv[2], [process.argv[3]]);",
+  );
+  const runner = spawn(process.execPath, [program, worker, masters], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const [dir, pid] = JSON.parse((await once(runner.stdout, 'data'))[0]);
+  onTestFinished(() => process.kill(pid, 'SIGKILL'));
+  runner.kill('SIGKILL');
+  await expect.poll(() => [strayProcesses(dir), existsSync(dir)]).toEqual([[], false]);
+});
+
 test('the processes and files of a lab go when its owner is killed', async () => {
-  const index = pathToFileURL(join(root, 'dist/index.js'));
   const program = `const lab = await (await import('${index}')).startLab({ topology: process.argv[1], timeout: '4m' });
     await lab.pause('jn1'); console.log(lab.dir); setInterval(() => {}, 1000);`;
   const owner = spawn(process.execPath, ['--input-type=module', '-e', program, masters], {

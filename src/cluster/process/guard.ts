@@ -15,6 +15,8 @@ export interface Guard {
   /** Adds a role for `stop`. */
   add(roleId: string): void;
   dismiss(): void;
+  /** Cleans up now, as if the command had died. */
+  trigger(): void;
 }
 
 /** Collects the lines as further arguments. An empty line dismisses it. */
@@ -34,5 +36,9 @@ export function guardLab(dir: string, cleanup: Cleanup, env: NodeJS.ProcessEnv):
   child.stdin.on('error', () => {});
   child.unref();
   (child.stdin as Socket).unref();
-  return { add: (roleId) => void child.stdin.write(`${roleId}\n`), dismiss: () => void child.stdin.end('\n') };
+  return {
+    add: (roleId) => void child.stdin.write(`${roleId}\n`),
+    dismiss: () => void child.stdin.end('\n'),
+    trigger: () => void child.stdin.end(),
+  };
 }

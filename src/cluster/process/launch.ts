@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import type { Profile } from '../../config/profile.js';
 import { diskError } from '../../host/live/errors.js';
 import type { Lab } from '../plan/plan.js';
 import { roleEnvironment, zooFileOf } from './environment.js';
@@ -21,15 +22,18 @@ import { writeLabEvent } from './lab-events.js';
 export type RoleKindName = PlannedRole['kind'];
 
 /** Small heaps, since thirteen processes share one machine: each collects its garbage a little sooner. */
-export function nodeFlags(kind: RoleKindName | 'secondarynamenode'): string[] {
+export function nodeFlags(kind: RoleKindName | 'secondarynamenode', profile: Profile = 'production'): string[] {
   const oldSpaceMb = /namenode$/.test(kind) ? 1024 : kind === 'zookeeper' ? 512 : 256;
   // These two keep next to nothing of a call beyond its answer: there is little to collect, and one helper is enough.
   const isLight = kind === 'zkfc' || kind === 'journalnode';
   // Node starts four helpers on any machine. Each takes memory, and one without a core of its own gains nothing.
   const helpers = isLight ? 1 : Math.max(1, Math.min(4, availableParallelism() - 1));
+  // Labs with the fast profile serve tests and lessons, often many at once: memory matters more than throughput.
+  const isLean = profile === 'fast';
   return [
     `--max-old-space-size=${oldSpaceMb}`,
-    `--max-semi-space-size=${isLight ? 1 : 4}`,
+    `--max-semi-space-size=${isLight || isLean ? 1 : 4}`,
+    ...(isLean ? ['--no-sparkplug'] : []),
     `--v8-pool-size=${helpers}`,
   ];
 }
@@ -76,7 +80,7 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
   if (options.gated === true) closeGate(lab.dir, role.id);
   nameLog(lab, role);
   const pid = spawnDetached(
-    nodeFlags(role.kind),
+    nodeFlags(role.kind, lab.plan.profile),
     [...roleArguments(lab, role), ...(options.args ?? [])],
     env,
     logFile(lab.dir, role.id),
