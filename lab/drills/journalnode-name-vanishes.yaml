@@ -12,7 +12,7 @@ steps:
   - name: vanished
     net: {unresolve: jn3}
   - {wait: 2s}
-  - name: blow
+  - name: fault
     kill: $active
   - name: back
     after: {event: RoleStopped, role: $standby, plus: 1s}
@@ -20,5 +20,5 @@ steps:
   - start: [jn3, $active, $standby]
 expect:
   - {state: {$active: active}, always: true, after: vanished, for: 1500ms}
-  - {ends: $standby, code: 1, reason: Unable to construct journal, within: 15s, after: blow}
+  - {ends: $standby, code: 1, reason: Unable to construct journal, within: 15s, after: fault}
   - {state: {cluster: settled}, within: 30s, after: back}

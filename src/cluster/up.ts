@@ -205,8 +205,6 @@ class Start {
     if (dataNodes.length === 0) return;
     await Promise.all(nameNodes.map((role) => this.#open(role)));
     this.#begin(dataNodes, 'start');
-    // Probing the whole lab before this would only take processor time from the DataNodes.
-    await Promise.all(dataNodes.map((role) => this.#open(role)));
   }
 
   async #election(view: Lab): Promise<void> {
@@ -270,6 +268,10 @@ class Start {
         pollMs: 20,
       },
       async () => {
+        // They start last, and probing the whole lab meanwhile would only take processor time from them.
+        for (const { id, host, ports } of all.filter(({ kind }) => kind === 'datanode'))
+          if (!(await accepts(hostOf(this.#lab.plan, host).address, ports[0]!)))
+            throw new Error(`${id} does not answer`);
         const prober = await this.#prober();
         const look = async (memory: boolean): Promise<LabStatus> => {
           const status = await prober.probe({ memory });

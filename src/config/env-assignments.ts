@@ -18,7 +18,7 @@ import {
 } from 'unbash';
 import type { SourceLine } from '../base/user-script.js';
 
-/** Linux passes no longer variable to a program. The limit also stops a file that doubles a value on each line. */
+/** The longest variable that Linux passes to a program. It also stops a file that doubles a value on each line. */
 const MAX_VALUE_LENGTH = 128 * 1024;
 /** Variables that bash sets itself. */
 const SHELL_VARIABLE = /^(BASH\w*|EUID|HOSTNAME|LINENO|OSTYPE|PPID|RANDOM|SECONDS|UID|[^A-Za-z_].*)$/;

@@ -41,7 +41,7 @@ describe('files in a ConfigMap', () => {
     );
     for (const name of Object.keys(data)) rmSync(join(dir, name));
     const options = { defaultStringType: style, defaultKeyType: 'PLAIN', doubleQuotedAsJSON: true } as const;
-    // Longer than the 200 kB after which manifests used to be cut off.
+    // A large manifest must be read to its end.
     const text = '# comment\n'.repeat(30_000) + stringify({ data: { ...data, ...more } }, options);
     writeFileSync(join(dir, 'all.yaml'), text);
     return { dir, lines: text.split('\n') };

@@ -18,9 +18,10 @@ function labDir() {
 }
 
 async function processWith(env = {}) {
-  const child = spawn('sleep', ['600'], { env: { PATH: process.env.PATH, ...env }, stdio: 'ignore' });
+  const child = spawn('/bin/sh', ['-c', 'echo; read line'], { env });
   onTestFinished(() => child.kill('SIGKILL'));
-  await once(child, 'spawn');
+  // Its environment is visible only once it runs.
+  await once(child.stdout, 'data');
   return child.pid;
 }
 
