@@ -81,7 +81,11 @@ export function runningLab(owned: PrivateLab, { env, warnings, profile, signal }
     waitForActive,
     failover: async (options = {}) => {
       const { failOver } = await import('./failover.js');
-      await failOver(labSeenBy(lab, options.nameservice), await waitForActive(options), options.to);
+      await failOver(labSeenBy(lab, options.nameservice), await waitForActive(options), {
+        to: options.to,
+        timeoutMs: millisecondsOf(options.timeout ?? WAIT_TIMEOUT, 'timeout'),
+        signal: orStopped(options.signal),
+      });
       return waitForActive(options);
     },
     status: async () => ({ ...(await probeLab(lab)), profile }),

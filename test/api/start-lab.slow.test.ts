@@ -137,3 +137,12 @@ test('the processes and files of a lab go when its owner is killed', async () =>
   owner.kill('SIGKILL');
   await expect.poll(() => [strayProcesses(dir), existsSync(dir)]).toEqual([[], false]);
 });
+
+test('failover waits until the ZKFC has seen a restarted NameNode, and refuses one that is down', async () => {
+  const lab = await started({ config: { 'ha.health-monitor.sleep-after-disconnect.ms': 5000 } });
+  const [first] = await lab.kill('active');
+  await lab.waitForActive();
+  await expect(lab.failover({ to: first, timeout: '10m' })).rejects.toMatchObject({ code: 'FAILOVER_FAILED' });
+  await lab.start(first);
+  expect(await lab.failover()).toBe(first);
+});
