@@ -31,17 +31,48 @@ const SGR: Record<Style, readonly number[]> = {
   selected: [7],
 };
 
-export function blessedText(line: Line): string {
+/** Grey needs 16 colours: with fewer, blessed turns it into black, which is invisible on a dark background. */
+function parametersOf(style: Style, colors: number): readonly number[] {
+  if (style === 'dim' && colors < 16) return [];
+  return SGR[style].filter((parameter) => colors > 0 || parameter < 30);
+}
+
+/** `colors`: how many the terminal has; 0 leaves only bold and reverse video. */
+export function blessedText(line: Line, colors = 256): string {
   return line
-    .map(({ text, style }) =>
-      style === 'plain' ? rowText(text) : `\u001b[${SGR[style].join(';')}m${rowText(text)}\u001b[0m`,
-    )
+    .map(({ text, style }) => {
+      const parameters = parametersOf(style, colors);
+      return parameters.length === 0 ? rowText(text) : `\u001b[${parameters.join(';')}m${rowText(text)}\u001b[0m`;
+    })
     .join('');
+}
+
+/**
+ * The terminfo entry to use for TERM. blessed misreads entries with 32-bit numbers, which the 256-colour ones have, so
+ * each terminal gets the basic entry of its family.
+ */
+function basicTerminal(term: string): string {
+  if (/^(linux|vt\d+|ansi|dumb)$/.test(term)) return term;
+  return /^(screen|tmux)/.test(term) ? 'screen' : 'xterm';
 }
 
 export async function openPainter(title: string): Promise<Painter> {
   const { default: blessed } = await import('blessed');
-  const screen = blessed.screen({ smartCSR: true, fullUnicode: true, title: rowText(title), autoPadding: false });
+  const term = process.env['TERM'] ?? '';
+  // blessed prints errors for extended terminfo capabilities that it cannot compile, and the dashboard uses none.
+  const program = blessed.program({ terminal: basicTerminal(term), extended: false } as Parameters<
+    typeof blessed.program
+  >[0]);
+  const screen = blessed.screen({
+    program,
+    smartCSR: true,
+    fullUnicode: true,
+    title: rowText(title),
+    autoPadding: false,
+  });
+  const { tput } = screen as unknown as { tput: { colors: number } };
+  if (term.endsWith('256color')) tput.colors = 16;
+  const colors = process.env['NO_COLOR'] ? 0 : tput.colors;
   const box = blessed.box({ parent: screen, top: 0, left: 0, width: '100%', height: '100%', tags: false, wrap: false });
   return {
     get width() {
@@ -51,7 +82,7 @@ export async function openPainter(title: string): Promise<Painter> {
       return screen.height as number;
     },
     paint(lines) {
-      box.setContent(lines.map(blessedText).join('\n'));
+      box.setContent(lines.map((line) => blessedText(line, colors)).join('\n'));
       screen.render();
     },
     onKey(listener) {

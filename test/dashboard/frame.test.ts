@@ -94,6 +94,12 @@ describe('the screen', () => {
     expect(blessedText([span('{x}', 'bad')])).toBe('\u001b[31;1m{x}\u001b[0m');
   });
 
+  test('dim text uses the default colour on an 8-colour terminal, and NO_COLOR leaves only attributes', () => {
+    const line = [span('a', 'dim'), span('b', 'bad'), span('c', 'good')];
+    expect(blessedText(line, 8)).toBe('a\u001b[31;1mb\u001b[0m\u001b[32mc\u001b[0m');
+    expect(blessedText(line, 0)).toBe('a\u001b[1mb\u001b[0mc');
+  });
+
   test('control characters in a message are escaped, and the frame keeps its size', () => {
     const message = { text: 'a\u001b[2J\u009b\n  b', style: 'bad' } as const;
     const lines = renderFrame({ ...failedOver(), message }, { width: 120, height: 40 });
