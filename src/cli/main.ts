@@ -73,7 +73,7 @@ function program(): Command {
     .version(`halab ${version()} (speaks ZooKeeper 3.8.4 and Hadoop 3.3.6)`)
     .exitOverride()
     .showHelpAfterError('(halab --help shows what there is)')
-    .helpCommand(false);
+    .helpCommand('help [command]', 'show help for a command');
 
   scripted(json(placed(halab.command('up'))))
     .description('start a lab: format on first use, wait until one NameNode is active')
@@ -121,6 +121,14 @@ function program(): Command {
     .description('who is active, who holds the lock, what each process does')
     .option('--timeout <ms>', 'how long a role may take to answer', milliseconds, '1000')
     .action(run(async () => (await import('./commands/status.js')).status));
+
+  // Listed for help only: `main` passes their arguments on unparsed.
+  placed(halab.command('haadmin'))
+    .description('run `hdfs haadmin` against the lab, for example: halab haadmin -getAllServiceState')
+    .argument('[arguments...]');
+  placed(halab.command('hdfs'))
+    .description('run `hdfs` against the lab, for example: halab hdfs dfs -ls /')
+    .argument('[arguments...]');
 
   placed(halab.command('dash'))
     .description('the terminal dashboard; lines where there is no terminal')
@@ -316,6 +324,9 @@ function addDrillCommands(halab: Command): void {
 
 /** Returns the exit code, unless the command goes on (a dashboard). */
 export async function main(argv: readonly string[]): Promise<void> {
+  const [first, ...rest] = argv;
+  if ((first === 'hdfs' || first === 'haadmin') && rest[0] !== '--help')
+    return run(async () => (await import('./commands/hdfs.js')).hdfsInLab)(first, rest);
   const halab = program();
   for (const command of halab.commands) command.exitOverride();
   try {

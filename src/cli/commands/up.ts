@@ -1,8 +1,9 @@
 /** `halab up [TOPOLOGY]` */
 import { LabError } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
 import { openOrMakeLab } from '../../cluster/lab.js';
-import { servicesOf } from '../../observe/cluster-state.js';
-import { placeOf } from '../../cluster/state/state-dir.js';
+import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
+import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { bringUp } from '../../cluster/up.js';
 import type { Profile } from '../../config/profile.js';
@@ -26,7 +27,7 @@ export async function up(topology: string | undefined, options: UpCommandOptions
   const begun = performance.now();
   const { status } = await startLab(topology, options, limitMs);
   if (options.json === true) printJson(status);
-  else print(upText(status, performance.now() - begun));
+  else print(upText(status, performance.now() - begun, options));
 }
 
 export async function startLab(
@@ -52,11 +53,27 @@ export function secondsOf(text: string, option = '--timeout'): number {
   return seconds * 1000;
 }
 
-function upText(status: LabStatus, tookMs: number): string {
+function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string {
   const addresses = status.hosts.map((host) => `${host.name} ${host.address}`).join(', ');
   const active = servicesOf(status).flatMap((service) => service.active ?? []);
   const who = active.length === 0 ? 'no NameNode is' : `${active.join(' and ')} ${active.length > 1 ? 'are' : 'is'}`;
   const memory = status.pssKb === undefined ? '' : `, ${Math.round(status.pssKb / 1024)} MB`;
   const took = `${(tookMs / 1000).toFixed(1)} s${memory}`;
-  return `lab ${status.name} is up: ${who} active (${took})\n  ${addresses}\n  ${status.dir}`;
+  const web = rolesOf(status)
+    .filter(({ id, httpPort }) => active.includes(id) && httpPort !== undefined)
+    .map(({ address, httpPort }) => `http://${address}:${httpPort}/`);
+  const hasStandby = rolesOf(status).some(({ haState }) => haState === 'STANDBY');
+  const selection = (['dir', 'name'] as const).flatMap((option) => {
+    const value = place[option];
+    return value === undefined ? [] : [`--${option}`, shellWord(value)];
+  });
+  const next = ['halab', hasStandby && active.length === 1 ? 'kill-active' : 'status', ...selection];
+  return [
+    `lab ${status.name} is up: ${who} active (${took})`,
+    `  Hosts      ${addresses}`,
+    ...web.map((url) => `  Web UI     ${url}`),
+    `  Directory  ${status.dir}`,
+    `  Logs       ${stateDir(status.dir).logsDir}`,
+    `  Try        ${next.join(' ')}`,
+  ].join('\n');
 }

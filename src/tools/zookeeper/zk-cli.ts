@@ -16,6 +16,7 @@ import {
   systemProperties,
   zooEnvironment,
 } from '../../config/zoo.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { hostFor, roleContext } from '../shared/role-context.js';
 import { notice, print, report } from '../shared/terminal.js';
@@ -29,6 +30,9 @@ const UNUSABLE_FILE = 2;
 export async function main(argv: readonly string[]): Promise<void> {
   try {
     await enterLab();
+    const { server, clientFile } = zkCliOptions(argv, () => {});
+    if (server === undefined && clientFile === undefined && !process.env['ZOOCFGDIR'])
+      await enterDefaultLab(process.env);
     const code = await zkCli(argv);
     // A pipe takes long output bit by bit, and an exit would drop the rest.
     await new Promise((resolve) => process.stdout.write('', resolve));

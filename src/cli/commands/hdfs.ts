@@ -1,0 +1,28 @@
+/** `halab hdfs ...` and `halab haadmin ...`: Hadoop's commands against a lab, whatever HADOOP_CONF_DIR names. */
+import { LabError } from '../../base/errors.js';
+import { openLab } from '../../cluster/lab.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import { hdfs } from '../../tools/hadoop/hdfs.js';
+
+const PLACE_OPTION = /^--(name|dir)(?:=(.*))?$/s;
+
+/** `--name` and `--dir` come first. All other words go to Hadoop's command unchanged. Resolves with its exit code. */
+export async function hdfsInLab(command: 'hdfs' | 'haadmin', argv: readonly string[]): Promise<number> {
+  const words = [...argv];
+  const place: Record<string, string> = {};
+  for (;;) {
+    const [, option, inline] = PLACE_OPTION.exec(words[0] ?? '') ?? [];
+    if (option === undefined) break;
+    words.shift();
+    const value = inline ?? words.shift() ?? '';
+    if (value === '')
+      throw new LabError('USAGE', `--${option} needs a value.`, { remedy: '`halab list` shows your labs.' });
+    place[option] = value;
+  }
+  const { dir } = openLab(placeOf(place));
+  const env: NodeJS.ProcessEnv = { ...process.env, HALAB_DIR: dir };
+  // In a shell of this lab, the command runs on the shell's host.
+  if (process.env.HALAB_DIR !== dir) delete env.HALAB_HOST;
+  delete env.HADOOP_CONF_DIR;
+  return hdfs(command === 'haadmin' ? [command, ...words] : words, env);
+}

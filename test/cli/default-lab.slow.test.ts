@@ -1,0 +1,46 @@
+/** Hadoop's and ZooKeeper's client commands, typed outside a lab's shell. */
+import { mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { root, run } from '../cluster/lab-fixture.js';
+
+test('client commands use the running default lab unless the user has a configuration', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'default-lab-'));
+  const empty = join(home, 'empty');
+  mkdirSync(empty);
+  const typed = (line, env = {}) => {
+    const [command, ...words] = line.split(' ');
+    return run(join(root, 'lab/bin', command), words, { XDG_STATE_HOME: home, ...env });
+  };
+  const states = 'hdfs haadmin -getAllServiceState';
+
+  expect(await typed(states)).toMatchObject({ code: 255, err: expect.stringContaining('`halab up`') });
+  expect(await typed('halab haadmin -getAllServiceState')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('`halab up`'),
+  });
+
+  onTestFinished(() => typed('halab down --wipe'));
+  const up = await typed('halab up --profile fast --timeout 240');
+  expect(up.out).toContain(`Logs       ${join(home, 'halab/book/logs')}\n`);
+  expect(readdirSync(join(home, 'halab/book/logs'))).toContain('nn1.log');
+  expect((await fetch(/Web UI +(\S+)/.exec(up.out)[1])).status).toBe(200);
+
+  expect(await typed(states)).toMatchObject({ code: 0, out: expect.stringMatching(/m\d:9000 +active/) });
+  expect((await typed('hadoop fs -mkdir /from-outside')).code).toBe(0);
+  expect((await typed('halab hdfs --name=book dfs -ls /')).out).toContain('/from-outside');
+  expect((await typed('zkCli.sh ls /')).out).toContain('hadoop-ha');
+
+  const defaultFs = 'getconf -confKey fs.defaultFS';
+  expect((await typed(`hdfs ${defaultFs}`)).out).toBe('hdfs://hdfs-cluster\n');
+  expect((await typed(`hdfs --config ${empty} ${defaultFs}`)).out).toBe('file:///\n');
+  expect((await typed(`hdfs ${defaultFs}`, { HADOOP_CONF_DIR: empty })).out).toBe('file:///\n');
+  expect((await typed(`hdfs ${defaultFs}`, { HADOOP_HOME: empty })).out).toBe('file:///\n');
+  expect((await typed('hdfs getconf -fs file:/// -confKey dfs.nameservices')).code).not.toBe(0);
+  expect((await typed(`halab hdfs ${defaultFs}`, { HADOOP_CONF_DIR: empty })).out).toBe('hdfs://hdfs-cluster\n');
+  expect((await typed('halab haadmin --name')).code).toBe(2);
+
+  await typed('halab down');
+  expect(await typed(states)).toMatchObject({ code: 255, err: expect.stringContaining('`halab up`') });
+}, 300_000);
