@@ -4,7 +4,7 @@ import { placeOf } from '../../cluster/state/state-dir.js';
 import type { CommandLine } from '../../config/hadoop/load.js';
 import { enterLab } from './enter-lab.js';
 
-/** `own`: the user's configuration or choice of lab applies. `none`: there is neither that nor a running default lab. */
+/** `own`: the user's configuration or lab applies. `none`: there is neither that nor a running default lab. */
 export type ConfigurationSource = 'own' | 'lab' | 'none';
 
 export const NO_LAB_HINT =
