@@ -44,7 +44,9 @@ test('a client that waits survives, and its stall is reported as JSON and JUnit'
 });
 
 test('a client that gives up fails the drill, and its output is shown', async () => {
-  const script = 'if halab status --json | grep -q \'"paused"\'; then echo gave up >&2; exit 9; fi';
+  // The script gives up once, on the recorded event. A poll of the status could miss the pause.
+  const paused = 'grep -qs RolePaused "$HALAB_DIR"/events/*';
+  const script = `if ${paused} && mkdir '${join(dir, 'gave-up')}' 2>/dev/null; then echo gave up >&2; exit 9; fi`;
   const { code, out } = await run(halab, argsOf(script));
   expect(out).toMatch(/Run \d+ exited with code 9 after .*\n {2}\| gave up\n/);
   expect(out).toMatch(/^pause +failed +\d+\.\d s/m);
