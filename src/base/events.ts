@@ -75,6 +75,15 @@ export type LabEvent =
   | { type: 'ActivationFailed'; target: string; reason: string }
   | { type: 'StandbyRequested'; target: string };
 
+/** Events that show a protocol step in progress. They change no state, so drills and campaigns do not react to them. */
+const PROGRESS_EVENTS = ['TimerStarted', 'TimerEnded', 'FencingAttempted', 'VoteChanged', 'RecoveryDecided'] as const;
+
+export type ProgressEventType = (typeof PROGRESS_EVENTS)[number];
+
+export function isProgressEvent({ type }: { readonly type: string }): boolean {
+  return (PROGRESS_EVENTS as readonly string[]).includes(type);
+}
+
 export type RoleKind = 'zookeeper' | 'journalnode' | 'namenode' | 'zkfc' | 'datanode' | 'client';
 
 /** org.apache.hadoop.ha.HealthMonitor.State */
