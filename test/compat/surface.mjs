@@ -20,9 +20,10 @@ export function runLine(root, cwd, line) {
   });
 }
 
-/** The entries of a section of `--help`, each on one line. */
+/** The entries of the sections of `--help` whose titles match, each on one line. */
 function section(help, title) {
-  const body = new RegExp(`^${title}:\\n((?: .*\\n?)*)`, 'm').exec(help)?.[1] ?? '';
+  const sections = help.matchAll(new RegExp(`^${title}:\\n((?: .*\\n?)*)`, 'gm'));
+  const body = [...sections].map((match) => match[1]).join('');
   const entries = body.replace(/\n {3,}/g, ' ').split('\n');
   return entries.filter((entry) => entry.trim() !== '').map((entry) => entry.trim());
 }
@@ -39,7 +40,7 @@ export async function commandsOf(helpOf, words = []) {
       found.push(option, ...choices.map((choice) => `${option} ${choice}`));
     }
   }
-  const names = section(help, 'Commands').map((entry) => entry.split(/[ |]/)[0]);
+  const names = section(help, '(?:Commands|\\w.* commands)').map((entry) => entry.split(/[ |]/)[0]);
   for (const name of names) if (name !== 'help') found.push(...(await commandsOf(helpOf, [...words, name])));
   return found;
 }

@@ -1,0 +1,116 @@
+/**
+ * How a command of `halab` is defined. One definition drives parsing, help and completion:
+ *
+ *     halab
+ *       .command('show')
+ *       .group('drills')                                  // its heading in `halab --help`
+ *       .summary('Show a recorded run')                   // its line there, at most 62 columns
+ *       .description('Show a recorded run: ...')          // the text of `halab show --help`
+ *       .argument('[runs...]', 'Run ids')
+ *       .option('--html <file>', 'Write an HTML report')
+ *       .completes({ runs: 'run' })                       // by argument name or long option: { '--replay': 'run' }
+ *       .example('halab show latest', 'Show the newest run') // a test parses every example
+ *       .jsonOption()
+ *       .labOptions()
+ *       .runs(async () => (await import('../commands/show.js')).show);
+ *
+ * A value whose placeholder is in completion/placeholders.ts (<file>, <target>, <nameservice>) needs no `completes`.
+ * Definitions are loaded for every command line, so they import their implementation lazily.
+ */
+import { Command, Option } from 'commander';
+import { SCRIPT_MODES } from '../../base/user-script.js';
+import { Exit, report } from '../../tools/shared/terminal.js';
+
+/** The headings of `halab --help`, in order. */
+export const GROUPS = {
+  lab: 'Lab commands:',
+  watch: 'Monitoring commands:',
+  failover: 'Failover commands:',
+  clients: 'Client commands:',
+  faults: 'Fault injection commands:',
+  drills: 'Drill and report commands:',
+  simulation: 'Prediction and simulation commands:',
+  setup: 'Setup commands:',
+} as const;
+
+/** A set of values that completion looks up. `target` is every role, host and alias of the lab. */
+export type ValueKind =
+  | 'target'
+  | 'party'
+  | 'host'
+  | 'role'
+  | 'zkfc'
+  | 'namenode'
+  | 'nameservice'
+  | 'fault'
+  | 'lab'
+  | 'drill'
+  | 'run'
+  | 'recipe'
+  | 'file'
+  | 'directory';
+
+export type ValueSource = ValueKind | { readonly words: readonly string[] };
+
+export interface Example {
+  /** A shell command line. */
+  readonly line: string;
+  readonly purpose: string;
+}
+
+type Action<A extends unknown[]> = (...args: A) => Promise<number | void>;
+
+/** Loads and runs an action. The number that it returns is the exit code. */
+export async function runAction<A extends unknown[]>(load: () => Promise<Action<A>>, ...args: A): Promise<void> {
+  try {
+    process.exitCode = (await (await load())(...args)) ?? Exit.OK;
+  } catch (error) {
+    process.exitCode = report(error);
+  }
+}
+
+export class HalabCommand extends Command {
+  readonly examples: Example[] = [];
+  /** Keyed by argument name or long option. */
+  readonly valueSources = new Map<string, readonly ValueSource[]>();
+
+  override createCommand(name?: string): HalabCommand {
+    return new HalabCommand(name);
+  }
+
+  group(group: keyof typeof GROUPS): this {
+    return this.helpGroup(GROUPS[group]);
+  }
+
+  example(line: string, purpose: string): this {
+    this.examples.push({ line, purpose });
+    return this;
+  }
+
+  completes(sources: Readonly<Record<string, ValueSource | ValueSource[]>>): this {
+    for (const [name, source] of Object.entries(sources)) this.valueSources.set(name, [source].flat());
+    return this;
+  }
+
+  /** `--name` and `--dir`, which select the lab. */
+  labOptions(): this {
+    return this.option('--name <name>', 'Lab to use (default: the lab of this shell, otherwise book)')
+      .option('--dir <dir>', 'Select the lab by its state directory')
+      .completes({ '--name': 'lab' });
+  }
+
+  jsonOption(): this {
+    return this.option('--json', 'Print JSON');
+  }
+
+  scriptsOption(): this {
+    const description =
+      'Run or stub your fencing, topology and *-env.sh scripts (default: ask; run without a terminal)';
+    return this.addOption(new Option('--scripts <mode>', description).choices(SCRIPT_MODES));
+  }
+
+  /** Sets the action, which receives the arguments and then the options. */
+  runs<A extends unknown[]>(load: () => Promise<Action<A>>): this {
+    return this.action((...args: unknown[]) => runAction(load, ...(args as A)));
+  }
+}

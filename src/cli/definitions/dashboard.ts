@@ -1,0 +1,30 @@
+/** Definitions of `dash` and `start-here`. command.ts explains the methods. */
+import type { HalabCommand } from './command.js';
+
+export function addDashboardCommands(halab: HalabCommand): void {
+  halab
+    .command('dash')
+    .group('watch')
+    .summary('Open the terminal dashboard')
+    .description('Open the terminal dashboard. Without a terminal, print one line for each change.')
+    .option('--lines', 'Print lines even on a terminal')
+    .option('--once', 'Print the current state as lines and exit')
+    .option('--svg <file>', 'Write a picture of the dashboard and exit')
+    .option('--replay <run>', 'Replay a recorded run (its id, or latest)')
+    .option('--speed <times>', 'Replay speed: 4 is four times real time (default: 1)')
+    .completes({ '--replay': 'run' })
+    .labOptions()
+    .example('halab dash', 'Watch the running lab')
+    .example('halab dash --replay latest --speed 4', 'Replay the newest recorded run')
+    .runs(async () => (await import('../commands/dash.js')).dash);
+
+  halab
+    .command('start-here')
+    .group('lab')
+    .summary('Start a lab and open the dashboard (what `npm start` runs)')
+    .description('Start a lab and open the dashboard. `npm start` runs this command.')
+    .scriptsOption()
+    .labOptions()
+    .example('halab start-here', 'Start the default lab and watch it')
+    .runs(async () => (await import('../commands/start-here.js')).startHere);
+}

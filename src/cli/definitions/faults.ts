@@ -1,0 +1,238 @@
+/** Definitions of the commands that inject and heal faults. command.ts explains the methods. */
+import type { BreakOptions } from '../inflict.js';
+import type { HalabCommand } from './command.js';
+
+export const TARGETS =
+  'Roles (nn1, jn2, zk3, zkfc1), hosts (m1), kinds of role (journalnode), or aliases: active, standby, active-zkfc, ' +
+  'active-host, zk-leader, zk-follower, jn:minority, all';
+const PARTY = 'Roles, hosts or aliases, separated by commas (nn1,m2,zk-leader); * is every process';
+const OTHER_PARTY = 'The other side, in the same form';
+const FOR = ['--for <time>', 'Heal the fault after this time (20s, 2m)'] as const;
+const ONE_WAY = ['--one-way', 'Affect only traffic from <a> to <b>'] as const;
+const JITTER = ['--jitter <time>', 'Add a random delay of up to this time'] as const;
+
+const HOLD_HELP = `
+States (default target):
+  no-active     Every NameNode is a standby (namenode)
+  startup       RPC is refused, and WebHDFS reports startup mode (active)
+  safe-mode     Writes fail with SafeModeException (namenode)
+  unresponsive  Calls are accepted and never answered; no failover (active)
+  lost-reply    The next write is applied, its reply is lost, and the other
+                NameNode takes over (active)`;
+
+type Act = (...args: never[]) => Promise<void>;
+
+/** Sets the action. Options may come before or after a subcommand's name, so it receives its parent's too. */
+function injects(command: HalabCommand, load: () => Promise<Act>): HalabCommand {
+  return command
+    .jsonOption()
+    .labOptions()
+    .runs(async () => {
+      const act = (await load()) as (...args: unknown[]) => Promise<void>;
+      return (...given: unknown[]) =>
+        act(...given.slice(0, command.registeredArguments.length), command.optsWithGlobals());
+    });
+}
+
+function addParent(halab: HalabCommand, name: string, description: string): HalabCommand {
+  return halab
+    .command(name)
+    .group('faults')
+    .description(description)
+    .option(...FOR)
+    .jsonOption()
+    .labOptions();
+}
+
+export function addFaultCommands(halab: HalabCommand): void {
+  addNetworkCommands(halab);
+  addDiskCommands(halab);
+
+  const clock = addParent(halab, 'clock', 'Shift the wall clock of roles or hosts').example(
+    'halab clock step m1 +90s',
+    'Set the clock of a host 90 seconds ahead',
+  );
+  injects(
+    clock
+      .command('step')
+      .description('Step the wall clock forwards or backwards')
+      .argument('<target>', TARGETS)
+      .argument('<by>', 'Offset, such as +90s; put -- before a negative one')
+      .option(...FOR)
+      .example('halab clock step m1 +90s', 'Set the clock of a host 90 seconds ahead')
+      .example('halab clock step -- nn1 -90s', 'Set the clock of a NameNode 90 seconds back'),
+    async () => (await import('../commands/clock.js')).step,
+  );
+
+  injects(
+    halab
+      .command('hold')
+      .group('faults')
+      .summary('Keep NameNodes in a state that clients must handle')
+      .description('Keep NameNodes in a state that clients must handle, until the fault is healed.')
+      .argument('<state>', 'One of the states below')
+      .argument('[target]', 'NameNodes to affect')
+      .option(...FOR)
+      .completes({
+        state: { words: ['no-active', 'startup', 'safe-mode', 'unresponsive', 'lost-reply'] },
+        target: 'namenode',
+      })
+      .addHelpText('after', HOLD_HELP)
+      .example('halab hold no-active --for 30s', 'Leave the cluster without an active NameNode for 30 seconds'),
+    async () => (await import('../commands/hold.js')).hold,
+  );
+
+  injects(
+    halab
+      .command('expire')
+      .group('faults')
+      .description('Expire the ZooKeeper session of ZKFCs')
+      .argument('<targets...>', 'ZKFCs (zkfc1, active-zkfc)')
+      .completes({ targets: 'zkfc' })
+      .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock"),
+    async () => (await import('../commands/expire.js')).expire,
+  );
+
+  injects(
+    halab
+      .command('heal')
+      .group('faults')
+      .summary('Remove faults and bring killed or frozen processes back')
+      .description(
+        'Remove the faults with these ids. Without ids, remove every fault, resume frozen processes, start killed ' +
+          'ones, and restore power to hosts.',
+      )
+      .argument('[ids...]', 'Fault ids, as `halab status` shows them (f1 f2)')
+      .completes({ ids: 'fault' })
+      .example('halab heal', 'Undo everything')
+      .example('halab heal f1', 'Remove one fault'),
+    async () => (await import('../commands/heal.js')).heal,
+  );
+
+  injects(
+    halab
+      .command('relay')
+      .group('faults')
+      .summary("Apply the lab's network faults to an Apache process")
+      .description(
+        "Relay the connections of an Apache process that replaces a role of the lab, so that the lab's network " +
+          'faults apply to it.',
+      )
+      .argument('<role>', 'The role that the Apache process replaces')
+      .argument('<routes...>', 'LISTEN=TO: the address to listen on and the address to forward to')
+      .example('halab relay zk1 127.0.1.9:2888=m2:2888', "Relay zk1's connection to the quorum port of m2"),
+    async () => (await import('../commands/relay.js')).relay,
+  );
+}
+
+function addNetworkCommands(halab: HalabCommand): void {
+  const net = addParent(halab, 'net', 'Inject network faults: partitions, latency, packet loss')
+    .example('halab net isolate active-host --for 30s', "Disconnect the active NameNode's host for 30 seconds")
+    .example('halab net delay active journalnode 200ms', 'Slow down the edit log');
+  const between = (name: string, description: string): HalabCommand =>
+    net
+      .command(name)
+      .description(description)
+      .argument('<a>', PARTY)
+      .argument('<b>', OTHER_PARTY)
+      .completes({ a: 'party', b: 'party' });
+  const around = (name: string, description: string): HalabCommand =>
+    net.command(name).description(description).argument('<targets...>', PARTY).completes({ targets: 'party' });
+
+  const commands = {
+    cut: between('cut', 'Silently drop all traffic between two sides')
+      .option(...ONE_WAY)
+      .example('halab net cut active journalnode', 'Cut the active NameNode off from the JournalNodes'),
+    isolate: around('isolate', 'Silently drop all traffic to and from the targets')
+      .option('--one-way', 'Drop only what the targets send')
+      .example('halab net isolate active-host --for 30s', "Disconnect the active NameNode's host for 30 seconds"),
+    halves: between('halves', 'Partition the cluster in two').example(
+      'halab net halves m1 m2,m3',
+      'Put m1 in a minority partition',
+    ),
+    bridge: between('bridge', 'Partition two sides that can both still reach a third')
+      .requiredOption('--over <party>', 'The side that both can reach')
+      .example('halab net bridge m1 m2 --over m3', 'Leave only m3 connected to both'),
+    dark: net
+      .command('dark')
+      .description('Make whole hosts unreachable')
+      .argument('<hosts...>', 'Hosts (m1, active-host)')
+      .example('halab net dark m1', 'Take a host off the network'),
+    delay: between('delay', 'Add latency')
+      .argument('<time>', 'Latency to add, such as 200ms')
+      .option(...JITTER)
+      .option(...ONE_WAY)
+      .example('halab net delay active journalnode 200ms --jitter 50ms', 'Slow down the edit log'),
+    loss: between('loss', 'Drop packets, so that connections stall while they retransmit')
+      .argument('<part>', 'Share of packets to drop, such as 30%')
+      .option(...ONE_WAY)
+      .example('halab net loss m1 m2 30%', 'Make the link between two hosts unreliable'),
+    bandwidth: between('bandwidth', 'Limit the bandwidth of each connection')
+      .argument('<rate>', 'Bytes per second, such as 64K')
+      .option(...ONE_WAY)
+      .example('halab net bandwidth standby active 64K', 'Slow down checkpoint uploads'),
+    refuse: around('refuse', 'Refuse connections to the targets')
+      .option('--port <port>', 'Refuse connections only to this port')
+      .option('--from <party>', 'Refuse connections only from these roles or hosts')
+      .example('halab net refuse jn1 --from active', 'Make a JournalNode refuse the active NameNode'),
+    halfOpen: between('half-open', 'Silence established connections; new ones still work').example(
+      'halab net half-open active-zkfc zookeeper',
+      "Silence a ZKFC's connection to ZooKeeper",
+    ),
+    unresolve: around('unresolve', "Make the DNS names of the targets' hosts stop resolving")
+      .option('--from <party>', 'Affect only lookups by these roles or hosts')
+      .example('halab net unresolve m3', 'Remove a host from DNS'),
+  };
+  for (const name of Object.keys(commands) as (keyof typeof commands)[])
+    injects(commands[name].option(...FOR), async () => (await import('../commands/net.js'))[name]);
+}
+
+function addDiskCommands(halab: HalabCommand): void {
+  const disk = addParent(halab, 'disk', 'Inject disk faults: slow, full, read-only, corrupt')
+    .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode')
+    .example('halab disk full jn1 jn2 --for 20s', 'Fill the disks of a JournalNode majority for 20 seconds');
+  const commands = (): Promise<typeof import('../commands/disk.js')> => import('../commands/disk.js');
+  const add = (name: string, description: string): HalabCommand =>
+    disk.command(name).description(description).argument('<targets...>', TARGETS);
+
+  injects(
+    disk
+      .command('slow')
+      .description('Add latency to every write and sync')
+      .argument('<target>', TARGETS)
+      .argument('<time>', 'Latency to add, such as 50ms')
+      .option(...JITTER)
+      .option(...FOR)
+      .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode'),
+    async () => {
+      const { slow } = await commands();
+      return (target: string, time: string, options: BreakOptions) => slow([target], time, options);
+    },
+  );
+
+  for (const [name, type, description, purpose] of [
+    ['full', 'fullDisk', 'Fail writes with "no space left on device"', 'Fill the disk of a JournalNode'],
+    ['readonly', 'readOnlyDisk', 'Make the file system read-only', 'Make the disk of a JournalNode read-only'],
+    ['fail-sync', 'failingSync', 'Accept writes but fail every sync', 'Make fsync fail on a JournalNode'],
+    ['lose-unsynced', 'unsyncedLost', 'Discard unsynced data when the process is killed', 'Prepare a power loss'],
+  ] as const)
+    injects(
+      add(name, description)
+        .option(...FOR)
+        .example(`halab disk ${name} jn1`, purpose),
+      async () => {
+        const { broken } = await commands();
+        return (targets: string[], options: BreakOptions) => broken(type, targets, options);
+      },
+    );
+
+  for (const [name, description, purpose] of [
+    ['wipe', 'Delete the data of stopped roles', 'Replace the disk of a stopped JournalNode'],
+    ['corrupt', "Corrupt a role's newest data file", 'Corrupt the edit log of a JournalNode'],
+    ['drop-segment', "Delete a JournalNode's newest finalized segment", 'Leave a gap in the edit log of a JournalNode'],
+  ] as const)
+    injects(add(name, description).example(`halab disk ${name} jn1`, purpose), async () => {
+      const { atOnce } = await commands();
+      return (targets: string[], options: BreakOptions) => atOnce(name, targets, options);
+    });
+}

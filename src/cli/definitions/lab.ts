@@ -1,0 +1,65 @@
+/** Definitions of the commands that start, stop and inspect a lab. command.ts explains the methods. */
+import { Option } from 'commander';
+import { PROFILES } from '../../config/profile.js';
+import type { HalabCommand } from './command.js';
+import { milliseconds } from './values.js';
+
+export function addLabCommands(halab: HalabCommand): void {
+  halab
+    .command('up')
+    .group('lab')
+    .summary('Start a lab and wait for an active NameNode')
+    .description(
+      'Start a lab and wait until a NameNode is active. A new lab is formatted first. An existing lab keeps its ' +
+        'data, and only the processes that are not running are started.',
+    )
+    .argument(
+      '[topology]',
+      'Topology file, or a directory with core-site.xml and hdfs-site.xml, zoo.cfg, or both (default: three hosts ' +
+        'with two NameNodes)',
+    )
+    .addOption(new Option('--wait <for>', 'What to wait for').choices(['active', 'started']).default('active'))
+    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones").choices(PROFILES))
+    .option('--timeout <seconds>', 'Time limit for starting', '60')
+    .option('--one-address', 'Put all hosts on 127.0.0.1, with different ports')
+    .option('--foreground', 'Keep running, and stop the lab when standard input closes or the parent process exits')
+    .scriptsOption()
+    .jsonOption()
+    .labOptions()
+    .example('halab up', 'Start the default lab')
+    .example('halab up /etc/hadoop/conf --name prod', 'Start a second lab from your own configuration')
+    .runs(async () => (await import('../commands/up.js')).up);
+
+  halab
+    .command('down')
+    .group('lab')
+    .summary('Stop a lab')
+    .description('Stop all processes of a lab. Its data is kept unless you specify --wipe.')
+    .option('--wipe', "Also delete the lab's data, logs and recorded runs")
+    .option('--all', 'Stop every lab that `halab list` shows')
+    .jsonOption()
+    .labOptions()
+    .example('halab down', 'Stop the lab and keep its data')
+    .example('halab down --all --wipe', 'Stop and delete every lab')
+    .runs(async () => (await import('../commands/down.js')).down);
+
+  halab
+    .command('list')
+    .group('lab')
+    .description('List your labs and whether they are running')
+    .jsonOption()
+    .example('halab list', 'Show the name, state and directory of each lab')
+    .runs(async () => (await import('../commands/list.js')).list);
+
+  halab
+    .command('status')
+    .group('watch')
+    .summary('Show the active NameNode and the state of every process')
+    .description('Show the active NameNode, the holder of the election lock, and the state of every process.')
+    .option('--timeout <ms>', 'Time limit for each process to respond', milliseconds, '1000')
+    .jsonOption()
+    .labOptions()
+    .example('halab status', 'Show the state of the lab')
+    .example('halab status --json', 'Print it for a script')
+    .runs(async () => (await import('../commands/status.js')).status);
+}

@@ -1,0 +1,35 @@
+/** Definitions of the commands that signal a lab's processes. command.ts explains the methods. */
+import type { ActOptions } from '../commands/act.js';
+import type { HalabCommand } from './command.js';
+import { TARGETS } from './faults.js';
+
+type Verb = Parameters<typeof import('../commands/act.js').act>[0];
+
+export function addProcessCommands(halab: HalabCommand): void {
+  const add = (verb: Verb, description: string): HalabCommand =>
+    halab
+      .command(verb)
+      .group('faults')
+      .description(description)
+      .argument('<targets...>', TARGETS)
+      .runs(async () => {
+        const { act } = await import('../commands/act.js');
+        return (targets: string[], options: ActOptions) => act(verb, targets, options);
+      });
+
+  const commands = [
+    add('kill', 'Kill processes with SIGKILL, like a crash')
+      .option('--for <time>', 'Wait, then start them again after this time (20s, 2m) or on Ctrl-C')
+      .option('--power-loss', 'For whole hosts: also make them unreachable and discard unsynced data')
+      .example('halab kill active', 'Kill the active NameNode')
+      .example('halab kill m1 --power-loss --for 30s', 'Cut the power of a host for 30 seconds'),
+    add('pause', 'Freeze processes with SIGSTOP, like a long GC pause')
+      .option('--for <time>', 'Wait, then resume them after this time (20s, 2m) or on Ctrl-C')
+      .example('halab pause active --for 20s', 'Freeze the active NameNode for 20 seconds'),
+    add('resume', 'Resume frozen processes with SIGCONT').example('halab resume nn1', 'Resume a frozen NameNode'),
+    add('stop', 'Stop processes gracefully with SIGTERM').example('halab stop jn3', 'Shut down a JournalNode'),
+    add('start', 'Start processes that are not running').example('halab start nn1', 'Start a killed NameNode again'),
+    add('restart', 'Stop processes and start them again').example('halab restart standby', 'Restart the standby'),
+  ];
+  for (const command of commands) command.jsonOption().labOptions();
+}

@@ -1,0 +1,166 @@
+/** Definitions of `kill-active`, `drill`, `run`, `runs`, `show` and `compare`. command.ts explains the methods. */
+import { Option } from 'commander';
+import { SCRIPT_MODES } from '../../base/user-script.js';
+import { PROFILES } from '../../config/profile.js';
+import type { HalabCommand } from './command.js';
+import { property } from './values.js';
+
+const NAMESERVICE = 'Nameservice to use in a federated lab';
+const RUN = "A run's id or its prefix, a drill's name (its newest run), or latest";
+
+export function addResultCommands(halab: HalabCommand): void {
+  halab
+    .command('kill-active')
+    .group('failover')
+    .summary('Kill the active NameNode under load and time the failover')
+    .description(
+      'Start writing, kill the active NameNode or another target, wait for the failover, and check that no ' +
+        'acknowledged write was lost.',
+    )
+    .addOption(
+      new Option('--target <what>', 'What to kill')
+        .choices(['active', 'zkfc', 'zk-leader', 'jn', 'host'])
+        .default('active'),
+    )
+    .option('--rounds <n>', 'Number of rounds', '1')
+    .option('--timeout <seconds>', 'Time limit for a failover', '120')
+    .option('--ns <nameservice>', NAMESERVICE)
+    .jsonOption()
+    .labOptions()
+    .example('halab kill-active', 'Time one failover')
+    .example('halab kill-active --target zkfc --rounds 3', "Kill the active NameNode's ZKFC, three times")
+    .runs(async () => (await import('../commands/kill-active.js')).killActive);
+
+  addDrillCommands(halab);
+
+  halab
+    .command('run')
+    .group('clients')
+    .summary('Run a command, such as your tests, against a private lab')
+    .description(
+      'Start a private lab, run a command against it, remove the lab, and exit with the code of the command.',
+    )
+    .usage('[options] -- <command...>')
+    .argument('<command...>', 'It finds the lab through HADOOP_CONF_DIR, HALAB_NAMENODES, HALAB_WEBHDFS and `halab`')
+    .option('--topology <topology>', 'Topology file or configuration directory (default: the default cluster)')
+    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones (default: fast)").choices(PROFILES))
+    .option('-D, --define <key=value>', 'Override a Hadoop property; can be repeated', property)
+    .addOption(new Option('--scripts <mode>', 'Run or stub your scripts').choices(SCRIPT_MODES).default('stub'))
+    .option('--dir <dir>', "Keep the lab's data and logs in this directory")
+    .addOption(
+      new Option('--start-timeout <seconds>', 'Time limit for starting the lab').default('120').conflicts('drill'),
+    )
+    .option('--drill <name...>', 'Repeat the command during each drill; `clients` is the set for HDFS clients')
+    .option('--timeout <seconds>', 'With --drill: time limit for one run of the command (default: 60)')
+    .option('--json', 'With --drill: print the results as JSON')
+    .option('--junit <file>', 'With --drill: also write the results as JUnit XML')
+    .completes({ '--drill': ['drill', { words: ['clients'] }], command: 'file' })
+    .example('halab run -- npm test', 'Run your tests against a fresh cluster')
+    .example('halab run --drill clients -- ./upload.sh', 'Test a client during each failure that clients see')
+    .runs(async () => (await import('../commands/run.js')).runCommand);
+
+  halab
+    .command('runs')
+    .group('drills')
+    .summary('List the recorded runs')
+    .description('List the recorded runs, newest first, with their drill, verdict and longest outage.')
+    .option('--remove <run...>', 'Delete these runs')
+    .completes({ '--remove': 'run' })
+    .jsonOption()
+    .labOptions()
+    .example('halab runs', 'List the runs')
+    .example('halab runs --remove latest', 'Delete the newest run')
+    .runs(async () => (await import('../commands/runs.js')).runs);
+
+  halab
+    .command('show')
+    .group('drills')
+    .summary('Show a recorded run, or write a report of it')
+    .description('Show the verdict of a recorded run, what happened and why, or write a report of it.')
+    .argument('[runs...]', `${RUN} (the default)`)
+    .option('--entries', 'Print every recorded entry, one JSON object per line')
+    .option('--junit <file>', 'Write JUnit XML for all the runs; - is standard output')
+    .option('--markdown <file>', 'Write a Markdown report')
+    .option('--html <file>', 'Write a self-contained HTML report with a timeline')
+    .completes({ runs: 'run' })
+    .jsonOption()
+    .labOptions()
+    .example('halab show', 'Show the newest run')
+    .example('halab show kill-active --html report.html', 'Write a report of the newest kill-active run')
+    .runs(async () => (await import('../commands/show.js')).show);
+
+  halab
+    .command('compare')
+    .group('drills')
+    .summary('Compare two recorded runs')
+    .description('Compare the phases, outage, client errors and expectations of two recorded runs.')
+    .argument('<a>', RUN)
+    .argument('<b>', 'The run to compare it with')
+    .completes({ a: 'run', b: 'run' })
+    .jsonOption()
+    .labOptions()
+    .example('halab compare kill-active latest', 'Compare the newest kill-active run with the newest run')
+    .runs(async () => (await import('../commands/compare.js')).compare);
+}
+
+function addDrillCommands(halab: HalabCommand): void {
+  const commands = (): Promise<typeof import('../commands/drill.js')> => import('../commands/drill.js');
+  const drill = halab
+    .command('drill')
+    .group('drills')
+    .summary('List, run and write scripted failure scenarios')
+    .description('A drill is a YAML file that injects faults into a cluster and checks the outcome.')
+    .example('halab drill list', 'List the bundled drills')
+    .example('halab drill run kill-active', 'Run one of them');
+
+  drill
+    .command('list')
+    .description('List the bundled drills')
+    .jsonOption()
+    .example('halab drill list', 'List the drills with their titles')
+    .runs(async () => (await commands()).listDrills);
+
+  drill
+    .command('show')
+    .description("Show a drill's steps, expectations and lesson")
+    .argument('<drill>', 'Drill name or file')
+    .completes({ drill: ['drill', 'file'] })
+    .jsonOption()
+    .example('halab drill show kill-active', 'Read a drill before you run it')
+    .runs(async () => (await commands()).showDrill);
+
+  drill
+    .command('run')
+    .summary('Run drills in a temporary lab or in the simulator')
+    .description('Run drills, each in a temporary lab that is removed afterwards, or in the simulator.')
+    .argument('<drills...>', 'Drill names or files, run in order; all: every bundled drill; clients: the client set')
+    .option('--sim', 'Run in the simulator, in virtual time')
+    .option('--ns <nameservice>', `${NAMESERVICE}; the others are not started`)
+    .option('--runs <n>', 'Number of runs; with --sim, of seeds', '1')
+    .option('--seed <n>', "With --sim: the first seed (default: the drill's, otherwise 1)")
+    .option('--jobs <n>', 'With --sim: number of threads (default: one less than the number of cores)')
+    .option('--record', 'Record the run (the default for live runs)')
+    .option('--no-record', 'Do not record the run')
+    .completes({ drills: ['drill', { words: ['all', 'clients'] }, 'file'] })
+    .scriptsOption()
+    .jsonOption()
+    .labOptions()
+    .example('halab drill run kill-active', 'Run a drill with real processes')
+    .example('halab drill run kill-active --sim --runs 100', 'Simulate it with 100 seeds')
+    .runs(async () => (await commands()).runDrillCommand);
+
+  drill
+    .command('new')
+    .description('Write a drill template')
+    .argument('<file>', 'File to create: NAME.yaml')
+    .example('halab drill new my-drill.yaml', 'Start a drill of your own')
+    .runs(async () => (await commands()).newDrill);
+
+  drill
+    .command('check')
+    .description('Validate drill files without running them')
+    .argument('<files...>', 'Drill files')
+    .jsonOption()
+    .example('halab drill check my-drill.yaml', 'Find mistakes in a drill')
+    .runs(async () => (await commands()).checkDrills);
+}

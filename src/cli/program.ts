@@ -1,0 +1,41 @@
+/** The `halab` program, assembled from the definitions of its commands. */
+import type { Command } from 'commander';
+import { version } from '../tools/shared/version.js';
+import { addClientCommands } from './definitions/clients.js';
+import { HalabCommand } from './definitions/command.js';
+import { addDashboardCommands } from './definitions/dashboard.js';
+import { addFaultCommands } from './definitions/faults.js';
+import { addLabCommands } from './definitions/lab.js';
+import { addProcessCommands } from './definitions/processes.js';
+import { addResultCommands } from './definitions/results.js';
+import { addSimulationCommands } from './definitions/simulation.js';
+
+export function program(): HalabCommand {
+  const halab = new HalabCommand('halab')
+    .description(
+      'An HDFS-HA failover lab. It runs ZooKeeper, JournalNodes, NameNodes, ZKFCs and DataNodes as local processes ' +
+        "that use Apache's wire protocols.",
+    )
+    .version(`halab ${version()} (speaks ZooKeeper 3.8.4 and Hadoop 3.3.6)`)
+    .exitOverride()
+    .showHelpAfterError('(halab --help lists the commands)')
+    .helpCommand('help [command]', 'Show help for a command');
+  addLabCommands(halab);
+  addDashboardCommands(halab);
+  addResultCommands(halab);
+  addClientCommands(halab);
+  addProcessCommands(halab);
+  addFaultCommands(halab);
+  addSimulationCommands(halab);
+  return halab.hook('preAction', (_, command) => refuseEmpty(command));
+}
+
+/** An empty value usually comes from an unset variable: `--dir "$LAB"` would mean the current directory. */
+function refuseEmpty(command: Command): void {
+  const values = command.optsWithGlobals();
+  const options = [...command.options, ...(command.parent?.options ?? [])];
+  const option = options.find((one) => one.long !== '--command' && values[one.attributeName()] === '');
+  const argument = command.registeredArguments.find((_, index) => command.processedArgs[index] === '');
+  if (option !== undefined) command.error(`error: option '${option.flags}' is empty`);
+  if (argument !== undefined) command.error(`error: argument '${argument.name()}' is empty`);
+}
