@@ -2,10 +2,11 @@
 drill: active-in-safe-mode
 title: The active NameNode is in safe mode
 lesson: |
-  Safe mode is a state of the namespace and not of HA. The NameNode stays active and healthy, holds its lock, answers
-  every read, and refuses every change with SafeModeException: ZKFCs see nothing to do, and writers stand still until
-  somebody leaves it. `hdfs dfsadmin` sets it on all NameNodes of the nameservice, so a failover only makes another one
-  active that is in safe mode, too; with `dfs.ha.nn.not-become-active-in-safemode` even that is refused.
+  Safe mode is a state of the namespace, not an HA state. The NameNode stays active and healthy, keeps the lock and
+  serves reads, but it rejects every write with a SafeModeException. The ZKFCs take no action, so writers are blocked
+  until an administrator leaves safe mode. `hdfs dfsadmin` sets safe mode on all NameNodes of the nameservice, so a
+  failover only promotes another NameNode that is also in safe mode. With `dfs.ha.nn.not-become-active-in-safemode`,
+  that failover is refused.
 steps:
   - name: enter
     at: 2s

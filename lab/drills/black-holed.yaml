@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: black-holed
-title: The active NameNode is reachable by nobody
+title: The active NameNode is cut off from the network
 lesson: |
-  Its process is well, its port open, and no packet gets through: a switch's port that died, a firewall rule. Nothing
-  is refused or reset, so everybody waits: the ZKFC beside it for its health time-out, the client for its own. When
-  the packets flow again an old active wakes up that has been replaced.
+  The process is healthy and its port is open, but all its packets are dropped, as with a dead switch port or a firewall
+  rule. No connection is refused or reset, so every caller waits for a timeout: the local ZKFC for its health check
+  timeout, and clients for their own. By the time the network recovers, the old active has been replaced.
 steps:
   - name: blow
     at: 2s

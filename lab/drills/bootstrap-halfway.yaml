@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=schema.json
 drill: bootstrap-halfway
-title: bootstrapStandby stops half-way
+title: bootstrapStandby is interrupted
 lesson: |
-  The copy of the image breaks off because the other NameNode cannot be reached any more. The directory is not a
-  NameNode's yet, so the standby refuses to start from it; bootstrapStandby is simply run again once the network is
-  well. Nobody writes meanwhile: while somebody does, bootstrapStandby may find that its shared edits end before the
-  active's last transaction, and end with 6; then it is run again, too.
+  The image transfer fails because the other NameNode becomes unreachable. The name directory is incomplete, so the
+  standby refuses to start from it. Run bootstrapStandby again once the network has recovered. This drill has no
+  workload: while clients write, bootstrapStandby can find that the shared edits end before the active's last
+  transaction, and exit with code 6. The remedy is again to repeat it.
 workload: none
 config:
-  # It gives up sooner: the default is 45 times the time-out of a connection.
+  # Fail sooner: the default is 45 retries of the connection timeout.
   hadoop: {ipc.client.connect.max.retries.on.timeouts: 2}
 steps:
   - {at: 1s, kill: $standby}

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=schema.json
 drill: bridge-partition
-title: ZooKeeper's leader and a follower cannot see each other, the third server sees both
+title: The ZooKeeper leader and one follower are partitioned, but both reach the third server
 lesson: |
-  A bridge: nobody is parted from a majority, since each of the two still makes one with the third. The leader goes on
-  with the third. The follower hears nothing for syncLimit ticks, looks for a leader, is told of the one that it cannot
-  reach, and serves nobody until the way is free; never are there two leaders. HDFS is met by chance: a ZKFC whose
-  session is with that follower may lose it, for the leader hears no pings of it any more, and learns of it too late
-  when a session lasts no longer than syncLimit ticks. If it is the active's, the other NameNode takes over, in order.
+  In a bridge partition, each of the two separated servers still forms a majority with the third. The leader continues
+  with the third server. The follower times out after syncLimit ticks, starts an election and learns of a leader that it
+  cannot reach. It serves no clients until the partition ends, and there are never two leaders. HDFS is affected only if
+  a ZKFC is connected to that follower. Its pings no longer reach the leader, and if the session timeout is no longer
+  than syncLimit ticks, the session can expire before the ZKFC notices. If it is the active's ZKFC, the other NameNode
+  takes over cleanly.
 workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: datanodes-lost-with-active
-title: The active and all DataNodes are gone at once
+title: The active NameNode and all DataNodes are killed at once
 lesson: |
-  The standby takes over at once, since an election needs no DataNode; but nobody can write or read a byte until those
-  are back. The old active, which starts anew, knows the names of all blocks and the place of none: it stays in safe
-  mode until its DataNodes have reported nearly all of them, and dfs.namenode.safemode.extension longer.
+  The standby takes over immediately, because the election needs no DataNode. Clients cannot read or write file data
+  until the DataNodes are back. The restarted NameNode knows every block but none of their locations. It stays in safe
+  mode until the DataNodes have reported nearly all blocks, and then for dfs.namenode.safemode.extension.
 config:
   hadoop: {dfs.client.block.write.replace-datanode-on-failure.best-effort: true}
 workload: {hdfs: {}, files: {pieces: 5}}

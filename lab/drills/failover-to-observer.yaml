@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=schema.json
 drill: failover-to-observer
-title: A graceful failover to an observer
+title: A graceful failover to an observer is refused
 lesson: |
-  An observer answers reads and takes no part in the election: its ZKFC has left it. It cannot become active, and a
-  failover to it is refused. It has to become standby first.
+  An observer serves reads, and its ZKFC does not take part in the election. It cannot become active directly, so a
+  failover to it is refused. Transition it to standby first.
 topology: {nameNodes: 3}
 steps:
   - name: made

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=schema.json
 drill: failover-to-unhealthy
-title: A graceful failover to a NameNode that does not answer
+title: A graceful failover to an unhealthy NameNode is refused
 lesson: |
-  The target's ZKFC knows that its NameNode is not healthy and refuses at once: the active stays what it is, and
-  nothing is interrupted. A failover is never begun in the hope that it will go well.
+  The target's ZKFC knows that its NameNode is unhealthy and refuses the failover before it begins. The active NameNode
+  stays active, and clients are not interrupted.
 steps:
   - {at: 2s, kill: $standby}
   - name: asked

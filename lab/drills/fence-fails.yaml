@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: fence-fails
-title: The fence script fails
+title: The fencing script fails
 lesson: |
-  Every method ends with a failure, so the old active counts as alive, and nobody may take its place. The ZKFC gives
-  the lock back, waits a moment and tries again, for ever. As soon as the old active is there again it takes the lock
-  itself: its own name is in the breadcrumb, so it need not fence anybody.
+  Every fencing method fails, so the old active must be assumed to be alive, and no other NameNode may become active.
+  The standby's ZKFC releases the lock, waits briefly and retries indefinitely. When the old active is restarted, its
+  own ZKFC acquires the lock. The breadcrumb names that same NameNode, so no fencing is needed.
 config:
   hadoop:
     dfs.ha.fencing.methods: shell(/bin/false)

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: fence-hangs
-title: The fence script hangs
+title: The fencing script hangs
 lesson: |
-  shell(...) has no time-out: a script that waits for ever keeps its ZKFC waiting for ever. It holds the lock, so
-  nobody else can take over, and nobody becomes active although one NameNode is ready. The way out is an operator's:
-  end that ZKFC, so that its lock goes. Give every script a time-out of its own.
+  shell(...) has no timeout, so a script that hangs blocks its ZKFC indefinitely. That ZKFC holds the lock, so no
+  NameNode becomes active, even though one is ready. An operator must kill the ZKFC to release the lock. Give every
+  fencing script a timeout of its own.
 config:
   hadoop:
     dfs.ha.fencing.methods: shell(sleep 3600)
@@ -21,7 +21,7 @@ steps:
     for: 6s
 expect:
   - {event: FencingStarted, role: $standby-zkfc, within: 3s}
-  - {event: BecameActive, never: true, for: 12s, because: the script has not ended}
+  - {event: BecameActive, never: true, for: 12s, because: the fencing script is still running}
   - {event: ActiveFenced, never: true}
   - {event: BecameActive, role: $active, within: 12s, after: way-out}
   - outage: {atLeast: 12s}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: five-namenodes
-title: Five NameNodes, and two failovers
+title: Five NameNodes and two failovers
 lesson: |
-  There may be more than one standby. All their ZKFCs wait for the same lock; one gets it, the others wait on. A
-  second failover a moment later works as the first did: two hosts may be lost, and somebody still serves. Clients
-  have more names to try, so they may take longer to find the one.
+  A nameservice can have several standbys. All their ZKFCs compete for the same lock: one acquires it and the others
+  keep waiting. A second failover shortly afterwards works like the first, so the service survives the loss of two
+  NameNodes. Clients have more addresses to try, and may take longer to find the active.
 topology: {nameNodes: 5}
 steps:
   - name: first

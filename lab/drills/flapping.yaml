@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: flapping
-title: The active is killed, and its successor, and its successor
+title: The active NameNode is killed three times in a row
 lesson: |
-  Each failover works, and the service still suffers: every one costs its detection, its fencing and its recovery.
-  Nothing damps this: HDFS has no hold-down time between two failovers. Each new writer takes a larger epoch, recovers
-  what the one before left, and loses nothing.
+  Each failover succeeds, but availability still suffers, because each one needs time for detection, fencing and
+  recovery. HDFS has no hold-down time between failovers. Each new active obtains a higher epoch and recovers its
+  predecessor's edits, so nothing is lost.
 steps:
   - name: first
     at: 2s

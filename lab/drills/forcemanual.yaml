@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: forcemanual
-title: An operator changes a state behind the ZKFC
+title: An operator changes an HA state manually, bypassing the ZKFC
 lesson: |
-  With automatic failover haadmin refuses to change states by hand, unless --forcemanual is confirmed. The ZKFC finds
-  out at one of its next checks that its NameNode is not what it made of it, leaves the election and marks that
-  fencing is needed; then the election decides anew. `hdfs haadmin -failover` asks the ZKFCs instead, and is what was
-  meant.
+  With automatic failover enabled, haadmin refuses manual state transitions unless you confirm --forcemanual. At one of
+  its next health checks, the ZKFC finds its NameNode in an unexpected state. It leaves the election and records that
+  fencing is needed, and a new election follows. Use `hdfs haadmin -failover` instead, which is coordinated by the
+  ZKFCs.
 steps:
   - name: refused
     at: 1s

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=schema.json
 drill: format-before-journalnodes
-title: The NameNode is formatted before the JournalNodes run
+title: The NameNode is formatted before the JournalNodes are running
 lesson: |
-  `hdfs namenode -format` also formats the shared journal, so the JournalNodes have to be there first. It says what it
-  could not reach, and ends with a failure. Start them, and format again.
+  `hdfs namenode -format` also formats the shared journal, so the JournalNodes must be running first. Otherwise the
+  command reports which of them it could not reach, and fails. Start the JournalNodes and format again.
 begin: bare
 steps:
   - {start: zookeeper}

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=schema.json
 drill: formatzk-missing
-title: The election was never formatted
+title: The HA state in ZooKeeper was never initialized
 lesson: |
-  `hdfs zkfc -formatZK` makes the node below which the lock lies. Without it a ZKFC refuses to run, with an exit code
-  of its own (2), and both NameNodes stay standby.
+  `hdfs zkfc -formatZK` creates the parent znode of the lock. Without that znode, a ZKFC refuses to start and exits with
+  code 2, and both NameNodes stay in standby.
 begin: bare
 steps:
   - {start: zookeeper}

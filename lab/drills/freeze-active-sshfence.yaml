@@ -2,10 +2,10 @@
 drill: freeze-active-sshfence
 title: The active NameNode freezes, and sshfence kills it
 lesson: |
-  This is what sshfence is for: the host answers, the NameNode on it does not. The other ZKFC asks it to step down and
-  hears nothing, so it logs in to that host and kills what listens on the NameNode's port (fuser -k). Only then does
-  its own NameNode become active. The old one can never wake up as a zombie (see zombie-wakes), and nobody starts it
-  again: until somebody does, the cluster has no standby.
+  sshfence is designed for this case: the host responds, but its NameNode does not. The standby's ZKFC asks the NameNode
+  to become standby and gets no reply. It then logs in to the host and kills the process that listens on the NameNode's
+  port (fuser -k), and only then promotes its own NameNode. The old active cannot resume as it does in zombie-wakes. It
+  is not restarted automatically, so the cluster has no standby until an operator starts it.
 config:
   hadoop:
     dfs.ha.fencing.methods: sshfence

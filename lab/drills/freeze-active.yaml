@@ -2,10 +2,10 @@
 drill: freeze-active
 title: The active NameNode freezes
 lesson: |
-  The process is there, its port is open, connections stand, and no answer comes: a long garbage collection, a disk
-  that hangs. Nothing is refused, so everything waits for time-outs: ha.health-monitor.rpc-timeout.ms (45 s by
-  default) until its ZKFC believes it, then ha.failover-controller.graceful-fence.rpc-timeout.ms until it is no longer
-  asked to step down. This is the slowest failover of all at Apache's defaults.
+  The process exists and its connections stay open, but it does not respond, as in a long garbage collection or with a
+  hung disk. No call fails, so each stage waits for a timeout. Its ZKFC marks it unresponsive after
+  ha.health-monitor.rpc-timeout.ms (45 s by default). The other ZKFC's request to become standby then times out after
+  ha.failover-controller.graceful-fence.rpc-timeout.ms. With Apache's defaults, this is the slowest kind of failover.
 steps:
   - name: blow
     at: 2s

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: freeze-zkfc
-title: The active's ZKFC freezes past its session
+title: The active's ZKFC freezes for longer than its session timeout
 lesson: |
-  The NameNode is well, its ZKFC does not run: no ping reaches ZooKeeper, the session expires, the lock is gone. The
-  other side takes over and asks the old active to step down, which it does at once. When the frozen ZKFC wakes up it
-  hears that its session is over and joins the election anew, as one who waits.
+  The NameNode is healthy, but its ZKFC sends no pings to ZooKeeper, so the session expires and the lock is deleted. The
+  other ZKFC acquires the lock and asks the old active to become standby, which it does immediately. When the frozen
+  ZKFC resumes, it finds that its session has expired and rejoins the election as a standby.
 steps:
   - name: blow
     at: 2s

@@ -2,8 +2,8 @@
 drill: full-datanode
 title: A DataNode's disk is full
 lesson: |
-  The pipeline breaks at the DataNode that can write no more, and the client goes on with the others. Nothing that was
-  acknowledged is lost, and no NameNode fails over. When there is room again the missing replicas are made.
+  The write pipeline fails at the DataNode with the full disk, and the client continues with the others. No acknowledged
+  data is lost, and there is no failover. The missing replicas are created once there is space again.
 config:
   hadoop: {dfs.replication: 2}
 workload: {files: {lanes: 3}}

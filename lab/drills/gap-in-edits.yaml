@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=schema.json
 drill: gap-in-edits
-title: A segment of edits is gone from every JournalNode
+title: An edit log segment is deleted from every JournalNode
 lesson: |
-  While a standby was down somebody cleared up in the JournalNodes' directories, and took a finalized segment that it
-  had not read. The active does not care, for it holds all in memory. The standby meets the hole, `There appears to be a
-  gap in the edit log`, and ends itself each time it is started: were the active lost now, nobody could take over.
-  The way out is an image of what the active holds: safe mode, saveNamespace, and bootstrapStandby from it before
-  safe mode is left.
+  While the standby is down, a cleanup of the JournalNodes' directories removes a finalized segment that the standby has
+  not read. The active is unaffected, because it has the namespace in memory. The standby exits on every start with
+  `There appears to be a gap in the edit log`, so no NameNode could take over if the active failed. To recover, save a
+  new image on the active: enter safe mode, run saveNamespace, run bootstrapStandby, and only then leave safe mode.
 steps:
   - {at: 1s, stop: $standby}
   - {wait: 500ms}
   - run: {command: hdfs dfsadmin -rollEdits, on: $active-host}
   - {wait: 500ms}
   - run: {command: hdfs dfsadmin -rollEdits, on: $active-host}
-  # Every JournalNode has closed it by now.
+  # Wait until every JournalNode has finalized the segment.
   - {wait: 500ms}
   - {dropSegment: journalnode}
   - run: {command: hdfs dfsadmin -rollEdits, on: $active-host}
@@ -21,10 +20,10 @@ steps:
     start: $standby
   - name: image
     after: {event: RoleStopped, role: $standby, plus: 1s}
-    # Without -fs, dfsadmin asks all NameNodes, and gives up at the first that does not answer.
+    # Without -fs, dfsadmin calls every NameNode and fails at the first one that does not respond.
     run: {command: "hdfs dfsadmin -fs hdfs://${active-host}:9000 -safemode enter", stdout: Safe mode is ON}
   - run: {command: "hdfs dfsadmin -fs hdfs://${active-host}:9000 -saveNamespace", stdout: Save namespace successful}
-  # Before anybody writes again: bootstrapStandby may find that the shared edits end too early, and end with 6.
+  # Run this before writes resume, or it can find that the shared edits end too early and exit with code 6.
   - run: {command: hdfs namenode -bootstrapStandby -force -nonInteractive, on: $standby-host}
   - run: {command: "hdfs dfsadmin -fs hdfs://${active-host}:9000 -safemode leave", stdout: Safe mode is OFF}
   - name: mended

@@ -2,9 +2,9 @@
 drill: graceful-failover
 title: A graceful failover
 lesson: |
-  `hdfs haadmin -failover` asks the target's ZKFC to take over: the other one cedes, its NameNode steps down in order,
-  the lock changes hands, and nobody is fenced, since there is no breadcrumb left to fence. This is how a NameNode is
-  taken out for maintenance.
+  `hdfs haadmin -failover` asks the target's ZKFC to take over. The active's ZKFC transitions its NameNode to standby,
+  deletes the breadcrumb and releases the lock. The target's ZKFC acquires the lock and finds no breadcrumb, so no
+  fencing is needed. Use this to take a NameNode out of service for maintenance.
 steps:
   - name: failover
     at: 2s

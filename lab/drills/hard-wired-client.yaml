@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: hard-wired-client
-title: A client that knows one NameNode only
+title: A client is configured with only one NameNode
 lesson: |
-  hdfs://nn1:9000/ works well, until nn1 is standby. The failover is quick and complete, and this client fails all the
-  same, for as long as the other NameNode is active: first its connections are refused, then it is told that operation
-  category WRITE is not supported in state standby. Clients belong on the nameservice.
+  A URI such as hdfs://nn1:9000/ works only while nn1 is active. The failover is fast and complete, but this client
+  fails for as long as the other NameNode is active. First its connections are refused, and then it receives `Operation
+  category WRITE is not supported in state standby`. Configure clients with the nameservice instead.
 workload: {hdfs: {client: $active, every: 100ms}}
 steps:
   - name: blow

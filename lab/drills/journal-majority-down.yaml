@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: journal-majority-down
-title: "A majority of the JournalNodes is killed: the active ends itself"
+title: A majority of the JournalNodes is killed, and the active NameNode aborts
 lesson: |
-  A NameNode that cannot write to its required journal may not go on: what it would acknowledge could be lost. It ends
-  itself. The other one is made active, finds no majority that promises it an epoch, and ends itself as well. When the
-  JournalNodes are back somebody has to start the NameNodes; one becomes active, with everything that was
-  acknowledged.
+  A NameNode that cannot write to its required journal aborts, because any edit that it acknowledged could be lost. The
+  other NameNode is promoted, cannot obtain a new epoch from a majority, and aborts too. When the JournalNodes are back,
+  an operator must restart the NameNodes. One of them then becomes active with every acknowledged edit.
 steps:
   - name: blow
     at: 2s
@@ -16,7 +15,7 @@ steps:
     start: [$active, $standby]
 expect:
   - {ends: $active, code: 1, within: 10s}
-  - {ends: $standby, within: 12s, because: it could not recover the journal}
+  - {ends: $standby, within: 12s, because: it cannot recover the journal without a quorum}
   - {event: BecameActive, never: true, for: 14s}
   - {state: {cluster: headless}, within: 11s}
   - {state: {cluster: settled}, within: 20s, after: restarted}

@@ -2,9 +2,9 @@
 drill: journalnode-down
 title: One of three JournalNodes is killed
 lesson: |
-  A write is acknowledged when a majority has it: two of three do. Nobody notices but the active NameNode, which says
-  so in its log. But now each of the two others is one too many to lose. The node that comes back takes part from the
-  next segment on.
+  An edit is acknowledged once a majority of the JournalNodes has it, and two of three are a majority. Clients notice
+  nothing, and only the active NameNode's log reports the failure. However, the cluster cannot tolerate the loss of a
+  second JournalNode. The restarted JournalNode takes part again from the next edit log segment.
 steps:
   - name: blow
     at: 2s

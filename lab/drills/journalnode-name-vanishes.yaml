@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: journalnode-name-vanishes
-title: A JournalNode's name vanishes with its pod
+title: A JournalNode's DNS name disappears with its pod
 lesson: |
-  On Kubernetes the DNS name of a pod disappears with the pod. Here one JournalNode of three goes that way. The active
-  still has a quorum, so nothing happens until it is lost too. The standby resolves every JournalNode's name as it
-  becomes active, and exits with `Unable to construct journal` although two JournalNodes are healthy (HDFS-4957). No
+  On Kubernetes the DNS name of a pod disappears with the pod. Here this happens to one of three JournalNodes. The
+  active still has a quorum, so nothing happens until it is lost too. The standby resolves every JournalNode's name as
+  it becomes active, and exits with `Unable to construct journal` although two JournalNodes are healthy (HDFS-4957). No
   NameNode can start until the name is back. Give each JournalNode a name that outlives its pod, such as a Service of
   its own.
 steps:

@@ -2,9 +2,9 @@
 drill: journalnode-slow
 title: One JournalNode is slow
 lesson: |
-  The other two are a majority, so every write goes on at their pace: the slow one is waited for by nobody. It falls
-  behind, and what it lacks is told by its lag. Two slow ones would slow every write down, and past
-  dfs.qjournal.write-txns.timeout.ms end the active.
+  The other two JournalNodes are a majority, so writes continue at their speed and do not wait for the slow one. It
+  falls behind, and its lag shows by how much. Two slow JournalNodes would delay every write, and the active would abort
+  if they exceeded dfs.qjournal.write-txns.timeout.ms.
 steps:
   - name: blow
     at: 2s

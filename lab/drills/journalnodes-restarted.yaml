@@ -2,9 +2,9 @@
 drill: journalnodes-restarted
 title: All JournalNodes are restarted at once
 lesson: |
-  For a moment no majority answers, and a moment is enough: the active's write is refused by all, it may not go on,
-  and ends itself. Restart JournalNodes one by one, and wait for each. The other NameNode takes over as soon as they
-  are back.
+  Even a brief loss of the quorum is fatal: the active's write fails on every JournalNode, and the active aborts. The
+  other NameNode takes over as soon as the JournalNodes are back. Restart JournalNodes one at a time, and wait for each
+  to rejoin.
 steps:
   - name: blow
     at: 2s

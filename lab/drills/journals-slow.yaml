@@ -2,10 +2,11 @@
 drill: journals-slow
 title: Two of three JournalNodes are slow
 lesson: |
-  Now no majority is quick: each write waits for the second slowest answer. The service goes on, slowly, as long as
-  answers come within dfs.qjournal.write-txns.timeout.ms (20 s by default). The client sees it; nobody fails over,
-  since nothing has failed. An edit is written and synced, so it waits twice for the disk. A roll of the log ends one
-  segment and begins the next, and writes wait for all of that: some three times as long.
+  Every majority now includes a slow JournalNode, and each write waits for the second of the three replies. The service
+  continues slowly as long as replies arrive within dfs.qjournal.write-txns.timeout.ms (20 s by default). Clients see
+  the latency, but nothing has failed, so there is no failover. Each edit is written and then synced, so it waits for
+  the disk twice. An edit log roll finalizes one segment and starts the next, and blocks writes for about three times as
+  long.
 steps:
   - name: blow
     at: 2s

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: kill-active-while-writing
-title: The active NameNode is killed while files are written
+title: The active NameNode is killed while files are being written
 lesson: |
-  Bytes go from client to DataNodes, and no NameNode is on their way: a block that is being written takes the failover
-  without noticing. Only who needs a NameNode waits for the next one: for a new file, a new block, the end of a file.
-  The client asks the other NameNode, the retry cache answers a call that was carried out already, and every file is
-  whole.
+  File data flows from the client to the DataNodes without passing through a NameNode, so a failover does not affect a
+  block that is being written. Only calls that need a NameNode wait: creating a file, adding a block and closing a file.
+  The client retries on the other NameNode, whose retry cache answers any call that was already applied. Every file is
+  complete.
 workload: {hdfs: {}, files: {lanes: 4, pieces: 20}}
 steps:
   - name: blow

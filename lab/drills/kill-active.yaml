@@ -2,10 +2,10 @@
 drill: kill-active
 title: The active NameNode is killed
 lesson: |
-  The process is gone, and the operating system says so: the connections of its ZKFC break at once. The ZKFC leaves
-  the election, its session is closed, the lock goes with it, and the other ZKFC takes over. No session has to run
-  out, so this is the quickest failover there is. The old active cannot be asked to step down, so it is fenced, and it
-  comes back as a standby.
+  When the process dies, the operating system closes its connections, so its ZKFC detects the failure immediately. The
+  ZKFC leaves the election and closes its session, which deletes the lock, and the other ZKFC takes over. No session has
+  to expire, which makes this the fastest kind of automatic failover. The old active cannot be asked to become standby,
+  so it is fenced. After a restart it rejoins as a standby.
 topology: book
 profile: fast
 steps:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: kill-datanode
-title: A DataNode is killed while files are written through it
+title: A DataNode is killed while it is in a write pipeline
 lesson: |
-  A block is written through a pipeline of DataNodes, one for each replica. The client sees the connection break, takes
-  the dead one out, has the others agree on how much they hold under a new generation stamp, and goes on: what was
-  acknowledged stays, and nobody fails over. The NameNode has the missing replicas made on the third DataNode, and the
-  old ones, which the dead one brings back, are known by their stamp and deleted.
+  A block is written through a pipeline with one DataNode per replica. When the connection breaks, the client removes
+  the dead DataNode, has the others agree on the block's length under a new generation stamp, and continues. No
+  acknowledged data is lost, and there is no failover. The NameNode re-replicates the blocks to the third DataNode. When
+  the killed DataNode returns, its stale replicas are recognized by their generation stamp and deleted.
 config:
   hadoop: {dfs.replication: 2}
 workload: {files: {lanes: 3, pieces: 20}}

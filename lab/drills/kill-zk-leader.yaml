@@ -2,9 +2,9 @@
 drill: kill-zk-leader
 title: The ZooKeeper leader is killed
 lesson: |
-  The ensemble elects another leader; for that time ZooKeeper takes no writes and answers nobody. HDFS does not
-  notice: its clients and JournalNodes need no ZooKeeper, and a session outlives the loss of its server if the client
-  finds another one before it runs out. No failover may come of it.
+  The ensemble elects a new leader, and serves no requests during the election. HDFS is unaffected: its clients and the
+  JournalNodes do not use ZooKeeper, and a ZKFC's session survives if the ZKFC reconnects to another server before the
+  session timeout. There must be no failover.
 workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow

@@ -2,10 +2,10 @@
 drill: kill-zkfc
 title: The active's ZKFC is killed
 lesson: |
-  Nothing is wrong with the NameNode: it serves on. But nobody keeps its lock any more. ZooKeeper deletes the
-  ephemeral node when the session has not been heard of for ha.zookeeper.session-timeout.ms; only then does the other
-  ZKFC see its chance. The old active obeys when it is asked to become standby, so no fencing method runs. The time is
-  the session's, not HDFS's: a shorter time-out makes it shorter, and a ZooKeeper that hiccups more dangerous.
+  The NameNode is healthy and keeps serving, but its ZKFC's session is no longer renewed. ZooKeeper deletes the
+  ephemeral lock after ha.zookeeper.session-timeout.ms, and only then can the other ZKFC acquire it. The old active
+  becomes standby on request, so no fencing method runs. The session timeout determines the failover time. A shorter
+  timeout makes this failover faster, but makes a brief ZooKeeper disruption more likely to cause one.
 steps:
   - name: blow
     at: 2s

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: lose-host-sshfence-then-shell
-title: The active's host is lost; shell stands behind sshfence
+title: The active's host is lost, and shell fencing follows sshfence
 lesson: |
-  The fencing methods are tried in their order until one succeeds. sshfence fails, since nobody answers on the dark
-  host; that costs its connect time-out (dfs.ha.fencing.ssh.connect-timeout, 30 s by default). Then the script runs.
-  In life it would switch off a power socket or a switch's port; here it only says yes.
+  Fencing methods are tried in order until one succeeds. sshfence fails because the host is unreachable, which takes
+  dfs.ha.fencing.ssh.connect-timeout (30 s by default). The shell script runs next. In production it would turn off the
+  host's power or its switch port; here it only reports success.
 config:
   hadoop:
     dfs.ha.fencing.methods: "sshfence\nshell(/bin/true)"

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: lose-host-sshfence
-title: The active's host is lost, and sshfence is all there is
+title: The active's host is lost, and sshfence is the only fencing method
 lesson: |
-  sshfence logs in to the old active's host and kills what listens on its port. When the host itself is gone there is
-  nobody to log in to, so fencing fails, again and again, and nobody becomes active: the cluster stays without one
-  until that host answers or somebody steps in. This is meant: two NameNodes that write would be worse. A second
-  method behind it (see lose-host-sshfence-then-shell) is what keeps a cluster out of this.
+  sshfence logs in to the old active's host and kills the process that listens on its port. If the host itself is down,
+  the login fails on every attempt. No NameNode becomes active until the host returns or an operator intervenes. This is
+  by design, because two writing NameNodes would be worse. Configure a second fencing method to avoid this outage (see
+  lose-host-sshfence-then-shell).
 config:
   hadoop:
     dfs.ha.fencing.methods: sshfence
@@ -19,7 +19,7 @@ expect:
     role: $standby-zkfc
     where: {target: $active}
     within: 20s
-  - {event: BecameActive, never: true, for: 25s, because: a host that is dark cannot be fenced by ssh}
+  - {event: BecameActive, never: true, for: 25s, because: sshfence cannot fence an unreachable host}
   - {state: {cluster: headless}, atEnd: true}
   - outage: {atLeast: 20s}
   - failovers: {atMost: 0}

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=schema.json
 drill: lose-host
-title: The active's host loses its power
+title: The active's host loses power
 lesson: |
-  Everything on it is gone at once, and nobody is told: no connection is reset. First the session of its ZKFC has to
-  run out. Then the old active is asked to step down: a connection to a dark host is not refused, it waits for
-  ipc.client.connect.timeout. Only after that the fencing methods run; shell(/bin/true) says yes to everything, and is
-  right this time. What was not synced on that host is lost, and nothing acknowledged was only there.
+  All processes on the host stop at once, and no connection is reset. First the session of its ZKFC must expire. The
+  other ZKFC then asks the old active to become standby. A connection to an unreachable host is not refused, so that
+  request waits for ipc.client.connect.timeout. Only then do the fencing methods run. shell(/bin/true) always reports
+  success, which is correct in this case. Unsynced data on the host is lost, but no acknowledged write was stored only
+  there.
 steps:
   - name: blow
     at: 2s

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: name-unknown
-title: A name that does not resolve
+title: A host name does not resolve
 lesson: |
-  A client whose configuration names a host that is gone from DNS fails at once, with UnknownHostException, whatever
-  the cluster is like. Names that vanish with their hosts (as in many clouds) turn a lost host into a client that does
-  not even try the other NameNode: addresses that outlive their hosts are worth having.
+  A client whose configuration names a host that is no longer in DNS fails immediately with UnknownHostException,
+  regardless of the cluster's state. In many clouds a name disappears with its host, and then the client does not even
+  try the other NameNode. Use names or addresses that outlive their hosts.
 steps:
   - name: asked
     at: 1s

@@ -2,8 +2,8 @@
 drill: no-fencing-method
 title: No fencing method is configured
 lesson: |
-  A ZKFC without a fencing method refuses to run at all: it could never take over from anybody who does not obey.
-  Better now, at its start, than in the night of the first failover.
+  A ZKFC refuses to start without a fencing method, because it could never take over from a NameNode that does not step
+  down. The mistake therefore shows at startup, and not during the first failover.
 config: {unset: dfs.ha.fencing.methods}
 begin: bare
 steps:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: one-way-zkfc
-title: What the active's ZKFC says does not reach ZooKeeper
+title: Traffic from the active's ZKFC to ZooKeeper is dropped
 lesson: |
-  One direction is broken: the ZKFC hears the ensemble, the ensemble does not hear it. Pings do not arrive, so the
-  session expires as if the ZKFC were dead; it notices itself that no answers come, and knows that it may have lost
-  the lock. The NameNode is well and obeys when the other ZKFC asks it to step down.
+  The link fails in one direction: the ZKFC can receive from the ensemble, but the ensemble receives nothing from it.
+  Without pings, the session expires as if the ZKFC had died. The ZKFC notices that it gets no replies and that it may
+  have lost the lock. Its NameNode is healthy, and becomes standby when the other ZKFC requests it.
 steps:
   - name: blow
     at: 2s

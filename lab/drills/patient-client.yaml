@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: patient-client
-title: A client that rides through
+title: A client with Hadoop's retry policy survives a failover
 lesson: |
-  A client of the nameservice, with Hadoop's own patience (dfs.client.failover.max.attempts and the sleeps between
-  them), does not fail when the active dies: it goes to the other NameNode, is told StandbyException until that one is
-  active, and goes on. The call keeps its id, so that what was carried out before the answer was lost is not done
-  twice.
+  A client that uses the nameservice and Hadoop's retry policy (dfs.client.failover.max.attempts, with a backoff between
+  attempts) does not fail when the active dies. It switches to the other NameNode, receives StandbyException until that
+  NameNode is active, and continues. A retried call keeps its call id, so an operation whose reply was lost is not
+  applied twice.
 workload: {hdfs: {client: configured}}
 steps:
   - name: blow

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: refused-by-acl
-title: "The lock may not be made: the ACL is against it"
+title: An ACL prevents the ZKFC from creating the lock
 lesson: |
-  Somebody closed the election's node. What is there stays there, so nothing happens until the next failover: then the
-  other ZKFC may not create its lock, takes that for a mistake that no retry will mend, and ends. Nobody becomes
-  active. Whoever changes ACLs should try a failover afterwards.
+  The ACL of the election's parent znode is changed to deny creating children. The existing lock is unaffected, so
+  nothing happens until the next failover. The other ZKFC then cannot create the lock, treats this as a fatal error, and
+  exits. No NameNode becomes active. Test a failover after every change to these ACLs.
 steps:
   - run: zkCli.sh setAcl /hadoop-ha/hdfs-cluster world:anyone:ra
   - name: blow

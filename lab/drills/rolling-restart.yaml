@@ -2,10 +2,11 @@
 drill: rolling-restart
 title: A rolling restart without an outage
 lesson: |
-  Everything is restarted once, and no client waits for longer than 2 s: first the standby, then a graceful failover
-  to it, then the other NameNode; JournalNodes and ZooKeeper servers one by one. A JournalNode that was restarted
-  takes part again from the next segment on (dfs.ha.log-roll.period), so the next one has to wait for that: else two
-  of three are missing, and the active ends itself. In this order no quorum is ever lost.
+  The cluster is restarted one process at a time, and no client waits longer than 2 s. Restart the standby, fail over to
+  it gracefully, and restart the other NameNode. Then restart the JournalNodes and ZooKeeper servers one at a time. A
+  restarted JournalNode takes part again only from the next segment (dfs.ha.log-roll.period), so wait for that before
+  you restart the next one. Otherwise two of three are missing and the active aborts. In this order, no quorum is ever
+  lost.
 workload: {hdfs: {client: configured}}
 steps:
   - {at: 1s, restart: $standby}

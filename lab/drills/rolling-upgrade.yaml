@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: rolling-upgrade
-title: A rolling upgrade of the NameNodes, under load
+title: A rolling upgrade of the NameNodes under load
 lesson: |
-  `-rollingUpgrade prepare` writes a mark into the edits, and the standby saves the image that one could go back to. Only
-  when `-rollingUpgrade query` says "Proceed" is there a way back. Then the standby is stopped and comes back with the new
-  release, takes over, and the other one follows. Until `finalize`, DataNodes keep what is deleted in their trash: room for
-  it is needed. After it, `hdfs namenode -rollingUpgrade rollback` has nothing to go back to.
+  `-rollingUpgrade prepare` writes a marker to the edit log, and the standby saves a rollback image. A rollback is
+  possible only after `-rollingUpgrade query` prints "Proceed". The standby is then restarted with the new release and
+  takes over, and the other NameNode follows. Until `finalize`, DataNodes keep deleted blocks in their trash, which
+  needs disk space. After `finalize`, `hdfs namenode -rollingUpgrade rollback` is no longer possible.
 workload: {hdfs: {client: configured}}
 steps:
   - name: prepare

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: slow-image-transfer
-title: The image is copied over a narrow line
+title: The fsimage is copied over a slow link
 lesson: |
-  bootstrapStandby fetches the image from the other NameNode over HTTP. A narrow line makes it slow, and nothing else:
-  the active serves, the election stands, and the new standby comes when the copy is whole. On a cluster with an image
-  of many gigabytes this is the longest step of replacing a NameNode.
+  bootstrapStandby downloads the fsimage from the other NameNode over HTTP. Low bandwidth only slows the download: the
+  active keeps serving, the election is unaffected, and the new standby starts once the copy is complete. With an image
+  of many gigabytes, this is the longest step in replacing a NameNode.
 steps:
   - {at: 1s, kill: $standby}
   - {wait: 200ms}

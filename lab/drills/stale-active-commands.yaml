@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=schema.json
 drill: stale-active-commands
-title: A frozen active wakes up and still commands DataNodes
+title: A frozen active resumes and sends commands to the DataNodes
 lesson: |
-  NameNode and ZKFC freeze together; the other side takes over, and shell(/bin/true) has fenced nobody. The old active
-  wakes up with what it knew, and answers the DataNodes' heartbeats as the active one: delete this, copy that. They do
-  not obey. Each answer tells the last transaction of its NameNode, and a claim that is older than one heard before
-  counts for nothing. So no block is deleted on the word of somebody who no longer knows which are wanted.
+  The NameNode and its ZKFC freeze together, and the standby takes over. shell(/bin/true) has not really fenced
+  anything. The old active resumes with stale state and answers DataNode heartbeats as the active, with commands to
+  delete and replicate blocks. The DataNodes ignore them. Each heartbeat response includes the NameNode's last
+  transaction id, and a claim to be active is rejected if that id is lower than that of an earlier claim. A stale
+  NameNode therefore cannot delete blocks.
 config:
   hadoop: {dfs.client.block.write.replace-datanode-on-failure.best-effort: true}
 workload: {hdfs: {}, files: {pieces: 3}}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: standby-dies-on-promotion
-title: The standby dies while it becomes active
+title: The standby dies while it is becoming active
 lesson: |
-  The first failover is on its way, the lock is taken, the breadcrumb written, and then the new one dies, too. Its
-  ZKFC sees it, gives the lock back, and whoever comes next has to fence the one whose name is in the breadcrumb,
-  although it never served. A failover can be interrupted at every step.
+  The standby's ZKFC has acquired the lock and written the breadcrumb when its NameNode dies too. The ZKFC detects this
+  and releases the lock. The next ZKFC to acquire it must fence the NameNode named in the breadcrumb, even though that
+  NameNode never served. A failover can be interrupted at any step.
 steps:
   - name: blow
     at: 2s

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: storm
-title: A minute of everything at once
+title: One minute of random faults
 lesson: |
-  Kills, frozen processes, lost hosts, partitions (one way, too), slow lines, silent connections, slow, full and failing
-  disks strike by chance, whoever they meet. Service may stop for a while, and nobody says for how long; but what was
-  acknowledged is never lost, never do two NameNodes accept writes, and once the faults are over the cluster comes back
-  by itself.
+  Random targets suffer kills, pauses, host losses, partitions (including one-way), slow links, half-open connections,
+  and slow, full or failing disks. The service may be unavailable, and the drill sets no limit on the outage. However,
+  no acknowledged write may be lost, two NameNodes must never accept writes at the same time, and the cluster must
+  recover by itself when the faults end.
 steps:
   - storm: {every: 2s, longest: 6s}
     at: 2s

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: wiped-journalnode
-title: A JournalNode comes back with an empty disk
+title: A JournalNode restarts with an empty disk
 lesson: |
-  It does not know its journal any more and refuses to take part: `Journal Storage Directory not formatted`. The other
-  two carry the service; the third is not healed by itself. An operator copies a sound node's directory, or formats it
-  with `hdfs namenode -initializeSharedEdits`; until then one more lost node is one too many.
+  The JournalNode no longer has its journal, and rejects edits with `Journal Storage Directory not formatted`. The other
+  two keep the service running, but the third does not repair itself. Copy the directory of a healthy JournalNode, or
+  format it with `hdfs namenode -initializeSharedEdits`. Until then, the cluster cannot tolerate the loss of another
+  JournalNode.
 steps:
   - {at: 2s, kill: jn1}
   - {wait: 200ms}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=schema.json
 drill: zk-quorum-lost
-title: ZooKeeper loses its quorum, and gets it back
+title: ZooKeeper loses its quorum and regains it
 lesson: |
-  A majority of the servers is gone, so nobody leads and no session can be kept or ended. The ZKFCs know nothing any
-  more and therefore change nothing: the active stays active, and HDFS goes on. What is lost meanwhile is the ability
-  to fail over. When the quorum is back the sessions go on as if nothing had been.
+  With a majority of the servers down, there is no leader, and sessions can be neither renewed nor expired. The ZKFCs
+  cannot tell who holds the lock, so they change nothing: the active stays active and HDFS keeps serving. Automatic
+  failover is unavailable during this time. When the quorum returns, the sessions continue.
 workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow
@@ -16,7 +16,7 @@ expect:
     role: $active-zkfc
     where: {to: disconnected}
     within: 6s
-  - {event: BecameStandby, never: true, because: loss of ZooKeeper alone changes no state}
+  - {event: BecameStandby, never: true, because: losing ZooKeeper alone changes no HA state}
   - {state: {$active: active}, always: true, for: 9s}
   - outage: {atMost: 1500ms}
   - outage: {atLeast: 5s}

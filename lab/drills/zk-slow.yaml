@@ -2,9 +2,8 @@
 drill: zk-slow
 title: ZooKeeper's disks are slow
 lesson: |
-  Every write to ZooKeeper waits for a majority of its disks; pings and reads do not. So sessions live on, and the
-  lock stays where it is, while everything that changes the tree crawls: a failover would crawl as well. HDFS itself
-  does not notice.
+  Every ZooKeeper write waits for the disks of a majority, but pings and reads do not. Sessions therefore stay alive and
+  the lock does not move, while every write is slow. A failover would be slow too. HDFS itself is unaffected.
 workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow

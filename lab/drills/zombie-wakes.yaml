@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=schema.json
 drill: zombie-wakes
-title: A frozen active wakes up and finds a larger epoch
+title: A frozen active resumes and is rejected by the JournalNodes
 lesson: |
-  NameNode and ZKFC freeze together, as when their host's memory swaps: the session runs out, the other side takes
-  over. shell(/bin/true) has fenced nobody, so the old active wakes up and believes itself active. It cannot do harm:
-  the JournalNodes have promised a larger epoch to its successor and refuse whatever it writes, and a NameNode that
-  cannot write to its journal ends itself. The epochs are the last line, whatever the fencing did.
+  The NameNode and its ZKFC freeze together, as when their host is swapping. The session expires and the standby takes
+  over. shell(/bin/true) has not really fenced anything, so the old active resumes and still considers itself active. It
+  cannot corrupt the edit log: the JournalNodes have promised a higher epoch to its successor and reject its writes, and
+  a NameNode that cannot write to its journal aborts. Epochs protect the edit log even when fencing has had no effect.
 steps:
   - name: blow
     at: 2s
