@@ -4,6 +4,7 @@ import { zxidText } from '../base/zxid.js';
 import { forEach, rolesOf, servicesOf, type RoleState } from '../observe/cluster-state.js';
 import { serviceText } from '../observe/data-nodes.js';
 import type { HostStatus, LabStatus, RoleStatus } from '../cluster/status.js';
+import { isCutOff } from './history/reach.js';
 import type { Style } from './text.js';
 
 export interface Row {
@@ -20,12 +21,17 @@ export interface Row {
   readonly detail: string;
 }
 
+/** A process that does not answer is called starting for this long. */
+const STARTING_MS = 5000;
+
 /** What a role is doing, in one word or two, and how that weighs. */
 export function roleState(role: RoleStatus, host: HostStatus, status: LabStatus): { text: string; style: Style } {
   if (role.state === 'stopped') return { text: 'stopped', style: 'dim' };
   if (role.state === 'dead') return { text: 'dead', style: 'bad' };
   if (role.state === 'paused') return { text: 'paused', style: 'wait' };
-  if (!role.answers) return { text: 'no answer', style: 'wait' };
+  if (isCutOff(role, status.faults)) return { text: 'unreachable', style: 'bad' };
+  if (!role.answers)
+    return { text: (role.uptimeMs ?? Infinity) < STARTING_MS ? 'starting' : 'no answer', style: 'wait' };
   switch (role.kind) {
     case 'zookeeper':
       return {
@@ -42,11 +48,12 @@ export function roleState(role: RoleStatus, host: HostStatus, status: LabStatus)
     case 'zkfc': {
       const holder = servicesOf(status).find(({ nameservice }) => serves(role, nameservice))?.lockHolder?.id;
       const holds = host.roles.some((other) => other.kind === 'namenode' && other.id === holder);
-      return holds ? { text: 'holds lock', style: 'mark' } : { text: 'waits', style: 'plain' };
+      return holds ? { text: 'holds lock', style: 'mark' } : { text: 'no lock', style: 'plain' };
     }
     case 'datanode': {
-      const text = serviceText(role);
-      return { text: text ?? 'running', style: text === 'in service' ? 'plain' : text === 'lost' ? 'bad' : 'wait' };
+      const { is, adminState = 'In Service' } = role.dataNode ?? {};
+      const style = is === 'dead' ? 'bad' : adminState === 'In Service' ? 'plain' : 'wait';
+      return { text: serviceText(role) ?? 'running', style };
     }
     case 'journalnode':
       return { text: 'running', style: 'plain' };

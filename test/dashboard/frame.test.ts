@@ -80,7 +80,6 @@ describe('the screen', () => {
       { id: 'f2', fault: { type: 'fullDisk', on: ['jn2'] }, sinceMs: 0 },
     ]);
     expect(broken[2]).toBe(' broken f1 cut: m1 ↔ everybody 9 s left   f2 disk full: jn2');
-    expect(broken.toSpliced(2, 1)).toEqual(lines([]).toSpliced(2, 1));
   });
 
   test('a narrow screen says the keys that it has room for, q among them', () => {
