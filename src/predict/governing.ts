@@ -50,9 +50,8 @@ export const GOVERNORS: Readonly<Record<FailureName, Readonly<Partial<Record<Pha
   'host-killed': { expire: SESSION, fence: REFUSED, catchUp: BEHIND },
   'host-dark': { expire: [...SESSION, LEADER_TOO], fence: DARK, catchUp: BEHIND },
   'active-frozen': {
-    detect: hadoop('ha.health-monitor.rpc-timeout.ms'),
-    // The ZKFC asks the NameNode for its threads before it lets the lock go.
-    expire: hadoop('dfs.ha.zkfc.nn.http.timeout.ms'),
+    // The ZKFC requests a thread dump from the NameNode before it leaves the election.
+    detect: hadoop('ha.health-monitor.rpc-timeout.ms', 'dfs.ha.zkfc.nn.http.timeout.ms'),
     fence: hadoop('ha.failover-controller.graceful-fence.rpc-timeout.ms'),
     catchUp: BEHIND,
   },

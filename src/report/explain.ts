@@ -1,14 +1,12 @@
-/**
- * Why it took so long, in sentences drawn from what happened: what struck, who noticed how and after which key's
- * time-out, who fenced whom and how, what was recovered, what the client saw. Pure.
- */
+/** What happened in a run, in sentences drawn from its events, and the timers that its failovers waited for. Pure. */
 import { mappedRoles, type ClusterMap } from '../base/cluster-map.js';
 import type { StampedEvent } from '../base/events.js';
 import type { RoleEnded } from '../arena/arena.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { explainFailover } from './explain-failover.js';
-import type { Failover, RunResult } from './result.js';
+import type { RunResult } from './result.js';
 import { timesText, timeText } from './time-text.js';
+import { waitsOf } from './waits.js';
 
 export interface ExplainFacts {
   readonly result: Omit<RunResult, 'explanation'>;
@@ -21,18 +19,29 @@ export interface ExplainFacts {
   readonly whence: (key: string) => string;
 }
 
-export function explain(facts: ExplainFacts): readonly string[] {
+/** The parts of a result that are derived from the events and the configuration. */
+export function explained(facts: ExplainFacts): Pick<RunResult, 'failovers' | 'explanation'> {
   const { result, map } = facts;
-  const { failovers } = result;
-  const told = failovers.flatMap((failover) => explainFailover(failover, facts));
-  return [
-    ...told,
-    ...(failovers.length === 0 ? withoutFailover(facts) : []),
-    ...ended(facts),
-    ...refusedWriters(facts),
-    ...clientSentences(facts, failovers),
-    ...(map.automaticFailover ? [] : ['Failover is not automatic here: whoever is active was made so by hand.']),
-  ];
+  const told = result.failovers.map((timed) => {
+    const sinceMs = result.startedAtMs + timed.beganMs;
+    const events = facts.events.filter(({ wallMs }) => wallMs >= sinceMs && wallMs <= sinceMs + timed.times.totalMs);
+    const failover = { ...timed, waits: waitsOf(timed, { ...facts, events }) };
+    return { failover, sentences: explainFailover(failover, events, map) };
+  });
+  return {
+    failovers: told.map(({ failover }) => failover),
+    explanation: [
+      ...told.flatMap(({ sentences }) => sentences),
+      ...(told.length === 0 ? withoutFailover(facts) : []),
+      ...refusedWriters(facts),
+      ...ended(facts),
+      ...(map.automaticFailover ? [] : ['Automatic failover is disabled, so every transition was manual.']),
+    ],
+  };
+}
+
+export function explain(facts: ExplainFacts): readonly string[] {
+  return explained(facts).explanation;
 }
 
 /** Nobody took over: either nobody had to, or nobody could. */
@@ -41,23 +50,22 @@ function withoutFailover({ events, result }: ExplainFacts): readonly string[] {
   const [first] = failures;
   if (first?.type === 'FencingFailed')
     return [
-      `${first.role} held the lock and could not fence ${first.target}: it tried ${timesText(failures.length)} ` +
-        `(${first.reason}). As long as ${first.target} may be writing nobody else becomes active, so the cluster ` +
-        'stayed without one.',
+      `${first.role} held the lock and could not fence ${first.target}. It tried ${timesText(failures.length)} ` +
+        `(${first.reason}). No NameNode can become active until ${first.target} is fenced.`,
     ];
   const begun = events.find((event) => event.type === 'FencingStarted');
   const over = events.some((event) => event.type === 'ActiveFenced');
   if (begun?.type === 'FencingStarted' && !over)
     return [
-      `${begun.role} began to fence ${begun.target} and had not come to an end of it: it holds the lock meanwhile, ` +
-        'and nobody else can become active.',
+      `${begun.role} started fencing ${begun.target} and did not finish. It holds the lock meanwhile, so no other ` +
+        'NameNode can become active.',
     ];
   const failed = events.filter((event) => event.type === 'ActivationFailed');
   if (failed[0]?.type === 'ActivationFailed')
-    return [`${failed[0].target} was to become active and could not: ${failed[0].reason}.`];
+    return [`${failed[0].target} failed to become active: ${quotedError(failed[0].reason)}`];
   const outageMs = result.client?.longestOutageMs;
   if (outageMs === undefined || outageMs > CALM_MS) return [];
-  return [`Nobody had to take over: writes went on, never more than ${timeText(outageMs)} apart.`];
+  return ['No failover was needed, and writes continued.'];
 }
 
 /** No outage that a client would notice. */
@@ -69,16 +77,25 @@ function ended({ ends, map }: ExplainFacts): readonly string[] {
     .filter(({ end }) => roles.has(end.role) && (end.how === 'exit' || end.how === 'crash') && end.code !== 0)
     .slice(0, 4)
     .map(
-      ({ atMs, end }) =>
-        `${end.role} ended itself at ${timeText(atMs)}, with exit code ${end.code}: ${firstOf(end.reason)}`,
+      ({ atMs, end }) => `${end.role} exited with code ${end.code} at ${timeText(atMs)}: ${quotedError(end.reason)}`,
     );
 }
 
-/** The first sentence or line of what somebody said. */
-function firstOf(reason: string): string {
-  const [line = ''] = reason.split('\n');
-  const short = line.length <= 200 ? line : `${line.slice(0, 200)}…`;
-  return /[.!?…]$/.test(short) ? short : `${short}.`;
+const QUOTED_LINES = 8;
+const QUOTED_LINE_LENGTH = 600;
+
+/**
+ * An error message without its stack frames. The later lines are kept, because a quorum error lists the response of
+ * each JournalNode there, and that is its cause.
+ */
+export function quotedError(reason: string): string {
+  const lines = reason
+    .split('\n')
+    .filter((line) => !/^\s+at /.test(line) && line.trim() !== '')
+    .map((line) => line.trim())
+    .map((line) => (line.length <= QUOTED_LINE_LENGTH ? line : `${line.slice(0, QUOTED_LINE_LENGTH)}...`));
+  const more = lines.length - QUOTED_LINES;
+  return [...lines.slice(0, QUOTED_LINES), ...(more > 0 ? [`... and ${more} more`] : [])].join('\n');
 }
 
 function refusedWriters({ events }: ExplainFacts): readonly string[] {
@@ -87,24 +104,7 @@ function refusedWriters({ events }: ExplainFacts): readonly string[] {
   if (first?.type !== 'WriterRefused') return [];
   const nodes = [...new Set(refused.map(({ role }) => role))].sort();
   return [
-    `${nodes.join(', ')} refused the writer of epoch ${first.epoch}: they had promised epoch ${first.promised} to ` +
-      'its successor. So an old active that still believes in itself can do no harm.',
-  ];
-}
-
-function clientSentences({ result }: ExplainFacts, failovers: readonly Failover[]): readonly string[] {
-  const { client } = result;
-  if (client === undefined) return [];
-  const { longestOutageMs, longestOutageAtMs, acknowledged, retried, failed, lost } = client;
-  if (failovers.length === 0 && longestOutageMs <= CALM_MS && failed === 0 && lost.length === 0) return [];
-  const writes = (count: number): string => (count === 1 ? '1 write' : `${count} writes`);
-  const rest = [
-    retried === 0 ? undefined : `${writes(retried)} ${retried === 1 ? 'was' : 'were'} tried again and went well`,
-    failed === 0 ? 'none failed' : `${writes(failed)} failed`,
-    lost.length === 0 ? 'nothing acknowledged was lost' : `${writes(lost.length)} acknowledged and LOST`,
-  ].filter((part) => part !== undefined);
-  return [
-    `The client was without an acknowledged write for ${timeText(longestOutageMs)}, from ` +
-      `${timeText(longestOutageAtMs)} on; of ${acknowledged} acknowledged writes ${rest.join(', ')}.`,
+    `${nodes.join(', ')} rejected the writer of epoch ${first.epoch} after promising epoch ${first.promised} to its ` +
+      'successor, so the old active could not change the edit log.',
   ];
 }

@@ -4,7 +4,7 @@
  */
 import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
-import type { FailoverTimes } from './stopwatch.js';
+import type { FailoverTimes, Phase } from './stopwatch.js';
 
 export interface ExpectationResult {
   /** As the drill says it. */
@@ -28,6 +28,17 @@ export interface StepResult {
   readonly error?: string;
 }
 
+/** A configured timer that ran to its end during a phase. */
+export interface PhaseWait {
+  readonly phase: Phase;
+  readonly key: string;
+  readonly valueMs: number;
+  /** How many times it ran. */
+  readonly count: number;
+  /** Where the value comes from, such as `default` or `profile fast`. */
+  readonly source: string;
+}
+
 export interface Failover {
   readonly from: string | undefined;
   readonly to: string;
@@ -36,6 +47,8 @@ export interface Failover {
   /** What struck then, in words; undefined: nothing that the run had done. */
   readonly cause: string | undefined;
   readonly times: FailoverTimes;
+  /** The timers that governed its phases. Absent from older recordings. */
+  readonly waits?: readonly PhaseWait[];
 }
 
 export interface ClientView {
@@ -64,6 +77,6 @@ export interface RunResult extends RunMeta {
   readonly violations: readonly Violation[];
   readonly failovers: readonly Failover[];
   readonly client: ClientView | undefined;
-  /** In sentences, drawn from what happened: which time-out was waited for, who fenced whom. */
+  /** What happened, in sentences: how the failure was detected, how the old active was fenced, which roles exited. */
   readonly explanation: readonly string[];
 }

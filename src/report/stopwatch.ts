@@ -32,21 +32,23 @@ export interface FailoverFacts {
 export function failoverTimes(events: readonly StampedEvent[], facts: FailoverFacts): FailoverTimes {
   const after = events.filter((event) => event.wallMs >= facts.faultAtMs && event.wallMs <= facts.servedAtMs);
   const first = (match: (event: StampedEvent) => boolean): number | undefined => after.find(match)?.wallMs;
+  const hasLeft = (event: StampedEvent): boolean =>
+    event.role === facts.fromZkfc && (event.type === 'LockLost' || event.type === 'ElectionLeft');
+  const unhealthy = first(
+    (event) => event.role === facts.fromZkfc && event.type === 'HealthChanged' && event.to !== 'SERVICE_HEALTHY',
+  );
+  const left = first(hasLeft);
+  // The lock's session is over: closed by its owner, or expired by the ensemble.
+  const expire = first(
+    (event) =>
+      (event.type === 'SessionExpired' || event.type === 'SessionClosed') && event.session === facts.lockSession,
+  );
+  const elect = first((event) => event.role === facts.toZkfc && event.type === 'LockCreated');
   const ends: Readonly<Record<Phase, number | undefined>> = {
-    // The ZKFC beside it sees that the NameNode is gone, or leaves the election for another reason.
-    detect: first(
-      (event) =>
-        event.role === facts.fromZkfc &&
-        ((event.type === 'HealthChanged' && event.to !== 'SERVICE_HEALTHY') ||
-          event.type === 'LockLost' ||
-          event.type === 'ElectionLeft'),
-    ),
-    // The lock's session is over: closed by its owner, or expired by the ensemble.
-    expire: first(
-      (event) =>
-        (event.type === 'SessionExpired' || event.type === 'SessionClosed') && event.session === facts.lockSession,
-    ),
-    elect: first((event) => event.role === facts.toZkfc && event.type === 'LockCreated'),
+    // Detection lasts until the ZKFC leaves the election, so it includes the wait for the NameNode's thread dump.
+    detect: left !== undefined && left <= (expire ?? elect ?? Infinity) ? left : earliest(unhealthy, left),
+    expire,
+    elect,
     fence: first((event) => event.role === facts.toZkfc && event.type === 'ActivationRequested'),
     recover: first((event) => event.role === facts.to && event.type === 'SegmentsRecovered'),
     catchUp: first((event) => event.role === facts.to && event.type === 'EditsCaughtUp'),
@@ -61,3 +63,6 @@ export function failoverTimes(events: readonly StampedEvent[], facts: FailoverFa
   }
   return { totalMs: facts.servedAtMs - facts.faultAtMs, phases };
 }
+
+const earliest = (a: number | undefined, b: number | undefined): number | undefined =>
+  a === undefined || b === undefined ? (a ?? b) : Math.min(a, b);

@@ -23,7 +23,7 @@ const OTHER: Readonly<Record<string, string>> = {
   'ipc.client.connect.timeout': '2000',
   'dfs.ha.fencing.ssh.connect-timeout': '9000',
   'ha.health-monitor.rpc-timeout.ms': '20000',
-  'dfs.ha.zkfc.nn.http.timeout.ms': '5000',
+  'dfs.ha.zkfc.nn.http.timeout.ms': '2000',
   'ha.failover-controller.graceful-fence.rpc-timeout.ms': '2000',
   'dfs.qjournal.write-txns.timeout.ms': '8000',
 };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { LabEvent, StampedEvent } from '../../src/base/events.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { OVERLAYS } from '../../src/config/profile.js';
-import { explain, type ExplainFacts } from '../../src/report/explain.js';
+import { explained, type ExplainFacts } from '../../src/report/explain.js';
 import type { Failover } from '../../src/report/result.js';
 import { failoversOf, type Blow } from '../../src/drill/runner/failovers.js';
 import type { ClusterState } from '../../src/observe/cluster-state.js';
@@ -27,7 +27,12 @@ const BEFORE: ClusterState = {
   hosts: [],
 };
 
-function told(recorded: readonly Recorded[], step: string, more: Partial<ExplainFacts> = {}): readonly string[] {
+const told = (...given: Parameters<typeof run>): readonly string[] => run(...given).explanation;
+
+const waitsIn = ({ failovers }: ReturnType<typeof run>): readonly string[] =>
+  failovers[0]!.waits!.map(({ phase, key, valueMs, count, source }) => `${phase} ${key} ${count}x${valueMs} ${source}`);
+
+function run(recorded: readonly Recorded[], step: string, more: Partial<ExplainFacts> = {}) {
   const events = stamped(recorded);
   const failovers: readonly Failover[] = failoversOf({
     map: MAP,
@@ -38,7 +43,7 @@ function told(recorded: readonly Recorded[], step: string, more: Partial<Explain
     acknowledged: [],
   });
   const result = { startedAtMs: ZERO, steps: [], failovers, client: undefined } as unknown as ExplainFacts['result'];
-  return explain({
+  return explained({
     result,
     events,
     ends: [],
@@ -107,19 +112,37 @@ test('a connection that broke, a NameNode that could not be asked', () => {
       'kill active',
     ),
   ).toEqual([
-    'At 2 s: kill active. nn2 took over from nn1, 80 ms later.',
-    'zkfc1 saw after 10 ms that nn1 was gone: its connection broke. zkfc1 left the election and closed its session ' +
-      '10 ms later. zkfc2 had the lock 10 ms later.',
-    'nn1 could not be asked to become standby; then ShellCommandFencer(/bin/true) fenced it. That took 14 ms in all.',
-    'nn2 had a majority of the JournalNodes promise epoch 2, closed what was written up to transaction 99, read 12 ' +
-      'edits that it lacked, and served. That took 20 ms.',
+    'At 2 s: kill active.',
+    'zkfc1 lost its connection to nn1. It left the election. zkfc2 acquired the lock.',
+    "zkfc2's request to transition nn1 to standby failed. It fenced nn1 with ShellCommandFencer(/bin/true).",
+    'nn2 obtained epoch 2 from the JournalNodes, recovered the edit log up to txid 99, applied 12 edits and became ' +
+      'active.',
   ]);
 });
 
+test.each([1010, 1900])('a killed NameNode: a fence phase of %d ms is attributed to the connect retry', (fenceMs) => {
+  const killed = run(
+    [
+      [2001, 'lab', { type: 'RoleKilled', target: 'nn1' }],
+      [2010, 'zkfc1', GONE],
+      [2020, 'zk1', { type: 'SessionClosed', session: 7n }],
+      [2030, 'zkfc2', { type: 'LockCreated', session: 8n }],
+      [2031, 'zkfc2', { type: 'FencingStarted', target: 'nn1' }],
+      [2025 + fenceMs, 'zkfc2', { type: 'ActiveFenced', target: 'nn1', method: SHELL }],
+      ...TAKEOVER(2030 + fenceMs),
+    ],
+    'kill active',
+    { conf: configurationOf({}), whence: () => 'default' },
+  );
+  expect(waitsIn(killed)).toEqual(['fence ipc.client.connect.retry.interval 1x1000 default']);
+  expect(killed.explanation[2]).toContain('failed after retrying the connection');
+});
+
 test('frozen: the health time-out, the thread dump and the graceful fence are named with their values', () => {
-  const sentences = told(
+  const frozen = run(
     [
       [5150, 'zkfc1', GONE],
+      [6155, 'zkfc1', { type: 'ElectionLeft', reason: 'not responding' }],
       [6160, 'zk1', { type: 'SessionClosed', session: 7n }],
       [6165, 'zkfc2', { type: 'LockCreated', session: 8n }],
       [6166, 'zkfc2', { type: 'FencingStarted', target: 'nn1' }],
@@ -127,17 +150,22 @@ test('frozen: the health time-out, the thread dump and the graceful fence are na
       ...TAKEOVER(7180),
     ],
     'pause active',
-  ).join('\n');
-  expect(sentences).toContain(
-    'zkfc1 waited for an answer of nn1 until ha.health-monitor.rpc-timeout.ms (3 s, profile fast) was over',
   );
-  expect(sentences).toContain('for dfs.ha.zkfc.nn.http.timeout.ms (1 s, profile fast), then closed its session');
-  expect(sentences).toContain('waited for ha.failover-controller.graceful-fence.rpc-timeout.ms (1 s, profile fast)');
-  expect(sentences).toContain('Longest was the phase detect: 3.1 s of it, 60 %, by ha.health-monitor.rpc-timeout.ms');
+  expect(frozen.failovers[0]!.times.phases).toMatchObject({ detect: 4155, expire: 5 });
+  expect(waitsIn(frozen)).toEqual([
+    'detect ha.health-monitor.rpc-timeout.ms 1x3000 profile fast',
+    'detect dfs.ha.zkfc.nn.http.timeout.ms 1x1000 profile fast',
+    'fence ha.failover-controller.graceful-fence.rpc-timeout.ms 1x1000 profile fast',
+  ]);
+  expect(frozen.explanation[1]).toBe(
+    "zkfc1's health check of nn1 timed out. It waited in vain for a thread dump, then left the election. zkfc2 " +
+      'acquired the lock.',
+  );
+  expect(frozen.explanation[2]).toMatch(/^zkfc2's request to transition nn1 to standby timed out\. /);
 });
 
 test('a host that is gone: the session, then connect and ssh time-outs', () => {
-  const sentences = told(
+  const lost = run(
     [
       [3900, 'zk3', { type: 'SessionExpired', session: 7n }],
       [3905, 'zkfc2', { type: 'LockCreated', session: 8n }],
@@ -146,12 +174,14 @@ test('a host that is gone: the session, then connect and ssh time-outs', () => {
       ...TAKEOVER(35_925),
     ],
     'cut the power of active-host',
-  ).join('\n');
-  expect(sentences).toContain("Nobody could say that nn1's ZKFC was gone: its session ran out 1.9 s after the blow.");
-  expect(sentences).toContain('ha.zookeeper.session-timeout.ms (2 s, profile fast) from the last ping');
-  expect(sentences).toContain(
-    'waited for ipc.client.connect.timeout (2 s, profile fast) and dfs.ha.fencing.ssh.connect-timeout (30 s, default)',
   );
+  expect(waitsIn(lost)).toEqual([
+    'expire ha.zookeeper.session-timeout.ms 1x2000 profile fast',
+    'fence ipc.client.connect.timeout 1x2000 profile fast',
+    'fence dfs.ha.fencing.ssh.connect-timeout 1x30000 default',
+  ]);
+  expect(lost.explanation[1]).toContain('ZooKeeper stopped receiving heartbeats from zkfc1. Its session expired');
+  expect(lost.explanation[2]).toContain('timed out, and sshfence timed out');
 });
 
 test('one that obeys, and one that cedes', () => {
@@ -166,10 +196,8 @@ test('one that obeys, and one that cedes', () => {
     ],
     'expire the session of active-zkfc',
   );
-  expect(expired[1]).toBe(
-    'The ensemble ended the session of zkfc1, and its lock went with it. zkfc2 had the lock 4 ms later.',
-  );
-  expect(expired[2]).toBe('zkfc2 asked nn1 to become standby; it obeyed, in 9 ms.');
+  expect(expired[1]).toBe('ZooKeeper closed the session of zkfc1, which released the lock. zkfc2 acquired the lock.');
+  expect(expired[2]).toBe('zkfc2 transitioned nn1 to standby.');
   const ceded = told(
     [
       [2010, 'zkfc1', { type: 'StandbyRequested', target: 'nn1' }],
@@ -180,8 +208,8 @@ test('one that obeys, and one that cedes', () => {
     ],
     'run hdfs haadmin -failover nn1 nn2',
   );
-  expect(ceded[1]).toMatch(/^zkfc1 ceded: it asked nn1 to become standby/);
-  expect(ceded[2]).toBe('The breadcrumb named nobody else any more, so nobody had to be fenced.');
+  expect(ceded[1]).toMatch(/^zkfc1 transitioned nn1 to standby and released the lock/);
+  expect(ceded[2]).toBe('The breadcrumb named no other NameNode, so no fencing was needed.');
 });
 
 test('nobody took over, since nobody could be fenced', () => {
@@ -195,15 +223,17 @@ test('nobody took over, since nobody could be fenced', () => {
       'kill active',
     ),
   ).toEqual([
-    'zkfc2 held the lock and could not fence nn1: it tried 2 times (Unable to fence). As long as nn1 may be writing ' +
-      'nobody else becomes active, so the cluster stayed without one.',
+    'zkfc2 held the lock and could not fence nn1. It tried 2 times (Unable to fence). No NameNode can become ' +
+      'active until nn1 is fenced.',
   ]);
   expect(told([[4000, 'zkfc2', { type: 'FencingStarted', target: 'nn1' }]], 'kill active')[0]).toMatch(
-    /^zkfc2 began to fence nn1 and had not come to an end of it/,
+    /^zkfc2 started fencing nn1 and did not finish/,
   );
 });
 
-test('who ended itself, who was refused, and what the client saw', () => {
+const QUORUM_ERROR = `flush failed for ${'a journal '.repeat(25)}:\nm1:8485: IPC's epoch 1 is less than 2`;
+
+test('a rejected writer exits, and its error is quoted up to the epoch message', () => {
   const sentences = told(
     [
       [2000, 'jn1', { type: 'WriterRefused', journal: 'ns', epoch: 1n, promised: 2n, call: 'journal' }],
@@ -211,7 +241,9 @@ test('who ended itself, who was refused, and what the client saw', () => {
     ],
     'resume active',
     {
-      ends: [{ atMs: 2100, end: { role: 'nn1', how: 'exit', code: 1, reason: 'flush failed\nat once' } }],
+      ends: [
+        { atMs: 2100, end: { role: 'nn1', how: 'exit', code: 1, reason: `${QUORUM_ERROR}\n    at flush (a.js:1)` } },
+      ],
       result: {
         startedAtMs: ZERO,
         steps: [],
@@ -221,10 +253,8 @@ test('who ended itself, who was refused, and what the client saw', () => {
     },
   );
   expect(sentences).toEqual([
-    'nn1 ended itself at 2.1 s, with exit code 1: flush failed.',
-    'jn1, jn2 refused the writer of epoch 1: they had promised epoch 2 to its successor. So an old active that still ' +
-      'believes in itself can do no harm.',
-    'The client was without an acknowledged write for 4.1 s, from 2 s on; of 40 acknowledged writes 1 write was ' +
-      'tried again and went well, 2 writes failed, nothing acknowledged was lost.',
+    'jn1, jn2 rejected the writer of epoch 1 after promising epoch 2 to its successor, so the old active could not ' +
+      'change the edit log.',
+    `nn1 exited with code 1 at 2.1 s: ${QUORUM_ERROR}`,
   ]);
 });

@@ -34,6 +34,17 @@ test('NameNode killed: every phase left its trace', () => {
   });
 });
 
+test('the wait for a thread dump counts as detection', () => {
+  const frozen = [
+    at(1400, 'zkfc1', { type: 'HealthChanged', to: 'SERVICE_NOT_RESPONDING' }),
+    at(1900, 'zkfc1', { type: 'ElectionLeft' }),
+    at(1905, 'zk1', { type: 'SessionClosed', session: 77n }),
+  ];
+  expect(failoverTimes(frozen, facts).phases).toMatchObject({ detect: 900, expire: 5 });
+  const expiredFirst = [frozen[0]!, at(1600, 'zk1', { type: 'SessionExpired', session: 77n }), frozen[1]!];
+  expect(failoverTimes(expiredFirst, facts).phases).toMatchObject({ detect: 400, expire: 200 });
+});
+
 test('a host that died tells nothing: its time counts into what is seen next', () => {
   const events = killed.filter(({ role }) => role !== 'zkfc1');
   const { totalMs, phases } = failoverTimes(events, facts);
