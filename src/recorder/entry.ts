@@ -41,7 +41,18 @@ export interface OperationsFact {
 export type Fact =
   | { readonly kind: 'event'; readonly event: LabEvent }
   /** How an observer saw a role; only when that changed. */
-  | { readonly kind: 'state'; readonly state: string; readonly detail: string }
+  | {
+      readonly kind: 'state';
+      readonly state: string;
+      readonly detail: string;
+      /**
+       * Epochs and positions as decimal strings, and the lock holder's `session` in hexadecimal. Absent in older
+       * recordings.
+       */
+      readonly position?: Readonly<
+        Partial<Record<'epoch' | 'zxid' | 'txid' | 'promisedEpoch' | 'writerEpoch' | 'session', string>>
+      >;
+    }
   | { readonly kind: 'fault'; readonly phase: 'begun' | 'ended'; readonly fault: FaultInForce }
   /** What was done to roles at one moment: kill, pause, start, wipe, … in the drill's words. */
   | { readonly kind: 'action'; readonly text: string; readonly targets: readonly string[] }
