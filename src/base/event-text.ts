@@ -1,5 +1,6 @@
 /** One event as one line for people: what happened, in the field's words, and how it weighs. */
-import type { LabEvent } from './events.js';
+import { durationText } from './duration.js';
+import { isProgressEvent, type HealthState, type LabEvent, type ProgressEvent, type TimerName } from './events.js';
 import { zxidText } from './zxid.js';
 
 /** `mark`: a step of the protocol that people look for. */
@@ -16,18 +17,24 @@ export function describeEvent(event: LabEvent): Description {
 }
 
 /** Total over the closed set, so that a new event cannot be forgotten. */
-function described(event: LabEvent): Description {
+function described(event: LabEvent | ProgressEvent): Description {
   switch (event.type) {
     case 'RoleStarted':
-      return { text: `serves at ${event.address}:${event.port}`, style: 'good' };
+      return { text: `listening on ${event.address}:${event.port}`, style: 'good' };
     case 'RoleStopped':
       return event.code === 0
         ? { text: 'stopped', style: 'dim' }
-        : { text: `stopped with exit code ${event.code}: ${event.reason}`, style: 'bad' };
+        : { text: `exited with code ${event.code}: ${event.reason}`, style: 'bad' };
     case 'FaultsApplied':
-      return { text: `carries the faults in force, version ${event.version}`, style: 'dim' };
+      return { text: `applied version ${event.version} of the fault list`, style: 'dim' };
+    case 'TimerStarted': {
+      const limit = event.timeoutMs === 0 ? 'with no timeout' : `up to ${durationText(event.timeoutMs)}`;
+      return { text: `waiting ${limit} for ${awaitedText(event)}`, style: 'dim' };
+    }
+    case 'TimerEnded':
+      return { text: `finished waiting for ${awaitedText(event)}`, style: 'dim' };
     case 'RoleKilled':
-      return { text: `${event.target} killed (SIGKILL)`, style: 'bad' };
+      return { text: `${event.target} killed (${event.cause === 'power' ? 'power loss' : 'SIGKILL'})`, style: 'bad' };
     case 'RolePaused':
       return { text: `${event.target} paused (SIGSTOP)`, style: 'wait' };
     case 'RoleResumed':
@@ -35,34 +42,39 @@ function described(event: LabEvent): Description {
     case 'RoleLaunched':
       return { text: `${event.target} launched${event.pid === undefined ? '' : `, pid ${event.pid}`}`, style: 'plain' };
     case 'RoleGone':
-      return { text: `${event.target} is gone`, style: 'bad' };
+      return { text: `${event.target} is down`, style: 'bad' };
     case 'LookingStarted':
-      return { text: `LOOKING, round ${event.round}`, style: 'wait' };
+      return { text: `LOOKING for a leader in round ${event.round}`, style: 'wait' };
+    case 'VoteChanged':
+      return {
+        text: `voted for server ${event.leader} in round ${event.round} (zxid ${zxidText(event.zxid)})`,
+        style: 'dim',
+      };
     case 'LeaderElected':
       return {
-        text: `elected server ${event.leader}, round ${event.round}, zxid ${zxidText(event.zxid)}`,
+        text: `elected server ${event.leader} in round ${event.round} (zxid ${zxidText(event.zxid)})`,
         style: 'plain',
       };
     case 'EpochAccepted':
       return { text: `accepted epoch ${event.epoch}`, style: 'dim' };
     case 'LeaderEstablished':
-      return { text: `LEADING epoch ${event.epoch} with servers ${event.supporters.join(', ')}`, style: 'good' };
+      return { text: `LEADING in epoch ${event.epoch} with servers ${event.supporters.join(', ')}`, style: 'good' };
     case 'LeadershipEnded':
-      return { text: `leadership ended: ${event.reason}`, style: 'bad' };
+      return { text: `stopped leading: ${event.reason}`, style: 'bad' };
     case 'LearnerSynchronized':
       return {
-        text: `server ${event.learner} synchronised by ${event.mode} to ${zxidText(event.zxid)}`,
+        text: `synchronized server ${event.learner} to ${zxidText(event.zxid)} with ${event.mode}`,
         style: 'plain',
       };
     case 'FollowingEstablished':
-      return { text: `FOLLOWING server ${event.leader}, epoch ${event.epoch}`, style: 'good' };
+      return { text: `FOLLOWING server ${event.leader} in epoch ${event.epoch}`, style: 'good' };
     case 'FollowingEnded':
-      return { text: `no longer follows server ${event.leader}: ${event.reason}`, style: 'wait' };
+      return { text: `stopped following server ${event.leader}: ${event.reason}`, style: 'wait' };
     case 'EnsembleChanged':
-      return { text: `the ensemble's voters are servers ${event.voters.join(', ')}`, style: 'mark' };
+      return { text: `reconfigured; the voters are servers ${event.voters.join(', ')}`, style: 'mark' };
     case 'SessionOpened':
       return {
-        text: `session ${zxidText(event.session)} opened for ${event.client}, time-out ${event.timeoutMs} ms`,
+        text: `opened session ${zxidText(event.session)} for ${event.client}, timeout ${durationText(event.timeoutMs)}`,
         style: 'dim',
       };
     case 'SessionExpired':
@@ -70,20 +82,22 @@ function described(event: LabEvent): Description {
     case 'SessionClosed':
       return { text: `session ${zxidText(event.session)} closed`, style: 'dim' };
     case 'JournalFormatted':
-      return { text: `journal ${event.journal} formatted`, style: 'plain' };
-    case 'EpochPromised':
-      return { text: `promised epoch ${event.epoch} (before: ${event.previous})`, style: 'mark' };
+      return { text: `formatted journal ${event.journal}`, style: 'plain' };
+    case 'EpochPromised': {
+      const effect = event.previous === 0n ? '' : `; writers of epoch ${event.previous} are now rejected`;
+      return { text: `promised epoch ${event.epoch}${effect}`, style: 'mark' };
+    }
     case 'WriterRefused':
-      return { text: `refused ${event.call} of epoch ${event.epoch}: promised ${event.promised}`, style: 'bad' };
+      return { text: `rejected ${event.call} from epoch ${event.epoch} (promised ${event.promised})`, style: 'bad' };
     case 'SegmentStarted':
-      return { text: `segment ${event.firstTxid} started by epoch ${event.epoch}`, style: 'dim' };
+      return { text: `started a segment at txid ${event.firstTxid} in epoch ${event.epoch}`, style: 'dim' };
     case 'SegmentFinalized':
-      return { text: `segment ${event.firstTxid}-${event.lastTxid} finalized`, style: 'dim' };
+      return { text: `finalized segment ${event.firstTxid}-${event.lastTxid}`, style: 'dim' };
     case 'SegmentFetched':
-      return { text: `segment ${event.firstTxid}-${event.lastTxid}, which was missing, fetched`, style: 'plain' };
+      return { text: `fetched missing segment ${event.firstTxid}-${event.lastTxid} from a peer`, style: 'plain' };
     case 'RecoveryAccepted':
       return {
-        text: `recovery of ${event.firstTxid}-${event.lastTxid} accepted for epoch ${event.epoch}`,
+        text: `accepted recovery of segment ${event.firstTxid}-${event.lastTxid} in epoch ${event.epoch}`,
         style: 'mark',
       };
     case 'HaStateChanged':
@@ -92,11 +106,20 @@ function described(event: LabEvent): Description {
         style: event.to === 'ACTIVE' ? 'good' : 'wait',
       };
     case 'WriterEpochEstablished':
-      return { text: `writer epoch ${event.epoch} established`, style: 'mark' };
+      return { text: `became the journal's writer in epoch ${event.epoch}`, style: 'mark' };
+    case 'RecoveryDecided': {
+      const copy = event.copies.find(({ node }) => node === event.chosen);
+      return copy === undefined
+        ? { text: `found no copy of segment ${event.firstTxid} to recover`, style: 'dim' }
+        : { text: `chose segment ${event.firstTxid}-${copy.endTxid} from ${copy.node}`, style: 'dim' };
+    }
     case 'SegmentsRecovered':
-      return { text: `journal recovered up to txid ${event.lastTxid}`, style: 'mark' };
+      return { text: `recovered the journal up to txid ${event.lastTxid}`, style: 'mark' };
     case 'EditsCaughtUp':
-      return { text: `caught up to txid ${event.txid} (${event.edits} edits)`, style: 'plain' };
+      return {
+        text: `caught up to txid ${event.txid} (${event.edits} ${event.edits === 1 ? 'edit' : 'edits'})`,
+        style: 'plain',
+      };
     case 'BecameActive':
       return { text: `is ACTIVE at txid ${event.txid}`, style: 'good' };
     case 'BecameStandby':
@@ -104,47 +127,93 @@ function described(event: LabEvent): Description {
     case 'QuorumLost':
       return { text: `lost the journal quorum: ${event.reason}`, style: 'bad' };
     case 'CheckpointSaved':
-      return { text: `checkpoint saved at txid ${event.txid}`, style: 'dim' };
+      return { text: `saved a checkpoint at txid ${event.txid}`, style: 'dim' };
     case 'CheckpointFailed':
       return { text: `checkpoint failed at txid ${event.txid}: ${event.reason}`, style: 'bad' };
     case 'ReplyLost':
       return { text: `reply to ${event.operation} ${event.path} lost at txid ${event.txid}`, style: 'bad' };
     case 'DataNodeLost':
-      return { text: `DataNode ${event.dataNode} is dead to it`, style: 'bad' };
+      return { text: `marked DataNode ${event.dataNode} as dead`, style: 'bad' };
     case 'SafeModeLeft':
       return { text: 'left safe mode', style: 'good' };
     case 'RegisteredWithNameNode':
       return { text: `registered with ${event.nameNode}`, style: 'plain' };
     case 'ActiveAcknowledged':
-      return { text: `obeys ${event.nameNode}, active at txid ${event.txid}`, style: 'mark' };
+      return { text: `acknowledged ${event.nameNode} as active at txid ${event.txid}`, style: 'mark' };
     case 'HealthChanged':
-      return { text: `NameNode ${event.from} -> ${event.to}`, style: event.to === 'SERVICE_HEALTHY' ? 'good' : 'wait' };
+      return { text: HEALTH[event.to], style: event.to === 'SERVICE_HEALTHY' ? 'good' : 'wait' };
     case 'ElectionJoined':
       return { text: 'joined the election', style: 'plain' };
     case 'ElectionLeft':
       return { text: `left the election: ${event.reason}`, style: 'wait' };
     case 'LockCreated':
-      return { text: `holds ActiveStandbyElectorLock, session ${zxidText(event.session)}`, style: 'mark' };
+      return { text: `acquired the lock (session ${zxidText(event.session)})`, style: 'mark' };
     case 'LockLost':
       return { text: `lost the lock: ${event.reason}`, style: 'wait' };
     case 'ZooKeeperSessionChanged':
       return { text: `ZooKeeper session ${event.to}`, style: event.to === 'connected' ? 'plain' : 'wait' };
     case 'BreadcrumbWritten':
-      return { text: `wrote ActiveBreadCrumb for ${event.nameNode}`, style: 'mark' };
+      return { text: `wrote the breadcrumb; it now names ${event.nameNode}`, style: 'mark' };
     case 'BreadcrumbDeleted':
-      return { text: `deleted ActiveBreadCrumb of ${event.nameNode}`, style: 'mark' };
+      return { text: `deleted the breadcrumb; ${event.nameNode} needs no fencing`, style: 'mark' };
     case 'FencingStarted':
-      return { text: `fencing ${event.target}`, style: 'wait' };
+      return { text: `fencing ${event.target}, which the breadcrumb names`, style: 'wait' };
+    case 'FencingAttempted':
+      return {
+        text: `${methodText(event.method)} on ${event.target} ${event.succeeded ? 'succeeded' : 'failed'}`,
+        style: event.succeeded ? 'dim' : 'wait',
+      };
     case 'ActiveFenced':
-      return { text: `fenced ${event.target} by ${event.method}`, style: 'mark' };
+      return { text: `fenced ${event.target} with ${methodText(event.method)}`, style: 'mark' };
     case 'FencingFailed':
-      return { text: `FENCING of ${event.target} FAILED: ${event.reason}`, style: 'bad' };
+      return { text: `FAILED to fence ${event.target}: ${event.reason}`, style: 'bad' };
     case 'ActivationRequested':
-      return { text: `asks ${event.target} to become active`, style: 'plain' };
+      return { text: `asked ${event.target} to become active`, style: 'plain' };
     case 'ActivationFailed':
       return { text: `${event.target} could not become active: ${event.reason}`, style: 'bad' };
     case 'StandbyRequested':
-      return { text: `asks ${event.target} to become standby`, style: 'plain' };
+      return { text: `asked ${event.target} to become standby`, style: 'plain' };
+  }
+}
+
+const HEALTH: Readonly<Record<HealthState, string>> = {
+  INITIALIZING: 'health monitor is starting',
+  SERVICE_HEALTHY: 'health check passed (SERVICE_HEALTHY)',
+  SERVICE_NOT_RESPONDING: 'health check failed (SERVICE_NOT_RESPONDING)',
+  SERVICE_UNHEALTHY: 'health check failed (SERVICE_UNHEALTHY)',
+  HEALTH_MONITOR_FAILED: 'health monitor failed (HEALTH_MONITOR_FAILED)',
+};
+
+/** A fencing method as dfs.ha.fencing.methods spells it. Events and logs name Hadoop's class instead. */
+export function methodText(method: string): string {
+  return method
+    .replace(/^org\.apache\.hadoop\.ha\.ShellCommandFencer/, 'shell')
+    .replace(/^org\.apache\.hadoop\.ha\.PowerShellFencer/, 'powershell')
+    .replace(/^org\.apache\.hadoop\.ha\.SshFenceByTcpPort(\(null\))?/, 'sshfence');
+}
+
+/** What a timer waits for, as a phrase that can follow "waiting for". */
+export function awaitedText(wait: {
+  readonly timer: TimerName;
+  readonly target: string;
+  readonly method?: string | undefined;
+  readonly call?: string | undefined;
+}): string {
+  switch (wait.timer) {
+    case 'health-check':
+      return `${wait.target} to answer a health check`;
+    case 'thread-dump':
+      return `a thread dump of ${wait.target}`;
+    case 'graceful-fence':
+      return `${wait.target} to become standby`;
+    case 'fence-method':
+      return `${wait.method === undefined ? 'a method' : methodText(wait.method)} to fence ${wait.target}`;
+    case 'activation':
+      return `${wait.target} to become active`;
+    case 'rejoin-election':
+      return 'its turn to rejoin the election';
+    case 'journal-quorum':
+      return `a JournalNode quorum${wait.call === undefined ? '' : ` (${wait.call})`}`;
   }
 }
 
@@ -166,5 +235,5 @@ const DETAIL = new Set<LabEvent['type']>([
 ]);
 
 export function isDetail(event: LabEvent): boolean {
-  return DETAIL.has(event.type);
+  return DETAIL.has(event.type) || isProgressEvent(event);
 }

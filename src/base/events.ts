@@ -75,13 +75,68 @@ export type LabEvent =
   | { type: 'ActivationFailed'; target: string; reason: string }
   | { type: 'StandbyRequested'; target: string };
 
-/** Events that show a protocol step in progress. They change no state, so drills and campaigns do not react to them. */
-const PROGRESS_EVENTS = ['TimerStarted', 'TimerEnded', 'FencingAttempted', 'VoteChanged', 'RecoveryDecided'] as const;
+/**
+ * The target of a timer is a NameNode's id, except for 'journal-quorum', whose target is the journal's id.
+ * 'rejoin-election' is a ZKFC's pause after a failed activation or fencing, or after it ceded the active role.
+ */
+export type TimerName =
+  | 'health-check'
+  | 'thread-dump'
+  | 'graceful-fence'
+  | 'fence-method'
+  | 'activation'
+  | 'rejoin-election'
+  | 'journal-quorum';
 
-export type ProgressEventType = (typeof PROGRESS_EVENTS)[number];
+/** One JournalNode's copy of a segment under recovery. */
+export interface SegmentCopy {
+  /** The JournalNode's `host:port`. */
+  readonly node: string;
+  /** Absent if the JournalNode does not have the segment. A number, because only top-level fields are widened. */
+  readonly endTxid?: number;
+  readonly finalized: boolean;
+  readonly writerEpoch: number;
+  /** The epoch of an earlier recovery that this JournalNode accepted for the segment. */
+  readonly acceptedInEpoch?: number;
+}
+
+/** Events that show a protocol step in progress. They change no state, so drills and campaigns do not react to them. */
+export type ProgressEvent =
+  /**
+   * The role has been waiting for `target` since `wallMs - elapsedMs`. `timeoutMs` is 0 if there is no limit, and `key`
+   * is the configuration key that sets it. `method` belongs to 'fence-method' and `call` to 'journal-quorum'.
+   */
+  | {
+      type: 'TimerStarted';
+      timer: TimerName;
+      target: string;
+      timeoutMs: number;
+      elapsedMs: number;
+      key?: string;
+      method?: string;
+      call?: string;
+    }
+  /** The wait is over, whether it was answered or timed out. */
+  | { type: 'TimerEnded'; timer: TimerName; target: string }
+  /** The server now votes for `leader`, whose history ends at `zxid` in `epoch`. Repeats of a vote are not emitted. */
+  | { type: 'VoteChanged'; round: bigint; leader: number; zxid: bigint; epoch: bigint }
+  /** The answers to prepareRecovery for the segment that starts at `firstTxid`. `chosen` is the node of one of them. */
+  | { type: 'RecoveryDecided'; firstTxid: bigint; copies: readonly SegmentCopy[]; chosen?: string }
+  /** One fencing method has finished. The first is always 'transitionToStandby'. `output` is the end of its output. */
+  | { type: 'FencingAttempted'; target: string; method: string; succeeded: boolean; output: string };
+
+export type ProgressEventType = ProgressEvent['type'];
+
+const PROGRESS_EVENTS: Readonly<Record<ProgressEventType, true>> = {
+  TimerStarted: true,
+  TimerEnded: true,
+  VoteChanged: true,
+  RecoveryDecided: true,
+  FencingAttempted: true,
+};
 
 export function isProgressEvent({ type }: { readonly type: string }): boolean {
-  return (PROGRESS_EVENTS as readonly string[]).includes(type);
+  return Object.hasOwn(PROGRESS_EVENTS, type);
 }
 
 export type RoleKind = 'zookeeper' | 'journalnode' | 'namenode' | 'zkfc' | 'datanode' | 'client';
@@ -100,6 +155,8 @@ export type StampedEvent = LabEvent & {
   /** The emitting instance: `zk1`, `nn2`, `zkfc1`, `lab`. */
   readonly role: string;
 };
+
+export type ProtocolEvent = StampedEvent | (ProgressEvent & Pick<StampedEvent, 'wallMs' | 'role'>);
 
 type WideKey<Event> = Event extends unknown
   ? { [Key in keyof Event]: Event[Key] extends bigint ? Key : never }[keyof Event]

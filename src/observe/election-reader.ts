@@ -24,6 +24,11 @@ const FIRST_ANSWERS = 4;
 /** Short, since it is left behind where its server is lost. */
 const SESSION_TIMEOUT_MS = 10_000;
 
+/** The paths of the lock and the breadcrumb below a nameservice's election znode. */
+export function electionPaths(parent: string): readonly string[] {
+  return [`${parent}/ActiveStandbyElectorLock`, `${parent}/ActiveBreadCrumb`];
+}
+
 export class ElectionReader {
   readonly #host: Host;
   readonly #map: ClusterMap;
@@ -69,7 +74,7 @@ export class ElectionReader {
     if (this.#client?.connection.connected !== true) {
       // A client with all the servers would wait for one that is dark, longer than a look may take.
       const server = await serving;
-      if (server === undefined) throw new LabError('NO_ANSWER', 'no server serves');
+      if (server === undefined) throw new LabError('NO_ANSWER', 'no server is serving requests');
       this.#server = server.id;
       this.#connect(`${server.address}:${server.ports[0]}`);
     }
@@ -97,9 +102,8 @@ export class ElectionReader {
   }
 
   async #nodes(client: ZooKeeperClient): Promise<Elected> {
-    const parent = this.#map.electionZnode;
     const [lock, crumb] = await Promise.all(
-      [`${parent}/ActiveStandbyElectorLock`, `${parent}/ActiveBreadCrumb`].map((path) =>
+      electionPaths(this.#map.electionZnode).map((path) =>
         client.getData(path).catch((error: unknown) => {
           if (hasCode(error, 'NoNode')) return undefined;
           throw error;
@@ -135,7 +139,8 @@ export class ElectionReader {
   }
 }
 
-function withLimit<T>({ clock }: Host, work: Promise<T>, timeoutMs: number): Promise<T> {
+/** Rejects LabError `NO_ANSWER` if `work` takes longer than `timeoutMs`. */
+export function withLimit<T>({ clock }: Host, work: Promise<T>, timeoutMs: number): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     const timer = clock.after(timeoutMs, () => reject(new LabError('NO_ANSWER', `no answer within ${timeoutMs} ms`)));
     work.then(resolve, reject).finally(() => timer.cancel());

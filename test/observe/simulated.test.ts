@@ -101,5 +101,5 @@ test('roles that are known to be silent are not asked', async () => {
   cluster.kill('zk2');
   await world.run({ untilMs: world.nowMs + 10_000 });
   const without = (await look(world, (observer) => observer.observe())).state;
-  expect(without.electionUnreadable).toEqual({ why: 'ZooKeeper: no server serves', closed: false });
+  expect(without.electionUnreadable).toEqual({ why: 'ZooKeeper: no server is serving requests', closed: false });
 });

@@ -1,0 +1,139 @@
+/**
+ * Reads epochs, segments and checkpoints from the roles' storage directories. Files can be read while their role is
+ * dead, frozen or isolated, which is when they matter most.
+ */
+import { readFileSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { mappedServices, serves } from '../../base/cluster-map.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
+import { readZooFile } from '../../config/zoo.js';
+import type { Host } from '../../host/host.js';
+import { parseEditsName } from '../../journal/names.js';
+import { readBean } from '../../observe/jmx.js';
+import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
+import { readHadoop } from '../plan/hadoop-conf.js';
+import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../plan/plan.js';
+import { hadoopDirOf, zooFileOf } from '../process/environment.js';
+import { labScripts } from '../state/script-choice.js';
+import type { Checkpoint, StoredEpochs, StoredJournal } from './inspection.js';
+
+const MAX_SEGMENTS = 24;
+
+export class StoredState {
+  readonly #lab: Lab;
+  readonly #host: Host;
+  /** By configuration directory. */
+  readonly #configurations = new Map<string, Promise<LoadedConfiguration>>();
+  /** By role. */
+  readonly #directories = new Map<string, readonly string[]>();
+
+  constructor(lab: Lab, host: Host) {
+    this.#lab = lab;
+    this.#host = host;
+  }
+
+  async epochs(): Promise<ReadonlyMap<string, StoredEpochs>> {
+    const epochs = new Map<string, StoredEpochs>();
+    for (const role of this.#roles('zookeeper')) {
+      const [dataDir] = await this.#directoriesOf(role);
+      const read = (name: string): bigint | undefined => numberIn(join(dataDir!, 'version-2', name));
+      epochs.set(role.id, { accepted: read('acceptedEpoch'), current: read('currentEpoch') });
+    }
+    return epochs;
+  }
+
+  /** `timeoutMs` limits the wait for each JournalNode's txids, which come from its JMX page. */
+  async journals(timeoutMs: number): Promise<readonly StoredJournal[]> {
+    const { plan } = this.#lab;
+    const reads = this.#roles('journalnode').flatMap((role) =>
+      mappedServices(plan)
+        .filter(({ nameservice }) => serves(role, nameservice))
+        .map(async ({ nameservice, journal }, index): Promise<StoredJournal> => {
+          const current = join((await this.#directoriesOf(role))[index]!, 'current');
+          const endpoint = { host: hostOf(plan, role.host).address, port: role.httpPort ?? 0 };
+          const name = `Hadoop:service=JournalNode,name=Journal-${journal}`;
+          const bean = await readBean(this.#host, endpoint, name, timeoutMs).catch(() => undefined);
+          return {
+            role: role.id,
+            nameservice,
+            journal,
+            promisedEpoch: numberIn(join(current, 'last-promised-epoch')),
+            writerEpoch: numberIn(join(current, 'last-writer-epoch')),
+            lastTxid: wholeNumber(bean?.['LastWrittenTxId']),
+            committedTxid: wholeNumber(bean?.['CommittedTxId']),
+            segments: segmentsIn(current),
+          };
+        }),
+    );
+    return Promise.all(reads);
+  }
+
+  async checkpoints(): Promise<ReadonlyMap<string, Checkpoint>> {
+    const checkpoints = new Map<string, Checkpoint>();
+    for (const role of this.#roles('namenode')) {
+      const current = join((await this.#directoriesOf(role))[0]!, 'current');
+      const name = namesIn(current).findLast((each) => /^fsimage_\d+$/.test(each));
+      const stats = name === undefined ? undefined : statSync(join(current, name), { throwIfNoEntry: false });
+      if (name !== undefined && stats !== undefined)
+        checkpoints.set(role.id, { txid: BigInt(name.slice('fsimage_'.length)), wallMs: stats.mtimeMs });
+    }
+    return checkpoints;
+  }
+
+  #roles(kind: PlannedRole['kind']): readonly PlannedRole[] {
+    return rolesOfPlan(this.#lab.plan).filter((role) => role.kind === kind);
+  }
+
+  async #directoriesOf(role: PlannedRole): Promise<readonly string[]> {
+    const lab = this.#lab;
+    const directories =
+      this.#directories.get(role.id) ??
+      (role.kind === 'zookeeper'
+        ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid)))
+        : hadoopStorage(lab, role, await this.#configuration(hadoopDirOf(lab, role.host))));
+    this.#directories.set(role.id, directories);
+    return directories;
+  }
+
+  #configuration(directory: string): Promise<LoadedConfiguration> {
+    const { plan, env, dir } = this.#lab;
+    const configuration =
+      this.#configurations.get(directory) ??
+      readHadoop(directory, { profile: plan.profile, inLab: true, env, scripts: labScripts(dir) });
+    this.#configurations.set(directory, configuration);
+    return configuration;
+  }
+}
+
+function wholeNumber(value: unknown): bigint | undefined {
+  return /^\d{1,19}$/.test(String(value)) ? BigInt(String(value)) : undefined;
+}
+
+/** Undefined if the file is missing or damaged, as it may be after a fault. */
+function numberIn(path: string): bigint | undefined {
+  try {
+    return wholeNumber(readFileSync(path, 'latin1').trim());
+  } catch {
+    return undefined;
+  }
+}
+
+/** Sorted. Empty if the directory is missing, as it is after a wipe. */
+function namesIn(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory).sort();
+  } catch {
+    return [];
+  }
+}
+
+function segmentsIn(directory: string): StoredJournal['segments'] {
+  return namesIn(directory)
+    .flatMap((name) => {
+      const parsed = parseEditsName(name);
+      if (parsed === undefined || parsed.kind === 'aside') return [];
+      return [{ firstTxid: parsed.firstTxid, lastTxid: parsed.kind === 'finalized' ? parsed.lastTxid : undefined }];
+    })
+    .sort((a, b) => Number(a.firstTxid - b.firstTxid))
+    .slice(-MAX_SEGMENTS);
+}

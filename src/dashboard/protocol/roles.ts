@@ -1,0 +1,39 @@
+/** Finds the roles that the protocol views show, and the roles behind ids and addresses. */
+import { serves } from '../../base/cluster-map.js';
+import type { LabStatus, RoleStatus } from '../../cluster/status.js';
+import { rolesOf } from '../../observe/cluster-state.js';
+import { roleState } from '../rows.js';
+import { span, type Span } from '../text.js';
+
+/** With `nameservice`, only the roles that serve it. */
+export function rolesOfKind(status: LabStatus, kind: RoleStatus['kind'], nameservice?: string): readonly RoleStatus[] {
+  return rolesOf(status).filter(
+    (role) => role.kind === kind && (nameservice === undefined || serves(role, nameservice)),
+  );
+}
+
+/** The role's state in the words of every other screen. */
+export function stateOf(status: LabStatus, role: RoleStatus): Span {
+  const host = status.hosts.find(({ roles }) => roles.includes(role))!;
+  const { text, style } = roleState(role, host, status);
+  return span(text, style);
+}
+
+export const isGone = ({ state }: RoleStatus): boolean => state === 'dead' || state === 'stopped';
+
+/** The NameNode that a ZKFC monitors. */
+export function nameNodeOf(status: LabStatus, zkfc: RoleStatus): RoleStatus | undefined {
+  const beside = (kind: RoleStatus['kind']): readonly RoleStatus[] =>
+    rolesOfKind(status, kind, zkfc.nameservices?.[0]).filter(({ host }) => host === zkfc.host);
+  return beside('namenode')[beside('zkfc').indexOf(zkfc)];
+}
+
+/** The role that listens at `host:port`, where the host is a name or an address. Otherwise the text itself. */
+export function roleAt(status: LabStatus, hostAndPort: string): string {
+  const colon = hostAndPort.lastIndexOf(':');
+  const [name, port] = [hostAndPort.slice(0, colon).toLowerCase(), Number(hostAndPort.slice(colon + 1))];
+  const found = rolesOf(status).find(
+    (role) => role.port === port && (role.address === name || role.host.toLowerCase() === name),
+  );
+  return found?.id ?? hostAndPort;
+}

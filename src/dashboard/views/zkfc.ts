@@ -1,0 +1,202 @@
+/** The ZKFC view: each controller's health monitor, elector and session, the HA znodes, and fencing attempts. */
+import { methodText } from '../../base/event-text.js';
+import type { HealthState } from '../../base/events.js';
+import { zxidText } from '../../base/zxid.js';
+import type { RoleStatus } from '../../cluster/status.js';
+import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
+import { agoText, clockText, whenText } from '../protocol/format.js';
+import { detailPage, heading, note, sections, table } from '../protocol/layout.js';
+import { isGone, nameNodeOf, rolesOfKind, stateOf } from '../protocol/roles.js';
+import { sessionsOf, timeLeft, type Session } from '../protocol/sessions.js';
+import { timerRows } from '../protocol/timers.js';
+import type { ViewInput } from '../protocol/view-input.js';
+import type { ControllerFacts, ElectorStep, FencingAttempt } from '../protocol/zkfc-facts.js';
+import { span, type Line, type Span, type Style } from '../text.js';
+import type { ViewRow } from './view.js';
+import { haZnodeRows } from './znodes-ha.js';
+
+export function zkfcView(input: ViewInput): readonly ViewRow[] {
+  const { status, width } = input;
+  const parts = servicesOf(status).flatMap((service) => {
+    const zkfcs = rolesOfKind(status, 'zkfc', service.nameservice);
+    if (zkfcs.length === 0) {
+      const text = `${service.nameservice} has no ZKFCs: automatic failover is off (dfs.ha.automatic-failover.enabled).`;
+      return [note(width, `${text} Fail over by hand with hdfs haadmin -failover.`)];
+    }
+    return [
+      [...controllerRows(input, service, zkfcs), ...timerRows(input, zkfcs)],
+      [heading(width, 'Lock and breadcrumb'), ...haZnodeRows(input, service)],
+      fencingRows(input, zkfcs),
+    ];
+  });
+  return sections(...parts);
+}
+
+const STEPS: Readonly<Record<ElectorStep, readonly [text: string, style: Style, meaning: string]>> = {
+  out: ['not in election', 'wait', 'it joins when its NameNode is healthy'],
+  joining: ['joining', 'wait', 'it is trying to create the lock'],
+  standby: ['○ STANDBY', 'plain', 'it watches the lock, which another ZKFC holds'],
+  locked: ['◆ won the lock', 'wait', 'it is reading the breadcrumb'],
+  fencing: ['◆ fencing', 'wait', 'it holds the lock and must stop the old active first'],
+  activating: ['◆ activating', 'wait', 'it has asked its NameNode to become active'],
+  active: ['◆ ACTIVE', 'good', 'it holds the lock, and has made its NameNode active'],
+  neutral: ['NEUTRAL', 'wait', 'it has lost ZooKeeper or the lock, and leaves its NameNode as it is'],
+  retrying: ['✕ will retry', 'bad', 'it could not make its NameNode active, and gave up the lock'],
+};
+
+interface Controller {
+  readonly role: RoleStatus;
+  readonly nameNode: RoleStatus | undefined;
+  readonly facts: ControllerFacts;
+  readonly step: ElectorStep | undefined;
+  readonly session: Session | undefined;
+}
+
+/** A recording may start after the election, and an older one does not show the end of an activation. */
+function stepOf(
+  facts: ControllerFacts,
+  nameNode: RoleStatus | undefined,
+  service: ServiceState,
+): ElectorStep | undefined {
+  const step = facts.elector?.step;
+  const holder = service.lockHolder?.id;
+  if (holder === undefined || nameNode === undefined) return step;
+  if (holder !== nameNode.id)
+    return step === 'joining' || (step === undefined && nameNode.haState === 'STANDBY') ? 'standby' : step;
+  return step === undefined || (step === 'activating' && nameNode.haState === 'ACTIVE') ? 'active' : step;
+}
+
+function healthOf(state: HealthState | undefined, width: number): Span | undefined {
+  const style = state === 'SERVICE_HEALTHY' ? 'good' : state === 'INITIALIZING' ? 'wait' : 'bad';
+  return state && span(width < 100 ? state.replace('SERVICE_', '') : state, style);
+}
+
+function controllerRows(input: ViewInput, service: ServiceState, zkfcs: readonly RoleStatus[]): readonly ViewRow[] {
+  const { status, inspection, width, nowMs } = input;
+  const sessions = sessionsOf(input);
+  const controllers = zkfcs.map((role): Controller => {
+    const nameNode = nameNodeOf(status, role);
+    const facts = input.facts.zkfc.controllers.get(role.id) ?? {};
+    const session = sessions.findLast(({ owner, id }) => owner === role.id && id === (facts.session?.id ?? id));
+    return { role, nameNode, facts, session, step: isGone(role) ? undefined : stepOf(facts, nameNode, service) };
+  });
+  const sessionState = ({ facts, session, role }: Controller): Span | undefined => {
+    const state = facts.session?.state ?? (session && 'connected');
+    if (state === 'connected' && (role.state !== 'running' || !role.answers)) return span('still open', 'wait');
+    return state && span(state, state === 'connected' ? 'plain' : state === 'closed' ? 'dim' : 'wait');
+  };
+  const timeColumn = {
+    title: 'TIME LEFT',
+    value: ({ session }: Controller) => session && timeLeft(session, width < 120 ? 4 : 12),
+    optional: 2,
+  };
+  const rows = table<Controller>(
+    width,
+    [
+      { title: 'ZKFC', value: ({ role }) => role.id },
+      { title: 'STATE', value: ({ role }) => stateOf(status, role), optional: 3 },
+      { title: 'NAMENODE', value: ({ nameNode }) => nameNode && [span(`${nameNode.id} `), stateOf(status, nameNode)] },
+      {
+        title: 'HEALTH',
+        value: ({ facts, role }) => (isGone(role) ? undefined : healthOf(facts.health?.state, width)),
+      },
+      {
+        title: 'ELECTOR',
+        value: ({ role, step }) =>
+          role.state === 'running' ? step && span(STEPS[step][0], STEPS[step][1]) : stateOf(status, role),
+      },
+      { title: 'SINCE', value: ({ facts }) => facts.elector && agoText(nowMs, facts.elector.sinceMs), optional: 5 },
+      { title: 'SESSION', value: sessionState, optional: 1 },
+      { title: 'SESSION ID', value: ({ session }) => session && zxidText(session.id), optional: 4 },
+      ...(inspection === undefined ? [] : [timeColumn]),
+    ],
+    controllers,
+    (controller) => ({
+      id: controller.role.id,
+      role: controller.role.id,
+      details: () => controllerDetails(input, controller),
+    }),
+  );
+  const isPartial = controllers.some(({ role, facts }) => !isGone(role) && facts.health === undefined);
+  return [
+    heading(width, 'Failover controllers', span(service.nameservice, 'dim')),
+    ...rows,
+    ...(inspection === undefined && isPartial ? note(width, 'Health is recorded only when it changes.') : []),
+  ];
+}
+
+function controllerDetails(input: ViewInput, { role, nameNode, facts, step }: Controller): readonly Line[] {
+  const { status, width, nowMs } = input;
+  const { health, session, failure } = facts;
+  return detailPage(
+    width,
+    `${role.id}: ZKFailoverController on ${role.host}`,
+    [
+      ['State', stateOf(status, role).text, role.detail],
+      ['NameNode', nameNode && `${nameNode.id}, ${stateOf(status, nameNode).text}`],
+      ['HealthMonitor', health?.state, health ? `since ${whenText(nowMs, health.sinceMs)}` : ''],
+      ['Elector', step && STEPS[step][0], step ? STEPS[step][2] : ''],
+      ['Session', session && `${zxidText(session.id)}, ${session.state}`],
+      ['Last failure', failure && `${whenText(nowMs, failure.wallMs)}\n${failure.reason}`],
+    ],
+    'The HealthMonitor checks the local NameNode every ha.health-monitor.check-interval.ms, and waits up to ' +
+      'ha.health-monitor.rpc-timeout.ms for an answer. The ZKFC takes part in the election only while the NameNode ' +
+      'is healthy.',
+    'The winner of the lock fences the NameNode that the breadcrumb names, writes its own breadcrumb, and then ' +
+      'makes its NameNode active.',
+  );
+}
+
+const methodOf = ({ method }: FencingAttempt): string => (method === undefined ? 'all methods' : methodText(method));
+
+/** The last line that the method printed, followed by its exit code if there is one. */
+function lastOutput({ output }: FencingAttempt): Span {
+  if (output === undefined) return span('not recorded', 'dim');
+  const lines = output.split('\n').filter((line) => !line.startsWith('Launched fencing command'));
+  return span(lines.slice(-2).join('; '), 'dim');
+}
+
+function fencingRows(input: ViewInput, zkfcs: readonly RoleStatus[]): readonly ViewRow[] {
+  const { facts, width, nowMs } = input;
+  // The latest fencing comes first, with its methods in the order in which they were tried.
+  const attempts = facts.zkfc.attempts
+    .filter(({ role }) => zkfcs.some(({ id }) => id === role))
+    .sort((a, b) => b.fencingMs - a.fencingMs);
+  const [latest] = attempts;
+  if (latest === undefined) return [heading(width, 'Fencing', span('none so far', 'dim'))];
+  const isFenced = attempts.some(({ fencingMs, succeeded }) => fencingMs === latest.fencingMs && succeeded);
+  const rows = table<FencingAttempt>(
+    width,
+    [
+      { title: 'TIME', value: ({ wallMs }) => span(clockText(wallMs).slice(0, width < 100 ? 8 : 12), 'dim') },
+      { title: 'BY', value: ({ role }) => role, optional: 2 },
+      { title: 'TARGET', value: ({ target }) => target },
+      { title: 'RESULT', value: ({ succeeded }) => (succeeded ? span('✓ fenced', 'good') : span('✕ failed', 'bad')) },
+      { title: 'METHOD', value: (attempt) => shortened(methodOf(attempt), Math.max(19, Math.floor(width / 4))) },
+      { title: 'OUTPUT', value: lastOutput, minWidth: 12, optional: 1 },
+    ],
+    attempts,
+    (attempt) => ({
+      id: `fencing ${attempt.role} ${attempt.wallMs} ${attempt.method}`,
+      role: attempt.role,
+      details: () =>
+        detailPage(
+          width,
+          `${attempt.role} ${attempt.succeeded ? 'fenced' : 'failed to fence'} ${attempt.target}`,
+          [
+            ['Method', methodOf(attempt)],
+            ['Finished', whenText(nowMs, attempt.wallMs)],
+            ['Output', attempt.output === '' ? 'none' : (attempt.output ?? 'not recorded')],
+          ],
+          'A ZKFC first asks the old active to become standby (transitionToStandby). If that fails, it tries the ' +
+            'methods of dfs.ha.fencing.methods in order until one succeeds. If none does, it gives up the lock and ' +
+            'tries again, and no NameNode becomes active meanwhile.',
+        ),
+    }),
+  );
+  const summary = span(`${latest.target} ${isFenced ? 'was fenced' : 'is not fenced'}`, isFenced ? 'plain' : 'bad');
+  return [heading(width, 'Fencing', summary, span(agoText(nowMs, latest.fencingMs), 'dim')), ...rows];
+}
+
+const shortened = (text: string, width: number): string =>
+  text.length > width ? `${text.slice(0, width - 1)}…` : text;
