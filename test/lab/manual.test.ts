@@ -1,0 +1,119 @@
+/** The manual against the code: formats, default values and links. */
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { LabError } from '../../src/base/errors.js';
+import { loadConfiguration } from '../../src/config/hadoop/load.js';
+import { OVERLAYS } from '../../src/config/profile.js';
+import { parseTopology, ROLE_NAMES, readTopology } from '../../src/config/topology.js';
+import { drillSchema, parseDrill } from '../../src/drill/file/drill.js';
+import { EVENT_FIELDS } from '../../src/drill/file/event-fields.js';
+import { codeBlocks, GUIDE, readPage, root } from './pages.js';
+
+/** The words that a page does not show as inline code. */
+const undocumented = (page: string, words: Iterable<string>): string[] =>
+  [...words].filter((word) => !page.includes(`\`${word}\``));
+
+/** The table rows that begin with a key in inline code, as that key followed by the other cells. */
+const keyRows = (page: string): string[][] =>
+  [...page.matchAll(/^\| `([\w.-]+)`[^|]*\| (.*) \|$/gm)].map(([, key, cells]) => [key, ...cells.split(' | ')]);
+
+describe('the drill format', () => {
+  const page = readPage('lab/guide/drill-format.md');
+
+  /** Every property name and enumerated value of a JSON Schema, except the names of events. */
+  function keywordsOf(schema: unknown): string[] {
+    if (typeof schema !== 'object' || schema === null) return [];
+    const { properties = {}, enum: values = [] } = schema as { properties?: object; enum?: string[] };
+    const own = [...Object.keys(properties), ...values.filter((value) => !(value in EVENT_FIELDS))];
+    return [...own, ...Object.values(schema).flatMap(keywordsOf)];
+  }
+
+  test('its examples are valid drills', () => {
+    const names = codeBlocks(page, 'yaml').map((example) => parseDrill(example, 'example.yaml').name);
+    expect(names).toEqual(['my-failover', 'slow-journal-then-failover']);
+  });
+
+  test('every keyword is documented', () => {
+    const keywords = new Set(keywordsOf(drillSchema()));
+    expect([...keywords]).toEqual(expect.arrayContaining(['steps', 'perSecond', 'headless', 'atMost']));
+    expect(undocumented(page, keywords)).toEqual([]);
+  });
+
+  test('the listed events and their fields exist', () => {
+    const listed = [...page.slice(page.indexOf('### Events')).matchAll(/`([A-Z]\w+)`(?: \(([^)]*)\))?/g)];
+    expect(listed.length).toBeGreaterThan(0);
+    for (const [, event, fields = ''] of listed)
+      expect(EVENT_FIELDS).toHaveProperty(event, expect.arrayContaining(fields.match(/\w+/g) ?? []));
+  });
+});
+
+describe('the topology format', () => {
+  const page = readPage('lab/guide/topology.md');
+
+  /** The valid keys, as the parser lists them when it refuses an unknown one. */
+  function keysOfferedFor(text: string): string[] {
+    try {
+      parseTopology(text, 'topology.yaml');
+    } catch (error) {
+      if (error instanceof LabError) return /\w+(, \w+)+/.exec(error.remedy ?? '')?.[0].split(', ') ?? [];
+    }
+    return [];
+  }
+
+  test('its examples are valid, and the first is the default cluster', () => {
+    const file = join(root, 'configs/book/topology.yaml');
+    const [first, second, ...more] = codeBlocks(page, 'yaml').map((example) => parseTopology(example, file));
+    expect(first).toEqual(readTopology(file));
+    expect(second.hosts).toMatchObject([{ address: '127.0.5.1' }, {}, {}, { dataNodes: 200 }]);
+    expect(more).toEqual([]);
+  });
+
+  test('its tables have exactly the keys and roles of the parser', () => {
+    const keys = [...keysOfferedFor('unknown: 1'), ...keysOfferedFor('hosts: {m1: {unknown: 1}}'), ...ROLE_NAMES];
+    expect(new Set(keyRows(page).map(([key]) => key))).toEqual(new Set(keys));
+  });
+});
+
+describe('configuration values', () => {
+  const defaults = loadConfiguration(join(root, 'configs/book'));
+
+  test('the page on profiles lists exactly what the fast profile sets', () => {
+    const [, tables] = readPage('lab/guide/profiles.md').split('## What `fast` sets');
+    const listed = Object.fromEntries(keyRows(tables).map(([key, , fast]) => [key, fast]));
+    expect(listed).toEqual({ ...OVERLAYS.fast.hadoop, ...OVERLAYS.fast.zoo });
+  });
+
+  test.each(['profiles', 'how-failover-works'])('%s.md has the defaults of the code', (name) => {
+    const rows = keyRows(readPage(`lab/guide/${name}.md`)).filter(([key]) => key.includes('.'));
+    expect(rows.length).toBeGreaterThan(0);
+    expect(rows.map(([key, value]) => [key, value])).toEqual(rows.map(([key]) => [key, defaults.get(key)]));
+  });
+});
+
+describe('references', () => {
+  /** The anchors that GitHub gives to a page's headings. */
+  const anchorsOf = (page: string): string[] =>
+    [...readPage(page).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+      heading
+        .toLowerCase()
+        .replace(/[^\w -]/g, '')
+        .replaceAll(' ', '-'),
+    );
+
+  test('every link to a section resolves', () => {
+    const broken = ['README.md', 'CHANGELOG.md', ...GUIDE].flatMap((page) =>
+      [...readPage(page).matchAll(/\]\(([^)#:]*)#([^)]+)\)/g)].flatMap(([, path, anchor]) => {
+        const target = path === '' ? page : join(dirname(page), path);
+        return existsSync(join(root, target)) && anchorsOf(target).includes(anchor) ? [] : `${page}: ${path}#${anchor}`;
+      }),
+    );
+    expect(broken).toEqual([]);
+  });
+
+  test('the README and the manual give the number of bundled drills', () => {
+    const count = readdirSync(join(root, 'lab/drills')).filter((name) => name.endsWith('.yaml')).length;
+    expect(readPage('README.md')).toContain(`one of ${count} drills`);
+    expect(readPage('lab/guide/drills.md')).toContain(`bundles ${count} `);
+  });
+});
