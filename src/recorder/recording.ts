@@ -37,7 +37,7 @@ export interface RecordingOptions {
   readonly lab?: string;
   readonly limits?: Partial<RecordingLimits>;
   readonly retention?: Retention;
-  /** Called once, when the disk takes no more: the run goes on, its recording is not whole. */
+  /** Called once, when the disk takes no more: the run continues, but its recording is incomplete. */
   readonly onTrouble?: (message: string) => void;
 }
 
@@ -273,6 +273,6 @@ class Writer {
   #fail(error: unknown): void {
     if (this.#trouble !== undefined) return;
     this.#trouble = messageOf(diskError(error, this.#dir));
-    this.#options.onTrouble?.(`${this.#trouble}; the run goes on, its recording is not whole`);
+    this.#options.onTrouble?.(`${this.#trouble}; the run continues, but its recording is incomplete`);
   }
 }

@@ -107,17 +107,16 @@ export function readRunFile(dir: string): RunFile | undefined {
     throw damaged(path, (error as Error).message, dir);
   }
   refuseNewerFormat(path, value?.format, 1);
-  if (value?.format !== 1)
-    throw damaged(path, `format ${String(value?.format)} is not one that this program knows`, dir);
+  if (value?.format !== 1) throw damaged(path, `format ${String(value?.format)} is not a known recording format`, dir);
   const { id, meta, writer } = value;
   if (typeof id !== 'string' || typeof meta?.drill !== 'string' || !Array.isArray(meta.hosts) || writer === undefined)
-    throw damaged(path, 'it does not say which run it is', dir);
+    throw damaged(path, 'it does not identify its run', dir);
   return value as RunFile;
 }
 
 export function damaged(path: string, why: string, dir: string, cause?: unknown): LabError {
   return new LabError('CORRUPT', `${path}: damaged recording: ${why}`, {
-    remedy: `the other recordings are not concerned; remove this one (rm -r ${shellWord(dir)}) or move it aside`,
+    remedy: `other recordings are not affected; remove this one (rm -r ${shellWord(dir)}) or move it aside`,
     data: { path },
     cause,
   });

@@ -115,7 +115,7 @@ export function findRun(runsDir: string, name: string): ListedRun {
   const begun = name === '' ? [] : runs.filter(({ id }) => id.startsWith(name));
   if (begun.length === 1) return begun[0]!;
   if (begun.length > 1) {
-    throw new LabError('UNKNOWN_TARGET', `${begun.length} runs begin with "${name}"`, {
+    throw new LabError('UNKNOWN_TARGET', `${begun.length} runs start with "${name}"`, {
       remedy: `give more of it: ${begun
         .slice(0, 4)
         .map(({ id }) => id)
@@ -125,8 +125,8 @@ export function findRun(runsDir: string, name: string): ListedRun {
   throw new LabError('UNKNOWN_TARGET', `no run "${name}" in ${runsDir}`, {
     remedy:
       runs.length === 0
-        ? 'nothing is recorded there yet: drills and `halab kill-active` record'
-        : '`halab runs` lists those that are there; `latest` is the newest',
+        ? 'nothing is recorded there yet; run a drill or `halab kill-active` to make a recording'
+        : '`halab runs` lists the recordings; `latest` names the newest',
   });
 }
 
@@ -146,7 +146,7 @@ async function* entriesOf(dir: string, file: RunFile, state: ReadableState): Asy
   const path = entriesDir(dir);
   if (state === 'running') {
     throw new LabError('LOCKED', `${path}: in use by another process, ${file.writer.pid}`, {
-      remedy: 'the run goes on: wait until it has ended',
+      remedy: 'the run is still in progress; wait until it ends',
     });
   }
   const told = (error: unknown): never => {
@@ -169,7 +169,7 @@ async function* entriesOf(dir: string, file: RunFile, state: ReadableState): Asy
     await store.close();
   }
   if (file.entries !== undefined && count < file.entries)
-    throw damaged(path, `${count} of its ${file.entries} entries are there`, dir);
+    throw damaged(path, `only ${count} of its ${file.entries} entries were found`, dir);
 }
 
 /** Rejects LabError `UNKNOWN_TARGET`; `LOCKED` while it is being written. */

@@ -85,7 +85,7 @@ describe('a recording', () => {
     await expect(all(readRun(dir, 'latest').entries())).rejects.toMatchObject({
       code: 'LOCKED',
       message: expect.stringContaining(`in use by another process, ${process.pid}`),
-      remedy: 'the run goes on: wait until it has ended',
+      remedy: 'the run is still in progress; wait until it ends',
     });
     await expect(removeRun(dir, 'latest')).rejects.toMatchObject({ code: 'LOCKED' });
     recording.append({ kind: 'step', wallMs: 2, role: 'drill', index: 0, phase: 'done', text: 'cut m1' });
@@ -114,7 +114,7 @@ describe('a recording', () => {
       recording.append({ kind: 'step', wallMs: index, role: 'drill', index, phase: 'done', text: 'x' });
     await recording.finish(summary(recording.id));
     await recording.close();
-    expect(told).toEqual([expect.stringContaining('the run goes on, its recording is not whole')]);
+    expect(told).toEqual([expect.stringContaining('the run continues, but its recording is incomplete')]);
   });
 });
 
@@ -149,7 +149,7 @@ describe('which run is meant', () => {
     expect(findRun(dir, 'kill-active').id).toBe(one);
     expect(findRun(dir, 'latest').id).toBe(two);
     expect(findRun(dir, two.slice(0, -1)).id).toBe(two);
-    expect(() => findRun(dir, '2')).toThrow(/2 runs begin with "2"/);
+    expect(() => findRun(dir, '2')).toThrow(/2 runs start with "2"/);
     expect(() => findRun(dir, '')).toThrow(/no run ""/);
     expect(() => findRun(dir, '../x')).toThrow(/no run/);
     expect(await removeRun(dir, one)).toBe(one);
@@ -178,7 +178,7 @@ describe('a damaged recording', () => {
       });
     }
     expect(() => readRun(dir, torn)).toThrow(/run.json: damaged recording: /);
-    expect(() => readRun(dir, later)).toThrow(/format x is not one that this program knows/);
+    expect(() => readRun(dir, later)).toThrow(/format x is not a known recording format/);
     expect(await all(readRun(dir, whole).entries())).toHaveLength(1);
     expect(Object.fromEntries(listRuns(dir).map((run) => [run.id, run.state]))).toEqual({
       [whole]: 'finished',

@@ -42,9 +42,11 @@ export interface OpenSession {
 
 export interface Znode {
   readonly path: string;
-  readonly stat: Stat;
-  readonly data: Buffer | 'too-large' | 'no-access';
-  /** Sorted by name. Fewer than `stat.numChildren` if the tree is large or the node's ACL denies reading. */
+  /** Undefined if the znode's ACL denies reading. */
+  readonly stat: Stat | undefined;
+  /** Undefined if it may not be read, or is too large to fetch every second. */
+  readonly data: Buffer | undefined;
+  /** Sorted by name. Fewer than `stat.numChildren` if the tree is large. */
   readonly children: readonly Znode[];
 }
 

@@ -38,7 +38,7 @@ export async function readTree(client: ZooKeeperClient, wanted: readonly string[
 }
 
 export function deniesAccess(znode: Znode): boolean {
-  return znode.data === 'no-access' || znode.children.some(deniesAccess);
+  return znode.stat === undefined || znode.children.some(deniesAccess);
 }
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
@@ -48,10 +48,10 @@ const withAncestors = (path: string): readonly string[] =>
 
 /** Undefined if the znode does not exist, or is deleted meanwhile. */
 async function visit(client: ZooKeeperClient, path: string, list: boolean): Promise<Visited | undefined> {
-  const stat = await client.exists(path);
-  if (stat === undefined) return undefined;
-  const isListed = list && stat.numChildren > 0 && stat.numChildren <= MAX_LISTED_CHILDREN;
   try {
+    const stat = await client.exists(path);
+    if (stat === undefined) return undefined;
+    const isListed = list && stat.numChildren > 0 && stat.numChildren <= MAX_LISTED_CHILDREN;
     const [content, listing] = await Promise.all([
       stat.dataLength > MAX_DATA_BYTES ? undefined : client.getData(path),
       isListed ? client.getChildren(path) : undefined,
@@ -59,13 +59,13 @@ async function visit(client: ZooKeeperClient, path: string, list: boolean): Prom
     return {
       path,
       stat: content?.stat ?? stat,
-      data: content === undefined ? 'too-large' : (content.data ?? Buffer.alloc(0)),
+      data: content && (content.data ?? Buffer.alloc(0)),
       children: [],
       childPaths: (listing?.children ?? []).map((name) => `${path === '/' ? '' : path}/${name}`).sort(),
     };
   } catch (error) {
     if (hasCode(error, 'NoNode')) return undefined;
     if (!hasCode(error, 'NoAuth')) throw error;
-    return { path, stat, data: 'no-access', children: [], childPaths: [] };
+    return { path, stat: undefined, data: undefined, children: [], childPaths: [] };
   }
 }

@@ -39,7 +39,7 @@ export function treeOf({ inspection }: ViewInput): ZnodeTree | undefined {
 
 /** Undefined for other znodes, and for data that is not an ActiveNodeInfo. */
 export function activeNodeInfo({ path, data }: Znode): ActiveNodeInfo | undefined {
-  if (typeof data === 'string' || (baseName(path) !== LOCK && baseName(path) !== BREADCRUMB)) return undefined;
+  if (data === undefined || (baseName(path) !== LOCK && baseName(path) !== BREADCRUMB)) return undefined;
   try {
     return ActiveNodeInfo.decode(data);
   } catch {
@@ -80,7 +80,7 @@ export function haZnodesOf(input: ViewInput, service: ServiceState): readonly [l
   };
   const [lockZnode, breadcrumbZnode] = [lockHolder && read(LOCK), breadcrumb ? read(BREADCRUMB) : undefined];
   const { zkfc, lock } = factsOf(lockHolder?.id);
-  const modifiedMs = (znode: Znode | undefined): number | undefined => znode && Number(znode.stat.mtime);
+  const modifiedMs = (znode: Znode | undefined): number | undefined => znode?.stat && Number(znode.stat.mtime);
   return [
     {
       name: LOCK,

@@ -19,6 +19,9 @@ export function stateOf(status: LabStatus, role: RoleStatus): Span {
   return span(text, style);
 }
 
+/** A role's id without the nameservice that prefixes it in a federated lab, for use under that nameservice's heading. */
+export const localId = (id: string): string => id.slice(id.lastIndexOf('.') + 1);
+
 export const isGone = ({ state }: RoleStatus): boolean => state === 'dead' || state === 'stopped';
 
 /** The NameNode that a ZKFC monitors. */

@@ -7,7 +7,7 @@ import type { ViewRow } from '../views/view.js';
 import { runningTimers } from './facts.js';
 import { secondsText } from './format.js';
 import { bar } from './layout.js';
-import { isGone } from './roles.js';
+import { isGone, localId } from './roles.js';
 import type { ViewInput } from './view-input.js';
 
 /** One row per timer if it fits, and otherwise several. */
@@ -16,7 +16,7 @@ export function timerRows({ facts, nowMs, width }: ViewInput, roles: readonly Ro
   return timers.flatMap((timer) => {
     const { role, startedMs, timeoutMs, key } = timer;
     const elapsedMs = nowMs - startedMs;
-    const what: Line = [span(`▶ ${role} is waiting for ${awaitedText(timer)}`, 'wait')];
+    const what: Line = [span(`▶ ${localId(role)} is waiting for ${awaitedText(timer)}`, 'wait')];
     const progress: Line =
       timeoutMs === 0
         ? [span(`  ${secondsText(elapsedMs)}, no timeout`)]

@@ -5,7 +5,7 @@ import { agoText, clockText, whenText } from '../protocol/format.js';
 import type { Recovery, Rejection } from '../protocol/journal-facts.js';
 import type { Journal } from '../protocol/journals.js';
 import { detailPage, heading, note, table } from '../protocol/layout.js';
-import { roleAt, rolesOfKind } from '../protocol/roles.js';
+import { localId, roleAt, rolesOfKind } from '../protocol/roles.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import { span } from '../text.js';
 import type { ViewRow } from './view.js';
@@ -39,7 +39,7 @@ export function recoveryRows(input: ViewInput, journal: Journal): readonly ViewR
   const title = heading(
     width,
     'Last recovery',
-    span(`by ${role} in epoch ${epoch}`, 'mark'),
+    span(`by ${localId(role)} in epoch ${epoch}`, 'mark'),
     outcome,
     span(agoText(nowMs, startedMs), 'dim'),
     result && span(`took ${durationText(result.wallMs - startedMs)}`, 'dim'),
@@ -109,7 +109,7 @@ export function rejectionRows(input: ViewInput, journal: Journal): readonly View
       [
         { title: 'TIME', value: ({ wallMs }) => span(clockText(wallMs), 'dim'), optional: 1 },
         { title: 'NODE', value: ({ role }) => role },
-        { title: 'WRITER', value: writerOf },
+        { title: 'WRITER', value: (rejection) => localId(writerOf(rejection) ?? '-') },
         { title: 'EPOCH', value: ({ epoch }) => span(`✕ ${epoch}`, 'bad'), align: 'right' },
         { title: 'PROMISED', value: ({ promised }) => promised, align: 'right' },
         { title: 'CALLS', value: ({ count }) => count, align: 'right', optional: 2 },

@@ -6,7 +6,7 @@ import { bigintOf } from '../protocol/format.js';
 import type { Segment } from '../protocol/journal-facts.js';
 import { highest, type Journal, type JournalCopy } from '../protocol/journals.js';
 import { heading, note } from '../protocol/layout.js';
-import { rolesOfKind } from '../protocol/roles.js';
+import { localId, rolesOfKind } from '../protocol/roles.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import { cell, span, textWidth, type Line } from '../text.js';
 import type { ViewRow } from './view.js';
@@ -52,12 +52,12 @@ export function segmentRows({ status, width, inspection }: ViewInput, journal: J
     ),
     ...nameNodes.flatMap(({ id, txid: text }) => {
       const txid = bigintOf(text);
-      return txid === undefined ? [] : [row(id, positionLine(txid, slots, slotWidth), txid)];
+      return txid === undefined ? [] : [row(localId(id), positionLine(txid, slots, slotWidth), txid)];
     }),
   ];
 }
 
-const idWidth = ({ id }: { readonly id: string }): number => textWidth(id);
+const idWidth = ({ id }: { readonly id: string }): number => textWidth(localId(id));
 
 /** How many of `width` cells the txids up to `txid` fill. Only the whole slot fills all, and any part fills one. */
 function cellsUpTo(txid: bigint, { first, last }: Slot, width: number): number {

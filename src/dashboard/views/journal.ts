@@ -4,7 +4,7 @@ import { servicesOf } from '../../observe/cluster-state.js';
 import { agoText, bigintOf, whenText } from '../protocol/format.js';
 import { journalOf, type Journal, type JournalCopy } from '../protocol/journals.js';
 import { detailPage, heading, note, sections, table, type Column } from '../protocol/layout.js';
-import { rolesOfKind, stateOf } from '../protocol/roles.js';
+import { localId, rolesOfKind, stateOf } from '../protocol/roles.js';
 import { timerRows } from '../protocol/timers.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import { span, type Line, type Span } from '../text.js';
@@ -22,8 +22,8 @@ export function journalView(input: ViewInput): readonly ViewRow[] {
       nodeRows(input, journal),
       segmentRows(input, journal),
       nameNodeRows(input, journal),
-      rejectionRows(input, journal),
       recoveryRows(input, journal),
+      rejectionRows(input, journal),
     ]),
   );
 }
@@ -70,7 +70,7 @@ function nodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
     ),
     ...timerRows(input, rolesOfKind(status, 'namenode', nameservice)),
     ...(problem ? note(width, `The storage directories cannot be read: ${problem}`, 'wait') : []),
-    ...(inspection === undefined ? note(width, 'Committed txids, and txids between events, are not recorded.') : []),
+    ...(inspection === undefined ? note(width, 'Committed txids are not recorded.') : []),
   ];
 }
 
@@ -117,7 +117,7 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
   const rows = table<RoleStatus>(
     width,
     [
-      { title: 'NAMENODE', value: ({ id }) => id },
+      { title: 'NAMENODE', value: ({ id }) => localId(id) },
       { title: 'STATE', value: (role) => stateOf(status, role) },
       { title: 'JOURNAL', value: taskOf, optional: 1 },
       { title: 'TXID', value: ({ txid }) => txid, align: 'right' },

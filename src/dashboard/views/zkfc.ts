@@ -4,9 +4,9 @@ import type { HealthState } from '../../base/events.js';
 import { zxidText } from '../../base/zxid.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
-import { agoText, clockText, whenText } from '../protocol/format.js';
+import { ageText, agoText, clockText, whenText } from '../protocol/format.js';
 import { detailPage, heading, note, sections, table } from '../protocol/layout.js';
-import { isGone, nameNodeOf, rolesOfKind, stateOf } from '../protocol/roles.js';
+import { isGone, localId, nameNodeOf, rolesOfKind, stateOf } from '../protocol/roles.js';
 import { sessionsOf, timeLeft, type Session } from '../protocol/sessions.js';
 import { timerRows } from '../protocol/timers.js';
 import type { ViewInput } from '../protocol/view-input.js';
@@ -66,6 +66,15 @@ function stepOf(
   return step === undefined || (step === 'activating' && nameNode.haState === 'ACTIVE') ? 'active' : step;
 }
 
+function electorOf({ status }: ViewInput, { role, facts, step }: Controller): Span | undefined {
+  if (role.state !== 'running') return stateOf(status, role);
+  if (step === undefined) return undefined;
+  const [text, style] = STEPS[step];
+  // An isolated ZKFC learns only later that its session has expired.
+  const isStale = text.startsWith('◆') && facts.session?.state === 'expired';
+  return isStale ? span('✕ lock expired', 'bad') : span(text, style);
+}
+
 function healthOf(state: HealthState | undefined, width: number): Span | undefined {
   const style = state === 'SERVICE_HEALTHY' ? 'good' : state === 'INITIALIZING' ? 'wait' : 'bad';
   return state && span(width < 100 ? state.replace('SERVICE_', '') : state, style);
@@ -93,19 +102,18 @@ function controllerRows(input: ViewInput, service: ServiceState, zkfcs: readonly
   const rows = table<Controller>(
     width,
     [
-      { title: 'ZKFC', value: ({ role }) => role.id },
+      { title: 'ZKFC', value: ({ role }) => localId(role.id) },
       { title: 'STATE', value: ({ role }) => stateOf(status, role), optional: 3 },
-      { title: 'NAMENODE', value: ({ nameNode }) => nameNode && [span(`${nameNode.id} `), stateOf(status, nameNode)] },
+      {
+        title: 'NAMENODE',
+        value: ({ nameNode }) => nameNode && [span(`${localId(nameNode.id)} `), stateOf(status, nameNode)],
+      },
       {
         title: 'HEALTH',
         value: ({ facts, role }) => (isGone(role) ? undefined : healthOf(facts.health?.state, width)),
       },
-      {
-        title: 'ELECTOR',
-        value: ({ role, step }) =>
-          role.state === 'running' ? step && span(STEPS[step][0], STEPS[step][1]) : stateOf(status, role),
-      },
-      { title: 'SINCE', value: ({ facts }) => facts.elector && agoText(nowMs, facts.elector.sinceMs), optional: 5 },
+      { title: 'ELECTOR', value: (controller) => electorOf(input, controller) },
+      { title: 'FOR', value: ({ facts }) => facts.elector && ageText(nowMs, facts.elector.sinceMs), optional: 5 },
       { title: 'SESSION', value: sessionState, optional: 1 },
       { title: 'SESSION ID', value: ({ session }) => session && zxidText(session.id), optional: 4 },
       ...(inspection === undefined ? [] : [timeColumn]),
@@ -158,18 +166,15 @@ function lastOutput({ output }: FencingAttempt): Span {
 
 function fencingRows(input: ViewInput, zkfcs: readonly RoleStatus[]): readonly ViewRow[] {
   const { facts, width, nowMs } = input;
-  // The latest fencing comes first, with its methods in the order in which they were tried.
-  const attempts = facts.zkfc.attempts
-    .filter(({ role }) => zkfcs.some(({ id }) => id === role))
-    .sort((a, b) => b.fencingMs - a.fencingMs);
+  const attempts = facts.zkfc.attempts.filter(({ role }) => zkfcs.some(({ id }) => id === role)).reverse();
   const [latest] = attempts;
   if (latest === undefined) return [heading(width, 'Fencing', span('none so far', 'dim'))];
-  const isFenced = attempts.some(({ fencingMs, succeeded }) => fencingMs === latest.fencingMs && succeeded);
+  const isFenced = latest.succeeded;
   const rows = table<FencingAttempt>(
     width,
     [
       { title: 'TIME', value: ({ wallMs }) => span(clockText(wallMs).slice(0, width < 100 ? 8 : 12), 'dim') },
-      { title: 'BY', value: ({ role }) => role, optional: 2 },
+      { title: 'BY', value: ({ role }) => localId(role), optional: 2 },
       { title: 'TARGET', value: ({ target }) => target },
       { title: 'RESULT', value: ({ succeeded }) => (succeeded ? span('✓ fenced', 'good') : span('✕ failed', 'bad')) },
       { title: 'METHOD', value: (attempt) => shortened(methodOf(attempt), Math.max(19, Math.floor(width / 4))) },
@@ -195,7 +200,10 @@ function fencingRows(input: ViewInput, zkfcs: readonly RoleStatus[]): readonly V
     }),
   );
   const summary = span(`${latest.target} ${isFenced ? 'was fenced' : 'is not fenced'}`, isFenced ? 'plain' : 'bad');
-  return [heading(width, 'Fencing', summary, span(agoText(nowMs, latest.fencingMs), 'dim')), ...rows];
+  return [
+    heading(width, 'Fencing', summary, span(agoText(nowMs, latest.wallMs), 'dim'), span('newest first', 'dim')),
+    ...rows,
+  ];
 }
 
 const shortened = (text: string, width: number): string =>

@@ -3,6 +3,7 @@ import type { ServiceState } from '../../observe/cluster-state.js';
 import { agoText, whenText } from '../protocol/format.js';
 import { LOCK, MEANINGS, activeNodeFields, activeNodeInfo, haZnodesOf, type HaZnode } from '../protocol/ha-znodes.js';
 import { detailPage, note, table } from '../protocol/layout.js';
+import { localId } from '../protocol/roles.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import { span } from '../text.js';
 import type { ViewRow } from './view.js';
@@ -17,12 +18,15 @@ export function haZnodeRows(input: ViewInput, service: ServiceState): readonly V
     return info && `${info.hostname}:${info.port}`;
   };
   const ownerOf = ({ name, nameNode, zkfc }: HaZnode): string | undefined =>
-    nameNode === undefined ? undefined : name === LOCK ? (zkfc ?? 'a session') : 'persistent';
+    nameNode === undefined ? undefined : name === LOCK ? localId(zkfc ?? 'a session') : 'persistent';
   return table<HaZnode>(
     width,
     [
       { title: 'ZNODE', value: ({ name }) => name },
-      { title: 'NAMES', value: ({ nameNode }) => (nameNode ? span(nameNode, 'mark') : span('absent', 'wait')) },
+      {
+        title: 'NAMES',
+        value: ({ nameNode }) => (nameNode ? span(localId(nameNode), 'mark') : span('absent', 'wait')),
+      },
       ...(input.inspection === undefined ? [] : [{ title: 'ADDRESS', value: addressOf, optional: 3 }]),
       { title: 'OWNER', value: ownerOf },
       { title: 'SESSION', value: ({ session }) => session, optional: 2 },

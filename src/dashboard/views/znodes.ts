@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { zxidText } from '../../base/zxid.js';
 import type { Znode } from '../../cluster/inspect/inspection.js';
 import { servicesOf } from '../../observe/cluster-state.js';
+import type { Stat } from '../../wire/zookeeper/data/stat.js';
 import { agoText, countText, whenText, zxidParts } from '../protocol/format.js';
 import {
   BREADCRUMB,
@@ -13,8 +14,8 @@ import {
   baseName,
   treeOf,
 } from '../protocol/ha-znodes.js';
-import { detailPage, heading, note, sections, table, type Column } from '../protocol/layout.js';
-import { rolesOfKind } from '../protocol/roles.js';
+import { detailPage, heading, note, sections, table, type Column, type Content } from '../protocol/layout.js';
+import { localId, rolesOfKind } from '../protocol/roles.js';
 import { ownerOf } from '../protocol/sessions.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import { fit, lineWidth, span, type Line, type Span } from '../text.js';
@@ -35,9 +36,9 @@ export function znodesView(input: ViewInput): readonly ViewRow[] {
   const tree = treeOf(input);
   if (tree === undefined) return withoutTree(input);
   const entries = entriesOf(tree.root, '', '');
-  const column = (title: string, value: (znode: Znode) => ReturnType<Column<Entry>['value']>): Column<Entry> => ({
+  const column = (title: string, value: (stat: Stat) => Content): Column<Entry> => ({
     title,
-    value: ({ znode, omitted }) => (omitted === undefined ? value(znode) : ''),
+    value: ({ znode, omitted }) => (omitted === undefined && znode.stat !== undefined ? value(znode.stat) : ''),
   });
   const count = entries.filter(({ omitted }) => omitted === undefined).length;
   return [
@@ -52,18 +53,18 @@ export function znodesView(input: ViewInput): readonly ViewRow[] {
       width,
       [
         { title: 'ZNODE', value: (entry) => nameLine(entry, Math.max(30, Math.floor(width * 0.45))) },
-        column('OWNER', (znode) => span(ownerText(input, znode) ?? '', 'mark')),
-        { ...column('VER', ({ stat }) => stat.version), align: 'right', optional: 1 },
-        { ...column('BYTES', ({ stat }) => stat.dataLength), align: 'right', optional: 2 },
-        { ...column('CZXID', ({ stat }) => zxidText(stat.czxid)), optional: 5 },
-        { ...column('MZXID', ({ stat }) => zxidText(stat.mzxid)), optional: 4 },
-        { ...column('MODIFIED', ({ stat }) => (stat.mtime ? agoText(nowMs, Number(stat.mtime)) : '')), optional: 3 },
-        { ...column('DATA', (znode) => dataSummary(znode, width)), minWidth: 22 },
+        column('OWNER', (stat) => span(ownerText(input, stat) ?? '', 'mark')),
+        { ...column('VER', (stat) => stat.version), align: 'right', optional: 1 },
+        { ...column('BYTES', (stat) => stat.dataLength), align: 'right', optional: 2 },
+        { ...column('CZXID', (stat) => zxidText(stat.czxid)), optional: 5 },
+        { ...column('MZXID', (stat) => zxidText(stat.mzxid)), optional: 4 },
+        { ...column('MODIFIED', (stat) => (stat.mtime ? agoText(nowMs, Number(stat.mtime)) : '')), optional: 3 },
+        { title: 'DATA', value: ({ znode, omitted }) => (omitted ? '' : dataSummary(znode, width)), minWidth: 22 },
       ],
       entries,
       ({ znode, omitted }) => {
         if (omitted !== undefined) return {};
-        const role = ownerOf(input, znode.stat.ephemeralOwner);
+        const role = znode.stat && ownerOf(input, znode.stat.ephemeralOwner);
         return { id: znode.path, ...(role === undefined ? {} : { role }), details: () => znodeDetails(input, znode) };
       },
     ),
@@ -92,7 +93,7 @@ function withoutTree(input: ViewInput): readonly ViewRow[] {
 }
 
 function entriesOf(znode: Znode, indent: string, below: string): readonly Entry[] {
-  const omitted = znode.stat.numChildren - znode.children.length;
+  const omitted = (znode.stat?.numChildren ?? 0) - znode.children.length;
   const children = znode.children.flatMap((child, index) => {
     const isLast = omitted <= 0 && index === znode.children.length - 1;
     return entriesOf(child, `${below}${isLast ? '└ ' : '├ '}`, `${below}${isLast ? '  ' : '│ '}`);
@@ -107,18 +108,19 @@ function nameLine({ znode, indent, omitted }: Entry, maxWidth: number): Line {
 }
 
 /** ZooKeeper marks containers and TTL znodes with reserved values of ephemeralOwner. */
-function kindOf({ stat: { ephemeralOwner } }: Znode): 'persistent' | 'container' | 'TTL' | 'ephemeral' {
+function kindOf({ ephemeralOwner }: Stat): 'persistent' | 'container' | 'TTL' | 'ephemeral' {
   if (ephemeralOwner === 0n) return 'persistent';
   if (ephemeralOwner === -(1n << 63n)) return 'container';
   return ephemeralOwner >> 56n === -1n ? 'TTL' : 'ephemeral';
 }
 
-function ownerText(input: ViewInput, znode: Znode): string | undefined {
-  const kind = kindOf(znode);
+function ownerText(input: ViewInput, stat: Stat): string | undefined {
+  const kind = kindOf(stat);
   if (kind !== 'ephemeral') return kind === 'persistent' ? undefined : kind;
-  const session = znode.stat.ephemeralOwner;
+  const session = stat.ephemeralOwner;
   const id = zxidText(session);
-  return `◆ ${ownerOf(input, session) ?? (input.width < 100 ? `…${id.slice(-6)}` : id)}`;
+  const owner = ownerOf(input, session);
+  return `◆ ${owner ? localId(owner) : input.width < 100 ? `…${id.slice(-6)}` : id}`;
 }
 
 /** UTF-8 without control characters as text, and anything else in hexadecimal. */
@@ -131,8 +133,8 @@ function dataText(data: Buffer): string {
 
 function dataSummary(znode: Znode, width: number): Span {
   const { data, stat } = znode;
-  if (data === 'no-access') return span('its ACL denies reading', 'wait');
-  if (data === 'too-large') return span(`${countText(stat.dataLength, 'byte')}, not read`, 'dim');
+  if (stat === undefined) return span('its ACL denies reading', 'wait');
+  if (data === undefined) return span(`${countText(stat.dataLength, 'byte')}, not read`, 'dim');
   const info = activeNodeInfo(znode);
   if (info === undefined) return span(dataText(data).slice(0, width));
   const more = width < 120 ? '' : `, ZKFC port ${info.zkfcPort}, nameservice ${info.nameserviceId}`;
@@ -142,16 +144,17 @@ function dataSummary(znode: Znode, width: number): Span {
 function znodeDetails(input: ViewInput, znode: Znode): readonly Line[] {
   const { width, nowMs } = input;
   const { path, stat, data } = znode;
+  if (stat === undefined) return detailPage(width, path, [['data', dataSummary(znode, width).text]]);
   const name = baseName(path);
   const info = activeNodeInfo(znode);
   const time = (ms: bigint): string => (ms === 0n ? '0' : whenText(nowMs, Number(ms)));
-  const owner = kindOf(znode) === 'ephemeral' ? ownerOf(input, stat.ephemeralOwner) : undefined;
+  const owner = kindOf(stat) === 'ephemeral' ? ownerOf(input, stat.ephemeralOwner) : undefined;
   return detailPage(
     width,
-    `${path} (${kindOf(znode)})`,
+    `${path} (${kindOf(stat)})`,
     [
       ...activeNodeFields(info),
-      ['data', typeof data === 'string' ? dataSummary(znode, width).text : dataText(data) || 'empty'],
+      ['data', data === undefined ? dataSummary(znode, width).text : dataText(data) || 'empty'],
       ['cZxid', zxidText(stat.czxid), `${zxidParts(stat.czxid)}, created it`],
       ['ctime', time(stat.ctime)],
       ['mZxid', zxidText(stat.mzxid), `${zxidParts(stat.mzxid)}, last set its data`],

@@ -54,7 +54,12 @@ function ballotRows(input: ViewInput, election: Election, nameOf: Namer): readon
     if (width < 110) return nameOf(vote.leader);
     return `${nameOf(vote.leader)} (${history}${width < 160 ? '' : `, at +${durationText(vote.wallMs - startedMs)}`})`;
   };
-  const own = ({ role, votes }: Ballot): Vote | undefined => votes.find(({ leader }) => nameOf(leader) === role);
+  // A server that joins a later round may adopt another's vote at once, so its own is in an earlier ballot.
+  const own = (ballot: Ballot): Vote | undefined =>
+    election.ballots
+      .slice(0, election.ballots.indexOf(ballot) + 1)
+      .flatMap(({ role, votes }) => (role === ballot.role ? votes : []))
+      .findLast(({ leader }) => nameOf(leader) === ballot.role);
   const rows = table<Ballot>(
     width,
     [
@@ -78,21 +83,20 @@ function ballotRows(input: ViewInput, election: Election, nameOf: Namer): readon
 }
 
 function resultOf({ role, elected, over }: Ballot, nameOf: Namer): Span {
-  if (elected === undefined) return over ? span('✕ abandoned', 'dim') : span('… looking', 'wait');
+  if (elected === undefined) return over ? span('round given up', 'dim') : span('… looking', 'wait');
   return nameOf(elected) === role ? span('◆ leads', 'mark') : span(`✓ follows ${nameOf(elected)}`);
 }
 
-/** Compares the winner with the best other candidate of the deciding round. */
+/** Compares the winner with the best other candidate of the election. */
 function reasonOf(ballots: readonly Ballot[], winner: string, nameOf: Namer): string | undefined {
   const deciding = ballots.findLast(({ role, elected }) => role === winner && elected !== undefined);
   const won = deciding?.votes.at(-1);
   const [rival] = ballots
-    .filter(({ round }) => round === deciding?.round)
     .flatMap(({ votes }) => votes.filter(({ leader }) => nameOf(leader) !== winner))
     .sort((a, b) => compare(b, a));
   if (won === undefined || rival === undefined) return undefined;
   const other = nameOf(rival.leader);
-  if (compare(rival, won) > 0) return `${winner} had a quorum before the better vote for ${other} arrived.`;
+  if (compare(rival, won) > 0) return `${winner} won because ${other}, the better candidate, was not heard in time.`;
   if (won.epoch !== rival.epoch)
     return `${winner} won with a later epoch than ${other} (${won.epoch} > ${rival.epoch}).`;
   if (won.zxid !== rival.zxid)

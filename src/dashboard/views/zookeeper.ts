@@ -3,7 +3,7 @@ import { durationText } from '../../base/duration.js';
 import { counterOf, epochOf, zxidText } from '../../base/zxid.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { agoText, bigintOf, whenText, zxidParts } from '../protocol/format.js';
-import { baseName } from '../protocol/ha-znodes.js';
+import { LOCK, baseName } from '../protocol/ha-znodes.js';
 import { detailPage, heading, note, sections, table } from '../protocol/layout.js';
 import { rolesOfKind, stateOf } from '../protocol/roles.js';
 import { sessionsOf, timeLeft, type Session } from '../protocol/sessions.js';
@@ -115,6 +115,11 @@ function serverDetails(input: ViewInput, { role, accepted, current, zxid, sync }
 
 const nameOf = ({ owner, isOwn }: Session): string => owner ?? (isOwn ? 'this view' : 'client');
 
+function ephemeralText(path: string, width: number): string {
+  if (width >= 160) return path;
+  return width < 140 && baseName(path) === LOCK ? '◆ lock' : baseName(path);
+}
+
 function sessionRows(input: ViewInput): readonly ViewRow[] {
   const { facts, inspection, width, nowMs } = input;
   const sessions = sessionsOf(input);
@@ -132,8 +137,8 @@ function sessionRows(input: ViewInput): readonly ViewRow[] {
         : [{ title: 'TIME LEFT', value: (session: Session) => timeLeft(session, width < 100 ? 8 : 20) }]),
       {
         title: 'EPHEMERAL',
-        value: ({ ephemerals }) => span(ephemerals.map(width < 160 ? baseName : String).join(', '), 'mark'),
-        minWidth: 12,
+        value: ({ ephemerals }) => span(ephemerals.map((path) => ephemeralText(path, width)).join(', '), 'mark'),
+        minWidth: 9,
         optional: 1,
       },
     ],
