@@ -40,8 +40,8 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
   const { dir, name = drill.name, env, consent, notice, signal } = options;
   signal?.throwIfAborted();
   if (dir !== undefined && existsSync(stateDir(dir).labFile))
-    throw new LabError('ALREADY_RUNNING', `${stateDir(dir).dir} holds a lab already`, {
-      remedy: 'a drill makes one of its own: give another --dir, or remove it with `halab down --wipe`',
+    throw new LabError('ALREADY_RUNNING', `${stateDir(dir).dir} already contains a lab`, {
+      remedy: 'A drill creates its own lab. Specify another --dir, or remove this lab with `halab down --wipe`.',
     });
   const writeFiles = (into: string): string => writeClusterFiles(drill, into);
   const owned = await openPrivateLab({ dir, name, env, consent, notice, writeFiles });

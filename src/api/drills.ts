@@ -45,7 +45,11 @@ export function findDrill(nameOrFile: string): Drill {
     nameOrFile,
     [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile),
   );
-  throw new LabError('UNKNOWN_TARGET', `no drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`, {
-    remedy: 'see `halab drill list`, or give the path of a drill file',
-  });
+  throw new LabError(
+    'UNKNOWN_TARGET',
+    `unknown drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`,
+    {
+      remedy: 'Run `halab drill list` to list the bundled drills, or specify the path of a drill file.',
+    },
+  );
 }

@@ -53,21 +53,22 @@ export function netFaults(lab: Lab): NetFaults {
     halves: async (a, b, options) => {
       const sides = await link(a, b, options);
       const both = sides.from.find((party) => sides.to.includes(party));
-      if (both !== undefined) throw new LabError('USAGE', `${both} stands on both sides`);
+      if (both !== undefined) throw new LabError('USAGE', `${both} is on both sides of the partition`);
       return inject(lab, { type: 'cut', ...sides }, options);
     },
     bridge: async (a, b, options) => {
       const ends = await link(a, b);
       const both = (await partiesOf(lab, options.over)).find((party) => [...ends.from, ...ends.to].includes(party));
-      if (both !== undefined) throw new LabError('USAGE', `${both} is the bridge, and cannot be one of its ends`);
+      if (both !== undefined)
+        throw new LabError('USAGE', `${both} is the bridge, so it cannot also be one of the two sides`);
       return inject(lab, { type: 'cut', ...ends }, options);
     },
     dark: async (hosts, options) => {
       const sides = await link(hosts, '*');
       const role = sides.from.find((party) => !lab.plan.hosts.some(({ name }) => name === party));
       if (role !== undefined)
-        throw new LabError('USAGE', `${role} is no host: only a host goes dark`, {
-          remedy: `cut a role off with \`halab net isolate ${role}\``,
+        throw new LabError('USAGE', `${role} is not a host: only a host can be made unreachable`, {
+          remedy: `To isolate a single role, use \`halab net isolate ${role}\`.`,
         });
       return inject(lab, { type: 'cut', ...sides }, options);
     },

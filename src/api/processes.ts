@@ -31,8 +31,8 @@ export function wholeHosts(lab: Lab, targets: readonly string[], roles: readonly
   const names = [...new Set(roles.map(({ host }) => host))];
   for (const name of names)
     if (roles.filter(({ host }) => host === name).length < hostOf(lab.plan, name).roles.length) {
-      throw new LabError('USAGE', `${targets.join(' ')}: power is lost by whole hosts`, {
-        remedy: `name hosts: halab kill ${names.join(' ')} --power-loss`,
+      throw new LabError('USAGE', `${targets.join(' ')}: a power loss applies to whole hosts only`, {
+        remedy: `Specify hosts: halab kill ${names.join(' ')} --power-loss`,
       });
     }
   return names;
@@ -46,7 +46,7 @@ export async function powerOff(
   const pids = roles.map(({ id }): Done => {
     const found = readPidFile(pidFile(lab.dir, id));
     const pid = found.kind === 'alive' ? found.pid : undefined;
-    return { id, pid, done: pid === undefined ? 'was not running' : 'lost its power' };
+    return { id, pid, done: pid === undefined ? 'was not running' : 'lost power' };
   });
   await losePower(lab, hosts);
   return pids;
@@ -82,7 +82,7 @@ function started(
   launched: readonly { readonly role: PlannedRole; readonly pid: number; readonly ran: boolean }[],
   what: string,
 ): readonly Done[] {
-  return launched.map(({ role, pid, ran }) => ({ id: role.id, pid, done: ran ? 'is running already' : what }));
+  return launched.map(({ role, pid, ran }) => ({ id: role.id, pid, done: ran ? 'is already running' : what }));
 }
 
 /** Resolves when the ZKFC's ZooKeeper session has ended. Rejects LabError `NO_SUCH_ROLE_NOW`. */
@@ -91,7 +91,7 @@ export async function expireSession(lab: Lab, { id, nameservices }: PlannedRole)
   const arena = await openLiveArena(lab, nameservices?.[0] ?? lab.plan.nameservice);
   try {
     const zkfc = mappedRoles(arena.map).find((role) => role.id === id);
-    assert(zkfc !== undefined, `${id} is not in its nameservice`);
+    assert(zkfc !== undefined, `${id} is not a member of its nameservice`);
     await arena.expireSession(zkfc);
   } finally {
     await arena.close();

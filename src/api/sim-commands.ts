@@ -51,8 +51,8 @@ export const simCommand: SimCommand = async (argv, place): Promise<CommandResult
 function unsupported(argv: readonly string[]): LabError {
   return new LabError('UNSUPPORTED', `${argv.join(' ')} cannot run in the simulator`, {
     remedy:
-      'hdfs haadmin, hdfs dfsadmin, hdfs dfs, hdfs namenode -format, -bootstrapStandby, -initializeSharedEdits, ' +
-      'hdfs zkfc -formatZK and zkCli.sh can; or run it live',
+      'Run the drill live. The simulator supports only hdfs haadmin, hdfs dfsadmin, hdfs dfs, hdfs namenode ' +
+      '-format, -bootstrapStandby and -initializeSharedEdits, hdfs zkfc -formatZK and zkCli.sh.',
   });
 }
 
@@ -112,7 +112,9 @@ async function* typedBytes(text: string): AsyncGenerator<Buffer> {
 function roleOn<Kind extends 'namenode' | 'zkfc'>({ hostName, lab }: SimCommandPlace, kind: Kind) {
   for (const role of lab.roles.values())
     if (role.kind === kind && role.role.host === hostName) return role as Extract<typeof role, { readonly kind: Kind }>;
-  throw new LabError('UNKNOWN_TARGET', `${hostName} has no ${kind}`, { remedy: 'say on which host the command runs' });
+  throw new LabError('UNKNOWN_TARGET', `${hostName} has no ${kind}`, {
+    remedy: 'Use `host` to specify where the command runs.',
+  });
 }
 
 async function nameNode(

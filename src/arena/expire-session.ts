@@ -31,7 +31,7 @@ export async function expireSession(
 ): Promise<boolean> {
   const { clock } = host;
   const deadlineMs = clock.nowMs() + timeoutMs;
-  let reason = 'there is no server';
+  let reason = 'no ZooKeeper server is configured';
   let asked = false;
   do {
     for (const server of servers) {
@@ -44,9 +44,13 @@ export async function expireSession(
     }
     await sleep(clock, PAUSE_MS);
   } while (clock.nowMs() < deadlineMs);
-  throw new LabError('NO_ANSWER', `session ${sessionText(session)} cannot be ended within ${timeoutMs} ms: ${reason}`, {
-    remedy: 'an ensemble without a quorum ends no session: see `halab status`',
-  });
+  throw new LabError(
+    'NO_ANSWER',
+    `could not expire session ${sessionText(session)} within ${timeoutMs} ms: ${reason}`,
+    {
+      remedy: 'Expiring a session requires a ZooKeeper quorum. Check `halab status`.',
+    },
+  );
 }
 
 function attempt(host: Host, server: Endpoint, session: bigint, limitMs: number): Promise<Outcome> {
@@ -69,7 +73,7 @@ function attempt(host: Host, server: Endpoint, session: bigint, limitMs: number)
         r.i64(); // zxid
         const error = r.i32();
         if (error === ErrorCode.OK) done('ended');
-        else failed(`answers the closing with error ${error}`);
+        else failed(`rejected closeSession with error ${error}`);
         return;
       }
       const { timeOut } = readConnectResponse(r);
@@ -101,6 +105,6 @@ function attempt(host: Host, server: Endpoint, session: bigint, limitMs: number)
         lost: failed,
       },
     );
-    const timer = host.clock.after(limitMs, () => failed(`does not answer within ${limitMs} ms`));
+    const timer = host.clock.after(limitMs, () => failed(`did not respond within ${limitMs} ms`));
   });
 }

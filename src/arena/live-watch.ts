@@ -122,7 +122,7 @@ export class LiveWatch {
       role: event.target,
       how: power ? 'power' : 'kill',
       code: 128 + 9,
-      reason: power ? `${host} lost its power` : 'killed',
+      reason: power ? `${host} lost power` : 'killed',
     };
   }
 
@@ -149,8 +149,8 @@ export class LiveWatch {
       if (known.missed++ < LAST_WORD_LOOKS) return;
       this.#ended(
         known.wasFenced
-          ? { role: id, how: 'kill', code: 128 + 9, reason: 'killed while it was fenced' }
-          : { role: id, how: 'crash', code: 1, reason: `process ${known.pid} is gone` },
+          ? { role: id, how: 'kill', code: 128 + 9, reason: 'killed by fencing' }
+          : { role: id, how: 'crash', code: 1, reason: `process ${known.pid} no longer exists` },
       );
     }
     if (pid !== undefined) this.#processes.set(id, { pid, missed: 0 });

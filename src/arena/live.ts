@@ -57,7 +57,7 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
     });
   const plannedOne = (role: MappedRole): PlannedRole => {
     const [found] = planned([role]);
-    if (found === undefined) throw new LabError('UNKNOWN_TARGET', `no role ${role.id} in lab ${map.name}`);
+    if (found === undefined) throw new LabError('UNKNOWN_TARGET', `role ${role.id} does not exist in lab ${map.name}`);
     return found;
   };
   const observe: Arena['observe'] = ({ timeoutMs = 1000 } = {}) => prober.probe({ timeoutMs, memory: false });
@@ -112,8 +112,8 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
         .filter(({ kind }) => kind === 'zookeeper')
         .map(({ address, ports }) => ({ host: address, port: ports[0]! }));
       if (!(await expireSession(clientHost(lab, 'client-arena'), servers, session, EXPIRE_LIMIT_MS)))
-        throw new LabError('NO_SUCH_ROLE_NOW', `${role.id} has no ZooKeeper session now`, {
-          remedy: 'wait until it has joined the election: see `halab status`',
+        throw new LabError('NO_SUCH_ROLE_NOW', `${role.id} currently has no ZooKeeper session`, {
+          remedy: 'Wait until it has joined the election. `halab status` shows its state.',
         });
     },
     async wipe(role) {
@@ -162,12 +162,12 @@ function concernsOnly(whole: Lab, map: ClusterMap): (event: StampedEvent) => boo
 
 async function run(argv: readonly string[], env: NodeJS.ProcessEnv, input: string): ReturnType<Arena['command']> {
   const [file, ...args] = argv;
-  if (file === undefined) throw new LabError('USAGE', 'a command of no words');
+  if (file === undefined) throw new LabError('USAGE', 'the command is empty');
   const { execa } = await import('execa');
   const ended = await execa(file, args, { env, extendEnv: false, input, reject: false });
   if (ended.exitCode === undefined && ended.signal === undefined)
     throw new LabError('EXEC_FAILED', `cannot run ${file}: ${messageOf(ended.cause)}`, {
-      remedy: 'name one of the commands in lab/bin, or one that this machine has',
+      remedy: 'Specify a command from lab/bin, or one that is installed on this machine.',
     });
   return { exitCode: exitCodeOfChild(ended), stdout: ended.stdout, stderr: ended.stderr };
 }

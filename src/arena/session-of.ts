@@ -15,14 +15,14 @@ export async function sessionOf(
   observe: () => Promise<ClusterState>,
 ): Promise<bigint> {
   if (kind !== 'zkfc')
-    throw new LabError('UNSUPPORTED', `${id} has no ZooKeeper session: only a ZKFC has one`, {
-      remedy: 'name a ZKFC: zkfc1, active-zkfc, standby-zkfc',
+    throw new LabError('UNSUPPORTED', `${id} has no ZooKeeper session: only ZKFCs have one`, {
+      remedy: 'Specify a ZKFC, such as zkfc1, active-zkfc or standby-zkfc.',
     });
   const last = readEvents(lab.dir).findLast(({ role, type }) => role === id && type === 'ZooKeeperSessionChanged');
   if (last?.type === 'ZooKeeperSessionChanged') {
     if (last.to !== 'expired') return last.session;
-    throw new LabError('NO_SUCH_ROLE_NOW', `${id} has no ZooKeeper session now: it has expired`, {
-      remedy: 'wait until it has joined the election again',
+    throw new LabError('NO_SUCH_ROLE_NOW', `${id} currently has no ZooKeeper session: its session has expired`, {
+      remedy: 'Wait until it has rejoined the election.',
     });
   }
   const { lockHolder } = await observe();
@@ -30,9 +30,9 @@ export async function sessionOf(
     return BigInt.asIntN(64, BigInt(lockHolder.session));
   throw new LabError(
     'UNSUPPORTED',
-    `${id} tells nobody which ZooKeeper session it has, and it does not hold the lock`,
+    `cannot determine the ZooKeeper session of ${id}: it does not report its session and does not hold the lock`,
     {
-      remedy: "a ZKFC of the lab's own tells; of Apache's, name the one that holds the lock (active-zkfc)",
+      remedy: "Apache's ZKFC does not report its session. Specify the one that holds the lock (active-zkfc).",
     },
   );
 }

@@ -22,8 +22,8 @@ export function damage(machine: Machine, role: SimRole): void {
     undefined,
   );
   if (newest === undefined)
-    throw new LabError('NOT_FOUND', `${role.role.id} keeps no data in ${directoriesOf(role).join(', ')}`, {
-      remedy: 'damage a role that has run and keeps data',
+    throw new LabError('NOT_FOUND', `${role.role.id} has no data in ${directoriesOf(role).join(', ')}`, {
+      remedy: 'Specify a role that has already run and stored data.',
     });
   newest.node.damage();
 }

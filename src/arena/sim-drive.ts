@@ -32,9 +32,10 @@ export async function drive<T>(world: World, work: () => Promise<T>, options: Dr
     throw new LabError(
       'SIM_STUCK',
       end === 'idle'
-        ? `nothing is left to happen after ${Math.round(world.nowMs)} ms of virtual time, and the work still waits`
-        : `the work has not come to its end after ${limitMs} ms of virtual time`,
-      { remedy: 'what it waits for must come from the simulated world: no real timers, files or sockets' },
+        ? `the simulation is stuck: no events are pending after ${Math.round(world.nowMs)} ms of virtual time, but ` +
+            'the task has not finished'
+        : `the task did not finish within ${limitMs} ms of virtual time`,
+      { remedy: 'A simulated task must not wait for real timers, files or sockets.' },
     );
   if ('error' in settled) throw settled.error;
   return settled.value;

@@ -156,8 +156,8 @@ export class SimLab {
         over = true;
         this.#waiting = this.#waiting.filter((each) => each !== look);
         reject(
-          new LabError('NOT_READY', `waited ${limitMs} ms of virtual time for ${what}`, {
-            remedy: 'see what the roles say: their logs are told to who listens',
+          new LabError('NOT_READY', `timed out after ${limitMs} ms of virtual time waiting for ${what}`, {
+            remedy: 'Check the logs of the simulated roles.',
           }),
         );
       });
@@ -177,12 +177,16 @@ export class SimLab {
         this.cluster.release(id);
         const instance = this.cluster.running(id);
         const over = (): boolean => instance?.dead !== false;
-        await this.until(`${id} to answer`, () => this.serving.has(id) || over());
+        await this.until(`${id} to respond`, () => this.serving.has(id) || over());
         if (this.serving.has(id)) return;
-        throw new LabError('ROLE_DIED', `${id} ended while it was started: ${instance?.end?.reason ?? 'no power'}`, {
-          remedy: 'mend what it says, then start it again',
-          data: { role: id },
-        });
+        throw new LabError(
+          'ROLE_DIED',
+          `${id} exited during startup: ${instance?.end?.reason ?? 'its host has no power'}`,
+          {
+            remedy: 'Fix the reported problem, then start the role again.',
+            data: { role: id },
+          },
+        );
       }),
     );
   }
@@ -223,7 +227,7 @@ export class SimLab {
     const wantedAt = of('datanode').length * of('namenode').length;
     await this.until('the DataNodes to register with every NameNode', () => this.#registered.size >= wantedAt);
     if (wanted === 'active' && this.map.automaticFailover)
-      await this.until('one NameNode to become active, the others standby', () => this.isSettled);
+      await this.until('one NameNode to become active and the others standby', () => this.isSettled);
   }
 
   /** `hdfs zkfc -formatZK`, once the ensemble serves; undefined: there is no election. */
@@ -252,7 +256,7 @@ export class SimLab {
 }
 
 function failed(command: string, exitCode: number): LabError {
-  return new LabError('FORMAT_FAILED', `hdfs ${command} ended with code ${exitCode}`, {
-    remedy: 'see what it said: its log is told to who listens',
+  return new LabError('FORMAT_FAILED', `hdfs ${command} exited with code ${exitCode}`, {
+    remedy: 'Check the log of the simulated command.',
   });
 }

@@ -47,7 +47,7 @@ export class SimMachines {
     const running = roles.filter(({ id }) => this.#lab.cluster.running(id) !== undefined);
     if (running.length === 0)
       throw new LabError('NOT_RUNNING', `${roles.map(({ id }) => id).join(', ')}: not running`, {
-        remedy: 'start it first',
+        remedy: 'Start the role first.',
       });
     return running;
   }

@@ -86,6 +86,6 @@ export function directoriesOf(role: SimRole): readonly string[] {
     case 'datanode':
       return role.config.dataDirs.map(({ path }) => path);
     case 'zkfc':
-      throw new LabError('UNSUPPORTED', `${role.role.id} keeps nothing on its disk`);
+      throw new LabError('UNSUPPORTED', `${role.role.id} stores no data on disk`);
   }
 }

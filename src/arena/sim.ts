@@ -108,7 +108,7 @@ class Simulated implements SimArena {
     this.broken = new Promise((_resolve, reject) =>
       world.observe({
         onEnd: ({ id }, end) => {
-          if (this.#clients.has(id) && !this.#closed) reject(end.error ?? new Error(`${id} ended: ${end.reason}`));
+          if (this.#clients.has(id) && !this.#closed) reject(end.error ?? new Error(`${id} exited: ${end.reason}`));
         },
       }),
     );
@@ -242,8 +242,8 @@ class Simulated implements SimArena {
   async expireSession(role: MappedRole): Promise<void> {
     const session = this.lab.sessions.get(role.id);
     if (session === undefined)
-      throw new LabError('NO_SUCH_ROLE_NOW', `${role.id} has no ZooKeeper session now`, {
-        remedy: 'a ZKFC has one while it runs and its NameNode is healthy',
+      throw new LabError('NO_SUCH_ROLE_NOW', `${role.id} currently has no ZooKeeper session`, {
+        remedy: 'A ZKFC has a session only while it is running and its NameNode is healthy.',
       });
     const servers = this.map.hosts.flatMap(({ roles }) =>
       roles
@@ -255,8 +255,8 @@ class Simulated implements SimArena {
 
   async wipe(role: MappedRole): Promise<void> {
     if (this.lab.cluster.running(role.id) !== undefined)
-      throw new LabError('ALREADY_RUNNING', `${role.id} runs: its directories are in use`, {
-        remedy: `stop or kill ${role.id} first`,
+      throw new LabError('ALREADY_RUNNING', `${role.id} is running, so its directories are in use`, {
+        remedy: `Stop or kill ${role.id} first.`,
       });
     const machine = this.world.machine(role.host);
     // A call that a killed process had under way would bring a part of it back.
@@ -280,8 +280,8 @@ class Simulated implements SimArena {
     const run = this.#runCommand;
     if (run === undefined)
       return Promise.reject(
-        new LabError('UNSUPPORTED', `${argv.join(' ')}: this arena was opened without commands`, {
-          remedy: 'open it with runCommand',
+        new LabError('UNSUPPORTED', `${argv.join(' ')}: this arena cannot run commands`, {
+          remedy: 'Open the arena with the runCommand option.',
         }),
       );
     return this.lab.asProcess(hostName, `command-${++this.#commands}`, (host) =>

@@ -16,7 +16,8 @@ const LOW = 1 - HIGH;
 
 /** Writes the low 64 bits of `value`, big-endian. Throws RangeError beyond the buffer. */
 export function putI64(buffer: Buffer, value: bigint, at: number): void {
-  if (at < 0 || at + 8 > buffer.length) throw new RangeError(`no room for a long at ${at} of ${buffer.length} bytes`);
+  if (at < 0 || at + 8 > buffer.length)
+    throw new RangeError(`cannot write a long at offset ${at} of a ${buffer.length}-byte buffer`);
   long[0] = value;
   putI32(buffer, halves[HIGH]!, at);
   putI32(buffer, halves[LOW]!, at + 4);
@@ -24,7 +25,8 @@ export function putI64(buffer: Buffer, value: bigint, at: number): void {
 
 /** A signed, big-endian long. Throws RangeError beyond the buffer. */
 export function getI64(buffer: Buffer, at: number): bigint {
-  if (at < 0 || at + 8 > buffer.length) throw new RangeError(`no long at ${at} of ${buffer.length} bytes`);
+  if (at < 0 || at + 8 > buffer.length)
+    throw new RangeError(`cannot read a long at offset ${at} of a ${buffer.length}-byte buffer`);
   halves[HIGH] = getI32(buffer, at);
   halves[LOW] = getI32(buffer, at + 4);
   return long[0]!;
@@ -134,7 +136,7 @@ export class ByteWriter {
 
   /** Overwrites four bytes written earlier: for a length that is known only afterwards. */
   patchI32(at: number, value: number): this {
-    if (at + 4 > this.#length) throw new LabError('ASSERTION', 'patch beyond what is written');
+    if (at + 4 > this.#length) throw new LabError('ASSERTION', 'cannot patch beyond the written bytes');
     this.#buffer.writeInt32BE(value | 0, at);
     return this;
   }
@@ -146,7 +148,7 @@ export class ByteWriter {
 
   /** Forgets what was written beyond `length`. */
   truncate(length: number): this {
-    if (length > this.#length) throw new LabError('ASSERTION', 'truncate beyond what is written');
+    if (length > this.#length) throw new LabError('ASSERTION', 'cannot truncate beyond the written bytes');
     this.#length = length;
     return this;
   }

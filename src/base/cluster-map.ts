@@ -80,7 +80,9 @@ export function mappedServices({
 }
 
 export function noNameservice(asked: string, names: string): LabError {
-  return new LabError('USAGE', `there is no nameservice ${asked}`, { remedy: `there is ${names}` });
+  return new LabError('USAGE', `unknown nameservice ${asked}`, {
+    remedy: `Use one of the configured nameservices: ${names}.`,
+  });
 }
 
 /**
@@ -94,8 +96,8 @@ export function seenBy<T extends Federated>(whole: T, nameservice?: string): T {
   if (found === undefined) throw noNameservice(nameservice!, names);
   if (all.length === 1) return whole;
   if (nameservice === undefined)
-    throw new LabError('USAGE', `there are the nameservices ${names}, and which one is meant is not said`, {
-      remedy: `say --ns ${all[0]!.nameservice}`,
+    throw new LabError('USAGE', `the cluster has several nameservices (${names}) and none was specified`, {
+      remedy: `Select one, for example with --ns ${all[0]!.nameservice}.`,
     });
   const { others: _others, ...rest } = whole;
   const hosts = whole.hosts.map((host) => ({ ...host, roles: host.roles.filter((role) => serves(role, nameservice)) }));

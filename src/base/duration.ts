@@ -7,7 +7,9 @@ const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, min
 export function durationMs(text: string, what: string): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)$/.exec(text.trim());
   if (match === null) {
-    throw new LabError('USAGE', `${what} ${text}: no time`, { remedy: 'write a number and its unit: 200ms, 20s, 2m' });
+    throw new LabError('USAGE', `${what} ${text}: invalid duration`, {
+      remedy: 'Specify a number and a unit, such as 200ms, 20s or 2m.',
+    });
   }
   return Number(match[1]) * UNITS[match[2]!]!;
 }

@@ -45,17 +45,17 @@ export function parseFaultFile(text: string, path: string): FaultFile {
     throw malformed(path, messageOf(error));
   }
   refuseNewerFormat(path, value?.format, FORMAT);
-  if (typeof value?.version !== 'number') throw malformed(path, 'it has no version');
+  if (typeof value?.version !== 'number') throw malformed(path, 'the version is missing');
   const { version, lastFault = 0, faults = [], places = [] } = value;
-  if (![faults, places].every(Array.isArray)) throw malformed(path, 'faults and places are lists');
+  if (![faults, places].every(Array.isArray)) throw malformed(path, '"faults" and "places" must be lists');
   if (!faults.every((entry) => FAULT_TYPES.includes(entry?.fault?.type)))
-    throw malformed(path, 'it lists a fault of no known type');
+    throw malformed(path, 'it contains a fault of an unknown type');
   return { version, lastFault, faults, places };
 }
 
 function malformed(path: string, what: string): LabError {
-  return new LabError('MALFORMED', `${path}: the file of the faults in force is damaged: ${what}`, {
-    remedy: 'run `halab heal` to replace it',
+  return new LabError('MALFORMED', `${path}: the file of active faults is corrupt: ${what}`, {
+    remedy: 'Run `halab heal` to replace it.',
   });
 }
 

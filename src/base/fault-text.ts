@@ -2,7 +2,7 @@
 import type { Fault, FaultInForce, Party } from './fault.js';
 
 const named = (parties: readonly Party[]): string =>
-  parties.includes('*') ? 'everybody' : parties.length <= 4 ? parties.join(', ') : `${parties.length} parties`;
+  parties.includes('*') ? 'all' : parties.length <= 4 ? parties.join(', ') : `${parties.length} targets`;
 
 function between(fault: { from: readonly Party[]; to: readonly Party[]; oneWay?: boolean }): string {
   return `${named(fault.from)} ${fault.oneWay === true ? '→' : '↔'} ${named(fault.to)}`;
@@ -23,31 +23,31 @@ function rate(bytesPerSecond: number): string {
 export function describeFault(fault: Fault): string {
   switch (fault.type) {
     case 'cut':
-      return `cut: ${between(fault)}`;
+      return `link cut: ${between(fault)}`;
     case 'delay':
-      return `${fault.delayMs}${give(fault.jitterMs)} ms delay: ${between(fault)}`;
+      return `${fault.delayMs}${give(fault.jitterMs)} ms latency: ${between(fault)}`;
     case 'loss':
-      return `${Math.round(fault.chance * 1000) / 10} % loss: ${between(fault)}`;
+      return `${Math.round(fault.chance * 1000) / 10} % packet loss: ${between(fault)}`;
     case 'bandwidth':
-      return `${rate(fault.bytesPerSecond)}: ${between(fault)}`;
+      return `${rate(fault.bytesPerSecond)} bandwidth limit: ${between(fault)}`;
     case 'refuse':
-      return `refused: ${named(fault.from)} → ${named(fault.to)}${port(fault)}`;
+      return `connections refused: ${named(fault.from)} → ${named(fault.to)}${port(fault)}`;
     case 'halfOpen':
-      return `half-open: ${between(fault)}`;
+      return `half-open connections: ${between(fault)}`;
     case 'unresolved':
-      return `name does not resolve: ${named(fault.to)}${fault.from.includes('*') ? '' : `, for ${named(fault.from)}`}`;
+      return `DNS failure: ${named(fault.to)}${fault.from.includes('*') ? '' : ` (from ${named(fault.from)})`}`;
     case 'slowDisk':
-      return `disk ${fault.delayMs}${give(fault.jitterMs)} ms slower: ${named(fault.on)}`;
+      return `${fault.delayMs}${give(fault.jitterMs)} ms disk latency: ${named(fault.on)}`;
     case 'fullDisk':
       return `disk full: ${named(fault.on)}`;
     case 'readOnlyDisk':
       return `disk read-only: ${named(fault.on)}`;
     case 'failingSync':
-      return `fsync fails: ${named(fault.on)}`;
+      return `fsync failure: ${named(fault.on)}`;
     case 'unsyncedLost':
-      return `unsynced data is lost at a kill: ${named(fault.on)}`;
+      return `unsynced data lost on kill: ${named(fault.on)}`;
     case 'clock':
-      return `clock ${fault.byMs >= 0 ? '+' : '−'}${Math.abs(fault.byMs)} ms: ${named(fault.on)}`;
+      return `clock skew ${fault.byMs >= 0 ? '+' : '−'}${Math.abs(fault.byMs)} ms: ${named(fault.on)}`;
     case 'hold':
       return `hold ${fault.state}: ${named(fault.on)}`;
   }

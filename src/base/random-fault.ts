@@ -40,11 +40,11 @@ export type Injection =
 export function describeInjection(injection: Injection): string {
   switch (injection.type) {
     case 'kill':
-      return `kill ${injection.target}${injection.losesUnsynced === true ? ', with what it has not synced,' : ''}`;
+      return `kill ${injection.target}${injection.losesUnsynced === true ? ' (losing unsynced data)' : ''}`;
     case 'pause':
       return `pause ${injection.target}`;
     case 'power':
-      return `power loss of ${injection.machine}`;
+      return `cut power to ${injection.machine}`;
     case 'fault':
       return describeFault(injection.fault);
   }

@@ -112,5 +112,5 @@ export function unsnap(block: Buffer): Buffer {
 }
 
 function malformed(): LabError {
-  return new LabError('MALFORMED', 'it is not compressed by snappy');
+  return new LabError('MALFORMED', 'the data is not Snappy-compressed');
 }

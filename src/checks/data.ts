@@ -18,8 +18,8 @@ export function dataNodes(report: Report): Check {
         report(
           'NewestActiveObeyed',
           nowMs,
-          `${role} obeys ${nameNode}, active as of transaction ${txid}, though ${before.nameNode} has been active ` +
-            `since as of ${before.txid}`,
+          `${role} accepted commands from ${nameNode} (active at txid ${txid}), although ${before.nameNode} became ` +
+            `active later, at txid ${before.txid}`,
         );
       obeyed.set(role, { nameNode, txid });
     },
@@ -31,7 +31,8 @@ export function dataNodes(report: Report): Check {
         report(
           'NothingDeletedForOthers',
           nowMs,
-          `${role} deletes blk_${blockId} on the word of ${nameNode}, though ${now ?? 'nobody'} is active to it`,
+          `${role} deleted blk_${blockId} on a command from ${nameNode}, although it considers ${now ?? 'no NameNode'} ` +
+            'active',
         );
     },
     onEnd: (role) => void obeyed.delete(role),

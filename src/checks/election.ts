@@ -69,7 +69,7 @@ export function election(first: readonly string[], report: Report, servers = fir
     report(
       'ElectedMostRecent',
       nowMs,
-      `${leader} is elected with ${text(pastOf(leader))}, but ` +
+      `${leader} was elected with ${text(pastOf(leader))}, but ` +
         `${newer.map((other) => `${other} has ${text(pastOf(other))}`).join(' and ')}`,
     );
 
@@ -116,8 +116,8 @@ export function election(first: readonly string[], report: Report, servers = fir
             report(
               'EpochIsNew',
               nowMs,
-              `${role} proposes epoch ${event.epoch}, which ${others.join(' and ')} had accepted before, or ` +
-                `a greater one`,
+              `${role} proposed epoch ${event.epoch}, but ${others.join(' and ')} had already accepted that epoch ` +
+                'or a higher one',
             );
           break;
         }
@@ -134,7 +134,7 @@ export function election(first: readonly string[], report: Report, servers = fir
         case 'VoteTold': {
           const before = rounds.get(role) ?? event.round;
           if (event.round < before)
-            report('RoundOnlyGrows', nowMs, `${role} votes in round ${event.round} after round ${before}`);
+            report('RoundOnlyGrows', nowMs, `${role} voted in round ${event.round} after round ${before}`);
           rounds.set(role, event.round);
           break;
         }
@@ -172,8 +172,8 @@ export function election(first: readonly string[], report: Report, servers = fir
             report(
               'LeaderMostRecent',
               nowMs,
-              `${role} leads epoch ${event.epoch} with ${text(lead.past)} and without the promise of a majority ` +
-                `that is not ahead of it; there are ` +
+              `${role} leads epoch ${event.epoch} with ${text(lead.past)}, without promises from a majority that ` +
+                'is not ahead of it; promises: ' +
                 `${promised.map(([other, past]) => `${other} with ${text(past)}`).join(' and ') || 'none'}`,
             );
           }

@@ -65,7 +65,11 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           for (const [other, state] of states) {
             if (other === role || state !== 'ACTIVE' || fenced.has(other)) continue;
             if (!falselyFenced.has(role) && !isOverdue(role))
-              report('ActiveBeforeFenced', nowMs, `${role} becomes active, and ${other} is active and was not fenced`);
+              report(
+                'ActiveBeforeFenced',
+                nowMs,
+                `${role} became active while ${other} was still active and not fenced`,
+              );
           }
           for (const [zkfc, { nameNode }] of named) if (nameNode === role) named.delete(zkfc);
           break;
@@ -99,7 +103,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
             report(
               'FencedIsOut',
               nowMs,
-              `${role} takes ${event.target} for fenced (by ${event.method}), which is active all the same`,
+              `${role} considers ${event.target} fenced (by ${event.method}), but it is still active`,
             );
           }
           break;
@@ -110,8 +114,8 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
             report(
               'FencedBeforeBreadcrumb',
               nowMs,
-              `${role} puts ${event.nameNode} into the breadcrumb in place of ${unfenced.get(role)}, which it could ` +
-                'not fence',
+              `${role} wrote ${event.nameNode} to the breadcrumb, replacing ${unfenced.get(role)}, which it had ` +
+                'failed to fence',
             );
           break;
         case 'ActivationRequested':
@@ -120,7 +124,7 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
             report(
               'ActiveWithoutBreadcrumb',
               nowMs,
-              `${event.target} is to become active, but the breadcrumb names ${breadcrumb ?? 'nobody'}`,
+              `${event.target} was asked to become active, but the breadcrumb names ${breadcrumb ?? 'no NameNode'}`,
             );
           break;
         case 'WriterEpochEstablished':
@@ -142,8 +146,8 @@ export function ha(report: Report, { fencingWorks }: { readonly fencingWorks: bo
           report(
             'AcceptedBeyondFence',
             event.nowMs,
-            `${event.role}, writer of epoch ${epoch}, acknowledges ${event.path} (transaction ${event.txid}), but ` +
-              `epoch ${later} went on from ${end}`,
+            `${event.role}, the writer of epoch ${epoch}, acknowledged ${event.path} (txid ${event.txid}), but ` +
+              `epoch ${later} continued from txid ${end}`,
           );
         }
       }
@@ -193,20 +197,20 @@ export function judgeNamespace(
       if (op.outcome !== 'ok') continue;
       const later = moved.get(op.path);
       if (later === undefined && !paths.has(op.path))
-        report('AcknowledgedWriteKept', nowMs, `${op.path} was acknowledged and is not there`);
+        report('AcknowledgedWriteKept', nowMs, `${op.path} was acknowledged but is missing`);
       // A rename without an answer: one of the two.
       if (later !== undefined && later.outcome === undefined && !paths.has(op.path) && !paths.has(later.target!))
-        report('AcknowledgedWriteKept', nowMs, `${op.path} was acknowledged and is not there`);
+        report('AcknowledgedWriteKept', nowMs, `${op.path} was acknowledged but is missing`);
     } else if (op.outcome === 'ok') {
       if (!paths.has(op.target!))
-        report('AcknowledgedWriteKept', nowMs, `the rename to ${op.target} was acknowledged and is not there`);
+        report('AcknowledgedWriteKept', nowMs, `the rename to ${op.target} was acknowledged but the target is missing`);
       if (paths.has(op.path) && !mayComeAgain.has(op.path))
-        report('AcknowledgedWriteKept', nowMs, `${op.path} was renamed and is still there`);
+        report('AcknowledgedWriteKept', nowMs, `${op.path} was renamed but still exists`);
     } else if (op.outcome === 'refused') {
       report(
         'RetryAnsweredOnce',
         nowMs,
-        `the rename of ${op.path} was answered with false, though nobody else renames it`,
+        `the rename of ${op.path} returned false, although no other client renamed it`,
       );
     }
   }

@@ -41,7 +41,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
   const kept = (role: string, epoch: bigint, what: string, nowMs: number): void => {
     const promise = promised.get(role) ?? 0n;
     if (epoch < promise)
-      report('PromiseKept', nowMs, `${role} promised epoch ${promise}, yet ${what} of epoch ${epoch}`, role);
+      report('PromiseKept', nowMs, `${role} promised epoch ${promise}, but ${what} of epoch ${epoch}`, role);
   };
 
   return {
@@ -51,24 +51,24 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         case 'EpochPromised': {
           const before = promised.get(role) ?? 0n;
           if (event.epoch <= before)
-            report('PromiseOnlyGrows', nowMs, `${role} promises epoch ${event.epoch} after ${before}`, role);
+            report('PromiseOnlyGrows', nowMs, `${role} promised epoch ${event.epoch} after epoch ${before}`, role);
           else promised.set(role, event.epoch);
           break;
         }
         case 'SegmentStarted':
-          kept(role, event.epoch, `starts segment ${event.firstTxid}`, nowMs);
+          kept(role, event.epoch, `started segment ${event.firstTxid}`, nowMs);
           decisions.get(role)?.delete(event.firstTxid);
           break;
         case 'RecoveryAccepted': {
-          kept(role, event.epoch, `accepts a recovery of segment ${event.firstTxid}`, nowMs);
+          kept(role, event.epoch, `accepted a recovery of segment ${event.firstTxid}`, nowMs);
           const copies = told.get(`${event.epoch} ${event.firstTxid}`) ?? new Map<string, Prepared>();
           const possible = bestEnds([...copies.values()], nodes);
           if (possible.size > 0 && !possible.has(event.lastTxid)) {
             report(
               'RecoveryTakesBestCopy',
               nowMs,
-              `${role} accepts ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ${event.epoch}; ` +
-                `the best copies end at ${[...possible].join(' or ')}`,
+              `${role} accepted txid ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ` +
+                `${event.epoch}; the best copies end at ${[...possible].join(' or ')}`,
               role,
             );
           }
@@ -79,7 +79,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
               report(
                 'RecoveryDecidesOnce',
                 nowMs,
-                `${role} accepts ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ` +
+                `${role} accepted txid ${event.lastTxid} as the end of segment ${event.firstTxid} in epoch ` +
                   `${event.epoch}; a majority had accepted ${last} in epoch ${epoch}`,
                 role,
               );
@@ -97,7 +97,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         case 'SegmentFetched':
         case 'SegmentFinalized': {
           decisions.get(role)?.delete(event.firstTxid);
-          if (event.type === 'SegmentFinalized') kept(role, event.epoch, `finalizes segment ${event.firstTxid}`, nowMs);
+          if (event.type === 'SegmentFinalized') kept(role, event.epoch, `finalized segment ${event.firstTxid}`, nowMs);
           const other = ends.get(event.firstTxid);
           if (other === undefined) ends.set(event.firstTxid, { last: event.lastTxid, role });
           else if (other.last !== event.lastTxid) {
@@ -112,7 +112,7 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         case 'WriterEpochEstablished': {
           const other = writers.get(event.epoch);
           if (other !== undefined && other !== role)
-            report('OneWriterAnEpoch', nowMs, `epoch ${event.epoch} was established by ${other} and by ${role}`);
+            report('OneWriterAnEpoch', nowMs, `epoch ${event.epoch} was established by both ${other} and ${role}`);
           const promisers = [...promised].filter(([, epoch]) => epoch >= event.epoch).map(([node]) => node);
           if (!isMajority(promisers.length, nodes))
             report(
@@ -131,8 +131,8 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
             report(
               'RecoveryKeepsAcknowledged',
               nowMs,
-              `${role} goes on from ${event.lastTxid} in epoch ${epoch}, but ${lastAcknowledged.txid} was ` +
-                `acknowledged in epoch ${lastAcknowledged.epoch}`,
+              `${role} continued from txid ${event.lastTxid} in epoch ${epoch}, but txid ${lastAcknowledged.txid} ` +
+                `was acknowledged in epoch ${lastAcknowledged.epoch}`,
             );
           }
           break;
@@ -144,12 +144,12 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
     onTrace(event) {
       const { nowMs, role } = event;
       if (event.type === 'EditsWritten') {
-        kept(role, event.epoch, `writes transaction ${event.firstTxid}`, nowMs);
+        kept(role, event.epoch, `wrote transaction ${event.firstTxid}`, nowMs);
         let holders = written.get(event.firstTxid);
         if (holders === undefined) written.set(event.firstTxid, (holders = new Map()));
         holders.set(role, event.digest);
       } else if (event.type === 'RecoveryPrepared') {
-        kept(role, event.epoch, `answers prepareRecovery of segment ${event.firstTxid}`, nowMs);
+        kept(role, event.epoch, `answered prepareRecovery for segment ${event.firstTxid}`, nowMs);
         const recovery = `${event.epoch} ${event.firstTxid}`;
         let copies = told.get(recovery);
         if (copies === undefined) told.set(recovery, (copies = new Map()));
@@ -157,11 +157,11 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         const accepted = decisions.get(role)?.get(event.firstTxid);
         // A later one was on the disk when the process died, before it could say so.
         if (accepted !== undefined && !event.finalized && (event.acceptedInEpoch ?? -1n) < accepted) {
+          const reported = event.acceptedInEpoch === undefined ? 'none' : `epoch ${event.acceptedInEpoch}`;
           report(
             'RecoveryRemembered',
             nowMs,
-            `${role} accepted an end of segment ${event.firstTxid} in epoch ${accepted}, but ` +
-              `${event.acceptedInEpoch === undefined ? 'knows of none' : `says ${event.acceptedInEpoch}`}`,
+            `${role} accepted a recovery of segment ${event.firstTxid} in epoch ${accepted}, but reports ${reported}`,
             role,
           );
         }
@@ -169,14 +169,18 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
         const { firstTxid: txid, digest, epoch } = event;
         const before = acknowledged.get(txid);
         if (before !== undefined && before !== digest)
-          report('RecoveryKeepsAcknowledged', nowMs, `transaction ${txid} was acknowledged twice, with other content`);
+          report(
+            'RecoveryKeepsAcknowledged',
+            nowMs,
+            `transaction ${txid} was acknowledged twice, with different content`,
+          );
         acknowledged.set(txid, digest);
         const holders = [...(written.get(txid) ?? [])].filter(([, other]) => other === digest);
         if (!isMajority(holders.length, nodes)) {
           report(
             'AcknowledgedOnMajority',
             nowMs,
-            `${role} takes transaction ${txid} for acknowledged, which is on the disk of ` +
+            `${role} considers transaction ${txid} acknowledged, but it is on the disk of ` +
               `${holders.map(([holder]) => holder).join(', ') || 'no node'}`,
           );
         }
@@ -185,7 +189,8 @@ export function qjm(nodes: number, acknowledged: Map<bigint, string>, report: Re
             report(
               'RecoveryKeepsAcknowledged',
               nowMs,
-              `${role} takes ${txid} of epoch ${epoch} for acknowledged, but epoch ${later} went on from ${end}`,
+              `${role} considers txid ${txid} of epoch ${epoch} acknowledged, but epoch ${later} continued from ` +
+                `txid ${end}`,
             );
         }
         if (txid > lastAcknowledged.txid) lastAcknowledged = { txid, epoch };
@@ -223,9 +228,9 @@ export function judgeEdits(
   for (const [txid, digest] of acknowledged) {
     const read = found.get(txid);
     if (read === undefined)
-      report('AcknowledgedWriteKept', nowMs, `transaction ${txid} was acknowledged and cannot be read`);
+      report('AcknowledgedWriteKept', nowMs, `transaction ${txid} was acknowledged but cannot be read`);
     else if (read !== digest)
-      report('AcknowledgedWriteKept', nowMs, `transaction ${txid} is read with other content than was acknowledged`);
+      report('AcknowledgedWriteKept', nowMs, `the content of transaction ${txid} differs from what was acknowledged`);
   }
 }
 

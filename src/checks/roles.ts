@@ -28,12 +28,12 @@ const MISTAKE =
 export function rolesLive(mayExit: (role: string, reason: string) => boolean, report: Report): Check {
   return {
     onLog(role, text, nowMs) {
-      if (MISTAKE.test(text)) report('NoCrash', nowMs, `${role} went on after: ${text}`);
+      if (MISTAKE.test(text)) report('NoCrash', nowMs, `${role} continued after an internal error: ${text}`);
     },
     onEnd(role, end, nowMs) {
       if (end.how === 'crash') report('NoCrash', nowMs, `${role} ${end.reason}`);
       if (end.how === 'exit' && end.code !== 0 && !mayExit(role, end.reason))
-        report('NoCrash', nowMs, `${role} exits with ${end.code}: ${end.reason}`);
+        report('NoCrash', nowMs, `${role} exited with code ${end.code}: ${end.reason}`);
     },
   };
 }

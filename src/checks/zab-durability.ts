@@ -31,7 +31,7 @@ export function zabDurability(report: Report): Check {
   const told = (role: string, epoch: bigint, nowMs: number): void => {
     const before = accepted.get(role) ?? 0n;
     if (epoch < before)
-      report('EpochOnlyGrows', nowMs, `${role} follows a leader of epoch ${epoch} after it has promised ${before}`);
+      report('EpochOnlyGrows', nowMs, `${role} followed a leader of epoch ${epoch} after promising epoch ${before}`);
     else accepted.set(role, epoch);
   };
 
@@ -40,7 +40,7 @@ export function zabDurability(report: Report): Check {
       if (event.type !== 'EpochAccepted') return;
       const before = accepted.get(event.role) ?? 0n;
       if (event.epoch <= before)
-        report('EpochOnlyGrows', nowMs, `${event.role} accepts epoch ${event.epoch} after ${before}`);
+        report('EpochOnlyGrows', nowMs, `${event.role} accepted epoch ${event.epoch} after epoch ${before}`);
     },
     onTrace(event) {
       const { role, nowMs } = event;
@@ -51,7 +51,7 @@ export function zabDurability(report: Report): Check {
             report(
               'HistoryBeforeEpoch',
               nowMs,
-              `${role} logs ${zxidText(event.zxid)} with current epoch ${begun.get(role)} on disk already`,
+              `${role} logged ${zxidText(event.zxid)} with current epoch ${begun.get(role)} already on disk`,
             );
           break;
         case 'MemoryDiscarded':
@@ -75,7 +75,7 @@ export function zabDurability(report: Report): Check {
               report(
                 'PromiseOnDisk',
                 nowMs,
-                `${role} acknowledges the leader of epoch ${epoch} with current epoch ` +
+                `${role} acknowledged the leader of epoch ${epoch} with current epoch ` +
                   `${stored.current.get(role) ?? 0n} on disk`,
               );
             told(role, epoch, nowMs);
@@ -85,7 +85,7 @@ export function zabDurability(report: Report): Check {
             report(
               'AckAfterSync',
               nowMs,
-              `${role} acknowledges ${zxidText(event.zxid)} with ${zxidText(durable.get(role) ?? 0n)} on disk`,
+              `${role} acknowledged ${zxidText(event.zxid)} with ${zxidText(durable.get(role) ?? 0n)} on disk`,
             );
           }
           raise(acked, role, event.zxid);
@@ -100,7 +100,7 @@ export function zabDurability(report: Report): Check {
             report(
               'PromiseOnDisk',
               nowMs,
-              `${role} tells of epoch ${event.epoch} with accepted epoch ${stored.accepted.get(role) ?? 0n} on disk`,
+              `${role} announced epoch ${event.epoch} with accepted epoch ${stored.accepted.get(role) ?? 0n} on disk`,
             );
           }
           told(role, event.epoch, nowMs);
@@ -111,13 +111,13 @@ export function zabDurability(report: Report): Check {
             report(
               'AckedTransactionKept',
               nowMs,
-              `${role} starts with ${zxidText(event.zxid)}, but it had acknowledged ${zxidText(before)}`,
+              `${role} started with ${zxidText(event.zxid)}, but it had acknowledged ${zxidText(before)}`,
             );
           if (event.acceptedEpoch < (accepted.get(role) ?? 0n)) {
             report(
               'EpochOnlyGrows',
               nowMs,
-              `${role} starts with accepted epoch ${event.acceptedEpoch} after ${accepted.get(role)}`,
+              `${role} started with accepted epoch ${event.acceptedEpoch} after epoch ${accepted.get(role)}`,
             );
           }
           durable.set(role, event.zxid);

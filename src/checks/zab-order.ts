@@ -66,23 +66,23 @@ export function zabOrder(first: readonly string[], report: Report, servers = fir
               report(
                 'CommittedLogDurability',
                 nowMs,
-                `${role} commits ${zxidText(zxid)}, which only ${holders.join(', ') || 'no server'} has on disk`,
+                `${role} committed ${zxidText(zxid)}, which only ${holders.join(', ') || 'no server'} has on disk`,
               );
             }
           } else if (known !== digest) {
-            report('Agreement', nowMs, `${zxidText(zxid)} is another transaction on ${role} than elsewhere`);
+            report('Agreement', nowMs, `${zxidText(zxid)} is a different transaction on ${role} than on other servers`);
           }
           const previous = applied.get(role) ?? 0n;
           if (zxid <= previous)
-            report('CommittedLogMonotonicity', nowMs, `${role} applies ${zxidText(zxid)} after ${zxidText(previous)}`);
+            report('CommittedLogMonotonicity', nowMs, `${role} applied ${zxidText(zxid)} after ${zxidText(previous)}`);
           const successor = successors.get(previous);
           if (successor === undefined) successors.set(previous, { zxid, role });
           else if (successor.zxid !== zxid) {
             report(
               'TotalOrder',
               nowMs,
-              `after ${zxidText(previous)}, ${successor.role} applied ${zxidText(successor.zxid)} and ${role} ` +
-                `applies ${zxidText(zxid)}`,
+              `after ${zxidText(previous)}, ${successor.role} applied ${zxidText(successor.zxid)} but ${role} ` +
+                `applied ${zxidText(zxid)}`,
             );
           }
           applied.set(role, zxid);
@@ -95,7 +95,7 @@ export function zabOrder(first: readonly string[], report: Report, servers = fir
               'LeaderLogCompleteness',
               nowMs,
               `${role} leads epoch ${event.epoch} from ${zxidText(event.zxid)}, but ${zxidText(lastCommitted)} was ` +
-                `committed before`,
+                'already committed',
             );
           }
           break;

@@ -51,18 +51,18 @@ export function judgeZkHistory(history: readonly ZkOperation[], nowMs: number, r
     if ((op.kind === 'set' || op.kind === 'checkedSet') && op.version !== undefined) {
       const key = `${op.path} version ${op.version}`;
       const other = versions.get(key);
-      if (other !== undefined) report('VersionUnique', nowMs, `${key} was made by ${other} and by ${op.session}`);
+      if (other !== undefined) report('VersionUnique', nowMs, `${key} was created by both ${other} and ${op.session}`);
       versions.set(key, op.session);
       if (op.kind === 'checkedSet' && op.version !== op.checked! + 1) {
         report(
           'VersionUnique',
           nowMs,
-          `${op.session} set ${op.path} at version ${op.checked} and made version ${op.version}`,
+          `${op.session} set ${op.path} at version ${op.checked} and produced version ${op.version}`,
         );
       }
     }
     if (op.kind === 'createSequential') {
-      if (names.has(op.path)) report('SequentialUnique', nowMs, `${op.path} was made twice`);
+      if (names.has(op.path)) report('SequentialUnique', nowMs, `${op.path} was created twice`);
       names.add(op.path);
     }
   }
@@ -94,7 +94,7 @@ function realTimeOrder(acknowledged: readonly ZkOperation[], nowMs: number, repo
         'RealTimeOrder',
         nowMs,
         `${earliestEnd.path} (${zxidText(earliestEnd.zxid!)}) was acknowledged before ${op.path} ` +
-          `(${zxidText(op.zxid!)}) was asked for`,
+          `(${zxidText(op.zxid!)}) was requested`,
       );
     }
     if (earliestEnd === undefined || op.endMs! < earliestEnd.endMs!) earliestEnd = op;
@@ -133,7 +133,8 @@ function versionOrder(history: readonly ZkOperation[], nowMs: number, report: Re
         report(
           'CheckedSetRefused',
           nowMs,
-          `${op.session} asked to set ${path} at version ${op.checked} and was refused, but it was at that version`,
+          `${op.session} tried to set ${path} at version ${op.checked} and was rejected, although the znode had ` +
+            'that version',
         );
       }
     }
@@ -154,7 +155,7 @@ function sessionFifo(history: readonly ZkOperation[], { nodes }: ZkServerView, n
       report(
         'SessionFifo',
         nowMs,
-        `${op.session} asked for ${op.path} before ${first.path}, but they are at ${zxidText(zxid)} and ` +
+        `${op.session} requested ${op.path} before ${first.path}, but their zxids are ${zxidText(zxid)} and ` +
           `${zxidText(first.zxid!)}`,
       );
     }
@@ -203,7 +204,7 @@ export function judgeZkEnd(
       const differing =
         text(view)
           .split('\n')
-          .find((line) => !ours.has(line)) ?? 'a node is missing';
+          .find((line) => !ours.has(line)) ?? 'a znode is missing';
       report('ServersAgree', nowMs, `${views[0]!.server} and ${view.server} differ: ${differing}`);
     }
   }
@@ -220,7 +221,7 @@ export function judgeZkEnd(
           report(
             'MultiAtomic',
             nowMs,
-            `a multi was answered with ${op.outcome}, and ${view.server} shows ${parts} of ${op.path} and ${op.twin}`,
+            `a multi returned ${op.outcome}, but ${view.server} shows ${parts} of ${op.path} and ${op.twin}`,
           );
       }
       if (op.outcome !== 'ok' || mayBeGone.has(op.path)) continue;
@@ -230,7 +231,7 @@ export function judgeZkEnd(
           report(
             'AcknowledgedWriteKept',
             nowMs,
-            `${op.path} (${zxidText(op.zxid ?? 0n)}) was acknowledged and is not on ${view.server}`,
+            `${op.path} (${zxidText(op.zxid ?? 0n)}) was acknowledged but is missing on ${view.server}`,
           );
       } else if (op.kind === 'set' || op.kind === 'checkedSet') {
         if (node === undefined || node.version < op.version!) {
@@ -247,7 +248,7 @@ export function judgeZkEnd(
         report(
           'EphemeralOutlivesSession',
           nowMs,
-          `${view.server} shows ${path} of session 0x${owner.toString(16)}, which is over`,
+          `${view.server} shows ${path}, owned by session 0x${owner.toString(16)}, which has ended`,
         );
       }
     }

@@ -41,7 +41,7 @@ export function zkSessions(report: Report): Check {
             report(
               'SessionOrder',
               event.nowMs,
-              `${role} is told of ${zxidText(event.zxid)} in session 0x${event.session.toString(16)} after ` +
+              `${role} received ${zxidText(event.zxid)} in session 0x${event.session.toString(16)} after ` +
                 `${zxidText(before)}`,
             );
           }
@@ -59,7 +59,7 @@ export function zkSessions(report: Report): Check {
             report(
               'EphemeralOutlivesSession',
               event.nowMs,
-              `session 0x${event.session.toString(16)} ended at ${zxidText(end)}, but ${role} makes ` +
+              `session 0x${event.session.toString(16)} ended at ${zxidText(end)}, but ${role} created ` +
                 `${event.path} for it at ${zxidText(event.zxid)}`,
             );
           }
@@ -87,7 +87,7 @@ export function zkSessions(report: Report): Check {
             report(
               'EphemeralOutlivesSession',
               event.nowMs,
-              `session 0x${event.session.toString(16)} ended at ${zxidText(event.zxid)}, but ${role} keeps ` +
+              `session 0x${event.session.toString(16)} ended at ${zxidText(event.zxid)}, but ${role} still has ` +
                 `${[...left.keys()].join(', ')}`,
             );
           }

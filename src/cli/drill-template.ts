@@ -4,26 +4,27 @@ export function drillTemplate(name: string, schema: string): string {
 drill: ${name}
 title: The active NameNode is killed        # one line
 lesson: |
-  What is to be learned, in your words.
+  Describe what this drill demonstrates.
 
 topology: book          # or fast, the path of a topology or configuration directory, or {nameNodes: 3}
-profile: fast           # or production: Apache's own timers
+profile: fast           # or production, for Apache's default timers
 # config: {hadoop: {ha.zookeeper.session-timeout.ms: 4000}, zoo: {tickTime: 500}}
 # workload: {hdfs: {lanes: 2, every: 20ms, client: configured}, ensemble: {}}
 
-# What is done, in this order. When: at (since the beginning), after (a step, or what is waited for), or at once.
-# What: kill, stop, start, restart, pause, resume, powerLoss, restorePower, net, disk, clock, expire, wipe, corrupt,
-# dropSegment, heal, run, wait. Whom: nn1, m2, active, standby, active-zkfc, zk-leader, jn:minority, …; $active is who
-# was active at the beginning.
+# Steps run in order. A step starts immediately, "at" a time since the start, or "after" a step or a condition.
+# Actions: kill, stop, start, restart, pause, resume, powerLoss, restorePower, net, disk, clock, expire, wipe, corrupt,
+# dropSegment, heal, run, wait. Targets: nn1, m2, active, standby, active-zkfc, zk-leader, jn:minority and others.
+# $active and $standby are the NameNodes that had those states at the start.
 steps:
-  - name: blow
+  - name: fault
     at: 2s
     kill: active
-    for: 10s                               # then it is started again
+    for: 10s                               # restart it after this time
 # - after: {event: BecameActive, role: $standby, plus: 1s}
 #   net: {cut: {from: standby-zkfc, to: zookeeper, oneWay: true}}
 
-# What is to come of it, from the first step on. Beside it: nothing acknowledged is lost, never two who write.
+# Expectations are checked from the first step on. Every drill also checks that no acknowledged write is lost and
+# that two NameNodes never accept writes at the same time.
 expect:
   - event: BecameActive
     role: $standby

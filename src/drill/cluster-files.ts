@@ -42,7 +42,7 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
   const hadoopDir = given?.hadoopDir ?? resolve(base);
   if (!existsSync(hadoopDir))
     throw new LabError('CONFIG_MISSING', `${drill.file}: topology: ${hadoopDir}: no such directory`, {
-      remedy: 'write book, fast, or the path of a topology YAML or of a directory with core-site.xml and hdfs-site.xml',
+      remedy: 'Specify book, fast, the path of a topology file, or a directory with core-site.xml and hdfs-site.xml.',
     });
   const counted = topology.kind === 'counted' ? countedKeys(topology) : { hadoop: [], zoo: [] };
   const files = given?.zooFiles ?? findZooFiles(hadoopDir);

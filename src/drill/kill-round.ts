@@ -22,9 +22,9 @@ const KINDS: Readonly<
 > = {
   active: { name: 'kill-active', what: 'the active NameNode', failsOver: true },
   zkfc: { name: 'kill-zkfc', what: "the active NameNode's ZKFC", failsOver: true },
-  'zk-leader': { name: 'kill-zk-leader', what: 'the leader of the ensemble', failsOver: false },
+  'zk-leader': { name: 'kill-zk-leader', what: 'the ZooKeeper leader', failsOver: false },
   jn: { name: 'kill-jn', what: 'a JournalNode', failsOver: false },
-  host: { name: 'kill-host', what: "the active NameNode's host, all roles at once", failsOver: true },
+  host: { name: 'kill-host', what: "all roles on the active NameNode's host", failsOver: true },
 };
 
 /** `chance` (0..1) chooses the JournalNode, so that it is not always the active's neighbour. */
@@ -40,7 +40,7 @@ export function killDrill(arena: Arena, target: KillTarget, limitMs: number, pro
   }[target];
   const limit = `${limitMs}ms`;
   // Without a failover the effects are watched for longer than an election of the ensemble takes.
-  const after = failsOver ? `{event: BecameActive, plus: 300ms, limit: ${limit}}` : '{step: blow, plus: 4s}';
+  const after = failsOver ? `{event: BecameActive, plus: 300ms, limit: ${limit}}` : '{step: kill, plus: 4s}';
   const came = failsOver ? `{event: BecameActive, within: ${limit}}` : `{outage: {atMost: ${limit}}}`;
   // Each write to ZooKeeper is work for three servers: every 3 ms, that takes a quarter of two cores from the takeover.
   const ensembleEveryMs = target === 'zk-leader' || target === 'host' ? 3 : 25;
@@ -52,7 +52,7 @@ profile: ${profile}
 workload: {hdfs: {every: 2ms}, ensemble: {every: ${ensembleEveryMs}ms}}
 heal: false
 steps:
-  - {name: blow, at: 300ms, kill: ${victim}, as: killed}
+  - {name: kill, at: 300ms, kill: ${victim}, as: killed}
   - {after: ${after}, start: $killed}
   - {after: {state: {cluster: settled}, limit: ${limit}}, wait: 300ms}
 expect:
@@ -96,7 +96,7 @@ export function roundOf(
     throw new LabError(
       struck ? 'NO_TAKEOVER' : 'NOT_READY',
       struck ? `no other NameNode acknowledged a write within ${limitMs / 1000} s` : why,
-      { remedy: 'see `halab status` and the logs of the roles' },
+      { remedy: 'Check `halab status` and `halab logs`.' },
     );
   }
   const failover = result.failovers.at(-1);
@@ -134,13 +134,9 @@ export async function rejoinQuorum(arena: Arena, ids: readonly string[], user: s
       const found = rolesOf(await arena.observe()).filter((role) => nodes.some(({ id }) => id === role.id));
       if (found.every(({ txid }) => txid !== undefined && BigInt(txid) >= written)) return;
       if (arena.clock.nowMs() > untilMs)
-        throw new LabError(
-          'NOT_READY',
-          `${ids.join(', ')} did not take part in the quorum within ${limitMs / 1000} s`,
-          {
-            remedy: 'see its log',
-          },
-        );
+        throw new LabError('NOT_READY', `${ids.join(', ')} did not rejoin the quorum within ${limitMs / 1000} s`, {
+          remedy: "Check the JournalNode's log with `halab logs`.",
+        });
       await pause(arena, 50);
     }
   } finally {

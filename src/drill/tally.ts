@@ -33,7 +33,10 @@ export class Tally {
         ? ''
         : `; longest outage ${timeText(outages[Math.floor(outages.length / 2)]!)} ` +
           `(median; ${timeText(outages[0]!)} to ${timeText(outages.at(-1)!)})`;
-    const verdict = this.first === undefined ? 'all passed' : `${this.failed} failed, the first: ${this.first.repeat}`;
+    const verdict =
+      this.first === undefined
+        ? 'all passed'
+        : `${this.failed} failed; to repeat the first failure: ${this.first.repeat}`;
     return `${this.drill}: ${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}, ${verdict}${spread}`;
   }
 }

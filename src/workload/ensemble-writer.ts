@@ -107,7 +107,7 @@ export class EnsembleWriter {
     const found = Number(data?.toString('utf8'));
     return found >= this.#lastAcked
       ? undefined
-      : `${this.#path}: write ${this.#lastAcked} was acknowledged, ${found} is there`;
+      : `${this.#path}: write ${this.#lastAcked} was acknowledged, but the znode contains ${found}`;
   }
 
   async close(): Promise<void> {

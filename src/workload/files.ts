@@ -116,7 +116,7 @@ export async function writeFiles(
       if (!(error instanceof LabError)) throw error;
       const struck = old ?? file;
       if (struck.state === 'written') struck.state = 'left';
-      log.warn(`${struck.path}: given up: ${messageOf(error)}`);
+      log.warn(`${struck.path}: write abandoned: ${messageOf(error)}`);
       options.onTold?.(struck.path, 'failed', clock.nowMs() - startMs, messageOf(error));
     }
     if (own.length > 30) own.splice(0, 10);
@@ -193,7 +193,7 @@ async function compare(client: DfsClient, file: WrittenFile, onWrong: (what: str
     for await (const piece of open.read()) {
       const expected = contentOf(file, at, piece.length);
       if (at + piece.length > file.given || !piece.equals(expected)) {
-        onWrong(`${file.path} holds bytes that nobody wrote, between ${at} and ${at + piece.length}`);
+        onWrong(`${file.path} contains bytes that were never written, between offsets ${at} and ${at + piece.length}`);
         break;
       }
       at += piece.length;
@@ -253,11 +253,11 @@ async function flawOf(
   if (fs === undefined)
     return file.deleted || acknowledged === 0
       ? undefined
-      : ['AcknowledgedBytesKept', `${path} is not there, and ${acknowledged} bytes of it were acknowledged`];
+      : ['AcknowledgedBytesKept', `${path} is missing, although ${acknowledged} bytes of it were acknowledged`];
   const { locations } = await client.call('getBlockLocations', { src: path, offset: 0n, length: 1n << 40n });
   if (locations?.underConstruction === true) {
     if (recovers) await client.call('recoverLease', { src: path, clientName: client.clientName });
-    return ['FileClosed', `${path} is still being written, and its writer is gone`];
+    return ['FileClosed', `${path} is still open for writing, although its writer has exited`];
   }
   const short = locations?.blocks.find(({ locs }) => locs.length < replication);
   if (short !== undefined) {
@@ -271,6 +271,6 @@ async function flawOf(
   const length = await compare(client, file, (what) => (wrong = what));
   if (wrong !== undefined) return ['ReadsWhatWasWritten', wrong];
   return length < acknowledged
-    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, and ${acknowledged} were acknowledged`]
+    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, but ${acknowledged} were acknowledged`]
     : undefined;
 }

@@ -226,9 +226,7 @@ export async function missingOf(
     const listed = (await client.list(directory)) ?? [];
     const found = new Set(listed.map(({ path }) => `${directory}/${path.toString('utf8')}`));
     const missing = acknowledged.filter(({ path }) => !found.has(path));
-    const told = missing
-      .slice(0, MOST_TOLD)
-      .map(({ path, by }) => `${path} was acknowledged by ${by} and is not there`);
+    const told = missing.slice(0, MOST_TOLD).map(({ path, by }) => `${path} was acknowledged by ${by} but is missing`);
     return missing.length > MOST_TOLD ? [...told, `and ${missing.length - MOST_TOLD} more`] : told;
   } finally {
     client.close();

@@ -69,5 +69,5 @@ test('servers that are down are passed over; without a quorum it fails in time',
   await ensemble.pass(5000);
   const failed = await expired(ensemble, [1, 2, 3], session);
   expect(hasCode(failed, 'NO_ANSWER')).toBe(true);
-  expect(String(failed)).toMatch(/session 0x[0-9a-f]+ cannot be ended within 5000 ms: m\d:2181 /);
+  expect(String(failed)).toMatch(/could not expire session 0x[0-9a-f]+ within 5000 ms: m\d:2181 /);
 });

@@ -121,7 +121,7 @@ describe('processes', () => {
     const pid = Number(readFileSync(`${lab.dir}/pids/${id}.pid`, 'utf8'));
     process.kill(pid, 'SIGKILL');
     await happened('its end to be told', () => ends.length > 0);
-    expect(ends).toEqual([{ role: id, how: 'crash', code: 1, reason: `process ${pid} is gone` }]);
+    expect(ends).toEqual([{ role: id, how: 'crash', code: 1, reason: `process ${pid} no longer exists` }]);
   });
 
   test('those that do not run cannot be killed', async () => {
@@ -258,7 +258,7 @@ test('power lost and restored', async () => {
   expect(gone.map(({ answers }) => answers)).toEqual(gone.map(() => false));
   await until('the other to take over', (state) => state.active === other(active));
   await happened('all ends to be told', () => ends.length === gone.length);
-  expect(ends.map(({ how, reason }) => `${how}: ${reason}`)).toEqual(gone.map(() => `power: ${host} lost its power`));
+  expect(ends.map(({ how, reason }) => `${how}: ${reason}`)).toEqual(gone.map(() => `power: ${host} lost power`));
   await arena.restorePower([host]);
   expect(arena.faults()).toEqual([]);
   expect(rolesOf(await arena.observe()).every((each) => each.answers)).toBe(true);

@@ -189,7 +189,7 @@ describe('told, with the file and what to do', () => {
       expect(performance.now() - startedMs).toBeLessThan(55_000);
       expect(up.code).toBe(1);
       expect(up.err).toMatch(message);
-      if (!/EEXIST/.test(up.err)) expect(up.err).toContain(`halab: ${id} ended while it was started: `);
+      if (!/EEXIST/.test(up.err)) expect(up.err).toContain(`halab: ${id} exited during startup: `);
       expect(up.err).not.toMatch(/\n\s+at /);
       expect(at.processes()).toEqual([]);
       const after = contents();

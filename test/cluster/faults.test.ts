@@ -144,7 +144,7 @@ test.each([
   [['net', 'cut', 'm1', 'm9'], 2, /unknown target m9/],
   [['net', 'unresolve', 'm1', '--from', 'nn1'], 1, /always resolves its own name/],
   [['net', 'dark', 'nn1'], 2, /nn1 is no host/],
-  [['net', 'halves', 'm1,m2', 'm2'], 2, /m2 stands on both sides/],
+  [['net', 'halves', 'm1,m2', 'm2'], 2, /m2 is on both sides of the partition/],
   [['net', 'loss', 'm1', 'm2', '200%'], 2, /chance/],
   [['net', 'delay', 'm1', 'm2', '200'], 2, /no time/],
   [['disk', 'wipe', 'jn1'], 1, /jn1 is running/],

@@ -61,13 +61,13 @@ export interface StateClaim {
 const stateWord = word('state', [...ROLE_STATES, ...CLUSTER_STATES]);
 
 export const states: Shape<readonly WantedState[]> = turned(
-  mapOf({ what: 'targets, or cluster' }, stateWord),
+  mapOf({ what: 'targets or "cluster"' }, stateWord),
   (entries, place, node) =>
     entries.map(([target, is]): WantedState => {
       const isCluster = (CLUSTER_STATES as readonly string[]).includes(is);
       if ((target === 'cluster') !== isCluster) {
         const allowed = target === 'cluster' ? CLUSTER_STATES : ROLE_STATES;
-        refuse(place, node, `${target} cannot be ${is}`, `allowed: ${allowed.join(', ')}`);
+        refuse(place, node, `${target} cannot be ${is}`, `Allowed values: ${allowed.join(', ')}`);
       }
       return target === 'cluster'
         ? { of: 'cluster', is: is as ClusterStateWord }
@@ -93,7 +93,8 @@ export function eventClaim(
   const fields: readonly string[] = EVENT_FIELDS[event];
   for (const [field] of where) {
     if (fields.includes(field)) continue;
-    if (fields.length === 0) refuse(place, node, `${event} has no field ${field}`, 'it has none: leave where out');
+    if (fields.length === 0)
+      refuse(place, node, `${event} has no field ${field}`, 'This event has no fields. Remove `where`.');
     refuseWord(place, node, { kind: `field of ${event},`, word: field }, fields);
   }
   return { claims: 'event', event, role, where };

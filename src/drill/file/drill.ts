@@ -94,9 +94,9 @@ export interface Drill {
 const topology: Shape<DrillTopology> = turned(
   either(
     object('a mapping with zookeepers, journalNodes, nameNodes', {
-      zookeepers: may(count(1, 9), 'How many ZooKeeper servers (3).'),
-      journalNodes: may(count(1, 9), 'How many JournalNodes (3).'),
-      nameNodes: may(count(2, 9), 'How many NameNodes, each with a ZKFC (2).'),
+      zookeepers: may(count(1, 9), 'Number of ZooKeeper servers. Default: 3.'),
+      journalNodes: may(count(1, 9), 'Number of JournalNodes. Default: 3.'),
+      nameNodes: may(count(2, 9), 'Number of NameNodes, each with a ZKFC. Default: 2.'),
     }),
     scalar('book, fast, or a path to a topology', { type: 'string' }, (value) => value),
   ),
@@ -108,33 +108,36 @@ const topology: Shape<DrillTopology> = turned(
 );
 
 const DEFAULT_HDFS: HdfsWorkload = { lanes: 2, everyMs: 20, client: 'patient' };
-const every = may(time, 'Pause between two writes.');
+const every = may(time, 'Interval between writes.');
 
 const workload: Shape<DrillWorkload> = turned(
   either(
     object('a mapping with hdfs, files and ensemble', {
       hdfs: may(
         object('a mapping with lanes, every, client', {
-          lanes: may(count(1, 64), 'Writes outstanding at a time (2).'),
+          lanes: may(count(1, 64), 'Number of concurrent writes. Default: 2.'),
           every,
           client: may(
             text,
-            'patient (asks for ever), configured (as the cluster’s configuration says), or a NameNode, such as ' +
-              '$active: hard-wired.',
+            "Retry policy: patient (retries indefinitely), configured (follows the cluster's configuration), or a " +
+              'NameNode such as $active (uses only that NameNode).',
           ),
         }),
-        'Somebody makes directories in HDFS.',
+        'A client that creates directories in HDFS.',
       ),
       files: may(
         object('a mapping with lanes, every, pieces, bytes', {
-          lanes: may(count(1, 16), 'Files written at a time (2).'),
-          every: may(time, 'Mean pause between two pieces (100 ms).'),
-          pieces: may(count(1, 10_000), 'Pieces of a file, each acknowledged before the next (10).'),
-          bytes: may(count(1, 1 << 24), 'Mean length of a piece (20000).'),
+          lanes: may(count(1, 16), 'Number of files written concurrently. Default: 2.'),
+          every: may(time, 'Mean interval between chunks. Default: 100ms.'),
+          pieces: may(
+            count(1, 10_000),
+            'Number of chunks per file. Each is acknowledged before the next is written. Default: 10.',
+          ),
+          bytes: may(count(1, 1 << 24), 'Mean chunk size in bytes. Default: 20000.'),
         }),
-        'Somebody writes, appends to, reads and deletes files; in the end what was acknowledged has to be there.',
+        'A client that writes, appends to, reads and deletes files. All acknowledged data is verified at the end.',
       ),
-      ensemble: may(object('a mapping with every', { every }), 'Somebody writes to ZooKeeper itself.'),
+      ensemble: may(object('a mapping with every', { every }), 'A client that writes directly to ZooKeeper.'),
     }),
     word('workload', ['none']),
   ),
@@ -168,33 +171,42 @@ const workload: Shape<DrillWorkload> = turned(
 const VERSION = 1;
 
 const drillShape = object('a drill', {
-  $schema: may(text, 'Where the JSON Schema of this file lies: editors complete from it.'),
-  version: may(count(1, VERSION), 'Version of the file format (default: 1).'),
-  drill: must(stepName, 'Its name.'),
-  title: must(text, 'One line: what happens.'),
-  lesson: must(text, 'What is to be learned.'),
-  topology: may(topology, 'The cluster (book).'),
-  config: may(overrides, 'Keys over those of the topology.'),
-  profile: may(word('profile', PROFILES), 'Timers: Apache’s (production), or short ones (fast, the default).'),
-  seed: may(count(0), 'Of a simulated run.'),
+  $schema: may(text, "Location of this file's JSON Schema, for completion in editors."),
+  version: may(count(1, VERSION), 'Version of the file format. Default: 1.'),
+  drill: must(stepName, 'Name of the drill.'),
+  title: must(text, 'One-line summary of what happens.'),
+  lesson: must(text, 'What the drill demonstrates.'),
+  topology: may(topology, 'The cluster to run on. Default: book, the default cluster.'),
+  config: may(overrides, 'Configuration keys that override those of the topology.'),
+  profile: may(
+    word('profile', PROFILES),
+    "Timer profile: production (Apache's defaults) or fast (short timers). Default: fast.",
+  ),
+  seed: may(count(0), 'Random seed for a simulated run.'),
   begin: may(
     word('beginning', ['settled', 'started', 'bare']),
-    'Up with one active (settled), up (started), or nothing is there yet (bare).',
+    'Initial state: settled (running, with one active NameNode), up (started) or bare (nothing formatted or ' +
+      'started). Default: settled.',
   ),
   workload: may(
     workload,
-    'Who writes meanwhile; none: nobody. Without it, a patient client of HDFS if it begins settled.',
+    'Clients that write during the drill, or none. Default: an HDFS client that retries indefinitely, if the drill ' +
+      'begins settled.',
   ),
-  steps: must(steps, 'What is done, in this order.'),
-  expect: must(expectations, 'What is to come of it.'),
-  length: may(time, 'The run lasts at least so long.'),
-  heal: may(flag, 'Whether everything is healed in the end and the cluster has to settle (true, if it began settled).'),
+  steps: must(steps, 'The steps, which run in order.'),
+  expect: must(expectations, 'The expected results.'),
+  length: may(time, 'Minimum duration of the run.'),
+  heal: may(
+    flag,
+    'Whether to heal all faults at the end and require the cluster to settle. Default: true if the drill begins ' +
+      'settled.',
+  ),
 });
 
 const whole: Shape<Omit<Drill, 'file'>> = turned(drillShape, (given, place, node) => {
   const known = given.steps.flatMap(({ name }) => (name === undefined ? [] : [name]));
   const double = known.find((name, index) => known.indexOf(name) !== index);
-  if (double !== undefined) refuse(place, node, `two steps are named ${double}`, 'give each a name of its own');
+  if (double !== undefined) refuse(place, node, `duplicate step name ${double}`, 'Give each step a unique name.');
   checkReferences(given.steps, given.expect, known, place);
   return {
     name: given.drill,
@@ -269,7 +281,7 @@ export function readDrill(file: string): Drill {
   const bytes = readInputFile(file, {
     limit: 'yamlBytes',
     allowPipe: true,
-    remedy: 'give the name of a shipped drill (halab drill list) or a drill file',
+    remedy: 'Specify the name of a bundled drill (see `halab drill list`) or the path of a drill file.',
   });
   return parseDrill(textIn(bytes, file), resolve(file));
 }
@@ -282,7 +294,7 @@ function badDrill(file: string, problems: readonly Problem[]): LabError {
   // One has its remedy where every error has it; of many, each has its own below it.
   const message =
     more.length === 0 ? text(first!) : sorted.map((problem) => `${text(problem)}\n    ${problem.remedy}`).join('\n');
-  const remedy = more.length === 0 ? first!.remedy : `mend these ${sorted.length} places`;
+  const remedy = more.length === 0 ? first!.remedy : `Fix these ${sorted.length} errors.`;
   return new LabError('BAD_DRILL', message, { remedy, data: { file, problems: sorted } });
 }
 
@@ -290,7 +302,7 @@ function badDrill(file: string, problems: readonly Problem[]): LabError {
 export function drillSchema(): object {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
-    title: 'A drill of halab',
+    title: 'halab drill',
     ...whole.schema,
   };
 }

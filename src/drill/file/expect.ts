@@ -63,43 +63,49 @@ export interface Expectation {
 function rangeOf<T>(what: string, value: Shape<T>): Shape<{ readonly atLeast?: T; readonly atMost?: T }> {
   return turned(
     object(`a mapping with atLeast, atMost or both, each ${what}`, {
-      atLeast: may(value, 'Not less.'),
-      atMost: may(value, 'Not more.'),
+      atLeast: may(value, 'Lower bound, inclusive.'),
+      atMost: may(value, 'Upper bound, inclusive.'),
     }),
     (given, place, node) =>
       given.atLeast === undefined && given.atMost === undefined
-        ? refuse(place, node, 'neither atLeast nor atMost', 'add one')
+        ? refuse(place, node, 'the range has neither atLeast nor atMost', 'Add atLeast, atMost or both.')
         : given,
   );
 }
 
-const times: Shape<Range> = turned(rangeOf('a time', time), ({ atLeast, atMost }) => ({ atLeast, atMost }));
+const times: Shape<Range> = turned(rangeOf('a duration', time), ({ atLeast, atMost }) => ({ atLeast, atMost }));
 const counts: Shape<Range> = turned(rangeOf('a number', count(0)), ({ atLeast, atMost }) => ({ atLeast, atMost }));
 
 const fields = {
-  state: may(states, 'Roles, or the cluster, are found so.'),
-  event: may(eventName, 'An event happens.'),
-  log: may(pattern, 'A line of a log holds this.'),
-  ends: may(oneTarget, 'The process of this role ends by itself.'),
-  error: may(pattern, 'A client is told this by a NameNode, or by the lack of one.'),
-  outage: may(times, 'The longest time without an acknowledged write.'),
-  acknowledged: may(counts, 'Writes that were acknowledged.'),
-  retried: may(counts, 'Writes that were acknowledged after more than one attempt.'),
-  failed: may(counts, 'Writes that failed in the client’s hands.'),
-  phase: may(times, 'The length of a phase of the first failover after the step; which one: `of`.'),
-  failovers: may(counts, 'How often a NameNode became active.'),
-  role: may(oneTarget, 'Whose event or log line; anybody’s without it.'),
-  where: may(eventFields, 'What fields of the event hold.'),
+  state: may(states, 'The roles, or the cluster, are in the given states.'),
+  event: may(eventName, 'The given event occurs.'),
+  log: may(pattern, 'A log line contains this text.'),
+  ends: may(oneTarget, 'The process of this role exits without being killed or stopped.'),
+  error: may(pattern, 'A client receives this error, from a NameNode or because none is reachable.'),
+  outage: may(times, 'The longest interval without an acknowledged write.'),
+  acknowledged: may(counts, 'Number of acknowledged writes.'),
+  retried: may(counts, 'Number of writes that were acknowledged after more than one attempt.'),
+  failed: may(counts, 'Number of writes that returned an error to the application.'),
+  phase: may(times, 'Duration of a phase of the first failover after the step. `of` selects the phase.'),
+  failovers: may(counts, 'Number of times that a NameNode became active.'),
+  role: may(oneTarget, 'The role that emits the event or log line. Default: any role.'),
+  where: may(eventFields, "Required values of the event's fields."),
   code: may(count(0, 255), 'With `ends`: the exit code.'),
-  reason: may(pattern, 'With `ends`: its last words.'),
-  of: may(word('phase or writer', [...PHASES, 'total', ...WRITERS]), 'With `phase`: which; with `outage`: whose.'),
-  within: may(time, 'It happens once before this time is over.'),
-  never: may(yes, 'It does not happen.'),
-  always: may(yes, 'Whenever it is looked at.'),
-  atEnd: may(yes, 'When the run is over.'),
-  for: may(time, 'With never and always: how long; without it, until the end.'),
-  after: may(stepName, 'From the beginning of this step on (the first one); `start`: from the beginning of the run.'),
-  because: may(pattern, 'Why, in words.'),
+  reason: may(pattern, 'With `ends`: text that the exit reason must contain.'),
+  of: may(
+    word('phase or writer', [...PHASES, 'total', ...WRITERS]),
+    'With `phase`: the phase to measure. With `outage`: the writer to measure.',
+  ),
+  within: may(time, 'The condition must be met at least once within this time.'),
+  never: may(yes, 'The condition must never be met.'),
+  always: may(yes, 'The condition must be met every time it is polled.'),
+  atEnd: may(yes, 'The condition must be met at the end of the run.'),
+  for: may(time, 'With `never` or `always`: how long to check. Default: until the end of the run.'),
+  after: may(
+    stepName,
+    'The step at whose start checking begins, or `start` for the start of the run. Default: the first step.',
+  ),
+  because: may(pattern, 'An explanation, printed if the expectation fails.'),
 };
 
 type Given = ObjectOf<typeof fields>;
@@ -137,7 +143,12 @@ export const expectations: Shape<readonly Expectation[]> = listOf(
       const claim = CLAIMS.find((name) => Object.hasOwn(given, name))!;
       for (const [companion, goesWith] of Object.entries(COMPANIONS))
         if (Object.hasOwn(given, companion) && !goesWith.includes(claim))
-          refuse(place, node, `${companion} does not go with ${claim}`, `it goes with ${goesWith.join(' and ')}`);
+          refuse(
+            place,
+            node,
+            `${companion} cannot be used with ${claim}`,
+            `Use it only with ${goesWith.join(' and ')}.`,
+          );
       return {
         line: given.line,
         claim: claimOf(given, place, node),
@@ -158,12 +169,13 @@ function claimOf(given: Given, place: Place, node: unknown): Claim {
   if (error !== undefined) return { claims: 'error', error };
   if (outage !== undefined) {
     const writer = WRITERS.find((name) => name === (of ?? 'hdfs'));
-    if (writer === undefined) refuse(place, node, `of: ${of} is no writer`, `allowed: ${WRITERS.join(', ')}`);
+    if (writer === undefined) refuse(place, node, `of: ${of} is not a writer`, `Allowed values: ${WRITERS.join(', ')}`);
     return { claims: 'outage', writer, rangeMs: outage };
   }
   if (phase !== undefined) {
     const which = [...PHASES, 'total' as const].find((name) => name === (of ?? 'total'));
-    if (which === undefined) refuse(place, node, `of: ${of} is no phase`, `allowed: ${PHASES.join(', ')}, total`);
+    if (which === undefined)
+      refuse(place, node, `of: ${of} is not a phase`, `Allowed values: ${PHASES.join(', ')}, total`);
     return { claims: 'phase', phase: which, rangeMs: phase };
   }
   if (failovers !== undefined) return { claims: 'failovers', range: failovers };
@@ -174,14 +186,14 @@ function claimOf(given: Given, place: Place, node: unknown): Claim {
 function timingOf(given: Given, claim: string, place: Place, node: unknown): Timing {
   const { within, never, always, atEnd, for: forMs } = given;
   if (forMs !== undefined && never === undefined && always === undefined)
-    refuse(place, node, 'for without never or always', 'add never: true or always: true');
+    refuse(place, node, '"for" requires never or always', 'Add `never: true` or `always: true`.');
   if (AFTERWARDS.includes(claim)) {
     if (within !== undefined || never !== undefined || always !== undefined)
-      refuse(place, node, `${claim} is known at the end only`, 'leave the time out');
+      refuse(place, node, `${claim} is evaluated only at the end of the run`, 'Remove within, never, always and for.');
     return { holds: 'atEnd' };
   }
   if (always !== undefined) {
-    if (claim !== 'state') refuse(place, node, `always does not go with ${claim}`, 'it goes with state');
+    if (claim !== 'state') refuse(place, node, `always cannot be used with ${claim}`, 'Use it only with state.');
     return { holds: 'always', forMs };
   }
   if (never !== undefined) return { holds: 'never', forMs };
@@ -190,9 +202,10 @@ function timingOf(given: Given, claim: string, place: Place, node: unknown): Tim
     refuse(
       place,
       node,
-      `when ${claim} is to hold is not said`,
-      'add within: 5s, never: true, always: true or atEnd: true',
+      `the ${claim} expectation does not specify when it must be met`,
+      'Add `within: 5s`, `never: true`, `always: true` or `atEnd: true`.',
     );
-  if (claim !== 'state') refuse(place, node, `atEnd does not go with ${claim}`, 'write within: and a time');
+  if (claim !== 'state')
+    refuse(place, node, `atEnd cannot be used with ${claim}`, 'Use `within` with a duration instead.');
   return { holds: 'atEnd' };
 }

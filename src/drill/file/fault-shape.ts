@@ -4,46 +4,60 @@ import { DEFAULT_HOLD_TARGETS } from '../../observe/hold-targets.js';
 import { either, may, must, object, turned, word, type Shape } from './shape.js';
 import { chance, count, flag, offset, rate, targets, time } from './words.js';
 
-const from = must(targets, 'Whom the fault parts …');
-const to = must(targets, '… from whom. * is everybody, clients too.');
-const oneWay = may(flag, 'Only what goes from `from` to `to`; what comes back gets through.');
+const from = must(targets, 'One side of the link.');
+const to = must(targets, 'The other side of the link. * means all roles and clients.');
+const oneWay = may(flag, 'Affect only traffic from `from` to `to`, and not the reverse direction.');
 const on = must(targets, 'Roles or hosts.');
 
 const netFields = object(
   'a network fault',
   {
     cut: may(
-      object('from, to and perhaps oneWay', { from, to, oneWay }),
-      'Nothing gets through: no reset, no refusal.',
+      object('a mapping with from, to and optionally oneWay', { from, to, oneWay }),
+      'Drop all packets silently, without resetting or refusing connections.',
     ),
-    isolate: may(targets, 'Cuts these off from everybody: a host that is dark, while it runs on.'),
+    isolate: may(targets, 'Cut these targets off from all roles and clients. Their processes keep running.'),
     delay: may(
-      object('from, to, by', {
+      object('a mapping with from, to and by', {
         from,
         to,
         oneWay,
-        by: must(time, 'How much later.'),
-        jitter: may(time, 'And up to so much more, by chance.'),
+        by: must(time, 'Added latency.'),
+        jitter: may(time, 'Maximum random latency added on top of `by`.'),
       }),
-      'Everything arrives later.',
+      'Add latency.',
     ),
     loss: may(
-      object('from, to, chance', { from, to, oneWay, chance: must(chance, 'Of a piece to be lost and sent again.') }),
-      'Pieces are lost; TCP sends them again, so the stream stalls.',
+      object('a mapping with from, to and chance', {
+        from,
+        to,
+        oneWay,
+        chance: must(chance, 'Probability that a packet is lost and retransmitted.'),
+      }),
+      'Lose packets. TCP retransmits them, so the connection stalls.',
     ),
     bandwidth: may(
-      object('from, to, perSecond', { from, to, oneWay, perSecond: must(rate, 'What gets through in a second.') }),
-      'A narrow line.',
+      object('a mapping with from, to and perSecond', {
+        from,
+        to,
+        oneWay,
+        perSecond: must(rate, 'Maximum bytes per second.'),
+      }),
+      'Limit the bandwidth.',
     ),
     refuse: may(
-      object('from, to and perhaps port', { from, to, port: may(count(1, 65_535), 'Only this port.') }),
-      'Connections are refused, as if nothing listened.',
+      object('a mapping with from, to and optionally port', {
+        from,
+        to,
+        port: may(count(1, 65_535), 'Affect only this port.'),
+      }),
+      'Refuse connections, as if no process were listening.',
     ),
     halfOpen: may(
-      object('from, to', { from, to }),
-      'What is open now stays open and silent; new connections are fine.',
+      object('a mapping with from and to', { from, to }),
+      'Existing connections stay open but deliver nothing. New connections work.',
     ),
-    unresolve: may(targets, 'The DNS names of these hosts stop resolving. A role stands for its host.'),
+    unresolve: may(targets, 'The DNS names of these hosts stop resolving. A role name selects its host.'),
   },
   { oneOf: ['cut', 'isolate', 'delay', 'loss', 'bandwidth', 'refuse', 'halfOpen', 'unresolve'] },
 );
@@ -77,20 +91,20 @@ export const net: Shape<Fault> = turned(netFields, (given): Fault => {
   return { type: 'halfOpen', from: halfOpen!.from, to: halfOpen!.to };
 });
 
-const slow = object('on and by', {
+const slow = object('a mapping with on and by', {
   on,
-  by: must(time, 'How much longer every write and sync takes.'),
-  jitter: may(time, 'And up to so much more, by chance.'),
+  by: must(time, 'Latency added to every write and sync.'),
+  jitter: may(time, 'Maximum random latency added on top of `by`.'),
 });
 
 const diskFields = object(
   'a disk fault',
   {
-    slow: may(slow, 'Every write and sync takes longer.'),
-    full: may(targets, 'Writes fail: no space is left.'),
-    readOnly: may(targets, 'Writes fail: read-only file system.'),
-    failingSync: may(targets, 'Writes go well, every sync fails.'),
-    unsyncedLost: may(targets, 'What is not synced is gone when the process is killed.'),
+    slow: may(slow, 'Add latency to every write and sync.'),
+    full: may(targets, 'Writes fail with "no space left on device".'),
+    readOnly: may(targets, 'Writes fail with "read-only file system".'),
+    failingSync: may(targets, 'Writes succeed, but every sync fails.'),
+    unsyncedLost: may(targets, 'Unsynced data is lost when the process is killed.'),
   },
   { oneOf: ['slow', 'full', 'readOnly', 'failingSync', 'unsyncedLost'] },
 );
@@ -111,7 +125,7 @@ export const disk: Shape<Fault> = turned(diskFields, (given): Fault => {
 });
 
 export const clock: Shape<Fault> = turned(
-  object('on and by', { on, by: must(offset, 'How far the wall clock stands off.') }),
+  object('a mapping with on and by', { on, by: must(offset, 'Offset of the wall clock.') }),
   (given): Fault => ({ type: 'clock', on: given.on, byMs: given.by }),
 );
 

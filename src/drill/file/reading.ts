@@ -84,7 +84,7 @@ export function refuseWord(
 ): never {
   const near = nearestWord(found.word, allowed);
   const hint = near === undefined ? '' : `; did you mean ${near}?`;
-  refuse(place, node, `unknown ${found.kind} ${found.word}${hint}`, `allowed: ${allowed.join(', ')}`);
+  refuse(place, node, `unknown ${found.kind} ${found.word}${hint}`, `Allowed values: ${allowed.join(', ')}`);
 }
 
 /** What somebody wrote, as messages show it. */

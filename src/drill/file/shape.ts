@@ -20,7 +20,7 @@ export interface Shape<T> {
 export type ValueOf<S> = S extends Shape<infer T> ? T : never;
 
 function expected(place: Place, node: unknown, what: string): never {
-  refuse(place, node, `${written(node)} is not ${what}`, `write ${what}`);
+  refuse(place, node, `expected ${what}, but found ${written(node)}`, `Specify ${what}.`);
 }
 
 /** One scalar, made of its text. `parse` gives undefined for what is not allowed. */
@@ -57,7 +57,7 @@ export function word<const W extends string>(kind: string, words: readonly W[]):
 export function oneOrMore<T>(item: Shape<T>): Shape<readonly T[]> {
   const many = listOf(item);
   return {
-    what: `${item.what}, or a list of such`,
+    what: `${item.what}, or a list of these`,
     schema: { anyOf: [item.schema, many.schema] },
     read: (node, place) => (isSeq(node) ? many.read(node, place) : [item.read(node, place)]),
   };
@@ -65,10 +65,11 @@ export function oneOrMore<T>(item: Shape<T>): Shape<readonly T[]> {
 
 export function listOf<T>(item: Shape<T>): Shape<readonly T[]> {
   return {
-    what: `a list, each ${item.what}`,
+    what: `a list in which each item is ${item.what}`,
     schema: { type: 'array', items: item.schema, minItems: 1 },
     read(node, place) {
-      if (!isSeq(node) || node.items.length === 0) return expected(place, node, `a list, each ${item.what}`);
+      if (!isSeq(node) || node.items.length === 0)
+        return expected(place, node, `a list in which each item is ${item.what}`);
       const read = node.items.map((each, index) => {
         const real = place.reading.resolve(each);
         return attempt(() => item.read(real, within(place, index, each)));
@@ -84,7 +85,7 @@ export function mapOf<T>(
   keys: { readonly what: string; readonly check?: (key: string, place: Place, node: unknown) => void },
   value: Shape<T>,
 ): Shape<readonly (readonly [string, T])[]> {
-  const what = `a mapping of ${keys.what}, each with ${value.what}`;
+  const what = `a mapping from ${keys.what} to ${value.what}`;
   return {
     what,
     schema: { type: 'object', additionalProperties: value.schema, minProperties: 1 },
@@ -174,13 +175,13 @@ export function object<const F extends Fields>(what: string, fields: F, rules: O
         attempt(() => refuse(place, node, message, remedy));
       };
       for (const name of required)
-        if (!given.includes(name)) note(`${name} is missing`, `add ${name}: ${fields[name]!.shape.what}`);
+        if (!given.includes(name)) note(`${name} is missing`, `Add \`${name}\` with ${fields[name]!.shape.what}.`);
       for (const set of [...atMostOne, ...(oneOf === undefined ? [] : [oneOf])]) {
         const those = given.filter((name) => set.includes(name));
-        if (those.length > 1) note(`${those.join(' and ')} exclude each other`, 'leave one of them');
+        if (those.length > 1) note(`${those.join(' and ')} are mutually exclusive`, 'Keep only one of them.');
       }
       if (oneOf !== undefined && !given.some((name) => oneOf.includes(name)) && sound)
-        note(`none of what makes ${what} is there`, `add one of ${oneOf.join(', ')}`);
+        note(`a required key of ${what} is missing`, `Add one of ${oneOf.join(', ')}.`);
       if (!sound) throw new Noted();
       return found as ObjectOf<F>;
     },

@@ -131,16 +131,16 @@ export const stepName = scalar(
 const afterShape: Shape<Exclude<When, { when: 'next' | 'at' }>> = turned(
   either(
     object(
-      'what is waited for',
+      'a condition to wait for',
       {
-        event: may(eventName, 'An event happens.'),
-        role: may(oneTarget, 'Whose event or log line; anybody’s without it.'),
-        where: may(eventFields, 'What fields of the event hold.'),
-        log: may(pattern, 'A line of a log holds this.'),
-        state: may(states, 'Roles are found in these states.'),
-        step: may(stepName, 'Another step has begun.'),
-        plus: may(time, 'And so much later.'),
-        limit: may(time, 'How long to wait for it (30 s); then the drill is broken.'),
+        event: may(eventName, 'Wait for this event.'),
+        role: may(oneTarget, 'The role that emits the event or log line. Default: any role.'),
+        where: may(eventFields, "Required values of the event's fields."),
+        log: may(pattern, 'Wait for a log line that contains this text.'),
+        state: may(states, 'Wait until the roles are in these states.'),
+        step: may(stepName, 'Wait until this step has started.'),
+        plus: may(time, 'Additional delay after the condition is met.'),
+        limit: may(time, 'Timeout for the condition, after which the drill aborts. Default: 30s.'),
       },
       { oneOf: ['event', 'log', 'state', 'step'] },
     ),
@@ -149,7 +149,7 @@ const afterShape: Shape<Exclude<When, { when: 'next' | 'at' }>> = turned(
   (given, place, node) => {
     if (typeof given === 'string') return { when: 'step', step: given, plusMs: 0 };
     const { event, role, where, log, state, step, plus: plusMs = 0, limit: limitMs = 30_000 } = given;
-    if (where !== undefined && event === undefined) refuse(place, node, 'where without event', 'add event: NAME');
+    if (where !== undefined && event === undefined) refuse(place, node, '"where" requires event', 'Add `event: NAME`.');
     if (step !== undefined) return { when: 'step', step, plusMs };
     if (event !== undefined)
       return { when: 'seen', claim: eventClaim({ ...given, event }, place, node), plusMs, limitMs };
@@ -164,13 +164,17 @@ function wordsOf(line: string): readonly string[] {
 }
 
 const commandFields = object('a mapping with command', {
-  command: must(oneOrMore(text), 'The command, without a shell; $active and, within a word, ${active} are put in.'),
-  on: may(oneTarget, 'On which host (the first).'),
-  stdin: may(text, 'What it reads.'),
-  exit: may(oneOrMore(count(0, 255)), 'The exit code that is right, or several (0).'),
-  stdout: may(pattern, 'What its output holds.'),
-  stderr: may(pattern, 'What its errors hold.'),
-  background: may(flag, 'The next step does not wait for its end.'),
+  command: must(
+    oneOrMore(text),
+    'The command, which runs without a shell. Variables are substituted: $active as a whole word, ${active} within ' +
+      'a word.',
+  ),
+  on: may(oneTarget, 'The host to run the command on. Default: the first host.'),
+  stdin: may(text, 'Standard input of the command.'),
+  exit: may(oneOrMore(count(0, 255)), 'Expected exit code, or a list of them. Default: 0.'),
+  stdout: may(pattern, 'Text that standard output must contain.'),
+  stderr: may(pattern, 'Text that standard error must contain.'),
+  background: may(flag, 'Start the next step without waiting for the command to exit.'),
 });
 
 const run: Shape<RunAction> = turned(
@@ -191,30 +195,31 @@ const run: Shape<RunAction> = turned(
 );
 
 const verbs = {
-  kill: may(targets, 'SIGKILL. With `for`: started again then.'),
-  stop: may(targets, 'In order. With `for`: started again then.'),
-  start: may(targets, 'What does not run.'),
-  restart: may(targets, 'Stop, then start.'),
-  pause: may(targets, 'SIGSTOP: frozen. With `for`: resumed then.'),
-  resume: may(targets, 'SIGCONT.'),
-  expire: may(targets, 'Ends the ZooKeeper session of these ZKFCs, as the ensemble would.'),
-  wipe: may(targets, 'Removes what roles that do not run keep on disk.'),
-  corrupt: may(targets, 'Damages the newest file of data.'),
-  dropSegment: may(targets, 'Removes the newest finalized segment of edits that each of these JournalNodes keeps.'),
+  kill: may(targets, 'Kill the roles with SIGKILL. With `for`, restart them after that time.'),
+  stop: may(targets, 'Stop the roles gracefully. With `for`, restart them after that time.'),
+  start: may(targets, 'Start the roles that are not running.'),
+  restart: may(targets, 'Stop the roles, then start them.'),
+  pause: may(targets, 'Freeze the roles with SIGSTOP. With `for`, resume them after that time.'),
+  resume: may(targets, 'Resume paused roles with SIGCONT.'),
+  expire: may(targets, 'Expire the ZooKeeper sessions of these ZKFCs.'),
+  wipe: may(targets, 'Delete the on-disk data of these roles, which must not be running.'),
+  corrupt: may(targets, 'Corrupt the newest data file of these roles.'),
+  dropSegment: may(targets, 'Delete the newest finalized edit log segment on each of these JournalNodes.'),
   powerLoss: may(
     targets,
-    'Whole hosts at once: processes gone, nobody told, unsynced data lost. With `for`: back then.',
+    'Cut power to whole hosts: processes die, peers are not notified, and unsynced data is lost. With `for`, ' +
+      'restore power after that time.',
   ),
-  restorePower: may(targets, 'Its links heal and its roles start.'),
+  restorePower: may(targets, 'Restore power to hosts: their links recover and their roles start.'),
 } as const satisfies Record<RoleVerb | HostVerb, unknown>;
 
 const storm: Shape<StormAction> = turned(
   object('a mapping with every, longest, of', {
-    every: may(time, 'Mean time between two faults (2 s).'),
-    longest: may(time, 'How long one lasts at the most (6 s).'),
+    every: may(time, 'Mean interval between faults. Default: 2s.'),
+    longest: may(time, 'Maximum duration of a fault. Default: 6s.'),
     of: may(
-      oneOrMore(word('a kind of fault', RANDOM_FAULT_KINDS)),
-      'Of these kinds alone; one that is named twice comes twice as often.',
+      oneOrMore(word('fault kind', RANDOM_FAULT_KINDS)),
+      'The kinds of fault to inject. A kind that is listed twice is chosen twice as often.',
     ),
   }),
   ({ every = 2000, longest = 6000, of: kinds = DEFAULT_STORM_KINDS }): StormAction => ({
@@ -226,25 +231,28 @@ const storm: Shape<StormAction> = turned(
 );
 
 const others = {
-  net: may(net, 'A fault of the network. With `for`: healed then.'),
-  disk: may(disk, 'A fault of disks.'),
-  clock: may(clock, 'A wall clock that stands off.'),
-  hold: may(hold, 'Holds NameNodes in a state until it is healed, or for the time in `for`.'),
-  heal: may(oneOrMore(stepName), '`all`, or the steps whose faults end.'),
-  run: may(run, "One of the lab's commands: hdfs, haadmin, zkCli.sh, …"),
-  wait: may(time, 'Nothing, for so long.'),
-  storm: may(storm, 'Faults by chance, for as long as `for` says; what ends by itself is started again.'),
+  net: may(net, 'Inject a network fault. With `for`, heal it after that time.'),
+  disk: may(disk, 'Inject a disk fault.'),
+  clock: may(clock, 'Skew the wall clock.'),
+  hold: may(hold, 'Hold NameNodes in a state until the fault is healed, or for the time in `for`.'),
+  heal: may(oneOrMore(stepName), 'Heal `all` faults, or those of the named steps.'),
+  run: may(run, "Run one of the lab's commands, such as hdfs, haadmin or zkCli.sh."),
+  wait: may(time, 'Wait for this duration.'),
+  storm: may(storm, 'Inject random faults for the time in `for`. Roles that exit are restarted.'),
 };
 
 const ACTIONS = [...Object.keys(verbs), ...Object.keys(others)];
 
 const fields = {
-  name: may(stepName, 'By which expectations and later steps know it.'),
-  at: may(time, 'So long after the beginning.'),
-  after: may(afterShape, 'The name of a step, or what is waited for.'),
-  for: may(time, 'How long it lasts.'),
-  as: may(stepName, 'Remembers the roles meant: `$name` later.'),
-  fails: may(pattern, 'It cannot be done, and this is what is said: a role that does not start.'),
+  name: may(stepName, 'Name by which expectations and later steps refer to this step.'),
+  at: may(time, 'Start time, measured from the start of the run.'),
+  after: may(afterShape, 'The name of an earlier step, or a condition to wait for.'),
+  for: may(time, 'Duration of the fault.'),
+  as: may(stepName, 'Save the selected roles in a variable, for later use as `$name`.'),
+  fails: may(
+    pattern,
+    'The step is expected to fail with an error that contains this text, for example when a role cannot start.',
+  ),
   ...verbs,
   ...others,
 };
@@ -258,10 +266,11 @@ export const steps: Shape<readonly Step[]> = listOf(
   turned(object('a step', fields, { oneOf: ACTIONS, atMostOne: [['at', 'after']] }), (given, place, node): Step => {
     const verb = ACTIONS.find((name) => Object.hasOwn(given, name))!;
     if (given.for !== undefined && !LASTING.includes(verb))
-      refuse(place, node, `for does not go with ${verb}`, `it goes with ${LASTING.join(', ')}`);
-    if (verb === 'storm' && given.for === undefined) refuse(place, node, 'storm without for', 'add for: 60s');
+      refuse(place, node, `"for" cannot be used with ${verb}`, `Use it only with ${LASTING.join(', ')}.`);
+    if (verb === 'storm' && given.for === undefined)
+      refuse(place, node, 'storm requires "for"', 'Add a duration, such as `for: 60s`.');
     if (given.as !== undefined && !Object.hasOwn(verbs, verb))
-      refuse(place, node, `as does not go with ${verb}`, `it goes with ${Object.keys(verbs).join(', ')}`);
+      refuse(place, node, `"as" cannot be used with ${verb}`, `Use it only with ${Object.keys(verbs).join(', ')}.`);
     return {
       line: given.line,
       name: given.name,
@@ -289,7 +298,8 @@ function actionOf(given: Given, place: Place, node: unknown): Action {
   const fault = network ?? disks ?? clocks ?? given.hold;
   if (fault !== undefined) return { does: 'fault', fault };
   if (heal !== undefined) {
-    if (heal.includes('all') && heal.length > 1) refuse(place, node, 'all and more', 'write heal: all');
+    if (heal.includes('all') && heal.length > 1)
+      refuse(place, node, '"all" cannot be combined with step names', 'Use `heal: all`, or list only step names.');
     return { does: 'heal', steps: heal[0] === 'all' ? [] : heal };
   }
   return command ?? { does: 'wait', forMs: wait! };

@@ -17,11 +17,11 @@ function milliseconds(text: string): number | undefined {
 const timeSchema = { anyOf: [{ type: 'string', pattern: TIME.source }, { const: 0 }] };
 
 /** Milliseconds. */
-export const time = scalar('a time such as 2s or 500ms', timeSchema, milliseconds);
+export const time = scalar('a duration such as 2s or 500ms', timeSchema, milliseconds);
 
 /** Milliseconds, either way. */
 export const offset = scalar(
-  'a time such as 5m, or -5m',
+  'an offset such as 5m or -5m',
   { type: 'string', pattern: '^[+-]?\\d+(?:\\.\\d+)?(ms|s|m|h)$' },
   (text) => {
     const value = milliseconds(text.replace(/^[+-]/, ''));
@@ -29,7 +29,7 @@ export const offset = scalar(
   },
 );
 
-export const text = scalar('a text', { type: ['string', 'number', 'boolean'] }, (value) => value);
+export const text = scalar('a string', { type: ['string', 'number', 'boolean'] }, (value) => value);
 
 export const flag = scalar('true or false', { type: 'boolean' }, (_text, value) =>
   typeof value === 'boolean' ? value : undefined,
@@ -39,15 +39,15 @@ export const flag = scalar('true or false', { type: 'boolean' }, (_text, value) 
 export const yes = scalar('true', { const: true }, (_text, value) => (value === true ? true : undefined));
 
 export function count(least: number, most = Number.MAX_SAFE_INTEGER): Shape<number> {
-  const range = most === Number.MAX_SAFE_INTEGER ? `from ${least} on` : `from ${least} to ${most}`;
-  return scalar(`a whole number ${range}`, { type: 'integer', minimum: least, maximum: most }, (_text, value) =>
+  const range = most === Number.MAX_SAFE_INTEGER ? `of at least ${least}` : `from ${least} to ${most}`;
+  return scalar(`an integer ${range}`, { type: 'integer', minimum: least, maximum: most }, (_text, value) =>
     typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most ? value : undefined,
   );
 }
 
 /** 0..1 */
 export const chance = scalar(
-  'a chance such as 20%',
+  'a percentage such as 20%',
   { type: 'string', pattern: '^(100|\\d{1,2}(\\.\\d+)?)%$' },
   (value) => (/^(100|\d{1,2}(\.\d+)?)%$/.test(value) ? Number(value.slice(0, -1)) / 100 : undefined),
 );
@@ -56,10 +56,14 @@ const RATE = /^(\d+(?:\.\d+)?)(B|kB|MB)$/;
 const RATE_BYTES = { B: 1, kB: 1000, MB: 1_000_000 } as const;
 
 /** Bytes a second. */
-export const rate = scalar('bytes a second, such as 64kB', { type: 'string', pattern: RATE.source }, (value) => {
-  const [, amount, unit] = RATE.exec(value) ?? [];
-  return amount === undefined ? undefined : Number(amount) * RATE_BYTES[unit as keyof typeof RATE_BYTES];
-});
+export const rate = scalar(
+  'a rate in bytes per second, such as 64kB',
+  { type: 'string', pattern: RATE.source },
+  (value) => {
+    const [, amount, unit] = RATE.exec(value) ?? [];
+    return amount === undefined ? undefined : Number(amount) * RATE_BYTES[unit as keyof typeof RATE_BYTES];
+  },
+);
 
 /** A text to look for: part of what is there, or `/a regular expression/`. */
 export interface Pattern {
@@ -75,12 +79,12 @@ export function patternOf(source: string): Pattern {
 }
 
 export const pattern: Shape<Pattern> = turned(
-  scalar('a text, or /a regular expression/', text.schema, (value) => value),
+  scalar('a string or a /regular expression/', text.schema, (value) => value),
   (source, place, node) => {
     try {
       return patternOf(source);
     } catch (error) {
-      return refuse(place, node, (error as Error).message, 'mend the regular expression');
+      return refuse(place, node, (error as Error).message, 'Fix the regular expression.');
     }
   },
 );
@@ -88,7 +92,7 @@ export const pattern: Shape<Pattern> = turned(
 /** What a target may be, as far as a file alone can say: the rest is the arena's to know. */
 const TARGET = /^\$?[A-Za-z0-9*][A-Za-z0-9_.:*-]*$/;
 const target = scalar(
-  "a target: a role, a host, a kind, active, standby, … or $active: who was active at the drill's beginning",
+  'a target (a role, a host, a kind of role, an alias such as active, or a variable such as $active)',
   { type: 'string', pattern: TARGET.source },
   (value) => (TARGET.test(value) ? value : undefined),
 );
@@ -101,7 +105,13 @@ const value = scalar('a value', { type: ['string', 'number', 'boolean'] }, (writ
 function checkKey(known: boolean, key: string, place: Place, node: unknown, names: readonly string[]): void {
   if (known || place.reading.lineOf(node) === undefined) return;
   const near = nearestWord(key, names);
-  if (near !== undefined) refuse(place, node, `unknown key ${key}; did you mean ${near}?`, 'write a key of Apache’s');
+  if (near !== undefined)
+    refuse(
+      place,
+      node,
+      `unknown key ${key}; did you mean ${near}?`,
+      'Use a configuration key that Hadoop or ZooKeeper defines.',
+    );
 }
 
 const hadoopNames = HADOOP_KEYS.map(({ key }) => key).filter((key) => !key.endsWith('*'));
@@ -112,22 +122,22 @@ export const overrides = object('a mapping with hadoop, zoo and unset', {
   hadoop: may(
     mapOf(
       {
-        what: "keys of Hadoop's files",
+        what: 'Hadoop configuration keys',
         check: (key, place, node) => checkKey(findHadoopKey(key) !== undefined, key, place, node, hadoopNames),
       },
       value,
     ),
-    'Keys of core-site.xml and hdfs-site.xml, over the files and the profile.',
+    'Keys of core-site.xml and hdfs-site.xml. They override the files and the profile.',
   ),
   zoo: may(
     mapOf(
       {
-        what: 'keys of zoo.cfg',
+        what: 'zoo.cfg keys',
         check: (key, place, node) => checkKey(findFileKey(key) !== undefined, key, place, node, zooNames),
       },
       value,
     ),
-    'Keys of zoo.cfg, over the file and the profile.',
+    'Keys of zoo.cfg. They override the file and the profile.',
   ),
-  unset: may(oneOrMore(text), 'Keys of the Hadoop files that are taken out of them.'),
+  unset: may(oneOrMore(text), 'Keys to remove from the Hadoop configuration files.'),
 });

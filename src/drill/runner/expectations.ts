@@ -9,7 +9,7 @@ import type { ExpectationResult } from '../../report/result.js';
 import { isHeard, lookFor, matcherOf } from './finder.js';
 import type { Names } from './names.js';
 import { pause, type Happening, type Story } from './story.js';
-import { expectationText } from './words.js';
+import { expandedExpectationText } from './words.js';
 import { timeText } from '../../report/time-text.js';
 
 export interface ExpectationsOptions {
@@ -37,6 +37,8 @@ export class Expectations {
   readonly #opened = new Map<number, number>();
   /** Those that look at the cluster, until what their step does is done. */
   readonly #waiting = new Map<string, (() => void)[]>();
+  /** Texts of expectations whose variables were bound when they opened. A later step may redefine a variable. */
+  readonly #texts = new Map<number, string>();
   #idle: (() => void)[] = [];
   #undecidedInTime: number;
 
@@ -87,13 +89,13 @@ export class Expectations {
     for (const stop of [...this.#stops]) stop();
     for (const [index, { claim, timing, after }] of this.#all.entries()) {
       if (this.results[index] !== undefined) continue;
-      if (!this.#opened.has(index)) this.#decide(index, false, `its step ${after ?? ''} did not begin`);
-      else if (timing.holds === 'never') this.#decide(index, true, 'it did not happen');
-      else if (timing.holds === 'always') this.#decide(index, true, 'it was always so');
-      else if (timing.holds === 'within') this.#decide(index, false, 'it had not happened when the run ended');
+      if (!this.#opened.has(index)) this.#decide(index, false, `step ${after ?? ''} never started`);
+      else if (timing.holds === 'never') this.#decide(index, true, 'did not occur');
+      else if (timing.holds === 'always') this.#decide(index, true, 'true at every poll');
+      else if (timing.holds === 'within') this.#decide(index, false, 'had not occurred when the run ended');
       else if (claim.claims === 'state') {
         const { differs } = await lookFor(claim, arena, names);
-        this.#decide(index, differs === undefined, differs ?? 'it is so');
+        this.#decide(index, differs === undefined, differs ?? 'confirmed');
       }
     }
   }
@@ -115,16 +117,17 @@ export class Expectations {
         match === undefined ? waiting.push(happening) : match(happening),
       );
       this.#until(index, unhear);
+      this.#texts.set(index, expandedExpectationText(expectation, this.#options.names.expand));
       const matches = await matcherOf(claim, this.#options.names);
       match = (happening) => {
         if (happening.atMs < openedMs - ROUNDING_MS || happening.atMs > openedMs + (limitMs ?? Infinity)) return;
         const how = matches(happening);
         if (how === undefined) return;
-        const afterText = `${timeText(Math.max(0, happening.atMs - openedMs))} later, ${how}`;
+        const afterText = `after ${timeText(Math.max(0, happening.atMs - openedMs))}, ${how}`;
         this.#decide(index, timing.holds === 'within', afterText);
       };
       for (const happening of waiting) match(happening);
-      this.#limit(index, limitMs, timing.holds !== 'within', 'it did not happen');
+      this.#limit(index, limitMs, timing.holds !== 'within', 'did not occur');
     } else if (claim.claims === 'state') {
       await acted;
       await this.#look(expectation, index, openedMs, limitMs);
@@ -135,7 +138,7 @@ export class Expectations {
     const { arena, names, story, lookEveryMs } = this.#options;
     let over = false;
     this.#until(index, () => (over = true));
-    let seen = 'never looked at';
+    let seen = 'never polled';
     for (;;) {
       const lookedMs = story.nowMs;
       const late = lookedMs > openedMs + limitMs;
@@ -143,9 +146,9 @@ export class Expectations {
       if (!late) {
         const { differs } = await lookFor(claim, arena, names);
         if (over) return;
-        seen = differs ?? 'it is so';
+        seen = differs ?? 'confirmed';
         const holds = differs === undefined;
-        const at = `${timeText(lookedMs - openedMs)} later`;
+        const at = `after ${timeText(lookedMs - openedMs)}`;
         if (timing.holds === 'within' && holds) return this.#decide(index, true, at);
         if (timing.holds === 'always' && !holds) return this.#decide(index, false, `${at}: ${seen}`);
         if (timing.holds === 'never' && holds) return this.#decide(index, false, at);
@@ -153,7 +156,11 @@ export class Expectations {
       if (late || lookedMs + lookEveryMs > openedMs + limitMs) {
         await pause(arena, openedMs + limitMs - story.nowMs);
         if (!over)
-          this.#decide(index, timing.holds !== 'within', timing.holds === 'within' ? seen : 'to the end of its time');
+          this.#decide(
+            index,
+            timing.holds !== 'within',
+            timing.holds === 'within' ? seen : 'true for the whole period',
+          );
         return;
       }
       await story.untilNews(lookEveryMs, openedMs + limitMs - story.nowMs);
@@ -184,7 +191,7 @@ export class Expectations {
     if (this.results[index] !== undefined) return;
     const expectation = this.#all[index]!;
     const result: ExpectationResult = {
-      text: expectationText(expectation),
+      text: this.#texts.get(index) ?? expandedExpectationText(expectation, this.#options.names.expand),
       line: expectation.line,
       held,
       atMs: Math.max(0, Math.round(this.#options.story.nowMs)),

@@ -41,7 +41,7 @@ export async function matcherOf(claim: HeardClaim, names: Names): Promise<Match>
         if (how !== 'exit' && how !== 'crash') return undefined;
         if (claim.code !== undefined && claim.code !== code) return undefined;
         if (claim.reason !== undefined && !claim.reason.matches(reason)) return undefined;
-        return `${role} ended with ${code}: ${reason}`;
+        return `${role} exited with code ${code}: ${reason}`;
       };
     }
     case 'error':
@@ -66,7 +66,7 @@ async function eventMatcher(
     const { event } = heard;
     if (event.type !== claim.event || (ids !== undefined && !ids.includes(event.role))) return undefined;
     const values = event as unknown as Readonly<Record<string, unknown>>;
-    return fields.every(([field, matches]) => matches(String(values[field]))) ? `by ${event.role}` : undefined;
+    return fields.every(([field, matches]) => matches(String(values[field]))) ? `on ${event.role}` : undefined;
   };
 }
 

@@ -35,7 +35,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
   switch (claim.claims) {
     case 'outage': {
       const outage = clients?.outage(claim.writer, story.startedAtMs + openedMs);
-      if (outage === undefined) return [false, `nobody writes: there is no ${claim.writer} in the workload`];
+      if (outage === undefined) return [false, `the workload has no ${claim.writer} writer`];
       return [fits(outage.lengthMs, claim.rangeMs), timeText(outage.lengthMs)];
     }
     case 'writes': {
@@ -46,9 +46,9 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
       return [fits(failovers.length, claim.range), String(failovers.length)];
     case 'phase': {
       const [first] = failovers;
-      if (first === undefined) return [false, 'there was no failover'];
+      if (first === undefined) return [false, 'no failover occurred'];
       const length = claim.phase === 'total' ? first.times.totalMs : first.times.phases[claim.phase];
-      if (length === undefined) return [false, 'the phase left no trace'];
+      if (length === undefined) return [false, 'the phase was not recorded'];
       return [fits(length, claim.rangeMs), timeText(length)];
     }
     default:

@@ -12,12 +12,12 @@ export function differs(state: ClusterState, wanted: WantedState, ids: readonly 
 
 function clusterDiffers(state: ClusterState, wanted: 'settled' | 'serving' | 'headless'): string | undefined {
   const actives = rolesOf(state).filter(({ haState }) => haState === 'ACTIVE');
-  const names = actives.length === 0 ? 'nobody is active' : `active: ${actives.map(({ id }) => id).join(', ')}`;
+  const names = actives.length === 0 ? 'no NameNode is active' : `active: ${actives.map(({ id }) => id).join(', ')}`;
   if (wanted === 'headless') return actives.length === 0 ? undefined : names;
   if (wanted === 'serving') return actives.length === 1 ? undefined : names;
   const silent = rolesOf(state).filter((role) => !role.answers || role.mode === 'looking');
-  if (silent.length > 0) return `${silent.map(({ id }) => id).join(', ')} not there yet`;
-  return isSettled(state) ? undefined : `${names}; lock: ${state.lockHolder?.id ?? 'nobody'}`;
+  if (silent.length > 0) return `not ready: ${silent.map(({ id }) => id).join(', ')}`;
+  return isSettled(state) ? undefined : `${names}; lock holder: ${state.lockHolder?.id ?? 'none'}`;
 }
 
 function isFound(role: RoleState, wanted: RoleStateWord): boolean {
@@ -44,7 +44,7 @@ function isFound(role: RoleState, wanted: RoleStateWord): boolean {
 }
 
 function foundText(role: RoleState): string {
-  if (!role.answers) return role.detail === '' ? 'silent' : `silent (${role.detail})`;
+  if (!role.answers) return role.detail === '' ? 'not responding' : `not responding (${role.detail})`;
   return [role.haState?.toLowerCase(), role.mode, role.health, role.safeMode === true ? 'in safe mode' : undefined]
     .filter((part) => part !== undefined)
     .join(', ');

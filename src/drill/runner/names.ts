@@ -33,6 +33,10 @@ export class Names {
     this.#kept.set(name, roles);
   }
 
+  /** Expands a variable for display. Other words and undefined variables are returned unchanged. */
+  readonly expand = (word: string): readonly string[] =>
+    (word.startsWith('$') ? this.#kept.get(word.slice(1)) : undefined) ?? [word];
+
   /** The roles meant. Rejects LabError `UNKNOWN_TARGET`, `NO_SUCH_ROLE_NOW`. */
   roles(targets: readonly string[]): Promise<readonly MappedRole[]> {
     return this.#arena.resolve(this.#plain(targets));
@@ -80,9 +84,11 @@ export class Names {
       const near = nearestWord(target.slice(1), names);
       throw new LabError(
         'UNKNOWN_TARGET',
-        `${target} was not kept${near === undefined ? '' : `; did you mean $${near}?`}`,
+        `undefined variable ${target}${near === undefined ? '' : `; did you mean $${near}?`}`,
         {
-          remedy: `a step gives a name with as: NAME; kept: ${names.map((name) => `$${name}`).join(', ') || 'none'}`,
+          remedy:
+            'Define a variable with `as: NAME` in an earlier step. Defined variables: ' +
+            `${names.map((name) => `$${name}`).join(', ') || 'none'}`,
         },
       );
     });

@@ -58,7 +58,7 @@ export function recordStory(story: Story, arena: Arena, record: (entry: Entry) =
       now({
         kind: 'verdict',
         verdict: verdict === 'passed' ? 'passed' : 'failed',
-        text: error ?? (wrong.length === 0 ? 'everything came as expected' : wrong.join('; ')),
+        text: error ?? (wrong.length === 0 ? 'all expectations passed' : wrong.join('; ')),
       });
     },
   };

@@ -26,7 +26,7 @@ import { Names } from './names.js';
 import { recordStory } from './record.js';
 import { Steps } from './steps.js';
 import { isChange, pause, Story } from './story.js';
-import { stepText } from './words.js';
+import { expandedStepText } from './words.js';
 import { timeText } from '../../report/time-text.js';
 import { Clients } from './workload.js';
 
@@ -196,8 +196,9 @@ class DrillRun {
         ),
       onBegun: (index, step) => {
         this.#expectations?.open(index, step.name);
-        onStep(index, 'begun', stepText(step));
-        this.#options.onStep?.(stepText(step), index);
+        const text = expandedStepText(step, this.#names.expand);
+        onStep(index, 'begun', text);
+        this.#options.onStep?.(text, index);
       },
       onDone: (result) => {
         this.#expectations?.acted(result.index);
@@ -260,8 +261,8 @@ class DrillRun {
       const how = differs(state, { of: 'cluster', is: 'settled' }, []);
       if (how === undefined) return state;
       if (this.#story.nowMs > untilMs)
-        throw new LabError('NOT_READY', `waited ${timeText(SETTLE_LIMIT_MS)} for ${what}: ${how}`, {
-          remedy: 'see what the roles say in their logs',
+        throw new LabError('NOT_READY', `timed out after ${timeText(SETTLE_LIMIT_MS)} waiting for ${what}: ${how}`, {
+          remedy: 'Check the logs of the roles.',
         });
       if (again !== undefined && this.#story.nowMs >= againAtMs) {
         await again();
@@ -279,7 +280,7 @@ class DrillRun {
       await this.#arena.heal();
       try {
         // Who finds, once healed, that it has been replaced ends itself: somebody starts it again.
-        await this.#settled('the cluster to settle once all was healed', () => this.#arena.heal());
+        await this.#settled('the cluster to settle after all faults were healed', () => this.#arena.heal());
       } catch (error) {
         this.#violations.push({ check: 'Converges', atMs: this.#story.nowMs, message: messageOf(error) });
         return [];

@@ -10,7 +10,7 @@ import { lookFor, matcherOf } from './finder.js';
 import type { Names } from './names.js';
 import { runStorm } from './storm.js';
 import { pause, type Happening, type Story } from './story.js';
-import { actionText, seenText, stepText } from './words.js';
+import { actionText, seenText, expandedStepText } from './words.js';
 import { timeText } from '../../report/time-text.js';
 
 export interface StepsOptions {
@@ -67,7 +67,7 @@ export class Steps {
 
   async #step(index: number, step: Step): Promise<void> {
     const { story, onBegun, onDone } = this.#options;
-    const result = { index, text: stepText(step), line: step.line };
+    const result = { index, text: expandedStepText(step, this.#options.names.expand), line: step.line };
     let begunMs = story.nowMs;
     try {
       await this.#until(step.when);
@@ -114,9 +114,13 @@ export class Steps {
     const { arena, names, story, lookEveryMs } = this.#options;
     const untilMs = story.nowMs + limitMs;
     const never = (why: string): LabError =>
-      new LabError('NOT_READY', `waited ${timeText(limitMs)} for ${seenText(claim)}${why}`, {
-        remedy: 'give after: a longer limit, or wait for something that comes',
-      });
+      new LabError(
+        'NOT_READY',
+        `timed out after ${timeText(limitMs)} waiting until ${seenText(claim, names.expand)}${why}`,
+        {
+          remedy: "Increase `limit` in the step's `after`, or wait for a different condition.",
+        },
+      );
     if (claim.claims === 'state') {
       for (;;) {
         const { differs } = await lookFor(claim, arena, names);
@@ -158,19 +162,21 @@ export class Steps {
       (error: unknown) => messageOf(error),
     );
     if (refused !== undefined && fails.matches(refused)) return;
+    const text = actionText(action, this.#options.names.expand);
     throw new LabError(
       'UNEXPECTED_RESULT',
       refused === undefined
-        ? `${actionText(action)} was to fail with "${fails.written}", and did not`
-        : `${actionText(action)} was to fail with "${fails.written}": ${refused}`,
-      { remedy: 'say in the drill what is right: fails' },
+        ? `${text} was expected to fail with "${fails.written}", but succeeded`
+        : `${text} was expected to fail with "${fails.written}", but failed with: ${refused}`,
+      { remedy: 'If this result is correct, update `fails` in the drill.' },
     );
   }
 
   async #act(step: Step): Promise<void> {
     const { arena, names, onAction, onStrike } = this.#options;
     const { action, forMs } = step;
-    const strikes = (): void => onStrike(stepText(step));
+    const text = expandedStepText(step, names.expand);
+    const strikes = (): void => onStrike(text);
     switch (action.does) {
       case 'wait':
         return pause(arena, action.forMs);
@@ -178,7 +184,7 @@ export class Steps {
         return runStorm({ arena, storm: action, forMs: forMs!, onAction, onStrike });
       case 'run':
         strikes();
-        onAction(actionText(action), []);
+        onAction(actionText(action, names.expand), []);
         if (!action.background) return this.#run(action);
         this.#beside(
           this.#run(action).catch((error: unknown) => {
@@ -190,7 +196,7 @@ export class Steps {
       case 'heal': {
         const ids = action.steps.flatMap((name) => this.#faults.get(name) ?? []);
         strikes();
-        onAction(actionText(action), []);
+        onAction(actionText(action, names.expand), []);
         return action.steps.length === 0 ? arena.heal() : arena.heal(ids);
       }
       case 'fault': {
@@ -226,7 +232,7 @@ export class Steps {
     onAction(actionText({ does: verb, targets: hosts }), hosts);
     if (verb === 'restorePower') return arena.restorePower(hosts);
     await arena.losePower(hosts);
-    this.#undo(forMs, `power back for ${hosts.join(', ')}`, hosts, () => arena.restorePower(hosts));
+    this.#undo(forMs, `restore power to ${hosts.join(', ')}`, hosts, () => arena.restorePower(hosts));
   }
 
   async #roleVerb(verb: RoleVerb, roles: readonly MappedRole[], forMs: number | undefined): Promise<void> {
@@ -291,16 +297,18 @@ export class Steps {
       ...(stdin === undefined ? {} : { stdin }),
     });
     const wrong: string[] = [];
-    if (!exit.includes(result.exitCode)) wrong.push(`ended with ${result.exitCode}, not ${exit.join(' or ')}`);
+    if (!exit.includes(result.exitCode))
+      wrong.push(`exited with code ${result.exitCode} (expected ${exit.join(' or ')})`);
     if (stdout?.matches(result.stdout) === false) wrong.push(`did not print "${stdout.written}"`);
-    if (stderr?.matches(result.stderr) === false) wrong.push(`did not say "${stderr.written}"`);
+    if (stderr?.matches(result.stderr) === false) wrong.push(`did not print "${stderr.written}" to stderr`);
     if (wrong.length === 0) return;
     const said = [result.stdout, result.stderr].map((text) => text.trim()).filter((text) => text !== '');
     throw new LabError(
       'UNEXPECTED_RESULT',
       `${words.join(' ')} ${wrong.join(' and ')}: ${said.join(' / ').slice(0, 500)}`,
       {
-        remedy: "see the roles' logs, or say in the drill what is right: exit, stdout, stderr",
+        remedy:
+          'Check the logs of the roles. If this result is correct, update `exit`, `stdout` or `stderr` in the drill.',
       },
     );
   }

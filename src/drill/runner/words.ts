@@ -1,94 +1,157 @@
 /** Steps and expectations in words: what is printed while a drill runs, and what its report says. Pure. */
 import type { ClusterMap } from '../../base/cluster-map.js';
+import type { Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
-import type { EventClaim, LogClaim, StateClaim } from '../file/claims.js';
+import type { EventClaim, LogClaim, StateClaim, WantedState } from '../file/claims.js';
 import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import { topologyText } from '../cluster-files.js';
 import { timeText } from '../../report/time-text.js';
 import type { Drill } from '../file/drill.js';
-import type { Action, Step, When } from '../file/steps.js';
+import type { Action, RunAction, Step, When } from '../file/steps.js';
+
+/** Expands a `$name` to the roles that it stands for. Any other word, and an unknown name, is returned unchanged. */
+export type Expand = (word: string) => readonly string[];
+
+const unexpanded: Expand = (word) => [word];
 
 const list = (names: readonly string[]): string => names.join(', ');
 
-export function actionText(action: Action): string {
+function expandFault(fault: Fault, expand: Expand): Fault {
+  if ('on' in fault) return { ...fault, on: fault.on.flatMap(expand) };
+  return { ...fault, from: fault.from.flatMap(expand), to: fault.to.flatMap(expand) };
+}
+
+function commandText({ argv, host }: RunAction, expand: Expand): string {
+  const first = (name: string): string => expand(name)[0] ?? name;
+  const embedded = (written: string, name: string): string => {
+    const role = first(`$${name}`);
+    return role.startsWith('$') ? written : role;
+  };
+  const words = argv.map((word) => first(word).replace(/\$\{([^}]*)\}/g, embedded));
+  return `run ${words.join(' ')}${host === undefined ? '' : ` on ${first(host)}`}`;
+}
+
+export function actionText(action: Action, expand: Expand = unexpanded): string {
+  const targets = 'targets' in action ? list(action.targets.flatMap(expand)) : '';
   switch (action.does) {
     case 'fault':
-      return describeFault(action.fault);
+      return describeFault(expandFault(action.fault, expand));
     case 'heal':
-      return action.steps.length === 0 ? 'heal everything' : `heal ${list(action.steps)}`;
+      return action.steps.length === 0 ? 'heal all faults' : `heal the faults of step ${list(action.steps)}`;
     case 'storm':
-      return `storm, a fault every ${timeText(action.everyMs)} or so`;
+      return `inject a random fault about every ${timeText(action.everyMs)}`;
     case 'wait':
       return `wait ${timeText(action.forMs)}`;
     case 'run':
-      return `run ${action.argv.join(' ')}${action.host === undefined ? '' : ` on ${action.host}`}`;
+      return commandText(action, expand);
     case 'powerLoss':
-      return `cut the power of ${list(action.targets)}`;
+      return `cut power to ${targets}`;
     case 'restorePower':
-      return `give power back to ${list(action.targets)}`;
+      return `restore power to ${targets}`;
     case 'expire':
-      return `expire the session of ${list(action.targets)}`;
+      return `expire the ZooKeeper session of ${targets}`;
+    case 'dropSegment':
+      return `delete the newest finalized edit log segment of ${targets}`;
     default:
-      return `${action.does} ${list(action.targets)}`;
+      return `${action.does} ${targets}`;
   }
 }
 
-export function stepText({ action, when, forMs, fails }: Step): string {
+/** A step as the drill file has it, with its variables. */
+export const stepText = (step: Step): string => expandedStepText(step, unexpanded);
+
+export function expandedStepText({ action, when, forMs, fails }: Step, expand: Expand): string {
   const lasting = forMs === undefined ? '' : ` for ${timeText(forMs)}`;
-  const refused = fails === undefined ? '' : `, which fails with "${fails.written}"`;
-  return `${actionText(action)}${lasting}${whenText(when)}${refused}`;
+  const refused = fails === undefined ? '' : `, expected to fail with "${fails.written}"`;
+  return `${actionText(action, expand)}${lasting}${whenText(when, expand)}${refused}`;
 }
 
-function whenText(when: When): string {
+function whenText(when: When, expand: Expand): string {
+  const after = (plusMs: number): string => (plusMs === 0 ? ' after' : `, ${timeText(plusMs)} after`);
   switch (when.when) {
     case 'next':
       return '';
     case 'at':
       return ` at ${timeText(when.atMs)}`;
     case 'step':
-      return ` ${when.plusMs === 0 ? '' : `${timeText(when.plusMs)} `}after ${when.step}`;
+      return `${after(when.plusMs)} step ${when.step}`;
     case 'seen':
-      return ` ${when.plusMs === 0 ? '' : `${timeText(when.plusMs)} `}after ${seenText(when.claim)}`;
+      return `${after(when.plusMs)} ${seenText(when.claim, expand)}`;
   }
 }
 
-export function seenText(claim: EventClaim | LogClaim | StateClaim): string {
+/** States whose keyword does not read well after "is". */
+const STATE_TEXTS: Partial<Record<WantedState['is'], string>> = {
+  leader: 'the leader',
+  follower: 'a follower',
+  observer: 'an observer',
+  'safe-mode': 'in safe mode',
+  headless: 'without an active NameNode',
+};
+
+function stateText(state: WantedState, expand: Expand, holds: Timing['holds']): string {
+  const subjects = state.of === 'cluster' ? ['the cluster'] : expand(state.target);
+  const [is, stays] = subjects.length === 1 ? ['is', 'stays'] : ['are', 'stay'];
+  const verb = holds === 'always' ? stays : holds === 'never' ? `${is} never` : is;
+  return `${list(subjects)} ${verb} ${STATE_TEXTS[state.is] ?? state.is}`;
+}
+
+/** A claim as a clause. `holds` selects the verb: "occurs" or "does not occur"; "is", "stays" or "is never". */
+export function seenText(
+  claim: EventClaim | LogClaim | StateClaim,
+  expand: Expand = unexpanded,
+  holds: Timing['holds'] = 'within',
+): string {
+  const never = holds === 'never';
+  const anyOf = (word: string): string => expand(word).join(' or ');
   switch (claim.claims) {
     case 'event': {
-      const where = claim.where.map(([field, { written }]) => `${field} ${written}`).join(', ');
-      return `${claim.event}${claim.role === undefined ? '' : ` of ${claim.role}`}${where === '' ? '' : ` (${where})`}`;
+      const where = claim.where.map(([field, { written }]) => `${field}: ${anyOf(written)}`).join(', ');
+      const on = claim.role === undefined ? '' : ` on ${anyOf(claim.role)}`;
+      return `${claim.event}${where === '' ? '' : ` (${where})`} ${never ? 'does not occur' : 'occurs'}${on}`;
     }
     case 'log':
-      return `"${claim.log.written}" in the log of ${claim.role ?? 'anybody'}`;
-    case 'state':
-      return claim.states.map((state) => `${state.of === 'cluster' ? 'cluster' : state.target} ${state.is}`).join(', ');
+      if (claim.role === undefined) return `${never ? 'no' : 'a'} role logs "${claim.log.written}"`;
+      return `${anyOf(claim.role)} ${never ? 'does not log' : 'logs'} "${claim.log.written}"`;
+    case 'state': {
+      const all = (each: Timing['holds']): string =>
+        claim.states.map((state) => stateText(state, expand, each)).join(' and ');
+      return never && claim.states.length > 1 ? `it never happens that ${all('within')}` : all(holds);
+    }
   }
 }
 
 function rangeText({ atLeast, atMost }: Range, text: (value: number) => string): string {
   if (atLeast === undefined) return `at most ${text(atMost!)}`;
+  if (atLeast === atMost) return `exactly ${text(atLeast)}`;
   return atMost === undefined ? `at least ${text(atLeast)}` : `${text(atLeast)} to ${text(atMost)}`;
 }
 
-function claimText(claim: Claim): string {
+const OUTAGES = { hdfs: 'HDFS outage', files: 'file write outage', ensemble: 'ZooKeeper outage' } as const;
+
+function claimText(claim: Claim, expand: Expand, holds: Timing['holds']): string {
+  const never = holds === 'never';
   switch (claim.claims) {
     case 'ends': {
-      const code = claim.code === undefined ? '' : ` with ${claim.code}`;
-      return `${claim.role} ends${code}${claim.reason === undefined ? '' : ` ("${claim.reason.written}")`}`;
+      const code = claim.code === undefined ? '' : ` with code ${claim.code}`;
+      const reason = claim.reason === undefined ? '' : ` ("${claim.reason.written}")`;
+      return `${expand(claim.role).join(' or ')} ${never ? 'does not exit' : 'exits'}${code}${reason}`;
     }
     case 'error':
-      return `the client is told "${claim.error.written}"`;
+      return `the client ${never ? 'does not receive' : 'receives'} the error "${claim.error.written}"`;
     case 'outage':
-      return `outage of ${claim.writer} ${rangeText(claim.rangeMs, timeText)}`;
+      return `the longest ${OUTAGES[claim.writer]} is ${rangeText(claim.rangeMs, timeText)}`;
     case 'writes':
-      return `writes ${claim.what}: ${rangeText(claim.range, String)}`;
-    case 'phase':
-      return `${claim.phase === 'total' ? 'failover' : `phase ${claim.phase}`} ${rangeText(claim.rangeMs, timeText)}`;
+      return `the number of ${claim.what} writes is ${rangeText(claim.range, String)}`;
+    case 'phase': {
+      const subject = claim.phase === 'total' ? 'failover' : `${claim.phase} phase`;
+      return `the ${subject} takes ${rangeText(claim.rangeMs, timeText)}`;
+    }
     case 'failovers':
-      return `failovers: ${rangeText(claim.range, String)}`;
+      return `the number of failovers is ${rangeText(claim.range, String)}`;
     default:
-      return seenText(claim);
+      return seenText(claim, expand, holds);
   }
 }
 
@@ -98,16 +161,20 @@ function timingText(timing: Timing): string {
       return ` within ${timeText(timing.limitMs)}`;
     case 'never':
     case 'always':
-      return `: ${timing.holds}${timing.forMs === undefined ? '' : ` for ${timeText(timing.forMs)}`}`;
+      return timing.forMs === undefined ? '' : ` for ${timeText(timing.forMs)}`;
     case 'atEnd':
       return '';
   }
 }
 
-export function expectationText({ claim, timing, after }: Expectation): string {
-  const since = after === undefined ? '' : ` after ${after === 'start' ? 'the beginning' : after}`;
-  const atEnd = timing.holds === 'atEnd' && claim.claims === 'state' ? ' at the end' : '';
-  return `${claimText(claim)}${timingText(timing)}${atEnd}${since}`;
+/** An expectation as the drill file has it, with its variables. */
+export const expectationText = (expectation: Expectation): string => expandedExpectationText(expectation, unexpanded);
+
+export function expandedExpectationText({ claim, timing, after }: Expectation, expand: Expand): string {
+  const text = claimText(claim, expand, timing.holds);
+  if (timing.holds === 'atEnd' && claim.claims === 'state') return `${text} at the end`;
+  const since = after === undefined ? '' : ` after ${after === 'start' ? 'the start' : `step ${after}`}`;
+  return `${text}${timingText(timing)}${since}`;
 }
 
 /** What is known of a run before it begins. */

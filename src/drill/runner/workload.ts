@@ -164,8 +164,8 @@ export class Clients {
 function wired(nameNodes: readonly NamedEndpoint[], id: string): NamedEndpoint {
   const found = nameNodes.find((nameNode) => nameNode.id === id);
   if (found !== undefined) return found;
-  throw new LabError('UNKNOWN_TARGET', `workload.hdfs.client: ${id} is no NameNode`, {
-    remedy: `allowed: patient, configured, ${nameNodes.map((nameNode) => nameNode.id).join(', ')}`,
+  throw new LabError('UNKNOWN_TARGET', `workload.hdfs.client: ${id} is not a NameNode`, {
+    remedy: `Allowed values: patient, configured, ${nameNodes.map((nameNode) => nameNode.id).join(', ')}`,
   });
 }
 

@@ -79,17 +79,23 @@ expect:
 /** File, and what is said of it. Each is refused by the schema, too, unless only the parser can know. */
 const BROKEN: readonly (readonly [text: string, problems: readonly string[], schemaCannot?: 'schemaCannot'])[] = [
   [`drill: d\ntitle: t\n${STEP}${TAIL}`, ['1 : lesson is missing']],
-  [`${HEAD}steps:\n  - at: 2\n    kill: nn1\n${TAIL}`, ['5 steps[0].at: "2" is not a time such as 2s or 500ms']],
+  [
+    `${HEAD}steps:\n  - at: 2\n    kill: nn1\n${TAIL}`,
+    ['5 steps[0].at: expected a duration such as 2s or 500ms, but found "2"'],
+  ],
   [`${HEAD}steps:\n  - kil: nn1\n${TAIL}`, ['5 steps[0]: unknown key kil; did you mean kill?']],
-  [`${HEAD}steps:\n  - {kill: nn1, stop: nn2}\n${TAIL}`, ['5 steps[0]: kill and stop exclude each other']],
-  [`${HEAD}steps:\n  - {at: 2s}\n${TAIL}`, ['5 steps[0]: none of what makes a step is there']],
-  [`${HEAD}steps:\n  - {kill: nn1, at: 2s, after: start}\n${TAIL}`, ['5 steps[0]: at and after exclude each other']],
+  [`${HEAD}steps:\n  - {kill: nn1, stop: nn2}\n${TAIL}`, ['5 steps[0]: kill and stop are mutually exclusive']],
+  [`${HEAD}steps:\n  - {at: 2s}\n${TAIL}`, ['5 steps[0]: a required key of a step is missing']],
+  [
+    `${HEAD}steps:\n  - {kill: nn1, at: 2s, after: start}\n${TAIL}`,
+    ['5 steps[0]: at and after are mutually exclusive'],
+  ],
   [`${HEAD}steps:\n  - net: {cut: {from: a}}\n${TAIL}`, ['5 steps[0].net.cut: to is missing']],
   [
     `${HEAD}steps:\n  - net: {loss: {from: a, to: b, chance: 120%}}\n${TAIL}`,
-    ['5 steps[0].net.loss.chance: "120%" is not a chance such as 20%'],
+    ['5 steps[0].net.loss.chance: expected a percentage such as 20%, but found "120%"'],
   ],
-  [`${HEAD}steps: []\n${TAIL}`, ['4 steps: a list is not a list, each a step']],
+  [`${HEAD}steps: []\n${TAIL}`, ['4 steps: expected a list in which each item is a step, but found a list']],
   [
     `${HEAD}${STEP}expect:\n  - {event: BecomeActive, within: 1s}\n`,
     ['7 expect[0].event: unknown event BecomeActive; did you mean BecameActive?'],
@@ -99,15 +105,19 @@ const BROKEN: readonly (readonly [text: string, problems: readonly string[], sch
     ['7 expect[0].state.nn1: unknown state actve; did you mean active?'],
   ],
   [`${HEAD}profile: quick\n${STEP}${TAIL}`, ['4 profile: unknown profile quick']],
-  [`${HEAD}${STEP}expect:\n  - {outage: {}}\n`, ['7 expect[0].outage: neither atLeast nor atMost'], 'schemaCannot'],
+  [
+    `${HEAD}${STEP}expect:\n  - {outage: {}}\n`,
+    ['7 expect[0].outage: the range has neither atLeast nor atMost'],
+    'schemaCannot',
+  ],
   [
     `${HEAD}${STEP}expect:\n  - {event: BecameActive}\n`,
-    ['7 expect[0]: when event is to hold is not said'],
+    ['7 expect[0]: the event expectation does not specify when it must be met'],
     'schemaCannot',
   ],
   [
     `${HEAD}${STEP}expect:\n  - {outage: {atMost: 1s}, within: 2s}\n`,
-    ['7 expect[0]: outage is known at the end only'],
+    ['7 expect[0]: outage is evaluated only at the end of the run'],
     'schemaCannot',
   ],
   [
@@ -135,11 +145,15 @@ const BROKEN: readonly (readonly [text: string, problems: readonly string[], sch
     ['4 config.zoo.ticktime: unknown key ticktime; did you mean tickTime?'],
     'schemaCannot',
   ],
-  [`${HEAD}steps:\n  - {start: nn1, for: 2s}\n${TAIL}`, ['5 steps[0]: for does not go with start'], 'schemaCannot'],
-  [`${HEAD}steps:\n  - {storm: {every: 1s}}\n${TAIL}`, ['5 steps[0]: storm without for'], 'schemaCannot'],
+  [
+    `${HEAD}steps:\n  - {start: nn1, for: 2s}\n${TAIL}`,
+    ['5 steps[0]: "for" cannot be used with start'],
+    'schemaCannot',
+  ],
+  [`${HEAD}steps:\n  - {storm: {every: 1s}}\n${TAIL}`, ['5 steps[0]: storm requires "for"'], 'schemaCannot'],
   [
     `${HEAD}steps:\n  - {name: a, kill: nn1}\n  - {name: a, kill: nn2}\n${TAIL}`,
-    ['1 : two steps are named a'],
+    ['1 : duplicate step name a'],
     'schemaCannot',
   ],
 ];
@@ -158,7 +172,7 @@ describe('what is refused', () => {
 
   test('YAML that is none', () => {
     expect(problemsOf('drill: [\n')).toHaveLength(1);
-    expect(problemsOf('')).toEqual(['1 : nothing is not a drill']);
+    expect(problemsOf('')).toEqual(['1 : expected a drill, but found nothing']);
     expect(problemsOf(`${HEAD}title: u\n${STEP}${TAIL}`)).toEqual(['4 : duplicate key title']);
   });
 

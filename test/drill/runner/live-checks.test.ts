@@ -14,7 +14,7 @@ test('a wipe excuses the promises of that JournalNode only', () => {
   arena.emit('nn1', { type: 'WriterEpochEstablished', journal: 'ns', epoch: 3n });
 
   expect(checks.violations()).toMatchObject([
-    { check: 'PromiseOnlyGrows', message: 'jn2 promises epoch 1 after 2' },
+    { check: 'PromiseOnlyGrows', message: 'jn2 promised epoch 1 after epoch 2' },
     { check: 'EpochOnMajority' },
   ]);
 });

@@ -39,6 +39,20 @@ function failsOver(afterMs: number): FakeArena {
 
 const KILL = 'steps:\n  - {at: 2s, kill: active}\n';
 
+test('texts name the roles that variables stand for', async () => {
+  const result = await run(
+    `${KILL}  - {at: 5s, start: $active}\nexpect:\n  - {event: BecameActive, role: $standby, within: 3s}\n` +
+      '  - {event: BecameActive, role: $active, never: true}\n  - {state: {$standby: active}, atEnd: true}\n',
+    failsOver(1200),
+  );
+  expect(result.steps.map(({ text }) => text)).toEqual(['kill active at 2 s', 'start nn1 at 5 s']);
+  expect(result.expectations.map(({ text }) => text)).toEqual([
+    'BecameActive occurs on nn2 within 3 s',
+    'BecameActive does not occur on nn1',
+    'nn2 is active at the end',
+  ]);
+});
+
 test('an event in its time', async () => {
   const arena = failsOver(1200);
   const result = await run(
@@ -50,7 +64,7 @@ test('an event in its time', async () => {
   expect(arena.asked).toEqual(['kill nn1', 'heal']);
   expect(result.steps).toMatchObject([{ text: 'kill active at 2 s', begunMs: 2000, line: 6 }]);
   expect(result.expectations.map(({ held, detail }) => [held, detail])).toEqual([
-    [true, '1.2 s later, by nn2'],
+    [true, 'after 1.2 s, on nn2'],
     [true, '1.2 s'],
     [true, '100 ms'],
   ]);
@@ -83,9 +97,9 @@ test('an event too late, by another role, or of another kind', async () => {
   );
   expect(result.verdict).toBe('failed');
   expect(result.expectations.map(({ held, detail }) => [held, detail])).toEqual([
-    [false, 'it did not happen'],
-    [false, 'it did not happen'],
-    [false, 'it did not happen'],
+    [false, 'did not occur'],
+    [false, 'did not occur'],
+    [false, 'did not occur'],
   ]);
   expect(result.expectations.map(({ atMs }) => atMs)).toEqual([3000, 7000, 7000]);
 });
@@ -94,7 +108,7 @@ test('what is never to happen', async () => {
   const never = `${KILL}expect:\n  - {event: BecameActive, never: true, for: `;
   expect((await run(`${never}1s}\n`, failsOver(1200))).verdict).toBe('passed');
   const failed = await run(`${never}2s}\n`, failsOver(1200));
-  expect(failed.expectations).toMatchObject([{ held: false, atMs: 3200, detail: '1.2 s later, by nn2' }]);
+  expect(failed.expectations).toMatchObject([{ held: false, atMs: 3200, detail: 'after 1.2 s, on nn2' }]);
 });
 
 test('states are looked at until they hold, always, never and at the end', async () => {
@@ -106,9 +120,9 @@ test('states are looked at until they hold, always, never and at the end', async
   const slow = await run(KILL + states, failsOver(2500));
   expect(slow.expectations.map(({ held, detail }) => [held, detail])).toEqual([
     [false, 'nn2 is standby, healthy'],
-    [true, 'to the end of its time'],
-    [true, 'to the end of its time'],
-    [true, 'it is so'],
+    [true, 'true for the whole period'],
+    [true, 'true for the whole period'],
+    [true, 'confirmed'],
   ]);
 });
 
@@ -146,7 +160,10 @@ test('what is waited for and does not come: the drill is broken, and healed all 
       'expect:\n  - {state: {cluster: settled}, within: 1s}\n',
     arena,
   );
-  expect(result).toMatchObject({ verdict: 'broken', error: 'waited 3 s for "never said" in the log of anybody' });
+  expect(result).toMatchObject({
+    verdict: 'broken',
+    error: 'timed out after 3 s waiting until a role logs "never said"',
+  });
   expect(arena.asked).toEqual(['heal']);
 });
 
@@ -154,7 +171,7 @@ test('a target that is not there', async () => {
   const result = await run('steps:\n  - {kill: nn7}\nexpect:\n  - {state: {cluster: settled}, within: 1s}\n');
   expect(result).toMatchObject({ verdict: 'broken', error: 'unknown target nn7' });
   const kept = await run('steps:\n  - {kill: $activ}\nexpect:\n  - {state: {cluster: settled}, within: 1s}\n');
-  expect(kept.error).toMatch(/\$activ was not kept/);
+  expect(kept.error).toMatch(/undefined variable \$activ\b/);
 });
 
 test('a command that ends otherwise fails the drill, which goes on', async () => {
@@ -166,7 +183,7 @@ test('a command that ends otherwise fails the drill, which goes on', async () =>
   expect((await run(steps('[0, 255]'), arena)).verdict).toBe('passed');
   const failed = await run(steps('0'), arena);
   expect(failed.verdict).toBe('failed');
-  expect(failed.steps[0]!.error).toMatch(/ended with 255, not 0: Illegal argument/);
+  expect(failed.steps[0]!.error).toMatch(/exited with code 255 \(expected 0\): Illegal argument/);
   expect(failed.steps[1]!.error).toBeUndefined();
 });
 

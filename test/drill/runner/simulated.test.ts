@@ -101,9 +101,9 @@ test('a storm strikes by chance and by seed, and nothing acknowledged is lost', 
 });
 
 test.each([
-  ['bridge', /^cut: /],
-  ['unresolved', /resolve/],
-  ['unsyncedLost', /^kill .* not synced/],
+  ['bridge', /^link cut: /],
+  ['unresolved', /^DNS failure: /],
+  ['unsyncedLost', /^kill .* \(losing unsynced data\)/],
   ['clock', /clock/],
 ])('a storm can draw %s, as campaigns do', async (kind, description) => {
   const storm = `{storm: {every: 500ms, longest: 1s, of: ${kind}}, for: 2s}`;
