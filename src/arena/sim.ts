@@ -5,6 +5,7 @@
  * Calling order: `openSimArena` runs the world until the lab is set up. From then on time stands still, but while
  * `runInSim` runs: there alone verbs may be awaited.
  */
+import { isProgressEvent } from '../base/events.js';
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import type { Drafted } from '../cluster/plan/draft.js';
@@ -134,7 +135,7 @@ class Simulated implements SimArena {
     world.observe({
       // A look has sessions of its own.
       onEvent: ({ type }) => {
-        if (type !== 'SessionOpened' && type !== 'SessionClosed') happened();
+        if (type !== 'SessionOpened' && type !== 'SessionClosed' && !isProgressEvent({ type })) happened();
       },
       onEnd: happened,
       onFault: happened,

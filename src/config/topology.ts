@@ -239,7 +239,7 @@ export function topologyYaml(name: string, hosts: readonly TopologyHost[]): stri
 export function locateTopology(path: string): { kind: 'file'; file: string } | { kind: 'directory'; dir: string } {
   const absolute = resolve(path);
   const isDirectory = statSync(absolute, { throwIfNoEntry: false })?.isDirectory() === true;
-  if (/\.ya?ml$/.test(absolute) && !isDirectory) return { kind: 'file', file: absolute };
+  if (/\.ya?ml$/i.test(absolute) && !isDirectory) return { kind: 'file', file: absolute };
   const file = join(absolute, 'topology.yaml');
   return existsSync(file) ? { kind: 'file', file } : { kind: 'directory', dir: absolute };
 }

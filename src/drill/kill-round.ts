@@ -69,10 +69,7 @@ export interface RoundResult {
   /** The active NameNode afterwards; the same one where no failover was needed. */
   readonly to: string;
   readonly failedOver: boolean;
-  /**
-   * From the fault to the first acknowledgement of a write issued by the new active (or the longest silence, without a
-   * failover).
-   */
+  /** The longest time without an acknowledged write, as in the run's result. `times` has the failover's length. */
   readonly outageMs: number;
   /** The longest time in which ZooKeeper acknowledged no write to a client of its own. */
   readonly zooKeeperOutageMs: number;
@@ -107,7 +104,7 @@ export function roundOf(
     from,
     to: failover?.to ?? from,
     failedOver: failover !== undefined && failover.to !== from,
-    outageMs: failover?.times.totalMs ?? client.longestOutageMs,
+    outageMs: client.longestOutageMs,
     zooKeeperOutageMs: client.ensembleOutageMs ?? 0,
     times: failover?.times,
     acknowledged: client.acknowledged,

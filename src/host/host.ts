@@ -119,6 +119,11 @@ export interface Clock {
   wallMs(): number;
   /** Calls once after `delayMs` (>= 0). */
   after(delayMs: number, callback: () => void): Timer;
+  /**
+   * Like `after`, for a timer that only reports progress. The simulator draws no random jitter for it, so it does not
+   * change the run that a seed produces. Where it is absent, use `after`.
+   */
+  afterExactly?(delayMs: number, callback: () => void): Timer;
   /** Calls every `periodMs`; the first time after one period. */
   every(periodMs: number, callback: () => void): Timer;
   /** Calls once what is at hand now has been handled: the place to flush a batch. Not cancellable. */

@@ -33,13 +33,13 @@ test('list and show', async () => {
   expect(listed.length).toBeGreaterThanOrEqual(36);
   const shown = await halab('drill', 'show', 'kill-active');
   expect(shown.out).toMatch(/steps +1\. kill active for 6 s at 2 s/);
-  expect(shown.out).toMatch(/BecameActive of \$standby within 3 s/);
+  expect(shown.out).toMatch(/BecameActive occurs on \$standby within 3 s/);
 });
 
 test('a name that is not there', async () => {
   expect(await halab('drill', 'show', 'kill-actve')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('no drill kill-actve; did you mean kill-active?'),
+    err: expect.stringContaining('unknown drill kill-actve; did you mean kill-active?'),
   });
   expect(await halab('drill', 'run', join(dir, 'none.yaml'))).toMatchObject({ code: 1 });
   expect(await halab('drill', 'run', 'kill-active', '--seed', '3')).toMatchObject({
@@ -80,7 +80,7 @@ describe('in virtual time', () => {
     const { code, out } = await halab('drill', 'run', path, '--sim', '--seed', '4', '--record', '--dir', dir);
     expect(code).toBe(0);
     expect(out).toMatch(/^ {2}step +kill active at 200 ms$/m);
-    expect(out).toMatch(/^ {2}held +BecameActive of \$standby within 2 s: /m);
+    expect(out).toMatch(/^ {2}held +BecameActive occurs on nn\d within 2 s: /m);
     expect(out).toMatch(/^PASSED {2}A short one$/m);
     expect(out).toMatch(/took over from nn\d/);
     expect(out).toContain(`repeat: halab drill run ${path} --sim --seed 4`);
@@ -107,7 +107,7 @@ describe('in virtual time', () => {
       expect(failing.code).toBe(1);
       expect(failing.err).toContain(`failed: halab drill run ${path} --sim --seed `);
       expect(failing.out).toContain(
-        `short: 2 simulated runs, 2 failed, the first: halab drill run ${path} --sim --seed 7`,
+        `short: 2 simulated runs, 2 failed; to repeat the first failure: halab drill run ${path} --sim --seed 7`,
       );
     });
 
@@ -115,7 +115,9 @@ describe('in virtual time', () => {
       const late = file('late.yaml', SHORT.replace('short', 'late').replace('within: 2s', 'within: 1ms'));
       const { code, out } = await run(join(root, 'lab/bin/halab'), ['drill', 'run', late, 'name-unknown', '--sim']);
       expect(code).toBe(1);
-      expect(out).toContain(`late: 1 simulated run, 1 failed, the first: halab drill run ${late} --sim --seed 1`);
+      expect(out).toContain(
+        `late: 1 simulated run, 1 failed; to repeat the first failure: halab drill run ${late} --sim --seed 1`,
+      );
       expect(out).toMatch(/^name-unknown: 1 simulated run, all passed.*\n\n2 drills, 1 failed: late\n$/m);
     });
   });

@@ -32,7 +32,6 @@ test('lab/kill-active.sh', async () => {
     });
     expect(round.acknowledged).toBeGreaterThan(50);
     const { totalMs, phases } = round.times!;
-    expect(totalMs).toBe(round.outageMs);
     expect(Object.values(phases).reduce<number>((sum, ms) => sum + (ms ?? 0), 0)).toBe(totalMs);
   }
   expect(report.rounds[0]!.to).toBe(report.rounds[1]!.from);

@@ -1,7 +1,7 @@
 /** The names of all events and their fields, for drills that wait for them. The compiler keeps the table whole. */
-import type { LabEvent } from '../../base/events.js';
+import type { LabEvent, ProgressEventType } from '../../base/events.js';
 
-type Names = LabEvent['type'];
+type Names = Exclude<LabEvent['type'], ProgressEventType>;
 type FieldsOf<T extends Names> = Exclude<keyof Extract<LabEvent, { type: T }>, 'type'> & string;
 
 export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {

@@ -5,7 +5,7 @@ import type { Failover } from '../../report/result.js';
 import type { Expectations } from './expectations.js';
 import type { Story } from './story.js';
 
-import { timeText } from '../../report/time-text.js';
+import { lengthText } from '../../report/words.js';
 import type { Clients } from './workload.js';
 
 interface Facts {
@@ -36,7 +36,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
     case 'outage': {
       const outage = clients?.outage(claim.writer, story.startedAtMs + openedMs);
       if (outage === undefined) return [false, `the workload has no ${claim.writer} writer`];
-      return [fits(outage.lengthMs, claim.rangeMs), timeText(outage.lengthMs)];
+      return [fits(outage.lengthMs, claim.rangeMs), lengthText(outage.lengthMs)];
     }
     case 'writes': {
       const found = clients?.count(claim.what) ?? 0;
@@ -49,7 +49,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
       if (first === undefined) return [false, 'no failover occurred'];
       const length = claim.phase === 'total' ? first.times.totalMs : first.times.phases[claim.phase];
       if (length === undefined) return [false, 'the phase was not recorded'];
-      return [fits(length, claim.rangeMs), timeText(length)];
+      return [fits(length, claim.rangeMs), lengthText(length)];
     }
     default:
       return undefined;

@@ -13,7 +13,7 @@ import type { RunMeta } from '../../recorder/run-file.js';
 import type { Violation } from '../../checks/check.js';
 import type { Drill } from '../file/drill.js';
 import { OVERLAYS } from '../../config/profile.js';
-import { explain } from '../../report/explain.js';
+import { explained } from '../../report/explain.js';
 import type { ExpectationResult, Failover, RunResult, StepResult } from '../../report/result.js';
 import { writableTogether } from '../../workload/writer.js';
 import { abortableArena } from './abortable-arena.js';
@@ -157,7 +157,7 @@ class DrillRun {
     });
     const told = {
       ...result,
-      explanation: explain({
+      ...explained({
         result,
         events: events.filter(
           ({ wallMs }) => wallMs >= this.#story.startedAtMs && this.#story.sinceZero(wallMs) <= runMs,

@@ -56,6 +56,7 @@ export function simHost(parts: SimHostParts): Host {
     // Time would end there, if nothing else is left to happen.
     after: (delayMs, callback): Timer =>
       delayMs === Infinity ? { cancel: () => {} } : instance.schedule(late(delayMs), callback),
+    afterExactly: (delayMs, callback): Timer => instance.schedule(Math.max(1, delayMs), callback),
     every(periodMs, callback): Timer {
       let scheduled = instance.schedule(late(periodMs), tick);
       function tick(): void {
