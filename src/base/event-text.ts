@@ -1,6 +1,6 @@
 /** One event as one line for people: what happened, in the field's words, and how it weighs. */
 import { durationText } from './duration.js';
-import { isProgressEvent, type HealthState, type LabEvent, type ProgressEvent, type TimerName } from './events.js';
+import { isProgressEvent, type HealthState, type LabEvent, type TimerName } from './events.js';
 import { zxidText } from './zxid.js';
 
 /** `mark`: a step of the protocol that people look for. */
@@ -17,7 +17,7 @@ export function describeEvent(event: LabEvent): Description {
 }
 
 /** Total over the closed set, so that a new event cannot be forgotten. */
-function described(event: LabEvent | ProgressEvent): Description {
+function described(event: LabEvent): Description {
   switch (event.type) {
     case 'RoleStarted':
       return { text: `listening on ${event.address}:${event.port}`, style: 'good' };

@@ -73,7 +73,8 @@ export type LabEvent =
   | { type: 'FencingFailed'; target: string; reason: string }
   | { type: 'ActivationRequested'; target: string }
   | { type: 'ActivationFailed'; target: string; reason: string }
-  | { type: 'StandbyRequested'; target: string };
+  | { type: 'StandbyRequested'; target: string }
+  | ProgressEvent;
 
 /**
  * The target of a timer is a NameNode's id, except for 'journal-quorum', whose target is the journal's id.
@@ -101,7 +102,7 @@ export interface SegmentCopy {
 }
 
 /** Events that show a protocol step in progress. They change no state, so drills and campaigns do not react to them. */
-export type ProgressEvent =
+type ProgressEvent =
   /**
    * The role has been waiting for `target` since `wallMs - elapsedMs`. `timeoutMs` is 0 if there is no limit, and `key`
    * is the configuration key that sets it. `method` belongs to 'fence-method' and `call` to 'journal-quorum'.
@@ -155,8 +156,6 @@ export type StampedEvent = LabEvent & {
   /** The emitting instance: `zk1`, `nn2`, `zkfc1`, `lab`. */
   readonly role: string;
 };
-
-export type ProtocolEvent = StampedEvent | (ProgressEvent & Pick<StampedEvent, 'wallMs' | 'role'>);
 
 type WideKey<Event> = Event extends unknown
   ? { [Key in keyof Event]: Event[Key] extends bigint ? Key : never }[keyof Event]

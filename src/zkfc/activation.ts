@@ -125,7 +125,7 @@ export class Activation {
     const sinceMs = this.#at.nowMs - this.#confirmedMs;
     if (sinceMs >= this.#at.timeoutMs) {
       const last = `the lock was last confirmed ${Math.round(sinceMs)} ms ago`;
-      return this.#end.failed(`${last}, longer than the session time-out of ${this.#at.timeoutMs} ms`);
+      return this.#end.failed(`${last}, longer than the session timeout of ${this.#at.timeoutMs} ms`);
     }
     this.#at.phase = phase;
     this.#at.out.push(effect);

@@ -38,7 +38,7 @@ export async function targetOf(host: Host, config: ZkfcConfig, data: Buffer): Pr
       `Unable to determine service address for namenode '${info.namenodeId}' of ${info.nameserviceId}, which ` +
         `ZooKeeper names`,
       {
-        remedy: `is it in dfs.ha.namenodes.${info.nameserviceId}?`,
+        remedy: `check that dfs.ha.namenodes.${info.nameserviceId} lists it`,
       },
     );
   }

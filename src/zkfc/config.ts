@@ -258,7 +258,7 @@ function onlyNameservice(conf: Configuration): string {
 function positive(text: string | undefined, key: string, fault: string): number {
   const value = Number((text ?? '10000').trim());
   if (!Number.isSafeInteger(value) || value <= 0)
-    throw new LabError('BAD_CONFIG', `${key}: ${fault} ${text}`, { remedy: 'give it in milliseconds' });
+    throw new LabError('BAD_CONFIG', `${key}: ${fault} ${text}`, { remedy: 'specify it in milliseconds' });
   return value;
 }
 

@@ -5,6 +5,7 @@
 import { hasCode, messageOf } from '../base/errors.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
+import { TimerReport } from '../base/timer-report.js';
 import type { Host, Timer } from '../host/host.js';
 import { CreateMode, WatchEventType } from '../wire/zookeeper/client/modes.js';
 import type { Acl } from '../wire/zookeeper/data/acl.js';
@@ -74,7 +75,7 @@ export class ElectorShell {
     this.#callbacks = callbacks;
     this.#machine = new ActiveStandbyElector(config.retries, config.sessionTimeoutMs);
     this.#driver = new Driver<ElectorInput, ElectorEffect>(this.#machine, {
-      clock: host.clock,
+      clock: new TimerReport(host, 'rejoin-election').clockFor('rejoin', config.nameNode),
       carryOut: (effect) => this.#carryOut(effect),
       failed: (error) => callbacks.fatal(messageOf(error), error),
     });

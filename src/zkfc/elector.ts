@@ -107,7 +107,8 @@ export class ActiveStandbyElector implements Machine<ElectorInput, ElectorEffect
     const key: InputKey = input.type === 'timer' ? `timer:${input.timer}` : input.type;
     const name = row.on[key];
     if (name === undefined) {
-      if (row.busy !== true) throw new LabError('ASSERTION', `the election takes no ${key} in phase ${this.#at.phase}`);
+      if (row.busy !== true)
+        throw new LabError('ASSERTION', `unexpected election input ${key} in phase ${this.#at.phase}`);
       this.#at.waiting.push(input);
     } else if (name !== 'ignore') {
       (this.#handlers[name] as (input: ElectorInput) => void)(input);

@@ -122,7 +122,7 @@ function warning(parent: string): string {
 function failed(what: string, cause: unknown): LabError {
   return new LabError('ZOOKEEPER_FAILED', `${what}: ${messageOf(cause)}`, {
     ...(hasCode(cause, 'NoAuth')
-      ? { remedy: 'ha.zookeeper.auth must say who we are, and ha.zookeeper.acl must let that one in' }
+      ? { remedy: 'set ha.zookeeper.auth to an identity that ha.zookeeper.acl permits' }
       : {}),
     cause,
   });

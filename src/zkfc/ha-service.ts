@@ -11,6 +11,7 @@ import { zkfcProtocol } from '../wire/hadoop/protocols/zkfc.js';
 import { createRpcClient } from '../wire/hadoop/rpc/client.js';
 import type { CallOptions, RpcClient, RpcClientOptions } from '../wire/hadoop/rpc/client.js';
 import { JavaException, remoteClassName } from '../wire/hadoop/rpc/exceptions.js';
+import { CallTimers } from './call-timers.js';
 import type { HaRpcConfig } from './config.js';
 
 export type HaServiceState = 'INITIALIZING' | 'ACTIVE' | 'STANDBY' | 'OBSERVER';
@@ -33,12 +34,15 @@ export interface Patience {
 
 /** All of a process's HA calls go through one of these; connections are shared where callers agree on patience. */
 export class HaServices {
+  readonly timers: CallTimers;
   readonly #rpc: RpcClient;
   readonly #config: HaRpcConfig;
 
   constructor(host: Host, config: HaRpcConfig, told: Pick<RpcClientOptions, 'onDisconnect' | 'onConnectRetry'> = {}) {
     this.#config = config;
-    this.#rpc = createRpcClient(host, {
+    this.timers = new CallTimers(host.net, config);
+    const timedHost: Host = { ...host, net: this.timers.net };
+    this.#rpc = createRpcClient(timedHost, {
       user: config.user,
       connectTimeoutMs: config.connectTimeoutMs,
       connectRetryIntervalMs: config.connectRetryIntervalMs,
@@ -148,5 +152,5 @@ export function errorText(error: unknown): string {
 
 function stateName(state: HAServiceStateProto): HaServiceState {
   for (const [name, number] of Object.entries(HAServiceStateProto)) if (number === state) return name as HaServiceState;
-  throw new LabError('MALFORMED', `a service state of ${state} is none of Hadoop's`);
+  throw new LabError('MALFORMED', `unknown HA service state ${state}`);
 }

@@ -2,6 +2,7 @@
 import type { HealthState } from '../base/events.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
+import { SLOW_CALL_MS, TimerReport } from '../base/timer-report.js';
 import type { Host } from '../host/host.js';
 import type { ZkfcConfig } from './config.js';
 import { HaServices, errorText, isHealthCheckFailed, isUnknownHost } from './ha-service.js';
@@ -19,6 +20,8 @@ export class HealthMonitorShell {
   readonly #config: ZkfcConfig;
   readonly #services: HaServices;
   readonly #callbacks: HealthCallbacks;
+  readonly #machine: HealthMonitor;
+  readonly #timer: TimerReport;
   readonly #driver: Driver<HealthInput, HealthEffect>;
 
   constructor(host: Host, config: ZkfcConfig, targetText: string, callbacks: HealthCallbacks) {
@@ -29,7 +32,9 @@ export class HealthMonitorShell {
       onDisconnect: () => this.#driver.feed({ type: 'disconnected' }),
     });
     this.#callbacks = callbacks;
-    this.#driver = new Driver<HealthInput, HealthEffect>(new HealthMonitor(targetText, config.health), {
+    this.#machine = new HealthMonitor(targetText, config.health);
+    this.#timer = new TimerReport(host, 'health-check', SLOW_CALL_MS);
+    this.#driver = new Driver<HealthInput, HealthEffect>(this.#machine, {
       clock: host.clock,
       carryOut: (effect) => this.#carryOut(effect),
     });
@@ -70,12 +75,21 @@ export class HealthMonitorShell {
     }
   }
 
+  /** Checks of a NameNode that is already known to be down are not reported: nothing waits for them. */
+  #timed<T>(call: () => Promise<T>): Promise<T> {
+    const { state } = this.#machine;
+    if (state !== 'SERVICE_HEALTHY' && state !== 'SERVICE_UNHEALTHY') return call();
+    const { local, health } = this.#config;
+    const wait = { target: local.nameNodeId, timeoutMs: health.rpcTimeoutMs, key: 'ha.health-monitor.rpc-timeout.ms' };
+    return this.#services.timers.report(this.#timer, this.#endpoint, wait, call);
+  }
+
   async #check(connectRetries: number): Promise<CheckResult> {
     const patience = { timeoutMs: this.#config.health.rpcTimeoutMs, connectRetries };
     let status: ServiceStatus | undefined;
     try {
-      status = await this.#services.getServiceStatus(this.#endpoint, patience);
-      await this.#services.monitorHealth(this.#endpoint, patience);
+      status = await this.#timed(() => this.#services.getServiceStatus(this.#endpoint, patience));
+      await this.#timed(() => this.#services.monitorHealth(this.#endpoint, patience));
       return { outcome: 'healthy', status, reason: '' };
     } catch (error) {
       const outcome = isHealthCheckFailed(error) ? 'unhealthy' : isUnknownHost(error) ? 'unknownHost' : 'failed';

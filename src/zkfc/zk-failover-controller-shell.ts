@@ -5,6 +5,7 @@
 import { LabError, hasCode, messageOf } from '../base/errors.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
+import { TimerReport } from '../base/timer-report.js';
 import type { Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
@@ -14,6 +15,7 @@ import { ElectorShell } from './elector-shell.js';
 import type { ElectorConfig } from './elector-shell.js';
 import { gracefulFencePatience, refusalText } from './failover-controller.js';
 import { createNodeFencer } from './fencing/node-fencer.js';
+import { boundedOutput } from './fencing/transcript.js';
 import { GracefulFailoverShell } from './graceful-failover-shell.js';
 import { HaServices, errorText } from './ha-service.js';
 import { HealthMonitorShell } from './health-monitor-shell.js';
@@ -24,6 +26,9 @@ import { ZKFailoverController } from './zk-failover-controller.js';
 import type { ControllerEffect, ControllerInput } from './zk-failover-controller.js';
 import { ZkfcExit, noZooKeeper } from './zkfc-exit.js';
 import { serveZkfc } from './zkfc-server.js';
+
+/** A step of a failover that is over sooner than this is not reported as a wait. */
+const BRIEF_STEP_MS = 50;
 
 export class ZKFailoverControllerShell implements RunningRole {
   readonly kind = 'zkfc' as const;
@@ -36,6 +41,7 @@ export class ZKFailoverControllerShell implements RunningRole {
   readonly #health: HealthMonitorShell;
   readonly #machine: ZKFailoverController;
   readonly #driver: Driver<ControllerInput, ControllerEffect>;
+  readonly #rejoinTimer: TimerReport;
   readonly #failovers = new Set<GracefulFailoverShell>();
   /** The one to be fenced, and how messages name it. */
   #oldActive: { readonly target: HaTarget; readonly text: string } | undefined;
@@ -51,8 +57,9 @@ export class ZKFailoverControllerShell implements RunningRole {
     this.#text = text;
     this.#services = new HaServices(host, config.rpc);
     this.#machine = new ZKFailoverController(text, config.local.nameNodeId);
+    this.#rejoinTimer = new TimerReport(host, 'rejoin-election');
     this.#driver = new Driver<ControllerInput, ControllerEffect>(this.#machine, {
-      clock: host.clock,
+      clock: this.#rejoinTimer.clockFor('recheck', config.local.nameNodeId),
       carryOut: (effect) => this.#carryOut(effect),
       failed: (error) => this.#fatal(messageOf(error), error),
     });
@@ -140,6 +147,7 @@ export class ZKFailoverControllerShell implements RunningRole {
     const { local, others, rpc, bind, threadDump } = this.#config;
     switch (effect.type) {
       case 'join':
+        this.#rejoinTimer.end();
         this.#elector.feed({
           type: 'join',
           data: encodeActiveNodeInfo(local, this.#server?.endpoint.port ?? bind.port),
@@ -159,7 +167,10 @@ export class ZKFailoverControllerShell implements RunningRole {
         break;
       case 'transitionToActive': {
         const patience = { timeoutMs: rpc.newActiveTimeoutMs, connectRetries: 1 };
-        this.#transition(this.#services.transitionToActive(local.address, 'REQUEST_BY_ZKFC', patience));
+        const key = 'ha.failover-controller.new-active.rpc-timeout.ms';
+        const wait = { target: local.nameNodeId, timeoutMs: patience.timeoutMs, key };
+        const outcome = this.#services.transitionToActive(local.address, 'REQUEST_BY_ZKFC', patience);
+        this.#transition(new TimerReport(this.#host, 'activation').during(wait, outcome));
         break;
       }
       case 'transitionToStandby': {
@@ -167,8 +178,13 @@ export class ZKFailoverControllerShell implements RunningRole {
         this.#transition(this.#services.transitionToStandby(local.address, 'REQUEST_BY_ZKFC', patience));
         break;
       }
-      case 'takeThreadDump':
-        return threadDump.timeoutMs === 0 ? undefined : logThreadDump(this.#host, threadDump);
+      case 'takeThreadDump': {
+        if (threadDump.timeoutMs === 0) return;
+        const key = 'dfs.ha.zkfc.nn.http.timeout.ms';
+        const wait = { target: local.nameNodeId, timeoutMs: threadDump.timeoutMs, key };
+        const timer = new TimerReport(this.#host, 'thread-dump', BRIEF_STEP_MS);
+        return timer.during(wait, logThreadDump(this.#host, threadDump));
+      }
       case 'findOldActive':
         this.#answer(this.#findOldActive(effect.data), (reason) => ({ type: 'notFound', reason }));
         break;
@@ -227,12 +243,21 @@ export class ZKFailoverControllerShell implements RunningRole {
 
   async #askOldActive(): Promise<ControllerInput> {
     const patience = gracefulFencePatience(this.#config.rpc);
-    const { address } = this.#oldActive!.target;
+    const { address, nameNodeId: target } = this.#oldActive!.target;
+    const key = 'ha.failover-controller.graceful-fence.rpc-timeout.ms';
+    const timer = new TimerReport(this.#host, 'graceful-fence', BRIEF_STEP_MS);
+    const attempted = (succeeded: boolean, reason: string): ControllerInput => {
+      const output = boundedOutput(reason);
+      this.#host.emit({ type: 'FencingAttempted', target, method: 'transitionToStandby', succeeded, output });
+      return { type: 'oldActiveAsked', obeyed: succeeded, reason };
+    };
     try {
-      await this.#services.transitionToStandby(address, 'REQUEST_BY_ZKFC', patience);
-      return { type: 'oldActiveAsked', obeyed: true, reason: '' };
+      await this.#services.timers.report(timer, address, { target, timeoutMs: patience.timeoutMs, key }, () =>
+        this.#services.transitionToStandby(address, 'REQUEST_BY_ZKFC', patience),
+      );
+      return attempted(true, '');
     } catch (error) {
-      return { type: 'oldActiveAsked', obeyed: false, reason: refusalText(error) };
+      return attempted(false, refusalText(error));
     }
   }
 

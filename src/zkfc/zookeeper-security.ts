@@ -68,7 +68,7 @@ export async function resolveIndirection(
   const content = await host.disk.readFile(path);
   if (content === undefined) {
     throw new LabError('BAD_CONFIG', `${key} is ${value}, but there is no file ${path}`, {
-      remedy: 'write the value into that file, or into the configuration',
+      remedy: 'create that file, or put the value in the configuration',
     });
   }
   return content.toString('utf8').trim();

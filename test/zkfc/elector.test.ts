@@ -78,6 +78,6 @@ test('what cannot come in a phase is an error, not a guess', () => {
   const elector = new ActiveStandbyElector(3, 10_000);
   elector.step({ type: 'adopt', client: 1, session: 1n, timeoutMs: 10_000 }, 0);
   expect(() => elector.step({ type: 'lockStat', client: 1, code: 0, owner: 1n }, 0)).toThrow(
-    'the election takes no lockStat in phase out',
+    'unexpected election input lockStat in phase out',
   );
 });

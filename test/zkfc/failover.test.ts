@@ -129,9 +129,13 @@ describe('the active is lost', () => {
       'LockLost',
       'LockCreated',
       'FencingStarted',
+      // First the request to become standby, then the fencing method.
+      ...['TimerStarted', 'TimerEnded', 'FencingAttempted'],
+      ...['TimerStarted', 'TimerEnded', 'FencingAttempted'],
       'ActiveFenced',
       'BreadcrumbWritten',
       'ActivationRequested',
+      'TimerStarted',
     ]);
     await cluster.run(100);
     expect(await znodes(cluster)).toEqual({ lock: standby, breadcrumb: standby });
@@ -444,7 +448,7 @@ describe('closed to strangers by ha.zookeeper.acl', () => {
     const cluster = new BareNameNodes(46, { 'ha.zookeeper.acl': CLOSED });
     await expect(cluster.start()).rejects.toMatchObject({
       message: "Couldn't create /hadoop-ha/hdfs-cluster: KeeperErrorCode = NoAuth for /hadoop-ha/hdfs-cluster",
-      remedy: 'ha.zookeeper.auth must say who we are, and ha.zookeeper.acl must let that one in',
+      remedy: 'set ha.zookeeper.auth to an identity that ha.zookeeper.acl permits',
     });
   });
 });

@@ -1,5 +1,5 @@
 /** ZooKeeper's leader elections, vote by vote, from events. */
-import type { ProtocolEvent } from '../../base/events.js';
+import type { StampedEvent } from '../../base/events.js';
 import { withLast } from './collections.js';
 
 const MAX_BALLOTS = 40;
@@ -40,7 +40,7 @@ export interface Election {
 type Elections = readonly Election[];
 
 /** `ended` is the role whose process the event ends. */
-export function foldElections(elections: Elections, event: ProtocolEvent, ended: string | undefined): Elections {
+export function foldElections(elections: Elections, event: StampedEvent, ended: string | undefined): Elections {
   const { role, wallMs } = event;
   switch (event.type) {
     case 'LookingStarted':

@@ -2,7 +2,7 @@
  * The protocol state that events reveal, for a live lab and for a recording alike. Folding is pure, and every
  * collection is bounded, so memory does not grow with the number of events.
  */
-import type { ProtocolEvent, TimerName } from '../../base/events.js';
+import type { StampedEvent, TimerName } from '../../base/events.js';
 import { foldElections, type Election } from './election-facts.js';
 import { foldJournal, NO_JOURNAL_FACTS, type JournalFacts } from './journal-facts.js';
 import { foldZkfc, NO_ZKFC_FACTS, type ZkfcFacts } from './zkfc-facts.js';
@@ -36,7 +36,7 @@ export function noFacts(): ProtocolFacts {
 }
 
 /** `events` must be in time order, and later than those already folded. */
-export function foldEvents(facts: ProtocolFacts, events: Iterable<ProtocolEvent>): ProtocolFacts {
+export function foldEvents(facts: ProtocolFacts, events: Iterable<StampedEvent>): ProtocolFacts {
   let { timers, zookeeper, elections, journal, zkfc } = facts;
   for (const event of events) {
     const ended = endedRole(event);
@@ -55,7 +55,7 @@ export function runningTimers(facts: ProtocolFacts): readonly RunningTimer[] {
 }
 
 /** The role whose process the event shows to be gone or replaced. */
-function endedRole(event: ProtocolEvent): string | undefined {
+function endedRole(event: StampedEvent): string | undefined {
   if (event.type === 'RoleStopped') return event.role;
   const isEnd = event.type === 'RoleKilled' || event.type === 'RoleGone' || event.type === 'RoleLaunched';
   return isEnd ? event.target : undefined;
@@ -63,7 +63,7 @@ function endedRole(event: ProtocolEvent): string | undefined {
 
 function foldTimers(
   timers: readonly RunningTimer[],
-  event: ProtocolEvent,
+  event: StampedEvent,
   ended: string | undefined,
 ): readonly RunningTimer[] {
   const gone = event.type === 'RoleStarted' ? event.role : ended;

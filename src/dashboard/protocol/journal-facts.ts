@@ -1,5 +1,5 @@
 /** What events reveal about the JournalNodes, and about the NameNodes as writers and readers of the journal. */
-import type { SegmentCopy, ProtocolEvent } from '../../base/events.js';
+import type { SegmentCopy, StampedEvent } from '../../base/events.js';
 import { withEntry, withLast } from './collections.js';
 
 const MAX_SEGMENTS = 24;
@@ -64,7 +64,7 @@ export interface JournalFacts {
 
 export const NO_JOURNAL_FACTS: JournalFacts = { nodes: new Map(), rejections: [], nameNodes: new Map() };
 
-export function foldJournal(facts: JournalFacts, event: ProtocolEvent): JournalFacts {
+export function foldJournal(facts: JournalFacts, event: StampedEvent): JournalFacts {
   const { role, wallMs } = event;
   switch (event.type) {
     case 'JournalFormatted':

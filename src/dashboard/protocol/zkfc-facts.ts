@@ -1,5 +1,5 @@
 /** What events reveal about each ZKFC: its health monitor, its elector, and its fencing attempts. */
-import type { HealthState, ProtocolEvent } from '../../base/events.js';
+import type { HealthState, StampedEvent } from '../../base/events.js';
 import { withEntry, withLast } from './collections.js';
 
 const MAX_ATTEMPTS = 24;
@@ -52,7 +52,7 @@ export interface ZkfcFacts {
 export const NO_ZKFC_FACTS: ZkfcFacts = { controllers: new Map(), attempts: [] };
 
 /** `ended` is the role whose process the event ends. */
-export function foldZkfc(facts: ZkfcFacts, event: ProtocolEvent, ended: string | undefined): ZkfcFacts {
+export function foldZkfc(facts: ZkfcFacts, event: StampedEvent, ended: string | undefined): ZkfcFacts {
   if (ended !== undefined && facts.controllers.has(ended))
     return withController(facts, ended, { health: undefined, elector: undefined });
   if (event.type === 'SessionExpired' || event.type === 'SessionClosed') {
@@ -77,7 +77,7 @@ function withController(facts: ZkfcFacts, role: string, news: ControllerFacts): 
   return { ...facts, controllers: withEntry(facts.controllers, role, { ...facts.controllers.get(role), ...news }) };
 }
 
-function controllerNews(before: ControllerFacts, event: ProtocolEvent): ControllerFacts | undefined {
+function controllerNews(before: ControllerFacts, event: StampedEvent): ControllerFacts | undefined {
   const { wallMs } = event;
   const step = before.elector?.step;
   const enter = (next: ElectorStep): ControllerFacts => ({ elector: { step: next, sinceMs: wallMs } });
@@ -122,7 +122,7 @@ function controllerNews(before: ControllerFacts, event: ProtocolEvent): Controll
   }
 }
 
-function attemptOf(facts: ZkfcFacts, { elector }: ControllerFacts, event: ProtocolEvent): FencingAttempt | undefined {
+function attemptOf(facts: ZkfcFacts, { elector }: ControllerFacts, event: StampedEvent): FencingAttempt | undefined {
   if (event.type !== 'FencingAttempted' && event.type !== 'ActiveFenced' && event.type !== 'FencingFailed')
     return undefined;
   const { role, target, wallMs } = event;

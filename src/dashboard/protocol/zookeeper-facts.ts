@@ -1,5 +1,5 @@
 /** What events reveal about ZooKeeper's servers and sessions. */
-import type { ProtocolEvent } from '../../base/events.js';
+import type { StampedEvent } from '../../base/events.js';
 import { withEntry, withLast, withoutEntry } from './collections.js';
 
 const MAX_SESSIONS = 128;
@@ -51,7 +51,7 @@ export const NO_ZOOKEEPER_FACTS: ZooKeeperFacts = {
   expired: [],
 };
 
-export function foldZooKeeper(facts: ZooKeeperFacts, event: ProtocolEvent): ZooKeeperFacts {
+export function foldZooKeeper(facts: ZooKeeperFacts, event: StampedEvent): ZooKeeperFacts {
   const { role, wallMs } = event;
   switch (event.type) {
     case 'EpochAccepted':

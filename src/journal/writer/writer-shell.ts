@@ -14,6 +14,7 @@ import type { LoggerStatus, QuorumJournalOptions } from './api.js';
 import type { LoggerClient, QJournalMethod, QJournalRequest, QJournalResponse } from './logger-client.js';
 import { journalName, namespaceInfoProto } from './protos.js';
 import { segmentUrl } from './segment-url.js';
+import { SlowCallReport } from './slow-call.js';
 import type { Batch, NumberedRequest, WriterEffect, WriterInput, WriterRequest } from './state/types.js';
 import { Writer } from './writer.js';
 
@@ -34,6 +35,7 @@ export class WriterShell {
   readonly #name: ReturnType<typeof journalName>;
   readonly #writer: Writer;
   readonly #driver: Driver<WriterInput, WriterEffect>;
+  readonly #slowCall: SlowCallReport;
   #writtenTxid = 0n;
   #ackedTxid = 0n;
   #failure: LabError | undefined;
@@ -50,6 +52,9 @@ export class WriterShell {
     this.#writer = new Writer(
       nodes.map((node) => node.address),
       options.config,
+    );
+    this.#slowCall = new SlowCallReport(host, journalId, () =>
+      this.#failure === undefined ? this.#writer.awaited : undefined,
     );
     this.#driver = new Driver<WriterInput, WriterEffect>(this.#writer, {
       clock: host.clock,
@@ -74,6 +79,7 @@ export class WriterShell {
     const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.#writtenTxid = firstTxid + BigInt(count) - 1n;
     this.#driver.feed({ type: 'write', bytes: buffer, firstTxid, count });
+    this.#slowCall.update();
   }
 
   flush(): Promise<void> {
@@ -114,6 +120,7 @@ export class WriterShell {
   }
 
   #carryOut(effect: Carried<WriterEffect>): void {
+    this.#slowCall.update();
     switch (effect.type) {
       case 'send':
         return this.#send(effect.node, effect.call, effect.request);
@@ -139,6 +146,7 @@ export class WriterShell {
 
   #end(error: LabError): void {
     this.#failure = error;
+    this.#slowCall.stop();
     this.#caller?.reject(error);
     this.#caller = undefined;
     for (const waiter of this.#waiters.splice(0)) waiter.reject(error);

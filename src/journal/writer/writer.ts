@@ -18,9 +18,10 @@ import { Deadline } from './state/deadline.js';
 import { Logger, waitingForEdits } from './state/logger.js';
 import { QuorumCall, quorumFailure } from './state/quorum-call.js';
 import type { NodeFailure } from './state/quorum-call.js';
-import { decideRecovery, recoveryLines } from './state/recovery.js';
+import { decideRecovery, recoveryEvent, recoveryLines } from './state/recovery.js';
 import { Unacknowledged } from './state/unacknowledged.js';
 import type {
+  AwaitedCall,
   Batch,
   QueuedRequest,
   Remark,
@@ -69,6 +70,14 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
 
   status(node: number): ReturnType<Logger['status']> {
     return this.#loggers[node]!.status(this.#ackedTxid, this.#ackedMs);
+  }
+
+  get awaited(): AwaitedCall | undefined {
+    const deadline = this.#pending?.deadline ?? this.#unacknowledged.deadline;
+    if (deadline === undefined || this.#failure !== undefined) return undefined;
+    const step = this.#pending?.step.type ?? 'sendEdits';
+    const call = step === 'findSource' ? 'getJournalState' : step === 'finalizeRecovered' ? 'finalizeLogSegment' : step;
+    return { call, sinceMs: deadline.sinceMs, timeoutMs: deadline.timeoutMs };
   }
 
   step(input: WriterInput, nowMs: number): readonly WriterEffect[] {
@@ -160,6 +169,7 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
   #recover(segmentTxid: bigint, prepared: readonly { node: number; reply: PrepareRecoveryReply }[]): void {
     const decision = decideRecovery(segmentTxid, prepared);
     for (const line of recoveryLines(this.#addresses, segmentTxid, prepared, decision)) this.#info(line);
+    this.#effects.push({ type: 'emit', event: recoveryEvent(this.#addresses, segmentTxid, prepared, decision) });
     if (decision.kind === 'contradiction') return this.#fail(new LabError('ASSERTION', decision.reason));
     if (decision.kind === 'nothing') return this.#becameWriter(segmentTxid - 1n, 0);
     const { segment, from, holders } = decision;

@@ -2,6 +2,7 @@
  * Tries the configured fencing methods one after the other until one succeeds. Mirrors org.apache.hadoop.ha.NodeFencer.
  */
 import { messageOf, unreachable } from '../../base/errors.js';
+import { TimerReport } from '../../base/timer-report.js';
 import type { Host } from '../../host/host.js';
 import type { SshFenceConfig } from '../config.js';
 import { badFencing, parseFencingMethods } from './methods.js';
@@ -9,6 +10,7 @@ import type { FencingMethod } from './methods.js';
 import { fenceByShell } from './shell.js';
 import { fenceBySsh } from './ssh.js';
 import type { FencingSubject } from './subject.js';
+import { transcriptOn } from './transcript.js';
 
 export interface NodeFencer {
   readonly methods: readonly FencingMethod[];
@@ -53,14 +55,32 @@ export function createNodeFencer(
   });
 }
 
+/** Runs one method, and reports the wait and the outcome as events. */
 function tryMethod(host: Host, method: FencingMethod, subject: FencingSubject, ssh: SshFenceConfig): Promise<boolean> {
+  const about = { target: subject.target.nameNodeId, method: method.text };
+  const limit =
+    method.kind === 'sshfence'
+      ? { timeoutMs: ssh.connectTimeoutMs, key: 'dfs.ha.fencing.ssh.connect-timeout' }
+      : { timeoutMs: 0, key: 'dfs.ha.fencing.methods' };
+  const transcript = transcriptOn(host);
+  const report = (succeeded: boolean): void =>
+    host.emit({ type: 'FencingAttempted', ...about, succeeded, output: transcript.text() });
+  const outcome = runMethod(transcript.host, method, subject, ssh);
+  new TimerReport(host, 'fence-method').during({ ...about, ...limit }, outcome).then(report, (error: unknown) => {
+    transcript.add(messageOf(error));
+    report(false);
+  });
+  return outcome;
+}
+
+function runMethod(host: Host, method: FencingMethod, subject: FencingSubject, ssh: SshFenceConfig): Promise<boolean> {
   switch (method.kind) {
     case 'shell':
       return fenceByShell(host, subject, method.argument!);
     case 'sshfence':
       return fenceBySsh(host, subject, method.argument, ssh);
     case 'powershell':
-      host.log.warn('powershell fencing is for Windows and cannot run here');
+      host.log.warn('powershell fencing requires Windows and is not supported');
       return Promise.resolve(false);
     default:
       return unreachable(method.kind);

@@ -92,12 +92,12 @@ export async function fenceBySsh(
   let listening = await run(`nc -z ${name} ${port}`);
   if (listening === NO_SUCH_COMMAND) {
     // Hadoop takes this for "nothing listens": a NameNode that lives would count as fenced.
-    host.log.warn(`nc is not installed on ${name}: asking bash instead`);
+    host.log.warn(`nc is not installed on ${name}; checking the port with bash instead`);
     listening = await run(`bash -c ': < /dev/tcp/${name}/${port}'`);
   }
   if (listening === NO_SUCH_COMMAND) {
     host.log.warn(
-      `Unable to fence - nothing was killed, and neither nc nor bash is there to tell whether it is running`,
+      `Unable to fence - nothing was killed, and neither nc nor bash is available to check whether it is running`,
     );
     return false;
   }

@@ -32,6 +32,8 @@ export class FastLeaderElectionShell {
   readonly #owner: ElectionOwner;
   /** Who elected the leader; nobody while we look for one. */
   #supporters: readonly number[] = [];
+  /** The vote that was last emitted as an event. */
+  #reportedVote = '';
 
   constructor(host: Host, config: QuorumPeerConfig, members: Electorate, owner: ElectionOwner) {
     this.#host = host;
@@ -107,6 +109,13 @@ export class FastLeaderElectionShell {
     this.#driver.feed({ type: 'members', active, next });
   }
 
+  #reportVote({ round, leader, zxid, peerEpoch: epoch }: Notification): void {
+    const vote = `${round} ${leader} ${zxid} ${epoch}`;
+    if (vote === this.#reportedVote) return;
+    this.#reportedVote = vote;
+    this.#host.emit({ type: 'VoteChanged', round, leader, zxid, epoch });
+  }
+
   #carryOut(effect: Carried<ElectionEffect>): void {
     switch (effect.type) {
       case 'looking':
@@ -115,7 +124,10 @@ export class FastLeaderElectionShell {
         return;
       case 'send': {
         const { state, leader, round } = effect.notification;
-        if (state === PeerState.LOOKING && leader >= 0) this.#host.trace?.({ type: 'VoteTold', round });
+        if (state === PeerState.LOOKING && leader >= 0) {
+          this.#host.trace?.({ type: 'VoteTold', round });
+          this.#reportVote(effect.notification);
+        }
         this.#connections.send(effect.to, effect.notification);
         return;
       }

@@ -13,13 +13,13 @@ const WORD_INTERVAL_MS = 1000;
 
 export class Deadline {
   readonly timeoutMs: number;
-  readonly #sinceMs: number;
+  readonly sinceMs: number;
   #endMs: number;
   #wordMs: number;
 
   constructor(timeoutMs: number, nowMs: number) {
     this.timeoutMs = timeoutMs;
-    this.#sinceMs = nowMs;
+    this.sinceMs = nowMs;
     this.#endMs = nowMs + timeoutMs;
     this.#wordMs = nowMs + timeoutMs * WORD_SHARE;
   }
@@ -43,7 +43,7 @@ export class Deadline {
     }
     const isOver = nowMs >= this.#endMs;
     if (!isOver && nowMs >= this.#wordMs) {
-      const waitedMs = nowMs - this.#sinceMs;
+      const waitedMs = nowMs - this.sinceMs;
       const message = `Waited ${Math.round(waitedMs)} ms (timeout=${timeoutMs} ms) for a response for ${waitingFor()}`;
       remarks.push({ level: waitedMs > timeoutMs * WARNING_SHARE ? 'warn' : 'info', message });
       this.#wordMs = nowMs + WORD_INTERVAL_MS;

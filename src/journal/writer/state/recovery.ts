@@ -7,6 +7,7 @@
  *                | finalized > in progress
  *                | both in progress: the higher of (accepted epoch, last writer epoch), then the longer
  */
+import type { LabEvent, SegmentCopy } from '../../../base/events.js';
 import type { PrepareRecoveryReply, SegmentState } from '../../state/types.js';
 
 export interface Prepared {
@@ -78,6 +79,26 @@ export function recoveryLines(
   return lines;
 }
 
+/** The candidates and the choice, as an event. */
+export function recoveryEvent(
+  addresses: readonly string[],
+  firstTxid: bigint,
+  prepared: readonly Prepared[],
+  decision: RecoveryDecision,
+): LabEvent {
+  const copies = prepared.map(
+    ({ node, reply: { segment, lastWriterEpoch, acceptedInEpoch } }): SegmentCopy => ({
+      node: addresses[node]!,
+      ...(segment === undefined ? {} : { endTxid: Number(segment.endTxid) }),
+      finalized: segment?.isInProgress === false,
+      writerEpoch: Number(lastWriterEpoch),
+      ...(acceptedInEpoch === undefined ? {} : { acceptedInEpoch: Number(acceptedInEpoch) }),
+    }),
+  );
+  const choice = decision.kind === 'synchronize' ? { chosen: addresses[decision.from]! } : {};
+  return { type: 'RecoveryDecided', firstTxid, copies, ...choice };
+}
+
 function preparedText({ segment, ...reply }: PrepareRecoveryReply): string {
   const { acceptedInEpoch, lastWriterEpoch, lastCommittedTxid } = reply;
   const field = (name: string, value: bigint | undefined): string[] =>
@@ -104,7 +125,7 @@ export function decideRecovery(segmentTxid: bigint, prepared: readonly Prepared[
   if (best === undefined || segment === undefined) return { kind: 'nothing' };
   const contradiction = (reason: string): RecoveryDecision => ({ kind: 'contradiction', reason });
   if (segment.startTxid !== segmentTxid)
-    return contradiction(`asked for segment ${segmentTxid}, told of ${segment.startTxid}`);
+    return contradiction(`requested segment ${segmentTxid}, but received segment ${segment.startTxid}`);
   for (const { reply } of prepared) {
     const other = reply.segment;
     if (!segment.isInProgress && other?.isInProgress === false && other.endTxid !== segment.endTxid) {

@@ -113,6 +113,13 @@ export type WriterEffect =
   | ({ readonly type: 'log' } & Remark)
   | TimerEffect<WriterTimer>;
 
+/** The quorum call that the writer is waiting for. `sinceMs` is its start by the monotonic clock. */
+export interface AwaitedCall {
+  readonly call: Exclude<Step['type'], 'findSource' | 'finalizeRecovered'> | 'sendEdits';
+  readonly sinceMs: number;
+  readonly timeoutMs: number;
+}
+
 /** What the answers that are awaited are for. */
 export type Step =
   | { readonly type: 'getJournalState' }
