@@ -110,7 +110,7 @@ class LabInspector implements Inspector {
 
   async #findLeader(): Promise<PlannedRole> {
     const answers = this.#servers.map(async (server) => {
-      const endpoint = { host: hostOf(this.#lab.plan, server.host).address, port: server.ports[0]! };
+      const endpoint = { host: hostOf(this.#lab.plan, server.host).address, port: server.ports[0] ?? 0 };
       const { mode } = parseServerReport(await fourLetterWord(this.#host, 'srvr', endpoint, REQUEST_MS));
       if (mode !== 'leader' && mode !== 'standalone') throw new LabError('NO_ANSWER', `${server.id} is not the leader`);
       return server;

@@ -5,6 +5,7 @@
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { mappedServices, serves } from '../../base/cluster-map.js';
+import { assert } from '../../base/errors.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { readZooFile } from '../../config/zoo.js';
 import type { Host } from '../../host/host.js';
@@ -35,8 +36,8 @@ export class StoredState {
   async epochs(): Promise<ReadonlyMap<string, StoredEpochs>> {
     const epochs = new Map<string, StoredEpochs>();
     for (const role of this.#roles('zookeeper')) {
-      const [dataDir] = await this.#directoriesOf(role);
-      const read = (name: string): bigint | undefined => numberIn(join(dataDir!, 'version-2', name));
+      const dataDir = await this.#directoryOf(role);
+      const read = (name: string): bigint | undefined => numberIn(join(dataDir, 'version-2', name));
       epochs.set(role.id, { accepted: read('acceptedEpoch'), current: read('currentEpoch') });
     }
     return epochs;
@@ -49,7 +50,7 @@ export class StoredState {
       mappedServices(plan)
         .filter(({ nameservice }) => serves(role, nameservice))
         .map(async ({ nameservice, journal }, index): Promise<StoredJournal> => {
-          const current = join((await this.#directoriesOf(role))[index]!, 'current');
+          const current = join(await this.#directoryOf(role, index), 'current');
           const endpoint = { host: hostOf(plan, role.host).address, port: role.httpPort ?? 0 };
           const name = `Hadoop:service=JournalNode,name=Journal-${journal}`;
           const bean = await readBean(this.#host, endpoint, name, timeoutMs).catch(() => undefined);
@@ -59,8 +60,8 @@ export class StoredState {
             journal,
             promisedEpoch: numberIn(join(current, 'last-promised-epoch')),
             writerEpoch: numberIn(join(current, 'last-writer-epoch')),
-            lastTxid: wholeNumber(bean?.['LastWrittenTxId']),
-            committedTxid: wholeNumber(bean?.['CommittedTxId']),
+            lastTxid: wholeNumber(bean?.LastWrittenTxId),
+            committedTxid: wholeNumber(bean?.CommittedTxId),
             segments: segmentsIn(current),
           };
         }),
@@ -71,7 +72,7 @@ export class StoredState {
   async checkpoints(): Promise<ReadonlyMap<string, Checkpoint>> {
     const checkpoints = new Map<string, Checkpoint>();
     for (const role of this.#roles('namenode')) {
-      const current = join((await this.#directoriesOf(role))[0]!, 'current');
+      const current = join(await this.#directoryOf(role), 'current');
       const name = namesIn(current).findLast((each) => /^fsimage_\d+$/.test(each));
       const stats = name === undefined ? undefined : statSync(join(current, name), { throwIfNoEntry: false });
       if (name !== undefined && stats !== undefined)
@@ -84,7 +85,8 @@ export class StoredState {
     return rolesOfPlan(this.#lab.plan).filter((role) => role.kind === kind);
   }
 
-  async #directoriesOf(role: PlannedRole): Promise<readonly string[]> {
+  /** A JournalNode has one directory for each nameservice that it serves. */
+  async #directoryOf(role: PlannedRole, index = 0): Promise<string> {
     const lab = this.#lab;
     const directories =
       this.#directories.get(role.id) ??
@@ -92,7 +94,9 @@ export class StoredState {
         ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid)))
         : hadoopStorage(lab, role, await this.#configuration(hadoopDirOf(lab, role.host))));
     this.#directories.set(role.id, directories);
-    return directories;
+    const directory = directories[index];
+    assert(directory !== undefined, `${role.id} has a storage directory`);
+    return directory;
   }
 
   #configuration(directory: string): Promise<LoadedConfiguration> {

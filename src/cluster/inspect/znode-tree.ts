@@ -1,5 +1,5 @@
 /** Reads a bounded part of the znode tree, level by level. It sets no watches. */
-import { hasCode } from '../../base/errors.js';
+import { assert, hasCode } from '../../base/errors.js';
 import type { ZooKeeperClient } from '../../zookeeper/client/client.js';
 import type { Znode } from './inspection.js';
 
@@ -20,7 +20,8 @@ interface Visited extends Znode {
  */
 export async function readTree(client: ZooKeeperClient, wanted: readonly string[], budget: number): Promise<Znode> {
   const needed = new Set(wanted.flatMap(withAncestors));
-  const root = (await visit(client, '/', budget > 0))!;
+  const root = await visit(client, '/', budget > 0);
+  assert(root !== undefined, 'the root znode exists');
   let left = budget;
   for (let level = [root]; level.length > 0; ) {
     const reads = level.map(async (parent) => {

@@ -107,16 +107,21 @@ export class LogTail {
 
   #parse(texts: readonly string[], modifiedMs: number): readonly LogLine[] {
     const records = texts.map((text) => parseLogLine(this.#role, text));
-    this.#record ??= { wallMs: records.find((record) => record !== undefined)?.wallMs ?? modifiedMs, level: 'info' };
-    return texts.flatMap((text, index): LogLine[] => {
+    let last: Pick<LogLine, 'wallMs' | 'level'> = this.#record ?? {
+      wallMs: records.find((record) => record !== undefined)?.wallMs ?? modifiedMs,
+      level: 'info',
+    };
+    const lines = texts.flatMap((text, index): LogLine[] => {
       const record = records[index];
       if (record !== undefined) {
-        this.#record = record;
+        last = record;
         return [record];
       }
-      const { wallMs, level } = this.#record!;
+      const { wallMs, level } = last;
       return text.trim() === '' ? [] : [{ role: this.#role, wallMs, level, text, continued: true }];
     });
+    this.#record = texts.length === 0 ? this.#record : last;
+    return lines;
   }
 }
 

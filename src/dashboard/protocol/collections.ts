@@ -1,10 +1,8 @@
 /** Copy-on-write updates of the bounded collections that hold protocol facts. */
 
-/** Returns `map` with `key` set. Beyond `limit` entries, the entry that was added first is dropped. */
-export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V, limit = Infinity): ReadonlyMap<K, V> {
-  const next = new Map(map).set(key, value);
-  if (next.size > limit) next.delete(next.keys().next().value!);
-  return next;
+/** Returns `map` with `key` set. */
+export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
+  return new Map(map).set(key, value);
 }
 
 export function withoutEntry<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {

@@ -6,6 +6,7 @@ import { ActiveNodeInfo } from '../../wire/hadoop/gen/ha-zk-info.js';
 import type { Field } from './layout.js';
 import { nameNodeOf, rolesOfKind } from './roles.js';
 import type { ViewInput } from './view-input.js';
+import type { ControllerFacts } from './zkfc-facts.js';
 
 export const LOCK = 'ActiveStandbyElectorLock';
 export const BREADCRUMB = 'ActiveBreadCrumb';
@@ -74,7 +75,7 @@ export function haZnodesOf(input: ViewInput, service: ServiceState): readonly [l
   const read = (name: string): Znode | undefined =>
     root && find(root, ({ path }) => path.endsWith(`/${nameservice}/${name}`));
   const zkfcs = rolesOfKind(status, 'zkfc', nameservice);
-  const factsOf = (nameNode: string | undefined) => {
+  const factsOf = (nameNode: string | undefined): ControllerFacts & Pick<HaZnode, 'zkfc'> => {
     const zkfc = zkfcs.find((role) => nameNode !== undefined && nameNodeOf(status, role)?.id === nameNode)?.id;
     return { zkfc, ...(zkfc === undefined ? {} : facts.zkfc.controllers.get(zkfc)) };
   };

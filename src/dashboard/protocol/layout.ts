@@ -1,5 +1,5 @@
 /** The building blocks of the protocol views: headings, notes, tables, bars and detail pages. */
-import { cell, fit, lineWidth, span, wrap, type Line, type Span, type Style } from '../text.js';
+import { cell, fit as fitTo, lineWidth, span, wrap, type Line, type Span, type Style } from '../text.js';
 import type { ViewRow } from '../views/view.js';
 
 const BLANK: ViewRow = { line: [] };
@@ -47,6 +47,9 @@ function lineOf(content: Content): Line {
   return 'text' in content ? [content] : content;
 }
 
+/** Cuts a line that is too long, and leaves a shorter one unpadded. */
+export const cut = (line: Line, width: number): Line => (lineWidth(line) > width ? fitTo(line, width) : line);
+
 const GAP = 2;
 
 /** A header row and one row per item. Columns are as wide as their content. */
@@ -69,14 +72,16 @@ export function table<Item>(
   }
   const lineAt = (row: number): Line =>
     shown.flatMap(({ cells, width: columnWidth, align }, index) => {
-      const content = cells[row]!;
+      const content = cells[row] ?? [];
       const padding = span(' '.repeat(columnWidth - lineWidth(content)));
       const isLast = index === shown.length - 1;
       const padded = align === 'right' ? [padding, ...content] : isLast ? content : [...content, padding];
       return isLast ? padded : [...padded, span(' '.repeat(GAP))];
     });
-  const cut = (line: Line): Line => (lineWidth(line) > width ? fit(line, width) : line);
-  return [{ line: cut(lineAt(0)) }, ...items.map((item, index) => ({ ...rowOf(item), line: cut(lineAt(index + 1)) }))];
+  return [
+    { line: cut(lineAt(0), width) },
+    ...items.map((item, index) => ({ ...rowOf(item), line: cut(lineAt(index + 1), width) })),
+  ];
 }
 
 /** A gauge of `width` columns that is filled to `share`, from 0 to 1. */

@@ -1,5 +1,6 @@
 /** Finds the roles that the protocol views show, and the roles behind ids and addresses. */
 import { serves } from '../../base/cluster-map.js';
+import { assert } from '../../base/errors.js';
 import type { LabStatus, RoleStatus } from '../../cluster/status.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { roleState } from '../rows.js';
@@ -14,12 +15,13 @@ export function rolesOfKind(status: LabStatus, kind: RoleStatus['kind'], nameser
 
 /** The role's state in the words of every other screen. */
 export function stateOf(status: LabStatus, role: RoleStatus): Span {
-  const host = status.hosts.find(({ roles }) => roles.includes(role))!;
+  const host = status.hosts.find(({ roles }) => roles.includes(role));
+  assert(host !== undefined, `${role.id} is a role of this status`);
   const { text, style } = roleState(role, host, status);
   return span(text, style);
 }
 
-/** A role's id without the nameservice that prefixes it in a federated lab, for use under that nameservice's heading. */
+/** A role's id without the nameservice that prefixes it in a federated lab, for that nameservice's section. */
 export const localId = (id: string): string => id.slice(id.lastIndexOf('.') + 1);
 
 export const isGone = ({ state }: RoleStatus): boolean => state === 'dead' || state === 'stopped';

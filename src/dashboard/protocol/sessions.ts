@@ -34,7 +34,7 @@ export function sessionsOf(input: ViewInput): readonly Session[] {
   const { facts, inspection, status } = input;
   const inspected = inspection?.sessions === undefined || 'problem' in inspection.sessions ? [] : inspection.sessions;
   const locks = servicesOf(status).flatMap(({ lockHolder }) =>
-    /^0x[0-9a-f]+$/.test(lockHolder?.session ?? '') ? [BigInt.asIntN(64, BigInt(lockHolder!.session))] : [],
+    lockHolder && /^0x[0-9a-f]+$/.test(lockHolder.session) ? [BigInt.asIntN(64, BigInt(lockHolder.session))] : [],
   );
   const ids = inspected.length > 0 ? inspected.map(({ id }) => id) : [...facts.zookeeper.sessions.keys(), ...locks];
   const sessions = [...new Set(ids)].map((id): Session => {
@@ -49,7 +49,7 @@ export function sessionsOf(input: ViewInput): readonly Session[] {
       timeoutMs: live?.connection?.timeoutMs ?? known?.timeoutMs,
       openedMs: known?.openedMs,
       // As of the inspection: a healthy client renews its session before the next one, so a countdown would mislead.
-      leftMs: live?.expiresMs === undefined ? undefined : live.expiresMs - inspection!.atMs,
+      leftMs: inspection && live?.expiresMs !== undefined ? live.expiresMs - inspection.atMs : undefined,
       ephemerals: live?.ephemerals ?? (locks.includes(id) ? ['ActiveStandbyElectorLock'] : []),
     };
   });

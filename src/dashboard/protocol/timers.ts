@@ -26,12 +26,9 @@ export function timerRows({ facts, nowMs, width }: ViewInput, roles: readonly Ro
             span(` ${secondsText(elapsedMs)} of ${durationText(timeoutMs)}`),
           ];
     const setting: Line = key === undefined ? [] : [span(`  ${key}`, 'dim')];
-    const layouts = [
-      [[...what, ...progress, ...setting]],
-      [...wrap(what, width), [...progress, ...setting]],
-      [...wrap(what, width), progress, setting],
-    ];
-    const lines = layouts.find((layout) => layout.every((line) => lineWidth(line) <= width)) ?? layouts.at(-1)!;
+    const layouts = [[[...what, ...progress, ...setting]], [...wrap(what, width), [...progress, ...setting]]];
+    const fitting = layouts.find((layout) => layout.every((line) => lineWidth(line) <= width));
+    const lines = fitting ?? [...wrap(what, width), progress, setting];
     return lines.map((line) => ({ line }));
   });
 }

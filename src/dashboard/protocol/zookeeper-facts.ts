@@ -96,7 +96,7 @@ function withSession(facts: ZooKeeperFacts, news: SessionFacts): ZooKeeperFacts 
   if (sessions.size > MAX_SESSIONS) {
     // The ZKFCs' sessions are the oldest and matter most, so another client's is dropped first.
     const all = [...sessions.values()];
-    sessions.delete((all.find(({ owner }) => owner === undefined) ?? all[0]!).id);
+    sessions.delete((all.find(({ owner }) => owner === undefined) ?? all[0] ?? news).id);
   }
   return { ...facts, sessions };
 }

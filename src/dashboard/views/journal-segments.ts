@@ -29,7 +29,7 @@ export function segmentRows({ status, width, inspection }: ViewInput, journal: J
   const nameNodes = rolesOfKind(status, 'namenode', journal.nameservice);
   const labelWidth = Math.max(4, ...[...nameNodes, ...journal.copies.map(({ role }) => role)].map(idWidth)) + 2;
   const starts = [...new Set(segments.map(({ firstTxid }) => firstTxid))].sort((a, b) => Number(a - b));
-  const end = highest([starts.at(-1), ...segments.map(({ lastTxid }) => lastTxid)])!;
+  const end = highest([starts.at(-1), ...segments.map(({ lastTxid }) => lastTxid)]) ?? 0n;
   const digits = String(end).length;
   const axisWidth = width - labelWidth - Math.max(digits, 4) - 1;
   const count = Math.max(1, Math.min(starts.length, Math.floor(axisWidth / Math.max(MIN_SLOT_WIDTH, digits + 2))));
@@ -86,7 +86,8 @@ function slotLine({ segments }: JournalCopy, slot: Slot, width: number, isRecord
 function positionLine(txid: bigint, slots: readonly Slot[], slotWidth: number): Line {
   const total = slots.length * slotWidth;
   const index = slots.findLastIndex(({ first }) => first <= txid);
-  if (index < 0) return [cell('←', total, 'wait')];
-  const length = index * slotWidth + cellsUpTo(txid, slots[index]!, slotWidth - 1);
+  const slot = slots[index];
+  if (slot === undefined) return [cell('←', total, 'wait')];
+  const length = index * slotWidth + cellsUpTo(txid, slot, slotWidth - 1);
   return [span('─'.repeat(length), 'dim'), cell('▶', total - length)];
 }

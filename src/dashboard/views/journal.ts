@@ -2,6 +2,7 @@
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf } from '../../observe/cluster-state.js';
 import { agoText, bigintOf, whenText } from '../protocol/format.js';
+import type { NameNodeFacts } from '../protocol/journal-facts.js';
 import { journalOf, type Journal, type JournalCopy } from '../protocol/journals.js';
 import { detailPage, heading, note, sections, table, type Column } from '../protocol/layout.js';
 import { localId, rolesOfKind, stateOf } from '../protocol/roles.js';
@@ -99,7 +100,7 @@ function nodeDetails({ status, width }: ViewInput, copy: JournalCopy): readonly 
 function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
   const { status, facts, inspection, width, nowMs } = input;
   const recoveries = recoveriesOf(input, journal);
-  const checkpointOf = ({ id }: RoleStatus) =>
+  const checkpointOf = ({ id }: RoleStatus): NameNodeFacts['checkpoint'] =>
     inspection?.checkpoints?.get(id) ?? facts.journal.nameNodes.get(id)?.checkpoint;
   const checkpointText = (role: RoleStatus, time: typeof agoText): string | undefined => {
     const checkpoint = checkpointOf(role);
@@ -112,7 +113,11 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
     const epoch = recoveries.find((recovery) => recovery.role === role.id)?.epoch ?? role.epoch;
     return epoch === undefined ? 'writes' : `writes, epoch ${epoch}`;
   };
-  const lossOf = ({ id }: RoleStatus) => facts.journal.nameNodes.get(id)?.quorumLost;
+  const lossOf = ({ id }: RoleStatus): NameNodeFacts['quorumLost'] => facts.journal.nameNodes.get(id)?.quorumLost;
+  const lossText = (role: RoleStatus): string | undefined => {
+    const loss = lossOf(role);
+    return loss && `${whenText(nowMs, loss.wallMs)}\n${loss.reason}`;
+  };
   const nameNodes = rolesOfKind(status, 'namenode', journal.nameservice);
   const rows = table<RoleStatus>(
     width,
@@ -142,7 +147,7 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
             ['Journal', taskOf(role)],
             ['Txid', role.txid, 'the last edit that it wrote or applied'],
             ['Last checkpoint', checkpointText(role, whenText), 'its newest fsimage'],
-            ['Lost the quorum', lossOf(role) && `${whenText(nowMs, lossOf(role)!.wallMs)}\n${lossOf(role)!.reason}`],
+            ['Lost the quorum', lossText(role)],
           ],
           'A standby reads new edits every dfs.ha.tail-edits.period. Unless dfs.ha.tail-edits.in-progress is true, ' +
             'it reads only finalized segments, so it lags until the next roll (dfs.ha.log-roll.period). It applies ' +
@@ -153,7 +158,7 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
   const losses = nameNodes.flatMap((role) => {
     const loss = lossOf(role);
     if (loss === undefined) return [];
-    const reason = loss.reason.split('\n', 1)[0]!.replace(/\. .*/, '');
+    const reason = loss.reason.replace(/(\. |\n).*/s, '');
     return note(width, `✕ ${role.id} lost the quorum ${agoText(nowMs, loss.wallMs)}: ${reason}`, 'bad');
   });
   return [...rows, ...losses];

@@ -28,7 +28,7 @@ export function logsView({ logs, width, inspection }: ViewInput, filter: LogFilt
   }
   const roleWidth = lines.reduce((widest, { role }) => Math.max(widest, role.length), 0) + 1;
   const repeats = new Map<string, number>();
-  return lines.map((line, index) => {
+  return lines.map((line) => {
     const { role, wallMs, level, text, continued } = line;
     const stamp = `${role} ${wallMs}`;
     const repeat = repeats.get(stamp) ?? 0;
@@ -42,16 +42,16 @@ export function logsView({ logs, width, inspection }: ViewInput, filter: LogFilt
         continued ? cell('│', 6, 'dim') : cell(level.toUpperCase(), 6, level === 'info' ? 'dim' : STYLES[level]),
         span(text, STYLES[level]),
       ],
-      details: () => recordAt(lines, index, width),
+      details: () => recordOf(lines, line, width),
     };
   });
 }
 
-/** The whole record that the line at `index` is part of, wrapped. */
-function recordAt(lines: readonly LogLine[], index: number, width: number): readonly Line[] {
-  const { role, wallMs, level } = lines[index]!;
+/** The whole record that `selected` is part of, wrapped. */
+function recordOf(lines: readonly LogLine[], selected: LogLine, width: number): readonly Line[] {
+  const { role, wallMs, level } = selected;
   const own = lines.filter((line) => line.role === role);
-  const at = own.indexOf(lines[index]!);
+  const at = own.indexOf(selected);
   const start = own.findLastIndex(({ continued }, each) => each === 0 || (each <= at && !continued));
   const end = own.findIndex(({ continued }, each) => each > at && !continued);
   const texts = own.slice(start, end < 0 ? undefined : end).flatMap(({ text }) => text.split('\n'));

@@ -20,8 +20,8 @@ export function zkfcView(input: ViewInput): readonly ViewRow[] {
   const parts = servicesOf(status).flatMap((service) => {
     const zkfcs = rolesOfKind(status, 'zkfc', service.nameservice);
     if (zkfcs.length === 0) {
-      const text = `${service.nameservice} has no ZKFCs: automatic failover is off (dfs.ha.automatic-failover.enabled).`;
-      return [note(width, `${text} Fail over by hand with hdfs haadmin -failover.`)];
+      const text = `${service.nameservice} has no ZKFCs: automatic failover is off`;
+      return [note(width, `${text} (dfs.ha.automatic-failover.enabled). Use hdfs haadmin -failover.`)];
     }
     return [
       [...controllerRows(input, service, zkfcs), ...timerRows(input, zkfcs)],

@@ -12,7 +12,7 @@ export function haZnodeRows(input: ViewInput, service: ServiceState): readonly V
   const { width, nowMs } = input;
   if (service.electionUnreadable !== undefined)
     return note(width, `The lock and the breadcrumb cannot be read: ${service.electionUnreadable.why}`, 'wait');
-  const infoOf = ({ znode }: HaZnode) => znode && activeNodeInfo(znode);
+  const infoOf = ({ znode }: HaZnode): ReturnType<typeof activeNodeInfo> => znode && activeNodeInfo(znode);
   const addressOf = (znode: HaZnode): string | undefined => {
     const info = infoOf(znode);
     return info && `${info.hostname}:${info.port}`;

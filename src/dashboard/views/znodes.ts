@@ -1,4 +1,4 @@
-/** The Znodes view: the tree with each znode's data and Stat. HA znodes are decoded, and ephemerals name their owner. */
+/** The Znodes view: the tree with data and Stat. HA znodes are decoded, and ephemerals name their owner. */
 import { isUtf8 } from 'node:buffer';
 import { zxidText } from '../../base/zxid.js';
 import type { Znode } from '../../cluster/inspect/inspection.js';
@@ -14,11 +14,11 @@ import {
   baseName,
   treeOf,
 } from '../protocol/ha-znodes.js';
-import { detailPage, heading, note, sections, table, type Column, type Content } from '../protocol/layout.js';
+import { cut, detailPage, heading, note, sections, table, type Column, type Content } from '../protocol/layout.js';
 import { localId, rolesOfKind } from '../protocol/roles.js';
 import { ownerOf } from '../protocol/sessions.js';
 import type { ViewInput } from '../protocol/view-input.js';
-import { fit, lineWidth, span, type Line, type Span } from '../text.js';
+import { span, type Line, type Span } from '../text.js';
 import type { ViewRow } from './view.js';
 import { haZnodeRows } from './znodes-ha.js';
 
@@ -104,7 +104,7 @@ function entriesOf(znode: Znode, indent: string, below: string): readonly Entry[
 function nameLine({ znode, indent, omitted }: Entry, maxWidth: number): Line {
   const name = omitted === undefined ? span(baseName(znode.path) || '/') : span(`… ${omitted} more`, 'dim');
   const line = [span(indent, 'dim'), name];
-  return lineWidth(line) > maxWidth ? fit(line, maxWidth) : line;
+  return cut(line, maxWidth);
 }
 
 /** ZooKeeper marks containers and TTL znodes with reserved values of ephemeralOwner. */

@@ -55,17 +55,19 @@ function ballotRows(input: ViewInput, election: Election, nameOf: Namer): readon
     return `${nameOf(vote.leader)} (${history}${width < 160 ? '' : `, at +${durationText(vote.wallMs - startedMs)}`})`;
   };
   // A server that joins a later round may adopt another's vote at once, so its own is in an earlier ballot.
-  const own = (ballot: Ballot): Vote | undefined =>
-    election.ballots
+  const ownZxid = (ballot: Ballot): string | undefined => {
+    const own = election.ballots
       .slice(0, election.ballots.indexOf(ballot) + 1)
       .flatMap(({ role, votes }) => (role === ballot.role ? votes : []))
       .findLast(({ leader }) => nameOf(leader) === ballot.role);
+    return own && zxidParts(own.zxid);
+  };
   const rows = table<Ballot>(
     width,
     [
       { title: 'ROUND', value: ({ round }) => round, align: 'right' },
       { title: 'SERVER', value: ({ role }) => role },
-      { title: 'ITS ZXID', value: (ballot) => own(ballot) && zxidParts(own(ballot)!.zxid), optional: 1 },
+      { title: 'ITS ZXID', value: ownZxid, optional: 1 },
       { title: 'RESULT', value: (ballot) => resultOf(ballot, nameOf) },
       { title: 'VOTES', value: ({ votes }) => votes.map(voteText).join(' → ') || undefined, minWidth: 20 },
     ],

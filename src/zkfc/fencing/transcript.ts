@@ -33,7 +33,7 @@ export function transcriptOn(host: Host): Transcript {
     error: copying('error'),
   };
   const exec: Host['exec'] = {
-    run(command) {
+    run(command): ReturnType<Host['exec']['run']> {
       const outcome = host.exec.run(command);
       // The method itself logs a command that could not be started.
       outcome.then(

@@ -29,7 +29,7 @@ describe('timers', () => {
       for (const [timer, timeoutMs, key] of expected) {
         expect(timersOf(scene)).toMatchObject([{ timer, target, timeoutMs, key }]);
         const [running] = timersOf(scene);
-        await scene.pass(running!.startedMs + timeoutMs - scene.arena.clock.wallMs() - 20);
+        await scene.pass(Number(running?.startedMs) + timeoutMs - scene.arena.clock.wallMs() - 20);
         expect(timersOf(scene)).toEqual([running]);
         await scene.pass(300);
       }
@@ -68,7 +68,7 @@ describe('timers', () => {
       await scene.pass(250);
       const key = 'dfs.qjournal.write-txns.timeout.ms';
       expect(timersOf(scene)).toMatchObject([{ timer: 'journal-quorum', call: 'sendEdits', timeoutMs: 5000, key }]);
-      expect(timersOf(scene)[0]!.startedMs - startMs).toBeLessThan(50);
+      expect(Number(timersOf(scene)[0]?.startedMs) - startMs).toBeLessThan(50);
       await scene.act('resume', 'jn1');
       await written;
       expect(timersOf(scene)).toEqual([]);
@@ -112,7 +112,7 @@ describe('folding', () => {
         { type: 'FencingAttempted', target: 'nn1', method: 'm', succeeded: false, output: '' },
         { type: 'TimerStarted', timer: 'activation', target: `nn${n}`, timeoutMs: 1, elapsedMs: 0 },
       ];
-      yield { ...events[wallMs % events.length]!, wallMs, role: 'r1' };
+      yield { ...(events[wallMs % events.length] as LabEvent), wallMs, role: 'r1' };
     }
   }
   const serialized = (value: unknown): string =>

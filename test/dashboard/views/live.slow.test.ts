@@ -59,7 +59,8 @@ test('sessions have their owner and their time left, and polling opens no more o
   for (let round = 0; round < 5; round++) {
     await inspector.inspect('znodes');
     const { sessions = [], atMs } = await inspector.inspect('zookeeper');
-    if (!('problem' in sessions)) lefts.push(...sessions.flatMap((one) => (one.isOwn ? one.expiresMs! - atMs : [])));
+    if (!('problem' in sessions))
+      lefts.push(...sessions.flatMap((one) => (one.isOwn ? Number(one.expiresMs) - atMs : [])));
   }
   expect(opened()).toBe(before);
   // Its own session of 10 s has just been renewed, and expiry is rounded up to the tick of 500 ms.
@@ -86,7 +87,7 @@ test('the znode tree is decoded and bounded', async () => {
     expect(text).toMatch(new RegExp(`^├ bytes +◆ 0x${client.sessionId.toString(16)} .* hex 00 1b ff$`, 'm'));
     expect(text).toMatch(/^├ closed .* its ACL denies reading$/m);
     expect(text).toMatch(/ActiveStandbyElectorLock +◆ zkfc(\d) .* nn\1 at \S+:9000/);
-    expect(detailsOf(rows, /ElectorLock/)).toMatch(/zkfcPort +8019[^]*ephemeralOwner +0x\w+ +the session of zkfc\d/);
+    expect(detailsOf(rows, /ElectorLock/)).toMatch(/zkfcPort +8019[\s\S]*ephemeralOwner +0x\w+ +the session of zkfc\d/);
   } finally {
     await client.close();
   }
@@ -97,17 +98,17 @@ test('a failover shows in the journal, the fencing attempts and the logs', async
   expect(new Set(logs.read().map(({ role }) => role)).size).toBe(10);
   await running.kill('active');
   await running.waitForActive();
-  await expect.poll(() => screen('journal')).toMatch(/committed txid \d+[^]*^jn1 +│█+.*│▒+ \d+$/m);
-  expect(textOf(rows)).toMatch(/active +writes, epoch \d .* txid 0, [^]*^jn\d .* ✓ chosen/m);
-  await expect.poll(() => screen('zkfc')).toMatch(/◆ ACTIVE .* \d\.\d s$[^]*shell\(\/bin\/true\) +exit code 0/m);
+  await expect.poll(() => screen('journal')).toMatch(/committed txid \d+[\s\S]*^jn1 +│█+.*│▒+ \d+$/m);
+  expect(textOf(rows)).toMatch(/active +writes, epoch \d .* txid 0, [\s\S]*^jn\d .* ✓ chosen/m);
+  await expect.poll(() => screen('zkfc')).toMatch(/◆ ACTIVE .* \d\.\d s$[\s\S]*shell\(\/bin\/true\) +exit code 0/m);
   expect(logs.read().map(({ text }) => text)).toContain('====== Beginning Service Fencing Process... ======');
 });
 
 test('frozen servers do not block it, and their epochs and segments stay visible', async () => {
   await running.pause(['zookeeper', 'journalnode']);
-  expect(await screen('zookeeper')).toMatch(/^zk1 .* paused +\d +\d [^]*Time left is unknown: no ZooKeeper leader/m);
+  expect(await screen('zookeeper')).toMatch(/^zk1 .* paused +\d +\d [\s\S]*Time left is unknown: no ZooKeeper leader/m);
   expect(await screen('znodes')).toContain('The znode tree cannot be read: no ZooKeeper leader answers.');
-  expect(await screen('journal')).toMatch(/^jn1 +m1 +paused +\d +\d [^]*^jn1 +│█+.*│▒▒\?/m);
+  expect(await screen('journal')).toMatch(/^jn1 +m1 +paused +\d +\d [\s\S]*^jn1 +│█+.*│▒▒\?/m);
   await running.resume(['zookeeper', 'journalnode']);
   await expect.poll(() => screen('znodes')).toContain('hadoop-ha');
 });
@@ -127,11 +128,15 @@ test('each nameservice has its own journal and controllers, and protected HA zno
     'ha.zookeeper.acl': `digest:zkfc:${createHash('sha1').update('zkfc:secret').digest('base64')}:rwcda`,
   };
   await start({ topology: topologyOf([master, master, master, 'namenode, zkfc']), config: hadoop });
-  const old = (await running.status()).others![0]!.active!;
+  const old = String((await running.status()).others?.[0]?.active);
   await running.kill(old);
-  await expect.poll(() => screen('zkfc')).toMatch(/controllers {2}second[^]* active +\S+ +◆ ACTIVE[^]*was fenced/);
-  expect(textOf(rows)).toMatch(/^ActiveBreadCrumb +nn\d +m[12]:9000[^]*second[^]*^ActiveBreadCrumb +nn\d +m[34]:9000/m);
+  await expect
+    .poll(() => screen('zkfc'))
+    .toMatch(/controllers {2}second[\s\S]* active +\S+ +◆ ACTIVE[\s\S]*was fenced/);
+  expect(textOf(rows)).toMatch(
+    /^ActiveBreadCrumb +nn\d +m[12]:9000[\s\S]*second[\s\S]*^ActiveBreadCrumb +nn\d +m[34]:9000/m,
+  );
   const [first, second] = (await screen('journal')).split('Journal second');
   expect(first).not.toMatch(/dead|killed/);
-  expect(second).toMatch(/^jn1 +│█+│▒+ \d+$[^]*^nn\d +(dead|killed)/m);
+  expect(second).toMatch(/^jn1 +│█+│▒+ \d+$[\s\S]*^nn\d +(dead|killed)/m);
 });

@@ -43,7 +43,7 @@ export class Scene {
   async act(verb: 'kill' | 'pause' | 'resume' | 'start', ...targets: readonly string[]): Promise<string> {
     const roles = await this.arena.resolve(targets);
     await this.arena[verb](roles);
-    return roles[0]!.id;
+    return String(roles[0]?.id);
   }
 
   pass(ms: number): Promise<void> {
@@ -61,8 +61,9 @@ export class Scene {
     const state = await this.arena.observe({ timeoutMs: 50 });
     const states = new Map<string, ProcessState>();
     for (const event of this.events) {
+      const entered = STATES[event.type];
       if (event.type === 'RoleStopped') states.set(event.role, 'dead');
-      else if ('target' in event && event.type in STATES) states.set(event.target, STATES[event.type]!);
+      else if ('target' in event && entered !== undefined) states.set(event.target, entered);
     }
     const process = { pid: undefined, uptimeMs: undefined, pssKb: undefined };
     const status: LabStatus = {
@@ -116,6 +117,6 @@ export const textOf = (rows: readonly ViewRow[]): string => linesText(rows.map((
 /** The detail page of the first selectable row that matches. */
 export function detailsOf(rows: readonly ViewRow[], pattern: RegExp): string {
   const row = rows.find(({ line, details }) => details !== undefined && pattern.test(plainText(line)));
-  if (row === undefined) throw new Error(`no row with details matches ${pattern}:\n${textOf(rows)}`);
-  return linesText(row.details!());
+  if (row?.details === undefined) throw new Error(`no row with details matches ${pattern}:\n${textOf(rows)}`);
+  return linesText(row.details());
 }

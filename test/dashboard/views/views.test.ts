@@ -53,7 +53,7 @@ describe('ZooKeeper', () => {
       await scene.act('kill', 'zk2');
       await scene.pass(2000);
       const stuck = await checked(scene);
-      expect(textOf(zookeeperView(stuck))).toMatch(/no leader[^]*in progress for [12] s[^]*zk1 .*… looking +zk1/);
+      expect(textOf(zookeeperView(stuck))).toMatch(/no leader[\s\S]*in progress for [12] s[\s\S]*zk1 .*… looking +zk1/);
       expect(textOf(zkfcView(stuck))).toContain('The lock and the breadcrumb cannot be read');
       await scene.act('start', 'zk3');
       await scene.pass(1500);
@@ -124,8 +124,8 @@ describe('ZKFC and Znodes', () => {
       await scene.pass(2000);
       for (const old of [false, true]) {
         const input = await checked(scene, { old });
-        expect(textOf(zkfcView(input))).toMatch(/^zkfc2 .* ◆ ACTIVE [^]*✓ fenced +shell\(\/bin\/true\)/m);
-        expect(textOf(znodesView(input))).toMatch(/^The znode tree is not recorded[^]*^ActiveBreadCrumb +nn2 /m);
+        expect(textOf(zkfcView(input))).toMatch(/^zkfc2 .* ◆ ACTIVE [\s\S]*✓ fenced +shell\(\/bin\/true\)/m);
+        expect(textOf(znodesView(input))).toMatch(/^The znode tree is not recorded[\s\S]*^ActiveBreadCrumb +nn2 /m);
       }
     }));
 
