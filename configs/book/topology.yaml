@@ -1,4 +1,4 @@
-# The cluster of the chapter: three hosts, each with a loopback address of its own, so that every host keeps the production ports.
+# The default cluster: three hosts. Each has its own loopback address, so all of them can use the production ports.
 name: book
 profile: production
 hadoop: .          # directory of core-site.xml and hdfs-site.xml

@@ -1,4 +1,4 @@
-# The book's cluster with every timer shortened, for class rooms and CI: see `halab conf` for what the profile sets.
+# The default cluster with short timers, for classrooms and CI. `halab conf` shows what the profile sets.
 name: fast
 profile: fast
 hadoop: ../book

@@ -78,7 +78,7 @@ export async function bringDown(
     if (!hasCode(error, 'LOCKED', 'DISK_FULL', 'DISK_FAILED')) throw error;
     // The way out must be open, on a full disk, too: a command that hangs, or is paused, gives up when it finds its
     // roles gone.
-    options.notice?.(`${(error as Error).message}; the roles are stopped all the same`);
+    options.notice?.(`${(error as Error).message}; the roles were stopped anyway`);
     return undefined;
   });
   try {

@@ -52,7 +52,7 @@ function contentOf(conf: Configuration, name: string, value: string, { nameservi
       'BAD_CONFIG',
       `${conf.sourceOf(key)}: ${key}: ${path} cannot be read: ${unreadableReason(error)}`,
       {
-        remedy: 'write the value into that file, or into the configuration',
+        remedy: 'Put the value in that file or directly in the configuration.',
         data: { key, path },
       },
     );

@@ -139,8 +139,8 @@ export function checkFormattable(lab: Lab, found: Formatted): void {
       `${found.journalNodes.map((role) => role.id).join(', ')} hold its edits`,
     {
       remedy:
-        `bring the name directory back from ${found.bareDirectories.join(' or ')}, or give up the namespace: ` +
-        'halab down --wipe',
+        `Restore the name directory ${found.bareDirectories.join(' or ')}, or discard the namespace with \`halab ` +
+        'down --wipe`.',
     },
   );
 }

@@ -35,7 +35,7 @@ export async function formatElection(lab: Lab, role: PlannedRole, conf: Configur
   });
   // 2: it is there already, and stays.
   if (code !== 0 && code !== 2)
-    throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK ended with code ${code}`, {
+    throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK exited with code ${code}`, {
       remedy: `see ${logFile(lab.dir, role.id)}`,
     });
 }

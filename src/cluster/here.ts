@@ -62,8 +62,8 @@ export function roleHere(
   const [key, value] = other === undefined ? (Object.entries(first!.settings ?? {})[0] ?? []) : [];
   const word =
     kind === 'zookeeper'
-      ? `name its file, ${zooFileOf(lab, host.name, first!.sid)}`
-      : `say which one is meant: -D ${key ?? 'dfs.nameservice.id'}=${value ?? first!.nameservices?.[0]}`;
+      ? `Specify its configuration file, ${zooFileOf(lab, host.name, first!.sid)}`
+      : `Select one with -D ${key ?? 'dfs.nameservice.id'}=${value ?? first!.nameservices?.[0]}`;
   throw new LabError('USAGE', `${host.name} has ${all.map(({ id }) => id).join(' and ')}`, {
     remedy: `${word}; or use \`halab start|stop ${first!.id}\``,
   });

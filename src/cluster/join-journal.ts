@@ -37,7 +37,10 @@ export function giveJournals(before: Lab, lab: Lab, { cluster: { conf } }: Descr
         } catch (error) {
           throw diskError(error, to);
         }
-        return [`${role.id} is new: it has a copy of what ${from[0]!.role.id} holds in ${from[0]!.directory}`];
+        return [
+          `${role.id} is new: it was initialized with a copy of the data of ${from[0]!.role.id} in ` +
+            `${from[0]!.directory}`,
+        ];
       });
   });
 }

@@ -50,20 +50,20 @@ export function openLab(place: LabPlace): Lab {
     text = readFileSync(labFile, 'utf8');
   } catch {
     throw new LabError('NO_LAB', `no lab in ${dir}`, {
-      remedy: 'start one with `halab up`, or say which is meant with --name or --dir',
+      remedy: 'Start one with `halab up`, or select one with --name or --dir.',
     });
   }
   try {
     const { startedAt, ...plan } = JSON.parse(text) as Plan & { startedAt?: number };
     refuseNewerFormat(labFile, plan.version, 1);
-    if (plan.version !== 1 || !Array.isArray(plan.hosts)) throw new Error('not a lab of this version');
+    if (plan.version !== 1 || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
     return { dir, plan: completed(plan), startedAt, env: place.env };
   } catch (error) {
     if (hasCode(error, 'NEWER_FORMAT')) throw error;
     throw new LabError('BAD_LAB', `${labFile}: ${messageOf(error)}`, {
       remedy: isLabDirectory(dir)
-        ? `remove ${dir} (halab down --wipe) and start anew`
-        : 'this seems to be no file of a lab: name another directory with --dir',
+        ? `Remove ${dir} with \`halab down --wipe\` and start again.`
+        : 'This does not appear to be a lab file. Specify another directory with --dir.',
     });
   }
 }

@@ -15,19 +15,19 @@ export async function replan(draft: Draft, { dir, plan }: Lab): Promise<Plan> {
     new LabError('OTHER_TOPOLOGY', `the lab in ${dir} was made from ${plan.source} (profile ${plan.profile})${why}`, {
       remedy,
     });
-  const anew = 'remove it first with `halab down --wipe`, or make another one with --name NAME';
+  const anew = 'Remove it first with `halab down --wipe`, or create another lab with --name NAME.';
   if (draft.source !== plan.source || draft.profile !== plan.profile) throw refuse('', anew);
   const lost = plan.hosts.flatMap(({ name, roles }) => {
     const now = draft.hosts.find((host) => host.name === name);
     if (now === undefined) return [name];
     return roles.filter((role) => !now.roles.some((other) => isSame(role, other))).map(({ id }) => `${id} on ${name}`);
   });
-  if (lost.length > 0) throw refuse(`, which names other hosts or roles now: ${lost.join(', ')} is not there`, anew);
+  if (lost.length > 0) throw refuse(`, which now lists different hosts or roles: ${lost.join(', ')} is missing`, anew);
   const runs = rolesOfPlan(plan).some(({ id }) => readPidFile(pidFile(dir, id)).kind === 'alive');
   if (runs && !mayJoinNow(draft, plan))
     throw refuse(
-      ', which names more hosts or roles now, and runs',
-      'stop it first with `halab down`: the next `halab up` takes them on, and keeps what there is',
+      ', which now lists more hosts or roles, and the lab is running',
+      'Stop it with `halab down`. The next `halab up` adds them and keeps the existing data.',
     );
   return allotAddresses(draft, dir, { before: plan.hosts });
 }

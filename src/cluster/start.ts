@@ -78,7 +78,7 @@ async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Pr
     if ((await checkPort(address, port)) === 'in-use') throw portInUse(address, port, role.id);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
   const { pid, stale } = launch(lab, role);
-  if (stale !== undefined) options.notice?.(`${role.id}: removed the pid file of process ${stale}, which is gone`);
+  if (stale !== undefined) options.notice?.(`${role.id}: removed the stale pid file of process ${stale}`);
   return { role, pid, ran: false };
 }
 
@@ -99,7 +99,7 @@ async function untilItAnswers(
     try {
       await waitFor(
         lab,
-        { what: `${role.id} to answer`, limitMs: Math.max(0, deadline - Date.now()), roles: [role], pollMs: 15 },
+        { what: `${role.id} to respond`, limitMs: Math.max(0, deadline - Date.now()), roles: [role], pollMs: 15 },
         async () => {
           const { answers, detail } = await prober.look(role);
           // Where the network is broken on purpose, its answer may never come through.

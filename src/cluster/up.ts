@@ -262,7 +262,7 @@ class Start {
     return waitFor(
       this.#lab,
       {
-        what: active ? 'one NameNode to become active' : 'every role to answer',
+        what: active ? 'one NameNode to become active' : 'every role to respond',
         limitMs: this.#left(),
         roles: all,
         pollMs: 20,
@@ -298,8 +298,7 @@ class Start {
       this.#guard.add(role.id);
       const { stale } = launch(this.#lab, role, options);
       if (!this.#started.includes(role)) this.#started.push(role);
-      if (stale !== undefined)
-        this.#options.notice?.(`${role.id}: removed the pid file of process ${stale}, which is gone`);
+      if (stale !== undefined) this.#options.notice?.(`${role.id}: removed the stale pid file of process ${stale}`);
     }
   }
 

@@ -233,9 +233,7 @@ function fromQuorum(
   const one = fromOne(parseZoo(text, zoo?.file ?? source, overlay), quorum);
   const places = quorum.map((server) => `${server.host}:${server.port}`).join(', ');
   const what =
-    zoo === undefined
-      ? "there is no zoo.cfg: ZooKeeper's defaults are used, on"
-      : `${zoo.file} names no servers: they are`;
+    zoo === undefined ? "there is no zoo.cfg; using ZooKeeper's defaults on" : `${zoo.file} lists no servers; using`;
   return { ...one, written: text, warnings: [`${what} ${places} (ha.zookeeper.quorum)`, ...one.warnings] };
 }
 
@@ -298,7 +296,7 @@ function apart(ensemble: Ensemble, quorum: readonly HostPort[], overlay: Readonl
 
 function nameless(zoo: ZooFile, sid: number, host: string): LabError {
   const line = zoo.properties.get(`server.${sid}`)?.line;
-  return new LabError('BAD_CONFIG', `${zoo.file}: line ${line}: server.${sid}: ${host} does not say which host it is`, {
+  return new LabError('BAD_CONFIG', `${zoo.file}: line ${line}: server.${sid}: ${host} does not identify a host`, {
     remedy: `write the host's name, or give every host a file of its own: HOST/zoo.cfg beside the Hadoop files`,
     data: { file: zoo.file, line },
   });

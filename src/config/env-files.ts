@@ -78,9 +78,9 @@ async function sourcedByBash(
     stripFinalNewline: false,
   });
   if (result.failed) {
-    const why = firstLine(result.stderr) ?? `it ended with ${result.exitCode ?? result.signal ?? 'an error'}`;
+    const why = firstLine(result.stderr) ?? `it exited with ${result.exitCode ?? result.signal ?? 'an error'}`;
     throw new LabError('BAD_CONFIG', `${files.join(', ')}: cannot be run: ${why}`, {
-      remedy: `mend what bash says of it: bash -x ${files.at(-1)}`,
+      remedy: `Fix the error that bash reports: bash -x ${files.at(-1)}`,
       data: { file: files.at(-1), exitCode: 2 },
     });
   }

@@ -3,4 +3,5 @@
 /** `{{ x }}`, `{% for %}`, `<%= x %>` */
 export const TEMPLATE = /\{\{|\{%|<%/;
 
-export const FILL_IN = 'this is a template: give the file that its tool makes of it, or put values in place of these';
+export const FILL_IN =
+  'This is an unrendered template. Specify the rendered file, or replace the placeholders with values.';

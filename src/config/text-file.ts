@@ -14,7 +14,7 @@ export function textIn(bytes: Buffer, file: string): string {
   try {
     decoder = new TextDecoder(encoding, { fatal: true });
   } catch {
-    throw bad(1, `"${encoding}" is no known encoding`);
+    throw bad(1, `unknown encoding "${encoding}"`);
   }
   try {
     return decoder.decode(bytes);

@@ -97,7 +97,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
     const entry = entries.get(name);
     if (entry === undefined) return fallback;
     if (!isScalar(entry.value) || typeof entry.value.value !== 'string')
-      throw bad(startOf(entry.value) ?? startOf(entry.key), `${name} is not a text`, `write ${name}: ${fallback}`);
+      throw bad(startOf(entry.value) ?? startOf(entry.key), `${name} is not a string`, `write ${name}: ${fallback}`);
     return entry.value.value;
   };
 
@@ -126,7 +126,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
   if (!NAME.test(name))
     throw bad(
       startOf(entries.get('name')?.value),
-      `name "${name}" holds other characters than letters, digits, ., _ and -`,
+      `name "${name}" contains characters other than letters, digits, ., _ and -`,
       'choose a plain name',
     );
   const profile = string('profile', 'production');
@@ -154,7 +154,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
   for (const { key, value } of hostsEntry.value.items) {
     const hostName = isScalar(key) ? scalarText(key) : '';
     if (!NAME.test(hostName))
-      throw bad(startOf(key), `"${hostName}" is no host name`, 'use letters, digits, ., _ and -');
+      throw bad(startOf(key), `"${hostName}" is not a valid host name`, 'use letters, digits, ., _ and -');
     let address: string | undefined;
     let rolesNode: unknown = value;
     if (isMap(value)) {
@@ -192,7 +192,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
       if (!(ROLE_NAMES as readonly string[]).includes(role))
         throw bad(startOf(item), `hosts.${hostName}: unknown role ${role}`, `the roles are ${ROLE_NAMES.join(', ')}`);
       if (roles.includes(role as RoleName))
-        throw bad(startOf(item), `hosts.${hostName}: ${role} is there twice`, 'one of a kind runs on a host');
+        throw bad(startOf(item), `hosts.${hostName}: ${role} is listed twice`, 'List each role only once per host.');
       roles.push(role as RoleName);
     }
     if (address !== undefined && hosts.some((other) => other.address === address))
@@ -210,7 +210,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
       throw bad(
         startOf(many.value) ?? startOf(many.key),
         `datanodes is not a number from 1 to ${MOST_DATANODES}`,
-        'write how many one process is to stand for: datanodes: 200',
+        'Specify how many DataNodes the process runs, for example datanodes: 200',
       );
     if (hosts.some((other) => other.name === MANY_HOST))
       throw bad(startOf(many.key), `datanodes: there is a host ${MANY_HOST} already`, 'give that host another name');

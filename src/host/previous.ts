@@ -71,7 +71,7 @@ export async function mendDirectory({ disk, log }: Host, dir: string): Promise<v
         : `previous and ${torn} cannot exist together.`,
     );
   const goesOn = isWhole || torn === 'finalized.tmp';
-  log.info(`${goesOn ? 'Completing' : 'Undoing'} what was broken off in storage directory ${dir}: ${torn}`);
+  log.info(`${goesOn ? 'Completing' : 'Undoing'} an interrupted operation in storage directory ${dir}: ${torn}`);
   if (goesOn && torn !== 'previous.tmp') return disk.remove(`${dir}/${torn}`);
   if (goesOn) return disk.rename(`${dir}/${torn}`, `${dir}/previous`);
   await disk.remove(`${dir}/current`);

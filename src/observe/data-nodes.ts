@@ -85,7 +85,7 @@ function wordText(word: DataNodeWord | undefined): string {
   if (word === undefined) return 'not registered';
   const { is, adminState, blocks, usedBytes } = word;
   const parts = [
-    is === 'dead' ? 'dead to the NameNode' : '',
+    is === 'dead' ? 'considered dead by the NameNode' : '',
     adminState === 'In Service' ? '' : adminState,
     blocks === undefined ? '' : `${blocks} block${blocks === 1 ? '' : 's'}`,
     usedBytes === undefined || blocks === 0 ? '' : bytesText(usedBytes),

@@ -126,8 +126,8 @@ function parted(map: ClusterMap, name: string): { readonly target: MovingTarget;
   if (known === undefined) throw unknownTarget(map, name);
   if (nameservice !== undefined) return { target: known, nameservice };
   if (services.length > 1 && OF_SERVICE.includes(target))
-    throw new LabError('USAGE', `${name}: the nameservices ${services.join(', ')} have one each`, {
-      remedy: `say ${services.map((id) => `${id}.${name}`).join(' or ')}`,
+    throw new LabError('USAGE', `${name} is ambiguous: the lab has the nameservices ${services.join(', ')}`, {
+      remedy: `Specify ${services.map((id) => `${id}.${name}`).join(' or ')}.`,
     });
   return { target: known };
 }
@@ -206,13 +206,14 @@ export function movingTarget(map: ClusterMap, state: ClusterState, name: MovingT
 function partOf(roles: readonly RoleState[], name: Extract<MovingTarget, `${string}:${string}`>): readonly RoleState[] {
   const minority = Math.floor((roles.length - 1) / 2);
   if (name.endsWith(':majority')) return roles.slice(0, minority + 1);
-  if (minority < 1) throw nobody(name, `${roles.length} have no minority: without any one of them there is no quorum`);
+  if (minority < 1)
+    throw nobody(name, `a group of ${roles.length} has no minority: losing any member loses the quorum`);
   return roles.slice(0, minority);
 }
 
 function nobody(name: MovingTarget, what: string): LabError {
   return new LabError('NO_SUCH_ROLE_NOW', `${name}: ${what}`, {
-    remedy: 'see `halab status`, wait until the lab has settled, or name a role',
+    remedy: 'Check `halab status`, wait until the lab has settled, or specify a role.',
   });
 }
 

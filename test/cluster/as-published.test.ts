@@ -58,7 +58,9 @@ test("a client's copy, as a management console exports it: what the servers need
     'zk3.corp zk3 jn3 dn3',
   ]);
   expect(found.cluster.conf.get('dfs.ha.fencing.methods')).toBe('shell(/bin/true)');
-  expect(told(found)).toMatch(/a client's copy, .* for prod JournalNodes run on zk1\.corp, zk2\.corp, zk3\.corp/);
+  expect(told(found)).toMatch(
+    /a client configuration without server settings; for prod, JournalNodes run on zk1\.corp, zk2\.corp, zk3\.corp/,
+  );
 });
 
 test("the least of a client's copy: nothing but the NameNodes", async () => {
@@ -116,7 +118,7 @@ test('ZooKeeper servers that log in to each other by Kerberos', async () => {
   const found = await draftPlan(dir);
   expect(found.ensemble.shared!.properties.get('quorum.auth.enableSasl')!.value).toBe('false');
   expect(found.draft.hosts.some(({ zooFile }) => zooFile !== undefined)).toBe(false);
-  expect(told(found)).toContain('zoo.cfg: quorum.auth.enableSasl: nobody can log in');
+  expect(told(found)).toContain('zoo.cfg: quorum.auth.enableSasl: ignored, because the lab runs without Kerberos');
 });
 
 const ZOO = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/zk'];
@@ -130,7 +132,7 @@ test("ZooKeeper's keys lie on the hosts of the cluster: the lab does without TLS
   const found = await draftPlan(dir);
   expect(zooOf(found, 'sslQuorum')).toBe('false');
   expect(found.draft.hosts.some(({ zooFile }) => zooFile !== undefined)).toBe(false);
-  expect(told(found)).toMatch(/zoo\.cfg: line 7: ssl\.quorum\.keyStore\.location: ENOENT.*: the lab does without TLS/);
+  expect(told(found)).toMatch(/zoo\.cfg: line 7: ssl\.quorum\.keyStore\.location: ENOENT.*: the lab runs without TLS/);
 });
 
 test('ZooKeeper with a port for TLS alone: the same port, without, beside Hadoop and by itself', async () => {
@@ -142,7 +144,7 @@ test('ZooKeeper with a port for TLS alone: the same port, without, beside Hadoop
   writeFileSync(join(dir, 'hadoop-env.sh'), 'export HDFS_ZKFC_OPTS="-Dzookeeper.client.secure=true"\n');
   const found = await draftPlan(dir);
   expect(rolesOn(found)).toContain('zk1.corp zk1 jn1 dn1');
-  expect(told(found)).toContain('zoo.cfg: secureClientPort: clients of a lab speak no TLS');
+  expect(told(found)).toContain('zoo.cfg: secureClientPort: lab clients do not use TLS');
 });
 
 test('java.env holds for the copy of zoo.cfg, too, unless it asks for what that one does without', async () => {
@@ -164,7 +166,9 @@ test('a login that java.env asks for, with a file of the host it was copied from
   writeFileSync(join(dir, 'java.env'), `[ -n "$JAVA_HOME" ] || exit 1\n${flags}\n`);
   const found = await draftPlan(dir);
   expect(found.ensemble.written).toBeDefined();
-  expect(told(found)).toMatch(/java\.security\.auth\.login\.config: ENOENT.*: the lab does without TLS and logins/);
+  expect(told(found)).toMatch(
+    /java\.security\.auth\.login\.config: ENOENT.*: the lab runs without TLS and authentication/,
+  );
   expect(told(found)).toContain('is quorum.auth.learner.saslLoginContext meant?');
 });
 
@@ -223,7 +227,7 @@ test.each([
   write('hdfs-site.xml', SERVERS);
   writeFileSync(join(dir, file), text);
   const error = await draftPlan(dir).catch((thrown: unknown) => thrown);
-  expect(error).toMatchObject({ message: where, remedy: expect.stringMatching(/^this is a template/) });
+  expect(error).toMatchObject({ message: where, remedy: expect.stringMatching(/^This is an unrendered template/) });
 });
 
 test('templates under their own names, and with open names of keys', async () => {
@@ -232,19 +236,25 @@ test('templates under their own names, and with open names of keys', async () =>
     remedy: expect.stringMatching(/^hdfs-site\.xml\.j2 is not read/),
   });
   write('hdfs-site.xml', { 'dfs.nameservices': 'c', 'dfs.ha.namenodes.c': '{{ one }},{{ two }}' });
-  await expect(draftPlan(dir)).rejects.toMatchObject({ remedy: expect.stringMatching(/^this is a template/) });
+  await expect(draftPlan(dir)).rejects.toMatchObject({
+    remedy: expect.stringMatching(/^This is an unrendered template/),
+  });
 });
 
 test('properties without the element around them', async () => {
   const property = '<property><name>dfs.replication</name><value>1</value></property>\n';
   writeFileSync(join(dir, 'hdfs-site.xml'), property.repeat(2));
-  await expect(draftPlan(dir)).rejects.toThrow(/line 2: a second element .*one <configuration> has to hold all/);
+  await expect(draftPlan(dir)).rejects.toThrow(
+    /line 2: multiple root elements: a single <configuration> must contain all/,
+  );
 });
 
 test('workers that are no hosts, but what a link led to, or a login', async () => {
   write('hdfs-site.xml', SERVERS);
   writeFileSync(join(dir, 'workers'), '/srv/shared/workers');
-  expect(told(await draftPlan(dir))).toContain('workers: "/srv/shared/workers" is no name of a host: DataNodes run on');
+  expect(told(await draftPlan(dir))).toContain(
+    'workers: "/srv/shared/workers" is not a valid host name: DataNodes run on',
+  );
   writeFileSync(join(dir, 'workers'), 'hdfs@d1\nhdfs@d2\n');
   expect(rolesOn(await draftPlan(dir))).toContain('d1 dn1');
 });
@@ -299,7 +309,7 @@ test.each(['file:///mnt/filer/edits', '/mnt/filer/edits'])(
     write('hdfs-site.xml', { ...SERVERS, 'dfs.namenode.shared.edits.dir': edits });
     const found = await draftPlan(dir);
     expect(rolesOn(found)).toContain('zk1.corp zk1 jn1 dn1');
-    expect(told(found)).toContain(`${edits}: no shared directory is offered`);
+    expect(told(found)).toContain(`${edits}: a shared directory is not supported`);
   },
 );
 
@@ -374,7 +384,7 @@ test('ZooKeeper by address in zoo.cfg and by name in the quorum: one host with b
   writeFileSync(join(dir, 'zoo.cfg'), [...zoo, ''].join('\n'));
   const completed = await draftPlan(dir);
   expect(completed.ensemble.written).toContain('dataDir=/zk\n\nserver.1=zk1.corp:2888:3888\n');
-  expect(told(completed)).toContain('zoo.cfg names no servers: they are zk1.corp:2181');
+  expect(told(completed)).toContain('zoo.cfg lists no servers; using zk1.corp:2181');
 });
 
 test('a quorum that names a server twice, or one that is gone, works as long as another answers', async () => {

@@ -226,7 +226,7 @@ describe('a port in use', () => {
     await new Promise((resolve) => squatter!.once('listening', resolve));
     const { code, err } = await at.halab('up');
     expect(code).toBe(1);
-    expect(err).toContain(`nn2 needs ${hosts[1]!.address}:9000, which another process holds`);
+    expect(err).toContain(`nn2 needs ${hosts[1]!.address}:9000, which is in use by another process`);
     expect(at.processes()).toEqual([]);
     // The role itself says so as well.
     expect(await at.on('m2', 'hdfs --daemon start namenode')).toMatchObject({
@@ -256,7 +256,7 @@ describe('beside a running ensemble', () => {
     expect((await at.on('m1', 'hdfs --daemon status journalnode')).code).toBe(1);
     const started = await at.halab('start', 'journalnode');
     expect(started.code, started.err).toBe(0);
-    expect(started.err).toMatch(/jn1: removed the pid file of process 4194000, which is gone/);
+    expect(started.err).toMatch(/jn1: removed the stale pid file of process 4194000/);
     expect(
       rolesOf(await at.status())
         .filter(({ kind }) => kind === 'journalnode')

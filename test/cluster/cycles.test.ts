@@ -78,7 +78,7 @@ test('a NameNode that the other one ends while the lab still comes up is started
   const { code, out, err } = await coming;
   expect(code, err).toBe(0);
   expect(isSettled(JSON.parse(out) as LabStatus)).toBe(true);
-  expect(err).toMatch(new RegExp(`${ended.id} ended while it was started.*; starting it again`));
+  expect(err).toMatch(new RegExp(`${ended.id} exited during startup.*; starting it again`));
 }, 240_000);
 
 test('conf writes files with addresses and no names', async () => {

@@ -42,9 +42,9 @@ describe('who runs where', () => {
       'm3 zk3 jn3 dn3',
     ]);
     expect(warnings).toEqual([
-      expect.stringContaining('fs.defaultFS: is not set: it is hdfs://c'),
+      expect.stringContaining('fs.defaultFS: is not set; using hdfs://c'),
       expect.stringContaining('there is no zoo.cfg'),
-      expect.stringContaining('there is no file workers: DataNodes run on m1, m2, m3'),
+      expect.stringContaining('there is no workers file: DataNodes run on m1, m2, m3'),
     ]);
   });
 
@@ -56,7 +56,7 @@ describe('who runs where', () => {
     });
     expect(plan.hosts.flatMap(({ roles }) => roles.filter(({ kind }) => kind === 'namenode'))).toHaveLength(1);
     expect(warnings.join('\n')).toMatch(
-      /nothing fails over here: .*hdfs-site\.xml: line 3: dfs\.ha\.namenodes\.c is of a/,
+      /failover is not possible: .*hdfs-site\.xml: line 3: dfs\.ha\.namenodes\.c refers to a/,
     );
   });
 
@@ -82,7 +82,7 @@ describe('who runs where', () => {
       'dn2 m3 9866,9867,9864',
     ]);
     expect(warnings).toHaveLength(2);
-    await expect(draft({ 'dfs.datanode.address': '0.0.0.0:0' })).rejects.toThrow(/port 0 is any port/);
+    await expect(draft({ 'dfs.datanode.address': '0.0.0.0:0' })).rejects.toThrow(/port 0 selects a random port/);
   });
 
   test('without automatic failover neither ZooKeeper nor ZKFCs are needed', async () => {
@@ -312,13 +312,17 @@ describe('what is refused', () => {
   test('ZooKeeper servers that nobody can ask, though ZooKeeper would start them', async () => {
     const servers = ['server.1=m1:2888:3888', 'server.2=m2:2888:3888', 'server.3=m3:2888:3888'];
     zoo(...servers);
-    await expect(draft()).rejects.toThrow(/zoo\.cfg: clientPort is not set: nobody could ask the server on m1/);
+    await expect(draft()).rejects.toThrow(
+      /zoo\.cfg: clientPort is not set, so clients cannot connect to the server on m1/,
+    );
     zoo(...servers, 'clientPort=0');
-    await expect(draft()).rejects.toThrow(/nobody could ask the server on m1/);
+    await expect(draft()).rejects.toThrow(/clients cannot connect to the server on m1/);
     zoo('server.1=m1:2888:3888;2181', 'server.2=m2:2888:3888;2181', 'server.3=m3:2888:3888');
-    await expect(draft()).rejects.toThrow(/nobody could ask the server on m3/);
+    await expect(draft()).rejects.toThrow(/clients cannot connect to the server on m3/);
     zoo();
-    await expect(draft({ 'ha.zookeeper.quorum': 'm1:2181' })).rejects.toThrow(/nobody could ask the server on m1/);
+    await expect(draft({ 'ha.zookeeper.quorum': 'm1:2181' })).rejects.toThrow(
+      /clients cannot connect to the server on m1/,
+    );
   });
 
   test('two answers to where clients connect, as each server itself would refuse them', async () => {

@@ -140,7 +140,7 @@ test('--for: a fault ends by itself, a pause is undone', async () => {
 });
 
 test.each([
-  [['net', 'cut', 'nn1', 'nn1'], 1, /nothing passes there/],
+  [['net', 'cut', 'nn1', 'nn1'], 1, /this would affect no connection/],
   [['net', 'cut', 'm1', 'm9'], 2, /unknown target m9/],
   [['net', 'unresolve', 'm1', '--from', 'nn1'], 1, /always resolves its own name/],
   [['net', 'dark', 'nn1'], 2, /nn1 is no host/],
@@ -150,7 +150,7 @@ test.each([
   [['disk', 'wipe', 'jn1'], 1, /jn1 is running/],
   [['disk', 'wipe', 'zkfc1'], 1, /./],
   [['kill', 'nn1', '--power-loss'], 2, /whole hosts/],
-  [['heal', 'f999'], 1, /no fault f999/],
+  [['heal', 'f999'], 1, /fault f999 is not active/],
 ] as const)('halab %j is refused', async (words, code, why) => {
   const [command, ...rest] = words;
   const ran = await at.halab(command, ...rest);

@@ -53,7 +53,7 @@ test('NameNodes, JournalNodes and ZooKeeper servers join, and everything that wa
   const running = await lab.halab('up');
   expect([running.code, running.err]).toEqual([
     1,
-    expect.stringMatching(/more hosts or roles now, and runs\n.*halab down/),
+    expect.stringMatching(/more hosts or roles, and the lab is running\n.*halab down/),
   ]);
   expect((await lab.halab('down')).code).toBe(0);
 
@@ -71,11 +71,11 @@ test('NameNodes, JournalNodes and ZooKeeper servers join, and everything that wa
     'jn1 jn2 jn3',
     'zk1 zk3 zk4',
   ]);
-  expect(grown.err).toMatch(/jn3 is new: it has a copy of what jn1 holds/);
+  expect(grown.err).toMatch(/jn3 is new: it was initialized with a copy of the data of jn1 in /);
   expect(existsSync(join(lab.dir, 'm4/root/journalnode/data/hdfs-cluster/current/VERSION'))).toBe(true);
   expect((await lab.on('m4', 'hdfs dfs -ls / && zkCli.sh -server m4:2181 get /mine')).out).toMatch(/\/kept\n[^]*gold/);
 
   write(['m1', 'm2', 'm3']);
   const shrunk = await lab.halab('up');
-  expect([shrunk.code, shrunk.err]).toEqual([1, expect.stringContaining('other hosts or roles now: m4 is not there')]);
+  expect([shrunk.code, shrunk.err]).toEqual([1, expect.stringContaining('different hosts or roles: m4 is missing')]);
 }, 480_000);

@@ -128,7 +128,7 @@ describe('while another command changes the lab', () => {
       expect(await at.halab('down')).toMatchObject({
         code: 0,
         err: expect.stringMatching(
-          new RegExp(`process ${hanging.pid} is changing this lab; the roles are stopped all the same`),
+          new RegExp(`process ${hanging.pid} is changing this lab; the roles were stopped anyway`),
         ),
       });
       expect(at.processes()).toEqual([]);

@@ -29,7 +29,7 @@ test('a lab takes on the ZKFCs that its files get later, and no other ensemble',
   const other = await lab.halab('shell', 'm1', '-c', 'true');
   expect([other.code, other.err]).toEqual([
     1,
-    expect.stringContaining('names other hosts or roles now: zk1 on m1 is not there'),
+    expect.stringContaining('now lists different hosts or roles: zk1 on m1 is missing'),
   ]);
 });
 

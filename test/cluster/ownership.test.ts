@@ -31,7 +31,7 @@ describe('a new lab', () => {
   ])('refuses a directory with %s and changes nothing', async (name) => {
     const box = new Sandbox();
     put(join(box.dir, name));
-    await expect(make(box)).rejects.toThrow(`holds other things than a lab, such as ${name.split('/')[0]}`);
+    await expect(make(box)).rejects.toThrow(`contains files that are not part of a lab, such as ${name.split('/')[0]}`);
     expect(await wipe(box)).toMatchObject({ wiped: false });
     expect(filesIn(box.dir)).toEqual([name]);
   });

@@ -91,7 +91,7 @@ test('halab up makes a lab of it, and says that nothing fails over there', { tim
     expect(up.code, up.err).toBe(0);
     expect([up.out, up.err]).toEqual([
       expect.stringContaining('nn1 is active'),
-      expect.stringMatching(/nothing fails over here: .*configs\/book/),
+      expect.stringMatching(/failover is not possible: .*configs\/book/),
     ]);
     expect((await lab.on('localhost', 'echo here | hdfs dfs -put - /f')).err).toBe('');
     const { out } = await lab.halab('status');
@@ -100,7 +100,10 @@ test('halab up makes a lab of it, and says that nothing fails over there', { tim
       expect.stringMatching(/^active nn1 {3}memory/),
     ]);
     const refused = await lab.halab('kill-active');
-    expect([refused.code, refused.err]).toEqual([1, expect.stringContaining('one NameNode: none takes over from it')]);
+    expect([refused.code, refused.err]).toEqual([
+      1,
+      expect.stringContaining('only one NameNode, so it cannot fail over'),
+    ]);
 
     expect((await lab.halab('kill', 'active')).code).toBe(0);
     expect((await lab.halab('up')).code).toBe(0);
@@ -110,7 +113,7 @@ test('halab up makes a lab of it, and says that nothing fails over there', { tim
   }
   expect(existsSync(lab.dir)).toBe(false);
   const predicted = await run(join(root, 'lab/bin/halab'), ['predict', conf]);
-  expect([predicted.code, predicted.err]).toEqual([1, expect.stringContaining('none takes over from it')]);
+  expect([predicted.code, predicted.err]).toEqual([1, expect.stringContaining('so it cannot fail over')]);
 });
 
 test('what is no plain configuration, either, is refused with what is missing', async () => {

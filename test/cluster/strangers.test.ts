@@ -35,7 +35,7 @@ const PECULIAR: Readonly<
       'zk3 24002',
     ]),
   '06-no-zoo-cfg': (_lab, _status, notices) =>
-    expect(notices).toContain("there is no zoo.cfg: ZooKeeper's defaults are used, on m1:2181, m2:2181, m3:2181"),
+    expect(notices).toContain("there is no zoo.cfg; using ZooKeeper's defaults on m1:2181, m2:2181, m3:2181"),
   '09-environment': (_lab, status) => expect(status.nameservice).toBe('envns'),
   '13-federation': async (lab, status) => {
     expect(servicesOf(status).map(({ active }) => active?.split('.')[0])).toEqual(['ns1', 'ns2']);
@@ -58,7 +58,7 @@ const PECULIAR: Readonly<
       'localhost',
       'hdfs --daemon stop namenode; HADOOP_CONF_DIR=/x/conf-nn2 hdfs --daemon status namenode',
     );
-    expect(daemon.err).toContain('say which one is meant: -D dfs.ha.namenode.id=nn1');
+    expect(daemon.err).toContain('Select one with -D dfs.ha.namenode.id=nn1');
     expect(daemon.out).toMatch(/^namenode is running as process/);
     const parted = await lab.halab('net', 'cut', 'jn2', '*');
     expect(parted.code, parted.err).toBe(0);

@@ -36,7 +36,7 @@ describe('no zoo.cfg', () => {
     expect(told(found)).toEqual(['1 m1 2181 2888 3888', '2 m2 2181 2888 3888', '3 m3 2181 2888 3888']);
     expect(found.written).toContain('clientPort=2181\nserver.1=m1:2888:3888\n');
     expect(found.warnings).toEqual([
-      "there is no zoo.cfg: ZooKeeper's defaults are used, on m1:2181, m2:2181, m3:2181 (ha.zookeeper.quorum)",
+      "there is no zoo.cfg; using ZooKeeper's defaults on m1:2181, m2:2181, m3:2181 (ha.zookeeper.quorum)",
     ]);
   });
 
@@ -95,14 +95,14 @@ describe('one zoo.cfg for all', () => {
     const found = read(['m1:2181', 'm2:2181', 'm3:2181']);
     expect(told(found)).toEqual(['1 m1 2181 2888 3888', '2 m2 2181 2888 3888', '3 m3 2181 2888 3888']);
     expect(found.written).toBe(servers('m1', 'm2', 'm3'));
-    expect(() => read(['m1:2181', 'm4:2181', 'm5:2181'])).toThrow('0.0.0.0 does not say which host it is');
+    expect(() => read(['m1:2181', 'm4:2181', 'm5:2181'])).toThrow('0.0.0.0 does not identify a host');
     write('zoo.cfg', servers('0.0.0.0'));
     expect(told(read(['zk:2181']))).toEqual(['1 zk 2181 2888 3888']);
   });
 
   test.each(['0.0.0.0', '[::]'])('a wildcard (%s) does not say which host it is', (host) => {
     write('zoo.cfg', servers('m1', host, 'm3'));
-    expect(() => read()).toThrow(/zoo\.cfg: line 7: server\.2: .* does not say which host it is/);
+    expect(() => read()).toThrow(/zoo\.cfg: line 7: server\.2: .* does not identify a host/);
   });
 
   test('without servers it is that of the only host of the quorum', () => {

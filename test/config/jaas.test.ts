@@ -28,8 +28,8 @@ test('sections, comments and quoted texts', () => {
 
 test.each([
   ['S {\n  x.Y required a="1"\n};', /f: line 3: ";" is missing/],
-  ['S {\n  x.Y required a "1";\n};', /f: line 2: "=" behind a is missing/],
-  ['S { x.Y required; }', /f: line 1: ";" behind "}" is missing/],
+  ['S {\n  x.Y required a "1";\n};', /f: line 2: "=" after a is missing/],
+  ['S { x.Y required; }', /f: line 1: ";" after "\}" is missing/],
 ])('%j is refused with its line', (text, message) => {
   expect(() => parseJaas(text, 'f')).toThrow(message);
 });
@@ -41,5 +41,5 @@ test('a client logs in as its section says, and not where SASL is switched off',
     clientLogin(systemProperties({ CLIENT_JVMFLAGS: `-Djava.security.auth.login.config=${file} ${flags}` }, 'client'));
   expect(login('')).toEqual({ user: 'bob', password: 'pw' });
   expect(login('-Dzookeeper.sasl.client=false')).toBeUndefined();
-  expect(() => login('-Dzookeeper.sasl.clientconfig=K')).toThrow(/K: a\.Krb5LoginModule: Kerberos is not offered/);
+  expect(() => login('-Dzookeeper.sasl.clientconfig=K')).toThrow(/K: a\.Krb5LoginModule: Kerberos is not supported/);
 });

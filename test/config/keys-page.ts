@@ -21,10 +21,10 @@ interface Section {
 const SECTIONS: readonly Section[] = [
   {
     title: 'ZooKeeper 3.8.4',
-    prose: `zoo.cfg holds the keys of QuorumPeerConfig. A line with any other key becomes the system property
-\`zookeeper.KEY\`. System properties also come by \`-D\` in \`SERVER_JVMFLAGS\` and \`JVMFLAGS\`, from the environment
-or from \`zookeeper-env.sh\` and \`java.env\` beside zoo.cfg, which bash reads; a line of zoo.cfg is stronger. A few
-properties have no \`zookeeper.\` in front and come by \`-D\` alone.`,
+    prose: `zoo.cfg contains the keys of QuorumPeerConfig. Any other key in it becomes the system property
+\`zookeeper.KEY\`. System properties can also be set with \`-D\` in \`SERVER_JVMFLAGS\` and \`JVMFLAGS\`, in the
+environment or in \`zookeeper-env.sh\` and \`java.env\` next to zoo.cfg; zoo.cfg takes precedence. A few
+properties have no \`zookeeper.\` prefix and can be set only with \`-D\`.`,
     rows: ZOOKEEPER_KEYS.map(({ key, where, state, note }) => ({
       key,
       state,
@@ -34,32 +34,38 @@ properties have no \`zookeeper.\` in front and come by \`-D\` alone.`,
   },
   {
     title: 'Hadoop 3.3.6',
-    prose: `Of core-site.xml, hdfs-site.xml, the command line (\`-D\`, \`-conf\`, \`-fs\`) and hadoop-env.sh: every
-\`ha.\`, \`dfs.ha.\`, \`dfs.namenode.\`, \`dfs.journalnode.\`, \`dfs.qjournal.\`, \`dfs.datanode.\`,
-\`dfs.blockreport.\` and \`ipc.\` key that the release declares, and others that are refused. Keys that Hadoop reads
-with a nameservice and a NameNode behind them are read so here. \`halab up\` names, in one line, what the files set
-without effect. hadoop-env.sh is read by bash: what it exports is seen by \`\${env.NAME}\`, and of HADOOP_OPTS,
-HADOOP_CLIENT_OPTS and a command's own HDFS_NAMENODE_OPTS, HDFS_DATANODE_OPTS, HDFS_ZKFC_OPTS, HDFS_JOURNALNODE_OPTS
-every \`-D\` is a system property. hadoop-metrics2.properties has no meaning here: metrics are asked for, at /jmx and
-/prom, and no sink (FileSink, GraphiteSink) is fed.`,
+    prose: `Keys are read from core-site.xml, hdfs-site.xml, the command line (\`-D\`, \`-conf\`, \`-fs\`) and
+hadoop-env.sh. The tables list every \`ha.\`, \`dfs.ha.\`, \`dfs.namenode.\`, \`dfs.journalnode.\`, \`dfs.qjournal.\`,
+\`dfs.datanode.\`, \`dfs.blockreport.\` and \`ipc.\` key that the release declares, and other keys that are rejected.
+Nameservice and NameNode suffixes work as in Hadoop. \`halab up\` lists the ignored keys of your files in one line.
+
+Variables that hadoop-env.sh exports are available as \`\${env.NAME}\`. Every \`-D\` in HADOOP_OPTS, HADOOP_CLIENT_OPTS
+and the command's own HDFS_NAMENODE_OPTS, HDFS_DATANODE_OPTS, HDFS_ZKFC_OPTS or HDFS_JOURNALNODE_OPTS becomes a
+system property. hadoop-metrics2.properties is ignored: metrics are served at /jmx and /prom, and are not sent to
+sinks such as FileSink or GraphiteSink.`,
     rows: HADOOP_KEYS,
   },
 ];
 
-const INTRODUCTION = `# Keys
+const INTRODUCTION = `# Configuration keys
 
-Every key that the programs of Apache read, and what it does here. This page is made of the tables in the code,
-and a test holds both to the truth.
+This page lists the keys that ZooKeeper and Hadoop read, and how halab treats each. It is generated from the tables in
+the source code.
 
-- **works**: does what it does there.
-- **refused**: would change what is served and is not offered; a program that is asked for it does not start,
-  and says so. Values that ask for nothing (\`false\`, 0) are taken. A lab (\`halab up\`) does without such keys of
-  Hadoop, with a warning: files of a cluster with Kerberos come up as they are.
-- **no meaning here**: taken without effect, and a warning in the log says so where the value asks for
-  something.
+- **Supported** keys behave as they do in ZooKeeper or Hadoop.
+- **Rejected** keys enable a feature that halab lacks. A program that is given one reports it and does not start.
+  Values that disable the feature (\`false\`, 0) are accepted. A lab (\`halab up\`) ignores rejected Hadoop keys with a
+  warning, so the files of a Kerberos cluster work unchanged.
+- **Ignored** keys are accepted but have no effect. A warning is logged if the value would change the behavior.
 
-A key in no table is unknown to Apache's programs too, or has no part in high availability.
+A key that is not listed is either unknown to Apache's programs too, or unrelated to high availability.
 `;
+
+const HEADINGS: Readonly<Record<KeyState, string>> = {
+  works: 'Supported',
+  refused: 'Rejected',
+  'no meaning here': 'Ignored',
+};
 
 export function keysPage(): string {
   return [INTRODUCTION, ...SECTIONS.map(section)].join('\n');
@@ -68,11 +74,13 @@ export function keysPage(): string {
 function section({ title, prose, rows }: Section): string {
   const parts = KEY_STATES.map((state) => {
     const sorted = rows.filter((row) => row.state === state).sort((a, b) => (a.key < b.key ? -1 : 1));
-    return `### ${state} (${sorted.length})\n\n| key | set by | what |\n|---|---|---|\n${sorted.map(line).join('')}`;
+    const table = `| Key | Set in | Notes |\n|---|---|---|\n${sorted.map(line).join('')}`;
+    return `### ${HEADINGS[state]} (${sorted.length})\n\n${table}`;
   });
   return `## ${title}\n\n${prose}\n\n${parts.join('\n')}`;
 }
 
 function line({ key, set = '', note }: Row): string {
-  return `| \`${key}\` | ${set} | ${note.replaceAll('|', '\\|')} |\n`;
+  const text = note.replace(/^[a-z]+(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  return `| \`${key}\` | ${set} | ${text.replaceAll('|', '\\|')} |\n`;
 }

@@ -90,7 +90,7 @@ const stricter = (put: string | readonly string[], says: RegExp, more: Partial<Z
 });
 
 const INTEGERS: readonly ZooCase[] = [
-  refused('tickTime=3000000000', /line 8: tickTime: "3000000000" is more than 32 bits hold/),
+  refused('tickTime=3000000000', /line 8: tickTime: "3000000000" does not fit in 32 bits/),
   refused('tickTime=2147483647', /minSessionTimeout \(-2\) is larger than maxSessionTimeout/),
   taken('tickTime=500000000', { gives: { minSessionTimeoutMs: 1_000_000_000, maxSessionTimeoutMs: 1_410_065_408 } }),
   taken('tickTime=+500', { gives: { tickTimeMs: 500, maxSessionTimeoutMs: 10_000 } }),
@@ -139,7 +139,7 @@ const BOOLEANS: readonly ZooCase[] = [
   ].map((key) => refused(`${key}=yes`, /"yes" is neither true nor false/)),
 ];
 
-const WRONG_FORM = /does not say host:port:port/;
+const WRONG_FORM = /is not of the form host:port:port/;
 
 const SERVER_LINES: readonly ZooCase[] = [
   taken(['server.1=[::1]:2888:3888:participant;[::1]:22181', 'clientPort'], {
@@ -148,8 +148,8 @@ const SERVER_LINES: readonly ZooCase[] = [
   refused('server.1=127.0.0.1:2888:3888 ', /server\.1: "3888 " is not a port/),
   taken('server.1=127.0.0.1:2888:3888:participant '),
   taken('server.1=127.0.0.1:2888:3888: Participant'),
-  refused('server.1=127.0.0.1:2888:3888;2181 ', /"2181 " after the semicolon is no client port/),
-  refused('server.1=127.0.0.1:2888:3888; 2181', /" 2181" after the semicolon is no client port/),
+  refused('server.1=127.0.0.1:2888:3888;2181 ', /"2181 " after the semicolon is not a client port/),
+  refused('server.1=127.0.0.1:2888:3888; 2181', /" 2181" after the semicolon is not a client port/),
   refused('server.1=127.0.0.1:2888:3888 # \u4e3b', /server\.1: "3888 # \u4e3b" is not a port/),
   taken('dataLogDir=@/data # fast', { warns: /dataLogDir: what begins with # is a part of the value/ }),
   refused('server.1=127.0.0.1: 2888:3888', /" 2888" is not a port/),
@@ -159,11 +159,11 @@ const SERVER_LINES: readonly ZooCase[] = [
   refused('server.1=127.0.0.1:2888:3888:observer:x', WRONG_FORM),
   refused('server.1=::1:2888:3888', WRONG_FORM),
   refused('server.1=127.0.0.1:2888:3888;a;b', WRONG_FORM),
-  refused('server.1=127.0.0.1:2888:3888;a:b:c', /after the semicolon is no client port/),
-  refused('server.1=127.0.0.1:2888:3888;[::1]', /after the semicolon is no client port/),
-  refused('server.1=[::1:2888:3888', /a bracket without "\]:" behind it/),
-  stricter('server.1=[::1]2888:3888', /a bracket without "\]:" behind it/),
-  refused('server.1=127.0.0.1:2888:3888:leader', /"leader" is no role/),
+  refused('server.1=127.0.0.1:2888:3888;a:b:c', /after the semicolon is not a client port/),
+  refused('server.1=127.0.0.1:2888:3888;[::1]', /after the semicolon is not a client port/),
+  refused('server.1=[::1:2888:3888', /an opening bracket without a closing "\]:"/),
+  stricter('server.1=[::1]2888:3888', /an opening bracket without a closing "\]:"/),
+  refused('server.1=127.0.0.1:2888:3888:leader', /"leader" is not a valid role/),
   taken('server.1=127.0.0.1:2888:3888:OBSERVER'),
   taken('server.1=127.0.0.1:2888:3888;'),
   taken('server.1=127.0.0.1:2888:3888::'),
@@ -188,7 +188,7 @@ const SERVER_LINES: readonly ZooCase[] = [
   refused('server.=127.0.0.4:2888:3888', /"" is not a server number/),
   refused('server.1.2=127.0.0.4:2888:3888', /"1\.2" is not a server number/),
   refused('server.9223372036854775808=127.0.0.4:2888:3888', /is not a server number/),
-  taken('Server.4=x', { warns: /line 9: Server\.4: ZooKeeper knows no such key/ }),
+  taken('Server.4=x', { warns: /line 9: Server\.4: unknown ZooKeeper key/ }),
   taken(['group.1=1:2:3', 'weight.1=2'], {
     gives: { groups: { groups: new Map([[1, [1, 2, 3]]]), weights: WEIGHTS } },
   }),
@@ -267,7 +267,7 @@ const ENSEMBLES: readonly ZooCase[] = [
   }),
   refused('electionAlg=1', /only 3, fast leader election, is/),
   taken('electionAlg=+3'),
-  refused('peerType=foo', /"foo" is no role/),
+  refused('peerType=foo', /"foo" is not a valid role/),
   taken('peerType=observer', {
     warns: /line \d+: peerType: Peer type from servers list \(PARTICIPANT\) doesn't match peerType \(OBSERVER\)/,
   }),
@@ -277,9 +277,9 @@ const ENSEMBLES: readonly ZooCase[] = [
     myid: '2',
     gives: { sid: 2, client: { host: '0.0.0.0', port: 2181 } },
   }),
-  refused('dynamicConfigFile=@/dynamic', /server\.1: must stand in the dynamic configuration file/),
+  refused('dynamicConfigFile=@/dynamic', /server\.1: must be in the dynamic configuration file/),
   refused(['dataDir=@/data', 'dynamicConfigFile=@/nosuch'], /nosuch: cannot be read/, { base: 'bare' }),
-  refused(['dataDir=@/data', 'dynamicConfigFile=@/zoo.cfg'], /dataDir: has no place in a dynamic/, { base: 'bare' }),
+  refused(['dataDir=@/data', 'dynamicConfigFile=@/zoo.cfg'], /dataDir: is not allowed in a dynamic/, { base: 'bare' }),
 ];
 
 const OTHER_KEYS: readonly ZooCase[] = [
@@ -306,7 +306,7 @@ const OTHER_KEYS: readonly ZooCase[] = [
   taken('observerMasterPort=2191', { gives: { observerMasterPort: 2191 } }),
   taken('observerMasterPort=0'),
   taken('observerMasterPort=-1'),
-  stricter('oraclePath=/x', /the quorum oracle is not offered/),
+  stricter('oraclePath=/x', /the quorum oracle is not supported/),
   taken('localSessionsEnabled=true', { gives: { localSessions: 'only' } }),
   stricter('quorum.auth.enableSasl=true', /there is no section QuorumLearner: no file is named by -Djava\.security/),
   refused('quorum.auth.serverRequireSasl=true', /is true, and quorum\.auth\.learnerRequireSasl is not/),
@@ -318,9 +318,9 @@ const OTHER_KEYS: readonly ZooCase[] = [
   refused('version=zz', /not a hexadecimal number/),
   taken('admin.enableServer=false', { gives: { admin: undefined } }),
   stricter('admin.forceHttps=true', /admin\.forceHttps: ssl\.quorum\.keyStore\.location is not set/),
-  taken('foo=bar', { warns: /line 9: foo: ZooKeeper knows no such key$/ }),
-  taken('snapcount=5', { warns: /line 9: snapcount: ZooKeeper knows no such key; is snapCount meant\?/ }),
-  taken('connectionMaxTokens=5', { warns: /no such key; is connection_throttle_tokens meant\?/ }),
+  taken('foo=bar', { warns: /line 9: foo: unknown ZooKeeper key$/ }),
+  taken('snapcount=5', { warns: /line 9: snapcount: unknown ZooKeeper key; did you mean snapCount\?/ }),
+  taken('connectionMaxTokens=5', { warns: /unknown ZooKeeper key; did you mean connection_throttle_tokens\?/ }),
   taken('zookeeper.snapCount=5', { warns: /write snapCount, without "zookeeper\."/, gives: { snapCount: 100_000 } }),
 ];
 
@@ -350,7 +350,10 @@ const PROPERTIES: readonly ZooCase[] = [
   taken('commitLogCount=1000', { gives: { commitLogCount: 1000 } }),
   taken('maxCnxns=010', { gives: { maxCnxns: 8 } }),
   taken('snapshotSizeFactor=-1', { gives: { snapshotSizeFactor: -1 } }),
-  taken('snapshotSizeFactor=2', { warns: /no number up to 1; 0\.33 is used/, gives: { snapshotSizeFactor: 0.33 } }),
+  taken('snapshotSizeFactor=2', {
+    warns: /not a number of at most 1; 0\.33 is used/,
+    gives: { snapshotSizeFactor: 0.33 },
+  }),
   taken('observer.syncEnabled=false', { gives: { syncEnabled: false } }),
   taken(['observer.syncEnabled=true', 'syncEnabled=false'], { gives: { syncEnabled: true } }),
   taken('4lw.commands.whitelist', { gives: { fourLetterWordWhitelist: ['srvr'] } }),

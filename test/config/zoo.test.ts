@@ -100,7 +100,7 @@ describe('files of a machine', () => {
   test('datadir.autocreate=false: a data directory that is not there ends the server with code 3', () => {
     const flags = { SERVER_JVMFLAGS: '-Dzookeeper.datadir.autocreate=false' };
     const refusal = refusalOf(() => load(alone, flags));
-    expect(refusal.message).toMatch(/data\/version-2 is missing, and none may be made/);
+    expect(refusal.message).toMatch(/data\/version-2 is missing, and automatic creation is disabled/);
     expect(refusal.data).toMatchObject({ exitCode: 3 });
     mkdirSync(join(root, 'data', 'version-2'));
     expect(load(alone, flags).config.mode).toBe('standalone');
@@ -145,19 +145,19 @@ describe('files of a machine', () => {
       ['-Dzookeeper.tickTime=5', /zookeeper\.tickTime: has no effect: write tickTime into zoo\.cfg/],
       [
         '-Dzookeeper.snapcount=5',
-        /zookeeper\.snapcount: ZooKeeper knows no such property; is zookeeper\.snapCount meant\?/,
+        /zookeeper\.snapcount: unknown ZooKeeper property; did you mean zookeeper\.snapCount\?/,
       ],
-      ['-Dzookeeper.admin.httpVersion=20', /has no effect here: the AdminServer speaks HTTP/],
+      ['-Dzookeeper.admin.httpVersion=20', /has no effect here: the AdminServer uses HTTP/],
     ])('%s: a warning', (flags, warning) => {
       expect(load(alone, { SERVER_JVMFLAGS: flags }).warnings).toContainEqual(expect.stringMatching(warning));
     });
 
-    test.each([['-Dzookeeper.ssl.crl=true', /ssl\.crl: the lists of revoked certificates/]])(
+    test.each([['-Dzookeeper.ssl.crl=true', /ssl\.crl: certificate revocation lists/]])(
       '%s: refused',
       (flags, says) => {
         const refusal = refusalOf(() => load(alone, { SERVER_JVMFLAGS: flags }));
         expect(refusal.message).toMatch(says);
-        expect(refusal.remedy).toBe('take it out of SERVER_JVMFLAGS');
+        expect(refusal.remedy).toBe('Remove it from SERVER_JVMFLAGS');
       },
     );
 

@@ -67,7 +67,7 @@ describe('roles', () => {
     expect([await found('ns1.active'), await found('zk-leader')]).toEqual([['nn2'], ['zk2']]);
     await expect(found('ns2.active')).rejects.toThrow('no NameNode is active');
     await expect(found('active')).rejects.toMatchObject({
-      message: 'active: the nameservices ns1, ns2 have one each',
+      message: 'active is ambiguous: the lab has the nameservices ns1, ns2',
       remedy: 'say ns1.active or ns2.active',
     });
   });
@@ -96,7 +96,7 @@ describe('roles', () => {
   test('an observer of the ensemble has no vote', () => {
     const state = sampleState({ zk1: { mode: 'observer' }, zk2: { mode: 'leader' }, zk3: { mode: 'follower' } });
     expect(movingTarget(sampleMap, state, 'zk:majority')).toEqual(['zk3']);
-    expect(() => movingTarget(sampleMap, state, 'zk:minority')).toThrow('2 have no minority');
+    expect(() => movingTarget(sampleMap, state, 'zk:minority')).toThrow('a group of 2 has no minority');
   });
 
   test('nobody, and nothing of that name', async () => {

@@ -25,12 +25,12 @@ export function checkVacant(dir: string, roots: readonly string[]): void {
   if (((statSync(dir, { throwIfNoEntry: false })?.mode ?? 0) & STICKY) !== 0)
     throw notVacant(dir, 'is shared between users');
   const other = foreignEntries(dir).find((name) => !roots.includes(join(dir, name)));
-  if (other !== undefined) throw notVacant(dir, `holds other things than a lab, such as ${other}`);
+  if (other !== undefined) throw notVacant(dir, `contains files that are not part of a lab, such as ${other}`);
 }
 
 function notVacant(dir: string, problem: string): LabError {
   return new LabError('BAD_LAB', `${dir} ${problem}`, {
-    remedy: `a lab needs a directory of its own: --dir ${shellWord(join(dir, 'lab'))}`,
+    remedy: `A lab needs its own directory. Use --dir ${shellWord(join(dir, 'lab'))}`,
   });
 }
 
@@ -71,9 +71,9 @@ export function checkGiven(dir: string, root: string, storageDirs: readonly stri
         remedy: 'Copy the metadata into the lab instead (cp -RL).',
       });
     if (!isDirectory && !isMetadata(path))
-      throw new LabError('BAD_LAB', `${dir} holds other things than a lab, such as ${name}`, {
+      throw new LabError('BAD_LAB', `${dir} contains files that are not part of a lab, such as ${name}`, {
         remedy:
-          `a lab needs a directory of its own: --dir ${shellWord(join(dir, 'lab'))}` +
+          `A lab needs its own directory. Use --dir ${shellWord(join(dir, 'lab'))}` +
           (storageDirs.length === 0 ? '' : `\n  Metadata for this host belongs in ${storageDirs.join(', ')}.`),
       });
     if (!isDirectory) return;

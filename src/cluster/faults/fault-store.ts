@@ -81,8 +81,8 @@ export async function changeFaults(lab: Lab, edit: (before: Change) => Change): 
   }
   const late = await untilCarried(lab, waiting, file.version);
   if (late.length > 0) {
-    throw new LabError('NOT_READY', `the faults are written, but ${late.join(', ')} did not take them up in time`, {
-      remedy: `is it a process of this release of the lab (Apache's need a relay), and not stuck? See its log`,
+    throw new LabError('NOT_READY', `the faults were saved, but ${late.join(', ')} did not apply them in time`, {
+      remedy: "Check the role's log. It may be hung, from another halab release, or an Apache process without a relay.",
       data: { roles: late },
     });
   }

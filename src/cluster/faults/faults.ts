@@ -43,10 +43,11 @@ export async function inflictFaults(
   { forMs }: { readonly forMs?: number | undefined } = {},
 ): Promise<readonly FaultInForce[]> {
   for (const fault of faults) checkFault(lab, fault);
-  if (forMs !== undefined && !(forMs > 0)) throw new LabError('USAGE', `a fault for ${forMs} ms is none`);
+  if (forMs !== undefined && !(forMs > 0))
+    throw new LabError('USAGE', `invalid fault duration ${forMs} ms: it must be greater than 0`);
   if (!rolesOfPlan(lab.plan).some(({ id }) => readPidFile(pidFile(lab.dir, id)).kind === 'alive')) {
-    throw new LabError('NOT_RUNNING', `lab ${lab.plan.name} is down: no process is there to carry a fault`, {
-      remedy: 'start it with `halab up`; it always starts without faults',
+    throw new LabError('NOT_RUNNING', `cannot inject a fault: lab ${lab.plan.name} is not running`, {
+      remedy: 'Start it with `halab up`. A lab always starts without faults.',
     });
   }
   const sinceMs = Date.now();
@@ -73,8 +74,8 @@ export async function healFaults(lab: Lab, ids?: readonly string[]): Promise<rea
   await changeFaults(lab, ({ faults, lastFault }) => {
     const unknown = ids?.find((id) => !faults.some((fault) => fault.id === id));
     if (unknown !== undefined) {
-      throw new LabError('NOT_FOUND', `no fault ${unknown} is in force`, {
-        remedy: `in force: ${faults.length === 0 ? 'none' : faults.map(({ id }) => id).join(', ')}`,
+      throw new LabError('NOT_FOUND', `fault ${unknown} is not active`, {
+        remedy: `Active faults: ${faults.length === 0 ? 'none' : faults.map(({ id }) => id).join(', ')}`,
       });
     }
     ended = faults.filter(({ id }) => ids === undefined || ids.includes(id));
@@ -103,16 +104,14 @@ function checkFault(lab: Lab, fault: Fault): void {
   const wrong = wrongNumber(fault);
   if (wrong !== undefined) throw new LabError('USAGE', `${describeFault(fault)}: ${wrong}`);
   if ('on' in fault) {
-    if (fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: whose?`);
+    if (fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: missing target`);
   } else if (!touchesAnybody(lab, fault)) {
     if (fault.type === 'unresolved')
       throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no lookup`, {
         remedy: 'Name a host or a role, and with --from a different host. A host always resolves its own name.',
       });
-    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: nothing passes there that could be broken`, {
-      remedy:
-        'a role needs no network to reach itself, and a fault between hosts does not part roles that share one: ' +
-        'name the roles',
+    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no connection`, {
+      remedy: 'Specify two different roles. A fault between hosts does not separate roles on the same host.',
     });
   }
 }
@@ -122,7 +121,7 @@ function checkParty({ plan }: Lab, party: Party): void {
   const hosts = plan.hosts.map(({ name }) => name);
   if (party === '*' || party.startsWith('client-') || roles.includes(party) || hosts.includes(party)) return;
   throw new LabError('UNKNOWN_TARGET', `${party} is neither a role nor a host of lab ${plan.name}`, {
-    remedy: `roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; * for everybody`,
+    remedy: `Roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; * for all`,
   });
 }
 
@@ -131,18 +130,22 @@ function wrongNumber(fault: Fault): string | undefined {
     case 'delay':
     case 'slowDisk': {
       const { delayMs, jitterMs = 0 } = fault;
-      return delayMs >= 0 && jitterMs >= 0 && delayMs + jitterMs > 0 ? undefined : 'a delay is above 0';
+      return delayMs >= 0 && jitterMs >= 0 && delayMs + jitterMs > 0 ? undefined : 'the delay must be greater than 0';
     }
     case 'loss':
-      return fault.chance > 0 && fault.chance < 1 ? undefined : 'a chance lies between 0 and 1 (for all of it, cut)';
+      return fault.chance > 0 && fault.chance < 1
+        ? undefined
+        : 'the probability must be between 0 and 1 (use cut to drop everything)';
     case 'bandwidth':
-      return fault.bytesPerSecond >= 1 ? undefined : 'a bandwidth is above 0 (for none, cut)';
+      return fault.bytesPerSecond >= 1
+        ? undefined
+        : 'the bandwidth must be greater than 0 (use cut to drop everything)';
     case 'refuse': {
       const { port = 1 } = fault;
-      return Number.isInteger(port) && port > 0 && port < 65_536 ? undefined : 'a port is a number from 1 to 65535';
+      return Number.isInteger(port) && port > 0 && port < 65_536 ? undefined : 'the port must be between 1 and 65535';
     }
     case 'clock':
-      return Number.isFinite(fault.byMs) && fault.byMs !== 0 ? undefined : 'a step of nothing';
+      return Number.isFinite(fault.byMs) && fault.byMs !== 0 ? undefined : 'the clock offset must not be 0';
     case 'hold':
       return HELD_STATES.includes(fault.state) ? undefined : `the state must be one of ${HELD_STATES.join(', ')}`;
     case 'cut':

@@ -17,7 +17,7 @@ import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
 
 /** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for foreign files. */
 async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
-  if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} keeps nothing on its disk`);
+  if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} stores no data on disk`);
   const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };
   const directories =
     role.kind === 'zookeeper'
@@ -34,7 +34,7 @@ async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly stri
 /** Resolves with the directories that are gone. Rejects LabError `ALREADY_RUNNING`, `UNSUPPORTED`. */
 export async function wipeRole(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
   if (readPidFile(pidFile(lab.dir, role.id)).kind === 'alive') {
-    throw new LabError('ALREADY_RUNNING', `${role.id} is running, and would write on into what is gone`, {
+    throw new LabError('ALREADY_RUNNING', `${role.id} is running, so its data is in use`, {
       remedy: `stop it first: halab stop ${role.id}`,
     });
   }
@@ -62,7 +62,7 @@ export async function corruptRole(lab: Lab, role: PlannedRole): Promise<readonly
     .filter(({ name, size }) => DATA[role.kind]!.test(name) && size > 0)
     .sort((a, b) => b.changedMs - a.changedMs)[0];
   if (newest === undefined)
-    throw new LabError('NOT_FOUND', `${directories.join(', ')}: no file of data is there to be damaged`);
+    throw new LabError('NOT_FOUND', `${directories.join(', ')}: there is no data file to corrupt`);
   const length = Math.min(DAMAGE_BYTES, newest.size);
   try {
     const descriptor = openSync(newest.path, 'r+');

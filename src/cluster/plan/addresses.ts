@@ -98,7 +98,7 @@ export async function allotAddresses(draft: Draft, dir: string, options: AllotOp
   throw new LabError(
     'ADDRESS_IN_USE',
     `no free range of loopback addresses for lab ${draft.name} after ${RANGES} tries: port ${last} is taken`,
-    { remedy: `find out by whom with \`ss -ltnp | grep ':${last} '\` (or lsof -i :${last}) and stop it` },
+    { remedy: `Find the process with \`ss -ltnp | grep ':${last} '\` (or lsof -i :${last}) and stop it.` },
   );
 }
 
@@ -168,7 +168,7 @@ async function firstTaken(
 }
 
 export function portInUse(address: string, port: number, role: string): LabError {
-  return new LabError('ADDRESS_IN_USE', `${role} needs ${address}:${port}, which another process holds`, {
+  return new LabError('ADDRESS_IN_USE', `${role} needs ${address}:${port}, which is in use by another process`, {
     remedy:
       `find it with \`ss -ltnp | grep ':${port} '\` (or lsof -i :${port}) and stop it, or give the host ` +
       `another address in the topology`,

@@ -25,14 +25,14 @@ export function dataNodeHosts({ conf, dataNodes, nameservices }: HadoopCluster):
   const words = (workers?.hosts ?? []).map((word) => word.replace(/^[\w.-]+@/, ''));
   const strange = words.find((word) => !HOST.test(word));
   const named = words.filter((word) => word !== 'localhost' && HOST.test(word));
-  const isStrange = strange === undefined ? undefined : `${workers!.file}: "${strange}" is no name of a host`;
+  const isStrange = strange === undefined ? undefined : `${workers!.file}: "${strange}" is not a valid host name`;
   if (workers !== undefined && named.length > 0 && named.length <= MOST_WORKERS)
     return { hosts: named, ...(isStrange === undefined ? {} : { warning: isStrange }) };
   if (workers !== undefined && named.length > 0) {
     const hosts = named.slice(0, Math.min(Math.max(3, replicas), MOST_WORKERS));
     return {
       hosts,
-      warning: `${workers.file} names ${named.length} DataNodes: ${hosts.join(', ')} stand for all of them`,
+      warning: `${workers.file} lists ${named.length} DataNodes; the lab runs only ${hosts.join(', ')}`,
     };
   }
   const known: string[] = [];
@@ -42,9 +42,9 @@ export function dataNodeHosts({ conf, dataNodes, nameservices }: HadoopCluster):
     if (!known.some((other) => sameHost(other, host))) known.push(host);
   const hosts = known.slice(0, replicas);
   const why =
-    workers === undefined ? 'there is no file workers' : (isStrange ?? `${workers.file} names no host but this one`);
+    workers === undefined ? 'there is no workers file' : (isStrange ?? `${workers.file} lists only the local host`);
   return {
     hosts,
-    warning: `${why}: DataNodes run on ${hosts.join(', ')}, as many as dfs.replication wants (${replicas})`,
+    warning: `${why}: DataNodes run on ${hosts.join(', ')}, to satisfy dfs.replication (${replicas})`,
   };
 }

@@ -25,8 +25,8 @@ function checkJournals({ cluster: { conf, nameservices } }: Described): void {
         `${conf.sourceOf(keySet(conf, key, id))}: ${key}: ${other.id} and ${id} both have the journal ${journal.name}`,
         {
           remedy:
-            `set ${key}.${id} to a journal of its own, or, if not both are of this cluster, name those that are in ` +
-            'dfs.internal.nameservices',
+            `Set ${key}.${id} to a separate journal. If only one of them belongs to this cluster, list it in ` +
+            'dfs.internal.nameservices.',
         },
       );
   }
@@ -44,7 +44,7 @@ function checkPortsDiffer(hosts: Draft['hosts'], source: string): void {
             'BAD_CONFIG',
             `${source}: on ${name}, ` +
               `${other === id ? `${id} needs port ${port} twice` : `${other} and ${id} both need port ${port}`}`,
-            { remedy: 'give each a port of its own' },
+            { remedy: 'Give each a different port.' },
           );
         owners.set(port, id);
       }

@@ -191,7 +191,7 @@ async function describe(
     return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten: isBook };
   // A guess, where the Hadoop files say nothing: zoo.cfg knows.
   const known = quorumOf(ensemble);
-  const warning = `${ensemble.source}: ${QUORUM} is not set: it is ${known}`;
+  const warning = `${ensemble.source}: ${QUORUM} is not set; using ${known}`;
   const told = conf.amended(new Map([[QUORUM, known]]), THE_LAB, [warning]);
   return { cluster: hadoopCluster(told), ensemble, copies, isWritten: true };
 }

@@ -65,6 +65,7 @@ export function quorumOf({ servers }: Ensemble): string {
 export async function readBookOn(ensemble: Ensemble, dir: string, options: ReadOptions): Promise<LoadedConfiguration> {
   const book = await readHadoop(join(packageRoot, 'configs/book'), options);
   return book.amended(new Map([['ha.zookeeper.quorum', quorumOf(ensemble)]]), ensemble.source, [
-    `${dir}: there is no core-site.xml or hdfs-site.xml: the HDFS cluster of ${book.dir} runs on its ZooKeeper`,
+    `${dir}: there is no core-site.xml or hdfs-site.xml; running the default HDFS cluster (${book.dir}) on this ` +
+      'ZooKeeper ensemble',
   ]);
 }

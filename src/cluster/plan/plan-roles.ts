@@ -20,9 +20,13 @@ export function planDataNodes(
   for (const [index, value] of [port, ipcPort, httpPort].entries())
     if (value === 0) {
       const key = DATANODE_KEYS[index]!;
-      throw new LabError('BAD_CONFIG', `${conf.sourceOf(key)}: ${key}: port 0 is any port, and nobody could find it`, {
-        remedy: 'name a port',
-      });
+      throw new LabError(
+        'BAD_CONFIG',
+        `${conf.sourceOf(key)}: ${key}: port 0 selects a random port, which other processes cannot discover`,
+        {
+          remedy: 'Specify a fixed port.',
+        },
+      );
     }
   const role = { kind: 'datanode', host, ports: [port, ipcPort, httpPort], httpPort } as const;
   if (count > 1) return [{ id: `dn${first}-${first + count - 1}`, ...role, count }];
@@ -59,14 +63,14 @@ export function planRoles(
       const servers = ensemble.servers.filter((candidate) => sameHost(candidate.host, host));
       if (servers.length === 0)
         throw misplaced(
-          `a zookeeper here, but ${ensemble.source} has no server.N=${host}:…`,
-          `add a server.N line for ${host}, or take zookeeper off this host`,
+          `the host has the zookeeper role, but ${ensemble.source} has no server.N=${host}:…`,
+          `Add a server.N line for ${host}, or remove zookeeper from this host.`,
         );
       return servers.map(({ sid, clientPort, peerPorts }) => {
         if (clientPort === undefined)
           throw new LabError(
             'BAD_CONFIG',
-            `${ensemble.source}: clientPort is not set: nobody could ask the server on ${host}`,
+            `${ensemble.source}: clientPort is not set, so clients cannot connect to the server on ${host}`,
             {
               remedy: 'add a line clientPort=2181',
             },
@@ -85,9 +89,9 @@ export function planRoles(
       );
       if (here.length === 0)
         throw misplaced(
-          `a ${kind} here, but no dfs.namenode.rpc-address.${cluster.nameservices.map(({ id }) => id).join('|')}.* ` +
-            'names this host',
-          `set one to ${host}:8020, or take ${kind} off this host`,
+          `the host has the ${kind} role, but no ` +
+            `dfs.namenode.rpc-address.${cluster.nameservices.map(({ id }) => id).join('|')}.* names this host`,
+          `Set one to ${host}:8020, or remove ${kind} from this host.`,
         );
       return here.map(({ service, node }) => {
         const { nameNodeId, rpc, http, serviceRpc, lifelineRpc, zkfcPort } = node;
@@ -122,8 +126,8 @@ function planJournalNodes(
   const here = all.filter((node) => sameHost(node.host, host));
   if (here.length === 0)
     throw misplaced(
-      'a journalnode here, but dfs.namenode.shared.edits.dir does not name it',
-      `add ${host}:8485 to dfs.namenode.shared.edits.dir, or take journalnode off this host`,
+      'the host has the journalnode role, but dfs.namenode.shared.edits.dir does not name it',
+      `Add ${host}:8485 to dfs.namenode.shared.edits.dir, or remove journalnode from this host.`,
     );
   const nameNodes = nameservices.flatMap((service) => service.nameNodes).filter(({ rpc }) => sameHost(rpc.host, host));
   const taken = new Set([

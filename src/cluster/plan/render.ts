@@ -175,8 +175,8 @@ export function renderClient(lab: Lab, described: Described, directory: string):
       lstatSync(path, { throwIfNoEntry: false }) !== undefined && !isWrittenByConf(directory, files[index]![0]),
   );
   if (users !== undefined)
-    throw new LabError('BAD_PATH', `${users} is there already, and not of \`halab conf\``, {
-      remedy: 'name another directory: nothing of yours is written over',
+    throw new LabError('BAD_PATH', `${users} already exists and was not written by \`halab conf\``, {
+      remedy: 'Specify another directory. Existing files are never overwritten.',
     });
   files.forEach(([, text], index) => writeFileSync(paths[index]!, marked(text)));
   return paths;

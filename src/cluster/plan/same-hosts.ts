@@ -33,7 +33,7 @@ export function withSameHosts(ensemble: Ensemble, cluster: HadoopCluster): Ensem
     }),
     warnings: [
       ...warnings,
-      `${source} and ha.zookeeper.quorum name ZooKeeper's hosts differently: taken that ${pairs}`,
+      `${source} and ha.zookeeper.quorum name the ZooKeeper hosts differently; assuming that ${pairs}`,
     ],
   };
 }

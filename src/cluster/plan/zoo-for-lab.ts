@@ -76,11 +76,13 @@ async function forLab(
   const left = faultOf(plain, {});
   if (left !== undefined) throw left;
   const said = [
-    ...(fault === undefined ? [] : [`${fault.message}: the lab does without TLS and logins`]),
+    ...(fault === undefined ? [] : [`${fault.message}: the lab runs without TLS and authentication`]),
     ...(hadKerberos && logins.length > 0
-      ? [`${file}: ${logins.join(', ')}: nobody can log in without Kerberos; the lab does without`]
+      ? [`${file}: ${logins.join(', ')}: ignored, because the lab runs without Kerberos`]
       : []),
-    ...(isSecure ? [`${file}: secureClientPort: clients of a lab speak no TLS: ${securePort} takes them without`] : []),
+    ...(isSecure
+      ? [`${file}: secureClientPort: lab clients do not use TLS, so port ${securePort} accepts plaintext connections`]
+      : []),
   ];
   return { ...plain, warnings: [...zoo.warnings, ...said], isWritten: true };
 }

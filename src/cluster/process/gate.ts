@@ -49,7 +49,7 @@ export async function passGate(env: NodeJS.ProcessEnv = process.env): Promise<Ga
       return (GATE_WORDS as readonly string[]).includes(word) ? (word as GateWord) : 'start';
     }
     if (birth === undefined || (waited % LOOK_MS < POLL_MS && processFacts(keeper)?.birth !== birth)) {
-      throw new LabError('SUPERVISOR_GONE', `the command that started this is gone (process ${keeper})`, {
+      throw new LabError('SUPERVISOR_GONE', `the command that started this role has exited (process ${keeper})`, {
         remedy: 'start it again: halab up',
       });
     }

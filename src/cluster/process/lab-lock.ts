@@ -48,7 +48,7 @@ export async function takeLabLock(lab: Lab, options: LabLockOptions = {}): Promi
       const who = typeof holder === 'number' ? `process ${holder}` : 'another command';
       if (waited >= waitMs) {
         throw new LabError('LOCKED', `${lockFile}: ${who} is changing this lab`, {
-          remedy: `wait until it is done${typeof holder === 'number' ? `, or end it: kill ${holder}` : ''}`,
+          remedy: `Wait until it has finished${typeof holder === 'number' ? `, or stop it: kill ${holder}` : ''}`,
           cause: error,
         });
       }

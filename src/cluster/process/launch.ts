@@ -127,7 +127,7 @@ export function spawnDetached(
     child.on('error', () => {});
     if (child.pid === undefined)
       throw new LabError('LAUNCH_FAILED', `cannot start ${process.execPath}`, {
-        remedy: 'is there memory and are there processes to be had (ulimit -u)?',
+        remedy: 'Check the available memory and the process limit (ulimit -u).',
       });
     child.unref();
     return child.pid;

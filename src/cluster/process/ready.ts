@@ -37,7 +37,7 @@ export async function waitFor<T>(lab: Lab, options: WaitOptions, look: () => Pro
     if (Date.now() >= deadline) {
       throw new LabError(
         'NOT_READY',
-        `waited ${Math.round(options.limitMs / 1000)} s for ` +
+        `timed out after ${Math.round(options.limitMs / 1000)} s waiting for ` +
           `${options.what}${last instanceof Error ? `: ${last.message}` : ''}`,
         {
           remedy: `see \`halab status\` and the logs in ${stateDir(lab.dir).logsDir}`,
@@ -54,8 +54,8 @@ export function roleDied(lab: Lab, role: PlannedRole): LabError {
   // Of a full disk no log can tell.
   const why =
     lastError(path) ?? (statfsSync(lab.dir).bavail === 0 ? `${lab.dir}: no space left on the disk` : undefined);
-  return new LabError('ROLE_DIED', `${role.id} ended while it was started${why === undefined ? '' : `: ${why}`}`, {
-    remedy: `its log is ${path}; what ${role.host} calls / is ${hostRoot(lab.dir, role.host)}`,
+  return new LabError('ROLE_DIED', `${role.id} exited during startup${why === undefined ? '' : `: ${why}`}`, {
+    remedy: `See its log, ${path}. The root directory of ${role.host} is ${hostRoot(lab.dir, role.host)}`,
     data: { role: role.id },
   });
 }

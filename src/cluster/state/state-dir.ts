@@ -142,13 +142,13 @@ export function placeOf(
   env: NodeJS.ProcessEnv = process.env,
 ): LabPlace {
   if (options.name !== undefined && !/^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$/.test(options.name)) {
-    throw new LabError('USAGE', `"${options.name}" is no name for a lab`, {
+    throw new LabError('USAGE', `"${options.name}" is not a valid lab name`, {
       remedy: 'use letters, digits, ., _ and -',
     });
   }
   if (options.name === NAMES.runs)
-    throw new LabError('USAGE', `"${NAMES.runs}" is no name for a lab: recordings lie there`, {
-      remedy: 'choose another',
+    throw new LabError('USAGE', `"${NAMES.runs}" is not a valid lab name: it is reserved for recordings`, {
+      remedy: 'Choose another name.',
     });
   if (options.dir !== undefined) return { dir: resolve(options.dir), name: options.name };
   if (options.name !== undefined) return { dir: join(stateHome(env), options.name), name: options.name };

@@ -112,7 +112,7 @@ export function withoutFiles(dir: string): LabError {
     remedy:
       other === undefined
         ? 'name the directory that holds them (--config DIR, HADOOP_CONF_DIR, halab up DIR)'
-        : `${other} is not read: of a template give what its tool makes of it, under the name without the ending`,
+        : `${other} is not read. If it is a template, render it and save the result without the extra extension.`,
   });
 }
 
@@ -172,8 +172,8 @@ export function sharedEdits(conf: Configuration, nameserviceId: string): Nameser
       {
         remedy:
           nameserviceId === ''
-            ? 'set dfs.nameservices, and name its NameNodes in dfs.ha.namenodes.<nameservice>; or take it out'
-            : `name two NameNodes at least in dfs.ha.namenodes.${nameserviceId}, or take it out`,
+            ? 'Set dfs.nameservices and list its NameNodes in dfs.ha.namenodes.<nameservice>, or remove this key.'
+            : `List at least two NameNodes in dfs.ha.namenodes.${nameserviceId}, or remove this key.`,
       },
     );
   }
@@ -185,7 +185,8 @@ export function sharedEdits(conf: Configuration, nameserviceId: string): Nameser
         remedy:
           'set it to qjournal://m1:8485;m2:8485;m3:8485/journal-name' +
           (nameserviceIds(conf).length > 1
-            ? `, or, if ${nameserviceId} is not of this cluster, name those that are in dfs.internal.nameservices`
+            ? `, or, if ${nameserviceId} belongs to another cluster, list this cluster's nameservices in ` +
+              'dfs.internal.nameservices'
             : ''),
       },
     );

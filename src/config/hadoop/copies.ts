@@ -88,7 +88,7 @@ export class Copies {
         }
       }
     const labels = this.#all.map((conf) => this.#label(conf)).join(', ');
-    const warning = `${this.#dir}: ${labels}: taken for copies of one cluster's files; each counts for its own role`;
+    const warning = `${this.#dir}: ${labels}: treated as copies of one cluster's files; each applies to its own role`;
     settings.set('dfs.ha.namenode.id', '');
     return base!.amended(settings, labels, [warning]);
   }

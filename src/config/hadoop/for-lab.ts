@@ -103,7 +103,7 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration): LoadedConfiguration {
     const value = conf.get(key);
     if (value === undefined || !asks(value)) continue;
     settings.set(key, instead);
-    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab does without`);
+    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab ignores this setting`);
   }
   // What must not be lost in production is none of a lab's: it formats directories of its own.
   if (conf.get(FORMAT) === 'false') settings.set(FORMAT, 'true');
@@ -111,7 +111,8 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration): LoadedConfiguration {
   if (kerberos && conf.getBoolean(AUTHORIZATION)) {
     settings.set(AUTHORIZATION, 'false');
     warnings.push(
-      `${conf.sourceOf(AUTHORIZATION)}: ${AUTHORIZATION}: nobody proves who he is without Kerberos; all may`,
+      `${conf.sourceOf(AUTHORIZATION)}: ${AUTHORIZATION}: users are not authenticated without Kerberos; all users ` +
+        'are allowed',
     );
   }
   const aclKeys = [...conf.settings().keys()].filter((key) => key.startsWith('ha.zookeeper.acl'));
@@ -119,7 +120,9 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration): LoadedConfiguration {
     const value = conf.get(key) ?? '';
     if (!/(^|,)\s*sasl:/.test(value)) continue;
     settings.set(key, 'world:anyone:rwcda');
-    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: nobody has such a name without Kerberos; all may`);
+    warnings.push(
+      `${conf.sourceOf(key)}: ${key}: ${value}: no user has such a name without Kerberos; all users are allowed`,
+    );
   }
   return conf.amended(settings, THE_LAB, warnings, {
     // The login that hadoop-env.sh gives the ZKFC would be by Kerberos, too.
@@ -178,8 +181,8 @@ function ofOneCluster(conf: LoadedConfiguration): LoadedConfiguration {
   if (own.length === 0 || own.length === all.length) return conf;
   const others = all.filter((id) => !own.includes(id)).join(', ');
   const warning =
-    `${conf.sourceOf('dfs.nameservices')}: dfs.nameservices: ${others}: no shared edits of its own: taken for ` +
-    `another cluster, or routers, and not started (${INTERNAL} says which are)`;
+    `${conf.sourceOf('dfs.nameservices')}: dfs.nameservices: ${others}: not started, because a nameservice without ` +
+    `shared edits is assumed to be a remote cluster or a router (set ${INTERNAL} to list the local ones)`;
   return conf.amended(new Map([[INTERNAL, own.join(',')]]), THE_LAB, [warning]);
 }
 
@@ -190,10 +193,10 @@ function withFileSystem(conf: LoadedConfiguration): LoadedConfiguration {
   const named = defaultService(conf);
   const nobody = named !== undefined && !own.includes(named) && nameserviceIds(conf).includes(named);
   if (!first || withoutHa(conf, first) || !(nobody || conf.sourceOf('fs.defaultFS') === 'default')) return conf;
-  const what = nobody ? `nobody serves ${named} here` : 'is not set';
+  const what = nobody ? `the lab does not serve ${named}` : 'is not set';
   const where = nobody ? conf.sourceOf('fs.defaultFS') : conf.dir;
   const settings = new Map([['fs.defaultFS', `hdfs://${first}`], providerOf(conf, first)]);
-  return conf.amended(settings, THE_LAB, [`${where}: fs.defaultFS: ${what}: it is hdfs://${first}`]);
+  return conf.amended(settings, THE_LAB, [`${where}: fs.defaultFS: ${what}; using hdfs://${first}`]);
 }
 
 /** Nobody is to look for the others: their names may be those of hosts in production. */
@@ -252,10 +255,12 @@ function withJournals(conf: LoadedConfiguration): LoadedConfiguration {
       `qjournal://${hosts.map((host) => `${host}:8485`).join(';')}/${id}`,
     );
     if (edits !== '') {
-      warnings.push(`${conf.sourceOf(key)}: ${key}: ${edits}: no shared directory is offered: ${on} instead`);
+      warnings.push(`${conf.sourceOf(key)}: ${key}: ${edits}: a shared directory is not supported; ${on} instead`);
       continue;
     }
-    warnings.push(`${conf.dir}: a client's copy, without what servers need: for ${id} ${on}, and nothing is fenced`);
+    warnings.push(
+      `${conf.dir}: this is a client configuration without server settings; for ${id}, ${on} and nothing is fenced`,
+    );
     settings.set('dfs.ha.fencing.methods', 'shell(/bin/true)');
     settings.set(...providerOf(conf, id));
     if (conf.sourceOf(keySet(conf, AUTOMATIC, id)) === 'default') settings.set(AUTOMATIC, 'true');
@@ -270,7 +275,7 @@ function withQuorum(conf: LoadedConfiguration): LoadedConfiguration {
   const id = ownNameserviceIds(conf).find((each) => conf.getBoolean(keySet(conf, AUTOMATIC, each)));
   if (id === undefined || withoutHa(conf, id)) return conf;
   const hosts = parseQuorumJournal(editsOf(conf, id), SHARED_EDITS).nodes.map(({ host }) => `${host}:2181`);
-  const warning = `${conf.dir}: there is no core-site.xml, and so no ha.zookeeper.quorum: it is ${hosts.join(', ')}`;
+  const warning = `${conf.dir}: there is no core-site.xml, so ha.zookeeper.quorum is not set; using ${hosts.join(', ')}`;
   return conf.amended(new Map([['ha.zookeeper.quorum', hosts.join(',')]]), THE_LAB, [warning]);
 }
 

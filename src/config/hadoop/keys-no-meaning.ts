@@ -6,7 +6,7 @@ import { DATANODE_KEYS_WITHOUT_MEANING } from './keys-datanode.js';
 
 const GROUPS: readonly (readonly [note: string, keys: string])[] = [
   [
-    'not done: blocks are looked after without it',
+    'not implemented: block management ignores it',
     `dfs.namenode.available-space-* dfs.namenode.avoid.* dfs.namenode.block-placement-policy.*
     dfs.namenode.block.deletion.increment dfs.namenode.blockreport.* dfs.namenode.caching.enabled
     dfs.namenode.corrupt.block.delete.immediately.enabled dfs.namenode.datanode.registration.ip-hostname-check
@@ -23,31 +23,31 @@ const GROUPS: readonly (readonly [note: string, keys: string])[] = [
     dfs.namenode.upgrade.domain.factor`,
   ],
   [
-    'there is no key provider: encryption zones are kept, and nothing is written in one',
+    'there is no key provider: encryption zones are preserved, but cannot be written to',
     `dfs.namenode.edekcacheloader.initial.delay.ms dfs.namenode.edekcacheloader.interval.ms
     dfs.namenode.list.encryption.zones.num.responses dfs.namenode.list.reencryption.status.num.responses
     dfs.namenode.reencrypt.*`,
   ],
   [
-    'a matter of how Hadoop holds it in memory',
+    "tunes Hadoop's in-memory data structures",
     `dfs.namenode.quota.init-threads dfs.namenode.snapshot.skiplist.interval dfs.namenode.snapshot.skiplist.max.levels`,
   ],
-  ['the audit log is written at once, in its one form', `dfs.namenode.audit.log.* dfs.namenode.audit.loggers`],
+  ['the audit log is written synchronously, in a fixed format', `dfs.namenode.audit.log.* dfs.namenode.audit.loggers`],
   [
-    'only simple authentication is offered',
+    'only simple authentication is supported',
     `dfs.journalnode.kerberos.internal.spnego.principal dfs.journalnode.kerberos.principal
     dfs.journalnode.keytab.file dfs.namenode.delegation.* dfs.namenode.kerberos.internal.spnego.principal
     dfs.namenode.kerberos.principal dfs.namenode.kerberos.principal.pattern dfs.namenode.keytab.file
     dfs.namenode.send.qop.enabled ipc.client.connect.max.retries.on.sasl`,
   ],
-  ['web addresses take whoever asks, with a name or without', 'hadoop.http.authentication.*'],
+  ['HTTP endpoints accept both named and anonymous users', 'hadoop.http.authentication.*'],
   [
     'there is no HTTPS',
     `dfs.journalnode.https-address dfs.journalnode.https-bind-host dfs.namenode.https-address
     dfs.namenode.https-bind-host`,
   ],
   [
-    'one thread does all: there are no handlers, queues or locks to size',
+    'the process is single-threaded, with no handlers, queues or locks to size',
     `dfs.namenode.edits.asynclogging dfs.namenode.fslock.fair dfs.namenode.handler.count
     dfs.namenode.lifeline.handler.count dfs.namenode.lifeline.handler.ratio
     dfs.namenode.lock.detailed-metrics.enabled dfs.namenode.max-lock-hold-to-release-lease-ms
@@ -57,31 +57,35 @@ const GROUPS: readonly (readonly [note: string, keys: string])[] = [
     ipc.server.handler.queue.size ipc.server.read.connection-queue.size ipc.server.read.threadpool.size`,
   ],
   [
-    'there is no JVM: no class can be loaded, no collector watched',
+    'there is no JVM, so no class loading or GC monitoring',
     `dfs.namenode.edits.journal-plugin dfs.namenode.edits.journal-plugin.qjournal
     dfs.namenode.gc.time.monitor.* dfs.namenode.inode.attributes.provider.bypass.users dfs.namenode.plugins`,
   ],
   [
-    'there is no checkpoint or backup NameNode; a secondary has no web page, keeps no edits, and tries on',
+    'there is no CheckpointNode or BackupNode; a SecondaryNameNode has no web UI, stores no edits and retries ' +
+      'indefinitely',
     `dfs.namenode.backup.* dfs.namenode.checkpoint.check.quiet-multiplier dfs.namenode.checkpoint.edits.dir
     dfs.namenode.checkpoint.max-retries dfs.namenode.secondary.https-address`,
   ],
-  ['windows share their buckets, of six seconds', 'dfs.namenode.top.window.num.buckets'],
+  ['all windows share six-second buckets', 'dfs.namenode.top.window.num.buckets'],
   [
-    'not done: metrics that are not kept',
+    'not implemented: these metrics are not collected',
     `dfs.namenode.metrics.logger.period.seconds ipc.server.log.slow.rpc
     ipc.server.metrics.update.runner.interval`,
   ],
   [
-    'not done: the default is what is done',
+    'not implemented: the default behavior applies',
     `dfs.ha.tail-edits.namenode-retries dfs.namenode.edits.noeditlogchannelflush dfs.namenode.ip-proxy-users
     dfs.namenode.legacy-oiv-image.dir dfs.namenode.max.op.size dfs.namenode.startup ipc.client.async.calls.max
     ipc.client.bind.wildcard.addr ipc.client.ping ipc.server.max.response.size
     ipc.server.purge.interval`,
   ],
-  ['not done: directories are made as the umask says', 'dfs.journalnode.edits.dir.perm dfs.namenode.storage.dir.perm'],
   [
-    'sockets are as Node has them',
+    'not implemented: directory permissions follow the umask',
+    'dfs.journalnode.edits.dir.perm dfs.namenode.storage.dir.perm',
+  ],
+  [
+    "Node's socket defaults are used",
     `ipc.client.low-latency ipc.client.tcpnodelay ipc.server.listen.queue.size ipc.server.reuseaddr
     ipc.server.tcpnodelay`,
   ],

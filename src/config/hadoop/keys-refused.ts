@@ -17,7 +17,7 @@ export interface RefusedKey {
 export const REFUSED_KEYS: readonly RefusedKey[] = [
   {
     key: 'hadoop.security.authentication',
-    note: 'only simple authentication is offered, no Kerberos',
+    note: 'only simple authentication is supported, not Kerberos',
     remedy: 'set it to simple, in a copy of these files',
     instead: 'simple',
     asks: (value) => value.toLowerCase() !== 'simple',
@@ -38,14 +38,14 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   },
   {
     key: 'dfs.block.access.token.enable',
-    note: 'there are no tokens for blocks',
+    note: 'block access tokens are not supported',
     remedy: 'set it to false, in a copy of these files',
     instead: 'false',
     asks: (value) => value.toLowerCase() === 'true',
   },
   {
     key: 'dfs.datanode.fsdataset.factory',
-    note: 'no class can be loaded that keeps the blocks',
+    note: 'custom dataset classes cannot be loaded',
     remedy: 'remove it: blocks are files below dfs.datanode.data.dir',
     instead: '',
     asks: (value) => value !== '',
@@ -59,8 +59,8 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   },
   {
     key: 'dfs.namenode.inode.attributes.provider.class',
-    note: 'no class can be loaded that decides who may do what',
-    remedy: 'remove it: the permissions of the files themselves hold',
+    note: 'custom authorization classes cannot be loaded',
+    remedy: "Remove it. The files' own permissions apply.",
     instead: '',
     asks: (value) => value !== '',
   },

@@ -151,7 +151,7 @@ function configurationFrom(
     if (parseBoolean(standard ?? '') === undefined || parseBoolean(value) !== undefined || /\$|^\s*$/.test(value))
       continue;
     warnings.push(
-      `${source}: ${writtenAs}: "${value.trim()}" is neither true nor false: ${standard} holds, the default`,
+      `${source}: ${writtenAs}: "${value.trim()}" is neither true nor false; using the default, ${standard}`,
     );
   }
   const source = options.overlaySource ?? 'overlay';
@@ -359,8 +359,8 @@ class Loaded implements LoadedConfiguration {
     if (value === undefined) throw this.#bad(key, `"${text}" is not ${what}`, `set it to ${what}`);
     const [least = -Infinity, most = Infinity] = RANGES[currentName(key)] ?? [];
     if (typeof value === 'number' && (value < least || value > most)) {
-      const [bound, size] = value < least ? [least, 'least'] : [most, 'most'];
-      throw this.#bad(key, `"${text}" is refused by Hadoop, for which ${bound} is the ${size}`, `set it to ${bound}`);
+      const [bound, size] = value < least ? [least, 'minimum'] : [most, 'maximum'];
+      throw this.#bad(key, `"${text}" is rejected by Hadoop: ${bound} is the ${size}`, `set it to ${bound}`);
     }
     return value;
   }
@@ -369,7 +369,7 @@ class Loaded implements LoadedConfiguration {
     const setting = this.#settings.get(currentName(key));
     const name = setting?.writtenAs ?? key;
     return new LabError('BAD_CONFIG', `${setting?.source ?? this.dir}: ${name}: ${problem}`, {
-      remedy: remedy ?? `mend ${name} there`,
+      remedy: remedy ?? `Correct ${name} in that file.`,
       data: { key: name },
     });
   }

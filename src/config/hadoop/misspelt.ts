@@ -31,6 +31,6 @@ export function misspelt(conf: LoadedConfiguration): readonly string[] {
     const meant = nearestWord(base, MEANT, 2);
     if (meant === undefined) return [];
     const right = `${currentName(meant)}${key.slice(base.length)}`;
-    return [`${conf.sourceOf(key)}: ${key}: Hadoop knows no such key; is ${right} meant?`];
+    return [`${conf.sourceOf(key)}: ${key}: unknown Hadoop key; did you mean ${right}?`];
   });
 }

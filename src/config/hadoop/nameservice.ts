@@ -66,7 +66,7 @@ export function parseHostPort(text: string, defaultPort: number | undefined, whe
       ? 'write a colon before the port; the last part of a name begins with a letter'
       : BLANK.test(found.host)
         ? LEFT_OPEN
-        : 'Hadoop takes letters, digits and hyphens in the name of a host: give it another name',
+        : 'Hadoop accepts only letters, digits and hyphens in host names. Rename the host.',
   );
 }
 
@@ -89,14 +89,14 @@ const PLACEHOLDER = /[{}<>$@]/;
 const SEPARATOR = /[,;]/;
 /** `MASTER_HOST`, `__HOST__`: for sed to replace. */
 const BLANK = /^(?=.*_)[A-Z\d_]+$/;
-const LEFT_OPEN = 'this is a template: put a name in place of what it leaves open';
+const LEFT_OPEN = 'This is an unrendered template. Replace the placeholder with a host name.';
 
 function notHostPort(text: string, where: string, remedy: string): LabError {
   return new LabError('BAD_CONFIG', `${where}: "${text}" is not host:port`, {
     remedy: PLACEHOLDER.test(text)
       ? LEFT_OPEN
       : SEPARATOR.test(text)
-        ? 'commas stand between the servers of ha.zookeeper.quorum, semicolons between JournalNodes'
+        ? 'Separate the servers of ha.zookeeper.quorum with commas, and JournalNodes with semicolons.'
         : remedy,
   });
 }
@@ -211,7 +211,7 @@ export function nameserviceIdOf(conf: Configuration): string {
     all.length === 0
       ? 'dfs.nameservices is not set: HA needs a nameservice'
       : `${where} names ${all.join(', ')}: ` +
-          `${own.length === 0 ? 'none of them has dfs.ha.namenodes' : 'which one is meant is not said'}`,
+          `${own.length === 0 ? 'none of them has dfs.ha.namenodes' : 'none of them is selected'}`,
     {
       remedy:
         own.length > 1
@@ -235,7 +235,7 @@ export function localNameservice(conf: Configuration, isLocal: (host: string) =>
     here.length === 0
       ? `no NameNode of ${own.join(' or ')} has its rpc-address on this host`
       : `NameNodes of ${here.join(' and ')} have their rpc-address on this host`,
-    { remedy: `say which one is meant, for example with -D dfs.nameservice.id=${here[0] ?? own[0]}` },
+    { remedy: `Select one, for example with -D dfs.nameservice.id=${here[0] ?? own[0]}` },
   );
 }
 
@@ -331,7 +331,7 @@ export function localNameNode(
     local.length === 0
       ? `no NameNode of ${nameserviceId} has its rpc-address on this host: ${list}`
       : `${local.length} NameNodes of ${nameserviceId} have their rpc-address on this host: ${list}`,
-    { remedy: 'set dfs.ha.namenode.id to say which one runs here' },
+    { remedy: 'Set dfs.ha.namenode.id to select the one that runs here.' },
   );
 }
 

@@ -31,8 +31,8 @@ export function nameNodesApart(conf: LoadedConfiguration): Apart {
       for (const [key, value] of changed) settings.set(key, value);
       if (changed.length > 0)
         warnings.push(
-          `${conf.dir}: ${node.nameNodeId || node.nameserviceId} shares ${node.rpc.host} with another NameNode, and ` +
-            `these files give both the same: it has ${changed.map(([key, value]) => `${key}=${value}`).join(', ')}`,
+          `${conf.dir}: ${node.nameNodeId || node.nameserviceId} shares ${node.rpc.host} with another NameNode and ` +
+            `has the same settings; using ${changed.map(([key, value]) => `${key}=${value}`).join(', ')}`,
         );
     }
   }

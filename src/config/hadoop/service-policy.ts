@@ -45,10 +45,10 @@ function forOneUser(conf: LoadedConfiguration, user: string, file: string): Load
     const list = get(key) ?? '';
     if (/^security\..*\.acl$/.test(key) && list.trim() !== '*') {
       settings.set(key, list.startsWith(' ') ? `${user}${list}` : `${user},${list}`);
-      warnings.push(`${file}: ${key}: ${list}: ${user} runs the lab's daemons, and may too`);
+      warnings.push(`${file}: ${key}: ${list}: ${user} runs the lab's daemons and is also allowed`);
     } else if (/^security\..*\.hosts$/.test(key) && ADDRESS.test(list)) {
       settings.set(key, '*');
-      warnings.push(`${file}: ${key}: ${list}: the lab's hosts have other addresses: all may`);
+      warnings.push(`${file}: ${key}: ${list}: the lab's hosts have different addresses; all hosts are allowed`);
     }
   }
   return conf.amended(settings, THE_LAB, warnings);

@@ -7,7 +7,7 @@ const WHAT_HA_NEEDS =
   'see configs/book';
 
 export function withoutHa(): LabError {
-  return new LabError('BAD_CONFIG', 'this configuration has one NameNode: none takes over from it', {
+  return new LabError('BAD_CONFIG', 'this configuration has only one NameNode, so it cannot fail over', {
     remedy: WHAT_HA_NEEDS,
   });
 }
@@ -22,6 +22,7 @@ export function whyNobodyTakesOver(conf: LoadedConfiguration): string {
   const why =
     stray === undefined
       ? WHAT_HA_NEEDS
-      : `${conf.sourceOf(stray)}: ${stray} is of a nameservice which dfs.nameservices (${named.join(',')}) lacks`;
-  return `nothing fails over here: no NameNode has a second one beside it; ${why}`;
+      : `${conf.sourceOf(stray)}: ${stray} refers to a nameservice that is not in dfs.nameservices ` +
+        `(${named.join(',')})`;
+  return `failover is not possible: no nameservice has a second NameNode; ${why}`;
 }

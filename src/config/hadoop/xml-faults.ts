@@ -21,8 +21,7 @@ const NO_CHARACTER = /[\0-\x08\v\f\x0e-\x1f]/;
 /** The first one, and where it stands. */
 export function xmlFault(text: string): { readonly at: number; readonly what: string } | undefined {
   const { index: hidden, 0: character = '' } = NO_CHARACTER.exec(text) ?? {};
-  if (hidden !== undefined)
-    return { at: hidden, what: `there is a character that XML has not: code ${character.charCodeAt(0)}` };
+  if (hidden !== undefined) return { at: hidden, what: `invalid XML character with code ${character.charCodeAt(0)}` };
   const declared = (pattern: RegExp): readonly string[] => [...text.matchAll(pattern)].map((match) => match[1]!);
   const entities = new Set(['lt', 'gt', 'amp', 'quot', 'apos', ...declared(/<!ENTITY\s+([^\s%]+)/g)]);
   const prefixes = new Set(['xml', ...declared(/\sxmlns:([^\s=]+)\s*=/g)]);

@@ -142,7 +142,7 @@ export function parseXml(
 /** The parser's words for what people do most: properties without the element around them, a line of text above all. */
 function saidOf(problem: string): { readonly problem: string; readonly mend?: string } {
   if (problem.startsWith('Multiple possible root nodes'))
-    return { problem: 'a second element stands beside the first: one <configuration> has to hold all properties' };
+    return { problem: 'multiple root elements: a single <configuration> must contain all properties' };
   const text = /^char '(.)' is not expected/.exec(problem)?.[1];
   if (text === '&') return { problem: 'an & that begins no entity such as &amp;', mend: 'write &amp; for & in a text' };
   if (/^Invalid space after '<'|is an invalid name/.test(problem))
@@ -150,7 +150,7 @@ function saidOf(problem: string): { readonly problem: string; readonly mend?: st
   return { problem: text === undefined ? problem : `text that is in no element, beginning with "${text}"` };
 }
 
-function badXml(file: string, line: number, problem: string, text = '', mend = 'mend the XML at this line'): LabError {
+function badXml(file: string, line: number, problem: string, text = '', mend = 'Fix the XML at this line.'): LabError {
   return new LabError('BAD_CONFIG', `${file}: line ${line}: ${problem}`, {
     remedy: TEMPLATE.test(text) ? FILL_IN : mend,
     data: { file, line },

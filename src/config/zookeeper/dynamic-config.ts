@@ -25,7 +25,7 @@ export function parseDynamicConfig(text: string, source: string): DynamicConfig 
   for (const property of properties) {
     if (property.key === 'version') version = versionOf(property);
     else if (!DYNAMIC_KEY.test(property.key))
-      throw bad(property, 'has no place among the servers of an ensemble', 'remove it');
+      throw bad(property, "is not allowed in an ensemble's server list", 'remove it');
   }
   const servers = serversOf(properties);
   return { servers, groups: groupsOf(properties, servers), version };
@@ -46,7 +46,10 @@ export function serversOf(properties: Iterable<JavaProperty>, warnings: string[]
     const server = parseServerLine(property);
     const before = servers.get(server.sid);
     if (before !== undefined)
-      warnings.push(`${placeOf(property)}: is server ${server.sid} as ${before.property.key} is; the last counts`);
+      warnings.push(
+        `${placeOf(property)}: defines server ${server.sid}, as does ${before.property.key}; the last definition ` +
+          'is used',
+      );
     servers.set(server.sid, { server, property });
   }
   return [...servers.values()].map(({ server }) => server);
@@ -65,7 +68,7 @@ export function groupsOf(
     const { key, raw } = property;
     if (key.startsWith('group')) {
       const members = raw.replace(/:+$/, '').split(':');
-      const sids = members.map((text) => numberOf(property, text, 'write server numbers, parted by colons: 1:2:3'));
+      const sids = members.map((text) => numberOf(property, text, 'Separate server numbers with colons: 1:2:3'));
       for (const sid of sids) {
         if (lines.has(sid)) throw bad(property, `server ${sid} is in two groups`, 'name each server once');
         lines.set(sid, property);
@@ -89,7 +92,7 @@ export function groupsOf(
 
 function suffixOf(property: JavaProperty): number {
   const { key } = property;
-  return numberOf(property, key.slice(key.indexOf('.') + 1), 'write a number behind the point: group.1, weight.1');
+  return numberOf(property, key.slice(key.indexOf('.') + 1), 'Add a number after the dot: group.1, weight.1');
 }
 
 function numberOf(property: JavaProperty, text: string, remedy: string): number {

@@ -42,14 +42,14 @@ export function parseJaas(text: string, file: string): ReadonlyMap<string, reado
       const options = new Map<string, string>();
       while (peek() !== ';' && peek() !== '}') {
         const key = next('an option');
-        next(`"=" behind ${key}`, '=');
+        next(`"=" after ${key}`, '=');
         options.set(key, next(`the value of ${key}`));
       }
       next('";"', ';');
       modules.push({ className, options });
     }
     next('"}"', '}');
-    next('";" behind "}"', ';');
+    next('";" after "}"', ';');
     sections.set(name, modules);
   }
   return sections;
@@ -72,7 +72,7 @@ export function jaasSection(path: string, from: string, name: string): ReadonlyM
   const modules = parseJaas(text, file).get(name);
   const kerberos = modules?.find(({ className }) => /Krb5LoginModule$/.test(className));
   if (kerberos !== undefined)
-    throw new LabError('BAD_CONFIG', `${file}: ${name}: ${kerberos.className}: Kerberos is not offered`, {
+    throw new LabError('BAD_CONFIG', `${file}: ${name}: ${kerberos.className}: Kerberos is not supported`, {
       remedy: 'use org.apache.zookeeper.server.auth.DigestLoginModule',
     });
   return modules && new Map(modules.flatMap(({ options }) => [...options]));

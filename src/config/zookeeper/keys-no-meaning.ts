@@ -24,9 +24,9 @@ function group(where: KeyPlace, note: string, words: string, type?: ZooKeeperKey
 
 export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
   // Keys of QuorumPeerConfig's own.
-  ...group('zoo.cfg', "the backlog is the system's own", 'clientPortListenBacklog=-1', 'integer'),
-  ...group('zoo.cfg', 'certificates are read at the start', 'sslQuorumReloadCertFiles=false', 'boolean'),
-  ...group('zoo.cfg', 'Kerberos is not offered', 'quorum.auth.kerberos.servicePrincipal', 'text'),
+  ...group('zoo.cfg', "the system's default backlog is used", 'clientPortListenBacklog=-1', 'integer'),
+  ...group('zoo.cfg', 'certificates are read at startup', 'sslQuorumReloadCertFiles=false', 'boolean'),
+  ...group('zoo.cfg', 'Kerberos is not supported', 'quorum.auth.kerberos.servicePrincipal', 'text'),
   ...group('zoo.cfg', 'connections need no threads', 'quorum.cnxn.threads.size', 'integer'),
   ...group('zoo.cfg', 'there is no JVM', 'jvm.pause.monitor=false', 'boolean'),
   ...group(
@@ -37,28 +37,28 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
   ),
   ...group(
     'zoo.cfg',
-    'nothing is put off, and nothing forgotten',
+    'metrics are never deferred or dropped',
     `metricsProvider.numWorkerThreads metricsProvider.maxQueueSize metricsProvider.workerShutdownTimeoutMs`,
     'text',
   ),
   ...group(
     'zoo.cfg',
-    'as in 3.8.4 only -Dzookeeper.multiAddress.enabled=true lets a server have several addresses',
+    'as in 3.8.4, only -Dzookeeper.multiAddress.enabled=true allows several addresses per server',
     'multiAddress.enabled=false',
     'boolean',
   ),
 
   // System properties of the server.
-  ...group('both', 'the next address is tried where one does not answer', 'multiAddress.reachabilityCheckEnabled'),
-  ...group('both', 'the AdminServer speaks HTTP/1.1', 'admin.httpVersion=11'),
+  ...group('both', 'the next address is tried if one does not respond', 'multiAddress.reachabilityCheckEnabled'),
+  ...group('both', 'the AdminServer uses HTTP/1.1', 'admin.httpVersion=11'),
   ...group(
     'both',
-    'snapshots are always synced, and laid out as those of 3.8.4',
+    'snapshots are always synced and use the 3.8.4 format',
     'forceSnapshotSync=false serializeLastProcessedZxid.enabled',
   ),
   ...group(
     'both',
-    'one loop does what threads do there',
+    "a single event loop replaces ZooKeeper's threads",
     `nio.numSelectorThreads nio.numWorkerThreads nio.directBufferBytes nio.shutdownTimeout
     commitProcessor.numWorkerThreads commitProcessor.shutdownTimeout commitProcessor.maxReadBatchSize
     commitProcessor.maxCommitBatchSize request_throttler.shutdownTimeout intBufferStartingSizeBytes
@@ -67,30 +67,30 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
   ),
   ...group(
     'both',
-    'one way to keep watches',
+    'there is only one watch manager',
     `watchManagerName=org.apache.zookeeper.server.watch.watchmanager watcherCleanThreshold
     watcherCleanIntervalInSeconds watcherCleanThreadsNum maxInProcessingDeadWatchers`,
   ),
-  ...group('both', 'answers are made anew each time', 'maxResponseCacheSize maxGetChildrenResponseCacheSize'),
+  ...group('both', 'responses are not cached', 'maxResponseCacheSize maxGetChildrenResponseCacheSize'),
   ...group('both', 'acknowledgements are not logged', 'leader.ackLoggingFrequency'),
   ...group(
     'both',
-    'a follower carries observers to the leader, and keeps nothing for them',
+    'a follower relays observers to the leader and buffers nothing for them',
     'observerMaster.sizeLimit',
   ),
-  ...group('property', 'small packets are never held back', 'follower.nodelay=true leader.nodelay=true'),
-  ...group('both', "the system's own", 'tcpKeepAlive=false clientTcpKeepAlive=false'),
+  ...group('property', 'TCP_NODELAY is always set', 'follower.nodelay=true leader.nodelay=true'),
+  ...group('both', "the system's default is used", 'tcpKeepAlive=false clientTcpKeepAlive=false'),
   ...group(
     'both',
-    'nothing is counted or kept for it',
+    'these statistics are not collected',
     `pathStats.* messageTracker.BufferSize messageTracker.Enabled audit.impl.class`,
   ),
-  ...group('both', 'one way to serve clients', 'netty.*'),
+  ...group('both', 'there is only one connection factory', 'netty.*'),
   {
     key: 'serverCnxnFactory',
     where: 'both',
     state: 'no meaning here',
-    note: 'one way to serve clients; that of Netty has to be named for TLS, as there',
+    note: 'there is only one connection factory; as in ZooKeeper, TLS requires naming the Netty one',
     asks: (value) => !/^org\.apache\.zookeeper\.server\.(NIO|Netty)ServerCnxnFactory$/.test(value),
   },
   ...['ssl.keyStore.type', 'ssl.trustStore.type', 'ssl.quorum.keyStore.type', 'ssl.quorum.trustStore.type'].map(
@@ -98,28 +98,28 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
       key,
       where: 'both',
       state: 'no meaning here',
-      note: 'PEM, PKCS12 and JKS are told apart by what is in the file; there are no others',
+      note: "PEM, PKCS12 and JKS are detected from the file's contents; other types are not supported",
       asks: (value) => !/^(pem|pkcs12|jks)?$/i.test(value),
     }),
   ),
-  ...group('both', 'of Java, or with the usual value alone', 'ssl.* fips-mode'),
+  ...group('both', 'specific to Java, or only the default value is supported', 'ssl.* fips-mode'),
   ...group(
     'both',
-    'Kerberos is not offered',
+    'Kerberos is not supported',
     `kerberos.* security.auth_to_local requireKerberosConfig kinit jaasLoginRenew
     requireClientAuthScheme`,
   ),
-  ...group('property', 'Kerberos is not offered', 'zookeeper.server.principal zookeeper.server.realm'),
+  ...group('property', 'Kerberos is not supported', 'zookeeper.server.principal zookeeper.server.realm'),
   ...group('both', 'there is no controller', 'controllerPort'),
   ...group('property', 'there is no controller', 'zookeeper.clientPortAddress'),
   ...group(
     'both',
-    'a matter of logs and of JMX, which are not there',
+    'configures Java logging or JMX, which are not available',
     'jmx.* log.dir log.file log.threshold root.logger',
   ),
   ...group(
     'property',
-    "JMX is not offered, and nothing listens there; the AdminServer's /commands has what it tells",
+    "JMX is not supported and the port is not opened; use the AdminServer's /commands instead",
     'com.sun.management.jmxremote.port',
   ),
   ...group('both', "for ZooKeeper's own tests", 'testingonly.initialZxid'),
@@ -127,7 +127,7 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
   // System properties of clients.
   ...group(
     'both',
-    'of clients',
+    'applies to clients only',
     'clientCnxnSocket disableAutoWatchReset request.timeout client.* sasl.* client.secure canonicalize.hostname',
   ),
 ];

@@ -22,10 +22,10 @@ const refused = (
 });
 
 export const REFUSED_KEYS: readonly ZooKeeperKey[] = [
-  refused('oraclePath', 'zoo.cfg', 'the quorum oracle is not offered: with a third server there is no need of one'),
+  refused('oraclePath', 'zoo.cfg', 'the quorum oracle is not supported; with a third server it is unnecessary'),
   ...['ssl', 'ssl.quorum'].flatMap((of) => [
-    refused(`${of}.crl`, 'both', 'the lists of revoked certificates that a certificate names are not fetched', isTrue),
-    refused(`${of}.ocsp`, 'both', 'nobody is asked whether a certificate has been revoked', isTrue),
+    refused(`${of}.crl`, 'both', 'certificate revocation lists are not fetched', isTrue),
+    refused(`${of}.ocsp`, 'both', 'OCSP revocation checks are not supported', isTrue),
     refused(`${of}.context.supplier.class`, 'both', 'there is no Java to run it'),
   ]),
 ];

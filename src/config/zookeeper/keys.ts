@@ -70,5 +70,5 @@ export function meantProperty(key: string): string | undefined {
 
 /** What to say of an unknown key. */
 export function askWhetherMeant(meant: string | undefined): string {
-  return meant === undefined ? '' : `; is ${meant} meant?`;
+  return meant === undefined ? '' : `; did you mean ${meant}?`;
 }

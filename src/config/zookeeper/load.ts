@@ -90,7 +90,7 @@ function configOf(zoo: ZooFile, settings: Settings, myid: number | undefined, ro
     );
   if (distributed && myid! > HIGHEST_SID_WITH_TTL && settings.flag('zookeeper.extendedTypesEnabled', false))
     throw new LabError('BAD_CONFIG', `${zoo.file}: extendedTypesEnabled: my id ${myid} is too high for it`, {
-      remedy: `give this server a number up to ${HIGHEST_SID_WITH_TTL}: sessions of others look like times to live`,
+      remedy: `Use a server id of at most ${HIGHEST_SID_WITH_TTL}. With higher ids, session ids are mistaken for TTLs.`,
       data: { exitCode: 2 },
     });
   const dataLogDir = zoo.properties.get('dataLogDir')?.value ?? zoo.dataDir;
@@ -303,7 +303,7 @@ function checkSameClient(zoo: ZooFile, client: Endpoint, own: QuorumServer): voi
   throw bad(
     zoo.properties.get('clientPort')!,
     `clients connect to ${client.host}:${client.port}, but server.${own.sid} says ${there.host}:${there.port}`,
-    'say it once: remove clientPort and clientPortAddress, or what follows the semicolon',
+    'Specify the client port once: remove clientPort and clientPortAddress, or the part after the semicolon.',
   );
 }
 
@@ -345,8 +345,8 @@ function checkThere(zoo: ZooFile, root: string, directories: readonly string[], 
     .map((directory) => join(belowRoot(root, directory), 'version-2'))
     .find((path) => !existsSync(path));
   if (missing === undefined) return;
-  throw new LabError('NOT_FOUND', `${missing} is missing, and none may be made`, {
-    remedy: `make it, or take out ${settings.place('zookeeper.datadir.autocreate')} (${zoo.file})`,
+  throw new LabError('NOT_FOUND', `${missing} is missing, and automatic creation is disabled`, {
+    remedy: `Create it, or remove ${settings.place('zookeeper.datadir.autocreate')} (${zoo.file}).`,
     data: { exitCode: UNABLE_TO_ACCESS_DATADIR },
   });
 }

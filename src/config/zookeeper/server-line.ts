@@ -14,12 +14,13 @@ export function parseServerLine(property: JavaProperty): QuorumServer {
   const { key, raw } = property;
   const remedy = `write ${key}=host:2888:3888, with :observer and ;2181 where they are meant`;
   const [quorum = '', clientText = '', ...more] = raw.split(';');
-  const wrongForm = () => bad(property, `"${raw}" does not say host:port:port`, remedy);
+  const wrongForm = () => bad(property, `"${raw}" is not of the form host:port:port`, remedy);
   if (more.length > 0) throw wrongForm();
   const client = clientText === '' ? undefined : parseClient(property, clientText, remedy);
   const addresses = quorum.split('|').map((text) => parseAddress(property, text, remedy, wrongForm));
   const roles = new Set(addresses.flatMap(({ role }) => role ?? []));
-  if (roles.size > 1) throw bad(property, 'its addresses have different roles', 'say the role once, behind the last');
+  if (roles.size > 1)
+    throw bad(property, 'its addresses have different roles', 'Specify the role once, after the last address.');
   const [first, ...others] = addresses.map(({ address }) => address);
   return {
     sid: serverNumber(property),
@@ -37,7 +38,7 @@ function parseAddress(
   wrongForm: () => LabError,
 ): { readonly address: PeerAddress; readonly role: QuorumServer['type'] | undefined } {
   const parts = splitHostPort(text);
-  if (parts === undefined) throw bad(property, `"${text}" has a bracket without "]:" behind it`, remedy);
+  if (parts === undefined) throw bad(property, `"${text}" has an opening bracket without a closing "]:"`, remedy);
   const [host = '', quorumText, electionText, role] = parts;
   if (quorumText !== undefined && electionText === undefined)
     throw bad(property, 'the election port is missing', remedy);
@@ -57,7 +58,11 @@ function serverNumber(property: JavaProperty): number {
   const text = property.key.slice('server.'.length);
   const sid = parseLong(text);
   if (sid === undefined || !Number.isSafeInteger(Number(sid)))
-    throw bad(property, `"${text}" is not a server number`, 'write a whole number behind "server.", best 1 to 255');
+    throw bad(
+      property,
+      `"${text}" is not a server number`,
+      'Put an integer after "server.", preferably from 1 to 255.',
+    );
   if (sid < 0n) throw bad(property, `${text} is a negative server number`, 'number the servers from 1');
   return Number(sid);
 }
@@ -65,7 +70,7 @@ function serverNumber(property: JavaProperty): number {
 function parseClient(property: JavaProperty, text: string, remedy: string): QuorumServer['client'] {
   const parts = splitHostPort(text);
   if (parts === undefined || parts.length > 2 || !/^\+?\d+$/.test(parts.at(-1)!))
-    throw bad(property, `"${text}" after the semicolon is no client port`, remedy);
+    throw bad(property, `"${text}" after the semicolon is not a client port`, remedy);
   const port = portOf(property, parts.at(-1)!, remedy);
   if (parts.length === 1) return { host: '0.0.0.0', port };
   return { host: javaHost(parts[0]!), port };
@@ -73,7 +78,7 @@ function parseClient(property: JavaProperty, text: string, remedy: string): Quor
 
 function portOf(property: JavaProperty, text: string, remedy: string): number {
   if (!/^\+?\d+$/.test(text))
-    throw bad(property, `"${text}" is not a port`, /^\d+\s+$/.test(text) ? 'remove the blanks behind it' : remedy);
+    throw bad(property, `"${text}" is not a port`, /^\d+\s+$/.test(text) ? 'Remove the trailing whitespace.' : remedy);
   const port = Number(text);
   if (port > 65_535) throw bad(property, `"${text}" is not a port`, 'a port is a number up to 65535');
   return port;
@@ -82,5 +87,5 @@ function portOf(property: JavaProperty, text: string, remedy: string): number {
 function roleOf(property: JavaProperty, text: string): QuorumServer['type'] {
   const role = text.trim().toLowerCase();
   if (role === 'observer' || role === 'participant') return role;
-  throw bad(property, `"${text}" is no role`, 'write observer or participant, or leave it out');
+  throw bad(property, `"${text}" is not a valid role`, 'write observer or participant, or leave it out');
 }

@@ -34,12 +34,12 @@ export class Settings {
       this.warnings.push(
         findFileKey(key)?.where === 'zoo.cfg'
           ? `${placeOf(property)}: has no effect: write ${key} into zoo.cfg`
-          : `${placeOf(property)}: ZooKeeper knows no such property${askWhetherMeant(meantProperty(key))}`,
+          : `${placeOf(property)}: unknown ZooKeeper property${askWhetherMeant(meantProperty(key))}`,
       );
       return;
     }
     if (entry.state === 'works' || entry.asks?.(property.value) === false) return;
-    if (entry.state === 'refused') throw bad(property, entry.note, `take it out of ${property.file.split(':')[0]}`);
+    if (entry.state === 'refused') throw bad(property, entry.note, `Remove it from ${property.file.split(':')[0]}`);
     this.warnings.push(`${placeOf(property)}: has no effect here: ${entry.note}`);
   }
 
@@ -79,7 +79,7 @@ export class Settings {
     if (property === undefined) return fallback;
     const number = property.value.trim() === '' ? Number.NaN : Number(property.value);
     if (number <= 1) return number;
-    this.warnings.push(`${placeOf(property)}: "${property.value}" is no number up to 1; ${fallback} is used`);
+    this.warnings.push(`${placeOf(property)}: "${property.value}" is not a number of at most 1; ${fallback} is used`);
     return fallback;
   }
 

@@ -27,15 +27,10 @@ export function tlsOf(source: PropertySource, prefix: string): TlsConfig {
   const asked = (source.get(`${prefix}.enabledProtocols`) ?? named).split(',').map((one) => one.trim());
   const protocols = asked.filter((one) => OFFERED.includes(one));
   if (protocols.length === 0)
-    throw badProperty(source, `${prefix}.enabledProtocols`, `${asked.join(', ')} is not offered`, `use ${OFFERED}`);
+    throw badProperty(source, `${prefix}.enabledProtocols`, `${asked.join(', ')} is not supported`, `use ${OFFERED}`);
   const clientAuth = (source.get(`${prefix}.clientAuth`) ?? 'need').toLowerCase() as (typeof CLIENT_AUTH)[number];
   if (!CLIENT_AUTH.includes(clientAuth))
-    throw badProperty(
-      source,
-      `${prefix}.clientAuth`,
-      `"${clientAuth}" is none of its values`,
-      'use need, want or none',
-    );
+    throw badProperty(source, `${prefix}.clientAuth`, `"${clientAuth}" is not a valid value`, 'use need, want or none');
   return {
     key: own?.key,
     certificates: own?.key === undefined ? [] : own.certificates,

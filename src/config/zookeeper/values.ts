@@ -52,9 +52,9 @@ export function integer(property: JavaProperty): number {
   const { value } = property;
   const number = wholeNumber(value);
   if (number === undefined)
-    throw bad(property, `"${value}" is not a whole number`, 'write digits only, without a unit or a comment behind');
+    throw bad(property, `"${value}" is not a whole number`, 'Use digits only, without a unit or a trailing comment.');
   if (BigInt.asIntN(32, number) !== number)
-    throw bad(property, `"${value}" is more than 32 bits hold`, 'write a number up to 2147483647');
+    throw bad(property, `"${value}" does not fit in 32 bits`, 'write a number up to 2147483647');
   return Number(number);
 }
 

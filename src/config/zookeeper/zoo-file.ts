@@ -62,7 +62,7 @@ function readText(file: string, remedy: string): string {
 
 export function parseZoo(text: string, file: string, overlay: Readonly<Record<string, string>> = {}): ZooFile {
   if (/^(\u00ff\u00fe|\u00fe\u00ff)/.test(text))
-    throw badFile(file, 'is saved as UTF-16, of which ZooKeeper reads no line', 'save it as UTF-8 without a mark');
+    throw badFile(file, 'is saved as UTF-16, which ZooKeeper cannot read', 'save it as UTF-8 without a mark');
   const warnings: string[] = [];
   const properties = collect(text, file, warnings);
   for (const [key, value] of Object.entries(overlay))
@@ -82,7 +82,7 @@ export function parseZoo(text: string, file: string, overlay: Readonly<Record<st
   directory(properties.get('dataLogDir'), warnings);
   checkNumbers(properties, warnings);
   const participants = servers.filter((server) => server.type === 'participant').length;
-  if (participants === 2) warnings.push(`${file}: two servers tolerate no failure: three are the least that do`);
+  if (participants === 2) warnings.push(`${file}: two servers tolerate no failure; use at least three`);
   else if (participants > 2 && participants % 2 === 0)
     warnings.push(`${file}: an even number of servers tolerates no more failures than one fewer`);
   const clientPort = properties.get('clientPort');
@@ -111,7 +111,7 @@ function collect(text: string, file: string, warnings: string[]): Map<string, Ja
     if (hasComment(property)) warnings.push(`${placeOf(property)}: what begins with # is a part of the value`);
     const before = properties.get(property.key);
     if (before !== undefined && before.value !== property.value)
-      warnings.push(`${placeOf(property)}: was ${before.value} on line ${before.line}; the last counts`);
+      warnings.push(`${placeOf(property)}: was ${before.value} on line ${before.line}; the last value is used`);
     properties.set(property.key, property);
   }
   return properties;
@@ -123,14 +123,13 @@ function readDynamicFile(file: string, properties: Map<string, JavaProperty>): v
   if (pointer === undefined) return;
   for (const property of properties.values()) {
     if (DYNAMIC_KEY.test(property.key))
-      throw bad(property, 'must stand in the dynamic configuration file', `move it to ${pointer.value}`);
+      throw bad(property, 'must be in the dynamic configuration file', `move it to ${pointer.value}`);
   }
   const text = readText(pointer.value, `${placeOf(pointer)} names it: give the path of a file with server.N lines`);
   for (const property of parseJavaProperties(text, pointer.value)) {
-    if (property.key === 'version')
-      throw bad(property, 'stands in the name of the file, not inside', 'remove the line');
+    if (property.key === 'version') throw bad(property, 'belongs in the file name, not in the file', 'remove the line');
     if (!DYNAMIC_KEY.test(property.key))
-      throw bad(property, 'has no place in a dynamic configuration file', `move it to ${file}`);
+      throw bad(property, 'is not allowed in a dynamic configuration file', `move it to ${file}`);
     properties.set(property.key, property);
   }
   // Who writes these lines down again writes one file.
@@ -162,7 +161,7 @@ function whatUnknownMeans(key: string): string {
     return `has no effect in zoo.cfg: set the system property, SERVER_JVMFLAGS=-D${key}=...`;
   if (key.startsWith('zookeeper.') && findProperty(key) !== undefined)
     return `has no effect in zoo.cfg: write ${key.slice('zookeeper.'.length)}, without "zookeeper."`;
-  return `ZooKeeper knows no such key${askWhetherMeant(meantFileKey(key))}`;
+  return `unknown ZooKeeper key${askWhetherMeant(meantFileKey(key))}`;
 }
 
 /** Undefined where it is not set. */
@@ -189,7 +188,7 @@ function checkNumbers(properties: ReadonlyMap<string, JavaProperty>, warnings: s
     );
   const peerType = properties.get('peerType');
   if (peerType !== undefined && !PEER_TYPES.includes(peerType.value.toLowerCase()))
-    throw bad(peerType, `"${peerType.value}" is no role`, 'write participant or observer');
+    throw bad(peerType, `"${peerType.value}" is not a valid role`, 'write participant or observer');
   const metrics = properties.get('metricsProvider.className');
   if (metrics !== undefined && !METRICS_PROVIDERS.test(metrics.value))
     throw bad(
@@ -199,5 +198,5 @@ function checkNumbers(properties: ReadonlyMap<string, JavaProperty>, warnings: s
     );
   const retain = properties.get('autopurge.snapRetainCount');
   if (retain !== undefined && integer(retain) < 3)
-    warnings.push(`${placeOf(retain)}: is ${retain.value}; 3 is the least and is used`);
+    warnings.push(`${placeOf(retain)}: is ${retain.value}; using the minimum, 3`);
 }

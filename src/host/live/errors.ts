@@ -42,7 +42,8 @@ export function damagedStore(
 ): LabError {
   return new LabError('CORRUPT', `${path}: damaged data: ${what}`, {
     remedy:
-      'move the directory aside (keep it) and start again: a server of a quorum fetches what it lacks from the others',
+      'Move the directory aside (do not delete it) and start again. A quorum member fetches missing data from its ' +
+      'peers.',
     ...options,
   });
 }
@@ -84,7 +85,7 @@ export function diskError(error: unknown, path: string): LabError {
 export function faultText(error: unknown): string {
   if (error instanceof LabError && error.code !== 'ASSERTION') return error.toString();
   const { syscall, path } = error as NodeJS.ErrnoException;
-  if (syscall === 'uv_cwd') return 'the current directory is removed\n  cd to another';
+  if (syscall === 'uv_cwd') return 'the current directory no longer exists\n  Change to another directory.';
   if (syscall !== undefined && path !== undefined) return diskError(error, path).toString();
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
@@ -150,7 +151,7 @@ export function listenError(error: unknown, endpoint: Endpoint): LabError {
     });
   }
   return new LabError('ADDRESS_NOT_AVAILABLE', `${where}: cannot listen there: ${deepestMessage(error)}`, {
-    remedy: `give an address of this machine instead of ${endpoint.host}`,
+    remedy: `Specify an address of this machine instead of ${endpoint.host}.`,
     data,
     cause: error,
   });

@@ -214,9 +214,7 @@ export class LiveFaults {
   #watch(): void {
     const { file, log } = this.#options;
     const failed = (error: unknown): void => {
-      log.warn(
-        `${dirname(file)} cannot be watched (${messageOf(error)}): it is looked at every ${POLL_MS} ms for faults`,
-      );
+      log.warn(`${dirname(file)} cannot be watched (${messageOf(error)}); polling it for faults every ${POLL_MS} ms`);
       watchFile(file, { interval: POLL_MS, persistent: false }, () => this.#read());
     };
     let watcher: FSWatcher;
@@ -242,7 +240,7 @@ export class LiveFaults {
       read = parseFaultFile(readFileSync(file, 'utf8'), file);
     } catch (error) {
       if (systemCode(error) !== 'ENOENT') {
-        log.warn(`${messageOf(error)}; the faults stay as they are`);
+        log.warn(`${messageOf(error)}; the active faults are unchanged`);
         return;
       }
       read = NO_FAULTS;

@@ -81,7 +81,7 @@ export async function takeLock(at: string, shown: string): Promise<{ release(): 
         if (!['ENOENT', 'EEXIST'].includes(systemCode(error) ?? '')) throw error;
       }
     }
-    throw new LabError('LOCKED', `${shown}: others keep taking it`, {
+    throw new LabError('LOCKED', `${shown}: other processes keep acquiring the lock`, {
       remedy: 'start one process at a time on this directory',
     });
   } finally {

@@ -13,7 +13,7 @@ export function makeDirectory(path: string): void {
     make(path);
   } catch (error) {
     if (systemCode(error) !== 'ENOENT') throw diskError(error, path);
-    throw new LabError('DISK_FAILED', `${path}: no directory can be made there`, { remedy: 'name another one' });
+    throw new LabError('DISK_FAILED', `${path}: cannot create the directory`, { remedy: 'Specify another directory.' });
   }
 }
 

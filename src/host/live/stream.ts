@@ -85,7 +85,7 @@ export class LiveStream implements Stream {
       // Where nobody listens, the kernel may give a socket the very port that it asks for, and TCP then lets it reach
       // itself. It would also keep the port from whoever is about to listen there.
       if (socket.localPort === socket.remotePort && socket.localAddress === socket.remoteAddress) {
-        this.fail(Object.assign(new Error('it reached itself'), { code: 'ECONNREFUSED' }));
+        this.fail(Object.assign(new Error('the socket connected to itself'), { code: 'ECONNREFUSED' }));
         return;
       }
       this.#open = true;

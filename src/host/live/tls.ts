@@ -191,8 +191,8 @@ export function secureAccept(tls: TlsServer, accept: (stream: Stream) => StreamH
   try {
     createSecureContext(contextOf(tls));
   } catch (error) {
-    throw new LabError('BAD_CONFIG', `TLS cannot be spoken as it is asked for: ${messageOf(error)}`, {
-      remedy: 'look at the keys and at ssl.ciphersuites',
+    throw new LabError('BAD_CONFIG', `invalid TLS configuration: ${messageOf(error)}`, {
+      remedy: 'Check the key stores and ssl.ciphersuites.',
     });
   }
   const options = {
@@ -220,7 +220,7 @@ export function secureAccept(tls: TlsServer, accept: (stream: Stream) => StreamH
         void isRightHost(tls, certificate, from.host, aliasesOf).then((isRight) => {
           if (stream.isOver) return;
           if (!isRight) {
-            tls.refused?.(from, `its certificate is not one of ${from.host}`);
+            tls.refused?.(from, `its certificate does not match ${from.host}`);
             raw.destroy();
             return;
           }
@@ -301,7 +301,7 @@ export function secureConnect(
         void isRightHost(tls, certificate, endpoint.host, aliasesOf).then((isRight) => {
           if (stream.isOver) return;
           if (!isRight) {
-            socket.destroy(new Error(`the certificate is not one of ${endpoint.host}`));
+            socket.destroy(new Error(`the certificate does not match ${endpoint.host}`));
             return;
           }
           stream.opened(socket, handler);

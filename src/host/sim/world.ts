@@ -292,7 +292,7 @@ export class World {
     if (this.#eventsNow > MOST_EVENTS_AT_ONCE)
       throw new LabError(
         'LIVELOCK',
-        `${this.#eventsNow} events at one moment, ${kernel.nowMs} ms: the time stands still`,
+        `livelock: ${this.#eventsNow} events at ${kernel.nowMs} ms without virtual time advancing`,
       );
     kernel.nowMs = next.atMs;
     this.#digest.number(next.atMs);

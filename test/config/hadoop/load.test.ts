@@ -279,7 +279,7 @@ describe('what is said of a mistake', () => {
   test.each([
     ['<!-- a -- b -->', "'--' is not allowed within a comment"],
     [property('a', 'b]]>c'), "']]>' is not allowed within text"],
-    [property('a', 'b\x01c'), 'there is a character that XML has not: code 1'],
+    [property('a', 'b\x01c'), 'invalid XML character with code 1'],
     [property('a', 'b &foo; c'), 'the entity &foo; is not declared'],
     ['<property name="a" value="x<y"/>', "'<' is not allowed within an attribute"],
     ['<xi:include href="x.xml"/>', 'the prefix of <xi:include> is not declared (xmlns:xi)'],
@@ -324,8 +324,8 @@ describe('what is said of a mistake', () => {
     ['getTimeMs', 'dfs.ha.log-roll.period', '2 weeks', '"2 weeks" is not a time'],
     ['getTimeMs', 'ha.zookeeper.session-timeout.ms', '10s', '"10s" is not a whole number of milliseconds, without'],
     ['getDecimal', 'dfs.namenode.safemode.threshold-pct', '0,999', '"0,999" is not a number'],
-    ['getInt', 'dfs.namenode.replication.min', '0', '"0" is refused by Hadoop, for which 1 is the least'],
-    ['getInt', 'dfs.replication.max', '70000', '"70000" is refused by Hadoop, for which 32767 is the most'],
+    ['getInt', 'dfs.namenode.replication.min', '0', '"0" is rejected by Hadoop: 1 is the minimum'],
+    ['getInt', 'dfs.replication.max', '70000', '"70000" is rejected by Hadoop: 32767 is the maximum'],
   ] as const)('%s names file, key and value', (getter, key, value, message) => {
     const conf = load(property(key, value));
     expect(() => conf[getter](key)).toThrow(`${join(dir, 'hdfs-site.xml')}: line 3: ${key}: ${message}`);
@@ -334,7 +334,9 @@ describe('what is said of a mistake', () => {
   test('what is neither true nor false leaves the default, as in Hadoop', () => {
     const conf = load(property('dfs.permissions', 'off'));
     expect(conf.getBoolean('dfs.permissions.enabled')).toBe(true);
-    expect(conf.warnings.join()).toMatch(/line 3: dfs\.permissions: "off" is neither true nor false: true holds/);
+    expect(conf.warnings.join()).toMatch(
+      /line 3: dfs\.permissions: "off" is neither true nor false; using the default, true/,
+    );
   });
 
   test('the name is the one the file uses', () => {
@@ -369,6 +371,6 @@ describe('in what it is written', () => {
     expect(() => read(Buffer.from(site('\xc4\xe3', 'UTF-8'), 'latin1'))).toThrow(
       /hdfs-site\.xml: line 3: there are bytes that are not UTF-8/,
     );
-    expect(() => read(Buffer.from(site('x', 'klingon')))).toThrow(/line 1: "klingon" is no known encoding/);
+    expect(() => read(Buffer.from(site('x', 'klingon')))).toThrow(/line 1: unknown encoding "klingon"/);
   });
 });

@@ -95,7 +95,7 @@ test('quorum journals and quorums', () => {
 });
 
 test("servers with the other list's sign between them are told what stands there", () => {
-  const remedy = expect.stringContaining('commas stand between the servers');
+  const remedy = expect.stringContaining('Separate the servers of ha.zookeeper.quorum with commas');
   for (const text of ['m1:2181;m2:2181', 'm1;m2;m3:2181'])
     expect(() => zooKeeperQuorum(configurationOf({ 'ha.zookeeper.quorum': text }))).toThrow(
       expect.objectContaining({ message: expect.stringContaining(`"${text}" is not host:port`), remedy }),
@@ -116,10 +116,10 @@ test('host:port in its forms', () => {
 });
 
 test.each([
-  ['hdfs://MASTER_HOST:9000', 'this is a template'],
-  ['__MASTER_IP__:9000', 'this is a template'],
-  ['MY_HOST1', 'this is a template'],
-  ['my_host:9000', 'Hadoop takes letters, digits and hyphens'],
+  ['hdfs://MASTER_HOST:9000', 'This is an unrendered template'],
+  ['__MASTER_IP__:9000', 'This is an unrendered template'],
+  ['MY_HOST1', 'This is an unrendered template'],
+  ['my_host:9000', 'Hadoop accepts only letters, digits and hyphens'],
 ])('%s: a name that somebody has yet to fill in is told from one that Hadoop does not take', (text, remedy) => {
   expect(() => parseHostPort(text, 8020, 'k')).toThrow(
     expect.objectContaining({ remedy: expect.stringContaining(remedy) }),

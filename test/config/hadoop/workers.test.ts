@@ -43,17 +43,17 @@ test('DataNodes run where workers says; a long list is cut, and that is told', (
   const many = Array.from({ length: 200 }, (_, index) => `d${index + 1}`).join('\n');
   expect(hostsWith(many)).toEqual({
     hosts: 'd1 d2 d3',
-    warning: 'DIR/workers names 200 DataNodes: d1, d2, d3 stand for all of them',
+    warning: 'DIR/workers lists 200 DataNodes; the lab runs only d1, d2, d3',
   });
 });
 
 test('where nobody says so, on as many known hosts as there are replicas, and that is told', () => {
   expect(hostsWith(undefined)).toEqual({
     hosts: 'j1 j2 M1',
-    warning: 'there is no file workers: DataNodes run on j1, j2, M1, as many as dfs.replication wants (3)',
+    warning: 'there is no workers file: DataNodes run on j1, j2, M1, to satisfy dfs.replication (3)',
   });
   expect(hostsWith('localhost\n', { 'dfs.replication': '9' })).toEqual({
     hosts: 'j1 j2 M1 m2',
-    warning: expect.stringContaining('names no host but this one'),
+    warning: expect.stringContaining('lists only the local host'),
   });
 });

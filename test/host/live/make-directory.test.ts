@@ -17,7 +17,7 @@ test('with its parents, and where it is already', () => {
 
 const WAY = /a file is where a directory should be/;
 const refused: readonly (readonly [path: string, reason: RegExp])[] = [
-  ...(process.platform === 'linux' ? [['/proc/lab/x', /no directory can be made there/] as const] : []),
+  ...(process.platform === 'linux' ? [['/proc/lab/x', /cannot create the directory/] as const] : []),
   ['/dev/null/lab', WAY],
   [join(home, 'file'), WAY],
   [join(home, 'file/lab'), WAY],

@@ -119,7 +119,7 @@ describe('TLS', () => {
   test('who comes from another host than its certificate says is refused by the server', async () => {
     const port = await start({ checksHost: true });
     expect(await talk(port, client, 'hello', 1)).not.toContain('hello');
-    expect(refused).toContainEqual(expect.stringMatching(/certificate is not one of 127/));
+    expect(refused).toContainEqual(expect.stringMatching(/certificate does not match 127/));
   });
 
   test('a client cannot ask for one handshake after the other', async () => {
@@ -132,7 +132,7 @@ describe('TLS', () => {
   });
 
   test('a port for which there is no suite is not opened', async () => {
-    await expect(start({ ciphers: 'nosuch' })).rejects.toThrow(/TLS cannot be spoken.*no cipher match/);
+    await expect(start({ ciphers: 'nosuch' })).rejects.toThrow(/invalid TLS configuration.*no cipher match/);
   });
 
   test('one port may serve both kinds', async () => {
