@@ -227,7 +227,7 @@ class DataNode implements TransferNode, DataNodeParts, DataNodeAdmin {
 
   poolLeft(): void {
     if (this.#pools.some((pool) => pool.actors.length > 0)) return;
-    this.host.exit(0, 'Exiting Datanode: no NameNode has anything to do with it');
+    this.host.exit(0, 'Exiting Datanode: all NameNodes have rejected it');
   }
 
   // --- for transfers
@@ -360,7 +360,7 @@ class DataNode implements TransferNode, DataNodeParts, DataNodeAdmin {
     if (forUpgrade) {
       const untilMs = this.host.clock.wallMs() + this.config.restartExpiryMs;
       announceRestart(this.host, this.store, untilMs).catch((error: unknown) => {
-        this.host.log.warn(`writers will not find their blocks: ${messageOf(error)}`);
+        this.host.log.warn(`writers will be unable to resume their replicas: ${messageOf(error)}`);
       });
     }
     this.host.clock.after(SHUTDOWN_DELAY_MS, () => this.host.exit(0, 'shutdownDatanode'));
@@ -380,7 +380,7 @@ class DataNode implements TransferNode, DataNodeParts, DataNodeAdmin {
     if (path !== '/' && !isReport) return undefined;
     const body = isReport
       ? this.#blockScanner.report
-      : `DataNode ${this.config.hostName}: /jmx and /blockScannerReport tell how it is\n`;
+      : `DataNode ${this.config.hostName}: see /jmx and /blockScannerReport for its status\n`;
     return { status: 200, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body };
   }
 

@@ -200,7 +200,7 @@ class JournalNode implements JournalService {
     if (request.method !== 'GET' && request.method !== 'HEAD') return undefined;
     if (request.path === '/getJournal') return this.#serveSegment(request);
     if (request.path !== '/') return undefined;
-    const body = `JournalNode ${this.#hostAndPort}: /jmx tells how it is\n`;
+    const body = `JournalNode ${this.#hostAndPort}: see /jmx for its status\n`;
     return { status: 200, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body };
   }
 

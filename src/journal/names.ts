@@ -46,12 +46,12 @@ export function newestSegment(paths: readonly string[], directories: readonly st
     newest = { path, lastTxid: parsed.lastTxid };
   }
   if (newest !== undefined) return newest.path;
-  throw new LabError('NOT_FOUND', `${directories.join(', ')}: no finalized segment of edits is there`);
+  throw new LabError('NOT_FOUND', `${directories.join(', ')}: there is no finalized edit log segment`);
 }
 
 /** Only a JournalNode's segments are there once; a NameNode's own are a copy. */
 export function noSegments(role: string): LabError {
-  return new LabError('UNSUPPORTED', `${role} is no JournalNode: it keeps no segments that others read`, {
+  return new LabError('UNSUPPORTED', `${role} is not a JournalNode, so it has no shared edit log segments`, {
     remedy: 'name JournalNodes: jn1, or journalnode for all of them',
   });
 }

@@ -25,7 +25,7 @@ export async function serveSegment(
   const segmentTxid = query.get('segmentTxId');
   if (journalId === null || journalId === '') return problem(400, 'the parameter jid is missing');
   if (segmentTxid === null || !/^\d{1,19}$/.test(segmentTxid))
-    return problem(400, 'the parameter segmentTxId is missing or no number');
+    return problem(400, 'the parameter segmentTxId is missing or not a number');
   const journal = await find(journalId);
   const { storage } = journal.state;
   if (storage === undefined) return problem(500, `Journal ${journalId} is not formatted`);

@@ -60,7 +60,7 @@ export class Syncer implements Machine<SyncerInput, SyncerEffect> {
       case 'failed': {
         // Of a peer that is down only those want to hear who look for it.
         const level = this.#missing.length === 0 ? 'debug' : 'info';
-        const message = `nothing more from ${this.#peers[this.#peer]} this time: ${input.reason}`;
+        const message = `stopped syncing from ${this.#peers[this.#peer]} until the next round: ${input.reason}`;
         return [{ type: 'log', level, message }, ...this.#rest()];
       }
     }

@@ -265,13 +265,14 @@ function topFrom(conf: Configuration): NameNodeConfig['top'] {
   const key = 'dfs.namenode.top.windows.minutes';
   const minutes = conf.getList(key).map(Number);
   if (minutes.length === 0 || minutes.some((each) => !(Number.isInteger(each) && each > 0)))
-    throw bad(conf, key, `"${conf.get(key)}" is no list of minutes`, 'write 1,5,25');
+    throw bad(conf, key, `"${conf.get(key)}" is not a list of minutes`, 'write 1,5,25');
   return { minutes, users: conf.getInt('dfs.namenode.top.num.users') };
 }
 
 function checksumType(conf: Configuration): ChecksumTypeProto {
   const [type, key] = [checksumTypeOf(conf), 'dfs.checksum.type'];
-  if (type === undefined) throw bad(conf, key, `"${conf.get(key)}" is no type`, 'use CRC32C, CRC32 or NULL');
+  if (type === undefined)
+    throw bad(conf, key, `"${conf.get(key)}" is not a checksum type`, 'use CRC32C, CRC32 or NULL');
   return type;
 }
 

@@ -57,8 +57,8 @@ export class Resources {
     // Also where there are not as many: then no room that is made helps (HDFS-16697).
     if (!enough)
       this.#host.log.warn(
-        `${some} of ${redundant.length} directories of edits have room, and ` +
-          `dfs.namenode.resource.checked.volumes.minimum asks for ${minimum}`,
+        `${some} of ${redundant.length} edits directories have free space, but ` +
+          `dfs.namenode.resource.checked.volumes.minimum requires ${minimum}`,
       );
     return all === required.length && enough;
   }
@@ -100,7 +100,7 @@ export class Resources {
     const { log } = this.#host;
     if (available) {
       if (!this.#safeMode.isForRoom) return;
-      log.info('NameNode has room on its disks again. Leaving safe mode.');
+      log.info('NameNode has enough free disk space again. Leaving safe mode.');
       this.#safeMode.leaveForRoom();
       return;
     }

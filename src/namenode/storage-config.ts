@@ -62,7 +62,7 @@ function sharedEditsOf(conf: Configuration, withHa: boolean, key: string): strin
       conf,
       key,
       'Invalid configuration: a shared edits dir must not be specified if HA is not enabled.',
-      'take it out, or name two NameNodes at least in dfs.ha.namenodes.<nameservice>',
+      'Remove it, or list at least two NameNodes in dfs.ha.namenodes.<nameservice>.',
     );
   if (!isQuorumJournal(text)) {
     throw bad(

@@ -189,7 +189,7 @@ class Newcomer extends Talk {
     const found = this.next();
     if (found === undefined) return;
     const { status, token } = found.packet;
-    if (status === AuthStatus.ERROR) throw new LabError('AUTH_FAILED', 'it does not let us in: see its log');
+    if (status === AuthStatus.ERROR) throw new LabError('AUTH_FAILED', 'it rejected our authentication: see its log');
     const answer = this.#conversation.answer(token ?? Buffer.alloc(0));
     if (answer === undefined) this.open();
     else this.say(AuthStatus.IN_PROGRESS, answer);
@@ -224,7 +224,8 @@ class Doorkeeper extends Talk {
         this.#initial = this.received.subarray(0, found.length);
         this.received = this.received.subarray(found.length);
       } else if (!isAuthPacket(this.received)) {
-        if (this.#auth.isRequired) throw new LabError('AUTH_FAILED', 'it does not authenticate, and has to');
+        if (this.#auth.isRequired)
+          throw new LabError('AUTH_FAILED', 'it does not authenticate, but authentication is required');
         this.#letIn();
         return;
       } else {

@@ -184,7 +184,7 @@ async function checkMyId(host: Host, config: QuorumPeerConfig): Promise<void> {
   if (Number(text) === config.sid) return;
   throw new LabError(
     'BAD_CONFIG',
-    `${path} says ${JSON.stringify(text.slice(0, 40))}, but this server is server.${config.sid}`,
+    `${path} contains ${JSON.stringify(text.slice(0, 40))}, but this server is server.${config.sid}`,
     {
       remedy: `write ${config.sid} into ${path}, or give this server a dataDir of its own`,
     },

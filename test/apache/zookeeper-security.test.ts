@@ -96,7 +96,7 @@ test('servers of both makes log in to each other, and the switch-on goes one by 
     await ensemble.start(3, 'ours', { sids, lines: ['admin.enableServer=false'] });
     await ensemble.serving(1, 2);
     await eventually('a refusal', () =>
-      /does not authenticate, and has to/.test(ensemble.output(1)) ? true : undefined,
+      /does not authenticate, but authentication is required/.test(ensemble.output(1)) ? true : undefined,
     );
     await expect(ensemble.mode(3)).resolves.toBeUndefined();
   } finally {

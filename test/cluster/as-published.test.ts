@@ -169,7 +169,7 @@ test('a login that java.env asks for, with a file of the host it was copied from
   expect(told(found)).toMatch(
     /java\.security\.auth\.login\.config: ENOENT.*: the lab runs without TLS and authentication/,
   );
-  expect(told(found)).toContain('is quorum.auth.learner.saslLoginContext meant?');
+  expect(told(found)).toContain('did you mean quorum.auth.learner.saslLoginContext?');
 });
 
 test("what ZooKeeper's servers would end with is said before one starts", async () => {
@@ -294,9 +294,9 @@ test('keys with a slip in them, which Hadoop would pass over in silence', async 
   });
   write('core-site.xml', { 'fs.defaultFs': 'hdfs://prod', 'fs.obs.impl': 'com.example.Obs', ...QUORUM });
   const found = told(await draftPlan(dir));
-  expect(found.match(/is (\S+) meant\?/g)).toEqual([
-    'is fs.defaultFS meant?',
-    'is dfs.permissions.enabled meant?',
+  expect(found.match(/did you mean (\S+)\?/g)).toEqual([
+    'did you mean fs.defaultFS?',
+    'did you mean dfs.permissions.enabled?',
     'is dfs.namenode.http-address.prod.namenode41 meant?',
   ]);
   write('hdfs-site.xml', {});
@@ -365,7 +365,7 @@ test('nameservices that clients know, of another cluster or of routers, are not 
     write('hdfs-site.xml', settings);
     const found = await draftPlan(dir);
     expect(found.cluster.nameservices.map(({ id }) => id)).toEqual(['prod']);
-    expect(told(found)).toMatch(/line 2: dfs\.nameservices: far, fed: .* not started/);
+    expect(told(found)).toMatch(/line 2: dfs\.nameservices: far, fed: not started, because/);
   }
   write('hdfs-site.xml', { ...suffixed, 'fs.defaultFS': 'hdfs://fed' });
   expect((await draftPlan(dir)).cluster.conf.get('fs.defaultFS')).toBe('hdfs://prod');

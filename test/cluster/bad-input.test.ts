@@ -209,7 +209,7 @@ test('conf writes over nothing but what it has written itself', async () => {
   writeFileSync(join(mine, 'core-site.xml'), 'written by halab conf');
   expect(await at.halab('conf', mine)).toMatchObject({
     code: 1,
-    err: expect.stringMatching(/hdfs-site\.xml is there/),
+    err: expect.stringMatching(/hdfs-site\.xml already exists/),
   });
   expect(readFileSync(join(mine, 'core-site.xml'), 'utf8')).toBe('written by halab conf');
 });

@@ -156,7 +156,7 @@ describe('who runs where', () => {
       'm4 jn4 d.x d.zkfc-x',
     ]);
     expect(seenBy(plan, 'd')).toMatchObject({ nameservice: 'd', journal: 'd', electionZnode: '/hadoop-ha/d' });
-    expect(() => seenBy(plan)).toThrow(/nameservices c, d/);
+    expect(() => seenBy(plan)).toThrow(/nameservices \(c, d\)/);
   });
 
   test('without HA a NameNode a nameservice, and nothing that would elect one', async () => {

@@ -85,7 +85,7 @@ test.each([
   ['hosts:\n  m1: [zookeeper]\ncolour: red\n', /line 3: unknown key colour/],
   ['profile: slow\nhosts:\n  m1: [zookeeper]\n', /line 1: unknown profile slow/],
   ['hosts:\n  m1: [zookeeper, zookeper]\n', /line 2: hosts\.m1: unknown role zookeper/],
-  ['hosts:\n  m1: [zkfc, zkfc]\n', /line 2: hosts\.m1: zkfc is there twice/],
+  ['hosts:\n  m1: [zkfc, zkfc]\n', /line 2: hosts\.m1: zkfc is listed twice/],
   ['hosts:\n  m1: yes\n', /line 2: hosts\.m1: no list of roles/],
   [
     'hosts:\n  m1: {address: 10.0.0.1, roles: [zkfc]}\n',

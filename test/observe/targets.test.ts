@@ -68,7 +68,7 @@ describe('roles', () => {
     await expect(found('ns2.active')).rejects.toThrow('no NameNode is active');
     await expect(found('active')).rejects.toMatchObject({
       message: 'active is ambiguous: the lab has the nameservices ns1, ns2',
-      remedy: 'say ns1.active or ns2.active',
+      remedy: 'Specify ns1.active or ns2.active.',
     });
   });
 

@@ -369,7 +369,7 @@ describe('settings of the ensemble', () => {
 
   test.each([
     [true, []],
-    [false, ['zk1 forceSync=no: transactions are acknowledged before the disk holds them']],
+    [false, ['zk1 forceSync=no: transactions are acknowledged before they are synced to disk']],
   ])('forceSync %s: what a power failure may take', async (forceSync, warnings) => {
     const config = { mode: 'standalone', servers: [], forceSync } as const;
     const ensemble = new SimulatedEnsemble(12, { voters: 1, config });

@@ -275,7 +275,7 @@ function withQuorum(conf: LoadedConfiguration): LoadedConfiguration {
   const id = ownNameserviceIds(conf).find((each) => conf.getBoolean(keySet(conf, AUTOMATIC, each)));
   if (id === undefined || withoutHa(conf, id)) return conf;
   const hosts = parseQuorumJournal(editsOf(conf, id), SHARED_EDITS).nodes.map(({ host }) => `${host}:2181`);
-  const warning = `${conf.dir}: there is no core-site.xml, so ha.zookeeper.quorum is not set; using ${hosts.join(', ')}`;
+  const warning = `${conf.dir}: ha.zookeeper.quorum is not set (there is no core-site.xml); using ${hosts.join(', ')}`;
   return conf.amended(new Map([['ha.zookeeper.quorum', hosts.join(',')]]), THE_LAB, [warning]);
 }
 

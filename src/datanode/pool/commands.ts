@@ -65,7 +65,7 @@ export class Commands {
       case Command.NullDatanodeCommand:
         return;
       default:
-        log.warn(`Unknown DatanodeCommand action: ${command.cmdType}; caching and erasure coding are not offered here`);
+        log.warn(`Unknown DatanodeCommand action: ${command.cmdType}; caching and erasure coding are not supported`);
     }
   }
 

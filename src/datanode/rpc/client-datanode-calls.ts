@@ -35,7 +35,7 @@ export function clientDatanodeCalls(node: TransferNode, admin: DataNodeAdmin): B
     if (user !== config.user) throw remoteException(JavaException.ACCESS_CONTROL, 'Permission denied.');
   };
   const notOffered = (what: string): never => {
-    throw remoteException(JavaException.UNSUPPORTED_OPERATION, `${what} is not offered by this DataNode`);
+    throw remoteException(JavaException.UNSUPPORTED_OPERATION, `${what} is not supported by this DataNode`);
   };
   const reconfiguration = new Reconfiguration(
     {

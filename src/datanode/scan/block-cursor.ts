@@ -42,7 +42,7 @@ export class BlockCursor {
       const text = await host.disk.readFile(file);
       return new BlockCursor(host, root, text === undefined ? undefined : parsed(text.toString()));
     } catch (error) {
-      host.log.warn(`${file}: the scan of blocks begins anew: ${messageOf(error)}`);
+      host.log.warn(`${file}: restarting the block scan: ${messageOf(error)}`);
       return new BlockCursor(host, root, undefined);
     }
   }

@@ -38,7 +38,7 @@ export async function openVolumes(host: Host, config: DataNodeConfig): Promise<O
   // One directory that another DataNode has, or that is not ours: say just that.
   if (hasCode(first, 'LOCKED', 'CORRUPT', 'UNSUPPORTED_LAYOUT')) throw first;
   throw new LabError('DISK_FAILED', `${tooMany(config, volumes.length, failures.length)}: ${messageOf(first)}`, {
-    remedy: 'Mend the directories of dfs.datanode.data.dir, or raise dfs.datanode.failed.volumes.tolerated.',
+    remedy: 'Repair the directories of dfs.datanode.data.dir, or raise dfs.datanode.failed.volumes.tolerated.',
   });
 }
 

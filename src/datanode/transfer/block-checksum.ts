@@ -24,7 +24,7 @@ export async function blockChecksum(
     const { checksum } = source;
     const sums = await sumsOf(source, asked);
     if (options.blockChecksumType === BlockChecksumTypeProto.COMPOSITE_CRC && (options.stripeLength ?? 0n) > 0n)
-      throw ioException('striped block checksums belong to erasure coding, which this DataNode does not offer');
+      throw ioException('striped block checksums require erasure coding, which this DataNode does not support');
     channel.write(
       encodeDelimited(BlockOpResponseProto, {
         status: Status.SUCCESS,

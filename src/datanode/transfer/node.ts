@@ -42,7 +42,7 @@ export function timeoutFor(node: TransferNode, hops: number): number {
 /** NameNodes hear of a finished replica whose files somebody has cut, deleted or spoilt. True if it is so. */
 export async function accuseIfDamaged(node: TransferNode, replica: Replica): Promise<boolean> {
   if (!(await node.store.isDamaged(replica))) return false;
-  node.host.log.warn(`${replica.dataPath}, or its meta file, is not as it was left`);
+  node.host.log.warn(`${replica.dataPath} or its meta file has changed unexpectedly`);
   node.reportBad(replica, node.identityIn(replica.poolId));
   return true;
 }

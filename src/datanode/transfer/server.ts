@@ -159,7 +159,7 @@ export class TransferServer {
         channel.write(
           encodeDelimited(ReleaseShortCircuitAccessResponseProto, {
             status: Status.ERROR_INVALID,
-            error: 'Short-circuit shared memory segments are not offered by this DataNode',
+            error: 'Short-circuit shared memory segments are not supported by this DataNode',
           }),
         );
         return false;

@@ -80,7 +80,7 @@ export function takeSegment(
   const { committedTxid = 0n } = journal;
   if (endTxid > committedTxid)
     throw ioException(
-      `segment ${startTxid}-${endTxid} ends behind ${committedTxid}, the last txid known to be committed${suffix}`,
+      `segment ${startTxid}-${endTxid} ends after ${committedTxid}, the last txid known to be committed${suffix}`,
     );
   if (openTxid === startTxid) throw illegalState(`${inProgressName(startTxid)} is being written${suffix}`);
   const existing = fileAt(startTxid, view, journal.directory);

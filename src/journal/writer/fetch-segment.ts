@@ -52,6 +52,6 @@ export async function* fetchSegment(
     yield piece;
   }
   if (received !== Number(announced)) {
-    throw new LabError('CONNECTION_CLOSED', `${url}: ${received} bytes came of the ${announced} that were announced`);
+    throw new LabError('CONNECTION_CLOSED', `${url}: received ${received} of the ${announced} announced bytes`);
   }
 }

@@ -175,8 +175,8 @@ export class QuorumReader {
         `journal ${journalId}: transaction ${next} cannot be read from any JournalNode\n${failures.join('\n')}`,
         {
           remedy:
-            'Look at the logs of these JournalNodes; their HTTP port (dfs.journalnode.http-address) must be ' +
-            'reachable from here.',
+            'Check the logs of these JournalNodes. Their HTTP port (dfs.journalnode.http-address) must be ' +
+            'reachable from this host.',
         },
       );
     }

@@ -44,7 +44,7 @@ export async function replayLocal(parts: LocalReplayParts): Promise<void> {
         ? `Gap in transactions. Expected to be able to read up until at least txid ${seen} but unable to find any ` +
             `edit logs containing txid ${next}`
         : `There appears to be a gap in the edit log.  We expected txid ${next}, but got txid ${beyond}.`,
-      { remedy: `Bring the missing edits_* file back to one of ${directories.editsDirs.join(', ')}.` },
+      { remedy: `Restore the missing edits_* file to one of ${directories.editsDirs.join(', ')}.` },
     );
   }
 }

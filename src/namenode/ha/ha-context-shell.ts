@@ -203,7 +203,7 @@ export class HaContextShell {
   #failed(error: unknown): void {
     const { host, lifetime } = this.#parts;
     if (lifetime.isEnding) {
-      host.log.info(`not stopped in order: ${messageOf(error)}`);
+      host.log.info(`did not stop cleanly: ${messageOf(error)}`);
     } else {
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
       host.log.error(`Error encountered requiring NN shutdown. Shutting down immediately. ${text}`);

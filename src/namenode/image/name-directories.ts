@@ -203,7 +203,7 @@ export class NameDirectories {
       if (first !== undefined && first.cTime !== info.cTime)
         throw new LabError(
           'INCONSISTENT',
-          `Directory ${dir} is in an inconsistent state: an upgrade was broken off between it and ${this.all[0]}`,
+          `Directory ${dir} is in an inconsistent state: an upgrade was interrupted between it and ${this.all[0]}`,
           { remedy: 'Run "hdfs namenode -rollback", or empty them and run "hdfs namenode -bootstrapStandby".' },
         );
       first ??= info;
@@ -219,7 +219,10 @@ export class NameDirectories {
         throw new LabError(
           'INCONSISTENT',
           `Directory ${dir} is in an inconsistent state: storage directory does not exist or is not accessible.`,
-          { remedy: 'Mount its disk. If it is a new one, make the directory: it gets what the others have.' },
+          {
+            remedy:
+              'Mount its disk. If the disk is new, create the directory; it is filled from the other directories.',
+          },
         );
       }
     }
@@ -282,7 +285,7 @@ export class NameDirectories {
     }
     if (damaged === undefined) return greatest ?? 0n;
     if (greatest === undefined) throw damaged;
-    this.#host.log.warn(`${damaged.message}; another directory does`);
+    this.#host.log.warn(`${damaged.message}; using another directory`);
     return greatest;
   }
 

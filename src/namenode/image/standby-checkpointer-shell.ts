@@ -124,7 +124,7 @@ export class StandbyCheckpointerShell implements StandbyService {
         rollingUpgrade.rollbackSaved(image.txid);
         return;
       } catch (error) {
-        host.log.warn(`${nameNodeId} has no image to go back to: ${messageOf(error)}`);
+        host.log.warn(`${nameNodeId} has no rollback image: ${messageOf(error)}`);
       }
     }
   }

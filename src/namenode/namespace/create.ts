@@ -84,7 +84,10 @@ export function create(ns: Namespace, caller: Caller, request: CreateRequest): A
   // A file that is overwritten hands nothing down.
   const nearest = resolved.inodes.findLast((inode) => inode?.kind === 'directory')!;
   if (encryptionZoneOf(nearest) !== undefined)
-    throw new HadoopError('UnsupportedOperationException', 'an encryption zone is not written in by this NameNode');
+    throw new HadoopError(
+      'UnsupportedOperationException',
+      'this NameNode does not support writing in an encryption zone',
+    );
   const asked = request.storagePolicy ? policyByName(request.storagePolicy) : undefined;
   if (request.storagePolicy && asked === undefined) {
     throw new HadoopError(

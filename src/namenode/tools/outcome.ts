@@ -62,7 +62,7 @@ export async function formatJournal(shared: QuorumJournal, options: ToolOptions)
   } catch (error) {
     if (!hasCode(error, 'QUORUM_LOST') || !error.message.includes('the current directory is not empty')) throw error;
     throw new LabError(error.code, error.message, {
-      remedy: 'A "yes" is for the name directories alone. To lose what the JournalNodes hold, too: -force.',
+      remedy: 'A "yes" applies only to the name directories. To erase the JournalNodes\' data too, use -force.',
       cause: error,
     });
   }

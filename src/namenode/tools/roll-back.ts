@@ -29,7 +29,7 @@ export async function rollBackUpgrade(host: Host, config: NameNodeConfig): Promi
     if (image === undefined)
       throw new LabError('NO_IMAGE', `No fsimage_rollback_* that can be read is in ${config.imageDirs.join(', ')}`, {
         remedy:
-          'Without one there is no way back here: roll back the NameNode that has it, then run "hdfs namenode ' +
+          'This NameNode cannot roll back without one. Roll back the NameNode that has it, then run "hdfs namenode ' +
           '-bootstrapStandby" on this one.',
       });
     const from = image.txid + 1n;

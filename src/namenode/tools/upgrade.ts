@@ -79,7 +79,11 @@ async function refuseSecond(shared: QuorumJournal, { cTime }: NamespaceInfo): Pr
     'INCONSISTENT',
     'It looks like the shared log is already being upgraded but this NN has not been upgraded yet. You should ' +
       "restart this NameNode with the '-bootstrapStandby' option to bring this NN in sync with the other.",
-    { remedy: 'If no other was upgraded, that was broken off: run "hdfs namenode -rollback", then -upgrade again.' },
+    {
+      remedy:
+        'If no other NameNode was upgraded, the upgrade was interrupted: run "hdfs namenode -rollback", then ' +
+        '-upgrade again.',
+    },
   );
 }
 
@@ -132,7 +136,7 @@ async function readPrevious({ disk }: Host, directories: NameDirectories): Promi
     const path = `${dir}/previous/VERSION`;
     const text = await disk.readFile(path);
     if (text === undefined)
-      throw new LabError('INCONSISTENT', `${path} does not exist: this NameNode was none before the upgrade`, {
+      throw new LabError('INCONSISTENT', `${path} does not exist: this NameNode was added after the upgrade`, {
         remedy: 'Roll back the one that was upgraded, then run "hdfs namenode -bootstrapStandby" here.',
       });
     try {

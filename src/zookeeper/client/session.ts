@@ -245,8 +245,8 @@ export class Session implements Machine<SessionInput, SessionEffect> {
     this.#seekMs = FIRST_SEEK_MS;
     const server = this.#current!;
     const message =
-      `session 0x${hex(answer.sessionId)} established on ${server.host}:${server.port}, negotiated ` +
-      `time-out ${answer.timeoutMs} ms`;
+      `session 0x${hex(answer.sessionId)} established on ${server.host}:${server.port}, negotiated timeout ` +
+      `${answer.timeoutMs} ms`;
     return [
       { type: 'log', level: 'info', message },
       { type: 'event', state: answer.readOnly === true ? 'ConnectedReadOnly' : 'SyncConnected' },
@@ -298,9 +298,9 @@ export class Session implements Machine<SessionInput, SessionEffect> {
   /** A server that lost its data, or was set back, hangs up for ever, and the session cannot even expire. */
   #refusedByAll(): SessionEffect {
     const message =
-      `no ZooKeeper server takes session 0x${hex(this.#sessionId)} back: each closes the connection. Either they ` +
-      'have no quorum, or they have lost data that this process has seen (their logs say "client must try another ' +
-      'server"): then start it again';
+      `no ZooKeeper server accepts session 0x${hex(this.#sessionId)}: each closes the connection. Either they have ` +
+      'no quorum, or they have lost data that this process has seen (their logs contain "client must try another ' +
+      'server"). In that case, restart this process';
     return { type: 'log', level: 'warn', message };
   }
 

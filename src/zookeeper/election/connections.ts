@@ -268,7 +268,7 @@ export class ElectionConnections {
     const from = hostPortText(stream.remote.host, stream.remote.port);
     const { handshakeMs } = this.#timeouts;
     const handshake = this.#host.clock.after(handshakeMs, () => {
-      this.#host.log.warn(`election: ${from} did not say who it is within ${handshakeMs} ms; connection closed`);
+      this.#host.log.warn(`election: ${from} did not identify itself within ${handshakeMs} ms; connection closed`);
       stream.destroy();
     });
     return {
@@ -310,7 +310,8 @@ export class ElectionConnections {
       this.#host.log.warn(
         sid === this.#sid
           ? `We got a connection request from a server with our own ID: ${from} has myid ${sid} as well`
-          : `election: ${from} says it is server ${sid}, which is not among our servers; there are too many such`,
+          : `election: ${from} claims to be server ${sid}, which is not an ensemble member; too many non-members are ` +
+              'connected',
       );
       stream.destroy();
       return undefined;

@@ -67,7 +67,7 @@ export class Authentication {
       this.#stats.ensembleAuth[is]++;
       if (is === 'fail') {
         // Closed without a word, so that the client tries another server.
-        this.#host.log.warn(`${connection.address}: looks for the ensemble ${JSON.stringify(text)}`);
+        this.#host.log.warn(`${connection.address}: expects the ensemble ${JSON.stringify(text)}`);
         return false;
       }
     } else {

@@ -63,7 +63,7 @@ export class FrameReader {
   /** Who speaks something else: its first letters were taken for a length. */
   #speaker(): string {
     const first = this.#chunks[0]!.toString('latin1', this.#at, this.#at + 4);
-    if (first.startsWith('\x16\x03')) return '. It begins as TLS does: this port has none';
+    if (first.startsWith('\x16\x03')) return '. It looks like TLS, but this port does not use TLS';
     return /^[A-Z]{3}[A-Z ]$/.test(first) ? `. It begins with "${first}", as HTTP does` : '';
   }
 

@@ -94,7 +94,7 @@ function txnsOf(value: Buffer, place: string): Txn[] {
     const from = at + RECORD_HEADER_BYTES;
     const bytes = value.subarray(from, from > value.length ? from : from + value.readUInt32BE(at + 4));
     if (bytes.length === 0 || value.readUInt32BE(at) !== crc32(bytes))
-      throw new LabError('CORRUPT', `${place} is damaged: a checksum does not fit`, { remedy: COPY_FROM_LEADER });
+      throw new LabError('CORRUPT', `${place} is corrupt: checksum mismatch`, { remedy: COPY_FROM_LEADER });
     txns.push(txnFromBytes(bytes));
     at = from + bytes.length;
   }

@@ -98,7 +98,7 @@ export async function readSnapshotFile(disk: Disk, path: string, begin: () => Sn
     rest = rest.length === 0 ? piece : Buffer.concat([rest, piece]);
     if (sink === undefined) {
       if (rest.length < HEADER_BYTES) continue;
-      if (take(HEADER_BYTES).readInt32BE(0) !== MAGIC) throw malformed('it is no snapshot');
+      if (take(HEADER_BYTES).readInt32BE(0) !== MAGIC) throw malformed('it is not a snapshot');
       sink = begin();
     }
     if (cutter.done) continue;

@@ -96,8 +96,8 @@ export class Storage {
     await checkDirectories(host.disk, snapDir, logDir);
     if (!config.forceSync)
       host.log.warn(
-        'forceSync=no: transactions are acknowledged before the disk holds them; a power failure may lose what ' +
-          'clients were told is written',
+        'forceSync=no: transactions are acknowledged before they are synced to disk; a power failure may lose ' +
+          'acknowledged writes',
       );
     const lock = await host.disk.lock(`${logDir}/in_use.lock`);
     const log = new TxnLog(host, logDir, {
@@ -126,8 +126,8 @@ export class Storage {
     await this.#loadHistory(server);
     if (this.#isUnproven)
       this.#host.log.warn(
-        `${this.#logDir} is empty, and db.autocreate=false: this server elects nobody, and waits for a leader. Where ` +
-          `it is new, make a file ${this.#config.dataLogDir}/initialize, and start it again`,
+        `${this.#logDir} is empty, and db.autocreate=false: this server does not vote, and waits for a leader. If ` +
+          `it is a new server, create the file ${this.#config.dataLogDir}/initialize and restart it`,
       );
     await this.#log.mend();
     const fromLog = epochOf(this.history.lastZxid);
@@ -258,7 +258,10 @@ export class Storage {
     this.after(async () => {
       await this.#stopSaving();
       await this.#log.truncate(zxid);
-      assert(await this.#snapshots.write(snapshot), `the snapshot ${zxidText(zxid)} is gone before it was written`);
+      assert(
+        await this.#snapshots.write(snapshot),
+        `the snapshot ${zxidText(zxid)} was discarded before it was written`,
+      );
       await this.#log.clear();
       await this.#snapshots.remove((other) => other !== zxid);
       this.#host.trace?.({ type: 'SnapshotStored', zxid });

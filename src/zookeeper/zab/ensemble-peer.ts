@@ -361,7 +361,7 @@ export class EnsemblePeer implements Consensus {
     if (client !== undefined && client.port !== (before.client ?? this.#config.client)?.port)
       // Others still need it: who is connected stays, and another change may name a port that is free.
       this.#server!.listen(client).catch((error: unknown) =>
-        this.#host.log.error(`no new clients are taken: ${messageOf(error)}`),
+        this.#host.log.error(`cannot accept new clients: ${messageOf(error)}`),
       );
   }
 
@@ -373,7 +373,7 @@ export class EnsemblePeer implements Consensus {
     const listen = { host: quorumListenOnAllIPs ? '0.0.0.0' : this.#own.host, port };
     const relay = startRelay(net, net, [{ listen, to: { host: leader.host, port: leader.quorumPort } }]);
     this.#observers = relay.catch((error: unknown) => {
-      log.warn(`no observers are taken: ${messageOf(error)}`);
+      log.warn(`cannot accept observers: ${messageOf(error)}`);
       return undefined;
     });
   }

@@ -107,7 +107,7 @@ export class LeaderShell {
     const waitedMs = host.clock.nowMs() - this.#startedMs;
     if (config.epochPatienceMs < 0 || waitedMs <= config.epochPatienceMs || this.#leader.status().hasEpoch) return;
     this.#context.counts.quit_leading_due_to_disloyal_voter++;
-    this.#end(`server ${sid} has changed its mind`);
+    this.#end(`server ${sid} has changed its vote`);
   }
 
   /** Orderly or not, everything is closed; resolves when the port is free again. */

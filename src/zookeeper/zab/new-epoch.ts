@@ -64,7 +64,7 @@ export class NewEpoch {
    */
   disbelief(sid: number, acceptedEpoch: bigint): string | undefined {
     if (acceptedEpoch <= BELIEVED_EPOCHS || acceptedEpoch <= this.#number + BELIEVED_LEAD) return undefined;
-    return `server ${sid} claims epoch ${acceptedEpoch}, where ours is ${this.#number}: look at its file acceptedEpoch`;
+    return `server ${sid} claims epoch ${acceptedEpoch}, but ours is ${this.#number}: check its acceptedEpoch file`;
   }
 
   /** A voter has accepted the epoch. */

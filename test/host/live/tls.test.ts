@@ -91,7 +91,7 @@ describe('TLS', () => {
     expect(await talk(port, { ...client, trusted: store('client.jks').certificates }, 'x', 1)).toMatch(
       /no TLS: its certificate is not trusted \(.*SELF_SIGNED/,
     );
-    expect(await talk(port, { ...client, checksHost: true }, 'x', 1)).toMatch(/no TLS: .*not one of 127/);
+    expect(await talk(port, { ...client, checksHost: true }, 'x', 1)).toMatch(/no TLS: .*does not match 127/);
   });
 
   test('of two that are trusted under one name, each is', async () => {

@@ -58,7 +58,7 @@ test('of servers that hang up for ever, as they do when they have lost their dat
     feed({ type: 'timer', timer: 'wait' });
     feed({ type: 'opened' });
   }
-  expect(said.filter((line) => line.startsWith('no ZooKeeper server takes session 0x51 back'))).toHaveLength(1);
+  expect(said.filter((line) => line.startsWith('no ZooKeeper server accepts session 0x51:'))).toHaveLength(1);
 });
 
 test.each(readdirSync(here).filter((name) => name.endsWith('.trace')))('%s', async (name) => {

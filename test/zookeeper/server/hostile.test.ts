@@ -24,7 +24,7 @@ describe('hostile bytes', () => {
 
   test.each([
     ['HTTP', 'GET / HTTP/1.1\r\n\r\n', 'It begins with "GET ", as HTTP does'],
-    ['TLS', '\x16\x03\x01\x02\x00\x01', 'It begins as TLS does'],
+    ['TLS', '\x16\x03\x01\x02\x00\x01', 'It looks like TLS'],
   ])('who speaks %s here is told of as such', async (_, said, told) => {
     const host = await testServer();
     const wire = host.connect();
