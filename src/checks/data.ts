@@ -31,8 +31,7 @@ export function dataNodes(report: Report): Check {
         report(
           'NothingDeletedForOthers',
           nowMs,
-          `${role} deleted blk_${blockId} on a command from ${nameNode}, although it considers ${now ?? 'no NameNode'} ` +
-            'active',
+          `${role} deleted blk_${blockId} for ${nameNode}, although it considers ${now ?? 'no NameNode'} ` + 'active',
         );
     },
     onEnd: (role) => void obeyed.delete(role),

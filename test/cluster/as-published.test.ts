@@ -297,7 +297,7 @@ test('keys with a slip in them, which Hadoop would pass over in silence', async 
   expect(found.match(/did you mean (\S+)\?/g)).toEqual([
     'did you mean fs.defaultFS?',
     'did you mean dfs.permissions.enabled?',
-    'is dfs.namenode.http-address.prod.namenode41 meant?',
+    'did you mean dfs.namenode.http-address.prod.namenode41?',
   ]);
   write('hdfs-site.xml', {});
   await expect(draftPlan(dir)).rejects.toMatchObject({ remedy: expect.stringMatching(/is fs\.defaultFS meant\?\n/) });
