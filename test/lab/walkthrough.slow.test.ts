@@ -1,0 +1,172 @@
+/** Follows the README's walkthrough in order, and checks what each command and key press claims to do. */
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { strayProcesses } from '../../src/cluster/process/strays.js';
+import type { DrillResult, LabStatus } from '../../src/index.js';
+import { type Ran, run } from '../cluster/lab-fixture.js';
+import { readPage, root } from './pages.js';
+
+const home = mkdtempSync(join(tmpdir(), 'halab-test-'));
+/** Links to the checkout, so that files that the steps write stay out of it. */
+const clone = join(home, 'clone');
+const labDir = (name: string): string => join(home, 'state/halab', name);
+const env = { XDG_STATE_HOME: join(home, 'state'), TMUX_TMPDIR: home, LC_ALL: 'C.UTF-8' };
+
+/** The `export` lines so far, which every later command needs. */
+const exported: string[] = [];
+const shell = (line: string): Promise<Ran> =>
+  run('bash', ['-c', ['cd "$0"', ...exported, line].join('\n'), clone], env);
+const tmux = (...args: string[]): Promise<Ran> => run('tmux', ['-L', 'walkthrough', '-f', '/dev/null', ...args], env);
+const screen = async (): Promise<string> => (await tmux('capture-pane', '-p')).out;
+const halab = (...args: string[]): Promise<Ran> => run(join(root, 'lab/bin/halab'), args, env);
+const json = async <T>(...args: string[]): Promise<T> => JSON.parse((await halab(...args, '--json')).out) as T;
+
+type Role = LabStatus['hosts'][number]['roles'][number];
+const roles = async (lab = 'book'): Promise<Role[]> =>
+  (await json<LabStatus>('status', '--name', lab)).hosts.flatMap((host) => host.roles);
+
+/** The HA state of nn1 and nn2, or the process state of one that does not answer. */
+async function nameNodes(lab = 'book'): Promise<string[]> {
+  return (await roles(lab)).filter(({ kind }) => kind === 'namenode').map(({ haState, state }) => haState ?? state);
+}
+
+/** The states of nn1 and nn2 when the NameNode that was active before is in `former`, and the other has taken over. */
+const afterFailover = (before: readonly string[], former: string): string[] =>
+  before.map((state) => (state === 'ACTIVE' ? former : 'ACTIVE'));
+
+/** Performs a step as the README specifies it, and returns a command's output. */
+type Perform = () => Promise<string>;
+type Check = (perform: Perform) => Promise<void>;
+
+const failsOverTo =
+  (...states: string[]): Check =>
+  async (perform) => {
+    expect(await perform()).toContain('successful');
+    expect(await nameNodes()).toEqual(states);
+  };
+
+const killsTheActiveOf =
+  (lab: string): Check =>
+  async (perform) => {
+    const before = await nameNodes(lab);
+    await perform();
+    expect(await nameNodes(lab)).toEqual(afterFailover(before, 'STANDBY'));
+    const { verdict, failovers, client } = await json<DrillResult>('show', 'latest');
+    expect({ verdict, lost: client?.lost }).toEqual({ verdict: 'passed', lost: [] });
+    expect(failovers).toMatchObject([{ to: `nn${before.indexOf('STANDBY') + 1}` }]);
+    expect(failovers[0].times.phases.fence).toBeGreaterThan(0);
+  };
+
+/** One check per step. A key is a command, or the keys to press in the dashboard. */
+const CHECKS: Readonly<Record<string, Check>> = {
+  'npm start': async (perform) => {
+    await perform();
+    await expect.poll(screen).toMatch(/nn1[\s\S]*nn2[\s\S]*k kill/);
+    expect((await roles()).map(({ state }) => state)).toEqual(Array(13).fill('running'));
+  },
+  '`a` `k`': async (perform) => {
+    const before = await nameNodes();
+    await perform();
+    await expect.poll(nameNodes).toEqual(afterFailover(before, 'dead'));
+  },
+  '`R`': async (perform) => {
+    const before = await nameNodes();
+    await perform();
+    await expect.poll(nameNodes).toEqual(before.map((state) => (state === 'dead' ? 'STANDBY' : state)));
+  },
+  '`q`': async (perform) => {
+    await perform();
+    await expect.poll(screen).toContain('exit code 0');
+    expect((await nameNodes()).sort()).toEqual(['ACTIVE', 'STANDBY']);
+  },
+  'export PATH="$PWD/lab/bin:$PATH"': async (perform) => {
+    await perform();
+    const commands = ['halab', 'hdfs', 'zkCli.sh'];
+    const { out } = await shell(`command -v ${commands.join(' ')}`);
+    expect(out.trim().split('\n')).toEqual(commands.map((name) => join(clone, 'lab/bin', name)));
+  },
+  'halab status': async (perform) => {
+    const out = await perform();
+    for (const { id } of await roles()) expect(out).toMatch(new RegExp(`\\b${id}\\b`));
+  },
+  'hdfs haadmin -getAllServiceState': async (perform) => {
+    const states = (await perform()).toUpperCase().match(/ACTIVE|STANDBY/g);
+    expect(states).toEqual(await nameNodes());
+  },
+  'hdfs haadmin -failover nn1 nn2': failsOverTo('STANDBY', 'ACTIVE'),
+  'hdfs haadmin -failover nn2 nn1': failsOverTo('ACTIVE', 'STANDBY'),
+  'hdfs dfs -put README.md /': async (perform) => {
+    await perform();
+    expect((await shell('hdfs dfs -cat /README.md')).out).toBe(readPage('README.md'));
+  },
+  'halab kill-active': killsTheActiveOf('book'),
+  'hdfs dfs -ls /': async (perform) => {
+    expect(await perform()).toMatch(/ \/README\.md$/m);
+  },
+  'halab show --html report.html': async (perform) => {
+    await perform();
+    expect(readFileSync(join(clone, 'report.html'), 'utf8')).toMatch(/kill-active[\s\S]*<svg/);
+  },
+  'halab drill run zombie-wakes --sim': async (perform) => {
+    expect(await perform()).toMatch(/\bpassed\b/i);
+  },
+  'halab down': async (perform) => {
+    await perform();
+    expect(strayProcesses(labDir('book'))).toEqual([]);
+    expect(existsSync(join(labDir('book'), 'm1/root/hdfs/namenode/current/VERSION'))).toBe(true);
+  },
+  'halab predict configs/book --findings': async (perform) => {
+    expect(await perform()).toContain('dfs.ha.fencing.methods');
+    expect(strayProcesses(labDir('book'))).toEqual([]);
+  },
+  'halab up configs/book --name mine': async (perform) => {
+    await perform();
+    expect((await nameNodes('mine')).sort()).toEqual(['ACTIVE', 'STANDBY']);
+  },
+  'halab kill-active --name mine': killsTheActiveOf('mine'),
+  'halab down --name mine --wipe': async (perform) => {
+    await perform();
+    expect(strayProcesses(labDir('mine'))).toEqual([]);
+    expect([existsSync(labDir('mine')), existsSync(labDir('book'))]).toEqual([false, true]);
+  },
+};
+
+/** The commands of the walkthrough without their comments, and the first cells of its table of keys, in order. */
+function stepsOf(readme: string): string[] {
+  const [, walkthrough = ''] = /^## Walkthrough\n(.*?)^## /ms.exec(readme) ?? [];
+  return [...walkthrough.matchAll(/^```\w*\n(.*?)^```$|^\| (`.*?`) \|/gms)].flatMap(([, block, keys]) =>
+    keys === undefined ? block.trim().replace(/ +#.*/g, '').split('\n') : keys,
+  );
+}
+
+async function perform(step: string): Promise<string> {
+  if (step.startsWith('export ')) exported.push(step);
+  const keys = step.match(/(?<=`)[^` ]+(?=`)/g);
+  const { code, out, err } = await (keys !== null
+    ? tmux('send-keys', ...keys)
+    : step === 'npm start'
+      ? tmux('new-session', '-d', '-x', '80', '-y', '24', '-c', clone, `${step}; echo "exit code $?"; cat`)
+      : shell(step));
+  expect(code, `${step}\n${out}${err}`).toBe(0);
+  return out;
+}
+
+afterAll(async () => {
+  await tmux('kill-server');
+  await halab('down', '--all');
+  rmSync(home, { recursive: true, force: true });
+});
+
+const steps = stepsOf(readPage('README.md'));
+
+test('every step of the walkthrough has a check, and every check a step', () => {
+  expect(steps).toEqual(Object.keys(CHECKS));
+});
+
+test('every step of the walkthrough does what the README says', async () => {
+  mkdirSync(clone);
+  for (const name of readdirSync(root)) if (name !== 'report.html') symlinkSync(join(root, name), join(clone, name));
+  for (const step of steps) await CHECKS[step](() => perform(step));
+});
