@@ -3,7 +3,7 @@
  * run kills whoever leads and notes the steps of what follows, as events tell them; then, for each step and each role
  * concerned, the same run is made again with a kill, a freeze and a cut, just before the step and just behind it.
  */
-import type { LabEvent } from '../base/events.js';
+import { isProgressEvent, type LabEvent } from '../base/events.js';
 import { runSeed } from './campaign.js';
 import type { Job } from './worker.js';
 import { SCENARIOS } from './scenarios.js';
@@ -49,6 +49,7 @@ export async function trialsOf(scenario: SystematicScenario, seed: number): Prom
   await runSeed(SCENARIOS[scenario], seed, {
     strikes: [opening],
     onEvent: (event, atMs) => {
+      if (isProgressEvent(event)) return;
       const { type, role } = event;
       const key = `${type} ${role}`;
       if (atMs === undefined || atMs <= OPENING.atMs || atMs > WINDOW_MS || !ROLE.test(role) || steps.has(key)) return;

@@ -1,4 +1,4 @@
-/** One line on standard error that changes while something runs; nothing where that is no terminal. */
+/** One line on standard error that changes while something runs, or a new line every 5 s without a terminal. */
 export interface ProgressLine {
   show(text: string): void;
   /** Gone, so that what is printed next stands on a line of its own. */
@@ -6,9 +6,18 @@ export interface ProgressLine {
 }
 
 const SHOWN_EVERY_MS = 200;
+const LOGGED_EVERY_MS = 5000;
 
 export function progressLine(stream: NodeJS.WriteStream = process.stderr): ProgressLine {
-  if (!stream.isTTY) return { show: () => {}, clear: () => {} };
+  if (!stream.isTTY) {
+    let loggedMs = performance.now();
+    const show = (text: string): void => {
+      if (performance.now() - loggedMs < LOGGED_EVERY_MS) return;
+      loggedMs = performance.now();
+      stream.write(`${text}\n`);
+    };
+    return { show, clear: () => {} };
+  }
   let shownMs = -Infinity;
   let shown = false;
   return {

@@ -99,8 +99,8 @@ async function many(options: SimOptions): Promise<number> {
       }
       const tookMs = performance.now() - startedMs;
       line.show(
-        `${tally.runs} runs, ${((1000 * tally.runs) / tookMs).toFixed(1)} a second, ` +
-          `${Math.round(tally.virtualMs / tookMs)} times life, ${tally.violated.length} violated`,
+        `${tally.runs} runs, ${((1000 * tally.runs) / tookMs).toFixed(1)} runs/s, ` +
+          `${Math.round(tally.virtualMs / tookMs)} times real time, ${tally.violated.length} violated`,
       );
     },
   });

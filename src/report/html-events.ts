@@ -34,7 +34,7 @@ export function eventsSection({ startedAtMs }: RunResult, entries: readonly Entr
     '<div class="filter"><label>Filter <input type="search" id="words" placeholder="nn2 fenced"></label>',
     '<label><input type="checkbox" id="details"> with details</label><output id="count"></output></div>',
     '<div class="scroll"><table class="events">',
-    '<thead><tr><th class="number">seconds</th><th>who</th><th>what</th></tr></thead>',
+    '<thead><tr><th class="number">seconds</th><th>role</th><th>event</th></tr></thead>',
     '<tbody>',
     ...rows,
     '</tbody></table></div>',

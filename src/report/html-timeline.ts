@@ -5,11 +5,30 @@ import type { Failover, RunResult } from './result.js';
 import { drawFigure } from './draw.js';
 import { layoutFigure, type NamedSpan, type View } from './layout.js';
 import type { Figure } from './figure.js';
+import { waitTexts } from './phase-bars.js';
+import type { Phase } from './stopwatch.js';
 import { storyOf, type Story } from './story.js';
 import { handoverText, lengthText, momentText, phasesOf, PHASE_WORDS } from './words.js';
 
 /** So many failovers are shown near by; a run that flaps has more. */
 const NEAR_BY = 6;
+
+const LEGEND = `<ul class="legend" aria-label="Legend">${Object.entries({
+  bad: 'failure',
+  wait: 'warning or wait',
+  mark: 'lock, epoch or leader change',
+  good: 'success',
+  other: 'other event',
+  ack: 'acknowledged writes',
+  gap: 'outage',
+})
+  .map(([name, meaning]) => `<li class="key-${name}">${meaning}</li>`)
+  .join('')}</ul>`;
+
+function phaseCaption(failover: Failover, phase: Phase): string {
+  const { name, what } = PHASE_WORDS[phase];
+  return `${name}: ${[what, ...waitTexts(failover, phase)].join(', ')}`;
+}
 
 export function timelineSection(result: RunResult, entries: readonly Entry[]): string {
   const story = storyOf(result, entries);
@@ -24,17 +43,18 @@ export function timelineSection(result: RunResult, entries: readonly Entry[]): s
   const more = result.failovers.length - NEAR_BY;
   return [
     '<h2>Timeline</h2>',
+    LEGEND,
     figure(
       layoutFigure(story, whole),
       `the whole run, ${lengthText(story.durationMs)}`,
-      'The whole run. Bars are states, dots are events (hover for what they say).',
+      'The whole run. Bars show the state of each role. Hover over a dot to read its event.',
     ),
     ...views.map(({ title, caption, view }) => {
       const drawn = layoutFigure(story, view);
       const absent = story.lanes
         .map(({ role }) => role)
         .filter((role) => drawn.lanes.every((lane) => lane.role !== role));
-      const rest = absent.length === 0 ? '' : ` Nothing happened meanwhile at ${absent.join(', ')}.`;
+      const rest = absent.length === 0 ? '' : ` No events on ${absent.join(', ')}.`;
       return `<h3>${xmlText(title)}</h3>\n${figure(drawn, title, caption + rest)}`;
     }),
     ...(more > 0 ? [`<p class="note">${more} more failovers are in the table of events.</p>`] : []),
@@ -80,7 +100,7 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
     const name = nameOf(failover, index, failovers.length);
     return {
       title: name.charAt(0).toUpperCase() + name.slice(1),
-      caption: `${phases.map(({ phase }) => `${PHASE_WORDS[phase].name}: ${PHASE_WORDS[phase].what}`).join('; ')}.`,
+      caption: `${phases.map(({ phase }) => phaseCaption(failover, phase)).join('; ')}.`,
       view: {
         ...around(failover.beganMs, failover.times.totalMs),
         spans: phases.map(({ phase, beganMs, lengthMs }) => {

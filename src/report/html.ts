@@ -30,9 +30,9 @@ export function htmlReport(result: RunResult, entries: readonly Entry[], notes: 
     figures(result),
     result.error === undefined ? '' : `<p class="error">${xmlText(result.error)}</p>`,
     ...notes.map((note) => `<p class="note">${xmlText(note)}</p>`),
-    lesson(result),
-    explanation(result),
     timelineSection(result, entries),
+    explanation(result),
+    lesson(result),
     expectations(result),
     violations(result),
     lost(result),
@@ -70,13 +70,13 @@ function figures({ client, failovers, durationMs }: RunResult): string {
   if (client !== undefined) {
     items.push(['longest outage', lengthText(client.longestOutageMs)]);
     items.push(['acknowledged writes', client.acknowledged.toLocaleString('en-US')]);
-    items.push(['tried again / failed', `${client.retried} / ${client.failed}`]);
+    items.push(['retried / failed', `${client.retried} / ${client.failed}`]);
     items.push(['lost', String(client.lost.length), client.lost.length > 0]);
   }
   const [only] = failovers;
   if (failovers.length > 1) items.push(['failovers', String(failovers.length)]);
   else items.push(['failover', only === undefined ? 'none' : handoverText(only)]);
-  items.push(['the run took', lengthText(durationMs)]);
+  items.push(['duration', lengthText(durationMs)]);
   const cells = items.map(
     ([name, value, isBad]) =>
       `<div><dt>${name}</dt><dd${isBad === true ? ' class="bad"' : ''}>${xmlText(value)}</dd></div>`,
@@ -101,13 +101,13 @@ function expectations({ expectations: all }: RunResult): string {
   if (all.length === 0) return '';
   const rows = all.map(({ held, text, atMs, detail }) =>
     row([
-      [held ? 'held' : 'not held', held ? 'held' : 'not-held'],
+      [held ? 'passed' : 'failed', held ? 'held' : 'not-held'],
       [text, ''],
       [detail, 't-dim'],
       [`${momentText(atMs)} s`, 'number'],
     ]),
   );
-  return section('What was expected', ['', 'expectation', 'what was seen', 'at'], rows);
+  return section('Expectations', ['', 'expectation', 'observed', 'at'], rows);
 }
 
 function violations({ violations: all }: RunResult): string {
@@ -119,11 +119,7 @@ function violations({ violations: all }: RunResult): string {
       [`${momentText(atMs)} s`, 'number'],
     ]),
   );
-  return section(
-    plural(all.length, 'promise was', 'promises were') + ' broken',
-    ['promise', 'what was seen', 'at'],
-    rows,
-  );
+  return section(plural(all.length, 'invariant violation'), ['invariant', 'observed', 'at'], rows);
 }
 
 const SHOWN_LOST = 50;
@@ -135,7 +131,7 @@ function lost({ client }: RunResult): string {
     ...client.lost.slice(0, SHOWN_LOST).map((each) => row([[each, 't-bad']])),
     ...(more > 0 ? [row([[`… and ${more} more`, 't-dim']])] : []),
   ];
-  return section('Acknowledged, and not there', ['what'], rows);
+  return section('Lost writes', ['what'], rows);
 }
 
 function steps({ steps: all }: RunResult): string {

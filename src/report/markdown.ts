@@ -37,7 +37,7 @@ function client({ client: view }: RunResult): string {
   const lost = view.lost.length === 0 ? '0 lost' : `**${view.lost.length} lost**`;
   const lines = [
     `Client: longest outage **${lengthText(view.longestOutageMs)}**, ${view.acknowledged} acknowledged, ` +
-      `${view.retried} tried again, ${view.failed} failed, ${lost}.`,
+      `${view.retried} retried, ${view.failed} failed, ${lost}.`,
     ...view.lost.slice(0, 10).map((lost) => `- lost: ${inline(lost)}`),
     ...(view.lost.length > 10 ? [`- … and ${view.lost.length - 10} more`] : []),
   ];
@@ -68,9 +68,9 @@ function failovers({ failovers: all }: RunResult): string {
 function expectations({ expectations: all }: RunResult): string {
   if (all.length === 0) return '';
   return [
-    '## What was expected',
+    '## Expectations',
     '',
-    row(['', 'expectation', 'at', 'what was seen']),
+    row(['', 'expectation', 'at', 'observed']),
     '| --- | --- | ---: | --- |',
     ...all.map(({ held, text, atMs, detail }) => row([held ? '✅' : '❌', text, `${momentText(atMs)} s`, detail])),
   ].join('\n');
@@ -79,7 +79,7 @@ function expectations({ expectations: all }: RunResult): string {
 function violations({ violations: all }: RunResult): string {
   if (all.length === 0) return '';
   return [
-    '## Promises that were broken',
+    '## Invariant violations',
     '',
     ...all.map(({ check, atMs, message }) => `- **${inline(check)}** at ${momentText(atMs)} s: ${inline(message)}`),
   ].join('\n');

@@ -51,7 +51,15 @@ p { margin: 0 0 10px; max-width: 74ch; }
 .error { border-left: 3px solid var(--warn); padding: 6px 16px; background: var(--warn-bg); margin: 16px 0;
   overflow-wrap: anywhere; }
 .why { margin: 0; padding-left: 22px; max-width: 78ch; }
-.why li { margin: 0 0 6px; }
+.why li { margin: 0 0 6px; white-space: pre-line; overflow-wrap: anywhere; }
+.legend { display: flex; flex-wrap: wrap; gap: 2px 18px; margin: 0 0 10px; padding: 0; list-style: none;
+  color: var(--soft); font-size: 13px; }
+.legend li::before { content: ""; display: inline-block; width: 9px; height: 9px; margin-right: 6px; border-radius: 50%;
+  background: var(--key, var(--soft)); }
+.key-bad, .key-gap { --key: var(--gap); } .key-wait { --key: var(--looking); } .key-mark { --key: var(--mark); }
+.key-good { --key: var(--active); } .key-ack { --key: var(--ack); }
+.legend .key-ack::before, .legend .key-gap::before { width: 16px; border-radius: 0; }
+.legend .key-gap::before { opacity: 0.25; }
 figure { margin: 0 0 8px; padding: 14px 16px 12px; border: 1px solid var(--line); border-radius: 10px;
   background: var(--paper); }
 figcaption { color: var(--soft); font-size: 13px; margin-top: 8px; }

@@ -29,7 +29,9 @@ export async function readRecorded(runsDir: string, name: string): Promise<Recor
   } catch (error) {
     // A result tells much without its entries, and what is there of them is worth showing.
     if (!hasCode(error, 'CORRUPT', 'LOCKED')) throw error;
-    notes.push(run.state === 'running' ? 'the run goes on: what happened is shown when it has ended' : told(error));
+    notes.push(
+      run.state === 'running' ? 'the run is still in progress; its events can be shown when it has ended' : told(error),
+    );
   }
   return {
     state: run.state,
@@ -46,11 +48,11 @@ function told(error: LabError): string {
 
 function notesOf({ trouble, omitted }: RunFile): readonly string[] {
   const out: string[] = [];
-  if (trouble !== undefined) out.push(`the recording is not whole: ${trouble}`);
+  if (trouble !== undefined) out.push(`the recording is incomplete: ${trouble}`);
   if (omitted !== undefined && omitted.gatheredOperations > 0)
-    out.push(`${omitted.gatheredOperations} operations of clients are told together, by the second`);
+    out.push(`${omitted.gatheredOperations} client operations are aggregated per second`);
   if (omitted !== undefined && omitted.entries > 0)
-    out.push(`the recording was full: ${omitted.entries} entries are left out`);
+    out.push(`the recording was full: ${omitted.entries} entries were omitted`);
   return out;
 }
 
@@ -66,7 +68,7 @@ function resultOf({ file, state }: RecordedRun, entries: readonly Entry[]): RunR
     id: file.id,
     durationMs: since(lastMs),
     verdict: 'broken',
-    error: state === 'running' ? 'it goes on' : 'its process ended before the run did',
+    error: state === 'running' ? 'the run is still in progress' : 'its process ended before the run did',
     steps: progress.steps.map(({ index, phase, text, wallMs }) => ({
       index,
       text,

@@ -1,46 +1,96 @@
-/** A run as plain text, for a terminal. */
+/** A run as text for a terminal: the verdict and the outage, what failed, a bar per phase, then the details. */
+import { addPhaseBars } from './phase-bars.js';
+import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
-import { handoverText, lengthText, momentText, phasesOf, PHASE_WORDS } from './words.js';
+import { PLAIN_STYLE, TextPage, type TextStyle, type Tone } from './text-page.js';
+import { lengthText, momentText, plural, verdictWord } from './words.js';
 
-export function plainReport(result: RunResult, notes: readonly string[] = []): string {
-  const { client, seed } = result;
+export interface ReportOptions {
+  readonly style?: TextStyle;
+  /** Adds the passed expectations, the steps and the lesson. */
+  readonly verbose?: boolean | undefined;
+  /** Leaves out the explanation of a run that passed, unless `verbose` is set. */
+  readonly brief?: boolean;
+  readonly state?: Recorded['state'];
+}
+
+const TONES: Readonly<Record<string, Tone>> = { passed: 'good', failed: 'bad' };
+const SHOWN_LOST = 10;
+
+export function addHeadline(page: TextPage, verdict: string, figure: string | undefined, title: string): void {
+  const lead = [`${verdict.toUpperCase()}  `, TONES[verdict] ?? 'warn'] as const;
+  page.paragraph(lead, ...(figure === undefined ? [] : [[figure, 'strong'] as const, ' - ']), title);
+}
+
+export function plainReport(result: RunResult, notes: readonly string[] = [], options: ReportOptions = {}): string {
+  const { style = PLAIN_STYLE, verbose = false, brief = false, state } = options;
+  const { client, failovers, explanation } = result;
+  const page = new TextPage(style);
+  const outage = client === undefined ? undefined : `Outage ${lengthText(client.longestOutageMs)}`;
+  addHeadline(page, verdictWord(result, state), outage, result.title);
+  if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
+  for (const note of notes) page.paragraph('note: ', note);
+  addFailures(page, result);
+  for (const [index, failover] of failovers.entries())
+    addPhaseBars(page, failover, failovers.length === 1 ? 'Failover' : `Failover ${index + 1}:`);
+  if (explanation.length > 0 && (verbose || !brief || result.verdict !== 'passed')) {
+    page.gap();
+    page.line(['What happened', 'strong']);
+    for (const sentence of explanation) page.paragraph('  - ', sentence);
+  }
+  if (verbose || result.verdict === 'broken') addDetails(page, result, verbose);
+  addTotals(page, result);
+  return page.toString();
+}
+
+function addFailures(page: TextPage, { expectations, violations, client, explanation }: RunResult): void {
+  page.gap();
+  for (const { held, text, detail } of expectations)
+    if (!held) page.paragraph(['  failed    ', 'bad'], text, detailText(detail, explanation));
+  for (const { check, atMs, message } of violations)
+    page.paragraph(['  violated  ', 'bad'], `${check} at ${momentText(atMs)} s: ${message}`);
+  for (const lost of client?.lost.slice(0, SHOWN_LOST) ?? []) page.paragraph(['  lost      ', 'bad'], lost);
+}
+
+/** An expectation's detail, without an error message that the explanation quotes already. */
+function detailText(detail: string, explanation: readonly string[]): string {
+  const quoted = [...detail.matchAll(/: (?=(.{40}))/g)].find(([, start = '']) =>
+    explanation.some((sentence) => sentence.includes(start)),
+  );
+  return detail === '' ? '' : `: ${detail.slice(0, quoted?.index)}`;
+}
+
+function addDetails(page: TextPage, { expectations, steps, lesson, explanation }: RunResult, verbose: boolean): void {
+  page.gap();
+  for (const { text, begunMs, doneMs, error } of steps) {
+    const end = error !== undefined ? `: failed: ${error}` : doneMs === undefined ? ': not done' : '';
+    page.paragraph(`${`${momentText(begunMs)} s`.padStart(10)}  `, text, end);
+  }
+  if (!verbose) return;
+  page.gap();
+  for (const { held, text, detail } of expectations)
+    if (held) page.paragraph(['  passed    ', 'good'], text, detailText(detail, explanation));
+  page.gap();
+  if (lesson.trim() !== '') page.paragraph('', lesson.trim().replace(/(?<=\S)\n(?=\S)/g, ' '));
+}
+
+function addTotals(page: TextPage, result: RunResult): void {
+  const { client, expectations, violations, seed } = result;
+  page.gap();
+  if (client !== undefined) {
+    const { acknowledged, lost, failed, retried, ensembleOutageMs } = client;
+    page.paragraph(
+      'Writes     ',
+      `${acknowledged} acknowledged, ${lost.length} lost, ${failed} failed, ${retried} retried`,
+    );
+    if (ensembleOutageMs !== undefined)
+      page.paragraph('ZooKeeper  ', `at most ${lengthText(ensembleOutageMs)} between two writes`);
+  }
+  if (expectations.length > 0) {
+    const passed = `${expectations.filter(({ held }) => held).length} of ${plural(expectations.length, 'expectation')}`;
+    page.paragraph('Checks     ', `${passed} passed, ${plural(violations.length, 'invariant violation')}`);
+  }
   const how = result.mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
-  const blocks: string[][] = [
-    [
-      `${result.verdict.toUpperCase()}  ${result.title}`,
-      `run ${result.id}: drill ${result.drill}, ${how}, profile ${result.profile}, ${lengthText(result.durationMs)}`,
-      ...(result.error === undefined ? [] : [result.error]),
-      ...notes.map((note) => `note: ${note}`),
-    ],
-    [...result.explanation],
-    client === undefined
-      ? []
-      : [
-          `client    longest outage ${lengthText(client.longestOutageMs)}; ${client.acknowledged} acknowledged, ` +
-            `${client.retried} tried again, ${client.failed} failed, ${client.lost.length} lost`,
-          ...client.lost.slice(0, 10).map((lost) => `  LOST    ${lost}`),
-        ],
-    result.failovers.flatMap((failover) => [
-      `failover  ${handoverText(failover)} at ${momentText(failover.beganMs)} s: ` +
-        `${lengthText(failover.times.totalMs)}`,
-      `          ${phasesOf(failover)
-        .map(({ phase, lengthMs }) => `${PHASE_WORDS[phase].name} ${lengthText(lengthMs)}`)
-        .join(', ')}`,
-    ]),
-    result.expectations.map(
-      ({ held, text, detail }) => `${held ? 'held      ' : 'NOT HELD  '}${text}${detail === '' ? '' : `: ${detail}`}`,
-    ),
-    result.violations.map(({ check, atMs, message }) => `BROKEN    ${check} at ${momentText(atMs)} s: ${message}`),
-    result.steps.map(
-      ({ text, begunMs, doneMs, error }) =>
-        `${`${momentText(begunMs)} s`.padStart(10)}  ${text}` +
-        (error !== undefined ? `: FAILED: ${error}` : doneMs === undefined ? ': not done' : ''),
-    ),
-    result.lesson === '' ? [] : [result.lesson.trim()],
-    [`repeat: ${result.repeat}`],
-  ];
-  return blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n');
+  page.paragraph('Run        ', `${result.id} (${how}, profile ${result.profile}, ${lengthText(result.durationMs)})`);
+  page.line('Repeat     ', result.repeat);
 }

@@ -28,13 +28,13 @@ export function dateText(wallMs: number): string {
 }
 
 export const PHASE_WORDS: Readonly<Record<Phase, { readonly name: string; readonly what: string }>> = {
-  detect: { name: 'detect', what: 'until the ZKFC beside it, or the ensemble, noticed' },
-  expire: { name: 'expire', what: "until the lock's session was over" },
-  elect: { name: 'elect', what: 'until another ZKFC held the lock' },
-  fence: { name: 'fence', what: 'until the old active was fenced and the new one was asked' },
-  recover: { name: 'recover', what: 'until a majority of JournalNodes had the same edits' },
-  catchUp: { name: 'catch up', what: 'until the new active had applied them' },
-  serve: { name: 'serve', what: 'until a client had its first write acknowledged' },
+  detect: { name: 'detect', what: 'ZKFC detects the failure' },
+  expire: { name: 'expire', what: 'ZooKeeper session ends' },
+  elect: { name: 'elect', what: 'another ZKFC takes the lock' },
+  fence: { name: 'fence', what: 'old active is fenced' },
+  recover: { name: 'recover', what: 'edit log is recovered' },
+  catchUp: { name: 'catch up', what: 'new active applies edits' },
+  serve: { name: 'serve', what: 'first write is acknowledged' },
 };
 
 export interface PhaseLength {
@@ -62,6 +62,11 @@ export function phasesOf(failover: {
 /** `nn1 → nn2` */
 export function handoverText({ from, to }: { readonly from: string | undefined; readonly to: string }): string {
   return from === undefined ? to : `${from} → ${to}`;
+}
+
+/** The verdict as reports show it. A run without a result is stored as `broken`, but is shown by its state. */
+export function verdictWord({ verdict }: { readonly verdict: string }, state?: string): string {
+  return state === 'running' || state === 'unfinished' ? state : verdict;
 }
 
 export function plural(count: number, one: string, many = `${one}s`): string {

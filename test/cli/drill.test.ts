@@ -79,12 +79,13 @@ describe('in virtual time', () => {
     const path = file('short.yaml', SHORT);
     const { code, out } = await halab('drill', 'run', path, '--sim', '--seed', '4', '--record', '--dir', dir);
     expect(code).toBe(0);
-    expect(out).toMatch(/^ {2}step +kill active at 200 ms$/m);
-    expect(out).toMatch(/^ {2}held +BecameActive occurs on nn\d within 2 s: /m);
-    expect(out).toMatch(/^PASSED {2}A short one$/m);
-    expect(out).toMatch(/took over from nn\d/);
-    expect(out).toContain(`repeat: halab drill run ${path} --sim --seed 4`);
-    expect((await halab('show', 'latest', '--dir', dir)).out).toMatch(/^PASSED {2}A short one/);
+    expect(out).toMatch(/^PASSED {2}Outage \d+ ms - A short one\n/);
+    expect(out).toMatch(/^ {2}fence +\d+ ms /m);
+    expect(out).toContain(`Repeat     halab drill run ${path} --sim --seed 4`);
+    expect((await halab('show', 'latest', '--dir', dir)).out).toBe(out);
+    const verbose = (await halab('show', 'latest', '--dir', dir, '--verbose')).out;
+    expect(verbose).toMatch(/ s {2}kill active at 200 ms$/m);
+    expect(verbose.match(/^ {2}passed +BecameActive occurs on nn\d within 2 s: /gm)).toHaveLength(1);
   });
 
   test('one that fails', async () => {

@@ -52,7 +52,7 @@ describe('recorded runs', () => {
   });
 
   test('are shown: as text, JSON, entries', async () => {
-    expect((await halab('show', 'kill-active')).out).toMatch(/^PASSED {2}SIGKILL/);
+    expect((await halab('show', 'kill-active')).out).toMatch(/^PASSED {2}Outage 420 ms - SIGKILL/);
     const json = JSON.parse((await halab('show', second, '--json')).out) as RunResult;
     expect(json).toMatchObject({ state: 'finished', notes: [], id: second, client: { longestOutageMs: 1050 } });
     const lines = (await halab('show', first, '--entries')).out.trim().split('\n');
@@ -111,7 +111,7 @@ describe('recorded runs', () => {
       text: 'kill',
     });
     await expect.poll(async () => (await halab('show', 'unended')).out).toContain('0.500 s  kill: not done');
-    expect((await halab('show', 'unended')).out).toContain('note: the run goes on');
+    expect((await halab('show', 'unended')).out).toMatch(/^RUNNING .*\nnote: the run is still in progress/);
     await open.close();
     expect((await halab('show', 'unended')).out).toContain('its process ended before the run did');
     expect((await halab('runs')).out).toMatch(/unended +live +unfinished/);

@@ -35,6 +35,8 @@ test('lab/kill-active.sh', async () => {
     expect(Object.values(phases).reduce<number>((sum, ms) => sum + (ms ?? 0), 0)).toBe(totalMs);
   }
   expect(report.rounds[0]!.to).toBe(report.rounds[1]!.from);
+  const [newest] = JSON.parse((await lab.halab('runs', '--json')).out) as { longestOutageMs: number }[];
+  expect(newest!.longestOutageMs).toBe(report.rounds[1]!.outageMs);
 }, 240_000);
 
 test('halab recipe: its clients are processes, and without a lab it says what to do', async () => {

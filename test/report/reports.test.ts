@@ -109,15 +109,16 @@ describe('Markdown', () => {
 
 describe('plain text', () => {
   test('tells the run', async () => {
-    await expect(`${plainReport(hostile.result, ['a note'])}\n`).toMatchFileSnapshot('hostile.txt');
+    await expect(`${plainReport(hostile.result, ['a note'], { verbose: true })}\n`).toMatchFileSnapshot('hostile.txt');
   });
 
   test('of a run that was broken at once', () => {
     const text = plainReport({ ...broken, steps: [], failovers: [], client: undefined, error: 'no lab' });
     expect(text).toBe(
       'BROKEN  SIGKILL to the active NameNode, under load\n' +
-        `run ${broken.id}: drill kill-active, live, profile fast, ${(broken.durationMs / 1000).toFixed(2)} s\n` +
-        'no lab\n\nrepeat: halab kill-active',
+        'no lab\n\n' +
+        `Run        ${broken.id} (live, profile fast, ${(broken.durationMs / 1000).toFixed(2)} s)\n` +
+        'Repeat     halab kill-active',
     );
   });
 });

@@ -17,10 +17,9 @@ import { topologyPathOf, topologyText, writeClusterFiles } from '../../drill/clu
 import type { Drill } from '../../drill/file/drill.js';
 import { readDrill } from '../../drill/file/drill.js';
 import { plainReport } from '../../report/text.js';
-import type { ExpectationResult, RunResult } from '../../report/result.js';
+import type { RunResult } from '../../report/result.js';
 import { expectationText, stepText } from '../../drill/runner/words.js';
 import { Tally } from '../../drill/tally.js';
-import { timeText } from '../../report/time-text.js';
 import { runLive } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
@@ -29,6 +28,7 @@ import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
 import { interruptible } from '../interrupt.js';
+import { printPage, textStyle } from '../text-output.js';
 
 interface Json {
   readonly json?: boolean;
@@ -37,7 +37,7 @@ interface Json {
 export async function listDrills({ json }: Json): Promise<void> {
   const drills = shippedDrills().map(findDrill);
   if (json === true) printJson(drills.map(({ name, title, lesson, file }) => ({ name, title, lesson, file })));
-  else print(table([['DRILL', 'WHAT HAPPENS'], ...drills.map(({ name, title }) => [name, title])]));
+  else print(table([['DRILL', 'TITLE'], ...drills.map(({ name, title }) => [name, title])]));
 }
 
 export async function showDrill(nameOrFile: string, { json }: Json): Promise<void> {
@@ -99,10 +99,10 @@ async function warnOfEnvFiles(drill: Drill): Promise<void> {
 
 export async function newDrill(file: string): Promise<void> {
   if (!/\.ya?ml$/.test(file))
-    throw new LabError('USAGE', `${file}: a drill's name ends in .yaml`, {
+    throw new LabError('USAGE', `${file}: a drill file's name must end in .yaml`, {
       remedy: `halab drill new ${shellWord(`${file}.yaml`)}`,
     });
-  if (existsSync(file)) throw new LabError('USAGE', `${file} is there already`, { remedy: 'choose another name' });
+  if (existsSync(file)) throw new LabError('USAGE', `${file} already exists`, { remedy: 'choose another name' });
   const name =
     basename(file)
       .replace(/\.ya?ml$/, '')
@@ -110,7 +110,7 @@ export async function newDrill(file: string): Promise<void> {
       .replace(/^[^A-Za-z]+/, '') || 'drill';
   const schema = relative(dirname(resolve(file)), join(drillsDir, 'schema.json'));
   writeFileSync(file, drillTemplate(name, printableLine(schema)), { flag: 'wx' });
-  print(`${file} is written; it runs as it stands: ${repeatLine(file)}`);
+  print(`${file} was created. Run it with: ${repeatLine(file)}`);
 }
 
 export interface RunOptions extends PlaceOptions, ScriptOptions, Json {
@@ -119,6 +119,7 @@ export interface RunOptions extends PlaceOptions, ScriptOptions, Json {
   readonly seed?: string;
   readonly jobs?: string;
   readonly record?: boolean;
+  readonly verbose?: boolean;
   readonly ns?: string;
 }
 
@@ -176,15 +177,8 @@ interface Simulated extends Chosen {
 
 const exitOf = ({ verdict }: RunResult): number => (verdict === 'passed' ? Exit.OK : Exit.FAILED);
 
-/** What is printed while a run goes on. */
-function progress({ json }: Json) {
-  const tell = json === true ? notice : print;
-  return {
-    onStep: (text: string) => tell(`  step      ${text}`),
-    onExpectation: ({ held, text, detail, atMs }: ExpectationResult) =>
-      tell(`  ${held ? 'held      ' : 'NOT HELD  '}${text}: ${detail} (${timeText(atMs)})`),
-    say: (text: string) => tell(`  ${text}`),
-  };
+function printReport(result: RunResult, { verbose }: RunOptions): void {
+  printPage(plainReport(result, [], { style: textStyle(), verbose }));
 }
 
 /** One after the other, whatever becomes of one. */
@@ -200,10 +194,10 @@ async function liveRuns(chosen: readonly Live[], runs: number, options: RunOptio
 }
 
 async function live({ name, drill, consent }: Live, options: RunOptions): Promise<RunResult> {
-  const tell = options.json === true ? notice : print;
-  tell(`${drill.name}: ${drill.title}`);
+  notice(`${drill.name}: starting a lab`);
   const how = {
-    ...progress(options),
+    onStep: (text: string) => notice(`  ${text}`),
+    say: (text: string) => notice(`  ${text}`),
     dir: options.dir,
     name: options.name,
     consent,
@@ -211,24 +205,20 @@ async function live({ name, drill, consent }: Live, options: RunOptions): Promis
     runs: options.record === false ? undefined : runsDir(placeOf(options)),
     notice: (text: string) => notice(`halab: ${text}`),
   };
-  const result = await interruptible(
-    (signal) => runLive(drill, { ...how, signal }),
-    'interrupted: the lab is taken down',
-  );
+  const result = await interruptible((signal) => runLive(drill, { ...how, signal }), 'interrupted: stopping the lab');
   if (options.json === true) printJson(result);
-  else print(`\n${plainReport(result)}`);
+  else printReport(result, options);
   return result;
 }
 
 async function one({ name, drill }: Chosen, seed: number, options: RunOptions): Promise<number> {
   const result = await runInSimulator(drill, seed, {
-    ...progress(options),
     repeat: repeatLine(name, { ...options, seed }),
     runs: options.record === true ? runsDir(placeOf(options)) : undefined,
     notice,
   });
   if (options.json === true) printJson(result);
-  else print(`\n${plainReport(result)}`);
+  else printReport(result, options);
   return exitOf(result);
 }
 
@@ -263,7 +253,10 @@ async function many(simulated: readonly Simulated[], runs: number, options: RunO
         shown = performance.now();
         notice(`${drill}: ${tally.runs} of ${runs} runs, ${failed} failed`);
       } else if (options.json === true) printJson({ drill, runs, passed: runs - failed, failed, first: first ?? null });
-      else print(first === undefined ? tally.text : `${plainReport(first)}\n\n${tally.text}`);
+      else {
+        print(tally.text);
+        if (first !== undefined) printReport(first, options);
+      }
     },
   });
   return endOf([...tallies.values()], options);

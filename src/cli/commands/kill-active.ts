@@ -1,6 +1,6 @@
 /** `halab kill-active`: rounds of breaking a lab under load, with a verdict. What lab/kill-active.sh runs. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Arena } from '../../arena/arena.js';
+import type { Arena, RoleEnded } from '../../arena/arena.js';
 import { openLiveArena } from '../../arena/live.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { LabError, messageOf } from '../../base/errors.js';
@@ -13,11 +13,19 @@ import { withoutHa } from '../../config/hadoop/without-ha.js';
 import { killDrill, rejoinQuorum, roundOf, type KillTarget, type RoundResult } from '../../drill/kill-round.js';
 import { runDrill } from '../../drill/runner/run.js';
 import { metaOf } from '../../drill/runner/words.js';
-import { PHASES } from '../../report/stopwatch.js';
+import { probeLab } from '../../cluster/probe.js';
+import { rolesOf } from '../../observe/cluster-state.js';
+import { addPhaseBars } from '../../report/phase-bars.js';
+import type { RunResult } from '../../report/result.js';
+import { TextPage } from '../../report/text-page.js';
+import { addHeadline, plainReport } from '../../report/text.js';
+import { handoverText, lengthText, plural } from '../../report/words.js';
 import { openRecording, type Recording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
+import { Exit, notice, printJson, table } from '../../tools/shared/terminal.js';
+import { missingStandby } from '../kill-active-guard.js';
+import { printPage, textStyle } from '../text-output.js';
 import { secondsOf } from './up.js';
 
 export interface KillOptions extends PlaceOptions {
@@ -27,6 +35,12 @@ export interface KillOptions extends PlaceOptions {
   /** Of several nameservices, the one whose takeover is measured. */
   readonly ns?: string;
   readonly json?: boolean;
+  readonly verbose?: boolean;
+}
+
+interface Measured {
+  readonly round: RoundResult;
+  readonly run: RunResult;
 }
 
 /**
@@ -42,7 +56,7 @@ const PHASE_MS = 5000;
 export async function killActive(options: KillOptions): Promise<number> {
   const rounds = Number(options.rounds);
   if (!Number.isInteger(rounds) || rounds < 1)
-    throw new LabError('USAGE', `--rounds ${options.rounds}: not a number of rounds`);
+    throw new LabError('USAGE', `--rounds ${options.rounds}: expected a whole number of at least 1`);
   checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
   const limitMs = secondsOf(options.timeout);
   const place = placeOf(options);
@@ -65,15 +79,14 @@ interface Rounds extends KillOptions {
 
 async function carryOut(arena: Arena, lab: Lab, options: Rounds): Promise<number> {
   const { count: rounds } = options;
-  const results: RoundResult[] = [];
+  const measured: Measured[] = [];
   for (let round = 1; round <= rounds; round++) {
     if (round > 1) await sleep(Math.random() * PHASE_MS);
     const label = rounds === 1 ? '' : `round ${round}/${rounds}: `;
-    const result = await oneRound(arena, lab, options, (text) => notice(`${label}${text}`));
-    results.push(result);
-    for (const path of result.missing.slice(0, 10)) notice(`${label}LOST: ${path}`);
-    for (const conflict of result.conflicts.slice(0, 10)) notice(`${label}BROKEN: ${conflict}`);
+    const one = await oneRound(arena, lab, options, (text) => notice(`${label}${text}`));
+    measured.push(one);
   }
+  const results = measured.map(({ round }) => round);
   const bad = results.filter((result) => result.missing.length > 0 || result.conflicts.length > 0);
   if (options.json === true)
     printJson({
@@ -85,7 +98,7 @@ async function carryOut(arena: Arena, lab: Lab, options: Rounds): Promise<number
       zooKeeperOutageMs: spread(results, 'zooKeeperOutageMs'),
       rounds: results,
     });
-  else print(resultText(results));
+  else printPage(resultText(measured, bad.length === 0, options));
   return bad.length === 0 ? Exit.OK : Exit.FAILED;
 }
 
@@ -93,9 +106,9 @@ async function carryOut(arena: Arena, lab: Lab, options: Rounds): Promise<number
 async function oneRound(
   arena: Arena,
   lab: Lab,
-  { target, limitMs, runs, ns }: Rounds,
+  { target, limitMs, runs, ns, json, verbose }: Rounds,
   say: (text: string) => void,
-): Promise<RoundResult> {
+): Promise<Measured> {
   const { profile, source } = lab.plan;
   const drill = killDrill(arena, target, limitMs, profile, Math.random());
   const nameservice = ns === undefined ? '' : ` --ns ${shellWord(ns)}`;
@@ -104,11 +117,25 @@ async function oneRound(
   let from: string | undefined;
   let killed: readonly string[] = [];
   let recording: Recording | undefined;
+  const needsStandby = target !== 'jn' && target !== 'zk-leader';
+  // A NameNode that is starting gets time to become standby. One whose process is gone never will.
+  const status = await probeLab(lab);
+  const own = rolesOf(status).filter(({ id }) => mappedRoles(arena.map).some((role) => role.id === id));
+  const alive = own.filter(({ kind, state, answers }) => kind === 'namenode' && (state === 'running' || answers));
+  let refusal = needsStandby && alive.length < 2 ? missingStandby(await arena.observe(), []) : undefined;
+  if (refusal !== undefined) throw refusal;
+  const ends: RoleEnded[] = [];
+  const stopListening = arena.listen({ onEnd: (end) => void ends.push(end) });
+  say('start writing');
   const result = await runDrill(drill, arena, {
     user: userName(),
     meta,
     async onBegin(begun: RunMeta) {
-      from = (await arena.observe()).active;
+      // The first write can itself make the active abort, for example after its JournalNodes were restarted.
+      const state = await arena.observe();
+      refusal = needsStandby ? missingStandby(state, ends) : undefined;
+      if (refusal !== undefined) throw refusal;
+      from = state.active;
       recording = await openRecording(runs, begun, { lab: lab.dir, onTrouble: notice }).catch((error: unknown) => {
         notice(`not recorded: ${messageOf(error)}`);
         return undefined;
@@ -121,46 +148,44 @@ async function oneRound(
       say(entry.text);
     },
   });
-  if (recording !== undefined) {
-    await recording.finish({ ...result, id: recording.id });
-    await recording.close();
-    notice(`recorded: halab show ${recording.id}`);
-  }
+  stopListening();
+  // A role's exit is reported a moment after it happened, so `ends` is complete only now.
+  if (refusal !== undefined) throw missingStandby(await arena.observe(), ends) ?? refusal;
+  const run = { ...result, id: recording?.id ?? result.id };
+  await recording?.finish(run);
+  await recording?.close();
+  if (json === true && recording !== undefined) notice(`recorded: halab show ${recording.id}`);
+  const hasFailed = run.verdict === 'broken' || run.expectations.some(({ held }) => !held);
+  if (json !== true && hasFailed && killed.length > 0) printPage(plainReport(run, [], { style: textStyle(), verbose }));
   const round = roundOf(result, target, { from: from ?? '', killed, limitMs });
-  say(`${round.to} serves after ${Math.round(round.outageMs)} ms`);
   await rejoinQuorum(arena, killed, userName(), limitMs);
-  return round;
+  return { round, run };
 }
 
-const ms = (value: number | undefined): string => (value === undefined ? '-' : String(Math.round(value)));
-
-function resultText(results: readonly RoundResult[]): string {
-  const rows = [
-    ['KILLED', 'ACTIVE', 'OUTAGE', 'ZOOKEEPER', ...PHASES.map((phase) => phase.toUpperCase()), 'WRITES', 'LOST', 'TWO'],
-    ...results.map((result) => [
-      result.killed.length > 2 ? `${result.killed.length} roles` : result.killed.join(','),
-      result.failedOver ? `${result.from} -> ${result.to}` : result.from,
-      `${ms(result.outageMs)} ms`,
-      `${ms(result.zooKeeperOutageMs)} ms`,
-      ...PHASES.map((phase) => ms(result.times?.phases[phase])),
-      String(result.acknowledged),
-      String(result.missing.length),
-      String(result.conflicts.length),
-    ]),
-  ];
-  const summary = (outage: Outage): string => {
-    const { median, least, most } = spread(results, outage);
-    const range = `(median; ${ms(least)}-${ms(most)}, ${results.length} rounds)`;
-    return `${ms(median)} ms${results.length > 1 ? ` ${range}` : ''}`;
-  };
-  const lost = results.reduce((sum, result) => sum + result.missing.length, 0);
-  const two = results.reduce((sum, result) => sum + result.conflicts.length, 0);
-  const writes = results.reduce((sum, result) => sum + result.acknowledged, 0);
-  return (
-    `${table(rows)}\n\noutage ${summary('outageMs')}; without ZooKeeper writes ` +
-    `${summary('zooKeeperOutageMs')}; ${writes} acknowledged writes, ${lost} lost; two writable NameNodes: ` +
-    `${two === 0 ? 'never' : `${two} times`}`
+function resultText(measured: readonly Measured[], passed: boolean, { verbose }: Rounds): string {
+  const style = textStyle();
+  const report = ({ run }: Measured): string => plainReport(run, [], { style, verbose, brief: true });
+  const middle = measured.toSorted((a, b) => a.round.outageMs - b.round.outageMs)[measured.length >> 1];
+  if (middle === undefined || measured.length === 1) return measured.map(report).join('');
+  const page = new TextPage(style);
+  const { median, least, most } = spread(
+    measured.map(({ round }) => round),
+    'outageMs',
   );
+  const range = `${plural(measured.length, 'round')}, ${lengthText(least)} to ${lengthText(most)}`;
+  addHeadline(page, passed ? 'passed' : 'failed', `Median outage ${lengthText(median)}`, range);
+  for (const failover of middle.run.failovers) addPhaseBars(page, failover, 'Median round: failover');
+  page.gap();
+  const rows = measured.map(({ round, run }) => [
+    round.failedOver ? handoverText(round).replace('→', '->') : round.from,
+    lengthText(round.outageMs),
+    String(round.acknowledged),
+    String(round.missing.length),
+    run.id,
+  ]);
+  page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
+  const detailed = measured.filter(({ run }) => verbose === true || run.verdict !== 'passed');
+  return [page.toString(), ...detailed.map(report)].join('\n\n');
 }
 
 type Outage = 'outageMs' | 'zooKeeperOutageMs';

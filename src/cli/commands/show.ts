@@ -10,9 +10,11 @@ import { markdown } from '../../report/markdown.js';
 import { plainReport } from '../../report/text.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson, writeOut } from '../../tools/shared/terminal.js';
+import { printPage, textStyle } from '../text-output.js';
 
 interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;
+  readonly verbose?: boolean;
   readonly entries?: boolean;
   readonly junit?: string;
   readonly markdown?: string;
@@ -23,7 +25,7 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   const wanted = names.length === 0 ? ['latest'] : names;
   const files = [options.junit, options.markdown, options.html].filter((file) => file !== undefined);
   if (wanted.length > 1 && (files.length !== 1 || options.junit === undefined || options.entries === true))
-    throw new LabError('USAGE', 'several runs go into one JUnit file only (--junit FILE)', {
+    throw new LabError('USAGE', 'several runs can only be combined with --junit FILE', {
       remedy: 'show the runs one at a time',
     });
   const dir = runsDir(placeOf(options));
@@ -36,7 +38,8 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   if (options.html !== undefined) await put(options.html, htmlReport(result, entries, notes));
   if (options.entries === true) for (const entry of entries) print(JSON.stringify(entry, narrowed));
   else if (options.json === true) printJson({ state: first.state, notes, ...result });
-  else if (files.length === 0) print(plainReport(result, notes));
+  else if (files.length === 0)
+    printPage(plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state: first.state }));
   if (files.length > 0 || options.entries === true) for (const note of notes) notice(`note: ${note}`);
 }
 

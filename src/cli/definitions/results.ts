@@ -22,6 +22,7 @@ export function addResultCommands(halab: HalabCommand): void {
         .choices(['active', 'zkfc', 'zk-leader', 'jn', 'host'])
         .default('active'),
     )
+    .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
     .option('--timeout <seconds>', 'Time limit for a failover', '120')
     .option('--ns <nameservice>', NAMESERVICE)
@@ -78,6 +79,7 @@ export function addResultCommands(halab: HalabCommand): void {
     .summary('Show a recorded run, or write a report of it')
     .description('Show the verdict of a recorded run, what happened and why, or write a report of it.')
     .argument('[runs...]', `${RUN} (the default)`)
+    .option('--verbose', 'Also print the steps, passed expectations and lesson')
     .option('--entries', 'Print every recorded entry, one JSON object per line')
     .option('--junit <file>', 'Write JUnit XML for all the runs; - is standard output')
     .option('--markdown <file>', 'Write a Markdown report')
@@ -139,6 +141,7 @@ function addDrillCommands(halab: HalabCommand): void {
     .option('--runs <n>', 'Number of runs; with --sim, of seeds', '1')
     .option('--seed <n>', "With --sim: the first seed (default: the drill's, otherwise 1)")
     .option('--jobs <n>', 'With --sim: number of threads (default: one less than the number of cores)')
+    .option('--verbose', 'Also print the steps, passed expectations and lesson')
     .option('--record', 'Record the run (the default for live runs)')
     .option('--no-record', 'Do not record the run')
     .completes({ drills: ['drill', { words: ['all', 'clients'] }, 'file'] })

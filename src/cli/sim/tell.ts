@@ -33,7 +33,7 @@ export function tellSummary({ runs, violated, virtualMs, tookMs, slowest }: Summ
   print(
     `${runs} runs, ${violated.length} violated; ${Math.round(virtualMs / 1000)} s of virtual time in ` +
       `${(took / 1000).toFixed(1)} s${hadMs === undefined ? ' of threads' : ''}: ` +
-      `${Math.round(virtualMs / Math.max(1, took))} times life`,
+      `${Math.round(virtualMs / Math.max(1, took))} times real time`,
   );
   const [first] = slowest;
   if (runs > 1 && first !== undefined)

@@ -1,0 +1,19 @@
+/** Chooses the width, colour and character set of results, and prints them. */
+import type { TextStyle } from '../report/text-page.js';
+
+/** Output that is not a terminal has no colour, and wraps only if COLUMNS is set. */
+export function textStyle(
+  { isTTY, columns }: { readonly isTTY?: boolean; readonly columns?: number } = process.stdout,
+  env: NodeJS.ProcessEnv = process.env,
+): TextStyle {
+  return {
+    width: (isTTY === true ? columns : Number(env['COLUMNS'])) || Infinity,
+    color: isTTY === true && !env['NO_COLOR'] && env['TERM'] !== 'dumb',
+    unicode: /utf-?8/i.test(env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || ''),
+  };
+}
+
+/** Prints the text of a TextPage, which has escaped its contents already. `print` would escape its colours too. */
+export function printPage(text: string): void {
+  process.stdout.write(`${text}\n`);
+}

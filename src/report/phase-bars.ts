@@ -1,0 +1,32 @@
+/** A failover as one bar per phase, with the keys that governed it. */
+import type { Failover, PhaseWait } from './result.js';
+import type { Phase } from './stopwatch.js';
+import type { TextPage } from './text-page.js';
+import { timeText } from './time-text.js';
+import { handoverText, lengthText, PHASE_WORDS, phasesOf } from './words.js';
+
+const LABEL_COLUMNS = 20;
+const MEANING_COLUMNS = Math.max(...Object.values(PHASE_WORDS).map(({ what }) => what.length));
+
+/** `key = 1 s (default)` for each timer of a phase. */
+export function waitTexts({ waits = [] }: Failover, phase: Phase): readonly string[] {
+  const text = ({ key, valueMs, count, source }: PhaseWait): string =>
+    `${key} = ${timeText(valueMs)} (${source}${count > 1 ? `, ${count} times` : ''})`;
+  return waits.filter((wait) => wait.phase === phase).map(text);
+}
+
+export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Failover'): void {
+  const { totalMs } = failover.times;
+  const { width } = page.style;
+  const cells = Math.max(8, Math.min(30, width - LABEL_COLUMNS - MEANING_COLUMNS - 2));
+  page.gap();
+  page.paragraph('', [`${heading} ${handoverText(failover)}`, 'strong'], ` took ${lengthText(totalMs)}`);
+  for (const { phase, lengthMs } of phasesOf(failover)) {
+    const { name, what } = PHASE_WORDS[phase];
+    const bar = page.bar(lengthMs / Math.max(1, totalMs), cells).padEnd(cells);
+    const meaning = LABEL_COLUMNS + cells + 2 + MEANING_COLUMNS <= width ? `  ${what}` : '';
+    page.line(`  ${name.padEnd(8)}${lengthText(lengthMs).padStart(8)}  `, [bar, 'accent'], meaning);
+    for (const text of waitTexts(failover, phase))
+      page.paragraph(' '.repeat(LABEL_COLUMNS + text.length <= width ? LABEL_COLUMNS : 4), [text, 'strong']);
+  }
+}
