@@ -1,12 +1,15 @@
 /** `halab`: parses a command line and runs the command. Exit codes: 0, 1 (failed), 2 (wrong usage). */
 import { CommanderError } from 'commander';
-import { Exit, withEscapedOutput } from '../tools/shared/terminal.js';
+import { Exit, print, withEscapedOutput } from '../tools/shared/terminal.js';
 import { runAction } from './definitions/command.js';
 import { program } from './program.js';
 
 /** Sets `process.exitCode`. */
 export async function main(argv: readonly string[]): Promise<void> {
   const [first, ...rest] = argv;
+  // The completion scripts call this. It is not a command for people, so it has no definition.
+  if (first === '__complete')
+    return print((await import('./completion/reply.js')).completionReply(rest[0], rest.slice(1)));
   if ((first === 'hdfs' || first === 'haadmin') && rest[0] !== '--help')
     return runAction(async () => (await import('./commands/hdfs.js')).hdfsInLab, first, rest);
   try {

@@ -8,7 +8,9 @@ import { addFaultCommands } from './definitions/faults.js';
 import { addLabCommands } from './definitions/lab.js';
 import { addProcessCommands } from './definitions/processes.js';
 import { addResultCommands } from './definitions/results.js';
+import { addSetupCommands } from './definitions/setup.js';
 import { addSimulationCommands } from './definitions/simulation.js';
+import { configureHelp } from './help.js';
 
 export function program(): HalabCommand {
   const halab = new HalabCommand('halab')
@@ -16,10 +18,14 @@ export function program(): HalabCommand {
       'An HDFS-HA failover lab. It runs ZooKeeper, JournalNodes, NameNodes, ZKFCs and DataNodes as local processes ' +
         "that use Apache's wire protocols.",
     )
-    .version(`halab ${version()} (speaks ZooKeeper 3.8.4 and Hadoop 3.3.6)`)
+    .version(`halab ${version()} (speaks ZooKeeper 3.8.4 and Hadoop 3.3.6)`, '-V, --version', 'Print the version')
+    .usage('COMMAND [options]')
     .exitOverride()
-    .showHelpAfterError('(halab --help lists the commands)')
-    .helpCommand('help [command]', 'Show help for a command');
+    .helpCommand(false)
+    .example('halab up --profile fast', 'Start a lab with short timers')
+    .example('halab dash', 'Watch it')
+    .example('halab haadmin -getAllServiceState', 'Ask which NameNode is active')
+    .example('halab kill-active', 'Kill the active NameNode and time the failover');
   addLabCommands(halab);
   addDashboardCommands(halab);
   addResultCommands(halab);
@@ -27,6 +33,8 @@ export function program(): HalabCommand {
   addProcessCommands(halab);
   addFaultCommands(halab);
   addSimulationCommands(halab);
+  addSetupCommands(halab);
+  configureHelp(halab);
   return halab.hook('preAction', (_, command) => refuseEmpty(command));
 }
 

@@ -71,6 +71,7 @@ export async function runAction<A extends unknown[]>(load: () => Promise<Action<
 
 export class HalabCommand extends Command {
   readonly examples: Example[] = [];
+  readonly notes: string[] = [];
   /** Keyed by argument name or long option. */
   readonly valueSources = new Map<string, readonly ValueSource[]>();
 
@@ -84,6 +85,12 @@ export class HalabCommand extends Command {
 
   example(line: string, purpose: string): this {
     this.examples.push({ line, purpose });
+    return this;
+  }
+
+  /** Preformatted text for the help, between the options and the examples. */
+  note(text: string): this {
+    this.notes.push(text);
     return this;
   }
 

@@ -1,4 +1,5 @@
 /** Definitions of the commands that inject and heal faults. command.ts explains the methods. */
+import { HELD_STATES } from '../../base/fault.js';
 import type { BreakOptions } from '../inflict.js';
 import type { HalabCommand } from './command.js';
 
@@ -11,8 +12,7 @@ const FOR = ['--for <time>', 'Heal the fault after this time (20s, 2m)'] as cons
 const ONE_WAY = ['--one-way', 'Affect only traffic from <a> to <b>'] as const;
 const JITTER = ['--jitter <time>', 'Add a random delay of up to this time'] as const;
 
-const HOLD_HELP = `
-States (default target):
+const HOLD_HELP = `States (default target):
   no-active     Every NameNode is a standby (namenode)
   startup       RPC is refused, and WebHDFS reports startup mode (active)
   safe-mode     Writes fail with SafeModeException (namenode)
@@ -74,10 +74,10 @@ export function addFaultCommands(halab: HalabCommand): void {
       .argument('[target]', 'NameNodes to affect')
       .option(...FOR)
       .completes({
-        state: { words: ['no-active', 'startup', 'safe-mode', 'unresponsive', 'lost-reply'] },
+        state: { words: HELD_STATES },
         target: 'namenode',
       })
-      .addHelpText('after', HOLD_HELP)
+      .note(HOLD_HELP)
       .example('halab hold no-active --for 30s', 'Leave the cluster without an active NameNode for 30 seconds'),
     async () => (await import('../commands/hold.js')).hold,
   );

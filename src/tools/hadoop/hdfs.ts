@@ -6,7 +6,7 @@
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { HADOOP_VERSION } from '../../base/versions.js';
 import type { DaemonKind } from '../daemon/daemon.js';
-import { enterDefaultLab, hasHadoopConfiguration, NO_LAB_HINT } from '../shared/default-lab.js';
+import { CLIENT_COMMANDS, enterDefaultLab, hasHadoopConfiguration, NO_LAB_HINT } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { GENERAL_OPTIONS, GENERIC_USAGE, asksForHelp, genericOptions } from '../shared/generic-options.js';
 import { TOOLS } from './hdfs-tools.js';
@@ -113,9 +113,6 @@ const ABSENT: Readonly<Record<string, readonly [why: string, remedy: string]>> =
   sps: ['the lab moves no blocks for a new storage policy', 'it holds for what is written from then on'],
 };
 
-/** The commands that fall back on the running lab. Those that format or open a role's storage never do. */
-const CLIENTS = ['haadmin', 'dfs', 'dfsadmin', 'fsck', 'getconf', 'groups', 'lsSnapshottableDir', 'snapshotDiff'];
-
 export async function main(argv: readonly string[]): Promise<void> {
   process.exitCode = await hdfs(argv, { ...process.env });
 }
@@ -183,7 +180,8 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
     notice(`options parsing failed: ${fault}`);
     print(GENERAL_OPTIONS);
   }
-  const wantsLab = CLIENTS.includes(command) && confDir === undefined && !hasHadoopConfiguration(env, commandLine);
+  const wantsLab =
+    CLIENT_COMMANDS.includes(command) && confDir === undefined && !hasHadoopConfiguration(env, commandLine);
   const source = wantsLab ? await enterDefaultLab(env) : 'own';
   const code = await run(command, args, {
     env,

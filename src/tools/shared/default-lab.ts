@@ -11,6 +11,18 @@ export const NO_LAB_HINT =
   'halab: No configuration was given and the default lab is not running. Start it with `halab up`, set ' +
   'HADOOP_CONF_DIR, or select another lab with `halab hdfs --name NAME ...`.';
 
+/** The commands of `hdfs` that use the running lab. Those that format or open a role's storage never do. */
+export const CLIENT_COMMANDS: readonly string[] = [
+  'haadmin',
+  'dfs',
+  'dfsadmin',
+  'fsck',
+  'getconf',
+  'groups',
+  'lsSnapshottableDir',
+  'snapshotDiff',
+];
+
 const SYSTEM_CONF_DIR = '/etc/hadoop/conf';
 const CLUSTER_KEY = /^(fs\.default(FS|\.name)$|dfs\.nameservices$|dfs\.namenode\.(service)?rpc-address)/;
 

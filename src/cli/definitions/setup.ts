@@ -1,0 +1,25 @@
+/** Definitions of `completion` and `help`. command.ts explains the methods. */
+import { Argument } from 'commander';
+import { showHelp } from '../help.js';
+import type { HalabCommand } from './command.js';
+
+export function addSetupCommands(halab: HalabCommand): void {
+  halab
+    .command('completion')
+    .group('setup')
+    .summary('Print a completion script for bash, zsh or fish')
+    .description('Print a script that completes commands, options, targets, drills and runs in your shell.')
+    .addArgument(new Argument('<shell>', 'Your shell').choices(['bash', 'zsh', 'fish']))
+    .example('eval "$(halab completion bash)"', 'Add this line to ~/.bashrc')
+    .example('eval "$(halab completion zsh)"', 'Add this line to ~/.zshrc')
+    .example('halab completion fish > ~/.config/fish/completions/halab.fish', 'Run this once for fish')
+    .runs(async () => (await import('../commands/completion.js')).completionScript);
+
+  halab
+    .command('help')
+    .group('setup')
+    .description('Show help for a command')
+    .argument('[command...]', 'Command and subcommand')
+    .example('halab help net cut', 'Show the arguments, options and examples of `halab net cut`')
+    .action((path: string[]) => showHelp(halab, path));
+}

@@ -1,0 +1,90 @@
+/** The layout of `--help`: commands grouped by task, then options, then examples. */
+import { Help, type Command } from 'commander';
+import { nearestWord } from '../base/nearest.js';
+import { GROUPS, HalabCommand } from './definitions/command.js';
+
+const GROUP_ORDER: readonly string[] = Object.values(GROUPS);
+
+/** `halab net cut` */
+export const commandPath = (command: Command): string =>
+  command.parent === null ? command.name() : `${commandPath(command.parent)} ${command.name()}`;
+
+/** Applies the layout, and a hint after usage errors, to a command and all its subcommands. */
+export function configureHelp(command: Command): void {
+  command
+    .configureHelp({ formatHelp, subcommandTerm, padWidth, minWidthToWrap: 24 })
+    .showHelpAfterError(`Run \`${commandPath(command)} --help\` for usage.`);
+  // A command without --help, such as `sim`, passes it on to a parser of its own.
+  if (hasHelpOption(command)) command.helpOption('-h, --help', 'Show this help');
+  if (command.parent !== null && command.commands.length > 0)
+    command.helpCommand('help [command]', 'Show help for a subcommand');
+  for (const subcommand of command.commands) configureHelp(subcommand);
+}
+
+const hasHelpOption = (command: Command): boolean =>
+  new Help().visibleOptions(command).some(({ long }) => long === '--help');
+
+/** `halab help [COMMAND...]` */
+export async function showHelp(halab: Command, path: readonly string[]): Promise<void> {
+  let command = halab;
+  for (const name of path) {
+    const names = command.commands.map((each) => each.name());
+    const near = nearestWord(name, names);
+    command =
+      command.commands[names.indexOf(name)] ??
+      command.error(`error: unknown command '${name}'${near === undefined ? '' : `\n(Did you mean ${near}?)`}`);
+  }
+  if (hasHelpOption(command)) command.outputHelp();
+  else await command.parseAsync(['--help'], { from: 'user' });
+}
+
+/** The top level lists names only, so that each summary fits on its line. */
+function subcommandTerm(command: Command): string {
+  if (command.parent?.parent === null) return command.name();
+  return new Help().subcommandTerm(command).replace(' [options]', '');
+}
+
+function padWidth(command: Command, help: Help): number {
+  return Math.max(help.longestOptionTermLength(command, help), help.longestArgumentTermLength(command, help));
+}
+
+function formatHelp(command: Command, help: Help): string {
+  const width = help.helpWidth ?? 80;
+  const section = (title: string, rows: readonly (readonly [string, string])[], termWidth: number): string[] =>
+    rows.length === 0
+      ? []
+      : [[title, ...rows.map(([term, text]) => help.formatItem(term, termWidth, text, help))].join('\n')];
+  const subcommands = help.visibleCommands(command);
+  const groupOf = (each: Command): string => each.helpGroup() || 'Commands:';
+  const groups = [...new Set([...GROUP_ORDER, ...subcommands.map(groupOf)])];
+  const commandWidth = help.longestSubcommandTermLength(command, help);
+  const examples = command instanceof HalabCommand ? command.examples : [];
+  const exampleLines = examples.map(({ line, purpose }) => `  # ${purpose}\n  ${line}`);
+  const parts = [
+    `Usage: ${help.commandUsage(command)}`,
+    help.boxWrap(help.commandDescription(command).replace(/(?<=[^.])$/, '.'), width),
+    ...groups.flatMap((group) =>
+      section(
+        group,
+        subcommands
+          .filter((each) => groupOf(each) === group)
+          .map((each) => [help.subcommandTerm(each), help.subcommandDescription(each)]),
+        commandWidth,
+      ),
+    ),
+    ...section(
+      'Arguments:',
+      help.visibleArguments(command).map((each) => [help.argumentTerm(each), help.argumentDescription(each)]),
+      help.padWidth(command, help),
+    ),
+    ...section(
+      'Options:',
+      help.visibleOptions(command).map((each) => [help.optionTerm(each), help.optionDescription(each)]),
+      help.padWidth(command, help),
+    ),
+    ...(command instanceof HalabCommand ? command.notes : []),
+    ...(examples.length === 0 ? [] : [`Examples:\n${exampleLines.join('\n\n')}`]),
+    ...(subcommands.length === 0 ? [] : [`Run \`${commandPath(command)} help COMMAND\` for the options of a command.`]),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}

@@ -1,0 +1,92 @@
+/** `halab help`, `--help` and the examples in them. */
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { completion } from '../../src/cli/completion/complete.js';
+import { splitLine } from '../../src/cli/completion/split-line.js';
+import { GROUPS, type HalabCommand } from '../../src/cli/definitions/command.js';
+import { commandPath } from '../../src/cli/help.js';
+import { program } from '../../src/cli/program.js';
+import { simOptions } from '../../src/cli/sim/options.js';
+import { halab } from '../tools/said.js';
+import { stateHomeForFile } from './unstarted-lab.js';
+
+const withSubcommands = (command: Command): Command[] => [command, ...command.commands.flatMap(withSubcommands)];
+const commands = withSubcommands(program()) as HalabCommand[];
+const wordsOf = (command: Command): string[] => commandPath(command).split(' ').slice(1);
+
+const { home, env, makeLab } = stateHomeForFile();
+const dir = join(home, 'lab');
+beforeAll(() => makeLab({ dir }));
+
+/** Parses a line without running it, and returns the command that it selects. */
+function parse(words: readonly string[]): string | undefined {
+  if (words[0] === 'sim') {
+    if (words[1] !== 'merge') simOptions().parse(words.slice(1), { from: 'user' });
+    return 'halab sim';
+  }
+  const halab = program();
+  let selected: string | undefined;
+  for (const command of withSubcommands(halab).filter(({ commands }) => commands.length === 0))
+    command.action(() => {
+      selected = commandPath(command);
+    });
+  halab.parse(words, { from: 'user' });
+  return selected;
+}
+
+describe.each(commands.map((command) => [commandPath(command), command] as const))('%s', (path, command) => {
+  test('has examples that parse and that use values which exist', () => {
+    expect(command.examples).not.toEqual([]);
+    for (const { line } of command.examples) {
+      const words = splitLine(/halab ([^)>|]*)/.exec(line)[1].trim());
+      expect(`${parse(words)} `).toContain(`${path} `);
+      for (const [index, word] of words.entries()) {
+        const listed = word.slice(0, word.lastIndexOf(',') + 1);
+        const { candidates, paths } = completion([...words.slice(0, index), listed], { dir, env });
+        if (!word.startsWith('-') && candidates.length > 0 && paths === undefined)
+          expect(
+            candidates.map((candidate) => candidate.word),
+            line,
+          ).toContain(word);
+      }
+    }
+  });
+
+  test('`help` prints what --help prints, within 80 columns', async () => {
+    const help = await halab('help', ...wordsOf(command));
+    expect(help).toEqual(await halab(...wordsOf(command), '--help'));
+    expect(help).toMatchObject({ code: 0, err: '', out: expect.stringContaining(`Usage: ${path} `) });
+    expect(help.out.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  });
+
+  test('describes each argument and option, beginning with a capital letter', () => {
+    const described = [command, ...command.options, ...(path === 'halab sim' ? [] : command.registeredArguments)];
+    const texts = described.map((each) => (each === command ? command.description() : each.description));
+    expect(texts.filter((text) => !/^[A-Z]/.test(text))).toEqual([]);
+  });
+});
+
+test('the overview lists every command on one line, under a heading', async () => {
+  const { out } = await halab('--help');
+  expect(out.match(/^\w.*:$/gm)).toEqual([...Object.values(GROUPS), 'Options:', 'Examples:']);
+  for (const command of program().commands)
+    expect(out).toContain(`\n  ${command.name().padEnd(11)}  ${command.summary() || command.description()}\n`);
+  expect(out).toContain('\n  halab haadmin -getAllServiceState\n');
+});
+
+test('help for an unknown command suggests the nearest one', async () => {
+  expect(await halab('help', 'net', 'cutt')).toEqual({
+    code: 2,
+    out: '',
+    err: "error: unknown command 'cutt'\n(Did you mean cut?)\nRun `halab net --help` for usage.\n",
+  });
+});
+
+test('a usage error points to the help of its own command', async () => {
+  expect(await halab('net', 'cut', 'm1')).toEqual({
+    code: 2,
+    out: '',
+    err: "error: missing required argument 'b'\nRun `halab net cut --help` for usage.\n",
+  });
+});
