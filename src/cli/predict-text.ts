@@ -1,5 +1,7 @@
 /** A prediction in words for a terminal: times, the phases with the keys that govern them, findings. */
 import { isAbsolute, relative } from 'node:path';
+import { FAILURE_NAMES } from '../predict/failure-name.js';
+import { failureOf } from '../predict/failure.js';
 import { SEVERITIES, type Finding, type Where } from '../predict/finding.js';
 import type { Addition } from '../predict/governing.js';
 import type { Governing, Predicted, Report, Varied } from '../predict/prediction.js';
@@ -10,36 +12,46 @@ import { table } from '../tools/shared/terminal.js';
 const WORTH_MS = 100;
 const LATE_MS = 500;
 
-export function reportText(report: Report, columns: number): string {
-  const { source, nameservice, profile, hosts, runs, seed, predicted, varied, findings, notes } = report;
+/** What is known before the first simulated run. With a varied key, the findings are only counted. */
+export function headText(report: Report, columns: number, isVaried: boolean): string {
+  const { source, nameservice, profile, hosts, runs, seed, findings, notes } = report;
   const what = hosts === 0 ? '' : `: nameservice ${nameservice ?? '-'}, ${hosts} hosts, profile ${profile}`;
-  const how =
-    predicted.length + (varied?.failures.length ?? 0) === 0
-      ? ''
-      : `; ${runs} simulated runs each, seeds ${seed}..${seed + runs - 1}`;
+  const how = runs === 0 || hosts === 0 ? '' : `; ${runs} simulated runs each, seeds ${seed}..${seed + runs - 1}`;
   return [
-    `${source}${what}${how}`,
-    ...notes.map((note) => wrapped(note, columns, '  ')),
-    ...(predicted.length === 0 ? [] : ['', timesText(predicted), '', phasesText(predicted, columns)]),
-    ...(varied === undefined ? [] : ['', variedText(varied)]),
+    isVaried ? countsText(findings) : findingsText(findings, columns),
     '',
-    varied === undefined ? findingsText(findings, columns) : countsText(findings),
+    wrapped(`${source}${what}${how}`, columns, ''),
+    ...notes.map((note) => wrapped(note, columns, '  ')),
   ].join('\n');
+}
+
+/** What follows the table: the phases, or the results for a varied key. */
+export function tailText({ predicted, varied }: Report, columns: number): string {
+  const text = varied === undefined ? phasesText(predicted, columns) : variedText(varied);
+  return text === '' ? '' : `\n${text}`;
 }
 
 // --- times
 
-function timesText(predicted: readonly Predicted[]): string {
-  return table([
-    ['WHAT IS LOST', 'MEDIAN', 'P5-P95', "WITH APACHE'S", 'AN APPLICATION WRITES AGAIN'],
-    ...predicted.map(({ title, outcome, additions, error }) => [
-      title,
+const TITLE_COLUMNS = Math.max(...FAILURE_NAMES.map((name) => failureOf(name).title.length));
+const CELL_COLUMNS = 13;
+
+/** One row of the table, after the heading if it is the first. Columns are fixed, so rows can be printed one by one. */
+export function rowText({ title, outcome, additions, error }: Predicted, isFirst: boolean, columns: number): string {
+  const isWide = TITLE_COLUMNS + 2 + 3 * CELL_COLUMNS + 16 <= columns;
+  const row = (name: string, cells: readonly string[]): string => {
+    const figures = cells.map((cell) => `${cell}  `.padEnd(CELL_COLUMNS)).join('');
+    return `${isWide ? name.padEnd(TITLE_COLUMNS) : `${name}\n`}  ${figures}`.trimEnd();
+  };
+  return [
+    ...(isFirst ? ['', row('FAILURE', ['MEDIAN', 'P5-P95', 'ON APACHE', 'CLIENT RESUMES'])] : []),
+    row(title, [
       error !== undefined && outcome.total === undefined ? 'unknown' : medianText(outcome),
       rangeText(outcome.total),
       additions.length === 0 || outcome.total === undefined ? '' : withApacheText(outcome.total, additions),
       applicationText(outcome),
     ]),
-  ]);
+  ].join('\n');
 }
 
 function medianText({ total, ended, runs, limitMs }: Outcome): string {
@@ -87,14 +99,25 @@ function phasesText(predicted: readonly Predicted[], columns: number): string {
     );
     const late = lateText(outcome);
     if (late !== undefined) rows.push(...keyRows('application', late, one.applicationKeys));
-    if (rows.length > 0) lines.push(table(rows));
-    for (const { phase, leastMs, mostMs, why } of additions)
-      lines.push(wrapped(`Apache's: ${phase} +${number(leastMs)}..${number(mostMs)} s: ${why}`, columns, '  '));
+    const wide = table(rows);
+    const fits = wide.split('\n').every((line) => line.length <= columns);
+    const stacked = rows.flatMap(([name = '', time, key = '']) => [
+      ...(name === '' ? [] : [`${name} ${time}`]),
+      ...(key === '' ? [] : [wrapped(key, columns, '    ')]),
+    ]);
+    if (rows.length > 0) lines.push(fits ? wide : stacked.join('\n'));
     if (meaning !== undefined) lines.push(wrapped(`the time is ${meaning}`, columns, '  '));
     if (error !== undefined) lines.push(wrapped(`a run failed: ${error}`, columns, '  '));
     return lines.length === 0 ? [] : [[title, ...lines].join('\n')];
   });
-  return blocks.length === 0 ? '' : `Where the time goes, and which key governs it\n\n${blocks.join('\n\n')}`;
+  const additions = predicted
+    .flatMap((one) => one.additions)
+    .map(({ phase, leastMs, mostMs, why }) => `${phase} +${number(leastMs)} to ${number(mostMs)} s: ${why}`);
+  const notes = [...new Set(additions)].map((note) => wrapped(note, columns, '  '));
+  return [
+    ...(blocks.length === 0 ? [] : ['Phases and the keys that govern them', ...blocks]),
+    ...(notes.length === 0 ? [] : [['The column ON APACHE adds:', ...notes].join('\n')]),
+  ].join('\n\n');
 }
 
 /** Where an application that was connected waits longer than HDFS takes. */
@@ -113,7 +136,7 @@ function keyRows(name: string, time: string, keys: readonly Governing[]): string
 
 function keyText({ key, value, line, file, source, unseen }: Governing): string {
   const where = file === undefined || line === undefined ? source : `${short(file)}:${line}`;
-  return `${key}=${oneLine(value)} (${where}${unseen ? '; not felt in these runs' : ''})`;
+  return `${key}=${oneLine(value)} (${where}${unseen ? '; no effect in these runs' : ''})`;
 }
 
 // --- a varied key
@@ -151,10 +174,10 @@ function countsText(findings: readonly Finding[]): string {
 
 function findingText({ severity, title, why, where, remedy }: Finding, columns: number): string {
   return [
-    `${severity}: ${title}`,
+    wrapped(`${severity}: ${title}`, columns, ''),
     ...where.map((each) => `  ${whereText(each)}`),
     wrapped(why, columns, '  '),
-    wrapped(`do: ${remedy}`, columns, '  '),
+    wrapped(`Fix: ${remedy}`, columns, '  '),
   ].join('\n');
 }
 

@@ -74,7 +74,7 @@ const FIRST_TIME: Addition = {
   phase: 'serve',
   leastMs: 300,
   mostMs: 1200,
-  why: "Apache's NameNode runs through becoming active for the first time in its JVM (measured beside it)",
+  why: 'the first transition to active is slower in a JVM that has not warmed up (measured)',
 };
 
 export function additionsOf(failure: FailureName, conf: LoadedConfiguration): readonly Addition[] {
@@ -85,7 +85,7 @@ export function additionsOf(failure: FailureName, conf: LoadedConfiguration): re
           phase: 'detect',
           leastMs: 0,
           mostMs: conf.getTimeMs('ha.health-monitor.check-interval.ms'),
-          why: 'Hadoop sees a broken health connection at its next check, the lab at once',
+          why: 'Hadoop detects a broken connection at the next health check; the lab detects it at once',
         },
         FIRST_TIME,
       ];
@@ -95,7 +95,7 @@ export function additionsOf(failure: FailureName, conf: LoadedConfiguration): re
           phase: 'serve',
           leastMs: 300,
           mostMs: 1500,
-          why: "Apache's servers wait longer between two rounds of an election (measured beside them)",
+          why: 'Apache ZooKeeper waits longer between election rounds (measured)',
         },
       ];
     case 'journal-majority-dark':

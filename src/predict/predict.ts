@@ -16,7 +16,15 @@ import { commandsNotRun } from './rules/fencing.js';
 import { readSubject, type Subject } from './subject.js';
 import { parseVariation, withValue } from './vary.js';
 
-export interface PredictOptions {
+/** Callbacks that receive the parts of a prediction as soon as they are known. */
+export interface PredictListener {
+  /** Receives the findings and notes before the first simulated run. */
+  readonly onFindings?: (report: Report) => void;
+  /** Receives each failure when its last run has ended. Not called for a varied key. */
+  readonly onPredicted?: (predicted: Predicted) => void;
+}
+
+export interface PredictOptions extends PredictListener {
   /** Topology, or directory. */
   readonly source: string;
   readonly profile?: Profile | undefined;
@@ -75,7 +83,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
       (command) => `shell(${command}) is not run: it is taken to succeed at once, so add what it takes`,
     ),
     ...(drafted !== undefined && automatic.length < options.failures.length
-      ? ['failover is by hand: what waits for a person has no time, and is left out']
+      ? ['automatic failover is disabled, so failures that need a manual failover are omitted']
       : []),
     ...(runs > 0 && failures.length < automatic.length
       ? ['zookeeper-leader-killed is left out: with fewer than two ZooKeeper servers there is no leader election']
@@ -92,7 +100,20 @@ export async function predict(options: PredictOptions): Promise<Report> {
       Array.from({ length: runs }, (_, index) => ({ source, profile, keys: round.keys, failure, seed: seed + index })),
     ),
   );
-  const answers = await answersTo(jobs, options);
+  const head: Report = {
+    source,
+    nameservice,
+    profile: drafted?.draft.profile ?? profile ?? 'production',
+    hosts: drafted?.draft.hosts.length ?? 0,
+    runs,
+    seed,
+    notes,
+    predicted: [],
+    varied: undefined,
+    findings: findingsOf(subject, refused),
+  };
+  options.onFindings?.(head);
+  const answers = new Map<Job, Answer>();
   const outcome = (failure: FailureName, of: KeyOverrides) => {
     const first = (rounds.findIndex((round) => round.keys === of) * failures.length + failures.indexOf(failure)) * runs;
     const mine = jobs.slice(first, first + runs).map((job) => answers.get(job)!);
@@ -101,37 +122,33 @@ export async function predict(options: PredictOptions): Promise<Report> {
     return { outcome: outcomeOf(samples), error: failed === undefined ? undefined : textOf(failed) };
   };
 
-  let predicted: readonly Predicted[] = [];
-  let varied: Varied | undefined;
-  if (drafted !== undefined && rounds.length > 0) {
-    if (variation === undefined) {
-      const draftedNow = drafted;
-      predicted = failures.map((failure) => {
-        const { outcome: found, error } = outcome(failure, keys);
-        return predictedOf(draftedNow, subject, failure, found, error);
-      });
-    } else
-      varied = {
-        key: variation.key,
-        failures: failures.map((failure) => ({
-          failure,
-          title: failureOf(failure).title,
-          points: rounds.map((round) => ({ value: round.value!, ...outcome(failure, round.keys) })),
-        })),
-      };
-  }
-  return {
-    source,
-    nameservice,
-    profile: drafted?.draft.profile ?? profile ?? 'production',
-    hosts: drafted?.draft.hosts.length ?? 0,
-    runs,
-    seed,
-    notes,
-    predicted,
-    varied,
-    findings: findingsOf(subject, refused),
-  };
+  const predicted: Predicted[] = [];
+  await runJobs(jobs, options.threads, options.begin, (job, answer) => {
+    answers.set(job, answer);
+    options.onProgress?.(answers.size, jobs.length);
+    if (drafted === undefined || variation !== undefined) return;
+    // Runs end in any order. Failures are reported in the order in which they were requested.
+    for (const failure of failures.slice(predicted.length)) {
+      const first = predicted.length * runs;
+      if (!jobs.slice(first, first + runs).every((each) => answers.has(each))) return;
+      const { outcome: found, error } = outcome(failure, keys);
+      const next = predictedOf(drafted, subject, failure, found, error);
+      predicted.push(next);
+      options.onPredicted?.(next);
+    }
+  });
+  const varied: Varied | undefined =
+    variation === undefined || rounds.length === 0
+      ? undefined
+      : {
+          key: variation.key,
+          failures: failures.map((failure) => ({
+            failure,
+            title: failureOf(failure).title,
+            points: rounds.map((round) => ({ value: round.value!, ...outcome(failure, round.keys) })),
+          })),
+        };
+  return { ...head, predicted, varied };
 }
 
 /** Whether runs were requested, and one of them failed or the cluster could not be simulated at all. */
@@ -144,15 +161,6 @@ export function hasFailedRuns({ runs, hosts, predicted, varied }: Report): boole
 function onlyOf({ nameserviceIds }: Subject, nameservice: string | undefined): KeyOverrides {
   if (nameserviceIds.length < 2 || nameservice === undefined) return {};
   return { hadoop: { 'dfs.internal.nameservices': nameservice } };
-}
-
-async function answersTo(jobs: readonly Job[], options: PredictOptions): Promise<ReadonlyMap<Job, Answer>> {
-  const answers = new Map<Job, Answer>();
-  await runJobs(jobs, options.threads, options.begin, (job, answer) => {
-    answers.set(job, answer);
-    options.onProgress?.(answers.size, jobs.length);
-  });
-  return answers;
 }
 
 function textOf(answer: Answer): string {

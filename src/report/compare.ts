@@ -1,5 +1,5 @@
 /** Two runs side by side: what the second one does differently, with its sign; percent where there is a whole. */
-import type { RunResult } from './result.js';
+import type { ExpectationResult, RunResult } from './result.js';
 import { PHASES } from './stopwatch.js';
 import { lengthText, PHASE_WORDS } from './words.js';
 
@@ -34,8 +34,13 @@ export function compareRuns(a: RunResult, b: RunResult): readonly Compared[] {
     for (const phase of PHASES)
       rows.push(length(`  ${PHASE_WORDS[phase].name}`, first?.phases[phase], second?.phases[phase]));
   }
-  const expected = new Set([...a.expectations, ...b.expectations].map(({ text }) => text));
-  for (const text of expected) rows.push(words(`expected: ${text}`, heldOf(a, text), heldOf(b, text)));
+  // An expectation names the roles of its own run, so two runs of one drill are paired by its line.
+  const keyOf = ({ line, text }: ExpectationResult): string => (a.drill === b.drill && line > 0 ? `${line}` : text);
+  const expected = new Map([...a.expectations, ...b.expectations].map((each) => [keyOf(each), each.text]));
+  for (const [key, text] of expected) {
+    const held = (run: RunResult): string => heldOf(run.expectations.filter((each) => keyOf(each) === key));
+    rows.push(words(`expected: ${text}`, held(a), held(b)));
+  }
   return rows.filter((row) => row.a !== NOTHING || row.b !== NOTHING);
 }
 
@@ -46,8 +51,7 @@ function modeOf({ mode, seed }: RunResult): string {
 }
 
 /** Of several with the same words: held only if all did. */
-function heldOf(run: RunResult, text: string): string {
-  const all = run.expectations.filter((expectation) => expectation.text === text);
+function heldOf(all: readonly ExpectationResult[]): string {
   if (all.length === 0) return NOTHING;
   return all.every(({ held }) => held) ? 'held' : 'not held';
 }

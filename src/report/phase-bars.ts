@@ -15,7 +15,8 @@ export function waitTexts({ waits = [] }: Failover, phase: Phase): readonly stri
   return waits.filter((wait) => wait.phase === phase).map(text);
 }
 
-export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Failover'): void {
+/** `scaleMs` is the length of a full bar; by default, the failover's own. */
+export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Failover', scaleMs?: number): void {
   const { totalMs } = failover.times;
   const { width } = page.style;
   const cells = Math.max(8, Math.min(30, width - LABEL_COLUMNS - MEANING_COLUMNS - 2));
@@ -23,7 +24,7 @@ export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Fail
   page.paragraph('', [`${heading} ${handoverText(failover)}`, 'strong'], ` took ${lengthText(totalMs)}`);
   for (const { phase, lengthMs } of phasesOf(failover)) {
     const { name, what } = PHASE_WORDS[phase];
-    const bar = page.bar(lengthMs / Math.max(1, totalMs), cells).padEnd(cells);
+    const bar = page.bar(lengthMs / Math.max(1, scaleMs ?? totalMs), cells).padEnd(cells);
     const meaning = LABEL_COLUMNS + cells + 2 + MEANING_COLUMNS <= width ? `  ${what}` : '';
     page.line(`  ${name.padEnd(8)}${lengthText(lengthMs).padStart(8)}  `, [bar, 'accent'], meaning);
     for (const text of waitTexts(failover, phase))

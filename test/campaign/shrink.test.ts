@@ -52,10 +52,10 @@ test('strikes in a file are the same strikes, one a line', () => {
   expect(parseStrikes(formatStrikes([]), 'f')).toEqual([]);
   expect(strikes.map(describeBlow)).toEqual([
     'kill nn1 for 300 ms',
-    'kill jn2, with what it has not synced, for 10 ms',
+    'kill jn2 (losing unsynced data) for 10 ms',
     'the network is whole, whoever stood still goes on',
-    'power loss of m2 for 1000 ms',
-    'cut: m1 → m2, m3 for 50 ms',
+    'cut power to m2 for 1000 ms',
+    'link cut: m1 → m2, m3 for 50 ms',
   ]);
 });
 

@@ -87,7 +87,7 @@ describe('recorded runs', () => {
   test('are compared', async () => {
     const { code, out } = await halab('compare', 'kill-active', 'hostile');
     expect(code).toBe(0);
-    expect(out).toMatch(/^longest outage +420 ms +1.05 s +\+630 ms +\+150 %$/m);
+    expect(out).toMatch(/^SLOWER {2}Outage 420 ms (→|->) 1\.05 s - \+630 ms \(\+150 %\)\n/);
     expect(await halab('compare', 'kill-active')).toMatchObject({ code: 2 });
   });
 

@@ -51,10 +51,10 @@ describe('halab predict', () => {
   });
 
   test.each<[string, readonly string[], string]>([
-    ['no such failure', ['--failure', 'earthquake'], 'There is active-killed'],
-    ['no runs', ['--runs', '0'], 'not a whole number of at least 1'],
+    ['no such failure', ['--failure', 'earthquake'], 'Allowed choices are active-killed'],
+    ['no runs', ['--runs', '0'], 'expected an integer of at least 1'],
     ['a misspelt key', ['--vary', 'ticktime=1..2'], 'is tickTime meant?'],
-    ['a picture of nothing', ['--svg', 'x.svg'], '--vary is missing'],
+    ['a picture of nothing', ['--svg', 'x.svg'], '--svg requires --vary'],
   ])('%s is wrong usage', async (_what, args, text) => {
     const { code, err } = await halab(bad, ...args);
     expect(code).toBe(2);

@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, test } from 'vitest';
-import { reportText } from '../../src/cli/predict-text.js';
+import { headText, rowText, tailText } from '../../src/cli/predict-text.js';
 import { plotOf } from '../../src/predict/plot.js';
 import { predict, type PredictOptions } from '../../src/predict/predict.js';
 import { runJobs, type Measurer } from '../../src/predict/runs.js';
 import { outcomeOf, spreadOf, type Job, type Sample } from '../../src/predict/sample.js';
+import type { Report } from '../../src/predict/prediction.js';
 import { parseVariation } from '../../src/predict/vary.js';
 import { directoryWith } from './files.js';
 
@@ -147,7 +148,8 @@ describe('a report', () => {
     ]);
     expect(dark!.outcome).toMatchObject({ ended: 0, total: undefined });
     expect(expired!.error).toBe('nn1 ended; see its log');
-    const text = reportText(report, 100);
+    const text = reportText(report, 140);
+    expect(text.match(/has not warmed up/g)).toHaveLength(1);
     expect(text).toMatch(/ZKFC is killed +11\.0 s +11\.0-11\.0 s/);
     expect(text).toMatch(/loses power +never \(300 s waited\)/);
     expect(text).toMatch(/expires +unknown/);
@@ -162,7 +164,7 @@ describe('a report', () => {
       options({ source: directoryWith({ hadoop: { 'dfs.ha.fencing.methods': 'sshfence' } }), runs: 0 }),
     );
     expect(report.predicted).toEqual([]);
-    expect(reportText(report, 100)).toContain('error: fencing cannot succeed');
+    expect(reportText(report, 140)).toContain('error: fencing cannot succeed');
   });
 
   test('files that no lab can be made of still have findings', async () => {
@@ -178,14 +180,14 @@ describe('a report', () => {
     const source = directoryWith({ hadoop: { 'hadoop.security.authentication': 'kerberos' } });
     const report = await predict(options({ source, failures: ['zkfc-killed'] }));
     expect(report.predicted[0]!.outcome.ended).toBe(3);
-    expect(report.notes.join()).toMatch(/hadoop\.security\.authentication: kerberos: .*; the lab does without/);
+    expect(report.notes.join()).toMatch(/hadoop\.security\.authentication: kerberos: .*; the lab ignores this setting/);
   });
 
   test('failover by hand: what waits for a person is left out', async () => {
     const source = directoryWith({ hadoop: { 'dfs.ha.automatic-failover.enabled': 'false' } });
     const report = await predict(options({ source, failures: ['zkfc-killed', 'zookeeper-leader-killed'] }));
     expect(report.predicted.map(({ failure }) => failure)).toEqual(['zookeeper-leader-killed']);
-    expect(report.notes.join()).toContain('by hand');
+    expect(report.notes.join()).toContain('automatic failover is disabled');
   });
 });
 
@@ -217,3 +219,9 @@ describe('a varied key', () => {
     await expect(predict(options({ vary: 'tickTme=1..2', begin }))).rejects.toThrow('is tickTime meant?');
   });
 });
+
+/** The parts in the order in which the command prints them. */
+function reportText(report: Report, columns: number): string {
+  const rows = report.predicted.map((each, index) => rowText(each, index === 0, columns));
+  return [headText(report, columns, report.varied !== undefined), ...rows, tailText(report, columns)].join('\n');
+}

@@ -1,8 +1,10 @@
 /** JUnit XML, Markdown, plain text and the comparison. */
+import { stripVTControlCharacters } from 'node:util';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../src/report/result.js';
 import { compareRuns } from '../../src/report/compare.js';
+import { htmlReport } from '../../src/report/html.js';
 import { junitXml } from '../../src/report/junit.js';
 import { markdown } from '../../src/report/markdown.js';
 import { plainReport } from '../../src/report/text.js';
@@ -121,6 +123,28 @@ describe('plain text', () => {
         'Repeat     halab kill-active',
     );
   });
+});
+
+test('one run has one outage figure in every format', () => {
+  const client = { ...hostile.result.client!, longestOutageMs: 1463 };
+  const run = { ...hostile.result, client };
+  expect(plainReport(run)).toMatch(/^FAILED {2}Outage 1\.46 s /);
+  expect(markdown(run)).toContain('longest outage **1.46 s**');
+  expect(htmlReport(run, hostile.entries)).toContain('<dt>longest outage</dt><dd>1.46 s</dd>');
+  expect(junitXml([run])).toContain('name="longestOutageMs" value="1463"');
+  expect(compareRuns(run, run).find(({ what }) => what === 'longest outage')?.a).toBe('1.46 s');
+});
+
+test.each([60, 80, 140])('text fits %d columns, and colour changes nothing else', (width) => {
+  const text = (color: boolean): string =>
+    plainReport(killActive.result, [], { style: { width, color, unicode: false }, verbose: true });
+  expect(
+    text(false)
+      .split('\n')
+      .filter((line) => line.length > width || /[^ -~]/.test(line)),
+  ).toEqual([]);
+  expect(text(true)).not.toBe(text(false));
+  expect(stripVTControlCharacters(text(true)).split(/\s+/)).toEqual(text(false).split(/\s+/));
 });
 
 describe('the comparison', () => {

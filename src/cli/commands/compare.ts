@@ -1,11 +1,17 @@
 /** `halab compare A B`: two recorded runs side by side. */
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { readRecorded } from '../../report/recorded.js';
+import { compareText } from '../../report/compare-text.js';
 import { compareRuns } from '../../report/compare.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
+import { notice, printJson } from '../../tools/shared/terminal.js';
+import { printPage, textStyle } from '../text-output.js';
 
-export async function compare(a: string, b: string, options: PlaceOptions & { json?: boolean }): Promise<void> {
+export async function compare(
+  a: string,
+  b: string,
+  options: PlaceOptions & { json?: boolean; verbose?: boolean },
+): Promise<void> {
   const dir = runsDir(placeOf(options));
   const [first, second] = [await readRecorded(dir, a), await readRecorded(dir, b)];
   const rows = compareRuns(first.result, second.result);
@@ -14,10 +20,5 @@ export async function compare(a: string, b: string, options: PlaceOptions & { js
     return;
   }
   for (const { result, notes } of [first, second]) for (const note of notes) notice(`note: ${result.id}: ${note}`);
-  print(
-    table([
-      ['', first.result.id, second.result.id, 'DIFFERENCE', ''],
-      ...rows.map((row) => [row.what, row.a, row.b, row.difference, row.percent]),
-    ]),
-  );
+  printPage(compareText(first.result, second.result, textStyle(), options.verbose === true));
 }

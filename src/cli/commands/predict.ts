@@ -9,8 +9,9 @@ import { LabError } from '../../base/errors.js';
 import type { Profile } from '../../config/profile.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import { plotOf } from '../../predict/plot.js';
-import { hasFailedRuns } from '../../predict/predict.js';
-import { reportText } from '../predict-text.js';
+import { hasFailedRuns, type PredictListener } from '../../predict/predict.js';
+import { headText, rowText, tailText } from '../predict-text.js';
+import { progressLine } from '../progress-line.js';
 import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export interface PredictCommandOptions {
@@ -31,11 +32,21 @@ const WIDEST = 110;
 
 export async function predictCommand(source: string, options: PredictCommandOptions): Promise<number> {
   if (options.svg !== undefined && options.vary === undefined)
-    throw new LabError('USAGE', '--svg draws a varied key: --vary is missing', {
+    throw new LabError('USAGE', '--svg requires --vary', {
       remedy: 'add --vary KEY=a..b',
     });
-  const shown = progress();
+  const columns = process.stdout.columns || WIDEST;
+  const progress = progressLine();
+  let rows = 0;
+  const printer: PredictListener = {
+    onFindings: (head) => print(headText(head, columns, options.vary !== undefined && head.runs * head.hosts > 0)),
+    onPredicted: (predicted) => {
+      progress.clear();
+      print(rowText(predicted, rows++ === 0, columns));
+    },
+  };
   const report = await predict(source, {
+    ...(options.json === true ? {} : printer),
     profile: options.profile,
     nameservice: options.ns,
     failures: options.failure,
@@ -43,32 +54,14 @@ export async function predictCommand(source: string, options: PredictCommandOpti
     seed: wholeNumber('--seed', options.seed, 0),
     jobs: options.jobs === undefined ? undefined : wholeNumber('--jobs', options.jobs, 1, 'jobs'),
     vary: options.vary,
-    onProgress: shown.tell,
+    onProgress: (done, all) => progress.show(`${done} of ${all} simulated runs`),
   });
-  shown.end();
+  progress.clear();
   if (options.svg !== undefined && report.varied !== undefined) writeFileSync(options.svg, plotOf(report.varied));
   if (options.json === true) printJson(report);
-  else print(reportText(report, Math.min(WIDEST, process.stdout.columns ?? WIDEST)));
+  else if (report.runs > 0) print(tailText(report, columns));
   const strict = options.strict === true && report.findings.some(({ severity }) => severity === 'error');
   const failed = hasFailedRuns(report);
   if (failed) notice('halab: the prediction is incomplete: simulated runs failed or could not start (see above)');
   return strict || failed ? Exit.FAILED : Exit.OK;
-}
-
-/** On a terminal one line that is written over; elsewhere a line for each tenth. */
-function progress(): { readonly tell: (done: number, all: number) => void; readonly end: () => void } {
-  const live = process.stderr.isTTY === true;
-  let tenth = 0;
-  return {
-    tell: (done, all) => {
-      if (live) process.stderr.write(`\r${done} of ${all} simulated runs`);
-      else if (Math.floor((10 * done) / all) > tenth) {
-        tenth = Math.floor((10 * done) / all);
-        notice(`${done} of ${all} simulated runs`);
-      }
-    },
-    end: () => {
-      if (live) process.stderr.write('\r\x1b[K');
-    },
-  };
 }

@@ -98,6 +98,7 @@ export function addResultCommands(halab: HalabCommand): void {
     .description('Compare the phases, outage, client errors and expectations of two recorded runs.')
     .argument('<a>', RUN)
     .argument('<b>', 'The run to compare it with')
+    .option('--verbose', 'Also print the values that are equal')
     .completes({ a: 'run', b: 'run' })
     .jsonOption()
     .labOptions()

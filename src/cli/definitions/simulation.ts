@@ -7,7 +7,7 @@ import { count } from './values.js';
 
 function failures(name: string, before: readonly FailureName[] = []): readonly FailureName[] {
   const found = FAILURE_NAMES.find((known) => known === name);
-  if (found === undefined) throw new InvalidArgumentError(`There is ${FAILURE_NAMES.join(', ')}.`);
+  if (found === undefined) throw new InvalidArgumentError(`Allowed choices are ${FAILURE_NAMES.join(', ')}.`);
   return [...before, found];
 }
 

@@ -1,0 +1,40 @@
+/** Two runs as text for a terminal: the change in the outage, the phases of each, and what else differs. */
+import { compareRuns } from './compare.js';
+import { addPhaseBars } from './phase-bars.js';
+import type { RunResult } from './result.js';
+import { TextPage, type TextStyle } from './text-page.js';
+import { addHeadline } from './text.js';
+
+/** The JSON rows keep their first names; these are the words that people read. */
+const LABELS: ReadonlyMap<string, string> = new Map([
+  ['tried again', 'retried'],
+  ['broken promises', 'invariant violations'],
+  ['held', 'passed'],
+  ['not held', 'failed'],
+]);
+const label = (text: string): string => LABELS.get(text) ?? text;
+
+/** Rows that the headline or the bars show. */
+const SHOWN_ABOVE = /^(verdict$|longest outage$|failover \d| )/;
+
+export function compareText(a: RunResult, b: RunResult, style: TextStyle, verbose: boolean): string {
+  const page = new TextPage(style);
+  const rows = compareRuns(a, b);
+  const outage = rows.find(({ what }) => what === 'longest outage');
+  if (outage !== undefined && outage.difference !== '') {
+    const change = `${outage.difference}${outage.percent === '' ? '' : ` (${outage.percent})`}`;
+    addHeadline(page, change.startsWith('+') ? 'slower' : 'faster', `Outage ${outage.a} → ${outage.b}`, change);
+  } else if (outage !== undefined) page.paragraph('', [`Outage ${outage.a} → ${outage.b}`, 'strong']);
+  const runs = Object.entries({ A: a, B: b });
+  for (const [name, { verdict, id }] of runs) page.paragraph(`${name}  `, `${verdict}  ${id}`);
+  const scaleMs = Math.max(...[...a.failovers, ...b.failovers].map(({ times }) => times.totalMs));
+  for (const [name, { failovers }] of runs)
+    for (const failover of failovers) addPhaseBars(page, failover, `${name}: failover`, scaleMs);
+  page.gap();
+  for (const row of rows) {
+    if (SHOWN_ABOVE.test(row.what) || (row.a === row.b && !verbose)) continue;
+    const change = /^[+-]/.test(row.difference) ? ` (${row.difference})` : '';
+    page.paragraph('  ', `${label(row.what)}: ${label(row.a)} → ${label(row.b)}${change}`);
+  }
+  return page.toString();
+}
