@@ -7,7 +7,7 @@ import { knownLabs, type KnownLab } from '../../cluster/registry.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
 import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
-interface Listed {
+export interface Listed {
   readonly name: string | null;
   readonly dir: string;
   /** `orphaned`: processes are running whose lab directory is gone. */
@@ -18,7 +18,7 @@ interface Listed {
 }
 
 export async function list({ json }: { readonly json?: boolean }): Promise<void> {
-  const labs = knownLabs().map(describe);
+  const labs = knownLabs().map(describeLab);
   if (json === true) printJson(labs);
   else if (labs.length === 0) print('There are no labs. Start one with `halab up`.');
   else {
@@ -33,7 +33,7 @@ export async function list({ json }: { readonly json?: boolean }): Promise<void>
   }
 }
 
-function describe({ dir, processes }: KnownLab): Listed {
+export function describeLab({ dir, processes }: KnownLab): Listed {
   try {
     const { plan } = openLab({ dir, name: undefined });
     const roles = rolesToRun(plan);

@@ -67,7 +67,11 @@ function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string 
     const value = place[option];
     return value === undefined ? [] : [`--${option}`, shellWord(value)];
   });
-  const next = ['halab', hasStandby && active.length === 1 ? 'kill-active' : 'status', ...selection];
+  const next = [
+    'halab',
+    hasStandby && status.lockHolder !== undefined && active.length === 1 ? 'kill-active' : 'status',
+    ...selection,
+  ];
   return [
     `lab ${status.name} is up: ${who} active (${took})`,
     `  Hosts      ${addresses}`,

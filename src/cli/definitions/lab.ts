@@ -2,7 +2,7 @@
 import { Option } from 'commander';
 import { PROFILES } from '../../config/profile.js';
 import type { HalabCommand } from './command.js';
-import { milliseconds } from './values.js';
+import { count, milliseconds } from './values.js';
 
 export function addLabCommands(halab: HalabCommand): void {
   halab
@@ -62,4 +62,22 @@ export function addLabCommands(halab: HalabCommand): void {
     .example('halab status', 'Show the state of the lab')
     .example('halab status --json', 'Print it for a script')
     .runs(async () => (await import('../commands/status.js')).status);
+
+  halab
+    .command('logs')
+    .group('watch')
+    .description('Print or follow the logs of roles, merged in time order')
+    .argument('[targets...]', 'Roles (nn1), hosts (m1) or aliases (active) (default: every role)')
+    .option('-f, --follow', 'Keep printing new lines, until Ctrl-C')
+    .option('-n, --lines <n>', 'Number of existing lines to print', count, 50)
+    .addOption(
+      new Option('--level <level>', 'Lowest level to print')
+        .choices(['debug', 'info', 'warn', 'error'])
+        .default('debug'),
+    )
+    .option('--json', 'Print one JSON object per line')
+    .labOptions()
+    .example('halab logs zkfc -f', 'Follow the ZKFCs during a failover')
+    .example('halab logs --level warn', 'Show the latest warnings and errors of all roles')
+    .runs(async () => (await import('../commands/logs.js')).logs);
 }

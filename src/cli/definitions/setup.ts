@@ -1,9 +1,21 @@
-/** Definitions of `completion` and `help`. command.ts explains the methods. */
+/** Definitions of `doctor`, `completion` and `help`. command.ts explains the methods. */
 import { Argument } from 'commander';
 import { showHelp } from '../help.js';
 import type { HalabCommand } from './command.js';
 
 export function addSetupCommands(halab: HalabCommand): void {
+  halab
+    .command('doctor')
+    .group('setup')
+    .summary('Check whether this machine can run a lab')
+    .description(
+      'Check the Node version, loopback addresses, open-file limit, stale labs and terminal, and print a remedy for ' +
+        'each problem. The exit code is 1 if a lab cannot run.',
+    )
+    .jsonOption()
+    .example('halab doctor', 'Run the checks')
+    .runs(async () => (await import('../commands/doctor.js')).doctor);
+
   halab
     .command('completion')
     .group('setup')

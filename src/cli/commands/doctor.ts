@@ -1,0 +1,101 @@
+/** `halab doctor`: checks whether this machine can run a lab, and prints a remedy for each problem. */
+import { spawnSync } from 'node:child_process';
+import { shellWord } from '../../base/shell-word.js';
+import { checkPort } from '../../cluster/plan/addresses.js';
+import { knownLabs } from '../../cluster/registry.js';
+import { Exit, print, printJson } from '../../tools/shared/terminal.js';
+import { describeLab, type Listed } from './list.js';
+
+interface Finding {
+  readonly check: 'node' | 'loopback' | 'open-files' | 'labs' | 'terminal';
+  readonly status: 'ok' | 'warning' | 'error';
+  readonly message: string;
+  readonly remedy?: string;
+}
+
+export interface Machine {
+  readonly node: string;
+  /** The loopback addresses that a server can listen on. */
+  readonly loopback: 'all' | 'one' | 'none';
+  /** NaN if unknown. */
+  readonly openFiles: number;
+  readonly labs: readonly Pick<Listed, 'dir' | 'state'>[];
+  readonly term: string;
+}
+
+const MIN_OPEN_FILES = 1024;
+
+/** Exits with 1 if a finding is an error. */
+export async function doctor({ json }: { readonly json?: boolean }): Promise<number> {
+  const findings = diagnose(await inspectMachine());
+  if (json === true) printJson(findings);
+  else
+    for (const { status, message, remedy } of findings)
+      print(`${status.padEnd(8)} ${message}${remedy === undefined ? '' : `\n         ${remedy}`}`);
+  return findings.some(({ status }) => status === 'error') ? Exit.FAILED : Exit.OK;
+}
+
+async function inspectMachine(): Promise<Machine> {
+  const canListen = async (address: string): Promise<boolean> => (await checkPort(address, 0)) === 'free';
+  const limit = spawnSync('/bin/sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).stdout?.trim();
+  return {
+    node: process.versions.node,
+    loopback: (await canListen('127.64.0.1')) ? 'all' : (await canListen('127.0.0.1')) ? 'one' : 'none',
+    openFiles: limit === 'unlimited' ? Infinity : Number.parseInt(limit ?? '', 10),
+    labs: knownLabs().map(describeLab),
+    term: process.env.TERM ?? '',
+  };
+}
+
+export function diagnose({ node, loopback, openFiles, labs, term }: Machine): readonly Finding[] {
+  const ok = (check: Finding['check'], message: string): Finding => ({ check, status: 'ok', message });
+  const problem = (check: Finding['check'], status: Finding['status'], message: string, remedy: string): Finding => ({
+    check,
+    status,
+    message,
+    remedy,
+  });
+  const [major = 0, minor = 0] = node.split('.').map(Number);
+  const stale = labs.flatMap(({ dir, state }): Finding[] => {
+    const down = `halab down --dir ${shellWord(dir)}`;
+    if (state === 'orphaned')
+      return [problem('labs', 'warning', `The deleted lab ${dir} still has processes`, `Run \`${down}\`.`)];
+    if (state === 'damaged')
+      return [problem('labs', 'warning', `The lab in ${dir} is damaged`, `Delete it with \`${down} --wipe\`.`)];
+    if (state === 'newer')
+      return [problem('labs', 'warning', `The lab in ${dir} is from a newer release`, 'Upgrade halab.')];
+    return [];
+  });
+  return [
+    major > 20 || (major === 20 && minor >= 19)
+      ? ok('node', `Node ${node}`)
+      : problem('node', 'error', `Node ${node} is too old`, 'Install Node 20.19 or later.'),
+    {
+      all: ok('loopback', 'Each host can have its own loopback address'),
+      one: problem(
+        'loopback',
+        'warning',
+        'Only 127.0.0.1 is available, so hosts share it and use shifted ports',
+        'Look up the ports with `halab status`.',
+      ),
+      none: problem('loopback', 'error', 'Cannot listen on 127.0.0.1', 'Bring the loopback interface up.'),
+    }[loopback],
+    openFiles >= MIN_OPEN_FILES
+      ? ok('open-files', `The open-file limit is ${openFiles}`)
+      : problem(
+          'open-files',
+          'warning',
+          `The open-file limit is ${Number.isNaN(openFiles) ? 'unknown' : `only ${openFiles}`}`,
+          `Raise it to at least ${MIN_OPEN_FILES} with \`ulimit -n\`.`,
+        ),
+    ...(stale.length === 0 ? [ok('labs', 'No stale labs')] : stale),
+    term === '' || term === 'dumb'
+      ? problem(
+          'terminal',
+          'warning',
+          `TERM is ${term || 'not set'}, so the dashboard may not be able to draw`,
+          'Set TERM, for example to xterm-256color, or use `halab dash --lines`.',
+        )
+      : ok('terminal', `TERM is ${term}`),
+  ];
+}

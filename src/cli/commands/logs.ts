@@ -1,0 +1,50 @@
+/** `halab logs [TARGET...]`: the logs of a lab's roles, merged in time order. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { printableLine } from '../../base/printable.js';
+import { openLab } from '../../cluster/lab.js';
+import { rolesOfPlan } from '../../cluster/plan/plan.js';
+import { openLogs, type LogLevel, type LogLine } from '../../cluster/process/logs.js';
+import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
+import { resolveTargets } from '../../cluster/targets.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { notice, print } from '../../tools/shared/terminal.js';
+
+interface LogsOptions extends PlaceOptions {
+  readonly follow?: boolean;
+  readonly lines: number;
+  readonly level: LogLevel;
+  readonly json?: boolean;
+}
+
+const SEVERITY: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
+const POLL_MS = 200;
+
+export async function logs(targets: readonly string[], options: LogsOptions): Promise<void> {
+  const lab = openLab(placeOf(options));
+  const roles = (targets.length === 0 ? rolesOfPlan(lab.plan) : await resolveTargets(lab, targets)).map(({ id }) => id);
+  // The last lines of a level can be anywhere in a log.
+  const reader = openLogs(lab, { roles, lines: options.level === 'debug' ? options.lines : Infinity });
+  const read = (): readonly LogLine[] =>
+    reader.read().filter(({ level }) => SEVERITY[level] >= SEVERITY[options.level]);
+  const width = Math.max(...roles.map((id) => id.length));
+  const show = (lines: readonly LogLine[]): void => {
+    for (const line of lines) print(options.json === true ? JSON.stringify(line) : lineText(line, width));
+  };
+  const history = read();
+  show(history.slice(-options.lines));
+  if (options.follow !== true) {
+    if (history.length === 0) notice(`No matching log lines in ${stateDir(lab.dir).logsDir}.`);
+    return;
+  }
+  for (;;) {
+    await sleep(POLL_MS);
+    show(read());
+  }
+}
+
+function lineText({ role, wallMs, level, text, continued }: LogLine, roleWidth: number): string {
+  const local = new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000);
+  const label = continued === true ? '' : level.toUpperCase();
+  const message = printableLine(text.replaceAll('\t', '  '));
+  return `${local.toISOString().slice(11, 23)} ${role.padEnd(roleWidth)} ${label.padEnd(5)} ${message}`;
+}

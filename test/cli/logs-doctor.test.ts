@@ -1,0 +1,36 @@
+/** `halab logs` on stored logs, and the findings of `halab doctor`. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { diagnose, type Machine } from '../../src/cli/commands/doctor.js';
+import { halab } from '../tools/said.js';
+import { stateHomeForFile } from './unstarted-lab.js';
+
+const { makeLab } = stateHomeForFile();
+
+test('logs are merged by time, selected, filtered and escaped', async () => {
+  const { dir } = await makeLab();
+  mkdirSync(join(dir, 'logs'), { recursive: true });
+  writeFileSync(join(dir, 'logs/nn1.log'), '2026-01-02 10:00:01,000 WARN a\x1b[2J\n2026-01-02 10:00:03,000 INFO c\n');
+  writeFileSync(join(dir, 'logs/nn2.log'), '2026-01-02 10:00:02,000 INFO b\n');
+  const logs = async (...words: string[]) => (await halab('logs', '--dir', dir, ...words)).out;
+  expect(await logs('namenode', '-n', '2')).toBe('10:00:02.000 nn2 INFO  b\n10:00:03.000 nn1 INFO  c\n');
+  expect(await logs('nn1', '-n', '1', '--level', 'warn')).toBe('10:00:01.000 nn1 WARN  a\\u001b[2J\n');
+  expect(JSON.parse(await logs('m2', '--json'))).toMatchObject({ role: 'nn2', level: 'info', text: 'b' });
+  expect((await halab('logs', '--dir', dir, 'nn9')).code).toBe(2);
+});
+
+const healthy: Machine = { node: '20.19.0', loopback: 'all', openFiles: 1024, labs: [], term: 'xterm' };
+
+test.each<[Partial<Machine>, string, string, string]>([
+  [{ node: '20.18.3' }, 'node', 'error', '20.19'],
+  [{ loopback: 'one' }, 'loopback', 'warning', 'halab status'],
+  [{ loopback: 'none' }, 'loopback', 'error', 'loopback interface'],
+  [{ openFiles: 256 }, 'open-files', 'warning', 'ulimit -n'],
+  [{ labs: [{ dir: '/a b', state: 'orphaned' }] }, 'labs', 'warning', "halab down --dir '/a b'"],
+  [{ term: 'dumb' }, 'terminal', 'warning', '--lines'],
+])('doctor reports only %j, with a remedy', (change, check, status, remedy) => {
+  expect(diagnose({ ...healthy, ...change }).filter((finding) => finding.status !== 'ok')).toMatchObject([
+    { check, status, remedy: expect.stringContaining(remedy) },
+  ]);
+});
