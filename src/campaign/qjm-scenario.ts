@@ -232,7 +232,7 @@ export const qjmScenario: Scenario = {
             'Converges',
             world.nowMs,
             `no writer can take the journal and read it after the last fault: ` +
-              `${failure === undefined ? 'time-out' : String(failure)}`,
+              `${failure === undefined ? 'timeout' : String(failure)}`,
           );
           return;
         }

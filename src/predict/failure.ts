@@ -85,15 +85,15 @@ export const FAILURES: readonly Failure[] = [
     name: 'zookeeper-leader-killed',
     title: "ZooKeeper's leader is killed",
     measured: 'ensemble',
-    meaning: 'the longest time without a write that ZooKeeper acknowledged; HDFS goes on',
+    meaning: 'the longest time without a write that ZooKeeper acknowledged; HDFS is unaffected',
     needsZkfc: false,
     strike: kill('zk-leader'),
   },
   {
     name: 'journal-majority-dark',
-    title: 'a majority of the JournalNodes goes dark',
+    title: 'a majority of the JournalNodes is unreachable',
     measured: 'end',
-    meaning: 'until the active NameNode ends itself; HDFS comes back when a majority answers',
+    meaning: 'until the active NameNode aborts; HDFS comes back when a majority answers',
     needsZkfc: false,
     strike: async (arena) => {
       await arena.inflict({ type: 'cut', from: await arena.parties(['jn:majority']), to: ['*'] });

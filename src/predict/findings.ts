@@ -60,6 +60,6 @@ function refusal(error: LabError): Finding {
     title: found === null ? error.message : found[3] === undefined ? found[4]! : `${found[3]}: ${found[4]}`,
     why: 'A program that reads these files does not start, or a lab cannot be made of them.',
     where: found === null ? [] : [{ key: found[3] ?? '', value: undefined, file: found[1], line: Number(found[2]) }],
-    remedy: error.remedy ?? 'mend it there',
+    remedy: error.remedy ?? 'correct the value in that file',
   };
 }

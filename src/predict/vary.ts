@@ -56,7 +56,7 @@ function ownerOf(text: string, key: string, suffixes: readonly string[]): Variat
     const meant = nearestHadoopKey(key, suffixes) ?? meantFileKey(key);
     throw usage(
       text,
-      `there is no key ${key}${meant === undefined ? '' : `; is ${meant} meant?`}`,
+      `there is no key ${key}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
       meant === undefined ? 'src/KEYS.md lists them' : `write ${meant}=...`,
     );
   }

@@ -5,8 +5,11 @@
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Entry } from '../recorder/entry.js';
 
+const POSITIONS = ['epoch', 'zxid', 'txid', 'promisedEpoch', 'writerEpoch'] as const;
+type Position = (typeof POSITIONS)[number];
+
 /** With the facts about a process that `cluster` adds, where there is one. */
-type Seen = Pick<RoleState, 'id' | 'kind' | 'answers' | 'haState' | 'mode' | 'detail'> & {
+type Seen = Pick<RoleState, 'id' | 'kind' | 'answers' | 'haState' | 'mode' | 'detail' | Position> & {
   readonly state?: 'running' | 'paused' | 'stopped' | 'dead';
 };
 
@@ -26,7 +29,9 @@ export class SeenStates {
         const state = stateWord(role, holds);
         if (this.#words.get(role.id) === state) continue;
         this.#words.set(role.id, state);
-        out.push({ kind: 'state', wallMs, role: role.id, state, detail: role.detail });
+        const known = POSITIONS.filter((name) => role[name] !== undefined).map((name) => [name, role[name]]);
+        const position = known.length === 0 ? {} : { position: Object.fromEntries(known) };
+        out.push({ kind: 'state', wallMs, role: role.id, state, detail: role.detail, ...position });
       }
     }
     return out;

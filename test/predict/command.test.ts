@@ -53,7 +53,7 @@ describe('halab predict', () => {
   test.each<[string, readonly string[], string]>([
     ['no such failure', ['--failure', 'earthquake'], 'Allowed choices are active-killed'],
     ['no runs', ['--runs', '0'], 'expected an integer of at least 1'],
-    ['a misspelt key', ['--vary', 'ticktime=1..2'], 'is tickTime meant?'],
+    ['a misspelt key', ['--vary', 'ticktime=1..2'], 'did you mean tickTime?'],
     ['a picture of nothing', ['--svg', 'x.svg'], '--svg requires --vary'],
   ])('%s is wrong usage', async (_what, args, text) => {
     const { code, err } = await halab(bad, ...args);

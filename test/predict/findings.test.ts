@@ -240,9 +240,9 @@ describe('what a finding says', () => {
         .map(({ title }) => title)
         .join('\n');
     expect(await titles({ hadoop: { 'dfs.namenode.rpc-adress.ns1.nn1': 'm1:8020' } })).toContain(
-      'is dfs.namenode.rpc-address.ns1.nn1 meant?',
+      'did you mean dfs.namenode.rpc-address.ns1.nn1?',
     );
-    expect(await titles({ zoo: { synclimit: '5' } })).toContain('is syncLimit meant?');
+    expect(await titles({ zoo: { synclimit: '5' } })).toContain('did you mean syncLimit?');
   });
 
   test('effective session, with the key that clamps it', async () => {

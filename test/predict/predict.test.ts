@@ -50,8 +50,8 @@ describe('--vary', () => {
   });
 
   test.each<[string, string]>([
-    ['ha.zookeeper.session.timeout.ms=1..2', 'is ha.zookeeper.session-timeout.ms meant?'],
-    ['ticktime=1..2', 'is tickTime meant?'],
+    ['ha.zookeeper.session.timeout.ms=1..2', 'did you mean ha.zookeeper.session-timeout.ms?'],
+    ['ticktime=1..2', 'did you mean tickTime?'],
     ['colour=1..2', 'there is no key colour'],
     ['dfs.ha.tail-edits.namenode-retries=1..2', 'has no effect in a lab'],
     ['quorum.cnxn.threads.size=1..2', 'has no effect in a lab'],
@@ -216,7 +216,7 @@ describe('a varied key', () => {
     const begin = (): never => {
       throw new Error('runs');
     };
-    await expect(predict(options({ vary: 'tickTme=1..2', begin }))).rejects.toThrow('is tickTime meant?');
+    await expect(predict(options({ vary: 'tickTme=1..2', begin }))).rejects.toThrow('did you mean tickTime?');
   });
 });
 

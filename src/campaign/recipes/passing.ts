@@ -101,7 +101,7 @@ export const naming: Play = {
 };
 
 export const publish: Play = {
-  summary: 'publish and subscribe: every message to everybody, once, in one order',
+  summary: 'publish and subscribe: every subscriber receives every message once, in the same order',
   progress: 'heard',
   turn: 'published',
   client(stage) {

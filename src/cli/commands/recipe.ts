@@ -42,12 +42,14 @@ export async function recipe(name: string | undefined, options: RecipeOptions): 
   if (name === undefined) return list(options);
   const play = PLAY_NAMES.find((known) => known === name);
   if (play === undefined)
-    throw new LabError('USAGE', `there is no recipe ${name}`, { remedy: `there is ${PLAY_NAMES.join(', ')}` });
+    throw new LabError('USAGE', `there is no recipe ${name}`, {
+      remedy: `Available recipes: ${PLAY_NAMES.join(', ')}`,
+    });
   const { clients, client } = options;
   const most = options.sim === true ? MOST_CLIENTS : MOST_LIVE_CLIENTS;
   if (clients > most)
     throw new LabError('USAGE', `--clients ${clients}: exceeds the limit on recipe clients (at most ${most})`, {
-      remedy: options.sim === true ? 'take fewer' : 'take fewer, or --sim, where a client is no process',
+      remedy: options.sim === true ? 'Use fewer clients.' : 'Use fewer clients, or add --sim.',
     });
   if (client !== undefined && (options.sim === true || client > clients))
     throw new LabError('USAGE', `--client ${client}: it is one of ${clients}, of a running lab`, {
@@ -76,7 +78,7 @@ function tell(shown: Shown, { json }: RecipeOptions): number {
   return shown.broken.length === 0 ? Exit.OK : Exit.FAILED;
 }
 
-const REMEDY = 'start one with `halab up`, or see it without: add --sim';
+const REMEDY = 'start one with `halab up`, or add --sim';
 
 function labOf(options: RecipeOptions): Lab {
   try {
@@ -157,7 +159,7 @@ async function beClient(lab: Lab, play: PlayName, index: number, clients: number
       else speak({ said });
     },
   });
-  if (speak === undefined) notice(`${nameOf(index)} plays ${play} until Ctrl-C; others: --client 1 to ${clients}`);
+  if (speak === undefined) notice(`${nameOf(index)} runs ${play} until Ctrl-C; others: --client 1 to ${clients}`);
   await new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
     process.once('message', () => resolve());

@@ -28,33 +28,33 @@ export function simOptions(): Command {
   return new Command('halab sim')
     .description(
       "Runs simulated clusters of the lab's own roles, in virtual time, under faults drawn from seeds, and checks " +
-        'what they promise. The same seed gives the same run. `halab sim merge FILE...` adds up the results of shards.',
+        'their invariants. The same seed gives the same run. `halab sim merge FILE...` adds up the results of shards.',
     )
-    .addOption(new Option('--runs <n>', 'so many seeds').argParser(wholeNumber).conflicts(['seed', 'seeds']))
-    .option('--first-seed <n>', 'the first of them', wholeNumber, 1)
-    .addOption(new Option('--seed <n>', 'one seed').argParser(wholeNumber))
-    .option('--seeds <a..b>', 'from a to b (default: 1..20); overrides --seed', seedRange)
-    .option('--shard <i/n>', 'of these only the seeds whose rest by n is i, from 0', shardOf)
+    .addOption(new Option('--runs <n>', 'Number of seeds').argParser(wholeNumber).conflicts(['seed', 'seeds']))
+    .option('--first-seed <n>', 'First seed', wholeNumber, 1)
+    .addOption(new Option('--seed <n>', 'Run one seed').argParser(wholeNumber))
+    .option('--seeds <a..b>', 'Range of seeds (default: 1..20); overrides --seed', seedRange)
+    .option('--shard <i/n>', 'Run only the seeds whose remainder modulo n is i', shardOf)
     .addOption(
       new Option(
         '--scenario <name>',
         'zk: an ensemble and clients; reconfig: one whose voters change; ' +
           'readonly: one that serves reads without a quorum; qjm: JournalNodes and writers; ' +
-          'ha: the whole cluster; data: the same with files, whose writers and DataNodes are struck; ' +
+          'ha: the whole cluster; data: the same with files, whose writers and DataNodes fail; ' +
           'recipes: clients with locks, queues and the like',
       )
         .choices([...SCENARIO_NAMES, 'all'])
         .default('all'),
     )
-    .option('--json', 'print one JSON object a run')
-    .option('--trace', 'with --seed: print what happens, as it happens')
-    .option('--log', 'like --trace, but ignored with more than one seed')
-    .option('--report <file>', 'with --seed and --scenario: write a page about the run (HTML)')
-    .option('--faults <file>', 'with --seed: these faults, instead of those that the seed draws', strikesIn)
-    .option('--systematic', 'of one seed: instead of a storm, faults of 2 s at each step of a failover (zk, ha)')
-    .option('--no-shrink', 'do not look for the shortest list of faults that fails the first failing seed')
-    .option('--stop-early', 'end a run at its first violation')
-    .option('--jobs <n>', 'threads; 0 means 1', wholeNumber, availableParallelism())
+    .option('--json', 'Print one JSON object per run')
+    .option('--trace', 'With --seed: print every event')
+    .option('--log', 'Like --trace, but ignored with more than one seed')
+    .option('--report <file>', 'With --seed and --scenario: write an HTML report')
+    .option('--faults <file>', 'With --seed: inject these faults instead of random ones', strikesIn)
+    .option('--systematic', 'Inject a 2 s fault at each step of a failover (zk, ha)')
+    .option('--no-shrink', 'Do not minimize the faults of the first failing seed')
+    .option('--stop-early', 'End a run at its first violation')
+    .option('--jobs <n>', 'Number of threads; 0 means 1', wholeNumber, availableParallelism())
     .exitOverride();
 }
 

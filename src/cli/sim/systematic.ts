@@ -20,7 +20,7 @@ export async function systematicCommand(options: SimOptions, seed: number): Prom
   for (const scenario of scenarios) {
     const trials = await trialsOf(scenario, seed);
     if (trials.length === 0) {
-      notice(`halab sim: ${scenario}, seed ${seed}: nobody leads when the faults are to begin: take another seed`);
+      notice(`halab sim: ${scenario}, seed ${seed}: there is no leader when the faults begin; try another seed`);
       complete = false;
     }
     await runJobs(trials, options.jobs, (result, trial) => {

@@ -47,14 +47,14 @@ export async function tellShrunk(result: SeedResult, limits: ShrinkLimits): Prom
   if (shrunk === undefined) return;
   const { strikes, before, runs, check, limited } = shrunk;
   if (strikes === undefined) {
-    print(`not shrunk: its ${before} faults without the storm they came from do not break ${check}`);
+    print(`not shrunk: its ${before} faults do not violate ${check}`);
     return;
   }
   const file = `halab-sim-${scenario}-${seed}.json`;
   writeFileSync(file, formatStrikes(strikes));
   print(
     `shrunk: ${strikes.length} of ${before} faults are enough for ${check} (${runs} runs` +
-      `${limited ? '; the limit came first' : ''}):`,
+      `${limited ? '; stopped at the limit' : ''}):`,
   );
   for (const strike of strikes) print(`  ${strike.atMs.toFixed(3).padStart(10)} ms  ${describeBlow(strike)}`);
   print(`repeat it: ${repeatLine(result)} --faults ${file}`);

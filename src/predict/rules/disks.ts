@@ -26,7 +26,7 @@ export const DISK_RULES: readonly Rule[] = [
       if (found.length === 0) return [];
       return [
         {
-          title: `data lies in /tmp: ${[...new Set(found.map(({ key }) => key))].join(', ')}`,
+          title: `data is stored in /tmp: ${[...new Set(found.map(({ key }) => key))].join(', ')}`,
           why:
             'A reboot empties /tmp, and many systems remove there what is ten days old. The NameNode "is not ' +
             'formatted" then, DataNodes come back empty, ZooKeeper has forgotten who was active.',
@@ -51,7 +51,7 @@ export const DISK_RULES: readonly Rule[] = [
       if (count < replication)
         return [
           {
-            title: `workers are ${count}, replicas ${replication}: every block stays under-replicated`,
+            title: `${count} workers for a replication factor of ${replication}: every block stays under-replicated`,
             why: 'Reports and alarms tell of all blocks at all times; nobody sees the one that is really in danger.',
             where,
             remedy: `set ${REPLICATION} to ${count}, and hdfs dfs -setrep -R ${count} / for the files that are there`,
@@ -61,7 +61,7 @@ export const DISK_RULES: readonly Rule[] = [
       if (replication < 3 || isLenient) return [];
       return [
         {
-          title: `of ${count} DataNodes none is left to take the place of one that is lost`,
+          title: `of ${count} DataNodes none is spare to replace a failed one`,
           why:
             'A file that was flushed or appended to, such as a log of HBase, breaks off with its writer: "Failed to ' +
             'replace a bad datanode on the existing pipeline".',

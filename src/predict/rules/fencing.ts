@@ -92,7 +92,7 @@ export const FENCING_RULES: readonly Rule[] = [
     look: each((methods, where) => {
       if (methods.some(({ kind }) => kind === 'shell')) return undefined;
       return {
-        title: `fencing cannot succeed when the active's host is dark: ${list(methods)} alone`,
+        title: `fencing cannot succeed when the active's host is unreachable: ${list(methods)} alone`,
         why:
           'sshfence must log in to the host that is gone. It fails, the standby tries again and again, and HDFS has ' +
           'no active NameNode until the host answers or a person steps in.',
@@ -114,10 +114,10 @@ export const FENCING_RULES: readonly Rule[] = [
       const waitMs = before * conf.getTimeMs(timeout);
       if (waitMs < 10_000) return undefined;
       return {
-        title: `a dark host costs ${seconds(waitMs)} in sshfence before ${list([methods[first]!])} has its turn`,
+        title: `an unreachable host costs ${seconds(waitMs)} in sshfence before ${list([methods[first]!])} runs`,
         why:
           'Methods are tried in turn. A host without power neither accepts nor refuses a connection, so that ' +
-          'sshfence waits for its whole time-out while HDFS has no active NameNode.',
+          'sshfence waits for its whole timeout while HDFS has no active NameNode.',
         where: [where, hadoopWhere(conf, timeout)],
         remedy: `set ${timeout} to 5000: an ssh daemon that lives answers within that`,
       };
@@ -148,9 +148,9 @@ export const FENCING_RULES: readonly Rule[] = [
       );
       if (found.length === 0) return undefined;
       return {
-        title: `${list(found)} may run for ever`,
+        title: `${list(found)} may run forever`,
         why:
-          'Hadoop sets no time-out on a fencing command. A script that waits for a management board which does not ' +
+          'Hadoop sets no timeout on a fencing command. A script that waits for a management board which does not ' +
           'answer stops the failover, and no later method is tried.',
         where: [where],
         remedy: `bound it: shell(timeout 20 ${found[0]!.argument ?? ''})`,
@@ -181,10 +181,10 @@ export const FENCING_RULES: readonly Rule[] = [
       if (waitMs < 15_000) return [];
       return [
         {
-          title: `a dark host costs up to ${seconds(waitMs)} before any fencing method is tried`,
+          title: `an unreachable host costs up to ${seconds(waitMs)} before any fencing method is tried`,
           why:
             'The new active first asks the old one to step down. A host that answers nothing lets each attempt to ' +
-            'connect run into its time-out.',
+            'connect run into its timeout.',
           where: [hadoopWhere(conf, timeout), hadoopWhere(conf, retries)],
           remedy: `in the ZKFCs' configuration, set ${timeout} to 5000, or ${retries} to 0`,
         },

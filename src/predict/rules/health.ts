@@ -59,7 +59,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms >= 10_000) return [];
       return [
         {
-          title: `a NameNode that is silent for ${seconds(ms)} is taken for dead`,
+          title: `a NameNode that does not respond for ${seconds(ms)} is considered dead`,
           why:
             'Full garbage collections of a NameNode with a large heap, a slow group lookup and a burst of calls all ' +
             'last longer now and then. Each costs a failover, and the other NameNode then meets the same load.',
@@ -78,7 +78,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms <= 90_000) return [];
       return [
         {
-          title: `a frozen NameNode is noticed after ${seconds(ms)} only`,
+          title: `a frozen NameNode is detected only after ${seconds(ms)}`,
           why: 'It answers nobody, and nobody takes over, until the health check times out.',
           where: [hadoopWhere(conf, HEALTH)],
           remedy: `lower ${HEALTH} (default 45000)`,
@@ -95,7 +95,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms <= 5000) return [];
       return [
         {
-          title: `health is looked at every ${seconds(ms)} only`,
+          title: `health checks run only every ${seconds(ms)}`,
           why: "Hadoop's ZKFC notices a NameNode that crashed at its next check: so long nobody takes over.",
           where: [hadoopWhere(conf, CHECK)],
           remedy: `set ${CHECK} to 1000 (the default)`,
@@ -111,7 +111,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (ms >= 10_000) return [];
       return [
         {
-          title: `the active ends itself when its journal is silent for ${seconds(ms)}`,
+          title: `the active aborts when the JournalNodes do not respond for ${seconds(ms)}`,
           why:
             'A majority of JournalNodes that pause for so long, by a garbage collection or a sync on a busy disk, ' +
             'ends a healthy active NameNode ("flush failed for required journal").',
@@ -131,7 +131,7 @@ export const HEALTH_RULES: readonly Rule[] = [
         {
           title: `writes hang for up to ${seconds(ms)} when the active has lost its journal`,
           why:
-            'An active that is cut off from the JournalNodes keeps lock and clients until this time-out ends it, ' +
+            'An active that is cut off from the JournalNodes keeps lock and clients until this timeout ends it, ' +
             'though the other NameNode may well reach them.',
           where: [hadoopWhere(conf, WRITE)],
           remedy: `lower ${WRITE} (default 20000)`,
@@ -166,9 +166,9 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (services.length === 0 || conf.getInt(key) > 0) return [];
       return [
         {
-          title: 'a call that was under way when the active froze or its host went dark waits without limit',
+          title: 'a call that was under way when the active froze or its host became unreachable waits without limit',
           why:
-            'Without a time-out a client waits for its answer as long as the connection stands. A host without power ' +
+            'Without a timeout a client waits for its answer as long as the connection stands. A host without power ' +
             'closes none: the client moves on when TCP gives up, after some 15 minutes on Linux, while others have ' +
             'failed over.',
           where: [hadoopWhere(conf, key)],
@@ -190,7 +190,7 @@ export const HEALTH_RULES: readonly Rule[] = [
           title:
             `a client tries a dark NameNode for ${minutes((1 + retries) * conf.getTimeMs(timeout))} before it asks ` +
             `the other`,
-          why: 'Each attempt to connect to a host that answers nothing runs into its time-out.',
+          why: 'Each attempt to connect to a host that answers nothing runs into its timeout.',
           where: [hadoopWhere(conf, key), hadoopWhere(conf, timeout)],
           remedy: `set ${key} to 0 (the default)`,
         },
@@ -206,7 +206,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (services.length === 0 || waitMs === 0) return [];
       return [
         {
-          title: `a client seeks a NameNode that has died for ${minutes(waitMs)} before it asks the other`,
+          title: `a client retries a dead NameNode for ${minutes(waitMs)} before it fails over`,
           why: 'This policy is for clusters with one NameNode, whose clients wait for its restart.',
           where: [hadoopWhere(conf, key), hadoopWhere(conf, 'dfs.client.retry.policy.spec')],
           remedy: `set ${key} to false (the default)`,

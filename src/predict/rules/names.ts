@@ -57,7 +57,7 @@ export const NAME_RULES: readonly Rule[] = [
       services
         .filter(({ automaticFailover, nameNodeIds }) => !automaticFailover && nameNodeIds.length > 1)
         .map(({ id }) => ({
-          title: `failover of ${id} is by hand`,
+          title: `failover of ${id} is manual`,
           why:
             'Nobody watches the active NameNode. When it is lost HDFS stands still until a person runs hdfs haadmin ' +
             '-failover, and after a start all NameNodes are standby.',
@@ -223,7 +223,7 @@ export const NAME_RULES: readonly Rule[] = [
         if (meant === undefined || meant === key) return [];
         return [
           {
-            title: `no such key: ${key}; is ${meant} meant?`,
+            title: `no such key: ${key}; did you mean ${meant}?`,
             why: 'Hadoop takes a key that it does not know without a word, and the right one keeps its default.',
             where: [hadoopWhere(conf, key)],
             remedy: `write ${meant}`,
@@ -271,7 +271,7 @@ export const NAME_RULES: readonly Rule[] = [
               title:
                 property !== undefined
                   ? `${key} has no effect in zoo.cfg`
-                  : `ZooKeeper knows no key ${key}${meant === undefined ? '' : `; is ${meant} meant?`}`,
+                  : `ZooKeeper knows no key ${key}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
               why: 'ZooKeeper takes the line without a word, and goes on with the default.',
               where: [zooWhere(file, key)],
               remedy:

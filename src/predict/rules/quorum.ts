@@ -82,7 +82,7 @@ export const QUORUM_RULES: readonly Rule[] = [
       if (!automatic(subject) || (count !== 1 && count !== 2)) return [];
       return [
         {
-          title: count === 1 ? 'one ZooKeeper server alone' : 'two ZooKeeper servers tolerate no failure',
+          title: count === 1 ? 'there is only one ZooKeeper server' : 'two ZooKeeper servers tolerate no failure',
           why:
             'When one is lost there is no majority, no lock can be taken, and no failover happens. HDFS itself goes ' +
             'on, until its active NameNode is lost too, which is certain if both are on one host.',
@@ -132,10 +132,10 @@ export const QUORUM_RULES: readonly Rule[] = [
       journals(subject)
         .filter(({ nodes }) => nodes.length < 3)
         .map(({ nodes, where }) => ({
-          title: nodes.length === 1 ? 'one JournalNode alone' : 'two JournalNodes tolerate no failure',
+          title: nodes.length === 1 ? 'there is only one JournalNode' : 'two JournalNodes tolerate no failure',
           why:
-            'Every edit must be on a majority. When one is lost the active NameNode ends itself within the write ' +
-            'time-out, and no other can become active: HDFS is down until the JournalNode is back.',
+            'Every edit must be on a majority. When one is lost the active NameNode aborts within the write ' +
+            'timeout, and no other can become active: HDFS is down until the JournalNode is back.',
           where: [where],
           remedy: 'run three JournalNodes on three hosts: the least that tolerate a loss',
         })),

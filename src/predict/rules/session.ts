@@ -61,7 +61,7 @@ export const SESSION_RULES: readonly Rule[] = [
       return granted(subject)
         .filter(({ ms, from }) => ms < SHORT_MS || ms < 3 * from.limits.tickTimeMs)
         .map(({ ms, from }) => ({
-          title: `a session of ${seconds(ms)} ends in a pause that harms nobody`,
+          title: `a session of ${seconds(ms)} can expire during a harmless pause`,
           why:
             'A ZKFC whose host stalls for so long, by a garbage collection, a slow disk under ZooKeeper or a network ' +
             'that stutters, loses the lock, and its healthy NameNode is fenced. ZooKeeper counts in ticks of ' +
@@ -100,7 +100,7 @@ export const SESSION_RULES: readonly Rule[] = [
       const lagMs = Number(first.file.properties.get('syncLimit')?.value ?? 5) * first.limits.tickTimeMs;
       return [
         {
-          title: `a host that goes dark may take ZooKeeper's leader with the active NameNode: ${seconds(lagMs)} more`,
+          title: `losing a host with both the ZooKeeper leader and the active NameNode takes ${seconds(lagMs)} more`,
           why:
             'Followers wait syncLimit ticks for a leader that is silent, and the next one counts every session anew: ' +
             'only then the session of the lost ZKFC ends.',

@@ -44,9 +44,9 @@ export const STANDBY_RULES: readonly Rule[] = [
       if (services.length === 0 || conf.getBoolean(CHECKPOINTS)) return [];
       return [
         {
-          title: 'no standby saves an image',
+          title: 'no standby creates checkpoints',
           why:
-            'Edits gather for ever. A NameNode that starts reads them all before it can serve or stand by, for hours ' +
+            'Edits gather forever. A NameNode that starts reads them all before it can serve or stand by, for hours ' +
             'on a busy cluster, and until then a second failure has nobody to take over.',
           where: [hadoopWhere(conf, CHECKPOINTS)],
           remedy: `remove ${CHECKPOINTS} (default true)`,
@@ -121,7 +121,7 @@ export const STANDBY_RULES: readonly Rule[] = [
       if (!automatic || !/^world:anyone:/.test((conf.get(ACL) ?? '').trim())) return [];
       return [
         {
-          title: 'anybody who reaches ZooKeeper can take part in the election',
+          title: 'any ZooKeeper client can join the election',
           why: 'The lock and the breadcrumb of the active NameNode can be read, removed and written by them, too.',
           where: [hadoopWhere(conf, ACL)],
           remedy: `set ${ACL} and ha.zookeeper.auth (digest:user:password, best as @file), then hdfs zkfc -formatZK`,

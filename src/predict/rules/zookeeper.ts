@@ -46,7 +46,7 @@ export const ZOOKEEPER_RULES: readonly Rule[] = [
       const words = (value ?? 'srvr').split(',').map((word) => word.trim());
       if (words.includes('*') || words.includes('ruok') || words.includes('mntr')) return undefined;
       return {
-        title: `of the four-letter words only ${words.join(', ')} is answered`,
+        title: `of the four-letter words only ${words.join(', ')} is enabled`,
         why:
           'Monitoring that asks ruok, stat or mntr is refused and takes a healthy ensemble for a dead one, or sees ' +
           'no metrics: who looks during a failover is blind.',
@@ -77,7 +77,7 @@ export const ZOOKEEPER_RULES: readonly Rule[] = [
     look: each(({ file, settings }) => {
       if (settings.get('zookeeper.forceSync') !== 'no') return undefined;
       return {
-        title: 'ZooKeeper acknowledges what is not on disk',
+        title: 'ZooKeeper acknowledges writes before syncing them',
         why:
           'After a loss of power servers come back without transactions that a majority had acknowledged: the lock ' +
           'and the breadcrumb may be those of an earlier time, and two NameNodes may both believe in them.',
