@@ -123,7 +123,7 @@ export class BinaryWriter {
   }
 
   uint32(value: number): this {
-    if (value >>> 0 !== value) throw new RangeError(`no unsigned 32-bit number: ${value}`);
+    if (value >>> 0 !== value) throw new RangeError(`not an unsigned 32-bit number: ${value}`);
     this.reserve(5);
     if (value < 0x80) this.#buffer[this.#at++] = value;
     else this.#at = writeVarint(this.#buffer, this.#at, value);
@@ -143,7 +143,7 @@ export class BinaryWriter {
     const number = Number(value);
     if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) return this.#varint(number);
     const bits = BigInt.asUintN(64, value);
-    if (bits !== value && BigInt.asIntN(64, value) !== value) throw new RangeError(`no 64-bit number: ${value}`);
+    if (bits !== value && BigInt.asIntN(64, value) !== value) throw new RangeError(`not a 64-bit number: ${value}`);
     return this.#longVarint(bits);
   }
 

@@ -313,7 +313,7 @@ const OTHER_KEYS: readonly ZooCase[] = [
   refused('quorum.auth.learnerRequireSasl=true', /is true, and quorum\.auth\.enableSasl is not/),
   taken('reconfigEnabled=true', { gives: { reconfigEnabled: true } }),
   taken('reconfigEnabled=false'),
-  refused('metricsProvider.className=nosuch', /there is no class nosuch/),
+  refused('metricsProvider.className=nosuch', /unknown class nosuch/),
   taken('metricsProvider.httpPort=7000', { gives: { metrics: undefined } }),
   refused('version=zz', /not a hexadecimal number/),
   taken('admin.enableServer=false', { gives: { admin: undefined } }),
@@ -363,10 +363,7 @@ const PROPERTIES: readonly ZooCase[] = [
   stricter(['extendedTypesEnabled=true', 'server.255=127.0.0.4:2888:3888'], /my id 255 is too high for it/, {
     myid: '255',
   }),
-  stricter(
-    'sessionRequireClientSASLAuth=true',
-    /clients have to authenticate by "sasl", for which there is no provider/,
-  ),
+  stricter('sessionRequireClientSASLAuth=true', /clients must authenticate with "sasl", which has no provider/),
 ];
 
 const bare = (text: string): ZooCase => taken(text.split('\n'), { base: 'bare' });

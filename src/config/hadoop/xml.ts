@@ -165,7 +165,7 @@ function withEntityFiles(text: string, { file, confDir, usage }: Omit<Reading, '
     const found = placesOf(href!, file, confDir).find((path) => existsSync(path));
     if (found === undefined) {
       const line = text.slice(0, text.indexOf(declaration)).split('\n').length;
-      throw badXml(file, line, `the entity ${name} stands for ${href}, which does not exist`);
+      throw badXml(file, line, `the entity ${name} refers to ${href}, which does not exist`);
     }
     const content = readXmlText(found);
     whole = whole.replace(declaration, '').replaceAll(`&${name};`, () => {

@@ -80,7 +80,7 @@ function checkEnforced(
   const provider = Object.entries(PROVIDERS).find(([, scheme]) => scheme === missing)?.[0];
   throw settings.refusal(
     name,
-    `clients have to authenticate by ${JSON.stringify(missing)}, for which there is no provider`,
+    `clients must authenticate with ${JSON.stringify(missing)}, which has no provider`,
     provider === undefined
       ? `the schemes are ${schemes.join(', ')}`
       : `add authProvider.${missing}=${PACKAGE}${provider}`,
@@ -97,7 +97,7 @@ function digestAlgorithm(settings: Settings): string {
     .replace(/^sha-?1?$/, 'sha1')
     .replace(/^sha-/, 'sha');
   if (getHashes().includes(algorithm)) return algorithm;
-  throw settings.refusal(name, `there is no digest ${JSON.stringify(asked)}`, 'use SHA1, SHA-256 or SHA3-256');
+  throw settings.refusal(name, `unknown digest algorithm ${JSON.stringify(asked)}`, 'use SHA1, SHA-256 or SHA3-256');
 }
 
 function saslUsers(settings: Settings): ReadonlyMap<string, string> | undefined {

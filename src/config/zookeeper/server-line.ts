@@ -12,7 +12,7 @@ import { bad, parseLong } from './values.js';
 /** Throws LabError `BAD_CONFIG`. */
 export function parseServerLine(property: JavaProperty): QuorumServer {
   const { key, raw } = property;
-  const remedy = `write ${key}=host:2888:3888, with :observer and ;2181 where they are meant`;
+  const remedy = `Use ${key}=host:2888:3888, optionally followed by :observer and ;2181.`;
   const [quorum = '', clientText = '', ...more] = raw.split(';');
   const wrongForm = () => bad(property, `"${raw}" is not of the form host:port:port`, remedy);
   if (more.length > 0) throw wrongForm();

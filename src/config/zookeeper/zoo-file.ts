@@ -193,7 +193,7 @@ function checkNumbers(properties: ReadonlyMap<string, JavaProperty>, warnings: s
   if (metrics !== undefined && !METRICS_PROVIDERS.test(metrics.value))
     throw bad(
       metrics,
-      `there is no class ${metrics.value}`,
+      `unknown class ${metrics.value}`,
       'write org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider, or remove it',
     );
   const retain = properties.get('autopurge.snapRetainCount');

@@ -26,7 +26,7 @@ export function takeDelimited<T>(queue: ByteQueue, type: MessageType<T>, skip = 
   let length = 0;
   let at = skip;
   for (let scale = 1; ; scale *= 128) {
-    if (at === skip + MAX_VARINT_BYTES) throw new LabError('MALFORMED', 'a message length that does not end');
+    if (at === skip + MAX_VARINT_BYTES) throw new LabError('MALFORMED', 'an unterminated message length');
     const byte = start[at];
     if (byte === undefined) return undefined;
     at += 1;

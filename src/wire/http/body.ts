@@ -176,7 +176,7 @@ export async function readBody(body: AsyncIterable<Buffer>, limit: number): Prom
 export function encodeHead(startLine: string, headers: Readonly<Record<string, string>>): Buffer {
   let text = `${startLine}\r\n`;
   for (const [name, value] of Object.entries(headers)) {
-    if (/[\r\n]/.test(value)) throw new LabError('ASSERTION', `the HTTP header ${name} holds a line end`);
+    if (/[\r\n]/.test(value)) throw new LabError('ASSERTION', `the HTTP header ${name} contains a line break`);
     text += `${name}: ${value}\r\n`;
   }
   return Buffer.from(`${text}\r\n`, 'latin1');

@@ -157,7 +157,7 @@ class Exchange {
     this.#timer = this.#host.clock.after(delayMs, () => {
       const silentMs = this.#receiverPaused ? 0 : this.#host.clock.nowMs() - this.#lastActivityMs;
       if (silentMs < timeoutMs) this.#watch(timeoutMs - silentMs);
-      else this.#fail(new LabError('HTTP_TIMEOUT', `${this.#url}: nothing heard for ${timeoutMs} ms`));
+      else this.#fail(new LabError('HTTP_TIMEOUT', `${this.#url}: no data received for ${timeoutMs} ms`));
     });
   }
 

@@ -47,7 +47,7 @@ export function daemonPages(
   };
 
   const common = async ({ path, query, headers, method }: HttpRequest): Promise<HttpResponse | undefined> => {
-    if (method !== 'GET' && method !== 'HEAD') return plain(405, `${method} is not offered here`);
+    if (method !== 'GET' && method !== 'HEAD') return plain(405, `${method} is not supported`);
     switch (path) {
       case '/jmx':
         return jmxResponse(await beans(), query);

@@ -102,7 +102,7 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
           const line = this.#until('\r\n', MAX_CHUNK_LINE);
           if (line === undefined) return undefined;
           const digits = /^([0-9a-fA-F]{1,12})[ \t]*(?:;.*)?$/.exec(line);
-          if (digits === null) throw malformed('a chunk length that is none');
+          if (digits === null) throw malformed('invalid chunk length');
           const left = Number.parseInt(digits[1]!, 16);
           this.#state = left === 0 ? { kind: 'trailer' } : { kind: 'chunk', left };
           continue;
@@ -110,7 +110,7 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
         case 'chunk-end': {
           const line = this.#until('\r\n', 2);
           if (line === undefined) return undefined;
-          if (line !== '') throw malformed('a chunk longer than it said');
+          if (line !== '') throw malformed('a chunk is longer than its declared length');
           this.#state = { kind: 'chunk-size' };
           continue;
         }
@@ -150,7 +150,7 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
 export class RequestParser extends Parser<RequestHead> {
   protected parseHead(startLine: string, headers: HttpHeaders): RequestHead {
     const parts = /^([A-Za-z]{1,20}) (\S+) HTTP\/(1\.[01])$/.exec(startLine);
-    if (parts === null) throw malformed('a request line that is none');
+    if (parts === null) throw malformed('invalid request line');
     return { method: parts[1]!, target: parts[2]!, version: parts[3] as '1.0' | '1.1', headers };
   }
 
@@ -170,7 +170,7 @@ export class ResponseParser extends Parser<ResponseHead> {
 
   protected parseHead(startLine: string, headers: HttpHeaders): ResponseHead {
     const parts = /^HTTP\/(1\.[01]) (\d{3})(?: (.*))?$/.exec(startLine);
-    if (parts === null) throw malformed('a status line that is none');
+    if (parts === null) throw malformed('invalid status line');
     return { version: parts[1] as '1.0' | '1.1', status: Number(parts[2]), reason: parts[3] ?? '', headers };
   }
 
@@ -187,12 +187,11 @@ function bodyState(kind: 'none' | 'request' | 'response', headers: HttpHeaders):
   if (kind === 'none') return { kind: 'length', left: 0 };
   if (encoding !== undefined) {
     // Both framings at once is how requests are smuggled.
-    if (length !== undefined || encoding.toLowerCase() !== 'chunked')
-      throw malformed('a body framing that is not understood');
+    if (length !== undefined || encoding.toLowerCase() !== 'chunked') throw malformed('unsupported body framing');
     return { kind: 'chunk-size' };
   }
   if (length !== undefined) {
-    if (!/^\d{1,15}$/.test(length)) throw malformed('a Content-Length that is none');
+    if (!/^\d{1,15}$/.test(length)) throw malformed('invalid Content-Length');
     return { kind: 'length', left: Number(length) };
   }
   return kind === 'request' ? { kind: 'length', left: 0 } : { kind: 'until-close' };
@@ -203,7 +202,7 @@ function parseHeaders(lines: readonly string[]): HttpHeaders {
   const headers = new Map<string, string>();
   for (const line of lines) {
     const parts = /^([!#$%&'*+\-.^_`|~0-9A-Za-z]+):[ \t]*(.*?)[ \t]*$/.exec(line);
-    if (parts === null) throw malformed('a header line that is none');
+    if (parts === null) throw malformed('invalid header line');
     const name = parts[1]!.toLowerCase();
     const before = headers.get(name);
     if (before !== undefined && name === 'content-length' && before !== parts[2])

@@ -107,12 +107,12 @@ export class DigestMd5Server {
   answer(token: Buffer): Buffer {
     const { service, serverName, nonce } = this.#options;
     if (this.#state === 'new') {
-      if (token.length > 0) throw refused('the client speaks first');
+      if (token.length > 0) throw refused('unexpected initial response from the client');
       this.#state = 'challenged';
       const challenge = `realm=${quote(serverName)},nonce=${quote(nonce)},charset=utf-8,algorithm=md5-sess`;
       return Buffer.from(challenge);
     }
-    if (this.#state === 'over') throw refused('the conversation is over');
+    if (this.#state === 'over') throw refused('the exchange has already finished');
     this.#state = 'over';
     const given = parse(token);
     const user = given.get('username');
@@ -120,9 +120,9 @@ export class DigestMd5Server {
     if (user === undefined || password === undefined) throw refused(`no user ${JSON.stringify(user ?? '')}`);
     const uri = given.get('digest-uri') ?? '';
     const realm = given.get('realm') ?? '';
-    if (given.get('nonce') !== nonce) throw refused('another nonce than ours');
+    if (given.get('nonce') !== nonce) throw refused('the nonce does not match');
     if (given.get('nc') !== '00000001') throw refused('a nonce that was used before');
-    if ((given.get('qop') ?? 'auth') !== 'auth') throw refused(`no protection ${given.get('qop')} is offered`);
+    if ((given.get('qop') ?? 'auth') !== 'auth') throw refused(`protection ${given.get('qop')} is not supported`);
     if (realm !== '' && realm !== serverName) throw refused(`no realm ${JSON.stringify(realm)}`);
     if (uri.toLowerCase() !== `${service}/${serverName}`) throw refused(`meant for ${JSON.stringify(uri)}`);
     const clientNonce = given.get('cnonce') ?? '';
@@ -156,7 +156,7 @@ export class DigestMd5Client {
     const given = parse(token);
     if (this.#proof !== undefined) {
       if (!equal(given.get('rspauth') ?? '', response(this.#proof, '')))
-        throw refused('the server has another password');
+        throw refused('the server has a different password');
       return undefined;
     }
     const { service, serverName, clientNonce, user, password } = this.#options;

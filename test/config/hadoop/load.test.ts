@@ -138,7 +138,7 @@ describe('what counts', () => {
     expect(conf.get('address')).toBe('m1:9000');
     expect(conf.get('shared')).toBe("'''");
     rmSync(join(dir, 'host.txt'));
-    expect(() => loadConfiguration(dir)).toThrow(/line 1: the entity host stands for host\.txt, which does not exist/);
+    expect(() => loadConfiguration(dir)).toThrow(/line 1: the entity host refers to host\.txt, which does not exist/);
   });
 
   test('times in the unit that Hadoop gives the key, or in their own', () => {

@@ -54,7 +54,7 @@ describe('operations', () => {
     const words = [
       ['deadbeef', 'Version Mismatch (Expected: 28, Received: -8531 )'],
       ['001c07', 'Unknown op 7 in data stream'],
-      ['001c51ffffffffff', 'a message length that does not end'],
+      ['001c51ffffffffff', 'an unterminated message length'],
       ['001c51ffffff7f', 'a message of 268435455 bytes'],
       ['001c5102ffff', 'premature EOF'],
     ] as const;

@@ -244,8 +244,8 @@ export function decodeBody(opcode: number, reader: ByteReader, layout = EDITS_LA
   if (codec === undefined) {
     throw new LabError('UNSUPPORTED_OP', `edit-log operation ${opName(opcode)} is not supported by this NameNode`, {
       remedy:
-        'Let the NameNode that wrote it save a checkpoint (hdfs dfsadmin -saveNamespace) without that feature, ' +
-        'then start anew.',
+        'On the NameNode that wrote it, disable that feature and save a checkpoint (hdfs dfsadmin -saveNamespace), ' +
+        'then start again.',
     });
   }
   const op = codec.decode(reader, layout);

@@ -33,7 +33,7 @@ export type SegmentHeader =
  */
 export function decodeSegmentHeader(bytes: Buffer): SegmentHeader {
   if (bytes.length < SEGMENT_HEADER_SIZE) {
-    return { ok: false, reason: `only ${bytes.length} of the header's ${SEGMENT_HEADER_SIZE} bytes are there` };
+    return { ok: false, reason: `only ${bytes.length} of the header's ${SEGMENT_HEADER_SIZE} bytes are present` };
   }
   const layoutVersion = bytes.readInt32BE(0);
   if (layoutVersion === -1)

@@ -254,7 +254,7 @@ export class Connection {
         'RPC_TIMEOUT',
         `no answer from ${endpointText(this.key.endpoint)} within ${call.timeoutMs} ms`,
         {
-          remedy: 'is the process alive (`jps`), paused or cut off?',
+          remedy: 'Check whether the process is running (`jps`), paused or unreachable.',
           data: { timeoutMs: call.timeoutMs },
         },
       );
