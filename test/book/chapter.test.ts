@@ -4,6 +4,7 @@
  * command writes, then, marked with `!`, what goes to standard error. Process ids, times and addresses are left out.
  */
 import { afterAll, expect, test } from 'vitest';
+import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
@@ -83,7 +84,9 @@ test('each line is printed as in the book', async () => {
   await type('m1', 'hdfs haadmin -getServiceState nn1');
   await type('m1', 'hdfs haadmin -getServiceState nn2');
   await type('m3', 'zkCli.sh ls /hadoop-ha/hdfs-cluster 2>/dev/null | tail -1');
-  await until('m1', 'hdfs dfsadmin -report', /Live datanodes \(3\)/);
+  // The standby must know the DataNodes too, or it has no block locations when it takes over.
+  const liveAt = async () => rolesOf(await lab.status()).flatMap((role) => role.liveAt ?? []);
+  await expect.poll(liveAt, { timeout: 90_000, interval: 300 }).toHaveLength(6);
   await type('m1', 'hdfs dfs -mkdir /input');
   await type('m1', 'echo hello | hdfs dfs -put - /input/words');
   await type('m1', 'hdfs dfs -ls /input');
