@@ -7,9 +7,9 @@ export function textStyle(
   env: NodeJS.ProcessEnv = process.env,
 ): TextStyle {
   return {
-    width: (isTTY === true ? columns : Number(env['COLUMNS'])) || Infinity,
-    color: isTTY === true && !env['NO_COLOR'] && env['TERM'] !== 'dumb',
-    unicode: /utf-?8/i.test(env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || ''),
+    width: (isTTY === true ? columns : Number(env.COLUMNS)) || Infinity,
+    color: isTTY === true && !env.NO_COLOR && env.TERM !== 'dumb',
+    unicode: /utf-?8/i.test(env.LC_ALL || env.LC_CTYPE || env.LANG || ''),
   };
 }
 

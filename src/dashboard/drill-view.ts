@@ -42,8 +42,8 @@ const LOOK: Readonly<Record<StepPhase, { readonly sign: string; readonly style: 
 const VERDICT: Readonly<Record<NonNullable<DrillView['verdict']>, { readonly text: string; readonly style: Style }>> = {
   passed: { text: 'PASSED', style: 'good' },
   failed: { text: 'FAILED', style: 'bad' },
-  broken: { text: 'could not be carried out', style: 'bad' },
-  gone: { text: 'ended before its end', style: 'bad' },
+  broken: { text: 'could not be run', style: 'bad' },
+  gone: { text: 'interrupted', style: 'bad' },
 };
 
 /** A heading, then so many steps as there is room for, around the one that goes on. */
@@ -54,8 +54,8 @@ export function drillLines({ title, steps, verdict }: DrillView, width: number, 
   const told =
     verdict !== undefined
       ? span(VERDICT[verdict].text, VERDICT[verdict].style)
-      : span(steps.length === 0 ? 'begins' : `step ${Math.min(done + 1, steps.length)} of ${steps.length}`, 'wait');
-  const heading = [span(' drill ', 'key'), span(title, 'strong'), span('   '), told];
+      : span(steps.length === 0 ? 'starting' : `step ${Math.min(done + 1, steps.length)} of ${steps.length}`, 'wait');
+  const heading = [span('drill ', 'key'), told, span('  '), span(title, 'strong')];
   // With one line there is no room for steps of their own.
   if (rows === 1 && verdict === undefined && current >= 0) heading.push(span(`: ${steps[current]!.text}`));
   const room = rows - 1;

@@ -1,261 +1,105 @@
-/**
- * The whole screen as styled lines of an exact size: title, who is active, the roles, the timeline, the events, the
- * keys.
- */
-import { serves } from '../base/cluster-map.js';
-import { isDetail } from '../base/event-text.js';
-import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
-import type { LabStatus } from '../cluster/status.js';
-import { eventLine } from './event-line.js';
-import { describeFault } from '../base/fault-text.js';
-import { drillLines } from './drill-view.js';
-import type { DashboardState, ReplayState } from './model.js';
-import { nameNodesOf, roleRows, type Row } from './rows.js';
-import { cell, fit, lineWidth, span, type Line, type Span } from './text.js';
-import { laneLegend, laneLine } from './timeline.js';
+/** The whole screen as styled lines of an exact size: the header, the tabs, the view, the status line and the keys. */
+import { servicesOf } from '../observe/cluster-state.js';
+import { rateOf } from './history/load.js';
+import { servingOf } from './history/service.js';
+import { BINDINGS, inScope, type Binding } from './keys.js';
+import { isList, listOf } from './list.js';
+import { ageText } from './protocol/format.js';
+import { bar } from './protocol/layout.js';
+import type { Scene } from './scene.js';
+import { VIEWS, type DashboardState } from './state.js';
+import { fit, lineWidth, span, type Line, type Span } from './text.js';
+import { overview } from './views/overview.js';
 
-const COLUMNS: readonly {
-  readonly title: string;
-  readonly width: number;
-  readonly value: (row: Row) => string;
-  readonly align?: 'right';
-}[] = [
-  { title: 'HOST', width: 5, value: (row) => row.host },
-  { title: 'ROLE', width: 6, value: (row) => row.id },
-  { title: 'STATE', width: 11, value: (row) => row.state },
-  { title: 'PID', width: 8, value: (row) => row.pid, align: 'right' },
-  { title: 'EPOCH', width: 5, value: (row) => row.epoch, align: 'right' },
-  { title: 'ZXID/TXID', width: 13, value: (row) => row.position, align: 'right' },
-  { title: 'LAG', width: 5, value: (row) => row.lag, align: 'right' },
-  { title: 'ADDRESS', width: 19, value: (row) => row.address },
+/** The header, the tabs, the status line and the keys. */
+export const FRAME_LINES = 4;
+
+/** The left part gives way to the right part. */
+const spread = (left: Line, right: Line, width: number): Line => [
+  ...fit(left, Math.max(width - lineWidth(right), 0)),
+  ...right,
 ];
 
-function heading(text: string, rest: Line, width: number): Line {
-  return fit([span(` ${text} `, 'key'), ...rest], width);
+function header({ history, nowMs, replay, writer }: Scene, width: number): Line {
+  const { status } = history;
+  const services = servicesOf(status);
+  const actives = services.flatMap(({ nameservice }) => {
+    const id = servingOf(history, nameservice)?.id;
+    const none = services.length > 1 ? `  ✕ ${nameservice}: NO ACTIVE` : '  ✕ NO ACTIVE';
+    return id === undefined ? span(none, 'bad') : span(`  ● ${id} ACTIVE`, 'good');
+  });
+  const rate = writer || replay ? [span(`  ${Math.round(rateOf(history.writes, nowMs))} writes/s`)] : [];
+  const lost = writer ? [span(`  ${writer.lost} lost`, writer.lost > 0 ? 'bad' : 'plain')] : [];
+  const age = replay || status.startedAt === undefined ? '' : `  up ${ageText(nowMs, status.startedAt)}`;
+  const name = [span(replay ? 'replay ' : 'halab ', 'key'), span(status.name, 'strong')];
+  return spread([...name, span(`  ${status.profile}${age}`, 'dim')], [...actives, ...rate, ...lost], width);
 }
 
-export function urisText(status: LabStatus): string {
-  const alone = rolesOf(status).find(({ kind }) => kind === 'namenode');
-  return servicesOf(status)
-    .map(({ nameservice }) => `hdfs://${nameservice || `${alone?.address}:${alone?.port}`}`)
-    .join(' ');
+function tabs({ view }: DashboardState, width: number): Line {
+  const line = VIEWS.flatMap((name, index): Span[] => {
+    const label = width >= 76 || name === view ? name : name.slice(0, 3);
+    return [
+      { ...span(`${index + 1} ${label}`, name === view ? 'selected' : 'plain'), hit: { key: `${index + 1}` } },
+      span('  '),
+    ];
+  });
+  return spread(line.slice(0, -1), [{ ...span('? help', 'key'), hit: { key: '?' } }], width);
 }
 
-function durationText(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return `${two(Math.floor(seconds / 3600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+function listLines(state: DashboardState, height: number): readonly Line[] {
+  const { rows, at } = listOf(state);
+  const first = Math.max(0, Math.min(at - Math.floor(height * 0.7), rows.length - height));
+  return rows.slice(first, first + height).map(({ line, id }, index) => {
+    const gutter = first + index === at ? span('>', 'selected') : span(' ');
+    return [gutter, ...line].map((part) => ({ ...part, hit: { select: id } }));
+  });
 }
 
-function titleLine({ replay, nowMs }: DashboardState, status: LabStatus): Line {
-  if (replay !== undefined) return replayTitle(replay, nowMs);
-  const parts: Span[] = [
-    span(' halab ', 'key'),
-    span(status.name, 'strong'),
-    span(`  ${urisText(status)}  profile ${status.profile}`),
+function statusLine(state: DashboardState): Line {
+  const { prompt, message, filter, scene, view, logFilter } = state;
+  if (prompt !== undefined) return [span(prompt.kind, 'key'), span(prompt.text), span(' ', 'selected')];
+  if (message !== undefined) return [message];
+  const notes = [
+    filter === '' ? '' : `filter: ${filter}`,
+    view === 'Logs' ? `l level: ${logFilter.level}  s role: ${logFilter.role ?? 'all'}` : '',
+    view === 'Overview' && state.showsAllEvents ? 'all events' : '',
+    view === 'Overview' && state.eventScroll > 0 ? `${state.eventScroll} events back` : '',
+    state.isVisiting ? 'Esc returns to your lab' : '',
   ];
-  if (status.startedAt !== undefined) parts.push(span(`  up ${durationText(nowMs - status.startedAt)}`, 'dim'));
-  if (status.pssKb !== undefined) parts.push(span(`  ${Math.round(status.pssKb / 1024)} MB`, 'dim'));
-  return parts;
+  const rest = span(notes.filter((note) => note !== '').join('  '), 'dim');
+  if (scene.replay === undefined) return [rest];
+  const { fromMs, toMs, paused, speed } = scene.replay;
+  const seconds = (ms: number): string => ((ms - fromMs) / 1000).toFixed(2);
+  const position = ` ${seconds(scene.nowMs)} of ${seconds(toMs)} s  ${paused ? 'paused' : `${speed}x`}  `;
+  return [...bar((scene.nowMs - fromMs) / Math.max(toMs - fromMs, 1), 24, 'mark'), span(position), rest];
 }
 
-function replayTitle({ run, fromMs, toMs, paused, speed }: ReplayState, nowMs: number): Line {
-  const seconds = (ms: number): string => (ms / 1000).toFixed(2);
-  return [
-    span(' replay ', 'key'),
-    span(run, 'strong'),
-    span(`  ${seconds(nowMs - fromMs)} of ${seconds(toMs - fromMs)} s`),
-    span(paused ? '  paused' : `  ${speed} times life`, paused ? 'wait' : 'dim'),
-  ];
-}
-
-/** What is broken on purpose; a blank line where nothing is, so that nothing moves when something is. */
-function faultsLine(status: LabStatus, nowMs: number): Line {
-  if (status.faults.length === 0) return [];
-  return [
-    span(' broken ', 'bad'),
-    ...status.faults.flatMap(({ id, fault, untilMs }, index) => [
-      span(`${index === 0 ? '' : '   '}${id} `, 'strong'),
-      span(describeFault(fault), 'wait'),
-      ...(untilMs === undefined ? [] : [span(` ${Math.max(0, Math.ceil((untilMs - nowMs) / 1000))} s left`, 'dim')]),
-    ]),
-  ];
-}
-
-/** The three that must agree once settled: who says it is active, who holds the lock, whom the breadcrumb names. */
-export function activeLines(status: LabStatus): readonly Line[] {
-  return servicesOf(status).map((service) => activeLine(status, service));
-}
-
-function activeLine(status: LabStatus, service: ServiceState): Line {
-  const claims = rolesOf(status)
-    .filter((role) => role.kind === 'namenode' && role.haState === 'ACTIVE' && serves(role, service.nameservice))
-    .map((role) => role.id);
-  const active =
-    claims.length > 1
-      ? span(`${claims.join(' and ')} both say so`, 'bad')
-      : claims.length === 0
-        ? span('none', 'bad')
-        : span(claims[0]!, 'good');
-  const agrees = (id: string | undefined): 'mark' | 'wait' =>
-    id !== undefined && claims.length === 1 && id === claims[0] ? 'mark' : 'wait';
-  const { lockHolder, breadcrumb } = service;
-  const unknown = service.electionUnreadable === undefined ? 'none' : 'not readable';
-  return [
-    span(' active ', 'dim'),
-    active,
-    span('   lock holder ', 'dim'),
-    span(lockHolder?.id ?? unknown, agrees(lockHolder?.id)),
-    ...((lockHolder?.session ?? '') === '' ? [] : [span(` session ${lockHolder!.session}`, 'dim')]),
-    span('   breadcrumb ', 'dim'),
-    span(breadcrumb ?? unknown, agrees(breadcrumb)),
-  ];
-}
-
-function tableLines(status: LabStatus, selected: string | undefined, width: number): Line[] {
-  const lines: Line[] = [
-    fit(
-      [
-        span(' '),
-        ...COLUMNS.flatMap(({ title, width: columnWidth, align }) => [
-          cell(title, columnWidth, 'dim', align),
-          span(' '),
-        ]),
-        span('DETAIL', 'dim'),
-      ],
-      width,
-    ),
-  ];
-  let host: string | undefined;
-  for (const row of roleRows(status)) {
-    const marked = row.id === selected;
-    const spans: Span[] = [span(marked ? '>' : ' ', 'key')];
-    for (const column of COLUMNS) {
-      const value = column.title === 'HOST' && row.host === host ? '' : column.value(row);
-      const style = marked
-        ? 'selected'
-        : column.title === 'STATE'
-          ? row.style
-          : column.title === 'HOST' || column.title === 'ROLE'
-            ? 'strong'
-            : 'plain';
-      spans.push(cell(value, column.width, style, column.align), span(' ', marked ? 'selected' : 'plain'));
-    }
-    host = row.host;
-    spans.push(span(row.detail, 'dim'));
-    lines.push(fit(spans, width));
-  }
-  return lines;
-}
-
-const LANE_LABEL = 8;
-
-function timelineLines(state: DashboardState, status: LabStatus, width: number): Line[] {
-  const stepMs = state.laneStepMs;
-  const character = stepMs === 1000 ? 'a second' : stepMs < 1000 ? `${stepMs} ms` : `${stepMs / 1000} s`;
-  return [
-    heading('timeline', [...laneLegend(), span(` one character ${character}, now at the right`, 'dim')], width),
-    ...nameNodesOf(status).map((id) =>
-      fit(
-        laneLine(
-          ` ${id}`,
-          state.lanes.get(id) ?? [],
-          state.nowMs,
-          stepMs,
-          Math.max(width - LANE_LABEL - 1, 1),
-          LANE_LABEL,
-        ),
-        width,
-      ),
-    ),
-  ];
-}
-
-type Key = readonly [key: string, word: string];
-
-const REPLAY_KEYS: readonly Key[] = [
-  ['space', 'pause, go on'],
-  ['←→', 'step'],
-  ['+-', 'speed'],
-  ['↑↓', 'select'],
-  ['d', 'all events'],
-  ['PgUp/PgDn', 'scroll'],
-  ['q', 'leave'],
-];
-
-const KEYS: readonly Key[] = [
-  ['↑↓', 'select'],
-  ['a', 'the active'],
-  ['k', 'kill'],
-  ['p', 'pause'],
-  ['r', 'resume'],
-  ['R', 'restart'],
-  ['h', 'heal all'],
-  ['d', 'all events'],
-  ['PgUp/PgDn', 'scroll'],
-  ['q', 'leave'],
-];
-
-/** Those that a narrow screen leaves unsaid, the first first. */
-const UNSAID = ['PgUp/PgDn', 'd', 'a', '↑↓'];
-
-function keyLine(keys: readonly Key[], width: number): Line {
-  const lineOf = (some: readonly Key[]): Line => [
-    span(' '),
-    ...some.flatMap(([key, word]) => [span(key, 'key'), span(` ${word}  `, 'dim')]),
-  ];
-  let said = keys;
-  for (const key of UNSAID) if (lineWidth(lineOf(said)) > width) said = said.filter(([each]) => each !== key);
-  return lineOf(said);
-}
-
-/** The drill gets what the events can spare. */
-function drillPart({ drill }: DashboardState, width: number, room: number): readonly Line[] {
-  if (drill === undefined) return [];
-  if (room < 8) return drillLines(drill, width, Math.min(1, room));
-  return [...drillLines(drill, width, Math.min(drill.steps.length + 1, Math.floor(room / 2))), fit([], width)];
+function footer(state: DashboardState, width: number): Line {
+  if (state.prompt !== undefined) return [state.message ?? span('Enter accepts, Esc cancels', 'dim')];
+  const hints = Object.values<Binding>(BINDINGS).flatMap((binding): Line[] => {
+    if (binding.footer === undefined || !inScope(binding, state)) return [];
+    const hit = { key: binding.keys[0] ?? '' };
+    return [[span(binding.label, 'key'), span(` ${binding.footer}  `, 'dim')].map((part) => ({ ...part, hit }))];
+  });
+  // The last hint is the one for quitting, which always stays.
+  while (hints.length > 1 && lineWidth(hints.flat()) > width + 2) hints.splice(-2, 1);
+  return hints
+    .flat()
+    .map((part, index, all) => (index < all.length - 1 ? part : { ...part, text: part.text.trimEnd() }));
 }
 
 /** Exactly `height` lines of exactly `width` columns. */
-export function renderFrame(
-  state: DashboardState,
-  size: { readonly width: number; readonly height: number },
-): readonly Line[] {
-  const { width, height } = size;
-  const { status } = state;
-  if (status === undefined) {
-    const lines: Line[] = [fit([span(' halab ', 'key'), span('looking at the lab …')], width)];
-    while (lines.length < height) lines.push(fit([], width));
-    return lines.slice(0, height);
-  }
-  // A low screen has better use for its lines.
-  const blank = height >= 30 ? [fit([], width)] : [];
-  const top: Line[] = [
-    fit(titleLine(state, status), width),
-    ...activeLines(status).map((line) => fit(line, width)),
-    fit(faultsLine(status, state.nowMs), width),
-    ...tableLines(status, state.selected, width),
-    ...blank,
-    ...timelineLines(state, status, width),
-    ...blank,
-  ];
-  const bottom: Line[] = [
-    fit(state.message === undefined ? [] : [span(' '), span(state.message.text, state.message.style)], width),
-    fit(keyLine(state.replay === undefined ? KEYS : REPLAY_KEYS, width), width),
-  ];
-  const drill = drillPart(state, width, height - top.length - bottom.length);
-  const room = height - top.length - drill.length - bottom.length - 1;
-  const shown = state.events.filter((event) => state.showDetail || !isDetail(event));
-  const end = Math.max(shown.length - state.scroll, 0);
-  const events = room > 0 ? shown.slice(Math.max(end - room, 0), end) : [];
-  const middle: Line[] =
-    room > 0
-      ? [
-          heading('events', state.scroll > 0 ? [span(`${state.scroll} lines back`, 'wait')] : [], width),
-          ...events.map((event) => fit([span(' '), ...eventLine(event)], width)),
-        ]
-      : [];
-  const lines = [...top, ...drill, ...middle];
-  while (lines.length < height - bottom.length) lines.push(fit([], width));
-  return [...lines.slice(0, Math.max(height - bottom.length, 0)), ...bottom].slice(0, height);
+export function renderFrame(state: DashboardState): readonly Line[] {
+  const { width, height } = state.size;
+  const room = Math.max(height - FRAME_LINES, 0);
+  const body = isList(state) ? listLines(state, room) : overview(state, width, room);
+  return [
+    header(state.scene, width),
+    tabs(state, width),
+    ...Array.from({ length: room }, (_, row) => body[row] ?? []),
+    statusLine(state),
+    footer(state, width),
+  ]
+    .slice(0, height)
+    .map((line) => fit(line, width));
 }

@@ -3,9 +3,10 @@
  * changes.
  */
 import type { LabStatus } from '../cluster/status.js';
-import { activeLines, urisText } from './frame.js';
+import { serves } from '../base/cluster-map.js';
+import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
 import { roleRows } from './rows.js';
-import { plainText } from './text.js';
+import { plainText, span, type Line } from './text.js';
 
 /** Title, who is active, one line a role. */
 export function statusLines(status: LabStatus): readonly string[] {
@@ -31,5 +32,42 @@ export function statusLines(status: LabStatus): readonly string[] {
         .join('  ')
         .trimEnd(),
     ),
+  ];
+}
+
+function urisText(status: LabStatus): string {
+  const alone = rolesOf(status).find(({ kind }) => kind === 'namenode');
+  return servicesOf(status)
+    .map(({ nameservice }) => `hdfs://${nameservice || `${alone?.address}:${alone?.port}`}`)
+    .join(' ');
+}
+
+/** The three that must agree once settled: who says it is active, who holds the lock, whom the breadcrumb names. */
+function activeLines(status: LabStatus): readonly Line[] {
+  return servicesOf(status).map((service) => activeLine(status, service));
+}
+
+function activeLine(status: LabStatus, service: ServiceState): Line {
+  const claims = rolesOf(status)
+    .filter((role) => role.kind === 'namenode' && role.haState === 'ACTIVE' && serves(role, service.nameservice))
+    .map((role) => role.id);
+  const active =
+    claims.length > 1
+      ? span(`${claims.join(' and ')} both claim it`, 'bad')
+      : claims.length === 0
+        ? span('none', 'bad')
+        : span(claims[0]!, 'good');
+  const agrees = (id: string | undefined): 'mark' | 'wait' =>
+    id !== undefined && claims.length === 1 && id === claims[0] ? 'mark' : 'wait';
+  const { lockHolder, breadcrumb } = service;
+  const unknown = service.electionUnreadable === undefined ? 'none' : 'not readable';
+  return [
+    span(' active ', 'dim'),
+    active,
+    span('   lock holder ', 'dim'),
+    span(lockHolder?.id ?? unknown, agrees(lockHolder?.id)),
+    ...((lockHolder?.session ?? '') === '' ? [] : [span(` session ${lockHolder!.session}`, 'dim')]),
+    span('   breadcrumb ', 'dim'),
+    span(breadcrumb ?? unknown, agrees(breadcrumb)),
   ];
 }

@@ -1,204 +1,155 @@
-/**
- * The dashboard as a pure state machine: what was probed, what happened and which key was pressed in; a new state and
- * effects as data out. It never waits and never draws.
- */
-import type { StampedEvent } from '../base/events.js';
+/** The dashboard as a pure state machine: keys and clicks in, a new state and effects as data out. */
 import { rolesOf, servicesOf } from '../observe/cluster-state.js';
-import type { LabStatus, RoleStatus } from '../cluster/status.js';
-import type { DrillView } from './drill-view.js';
-import { nameNodesOf } from './rows.js';
-import { observe, observeEvent, type Lanes, type LaneState } from './timeline.js';
-import type { Style } from './text.js';
+import { commandText, failoverCommand, faultsFor } from './commands.js';
+import { FRAME_LINES } from './frame.js';
+import { servingOf } from './history/service.js';
+import { actionOf, BINDINGS, inScope, type Action } from './keys.js';
+import { isList, listOf } from './list.js';
+import { onCompleted, onPromptKey } from './prompt.js';
+import { step, VIEWS, type Command, type DashboardState, type Input, type Page, type Step } from './state.js';
+import { span } from './text.js';
+import { catalogId } from './views/drills.js';
+import { shownEvents } from './views/overview.js';
+import { roleDetails } from './views/roles.js';
 
-/** `heal` ends everything that is broken; the others act on one role. */
-export const ACTIONS = ['kill', 'pause', 'resume', 'restart', 'heal'] as const;
-export type Action = (typeof ACTIONS)[number];
+const LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 
-/** What `heal` acts on. */
-export const EVERYTHING = 'everything';
+const after = <T>(all: readonly T[], current: T, by = 1): T | undefined =>
+  all[(all.indexOf(current) + by + all.length) % all.length];
 
-/** Where a replay is. */
-export interface ReplayState {
-  readonly run: string;
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly paused: boolean;
-  /** Times life. */
-  readonly speed: number;
+const refuse = (state: DashboardState, text: string): Step => step(state, { message: span(text, 'strong') });
+
+export function update(before: DashboardState, input: Input): Step {
+  if (input.type === 'completed') return onCompleted(before, input.candidates);
+  const state = { ...before, message: undefined, pending: undefined };
+  if (input.type === 'click') {
+    const { hit } = input;
+    if ('key' in hit) return update({ ...before, prompt: undefined }, { type: 'key', key: hit.key });
+    return step(state, isList(state) ? { cursor: hit.select } : { role: hit.select });
+  }
+  const { key } = input;
+  if (state.prompt !== undefined) return onPromptKey(state, state.prompt, key);
+  if (before.pending?.key === key) return step(state, {}, { type: 'run', command: before.pending.command });
+  if (before.pending !== undefined && key === 'escape') return step(state, {});
+  if (key === 'wheelup' || key === 'wheeldown') return scrolled(state, key === 'wheelup' ? -3 : 3);
+  const action = actionOf(key);
+  if (action === undefined) return step(state, {});
+  if (inScope(BINDINGS[action], state)) return perform(state, action, key);
+  return BINDINGS[action].scope === 'live' ? refuse(state, 'A recording cannot be changed.') : step(state, {});
 }
 
-export type Play = 'toggle' | 'back' | 'forward' | 'faster' | 'slower';
-
-export interface DashboardState {
-  readonly status: LabStatus | undefined;
-  /** Oldest first, bounded. */
-  readonly events: readonly StampedEvent[];
-  readonly lanes: Lanes;
-  /** A character of a lane stands for so much time. */
-  readonly laneStepMs: number;
-  /** Of this lab, or of what is replayed. */
-  readonly drill: DrillView | undefined;
-  /** Undefined: this is life. */
-  readonly replay: ReplayState | undefined;
-  /** Id of the role that keys act on. */
-  readonly selected: string | undefined;
-  readonly showDetail: boolean;
-  /** Lines scrolled back in the event log; 0 follows the newest. */
-  readonly scroll: number;
-  readonly message: { readonly text: string; readonly style: Style } | undefined;
-  readonly nowMs: number;
-}
-
-export type Input =
-  | { readonly type: 'probed'; readonly status: LabStatus }
-  | { readonly type: 'happened'; readonly events: readonly StampedEvent[] }
-  | { readonly type: 'drilled'; readonly drill: DrillView | undefined }
-  | { readonly type: 'tick'; readonly nowMs: number }
-  | { readonly type: 'key'; readonly key: string }
-  | { readonly type: 'acted'; readonly action: Action; readonly target: string; readonly error?: string };
-
-export type Effect =
-  | { readonly type: 'act'; readonly action: Action; readonly target: string }
-  | { readonly type: 'play'; readonly play: Play }
-  | { readonly type: 'quit' };
-
-export interface Step {
-  readonly state: DashboardState;
-  readonly effects: readonly Effect[];
-}
-
-export const KEPT_EVENTS = 2_000;
-
-const KEYS: Readonly<Record<string, Action>> = { k: 'kill', p: 'pause', r: 'resume', 'S-r': 'restart', h: 'heal' };
-
-const PLAY_KEYS: Readonly<Record<string, Play>> = {
-  space: 'toggle',
-  left: 'back',
-  right: 'forward',
-  '+': 'faster',
-  '-': 'slower',
-};
-
-export function initialState(nowMs: number): DashboardState {
-  return {
-    status: undefined,
-    events: [],
-    lanes: new Map(),
-    laneStepMs: 1000,
-    drill: undefined,
-    replay: undefined,
-    selected: undefined,
-    showDetail: false,
-    scroll: 0,
-    message: undefined,
-    nowMs,
-  };
-}
-
-function laneStateOf(role: RoleStatus): LaneState | undefined {
-  if (role.state === 'dead' || role.state === 'stopped') return 'down';
-  if (role.state === 'paused') return 'paused';
-  switch (role.haState) {
-    case 'ACTIVE':
-      return 'active';
-    case 'STANDBY':
-      return 'standby';
-    case 'OBSERVER':
-      return 'observer';
-    default:
-      return undefined;
+function perform(state: DashboardState, action: Action, key: string): Step {
+  const { history } = state.scene;
+  const ask = (command: Command): Step =>
+    step(state, {
+      pending: { key, command },
+      message: span(`Press ${key} again to run: ${commandText(command)}`, 'strong'),
+    });
+  switch (action) {
+    case 'kill':
+    case 'pause':
+    case 'restart':
+    case 'resume':
+    case 'fault': {
+      const list = state.view === 'Overview' ? undefined : listOf(state);
+      const role = list === undefined ? state.role : list.rows[list.at]?.role;
+      if (role === undefined) return refuse(state, 'Select a role first.');
+      if (action === 'fault') return opened(state, { kind: 'faults', role });
+      return action === 'resume' ? step(state, {}, { type: 'run', command: [action, role] }) : ask([action, role]);
+    }
+    case 'failover': {
+      const command = failoverCommand(history, state.role);
+      return typeof command === 'string' ? refuse(state, command) : ask(command);
+    }
+    case 'heal':
+      return step(state, {}, { type: 'run', command: ['heal'] });
+    case 'writer':
+      return step(state, {}, { type: 'toggleWriter' });
+    case 'command':
+    case 'filter':
+      return step(state, { prompt: { kind: action === 'command' ? ':' : '/', text: '' } });
+    case 'toggle':
+      return step(state, {}, { type: 'play', play: 'toggle' });
+    case 'seek':
+      return step(state, {}, { type: 'play', play: key === 'left' ? 'back' : 'forward' });
+    case 'speed':
+      return step(state, {}, { type: 'play', play: key === '+' ? 'faster' : 'slower' });
+    case 'jump':
+      return step(state, {}, { type: 'play', play: key === '[' ? 'start' : 'end' });
+    case 'active': {
+      const actives = servicesOf(history.status).flatMap(
+        ({ nameservice }) => servingOf(history, nameservice)?.id ?? [],
+      );
+      const role = after(actives, state.role ?? '');
+      return role === undefined ? refuse(state, 'No NameNode is active.') : step(state, { role });
+    }
+    case 'allEvents':
+      return step(state, { showsAllEvents: !state.showsAllEvents, eventScroll: 0 });
+    case 'level':
+      return step(state, { logFilter: { ...state.logFilter, level: after(LEVELS, state.logFilter.level) ?? 'info' } });
+    case 'source': {
+      const role = after([undefined, ...rolesOf(history.status).map(({ id }) => id)], state.logFilter.role);
+      return step(state, { logFilter: { ...state.logFilter, role }, cursor: undefined });
+    }
+    case 'move':
+      return moved(state, { up: -1, down: 1, home: -Infinity }[key] ?? Infinity);
+    case 'scroll':
+      return scrolled(state, (key === 'pageup' ? -1 : 1) * (isList(state) ? state.size.height - FRAME_LINES : 5));
+    case 'view': {
+      const view = VIEWS[Number(key) - 1] ?? after(VIEWS, state.view, key === 'tab' ? 1 : -1) ?? state.view;
+      return step(state, { view, page: undefined, cursor: undefined, filter: '' });
+    }
+    case 'enter':
+      return entered(state);
+    case 'back':
+      return wentBack(state);
+    case 'help':
+      return state.page?.kind === 'help' ? wentBack(state) : opened(state, { kind: 'help' });
+    case 'quit':
+      return step(state, {}, { type: 'quit' });
   }
 }
 
-function moved(state: DashboardState, by: number): string | undefined {
-  if (state.status === undefined) return undefined;
-  const ids = rolesOf(state.status).map((role) => role.id);
-  if (ids.length === 0) return undefined;
-  const at = state.selected === undefined ? -1 : ids.indexOf(state.selected);
-  return ids[Math.min(Math.max(at + by, 0), ids.length - 1)];
+export function opened(state: DashboardState, page: Page): Step {
+  const coveredCursor = state.page === undefined ? state.cursor : state.coveredCursor;
+  return step(state, { page, cursor: undefined, coveredCursor });
 }
 
-function onKey(state: DashboardState, key: string): Step {
-  const still = (changes: Partial<DashboardState>): Step => ({ state: { ...state, ...changes }, effects: [] });
-  switch (key) {
-    case 'q':
-    case 'C-c':
-    case 'escape':
-      return { state, effects: [{ type: 'quit' }] };
-    case 'up':
-      return still({ selected: moved(state, -1), message: undefined });
-    case 'down':
-      return still({ selected: moved(state, 1), message: undefined });
-    case 'a': {
-      // Of several, each in turn.
-      const actives = state.status === undefined ? [] : servicesOf(state.status).flatMap(({ active }) => active ?? []);
-      return still({
-        selected: actives[(actives.indexOf(state.selected ?? '') + 1) % actives.length] ?? state.selected,
-        message: actives.length === 0 ? { text: 'no NameNode is active', style: 'wait' } : undefined,
-      });
-    }
-    case 'd':
-      return still({ showDetail: !state.showDetail, scroll: 0 });
-    case 'pageup':
-      return still({ scroll: Math.min(state.scroll + 10, Math.max(state.events.length - 1, 0)) });
-    case 'pagedown':
-      return still({ scroll: Math.max(state.scroll - 10, 0) });
-    default: {
-      const action = KEYS[key];
-      if (state.replay !== undefined) {
-        const play = PLAY_KEYS[key];
-        if (play !== undefined) return { state: { ...state, message: undefined }, effects: [{ type: 'play', play }] };
-        if (action === undefined) return { state, effects: [] };
-        return still({ message: { text: 'this is over: nothing can be done to a replay', style: 'wait' } });
-      }
-      if (action === undefined) return { state, effects: [] };
-      if (action === 'heal')
-        return {
-          state: { ...state, message: { text: 'heals everything …', style: 'wait' } },
-          effects: [{ type: 'act', action, target: EVERYTHING }],
-        };
-      if (state.selected === undefined)
-        return still({ message: { text: `select a role first (arrows), then ${action}`, style: 'wait' } });
-      return {
-        state: { ...state, message: { text: `${action} ${state.selected} …`, style: 'wait' } },
-        effects: [{ type: 'act', action, target: state.selected }],
-      };
-    }
-  }
+function wentBack(state: DashboardState): Step {
+  if (state.page !== undefined) return step(state, { page: undefined, cursor: state.coveredCursor });
+  if (state.filter !== '') return step(state, { filter: '' });
+  if (state.view !== 'Overview') return step(state, { view: 'Overview', cursor: undefined });
+  return step(state, {}, { type: state.isVisiting ? 'leaveVisit' : 'quit' });
 }
 
-export function update(state: DashboardState, input: Input): Step {
-  switch (input.type) {
-    case 'drilled':
-      return { state: { ...state, drill: input.drill }, effects: [] };
-    case 'tick':
-      return { state: { ...state, nowMs: input.nowMs }, effects: [] };
-    case 'probed': {
-      let lanes = state.lanes;
-      for (const role of rolesOf(input.status)) {
-        const lane = role.kind === 'namenode' ? laneStateOf(role) : undefined;
-        if (lane !== undefined) lanes = observe(lanes, role.id, lane, input.status.probedAt);
-      }
-      const selected = state.selected ?? rolesOf(input.status)[0]?.id;
-      return { state: { ...state, status: input.status, lanes, selected }, effects: [] };
-    }
-    case 'happened': {
-      const isNameNode = (id: string): boolean =>
-        state.status === undefined ? /^nn/.test(id) : nameNodesOf(state.status).includes(id);
-      const lanes = input.events.reduce((folded, event) => observeEvent(folded, event, isNameNode), state.lanes);
-      return {
-        state: { ...state, lanes, events: [...state.events, ...input.events].slice(-KEPT_EVENTS) },
-        effects: [],
-      };
-    }
-    case 'acted': {
-      const message =
-        input.error === undefined
-          ? { text: `${input.action} ${input.target}: done`, style: 'good' as const }
-          : { text: `${input.action} ${input.target}: ${input.error}`, style: 'bad' as const };
-      return { state: { ...state, message }, effects: [] };
-    }
-    case 'key':
-      return onKey(state, input.key);
+const clamp = (index: number, count: number): number => Math.max(0, Math.min(index, count - 1));
+
+function moved(state: DashboardState, by: number): Step {
+  if (!isList(state)) {
+    const ids = rolesOf(state.scene.history.status).map(({ id }) => id);
+    return step(state, { role: ids[clamp(ids.indexOf(state.role ?? '') + by, ids.length)] });
   }
+  const { rows, at } = listOf(state);
+  const follows = state.view === 'Logs' && state.page === undefined && at + by >= rows.length - 1;
+  return step(state, { cursor: follows ? undefined : rows[clamp(at + by, rows.length)]?.id });
+}
+
+function scrolled(state: DashboardState, by: number): Step {
+  if (isList(state)) return moved(state, by);
+  return step(state, { eventScroll: clamp(state.eventScroll - by, shownEvents(state).length) });
+}
+
+function entered(state: DashboardState): Step {
+  if (!isList(state)) return opened(state, { kind: 'text', lines: roleDetails(state.scene, state.role) });
+  const { rows, at } = listOf(state);
+  const row = rows[at];
+  const { page } = state;
+  if (page?.kind === 'faults') {
+    const command = faultsFor(state.scene.history, page.role).find(({ title }) => title === row?.id)?.command;
+    return command === undefined ? step(state, {}) : { ...wentBack(state), effects: [{ type: 'run', command }] };
+  }
+  if (page !== undefined || row === undefined) return wentBack(state);
+  const item = state.view === 'Drills' ? state.catalog.find((each) => catalogId(each) === row.id) : undefined;
+  if (item !== undefined) return step(state, {}, { type: 'open', item });
+  return opened(state, { kind: 'text', lines: row.details?.() ?? [row.line] });
 }

@@ -2,101 +2,70 @@
  * The only file that knows blessed: puts a frame on the terminal and hands keys over. blessed is loaded when a terminal
  * is there, so lines and pictures never pay for it.
  */
-import { rowText, type Line, type Style } from './text.js';
+import type { Size } from './state.js';
+import { capabilitiesOf, terminalText } from './terminal-text.js';
+import type { Line } from './text.js';
+
+export interface PainterListener {
+  /** A printable character, or a name such as `up`, `enter`, `space`, `S-tab`, `C-c` or `wheeldown`. */
+  onKey(key: string): void;
+  /** Both count from 0. */
+  onClick(column: number, row: number): void;
+  onResize(): void;
+}
 
 export interface Painter {
-  readonly width: number;
-  readonly height: number;
+  size(): Size;
+  /** Writes the rows that have changed. */
   paint(lines: readonly Line[]): void;
-  /** Names as blessed gives them: `up`, `down`, `k`, `S-r`, `escape`, ... */
-  onKey(listener: (key: string) => void): void;
-  onResize(listener: () => void): void;
   /** Gives the terminal back as it was. */
   close(): void;
 }
 
-/**
- * SGR parameters, which blessed reads from its content. Its tags stay off: it interprets `{center}` and `{|}` even
- * when their braces were escaped.
- */
-const SGR: Record<Style, readonly number[]> = {
-  plain: [],
-  dim: [90],
-  strong: [1],
-  good: [32],
-  wait: [33],
-  bad: [31, 1],
-  mark: [36],
-  key: [35, 1],
-  selected: [7],
-};
+const CSI = '\u001b[';
+/** The alternate screen, no cursor, no wrapping at the margin, and mouse buttons in SGR encoding. */
+const ENTER = ['?1049h', '?25l', '?7l', '?1000h', '?1006h', '2J'].map((mode) => CSI + mode).join('');
+const LEAVE = ['?1006l', '?1000l', '?7h', '?25h', '?1049l'].map((mode) => CSI + mode).join('');
 
-/** Grey needs 16 colours: with fewer, blessed turns it into black, which is invisible on a dark background. */
-function parametersOf(style: Style, colors: number): readonly number[] {
-  if (style === 'dim' && colors < 16) return [];
-  return SGR[style].filter((parameter) => colors > 0 || parameter < 30);
-}
-
-/** `colors`: how many the terminal has; 0 leaves only bold and reverse video. */
-export function blessedText(line: Line, colors = 256): string {
-  return line
-    .map(({ text, style }) => {
-      const parameters = parametersOf(style, colors);
-      return parameters.length === 0 ? rowText(text) : `\u001b[${parameters.join(';')}m${rowText(text)}\u001b[0m`;
-    })
-    .join('');
-}
-
-/**
- * The terminfo entry to use for TERM. blessed misreads entries with 32-bit numbers, which the 256-colour ones have, so
- * each terminal gets the basic entry of its family.
- */
-function basicTerminal(term: string): string {
-  if (/^(linux|vt\d+|ansi|dumb)$/.test(term)) return term;
-  return /^(screen|tmux)/.test(term) ? 'screen' : 'xterm';
-}
-
-export async function openPainter(title: string): Promise<Painter> {
+export async function openPainter(listener: PainterListener): Promise<Painter> {
   const { default: blessed } = await import('blessed');
-  const term = process.env['TERM'] ?? '';
-  // blessed prints errors for extended terminfo capabilities that it cannot compile, and the dashboard uses none.
-  const program = blessed.program({ terminal: basicTerminal(term), extended: false } as Parameters<
+  // blessed only decodes input here. It misreads current terminfo files, so it is kept away from them.
+  const program = blessed.program({ tput: false, terminal: 'xterm' } as unknown as Parameters<
     typeof blessed.program
   >[0]);
-  const screen = blessed.screen({
-    program,
-    smartCSR: true,
-    fullUnicode: true,
-    title: rowText(title),
-    autoPadding: false,
+  const capabilities = capabilitiesOf(process.env);
+  const { stdout } = process;
+  let shown: readonly string[] = [];
+  program.on('keypress', (character: string | undefined, key: { full?: string; name?: string } | undefined) => {
+    // A carriage return is reported twice, as `enter` and as `return`.
+    if (key?.name === 'return') return;
+    const name = character !== undefined && /^[^\p{Cc} ]$/u.test(character) ? character : key?.full;
+    if (name !== undefined) listener.onKey(name);
   });
-  const { tput } = screen as unknown as { tput: { colors: number } };
-  if (term.endsWith('256color')) tput.colors = 16;
-  const colors = process.env['NO_COLOR'] ? 0 : tput.colors;
-  const box = blessed.box({ parent: screen, top: 0, left: 0, width: '100%', height: '100%', tags: false, wrap: false });
+  program.on('mouse', ({ action, x, y }: { action: string; x: number; y: number }) => {
+    if (action === 'mousedown') listener.onClick(x, y);
+    else if (action === 'wheelup' || action === 'wheeldown') listener.onKey(action);
+  });
+  const onResize = (): void => {
+    shown = [];
+    listener.onResize();
+  };
+  const restore = (): void => void stdout.write(LEAVE);
+  stdout.on('resize', onResize).write(ENTER);
+  process.on('exit', restore);
   return {
-    get width() {
-      return screen.width as number;
-    },
-    get height() {
-      return screen.height as number;
-    },
+    size: () => ({ width: stdout.columns || 80, height: stdout.rows || 24 }),
     paint(lines) {
-      box.setContent(lines.map((line) => blessedText(line, colors)).join('\n'));
-      screen.render();
-    },
-    onKey(listener) {
-      screen.on('keypress', (character: string | undefined, key: { full?: string; name?: string } | undefined) => {
-        // Signs such as + have no name.
-        const name = key?.full ?? key?.name ?? character;
-        if (name !== undefined) listener(name);
-      });
-    },
-    onResize(listener) {
-      screen.on('resize', listener);
+      const rows = lines.map((line) => terminalText(line, capabilities));
+      const changes = rows.map((text, row) => (text === shown[row] ? '' : `${CSI}${row + 1}H${text}`)).join('');
+      shown = rows;
+      if (changes !== '') stdout.write(changes);
     },
     close() {
-      screen.destroy();
+      stdout.off('resize', onResize);
+      process.off('exit', restore);
+      program.destroy();
+      restore();
     },
   };
 }

@@ -1,92 +1,151 @@
-/** A terminal with a dashboard on it, whatever feeds it: keys in, frames out, until the user leaves. */
+/** The dashboard on a terminal: keys in, frames out, and effects carried out, until the user leaves. */
+import { messageOf } from '../base/errors.js';
+import { commandText } from './commands.js';
 import { renderFrame } from './frame.js';
-import { update, type DashboardState, type Effect, type Input } from './model.js';
+import { runningTimers } from './protocol/facts.js';
+import { opened, update } from './model.js';
 import { openPainter } from './painter.js';
+import type { CatalogItem, Scene } from './scene.js';
+import type { Source } from './sources/source.js';
+import { initialState, type Command, type DashboardState, type Effect, type Input } from './state.js';
+import { span, textWidth, type Line } from './text.js';
 
-export interface Screen {
-  feed(input: Input): void;
-  /** Puts another state in place of the one that is shown. */
-  change(by: (state: DashboardState) => DashboardState): void;
+/** What the dashboard needs from the CLI. */
+export interface Services {
+  /** Runs `halab` on the lab in `dir`. */
+  run(command: Command, dir: string | undefined): Promise<{ readonly ok: boolean; readonly output: string }>;
+  parse(line: string): Command;
+  complete(line: string, dir: string | undefined): Promise<readonly string[]>;
+  catalog(): Promise<readonly CatalogItem[]>;
+  /** Starts a drill or opens a recording. `next` resolves with the recording once a running drill has ended. */
+  open(item: CatalogItem): Promise<{ readonly source: Source; readonly next?: Promise<Source> }>;
 }
 
-/** What is behind a screen: life, or a recording. */
-export interface Behind {
-  onEffect(effect: Exclude<Effect, { type: 'quit' }>): void;
-  onTick(): void;
-  end(): void;
+export interface ScreenOptions {
+  readonly hint?: string | undefined;
+  /** Aborting it closes the dashboard. */
+  readonly signal: AbortSignal;
 }
 
-/** Resolves when the user leaves; rejects if anything behind it throws. The terminal is given back either way. */
-export async function runScreen(
-  initial: DashboardState,
-  tickMs: number,
-  begin: (screen: Screen) => Behind,
-): Promise<void> {
-  const painter = await openPainter('halab');
-  let state = initial;
-  let dirty = true;
-  await new Promise<void>((resolve, reject) => {
-    let behind: Behind | undefined;
-    let ticker: NodeJS.Timeout | undefined;
-    let left = false;
-    const leave = (error?: unknown): void => {
-      if (left) return;
-      left = true;
-      clearInterval(ticker);
-      behind?.end();
-      painter.close();
+/** Frames come quickly while something counts up, and otherwise once a second. */
+function tickMs({ replay, history }: Scene): number {
+  if (replay !== undefined) return replay.paused ? 1000 : 100;
+  const isFailingOver = [...history.failovers.values()].some(({ running }) => running !== undefined);
+  return isFailingOver || runningTimers(history.protocol).length > 0 ? 100 : 1000;
+}
+
+/** Resolves when the user leaves. The terminal is restored in any case. The caller stops `home`. */
+export async function runScreen(home: Source, services: Services, { hint, signal }: ScreenOptions): Promise<void> {
+  let source = home;
+  let frame: readonly Line[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  let isOpen = true;
+  let leave: (error?: unknown) => void = () => {};
+  const left = new Promise<void>((resolve, reject) => {
+    leave = (error) => {
+      isOpen = false;
       if (error === undefined) resolve();
-      else reject(error instanceof Error ? error : new Error(String(error)));
+      else reject(error);
     };
-    const paint = (): void => {
-      if (!dirty || left) return;
-      dirty = false;
-      painter.paint(renderFrame(state, { width: painter.width, height: painter.height }));
-    };
-    const guarded = (work: () => void): void => {
-      try {
-        if (!left) work();
-      } catch (error) {
-        leave(error);
-      }
-    };
-    const feed = (input: Input): void =>
-      guarded(() => {
-        const step = update(state, input);
-        state = step.state;
-        dirty = true;
-        for (const effect of step.effects) {
-          if (effect.type === 'quit') {
-            leave();
-            return;
-          }
-          behind?.onEffect(effect);
-        }
-        if (input.type === 'key') paint();
-      });
-    guarded(() => {
-      behind = begin({
-        feed,
-        change: (by) =>
-          guarded(() => {
-            state = by(state);
-            dirty = true;
-          }),
-      });
-    });
-    ticker = setInterval(
-      () =>
-        guarded(() => {
-          behind?.onTick();
-          paint();
-        }),
-      tickMs,
-    );
-    painter.onKey((key) => feed({ type: 'key', key }));
-    painter.onResize(() => {
-      dirty = true;
-      guarded(paint);
-    });
-    guarded(paint);
   });
+  const painter = await openPainter({
+    onKey: (key) => feed({ type: 'key', key }),
+    onResize: () => show({}),
+    onClick(column, row) {
+      let end = 0;
+      const hit = frame[row]?.find(({ text }) => {
+        end += textWidth(text);
+        return end > column;
+      })?.hit;
+      if (hit !== undefined) feed({ type: 'click', hit });
+    },
+  });
+  let state: DashboardState = initialState(home.scene('Overview'), painter.size());
+
+  function show(changes: Partial<DashboardState>): void {
+    if (!isOpen) return;
+    try {
+      state = { ...state, ...changes };
+      state = { ...state, scene: source.scene(state.view), size: painter.size() };
+      frame = renderFrame(state);
+      painter.paint(frame);
+      clearTimeout(timer);
+      timer = setTimeout(() => show({}), tickMs(state.scene));
+    } catch (error) {
+      leave(error);
+    }
+  }
+
+  function feed(input: Input): void {
+    if (!isOpen) return;
+    const { state: next, effects } = update(state, input);
+    const fail = (error: unknown): void => show({ message: span(messageOf(error), 'bad') });
+    if (next.view === 'Drills' && state.view !== 'Drills')
+      services.catalog().then((catalog) => show({ catalog }), fail);
+    state = next;
+    for (const effect of effects) perform(effect).catch(fail);
+    show({});
+  }
+
+  function visit(next: Source): void {
+    if (source !== home) void source.stop();
+    source = next;
+    if (next !== home) next.start(() => show({}));
+    const fresh = initialState(next.scene('Overview'), state.size);
+    state = { ...fresh, catalog: state.catalog, isVisiting: next !== home };
+    show({});
+  }
+
+  async function run(command: Command, isTyped: boolean): Promise<void> {
+    const text = commandText(command);
+    show({ message: span(`Running: ${text}`) });
+    const { ok, output } = await services.run(command, source.dir);
+    const lines = output.trimEnd().split('\n');
+    if (lines.length > 1 && (isTyped || !ok))
+      state = opened(state, { kind: 'text', lines: lines.map((line) => [span(line)]) }).state;
+    const result = lines.length === 1 && (isTyped || !ok) ? `: ${lines[0]}` : '';
+    // An open question must stay on screen.
+    if (state.pending === undefined) show({ message: span(`${ok ? '✓' : '✕'} ${text}${result}`, ok ? 'good' : 'bad') });
+  }
+
+  async function perform(effect: Effect): Promise<void> {
+    switch (effect.type) {
+      case 'quit':
+        return leave();
+      case 'toggleWriter':
+        return source.toggleWriter?.();
+      case 'play':
+        return source.play?.(effect.play);
+      case 'leaveVisit':
+        return visit(home);
+      case 'complete': {
+        const candidates = await services.complete(effect.line, source.dir);
+        return state.prompt?.text === effect.line ? feed({ type: 'completed', candidates }) : undefined;
+      }
+      case 'run':
+        return run(effect.command, false);
+      case 'runLine':
+        return run(services.parse(effect.line), true);
+      case 'open': {
+        const { kind, name } = effect.item;
+        show({ message: span(`Running: halab ${kind === 'drill' ? 'drill run' : 'dash --replay'} ${name}`) });
+        const visited = await services.open(effect.item);
+        if (!isOpen) return visited.source.stop();
+        visit(visited.source);
+        const next = await visited.next;
+        if (next !== undefined && isOpen && source === visited.source) visit(next);
+      }
+    }
+  }
+
+  signal.addEventListener('abort', () => leave(), { once: true });
+  try {
+    home.start(() => show({}));
+    show({ message: hint === undefined ? undefined : span(hint, 'mark') });
+    await left;
+  } finally {
+    clearTimeout(timer);
+    painter.close();
+    if (source !== home) await source.stop();
+  }
 }

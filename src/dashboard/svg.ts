@@ -1,6 +1,6 @@
 /** A frame as a picture: for README and reports. One `<text>` a line, one `<tspan>` a span, a fixed-width grid. */
 import { xmlText } from '../base/xml-text.js';
-import { lineWidth, type Line, type Style } from './text.js';
+import { lineWidth, textWidth, type Line, type Style } from './text.js';
 
 const COLUMN = 8.4;
 const ROW = 18;
@@ -30,7 +30,7 @@ export function renderSvg(lines: readonly Line[], title: string): string {
     const spans: string[] = [];
     for (const { text, style } of line) {
       const x = (MARGIN + column * COLUMN).toFixed(1);
-      const size = [...text].length;
+      const size = textWidth(text);
       if (style === 'selected')
         body.push(
           `<rect x="${x}" y="${y - 13}" width="${(size * COLUMN).toFixed(1)}" height="${ROW}" fill="#264f78"/>`,

@@ -300,7 +300,9 @@ test('keys with a slip in them, which Hadoop would pass over in silence', async 
     'did you mean dfs.namenode.http-address.prod.namenode41?',
   ]);
   write('hdfs-site.xml', {});
-  await expect(draftPlan(dir)).rejects.toMatchObject({ remedy: expect.stringMatching(/is fs\.defaultFS meant\?\n/) });
+  await expect(draftPlan(dir)).rejects.toMatchObject({
+    remedy: expect.stringMatching(/did you mean fs\.defaultFS\?\n/),
+  });
 });
 
 test.each(['file:///mnt/filer/edits', '/mnt/filer/edits'])(

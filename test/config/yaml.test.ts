@@ -9,7 +9,7 @@ const TOPOLOGY = 'name: a\nhadoop: conf\nhosts:\n  m1: [zookeeper, datanode]\n  
 const DRILL = 'drill: d\ntitle: t\nlesson: l\nsteps:\n  - kill: active\nexpect:\n  - outage: {atMost: 60s}\n';
 
 describe.each([
-  ['topology', TOPOLOGY, (text: string) => parseTopology(text, '/t.yaml')],
+  ['topology', TOPOLOGY, (text: string) => parseTopology(text, '/missing/t.yaml')],
   ['drill', DRILL, (text: string) => parseDrill(text, '/d.yaml')],
 ])('a %s', (_kind, clean, read) => {
   test.each([
@@ -42,7 +42,7 @@ test('a no-break space inside valid text is kept', () => {
 
 test('hosts may share their roles through an alias', () => {
   const aliased = TOPOLOGY.replace('m1: ', 'm1: &all ').replace(/m2: .*/, 'm2: *all');
-  expect(parseTopology(aliased, '/t.yaml')).toEqual(parseTopology(TOPOLOGY, '/t.yaml'));
+  expect(parseTopology(aliased, '/missing/t.yaml')).toEqual(parseTopology(TOPOLOGY, '/missing/t.yaml'));
 });
 
 test.each(['yes', 'on', 'n', '0777', '2024-01-01'])('a Job named %s keeps its name in YAML 1.1', (name) => {

@@ -1,11 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { drillLines, drillViewOf, stepsOf, type DrillView } from '../../src/dashboard/drill-view.js';
-import { renderFrame } from '../../src/dashboard/frame.js';
-import { initialState, update } from '../../src/dashboard/model.js';
 import { lineWidth, plainText } from '../../src/dashboard/text.js';
 import type { RunFile } from '../../src/recorder/run-file.js';
 import { sampleMeta, summary } from '../recorder/sample.js';
-import { sampleStatus, startMs } from './sample.js';
 
 const plan = ['cut m1', 'wait 5 s', 'kill active', 'heal'];
 const step = (index: number, phase: 'begun' | 'done' | 'failed', text = plan[index]!) => ({ index, phase, text });
@@ -30,7 +27,7 @@ const file: RunFile = {
 describe('a drill on the screen', () => {
   test('its steps: done, going on, to come', () => {
     expect(text(view(), 5)).toEqual([
-      ' drill The host goes dark   step 2 of 4',
+      'drill step 2 of 4  The host goes dark',
       ' + cut m1',
       ' > wait 5 s, then go on',
       ' . kill active',
@@ -39,48 +36,19 @@ describe('a drill on the screen', () => {
   });
 
   test('with less room: those around the one that goes on; with one line, that one', () => {
-    expect(text(view(), 3)).toEqual([
-      ' drill The host goes dark   step 2 of 4',
-      ' + cut m1',
-      ' > wait 5 s, then go on',
-    ]);
-    expect(text(view(), 1, 70)).toEqual([' drill The host goes dark   step 2 of 4: wait 5 s, then go on']);
+    expect(text(view(), 3)).toEqual(['drill step 2 of 4  The host goes dark', ' + cut m1', ' > wait 5 s, then go on']);
+    expect(text(view(), 1, 70)).toEqual(['drill step 2 of 4  The host goes dark: wait 5 s, then go on']);
     expect(text(view(), 0)).toEqual([]);
     for (const rows of [1, 2, 3, 9]) for (const line of drillLines(view(), 20, rows)) expect(lineWidth(line)).toBe(20);
   });
 
   test('its verdict; a process that ended before its run', () => {
-    expect(text(view({ verdict: 'passed' }), 1)).toEqual([' drill The host goes dark   PASSED']);
+    expect(text(view({ verdict: 'passed' }), 1)).toEqual(['drill PASSED  The host goes dark']);
     expect(drillViewOf(file, true)).toMatchObject({ verdict: undefined, steps: { length: 4 } });
     expect(drillViewOf(file, false).verdict).toBe('gone');
     expect(drillViewOf({ ...file, result: summary(file.id, 'failed') }, false).verdict).toBe('failed');
     expect(text(drillViewOf({ ...file, progress: { steps: [], faults: [] }, meta: sampleMeta }, true), 1)).toEqual([
-      ' drill The active NameNode is killed   begins',
+      'drill starting  The active NameNode is killed',
     ]);
-  });
-
-  test('takes no more than half of what the events had, and the screen stays whole', () => {
-    const state = [
-      { type: 'probed', status: sampleStatus } as const,
-      {
-        type: 'drilled',
-        drill: view({
-          steps: stepsOf(
-            Array.from({ length: 40 }, (_, n) => `step ${n}`),
-            [],
-          ),
-        }),
-      } as const,
-    ].reduce((before, input) => update(before, input).state, initialState(startMs));
-    for (const [width, height] of [
-      [80, 24],
-      [140, 45],
-      [30, 8],
-    ] as const) {
-      const lines = renderFrame(state, { width, height });
-      expect(lines).toHaveLength(height);
-      for (const line of lines) expect(lineWidth(line)).toBe(width);
-      if (height >= 24) expect(lines.some((line) => plainText(line).startsWith(' events'))).toBe(true);
-    }
   });
 });

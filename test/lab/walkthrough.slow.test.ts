@@ -63,18 +63,30 @@ const killsTheActiveOf =
 const CHECKS: Readonly<Record<string, Check>> = {
   'npm start': async (perform) => {
     await perform();
-    await expect.poll(screen).toMatch(/nn1[\s\S]*nn2[\s\S]*k kill/);
+    await expect.poll(screen).toMatch(/Overview[\s\S]*m1[\s\S]*m2[\s\S]*m3[\s\S]*ACTIVE/);
     expect((await roles()).map(({ state }) => state)).toEqual(Array(13).fill('running'));
+    const txid = async (): Promise<number> => Number((await roles()).find((role) => role.haState === 'ACTIVE')?.txid);
+    await expect.poll(txid).toBeGreaterThan((await txid()) + 20);
   },
-  '`a` `k`': async (perform) => {
+  '`a` `k` `k`': async (perform) => {
     const before = await nameNodes();
     await perform();
     await expect.poll(nameNodes).toEqual(afterFailover(before, 'dead'));
+    await expect.poll(screen).toMatch(/Failover nn\d → nn\d/);
   },
-  '`R`': async (perform) => {
+  '`R` `R`': async (perform) => {
     const before = await nameNodes();
     await perform();
     await expect.poll(nameNodes).toEqual(before.map((state) => (state === 'dead' ? 'STANDBY' : state)));
+  },
+  '`?`': async (perform) => {
+    expect(await screen()).not.toMatch(/graceful/i);
+    await perform();
+    await expect.poll(screen).toMatch(/graceful/i);
+  },
+  '`Esc`': async (perform) => {
+    await perform();
+    await expect.poll(screen).toMatch(/Failover nn\d → nn\d/);
   },
   '`q`': async (perform) => {
     await perform();
@@ -143,8 +155,8 @@ function stepsOf(readme: string): string[] {
 
 async function perform(step: string): Promise<string> {
   if (step.startsWith('export ')) exported.push(step);
-  const keys = step.match(/(?<=`)[^` ]+(?=`)/g);
-  const { code, out, err } = await (keys !== null
+  const keys = step.match(/(?<=`)[^` ]+(?=`)/g)?.map((key) => (key === 'Esc' ? 'Escape' : key));
+  const { code, out, err } = await (keys !== undefined
     ? tmux('send-keys', ...keys)
     : step === 'npm start'
       ? tmux('new-session', '-d', '-x', '80', '-y', '24', '-c', clone, `${step}; echo "exit code $?"; cat`)

@@ -46,6 +46,7 @@ test('the events of a take-over, in their order, and quickly', async () => {
   const own = events.filter(({ role, nowMs }) => role === 'nn2' && nowMs >= from);
   expect(own.map(({ type }) => type).filter((type) => type !== 'CheckpointSaved')).toEqual([
     'WriterEpochEstablished',
+    'RecoveryDecided',
     'SegmentsRecovered',
     'EditsCaughtUp',
     'HaStateChanged',

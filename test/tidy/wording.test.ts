@@ -22,7 +22,7 @@ const TERMS: readonly (readonly [term: string, replacement: string])[] = [
 ];
 
 /** Paths whose texts have not been reworded yet. Remove an entry when its texts are fixed; never add one. */
-const NOT_YET_CHECKED = ['src/cli/commands/dash.ts', 'src/dashboard/frame.ts', 'lab/drills/gap-in-edits.yaml'];
+const NOT_YET_CHECKED = ['lab/drills/gap-in-edits.yaml'];
 const isChecked = (path: string): boolean => !NOT_YET_CHECKED.some((prefix) => path.startsWith(prefix));
 
 /** Whole words only: `kill-stranger` and `stranger.yaml` are names. */

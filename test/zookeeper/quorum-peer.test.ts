@@ -476,7 +476,7 @@ describe('a server that cannot start says why, and what to do', () => {
     ensemble.launch(1);
     await ensemble.pass(500);
     expect(ensemble.cluster.running('zk1')).toBeUndefined();
-    expect(ensemble.exits[0]).toContain('/zookeeper/myid says "2", but this server is server.1');
+    expect(ensemble.exits[0]).toContain('/zookeeper/myid contains "2", but this server is server.1');
   });
 });
 

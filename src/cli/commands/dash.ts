@@ -1,25 +1,36 @@
 /** `halab dash`: the dashboard on a terminal, lines elsewhere. */
 import { writeFile } from 'node:fs/promises';
-import { perform } from '../../api/processes.js';
 import { LabError } from '../../base/errors.js';
-import { readEvents, tailEvents } from '../../cluster/process/events.js';
-import { openLab, type Lab } from '../../cluster/lab.js';
-import { createProber } from '../../cluster/probe.js';
-import { healAll } from '../../cluster/power.js';
+import { describeEvent, isDetail } from '../../base/event-text.js';
+import type { StampedEvent } from '../../base/events.js';
+import { labExists, openLab, type Lab } from '../../cluster/lab.js';
+import { probeLab } from '../../cluster/probe.js';
+import { tailEvents } from '../../cluster/process/events.js';
+import { strayProcesses } from '../../cluster/process/strays.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
-import { resolveTargets } from '../../cluster/targets.js';
-import { drillViewOf } from '../../dashboard/drill-view.js';
-import type { DashboardSources } from '../../dashboard/index.js';
+import { renderFrame } from '../../dashboard/frame.js';
+import { statusLines } from '../../dashboard/lines.js';
+import { clockText } from '../../dashboard/protocol/format.js';
+import type { Scene } from '../../dashboard/scene.js';
+import { runScreen } from '../../dashboard/screen.js';
+import { LiveSource } from '../../dashboard/sources/live.js';
+import { ReplaySource } from '../../dashboard/sources/replay.js';
+import type { Source } from '../../dashboard/sources/source.js';
+import { initialState } from '../../dashboard/state.js';
+import { renderSvg } from '../../dashboard/svg.js';
+import { rowText } from '../../dashboard/text.js';
 import { readRecorded } from '../../report/recorded.js';
-import { newestRunOf } from '../../recorder/runs.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print } from '../../tools/shared/terminal.js';
+import { dashServices, runningDrills } from '../dash-services.js';
 
 export interface WatchOptions {
   readonly lines?: boolean;
   readonly once?: boolean;
   /** Write one picture there instead. */
   readonly svg?: string;
+  /** Start the writer, and suggest what to try first. */
+  readonly isFirstVisit?: boolean;
 }
 
 interface ReplayOptions {
@@ -29,78 +40,90 @@ interface ReplayOptions {
 }
 
 const PICTURE = { width: 120, height: 40 };
+const FIRST_HINT = 'Try it: press a to select the active NameNode, then k twice to kill it.';
+
+const defaultRunsDir = (): string => runsDir(placeOf({ name: 'book' }));
+
+const wantsLines = ({ once, lines }: WatchOptions): boolean =>
+  once === true || lines === true || !process.stdout.isTTY || !process.stdin.isTTY || process.env.TERM === 'dumb';
+
+const eventText = (event: StampedEvent): string =>
+  rowText(`${clockText(event.wallMs)} ${event.role.padEnd(6)} ${describeEvent(event).text}`);
+
+const pictureOf = (scene: Scene, title: string): string => renderSvg(renderFrame(initialState(scene, PICTURE)), title);
 
 export async function dash(options: PlaceOptions & WatchOptions & ReplayOptions): Promise<void> {
   if (options.replay !== undefined) await replay(options.replay, options);
   else if (options.speed !== undefined)
-    throw new LabError('USAGE', '--speed is for a replay', { remedy: 'name the run, too: --replay RUN' });
-  else await watch(openLab(placeOf(options)), options);
+    throw new LabError('USAGE', '--speed applies only to a replay.', { remedy: 'Name the run: --replay RUN' });
+  else await watch(labToWatch(options), options);
+}
+
+/** If no lab is named and the default one is not running, a running drill's lab is shown. */
+function labToWatch(options: PlaceOptions): Lab {
+  const place = placeOf(options);
+  const isNamed = options.dir !== undefined || options.name !== undefined || Boolean(process.env.HALAB_DIR);
+  const [drill] = isNamed ? [] : runningDrills(defaultRunsDir());
+  if (drill?.lab === undefined || (labExists(place) && strayProcesses(place.dir).length > 0)) return openLab(place);
+  return openLab({ dir: drill.lab, name: undefined });
 }
 
 async function replay(run: string, options: PlaceOptions & WatchOptions & ReplayOptions): Promise<void> {
   const speed = Number(options.speed ?? '1');
   if (!(speed > 0 && speed <= 1000))
-    throw new LabError('USAGE', `--speed ${options.speed}: not a number above 0`, { remedy: '4 is four times life' });
+    throw new LabError('USAGE', `--speed ${options.speed}: expected a number above 0 and at most 1000.`, {
+      remedy: 'For example, 4 is four times real time.',
+    });
   const recorded = await readRecorded(runsDir(placeOf(options)), run);
   for (const note of recorded.notes) notice(`note: ${note}`);
-  const { replayLines, replayPicture, runReplay } = await import('../../dashboard/replay-screen.js');
-  if (options.svg !== undefined) await writeFile(options.svg, replayPicture(recorded, PICTURE));
-  else if (options.once === true || options.lines === true || process.stdout.isTTY !== true)
-    for (const line of replayLines(recorded)) print(line);
-  else await runReplay(recorded, speed);
+  const source = new ReplaySource(recorded, speed);
+  if (options.svg === undefined && !wantsLines(options)) return untilInterrupted((signal) => show(source, signal));
+  source.play('end');
+  const scene = source.scene();
+  if (options.svg !== undefined) return writeFile(options.svg, pictureOf(scene, `replay of ${recorded.result.id}`));
+  for (const line of statusLines(scene.history.status)) print(line);
+  for (const entry of recorded.entries)
+    if (entry.kind === 'event') print(eventText({ ...entry.event, wallMs: entry.wallMs, role: entry.role }));
 }
 
 /** Resolves when the user leaves. The lab goes on. */
 export async function watch(lab: Lab, options: WatchOptions = {}): Promise<void> {
-  const prober = createProber(lab);
+  if (options.svg === undefined && wantsLines(options)) {
+    for (const line of statusLines(await probeLab(lab, { memory: false }))) print(line);
+    if (options.once === true) return;
+    return untilInterrupted(async (signal) => {
+      for await (const event of tailEvents(lab.dir, { signal })) if (!isDetail(event)) print(eventText(event));
+    });
+  }
+  const source = new LiveSource(lab, [...new Set([runsDir({ dir: lab.dir, name: undefined }), defaultRunsDir()])]);
   try {
-    const { pictureOf, printLines, runDashboard } = await import('../../dashboard/index.js');
-    const sources = sourcesOf(lab, prober);
     if (options.svg !== undefined) {
-      await writeFile(options.svg, await pictureOf(sources, PICTURE));
-    } else if (options.once === true || options.lines === true || process.stdout.isTTY !== true) {
-      const abort = new AbortController();
-      if (options.once === true) abort.abort();
-      for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => abort.abort());
-      await printLines(sources, print, abort.signal);
-    } else {
-      await runDashboard(sources);
+      await source.probe();
+      return await writeFile(
+        options.svg,
+        pictureOf(source.scene('Overview'), `halab dashboard of lab ${lab.plan.name}`),
+      );
     }
+    if (options.isFirstVisit) source.toggleWriter();
+    await untilInterrupted((signal) => show(source, signal, options.isFirstVisit ? FIRST_HINT : undefined));
   } finally {
-    await prober.close();
+    await source.stop();
   }
 }
 
-/** A drill's verdict stays for so long. */
-const SHOWN_AFTER_MS = 120_000;
+const show = (source: Source, signal: AbortSignal, hint?: string): Promise<void> =>
+  runScreen(source, dashServices(defaultRunsDir(), signal), { hint, signal });
 
-function sourcesOf(lab: Lab, prober: ReturnType<typeof createProber>): DashboardSources {
-  return {
-    probe: () => prober.probe(),
-    follow(listener) {
-      const abort = new AbortController();
-      void (async () => {
-        const before = readEvents(lab.dir);
-        listener(before);
-        const seen = before.at(-1)?.wallMs ?? 0;
-        for await (const event of tailEvents(lab.dir, { sinceMs: seen + 1, signal: abort.signal })) listener([event]);
-      })();
-      return () => abort.abort();
-    },
-    drill() {
-      // With a directory of its own, or beside the labs of the state home, if the drill was told nothing else.
-      const dirs = new Set([runsDir({ dir: lab.dir, name: undefined }), runsDir(placeOf({ name: 'book' }))]);
-      const found = [...dirs].flatMap((dir) => newestRunOf(dir, lab.dir) ?? []);
-      const [newest] = found.sort((a, b) => b.file.recordedAtMs - a.file.recordedAtMs);
-      if (newest === undefined) return undefined;
-      const { file, state } = newest;
-      const endedMs = file.recordedAtMs + (file.result?.durationMs ?? 0);
-      if (state !== 'running' && Date.now() - endedMs > SHOWN_AFTER_MS) return undefined;
-      return drillViewOf(file, state === 'running');
-    },
-    async act(action, target) {
-      if (action === 'heal') await healAll(lab);
-      else await perform(lab, action, await resolveTargets(lab, [target]));
-    },
-  };
+/** The signal is aborted by SIGINT, SIGTERM or SIGHUP, and when the work has ended. */
+async function untilInterrupted(work: (signal: AbortSignal) => Promise<void>): Promise<void> {
+  const controller = new AbortController();
+  const abort = (): void => controller.abort();
+  const names = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+  for (const name of names) process.once(name, abort);
+  try {
+    await work(controller.signal);
+  } finally {
+    for (const name of names) process.off(name, abort);
+    abort();
+  }
 }

@@ -1,4 +1,7 @@
 /** `npm start`: the lab is brought up, and shown. It goes on when the dashboard is left. */
+import { join } from 'node:path';
+import { shellWord } from '../../base/shell-word.js';
+import { packageRoot } from '../../config/package-root.js';
 import { openLab } from '../../cluster/lab.js';
 import { placeOf } from '../../cluster/state/state-dir.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
@@ -11,6 +14,8 @@ export async function startHere(options: PlaceOptions & ScriptOptions): Promise<
   notice('halab: starting the lab …');
   await startLab(undefined, options, 60_000);
   const lab = openLab(placeOf(options));
-  await watch(lab);
-  notice(`lab ${lab.plan.name} goes on: \`halab dash\` shows it again, \`halab down\` stops it`);
+  await watch(lab, { isFirstVisit: true });
+  notice(`Lab ${lab.plan.name} is still running. To put its commands on your PATH:`);
+  notice(`  export PATH=${shellWord(join(packageRoot, 'lab', 'bin'))}:$PATH`);
+  notice('Then `halab dash` opens the dashboard again, and `halab down` stops the lab.');
 }

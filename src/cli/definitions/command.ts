@@ -58,7 +58,7 @@ export interface Example {
   readonly purpose: string;
 }
 
-type Action<A extends unknown[]> = (...args: A) => Promise<number | void>;
+type Action<A extends unknown[]> = (...args: A) => Promise<number | undefined> | Promise<void>;
 
 /** Loads and runs an action. The number that it returns is the exit code. */
 export async function runAction<A extends unknown[]>(load: () => Promise<Action<A>>, ...args: A): Promise<void> {

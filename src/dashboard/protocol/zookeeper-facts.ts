@@ -71,7 +71,9 @@ export function foldZooKeeper(facts: ZooKeeperFacts, event: StampedEvent): ZooKe
       return withSession(facts, { id, server: role, client, timeoutMs, openedMs: wallMs });
     }
     case 'ZooKeeperSessionChanged':
-      return event.to === 'connected' ? withSession(facts, { id: event.session, owner: role }) : facts;
+      // Early recordings do not name the session in this event.
+      if (event.to !== 'connected' || event.session === undefined) return facts;
+      return withSession(facts, { id: event.session, owner: role });
     case 'LockCreated':
       return withSession(facts, { id: event.session, owner: role });
     case 'SessionClosed':

@@ -92,7 +92,9 @@ test('a snapshot from a leader that had not got its name is what history begins 
 test('a damaged log is told by name, and stays as it is', async () => {
   const world = await oldMachine();
   const damaged = ENTRIES.map(([key, value], index): Entry => [key, index === 4 ? value.subarray(0, 30) : value]);
-  await expect(started(world, damaged)).rejects.toThrow('/log/version-2/txnlog: the entry of 0x5 is damaged');
+  await expect(started(world, damaged)).rejects.toThrow(
+    '/log/version-2/txnlog: the entry of 0x5 is corrupt: checksum mismatch',
+  );
   expect(await started(world)).toEqual(TREE);
 });
 

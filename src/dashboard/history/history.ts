@@ -1,0 +1,149 @@
+/**
+ * Everything that the screens know about a cluster, folded from entries and probes. A live lab, a running drill and a
+ * recording all produce the same entries. The size of a history is bounded, however many entries it has seen.
+ */
+import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
+import type { StampedEvent } from '../../base/events.js';
+import type { LabStatus } from '../../cluster/status.js';
+import { rolesOf } from '../../observe/cluster-state.js';
+import type { Entry } from '../../recorder/entry.js';
+import { foldEvents, noFacts, type ProtocolFacts } from '../protocol/facts.js';
+import { trackFailovers, trackWrite, type Failovers } from './failovers.js';
+import { addToFeed, NO_FEED, type Feed } from './feed.js';
+import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
+import { addLoad, noLoad, type Load, type Tally } from './load.js';
+import { noteEvent } from './notes.js';
+import { reaches } from './reach.js';
+import type { Moment } from './service.js';
+import { applyEntry, roleIn, withLastStates, withRoles } from './status.js';
+
+export interface History extends Moment {
+  /** A recording has no probes. Its txids are estimated from the writes that were acknowledged. */
+  readonly isRecording: boolean;
+  readonly failovers: ReadonlyMap<string, Failovers>;
+  readonly lanes: Lanes;
+  readonly marks: readonly Mark[];
+  readonly writes: Load;
+  /** The growth of the journal between probes, whichever client caused it. */
+  readonly edits: Load;
+  readonly feed: Feed;
+  readonly protocol: ProtocolFacts;
+}
+
+/** `stepMs` is the time that one column of a lane stands for. */
+export function newHistory(map: ClusterMap, status: LabStatus, stepMs: number, isRecording = false): History {
+  return {
+    map,
+    status,
+    isRecording,
+    notes: new Map(),
+    failovers: new Map(),
+    lanes: new Map(),
+    marks: [],
+    writes: noLoad(stepMs),
+    edits: noLoad(stepMs),
+    feed: NO_FEED,
+    protocol: noFacts(),
+  };
+}
+
+export const entryOfEvent = ({ wallMs, role, ...event }: StampedEvent): Entry => ({
+  kind: 'event',
+  wallMs,
+  role,
+  event,
+});
+
+/** `entries` are in the order of time. */
+export function foldEntries(before: History, entries: readonly Entry[]): History {
+  if (entries.length === 0) return before;
+  let history = before;
+  const events: StampedEvent[] = [];
+  const writes: Tally[] = [];
+  for (const entry of entries) {
+    const tally = writesIn(entry);
+    if (tally !== undefined) {
+      writes.push(tally);
+      history = withWrites(history, entry.kind === 'operation' ? entry.operation.by : undefined, tally);
+    } else if (entry.kind === 'event' || entry.kind === 'state' || entry.kind === 'fault') {
+      const event = entry.kind === 'event' ? { ...entry.event, wallMs: entry.wallMs, role: entry.role } : undefined;
+      if (event !== undefined) events.push(event);
+      const notes = event === undefined ? history.notes : noteEvent(history.notes, event);
+      const status = applyEntry(history.status, history.map, entry);
+      const isRunning = [...history.failovers.values()].some(({ running }) => running !== undefined);
+      if (status === history.status && notes === history.notes && !isRunning) continue;
+      history = tracked({ ...history, status, notes }, entry, entry.wallMs);
+    }
+  }
+  return {
+    ...history,
+    writes: addLoad(history.writes, writes),
+    feed: addToFeed(history.feed, entries),
+    protocol: foldEvents(history.protocol, events),
+  };
+}
+
+/** `since`: the entries that were folded while the probe was under way, and that may be newer than its answers. */
+export function foldProbe(history: History, probed: LabStatus, since: readonly Entry[]): History {
+  const { map, status: before } = history;
+  const known = { ...withLastStates(probed, before), faults: before.faults };
+  const status = since.reduce((each, entry) => applyEntry(each, map, entry), known);
+  const grown = mappedServices(map).reduce((sum, { nameservice }) => sum + growthOf(before, probed, nameservice), 0);
+  const tally = { fromMs: before.probedAt, toMs: probed.probedAt, count: grown };
+  const edits = before.probedAt > 0 && grown > 0 ? addLoad(history.edits, [tally]) : history.edits;
+  return tracked({ ...history, status, edits }, undefined, probed.probedAt);
+}
+
+/** Makes the time until the next write not count as an outage. */
+export function withoutWriter(history: History): History {
+  const failovers = [...history.failovers].map(([name, each]) => [name, { ...each, lastAckMs: undefined }] as const);
+  return { ...history, failovers: new Map(failovers) };
+}
+
+function tracked(history: History, entry: Entry | undefined, atMs: number): History {
+  const failovers = mappedServices(history.map).map(({ nameservice }) => {
+    const before = history.failovers.get(nameservice) ?? {};
+    return [nameservice, trackFailovers(before, history, nameservice, entry, atMs)] as const;
+  });
+  return {
+    ...history,
+    failovers: new Map(failovers),
+    lanes: trackLanes(history.lanes, history, atMs),
+    marks: entry === undefined ? history.marks : trackMarks(history.marks, entry, history),
+  };
+}
+
+function growthOf(before: LabStatus, after: LabStatus, nameservice: string): number {
+  const [old, now] = [before, after].map((status) =>
+    rolesOf(status).find((role) => role.haState === 'ACTIVE' && role.answers && serves(role, nameservice)),
+  );
+  return old?.txid === undefined || now?.txid === undefined ? 0 : Math.max(Number(now.txid) - Number(old.txid), 0);
+}
+
+/** The client of a drill that writes to ZooKeeper, not to HDFS. */
+const ENSEMBLE_CLIENTS = ['client-2', 'client-ensemble'];
+
+function writesIn(entry: Entry): Tally | undefined {
+  if (ENSEMBLE_CLIENTS.includes(entry.role)) return undefined;
+  if (entry.kind === 'operation' && entry.operation.outcome === 'acknowledged')
+    return { fromMs: entry.wallMs, toMs: entry.wallMs, count: 1 };
+  if (entry.kind !== 'operations') return undefined;
+  const { firstAckMs: fromMs, lastAckMs: toMs, acknowledged: count } = entry.operations;
+  return fromMs === undefined || toMs === undefined ? undefined : { fromMs, toMs, count };
+}
+
+function withWrites(history: History, by: string | undefined, { fromMs, toMs, count }: Tally): History {
+  const { status } = history;
+  const nameNode = roleIn(status, by ?? status.active);
+  const nameservice = nameNode?.nameservices?.[0] ?? status.nameservice;
+  const first = trackWrite(history.failovers.get(nameservice) ?? {}, by, fromMs);
+  const failovers = new Map(history.failovers).set(nameservice, { ...first, lastAckMs: toMs });
+  if (!history.isRecording || nameNode?.txid === undefined) return { ...history, failovers };
+  const txid = String(BigInt(nameNode.txid) + BigInt(count));
+  const estimated = withRoles(status, (role) => {
+    if (role === nameNode || (role.kind === 'journalnode' && reaches(nameNode, role, status.faults))) return { txid };
+    // How far a standby has read is not recorded.
+    return role.kind === 'namenode' && role.txid !== undefined ? { txid: undefined } : undefined;
+  });
+  return { ...history, failovers, status: estimated };
+}

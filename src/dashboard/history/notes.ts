@@ -1,0 +1,46 @@
+/** What a role's events say about it beyond its status: how it ended, and what a ZKFC knows. */
+import type { HealthState, StampedEvent } from '../../base/events.js';
+
+export interface RoleNote {
+  /** The last interruption of its process, until it runs again. */
+  readonly interrupted?: { readonly how: 'killed' | 'aborted' | 'paused'; readonly atMs: number } | undefined;
+  /** NameNode: when it last became active. */
+  readonly activeSinceMs?: number;
+  /** ZKFC: the state of its HealthMonitor. */
+  readonly health?: HealthState;
+  /** ZKFC: it has given up or lost the lock, or has never had it. */
+  readonly isWithoutLock?: boolean;
+}
+
+export type Notes = ReadonlyMap<string, RoleNote>;
+
+/** Returns `notes` itself if the event changes nothing. */
+export function noteEvent(notes: Notes, event: StampedEvent): Notes {
+  const { role, wallMs: atMs } = event;
+  const replaced = (id: string, note: RoleNote): Notes => new Map(notes).set(id, note);
+  const changed = (id: string, note: RoleNote): Notes => replaced(id, { ...notes.get(id), ...note });
+  switch (event.type) {
+    case 'RoleKilled':
+      return replaced(event.target, { interrupted: { how: 'killed', atMs } });
+    case 'RoleStopped':
+      return replaced(role, event.code === 0 ? {} : { interrupted: { how: 'aborted', atMs } });
+    case 'RolePaused':
+      return changed(event.target, { interrupted: { how: 'paused', atMs } });
+    case 'RoleResumed':
+      return changed(event.target, { interrupted: undefined });
+    case 'RoleLaunched':
+      return replaced(event.target, { isWithoutLock: true });
+    case 'HaStateChanged':
+      return event.to === 'ACTIVE' ? changed(role, { activeSinceMs: atMs }) : notes;
+    case 'HealthChanged':
+      return changed(role, { health: event.to });
+    case 'LockCreated':
+      return changed(role, { isWithoutLock: false });
+    case 'LockLost':
+    case 'ElectionLeft':
+    case 'StandbyRequested':
+      return changed(role, { isWithoutLock: true });
+    default:
+      return notes;
+  }
+}

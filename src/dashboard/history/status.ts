@@ -1,0 +1,218 @@
+/** Keeps a status current between two probes, or through a recording, by applying each entry to it. */
+import { controllerOf, mappedRoles, serves, type ClusterMap } from '../../base/cluster-map.js';
+import type { HaState, LabEvent } from '../../base/events.js';
+import type { FaultInForce } from '../../base/fault.js';
+import { zxidText } from '../../base/zxid.js';
+import type { LabStatus, RoleStatus } from '../../cluster/status.js';
+import { rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
+import type { Entry } from '../../recorder/entry.js';
+import { isCutOff } from './reach.js';
+
+type Identity = Pick<LabStatus, 'name' | 'dir' | 'startedAt' | 'profile'>;
+type Change = { readonly [Key in keyof RoleStatus]?: RoleStatus[Key] | undefined };
+
+/** The status of a cluster before anything is known: every role is stopped. */
+export function emptyStatus(map: ClusterMap, identity: Identity): LabStatus {
+  const service = (nameservice: string): ServiceState => ({
+    nameservice,
+    active: undefined,
+    lockHolder: undefined,
+    breadcrumb: undefined,
+  });
+  return {
+    ...identity,
+    ...service(map.nameservice),
+    others: (map.others ?? []).map(({ nameservice }) => service(nameservice)),
+    probedAt: 0,
+    observedAtMs: 0,
+    pssKb: undefined,
+    faults: [],
+    hosts: map.hosts.map(({ name, address, roles }) => ({
+      name,
+      address,
+      roles: roles.map(({ ports, ...role }) => ({
+        ...role,
+        port: ports[0] ?? 0,
+        pid: undefined,
+        state: 'stopped',
+        answers: false,
+        uptimeMs: undefined,
+        pssKb: undefined,
+        detail: '',
+      })),
+    })),
+  };
+}
+
+export const roleIn = (status: LabStatus, id: string | undefined): RoleStatus | undefined =>
+  id === undefined ? undefined : rolesOf(status).find((role) => role.id === id);
+
+/** The NameNode that a ZKFC monitors. */
+export const nameNodeOf = (map: ClusterMap, zkfc: string): string | undefined =>
+  mappedRoles(map).find(({ id, kind }) => kind === 'namenode' && controllerOf(map, id)?.id === zkfc)?.id;
+
+/** `change` returns undefined for a role that stays as it is. */
+export function withRoles(status: LabStatus, change: (role: RoleStatus) => Change | undefined): LabStatus {
+  const hosts = status.hosts.map((host) => {
+    const changes = host.roles.map(change);
+    if (changes.every((each) => each === undefined)) return host;
+    return { ...host, roles: host.roles.map((role, index) => ({ ...role, ...changes[index] }) as RoleStatus) };
+  });
+  const claims = rolesOf({ hosts }).filter((role) => role.haState === 'ACTIVE' && role.answers);
+  return withServices({ ...status, hosts }, ({ nameservice }) => {
+    const [first, second] = claims.filter((role) => serves(role, nameservice));
+    return { active: second === undefined ? first?.id : undefined };
+  });
+}
+
+const withRole = (status: LabStatus, id: string, change: Change): LabStatus =>
+  withRoles(status, (role) => (role.id === id ? change : undefined));
+
+function withServices(status: LabStatus, change: (service: ServiceState) => Partial<ServiceState> | false): LabStatus {
+  const others = (status.others ?? []).map((service) => ({ ...service, ...change(service) }));
+  return { ...status, ...change(status), others };
+}
+
+function withServiceOf(status: LabStatus, id: string, change: Partial<ServiceState>): LabStatus {
+  const role = roleIn(status, id);
+  return withServices(status, ({ nameservice }) => role !== undefined && serves(role, nameservice) && change);
+}
+
+const FORGOTTEN: Change = {
+  answers: false,
+  pid: undefined,
+  uptimeMs: undefined,
+  pssKb: undefined,
+  haState: undefined,
+  health: undefined,
+  safeMode: undefined,
+  mode: undefined,
+  epoch: undefined,
+  zxid: undefined,
+  lag: undefined,
+  forOthers: undefined,
+  detail: '',
+};
+
+/** Returns `status` itself if the entry says nothing about it. */
+export function applyEntry(status: LabStatus, map: ClusterMap, entry: Entry): LabStatus {
+  switch (entry.kind) {
+    case 'event':
+      return applyEvent(status, map, entry.role, entry.event);
+    case 'state':
+      return applyState(status, map, entry);
+    case 'fault': {
+      const others = status.faults.filter(({ id }) => id !== entry.fault.id);
+      return withFaults(status, entry.phase === 'begun' ? [...others, entry.fault] : others);
+    }
+    default:
+      return status;
+  }
+}
+
+function withFaults(status: LabStatus, faults: readonly FaultInForce[]): LabStatus {
+  return withRoles({ ...status, faults }, (role) => {
+    const isCut = isCutOff(role, faults);
+    return isCut === isCutOff(role, status.faults) ? undefined : { answers: !isCut && role.state === 'running' };
+  });
+}
+
+function applyEvent(status: LabStatus, map: ClusterMap, id: string, event: LabEvent): LabStatus {
+  /** A role that reports something is running, whatever was known of it before. */
+  const reported = (change: Change, role = id): LabStatus =>
+    withRoles(status, (each) => {
+      if (each.id !== role) return undefined;
+      return { state: 'running', answers: !isCutOff(each, status.faults), ...change };
+    });
+  switch (event.type) {
+    case 'RoleKilled':
+    case 'RoleGone':
+      return withRole(status, event.target, { ...FORGOTTEN, state: 'dead' });
+    case 'RoleStopped':
+      return withRole(status, id, { ...FORGOTTEN, state: event.code === 0 ? 'stopped' : 'dead' });
+    case 'RoleLaunched':
+      return withRole(status, event.target, { ...FORGOTTEN, state: 'running', pid: event.pid, uptimeMs: 0 });
+    case 'RolePaused':
+      return withRole(status, event.target, { state: 'paused', answers: false });
+    case 'RoleResumed':
+      return reported({ detail: '' }, event.target);
+    case 'RoleStarted':
+      return reported({ detail: '' });
+    case 'HaStateChanged':
+      return withRole(status, id, { haState: event.to, txid: String(event.txid) });
+    case 'EditsCaughtUp':
+      return withRole(status, id, { txid: String(event.txid) });
+    case 'WriterEpochEstablished':
+      return withRole(status, id, { epoch: String(event.epoch) });
+    case 'LookingStarted':
+      return withRole(status, id, { mode: 'looking' });
+    case 'LeaderEstablished':
+    case 'FollowingEstablished': {
+      const isObserver = roleIn(status, id)?.mode === 'observer';
+      const mode = event.type === 'LeaderEstablished' ? 'leader' : isObserver ? 'observer' : 'follower';
+      return withRole(status, id, { mode, epoch: String(event.epoch), zxid: String(event.zxid) });
+    }
+    case 'EpochPromised':
+      return withJournal(status, map, id, event.journal, { promisedEpoch: String(event.epoch) });
+    case 'SegmentStarted':
+      return withJournal(status, map, id, event.journal, { txid: String(event.firstTxid) });
+    case 'SegmentFinalized':
+      return withJournal(status, map, id, event.journal, { txid: String(event.lastTxid) });
+    default:
+      return applyElectionEvent(status, map, id, event);
+  }
+}
+
+/** Further journals of a shared JournalNode are left to the next probe. */
+const withJournal = (status: LabStatus, map: ClusterMap, id: string, journal: string, change: Change): LabStatus =>
+  (map.others ?? []).some((other) => other.journal === journal) ? status : withRole(status, id, change);
+
+function applyElectionEvent(status: LabStatus, map: ClusterMap, id: string, event: LabEvent): LabStatus {
+  switch (event.type) {
+    case 'LockCreated':
+      return withLock(status, map, id, zxidText(event.session));
+    case 'SessionExpired':
+    case 'SessionClosed': {
+      const owns = ({ lockHolder }: ServiceState): boolean => lockHolder?.session === zxidText(event.session);
+      if (!servicesOf(status).some(owns)) return status;
+      return withServices(status, (service) => owns(service) && { lockHolder: undefined });
+    }
+    case 'BreadcrumbWritten':
+      return withServiceOf(status, id, { breadcrumb: event.nameNode });
+    case 'BreadcrumbDeleted':
+      return withServiceOf(status, id, { breadcrumb: undefined });
+    default:
+      return status;
+  }
+}
+
+const withLock = (status: LabStatus, map: ClusterMap, zkfc: string, session: string): LabStatus =>
+  withServiceOf(status, zkfc, { lockHolder: { id: nameNodeOf(map, zkfc) ?? zkfc, session } });
+
+const HA_STATES: readonly HaState[] = ['ACTIVE', 'STANDBY', 'OBSERVER', 'INITIALIZING', 'STOPPING'];
+
+/** What an observer saw, in the words of report/seen-states.ts. */
+function applyState(status: LabStatus, map: ClusterMap, entry: Extract<Entry, { kind: 'state' }>): LabStatus {
+  const { role: id, state: word, detail } = entry;
+  const { session = '', ...position } = entry.position ?? {};
+  if (word === 'dead' || word === 'stopped') return withRole(status, id, { ...FORGOTTEN, state: word, detail });
+  if (word === 'paused') return withRole(status, id, { state: word, answers: false, detail });
+  const kind = roleIn(status, id)?.kind;
+  const change: Change = { state: 'running', answers: word !== 'silent', detail, ...position };
+  const haState = kind === 'namenode' ? HA_STATES.find((each) => each === word.toUpperCase()) : undefined;
+  const mode = kind === 'zookeeper' ? MODES.find((each) => each === word) : undefined;
+  const seen = withRole(status, id, { ...change, ...(haState && { haState }), ...(mode && { mode }) });
+  if (word !== 'holds lock') return seen;
+  return withServiceOf(withLock(seen, map, id, session), id, { breadcrumb: nameNodeOf(map, id) });
+}
+
+const MODES = ['leader', 'follower', 'observer', 'standalone', 'looking'] as const;
+
+/** A probe cannot ask a paused or unreachable NameNode for its state, so it keeps the one that it last reported. */
+export function withLastStates(probed: LabStatus, before: LabStatus): LabStatus {
+  return withRoles(probed, (role) => {
+    if (role.answers || role.pid === undefined) return undefined;
+    const { haState, pid } = roleIn(before, role.id) ?? {};
+    return haState !== undefined && (pid ?? role.pid) === role.pid ? { haState } : undefined;
+  });
+}

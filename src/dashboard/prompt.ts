@@ -1,0 +1,43 @@
+/** Line editing for the command line and the filter. */
+import { step, type DashboardState, type Step } from './state.js';
+import { graphemesOf, span } from './text.js';
+
+type Prompt = NonNullable<DashboardState['prompt']>;
+
+export function onPromptKey(state: DashboardState, { kind, text }: Prompt, key: string): Step {
+  const edited = (next: string): Step =>
+    step(state, { prompt: { kind, text: next }, ...(kind === '/' ? { filter: next, eventScroll: 0 } : {}) });
+  switch (key) {
+    case 'escape':
+    case 'C-c':
+      return step(state, { prompt: undefined, ...(kind === '/' ? { filter: '' } : {}) });
+    case 'enter':
+      if (kind === '/') return step(state, { prompt: undefined, filter: text });
+      return step(
+        state,
+        { prompt: undefined },
+        ...(text.trim() === '' ? [] : [{ type: 'runLine', line: text } as const]),
+      );
+    case 'tab':
+      return kind === ':' ? step(state, {}, { type: 'complete', line: text }) : step(state, {});
+    case 'backspace':
+      return edited(graphemesOf(text).slice(0, -1).join(''));
+    case 'C-u':
+      return edited('');
+    case 'space':
+      return edited(`${text} `);
+    default:
+      return [...key].length === 1 ? edited(text + key) : step(state, {});
+  }
+}
+
+/** Extends the last word by what all candidates share, and lists them if there are several. */
+export function onCompleted(state: DashboardState, candidates: readonly string[]): Step {
+  const [first] = candidates;
+  if (state.prompt === undefined || first === undefined) return step(state, {});
+  let shared = first;
+  while (!candidates.every((word) => word.startsWith(shared))) shared = shared.slice(0, -1);
+  const text = state.prompt.text.replace(/\S*$/, () => (candidates.length === 1 ? `${shared} ` : shared));
+  const message = candidates.length === 1 ? undefined : span(candidates.join('  '), 'dim');
+  return step(state, { prompt: { kind: ':', text }, message });
+}

@@ -1,0 +1,39 @@
+/** What a source gives the screens. A live lab, a running drill and a recording all produce a scene. */
+import type { Inspection } from '../cluster/inspect/inspection.js';
+import type { LogLine } from '../cluster/process/logs.js';
+import type { Failover } from '../report/result.js';
+import type { DrillView } from './drill-view.js';
+import type { History } from './history/history.js';
+
+export interface ReplayState {
+  readonly run: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly paused: boolean;
+  /** A multiple of real time. */
+  readonly speed: number;
+  /** The figures that `halab show` prints, which replace the dashboard's own for a finished failover. */
+  readonly failovers: readonly Failover[];
+}
+
+export interface Scene {
+  readonly history: History;
+  /** The wall clock, or the position in a recording. */
+  readonly nowMs: number;
+  readonly replay?: ReplayState | undefined;
+  readonly drill?: DrillView | undefined;
+  /** The dashboard's own writer, while it runs. */
+  readonly writer?: { readonly lost: number } | undefined;
+  /** Undefined for a recording. */
+  readonly inspection?: Inspection | undefined;
+  readonly logs: readonly LogLine[];
+}
+
+/** An entry of the Drills view. */
+export interface CatalogItem {
+  readonly kind: 'drill' | 'run';
+  /** The drill's name or the run's id. */
+  readonly name: string;
+  readonly title: string;
+  readonly outcome?: string;
+}

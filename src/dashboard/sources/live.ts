@@ -1,0 +1,175 @@
+/** A live lab as a source. Events update the screen at once; a probe each second adds what no event reports. */
+import { mappedServices, seenBy } from '../../base/cluster-map.js';
+import { clientHost } from '../../cluster/client-host.js';
+import type { Inspection } from '../../cluster/inspect/inspection.js';
+import type { Inspector } from '../../cluster/inspect/inspector.js';
+import type { Lab } from '../../cluster/lab.js';
+import { mapOfPlan } from '../../cluster/plan/plan.js';
+import { userName } from '../../cluster/plan/surroundings.js';
+import { createProber, type Prober } from '../../cluster/probe.js';
+import { openLogs, type LogLine, type LogReader } from '../../cluster/process/logs.js';
+import type { Entry } from '../../recorder/entry.js';
+import { newestRunOf } from '../../recorder/runs.js';
+import { startSteadyWriter } from '../../workload/steady-writer.js';
+import { nameNodesOf } from '../../workload/writer.js';
+import { drillViewOf, type DrillView } from '../drill-view.js';
+import { foldEntries, foldProbe, newHistory, withoutWriter, type History } from '../history/history.js';
+import { emptyStatus } from '../history/status.js';
+import type { Scene } from '../scene.js';
+import type { ViewName } from '../state.js';
+import { LabEntries } from './lab-entries.js';
+import type { Source } from './source.js';
+
+const PROBE_MS = 1000;
+/** Changes to the lab's files within this time are read together. */
+const GATHER_MS = 15;
+const VERDICT_SHOWN_MS = 10_000;
+const KEPT_LOG_LINES = 2000;
+const SUBJECTS = { ZooKeeper: 'zookeeper', Journal: 'journal', ZKFC: 'zkfc', Znodes: 'znodes' } as const;
+
+export class LiveSource implements Source {
+  readonly dir: string;
+  readonly #lab: Lab;
+  readonly #runsDirs: readonly string[];
+  readonly #entries: LabEntries;
+  readonly #prober: Prober;
+  readonly #inspections = new Map<ViewName, Inspection>();
+  #history: History;
+  #view: ViewName = 'Overview';
+  #drill: DrillView | undefined;
+  #writes: Entry[] = [];
+  #sinceProbe: Entry[] = [];
+  #logs: readonly LogLine[] = [];
+  #logReader: LogReader | undefined;
+  #inspector: Promise<Inspector> | undefined;
+  #isInspecting = false;
+  #writer: { lost: number; readonly clients: readonly { stop(): Promise<void> }[] } | undefined;
+  #writersStopped: Promise<unknown> = Promise.resolve();
+  #onChange = (): void => {};
+  #unwatch = (): void => {};
+  #probeTimer: NodeJS.Timeout | undefined;
+  #readTimer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  /** `runsDirs`: where a drill that runs against this lab is recorded. */
+  constructor(lab: Lab, runsDirs: readonly string[]) {
+    const { dir, plan, startedAt } = lab;
+    const map = mapOfPlan(plan);
+    this.dir = dir;
+    this.#lab = lab;
+    this.#runsDirs = runsDirs;
+    this.#entries = new LabEntries(lab);
+    this.#prober = createProber(lab);
+    this.#history = newHistory(map, emptyStatus(map, { name: plan.name, dir, startedAt, profile: plan.profile }), 1000);
+    this.#read();
+  }
+
+  start(onChange: () => void): void {
+    this.#onChange = onChange;
+    this.#unwatch = this.#entries.watch(() => {
+      this.#readTimer ??= setTimeout(() => {
+        this.#readTimer = undefined;
+        this.#read();
+        onChange();
+      }, GATHER_MS);
+    });
+    const round = async (): Promise<void> => {
+      // A failed probe leaves the screen to the events until the next one.
+      await this.probe().catch(() => {});
+      if (this.#isStopped) return;
+      void this.#inspect();
+      onChange();
+      this.#probeTimer = setTimeout(round, PROBE_MS);
+    };
+    this.#probeTimer = setTimeout(round, 0);
+  }
+
+  async probe(): Promise<void> {
+    this.#read();
+    this.#sinceProbe = [];
+    const probed = await this.#prober.probe({ memory: false });
+    this.#read();
+    const [run] = this.#runsDirs
+      .flatMap((dir) => newestRunOf(dir, this.dir) ?? [])
+      .filter(({ file }) => file.recordedAtMs >= (this.#lab.startedAt ?? 0))
+      .sort((a, b) => b.file.recordedAtMs - a.file.recordedAtMs);
+    const endedMs = (run?.file.recordedAtMs ?? 0) + (run?.file.result?.durationMs ?? 0);
+    const isShown = run !== undefined && (run.state === 'running' || Date.now() - endedMs < VERDICT_SHOWN_MS);
+    this.#drill = isShown ? drillViewOf(run.file, run.state === 'running') : undefined;
+    // A drill writes its profile into its lab's files, so only its recording names the profile.
+    const profile = run?.file.meta.profile ?? probed.profile;
+    this.#history = foldProbe(this.#history, { ...probed, profile }, this.#sinceProbe);
+  }
+
+  scene(view: ViewName): Scene {
+    const isNewView = view !== this.#view;
+    this.#view = view;
+    if (isNewView) void this.#inspect();
+    if (this.#writes.length > 0) this.#read();
+    if (view === 'Logs') {
+      this.#logReader ??= openLogs(this.#lab);
+      this.#logs = [...this.#logs, ...this.#logReader.read()].slice(-KEPT_LOG_LINES);
+    }
+    return {
+      history: this.#history,
+      nowMs: Date.now(),
+      drill: this.#drill,
+      writer: this.#writer && { lost: this.#writer.lost },
+      inspection: this.#inspections.get(view) ?? { atMs: 0 },
+      logs: this.#logs,
+    };
+  }
+
+  toggleWriter(): void {
+    if (this.#writer !== undefined) {
+      this.#writersStopped = Promise.all([this.#writersStopped, ...this.#writer.clients.map((each) => each.stop())]);
+      this.#writer = undefined;
+      this.#read();
+      this.#history = withoutWriter(this.#history);
+      return;
+    }
+    const { map } = this.#history;
+    const role = 'client-dashboard';
+    const clients = mappedServices(map).map(({ nameservice }) =>
+      startSteadyWriter(clientHost(this.#lab, role), nameNodesOf(seenBy(map, nameservice)), {
+        user: userName(),
+        directory: `/halab-writer-${process.pid}-${Date.now()}`,
+        onAcknowledged: (path, by) => {
+          const operation = { operation: 'mkdirs', path, by, tookMs: 0, retries: 0, outcome: 'acknowledged' } as const;
+          if (this.#writer === writer) this.#writes.push({ kind: 'operation', operation, role, wallMs: Date.now() });
+        },
+        onLost: (count) => {
+          writer.lost += count;
+        },
+      }),
+    );
+    const writer: { lost: number; readonly clients: typeof clients } = { lost: 0, clients };
+    this.#writer = writer;
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#unwatch();
+    clearTimeout(this.#probeTimer);
+    clearTimeout(this.#readTimer);
+    if (this.#writer !== undefined) this.toggleWriter();
+    await Promise.all([this.#writersStopped, this.#prober.close(), this.#inspector?.then((each) => each.close())]);
+  }
+
+  #read(): void {
+    const entries = [...this.#entries.read(), ...this.#writes].sort((a, b) => a.wallMs - b.wallMs);
+    this.#writes = [];
+    this.#sinceProbe = this.#sinceProbe.concat(entries);
+    this.#history = foldEntries(this.#history, entries);
+  }
+
+  async #inspect(): Promise<void> {
+    const view = this.#view;
+    if (!(view in SUBJECTS) || this.#isInspecting) return;
+    this.#isInspecting = true;
+    this.#inspector ??= import('../../cluster/inspect/inspector.js').then((it) => it.openInspector(this.#lab));
+    this.#inspections.set(view, await (await this.#inspector).inspect(SUBJECTS[view as keyof typeof SUBJECTS]));
+    this.#isInspecting = false;
+    this.#onChange();
+  }
+}

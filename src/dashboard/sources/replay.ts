@@ -1,0 +1,158 @@
+/** A recording as a source: the scene at any moment of the run, played forwards or stepped backwards. */
+import type { ClusterMap } from '../../base/cluster-map.js';
+import { zxidText } from '../../base/zxid.js';
+import type { Entry } from '../../recorder/entry.js';
+import type { RunResult } from '../../report/result.js';
+import { stepsOf } from '../drill-view.js';
+import { isMajor } from '../history/feed.js';
+import { foldEntries, newHistory, type History } from '../history/history.js';
+import { emptyStatus } from '../history/status.js';
+import type { Scene } from '../scene.js';
+import type { Play } from '../state.js';
+import type { Source } from './source.js';
+
+const SPEEDS = [0.0625, 0.125, 0.25, 0.5, 1, 2, 4, 8, 16, 32, 64];
+const LANE_STEPS_MS = [50, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000];
+const LANE_COLUMNS = 70;
+/** Histories are kept at this many evenly spaced entries, so that a step back does not start from the beginning. */
+const CHECKPOINTS = 16;
+
+export interface Recorded {
+  readonly result: RunResult;
+  readonly entries: readonly Entry[];
+}
+
+function mapOf({ drill, hosts }: RunResult, entries: readonly Entry[]): ClusterMap {
+  const [journal = ''] = entries.flatMap((entry) =>
+    entry.kind === 'event' && 'journal' in entry.event ? entry.event.journal : [],
+  );
+  const mapped = hosts.map(({ name, roles }) => ({
+    name,
+    address: '',
+    roles: roles.flatMap(({ id, kind }) => {
+      const sid = kind === 'zookeeper' ? { sid: Number(id.replace(/\D/g, '')) } : {};
+      return kind === 'client' ? [] : [{ id, kind, host: name, address: '', ports: [0], ...sid }];
+    }),
+  }));
+  const automaticFailover = entries.some(({ role }) => role.includes('zkfc'));
+  return { name: drill, nameservice: journal, journal, electionZnode: '', automaticFailover, hosts: mapped };
+}
+
+/** A recording does not name the first lock's session. It is the last one that ended before the lock was next taken. */
+function withLockSession(entries: readonly Entry[]): readonly Entry[] {
+  let session: string | undefined;
+  for (const entry of entries) {
+    if (entry.kind !== 'event') continue;
+    const { event } = entry;
+    if (event.type === 'LockCreated') break;
+    if (event.type === 'SessionExpired' || event.type === 'SessionClosed') session = zxidText(event.session);
+  }
+  const position = session === undefined ? {} : { session };
+  return entries.map((entry) =>
+    entry.kind === 'state' && entry.state === 'holds lock' ? { ...entry, position } : entry,
+  );
+}
+
+export class ReplaySource implements Source {
+  readonly #result: RunResult;
+  readonly #entries: readonly Entry[];
+  readonly #steps: readonly Extract<Entry, { kind: 'step' }>[];
+  readonly #logs: readonly Extract<Entry, { kind: 'log' }>[];
+  readonly #fromMs: number;
+  readonly #toMs: number;
+  readonly #checkpoints: History[];
+  #history: History;
+  /** How many entries `#history` includes. */
+  #folded = 0;
+  #atMs: number;
+  #speed: number;
+  /** The real time at which `#atMs` was reached; undefined while paused. */
+  #playingSinceMs: number | undefined;
+
+  constructor({ result, entries }: Recorded, speed = 1) {
+    const { drill: name, profile, startedAtMs, durationMs } = result;
+    this.#result = result;
+    this.#entries = withLockSession(entries);
+    this.#steps = entries.filter((entry) => entry.kind === 'step');
+    this.#logs = entries.filter((entry) => entry.kind === 'log');
+    // The states of the roles are recorded a moment after the start.
+    this.#fromMs = startedAtMs;
+    this.#atMs = entries.find(({ kind }) => kind === 'state')?.wallMs ?? startedAtMs;
+    this.#toMs = Math.max(entries.at(-1)?.wallMs ?? 0, startedAtMs + durationMs);
+    this.#speed = speed;
+    const map = mapOf(result, entries);
+    const stepMs = LANE_STEPS_MS.find((each) => each * LANE_COLUMNS >= this.#toMs - startedAtMs) ?? 60_000;
+    this.#history = newHistory(map, emptyStatus(map, { name, dir: '', startedAt: startedAtMs, profile }), stepMs, true);
+    this.#checkpoints = [this.#history];
+  }
+
+  start(): void {
+    if (this.#atMs < this.#toMs) this.#playingSinceMs = Date.now();
+  }
+
+  async stop(): Promise<void> {}
+
+  play(play: Play): void {
+    this.#advance();
+    const atMs = this.#atMs;
+    if (play === 'faster') this.#speed = SPEEDS.find((each) => each > this.#speed) ?? this.#speed;
+    else if (play === 'slower') this.#speed = SPEEDS.findLast((each) => each < this.#speed) ?? this.#speed;
+    else if (play === 'toggle') {
+      if (atMs >= this.#toMs) this.#atMs = this.#fromMs;
+      this.#playingSinceMs = this.#playingSinceMs === undefined ? Date.now() : undefined;
+    } else if (play === 'forward')
+      this.seek(this.#entries.find((entry) => entry.wallMs > atMs && isMajor(entry))?.wallMs ?? this.#toMs);
+    else if (play === 'back')
+      this.seek(this.#entries.findLast((entry) => entry.wallMs < atMs && isMajor(entry))?.wallMs ?? this.#fromMs);
+    else this.seek(play === 'start' ? this.#fromMs : this.#toMs);
+  }
+
+  /** Goes to that moment and pauses. */
+  seek(atMs: number): void {
+    this.#atMs = Math.max(this.#fromMs, Math.min(atMs, this.#toMs));
+    this.#playingSinceMs = undefined;
+  }
+
+  scene(): Scene {
+    this.#advance();
+    const nowMs = this.#atMs;
+    const { id: run, title, plan, steps, verdict, failovers } = this.#result;
+    const past = <T extends Entry>(some: readonly T[]): readonly T[] => some.filter(({ wallMs }) => wallMs <= nowMs);
+    const latest = new Map(past(this.#steps).map((entry) => [entry.index, entry]));
+    const paused = this.#playingSinceMs === undefined;
+    return {
+      history: this.#historyAt(nowMs),
+      nowMs,
+      replay: { run, fromMs: this.#fromMs, toMs: this.#toMs, paused, speed: this.#speed, failovers },
+      drill: {
+        title,
+        steps: stepsOf(plan ?? steps.map(({ text }) => text), [...latest.values()]),
+        verdict: nowMs >= this.#toMs ? verdict : undefined,
+      },
+      logs: past(this.#logs).slice(-2000),
+    };
+  }
+
+  #advance(): void {
+    if (this.#playingSinceMs === undefined) return;
+    const nowMs = Date.now();
+    this.#atMs = Math.min(this.#atMs + (nowMs - this.#playingSinceMs) * this.#speed, this.#toMs);
+    this.#playingSinceMs = this.#atMs < this.#toMs ? nowMs : undefined;
+  }
+
+  #historyAt(atMs: number): History {
+    const count = this.#entries.findLastIndex(({ wallMs }) => wallMs <= atMs) + 1;
+    const spacing = Math.ceil((this.#entries.length + 1) / CHECKPOINTS);
+    if (count < this.#folded) {
+      const index = Math.floor(count / spacing);
+      [this.#history, this.#folded] = [this.#checkpoints[index] ?? this.#history, index * spacing];
+    }
+    while (this.#folded < count) {
+      const end = Math.min(count, (Math.floor(this.#folded / spacing) + 1) * spacing);
+      this.#history = foldEntries(this.#history, this.#entries.slice(this.#folded, end));
+      this.#folded = end;
+      if (end % spacing === 0) this.#checkpoints[end / spacing] = this.#history;
+    }
+    return this.#history;
+  }
+}

@@ -1,0 +1,15 @@
+/** A source connects the screens to a live lab or to a recording. */
+import type { Scene } from '../scene.js';
+import type { Play, ViewName } from '../state.js';
+
+export interface Source {
+  /** The directory of the lab that commands act on. */
+  readonly dir?: string;
+  /** `onChange` asks for a new frame before the next tick. */
+  start(onChange: () => void): void;
+  /** The present moment. `view` decides what is polled. */
+  scene(view: ViewName): Scene;
+  play?(play: Play): void;
+  toggleWriter?(): void;
+  stop(): Promise<void>;
+}

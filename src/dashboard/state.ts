@@ -1,0 +1,85 @@
+/** The dashboard's state, its inputs and its effects. */
+import type { LogLevel } from '../cluster/process/logs.js';
+import type { CatalogItem, Scene } from './scene.js';
+import type { Hit, Line, Span } from './text.js';
+
+export const VIEWS = ['Overview', 'ZooKeeper', 'Journal', 'ZKFC', 'Znodes', 'Logs', 'Drills'] as const;
+export type ViewName = (typeof VIEWS)[number];
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The words after `halab`. */
+export type Command = readonly string[];
+
+/** A page that covers the view until Esc. */
+export type Page =
+  | { readonly kind: 'help' }
+  | { readonly kind: 'text'; readonly lines: readonly Line[] }
+  | { readonly kind: 'faults'; readonly role: string };
+
+export interface DashboardState {
+  readonly scene: Scene;
+  readonly size: Size;
+  readonly view: ViewName;
+  readonly page?: Page | undefined;
+  /** The role that is selected in the overview. */
+  readonly role?: string | undefined;
+  /** The selected row of a list, by its key. Undefined: the first one, or the end of the logs. */
+  readonly cursor?: string | undefined;
+  /** The cursor of the view below an open page. */
+  readonly coveredCursor?: string | undefined;
+  readonly filter: string;
+  readonly showsAllEvents: boolean;
+  /** Lines scrolled back in the event list. */
+  readonly eventScroll: number;
+  readonly logFilter: { readonly role: string | undefined; readonly level: LogLevel };
+  readonly prompt?: { readonly kind: ':' | '/'; readonly text: string } | undefined;
+  /** A destructive command that waits for `key` to be pressed again. */
+  readonly pending?: { readonly key: string; readonly command: Command } | undefined;
+  readonly message?: Span | undefined;
+  readonly catalog: readonly CatalogItem[];
+  /** A drill or a recording from the Drills view is shown in place of the lab. */
+  readonly isVisiting: boolean;
+}
+
+export type Play = 'toggle' | 'back' | 'forward' | 'faster' | 'slower' | 'start' | 'end';
+
+export type Input =
+  | { readonly type: 'key'; readonly key: string }
+  | { readonly type: 'click'; readonly hit: Hit }
+  | { readonly type: 'completed'; readonly candidates: readonly string[] };
+
+export type Effect =
+  | { readonly type: 'quit' | 'toggleWriter' | 'leaveVisit' }
+  | { readonly type: 'run'; readonly command: Command }
+  | { readonly type: 'runLine' | 'complete'; readonly line: string }
+  | { readonly type: 'open'; readonly item: CatalogItem }
+  | { readonly type: 'play'; readonly play: Play };
+
+export interface Step {
+  readonly state: DashboardState;
+  readonly effects: readonly Effect[];
+}
+
+export function initialState(scene: Scene, size: Size): DashboardState {
+  return {
+    scene,
+    size,
+    view: 'Overview',
+    role: scene.history.status.hosts[0]?.roles[0]?.id,
+    filter: '',
+    showsAllEvents: false,
+    eventScroll: 0,
+    logFilter: { role: undefined, level: 'info' },
+    catalog: [],
+    isVisiting: false,
+  };
+}
+
+export const step = (state: DashboardState, changes: Partial<DashboardState>, ...effects: Effect[]): Step => ({
+  state: { ...state, ...changes },
+  effects,
+});
