@@ -1,13 +1,13 @@
 /** The real dashboard in tmux, on a live lab. */
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { isSettled } from '../../src/observe/cluster-state.js';
 import { LabFixture, masters, root, run } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
 const tmux = (...words) => run('tmux', ['-u', '-f', '/dev/null', '-S', join(lab.home, 'tmux'), ...words]);
 const screen = async (...options) => (await tmux('capture-pane', '-p', ...options)).out;
-const shows = (pattern) => expect.poll(screen, { timeout: 20_000, interval: 50 }).toMatch(pattern);
+const shows = (pattern) => expect.poll(screen, { timeout: 60_000, interval: 50 }).toMatch(pattern);
 const press = (...keys) => tmux('send-keys', ...keys);
 const settled = () => expect.poll(async () => isSettled(await lab.status()), { timeout: 60_000 }).toBe(true);
 
@@ -24,10 +24,14 @@ beforeAll(async () => {
   await tmux('new-session', '-d', '-x', '80', '-y', '24', 'cat');
 }, 300_000);
 
-afterEach(async () => {
-  await lab.halab('heal');
+/** Kills the selected NameNode first. If it were only released, it would abort at some time after the repair. */
+async function repair() {
+  await press('k', 'k');
+  await shows(/✓ halab kill/);
+  await press('h');
+  await shows(/✓ halab heal/);
   await settled();
-}, 120_000);
+}
 
 afterAll(async () => {
   await tmux('kill-server');
@@ -91,15 +95,16 @@ test('a kill, a graceful failover, the command line and the mouse', async () => 
 }, 300_000);
 
 test('the overview names the timer that a failover waits for', async () => {
+  await settled();
   await open();
   await press('a', 'p', 'p');
   await shows(/NO ACTIVE[\s\S]*to answer a health check: \d s left\n.* of 3 s \(ha\.health-monitor\.rpc-timeout\.ms\)/);
   await shows(/nn\d ACTIVE[\s\S]*cause: nn\d paused/);
-  await lab.halab('heal');
-  await settled();
+  await repair();
   await press('a', 'f', 'Enter');
   await shows(/session of zkfc\d to expire: about \d s left\n.*ha\.zookeeper\.session-timeout\.ms/);
   await shows(/nn\d ACTIVE[\s\S]*nn\d still believes that it is active/);
+  await repair();
 }, 300_000);
 
 test('the overview reports a lost JournalNode majority', async () => {

@@ -42,7 +42,8 @@ export class LiveSource implements Source {
   #logs: readonly LogLine[] = [];
   #logReader: LogReader | undefined;
   #inspector: Promise<Inspector> | undefined;
-  #isInspecting = false;
+  #probing: Promise<void> | undefined;
+  #inspecting: Promise<void> | undefined;
   #writer: { lost: number; readonly clients: readonly { stop(): Promise<void> }[] } | undefined;
   #writersStopped: Promise<unknown> = Promise.resolve();
   #onChange = (): void => {};
@@ -75,9 +76,10 @@ export class LiveSource implements Source {
     });
     const round = async (): Promise<void> => {
       // A failed probe leaves the screen to the events until the next one.
-      await this.probe().catch(() => {});
+      this.#probing = this.probe().catch(() => {});
+      await this.#probing;
       if (this.#isStopped) return;
-      void this.#inspect();
+      this.#inspect();
       onChange();
       this.#probeTimer = setTimeout(round, PROBE_MS);
     };
@@ -104,7 +106,7 @@ export class LiveSource implements Source {
   scene(view: ViewName): Scene {
     const isNewView = view !== this.#view;
     this.#view = view;
-    if (isNewView) void this.#inspect();
+    if (isNewView) this.#inspect();
     if (this.#writes.length > 0) this.#read();
     if (view === 'Logs') {
       this.#logReader ??= openLogs(this.#lab);
@@ -153,6 +155,8 @@ export class LiveSource implements Source {
     clearTimeout(this.#probeTimer);
     clearTimeout(this.#readTimer);
     if (this.#writer !== undefined) this.toggleWriter();
+    // A probe that is under way could otherwise open a connection after the close.
+    await Promise.all([this.#probing, this.#inspecting]);
     await Promise.all([this.#writersStopped, this.#prober.close(), this.#inspector?.then((each) => each.close())]);
   }
 
@@ -163,13 +167,14 @@ export class LiveSource implements Source {
     this.#history = foldEntries(this.#history, entries);
   }
 
-  async #inspect(): Promise<void> {
+  #inspect(): void {
     const view = this.#view;
-    if (!(view in SUBJECTS) || this.#isInspecting) return;
-    this.#isInspecting = true;
+    if (!(view in SUBJECTS) || this.#inspecting !== undefined) return;
     this.#inspector ??= import('../../cluster/inspect/inspector.js').then((it) => it.openInspector(this.#lab));
-    this.#inspections.set(view, await (await this.#inspector).inspect(SUBJECTS[view as keyof typeof SUBJECTS]));
-    this.#isInspecting = false;
-    this.#onChange();
+    this.#inspecting = this.#inspector.then(async (inspector) => {
+      this.#inspections.set(view, await inspector.inspect(SUBJECTS[view as keyof typeof SUBJECTS]));
+      this.#inspecting = undefined;
+      this.#onChange();
+    });
   }
 }
