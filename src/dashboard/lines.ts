@@ -8,8 +8,8 @@ import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state
 import { roleRows } from './rows.js';
 import { plainText, span, type Line } from './text.js';
 
-/** Title, who is active, one line a role. */
-export function statusLines(status: LabStatus): readonly string[] {
+/** The table of roles, which `halab status` prints too. */
+export function roleTable(status: LabStatus): readonly string[] {
   const rows = roleRows(status).map((row) => [
     row.host,
     row.id,
@@ -23,15 +23,20 @@ export function statusLines(status: LabStatus): readonly string[] {
   ]);
   const table = [['HOST', 'ROLE', 'STATE', 'PID', 'EPOCH', 'ZXID/TXID', 'LAG', 'ADDRESS', 'DETAIL'], ...rows];
   const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
+  return table.map((row) =>
+    row
+      .map((value, column) => value.padEnd(widths[column]!))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** Title, who is active, one line a role. */
+export function statusLines(status: LabStatus): readonly string[] {
   return [
     `lab ${status.name} in ${status.dir}, ${urisText(status)}, profile ${status.profile}`,
     ...activeLines(status).map((line) => plainText(line).trim()),
-    ...table.map((row) =>
-      row
-        .map((value, column) => value.padEnd(widths[column]!))
-        .join('  ')
-        .trimEnd(),
-    ),
+    ...roleTable(status),
   ];
 }
 

@@ -24,7 +24,7 @@ hosts:
   try {
     const up = await lab.halab('up', topology);
     expect(up.code, up.err).toBe(0);
-    expect((await lab.halab('status')).out).toMatch(/^datanodes +dn1-12 .* in service .* 12 of 12 live$/m);
+    expect((await lab.halab('status')).out).toMatch(/^datanodes +dn1-12 +in service .* 12 of 12 live$/m);
     const put = await lab.on('m1', 'echo many | hdfs dfs -D dfs.replication=12 -put - /f && hdfs dfs -setrep -w 12 /f');
     expect(put.code, put.err).toBe(0);
     expect((await lab.on('m1', 'hdfs fsck /f -files -blocks')).out).toContain('Live_repl=12');

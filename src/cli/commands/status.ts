@@ -1,15 +1,14 @@
 /** `halab status [--json]` */
 import { openLab } from '../../cluster/lab.js';
 import { probeLab } from '../../cluster/probe.js';
-import { placeOf } from '../../cluster/state/state-dir.js';
-import type { LabStatus, RoleStatus } from '../../cluster/status.js';
+import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
+import type { LabStatus } from '../../cluster/status.js';
 import { serves } from '../../base/cluster-map.js';
-import { zxidText } from '../../base/zxid.js';
+import { roleTable } from '../../dashboard/lines.js';
 import { faultLine } from '../inflict.js';
-import { forEach, rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
-import { serviceText } from '../../observe/data-nodes.js';
+import { rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { print, printJson, table } from '../../tools/shared/terminal.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
 
 export async function status(options: PlaceOptions & { json?: boolean; timeout: string }): Promise<void> {
   const found = await probeLab(openLab(placeOf(options)), { timeoutMs: Math.max(1, Number(options.timeout) || 1000) });
@@ -32,25 +31,13 @@ export function statusText(found: LabStatus): string {
     ),
   ];
   if (services.length === 1) head[1] += memory;
-  const rows = [
-    ['HOST', 'ROLE', 'PID', 'ADDRESS', 'STATE', 'EPOCH', 'ZXID/TXID', 'LAG', ''],
-    ...found.hosts.flatMap((host) =>
-      host.roles.map((role) => [
-        host.name,
-        role.id,
-        role.pid === undefined ? '-' : String(role.pid),
-        `${role.address}:${role.port}`,
-        stateText(role),
-        forEach(role, ({ epoch, promisedEpoch }) => epoch ?? promisedEpoch ?? ''),
-        forEach(role, ({ zxid, txid = '' }) => (zxid === undefined ? txid : zxidText(BigInt(zxid)))),
-        forEach(role, ({ lag = '' }) => lag),
-        forEach(role, ({ detail }) => detail),
-      ]),
-    ),
-  ];
+  const web = rolesOf(found).flatMap(({ kind, id, address, httpPort }) =>
+    kind === 'namenode' && httpPort !== undefined ? [`Web UI  http://${address}:${httpPort}/ (${id})`] : [],
+  );
+  const places = [...web, `Logs    ${stateDir(found.dir).logsDir}`].join('\n');
   const faults = found.faults.map((fault) => faultLine(fault, found.probedAt));
-  const broken = faults.length === 0 ? '' : `\n\nbroken on purpose (halab heal):\n${faults.join('\n')}`;
-  return `${head.join('\n')}\n\n${table(rows)}${broken}`;
+  const broken = faults.length === 0 ? '' : `\n\nFaults in force (halab heal ends them):\n${faults.join('\n')}`;
+  return `${head.join('\n')}\n\n${roleTable(found).join('\n')}\n\n${places}${broken}`;
 }
 
 function electionText(service: ServiceState): string {
@@ -62,9 +49,4 @@ function electionText(service: ServiceState): string {
 function lockText({ lockHolder, electionUnreadable }: ServiceState): string {
   if (electionUnreadable !== undefined) return `not readable (${electionUnreadable.why})`;
   return lockHolder === undefined ? 'free' : `${lockHolder.id}, session ${lockHolder.session}`;
-}
-
-function stateText(role: RoleStatus): string {
-  if (role.state !== 'running') return role.state;
-  return (role.haState ?? role.mode)?.toLowerCase() ?? serviceText(role) ?? (role.answers ? 'running' : 'silent');
 }

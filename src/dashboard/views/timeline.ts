@@ -58,7 +58,7 @@ export function timelineLines({ history, nowMs, writer }: Scene, width: number, 
   });
   const main = [...roleLanes('namenode'), load, faults];
   const legend = [
-    span(`${' '.repeat(labelWidth)}${durationText(stepMs)} per column  `, 'dim'),
+    span(`${durationText(stepMs)} per column  `, 'dim'),
     ...Object.values(LOOK).flatMap(([sign, meaning]) => [sign, span(` ${meaning}  `, 'dim')]),
   ];
   const others = room >= roles.length + 3 ? roleLanes('zkfc', 'journalnode', 'zookeeper') : [];
