@@ -34,18 +34,25 @@ export function plainText(line: Line): string {
 }
 
 /** ASCII and the dashboard's own glyphs: one column per code unit, so that most text needs no segmentation. */
-const NARROW = /^[ -~·×±…›←-↔\u2500-\u25cf✓✕]*$/;
+const NARROW = /^[ -~·×±–—‘’“”…›←-↔\u2500-\u25cf✓✕]*$/;
+
+/** Common Chinese characters and punctuation: two columns per code unit. The first call of string-width is slow. */
+const WIDE = /[\u3001-\u3011\u4e00-\u9fff\uff01-\uff5e]/g;
 
 let segmenter: Intl.Segmenter | undefined;
 
 export function graphemesOf(text: string): readonly string[] {
-  if (NARROW.test(text)) return [...text];
+  if (NARROW.test(text.replace(WIDE, ''))) return [...text];
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
 /** The number of terminal columns. */
-export const textWidth = (text: string): number => (NARROW.test(text) ? text.length : stringWidth(text));
+export function textWidth(text: string): number {
+  if (NARROW.test(text)) return text.length;
+  const columns = text.replace(WIDE, '  ');
+  return NARROW.test(columns) ? columns.length : stringWidth(text);
+}
 
 export function lineWidth(line: Line): number {
   return line.reduce((sum, { text }) => sum + textWidth(text), 0);

@@ -17,7 +17,7 @@ export interface LessonCheck {
 export async function checkLesson(file: string): Promise<LessonCheck> {
   try {
     const info = readLessonInfo(file);
-    const { steps } = info.kind === 'live' ? readLiveLesson(file) : await runLesson(await loadLesson(file));
+    const { steps } = info.kind === 'live' ? readLiveLesson(file) : await runLesson(await loadLesson(info));
     return { problems: [], info, steps: steps.length };
   } catch (error) {
     return { problems: problemsOf(error), steps: 0 };

@@ -2,8 +2,9 @@
 import { resolve } from 'node:path';
 import { messageOf } from '../../base/errors.js';
 import type { Capabilities } from '../../dashboard/terminal-text.js';
+import { isBundled } from '../../learn/format/catalogue.js';
 import { loadLesson } from '../../learn/format/lesson.js';
-import { isBundled, lessonAfter } from '../../learn/player/course.js';
+import { lessonAfter } from '../../learn/player/course.js';
 import { readProgress, saveProgress, type LessonProgress } from '../../learn/player/progress.js';
 import { playLesson, type Outcome, type PlayOptions } from '../../learn/player/screen.js';
 import { WORDS } from '../../learn/player/words.js';
@@ -36,7 +37,8 @@ export async function play(named: readonly LessonInfo[], initial: Language, capa
   if (saveError !== undefined) notice(`halab: ${WORDS[language].notSaved(messageOf(saveError))}`);
 }
 
-async function playOne({ kind, file }: LessonInfo, settings: Omit<PlayOptions, 'signal'>): Promise<Outcome> {
+async function playOne(info: LessonInfo, settings: Omit<PlayOptions, 'signal'>): Promise<Outcome> {
+  const { kind, file } = info;
   const controller = new AbortController();
   const options = { ...settings, signal: controller.signal };
   const onSignal = (name: NodeJS.Signals): void => {
@@ -45,7 +47,7 @@ async function playOne({ kind, file }: LessonInfo, settings: Omit<PlayOptions, '
   };
   for (const name of SIGNALS) process.on(name, onSignal);
   try {
-    return kind === 'live' ? await playLive(file, options) : await playLesson(await loadLesson(file), options);
+    return kind === 'live' ? await playLive(file, options) : await playLesson(await loadLesson(info), options);
   } finally {
     for (const name of SIGNALS) process.off(name, onSignal);
   }

@@ -1,6 +1,6 @@
 /** Finds the bundled lessons by id, and a teacher's own by path. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { nearestWord } from '../../base/nearest.js';
 import { packageRoot } from '../../config/package-root.js';
@@ -10,10 +10,13 @@ import { lessonSource, readLessonInfo } from './file.js';
 
 const fileOf = (id: string): string => join(packageRoot, 'lab', 'lessons', `${id}.yaml`);
 
+/** A teacher's copy of a lesson may have the same id. */
+export const isBundled = ({ id, file }: LessonInfo): boolean => COURSE.includes(id) && fileOf(id) === resolve(file);
+
 function bundled(id: string): LessonInfo {
   const file = fileOf(id);
-  // A bundled lesson has its header first. Parsing the steps of the whole course would slow the list down.
-  return readLessonInfo(file, lessonSource(file).split(/^steps:/m, 1)[0]);
+  // A bundled lesson has its header first. Parsing the rest of the whole course would slow the list down.
+  return readLessonInfo(file, lessonSource(file).split(/^(?:cluster|intro):/m, 1)[0]);
 }
 
 export function listLessons(): LessonInfo[] {

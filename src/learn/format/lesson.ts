@@ -8,7 +8,7 @@ import { listOf, may, must, object, turned } from '../../drill/file/shape.js';
 import { count } from '../../drill/file/words.js';
 import type { ClusterPlan, ClusterShape } from '../engine/stage.js';
 import type { Closing, LessonInfo } from '../types.js';
-import { HEADER, lessonSource, readLessonFile, readLessonInfo, text, valueAt } from './file.js';
+import { HEADER, readLessonFile, text, valueAt } from './file.js';
 import { isWait, names, scriptStep, type ScriptStep } from './step.js';
 
 export interface Lesson {
@@ -97,9 +97,8 @@ function checkScript({ cluster, setup, steps }: Lesson, top: Place): void {
 }
 
 /** Rejects with LabError `CONFIG_MISSING`, `BAD_LESSON`, or `USAGE` for a live lesson. */
-export async function loadLesson(file: string): Promise<Lesson> {
-  const source = lessonSource(file);
-  const info = readLessonInfo(file, source);
+export async function loadLesson(info: LessonInfo): Promise<Lesson> {
+  const { file } = info;
   const clusterShape = await CLUSTERS[info.kind]?.();
   if (clusterShape === undefined)
     throw new LabError('USAGE', `${file}: a ${info.kind} lesson does not run in the simulator`, {
@@ -116,5 +115,5 @@ export async function loadLesson(file: string): Promise<Lesson> {
       return lesson;
     },
   );
-  return readLessonFile(file, shape, source);
+  return readLessonFile(file, shape);
 }

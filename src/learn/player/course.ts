@@ -1,7 +1,6 @@
 /** Selects lessons and the language, and prepares lessons for printing and for the course page. */
-import { resolve } from 'node:path';
 import { capabilitiesOf } from '../../dashboard/terminal-text.js';
-import { findLesson } from '../format/catalogue.js';
+import { findLesson, isBundled } from '../format/catalogue.js';
 import { COURSE } from '../format/course.js';
 import type { LiveLesson } from '../live/lesson.js';
 import type { Language, LessonInfo, Run } from '../types.js';
@@ -17,10 +16,6 @@ export function localeLanguage(env: NodeJS.ProcessEnv): Language {
 /** `name` is an id, a number in the course, or a file. */
 export const lessonNamed = (name: string): LessonInfo => findLesson(COURSE[Number(name) - 1] ?? name);
 
-/** A teacher's copy of a lesson may have the same id. */
-export const isBundled = ({ id, file }: LessonInfo): boolean =>
-  COURSE.includes(id) && findLesson(id).file === resolve(file);
-
 /** The lesson that follows a bundled one in the course. */
 export function lessonAfter(lesson: LessonInfo): LessonInfo | undefined {
   const id = isBundled(lesson) ? COURSE[COURSE.indexOf(lesson.id) + 1] : undefined;
@@ -28,8 +23,8 @@ export function lessonAfter(lesson: LessonInfo): LessonInfo | undefined {
 }
 
 /** A simulated lesson played to its end, or the steps of a live one. */
-export async function contentOf({ kind, file }: LessonInfo): Promise<Run | LiveLesson> {
-  if (kind === 'live') return (await import('../live/format.js')).readLiveLesson(file);
+export async function contentOf(info: LessonInfo): Promise<Run | LiveLesson> {
+  if (info.kind === 'live') return (await import('../live/format.js')).readLiveLesson(info.file);
   const { loadLesson } = await import('../format/lesson.js');
-  return (await import('../engine/run.js')).runLesson(await loadLesson(file));
+  return (await import('../engine/run.js')).runLesson(await loadLesson(info));
 }

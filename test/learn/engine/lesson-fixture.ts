@@ -10,7 +10,7 @@ export const SIMULATED = listLessons()
   .filter(({ kind }) => kind !== 'live')
   .map(({ id }) => id);
 
-export const bundled = (id) => loadLesson(findLesson(id).file);
+export const bundled = (id) => loadLesson(findLesson(id));
 
 export function lessonFile(contents) {
   const directory = mkdtempSync(join(tmpdir(), 'halab-lesson-'));

@@ -16,12 +16,16 @@ afterAll(endRuns);
 /** Plays a lesson on the mutated code, in a process of its own. Returns the run, or the problems of the lesson. */
 async function play(id, mutation, whatIfs = []) {
   const script = `
-    const [format, engine, file, whatIfs] = process.argv.slice(1);
-    const lesson = await (await import(format)).loadLesson(file);
+    const [format, engine, info, whatIfs] = process.argv.slice(1);
+    const lesson = await (await import(format)).loadLesson(JSON.parse(info));
     const run = (await import(engine)).runLesson(lesson, JSON.parse(whatIfs));
     console.log(JSON.stringify(await run.catch((error) => error.data)));`;
   const modules = [join(mutated(mutation), 'learn/format/lesson.js'), join(dist, 'learn/engine/run.js')];
-  const args = [...modules.map((path) => pathToFileURL(path).href), findLesson(id).file, JSON.stringify(whatIfs)];
+  const args = [
+    ...modules.map((path) => pathToFileURL(path).href),
+    JSON.stringify(findLesson(id)),
+    JSON.stringify(whatIfs),
+  ];
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script, ...args]);
   return JSON.parse(stdout);
 }

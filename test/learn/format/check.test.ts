@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkLesson } from '../../../src/learn/check.js';
-import { loadLesson } from '../../../src/learn/format/lesson.js';
 import { lessonFile } from '../engine/lesson-fixture.js';
 
 const manual = readFileSync(new URL('../../../lab/guide/lesson-format.md', import.meta.url), 'utf8');
@@ -58,7 +57,7 @@ test('a bilingual lesson must translate every text', async () => {
 });
 
 test('a Chinese lesson is recognized, and its folded lines are joined without a space', async () => {
-  const { info } = await loadLesson(
+  const { info } = await checkLesson(
     lessonFile(example.replace(/title: .*/, 'title: >\n  少一台，\n  ZAB 也能\n  写入')),
   );
   expect(info).toMatchObject({ languages: ['zh'], title: { zh: '少一台，ZAB 也能写入' } });

@@ -54,7 +54,8 @@ test('if the active crashes before the replies, recovery commits the edit and nn
     'run: {on: c1, command: mkdir /数据}',
     'message: {type: journal, fields: {records: MKDIR /数据}}, group: true',
   );
-  const { steps, violations } = await runLesson(await loadLesson(file), [{ step: 1, type: 'crash', node: 'nn1' }]);
+  const lesson = await loadLesson(findLesson(file));
+  const { steps, violations } = await runLesson(lesson, [{ step: 1, type: 'crash', node: 'nn1' }]);
   const [, , jn1, nn2] = steps.at(-1).nodes;
   expect(steps[3].nodes[2].log[1]).toEqual({ id: '2', summary: 'MKDIR /数据', committed: false });
   expect(jn1).toMatchObject({ role: 'epoch 2', log: [{}, { id: '2', committed: true }, {}] });
@@ -79,9 +80,9 @@ test('with in-progress tailing, the standby reads the open segment', async () =>
 });
 
 test.each(['journal', 'zkfc', 'fencing', 'epochs'])('%s closes with commands that run bundled drills', async (id) => {
-  const { file } = findLesson(id);
-  for (const command of (await loadLesson(file)).closing.commands) {
+  const { info, closing } = await loadLesson(findLesson(id));
+  for (const command of closing.commands) {
     const drill = /^halab drill run (\S+)$/.exec(command)?.[1];
-    expect(existsSync(join(file, `../../drills/${drill}.yaml`)), command).toBe(true);
+    expect(existsSync(join(info.file, `../../drills/${drill}.yaml`)), command).toBe(true);
   }
 });

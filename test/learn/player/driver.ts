@@ -12,7 +12,7 @@ export const simulatedIds = listLessons()
   .map(({ id }) => id);
 
 export async function openLesson(id) {
-  const lesson = await loadLesson(findLesson(id).file);
+  const lesson = await loadLesson(findLesson(id));
   const settings = { language: 'en', hasUnicode: true, size: { width: 80, height: 24 }, next: findLesson('quorum') };
   return { lesson, start: initialState(await runLesson(lesson), settings) };
 }
