@@ -6,6 +6,17 @@ for _halab_name in hosts-bin bin; do
   [[ :$PATH: == *:"$_halab_lab/$_halab_name":* ]] || PATH=$_halab_lab/$_halab_name:$PATH
 done
 
+# A profile may select a real installation, whose stop-dfs.sh would stop a real cluster. Bash runs the RETURN trap after
+# each `source`.
+function _halab_restore {
+  eval "${HALAB_RESTORE-}"
+  [[ -z ${_halab_prompt-} ]] || PS1=$_halab_prompt
+}
+trap 'case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac' RETURN
+if shopt -q login_shell; then _halab_restore; fi
+# Its output is passed to kill, so no PATH may select the JDK's jps, which lists real NameNodes.
+function jps { "$_halab_lab/bin/jps" "$@"; }
+
 # What pages read, go to and clear away. The words stay as they are where this machine has them.
 function _halab_here {
   local name=$1 word here IFS= installed='/[^/]*(hadoop|zookeeper)[^/]*(/(bin|conf|etc|logs|sbin)(/.*)?|/?)$'

@@ -34,8 +34,6 @@ function restart { _lesson_request=restart; _lesson_report; quit; }
 # Killing by name would reach every host of every lab on this machine.
 function pkill { _lesson_request=pkill; return 1; }
 function killall { pkill; }
-# Its output is passed to kill, so no PATH may select the JDK's jps, which lists real NameNodes.
-function jps { "$_halab_lab/bin/jps" "$@"; }
 
 function _lesson_enter { . "$_lesson_homes/$1/variables" && builtin cd "$HALAB_ROOT"; }
 

@@ -45,7 +45,7 @@ export function addClientCommands(halab: HalabCommand): void {
     .labOptions()
     .example('halab shell m2', 'Open a shell on m2')
     .example('halab shell m1 -- jps', 'List the processes of m1')
-    .runs(async () => (await import('../../tools/hosts/shell.js')).shell);
+    .runs(async () => (await import('../commands/shell.js')).labShell);
 
   halab
     .command('conf')

@@ -4,6 +4,7 @@
  * own.
  */
 import { basename, delimiter, dirname, join } from 'node:path';
+import { shellWord } from '../../base/shell-word.js';
 import { installationsOn } from './installations.js';
 import type { Lab } from '../plan/plan.js';
 import { hostSetup, packageRoot } from '../../config/package-root.js';
@@ -62,16 +63,25 @@ function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<
 /** For a shell on a host of the lab, and for its commands: what Hadoop's scripts and ours look at. */
 export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv {
   const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = envOf(lab);
+  const own = { ...hostEnvironment(lab, hostName), ...commandsOn(lab, hostName, rest) };
   return {
     ...rest,
-    ...hostEnvironment(lab, hostName),
-    ...commandsOn(lab, hostName, rest),
+    ...own,
+    HALAB_RESTORE: restoreCommand(own),
     BASH_ENV: hostSetup,
     // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
     SHLVL: String(Number(rest['SHLVL']) || 1),
     HALAB_PROMPT: `${userName(envOf(lab))}@${hostName}`,
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
   };
+}
+
+/** The command that lab/host.bash runs after a profile. What the profile added to PATH stays, behind the lab's part. */
+function restoreCommand({ PATH = '', ...variables }: Record<string, string>): string {
+  const path = PATH.split(delimiter);
+  const labPart = path.slice(0, path.indexOf(hostsCommandsDir) + 1).join(delimiter);
+  const assignments = Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`);
+  return `export ${assignments.join(' ')} PATH=${shellWord(labPart)}:"$PATH"`;
 }
 
 /**

@@ -5,11 +5,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
-import { shellWord } from '../../base/shell-word.js';
-import { commandsDir, shellEnvironment } from '../../cluster/process/environment.js';
+import { shellEnvironment } from '../../cluster/process/environment.js';
 import { openOrMakeLab, type Lab } from '../../cluster/lab.js';
 import { hostOf } from '../../cluster/plan/plan.js';
 import { placeOf, shellFile } from '../../cluster/state/state-dir.js';
+import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Profile } from '../../config/profile.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../shared/place-options.js';
@@ -21,6 +21,8 @@ export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly topology?: string;
   readonly profile?: Profile;
   readonly oneAddress?: boolean;
+  /** If the first word names no host, it begins the command. */
+  readonly isHostOptional?: boolean;
 }
 
 /** Resolves with the shell's (or the command's) exit code. */
@@ -32,6 +34,8 @@ export async function shell(
   const { lab, made, warnings } = await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
   // Whoever types several lines need not read them before each.
   if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
+  if (options.isHostOptional && hostName !== undefined && !lab.plan.hosts.some(({ name }) => sameHost(name, hostName)))
+    return shell(undefined, [hostName, ...command], options);
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
   const env = shellEnvironment(lab, host.name);
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
@@ -50,8 +54,8 @@ function rcFile(lab: Lab): string {
   const path = shellFile(lab.dir);
   writeFileSync(
     path,
-    `[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\nPATH=${shellWord(commandsDir)}:$PATH\n` +
-      `PS1='[$HALAB_PROMPT \\W]\\$ '\n` +
+    `[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\n` +
+      `_halab_prompt='[$HALAB_PROMPT \\W]\\$ '\n_halab_restore\n` +
       `PROMPT_COMMAND='[[ $PATH == *"$_halab_lab/bin"* ]] || . "$HALAB_DIR/${basename(path)}"'\n`,
   );
   return path;
