@@ -53,7 +53,8 @@ const killsTheActiveOf =
     const before = await nameNodes(lab);
     await perform();
     expect(await nameNodes(lab)).toEqual(afterFailover(before, 'STANDBY'));
-    const { verdict, failovers, client } = await json<DrillResult>('show', 'latest');
+    const { verdict, failovers, client, repeat } = await json<DrillResult>('show', 'latest');
+    expect(repeat).toBe(lab === 'book' ? 'halab kill-active' : `halab kill-active --name ${lab}`);
     expect({ verdict, lost: client?.lost }).toEqual({ verdict: 'passed', lost: [] });
     expect(failovers).toMatchObject([{ to: `nn${before.indexOf('STANDBY') + 1}` }]);
     expect(failovers[0].times.phases.fence).toBeGreaterThan(0);

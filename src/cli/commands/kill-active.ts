@@ -7,6 +7,7 @@ import { LabError, messageOf } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
+import { labCommand } from '../../cluster/state/lab-command.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { withoutHa } from '../../config/hadoop/without-ha.js';
@@ -112,7 +113,7 @@ async function oneRound(
   const { profile, source } = lab.plan;
   const drill = killDrill(arena, target, limitMs, profile, Math.random());
   const nameservice = ns === undefined ? '' : ` --ns ${shellWord(ns)}`;
-  const repeat = `halab kill-active${target === 'active' ? '' : ` --target ${target}`}${nameservice}`;
+  const repeat = labCommand(lab, `kill-active${target === 'active' ? '' : ` --target ${target}`}${nameservice}`);
   const meta = { ...metaOf(drill, arena.map, { mode: 'live', repeat }), source };
   let from: string | undefined;
   let killed: readonly string[] = [];

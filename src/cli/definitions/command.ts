@@ -102,9 +102,15 @@ export class HalabCommand extends Command {
   }
 
   /** `--name` and `--dir`, which select the lab. */
-  labOptions(): this {
-    return this.option('--name <name>', 'Lab to use (default: the lab of this shell, otherwise book)')
-      .option('--dir <dir>', 'Select the lab by its state directory')
+  labOptions({
+    name = 'Lab to use',
+    dir = 'Select the lab by its state directory',
+  }: {
+    name?: string;
+    dir?: string;
+  } = {}): this {
+    return this.option('--name <name>', `${name} (default: the lab of this shell, otherwise book)`)
+      .option('--dir <dir>', dir)
       .completes({ '--name': 'lab' });
   }
 

@@ -178,7 +178,7 @@ function addDrillCommands(halab: HalabCommand): void {
     .completes({ drills: ['drill', { words: ['all', 'clients'] }, 'file'] })
     .scriptsOption()
     .jsonOption()
-    .labOptions()
+    .labOptions({ name: 'Lab that stores the recording', dir: 'Keep the lab and the recording in this directory' })
     .example('halab drill run kill-active', 'Run a drill with real processes')
     .example('halab drill run kill-active --sim --runs 100', 'Simulate it with 100 seeds')
     .runs(async () => (await commands()).runDrillCommand);
