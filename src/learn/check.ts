@@ -13,13 +13,13 @@ export interface LessonCheck {
   readonly steps: number;
 }
 
-/** Rejects with LabError if the file cannot be read at all. */
+/** A file that cannot be read is reported as a problem too. */
 export async function checkLesson(file: string): Promise<LessonCheck> {
   try {
     const info = readLessonInfo(file);
     const { steps } = info.kind === 'live' ? readLiveLesson(file) : await runLesson(await loadLesson(info));
     return { problems: [], info, steps: steps.length };
   } catch (error) {
-    return { problems: problemsOf(error), steps: 0 };
+    return { problems: problemsOf(error, file), steps: 0 };
   }
 }

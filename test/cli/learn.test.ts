@@ -72,6 +72,14 @@ test("a teacher's words are printed intact without a UTF-8 locale", async () => 
   expect((await halab('learn', file, '--print')).out).toMatch(/^Réplication 复制\n====/);
 });
 
+test('check continues after files that it cannot read', async () => {
+  const binary = join(home, 'binary.yaml');
+  writeFileSync(binary, Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0xff, 0xfe, 1]));
+  const files = [join(home, 'missing.yaml'), home, binary, findLesson('sync-diff').file];
+  const { code, out } = await halab('learn', 'check', ...files, '--json');
+  expect([code, ...JSON.parse(out).map(({ ok }) => ok)]).toEqual([1, false, false, false, true]);
+});
+
 test('check names the file and the line, and --html does not overwrite a lesson', async () => {
   const file = join(home, 'mine.yaml');
   const good = findLesson('sync-diff').file;

@@ -9,8 +9,11 @@ export function lessonError(file: string, found: readonly Omit<LessonProblem, 'f
   return new LabError('BAD_LESSON', lines.slice(0, -1).join('\n'), { remedy, data: { file, problems } });
 }
 
-/** The problems that a `lessonError` carries. Rethrows any other error. */
-export function problemsOf(error: unknown): readonly LessonProblem[] {
-  if (!hasCode(error, 'BAD_LESSON')) throw error;
-  return error.data.problems as readonly LessonProblem[];
+/** The problems that a `lessonError` carries, or the reason why `file` is unreadable. Rethrows any other error. */
+export function problemsOf(error: unknown, file: string): readonly LessonProblem[] {
+  if (hasCode(error, 'BAD_LESSON')) return error.data.problems as readonly LessonProblem[];
+  if (!hasCode(error, 'CONFIG_MISSING', 'BAD_CONFIG', 'TOO_LARGE')) throw error;
+  const line = Number(error.data.line ?? 1);
+  const message = error.message.replace(`${file}: `, '').replace(`line ${line}: `, '');
+  return [{ file, line, message, remedy: error.remedy ?? 'Correct the file.' }];
 }
