@@ -4,8 +4,8 @@ title:
   en: Build an HA cluster by hand
   zh: 亲手搭建 HA 集群
 summary:
-  en: Type the real commands, from zkServer.sh start to the first failover.
-  zh: 亲手输入真实命令，从 zkServer.sh start 一直做到第一次故障转移。
+  en: Type the real commands, from zkServer.sh start to the first failover
+  zh: 亲手输入真实命令，从 zkServer.sh start 一直做到第一次故障转移
 intro:
   en: >-
     You have three hosts: m1, m2 and m3. They are configured, but nothing is formatted or running. The cluster is

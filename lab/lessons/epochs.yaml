@@ -4,8 +4,8 @@ title:
   en: Two actives, one writer
   zh: 两个 active，一个写入者
 summary:
-  en: JournalNodes accept only the larger epoch; recovery of the open segment.
-  zh: JournalNode 只认更大的 epoch；未封存的日志段如何恢复。
+  en: JournalNodes accept only the larger epoch; recovery of the open segment
+  zh: JournalNode 只认更大的 epoch；未封存的日志段如何恢复
 
 cluster:
   nodes: [c1, nn1, jn1, jn2, jn3, nn2]
@@ -46,9 +46,9 @@ steps:
     group: true
     say:
       en: >-
-        nn2 has been told to become active. Before it may write, it needs an epoch of its own, so it asks for the
-        highest one so far. A majority answers 1.
-      zh: nn2 接到了成为 active 的指令。写日志之前，它得先有自己的 epoch，于是询问目前最大的 epoch 是多少。过半的 JournalNode 回答：1。
+        The attempt to reach nn1 times out, after 2 s here and 40 s by default, and nn2 is told to become active.
+        Before it may write, it needs an epoch of its own, so it asks for the highest one so far. A majority answers 1.
+      zh: 连接 nn1 超时（本课为 2 秒，默认 40 秒）之后，nn2 接到了成为 active 的指令。写日志之前，它得先有自己的 epoch，于是询问目前最大的 epoch 是多少。过半的 JournalNode 回答：1。
 
   - event: { type: WriterEpochEstablished, on: nn2, fields: { epoch: 2 } }
     group: true

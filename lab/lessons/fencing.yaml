@@ -4,8 +4,8 @@ title:
   en: Fencing the old active
   zh: 隔离旧的 active
 summary:
-  en: Graceful fencing, sshfence and shell; why sshfence alone can hang.
-  zh: 优雅隔离、sshfence 与 shell，以及主机宕机时只配 sshfence 为什么会卡住。
+  en: Graceful fencing, sshfence and shell; why sshfence alone can hang
+  zh: 优雅隔离、sshfence 与 shell，以及主机宕机时只配 sshfence 为什么会卡住
 
 cluster:
   nodes: [nn1, zkfc1, zk, zkfc2, nn2, sshd2]

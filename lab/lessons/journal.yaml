@@ -4,8 +4,8 @@ title:
   en: The shared edit log
   zh: 共享编辑日志
 summary:
-  en: Majority writes, segments, the standby's tailing, and checkpoints.
-  zh: 过半写入、日志段、standby 追读日志，以及检查点。
+  en: Majority writes, segments, the standby's tailing, and checkpoints
+  zh: 过半写入、日志段、standby 追读日志，以及检查点
 
 cluster:
   nodes: [c1, nn1, jn1, jn2, jn3, nn2]

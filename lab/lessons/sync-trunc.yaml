@@ -22,8 +22,8 @@ steps:
     say:
       en: >-
         zk3 leads epoch 5, and all servers have committed 0x500000002. A returning server can have too little in its
-        log, but it can also have too much.
-      zh: zk3 是 epoch 5 的 leader，所有服务器都已提交到 0x500000002。重新加入的服务器，日志里的内容可能少了，也可能多了。
+        log, but it can also have too much. The client c2 is connected to zk3; c1 starts later.
+      zh: zk3 是 epoch 5 的 leader，所有服务器都已提交到 0x500000002。重新加入的服务器，日志里的内容可能少了，也可能多了。客户端 c2 连接着 zk3，c1 稍后才启动。
 
   - net: {cut: {from: zk3, to: [zk1, zk2]}}
   - run: {on: c2, command: create /lost}

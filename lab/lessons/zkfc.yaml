@@ -4,8 +4,8 @@ title:
   en: Automatic failover with ZKFC
   zh: ZKFC 与自动故障转移
 summary:
-  en: HealthMonitor, ActiveStandbyElector, the lock and the breadcrumb.
-  zh: 跟随一次故障转移，认识 HealthMonitor、ActiveStandbyElector、锁和 breadcrumb。
+  en: HealthMonitor, ActiveStandbyElector, the lock and the breadcrumb
+  zh: 跟随一次故障转移，认识 HealthMonitor、ActiveStandbyElector、锁和 breadcrumb
 
 cluster:
   nodes: [nn1, zkfc1, zk, zkfc2, nn2]
