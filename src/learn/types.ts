@@ -91,6 +91,12 @@ export interface Step {
   readonly question?: Question;
 }
 
+/** The command of a `run` step. */
+export interface NodeCommand {
+  readonly node: string;
+  readonly command: string;
+}
+
 /**
  * A learner's intervention at `step`, an index into the run that the preceding what-ifs produce. `drop` and `delay`
  * replace that step; the others follow it.
@@ -101,6 +107,7 @@ export type WhatIf = { readonly step: number } & (
   | { readonly type: 'crash' | 'restart'; readonly node: string }
   | { readonly type: 'cut'; readonly between: readonly [string, string] }
   | { readonly type: 'heal' }
+  | ({ readonly type: 'run' } & NodeCommand)
 );
 
 export interface WhatIfChoice {
@@ -120,6 +127,8 @@ export interface Run {
   readonly nodes: readonly string[];
   readonly steps: readonly Step[];
   readonly closing: Closing;
+  /** The distinct commands of the lesson's steps. A what-if can run any of them. */
+  readonly commands: readonly NodeCommand[];
   /** The what-ifs that took effect, in order. */
   readonly whatIfs: readonly WhatIf[];
   /** The index of the step that shows the last what-if. Absent if there is none. */

@@ -53,6 +53,17 @@ export function interferenceCaption({ from, to, label }: Message, interference: 
   };
 }
 
+export function commandCaption(node: string, command: string): Text {
+  return { en: `${node} runs "${command}".`, zh: `${node} 执行“${command}”。` };
+}
+
+export function rejectionCaption(node: string, command: string): Text {
+  return {
+    en: `${node} cannot run "${command}" in its current state, so it sends nothing.`,
+    zh: `${node} 在当前状态下无法执行“${command}”，没有发出任何消息。`,
+  };
+}
+
 export function resultCaption(node: string, command: string, outcome: string): Text {
   return {
     en: `On ${node}, "${command}" ends with ${outcome}.`,

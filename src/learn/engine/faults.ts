@@ -65,7 +65,7 @@ export function injectStep(cluster: SimCluster, step: ScriptStep): Note[] {
 
 export function injectWhatIf(
   cluster: SimCluster,
-  whatIf: Exclude<WhatIf, { message: number }>,
+  whatIf: Exclude<WhatIf, { type: 'drop' | 'delay' | 'run' }>,
 ): { row: Note; caption: Text } {
   if (whatIf.type === 'heal')
     return {

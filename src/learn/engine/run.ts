@@ -13,7 +13,7 @@ import { injectStep, injectWhatIf } from './faults.js';
 import { Filter } from './filter.js';
 import type { Interference } from './pipe.js';
 import { Simulation, type Occurrence } from './simulation.js';
-import { branchStepOf } from './what-if.js';
+import { branchStepOf, commandsOf } from './what-if.js';
 
 /** A what-if shows at most this many steps. The rest still runs and is checked. */
 const MOST_WHAT_IF_STEPS = 120;
@@ -62,6 +62,7 @@ class Playback {
       nodes: cluster.nodes,
       steps: this.#steps,
       closing,
+      commands: commandsOf(steps),
       whatIfs: this.#applied,
       ...(last && { branchStep: branchStepOf(last) }),
       violations: this.#simulation.violations.list.map(({ check, message }) => ({ check, message })),
@@ -225,7 +226,8 @@ class Playback {
     this.#steps.push({ atMs, rows, nodes: this.#states(), cuts: this.#simulation.cuts(), ...narration });
     const [whatIf] = this.#remaining;
     if (whatIf === undefined || 'message' in whatIf || branchStepOf(whatIf) !== this.#steps.length) return;
-    const { row, caption } = injectWhatIf(this.#simulation.stage.cluster, whatIf);
+    const { row, caption } =
+      whatIf.type === 'run' ? this.#simulation.tryRun(whatIf) : injectWhatIf(this.#simulation.stage.cluster, whatIf);
     this.#addAction(row);
     this.#branch(caption);
   }

@@ -1,13 +1,20 @@
 /** A lesson's cluster in the simulator, as a sequence of occurrences: messages, events, log lines and results. */
 import { drive } from '../../arena/sim-drive.js';
+import { hasCode } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
 import { linkState, type Place } from '../../base/fault-policy.js';
 import { watch } from '../../campaign/campaign.js';
 import { Violations } from '../../checks/check.js';
 import { createWorld, type World } from '../../host/sim/index.js';
 import { STEP_LIMIT_MS } from '../format/step.js';
-import type { Fields, Message, NodeState, Note, Row, Step, Text } from '../types.js';
-import { interferenceCaption, resultCaption, undeliveredCaption } from './captions.js';
+import type { Fields, Message, NodeCommand, NodeState, Note, Row, Step, Text } from '../types.js';
+import {
+  commandCaption,
+  interferenceCaption,
+  rejectionCaption,
+  resultCaption,
+  undeliveredCaption,
+} from './captions.js';
 import { fieldsOf, verbatim } from './fields.js';
 import type { Interference, Traffic, Transit } from './pipe.js';
 import type { ClusterPlan, Stage } from './stage.js';
@@ -27,6 +34,9 @@ export interface Occurrence {
   /** Set if the message was dropped or delayed on purpose. */
   readonly interference?: Interference;
 }
+
+/** Lets a node that the learner has just restarted start before it receives a command. */
+const COMMAND_DELAY_MS = 5;
 
 export class Simulation {
   readonly world: World;
@@ -91,12 +101,22 @@ export class Simulation {
 
   /** Starts a command. Its outcome is a later occurrence, unless the command is invalid. */
   run(process: string, command: string, onInvalid: (error: unknown) => void): Note {
-    this.stage.run(process, command).then((outcome) => {
-      const row = this.#note('event', process, verbatim(outcome), { command, outcome });
-      const caption = resultCaption(process, command, outcome);
-      this.#queue.push({ source: 'result', type: outcome, process, row, caption, isRoutine: true });
-    }, onInvalid);
+    this.stage.run(process, command).then((outcome) => this.#onResult(process, command, outcome), onInvalid);
     return this.#note('command', process, verbatim(command), { command });
+  }
+
+  /** Starts a learner's command. It may not suit the node's state, like a second `lock`; that is an outcome too. */
+  tryRun({ node, command }: NodeCommand): { row: Note; caption: Text } {
+    new Promise<void>((resolve) => this.world.at(COMMAND_DELAY_MS, resolve))
+      .then(() => this.stage.run(node, command))
+      .then(
+        (outcome) => this.#onResult(node, command, outcome),
+        (error: unknown) => {
+          if (!hasCode(error, 'USAGE')) throw error;
+          this.#onResult(node, command, 'rejected', rejectionCaption(node, command));
+        },
+      );
+    return { row: this.#note('command', node, verbatim(command), { command }), caption: commandCaption(node, command) };
   }
 
   /** Runs a command `count` times at once. Its messages are not reported, so the roles can batch them. */
@@ -130,6 +150,16 @@ export class Simulation {
 
   #note(kind: Note['kind'], process: string, label: Text, fields: Fields): Note {
     return { kind, nodes: this.lifelines([process]), label, fields };
+  }
+
+  #onResult(
+    process: string,
+    command: string,
+    outcome: string,
+    caption: Text = resultCaption(process, command, outcome),
+  ): void {
+    const row = this.#note('event', process, verbatim(outcome), { command, outcome });
+    this.#queue.push({ source: 'result', type: outcome, process, row, caption, isRoutine: true });
   }
 
   #onEvent(event: StampedEvent): void {

@@ -1,10 +1,16 @@
 /** The interventions that a learner can choose at a step. */
-import type { Run, WhatIf, WhatIfChoice } from '../types.js';
+import type { ScriptStep } from '../format/step.js';
+import type { NodeCommand, Run, WhatIf, WhatIfChoice } from '../types.js';
 
 const DELAY_S = 5;
 
 export function pairsOf(nodes: readonly string[]): (readonly [string, string])[] {
   return nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => [a, b] as const));
+}
+
+export function commandsOf(steps: readonly ScriptStep[]): NodeCommand[] {
+  const all = steps.flatMap(({ run }) => (run ? [{ node: run.on, command: run.command }] : []));
+  return [...new Map(all.map((each) => [`${each.node} ${each.command}`, each])).values()];
 }
 
 /** The index of the step that shows the what-if. */
@@ -45,5 +51,8 @@ export function whatIfChoices(run: Run, step: number): WhatIfChoice[] {
         `切断 ${a} 与 ${b} 之间的链路`,
       );
   if (cuts.length > 0) offer({ step, type: 'heal' }, 'Heal all links', '恢复所有链路');
+  for (const { node, command } of run.commands)
+    if (nodes.some(({ id, status }) => id === node && status === 'up'))
+      offer({ step, type: 'run', node, command }, `Run on ${node}: ${command}`, `在 ${node} 上执行：${command}`);
   return choices;
 }

@@ -81,7 +81,10 @@ export const BINDINGS = {
     label: 'w',
     when: onSlide,
     footer: { en: 'what if', zh: '假设' },
-    help: { en: 'What if: drop, delay, crash, restart or cut a link', zh: '假设：丢弃、延迟、崩溃、重启或切断链路' },
+    help: {
+      en: 'What if: drop, delay, crash, restart, cut a link or run a command',
+      zh: '假设：丢弃、延迟、崩溃、重启、切断链路或执行命令',
+    },
   },
   nodes: {
     keys: ['tab'],

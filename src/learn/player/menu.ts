@@ -1,4 +1,4 @@
-/** The what-if menu: first the kind of fault, then its target. */
+/** The what-if menu: first the kind of intervention, then its target. */
 import { whatIfChoices } from '../engine/what-if.js';
 import type { Run, Text, WhatIf, WhatIfChoice } from '../types.js';
 
@@ -14,6 +14,7 @@ const KINDS: Readonly<Record<WhatIf['type'], Text>> = {
   restart: { en: 'Restart a node', zh: '重启一个节点' },
   cut: { en: 'Cut a link', zh: '切断一条链路' },
   heal: { en: 'Heal links', zh: '恢复链路' },
+  run: { en: 'Run a command', zh: '执行一条命令' },
 };
 
 /** A kind with a single target is offered directly. */

@@ -52,7 +52,7 @@ const ENGLISH = {
   simulating: 'Simulating…',
   invariantsHold: 'invariants hold',
   violated: (count: number): string => `invariant violations: ${count}`,
-  branchEnd: 'End of this what-if. Esc returns to the lesson.',
+  branchEnd: 'End of this what-if. w adds to it; Esc returns to the lesson.',
 
   ending: 'Lesson complete',
   tryLive: 'Try it on live processes',
@@ -121,7 +121,7 @@ const CHINESE: Words = {
   simulating: '正在模拟…',
   invariantsHold: '不变式均成立',
   violated: (count) => `违反不变式 ${count} 处`,
-  branchEnd: '本次假设到此结束。按 Esc 返回课程。',
+  branchEnd: '本次假设到此结束。按 w 继续假设，按 Esc 返回课程。',
 
   ending: '本课结束',
   tryLive: '在真实进程上试一试',

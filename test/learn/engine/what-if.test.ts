@@ -58,3 +58,33 @@ test('a proposal survives the crash of its leader, which restarts as a follower'
   const earlier = { step: 0, type: 'crash', node: 'zk1' };
   expect(withWhatIf(restart, earlier)).toEqual([earlier]);
 });
+
+/** Chooses what-ifs by their labels, each at the step that shows the previous one. */
+async function choose(loaded, ...labels) {
+  let run = await runLesson(loaded);
+  for (const wanted of labels) {
+    const { whatIf } = whatIfChoices(run, run.branchStep ?? 0).find(({ label }) => label.en === wanted);
+    run = await runLesson(loaded, withWhatIf(run, whatIf));
+  }
+  return run;
+}
+
+test.each([
+  [['Crash zk3'], 'OK', true],
+  [['Restart c1'], 'OK', true],
+  [['Crash zk3', 'Crash zk2'], 'ConnectionLoss', false],
+])('after %j, a write ends with %s', async (faults, outcome, isCommitted) => {
+  const run = await choose(lesson, ...faults, 'Run on c1: set /x v1');
+  expect(run.steps.map(({ text }) => text.en)).toContain(`On c1, "set /x v1" ends with ${outcome}.`);
+  expect(hasWrite(run, 'zk1')).toBe(isCommitted);
+});
+
+test('each command is offered once, and only while its node is running', async () => {
+  const offered = whatIfChoices(await choose(lesson, 'Crash c1'), 1).filter(({ whatIf }) => whatIf.type === 'run');
+  expect(offered.map(({ label }) => label.en)).toEqual(['Run on c2: get /x', 'Run on c2: sync /x']);
+});
+
+test("a command that does not suit the client's state is explained", async () => {
+  const run = await choose(await bundled('locks'), 'Run on c1: elect /master', 'Run on c1: lock /q');
+  expect(run.steps.map(({ text }) => text.en).join()).toContain('c1 cannot run "lock /q"');
+});
