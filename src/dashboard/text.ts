@@ -2,8 +2,8 @@
  * Styled text: what a frame is made of. A painter (blessed), the SVG and the plain lines each turn it into their own
  * form, so that a screen is tested as text.
  */
-import stringWidth from 'string-width';
 import { printableLine } from '../base/printable.js';
+import { unicodeWidth } from './unicode-width.cjs';
 
 /** A closed set of meanings; painters choose the colours. */
 export const STYLES = ['plain', 'dim', 'strong', 'good', 'wait', 'bad', 'mark', 'key', 'selected'] as const;
@@ -36,7 +36,7 @@ export function plainText(line: Line): string {
 /** ASCII and the dashboard's own glyphs: one column per code unit, so that most text needs no segmentation. */
 const NARROW = /^[ -~·×±–—‘’“”…›←-↔\u2500-\u25cf✓✕]*$/;
 
-/** Common Chinese characters and punctuation: two columns per code unit. The first call of string-width is slow. */
+/** Common Chinese characters and punctuation: two columns per code unit. */
 const WIDE = /[\u3001-\u3011\u4e00-\u9fff\uff01-\uff5e]/g;
 
 let segmenter: Intl.Segmenter | undefined;
@@ -51,7 +51,7 @@ export function graphemesOf(text: string): readonly string[] {
 export function textWidth(text: string): number {
   if (NARROW.test(text)) return text.length;
   const columns = text.replace(WIDE, '  ');
-  return NARROW.test(columns) ? columns.length : stringWidth(text);
+  return NARROW.test(columns) ? columns.length : unicodeWidth(text);
 }
 
 export function lineWidth(line: Line): number {

@@ -72,6 +72,14 @@ test("a teacher's words are printed intact without a UTF-8 locale", async () => 
   expect((await halab('learn', file, '--print')).out).toMatch(/^Réplication 复制\n====/);
 });
 
+test('emoji in a lesson are wrapped as two columns each', async () => {
+  const file = join(home, 'emoji.yaml');
+  const source = readFileSync(findLesson('sync-diff').file, 'utf8');
+  writeFileSync(file, source.replace(/^title:(\n .*)+/m, `title: ${'🐘'.repeat(41)}`));
+  const { out } = await halab('learn', file, '--print', '--lang', 'zh');
+  expect(out.split('\n', 2)).toEqual(['🐘'.repeat(40), '🐘']);
+});
+
 test('check continues after files that it cannot read', async () => {
   const binary = join(home, 'binary.yaml');
   writeFileSync(binary, Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0xff, 0xfe, 1]));
