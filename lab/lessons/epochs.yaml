@@ -46,8 +46,8 @@ steps:
     group: true
     say:
       en: >-
-        The attempt to reach nn1 times out, after 2 s here and 40 s by default, and nn2 is told to become active.
-        Before it may write, it needs an epoch of its own, so it asks for the highest one so far. A majority answers 1.
+        The attempt to reach nn1 times out, after 2 s here and 40 s by default, and zkfc2 starts to promote nn2.
+        Before nn2 may write, it needs an epoch of its own, so it asks for the highest one so far. A majority answers 1.
       zh: 连接 nn1 超时（本课为 2 秒，默认 40 秒）之后，nn2 接到了成为 active 的指令。写日志之前，它得先有自己的 epoch，于是询问目前最大的 epoch 是多少。过半的 JournalNode 回答：1。
 
   - event: { type: WriterEpochEstablished, on: nn2, fields: { epoch: 2 } }

@@ -42,7 +42,7 @@ function stateOf(pid: number, fd: number | undefined): State {
 export class ProcessWatch {
   readonly #watched = new Map<number, { readonly fd: number | undefined; state: State }>();
 
-  /** The changes since the last call. Processes of other roles than these are no longer watched. */
+  /** Returns the changes since the last call, and stops watching any process that is not in `roles`. */
   poll(roles: readonly Pick<RoleStatus, 'id' | 'pid'>[]): readonly ProcessChange[] {
     for (const [pid, { fd }] of this.#watched) {
       if (roles.some((role) => role.pid === pid)) continue;
