@@ -1,5 +1,4 @@
 /** What the commands that break a lab have in common: whom their words mean, how long it lasts, what they say then. */
-import type { FaultOptions } from '../api/types.js';
 import { durationMs } from '../base/duration.js';
 import { faultLine } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
@@ -22,7 +21,7 @@ export function forMsOf({ for: text }: BreakOptions): number | undefined {
 /** Injects a fault into the lab that the options name, and prints it. */
 export async function inflict<Options extends BreakOptions>(
   options: Options,
-  inject: (lab: Lab, options: Omit<Options, 'for'> & FaultOptions) => Promise<FaultInForce>,
+  inject: (lab: Lab, options: Omit<Options, 'for'> & { readonly for: number | undefined }) => Promise<FaultInForce>,
 ): Promise<void> {
   const forMs = forMsOf(options);
   const lab = openLab(placeOf(options));

@@ -12,9 +12,9 @@ export const THREAD_DUMP_TIMEOUT = 'dfs.ha.zkfc.nn.http.timeout.ms';
 export const JOURNAL_TIMEOUT = 'dfs.qjournal.write-txns.timeout.ms';
 export const CONNECT_RETRY_INTERVAL = 'ipc.client.connect.retry.interval';
 export const SSH_TIMEOUT = 'dfs.ha.fencing.ssh.connect-timeout';
-const CONNECT_TIMEOUT = 'ipc.client.connect.timeout';
+export const CONNECT_TIMEOUT = 'ipc.client.connect.timeout';
 const FENCE_RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
-const SESSION_TIMEOUT = 'ha.zookeeper.session-timeout.ms';
+export const SESSION_TIMEOUT = 'ha.zookeeper.session-timeout.ms';
 
 /** The timers that can run in each phase, in the order in which they run. */
 const TIMERS: Readonly<Partial<Record<Phase, readonly string[]>>> = {

@@ -1,4 +1,6 @@
 /** How a drill injects each cause of an incident, and the symptom that shows that it took effect. */
+import { CORE_DEFAULTS } from '../../config/hadoop/gen/core-default.js';
+import { HDFS_DEFAULTS } from '../../config/hadoop/gen/hdfs-default.js';
 import { HEALTH_TIMEOUT, JOURNAL_TIMEOUT } from '../../report/waits.js';
 import type { CauseVariant, Diagnosis, Incident } from '../incident.js';
 
@@ -32,8 +34,8 @@ type ByCause<T> = Partial<Record<Diagnosis, (incident: Incident, variant: CauseV
 
 export const seconds = (ms: number): string => `${Math.round(ms / 100) / 10}s`;
 
-const DEFAULT_JOURNAL_TIMEOUT_MS = 20_000;
-const DEFAULT_HEALTH_TIMEOUT_MS = 45_000;
+const DEFAULT_JOURNAL_TIMEOUT_MS = Number(HDFS_DEFAULTS[JOURNAL_TIMEOUT]);
+const DEFAULT_HEALTH_TIMEOUT_MS = Number(CORE_DEFAULTS[HEALTH_TIMEOUT]);
 /** A majority of the default cluster's JournalNodes. */
 const MAJORITY = ['jn1', 'jn2'];
 const NOT_RESPONDING = { event: 'HealthChanged', role: '$active-zkfc', where: { to: 'SERVICE_NOT_RESPONDING' } };

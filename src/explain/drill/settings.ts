@@ -1,7 +1,6 @@
 /** The configuration of a drill that reproduces an incident: its timers and its fencing methods. */
-import { HEALTH_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../report/waits.js';
+import { HEALTH_TIMEOUT, SESSION_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../report/waits.js';
 import type { FenceAttempt, Incident } from '../incident.js';
-import { SESSION_TIMEOUT } from '../timing/timers.js';
 import { type Injection, seconds } from './faults.js';
 
 /** The session timeouts that the default cluster's ZooKeeper grants. */

@@ -4,6 +4,7 @@ import { keySet } from '../../config/hadoop/nameservice.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import type { Report } from '../../predict/prediction.js';
 import { hadoopWhere, zooWhere, type Subject } from '../../predict/subject.js';
+import { CONNECT_TIMEOUT, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SESSION_TIMEOUT } from '../../report/waits.js';
 import { lengthText } from '../../report/words.js';
 import type { Incident } from '../incident.js';
 import type { ExplainedIncident, Setting } from './explanation.js';
@@ -13,12 +14,12 @@ export type Predictor = (failure: FailureName, nameservice: string | undefined) 
 /** Looked up for every incident, so that a drill has them even if the logs do not show them. */
 const FAILOVER_TIMERS = [
   'ha.health-monitor.check-interval.ms',
-  'ha.health-monitor.rpc-timeout.ms',
-  'ha.zookeeper.session-timeout.ms',
+  HEALTH_TIMEOUT,
+  SESSION_TIMEOUT,
   'ha.failover-controller.graceful-fence.rpc-timeout.ms',
   'ha.failover-controller.new-active.rpc-timeout.ms',
-  'ipc.client.connect.timeout',
-  'dfs.qjournal.write-txns.timeout.ms',
+  CONNECT_TIMEOUT,
+  JOURNAL_TIMEOUT,
 ];
 const SECRET_KEY = /\.auth$|\.acl$|password|secret/;
 
@@ -98,12 +99,11 @@ function failureLike({ trigger, timers, fencing }: Incident): FailureName | unde
     case 'journal-timeout':
       return 'journal-majority-dark';
     case 'host-lost':
-      return 'ipc.client.connect.timeout' in timers ? 'host-dark' : 'host-killed';
+      return CONNECT_TIMEOUT in timers ? 'host-dark' : 'host-killed';
     case 'jvm-pause':
     case 'namenode-stalled':
       // The simulated NameNode stays frozen, and is found by the health check.
-      return 'ha.health-monitor.rpc-timeout.ms' in timers &&
-        !fencing.some(({ method, succeeded }) => method === 'graceful' && succeeded)
+      return HEALTH_TIMEOUT in timers && !fencing.some(({ method, succeeded }) => method === 'graceful' && succeeded)
         ? 'active-frozen'
         : undefined;
     default:

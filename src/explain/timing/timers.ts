@@ -2,6 +2,7 @@
 import type { Phase } from '../../report/stopwatch.js';
 import {
   CONNECT_RETRY_INTERVAL,
+  CONNECT_TIMEOUT,
   HEALTH_TIMEOUT,
   JOURNAL_TIMEOUT,
   SSH_TIMEOUT,
@@ -13,9 +14,6 @@ import { groupBy, isTimed, lengthMs, named, type Observation } from '../observat
 import { healthTimedOut } from '../rules/conditions.js';
 import { atOnset, type Condition, failing, first, inTakeover, where } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
-
-export const SESSION_TIMEOUT = 'ha.zookeeper.session-timeout.ms';
-const CONNECT_TIMEOUT = 'ipc.client.connect.timeout';
 
 const JOURNAL_KEYS: Readonly<Record<string, string>> = {
   'sendEdits': JOURNAL_TIMEOUT,

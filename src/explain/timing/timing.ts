@@ -1,11 +1,12 @@
 /** The times, timers and merged timeline of an incident. */
+import { SESSION_TIMEOUT } from '../../report/waits.js';
 import type { Diagnosis, Incident } from '../incident.js';
 import { byTime, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
 import type { Verdict } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
 import { phasesOf } from './phases.js';
 import { startOf } from './start.js';
-import { SESSION_TIMEOUT, sessionTimeoutOf, type Wait, waitsOf } from './timers.js';
+import { sessionTimeoutOf, type Wait, waitsOf } from './timers.js';
 
 const EXPIRY_TRIGGERS: readonly (Diagnosis | undefined)[] = ['zkfc-lost', 'zk-session-lost', 'host-lost'];
 

@@ -27,15 +27,17 @@ export interface ShellOptions extends PlaceOptions, ScriptOptions {
 
 /** Resolves with the shell's (or the command's) exit code. */
 export async function shell(
-  hostName: string | undefined,
-  command: readonly string[],
+  first: string | undefined,
+  rest: readonly string[],
   options: ShellOptions,
 ): Promise<number> {
   const { lab, made, warnings } = await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
   // Whoever types several lines need not read them before each.
   if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
-  if (options.isHostOptional && hostName !== undefined && !lab.plan.hosts.some(({ name }) => sameHost(name, hostName)))
-    return shell(undefined, [hostName, ...command], options);
+  const isCommand =
+    options.isHostOptional && first !== undefined && !lab.plan.hosts.some(({ name }) => sameHost(name, first));
+  const hostName = isCommand ? undefined : first;
+  const command = isCommand ? [first, ...rest] : rest;
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
   const env = shellEnvironment(lab, host.name);
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
