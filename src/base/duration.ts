@@ -14,10 +14,18 @@ export function durationMs(text: string, what: string): number {
   return Number(match[1]) * UNITS[match[2]!]!;
 }
 
-/** The largest unit that leaves a short number: `20 s`, `1.5 s`, `200 ms`, `2 min`. */
-export function durationText(ms: number): string {
-  const short = (value: number): string => String(Math.round(value * 10) / 10);
-  if (ms < 1000) return `${short(ms)} ms`;
-  if (ms < 120_000) return `${short(ms / 1000)} s`;
-  return ms < 7_200_000 ? `${short(ms / 60_000)} min` : `${short(ms / 3_600_000)} h`;
+/**
+ * A duration for people: `767 ms`, `1.24 s`, `45 s`, `12 min 5 s`, `3 h`. A value that counts up or down on a screen
+ * passes `decimals`, and then stays in seconds with that many decimals, so that its width does not jump.
+ */
+export function durationText(ms: number, decimals?: 0 | 1): string {
+  if (ms <= -0.5) return `-${durationText(-ms, decimals)}`;
+  if (decimals === undefined && ms < 999.5) return `${Math.abs(Math.round(ms))} ms`;
+  if (ms < 119_950) {
+    const text = Math.abs(ms / 1000).toFixed(decimals ?? (ms < 9995 ? 2 : 1));
+    return `${decimals === undefined ? Number(text) : text} s`;
+  }
+  const [count, large, small] =
+    ms < 7_199_500 ? [Math.round(ms / 1000), 'min', 's'] : [Math.round(ms / 60_000), 'h', 'min'];
+  return `${Math.floor(count / 60)} ${large}${count % 60 === 0 ? '' : ` ${count % 60} ${small}`}`;
 }

@@ -1,6 +1,6 @@
 /** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
+import { durationText } from '../base/duration.js';
 import type { RunResult } from '../report/result.js';
-import { lengthText } from '../report/words.js';
 
 export class Tally {
   readonly drill: string;
@@ -31,8 +31,8 @@ export class Tally {
     const spread =
       outages.length === 0
         ? ''
-        : `; longest outage ${lengthText(outages[Math.floor(outages.length / 2)]!)} ` +
-          `(median; ${lengthText(outages[0]!)} to ${lengthText(outages.at(-1)!)})`;
+        : `; longest outage ${durationText(outages[Math.floor(outages.length / 2)]!)} ` +
+          `(median; ${durationText(outages[0]!)} to ${durationText(outages.at(-1)!)})`;
     const verdict =
       this.first === undefined
         ? 'all passed'

@@ -31,12 +31,3 @@ export interface Rule {
   /** May throw a LabError of a value that does not parse: it is told once, whoever meets it. */
   readonly look: (subject: Subject) => readonly Omit<Finding, 'id' | 'severity'>[];
 }
-
-/** `8`, `1.5`, for sentences. */
-export function seconds(ms: number): string {
-  return `${Math.round(ms / 100) / 10} s`;
-}
-
-export function minutes(ms: number): string {
-  return ms < 120_000 ? seconds(ms) : `${Math.round(ms / 6000) / 10} min`;
-}

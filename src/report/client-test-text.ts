@@ -1,9 +1,9 @@
 /** The result of a client test as a table and as JUnit XML. */
+import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import { table } from '../tools/shared/terminal.js';
 import type { ClientDrillResult, ClientTestResult, FailedRun } from './client-test.js';
 import { type Case, suitesXml } from './junit.js';
-import { timeText } from './time-text.js';
 
 export function clientTestText({ drills, skipped }: ClientTestResult): string {
   const details = drills.flatMap((result) => {
@@ -15,8 +15,8 @@ export function clientTestText({ drills, skipped }: ClientTestResult): string {
     ...drills.map(({ drill, outcome, stallMs, healthyMs, runs }) => [
       drill,
       outcome,
-      stallMs === null ? '-' : `${(stallMs / 1000).toFixed(1)} s`,
-      healthyMs === null ? '-' : timeText(healthyMs),
+      stallMs === null ? '-' : durationText(stallMs, 1),
+      healthyMs === null ? '-' : durationText(healthyMs),
       String(runs.before + runs.during + runs.after),
       String(runs.failed),
     ]),
@@ -69,7 +69,7 @@ const OUTPUT_LINES = 40;
 
 function failureLines({ run, durationMs, exitCode, signal, timedOut, output }: FailedRun): readonly string[] {
   const ending = timedOut ? 'timed out' : signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;
-  const heading = `Run ${run} ${ending} after ${timeText(durationMs)}`;
+  const heading = `Run ${run} ${ending} after ${durationText(durationMs)}`;
   if (output.trim() === '') return [`${heading}, without output.`];
   const lines = output.trimEnd().split(/\r?\n/).slice(-OUTPUT_LINES);
   return [`${heading}.`, ...lines.map((line) => `| ${line}`)];

@@ -1,6 +1,6 @@
 /** The result of a client test: what the runs of a user's command during a drill amount to. */
+import { durationText } from '../base/duration.js';
 import type { RunResult } from './result.js';
-import { timeText } from './time-text.js';
 
 /** One run of the command. Times are in milliseconds on a monotonic clock. */
 export interface CommandRun {
@@ -137,7 +137,7 @@ function warningsOf({ drill, faultAtMs, healedAtMs, longestFaultMs }: Observed, 
   const faultMs = longestFaultMs ?? healedAtMs - faultAtMs;
   if (healthyMs > faultMs)
     warnings.push(
-      `A run takes ${timeText(healthyMs)}, but the fault lasts only ${timeText(faultMs)}, so the command may have ` +
+      `A run takes ${durationText(healthyMs)}, but the fault lasts only ${durationText(faultMs)}, so the command may have ` +
         'made no call during it. Use a shorter command.',
     );
   return warnings;

@@ -1,7 +1,8 @@
 /** Two runs side by side: what the second one does differently, with its sign; percent where there is a whole. */
+import { durationText } from '../base/duration.js';
 import type { ExpectationResult, RunResult } from './result.js';
 import { PHASES } from './stopwatch.js';
-import { lengthText, PHASE_WORDS } from './words.js';
+import { PHASE_WORDS } from './words.js';
 import { pairExpectations } from './pair-expectations.js';
 
 export interface Compared {
@@ -59,7 +60,7 @@ const words = (what: string, a: string, b: string): Compared => ({
 });
 
 const length = (what: string, a: number | undefined, b: number | undefined): Compared =>
-  compared(what, a, b, lengthText);
+  compared(what, a, b, durationText);
 
 const count = (what: string, a: number | undefined, b: number | undefined): Compared => compared(what, a, b, String);
 

@@ -1,11 +1,11 @@
 /** One failover in sentences. Durations and keys are left out: reports show them beside each phase. Pure. */
+import { durationText } from '../base/duration.js';
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
 import type { StampedEvent } from '../base/events.js';
 import type { Failover } from './result.js';
 import type { Phase } from './stopwatch.js';
-import { timesText, timeText } from './time-text.js';
 import { CONNECT_RETRY_INTERVAL, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from './waits.js';
-import { plural } from './words.js';
+import { plural, timesText } from './words.js';
 
 type Of<T extends StampedEvent['type']> = Extract<StampedEvent, { type: T }>;
 
@@ -51,7 +51,7 @@ class FailoverStory {
     const { beganMs, cause } = this.#failover;
     // Its time is said once.
     const what = cause?.replace(/ at [\d.]+ m?s$/, '') ?? 'a failover began without an injected fault';
-    return `At ${timeText(beganMs)}: ${what}.`;
+    return `At ${durationText(beganMs)}: ${what}.`;
   }
 
   // --- who noticed

@@ -1,11 +1,12 @@
 /** What happened in a run, in sentences drawn from its events, and the timers that its failovers waited for. Pure. */
+import { durationText } from '../base/duration.js';
+import { timesText } from './words.js';
 import { mappedRoles, type ClusterMap } from '../base/cluster-map.js';
 import type { StampedEvent } from '../base/events.js';
 import type { RoleEnded } from '../arena/arena.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { explainFailover } from './explain-failover.js';
 import type { RunResult } from './result.js';
-import { timesText, timeText } from './time-text.js';
 import { waitsOf } from './waits.js';
 
 export interface ExplainFacts {
@@ -77,7 +78,8 @@ function ended({ ends, map }: ExplainFacts): readonly string[] {
     .filter(({ end }) => roles.has(end.role) && (end.how === 'exit' || end.how === 'crash') && end.code !== 0)
     .slice(0, 4)
     .map(
-      ({ atMs, end }) => `${end.role} exited with code ${end.code} at ${timeText(atMs)}: ${quotedError(end.reason)}`,
+      ({ atMs, end }) =>
+        `${end.role} exited with code ${end.code} at ${durationText(atMs)}: ${quotedError(end.reason)}`,
     );
 }
 

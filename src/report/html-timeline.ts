@@ -1,4 +1,5 @@
 /** The drawn part of the page: the whole run, then each failover (or the outage, where there was none) near by. */
+import { durationText } from '../base/duration.js';
 import { xmlText } from '../base/xml-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Failover, RunResult } from './result.js';
@@ -8,7 +9,7 @@ import type { Figure } from './figure.js';
 import { waitTexts } from './phase-bars.js';
 import type { Phase } from './stopwatch.js';
 import { storyOf, type Story } from './story.js';
-import { handoverText, lengthText, momentText, phasesOf, PHASE_WORDS } from './words.js';
+import { handoverText, momentText, phasesOf, PHASE_WORDS } from './words.js';
 
 /** So many failovers are shown near by; a run that flaps has more. */
 const NEAR_BY = 6;
@@ -50,7 +51,7 @@ export function timelineSection(result: RunResult, entries: readonly Entry[]): s
     legend(result.client !== undefined || story.client.acks.length > 0),
     figure(
       layoutFigure(story, whole),
-      `the whole run, ${lengthText(story.durationMs)}`,
+      `the whole run, ${durationText(story.durationMs)}`,
       'The whole run. Bars show the state of each role. Hover over a dot to read its event.',
     ),
     ...views.map(({ title, caption, view }) => {
@@ -71,13 +72,13 @@ function figure(drawn: Figure, label: string, caption: string): string {
 
 function nameOf(failover: Failover, index: number, of: number): string {
   const number = of > 1 ? `failover ${index + 1}` : 'failover';
-  return `${number} ${handoverText(failover)}: ${lengthText(failover.times.totalMs)}`;
+  return `${number} ${handoverText(failover)}: ${durationText(failover.times.totalMs)}`;
 }
 
 function wholeSpan(failover: Failover, index: number, of: number): NamedSpan {
   const { beganMs, times } = failover;
   const name = nameOf(failover, index, of);
-  const text = of > 2 ? `${index + 1}: ${lengthText(times.totalMs)}` : name;
+  const text = of > 2 ? `${index + 1}: ${durationText(times.totalMs)}` : name;
   return { fromMs: beganMs, toMs: beganMs + times.totalMs, text, title: `${name}, from ${momentText(beganMs)} s` };
 }
 
@@ -108,7 +109,7 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
       view: {
         ...around(failover.beganMs, failover.times.totalMs),
         spans: phases.map(({ phase, beganMs, lengthMs }) => {
-          const text = `${PHASE_WORDS[phase].name} ${lengthText(lengthMs)}`;
+          const text = `${PHASE_WORDS[phase].name} ${durationText(lengthMs)}`;
           return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${PHASE_WORDS[phase].what}` };
         }),
       },
@@ -120,7 +121,7 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
   if (longestOutageMs > story.durationMs / 2) return [];
   return [
     {
-      title: `The longest outage: ${lengthText(longestOutageMs)}`,
+      title: `The longest outage: ${durationText(longestOutageMs)}`,
       caption: 'No NameNode took over.',
       view: { ...around(longestOutageAtMs, longestOutageMs), spans: [] },
     },

@@ -3,6 +3,7 @@
  * than the style and the script that it holds.
  */
 import { createHash } from 'node:crypto';
+import { durationText } from '../base/duration.js';
 import { xmlText } from '../base/xml-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Recorded } from './recorded.js';
@@ -11,7 +12,7 @@ import { eventsSection } from './html-events.js';
 import { timelineSection } from './html-timeline.js';
 import { PAGE_SCRIPT } from './page-script.js';
 import { PAGE_STYLE } from './page-style.js';
-import { dateText, handoverText, lengthText, momentText, plural, verdictWord } from './words.js';
+import { dateText, handoverText, momentText, plural, verdictWord } from './words.js';
 
 export function htmlReport(
   result: RunResult,
@@ -84,7 +85,7 @@ type FigureItem = readonly [name: string, value: string, isBad?: boolean];
 function figures({ client, failovers, durationMs }: RunResult): string {
   const items: FigureItem[] = [];
   if (client !== undefined) {
-    items.push(['longest outage', lengthText(client.longestOutageMs)]);
+    items.push(['longest outage', durationText(client.longestOutageMs)]);
     items.push(['acknowledged writes', client.acknowledged.toLocaleString('en-US')]);
     items.push(['retried / failed', `${client.retried} / ${client.failed}`]);
     items.push(['lost', String(client.lost.length), client.lost.length > 0]);
@@ -92,7 +93,7 @@ function figures({ client, failovers, durationMs }: RunResult): string {
   const [only] = failovers;
   if (failovers.length > 1) items.push(['failovers', String(failovers.length)]);
   else items.push(['failover', only === undefined ? 'none' : handoverText(only)]);
-  items.push(['duration', lengthText(durationMs)]);
+  items.push(['duration', durationText(durationMs)]);
   return figureList(items);
 }
 
@@ -164,7 +165,7 @@ function steps({ steps: all }: RunResult): string {
         ? [error, 't-bad']
         : doneMs === undefined
           ? ['not done', 't-wait']
-          : [`done in ${lengthText(doneMs - begunMs)}`, 't-dim'],
+          : [`done in ${durationText(doneMs - begunMs)}`, 't-dim'],
     ]),
   );
   return section('Steps', ['at', 'step', ''], rows);

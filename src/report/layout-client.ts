@@ -1,8 +1,9 @@
 /** The client's strip: how many writes were acknowledged when, and where there were none. Pure. */
+import { durationText } from '../base/duration.js';
 import { bucketsOf, type ClientStory } from './client-strip.js';
 import type { DrawnClient } from './figure.js';
 import { beside, Rows, textWidth, xOf, type Scale } from './place.js';
-import { lengthText, momentText } from './words.js';
+import { momentText } from './words.js';
 
 const HEIGHT = 40;
 /** A bar is at least so wide. */
@@ -38,7 +39,7 @@ export function layoutClient(
           y: y + HEIGHT - height,
           width: Math.max(1, width - 0.8),
           height,
-          title: `${Math.max(1, Math.round(value))} acknowledged in ${lengthText(bucketMs)} from ${momentText(atMs)} s`,
+          title: `${Math.max(1, Math.round(value))} acknowledged in ${durationText(bucketMs)} from ${momentText(atMs)} s`,
         },
       ];
     }),
@@ -48,7 +49,7 @@ export function layoutClient(
       .map((gap) => {
         const x = xOf(scale, gap.fromMs);
         const gapWidth = Math.max(1.5, xOf(scale, gap.toMs) - x);
-        const text = lengthText(gap.toMs - gap.fromMs);
+        const text = durationText(gap.toMs - gap.fromMs);
         const room = textWidth(text, 12);
         const at = room + 6 <= gapWidth ? x + (gapWidth - room) / 2 : beside(x + gapWidth, room, left, right);
         const isFree = rows.place(at - 3, at + room + 3) !== undefined;

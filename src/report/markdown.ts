@@ -1,9 +1,10 @@
 /** A run as Markdown: for an issue, a pull request's summary, a wiki. */
+import { durationText } from '../base/duration.js';
 import { printableLine } from '../base/printable.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PHASES } from './stopwatch.js';
-import { handoverText, lengthText, momentText, PHASE_WORDS, plural, verdictWord } from './words.js';
+import { handoverText, momentText, PHASE_WORDS, plural, verdictWord } from './words.js';
 
 const MARKS = {
   passed: '✅ passed',
@@ -35,7 +36,13 @@ export function markdown(result: RunResult, notes: readonly string[] = [], state
 
 function head({ drill, mode, seed, profile, id, durationMs }: RunResult, verdict: keyof typeof MARKS): string {
   const how = mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
-  const facts = [`drill ${code(drill)}`, how, `profile ${inline(profile)}`, lengthText(durationMs), `run ${code(id)}`];
+  const facts = [
+    `drill ${code(drill)}`,
+    how,
+    `profile ${inline(profile)}`,
+    durationText(durationMs),
+    `run ${code(id)}`,
+  ];
   return [`**${MARKS[verdict]}**`, ...facts].join(' · ');
 }
 
@@ -43,7 +50,7 @@ function client({ client: view }: RunResult): string {
   if (view === undefined) return '';
   const lost = view.lost.length === 0 ? '0 lost' : `**${view.lost.length} lost**`;
   const lines = [
-    `Client: longest outage **${lengthText(view.longestOutageMs)}**, ${view.acknowledged} acknowledged, ` +
+    `Client: longest outage **${durationText(view.longestOutageMs)}**, ${view.acknowledged} acknowledged, ` +
       `${view.retried} retried, ${view.failed} failed, ${lost}.`,
     ...view.lost.slice(0, 10).map((lost) => `- lost: ${inline(lost)}`),
     ...(view.lost.length > 10 ? [`- … and ${view.lost.length - 10} more`] : []),
@@ -62,10 +69,10 @@ function failovers({ failovers: all }: RunResult): string {
       row([
         handoverText(failover),
         `${momentText(failover.beganMs)} s`,
-        lengthText(failover.times.totalMs),
+        durationText(failover.times.totalMs),
         ...PHASES.map((phase) => {
           const length = failover.times.phases[phase];
-          return length === undefined ? '–' : lengthText(length);
+          return length === undefined ? '–' : durationText(length);
         }),
       ]),
     ),

@@ -1,9 +1,9 @@
 /** A failover as one bar per phase, with the keys that governed it. */
+import { durationText } from '../base/duration.js';
 import type { Failover, PhaseWait } from './result.js';
 import type { Phase } from './stopwatch.js';
 import type { TextPage } from './text-page.js';
-import { timeText } from './time-text.js';
-import { handoverText, lengthText, PHASE_WORDS, phasesOf } from './words.js';
+import { handoverText, PHASE_WORDS, phasesOf } from './words.js';
 
 const LABEL_COLUMNS = 20;
 const MEANING_COLUMNS = Math.max(...Object.values(PHASE_WORDS).map(({ what }) => what.length));
@@ -11,14 +11,18 @@ const MEANING_COLUMNS = Math.max(...Object.values(PHASE_WORDS).map(({ what }) =>
 /** `key = 1 s (default)` for each timer of a phase. */
 export function waitTexts({ waits = [] }: Failover, phase: Phase): readonly string[] {
   const text = ({ key, valueMs, count, source }: PhaseWait): string =>
-    `${key} = ${timeText(valueMs)} (${source}${count > 1 ? `, ${count} times` : ''})`;
+    `${key} = ${durationText(valueMs)} (${source}${count > 1 ? `, ${count} times` : ''})`;
   return waits.filter((wait) => wait.phase === phase).map(text);
 }
 
 /** `scaleMs` is the length of a full bar; by default, the failover's own. */
 export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Failover', scaleMs?: number): void {
   page.gap();
-  page.paragraph('', [`${heading} ${handoverText(failover)}`, 'strong'], ` took ${lengthText(failover.times.totalMs)}`);
+  page.paragraph(
+    '',
+    [`${heading} ${handoverText(failover)}`, 'strong'],
+    ` took ${durationText(failover.times.totalMs)}`,
+  );
   const rows = phasesOf(failover).map(({ phase, lengthMs }) => ({
     ...PHASE_WORDS[phase],
     lengthMs,
@@ -41,7 +45,7 @@ export function addPhaseRows(page: TextPage, rows: readonly PhaseRow[], scaleMs:
   for (const { name, what, lengthMs, waits } of rows) {
     const bar = page.bar(lengthMs / Math.max(1, scaleMs), cells).padEnd(cells);
     const meaning = LABEL_COLUMNS + cells + 2 + MEANING_COLUMNS <= width ? `  ${what}` : '';
-    page.line(`  ${name.padEnd(8)}${lengthText(lengthMs).padStart(8)}  `, [bar, 'accent'], meaning);
+    page.line(`  ${name.padEnd(8)}${durationText(lengthMs).padStart(8)}  `, [bar, 'accent'], meaning);
     for (const text of waits)
       page.paragraph(' '.repeat(LABEL_COLUMNS + text.length <= width ? LABEL_COLUMNS : 4), [text, 'strong']);
   }

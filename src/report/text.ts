@@ -1,9 +1,10 @@
 /** A run as text for a terminal: the verdict and the outage, what failed, a bar per phase, then the details. */
+import { durationText } from '../base/duration.js';
 import { addPhaseBars } from './phase-bars.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PLAIN_STYLE, TextPage, type TextStyle, type Tone } from './text-page.js';
-import { lengthText, momentText, plural, verdictWord } from './words.js';
+import { momentText, plural, verdictWord } from './words.js';
 
 export interface ReportOptions {
   readonly style?: TextStyle;
@@ -26,7 +27,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const { style = PLAIN_STYLE, verbose = false, brief = false, state } = options;
   const { client, failovers, explanation } = result;
   const page = new TextPage(style);
-  const outage = client === undefined ? undefined : `Outage ${lengthText(client.longestOutageMs)}`;
+  const outage = client === undefined ? undefined : `Outage ${durationText(client.longestOutageMs)}`;
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
   for (const note of notes) page.paragraph('note: ', note);
@@ -84,13 +85,13 @@ function addTotals(page: TextPage, result: RunResult): void {
       `${acknowledged} acknowledged, ${lost.length} lost, ${failed} failed, ${retried} retried`,
     );
     if (ensembleOutageMs !== undefined)
-      page.paragraph('ZooKeeper  ', `at most ${lengthText(ensembleOutageMs)} between two writes`);
+      page.paragraph('ZooKeeper  ', `at most ${durationText(ensembleOutageMs)} between two writes`);
   }
   if (expectations.length > 0) {
     const passed = `${expectations.filter(({ held }) => held).length} of ${plural(expectations.length, 'expectation')}`;
     page.paragraph('Checks     ', `${passed} passed, ${plural(violations.length, 'invariant violation')}`);
   }
   const how = result.mode === 'sim' ? `simulated${seed === undefined ? '' : `, seed ${seed}`}` : 'live';
-  page.paragraph('Run        ', `${result.id} (${how}, profile ${result.profile}, ${lengthText(result.durationMs)})`);
+  page.paragraph('Run        ', `${result.id} (${how}, profile ${result.profile}, ${durationText(result.durationMs)})`);
   page.line('Repeat     ', result.repeat);
 }

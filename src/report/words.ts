@@ -1,16 +1,6 @@
 /** How reports say lengths, moments and names. */
+import { durationText } from '../base/duration.js';
 import { PHASES, type Phase } from './stopwatch.js';
-
-/** `767 ms`, `1.24 s`, `71.0 s`, `12 min 5 s`. */
-export function lengthText(ms: number): string {
-  const rounded = Math.round(ms);
-  if (Math.abs(rounded) < 1000) return `${rounded} ms`;
-  const seconds = ms / 1000;
-  if (Math.abs(seconds) < 9.995) return `${seconds.toFixed(2)} s`;
-  if (Math.abs(seconds) < 599.95) return `${seconds.toFixed(1)} s`;
-  const whole = Math.round(seconds);
-  return `${Math.floor(whole / 60)} min ${whole % 60} s`;
-}
 
 /** A moment of a run: seconds since it began, `12.345`. */
 export function momentText(ms: number): string {
@@ -19,7 +9,7 @@ export function momentText(ms: number): string {
 
 /** `12.345 s to 12.845 s (500 ms)` */
 export function rangeText(fromMs: number, toMs: number): string {
-  return `${momentText(fromMs)} s to ${momentText(toMs)} s (${lengthText(toMs - fromMs)})`;
+  return `${momentText(fromMs)} s to ${momentText(toMs)} s (${durationText(toMs - fromMs)})`;
 }
 
 /** `2026-11-25 16:59:02 UTC` */
@@ -74,6 +64,10 @@ export function verdictWord<Verdict extends string>(
 
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
+}
+
+export function timesText(count: number): string {
+  return count === 1 ? 'once' : `${count} times`;
 }
 
 /** Cut in the middle of nothing: at the end, with an ellipsis. */

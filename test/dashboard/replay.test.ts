@@ -1,11 +1,11 @@
 /** A recorded run at any of its moments, forwards and backwards. */
 import { expect, test } from 'vitest';
+import { durationText } from '../../src/base/duration.js';
 import { renderFrame } from '../../src/dashboard/frame.js';
 import { ReplaySource } from '../../src/dashboard/sources/replay.js';
 import { initialState, VIEWS } from '../../src/dashboard/state.js';
 import { renderAnimation, renderSvg } from '../../src/dashboard/svg.js';
 import { lineWidth, plainText, span } from '../../src/dashboard/text.js';
-import { lengthText } from '../../src/report/words.js';
 import { hostile, killActive, killActiveSim, storm } from '../report/samples.js';
 
 const frameOf = (source, width = 80, height = 24, view = 'Overview') =>
@@ -17,7 +17,9 @@ test('shows the failover with the figure that halab show prints', () => {
   expect(textOf(source)).toContain('● nn2 ACTIVE');
   source.play('end');
   expect(textOf(source)).toContain('● nn1 ACTIVE');
-  expect(textOf(source)).toContain(`Failover nn2 → nn1   ${lengthText(killActive.result.failovers[0].times.totalMs)}`);
+  expect(textOf(source)).toContain(
+    `Failover nn2 → nn1   ${durationText(killActive.result.failovers[0].times.totalMs)}`,
+  );
 });
 
 test('shows the outage that halab show prints', () => {

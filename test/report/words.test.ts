@@ -1,20 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { cut, lengthText, phasesOf, plural } from '../../src/report/words.js';
+import { cut, phasesOf, plural } from '../../src/report/words.js';
 import { hostile } from './samples.js';
-
-test.each([
-  [0, '0 ms'],
-  [0.4, '0 ms'],
-  [767.4, '767 ms'],
-  [999.6, '1.00 s'],
-  [1240, '1.24 s'],
-  [9996, '10.0 s'],
-  [71_040, '71.0 s'],
-  [599_960, '10 min 0 s'],
-  [725_400, '12 min 5 s'],
-])('%d ms is %s', (ms, text) => {
-  expect(lengthText(ms)).toBe(text);
-});
 
 describe('phases', () => {
   test('follow one another, and add up to the total; one without a trace is counted into the next', () => {

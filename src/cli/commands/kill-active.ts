@@ -1,5 +1,6 @@
 /** `halab kill-active`: rounds of breaking a lab under load, with a verdict. What lab/kill-active.sh runs. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { durationText } from '../../base/duration.js';
 import type { Arena, RoleEnded } from '../../arena/arena.js';
 import { openLiveArena } from '../../arena/live.js';
 import { mappedRoles } from '../../base/cluster-map.js';
@@ -20,7 +21,7 @@ import { addPhaseBars } from '../../report/phase-bars.js';
 import type { RunResult } from '../../report/result.js';
 import { TextPage } from '../../report/text-page.js';
 import { addHeadline, plainReport } from '../../report/text.js';
-import { handoverText, lengthText, plural } from '../../report/words.js';
+import { handoverText, plural } from '../../report/words.js';
 import { openRecording, type Recording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
@@ -173,13 +174,13 @@ function resultText(measured: readonly Measured[], passed: boolean, { verbose }:
     measured.map(({ round }) => round),
     'outageMs',
   );
-  const range = `${plural(measured.length, 'round')}, ${lengthText(least)} to ${lengthText(most)}`;
-  addHeadline(page, passed ? 'passed' : 'failed', `Median outage ${lengthText(median)}`, range);
+  const range = `${plural(measured.length, 'round')}, ${durationText(least)} to ${durationText(most)}`;
+  addHeadline(page, passed ? 'passed' : 'failed', `Median outage ${durationText(median)}`, range);
   for (const failover of middle.run.failovers) addPhaseBars(page, failover, 'Median round: failover');
   page.gap();
   const rows = measured.map(({ round, run }) => [
     round.failedOver ? handoverText(round).replace('→', '->') : round.from,
-    lengthText(round.outageMs),
+    durationText(round.outageMs),
     String(round.acknowledged),
     String(round.missing.length),
     run.id,

@@ -1,7 +1,7 @@
 /** `halab runs [--json] [--remove RUN...]`: what is recorded. */
+import { durationText } from '../../base/duration.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { listRuns, removeRun, type ListedRun } from '../../recorder/runs.js';
-import { lengthText } from '../../report/words.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
@@ -56,8 +56,8 @@ function row(run: ListedRun): readonly string[] {
     meta.drill,
     meta.seed === undefined ? meta.mode : `${meta.mode} ${meta.seed}`,
     result?.verdict ?? run.state,
-    result?.client === undefined ? '-' : lengthText(result.client.longestOutageMs),
-    result === undefined ? '-' : lengthText(result.durationMs),
+    result?.client === undefined ? '-' : durationText(result.client.longestOutageMs),
+    result === undefined ? '-' : durationText(result.durationMs),
     localText(recordedAtMs),
   ];
 }

@@ -12,8 +12,7 @@ export function clockText(wallMs: number): string {
 /** Whole seconds, so that an idle screen changes once a second at most. */
 export function ageText(nowMs: number, wallMs: number): string {
   const seconds = Math.floor(Math.max(0, nowMs - wallMs) / 1000);
-  if (seconds < 120) return `${seconds} s`;
-  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : durationText(seconds * 1000);
+  return durationText((seconds < 120 ? seconds : seconds - (seconds % 60)) * 1000, 0);
 }
 
 export const agoText = (nowMs: number, wallMs: number): string => `${ageText(nowMs, wallMs)} ago`;
@@ -21,7 +20,7 @@ export const agoText = (nowMs: number, wallMs: number): string => `${ageText(now
 export const whenText = (nowMs: number, wallMs: number): string => `${clockText(wallMs)} (${agoText(nowMs, wallMs)})`;
 
 /** Seconds with one decimal, for a running timer: `1.0 s`. */
-export const secondsText = (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
+export const secondsText = (ms: number): string => durationText(Math.max(0, ms), 1);
 
 export const countText = (count: number | bigint, noun: string): string =>
   `${count} ${noun}${Number(count) === 1 ? '' : 's'}`;

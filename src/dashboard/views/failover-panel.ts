@@ -1,7 +1,6 @@
 /** The failover panel: the stopwatch of the running or last failover, the running timer, and why it is stuck. */
 import { durationText } from '../../base/duration.js';
 import type { FailoverTimes } from '../../report/stopwatch.js';
-import { lengthText } from '../../report/words.js';
 import { timesOf, type Failover } from '../history/failovers.js';
 import { servicesByUrgency } from '../history/history.js';
 import { isUnknown } from '../history/reach.js';
@@ -128,13 +127,13 @@ function clientsText(scene: Scene, nameservice: string, failover: Failover): str
   if (served?.waitedMs) {
     const { longestOutageAtMs = -1, longestOutageMs = 0 } = scene.replay?.client ?? {};
     const isLongest = isPromotedWithin(scene, failover, longestOutageAtMs, longestOutageMs);
-    return `   clients waited ${lengthText(isLongest ? longestOutageMs : served.waitedMs)}`;
+    return `   clients waited ${durationText(isLongest ? longestOutageMs : served.waitedMs)}`;
   }
   const lastAckMs = scene.history.failovers.get(nameservice)?.lastAckMs;
   if (activated !== undefined || lastAckMs === undefined) return '';
   // The client's usual pause before the fault is not part of the wait.
   const waitingMs = scene.nowMs - (beganMs - lastAckMs < STALLED_MS ? Math.max(beganMs, lastAckMs) : lastAckMs);
-  return waitingMs > STALLED_MS ? `   clients waiting ${lengthText(waitingMs)}` : '';
+  return waitingMs > STALLED_MS ? `   clients waiting ${durationText(waitingMs)}` : '';
 }
 
 function titleLines(
@@ -150,7 +149,7 @@ function titleLines(
   const polled = totalMs === 0 ? 'between two polls' : `about ${Math.round(totalMs / 1000)} s`;
   const title = [
     span(activated?.to === from ? `${from} is active again` : `Failover ${from} → ${to}`, activated ? 'good' : 'bad'),
-    span(`   ${scene.watched === undefined ? lengthText(totalMs) : polled}`, 'strong'),
+    span(`   ${scene.watched === undefined ? durationText(totalMs) : polled}`, 'strong'),
   ];
   const [clients, why] = [span(clientsText(scene, nameservice, failover)), span(`   cause: ${cause}`)];
   if (lineWidth([...title, clients, why]) <= width) return [[...title, clients, why]];

@@ -1,6 +1,7 @@
 /** The phases of a failover, in one or two lines or as a chart. */
+import { durationText } from '../../base/duration.js';
 import { PHASES, type FailoverTimes } from '../../report/stopwatch.js';
-import { lengthText, PHASE_WORDS } from '../../report/words.js';
+import { PHASE_WORDS } from '../../report/words.js';
 import type { Failover } from '../history/failovers.js';
 import { cell, lineWidth, span, type Line, type Span, type Style } from '../text.js';
 
@@ -33,7 +34,7 @@ export function stagesOf({ activated, events }: Failover, times: FailoverTimes, 
   });
 }
 
-const lengthOf = ({ lengthMs }: Stage): string => (lengthMs === undefined ? '' : lengthText(lengthMs));
+const lengthOf = ({ lengthMs }: Stage): string => (lengthMs === undefined ? '' : durationText(lengthMs));
 
 const joined = (spans: readonly Span[], between: string): Line =>
   spans.flatMap((part, index) => (index === 0 ? [part] : [span(between, 'dim'), part]));

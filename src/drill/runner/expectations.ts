@@ -2,6 +2,7 @@
  * Expectations while a run goes on: each is opened when its step begins, and decided as soon as it can be: by what
  * happens, by a look at the cluster, by its time running out, or at the end.
  */
+import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Expectation } from '../file/expect.js';
@@ -10,7 +11,6 @@ import { isHeard, lookFor, matcherOf } from './finder.js';
 import type { Names } from './names.js';
 import { pause, type Happening, type Story } from './story.js';
 import { expandedExpectationText } from './words.js';
-import { timeText } from '../../report/time-text.js';
 
 export interface ExpectationsOptions {
   readonly arena: Arena;
@@ -123,7 +123,7 @@ export class Expectations {
         if (happening.atMs < openedMs - ROUNDING_MS || happening.atMs > openedMs + (limitMs ?? Infinity)) return;
         const how = matches(happening);
         if (how === undefined) return;
-        const afterText = `after ${timeText(Math.max(0, happening.atMs - openedMs))}, ${how}`;
+        const afterText = `after ${durationText(Math.max(0, happening.atMs - openedMs))}, ${how}`;
         this.#decide(index, timing.holds === 'within', afterText);
       };
       for (const happening of waiting) match(happening);
@@ -148,7 +148,7 @@ export class Expectations {
         if (over) return;
         seen = differs ?? 'confirmed';
         const holds = differs === undefined;
-        const at = `after ${timeText(lookedMs - openedMs)}`;
+        const at = `after ${durationText(lookedMs - openedMs)}`;
         if (timing.holds === 'within' && holds) return this.#decide(index, true, at);
         if (timing.holds === 'always' && !holds) return this.#decide(index, false, `${at}: ${seen}`);
         if (timing.holds === 'never' && holds) return this.#decide(index, false, at);

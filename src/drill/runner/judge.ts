@@ -1,11 +1,11 @@
 /** Expectations that are known only when all is over: outages, counts of writes, phases, failovers. */
+import { durationText } from '../../base/duration.js';
 import type { Drill } from '../file/drill.js';
 import type { Claim, Range } from '../file/expect.js';
 import type { Failover } from '../../report/result.js';
 import type { Expectations } from './expectations.js';
 import type { Story } from './story.js';
 
-import { lengthText } from '../../report/words.js';
 import type { Clients } from './workload.js';
 
 interface Facts {
@@ -36,7 +36,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
     case 'outage': {
       const outage = clients?.outage(claim.writer, story.startedAtMs + openedMs);
       if (outage === undefined) return [false, `the workload has no ${claim.writer} writer`];
-      return [fits(outage.lengthMs, claim.rangeMs), lengthText(outage.lengthMs)];
+      return [fits(outage.lengthMs, claim.rangeMs), durationText(outage.lengthMs)];
     }
     case 'writes': {
       const found = clients?.count(claim.what) ?? 0;
@@ -49,7 +49,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
       if (first === undefined) return [false, 'no failover occurred'];
       const length = claim.phase === 'total' ? first.times.totalMs : first.times.phases[claim.phase];
       if (length === undefined) return [false, 'the phase was not recorded'];
-      return [fits(length, claim.rangeMs), lengthText(length)];
+      return [fits(length, claim.rangeMs), durationText(length)];
     }
     default:
       return undefined;

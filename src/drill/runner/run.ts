@@ -3,6 +3,7 @@
  * end the proof that nothing acknowledged is lost. Knows no process and no file: what is recorded goes to a sink, what
  * is shown to callbacks.
  */
+import { durationText } from '../../base/duration.js';
 import type { Arena } from '../../arena/arena.js';
 import { untilAborted } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
@@ -27,7 +28,6 @@ import { recordStory } from './record.js';
 import { Steps } from './steps.js';
 import { isChange, pause, Story } from './story.js';
 import { expandedStepText } from './words.js';
-import { timeText } from '../../report/time-text.js';
 import { Clients } from './workload.js';
 
 export interface RunDrillOptions {
@@ -261,9 +261,13 @@ class DrillRun {
       const how = differs(state, { of: 'cluster', is: 'settled' }, []);
       if (how === undefined) return state;
       if (this.#story.nowMs > untilMs)
-        throw new LabError('NOT_READY', `timed out after ${timeText(SETTLE_LIMIT_MS)} waiting for ${what}: ${how}`, {
-          remedy: 'Check the logs of the roles.',
-        });
+        throw new LabError(
+          'NOT_READY',
+          `timed out after ${durationText(SETTLE_LIMIT_MS)} waiting for ${what}: ${how}`,
+          {
+            remedy: 'Check the logs of the roles.',
+          },
+        );
       if (again !== undefined && this.#story.nowMs >= againAtMs) {
         await again();
         againAtMs = this.#story.nowMs + HEAL_EVERY_MS;

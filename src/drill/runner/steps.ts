@@ -1,4 +1,5 @@
 /** Carries a drill's steps out, one after the other, over an Arena. */
+import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
 import type { MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
@@ -11,7 +12,6 @@ import type { Names } from './names.js';
 import { runStorm } from './storm.js';
 import { pause, type Happening, type Story } from './story.js';
 import { actionText, seenText, expandedStepText } from './words.js';
-import { timeText } from '../../report/time-text.js';
 
 export interface StepsOptions {
   readonly arena: Arena;
@@ -116,7 +116,7 @@ export class Steps {
     const never = (why: string): LabError =>
       new LabError(
         'NOT_READY',
-        `timed out after ${timeText(limitMs)} waiting until ${seenText(claim, names.expand)}${why}`,
+        `timed out after ${durationText(limitMs)} waiting until ${seenText(claim, names.expand)}${why}`,
         {
           remedy: "Increase `limit` in the step's `after`, or wait for a different condition.",
         },

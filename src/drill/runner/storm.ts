@@ -3,6 +3,7 @@
  * ends by itself meanwhile (a NameNode that lost its journal, a ZKFC without ZooKeeper) is started again, as a
  * supervisor would. Simulated, the seed decides; live, the recording tells what struck.
  */
+import { durationText } from '../../base/duration.js';
 import type { Arena } from '../../arena/arena.js';
 import { mappedRoles, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
 import { hasCode } from '../../base/errors.js';
@@ -11,7 +12,6 @@ import { concerned } from '../../base/fault-text.js';
 import type { Random } from '../../base/prng.js';
 import { describeInjection, type Injection, type RandomFaultKind } from '../../base/random-fault.js';
 import type { StormAction } from '../file/steps.js';
-import { timeText } from '../../report/time-text.js';
 import { pause } from './story.js';
 
 const RESTART_AFTER_MS = 700;
@@ -57,7 +57,7 @@ export async function runStorm({ arena, storm, forMs, onAction, onStrike }: Stor
     const lastsMs = injection.forMs;
     const roles = mappedRoles(arena.map);
     const tell = (targets: readonly string[], met = targets): void => {
-      const told = `${describeInjection(injection)} for ${timeText(lastsMs)}`;
+      const told = `${describeInjection(injection)} for ${durationText(lastsMs)}`;
       onStrike(told, met);
       onAction(told, targets);
     };

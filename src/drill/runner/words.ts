@@ -1,4 +1,5 @@
 /** Steps and expectations in words: what is printed while a drill runs, and what its report says. Pure. */
+import { durationText } from '../../base/duration.js';
 import type { ClusterMap } from '../../base/cluster-map.js';
 import type { Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
@@ -6,7 +7,6 @@ import type { EventClaim, LogClaim, StateClaim, WantedState } from '../file/clai
 import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import { topologyText } from '../cluster-files.js';
-import { timeText } from '../../report/time-text.js';
 import type { Drill } from '../file/drill.js';
 import type { Action, RunAction, Step, When } from '../file/steps.js';
 
@@ -40,9 +40,9 @@ export function actionText(action: Action, expand: Expand = unexpanded): string 
     case 'heal':
       return action.steps.length === 0 ? 'heal all faults' : `heal the faults of step ${list(action.steps)}`;
     case 'storm':
-      return `inject a random fault about every ${timeText(action.everyMs)}`;
+      return `inject a random fault about every ${durationText(action.everyMs)}`;
     case 'wait':
-      return `wait ${timeText(action.forMs)}`;
+      return `wait ${durationText(action.forMs)}`;
     case 'run':
       return commandText(action, expand);
     case 'powerLoss':
@@ -62,18 +62,18 @@ export function actionText(action: Action, expand: Expand = unexpanded): string 
 export const stepText = (step: Step): string => expandedStepText(step, unexpanded);
 
 export function expandedStepText({ action, when, forMs, fails }: Step, expand: Expand): string {
-  const lasting = forMs === undefined ? '' : ` for ${timeText(forMs)}`;
+  const lasting = forMs === undefined ? '' : ` for ${durationText(forMs)}`;
   const refused = fails === undefined ? '' : `, expected to fail with "${fails.written}"`;
   return `${actionText(action, expand)}${lasting}${whenText(when, expand)}${refused}`;
 }
 
 function whenText(when: When, expand: Expand): string {
-  const after = (plusMs: number): string => (plusMs === 0 ? ' after' : `, ${timeText(plusMs)} after`);
+  const after = (plusMs: number): string => (plusMs === 0 ? ' after' : `, ${durationText(plusMs)} after`);
   switch (when.when) {
     case 'next':
       return '';
     case 'at':
-      return ` at ${timeText(when.atMs)}`;
+      return ` at ${durationText(when.atMs)}`;
     case 'step':
       return `${after(when.plusMs)} step ${when.step}`;
     case 'seen':
@@ -141,12 +141,12 @@ function claimText(claim: Claim, expand: Expand, holds: Timing['holds']): string
     case 'error':
       return `the client ${never ? 'does not receive' : 'receives'} the error "${claim.error.written}"`;
     case 'outage':
-      return `the longest ${OUTAGES[claim.writer]} is ${rangeText(claim.rangeMs, timeText)}`;
+      return `the longest ${OUTAGES[claim.writer]} is ${rangeText(claim.rangeMs, limitName)}`;
     case 'writes':
       return `the number of ${claim.what} writes is ${rangeText(claim.range, String)}`;
     case 'phase': {
       const subject = claim.phase === 'total' ? 'failover' : `${claim.phase} phase`;
-      return `the ${subject} takes ${rangeText(claim.rangeMs, timeText)}`;
+      return `the ${subject} takes ${rangeText(claim.rangeMs, limitName)}`;
     }
     case 'failovers':
       return `the number of failovers is ${rangeText(claim.range, String)}`;
@@ -158,10 +158,10 @@ function claimText(claim: Claim, expand: Expand, holds: Timing['holds']): string
 function timingText(timing: Timing): string {
   switch (timing.holds) {
     case 'within':
-      return ` within ${timeText(timing.limitMs)}`;
+      return ` within ${limitName(timing.limitMs)}`;
     case 'never':
     case 'always':
-      return timing.forMs === undefined ? '' : ` for ${timeText(timing.forMs)}`;
+      return timing.forMs === undefined ? '' : ` for ${limitName(timing.forMs)}`;
     case 'atEnd':
       return '';
   }
@@ -193,4 +193,12 @@ export function metaOf(
     plan: drill.steps.map(stepText),
     ...how,
   };
+}
+
+/** A limit in an expectation's name. These names identify JUnit cases, so their spelling does not follow durationText. */
+function limitName(ms: number): string {
+  if (ms < 1000) return `${Math.round(ms)} ms`;
+  if (ms < 60_000) return `${Number((ms / 1000).toFixed(ms < 10_000 ? 1 : 0))} s`;
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)} m${seconds % 60 === 0 ? '' : ` ${seconds % 60} s`}`;
 }

@@ -1,11 +1,11 @@
 /** `--conf`: where each key of an incident is set, and what the simulator predicts. No script of the user's is run. */
+import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { keySet } from '../../config/hadoop/nameservice.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import type { Report } from '../../predict/prediction.js';
 import { hadoopWhere, zooWhere, type Subject } from '../../predict/subject.js';
 import { CONNECT_TIMEOUT, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SESSION_TIMEOUT } from '../../report/waits.js';
-import { lengthText } from '../../report/words.js';
 import type { Incident } from '../incident.js';
 import type { ExplainedIncident, Setting } from './explanation.js';
 
@@ -82,7 +82,7 @@ function mismatches(incident: Incident, settings: readonly Setting[], nameservic
   const notes = settings.flatMap(({ key, valueMs }) => {
     const loggedMs = incident.timers[key];
     if (loggedMs === undefined || valueMs === null || loggedMs === valueMs) return [];
-    return `The logs show ${key} = ${lengthText(loggedMs)}, but the configuration has ${lengthText(valueMs)}.`;
+    return `The logs show ${key} = ${durationText(loggedMs)}, but the configuration has ${durationText(valueMs)}.`;
   });
   if (incident.nameservice === null || incident.nameservice === nameservice) return notes;
   return [`The configuration has no HA nameservice ${incident.nameservice}. It may be another cluster's.`, ...notes];

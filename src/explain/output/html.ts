@@ -1,8 +1,8 @@
 /** An explanation as the draft of a post-mortem, on one self-contained page. */
+import { durationText } from '../../base/duration.js';
 import { xmlText } from '../../base/xml-text.js';
 import { timelineSection } from '../../report/html-timeline.js';
 import { figureList, htmlPage, row, section } from '../../report/html.js';
-import { lengthText } from '../../report/words.js';
 import type { Claim, Evidence } from '../incident.js';
 import { replayOf } from '../replay.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
@@ -49,7 +49,7 @@ function incidentParts(explanation: Explanation, incident: ExplainedIncident, ci
       ['trigger', incident.trigger ?? 'none seen'],
       ['obstacle', incident.obstacle ?? 'none seen', incident.obstacle !== null],
       ['new active', incident.to ?? 'none seen', tone === 'bad'],
-      ['time to takeover', durationMs === null ? '–' : lengthText(durationMs)],
+      ['time to takeover', durationMs === null ? '–' : durationText(durationMs)],
     ]),
     ...incident.notes.map(note),
     ...words.PARTS.flatMap(({ part, title }) => {

@@ -1,7 +1,8 @@
 /** An explanation for a terminal: the verdict, the causes with their log lines, a bar per phase, and the advice. */
+import { durationText } from '../../base/duration.js';
 import { addPhaseRows } from '../../report/phase-bars.js';
 import { PLAIN_STYLE, TextPage, type TextStyle } from '../../report/text-page.js';
-import { cut, lengthText } from '../../report/words.js';
+import { cut } from '../../report/words.js';
 import { table } from '../../tools/shared/terminal.js';
 import type { Claim, Evidence } from '../incident.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
@@ -105,7 +106,7 @@ function addPhases({ page, cite, verbose }: View, incident: ExplainedIncident): 
     rows.reduce((sum, { lengthMs }) => sum + lengthMs, 0),
   );
   if (prediction === null) return;
-  if (durationMs !== null) page.line('  measured  ', [lengthText(durationMs), 'strong']);
+  if (durationMs !== null) page.line('  measured  ', [durationText(durationMs), 'strong']);
   page.paragraph('  predicted ', words.predictionText(prediction));
 }
 

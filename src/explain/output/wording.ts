@@ -1,8 +1,8 @@
 /** The phrases that the text, Markdown and HTML reports share. */
 import { basename } from 'node:path';
+import { durationText } from '../../base/duration.js';
 import type { PhaseRow } from '../../report/phase-bars.js';
-import { timeText } from '../../report/time-text.js';
-import { handoverText, lengthText, PHASE_WORDS, plural } from '../../report/words.js';
+import { handoverText, PHASE_WORDS, plural } from '../../report/words.js';
 import type { Claim, ClockOffset, Evidence, Incident, IncidentWait } from '../incident.js';
 import type { Unread } from '../input/record.js';
 import { hasDay, hasFullDate } from '../input/timestamp.js';
@@ -36,7 +36,7 @@ export function verdictOf({ from, to, durationMs, obstacle, consequences }: Inci
     const isProven = consequences.includes('no-active');
     return { word: isProven ? 'No failover' : 'No failover seen', tone: isProven ? 'bad' : 'warn', figure: '' };
   }
-  const took = durationMs === null ? '' : ` in ${lengthText(durationMs)}`;
+  const took = durationMs === null ? '' : ` in ${durationText(durationMs)}`;
   const tone = obstacle === null ? 'good' : 'warn';
   if (from === to) return { word: 'Recovered', tone, figure: `${to} active again${took}` };
   return { word: 'Failover', tone, figure: (from === null ? `to ${to}` : handoverText({ from, to })) + took };
@@ -53,7 +53,7 @@ export const causesText = ({ trigger, obstacle }: Incident): string =>
   [trigger && `trigger: ${trigger}`, obstacle && `obstacle: ${obstacle}`].filter(Boolean).join(', ');
 
 export function startText({ startMs, startUncertaintyMs }: Incident): string {
-  const margin = (startUncertaintyMs ?? 0) >= 100 ? ` (give or take ${timeText(startUncertaintyMs ?? 0)})` : '';
+  const margin = (startUncertaintyMs ?? 0) >= 100 ? ` (give or take ${durationText(startUncertaintyMs ?? 0)})` : '';
   return dateTimeText(startMs) + margin;
 }
 
@@ -79,7 +79,7 @@ function waitText({ key, valueMs, count }: IncidentWait, { settings }: Explained
   const ms = valueMs ?? setting?.valueMs ?? null;
   const source = setting !== undefined && (setting.valueMs ?? ms) === ms ? [sourceOf(setting)] : [];
   const remarks = [...source, ...(count > 1 ? [`${count} times`] : [])].join(', ');
-  return `${key}${ms === null ? '' : ` = ${timeText(ms)}`}${remarks === '' ? '' : ` (${remarks})`}`;
+  return `${key}${ms === null ? '' : ` = ${durationText(ms)}`}${remarks === '' ? '' : ` (${remarks})`}`;
 }
 
 export function adviceOf({ claims, settings }: ExplainedIncident): string[] {
@@ -95,8 +95,9 @@ export function adviceOf({ claims, settings }: ExplainedIncident): string[] {
 }
 
 export function predictionText({ durationMs, apacheAddsMs, title, runs, meaning }: IncidentPrediction): string {
-  const figure = durationMs === null ? 'no takeover' : lengthText(durationMs);
-  const added = durationMs === null || apacheAddsMs === 0 ? '' : `, plus up to ${timeText(apacheAddsMs)} on Hadoop,`;
+  const figure = durationMs === null ? 'no takeover' : durationText(durationMs);
+  const added =
+    durationMs === null || apacheAddsMs === 0 ? '' : `, plus up to ${durationText(apacheAddsMs)} on Hadoop,`;
   return `${figure}${added} for "${title}" (median of ${runs} simulated runs${meaning === null ? '' : `; ${meaning}`})`;
 }
 
@@ -113,8 +114,8 @@ function clockOffsetText(
   { daemons, reference, offsetMs, uncertaintyMs, zoneMs, evidence }: ClockOffset,
   cite: Cite,
 ): string {
-  const amount = `${uncertaintyMs === null ? 'at least ' : ''}${lengthText(Math.abs(offsetMs))}`;
-  const margin = uncertaintyMs === null ? '' : `, give or take ${timeText(uncertaintyMs)}`;
+  const amount = `${uncertaintyMs === null ? 'at least ' : ''}${durationText(Math.abs(offsetMs))}`;
+  const margin = uncertaintyMs === null ? '' : `, give or take ${durationText(uncertaintyMs)}`;
   const zone = zoneMs === 0 ? '' : ` ${Math.abs(zoneMs) / 3_600_000} h of it may be a time zone.`;
   const sources = evidence.length === 0 ? '' : ` (${evidence.slice(0, 2).map(cite).join(', ')})`;
   const direction = offsetMs > 0 ? 'ahead of' : 'behind';
@@ -181,7 +182,7 @@ export const PHASE_COLUMNS = ['phase', 'time', 'result', 'governed by', 'evidenc
 
 export const phaseCells = ({ name, lengthMs, what, waits, evidence }: CitedPhase, cite: Cite): string[] => [
   name,
-  lengthText(lengthMs),
+  durationText(lengthMs),
   what,
   waits.join('; '),
   evidence.map(cite).join(', '),

@@ -1,5 +1,5 @@
 /** Turns a rule's verdict into a claim: its sentence, evidence, missing logs and advice. */
-import { timeText } from '../../report/time-text.js';
+import { durationText } from '../../base/duration.js';
 import type { CauseName, Claim } from '../incident.js';
 import { byTime, evidenceOf, lengthMs } from '../observation.js';
 import type { Scene } from '../scene.js';
@@ -35,7 +35,7 @@ export function claimOf(part: Claim['part'], { rule, evidence }: Verdict<Claim['
       .replace('{from}', scene.from?.id ?? (scene.attempt ? 'the old active' : 'the NameNode'))
       .replace('{daemon}', evidence[0]?.daemon.id ?? '')
       .replace('{to}', scene.to?.id ?? 'the standby')
-      .replace('{length}', waitMs === undefined ? 'the timeout' : timeText(waitMs));
+      .replace('{length}', waitMs === undefined ? 'the timeout' : durationText(waitMs));
   const wanted = missing.map((log) => LOGS[log]);
   const absent = wanted.filter(({ isPresent }) => !isPresent?.(scene)).map(({ text }) => text);
   const incomplete = name === 'cannot-tell' ? wanted.map(({ text }) => `more of ${text}`) : [];

@@ -1,7 +1,7 @@
 /** The player's whole screen as styled lines of an exact size. */
+import { durationText } from '../../base/duration.js';
 import { bar } from '../../dashboard/protocol/layout.js';
 import { fit as fitTo, keyHints, lineWidth, span, spread, type Line } from '../../dashboard/text.js';
-import { timeText } from '../../report/time-text.js';
 import { activeBindings } from './keys.js';
 import { paragraph } from './paragraph.js';
 import { slideOf, type Page, type PlayerState } from './state.js';
@@ -49,7 +49,7 @@ function lessonBody(state: PlayerState, room: number): readonly Line[] {
   const { title, lines } = narration(state, room - 2);
   const height = Math.max(lines.length, room < 18 ? 3 : 4);
   const playing = state.isPlaying ? `▶ ${WORDS[state.language].playing} ${state.speed}x  ` : '';
-  const note = `${playing}t = ${timeText(slideOf(state.track).step.atMs)}`;
+  const note = `${playing}t = ${durationText(slideOf(state.track).step.atMs)}`;
   return [...stage(state, room - height), rule(state, title, note), ...indented(lines, height)];
 }
 

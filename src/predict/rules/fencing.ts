@@ -1,9 +1,10 @@
 /** Rules about dfs.ha.fencing.methods: can the old active be fenced when it matters, and how long does it take? */
+import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { modelCommand } from '../../base/trivial-command.js';
 import { keySet } from '../../config/hadoop/nameservice.js';
 import { parseFencingMethods, type FencingMethod } from '../../zkfc/fencing/methods.js';
-import { seconds, type Finding, type Rule, type Where } from '../finding.js';
+import { type Finding, type Rule, type Where } from '../finding.js';
 import { hadoopWhere, type Service, type Subject } from '../subject.js';
 
 const METHODS = 'dfs.ha.fencing.methods';
@@ -114,7 +115,7 @@ export const FENCING_RULES: readonly Rule[] = [
       const waitMs = before * conf.getTimeMs(timeout);
       if (waitMs < 10_000) return undefined;
       return {
-        title: `an unreachable host costs ${seconds(waitMs)} in sshfence before ${list([methods[first]!])} runs`,
+        title: `an unreachable host costs ${durationText(waitMs)} in sshfence before ${list([methods[first]!])} runs`,
         why:
           'Methods are tried in order. A host without power neither accepts nor refuses a connection, so sshfence ' +
           'waits for its full timeout while HDFS has no active NameNode.',
@@ -182,7 +183,7 @@ export const FENCING_RULES: readonly Rule[] = [
       if (waitMs < 15_000) return [];
       return [
         {
-          title: `an unreachable host costs up to ${seconds(waitMs)} before any fencing method is tried`,
+          title: `an unreachable host costs up to ${durationText(waitMs)} before any fencing method is tried`,
           why:
             'The ZKFC first asks the old active to become standby. If its host is unreachable, each connection ' +
             'attempt times out.',

@@ -1,7 +1,8 @@
 /** Rules about time-outs that belong together: of the health monitor, the client, the journal, the new active. */
+import { durationText } from '../../base/duration.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { connectPausesFrom } from '../../hdfs-client/config.js';
-import { minutes, seconds, type Rule } from '../finding.js';
+import { type Rule } from '../finding.js';
 import { hadoopWhere, type Subject } from '../subject.js';
 
 const HEALTH = 'ha.health-monitor.rpc-timeout.ms';
@@ -39,8 +40,8 @@ export const HEALTH_RULES: readonly Rule[] = [
       return [
         {
           title:
-            `clients give up after ${seconds(patienceMs)}, but replacing a frozen NameNode takes at least ` +
-            `${seconds(frozenMs)}`,
+            `clients give up after ${durationText(patienceMs)}, but replacing a frozen NameNode takes at least ` +
+            `${durationText(frozenMs)}`,
           why:
             'A hung NameNode is detected only when its health check times out. Applications whose client exhausts ' +
             'its retries before then fail, although the failover would have succeeded.',
@@ -59,7 +60,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms >= 10_000) return [];
       return [
         {
-          title: `a NameNode that does not respond for ${seconds(ms)} is considered dead`,
+          title: `a NameNode that does not respond for ${durationText(ms)} is considered dead`,
           why:
             'A full garbage collection of a large heap, a slow group lookup or a burst of calls can take longer. ' +
             'Each causes a failover, and the other NameNode then receives the same load.',
@@ -78,7 +79,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms <= 90_000) return [];
       return [
         {
-          title: `a frozen NameNode is detected only after ${seconds(ms)}`,
+          title: `a frozen NameNode is detected only after ${durationText(ms)}`,
           why: 'It serves no requests, and no failover starts until the health check times out.',
           where: [hadoopWhere(conf, HEALTH)],
           remedy: `lower ${HEALTH} (default 45000)`,
@@ -95,7 +96,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms <= 5000) return [];
       return [
         {
-          title: `health checks run only every ${seconds(ms)}`,
+          title: `health checks run only every ${durationText(ms)}`,
           why: "Hadoop's ZKFC detects a crashed NameNode at its next check. No failover starts before then.",
           where: [hadoopWhere(conf, CHECK)],
           remedy: `set ${CHECK} to 1000 (the default)`,
@@ -111,7 +112,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (ms >= 10_000) return [];
       return [
         {
-          title: `the active aborts when the JournalNodes do not respond for ${seconds(ms)}`,
+          title: `the active aborts when the JournalNodes do not respond for ${durationText(ms)}`,
           why:
             'If a majority of the JournalNodes pauses for that long, because of garbage collection or a busy disk, ' +
             'a healthy active NameNode aborts ("flush failed for required journal").',
@@ -129,7 +130,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (ms <= 60_000) return [];
       return [
         {
-          title: `writes hang for up to ${seconds(ms)} when the active has lost its journal`,
+          title: `writes hang for up to ${durationText(ms)} when the active has lost its journal`,
           why:
             'An active that cannot reach the JournalNodes keeps the lock and its clients until this timeout ' +
             'expires, even if the other NameNode can reach them.',
@@ -148,7 +149,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (!automatic(subject) || ms >= 30_000) return [];
       return [
         {
-          title: `a NameNode has ${seconds(ms)} to become active`,
+          title: `a NameNode has ${durationText(ms)} to become active`,
           why:
             'It must first recover the journal and read the missing edits. If that takes longer, its ZKFC releases ' +
             'the lock and the transition starts over. With many edits, HDFS never recovers by itself.',
@@ -188,7 +189,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       return [
         {
           title:
-            `a client retries an unreachable NameNode for ${minutes((1 + retries) * conf.getTimeMs(timeout))} ` +
+            `a client retries an unreachable NameNode for ${durationText((1 + retries) * conf.getTimeMs(timeout))} ` +
             'before it fails over',
           why: 'Each connection attempt to an unreachable host times out.',
           where: [hadoopWhere(conf, key), hadoopWhere(conf, timeout)],
@@ -206,7 +207,7 @@ export const HEALTH_RULES: readonly Rule[] = [
       if (services.length === 0 || waitMs === 0) return [];
       return [
         {
-          title: `a client retries a dead NameNode for ${minutes(waitMs)} before it fails over`,
+          title: `a client retries a dead NameNode for ${durationText(waitMs)} before it fails over`,
           why: 'This policy is for clusters with one NameNode, whose clients wait for its restart.',
           where: [hadoopWhere(conf, key), hadoopWhere(conf, 'dfs.client.retry.policy.spec')],
           remedy: `set ${key} to false (the default)`,

@@ -1,7 +1,7 @@
 /** Rules about who is meant: nameservices, NameNodes, the clients' way to them, keys that nobody reads. */
+import { durationText } from '../../base/duration.js';
 import type { Rule } from '../finding.js';
 import { AUTOMATIC, hadoopWhere, zooWhere, type Subject } from '../subject.js';
-import { minutes } from '../finding.js';
 import { keySet, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { visibleKey } from '../../config/zookeeper/invisible.js';
 import { findProperty, meantFileKey } from '../../config/zookeeper/keys.js';
@@ -125,7 +125,7 @@ export const NAME_RULES: readonly Rule[] = [
           title: `${DEFAULT_FS} is one host, ${authority}, not nameservice ${services.map(({ id }) => id).join(', ')}`,
           why:
             'Clients with this address do not fail over: they get StandbyException from a standby, and retry an ' +
-            `unreachable host for ${minutes(waitMs)} (${retries}).`,
+            `unreachable host for ${durationText(waitMs)} (${retries}).`,
           where: [hadoopWhere(conf, DEFAULT_FS), hadoopWhere(conf, retries)],
           remedy: `set ${DEFAULT_FS} to hdfs://${meant}`,
         },

@@ -1,7 +1,8 @@
 /** Rules about the ZKFC's session with ZooKeeper: how long it really is, and whether that length is wise. */
+import { durationText } from '../../base/duration.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import { zooWhere, hadoopWhere, type Subject, type ZooSubject } from '../subject.js';
-import { seconds, type Rule, type Where } from '../finding.js';
+import { type Rule, type Where } from '../finding.js';
 
 const SESSION = 'ha.zookeeper.session-timeout.ms';
 /** ZooKeeper's own stalls (an election, a slow sync, a host under load) are mostly shorter. */
@@ -39,10 +40,10 @@ export const SESSION_RULES: readonly Rule[] = [
         .map(({ ms, from }) => {
           const bound = ms < asked ? 'max' : 'min';
           return {
-            title: `the session timeout is ${seconds(ms)}, not ${seconds(asked)}`,
+            title: `the session timeout is ${durationText(ms)}, not ${durationText(asked)}`,
             why:
-              `ZooKeeper silently limits the timeout to between ${seconds(from.limits.minSessionTimeoutMs)} and ` +
-              `${seconds(from.limits.maxSessionTimeoutMs)} (2 to 20 ticks unless ${bound}SessionTimeout is set). A ` +
+              `ZooKeeper silently limits the timeout to between ${durationText(from.limits.minSessionTimeoutMs)} and ` +
+              `${durationText(from.limits.maxSessionTimeoutMs)} (2 to 20 ticks unless ${bound}SessionTimeout is set). A ` +
               'failed ZKFC or host is detected after the negotiated timeout.',
             where: [hadoopWhere(subject.conf, SESSION), limitWhere(from, bound)],
             remedy:
@@ -61,11 +62,11 @@ export const SESSION_RULES: readonly Rule[] = [
       return granted(subject)
         .filter(({ ms, from }) => ms < SHORT_MS || ms < 3 * from.limits.tickTimeMs)
         .map(({ ms, from }) => ({
-          title: `a session of ${seconds(ms)} can expire during a harmless pause`,
+          title: `a session of ${durationText(ms)} can expire during a harmless pause`,
           why:
             'If garbage collection, a slow ZooKeeper disk or the network stalls a ZKFC for that long, it loses the ' +
             'lock and its healthy NameNode is fenced. ZooKeeper counts in ticks of ' +
-            `${seconds(from.limits.tickTimeMs)}, and a client pings after a third of its session timeout.`,
+            `${durationText(from.limits.tickTimeMs)}, and a client pings after a third of its session timeout.`,
           where: [hadoopWhere(subject.conf, SESSION), zooWhere(from.file, 'tickTime', String(from.limits.tickTimeMs))],
           remedy: `set ${SESSION} to 10000 (Hadoop's default), at least three ticks`,
         }));
@@ -79,7 +80,7 @@ export const SESSION_RULES: readonly Rule[] = [
       return granted(subject)
         .filter(({ ms }) => ms > LONG_MS)
         .map(({ ms }) => ({
-          title: `a failed host or ZKFC is detected only after ${seconds(ms)}`,
+          title: `a failed host or ZKFC is detected only after ${durationText(ms)}`,
           why:
             "No failover starts until the failed ZKFC's session expires, and HDFS is unavailable meanwhile. A " +
             'crash of the NameNode alone is still detected immediately.',
@@ -100,7 +101,7 @@ export const SESSION_RULES: readonly Rule[] = [
       const lagMs = Number(first.file.properties.get('syncLimit')?.value ?? 5) * first.limits.tickTimeMs;
       return [
         {
-          title: `losing a host with both the ZooKeeper leader and the active NameNode takes ${seconds(lagMs)} more`,
+          title: `losing a host with both the ZooKeeper leader and the active NameNode takes ${durationText(lagMs)} more`,
           why:
             'Followers wait syncLimit ticks for an unresponsive leader, and the new leader resets every session ' +
             "timer. The failed ZKFC's session expires only after that.",
@@ -128,8 +129,8 @@ export const SESSION_RULES: readonly Rule[] = [
         return [
           {
             title:
-              `a partitioned follower keeps its clients for up to ${seconds(lagMs)}, but the session timeout is ` +
-              `${seconds(ms)}`,
+              `a partitioned follower keeps its clients for up to ${durationText(lagMs)}, but the session timeout is ` +
+              `${durationText(ms)}`,
             why:
               'A ZKFC stays connected for syncLimit ticks to a server that cannot reach the leader. By then its ' +
               'session has expired, so the failure of one ZooKeeper server gets a healthy active fenced.',

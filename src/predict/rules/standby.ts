@@ -1,5 +1,6 @@
 /** Rules about the standby: how far behind it is when it is needed, and what keeps a restart short. */
-import { minutes, type Rule } from '../finding.js';
+import { durationText } from '../../base/duration.js';
+import { type Rule } from '../finding.js';
 import { hadoopWhere } from '../subject.js';
 
 const TAIL = 'dfs.ha.tail-edits.period';
@@ -27,7 +28,7 @@ export const STANDBY_RULES: readonly Rule[] = [
           title:
             rollMs < 0
               ? 'the standby never asks the active to roll its log'
-              : `the standby may be ${minutes(behindMs)} behind the active`,
+              : `the standby may be ${durationText(behindMs)} behind the active`,
           why:
             'A standby reads finalized edit log segments. During a failover it must read the remaining edits ' +
             'before it serves, so a larger lag means a longer outage.',
@@ -83,7 +84,7 @@ export const STANDBY_RULES: readonly Rule[] = [
       if (services.length === 0 || (periodMs <= 24 * 3_600_000 && txns <= 20_000_000)) return [];
       return [
         {
-          title: `a checkpoint is saved only every ${minutes(periodMs)} or ${txns} transactions`,
+          title: `a checkpoint is saved only every ${durationText(periodMs)} or ${txns} transactions`,
           why:
             'A NameNode replays all edits since the last checkpoint at startup. Until it finishes, there is no ' +
             'standby.',
@@ -105,7 +106,7 @@ export const STANDBY_RULES: readonly Rule[] = [
         {
           title: slow
             ? `image transfers are limited to ${Math.round(bandwidth / 1024)} KiB/s`
-            : `an image transfer fails if it stalls for ${minutes(timeoutMs)}`,
+            : `an image transfer fails if it stalls for ${durationText(timeoutMs)}`,
           why:
             'If uploads never complete, the active keeps an old image. It cannot purge the later edits, and ' +
             'replays them all at its next start.',

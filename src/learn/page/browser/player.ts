@@ -1,5 +1,5 @@
 /** Plays one simulated lesson on the page: the position, the answers, the controls and their keys. */
-import { timeText } from '../../../report/time-text.js';
+import { durationText } from '../../../base/duration.js';
 import {
   dwellMs,
   positionOf,
@@ -182,7 +182,7 @@ export class Player {
     for (const each of [play, forward]) each.ariaDisabled = String(kind === 'ending');
     this.#slider.value = String(this.#position);
     this.#slider.ariaLabel = words.position;
-    this.#counter.textContent = `${words.step(index + 1, this.#lesson.steps.length)} · t = ${timeText(step.atMs)}`;
+    this.#counter.textContent = `${words.step(index + 1, this.#lesson.steps.length)} · t = ${durationText(step.atMs)}`;
     this.#keys.textContent = `${words.pageKeys} · ${words.selectMessage}`;
     clearTimeout(this.#timer);
     if (this.#isPlaying && kind === 'step')
