@@ -29,16 +29,28 @@ const allowed: Record<string, readonly string[]> = {
   cluster: ['base', 'host', 'wire', 'config', 'observe', ...roles],
   arena: ['base', 'host', 'wire', 'config', 'observe', 'cluster', ...roles],
   recorder: ['base', 'host'],
-  dashboard: ['base', 'wire', 'config', 'observe', 'cluster', 'recorder', 'drill', 'report', 'workload'],
+  dashboard: [
+    'base',
+    'wire',
+    'config',
+    'observe',
+    'cluster',
+    'recorder',
+    'drill',
+    'report',
+    'workload',
+    'account',
+    'readiness',
+  ],
 };
 
 /** Imports point to the right, type imports included, so folders form no cycle. */
 const LAYERS = [
   ...['cli', 'index.ts', 'learn', 'dashboard', 'api', 'explain', 'predict', 'campaign', 'drill', 'report'],
-  ...['workload', 'checks'],
+  ...['account', 'workload', 'checks'],
   ...['tools/hadoop', 'tools/zookeeper', 'tools/hosts', 'tools/daemon', 'tools/shared', 'arena', 'recorder'],
   ...['cluster', 'cluster/faults', 'cluster/process', 'cluster/sandbox', 'cluster/directory', 'cluster/plan'],
-  ...['cluster/state', 'observe', 'zkfc', 'datanode', 'namenode', 'hdfs-client', 'journal', 'zookeeper'],
+  ...['cluster/state', 'readiness', 'observe', 'zkfc', 'datanode', 'namenode', 'hdfs-client', 'journal', 'zookeeper'],
   ...['config', 'wire', 'host', 'base'],
 ];
 const layerOf = (path) => LAYERS.findLastIndex((layer) => `${path}/`.startsWith(`src/${layer}/`));
