@@ -137,7 +137,8 @@ function warningsOf({ drill, faultAtMs, healedAtMs, longestFaultMs }: Observed, 
   const faultMs = longestFaultMs ?? healedAtMs - faultAtMs;
   if (healthyMs > faultMs)
     warnings.push(
-      `A run takes ${durationText(healthyMs)}, but the fault lasts only ${durationText(faultMs)}, so the command may have ` +
+      `A run takes ${durationText(healthyMs)}, but the fault lasts only ` +
+        `${durationText(faultMs)}, so the command may have ` +
         'made no call during it. Use a shorter command.',
     );
   return warnings;

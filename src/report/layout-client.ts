@@ -39,7 +39,9 @@ export function layoutClient(
           y: y + HEIGHT - height,
           width: Math.max(1, width - 0.8),
           height,
-          title: `${Math.max(1, Math.round(value))} acknowledged in ${durationText(bucketMs)} from ${momentText(atMs)} s`,
+          title:
+            `${Math.max(1, Math.round(value))} acknowledged in ` +
+            `${durationText(bucketMs)} from ${momentText(atMs)} s`,
         },
       ];
     }),

@@ -195,7 +195,7 @@ export function metaOf(
   };
 }
 
-/** A limit in an expectation's name. These names identify JUnit cases, so their spelling does not follow durationText. */
+/** A limit in an expectation's name. These names identify JUnit cases, so they do not follow durationText. */
 function limitName(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${Number((ms / 1000).toFixed(ms < 10_000 ? 1 : 0))} s`;

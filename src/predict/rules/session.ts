@@ -43,7 +43,8 @@ export const SESSION_RULES: readonly Rule[] = [
             title: `the session timeout is ${durationText(ms)}, not ${durationText(asked)}`,
             why:
               `ZooKeeper silently limits the timeout to between ${durationText(from.limits.minSessionTimeoutMs)} and ` +
-              `${durationText(from.limits.maxSessionTimeoutMs)} (2 to 20 ticks unless ${bound}SessionTimeout is set). A ` +
+              `${durationText(from.limits.maxSessionTimeoutMs)} (2 to 20 ticks unless ` +
+              `${bound}SessionTimeout is set). A ` +
               'failed ZKFC or host is detected after the negotiated timeout.',
             where: [hadoopWhere(subject.conf, SESSION), limitWhere(from, bound)],
             remedy:
@@ -101,7 +102,9 @@ export const SESSION_RULES: readonly Rule[] = [
       const lagMs = Number(first.file.properties.get('syncLimit')?.value ?? 5) * first.limits.tickTimeMs;
       return [
         {
-          title: `losing a host with both the ZooKeeper leader and the active NameNode takes ${durationText(lagMs)} more`,
+          title:
+            `losing a host with both the ZooKeeper leader and the active NameNode ` +
+            `takes ${durationText(lagMs)} more`,
           why:
             'Followers wait syncLimit ticks for an unresponsive leader, and the new leader resets every session ' +
             "timer. The failed ZKFC's session expires only after that.",
