@@ -2,7 +2,8 @@
 import type { Inspection } from '../cluster/inspect/inspection.js';
 import type { LogLine } from '../cluster/process/logs.js';
 import type { Unavailable } from '../cluster/status.js';
-import type { ClientView, Failover } from '../report/result.js';
+import type { ClientView } from '../report/result.js';
+import type { Failover } from '../account/failover.js';
 import type { DrillView } from './drill-view.js';
 import type { History } from './history/history.js';
 

@@ -11,7 +11,7 @@ import type { Profile } from '../config/profile.js';
 import { parseDrill, type Drill } from './file/drill.js';
 import type { ClientView, RunResult } from '../report/result.js';
 import { pause } from './runner/story.js';
-import type { FailoverTimes } from '../report/stopwatch.js';
+import type { FailoverTimes } from '../account/failover.js';
 import { nameNodesOf } from '../workload/writer.js';
 
 export const KILL_TARGETS = ['active', 'zkfc', 'zk-leader', 'jn', 'host'] as const;

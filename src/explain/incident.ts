@@ -1,5 +1,5 @@
 /** The result of analyzing a cluster's logs. Plain JSON data: `halab explain --json` prints it. */
-import type { Phase } from '../report/stopwatch.js';
+import type { Phase } from '../account/failover.js';
 
 export type CauseName =
   | 'fence-failed'

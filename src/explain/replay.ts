@@ -1,8 +1,8 @@
 /** An incident as a recorded run, which the reports and `halab dash --replay` read. */
 import type { LabEvent } from '../base/events.js';
 import type { Entry } from '../recorder/entry.js';
-import type { Failover, RunResult } from '../report/result.js';
-import { type FailoverTimes, PHASES } from '../report/stopwatch.js';
+import type { RunResult } from '../report/result.js';
+import { type FailoverTimes, PHASES, type Failover } from '../account/failover.js';
 import type { Analysis, Incident, LoggedDaemon } from './incident.js';
 import { groupBy } from './observation.js';
 import { shortHost } from './sources/names.js';

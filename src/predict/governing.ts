@@ -4,7 +4,7 @@
  */
 import type { Drafted } from '../cluster/plan/draft.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
-import type { Phase } from '../report/stopwatch.js';
+import type { Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 
 export interface Governor {

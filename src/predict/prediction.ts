@@ -1,7 +1,7 @@
 /** What is predicted of a configuration: its failures with their times and keys, a varied key, and the findings. */
 import type { Drafted } from '../cluster/plan/draft.js';
 import { zooFileFor } from '../config/ensemble.js';
-import type { Phase } from '../report/stopwatch.js';
+import type { Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import type { Finding, Where } from './finding.js';

@@ -1,7 +1,7 @@
 /** One measured failure, and what many of them say together. */
 import type { KeyOverrides } from '../cluster/plan/draft.js';
 import type { Profile } from '../config/profile.js';
-import { PHASES, type Phase } from '../report/stopwatch.js';
+import { PHASES, type Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 
 export interface Job {

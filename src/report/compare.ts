@@ -1,7 +1,7 @@
 /** Two runs side by side: what the second one does differently, with its sign; percent where there is a whole. */
 import { durationText } from '../base/duration.js';
 import type { ExpectationResult, RunResult } from './result.js';
-import { PHASES } from './stopwatch.js';
+import { PHASES } from '../account/failover.js';
 import { PHASE_WORDS } from './words.js';
 import { pairExpectations } from './pair-expectations.js';
 

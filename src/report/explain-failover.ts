@@ -2,8 +2,7 @@
 import { durationText } from '../base/duration.js';
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
 import type { StampedEvent } from '../base/events.js';
-import type { Failover } from './result.js';
-import type { Phase } from './stopwatch.js';
+import type { Phase, Failover } from '../account/failover.js';
 import { CONNECT_RETRY_INTERVAL, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from './waits.js';
 import { plural, timesText } from './words.js';
 

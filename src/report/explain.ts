@@ -10,7 +10,7 @@ import type { RunResult } from './result.js';
 import { waitsOf } from './waits.js';
 
 export interface ExplainFacts {
-  readonly result: Omit<RunResult, 'explanation'>;
+  readonly result: Pick<RunResult, 'failovers' | 'startedAtMs' | 'client'>;
   /** Of the run, in their order. */
   readonly events: readonly StampedEvent[];
   readonly ends: readonly { readonly atMs: number; readonly end: RoleEnded }[];

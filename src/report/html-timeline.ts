@@ -2,12 +2,12 @@
 import { durationText } from '../base/duration.js';
 import { xmlText } from '../base/xml-text.js';
 import type { Entry } from '../recorder/entry.js';
-import type { Failover, RunResult } from './result.js';
+import type { RunResult } from './result.js';
 import { drawFigure } from './draw.js';
 import { layoutFigure, type NamedSpan, type View } from './layout.js';
 import type { Figure } from './figure.js';
 import { waitTexts } from './phase-bars.js';
-import type { Phase } from './stopwatch.js';
+import type { Phase, Failover } from '../account/failover.js';
 import { storyOf, type Story } from './story.js';
 import { handoverText, momentText, phasesOf, PHASE_WORDS } from './words.js';
 

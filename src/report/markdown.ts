@@ -3,7 +3,7 @@ import { durationText } from '../base/duration.js';
 import { printableLine } from '../base/printable.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
-import { PHASES } from './stopwatch.js';
+import { PHASES } from '../account/failover.js';
 import { handoverText, momentText, PHASE_WORDS, plural, verdictWord } from './words.js';
 
 const MARKS = {

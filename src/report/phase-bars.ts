@@ -1,7 +1,6 @@
 /** A failover as one bar per phase, with the keys that governed it. */
 import { durationText } from '../base/duration.js';
-import type { Failover, PhaseWait } from './result.js';
-import type { Phase } from './stopwatch.js';
+import type { Phase, Failover, PhaseWait } from '../account/failover.js';
 import type { TextPage } from './text-page.js';
 import { handoverText, PHASE_WORDS, phasesOf } from './words.js';
 

@@ -4,7 +4,7 @@
  */
 import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
-import type { FailoverTimes, Phase } from './stopwatch.js';
+import type { Failover } from '../account/failover.js';
 
 export interface ExpectationResult {
   /** As the drill says it. */
@@ -26,29 +26,6 @@ export interface StepResult {
   readonly begunMs: number;
   readonly doneMs: number | undefined;
   readonly error?: string;
-}
-
-/** A configured timer that ran to its end during a phase. */
-export interface PhaseWait {
-  readonly phase: Phase;
-  readonly key: string;
-  readonly valueMs: number;
-  /** How many times it ran. */
-  readonly count: number;
-  /** Where the value comes from, such as `default` or `profile fast`. */
-  readonly source: string;
-}
-
-export interface Failover {
-  readonly from: string | undefined;
-  readonly to: string;
-  /** Milliseconds since the run began: when what led to it struck. */
-  readonly beganMs: number;
-  /** What struck then, in words; undefined: nothing that the run had done. */
-  readonly cause: string | undefined;
-  readonly times: FailoverTimes;
-  /** The timers that governed its phases. Absent from older recordings. */
-  readonly waits?: readonly PhaseWait[];
 }
 
 export interface ClientView {

@@ -4,8 +4,7 @@
  */
 import type { StampedEvent } from '../base/events.js';
 import type { Configuration } from '../config/hadoop/contract.js';
-import type { Failover, PhaseWait } from './result.js';
-import { PHASES, type Phase } from './stopwatch.js';
+import { PHASES, type Phase, type Failover, type PhaseWait } from '../account/failover.js';
 
 export const HEALTH_TIMEOUT = 'ha.health-monitor.rpc-timeout.ms';
 export const THREAD_DUMP_TIMEOUT = 'dfs.ha.zkfc.nn.http.timeout.ms';

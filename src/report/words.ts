@@ -1,6 +1,6 @@
 /** How reports say lengths, moments and names. */
 import { durationText } from '../base/duration.js';
-import { PHASES, type Phase } from './stopwatch.js';
+import { PHASES, type Phase } from '../account/failover.js';
 
 /** A moment of a run: seconds since it began, `12.345`. */
 export function momentText(ms: number): string {

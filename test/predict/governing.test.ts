@@ -9,7 +9,7 @@ import { FAILURE_NAMES, type FailureName } from '../../src/predict/failure-name.
 import { GOVERNORS } from '../../src/predict/governing.js';
 import type { Sample } from '../../src/predict/sample.js';
 import { simulate } from '../../src/predict/simulate.js';
-import type { Phase } from '../../src/report/stopwatch.js';
+import type { Phase } from '../../src/account/failover.js';
 import { directoryWith } from './files.js';
 
 const source = directoryWith({ hadoop: { 'dfs.ha.fencing.methods': 'sshfence\nshell(/bin/true)' } });

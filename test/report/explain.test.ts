@@ -4,7 +4,7 @@ import type { LabEvent, StampedEvent } from '../../src/base/events.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { OVERLAYS } from '../../src/config/profile.js';
 import { explained, type ExplainFacts } from '../../src/report/explain.js';
-import type { Failover } from '../../src/report/result.js';
+import type { Failover } from '../../src/account/failover.js';
 import { failoversOf, type Blow } from '../../src/drill/runner/failovers.js';
 import type { ClusterState } from '../../src/observe/cluster-state.js';
 import { MAP } from '../drill/runner/fake-arena.js';

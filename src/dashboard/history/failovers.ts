@@ -6,7 +6,8 @@ import { controllerOf, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { Entry } from '../../recorder/entry.js';
-import { failoverTimes, type FailoverTimes } from '../../report/stopwatch.js';
+import { type FailoverTimes } from '../../account/failover.js';
+import { failoverTimes } from '../../account/stopwatch.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import { isStable, isStopped, lockHolderOf, servingOf, type Moment } from './service.js';
 

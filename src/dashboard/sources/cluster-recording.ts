@@ -5,8 +5,8 @@ import type { WatchTarget } from '../../cluster/watch/target.js';
 import type { Entry } from '../../recorder/entry.js';
 import { openRecording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
-import type { Failover, RunResult } from '../../report/result.js';
-import { PHASES, type FailoverTimes } from '../../report/stopwatch.js';
+import type { RunResult } from '../../report/result.js';
+import { PHASES, type FailoverTimes, type Failover } from '../../account/failover.js';
 import type { History } from '../history/history.js';
 
 export interface ClusterRecording {

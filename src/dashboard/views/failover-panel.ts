@@ -1,6 +1,6 @@
 /** The failover panel: the stopwatch of the running or last failover, the running timer, and why it is stuck. */
 import { durationText } from '../../base/duration.js';
-import type { FailoverTimes } from '../../report/stopwatch.js';
+import type { FailoverTimes } from '../../account/failover.js';
 import { timesOf, type Failover } from '../history/failovers.js';
 import { servicesByUrgency } from '../history/history.js';
 import { isUnknown } from '../history/reach.js';

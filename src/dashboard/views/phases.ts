@@ -1,6 +1,6 @@
 /** The phases of a failover, in one or two lines or as a chart. */
 import { durationText } from '../../base/duration.js';
-import { PHASES, type FailoverTimes } from '../../report/stopwatch.js';
+import { PHASES, type FailoverTimes } from '../../account/failover.js';
 import { PHASE_WORDS } from '../../report/words.js';
 import type { Failover } from '../history/failovers.js';
 import { cell, lineWidth, span, type Line, type Span, type Style } from '../text.js';

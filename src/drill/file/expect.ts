@@ -8,7 +8,7 @@ import {
   type LogClaim,
   type StateClaim,
 } from './claims.js';
-import { PHASES, type Phase } from '../../report/stopwatch.js';
+import { PHASES, type Phase } from '../../account/failover.js';
 import { refuse, type Place } from './reading.js';
 import { listOf, may, object, turned, word, type ObjectOf, type Shape } from './shape.js';
 import { stepName } from './steps.js';

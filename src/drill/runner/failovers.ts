@@ -3,9 +3,63 @@ import { controllerOf, mappedRoles, type ClusterMap, type MappedRole } from '../
 import type { StampedEvent } from '../../base/events.js';
 import type { Party } from '../../base/fault.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
-import type { Failover } from '../../report/result.js';
-import { failoverTimes } from '../../report/stopwatch.js';
+import type { Failover } from '../../account/failover.js';
+import { failoverTimes } from '../../account/stopwatch.js';
 import type { Acknowledged } from '../../workload/writer.js';
+import type { Arena } from '../../arena/arena.js';
+import { OVERLAYS } from '../../config/profile.js';
+import { explained } from '../../report/explain.js';
+import type { ClientView, RunResult } from '../../report/result.js';
+import type { Drill } from '../file/drill.js';
+import type { Story } from './story.js';
+
+interface RunEnd {
+  readonly before: ClusterState | undefined;
+  /** The length of the run, without the healing after it. */
+  readonly runMs: number;
+  readonly acknowledged: readonly Acknowledged[];
+  readonly client: ClientView | undefined;
+}
+
+/** RunAccount collects the evidence of a run and derives its failovers and its explanation. */
+export class RunAccount {
+  readonly #arena: Arena;
+  readonly #story: Story;
+  readonly #drill: Drill;
+  readonly #blows: Blow[] = [];
+
+  constructor(arena: Arena, story: Story, drill: Drill) {
+    this.#arena = arena;
+    this.#story = story;
+    this.#drill = drill;
+  }
+
+  injected(text: string, met?: readonly Party[]): void {
+    this.#blows.push({ atMs: this.#arena.clock.wallMs(), text, met });
+  }
+
+  finish({ before, runMs, acknowledged, client }: RunEnd): Pick<RunResult, 'failovers' | 'explanation'> {
+    const { map, conf } = this.#arena;
+    const { startedAtMs } = this.#story;
+    const events = this.#story.events.filter(({ wallMs }) => wallMs >= startedAtMs && wallMs <= startedAtMs + runMs);
+    const failovers = failoversOf({ map, before, events, startedAtMs, blows: this.#blows, acknowledged });
+    return explained({
+      result: { failovers, startedAtMs, client },
+      events,
+      ends: this.#story.ends.filter(({ atMs }) => atMs >= 0 && atMs <= runMs),
+      map,
+      conf,
+      whence: (key) => whence(key, this.#drill, this.#arena),
+    });
+  }
+}
+
+/** Who says what a key is. */
+function whence(key: string, { overrides, profile }: Drill, arena: Arena): string {
+  if (overrides.hadoop.some(([name]) => name === key)) return 'the drill';
+  if (Object.hasOwn(OVERLAYS[profile].hadoop, key)) return `profile ${profile}`;
+  return arena.conf.sourceOf(key) === 'default' ? 'default' : 'configured';
+}
 
 /** Something that was done. */
 export interface Blow {
@@ -68,6 +122,7 @@ export function failoversOf(facts: RunFacts): readonly Failover[] {
       to,
       beganMs: faultAtMs - startedAtMs,
       cause: blow?.text,
+      writeAcknowledged: served !== Infinity,
       times: failoverTimes(events, {
         faultAtMs,
         servedAtMs,

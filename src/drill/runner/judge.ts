@@ -2,7 +2,7 @@
 import { durationText } from '../../base/duration.js';
 import type { Drill } from '../file/drill.js';
 import type { Claim, Range } from '../file/expect.js';
-import type { Failover } from '../../report/result.js';
+import type { Failover } from '../../account/failover.js';
 import type { Expectations } from './expectations.js';
 import type { Story } from './story.js';
 

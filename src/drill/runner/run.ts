@@ -7,19 +7,17 @@ import { durationText } from '../../base/duration.js';
 import type { Arena } from '../../arena/arena.js';
 import { untilAborted } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
-import type { Party } from '../../base/fault.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { Violation } from '../../checks/check.js';
 import type { Drill } from '../file/drill.js';
-import { OVERLAYS } from '../../config/profile.js';
-import { explained } from '../../report/explain.js';
-import type { ExpectationResult, Failover, RunResult, StepResult } from '../../report/result.js';
+import type { ExpectationResult, RunResult, StepResult } from '../../report/result.js';
+import type { Failover } from '../../account/failover.js';
 import { writableTogether } from '../../workload/writer.js';
 import { abortableArena } from './abortable-arena.js';
 import { Expectations } from './expectations.js';
-import { failoversOf, type Blow } from './failovers.js';
+import { RunAccount } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
 import { liveChecks } from './live-checks.js';
 import { differs } from './look.js';
@@ -71,7 +69,7 @@ class DrillRun {
   readonly #options: RunDrillOptions;
   readonly #story: Story;
   readonly #names: Names;
-  readonly #blows: Blow[] = [];
+  readonly #account: RunAccount;
   readonly #violations: Violation[] = [];
   readonly #lookEveryMs: number;
   #clients: Clients | undefined;
@@ -85,6 +83,7 @@ class DrillRun {
     this.#options = options;
     this.#lookEveryMs = arena.kind === 'live' ? 150 : 250;
     this.#story = new Story(arena);
+    this.#account = new RunAccount(this.#arena, this.#story, this.#drill);
     this.#names = new Names(arena);
     this.#broken = new Promise((_resolve, reject) => (this.#break = reject));
     this.#broken.catch(() => {});
@@ -133,15 +132,11 @@ class DrillRun {
     endedMs = this.#story.nowMs;
     // The last events of a live lab come a moment after they happened.
     if (this.#arena.kind === 'live') await pause(this.#arena, GRACE_MS);
-    const events = this.#story.events;
-    const acknowledged = clients?.acknowledged ?? [];
-    const failovers = failoversOf({
-      map: this.#arena.map,
+    const { failovers, explanation } = this.#account.finish({
       before,
-      events: events.filter(({ wallMs }) => this.#story.sinceZero(wallMs) <= runMs),
-      startedAtMs: this.#story.startedAtMs,
-      blows: this.#blows,
-      acknowledged,
+      runMs,
+      acknowledged: clients?.acknowledged ?? [],
+      client: clients?.view(lost),
     });
     if (this.#error === undefined)
       judgeAfterwards({ drill: this.#drill, expectations, clients, failovers, story: this.#story });
@@ -155,19 +150,7 @@ class DrillRun {
       checks: checks?.violations(),
       endedMs,
     });
-    const told = {
-      ...result,
-      ...explained({
-        result,
-        events: events.filter(
-          ({ wallMs }) => wallMs >= this.#story.startedAtMs && this.#story.sinceZero(wallMs) <= runMs,
-        ),
-        ends: this.#story.ends.filter(({ atMs }) => atMs >= 0 && atMs <= runMs),
-        map: this.#arena.map,
-        conf: this.#arena.conf,
-        whence: (key) => whence(key, this.#drill, this.#arena),
-      }),
-    };
+    const told = { ...result, explanation };
     recorder.verdict(told);
     await clients?.close().catch(() => {});
     this.#story.close();
@@ -207,12 +190,8 @@ class DrillRun {
       },
       onAction,
       onWipe: forget,
-      onStrike: (text, met) => this.#struck(text, met),
+      onStrike: (text, met) => this.#account.injected(text, met),
     });
-  }
-
-  #struck(text: string, met?: readonly Party[]): void {
-    this.#blows.push({ atMs: this.#arena.clock.wallMs(), text, met });
   }
 
   #expectations: Expectations | undefined;
@@ -337,13 +316,6 @@ class DrillRun {
       client: clients?.view(lost),
     };
   }
-}
-
-/** Who says what a key is. */
-function whence(key: string, { overrides, profile }: Drill, arena: Arena): string {
-  if (overrides.hadoop.some(([name]) => name === key)) return 'the drill';
-  if (Object.hasOwn(OVERLAYS[profile].hadoop, key)) return `profile ${profile}`;
-  return arena.conf.sourceOf(key) === 'default' ? 'default' : 'configured';
 }
 
 /** How late a live event may come. */

@@ -1,5 +1,6 @@
 /** Times the phases of an incident with the lab's stopwatch. */
-import { failoverTimes, PHASES } from '../../report/stopwatch.js';
+import { PHASES } from '../../account/failover.js';
+import { failoverTimes } from '../../account/stopwatch.js';
 import type { Evidence, IncidentPhase } from '../incident.js';
 import { named } from '../observation.js';
 import type { Scene } from '../scene.js';

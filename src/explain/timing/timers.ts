@@ -1,5 +1,5 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
-import type { Phase } from '../../report/stopwatch.js';
+import type { Phase } from '../../account/failover.js';
 import {
   CONNECT_RETRY_INTERVAL,
   CONNECT_TIMEOUT,

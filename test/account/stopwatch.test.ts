@@ -1,7 +1,7 @@
 /** A takeover cut into its phases. */
 import { expect, test } from 'vitest';
 import type { StampedEvent } from '../../src/base/events.js';
-import { failoverTimes } from '../../src/report/stopwatch.js';
+import { failoverTimes } from '../../src/account/stopwatch.js';
 
 const facts = {
   faultAtMs: 1000,

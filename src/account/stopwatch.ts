@@ -3,15 +3,7 @@
  * host that died cannot say what it detected) is counted into the next one that did.
  */
 import type { StampedEvent } from '../base/events.js';
-
-export const PHASES = ['detect', 'expire', 'elect', 'fence', 'recover', 'catchUp', 'serve'] as const;
-export type Phase = (typeof PHASES)[number];
-
-export interface FailoverTimes {
-  readonly totalMs: number;
-  /** Length of each phase; undefined where it left no trace. Those that are there add up to the total. */
-  readonly phases: Readonly<Record<Phase, number | undefined>>;
-}
+import { PHASES, type FailoverTimes, type Phase } from './failover.js';
 
 export interface FailoverFacts {
   /** When the fault struck, wall clock. */
