@@ -40,6 +40,7 @@ export const BINDINGS = {
   },
   level: { keys: ['l'], label: 'l', scope: 'Logs', footer: 'level', help: 'Change the lowest level shown' },
   source: { keys: ['s'], label: 's', scope: 'Logs', footer: 'role', help: 'Show one role after another, or all' },
+  log: { keys: ['l'], label: 'l', scope: 'all', footer: 'log', help: "Open the selected role's log" },
   move: { keys: ['up', 'down', 'home', 'end'], label: '↑ ↓ Home End', scope: 'all', help: 'Select a role or a row' },
   scroll: {
     keys: ['pageup', 'pagedown'],
@@ -81,10 +82,11 @@ export function actionOf(key: string, state: DashboardState): Action | undefined
 export function hintsOf(state: DashboardState, role: RoleStatus | undefined): readonly KeyHint[] {
   const onRole: Action[] =
     role === undefined ? [] : ['kill', role.state === 'paused' ? 'resume' : 'pause', 'restart', 'fault'];
+  const log: Action[] = role === undefined || state.scene.watched ? [] : ['log'];
   const onCluster: Action[] = [...onRole, 'failover', 'heal', 'writer', 'command', 'toggle', 'seek', 'speed', 'jump'];
-  let actions: Action[] = ['enter', 'level', 'source', 'filter', 'back', ...onCluster];
+  let actions: Action[] = ['enter', 'level', 'source', 'filter', 'back', ...log, ...onCluster];
   if (state.page !== undefined) actions = [state.page.kind === 'faults' ? 'enter' : 'scroll', 'back'];
-  else if (state.view === 'Overview') actions = [...onCluster, 'enter', 'allEvents', 'filter'];
+  else if (state.view === 'Overview') actions = [...onCluster, ...log, 'enter', 'allEvents', 'filter'];
   return [...actions, 'quit' as const]
     .map((action): Binding => BINDINGS[action])
     .filter((binding) => inScope(binding, state))

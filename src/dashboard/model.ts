@@ -19,7 +19,9 @@ import { span } from './text.js';
 import { catalogId } from './views/drills.js';
 import { overview } from './views/overview.js';
 
+const MESSAGE_MS = 15_000;
 const LEVELS = ['debug', 'info', 'warn', 'error'] as const;
+const FRESH_VIEW = { page: undefined, cursor: undefined, filter: '', eventScroll: 0 };
 
 const after = <T>(all: readonly T[], current: T, by = 1): T | undefined =>
   all[(all.indexOf(current) + by + all.length) % all.length];
@@ -31,6 +33,10 @@ const ask = (state: DashboardState, key: string, command: Command): Step =>
     pending: { key, command },
     message: span(`Press ${key === 'enter' ? 'Enter' : key} again to run: ${commandText(command)}`, 'strong'),
   });
+
+/** Removes a message that has been shown for `shownMs`, and with it the question that it asks. */
+export const withoutOldMessage = (state: DashboardState, shownMs: number): DashboardState =>
+  shownMs < MESSAGE_MS ? state : { ...state, message: undefined, pending: undefined };
 
 export function update(before: DashboardState, input: Input): Step {
   if (input.type === 'completed') return onCompleted(before, input.candidates);
@@ -105,6 +111,12 @@ function perform(state: DashboardState, action: Action, key: string): Step {
       const role = after([undefined, ...rolesOf(history.status).map(({ id }) => id)], state.logFilter.role);
       return step(state, { logFilter: { ...state.logFilter, role }, cursor: undefined });
     }
+    case 'log': {
+      if (state.scene.watched) return refuse(state, 'Logs are not read from a real cluster.');
+      const role = selectedRole(state);
+      if (role === undefined) return refuse(state, 'Select a role first.');
+      return step(state, { ...FRESH_VIEW, view: 'Logs', logFilter: { ...state.logFilter, role } });
+    }
     case 'move':
       return moved(state, { up: -1, down: 1, home: -Infinity }[key] ?? Infinity);
     case 'scroll':
@@ -112,10 +124,7 @@ function perform(state: DashboardState, action: Action, key: string): Step {
     case 'view': {
       const views = viewsOf(state.scene);
       const view = key.endsWith('tab') ? after(views, state.view, key === 'tab' ? 1 : -1) : views[Number(key) - 1];
-      return step(
-        state,
-        view === undefined ? {} : { view, page: undefined, cursor: undefined, filter: '', eventScroll: 0 },
-      );
+      return step(state, view === undefined ? {} : { ...FRESH_VIEW, view });
     }
     case 'enter':
       return entered(state);

@@ -3,12 +3,12 @@ import { messageOf } from '../base/errors.js';
 import { commandText } from './commands.js';
 import { renderFrame } from './frame.js';
 import { runningTimers } from './protocol/facts.js';
-import { opened, update } from './model.js';
+import { opened, update, withoutOldMessage } from './model.js';
 import { openPainter } from './painter.js';
 import type { CatalogItem, Scene } from './scene.js';
 import type { Source } from './sources/source.js';
 import { initialState, type Command, type DashboardState, type Effect, type Input } from './state.js';
-import { hitAt, span, type Line } from './text.js';
+import { hitAt, span, type Line, type Span } from './text.js';
 import { catalogCommand } from './views/drills.js';
 
 /** What the dashboard needs from the CLI. */
@@ -28,8 +28,6 @@ export interface ScreenOptions {
   readonly signal: AbortSignal;
 }
 
-const SUCCESS_SHOWN_MS = 15_000;
-
 /** Frames come quickly while something counts up, and otherwise once a second. */
 function tickMs({ replay, history }: Scene): number {
   if (replay !== undefined) return replay.paused ? 1000 : 100;
@@ -43,6 +41,7 @@ export async function runScreen(home: Source, services: Services, { hint, signal
   let frame: readonly Line[] = [];
   let timer: NodeJS.Timeout | undefined;
   let isOpen = true;
+  let shown: { readonly message: Span | undefined; readonly sinceMs: number } = { message: undefined, sinceMs: 0 };
   let leave: (error?: unknown) => void = () => {};
   const left = new Promise<void>((resolve, reject) => {
     leave = (error) => {
@@ -65,6 +64,8 @@ export async function runScreen(home: Source, services: Services, { hint, signal
     if (!isOpen) return;
     try {
       state = { ...state, ...changes };
+      if (state.message !== shown.message) shown = { message: state.message, sinceMs: performance.now() };
+      state = withoutOldMessage(state, performance.now() - shown.sinceMs);
       state = { ...state, scene: source.scene(state.view), size: painter.size() };
       frame = renderFrame(state);
       painter.paint(frame);
@@ -73,6 +74,12 @@ export async function runScreen(home: Source, services: Services, { hint, signal
     } catch (error) {
       leave(error);
     }
+  }
+
+  /** Shows a message that does not expire. The next key or message replaces it. */
+  function showLasting(message: Span | undefined): void {
+    shown = { message, sinceMs: Infinity };
+    show({ message });
   }
 
   function feed(input: Input): void {
@@ -97,7 +104,7 @@ export async function runScreen(home: Source, services: Services, { hint, signal
 
   async function run(command: Command, isTyped: boolean): Promise<void> {
     const text = commandText(command);
-    show({ message: span(`Running: ${text}`) });
+    showLasting(span(`Running: ${text}`));
     const { ok, output } = await services.run(command, source.dir);
     const lines = output.trimEnd().split('\n');
     if (lines.length > 1 && (isTyped || !ok))
@@ -105,9 +112,7 @@ export async function runScreen(home: Source, services: Services, { hint, signal
     const result = lines.length === 1 && (isTyped || !ok) ? `: ${lines[0]}` : '';
     // An open question must stay on screen.
     if (state.pending !== undefined) return;
-    const message = span(`${ok ? '✓' : '✕'} ${text}${result}`, ok ? 'good' : 'bad');
-    show({ message });
-    if (ok) setTimeout(() => state.message === message && show({ message: undefined }), SUCCESS_SHOWN_MS).unref();
+    show({ message: span(`${ok ? '✓' : '✕'} ${text}${result}`, ok ? 'good' : 'bad') });
   }
 
   async function perform(effect: Effect): Promise<void> {
@@ -129,7 +134,7 @@ export async function runScreen(home: Source, services: Services, { hint, signal
       case 'runLine':
         return run(services.parse(effect.line), true);
       case 'open': {
-        show({ message: span(`Running: ${commandText(catalogCommand(effect.item))}`) });
+        showLasting(span(`Running: ${commandText(catalogCommand(effect.item))}`));
         const visited = await services.open(effect.item);
         if (!isOpen) return visited.source.stop();
         visit(visited.source);
@@ -143,7 +148,7 @@ export async function runScreen(home: Source, services: Services, { hint, signal
   signal.addEventListener('abort', () => leave(), { once: true });
   try {
     home.start(() => show({}));
-    show({ message: hint === undefined ? undefined : span(hint, 'mark') });
+    showLasting(hint === undefined ? undefined : span(hint, 'mark'));
     await left;
   } finally {
     clearTimeout(timer);

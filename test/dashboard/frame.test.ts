@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BINDINGS } from '../../src/dashboard/keys.js';
-import { update } from '../../src/dashboard/model.js';
+import { update, withoutOldMessage } from '../../src/dashboard/model.js';
 import { ReplaySource } from '../../src/dashboard/sources/replay.js';
 import { initialState } from '../../src/dashboard/state.js';
 import { capabilitiesOf, terminalText } from '../../src/dashboard/terminal-text.js';
@@ -59,6 +59,26 @@ test('no key changes a watched cluster, in any view', () => {
     keys.flatMap((key) => effectsOf(watched, `${view} ${key} ${key} enter`)),
   );
   expect(new Set(effects.map(({ type }) => type))).toEqual(new Set(['quit']));
+});
+
+const stateAfter = (scene, keys) =>
+  keys
+    .split(' ')
+    .reduce((state, key) => update(state, { type: 'key', key }).state, initialState(scene, { width: 80, height: 24 }));
+
+test.each([
+  ['a l', 'nn2', 'info'],
+  ['3 down l', 'jn2', 'info'],
+  ['home enter l l', 'nn1', 'warn'],
+])('the keys %s open the log of %s at level %s', (keys, role, level) => {
+  expect(stateAfter(live, keys)).toMatchObject({ view: 'Logs', page: undefined, logFilter: { role, level } });
+});
+
+test('a refusal expires, and an expired question can no longer be confirmed', () => {
+  const refused = stateAfter(recorded, 'F');
+  expect(withoutOldMessage(refused, 5000).message.text).toBe('A recording cannot be changed.');
+  expect(withoutOldMessage(refused, 15_000).message).toBeUndefined();
+  expect(update(withoutOldMessage(stateAfter(live, 'k'), 15_000), { type: 'key', key: 'k' }).effects).toEqual([]);
 });
 
 test('the command line recalls and edits earlier commands', () => {

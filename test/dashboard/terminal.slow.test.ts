@@ -110,6 +110,7 @@ const LIVE = {
   ],
   source: ['s', /help\n((.\S* +zk1 .*)?\n){3}[\s\S]*role: zk1/],
   level: ['l', /^(?![\s\S]* INFO )[\s\S]*level: warn/, '1', /┌ m1/],
+  log: ['l', /level: warn +role: jn2/, 'l l', /jn2 +INFO/, 'escape', />jn2/],
   pause: ['p p', /jn2 +░ paused[\s\S]*✓ halab pause jn2\n.*r resume/],
   resume: ['r', /jn2 +epoch[\s\S]*✓ halab resume jn2/],
   fault: ['f', /Faults for jn2/, 'down enter', /◀╌+ f\d link cut ╌+▶[\s\S]*✓ halab net isolate jn2/],

@@ -5,6 +5,7 @@ import type { LabStatus, RoleStatus } from '../../cluster/status.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { roleState } from '../rows.js';
 import { span, type Span } from '../text.js';
+import type { ProtocolFacts } from './facts.js';
 
 /** With `nameservice`, only the roles that serve it. */
 export function rolesOfKind(
@@ -25,6 +26,15 @@ export function stateOf(status: LabStatus, role: RoleStatus): Span {
   assert(host !== undefined, `${role.id} is a role of this status`);
   const { text, style } = roleState(role, host, status);
   return span(text, style);
+}
+
+/** A learner reports the epoch of its last transaction, which is behind its leader's until the epoch's first write. */
+export function currentEpochOf(status: LabStatus, facts: ProtocolFacts, server: RoleStatus): string | undefined {
+  if (server.mode !== 'follower' && server.mode !== 'observer') return server.epoch;
+  const reported = facts.zookeeper.servers.get(server.id)?.currentEpoch;
+  if (reported !== undefined) return String(reported);
+  const [leader, rival] = rolesOfKind(status, 'zookeeper').filter(({ mode }) => mode === 'leader');
+  return rival === undefined && Number(leader?.epoch) > Number(server.epoch) ? leader?.epoch : server.epoch;
 }
 
 /** A role's id without the nameservice that prefixes it in a federated lab, for that nameservice's section. */

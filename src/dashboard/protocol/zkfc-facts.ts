@@ -53,8 +53,9 @@ export const NO_ZKFC_FACTS: ZkfcFacts = { controllers: new Map(), attempts: [] }
 
 /** `ended` is the role whose process the event ends. */
 export function foldZkfc(facts: ZkfcFacts, event: StampedEvent, ended: string | undefined): ZkfcFacts {
-  if (ended !== undefined && facts.controllers.has(ended))
-    return withController(facts, ended, { health: undefined, elector: undefined });
+  const gone = facts.controllers.get(ended ?? '');
+  if (ended !== undefined && gone !== undefined)
+    return withController(facts, ended, { health: undefined, elector: undefined, ...disconnected(gone) });
   if (event.type === 'SessionExpired' || event.type === 'SessionClosed') {
     for (const [role, { session, lock }] of facts.controllers) {
       if (session?.id !== event.session) continue;
@@ -77,6 +78,10 @@ function withController(facts: ZkfcFacts, role: string, news: ControllerFacts): 
   return { ...facts, controllers: withEntry(facts.controllers, role, { ...facts.controllers.get(role), ...news }) };
 }
 
+/** The ZKFC's client is closed. Only a ZooKeeper quorum can end the session, so it may stay open. */
+const disconnected = ({ session }: ControllerFacts): ControllerFacts =>
+  session?.state === 'connected' ? { session: { id: session.id, state: 'disconnected' } } : {};
+
 function controllerNews(before: ControllerFacts, event: StampedEvent): ControllerFacts | undefined {
   const { wallMs } = event;
   const step = before.elector?.step;
@@ -87,7 +92,7 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
     case 'ElectionJoined':
       return enter('joining');
     case 'ElectionLeft':
-      return enter('out');
+      return { ...enter('out'), ...disconnected(before) };
     case 'StandbyRequested':
       return before.lock === undefined && step !== 'out' ? enter('standby') : undefined;
     case 'LockCreated':
@@ -112,7 +117,7 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
       return event.timer === 'activation' ? { ...enter('active'), failure: undefined } : undefined;
     case 'FencingFailed':
     case 'ActivationFailed':
-      return { ...enter('retrying'), failure: { reason: event.reason, wallMs } };
+      return { ...enter('retrying'), ...disconnected(before), failure: { reason: event.reason, wallMs } };
     case 'BreadcrumbWritten':
       return { breadcrumb: { nameNode: event.nameNode, wallMs } };
     case 'BreadcrumbDeleted':

@@ -23,7 +23,20 @@ const PROCESS_POLL_MS = 50;
 const GATHER_MS = 15;
 const VERDICT_SHOWN_MS = 10_000;
 const KEPT_LOG_LINES = 2000;
+const KEPT_LINES_PER_ROLE = 200;
 const SUBJECTS = { ZooKeeper: 'zookeeper', Journal: 'journal', ZKFC: 'zkfc', Znodes: 'znodes' } as const;
+
+/** Keeps the newest lines, and the last ones of each role, so that busy roles do not displace a dead role's log. */
+function withNewLines(kept: readonly LogLine[], added: readonly LogLine[]): readonly LogLine[] {
+  if (added.length === 0) return kept;
+  const counts = new Map<string, number>();
+  const isKept = ({ role }: LogLine, age: number): boolean => {
+    const count = counts.get(role) ?? 0;
+    counts.set(role, count + 1);
+    return age < KEPT_LOG_LINES || count < KEPT_LINES_PER_ROLE;
+  };
+  return [...kept, ...added].reverse().filter(isKept).reverse();
+}
 
 export class LiveSource implements Source {
   readonly dir: string;
@@ -115,7 +128,7 @@ export class LiveSource implements Source {
     if (this.#writes.length > 0) this.#read();
     if (view === 'Logs') {
       this.#logReader ??= openLogs(this.#lab);
-      this.#logs = [...this.#logs, ...this.#logReader.read()].slice(-KEPT_LOG_LINES);
+      this.#logs = withNewLines(this.#logs, this.#logReader.read());
     }
     return {
       history: this.#history,

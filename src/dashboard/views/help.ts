@@ -19,8 +19,8 @@ export function helpPage(scene: Scene, width: number): readonly ViewRow[] {
   const scopes: readonly string[] = ['all', modeOf(scene), ...viewsOf(scene)];
   const bindings = Object.values<Binding>(BINDINGS)
     .filter(({ scope }) => scopes.includes(scope))
-    // Of two bindings of one key, the first applies.
-    .filter((binding, _, all) => all.find(({ label }) => label === binding.label) === binding);
+    // In a recording, the arrows step between events. A watched cluster has no logs.
+    .filter((binding) => binding !== (scene.replay ? BINDINGS.column : scene.watched && BINDINGS.log));
   const groups = Object.entries(TITLES)
     .filter(([scope]) => scopes.includes(scope))
     .map(([scope, title]) => [

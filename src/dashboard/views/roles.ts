@@ -7,7 +7,7 @@ import { servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
-import { stateOf } from '../protocol/roles.js';
+import { currentEpochOf, stateOf } from '../protocol/roles.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
@@ -54,7 +54,10 @@ function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
 function figureText({ history }: Scene, role: RoleStatus): string {
   if (!role.answers) return '';
   if (role.safeMode === true) return 'safe mode';
-  if (role.kind === 'zookeeper') return role.epoch === undefined ? '' : `epoch ${role.epoch}`;
+  if (role.kind === 'zookeeper') {
+    const epoch = currentEpochOf(history.status, history.protocol, role);
+    return epoch === undefined ? '' : `epoch ${epoch}`;
+  }
   if (role.kind !== 'zkfc')
     return role.txid === undefined
       ? ''
@@ -85,7 +88,7 @@ export function roleLine(
 
 /** Everything that `halab status` prints about the role, and the faults that affect it. */
 export function roleDetails(scene: Scene, id: string | undefined, width: number): readonly Line[] {
-  const { status, notes } = scene.history;
+  const { status, notes, protocol } = scene.history;
   const [role, row] = [roleIn(status, id), roleRows(status).find((each) => each.id === id)];
   if (role === undefined || row === undefined) return [];
   const fields: Field[] = [
@@ -93,7 +96,7 @@ export function roleDetails(scene: Scene, id: string | undefined, width: number)
     ['Detail', row.detail],
     ['Health', notes.get(role.id)?.health ?? role.health],
     ...faultsOn(scene, [role.id, role.host]).map((fault): Field => ['Fault', faultLine(fault, scene.nowMs)]),
-    ['Epoch', row.epoch],
+    ['Epoch', role.kind === 'zookeeper' ? currentEpochOf(status, protocol, role) : row.epoch],
     [role.kind === 'zookeeper' ? 'Zxid' : 'Txid', row.position],
     ['Lag', row.lag],
     ['Address', row.address],
