@@ -11,9 +11,9 @@ export function removeAll(machine: Machine, role: SimRole): void {
 
 /**
  * Its newest file of data; of a NameNode its image, since JournalNodes have its edits too. Throws LabError `NOT_FOUND`
- * where it keeps none.
+ * where it keeps none. Returns the file's name.
  */
-export function damage(machine: Machine, role: SimRole): void {
+export function damage(machine: Machine, role: SimRole): string {
   const found = directoriesOf(role)
     .flatMap((directory) => dataIn(machine.files.find(directory), directory))
     .filter(({ path }) => role.role.kind !== 'namenode' || path.includes('/fsimage_'));
@@ -26,6 +26,7 @@ export function damage(machine: Machine, role: SimRole): void {
       remedy: 'Specify a role that has already run and stored data.',
     });
   newest.node.damage();
+  return newest.path.slice(newest.path.lastIndexOf('/') + 1);
 }
 
 /** The newest finalized segment of a JournalNode. Throws LabError `NOT_FOUND`, `UNSUPPORTED`. */

@@ -267,7 +267,8 @@ class Simulated implements SimArena {
   }
 
   async corrupt(role: MappedRole): Promise<void> {
-    damage(this.world.machine(role.host), this.lab.roles.get(role.id)!);
+    const file = damage(this.world.machine(role.host), this.lab.roles.get(role.id)!);
+    this.world.emit({ type: 'StorageCorrupted', target: role.id, file });
   }
 
   async dropSegment(role: MappedRole): Promise<void> {

@@ -37,6 +37,8 @@ function described(event: LabEvent): Description {
       return { text: `${event.target} killed (${event.cause === 'power' ? 'power loss' : 'SIGKILL'})`, style: 'bad' };
     case 'RolePaused':
       return { text: `${event.target} paused (SIGSTOP)`, style: 'wait' };
+    case 'StorageCorrupted':
+      return { text: `${event.file} of ${event.target} corrupted`, style: 'bad' };
     case 'RoleResumed':
       return { text: `${event.target} resumed (SIGCONT)`, style: 'good' };
     case 'RoleLaunched':

@@ -4,12 +4,13 @@
  * decimal strings. `TraceEvent`s are per-operation facts that only the simulator's checks read.
  */
 import type { LabErrorCode } from './errors.js';
+import type { RunningConfig } from './running-config.js';
 
 export type HaState = 'INITIALIZING' | 'ACTIVE' | 'STANDBY' | 'OBSERVER' | 'STOPPING';
 
 export type LabEvent =
   // any role
-  | { type: 'RoleStarted'; kind: RoleKind; address: string; port: number }
+  | { type: 'RoleStarted'; kind: RoleKind; address: string; port: number; config?: RunningConfig }
   /** `errorCode` is set if a LabError caused the exit. */
   | { type: 'RoleStopped'; code: number; reason: string; errorCode?: LabErrorCode }
   /** It carries the faults in force as of this version of their file. */
@@ -17,6 +18,8 @@ export type LabEvent =
   // the supervisor, about a role
   | { type: 'RoleKilled'; target: string; pid?: number; cause?: 'power' }
   | { type: 'RolePaused' | 'RoleResumed' | 'RoleLaunched' | 'RoleGone'; target: string; pid?: number }
+  /** `file` is the name of the damaged file, without its directory. */
+  | { type: 'StorageCorrupted'; target: string; file: string }
   // ZooKeeper
   | { type: 'LookingStarted'; round: bigint }
   | { type: 'LeaderElected'; leader: number; round: bigint; zxid: bigint }

@@ -16,6 +16,7 @@ import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import type { Handlers } from '../wire/hadoop/rpc/spec.js';
 import { HostLists } from './blocks/host-lists.js';
 import type { NameNodeConfig } from './config.js';
+import { runningConfigOf } from './running-config.js';
 import { NameNodeCore } from './core.js';
 import type { ClientPorts } from './held-states.js';
 import { NameDirectories } from './image/name-directories.js';
@@ -88,7 +89,13 @@ export async function startNameNode(
     const ports = clientPorts(core, gate, web);
     open.push(ports);
     await core.held.start(ports);
-    host.emit({ type: 'RoleStarted', kind: 'namenode', address: config.rpc.host, port: config.rpc.port });
+    host.emit({
+      type: 'RoleStarted',
+      kind: 'namenode',
+      address: config.rpc.host,
+      port: config.rpc.port,
+      config: runningConfigOf(config),
+    });
     if (first === 'STANDBY') await core.ha.transitionTo(first);
   } catch (error) {
     await undo();

@@ -11,6 +11,7 @@ import type { RunningRole } from '../host/role.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import { encodeActiveNodeInfo, targetOf } from './breadcrumb.js';
 import type { HaTarget, ZkfcConfig } from './config.js';
+import { runningConfigOf } from './running-config.js';
 import { ElectorShell } from './elector-shell.js';
 import type { ElectorConfig } from './elector-shell.js';
 import { gracefulFencePatience, refusalText } from './failover-controller.js';
@@ -97,7 +98,13 @@ export class ZKFailoverControllerShell implements RunningRole {
       await this.stop();
       throw error;
     }
-    this.#host.emit({ type: 'RoleStarted', kind: 'zkfc', address: bind.host, port: this.#server.endpoint.port });
+    this.#host.emit({
+      type: 'RoleStarted',
+      kind: 'zkfc',
+      address: bind.host,
+      port: this.#server.endpoint.port,
+      config: runningConfigOf(this.#config),
+    });
     this.#health.start();
   }
 

@@ -64,7 +64,9 @@ export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promi
   const first = await openParts(host, config, true);
   const { audit } = first.server;
   const { host: address, port } = config.client ?? { host: 'none', port: 0 };
-  host.emit({ type: 'RoleStarted', kind: 'zookeeper', address, port });
+  const voters = config.servers.filter(({ type }) => type === 'participant').map(({ sid }) => sid);
+  const zookeeper = { voters, isHierarchical: config.groups !== undefined, tickMs: config.tickTimeMs };
+  host.emit({ type: 'RoleStarted', kind: 'zookeeper', address, port, config: { zookeeper } });
   run(first);
   audit?.server('serverStart', 'success');
   let stopping: Promise<void> | undefined;

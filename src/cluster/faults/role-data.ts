@@ -9,6 +9,7 @@ import { newestSegment, noSegments } from '../../journal/names.js';
 import { hadoopDirOf, zooFileOf } from '../process/environment.js';
 import { readHadoop } from '../plan/hadoop-conf.js';
 import { isOccupied, isOwned } from '../directory/ownership.js';
+import { writeLabEvent } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
 import type { Lab, PlannedRole } from '../plan/plan.js';
 import { labScripts } from '../state/script-choice.js';
@@ -74,6 +75,7 @@ export async function corruptRole(lab: Lab, role: PlannedRole): Promise<readonly
   } catch (error) {
     throw diskError(error, newest.path);
   }
+  writeLabEvent(lab, { type: 'StorageCorrupted', target: role.id, file: newest.name });
   return [newest.path];
 }
 

@@ -13,6 +13,7 @@ export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {
   RoleResumed: ['target', 'pid'],
   RoleLaunched: ['target', 'pid'],
   RoleGone: ['target', 'pid'],
+  StorageCorrupted: ['target', 'file'],
   LookingStarted: ['round'],
   LeaderElected: ['leader', 'round', 'zxid'],
   EpochAccepted: ['epoch'],

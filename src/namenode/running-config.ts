@@ -1,0 +1,27 @@
+/** The settings that a NameNode reports when it starts. */
+import type { RunningConfig } from '../base/running-config.js';
+import type { NameNodeConfig } from './config.js';
+
+export function runningConfigOf(config: NameNodeConfig): RunningConfig {
+  const { quorumJournal: journal } = config;
+  return {
+    namenode: {
+      rollPeriodMs: config.logRollPeriodMs,
+      tailPeriodMs: Math.max(config.tailEditsPeriodMs, config.tailEditsBackoffMaxMs),
+      checkpointPeriodMs: config.checkpointPeriodMs,
+      checkpointTxns: config.checkpointTxns,
+      checkpointCheckMs: config.checkpointCheckPeriodMs,
+      journalTimeoutMs: Math.min(
+        journal.getJournalStateTimeoutMs,
+        journal.newEpochTimeoutMs,
+        journal.prepareRecoveryTimeoutMs,
+        journal.acceptRecoveryTimeoutMs,
+        journal.finalizeSegmentTimeoutMs,
+        journal.selectInputStreamsTimeoutMs,
+        journal.startSegmentTimeoutMs,
+        journal.writeTxnsTimeoutMs,
+      ),
+      minReplication: config.blocks.minReplication,
+    },
+  };
+}
