@@ -1,6 +1,6 @@
 /** One event as one line for people: what happened, in the field's words, and how it weighs. */
 import { durationText } from './duration.js';
-import { isProgressEvent, type HealthState, type LabEvent, type TimerName } from './events.js';
+import { isProgressEvent, type HealthState, type LabEvent } from './events.js';
 import { zxidText } from './zxid.js';
 
 /** `mark`: a step of the protocol that people look for. */
@@ -33,6 +33,10 @@ function described(event: LabEvent): Description {
     }
     case 'TimerEnded':
       return { text: `finished waiting for ${awaitedText(event)}`, style: 'dim' };
+    case 'SafeModeEntered':
+      return { text: `entered safe mode (${event.reason})`, style: 'wait' };
+    case 'StepLogged':
+      return { text: event.text, style: 'mark' };
     case 'RoleKilled':
       return { text: `${event.target} killed (${event.cause === 'power' ? 'power loss' : 'SIGKILL'})`, style: 'bad' };
     case 'RolePaused':
@@ -194,13 +198,18 @@ export function methodText(method: string): string {
     .replace(/^org\.apache\.hadoop\.ha\.SshFenceByTcpPort(\(null\))?/, 'sshfence');
 }
 
+type Awaited = Pick<
+  Extract<LabEvent, { type: 'TimerStarted' }>,
+  'timer' | 'target' | 'method' | 'call' | 'attempt' | 'attempts'
+>;
+
 /** What a timer waits for, as a phrase that can follow "waiting for". */
-export function awaitedText(wait: {
-  readonly timer: TimerName;
-  readonly target: string;
-  readonly method?: string | undefined;
-  readonly call?: string | undefined;
-}): string {
+export function awaitedText(wait: Awaited): string {
+  const attempt = wait.attempt === undefined ? '' : ` (attempt ${wait.attempt} of ${wait.attempts})`;
+  return `${subjectText(wait)}${attempt}`;
+}
+
+function subjectText(wait: Awaited): string {
   switch (wait.timer) {
     case 'health-check':
       return `${wait.target} to answer a health check`;
@@ -214,6 +223,10 @@ export function awaitedText(wait: {
       return `${wait.target} to become active`;
     case 'rejoin-election':
       return 'its turn to rejoin the election';
+    case 'leader-contact':
+      return `its leader, server ${wait.target}`;
+    case 'safe-mode':
+      return 'the safe mode extension to end';
     case 'journal-quorum':
       return `a JournalNode quorum${wait.call === undefined ? '' : ` (${wait.call})`}`;
   }
@@ -237,5 +250,6 @@ const DETAIL = new Set<LabEvent['type']>([
 ]);
 
 export function isDetail(event: LabEvent): boolean {
+  if (event.type === 'SafeModeEntered' || event.type === 'StepLogged') return false;
   return DETAIL.has(event.type) || isProgressEvent(event);
 }

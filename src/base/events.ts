@@ -32,7 +32,8 @@ export type LabEvent =
   /** The members of the ensemble are others from now on, as this server knows. */
   | { type: 'EnsembleChanged'; zxid: bigint; voters: readonly number[] }
   | { type: 'SessionOpened'; session: bigint; timeoutMs: number; client: string }
-  | { type: 'SessionExpired' | 'SessionClosed'; session: bigint }
+  /** An expiry has the negotiated `timeoutMs`, and the `tickMs` to which the server rounds the deadline up. */
+  | { type: 'SessionExpired' | 'SessionClosed'; session: bigint; timeoutMs?: number; tickMs?: number }
   // JournalNode
   | { type: 'JournalFormatted'; journal: string; namespaceId: number }
   | { type: 'EpochPromised'; journal: string; epoch: bigint; previous: bigint }
@@ -80,7 +81,8 @@ export type LabEvent =
   | ProgressEvent;
 
 /**
- * The target of a timer is a NameNode's id, except for 'journal-quorum', whose target is the journal's id.
+ * The target of a timer is a NameNode's id, except for 'journal-quorum', whose target is the journal's id,
+ * 'leader-contact', whose target is a ZooKeeper server's number, and 'safe-mode', whose target is a host.
  * 'rejoin-election' is a ZKFC's pause after a failed activation or fencing, or after it ceded the active role.
  */
 export type TimerName =
@@ -90,7 +92,22 @@ export type TimerName =
   | 'fence-method'
   | 'activation'
   | 'rejoin-election'
-  | 'journal-quorum';
+  | 'journal-quorum'
+  | 'leader-contact'
+  | 'safe-mode';
+
+/** The steps that a real cluster's logs can prove without showing the values that the step's own event requires. */
+export type LoggedStep =
+  | 'SessionDisconnected'
+  | 'SessionExpired'
+  | 'SessionClosed'
+  | 'LockLost'
+  | 'LockCreated'
+  | 'EpochPromised'
+  | 'SegmentsRecovered'
+  | 'EditsCaughtUp'
+  | 'BecameActive'
+  | 'BecameStandby';
 
 /** One JournalNode's copy of a segment under recovery. */
 export interface SegmentCopy {
@@ -119,9 +136,16 @@ type ProgressEvent =
       key?: string;
       method?: string;
       call?: string;
+      /** The connection attempt, from 1, if there can be several. */
+      attempt?: number;
+      attempts?: number;
     }
-  /** The wait is over, whether it was answered or timed out. */
-  | { type: 'TimerEnded'; timer: TimerName; target: string }
+  /** The wait is over. `expired` is set if the timer ran to its end; older recordings never have it. */
+  | { type: 'TimerEnded'; timer: TimerName; target: string; expired?: boolean }
+  /** Safe mode lasts until SafeModeLeft or the end of the process. */
+  | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
+  /** Only in incidents that were read from logs. */
+  | { type: 'StepLogged'; step: LoggedStep; text: string }
   /** The server now votes for `leader`, whose history ends at `zxid` in `epoch`. Repeats of a vote are not emitted. */
   | { type: 'VoteChanged'; round: bigint; leader: number; zxid: bigint; epoch: bigint }
   /** The answers to prepareRecovery for the segment that starts at `firstTxid`. `chosen` is the node of one of them. */
@@ -134,6 +158,8 @@ export type ProgressEventType = ProgressEvent['type'];
 const PROGRESS_EVENTS: Readonly<Record<ProgressEventType, true>> = {
   TimerStarted: true,
   TimerEnded: true,
+  SafeModeEntered: true,
+  StepLogged: true,
   VoteChanged: true,
   RecoveryDecided: true,
   FencingAttempted: true,

@@ -33,10 +33,12 @@ export class TimerReport {
   readonly #timer: TimerName;
   readonly #quietMs: number;
   #pending: Cancellable | undefined;
+  /** Reports the wait that is still within its quiet time. */
+  #report: (() => void) | undefined;
   /** The target of the wait that has been reported and has not ended. */
   #reported: string | undefined;
 
-  /** A wait that ends within `quietMs` is not reported. */
+  /** A wait that ends within `quietMs` is not reported, unless it expires. */
   constructor(host: ReportingHost, timer: TimerName, quietMs = 0) {
     this.#host = host;
     this.#timer = timer;
@@ -47,26 +49,32 @@ export class TimerReport {
   start(wait: Wait, sinceMs: number = this.#host.clock.nowMs()): void {
     this.end();
     const report = (): void => {
+      this.#report = undefined;
       this.#reported = wait.target;
       const elapsedMs = Math.round(this.#host.clock.nowMs() - sinceMs);
       this.#host.emit({ type: 'TimerStarted', timer: this.#timer, ...wait, elapsedMs });
     };
+    this.#report = report;
     if (this.#quietMs === 0) report();
     else this.#pending = afterExactly(this.#host, this.#quietMs, report);
   }
 
-  end(): void {
+  /** `expired` means that the timer ran to its end. */
+  end(expired = false): void {
+    if (expired) this.#report?.();
+    this.#report = undefined;
     this.#pending?.cancel();
     this.#pending = undefined;
     const target = this.#reported;
     this.#reported = undefined;
-    if (target !== undefined) this.#host.emit({ type: 'TimerEnded', timer: this.#timer, target });
+    if (target !== undefined)
+      this.#host.emit({ type: 'TimerEnded', timer: this.#timer, target, ...(expired && { expired }) });
   }
 
-  /** Reports `wait` until `work` settles, and returns `work` itself. */
-  during<T>(wait: Wait, work: Promise<T>): Promise<T> {
+  /** Reports `wait` until `work` settles, and returns `work` itself. `hasExpired` receives its value or error. */
+  during<T>(wait: Wait, work: Promise<T>, hasExpired: (outcome: unknown) => boolean): Promise<T> {
     this.start(wait);
-    const end = (): void => this.end();
+    const end = (outcome: unknown): void => this.end(hasExpired(outcome));
     work.then(end, end);
     return work;
   }
@@ -80,7 +88,7 @@ export class TimerReport {
         if (timer !== name) return clock.after(delayMs, callback);
         this.start({ target, timeoutMs: Math.round(delayMs) });
         const running = clock.after(delayMs, () => {
-          this.end();
+          this.end(true);
           callback();
         });
         return {

@@ -2,6 +2,7 @@
 import type { HealthState } from '../base/events.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
+import { HEALTH_TIMEOUT } from '../base/timer-keys.js';
 import { SLOW_CALL_MS, TimerReport } from '../base/timer-report.js';
 import type { Host } from '../host/host.js';
 import type { ZkfcConfig } from './config.js';
@@ -80,7 +81,7 @@ export class HealthMonitorShell {
     const { state } = this.#machine;
     if (state !== 'SERVICE_HEALTHY' && state !== 'SERVICE_UNHEALTHY') return call();
     const { local, health } = this.#config;
-    const wait = { target: local.nameNodeId, timeoutMs: health.rpcTimeoutMs, key: 'ha.health-monitor.rpc-timeout.ms' };
+    const wait = { target: local.nameNodeId, timeoutMs: health.rpcTimeoutMs, key: HEALTH_TIMEOUT };
     return this.#services.timers.report(this.#timer, this.#endpoint, wait, call);
   }
 

@@ -3,7 +3,7 @@
  * is not left before the answer is there or has been waited for in vain: a frozen NameNode costs this time-out on top
  * of the health check's. Mirrors DFSZKFailoverController.getLocalNNThreadDump.
  */
-import { messageOf } from '../base/errors.js';
+import { hasCode, messageOf } from '../base/errors.js';
 import type { Endpoint, Host } from '../host/host.js';
 import { httpGet } from '../wire/http/client.js';
 
@@ -17,7 +17,11 @@ export interface ThreadDumpConfig {
 const LIMIT_BYTES = 16 << 20;
 
 /** Never rejects. */
-export async function logThreadDump(host: Host, { endpoint, timeoutMs }: ThreadDumpConfig): Promise<void> {
+export async function logThreadDump(
+  host: Host,
+  { endpoint, timeoutMs }: ThreadDumpConfig,
+  onEnd: (timedOut: boolean) => void,
+): Promise<void> {
   try {
     const dump = await httpGet(
       host,
@@ -25,7 +29,9 @@ export async function logThreadDump(host: Host, { endpoint, timeoutMs }: ThreadD
       LIMIT_BYTES,
     );
     host.log.info(`-- Local NN thread dump -- \n${dump.toString('utf8')}\n -- Local NN thread dump -- `);
+    onEnd(false);
   } catch (error) {
     host.log.warn(`Can't get local NN thread dump due to ${messageOf(error)}`);
+    onEnd(hasCode(error, 'HTTP_TIMEOUT', 'CONNECT_TIMEOUT'));
   }
 }

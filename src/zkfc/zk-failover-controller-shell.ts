@@ -5,11 +5,13 @@
 import { LabError, hasCode, messageOf } from '../base/errors.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
+import { ACTIVATION_TIMEOUT, GRACEFUL_FENCE_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../base/timer-keys.js';
 import { TimerReport } from '../base/timer-report.js';
 import type { Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import { encodeActiveNodeInfo, targetOf } from './breadcrumb.js';
+import { isRpcTimeout } from './call-timers.js';
 import type { HaTarget, ZkfcConfig } from './config.js';
 import { runningConfigOf } from './running-config.js';
 import { ElectorShell } from './elector-shell.js';
@@ -174,10 +176,9 @@ export class ZKFailoverControllerShell implements RunningRole {
         break;
       case 'transitionToActive': {
         const patience = { timeoutMs: rpc.newActiveTimeoutMs, connectRetries: 1 };
-        const key = 'ha.failover-controller.new-active.rpc-timeout.ms';
-        const wait = { target: local.nameNodeId, timeoutMs: patience.timeoutMs, key };
+        const wait = { target: local.nameNodeId, timeoutMs: patience.timeoutMs, key: ACTIVATION_TIMEOUT };
         const outcome = this.#services.transitionToActive(local.address, 'REQUEST_BY_ZKFC', patience);
-        this.#transition(new TimerReport(this.#host, 'activation').during(wait, outcome));
+        this.#transition(new TimerReport(this.#host, 'activation').during(wait, outcome, isRpcTimeout));
         break;
       }
       case 'transitionToStandby': {
@@ -187,10 +188,10 @@ export class ZKFailoverControllerShell implements RunningRole {
       }
       case 'takeThreadDump': {
         if (threadDump.timeoutMs === 0) return;
-        const key = 'dfs.ha.zkfc.nn.http.timeout.ms';
-        const wait = { target: local.nameNodeId, timeoutMs: threadDump.timeoutMs, key };
+        const wait = { target: local.nameNodeId, timeoutMs: threadDump.timeoutMs, key: THREAD_DUMP_TIMEOUT };
         const timer = new TimerReport(this.#host, 'thread-dump', BRIEF_STEP_MS);
-        return timer.during(wait, logThreadDump(this.#host, threadDump));
+        timer.start(wait);
+        return logThreadDump(this.#host, threadDump, (timedOut) => timer.end(timedOut));
       }
       case 'findOldActive':
         this.#answer(this.#findOldActive(effect.data), (reason) => ({ type: 'notFound', reason }));
@@ -251,7 +252,6 @@ export class ZKFailoverControllerShell implements RunningRole {
   async #askOldActive(): Promise<ControllerInput> {
     const patience = gracefulFencePatience(this.#config.rpc);
     const { address, nameNodeId: target } = this.#oldActive!.target;
-    const key = 'ha.failover-controller.graceful-fence.rpc-timeout.ms';
     const timer = new TimerReport(this.#host, 'graceful-fence', BRIEF_STEP_MS);
     const attempted = (succeeded: boolean, reason: string): ControllerInput => {
       const output = boundedOutput(reason);
@@ -259,7 +259,13 @@ export class ZKFailoverControllerShell implements RunningRole {
       return { type: 'oldActiveAsked', obeyed: succeeded, reason };
     };
     try {
-      await this.#services.timers.report(timer, address, { target, timeoutMs: patience.timeoutMs, key }, () =>
+      const wait = {
+        target,
+        timeoutMs: patience.timeoutMs,
+        key: GRACEFUL_FENCE_TIMEOUT,
+        attempts: patience.connectRetries + 1,
+      };
+      await this.#services.timers.report(timer, address, wait, () =>
         this.#services.transitionToStandby(address, 'REQUEST_BY_ZKFC', patience),
       );
       return attempted(true, '');

@@ -2,19 +2,10 @@
  * Reports a quorum call that is taking long, as the 'journal-quorum' timer. One timer samples the writer's oldest
  * outstanding call, so a write costs no timer of its own.
  */
+import { JOURNAL_CALL_TIMEOUTS } from '../../base/timer-keys.js';
 import { SLOW_CALL_MS, TimerReport, afterExactly } from '../../base/timer-report.js';
 import type { Host, Timer } from '../../host/host.js';
 import type { AwaitedCall } from './state/types.js';
-
-const TIMEOUT_KEYS: Readonly<Record<AwaitedCall['call'], string>> = {
-  getJournalState: 'dfs.qjournal.get-journal-state.timeout.ms',
-  newEpoch: 'dfs.qjournal.new-epoch.timeout.ms',
-  prepareRecovery: 'dfs.qjournal.prepare-recovery.timeout.ms',
-  acceptRecovery: 'dfs.qjournal.accept-recovery.timeout.ms',
-  startLogSegment: 'dfs.qjournal.start-segment.timeout.ms',
-  finalizeLogSegment: 'dfs.qjournal.finalize-segment.timeout.ms',
-  sendEdits: 'dfs.qjournal.write-txns.timeout.ms',
-};
 
 export class SlowCallReport {
   readonly #host: Host;
@@ -49,13 +40,13 @@ export class SlowCallReport {
       return;
     }
     this.#reported = awaited;
-    this.#report.start({ target: this.#journalId, timeoutMs, key: TIMEOUT_KEYS[call], call }, sinceMs);
+    this.#report.start({ target: this.#journalId, timeoutMs, key: JOURNAL_CALL_TIMEOUTS[call], call }, sinceMs);
   }
 
-  stop(): void {
+  stop(expired = false): void {
     this.#sample?.cancel();
     this.#sample = undefined;
     this.#reported = undefined;
-    this.#report.end();
+    this.#report.end(expired);
   }
 }

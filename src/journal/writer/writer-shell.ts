@@ -120,7 +120,8 @@ export class WriterShell {
   }
 
   #carryOut(effect: Carried<WriterEffect>): void {
-    this.#slowCall.update();
+    if (this.#writer.hasTimedOut) this.#slowCall.stop(true);
+    else this.#slowCall.update();
     switch (effect.type) {
       case 'send':
         return this.#send(effect.node, effect.call, effect.request);

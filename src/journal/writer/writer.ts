@@ -16,7 +16,7 @@ import type { Machine } from '../../base/machine.js';
 import type { PrepareRecoveryReply, SegmentState } from '../state/types.js';
 import { Deadline } from './state/deadline.js';
 import { Logger, waitingForEdits } from './state/logger.js';
-import { QuorumCall, quorumFailure } from './state/quorum-call.js';
+import { QuorumCall, quorumFailure, quorumTimeout } from './state/quorum-call.js';
 import type { NodeFailure } from './state/quorum-call.js';
 import { decideRecovery, recoveryEvent, recoveryLines } from './state/recovery.js';
 import { Unacknowledged } from './state/unacknowledged.js';
@@ -59,6 +59,7 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
   #failure: LabError | undefined;
   #effects: WriterEffect[] = [];
   #nowMs = 0;
+  #hasTimedOut = false;
 
   constructor(addresses: readonly string[], limits: WriterLimits) {
     this.#addresses = addresses;
@@ -72,12 +73,21 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
     return this.#loggers[node]!.status(this.#ackedTxid, this.#ackedMs);
   }
 
+  /** The outstanding call that will time out first. */
   get awaited(): AwaitedCall | undefined {
-    const deadline = this.#pending?.deadline ?? this.#unacknowledged.deadline;
+    const ofWrite = this.#unacknowledged.deadline;
+    const endMs = (each: Deadline | undefined): number => (each ? each.sinceMs + each.timeoutMs : Infinity);
+    const pending = endMs(this.#pending?.deadline) < endMs(ofWrite) ? this.#pending : undefined;
+    const deadline = pending?.deadline ?? ofWrite;
     if (deadline === undefined || this.#failure !== undefined) return undefined;
-    const step = this.#pending?.step.type ?? 'sendEdits';
+    const step = pending?.step.type ?? 'sendEdits';
     const call = step === 'findSource' ? 'getJournalState' : step === 'finalizeRecovered' ? 'finalizeLogSegment' : step;
     return { call, sinceMs: deadline.sinceMs, timeoutMs: deadline.timeoutMs };
+  }
+
+  /** Whether the writer failed because the awaited call timed out. */
+  get hasTimedOut(): boolean {
+    return this.#hasTimedOut;
   }
 
   step(input: WriterInput, nowMs: number): readonly WriterEffect[] {
@@ -358,15 +368,19 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
     const { newest } = this.#unacknowledged;
     if (newest === undefined || this.#failure !== undefined) return;
     if (this.#loggers.filter((logger) => logger.canHold(newest)).length >= this.#need) return;
-    this.#failWrites(`Got too many exceptions to achieve quorum size ${this.#need}/${this.#loggers.length}`);
+    const what = `Got too many exceptions to achieve quorum size ${this.#need}/${this.#loggers.length}`;
+    const successes = this.#loggers.filter(
+      ({ failure, ackedTxid }) => failure === undefined && ackedTxid >= newest.lastTxid,
+    );
+    this.#fail(quorumFailure(what, this.#addresses, this.#failures(), successes.length, 'sendEdits'));
   }
 
-  #failWrites(what: string): void {
+  #failures(): ReadonlyMap<number, NodeFailure> {
     const failures = new Map<number, NodeFailure>();
     this.#loggers.forEach(({ failure }, node) => {
       if (failure !== undefined) failures.set(node, failure);
     });
-    this.#fail(quorumFailure(what, this.#addresses, failures, this.#loggers.length - failures.size, 'sendEdits'));
+    return failures;
   }
 
   #setTimer(timer: WriterTimer, { lookMs }: Deadline): void {
@@ -384,9 +398,10 @@ export class Writer implements Machine<WriterInput, WriterEffect> {
       ofCall?.quorum.waitingFor ?? waitingForEdits(this.#loggers, this.#unacknowledged.oldest!);
     const { isOver, remarks } = deadline.look(this.#nowMs, dueMs, soFar);
     for (const remark of remarks) this.#say(remark);
+    this.#hasTimedOut = isOver && deadline.sinceMs === this.awaited?.sinceMs;
     if (!isOver) this.#setTimer(timer, deadline);
     else if (ofCall !== undefined) this.#fail(ofCall.quorum.timedOut(deadline.timeoutMs));
-    else this.#failWrites(`Timed out waiting ${deadline.timeoutMs}ms for a quorum of nodes to respond`);
+    else this.#fail(quorumTimeout(deadline.timeoutMs, this.#addresses, this.#failures(), 'sendEdits'));
   }
 
   #info(message: string): void {

@@ -2,6 +2,7 @@
  * Tries the configured fencing methods one after the other until one succeeds. Mirrors org.apache.hadoop.ha.NodeFencer.
  */
 import { messageOf, unreachable } from '../../base/errors.js';
+import { SSH_TIMEOUT } from '../../base/timer-keys.js';
 import { TimerReport } from '../../base/timer-report.js';
 import type { Host } from '../../host/host.js';
 import type { SshFenceConfig } from '../config.js';
@@ -60,16 +61,22 @@ function tryMethod(host: Host, method: FencingMethod, subject: FencingSubject, s
   const about = { target: subject.target.nameNodeId, method: method.text };
   const limit =
     method.kind === 'sshfence'
-      ? { timeoutMs: ssh.connectTimeoutMs, key: 'dfs.ha.fencing.ssh.connect-timeout' }
+      ? { timeoutMs: ssh.connectTimeoutMs, key: SSH_TIMEOUT }
       : { timeoutMs: 0, key: 'dfs.ha.fencing.methods' };
   const transcript = transcriptOn(host);
   const report = (succeeded: boolean): void =>
     host.emit({ type: 'FencingAttempted', ...about, succeeded, output: transcript.text() });
+  const sinceMs = host.clock.nowMs();
+  // ssh has one exit code for all of its own failures, so only the time distinguishes a timeout.
+  const hasExpired = (succeeded: unknown): boolean =>
+    succeeded === false && limit.timeoutMs > 0 && host.clock.nowMs() - sinceMs >= limit.timeoutMs;
   const outcome = runMethod(transcript.host, method, subject, ssh);
-  new TimerReport(host, 'fence-method').during({ ...about, ...limit }, outcome).then(report, (error: unknown) => {
-    transcript.add(messageOf(error));
-    report(false);
-  });
+  new TimerReport(host, 'fence-method')
+    .during({ ...about, ...limit }, outcome, hasExpired)
+    .then(report, (error: unknown) => {
+      transcript.add(messageOf(error));
+      report(false);
+    });
   return outcome;
 }
 

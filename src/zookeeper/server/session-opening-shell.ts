@@ -130,11 +130,11 @@ export class SessionOpeningShell {
 
   /** It was not heard from in time. */
   expire(sessionId: bigint): void {
-    const { host, port, replica, stats, submit } = this.#world;
+    const { config, host, port, replica, stats, submit } = this.#world;
     const local = replica.local?.close(sessionId);
-    const timeoutMs = local ?? replica.sessions.get(sessionId) ?? '?';
-    host.log.info(`Expiring session ${sessionText(sessionId)}, timeout of ${timeoutMs}ms exceeded`);
-    host.emit({ type: 'SessionExpired', session: sessionId });
+    const timeoutMs = local ?? replica.sessions.get(sessionId);
+    host.log.info(`Expiring session ${sessionText(sessionId)}, timeout of ${timeoutMs ?? '?'}ms exceeded`);
+    host.emit({ type: 'SessionExpired', session: sessionId, timeoutMs, tickMs: config.tickTimeMs });
     stats.sessionsExpired++;
     const connection = this.speakerOf(sessionId);
     if (local === undefined) submit(sessionId, Op.closeSession, Buffer.alloc(0));

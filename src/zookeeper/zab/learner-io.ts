@@ -65,6 +65,14 @@ export type LearnerEffect =
   | { readonly type: 'takeTouchedSessions'; readonly zxid: bigint }
   /** `wantSnapshot`: the next learner must ask for one. `successor`: who leads the ensemble that a change has made. */
   | { readonly type: 'giveUp'; readonly reason: string; readonly wantSnapshot?: true; readonly successor?: number }
+  /** The leader has been silent since `sinceMs`. `giveUp` follows. */
+  | {
+      readonly type: 'timedOut';
+      readonly leader: number;
+      readonly key: string;
+      readonly timeoutMs: number;
+      readonly sinceMs: number;
+    }
   | TimerEffect<LearnerTimer>;
 
 export type SyncMode = 'DIFF' | 'TRUNC' | 'SNAP';

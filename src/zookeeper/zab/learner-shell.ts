@@ -5,6 +5,7 @@
 import type { Endpoint } from '../../base/endpoint.js';
 import { hasCode, LabError } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
+import { TimerReport } from '../../base/timer-report.js';
 import { zxidText } from '../../base/zxid.js';
 import { Driver } from '../../base/machine.js';
 import type { Carried } from '../../base/machine.js';
@@ -232,6 +233,11 @@ export class LearnerShell {
       case 'takeTouchedSessions':
         this.#driver.feed({ type: 'touched', zxid: effect.zxid, sessions: server.takeTouchedSessions() });
         return;
+      case 'timedOut': {
+        const report = new TimerReport(host, 'leader-contact');
+        report.start({ target: String(effect.leader), key: effect.key, timeoutMs: effect.timeoutMs }, effect.sinceMs);
+        return report.end(true);
+      }
       case 'giveUp':
         this.#end(effect.reason, effect);
     }

@@ -196,12 +196,13 @@ export class Learner implements Machine<LearnerInput, LearnerEffect> {
   }
 
   #tick(effects: LearnerEffect[]): void {
-    const { leader, initLimit, syncLimit, tickTimeMs } = this.#config;
-    const limit = this.#phase === 'acknowledged' || this.#phase === 'broadcasting' ? syncLimit : initLimit;
+    const { leader, tickTimeMs } = this.#config;
+    const key = this.#phase === 'acknowledged' || this.#phase === 'broadcasting' ? 'syncLimit' : 'initLimit';
+    const timeoutMs = this.#config[key] * tickTimeMs;
     const silentMs = this.#nowMs - this.#heardMs;
-    if (silentMs > limit * tickTimeMs)
-      this.#end(`the leader, server ${leader}, was silent for ${Math.round(silentMs)} ms`, effects);
-    else this.#tickLater(effects);
+    if (silentMs <= timeoutMs) return this.#tickLater(effects);
+    effects.push({ type: 'timedOut', leader, key, timeoutMs, sinceMs: this.#heardMs });
+    this.#end(`the leader, server ${leader}, was silent for ${Math.round(silentMs)} ms`, effects);
   }
 
   // --- registering

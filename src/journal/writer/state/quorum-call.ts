@@ -86,14 +86,24 @@ export class QuorumCall<T> {
   }
 
   timedOut(timeoutMs: number): LabError {
-    return quorumFailure(
-      `Timed out waiting ${timeoutMs}ms for a quorum of nodes to respond`,
-      this.#addresses,
-      this.#failures,
-      this.#successes.size,
-      this.operation,
-    );
+    return quorumTimeout(timeoutMs, this.#addresses, this.#failures, this.operation);
   }
+}
+
+/** As in Apache's message, a timeout has no count of successful responses. */
+export function quorumTimeout(
+  timeoutMs: number,
+  addresses: readonly string[],
+  failures: ReadonlyMap<number, NodeFailure>,
+  operation: string,
+): LabError {
+  return quorumFailure(
+    `Timed out waiting ${timeoutMs}ms for a quorum of nodes to respond`,
+    addresses,
+    failures,
+    0,
+    operation,
+  );
 }
 
 export function waitingFor(operation: string, successes: readonly string[], failures: readonly string[]): string {
