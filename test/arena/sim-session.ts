@@ -6,7 +6,7 @@ import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { sleep } from '../../src/host/host.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 
-let drafted: ReturnType<typeof draftPlan> | undefined;
+const drafts = new Map<string, ReturnType<typeof draftPlan>>();
 
 export class Session {
   /** Roles that exited by themselves, as `id code reason`. */
@@ -46,8 +46,9 @@ export class Session {
   }
 }
 
-export async function inSimulatedCluster(work: (session: Session) => Promise<void>) {
-  drafted ??= draftPlan('configs/book');
+export async function inSimulatedCluster(work: (session: Session) => Promise<void>, source = 'configs/book') {
+  const drafted = drafts.get(source) ?? draftPlan(source);
+  drafts.set(source, drafted);
   const arena = await openSimArena({ drafted: await drafted, seed: 1, runCommand: simCommand });
   await runInSim(arena, () => work(new Session(arena)));
   await arena.close();

@@ -618,7 +618,7 @@ test('a DataNode of another cluster ends, and says what to do', async () => {
   await lab.until('it ends', () => lab.instances.get('dn1')!.dead);
   expect(lines).toContainEqual(
     expect.stringMatching(
-      /^Initialization failed .*\. Exiting\. Incompatible clusterIDs in .*\n {2}Empty the directory/,
+      /^Initialization failed .*\. Exiting\. Incompatible clusterIDs in .*\n {2}These blocks belong/,
     ),
   );
 });

@@ -141,7 +141,7 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
     { hadoop: { 'dfs.ha.log-roll.period': '-1' } },
   ],
   'standby-saves-no-image': [{ hadoop: { 'dfs.ha.standby.checkpoints': 'false' } }],
-  'images-rare': [{ hadoop: { 'dfs.namenode.checkpoint.period': '7d' } }],
+  'images-rare': [{ hadoop: { 'dfs.namenode.checkpoint.period': '7d', 'dfs.namenode.checkpoint.txns': '50000000' } }],
   'image-transfer-impatient': [
     { hadoop: { 'dfs.image.transfer.timeout': '1000' } },
     { hadoop: { 'dfs.image.transfer.bandwidthPerSec': '10240' } },
@@ -179,6 +179,23 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
 
 test('a sound configuration gives no finding', async () => {
   expect(findingsOf(await readSubject(directoryWith()))).toEqual([]);
+});
+
+test.each<[string, Change]>([
+  ['a long checkpoint period alone', { hadoop: { 'dfs.namenode.checkpoint.period': '7d' } }],
+  ['a high checkpoint transaction limit alone', { hadoop: { 'dfs.namenode.checkpoint.txns': '50000000' } }],
+  ["Hadoop's stock workers file", { files: { workers: 'localhost\n' } }],
+  [
+    'one name that resolves to all JournalNodes',
+    {
+      hadoop: {
+        'dfs.namenode.shared.edits.dir': 'qjournal://journals:8485/ns1',
+        'dfs.namenode.edits.qjournals.resolution-enabled': 'true',
+      },
+    },
+  ],
+])('%s gives no finding', async (_, change) => {
+  expect(await idsOf(directoryWith(change))).toEqual([]);
 });
 
 test.each(['jn-N.demo.svc.cluster.local', 'jn-N.example.com', 'jn-N.internal', 'jn-N'])(

@@ -88,7 +88,11 @@ export class Volume {
         'INCONSISTENT',
         `Incompatible clusterIDs in ${this.path}: namenode clusterID = ${fresh.clusterId}; datanode clusterID = ` +
           this.#version.clusterId,
-        { remedy: 'Empty the directory if its blocks are not needed, or use that of the right cluster.' },
+        {
+          remedy:
+            'These blocks belong to another cluster, or the NameNode was formatted again. To start without them, ' +
+            'set dfs.datanode.data.dir to an empty directory.',
+        },
       );
     } else if (this.#version.layoutVersion !== fresh.layoutVersion) {
       // Early ones called a storage by its DataNode's address.
@@ -128,7 +132,7 @@ export class Volume {
         throw new LabError(
           'INCONSISTENT',
           `Datanode state: CTime = ${found.cTime} is newer than the namespace state: CTime = ${pool.cTime} (${file})`,
-          { remedy: `Roll back the DataNode, too, or remove ${root} if its blocks are not needed.` },
+          { remedy: `Roll back the DataNode, too, or move ${root} aside if its blocks are not needed.` },
         );
       if (found.cTime < pool.cTime || found.layoutVersion !== pool.layoutVersion)
         await upgradePool(this.#host, this.path, pool);

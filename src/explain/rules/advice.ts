@@ -1,4 +1,5 @@
 /** The remedy and the configuration keys for each cause. A variant's remedy comes before the general one. */
+import { RECOVERY } from '../../base/recovery.js';
 import type { CauseName, CauseVariant } from '../incident.js';
 
 interface Advice {
@@ -21,10 +22,11 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     },
   },
   'journal-storage': {
-    remedy: "Stop the affected JournalNode, back up its directory, and replace it with a healthy JournalNode's.",
+    remedy: 'Check the free space, mount and permissions of each JournalNode directory. Do not delete edit log files.',
     keys: ['dfs.journalnode.edits.dir', 'dfs.namenode.support.allow.format'],
     variants: {
-      'not-formatted': 'Use a persistent directory. For a new journal, run hdfs namenode -initializeSharedEdits.',
+      'not-formatted': `Check that the directory is persistent and mounted. ${RECOVERY.replaceJournal}`,
+      'corrupt': RECOVERY.replaceJournal,
       'namespace-mismatch': 'Compare the VERSION files to find which side was formatted before you change any.',
     },
   },
@@ -37,8 +39,8 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     },
   },
   'namenode-stalled': {
-    remedy: 'Configure a service or lifeline RPC address, so that health checks do not queue behind clients.',
-    keys: ['ha.health-monitor.rpc-timeout.ms', 'dfs.namenode.servicerpc-address', 'dfs.namenode.lifeline.rpc-address'],
+    remedy: 'Configure a lifeline RPC address, so that health checks do not queue behind clients.',
+    keys: ['ha.health-monitor.rpc-timeout.ms', 'dfs.namenode.lifeline.rpc-address'],
     variants: {
       'lock': 'Find the operation in the stack trace of the lock report, and split or reschedule it.',
       'image-transfer': 'Limit dfs.image.transfer.bandwidthPerSec, and keep images and edits on separate disks.',
@@ -55,7 +57,7 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     keys: [],
     variants: {
       killed: "Check the end of the NameNode's .log and .out files, hs_err files, and dmesg for the OOM killer.",
-      signal: 'Before a planned stop, hand over with hdfs haadmin -failover.',
+      signal: `Before a planned stop, ${RECOVERY.handOver}.`,
       aborted: 'Read the exception before the exit.',
     },
   },
@@ -64,7 +66,7 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     keys: ['dfs.namenode.shared.edits.dir', 'hadoop.security.dns.log-slow-lookups.enabled'],
   },
   'journal-down': {
-    remedy: 'Start the JournalNodes before the NameNodes, and restart them one at a time.',
+    remedy: 'Start the JournalNodes before the NameNodes, and restart only one between two edit log rolls.',
     keys: ['ipc.client.connect.max.retries', 'ipc.client.connect.retry.interval'],
   },
   'epoch-fenced': {
@@ -72,7 +74,9 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     keys: [],
   },
   'edits-gap': {
-    remedy: 'Run hdfs namenode -bootstrapStandby against a healthy NameNode. Recovery mode loses edits.',
+    remedy:
+      `${RECOVERY.rebuildStandby} If no NameNode is active, back up all name and journal directories and search ` +
+      'them for the missing segment. Recovery mode loses edits.',
     keys: ['dfs.namenode.num.extra.edits.retained'],
   },
   'zk-auth': {
@@ -96,11 +100,13 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
     keys: ['ha.zookeeper.session-timeout.ms', 'ipc.client.connect.timeout', 'dfs.ha.fencing.methods'],
   },
   'zk-not-formatted': {
-    remedy: 'Check the parent znode setting, run hdfs zkfc -formatZK once, and start the ZKFCs.',
+    remedy: `Check the parent znode setting. If it is correct, ${RECOVERY.formatElection}.`,
     keys: ['ha.zookeeper.parent-znode'],
   },
   'disk-full': {
-    remedy: 'Free space on the volume, then run hdfs dfsadmin -safemode leave.',
+    remedy:
+      `Free space on the volume without deleting images or edits. ` +
+      `If the NameNode stays in safe mode for lack of space, ${RECOVERY.leaveSafeMode}.`,
     keys: ['dfs.namenode.resource.du.reserved'],
   },
   'out-of-memory': { remedy: 'Enlarge the heap of every NameNode, or raise the limit that the error names.', keys: [] },
@@ -111,7 +117,9 @@ export const ADVICE: Readonly<Record<CauseName, Advice>> = {
   'promotion-failed': { remedy: 'Fix the error that the cited exception names, then restart the NameNode.', keys: [] },
   'manual-failover': { keys: [] },
   'safe-mode': {
-    remedy: 'Find the DataNodes whose block reports are missing, or leave safe mode if it was entered manually.',
+    remedy:
+      'Find the DataNodes whose block reports are missing. ' +
+      `Only if safe mode was entered manually, ${RECOVERY.leaveSafeMode}.`,
     keys: ['dfs.ha.nn.not-become-active-in-safemode'],
   },
   'no-zkfc': {

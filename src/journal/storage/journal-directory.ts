@@ -4,6 +4,7 @@
  * FileJournalManager.
  */
 import { LabError, assert, hasCode } from '../../base/errors.js';
+import { RECOVERY } from '../../base/recovery.js';
 import { removeIfThere, trimFile } from '../../host/files.js';
 import type { AppendFile, Disk, Host } from '../../host/host.js';
 import { mendDirectory, OLDER } from '../../host/previous.js';
@@ -70,7 +71,7 @@ export class JournalDirectory {
     if (found === undefined) return unformatted;
     if (found.kind === 'file') {
       throw new LabError('CORRUPT', `${this.root} is a file, not a directory`, {
-        remedy: "Move it away and copy the journal's directory from another JournalNode of the same journal.",
+        remedy: RECOVERY.replaceJournal,
       });
     }
     await this.#takeLock();
@@ -108,9 +109,7 @@ export class JournalDirectory {
   async #refuseHeadless(): Promise<void> {
     const corrupt = (what: string): LabError =>
       new LabError('CORRUPT', `${this.root}/current${what}`, {
-        remedy:
-          "Restore the file from another JournalNode of the same journal, or move the journal's directory away and " +
-          'copy it from there.',
+        remedy: RECOVERY.replaceJournal,
       });
     const current = await this.#disk.stat(`${this.root}/current`);
     if (current?.kind === 'file') throw corrupt(' is a file, not a directory');

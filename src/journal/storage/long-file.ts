@@ -4,12 +4,11 @@
  * (BestEffortLongFile).
  */
 import { LabError } from '../../base/errors.js';
+import { RECOVERY } from '../../base/recovery.js';
 
 const corrupt = (path: string, what: string): LabError =>
   new LabError('CORRUPT', `${path}: ${what}`, {
-    remedy:
-      "Stop this JournalNode, move the journal's directory away and copy it from another JournalNode of the " +
-      'same journal.',
+    remedy: RECOVERY.replaceJournal,
   });
 
 export const encodeEpochFile = (epoch: bigint): Buffer => Buffer.from(`${epoch}\n`);

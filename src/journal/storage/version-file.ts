@@ -2,6 +2,7 @@
  * `current/VERSION`: Java properties that say whose data lies here. Mirrors Storage#writeProperties and StorageInfo.
  */
 import { LabError } from '../../base/errors.js';
+import { RECOVERY } from '../../base/recovery.js';
 import type { StorageInfo } from '../state/types.js';
 
 export function encodeVersionFile(info: StorageInfo): Buffer {
@@ -34,9 +35,7 @@ export function decodeVersionFile(bytes: Buffer, path: string): StorageInfo {
   const properties = parseProperties(bytes.toString('utf8'));
   const corrupt = (what: string): LabError =>
     new LabError('CORRUPT', `${path}: ${what}`, {
-      remedy:
-        "Restore the file from another JournalNode of the same journal, or move the journal's directory away and " +
-        'format it again.',
+      remedy: RECOVERY.replaceJournal,
     });
   const property = (name: string): string => {
     const value = properties.get(name);

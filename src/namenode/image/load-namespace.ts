@@ -47,6 +47,6 @@ export async function loadNewestImage(core: NameNodeCore): Promise<void> {
   }
   if (failure !== undefined) throw failure;
   throw new LabError('NO_IMAGE', `No valid image files found in ${directories.imageDirs.join(', ')}`, {
-    remedy: 'Restore an fsimage from another name directory, or run "hdfs namenode -bootstrapStandby".',
+    remedy: IMAGE_REMEDY,
   });
 }

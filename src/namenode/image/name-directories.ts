@@ -13,6 +13,7 @@
  * Images go to every image directory. Mirrors org.apache.hadoop.hdfs.server.namenode.NNStorage.
  */
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
+import { RECOVERY } from '../../base/recovery.js';
 import { removeIfThere } from '../../host/files.js';
 import type { Host } from '../../host/host.js';
 import { finalizeDirectory, isTorn, mendDirectory, OLDER, upgradeDirectory } from '../../host/previous.js';
@@ -28,9 +29,7 @@ export function imageName(txid: bigint, kind: ImageKind = 'IMAGE'): string {
 }
 
 /** What to do about an image that cannot be read. */
-export const IMAGE_REMEDY =
-  'Copy the image and its .md5 from another name directory, or bootstrap this NameNode from the other one: empty ' +
-  'the directory, then "hdfs namenode -bootstrapStandby".';
+export const IMAGE_REMEDY = `Copy the image and its .md5 from another name directory. ${RECOVERY.rebuildStandby}`;
 
 /** Why no upgrade, rolling or not, can begin. */
 export const previousExists = ({ all: [dir] }: NameDirectories): string =>
@@ -197,21 +196,23 @@ export class NameDirectories {
           `Directory ${dir} is in an inconsistent state: its namespace ${info.namespaceId} of cluster ` +
             `${info.clusterId} ` +
             `is not that of ${this.all[0]}`,
-          { remedy: 'Use directories of one namespace; empty the one that is wrong and copy the right one there.' },
+          { remedy: 'Compare their VERSION files, and configure only directories of one namespace.' },
         );
       }
       if (first !== undefined && first.cTime !== info.cTime)
         throw new LabError(
           'INCONSISTENT',
           `Directory ${dir} is in an inconsistent state: an upgrade was interrupted between it and ${this.all[0]}`,
-          { remedy: 'Run "hdfs namenode -rollback", or empty them and run "hdfs namenode -bootstrapStandby".' },
+          { remedy: 'Back up the name directories, then run "hdfs namenode -rollback".' },
         );
       first ??= info;
     }
     for (const dir of without) {
       if (first === undefined || (await this.hasData(dir))) {
         throw new LabError('NOT_FORMATTED', `NameNode is not formatted: ${dir}/current/VERSION does not exist`, {
-          remedy: 'Run "hdfs namenode -format" for a new cluster, "hdfs namenode -bootstrapStandby" to join one.',
+          remedy:
+            'If this NameNode has run before, check dfs.namenode.name.dir and its mount. A new NameNode joins a ' +
+            'cluster with "hdfs namenode -bootstrapStandby". Run "hdfs namenode -format" only for a new cluster.',
           data: { dir },
         });
       }

@@ -62,7 +62,9 @@ export async function formatJournal(shared: QuorumJournal, options: ToolOptions)
   } catch (error) {
     if (!hasCode(error, 'QUORUM_LOST') || !error.message.includes('the current directory is not empty')) throw error;
     throw new LabError(error.code, error.message, {
-      remedy: 'A "yes" applies only to the name directories. To erase the JournalNodes\' data too, use -force.',
+      remedy:
+        'The JournalNodes already have a journal, and formatting would erase it on all of them. For a new cluster, ' +
+        'use another journal name or empty directories.',
       cause: error,
     });
   }

@@ -32,7 +32,7 @@ export const DISK_RULES: readonly Rule[] = [
             'that it "is not formatted", DataNodes restart empty, and ZooKeeper loses its record of the active ' +
             'NameNode.',
           where: found,
-          remedy: 'configure directories on persistent disks, and move the existing data there',
+          remedy: 'stop each daemon, copy its data to a persistent disk, and configure that directory before it starts',
         },
       ];
     },
@@ -40,11 +40,14 @@ export const DISK_RULES: readonly Rule[] = [
   {
     id: 'few-datanodes',
     severity: 'note',
-    look: ({ conf, dir }) => {
+    look: ({ conf, dir, services }) => {
       const workers = readWorkers(dir);
       const replication = conf.getInt(REPLICATION);
       const count = workers?.hosts.length ?? 0;
       if (workers === undefined || count === 0 || count > replication) return [];
+      // Hadoop ships a workers file that says localhost, and only the start and stop scripts read it.
+      const hosts = new Set(services.flatMap(({ nameNodes }) => nameNodes.map(({ rpc }) => rpc.host)));
+      if (workers.hosts.join() === 'localhost' && hosts.size > 1) return [];
       const where = [
         hadoopWhere(conf, REPLICATION),
         { key: 'workers', value: workers.hosts.join(' '), file: workers.file, line: 1 },
@@ -55,7 +58,7 @@ export const DISK_RULES: readonly Rule[] = [
             title: `${count} workers for a replication factor of ${replication}: every block stays under-replicated`,
             why: 'Reports and alerts always list every block, which hides the blocks that are really at risk.',
             where,
-            remedy: `set ${REPLICATION} to ${count}, and run hdfs dfs -setrep -R ${count} / for existing files`,
+            remedy: `add DataNodes until there are ${replication}, unless the workers file is incomplete`,
           },
         ];
       const isLenient = conf.getBoolean(`${REPLACE}.best-effort`) || !conf.getBoolean(`${REPLACE}.enable`);

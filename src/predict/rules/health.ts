@@ -232,9 +232,8 @@ export const HEALTH_RULES: readonly Rule[] = [
             'load to the other NameNode.',
           where: [hadoopWhere(subject.conf, 'dfs.namenode.lifeline.rpc-address')],
           remedy:
-            'on busy clusters, configure a separate port for the ZKFCs: ' +
-            'dfs.namenode.lifeline.rpc-address.NAMESERVICE.NAMENODE or ' +
-            'dfs.namenode.servicerpc-address.NAMESERVICE.NAMENODE',
+            'on busy clusters, set dfs.namenode.lifeline.rpc-address.NAMESERVICE.NAMENODE to a separate port, then ' +
+            'restart one NameNode at a time, each before its ZKFC',
         },
       ];
     },

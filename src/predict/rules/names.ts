@@ -1,5 +1,6 @@
 /** Rules about who is meant: nameservices, NameNodes, the clients' way to them, keys that nobody reads. */
 import { durationText } from '../../base/duration.js';
+import { RECOVERY } from '../../base/recovery.js';
 import type { Rule } from '../finding.js';
 import { AUTOMATIC, hadoopWhere, zooWhere, type Subject } from '../subject.js';
 import { keySet, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
@@ -62,7 +63,9 @@ export const NAME_RULES: readonly Rule[] = [
             'No ZKFC monitors the active NameNode. When it fails, HDFS is unavailable until an operator runs hdfs ' +
             'haadmin -failover. After a restart, all NameNodes are standby.',
           where: [hadoopWhere(conf, keySet(conf, AUTOMATIC, id))],
-          remedy: `set ${AUTOMATIC} to true, ha.zookeeper.quorum to your ensemble, and run hdfs zkfc -formatZK`,
+          remedy:
+            `in a maintenance window, set ${AUTOMATIC} to true and ha.zookeeper.quorum to your ensemble, and ` +
+            `restart the NameNodes; then ${RECOVERY.formatElection}`,
         })),
   },
   {
@@ -165,7 +168,9 @@ export const NAME_RULES: readonly Rule[] = [
               'Two nameservices that share a journal fence each other: whenever one NameNode becomes active, the ' +
               'other aborts.',
             where: [hadoopWhere(conf, journalKey)],
-            remedy: `end the address of ${id} with /${id}`,
+            remedy:
+              `before ${id} is formatted, end its address with /${id}; ` +
+              `renaming a journal in use leaves its edits behind`,
           },
         ];
       }),

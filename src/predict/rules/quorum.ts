@@ -5,6 +5,9 @@ import type { Rule, Where } from '../finding.js';
 import { hadoopWhere, zooWhere, type Subject, type ZooServer } from '../subject.js';
 
 const QUORUM = 'ha.zookeeper.quorum';
+/** Since Hadoop 3.4, one name in the journal's address can stand for several JournalNodes. */
+const RESOLUTION = 'dfs.namenode.edits.qjournals.resolution-enabled';
+const NEW_JOURNALNODE = 'a new JournalNode does not count towards the quorum until it has a copy of the journal';
 
 interface Voter {
   readonly name: string;
@@ -46,7 +49,9 @@ function nameNodesOn({ services }: Subject, host: string): readonly string[] {
 
 const automatic = ({ services }: Subject): boolean => services.some(({ automaticFailover }) => automaticFailover);
 
+/** The journals whose JournalNodes can be counted from the files. */
 function journals(subject: Subject): readonly { nodes: readonly HostPort[]; where: Where }[] {
+  if (subject.conf.get(RESOLUTION)?.trim().toLowerCase() === 'true') return [];
   return subject.services.flatMap(({ journal, journalKey }) =>
     journal === undefined ? [] : [{ nodes: journal.nodes, where: hadoopWhere(subject.conf, journalKey) }],
   );
@@ -87,7 +92,7 @@ export const QUORUM_RULES: readonly Rule[] = [
             'Losing one server loses the quorum, so no ZKFC can acquire the lock and no failover happens. HDFS ' +
             'keeps running until its active NameNode fails too, which is certain if both are on one host.',
           where: [ensembleWhere(subject)],
-          remedy: 'run three servers on three hosts, the minimum that tolerates a failure',
+          remedy: 'run three servers on three hosts; add one at a time, so that empty servers never form a majority',
         },
       ];
     },
@@ -138,7 +143,7 @@ export const QUORUM_RULES: readonly Rule[] = [
             'Every edit must be on a majority. When one is lost the active NameNode aborts within the write ' +
             'timeout, and no other can become active: HDFS is down until the JournalNode is back.',
           where: [where],
-          remedy: 'run three JournalNodes on three hosts, the minimum that tolerates a failure',
+          remedy: `run three JournalNodes on three hosts; ${NEW_JOURNALNODE}`,
         })),
   },
   {
@@ -153,7 +158,7 @@ export const QUORUM_RULES: readonly Rule[] = [
             'An even number of JournalNodes needs a larger quorum, so every edit waits for one more ' +
             'acknowledgement.',
           where: [where],
-          remedy: `run ${nodes.length - 1} or ${nodes.length + 1}`,
+          remedy: `run ${nodes.length - 1} or ${nodes.length + 1}; ${NEW_JOURNALNODE}`,
         })),
   },
   {
@@ -165,7 +170,7 @@ export const QUORUM_RULES: readonly Rule[] = [
           title: `${found.host} runs ${found.nodes.length} of ${nodes.length} JournalNodes: losing it loses the quorum`,
           why: 'If this host fails, no edit can be written and no NameNode can become active.',
           where: [where],
-          remedy: 'run each JournalNode on a separate host',
+          remedy: `run each JournalNode on a separate host; ${NEW_JOURNALNODE}`,
         })),
       ),
   },

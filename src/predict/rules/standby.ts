@@ -1,5 +1,6 @@
 /** Rules about the standby: how far behind it is when it is needed, and what keeps a restart short. */
 import { durationText } from '../../base/duration.js';
+import { RECOVERY } from '../../base/recovery.js';
 import { type Rule } from '../finding.js';
 import { hadoopWhere } from '../subject.js';
 
@@ -81,7 +82,8 @@ export const STANDBY_RULES: readonly Rule[] = [
     severity: 'warning',
     look: ({ conf, services }) => {
       const [periodMs, txns] = [conf.getTimeMs(PERIOD), conf.getLong(TXNS)];
-      if (services.length === 0 || (periodMs <= 24 * 3_600_000 && txns <= 20_000_000)) return [];
+      // Whichever limit is reached first triggers a checkpoint.
+      if (services.length === 0 || periodMs <= 24 * 3_600_000 || txns <= 20_000_000) return [];
       return [
         {
           title: `a checkpoint is saved only every ${durationText(periodMs)} or ${txns} transactions`,
@@ -127,7 +129,9 @@ export const STANDBY_RULES: readonly Rule[] = [
           title: 'any ZooKeeper client can join the election',
           why: 'Any client can read, delete or overwrite the lock and the breadcrumb of the active NameNode.',
           where: [hadoopWhere(conf, ACL)],
-          remedy: `set ${ACL} and ha.zookeeper.auth (digest:user:password, best as @file), then hdfs zkfc -formatZK`,
+          remedy:
+            `set ${ACL} and ha.zookeeper.auth (digest:user:password, best as @file), ` +
+            `then ${RECOVERY.formatElection}`,
         },
       ];
     },
