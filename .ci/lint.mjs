@@ -1,4 +1,5 @@
 // Lints the source and test files that were added after the release below. Older files are exempt, also when moved.
+// Also checks that nothing new is committed at the top level. Both need git, which `npm test` must not.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,4 +29,11 @@ const files = git('ls-files', '--cached', '--others', '--exclude-standard').filt
 const biome = 'node_modules/@biomejs/biome/bin/biome';
 const options = ['--config-path=test/lint.json', '--error-on-warnings', ...process.argv.slice(2)];
 const { status } = spawnSync(process.execPath, [biome, 'lint', ...options, ...files], { cwd, stdio: 'inherit' });
-process.exitCode = status ?? 1;
+
+const TOP_LEVEL = [
+  ...['.ci', 'configs', 'lab', 'src', 'test', 'CHANGELOG.md', 'LICENSE', 'NOTICE', 'README.md'],
+  ...['.gitignore', 'package-lock.json', 'package.json', 'tsconfig.json'],
+];
+const misplaced = git('ls-files').filter((path) => !TOP_LEVEL.includes(path.split('/')[0]));
+for (const path of misplaced) console.error(`${path}: move it, or add its top-level name to .ci/lint.mjs`);
+process.exitCode = misplaced.length > 0 ? 1 : (status ?? 1);

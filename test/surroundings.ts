@@ -6,6 +6,9 @@ import { join } from 'node:path';
 // Where a machine names certificates of its own, each Node of the hundreds that are started here would read them first.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 
+// Transcripts show the modes of local files, and many users have the umask 002.
+process.umask(0o022);
+
 // Whatever a test leaves behind goes with the last one.
 const directory = mkdtempSync(join(tmpdir(), 'halab-tests-'));
 process.env['TMPDIR'] = directory;

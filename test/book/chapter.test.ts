@@ -3,6 +3,7 @@
  * nothing is started by anything else. chapter.txt holds each line that is printed, as the book has them: what a
  * command writes, then, marked with `!`, what goes to standard error. Process ids, times and addresses are left out.
  */
+import { userInfo } from 'node:os';
 import { afterAll, expect, test } from 'vitest';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture } from '../cluster/lab-fixture.js';
@@ -15,6 +16,7 @@ let transcript = '';
 /** What differs from run to run, or from machine to machine. */
 function plain(text: string): string {
   return text
+    .replace(` ${userInfo().username} supergroup`, ' USER supergroup')
     .replace(/127\.\d+\.\d+\.\d+/g, 'ADDRESS')
     .replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/gm, 'TIME')
     .replace(/\d{4}-\d\d-\d\d \d\d:\d\d/g, 'TIME')

@@ -39,7 +39,7 @@ describe('recorded runs', () => {
     expect(code).toBe(0);
     const lines = out.trim().split('\n');
     expect(lines[0]).toMatch(/^RUN +DRILL +MODE +VERDICT +OUTAGE +TOOK +WHEN$/);
-    expect(lines[1]).toMatch(new RegExp(`^${second} +hostile +sim 42 +failed +1.05 s +60.0 s +\\d{4}-`));
+    expect(lines[1]).toMatch(new RegExp(`^${second} +hostile +sim 42 +failed +1.05 s +60 s +\\d{4}-`));
     expect(lines[2]).toMatch(new RegExp(`^${first} +kill-active +live +passed +420 ms +1.65 s +\\d{4}-`));
     const listed = JSON.parse((await halab('runs', '--json')).out) as unknown[];
     expect(listed[0]).toMatchObject({

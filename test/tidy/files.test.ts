@@ -1,5 +1,4 @@
 /** Nothing is dead, too long or unused, and nothing lies where it should not. */
-import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -97,30 +96,13 @@ describe('nothing is too long', () => {
 });
 
 describe('everything has its place', () => {
-  const tracked = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
-
-  test('the top level holds what it should', () => {
-    const top = [...new Set(tracked.map((path) => path.split('/')[0]!))].sort();
-    const may = [
-      '.ci',
-      '.gitignore',
-      'CHANGELOG.md',
-      'LICENSE',
-      'NOTICE',
-      'README.md',
-      'configs',
-      'lab',
-      'package-lock.json',
-      'package.json',
-      'src',
-      'test',
-      'tsconfig.json',
-    ];
-    expect(top.filter((name) => !may.includes(name))).toEqual([]);
-  });
-
   test('what a page points at is there', () => {
-    const pages = tracked.filter((path) => path.endsWith('.md'));
+    const nested = ['configs', 'lab', 'src', 'test'].flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+    );
+    const pages = [...readdirSync(root), ...nested]
+      .filter((path) => !path.includes('node_modules'))
+      .filter((path) => path.endsWith('.md'));
     const lost = pages.flatMap((page) =>
       [...readFileSync(join(root, page), 'utf8').matchAll(/\]\(([^)#:]+)\)/g)]
         .map(([, path = '']) => path)

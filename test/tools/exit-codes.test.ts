@@ -118,7 +118,7 @@ test.concurrent('hdfs namenode -genClusterId: another one each time, with no con
 
 // A reader that has gone, such as `head`, is no failure to tell of.
 test.concurrent.each(['halab --help', 'hdfs --help', 'hdfs namenode -h'])('%s | true', async (line) => {
-  const ran = await run('bash', ['-o', 'pipefail', '-c', `${join(root, 'lab/bin')}/${line} | true`], ENV);
+  const ran = await run('bash', ['-o', 'pipefail', '-c', `"$0"/${line} | true`, join(root, 'lab/bin')], ENV);
   expect(ran).toEqual({ code: 0, out: '', err: '' });
 });
 

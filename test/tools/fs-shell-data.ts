@@ -1,4 +1,5 @@
 /** A session with data at `hdfs dfs`, for the lab's shell and for Hadoop's. */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -326,6 +327,14 @@ export async function dataSession(
   return outcomes;
 }
 
+const LOCAL_OWNER = ['-un', '-gn'].map((flag) => execFileSync('id', [flag], { encoding: 'utf8' }).trim()).join(' ');
+
+/** `kept` belongs to the user who runs the tests, whose name also decides the column widths of a listing. */
+function withoutLocalOwner(block: string): string {
+  if (!/^-rw.*\/kept$/m.test(block)) return block;
+  return block.replace(/ +/g, ' ').replaceAll(` ${LOCAL_OWNER} `, ' USER GROUP ');
+}
+
 /** Without times and addresses, what only log4j adds, and the general usage. */
 export function dataTranscript(outcomes: readonly Outcome[], { hdfs, disk }: Place): string {
   const blocks = outcomes.map(({ code, out, err }, index) => {
@@ -336,6 +345,7 @@ export function dataTranscript(outcomes: readonly Outcome[], { hdfs, disk }: Pla
     return `$ ${DATA_SESSION[index]}\n${lines.join('\n')}${code === 0 ? '' : `exit ${code}\n`}`;
   });
   return blocks
+    .map(withoutLocalOwner)
     .join('\n')
     .replaceAll(disk, 'DISK')
     .replace(/hdfs:\/\/[^/\s']+/g, 'hdfs://FS')

@@ -2,10 +2,9 @@
  * `hdfs oev` and `hdfs oiv` over an image and edits in which Hadoop's own NameNode has used every feature that needs no
  * DataNode (test/apache/java/RichMetadata.java). What Hadoop's viewers made of the same files lies beside them.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { oev } from '../../src/tools/hadoop/oev/oev.js';
 import { Image } from '../../src/tools/hadoop/oiv/image.js';
@@ -14,8 +13,10 @@ import { serveImage } from '../../src/tools/hadoop/oiv/web.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { nextNetwork } from '../network.js';
 
-const given = (name: string): string => fileURLToPath(new URL(`offline/${name}`, import.meta.url));
 const work = mkdtempSync(join(tmpdir(), 'halab-offline-'));
+// The command lines below are split at spaces, which the path of the checkout can contain.
+cpSync(join(import.meta.dirname, 'offline'), join(work, 'given'), { recursive: true });
+const given = (name: string): string => join(work, 'given', name);
 const zone = process.env['TZ'];
 
 beforeAll(() => {

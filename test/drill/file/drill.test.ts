@@ -7,7 +7,7 @@ import { LabError } from '../../../src/base/errors.js';
 import { drillSchema, parseDrill, readDrill, type Drill } from '../../../src/drill/file/drill.js';
 import { accepts } from './json-schema.js';
 
-const shipped = new URL('../../../lab/drills/', import.meta.url).pathname;
+const shipped = `${import.meta.dirname}/../../../lab/drills/`;
 const names = readdirSync(shipped).filter((name) => name.endsWith('.yaml'));
 
 const HEAD = 'drill: d\ntitle: t\nlesson: l\n';
