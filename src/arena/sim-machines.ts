@@ -1,6 +1,7 @@
 /** What a simulated arena does to processes and hosts, and what it remembers of it for a healing of everything. */
 import type { MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
+import type { ProcessState } from '../observe/cluster-state.js';
 import type { SimLab } from './sim-lab.js';
 
 /** As a lab's supervisor stops: a NameNode can still close its segment on JournalNodes that live. */
@@ -28,6 +29,12 @@ export class SimMachines {
     for (const { id } of roles) this.#stopped.add(id);
     for (const wave of WAVES)
       await Promise.all(roles.filter(({ kind }) => wave.includes(kind)).map(({ id }) => this.#lab.cluster.stop(id)));
+  }
+
+  stateOf(id: string): ProcessState {
+    const instance = this.#lab.cluster.running(id);
+    if (instance !== undefined) return instance.state === 'paused' ? 'paused' : 'running';
+    return this.#stopped.has(id) || !this.#lab.launched.has(id) ? 'stopped' : 'dead';
   }
 
   kill(roles: readonly MappedRole[]): void {

@@ -22,6 +22,7 @@ import { drive, type DriveOptions } from './sim-drive.js';
 import { damage, dropNewestSegment, removeAll } from './sim-disk.js';
 import { createSimLab, type SetUp, type SimLab, type SimLabOptions } from './sim-lab.js';
 import { SimMachines } from './sim-machines.js';
+import { SimProber } from './sim-prober.js';
 
 /** Where a command runs, and what it gets. */
 export interface SimCommandPlace {
@@ -91,7 +92,7 @@ class Simulated implements SimArena {
   readonly #clients = new Map<string, Host>();
   readonly #runCommand: SimCommand | undefined;
   readonly #listeners = new Set<ArenaListener>();
-  readonly #observer: ReturnType<typeof createObserver>;
+  readonly #prober: SimProber;
   #seen: { readonly state: ClusterState; readonly happened: number; readonly untilMs: number } | undefined;
   /** Counts what may show in a look. */
   #happened = 0;
@@ -122,7 +123,7 @@ class Simulated implements SimArena {
       const nameNode = { nameserviceId: map.nameservice, nameNodeId: zkfc.nameNodeId! };
       return credentialsOf(conf, nameNode);
     };
-    this.#observer = createObserver(own, map, { user, credentials });
+    this.#prober = new SimProber(lab, this.#machines, createObserver(own, map, { user, credentials }));
     this.#tell();
   }
 
@@ -170,7 +171,7 @@ class Simulated implements SimArena {
     const { nowMs } = this.world;
     if (this.#seen?.happened === this.#happened && nowMs <= this.#seen.untilMs) return this.#seen.state;
     const happened = this.#happened;
-    const state = await this.#observer.observe({ timeoutMs });
+    const state = await this.#prober.probe(timeoutMs);
     this.#seen = { state, happened, untilMs: nowMs + FRESH_MS };
     return state;
   }

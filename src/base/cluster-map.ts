@@ -45,6 +45,8 @@ export interface ClusterMap extends MappedService {
   readonly others?: readonly MappedService[];
   readonly hosts: readonly {
     readonly name: string;
+    /** Other names by which the configuration calls it. */
+    readonly aliases?: readonly string[];
     readonly address: string;
     readonly roles: readonly MappedRole[];
   }[];
@@ -52,6 +54,18 @@ export interface ClusterMap extends MappedService {
 
 export function mappedRoles(map: Pick<ClusterMap, 'hosts'>): readonly MappedRole[] {
   return map.hosts.flatMap((host) => host.roles);
+}
+
+/** The role that listens at an address from the configuration. */
+export function roleAt(
+  { hosts }: Pick<ClusterMap, 'hosts'>,
+  at: { readonly host: string; readonly port?: number | undefined } | undefined,
+): MappedRole | undefined {
+  const wanted = at?.host.toLowerCase();
+  return hosts
+    .filter(({ name, address, aliases = [] }) => [name, address, ...aliases].some((it) => it.toLowerCase() === wanted))
+    .flatMap(({ roles }) => roles)
+    .find(({ ports }) => ports.some((port) => port === at?.port));
 }
 
 /** Its ZooKeeper servers as a client takes them: `m1:2181,m2:2181`. `at`: by what they are called. */

@@ -5,10 +5,10 @@
  */
 import { mappedRoles } from '../base/cluster-map.js';
 import { hasCode, messageOf } from '../base/errors.js';
-import { linkState } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
 import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { observeAll } from '../observe/federation.js';
+import { cutOffText, type RoleReports } from '../observe/lab-facts.js';
 import { createObserver, unseen, type ObserverOptions } from '../observe/observer.js';
 import { clientHost } from './client-host.js';
 import { readFaults } from './faults/faults.js';
@@ -16,6 +16,7 @@ import type { Lab } from './lab.js';
 import { readPidFile } from './process/pid-file.js';
 import { envOf, labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { pssKb } from './process/processes.js';
+import { followReports } from './role-reports.js';
 import { pidFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 import type { LabStatus, RoleStatus } from './status.js';
@@ -48,8 +49,8 @@ export function createProber(lab: Lab): Prober {
   const map = mapOfPlan(lab.plan);
   const options: ObserverOptions = {
     user: userName(envOf(lab)),
-    explain: ({ id }, error) => {
-      const starting = (processOf(lab, id, []).uptimeMs ?? 0) < STARTING_MS && hasCode(error, 'CONNECT_REFUSED');
+    explain: (role, error) => {
+      const starting = (processOf(lab, role, []).uptimeMs ?? 0) < STARTING_MS && hasCode(error, 'CONNECT_REFUSED');
       return starting ? 'starting' : messageOf(error);
     },
   };
@@ -60,15 +61,16 @@ export function createProber(lab: Lab): Prober {
       credentials: async () => (await import('./election-auth.js')).electionAuth(labSeenBy(lab, each.nameservice)),
     }),
   );
+  const reports = followReports(lab);
   return {
     async probe({ timeoutMs = 1000, memory = true } = {}) {
       const faults = faultsOf(lab);
-      const processes = new Map(rolesOfPlan(lab.plan).map(({ id }) => [id, processOf(lab, id, faults)]));
+      const processes = new Map(rolesOfPlan(lab.plan).map((role) => [role.id, processOf(lab, role, faults)]));
       const silent = new Set([...processes].filter(([, { detail }]) => detail !== '').map(([id]) => id));
-      return statusOf(lab, await observer.observe({ timeoutMs, silent }), processes, memory);
+      return statusOf(lab, await observer.observe({ timeoutMs, silent }), processes, reports(), memory);
     },
-    async look({ id }, timeoutMs = 1000) {
-      const process = processOf(lab, id, faultsOf(lab));
+    async look({ id, host }, timeoutMs = 1000) {
+      const process = processOf(lab, { id, host }, faultsOf(lab));
       if (process.detail === '') return withProcess(await observer.look(id, timeoutMs), process);
       return withProcess(unseen(mappedRoles(map).find((role) => role.id === id)!), process);
     },
@@ -82,8 +84,8 @@ const STARTING_MS = 5000;
 /** `detail`: why it will not answer; '' if it may. */
 type ProcessStatus = Pick<RoleStatus, 'pid' | 'state' | 'uptimeMs' | 'detail'>;
 
-function processOf(lab: Lab, id: string, faults: readonly FaultInForce[]): ProcessStatus {
-  const found = readPidFile(pidFile(lab.dir, id));
+function processOf(lab: Lab, role: Pick<PlannedRole, 'id' | 'host'>, faults: readonly FaultInForce[]): ProcessStatus {
+  const found = readPidFile(pidFile(lab.dir, role.id));
   switch (found.kind) {
     case 'absent':
       return { pid: undefined, state: 'stopped', uptimeMs: undefined, detail: 'not running' };
@@ -100,21 +102,13 @@ function processOf(lab: Lab, id: string, faults: readonly FaultInForce[]): Proce
         pid: found.pid,
         state: paused ? 'paused' : 'running',
         uptimeMs,
-        detail: paused ? 'stopped by SIGSTOP' : cutOff(lab, id, faults),
+        detail: paused ? 'stopped by SIGSTOP' : cutOffText(PROBE, role, faults),
       };
     }
   }
 }
 
 const PROBE = 'probe';
-
-/** A role that is cut off from us on purpose is not asked: that would take a look's whole time. */
-function cutOff(lab: Lab, id: string, faults: readonly FaultInForce[]): string {
-  const self = { role: PROBE, host: undefined };
-  const role = { role: id, host: rolesOfPlan(lab.plan).find((each) => each.id === id)?.host };
-  const cuts = faults.filter((fault) => linkState([fault], self, role).cut || linkState([fault], role, self).cut);
-  return cuts.length === 0 ? '' : `cut off by ${cuts.map((fault) => fault.id).join(', ')}`;
-}
 
 function withProcess(seen: RoleState, { detail, ...process }: ProcessStatus): RoleStatus {
   return { ...seen, ...process, pssKb: undefined, detail: detail === '' ? seen.detail : detail };
@@ -128,12 +122,13 @@ function statusOf(
   lab: Lab,
   state: ClusterState,
   processes: ReadonlyMap<string, ProcessStatus>,
+  reports: RoleReports,
   memory: boolean,
 ): LabStatus {
   const hosts = state.hosts.map((host) => ({
     ...host,
     roles: host.roles.map((seen) => {
-      const role = withProcess(seen, processes.get(seen.id)!);
+      const role = withProcess(reports.addTo(seen), processes.get(seen.id)!);
       return memory && role.pid !== undefined ? { ...role, pssKb: pssKb(role.pid) } : role;
     }),
   }));

@@ -3,10 +3,9 @@
  * machine knows of the processes. `halab status --json`, the dashboard and the scripts read it; probe.ts fills it.
  */
 import type { FaultInForce } from '../base/fault.js';
-import type { ClusterState, RoleState } from '../observe/cluster-state.js';
+import type { ClusterState, ProcessState, RoleState } from '../observe/cluster-state.js';
 
-/** `paused`: stopped by SIGSTOP. `dead`: was started and is gone without having been asked to stop. */
-export type ProcessState = 'running' | 'paused' | 'stopped' | 'dead';
+export type { ProcessState };
 
 /** Why an endpoint of a watched cluster cannot be read. Only `down` means that nothing is listening there. */
 export type Unavailable = 'down' | 'slow' | 'whitelist' | 'kerberos' | 'denied' | 'error';

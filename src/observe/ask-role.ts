@@ -9,9 +9,10 @@ import { haServiceProtocol } from '../wire/hadoop/protocols/ha-service.js';
 import { qjournalProtocol } from '../wire/hadoop/protocols/qjournal.js';
 import type { CallOptions, RpcClient } from '../wire/hadoop/rpc/client.js';
 import type { RoleState } from './cluster-state.js';
-import { dataNodesIn, jsonAttribute, type DataNodeWords } from './data-nodes.js';
+import { dataNodesIn, type DataNodeWords } from './data-nodes.js';
 import { fourLetterWord, parseServerReport, type ServerReport } from './four-letter.js';
 import { readBean } from './jmx.js';
+import { nameNodeFacts } from './name-node-facts.js';
 
 /** Who asks, and of which cluster. */
 export interface Asker {
@@ -67,14 +68,16 @@ async function askJournalNode({ map, host, rpc }: Asker, role: MappedRole, timeo
     { jid, nameServiceId: map.nameservice },
     options,
   );
-  if (!isFormatted) return { detail: 'not formatted' };
+  if (!isFormatted) return { formatted: false, detail: 'not formatted' };
   const [state, bean] = await Promise.all([
     rpc.call(qjournalProtocol, 'getJournalState', endpoint, { jid, nameServiceId: map.nameservice }, options),
     beanOf(host, role, `Hadoop:service=JournalNode,name=Journal-${map.journal}`, timeoutMs),
   ]);
   return {
+    formatted: true,
     promisedEpoch: state.lastPromisedEpoch.toString(),
     detail: '',
+    ...(bean?.['BatchesWritten'] === undefined ? {} : { batchesWritten: Number(bean['BatchesWritten']) }),
     ...(bean?.['LastWriterEpoch'] === undefined ? {} : { writerEpoch: String(bean['LastWriterEpoch']) }),
     ...(bean?.['LastWrittenTxId'] === undefined ? {} : { txid: String(bean['LastWrittenTxId']) }),
   };
@@ -104,22 +107,19 @@ export function serviceStatus(
 async function askNameNode({ host, rpc }: Asker, role: MappedRole, timeoutMs: number): Promise<Facts> {
   const endpoint = endpointOf(role);
   const options = { timeoutMs, connectTimeoutMs: timeoutMs };
-  const [status, health, bean] = await Promise.all([
+  const [status, health, bean, metrics] = await Promise.all([
     serviceStatus(rpc, endpoint, options),
     rpc.call(haServiceProtocol, 'monitorHealth', endpoint, {}, options).then(
       () => 'healthy' as const,
       (error: unknown) => (isUnwell(error) ? ('unhealthy' as const) : undefined),
     ),
     beanOf(host, role, 'Hadoop:service=NameNode,name=NameNodeInfo', timeoutMs),
+    beanOf(host, role, 'Hadoop:service=NameNode,name=FSNamesystem', timeoutMs),
   ]);
-  const journal = jsonAttribute(bean?.['JournalTransactionInfo']);
-  const txid = journal?.['LastAppliedOrWrittenTxId'];
-  const safeMode = bean?.['Safemode'];
   return {
     haState: HA_STATES[status.state] ?? 'INITIALIZING',
     ...(health === undefined ? {} : { health }),
-    ...(txid === undefined ? {} : { txid: String(txid) }),
-    ...(typeof safeMode === 'string' ? { safeMode: safeMode !== '' } : {}),
+    ...nameNodeFacts({ ...metrics, ...bean }),
     ...(bean === undefined ? {} : { dataNodes: dataNodesIn(bean) }),
     detail: status.readyToBecomeActive === false ? (status.notReadyReason ?? 'not ready to become active') : '',
   };

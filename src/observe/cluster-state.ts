@@ -1,10 +1,18 @@
 /**
  * What a cluster looks like at one moment, as plain data, from standard interfaces only (four-letter words, ZooKeeper
  * reads, HAServiceProtocol, `/jmx`, JournalNode RPC): the same for a lab, a simulated cluster and Apache's. Facts about
- * processes are added by `cluster`. 64-bit ids are decimal strings, so that JSON keeps them exact.
+ * processes are added by the lab. 64-bit ids are decimal strings, so that JSON keeps them exact.
  */
 import type { HaState } from '../base/events.js';
 import { serves, type MappedRole } from '../base/cluster-map.js';
+import type { FaultInForce } from '../base/fault.js';
+import type { RunningConfig } from '../base/running-config.js';
+
+/** `paused`: stopped by SIGSTOP. `dead`: was started and is gone without having been asked to stop. */
+export type ProcessState = 'running' | 'paused' | 'stopped' | 'dead';
+
+/** `starting`: the NameNode has not read the shared edits yet. */
+export type SafeModeReason = 'starting' | 'block-reports' | 'extension' | 'manual' | 'resources' | 'future-blocks';
 
 export type ZooKeeperMode = 'leader' | 'follower' | 'observer' | 'standalone' | 'looking';
 
@@ -30,12 +38,24 @@ export interface RoleState {
   /** NameNode: `monitorHealth`. */
   readonly health?: 'healthy' | 'unhealthy';
   readonly safeMode?: boolean;
+  readonly safeModeReason?: SafeModeReason;
+  /** What is left of the safe mode extension, rounded down to seconds. */
+  readonly safeModeLeftMs?: number;
+  readonly failedDirectories?: readonly string[];
+  /** NameNode: the time of its newest image, and the number of transactions after it. */
+  readonly checkpoint?: { readonly atMs: number; readonly txnsSince: number };
+  /** Standby NameNode: the time since it last loaded edits. */
+  readonly sinceEditsMs?: number;
+  /** Active NameNode: the segment that it writes, and the addresses of the JournalNodes that it has dropped from it. */
+  readonly openSegment?: { readonly firstTxid: string; readonly outOfSync: readonly string[] };
   /** ZooKeeper server. */
   readonly mode?: ZooKeeperMode;
   readonly sid?: number;
   readonly connections?: number;
   /** ZooKeeper: epoch of the last zxid. Active NameNode: its writer epoch. */
   readonly epoch?: string;
+  /** ZooKeeper follower in a lab: its leader's epoch, if that is newer than `epoch`. */
+  readonly currentEpoch?: string;
   readonly zxid?: string;
   /** NameNode: last applied transaction. JournalNode: highest transaction on disk. */
   readonly txid?: string;
@@ -44,10 +64,19 @@ export interface RoleState {
   /** JournalNode. */
   readonly promisedEpoch?: string;
   readonly writerEpoch?: string;
+  readonly formatted?: boolean;
+  /** JournalNode: batches of edits since its process started. */
+  readonly batchesWritten?: number;
+  /** JournalNode: it accepts edits for the open segment. Absent unless exactly one NameNode is active. */
+  readonly inSync?: boolean;
+  /** JournalNode: its finalized segments that a standby has yet to read. */
+  readonly unreadSegments?: readonly { readonly firstTxid: string; readonly lastTxid: string }[];
   /** DataNode: by the word of the active NameNode; absent where it knows of none. */
   readonly dataNode?: DataNodeWord;
   /** DataNode: the NameNodes that have it live. */
   readonly liveAt?: readonly string[];
+  /** DataNode: those of them that know at least one of its blocks. */
+  readonly reportedAt?: readonly string[];
   /** Of one process that is many DataNodes: it is live where all of them are. */
   readonly count?: number;
   /** One short phrase for people: why it does not answer, what else is worth knowing. */
@@ -56,6 +85,18 @@ export interface RoleState {
   readonly nameservices?: readonly string[];
   /** JournalNode, DataNode: the same role as each further nameservice that it serves sees it. */
   readonly forOthers?: readonly RoleState[];
+
+  // Only a lab knows the rest (lab-facts.ts).
+  readonly state?: ProcessState;
+  readonly uptimeMs?: number | undefined;
+  /** Its host has no power. */
+  readonly powerless?: boolean;
+  readonly config?: RunningConfig | undefined;
+  /** ZKFC: it has joined the election, and it is connected to ZooKeeper. */
+  readonly inElection?: boolean;
+  readonly hasSession?: boolean;
+  /** The names of the files that a fault has damaged. */
+  readonly corruptedFiles?: readonly string[];
 }
 
 /** What a nameservice has to itself. */
@@ -67,6 +108,8 @@ export interface ServiceState {
   readonly lockHolder: { readonly id: string; readonly session: string } | undefined;
   /** NameNode named by ActiveBreadCrumb. */
   readonly breadcrumb: string | undefined;
+  /** The address that ActiveBreadCrumb stores. */
+  readonly breadcrumbAddress?: { readonly host: string; readonly port: number } | undefined;
   /** Why lock and breadcrumb, which may well be there, cannot be read; `closed`: their ACLs are against it. */
   readonly electionUnreadable?: { readonly why: string; readonly closed: boolean };
 }
@@ -74,6 +117,8 @@ export interface ServiceState {
 export interface ClusterState extends ServiceState {
   /** The observer's wall clock, milliseconds since 1970. */
   readonly observedAtMs: number;
+  /** In a lab: the injected faults. */
+  readonly faults?: readonly FaultInForce[];
   /** Federation: the nameservices besides the first. */
   readonly others?: readonly ServiceState[];
   readonly hosts: readonly {

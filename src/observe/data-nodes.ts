@@ -63,9 +63,10 @@ function judged(
   const isLive = (said: DataNodeWords): boolean =>
     count === 1 ? said.get(address)?.is === 'live' : liveOn(role.address, said) >= count;
   const liveAt = [...words.keys()].filter((nameNode) => isLive(words.get(nameNode)!)).sort();
+  const reportedAt = liveAt.filter((nameNode) => words.get(nameNode)?.get(address)?.blocks !== 0);
   const text = (): string => (count === 1 ? wordText(word) : `${liveOn(role.address, judge!)} of ${count} live`);
   const detail = role.detail !== '' || judge === undefined ? role.detail : text();
-  return { ...role, ...(word === undefined ? {} : { dataNode: word }), liveAt, detail };
+  return { ...role, ...(word === undefined ? {} : { dataNode: word }), liveAt, reportedAt, detail };
 }
 
 function liveOn(address: string, words: DataNodeWords): number {

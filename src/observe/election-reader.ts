@@ -13,7 +13,7 @@ import type { ClusterState } from './cluster-state.js';
 
 export type Credentials = Pick<ConnectionOptions, 'auth' | 'sasl'>;
 
-export type Elected = Pick<ClusterState, 'lockHolder' | 'breadcrumb' | 'electionUnreadable'>;
+export type Elected = Pick<ClusterState, 'lockHolder' | 'breadcrumb' | 'breadcrumbAddress' | 'electionUnreadable'>;
 
 function unreadable(why: string, closed = false): Elected {
   return { lockHolder: undefined, breadcrumb: undefined, electionUnreadable: { why, closed } };
@@ -123,6 +123,7 @@ export class ElectionReader {
           ? undefined
           : { id: this.#roleOf(lock.data), session: `0x${BigInt.asUintN(64, lock.stat.ephemeralOwner).toString(16)}` },
       breadcrumb: crumb?.data == null ? undefined : this.#roleOf(crumb.data),
+      breadcrumbAddress: crumb?.data == null ? undefined : addressIn(crumb.data),
     };
   }
 
@@ -143,6 +144,15 @@ export class ElectionReader {
     const client = this.#client;
     this.#client = undefined;
     if (client !== undefined) await withLimit(this.#host, client.close(), 500).catch(() => {});
+  }
+}
+
+function addressIn(data: Buffer): Elected['breadcrumbAddress'] {
+  try {
+    const { hostname, port } = ActiveNodeInfo.decode(data);
+    return { host: hostname, port };
+  } catch {
+    return undefined;
   }
 }
 

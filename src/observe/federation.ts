@@ -37,12 +37,13 @@ function together(whole: ClusterMap, states: readonly ClusterState[]): ClusterSt
 }
 
 function serviceState(state: ClusterState): ServiceState {
-  const { nameservice, active, lockHolder, breadcrumb, electionUnreadable } = state;
+  const { nameservice, active, lockHolder, breadcrumb, breadcrumbAddress, electionUnreadable } = state;
   return {
     nameservice,
     active,
     lockHolder,
     breadcrumb,
+    breadcrumbAddress,
     ...(electionUnreadable === undefined ? {} : { electionUnreadable }),
   };
 }

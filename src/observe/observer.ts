@@ -11,6 +11,7 @@ import { askRole, type Asker } from './ask-role.js';
 import type { ClusterState, RoleState } from './cluster-state.js';
 import { withDataNodes, type DataNodeWords } from './data-nodes.js';
 import { ElectionReader, type Credentials } from './election-reader.js';
+import { withJournalFacts } from './journal-facts.js';
 import { summaryOf } from './summary.js';
 
 export interface ObserverOptions {
@@ -70,7 +71,7 @@ export function createObserver(host: Host, map: ClusterMap, options: ObserverOpt
           roles: await Promise.all(roles.map(({ id }) => seen.get(id)!)),
         })),
       );
-      const summary = summaryOf(hosts);
+      const summary = summaryOf(await withJournalFacts(asker, hosts, timeoutMs));
       const states = { ...summary, hosts: withDataNodes(summary.hosts, summary.active, words), ...(await elected) };
       return { observedAtMs: host.clock.wallMs(), nameservice: map.nameservice, ...states };
     },

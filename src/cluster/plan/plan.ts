@@ -114,6 +114,7 @@ export function mapOfPlan(plan: Plan): ClusterMap {
     ...(others === undefined ? {} : { others }),
     hosts: hosts.map((host) => ({
       name: host.name,
+      ...(host.aliases === undefined ? {} : { aliases: host.aliases }),
       address: host.address,
       roles: host.roles.map((role) => ({ ...role, address: host.address })),
     })),

@@ -33,6 +33,7 @@ export class EditLogTailerShell implements StandbyService {
   #stopped: () => void = () => undefined;
   #interrupt: () => void = () => undefined;
   #lastTailMs = 0;
+  #lastLoadMs = 0;
   /** As NameNodeMetrics names them; NumEditLogLoaded counts edits, the others milliseconds. */
   readonly rates = {
     EditLogTailTime: new Rate(),
@@ -58,9 +59,9 @@ export class EditLogTailerShell implements StandbyService {
     });
   }
 
-  /** Monotonic time of the last reading that went well; 0 before the first. */
-  get lastTailMs(): number {
-    return this.#lastTailMs;
+  /** Monotonic time at which edits were last loaded, or at which tailing started. */
+  get lastLoadMs(): number {
+    return this.#lastLoadMs;
   }
 
   /**
@@ -81,6 +82,7 @@ export class EditLogTailerShell implements StandbyService {
   }
 
   start(): void {
+    this.#lastLoadMs = this.#parts.host.clock.nowMs();
     this.#driver.feed({ type: 'start', txid: this.#parts.namespace.lastTxid });
   }
 
@@ -143,6 +145,7 @@ export class EditLogTailerShell implements StandbyService {
       const edits = await tailOnce(namespace, sharedEdits, options, interrupted);
       since(EditLogTailTime, startMs);
       this.#lastTailMs = host.clock.nowMs();
+      if (edits > 0) this.#lastLoadMs = this.#lastTailMs;
       NumEditLogLoaded.add(edits, this.#lastTailMs);
       // Who becomes active in the middle has not heard of all the blocks that safe mode waits for.
       if (whole) safeMode.caughtUp();

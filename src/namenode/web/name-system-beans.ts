@@ -101,7 +101,7 @@ export function nameSystemBeans(core: NameNodeCore, counts: Counts): readonly Be
       NumTimedOutPendingReconstructions: core.blocks.redundancy.copied.timedOut,
       PostponedMisreplicatedBlocks: counts.postponed,
       PendingDataNodeMessageCount: counts.queuedReports,
-      MillisSinceLastLoadedEdits: active ? 0 : Math.round(host.clock.nowMs() - core.tailer.lastTailMs),
+      MillisSinceLastLoadedEdits: active ? 0 : Math.round(host.clock.nowMs() - core.tailer.lastLoadMs),
       BlockCapacity: counts.blocks,
       StaleDataNodes: counts.stale,
       ...shared,

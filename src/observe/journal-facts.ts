@@ -1,0 +1,48 @@
+/** What the NameNodes' answers add to the JournalNodes': whether each is in sync, and which unread segments it has. */
+import { roleAt } from '../base/cluster-map.js';
+import { parseHostPort } from '../base/host-port.js';
+import { qjournalProtocol } from '../wire/hadoop/protocols/qjournal.js';
+import type { Asker } from './ask-role.js';
+import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
+
+type Hosts = ClusterState['hosts'];
+
+export async function withJournalFacts(asker: Asker, hosts: Hosts, timeoutMs: number): Promise<Hosts> {
+  const roles = rolesOf({ hosts });
+  const [writer, second] = roles.filter(({ haState }) => haState === 'ACTIVE');
+  const segment = second === undefined ? writer?.openSegment : undefined;
+  if (segment === undefined) return hosts;
+  const dropped = segment.outOfSync.map((address) => roleAt(asker.map, parseHostPort(address))?.id);
+  const [firstUnread] = roles
+    .flatMap(({ haState, txid }) => (haState === 'STANDBY' && txid !== undefined ? [BigInt(txid) + 1n] : []))
+    .filter((txid) => txid < BigInt(segment.firstTxid))
+    .sort((a, b) => Number(a - b));
+  const complete = async (role: RoleState): Promise<RoleState> => {
+    if (role.formatted !== true || role.batchesWritten === undefined) return role;
+    // Every segment begins with a batch. A JournalNode without one has restarted since, and rejects the next write.
+    const inSync = role.batchesWritten > 0 && !dropped.includes(role.id);
+    const segments = firstUnread === undefined ? [] : await listSegments(asker, role, firstUnread, timeoutMs);
+    const detail = inSync ? role.detail : 'out of sync';
+    return { ...role, inSync, detail, ...(segments && { unreadSegments: segments }) };
+  };
+  return Promise.all(hosts.map(async (host) => ({ ...host, roles: await Promise.all(host.roles.map(complete)) })));
+}
+
+async function listSegments(
+  { map, rpc }: Asker,
+  { address, port }: RoleState,
+  sinceTxId: bigint,
+  timeoutMs: number,
+): Promise<RoleState['unreadSegments']> {
+  const request = { jid: { identifier: map.journal }, nameServiceId: map.nameservice, sinceTxId, inProgressOk: false };
+  const reply = await rpc
+    .call(qjournalProtocol, 'getEditLogManifest', { host: address, port }, request, {
+      timeoutMs,
+      connectTimeoutMs: timeoutMs,
+    })
+    .catch(() => undefined);
+  return reply?.manifest.logs.map(({ startTxId, endTxId }) => ({
+    firstTxid: String(startTxId),
+    lastTxid: String(endTxId),
+  }));
+}

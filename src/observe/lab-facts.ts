@@ -1,0 +1,76 @@
+/** What a lab, live or simulated, knows about its roles beyond their answers: their processes, faults and events. */
+import type { MappedRole } from '../base/cluster-map.js';
+import type { StampedEvent } from '../base/events.js';
+import { linkState, type Place } from '../base/fault-policy.js';
+import type { FaultInForce } from '../base/fault.js';
+import type { RoleState } from './cluster-state.js';
+
+type Reported = Pick<RoleState, 'config' | 'inElection' | 'hasSession' | 'corruptedFiles'> & {
+  readonly epoch?: string;
+};
+
+/** The events that `RoleReports` reads. */
+export const REPORT_EVENTS: readonly StampedEvent['type'][] = [
+  'RoleStarted',
+  'EnsembleChanged',
+  'FollowingEstablished',
+  'ElectionJoined',
+  'ElectionLeft',
+  'ZooKeeperSessionChanged',
+  'StorageCorrupted',
+];
+
+/** RoleReports keeps what each role last reported about itself. */
+export class RoleReports {
+  readonly #byRole = new Map<string, Reported>();
+
+  /** The events of each role must be added in order. */
+  add(event: StampedEvent): void {
+    const id = event.type === 'StorageCorrupted' ? event.target : event.role;
+    const before = this.#byRole.get(id) ?? {};
+    const change = changeBy(event, before);
+    if (change !== undefined) this.#byRole.set(id, { ...before, ...change });
+  }
+
+  /** A role that does not answer may have been replaced by a process that has not reported yet. */
+  addTo<Role extends RoleState>(role: Role): Role {
+    const { epoch, ...reported } = this.#byRole.get(role.id) ?? {};
+    if (!role.answers) return role;
+    // A follower's last zxid belongs to an earlier epoch until the first write of the new one.
+    const isNewer = epoch !== undefined && role.epoch !== undefined && BigInt(epoch) > BigInt(role.epoch);
+    return { ...role, ...reported, ...(isNewer && { currentEpoch: epoch }) };
+  }
+}
+
+function changeBy(event: StampedEvent, { config, corruptedFiles = [] }: Reported): Reported | undefined {
+  switch (event.type) {
+    case 'RoleStarted':
+      return { config: event.config, ...(event.kind === 'zkfc' && { inElection: false }) };
+    case 'EnsembleChanged':
+      return config?.zookeeper && { config: { zookeeper: { ...config.zookeeper, voters: event.voters } } };
+    case 'FollowingEstablished':
+      return { epoch: String(event.epoch) };
+    case 'ElectionJoined':
+      return { inElection: true };
+    case 'ElectionLeft':
+      return { inElection: false, hasSession: false };
+    case 'ZooKeeperSessionChanged':
+      return { hasSession: event.to === 'connected' };
+    case 'StorageCorrupted':
+      return { corruptedFiles: [...corruptedFiles, event.file] };
+    default:
+      return undefined;
+  }
+}
+
+/** Names the faults that separate a role from the prober, or returns ''. Such a role is not worth waiting for. */
+export function cutOffText(
+  prober: string,
+  { id, host }: Pick<MappedRole, 'id' | 'host'>,
+  faults: readonly FaultInForce[],
+): string {
+  const self: Place = { role: prober, host: undefined };
+  const role: Place = { role: id, host };
+  const cuts = faults.filter((fault) => linkState([fault], self, role).cut || linkState([fault], role, self).cut);
+  return cuts.length === 0 ? '' : `cut off by ${cuts.map((fault) => fault.id).join(', ')}`;
+}

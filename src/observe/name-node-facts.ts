@@ -1,0 +1,48 @@
+/** Reads the attributes of a NameNode's beans NameNodeInfo and FSNamesystem. An attribute that is missing stays absent. */
+import type { RoleState, SafeModeReason } from './cluster-state.js';
+import { jsonAttribute } from './data-nodes.js';
+
+type Bean = Readonly<Record<string, unknown>>;
+
+/** Hadoop reports the reason only as text. The first match counts. */
+const SAFE_MODE_REASONS: readonly (readonly [string, SafeModeReason])[] = [
+  ['turned on manually', 'manual'],
+  ['Resources are low', 'resources'],
+  ['generation stamps in future', 'future-blocks'],
+  ['needs ', 'block-reports'],
+  ['safe mode extension', 'extension'],
+];
+
+export function nameNodeFacts(bean: Bean): Partial<RoleState> {
+  const { LastCheckpointTime, TransactionsSinceLastCheckpoint, MillisSinceLastLoadedEdits } = bean;
+  const txid = jsonAttribute(bean.JournalTransactionInfo)?.LastAppliedOrWrittenTxId;
+  const failed = jsonAttribute(bean.NameDirStatuses)?.failed;
+  return {
+    ...(txid !== undefined && { txid: String(txid) }),
+    ...(typeof bean.Safemode === 'string' && safeModeFacts(bean.Safemode)),
+    ...(failed instanceof Object && { failedDirectories: Object.keys(failed) }),
+    ...(typeof MillisSinceLastLoadedEdits === 'number' && { sinceEditsMs: MillisSinceLastLoadedEdits }),
+    ...(typeof LastCheckpointTime === 'number' && {
+      checkpoint: { atMs: LastCheckpointTime, txnsSince: Number(TransactionsSinceLastCheckpoint) },
+    }),
+    ...writerFacts(jsonAttribute(bean.NameJournalStatus)),
+  };
+}
+
+function safeModeFacts(tip: string): Partial<RoleState> {
+  if (tip === '') return { safeMode: false };
+  const safeModeReason = SAFE_MODE_REASONS.find(([text]) => tip.includes(text))?.[1] ?? 'starting';
+  const seconds = safeModeReason === 'extension' ? /in (\d+) seconds/.exec(tip)?.[1] : undefined;
+  return { safeMode: true, safeModeReason, ...(seconds !== undefined && { safeModeLeftMs: Number(seconds) * 1000 }) };
+}
+
+function writerFacts(journals: unknown): Partial<RoleState> {
+  const channels = (Array.isArray(journals) ? (journals as readonly Bean[]) : []).flatMap(({ stream, disabled }) => {
+    const [, firstTxid, address] = /beginning at txid (\d+)\. (\S+) /.exec(String(stream)) ?? [];
+    return firstTxid && address ? [{ firstTxid, address, isOutOfSync: disabled === 'true' }] : [];
+  });
+  const [first] = channels;
+  if (first === undefined) return {};
+  const outOfSync = channels.filter(({ isOutOfSync }) => isOutOfSync).map(({ address }) => address);
+  return { openSegment: { firstTxid: first.firstTxid, outOfSync } };
+}

@@ -1,0 +1,150 @@
+/** The state of the active role: whether exactly one NameNode has it, serves clients, and would give it up promptly. */
+import { durationText } from '../base/duration.js';
+import { shellWord } from '../base/shell-word.js';
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { holdProblem } from './infrastructure.js';
+import {
+  act,
+  concernOf,
+  idsOf,
+  isUsable,
+  problemOf,
+  problemsText,
+  readLog,
+  riskOf,
+  unverified,
+  waitFor,
+  worstOf,
+  type Concern,
+} from './problem.js';
+import type { Remedy } from './readiness.js';
+import { safeModeProblem } from './safe-mode.js';
+import { absenceOf, controllerProblem } from './standby.js';
+import type { Ensemble } from './zookeeper.js';
+
+export function activeConcerns(
+  cluster: Cluster,
+  active: RoleState,
+  ensemble: Ensemble | undefined,
+): readonly Concern[] {
+  const refusal = worstOf(holdProblem(cluster, active, 'unresponsive'), safeModeProblem(cluster, active));
+  const consequence = `The active ${active.id} acknowledges no writes.`;
+  return [
+    ...concernOf(
+      'active-rejects-writes',
+      [refusal],
+      consequence,
+      refusal?.level === 'failed' ? { level: 'degraded', blocksWrites: true } : {},
+    ),
+    ...(ensemble === undefined ? [] : lockConcerns(cluster, active, ensemble)),
+    ...checkpointConcerns(cluster, active),
+  ];
+}
+
+export function twoActives({ actives }: Cluster): readonly Concern[] {
+  const remedy = act('Check which one accepts writes before you change either.');
+  return concernOf(
+    'two-actives',
+    actives.map((each) =>
+      problemOf(each, 'failed', '{} is active at the same time', `${each.id} reports the state active.`, remedy),
+    ),
+    'The one with the older epoch serves stale reads, and aborts at its next edit.',
+  );
+}
+
+/** `blocker` is what prevents a takeover, if anything does. */
+export function noActive(
+  cluster: Cluster,
+  ensemble: Ensemble | undefined,
+  successor: RoleState | undefined,
+  blocker: Concern | undefined,
+): Concern {
+  const nameNodes = cluster.ofKind('namenode');
+  const absences = nameNodes.flatMap((each) => absenceOf(cluster, each) ?? []);
+  const unknown = absences.filter(({ level }) => level === 'unknown');
+  if (unknown.length > 0) return unverified('no-active', 'unknown', problemsText(unknown));
+  // A process that is paused or cut off may still consider itself active.
+  const silent = nameNodes.filter(({ answers, state }) => !answers && state !== 'dead' && state !== 'stopped');
+  const standbys = nameNodes.filter(({ id }) => !absences.some(({ role }) => role === id));
+  const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
+  const remedyOf = (): Remedy => {
+    if (cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead')) return act('Start the lab.', 'up');
+    const holder = silent.find(({ id }) => id === cluster.service.lockHolder?.id);
+    const keepsLock =
+      holder?.state === 'running' &&
+      ensemble !== undefined &&
+      isUsable(controllerProblem(cluster, holder, ensemble, false));
+    const awaited = ensemble === undefined ? silent[0] : keepsLock ? holder : undefined;
+    const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
+    if (obstacle !== undefined) return obstacle.remedy;
+    if (ensemble !== undefined || successor === undefined) return waitFor('for the failover');
+    return act(
+      `Promote ${successor.id}.`,
+      cluster.haadmin(`-transitionToActive ${shellWord(cluster.configuredId(successor))}`),
+    );
+  };
+  return {
+    id: 'no-active',
+    level: 'failed',
+    roles: nameNodes.map(({ id }) => id),
+    summary: silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers',
+    evidence: `${states.join('; ')}.`,
+    consequence: 'HDFS accepts no writes.',
+    remedy: remedyOf(),
+    blocksWrites: true,
+  };
+}
+
+function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): readonly Concern[] {
+  if (!ensemble.concerns.every(isUsable)) return [];
+  const { lockHolder, electionUnreadable } = cluster.service;
+  if (electionUnreadable !== undefined)
+    return [unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`)];
+  const control = controllerProblem(cluster, active, ensemble, true);
+  if (lockHolder?.id !== active.id) {
+    const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
+    const remedy = control?.level === 'failed' ? control.remedy : waitFor('for the election to settle');
+    const problem = problemOf(active, 'degraded', '{} is active without the lock', evidence, remedy);
+    return concernOf('lock-mismatch', [problem], 'A ZKFC that holds the lock tries to promote its own NameNode.');
+  }
+  if (control?.level === 'unknown' && cluster.zkfcOf(active)?.inElection === undefined)
+    return concernOf('slow-detection', [control], '');
+  return riskOf('slow-detection', [control], `The lock of ${active.id} may be released only after a timeout.`);
+}
+
+/** Ambari and Cloudera Manager also warn at twice the configured limits. */
+function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Concern[] {
+  const { checkpoint } = active;
+  const config = active.config?.namenode;
+  if (checkpoint === undefined || config === undefined)
+    return [unverified('checkpoint-overdue', 'unknown', `the checkpoints of ${active.id} could not be read`)];
+  const nameNodes = cluster.ofKind('namenode');
+  const broken = nameNodes.flatMap((each) =>
+    each.failedDirectories?.length
+      ? [
+          problemOf(
+            each,
+            'degraded',
+            '{} has a failed name directory',
+            `NameDirStatuses of ${each.id} lists ${each.failedDirectories.join(', ')}.`,
+            readLog(each),
+          ),
+        ]
+      : [],
+  );
+  const ageMs = cluster.nowMs - checkpoint.atMs;
+  // No checkpoint is due for the time in which the cluster was stopped.
+  const runningMs = Math.min(ageMs, active.uptimeMs ?? Infinity);
+  const graceMs = config.checkpointCheckMs + Math.max(0, config.rollPeriodMs) + config.tailPeriodMs;
+  const isOverdue =
+    runningMs > 2 * config.checkpointPeriodMs + graceMs ||
+    (checkpoint.txnsSince > 2 * config.checkpointTxns && runningMs > graceMs);
+  const evidence = `The image of ${active.id} is ${durationText(ageMs)} and ${checkpoint.txnsSince} transactions old.`;
+  const remedy = readLog(nameNodes.find((each) => each !== active) ?? active);
+  const overdue = isOverdue ? problemOf(active, 'degraded', 'a checkpoint is overdue', evidence, remedy) : undefined;
+  return [
+    ...concernOf('checkpoint-overdue', [overdue], 'Edits accumulate, and a NameNode takes longer to restart.'),
+    ...concernOf('checkpoint-overdue', broken, 'No checkpoint is saved in that directory.'),
+  ];
+}

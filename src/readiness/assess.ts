@@ -1,0 +1,88 @@
+/** Combines the rules into a verdict. Pure: all evidence is in the cluster's map and observed state. */
+import { mappedServices, type ClusterMap } from '../base/cluster-map.js';
+import type { ClusterState, RoleState } from '../observe/cluster-state.js';
+import { activeConcerns, noActive, twoActives } from './active.js';
+import { Cluster } from './cluster.js';
+import { journalConcerns } from './journal.js';
+import { act, type Concern } from './problem.js';
+import type { Readiness, ReadinessFinding, ReadinessVerdict, Unverified } from './readiness.js';
+import { succession } from './succession.js';
+import { Ensemble } from './zookeeper.js';
+
+const MANUAL_FAILOVER: Concern = {
+  id: 'manual-failover',
+  level: 'failed',
+  roles: [],
+  summary: 'failover is manual',
+  evidence: 'dfs.ha.automatic-failover.enabled is false.',
+  consequence: 'No standby takes over until an operator promotes it.',
+  remedy: act('Plan for a manual promotion, or configure automatic failover.'),
+};
+
+const WITHOUT_HA: Concern = {
+  id: 'no-standby',
+  level: 'failed',
+  roles: [],
+  summary: 'no standby is configured',
+  evidence: 'The configuration has one NameNode.',
+  consequence: 'HDFS is down whenever that NameNode is.',
+  remedy: act('Use a configuration with at least two NameNodes.'),
+};
+
+/** Without `nameservice`, the verdict is that of the least ready one. Throws LabError `USAGE` for an unknown name. */
+export function assessReadiness(map: ClusterMap, state: ClusterState, nameservice?: string): Readiness {
+  const findings: ReadinessFinding[] = [];
+  const unverified: Unverified[] = [];
+  const successors: string[] = [];
+  for (const name of nameservice === undefined ? mappedServices(map).map((each) => each.nameservice) : [nameservice]) {
+    const service = assessService(new Cluster(map, state, name));
+    successors.push(...service.successors.map(({ id }) => id));
+    const unique = new Map(service.concerns.map((each) => [`${each.level} ${each.summary}`, each]));
+    for (const { id, level, remedy, blocksWrites = false, ...texts } of unique.values()) {
+      if (level === 'unknown' || level === 'unchecked')
+        unverified.push({ id, nameservice: name, summary: texts.summary, decisive: level === 'unknown' });
+      else
+        findings.push({
+          id,
+          severity: level === 'failed' ? 'not-ready' : 'at-risk',
+          nameservice: name,
+          ...texts,
+          ...remedy,
+          blocksWrites,
+        });
+    }
+  }
+  const urgency = ({ severity, blocksWrites }: ReadinessFinding): number =>
+    severity === 'not-ready' ? 2 : Number(blocksWrites);
+  findings.sort((a, b) => urgency(b) - urgency(a));
+  unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
+  return { verdict: verdictOf(findings, unverified), findings, unverified, successors };
+}
+
+function verdictOf(findings: readonly ReadinessFinding[], unverified: readonly Unverified[]): ReadinessVerdict {
+  if (findings.some(({ severity }) => severity === 'not-ready')) return 'not-ready';
+  if (unverified.some(({ decisive }) => decisive)) return 'unknown';
+  return findings.length > 0 ? 'at-risk' : 'ready';
+}
+
+function assessService(cluster: Cluster): { concerns: readonly Concern[]; successors: readonly RoleState[] } {
+  const { actives, active, map } = cluster;
+  const hasHa = cluster.ofKind('namenode').length > 1;
+  if (!hasHa && active !== undefined) return { concerns: [WITHOUT_HA], successors: [] };
+  const ensemble = map.automaticFailover ? new Ensemble(cluster) : undefined;
+  const { concerns: standbys, successors } = succession(cluster, ensemble);
+  // A NameNode that is started before the JournalNodes have a quorum aborts again, so they come first.
+  const obstacles = [...(hasHa ? journalConcerns(cluster) : []), ...(ensemble?.concerns ?? []), ...standbys];
+  const blockers = obstacles.filter(({ level }) => level === 'failed');
+  const blocker = blockers.find(({ remedy }) => !remedy.transient) ?? blockers[0];
+  const role =
+    active !== undefined
+      ? activeConcerns(cluster, active, ensemble)
+      : actives.length > 1
+        ? twoActives(cluster)
+        : [noActive(cluster, ensemble, successors[0], blocker)];
+  return {
+    concerns: [...role, ...obstacles, ...(hasHa && ensemble === undefined ? [MANUAL_FAILOVER] : [])],
+    successors,
+  };
+}

@@ -1,0 +1,68 @@
+/** One nameservice as the readiness rules see it. */
+import { controllerOf, mappedRoles, mappedServices, seenBy, serves, type ClusterMap } from '../base/cluster-map.js';
+import type { FaultInForce } from '../base/fault.js';
+import { shellWord } from '../base/shell-word.js';
+import { rolesOf, servicesOf, type ClusterState, type RoleState, type ServiceState } from '../observe/cluster-state.js';
+
+export class Cluster {
+  readonly map: ClusterMap;
+  readonly service: ServiceState;
+  readonly roles: readonly RoleState[];
+  readonly faults: readonly FaultInForce[];
+  readonly nowMs: number;
+  /** The NameNodes that answer and report that they are active. */
+  readonly actives: readonly RoleState[];
+  readonly #isFederated: boolean;
+
+  constructor(whole: ClusterMap, state: ClusterState, nameservice: string) {
+    this.map = seenBy(whole, nameservice);
+    this.service = servicesOf(state).find((each) => each.nameservice === nameservice) ?? state;
+    this.roles = rolesOf(state)
+      .filter((role) => serves(role, nameservice))
+      .map((role) => {
+        const served = mappedServices(whole).filter((each) => serves(role, each.nameservice));
+        const own = role.forOthers?.[served.findIndex((each) => each.nameservice === nameservice) - 1];
+        if (own === undefined) return role;
+        const { state = 'running', uptimeMs, corruptedFiles = [] } = role;
+        return { ...own, state, uptimeMs, corruptedFiles };
+      });
+    this.faults = state.faults ?? [];
+    this.nowMs = state.observedAtMs;
+    this.actives = this.ofKind('namenode').filter(({ answers, haState }) => answers && haState === 'ACTIVE');
+    this.#isFederated = this.ofKind('namenode').some(({ nameservices }) => nameservices !== undefined);
+  }
+
+  get active(): RoleState | undefined {
+    return this.actives.length === 1 ? this.actives[0] : undefined;
+  }
+
+  ofKind(kind: RoleState['kind']): readonly RoleState[] {
+    return this.roles.filter((role) => role.kind === kind);
+  }
+
+  role(id: string | undefined): RoleState | undefined {
+    return this.roles.find((role) => role.id === id);
+  }
+
+  zkfcOf(nameNode: RoleState): RoleState | undefined {
+    return this.role(controllerOf(this.map, nameNode.id)?.id);
+  }
+
+  portsOf({ id }: RoleState): readonly number[] {
+    return mappedRoles(this.map).find((role) => role.id === id)?.ports ?? [];
+  }
+
+  /** The NameNode's id in dfs.ha.namenodes. */
+  configuredId({ id }: RoleState): string {
+    return mappedRoles(this.map).find((role) => role.id === id)?.nameNodeId ?? id;
+  }
+
+  /** The arguments of `halab` that run dfsadmin on this nameservice. */
+  dfsadmin(words: string): string {
+    return `hdfs dfsadmin ${this.#isFederated ? `-fs ${shellWord(`hdfs://${this.map.nameservice}`)} ` : ''}${words}`;
+  }
+
+  haadmin(words: string): string {
+    return `haadmin ${this.#isFederated ? `-ns ${shellWord(this.map.nameservice)} ` : ''}${words}`;
+  }
+}

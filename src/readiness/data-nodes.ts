@@ -1,0 +1,72 @@
+/** Whether a promoted standby has DataNodes to serve blocks from. */
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { CLIENTS, diskProblem, linkProblem, processProblem } from './infrastructure.js';
+import {
+  act,
+  concernOf,
+  isUsable,
+  limitingOf,
+  notObserved,
+  problemOf,
+  riskOf,
+  unverified,
+  waitFor,
+  worstOf,
+  type Concern,
+  type Problem,
+} from './problem.js';
+
+export function dataNodeConcerns(cluster: Cluster, standby: RoleState): readonly Concern[] {
+  const nodes = cluster.ofKind('datanode');
+  if (nodes.length === 0) return [unverified('no-datanode', 'unchecked', 'block storage: no DataNode is observed')];
+  const own = nodes.map((node) => storageProblem(cluster, node));
+  const contacts = nodes.map((node) => contactProblem(cluster, node, standby));
+  const problems = nodes.flatMap(({ count = 1 }, index) =>
+    Array<Problem | undefined>(count).fill(worstOf(own[index], contacts[index])),
+  );
+  const deciding = limitingOf(problems, standby.config?.namenode?.minReplication ?? 1);
+  if (!isUsable(deciding))
+    return concernOf('no-datanode', problems, `If ${standby.id} is promoted, no block can be written.`, {
+      title: 'too few DataNodes',
+      deciding,
+    });
+  const missing = contacts.filter((contact, index) => nodes[index]?.answers && !isUsable(contact));
+  return riskOf('datanodes-unregistered', missing, `If ${standby.id} is promoted, it may not know their replicas.`);
+}
+
+function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined {
+  const { adminState = 'In Service' } = node.dataNode ?? {};
+  return worstOf(
+    processProblem(cluster, node),
+    linkProblem(cluster, CLIENTS, node, { isNew: true }),
+    diskProblem(cluster, node, Infinity),
+    adminState === 'In Service'
+      ? undefined
+      : problemOf(
+          node,
+          'failed',
+          '{} is out of service',
+          `${node.id}: ${adminState}.`,
+          act('Review dfs.hosts.exclude.'),
+        ),
+  );
+}
+
+function contactProblem(cluster: Cluster, node: RoleState, standby: RoleState): Problem | undefined {
+  if (node.liveAt === undefined || standby.safeMode === undefined) return notObserved(node, 'the registration');
+  const isLive = node.liveAt.includes(standby.id);
+  const evidence = `${node.id} is not among the LiveNodes of ${standby.id}.`;
+  return worstOf(
+    linkProblem(cluster, node, standby, { isNew: !isLive }),
+    isLive
+      ? undefined
+      : problemOf(
+          node,
+          'failed',
+          `{} is not registered with ${standby.id}`,
+          evidence,
+          waitFor('for the next heartbeat'),
+        ),
+  );
+}

@@ -1,0 +1,161 @@
+/** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
+import {
+  act,
+  concernOf,
+  idsOf,
+  isUsable,
+  limitingOf,
+  notObserved,
+  problemOf,
+  readLog,
+  riskOf,
+  unverified,
+  worstOf,
+  type Concern,
+  type Problem,
+} from './problem.js';
+import { majorityOf, marginText } from './quorum.js';
+
+/** The problems of the JournalNodes themselves, and those of the active's use of them. */
+export function journalConcerns(cluster: Cluster): readonly Concern[] {
+  const nodes = cluster.ofKind('journalnode');
+  if (nodes.length === 0) return [unverified('journal-quorum', 'unknown', 'the shared edits are not on JournalNodes')];
+  const { active } = cluster;
+  const own = nodes.map((node) => nodeProblem(cluster, node));
+  const limit = limitingOf(own, majorityOf(nodes));
+  if (limit?.level === 'failed') {
+    const consequence = 'No edit can be committed. A NameNode that writes or is promoted aborts, and must be started.';
+    return concernOf('journal-quorum', own, consequence, {
+      title: 'no JournalNode quorum',
+      deciding: limit,
+      blocksWrites: true,
+    });
+  }
+  const contents = unverified('edits-gap', 'unchecked', 'whether the stored edits can be read and applied');
+  if (active === undefined) return [contents];
+  const reached = problemsFor(cluster, active);
+  const stale = nodes.map((node, index) => (isUsable(reached[index]) ? syncProblem(cluster, node) : undefined));
+  const all = nodes.map((_, index) => worstOf(reached[index], stale[index]));
+  if (limitingOf(all, majorityOf(nodes))?.level === 'failed') {
+    const consequence = `${active.id} aborts at its next edit or roll, and must then be started.`;
+    // A roll would itself make the active abort.
+    const repair = worstOf(...reached);
+    const remedy =
+      stale.some(Boolean) || repair === undefined
+        ? act(`Expect a failover, and start ${active.id} after it.`)
+        : repair.remedy;
+    const title = `${active.id} cannot commit edits`;
+    const concerns = concernOf('active-rejects-writes', all, consequence, {
+      title,
+      level: 'degraded',
+      blocksWrites: true,
+    });
+    return [...concerns.map((concern) => ({ ...concern, remedy })), contents];
+  }
+  const margin = marginText(cluster, nodes, all);
+  const unread = nodes.filter(({ formatted, inSync }) => formatted === true && inSync === undefined);
+  return [
+    ...(isUsable(limitingOf(reached, majorityOf(nodes))) || isUsable(limit)
+      ? riskOf('journal-degraded', reached, margin)
+      : []),
+    ...riskOf('journal-out-of-sync', stale, margin),
+    ...concernOf(
+      'journal-out-of-sync',
+      unread.map((node) => notObserved(node, 'the sync state')),
+      '',
+    ),
+    contents,
+  ];
+}
+
+/** What a promotion of this standby would meet. */
+export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly Concern[] {
+  const nodes = cluster.ofKind('journalnode');
+  const own = nodes.map((node) => nodeProblem(cluster, node));
+  if (nodes.length === 0 || limitingOf(own, majorityOf(nodes))?.level === 'failed') return [];
+  const problems = problemsFor(cluster, standby);
+  const deciding = limitingOf(problems, majorityOf(nodes));
+  if (!isUsable(deciding)) {
+    const title = `no JournalNode quorum for ${standby.id}`;
+    return concernOf('journal-quorum', problems, `${standby.id} aborts if it is promoted.`, { title, deciding });
+  }
+  // journalConcerns reports the JournalNodes' own problems while there is an active.
+  const additional = problems.filter((_, index) => cluster.active === undefined || own[index] === undefined);
+  const usable = nodes.filter((_, index) => isUsable(problems[index]));
+  return [
+    ...riskOf('journal-degraded', additional, marginText(cluster, nodes, problems)),
+    ...gapConcerns(cluster, standby, usable),
+  ];
+}
+
+const timeoutOf = ({ roles }: Cluster): number =>
+  roles.find(({ config }) => config?.namenode)?.config?.namenode?.journalTimeoutMs ?? 0;
+
+function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
+  const remedy = act('Restore its directory as the drill wiped-journalnode describes. Do not format the journal.');
+  return worstOf(
+    processProblem(cluster, node),
+    diskProblem(cluster, node, timeoutOf(cluster)),
+    node.formatted === false
+      ? problemOf(node, 'failed', '{} is not formatted', `${node.id} has no journal ${cluster.map.journal}.`, remedy)
+      : undefined,
+    node.formatted === undefined && node.promisedEpoch === undefined ? notObserved(node, 'the journal') : undefined,
+  );
+}
+
+function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem | undefined)[] {
+  const timeoutMs = timeoutOf(cluster);
+  return cluster
+    .ofKind('journalnode')
+    .map((node) =>
+      worstOf(
+        nodeProblem(cluster, node),
+        linkProblem(cluster, nameNode, node, { timeoutMs, ports: cluster.portsOf(node) }),
+      ),
+    );
+}
+
+function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {
+  if (node.inSync !== false) return undefined;
+  const evidence =
+    node.batchesWritten === 0
+      ? `${node.id} has written no edits since it started.`
+      : `The active's NameJournalStatus lists ${node.id} as out of sync.`;
+  const remedy = act('Roll the edit log, or wait for the next roll.', cluster.dfsadmin('-rollEdits'));
+  return problemOf(node, 'failed', '{} is out of sync until the next roll', evidence, remedy);
+}
+
+/** Follows the finalized segments from the standby's last transaction to the open segment. */
+function gapConcerns({ active }: Cluster, standby: RoleState, nodes: readonly RoleState[]): readonly Concern[] {
+  if (active === undefined) return [];
+  if (active.openSegment === undefined || standby.txid === undefined)
+    return [unverified('edits-gap', 'unknown', `the edits that ${standby.id} has yet to read are not known`)];
+  const open = BigInt(active.openSegment.firstTxid);
+  let next = BigInt(standby.txid) + 1n;
+  const needed = [open];
+  const segments = nodes.flatMap(({ unreadSegments = [] }) => unreadSegments);
+  while (next < open) {
+    const found = segments.find(({ firstTxid, lastTxid }) => BigInt(firstTxid) <= next && next <= BigInt(lastTxid));
+    if (found === undefined) {
+      const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
+      const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
+      const gap = problemOf(standby, 'failed', 'edits that {} needs are missing', evidence, readLog(standby));
+      return concernOf(
+        'edits-gap',
+        [unlisted ? notObserved(unlisted, 'the segments') : gap],
+        `${standby.id} aborts at the gap.`,
+      );
+    }
+    needed.push(BigInt(found.firstTxid));
+    next = BigInt(found.lastTxid) + 1n;
+  }
+  const damaged = nodes.filter(({ corruptedFiles = [] }) =>
+    corruptedFiles.some((name) => needed.includes(BigInt(/\d+/.exec(name)?.[0] ?? -1))),
+  );
+  return damaged.length === 0
+    ? []
+    : [unverified('edits-gap', 'unknown', `edits that ${standby.id} needs were corrupted on ${idsOf(damaged)}`)];
+}

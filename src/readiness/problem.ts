@@ -1,0 +1,137 @@
+/** The values that the readiness rules exchange. */
+import type { RoleState } from '../observe/cluster-state.js';
+import type { FindingId, Remedy } from './readiness.js';
+
+/** `degraded`: it works, with a delay. `unknown`: the evidence does not show whether it works. */
+export type Level = 'degraded' | 'unknown' | 'failed';
+
+/** A Problem is an observed defect of one process, link or disk. */
+export interface Problem {
+  readonly level: Level;
+  /** `{}` stands for the roles, so that equal problems share a phrase: `{} is down`, `nn1 cannot reach {}`. */
+  readonly phrase: string;
+  readonly role: string;
+  readonly evidence: string;
+  readonly remedy: Remedy;
+}
+
+/** A Concern is what problems mean for a failover. assess.ts turns it into a finding or an unverified item. */
+export interface Concern {
+  readonly id: FindingId;
+  /** `unchecked`: never observable, or not needed for the verdict. */
+  readonly level: Level | 'unchecked';
+  readonly roles: readonly string[];
+  readonly summary: string;
+  readonly evidence: string;
+  readonly consequence: string;
+  readonly remedy: Remedy;
+  readonly blocksWrites?: boolean;
+}
+
+export const waitFor = (what: string): Remedy => ({ nextStep: `Wait ${what}.`, transient: true });
+
+export const act = (nextStep: string, command?: string): Remedy => ({ nextStep, command, transient: false });
+
+export const readLog = ({ id }: Pick<RoleState, 'id'>): Remedy => act('Read the log for the reason.', `logs ${id}`);
+
+export const idsOf = (roles: readonly Pick<RoleState, 'id'>[]): string => roles.map(({ id }) => id).join(', ');
+
+export const problemOf = (
+  role: Pick<RoleState, 'id'>,
+  level: Level,
+  phrase: string,
+  evidence: string,
+  remedy: Remedy,
+): Problem => ({
+  level,
+  phrase,
+  role: role.id,
+  evidence,
+  remedy,
+});
+
+export const notObserved = (role: RoleState, what: string): Problem =>
+  problemOf(role, 'unknown', `${what} of {} could not be read`, role.detail, readLog(role));
+
+/** 0 without a problem. A failure that ends by itself ranks below one that does not. */
+export function rankOf(problem: Pick<Concern, 'level' | 'remedy'> | undefined): number {
+  if (problem === undefined) return 0;
+  return { unchecked: 0, degraded: 1, unknown: 2, failed: problem.remedy.transient ? 3 : 4 }[problem.level];
+}
+
+export const worstOf = (...problems: readonly (Problem | undefined)[]): Problem | undefined =>
+  problems.reduce((worst, each) => (rankOf(each) > rankOf(worst) ? each : worst), undefined);
+
+export const isUsable = (problem: Pick<Concern, 'level' | 'remedy'> | undefined): boolean => rankOf(problem) <= 1;
+
+/** The problem that decides whether `needed` of the members work: that of the last one needed, from best to worst. */
+export function limitingOf(members: readonly (Problem | undefined)[], needed: number): Problem | undefined {
+  const problems = members.filter((each) => each !== undefined).sort((a, b) => rankOf(a) - rankOf(b));
+  return problems[needed - (members.length - problems.length) - 1];
+}
+
+const distinct = (texts: readonly string[]): readonly string[] => [...new Set(texts)];
+
+/** `jn1, jn2 are down; nn1 cannot reach jn3` */
+export function problemsText(problems: readonly Problem[]): string {
+  return distinct(problems.map(({ phrase }) => phrase))
+    .map((phrase) => {
+      const roles = distinct(problems.filter((each) => each.phrase === phrase).map(({ role }) => role));
+      const agreed = roles.length > 1 ? phrase.replace(/^\{\} is/, '{} are').replace(/^\{\} has/, '{} have') : phrase;
+      return agreed.replace('{}', () => roles.join(', '));
+    })
+    .join('; ');
+}
+
+interface Meaning extends Partial<Pick<Concern, 'level' | 'blocksWrites'>> {
+  /** Precedes the problems in the summary. */
+  readonly title?: string;
+  /** The problem that sets the level and the remedy. By default it is the worst one. */
+  readonly deciding?: Problem | undefined;
+}
+
+/** Returns no concern if there is no problem. */
+export function concernOf(
+  id: FindingId,
+  found: readonly (Problem | undefined)[],
+  consequence: string,
+  { title, deciding = worstOf(...found), ...overrides }: Meaning = {},
+): readonly Concern[] {
+  if (deciding === undefined) return [];
+  const problems = found.filter((each) => each !== undefined);
+  const text = problemsText(problems);
+  return [
+    {
+      id,
+      level: deciding.level,
+      roles: distinct(problems.map(({ role }) => role)),
+      summary: title === undefined || deciding.level === 'unknown' ? text : `${title} (${text})`,
+      evidence: distinct(problems.map(({ evidence }) => evidence)).join(' '),
+      consequence,
+      remedy: forAll(deciding.remedy, problems),
+      ...overrides,
+    },
+  ];
+}
+
+/** Problems that delay a failover or cost redundancy, but cannot prevent it. */
+export function riskOf(
+  id: FindingId,
+  found: readonly (Problem | undefined)[],
+  consequence: string,
+  title?: string,
+): readonly Concern[] {
+  return concernOf(id, found, consequence, { level: 'degraded', ...(title !== undefined && { title }) });
+}
+
+export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summary: string): Concern {
+  return { id, level, roles: [], summary, evidence: '', consequence: '', remedy: act('') };
+}
+
+/** Combines `start jn1` and `start jn2` into `start jn1 jn2`. */
+function forAll(remedy: Remedy, problems: readonly Problem[]): Remedy {
+  const commands = distinct(
+    problems.flatMap(({ remedy: each }) => (each.nextStep === remedy.nextStep && each.command) || []),
+  );
+  return commands.length < 2 ? remedy : { ...remedy, command: distinct(commands.join(' ').split(' ')).join(' ') };
+}

@@ -1,0 +1,21 @@
+/** What ZooKeeper and the JournalNodes have in common: they need a majority of their members. */
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { isUsable, type Problem } from './problem.js';
+
+export const majorityOf = (members: readonly unknown[]): number => Math.floor(members.length / 2) + 1;
+
+/** How many more failures a working quorum survives. `problems` has one entry for each member. */
+export function marginText(
+  { active }: Cluster,
+  members: readonly RoleState[],
+  problems: readonly (Problem | undefined)[],
+): string {
+  const usable = members.filter((_, index) => isUsable(problems[index]));
+  if (usable.length === members.length) return 'A failover may take longer.';
+  const needed = majorityOf(members);
+  const count = `${usable.length} of ${members.length} are known to work, and ${needed} are needed.`;
+  if (active === undefined) return count;
+  const survives = usable.filter(({ host }) => host !== active.host).length >= needed;
+  return `${count} Losing the active's host ${active.host} would ${survives ? 'not ' : ''}leave too few.`;
+}

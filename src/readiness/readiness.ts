@@ -1,0 +1,73 @@
+/** The answer to the question: if the active NameNode dies now, will HDFS come back? */
+
+/** `at-risk`: a failover works, but slowly or without redundancy. */
+export type ReadinessVerdict = 'ready' | 'at-risk' | 'not-ready' | 'unknown';
+
+/** lab/guide/check.md describes each one. */
+export const FINDING_IDS = [
+  'no-active',
+  'two-actives',
+  'active-rejects-writes',
+  'manual-failover',
+  'no-standby',
+  'lock-mismatch',
+  'slow-detection',
+  'zookeeper-quorum',
+  'zookeeper-degraded',
+  'journal-quorum',
+  'journal-degraded',
+  'journal-out-of-sync',
+  'edits-gap',
+  'standby-unhealthy',
+  'standby-safe-mode',
+  'standby-unreachable',
+  'standby-storage',
+  'standby-zkfc',
+  'standby-lag',
+  'breadcrumb-mismatch',
+  'fencing',
+  'fencing-needs-host',
+  'no-datanode',
+  'datanodes-unregistered',
+  'checkpoint-overdue',
+] as const;
+
+export type FindingId = (typeof FINDING_IDS)[number];
+
+export interface Remedy {
+  readonly nextStep: string;
+  /** The arguments of the `halab` command that performs the next step in a lab. */
+  readonly command?: string | undefined;
+  /** The condition is expected to end without any action. */
+  readonly transient: boolean;
+}
+
+export interface ReadinessFinding extends Remedy {
+  readonly id: FindingId;
+  readonly severity: 'at-risk' | 'not-ready';
+  readonly nameservice: string;
+  readonly roles: readonly string[];
+  readonly summary: string;
+  readonly evidence: string;
+  readonly consequence: string;
+  /** HDFS cannot acknowledge a write now, whether or not a failover would work. */
+  readonly blocksWrites: boolean;
+}
+
+export interface Unverified {
+  /** The finding that could be neither confirmed nor ruled out. */
+  readonly id: FindingId;
+  readonly nameservice: string;
+  readonly summary: string;
+  /** The verdict depends on it, and is `unknown` unless a finding makes it `not-ready`. */
+  readonly decisive: boolean;
+}
+
+export interface Readiness {
+  readonly verdict: ReadinessVerdict;
+  /** Those that are `not-ready` come first. */
+  readonly findings: readonly ReadinessFinding[];
+  readonly unverified: readonly Unverified[];
+  /** The standbys with no known obstacle of their own. The verdict says whether a failover to them would work. */
+  readonly successors: readonly string[];
+}

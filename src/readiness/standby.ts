@@ -1,0 +1,167 @@
+/** What stands between one NameNode and the active role, in the order in which a takeover meets it. */
+import { durationText } from '../base/duration.js';
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { dataNodeConcerns } from './data-nodes.js';
+import { fencingConcerns } from './fencing.js';
+import { CLIENTS, diskProblem, holdProblem, linkProblem, processProblem } from './infrastructure.js';
+import { recoveryConcerns } from './journal.js';
+import {
+  act,
+  concernOf,
+  notObserved,
+  problemOf,
+  readLog,
+  riskOf,
+  waitFor,
+  worstOf,
+  type Concern,
+  type Problem,
+} from './problem.js';
+import { safeModeProblem } from './safe-mode.js';
+import type { Ensemble } from './zookeeper.js';
+
+export interface Candidate {
+  readonly nameNode: RoleState;
+  /** A failure here keeps its ZKFC from taking the lock. */
+  readonly election: readonly Concern[];
+  /** After a failure here its ZKFC gives the lock up, so another standby can try. */
+  readonly promotion: readonly Concern[];
+  /** After a failure here it stays active without serving. */
+  readonly service: readonly Concern[];
+}
+
+/** Allowance for the roll and the reading themselves. */
+const TAILING_SLACK_MS = 5000;
+
+/** `ensemble` is undefined with manual failover. */
+export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
+  const { id } = nameNode;
+  const excluded = `${id} cannot take over.`;
+  const absent = concernOf('no-standby', [absenceOf(cluster, nameNode)], excluded);
+  if (absent.length > 0) return { nameNode, election: absent, promotion: [], service: [] };
+
+  const zkfc = ensemble && cluster.zkfcOf(nameNode);
+  const health = healthProblem(cluster, nameNode);
+  const control = ensemble && controllerProblem(cluster, nameNode, ensemble, health === undefined);
+  const target = cluster.active ?? cluster.role(cluster.service.breadcrumb);
+  const disk = diskProblem(cluster, nameNode, zkfc?.config?.zkfc?.healthTimeoutMs ?? Infinity);
+  const access = worstOf(
+    holdProblem(cluster, nameNode, 'unresponsive'),
+    holdProblem(cluster, nameNode, 'lost-reply'),
+    linkProblem(cluster, CLIENTS, nameNode, { isNew: true }),
+  );
+  const orSlow = (problem: Problem | undefined, consequence: string): string =>
+    problem?.level === 'degraded' ? `A takeover by ${id} may take longer.` : consequence;
+  return {
+    nameNode,
+    election: [
+      ...concernOf('standby-unhealthy', [health], excluded),
+      ...concernOf('standby-zkfc', [control], orSlow(control, excluded)),
+    ],
+    promotion: [
+      ...(zkfc?.answers && target !== undefined && target !== nameNode ? fencingConcerns(cluster, zkfc, target) : []),
+      ...recoveryConcerns(cluster, nameNode),
+      ...concernOf('standby-storage', [disk], orSlow(disk, `${id} cannot write its own copy of the edits.`)),
+      ...riskOf('standby-lag', [lagProblem(cluster, nameNode)], `${id} must apply these edits before it serves.`),
+    ],
+    service: [
+      ...concernOf(
+        'standby-safe-mode',
+        [safeModeProblem(cluster, nameNode)],
+        `If ${id} is promoted, it rejects writes until it leaves safe mode.`,
+      ),
+      ...concernOf('standby-unreachable', [access], orSlow(access, `If ${id} is promoted, clients get no answer.`)),
+      ...dataNodeConcerns(cluster, nameNode),
+    ],
+  };
+}
+
+/** Why this NameNode is not a standby that answers. */
+export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | undefined {
+  const { id, haState } = nameNode;
+  const process = processProblem(cluster, nameNode);
+  if (process !== undefined) {
+    const link = linkProblem(cluster, CLIENTS, nameNode, { isNew: true });
+    return link?.level === 'failed' ? { ...process, level: 'failed' } : process;
+  }
+  if (haState === undefined) return notObserved(nameNode, 'the HA state');
+  if (haState === 'STANDBY') return undefined;
+  const evidence = `${id} reports the state ${haState.toLowerCase()}.`;
+  return haState === 'OBSERVER'
+    ? problemOf(
+        nameNode,
+        'failed',
+        '{} is in the observer state',
+        `${evidence} Observers are never elected.`,
+        act('Keep one NameNode as a standby.'),
+      )
+    : problemOf(
+        nameNode,
+        'failed',
+        `{} is ${haState.toLowerCase()}`,
+        evidence,
+        waitFor('for the transition to finish'),
+      );
+}
+
+function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
+  const held = holdProblem(cluster, nameNode, 'no-active');
+  if (held !== undefined || nameNode.health === 'healthy') return held;
+  if (nameNode.health === undefined) return notObserved(nameNode, 'the health');
+  const causes = [
+    diskProblem(cluster, nameNode, Infinity),
+    holdProblem(cluster, nameNode, 'lost-reply'),
+    safeModeProblem(cluster, nameNode),
+  ];
+  const remedy = causes.find((cause) => cause?.level === 'failed')?.remedy ?? readLog(nameNode);
+  return problemOf(nameNode, 'failed', '{} is unhealthy', `monitorHealth fails on ${nameNode.id}.`, remedy);
+}
+
+/** What keeps the NameNode's ZKFC from watching it and from acting in the election. */
+export function controllerProblem(
+  cluster: Cluster,
+  nameNode: RoleState,
+  ensemble: Ensemble,
+  isHealthy: boolean,
+): Problem | undefined {
+  const zkfc = cluster.zkfcOf(nameNode);
+  if (zkfc === undefined)
+    return problemOf(
+      nameNode,
+      'failed',
+      '{} has no ZKFC',
+      `The topology has no ZKFC on ${nameNode.host}.`,
+      act('Add one to the topology.'),
+    );
+  const isJoined = zkfc.inElection === true && zkfc.hasSession === true;
+  const evidence = `${zkfc.id} reported ${zkfc.inElection ? 'no connection to ZooKeeper' : 'that it is outside the election'}.`;
+  const joining = problemOf(zkfc, 'degraded', '{} is not in the election', evidence, waitFor('for it to join'));
+  return worstOf(
+    processProblem(cluster, zkfc),
+    linkProblem(cluster, zkfc, nameNode, {
+      timeoutMs: zkfc.config?.zkfc?.healthTimeoutMs ?? 0,
+      isNew: nameNode !== cluster.active,
+      ports: cluster.portsOf(nameNode),
+    }),
+    ensemble.accessProblem(zkfc),
+    // An open port proves nothing: that of a frozen process still accepts connections.
+    zkfc.inElection === undefined ? notObserved(zkfc, 'the election state') : undefined,
+    isJoined || !isHealthy || ensemble.concerns.some(({ level }) => level === 'failed') ? undefined : joining,
+  );
+}
+
+function lagProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
+  const { id, sinceEditsMs = 0, lag = '0' } = nameNode;
+  const config = nameNode.config?.namenode;
+  // The one transaction that opens a segment is always unread.
+  if (config === undefined || cluster.active === undefined || BigInt(lag) <= 1n) return undefined;
+  // At each pass a standby asks one peer for a roll, and it reads the segment at the following pass.
+  const passes = cluster.ofKind('namenode').length;
+  const normalMs = Math.max(0, config.rollPeriodMs) + passes * config.tailPeriodMs + TAILING_SLACK_MS;
+  if (sinceEditsMs <= normalMs) return undefined;
+  const evidence =
+    `${id} is ${lag} transactions behind, and last loaded edits ${durationText(sinceEditsMs)} ago. ` +
+    `Its roll and tail periods account for ${durationText(normalMs)}.`;
+  return problemOf(nameNode, 'degraded', '{} is lagging', evidence, readLog(nameNode));
+}

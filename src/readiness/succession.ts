@@ -1,0 +1,75 @@
+/** Decides between several standbys. Any one whose ZKFC is in the election may win it, even if it cannot serve. */
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { fencingConcerns } from './fencing.js';
+import { concernOf, isUsable, limitingOf, rankOf, type Concern } from './problem.js';
+import { absenceOf, candidateOf, type Candidate } from './standby.js';
+import type { Ensemble } from './zookeeper.js';
+
+export interface Succession {
+  readonly concerns: readonly Concern[];
+  readonly successors: readonly RoleState[];
+}
+
+const allOf = ({ election, promotion, service }: Candidate): readonly Concern[] => [
+  ...election,
+  ...promotion,
+  ...service,
+];
+
+const hasFailed = ({ level }: Concern): boolean => level === 'failed';
+
+const rank = (candidate: Candidate): number => Math.max(1, ...allOf(candidate).map(rankOf));
+
+export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Succession {
+  const others = cluster.ofKind('namenode').filter((each) => !cluster.actives.includes(each));
+  const isObserver = ({ answers, haState }: RoleState): boolean => answers && haState === 'OBSERVER';
+  const absences = others
+    .toSorted((a, b) => Number(isObserver(a)) - Number(isObserver(b)))
+    .map((each) => absenceOf(cluster, each));
+  if (absences.every((absence) => absence?.level === 'failed')) {
+    const meaning = { title: 'no standby', deciding: limitingOf(absences, 1) };
+    return { concerns: concernOf('no-standby', absences, 'No NameNode can take over.', meaning), successors: [] };
+  }
+  const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
+  const bestRank = Math.min(...candidates.map(rank));
+  const best = candidates.filter((each) => rank(each) === bestRank);
+  const rivals = candidates
+    .filter((each) => !best.includes(each))
+    .flatMap((rival) => {
+      const mayWin = ensemble !== undefined && !rival.election.some(hasFailed);
+      return mayWin ? asRival(cluster, rival, best) : allOf(rival).map(asLostRedundancy);
+    });
+  return {
+    concerns: [...best.flatMap(allOf), ...rivals],
+    successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
+  };
+}
+
+/** A worse standby that may win the election before a better one does. */
+function asRival(cluster: Cluster, rival: Candidate, best: readonly Candidate[]): readonly Concern[] {
+  const { nameNode, election, promotion, service } = rival;
+  // Nothing is known about a NameNode that does not answer.
+  if (!nameNode.answers) return election;
+  const blocking = promotion.some(hasFailed) ? [] : service.filter((concern) => !isUsable(concern));
+  // A failed promotion leaves the rival's breadcrumb, so the next winner has to fence the rival.
+  const fences = best.flatMap((each) => {
+    const zkfc = cluster.zkfcOf(each.nameNode);
+    return zkfc?.answers ? fencingConcerns(cluster, zkfc, nameNode).filter((concern) => !isUsable(concern)) : [];
+  });
+  return [
+    ...blocking.map((concern) => ({
+      ...concern,
+      consequence: `${nameNode.id} may win the election. ${concern.consequence}`,
+    })),
+    ...fences.map((concern): Concern => ({ ...concern, level: 'unknown' })),
+    ...allOf(rival)
+      .filter((concern) => !blocking.includes(concern))
+      .map(asLostRedundancy),
+  ];
+}
+
+const asLostRedundancy = (concern: Concern): Concern =>
+  concern.level === 'unchecked' || concern.roles.length === 0
+    ? { ...concern, level: 'unchecked' }
+    : { ...concern, level: 'degraded' };

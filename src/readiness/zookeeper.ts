@@ -1,0 +1,126 @@
+/** Whether ZooKeeper can move the lock, and whether a ZKFC can use it. */
+import { roleAt } from '../base/cluster-map.js';
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
+import {
+  concernOf,
+  isUsable,
+  limitingOf,
+  problemOf,
+  rankOf,
+  riskOf,
+  unverified,
+  waitFor,
+  worstOf,
+  type Concern,
+  type Problem,
+} from './problem.js';
+import { majorityOf, marginText } from './quorum.js';
+
+const NO_ELECTION = 'No ZKFC can take the lock, so no standby is promoted.';
+
+export class Ensemble {
+  readonly concerns: readonly Concern[];
+  readonly #cluster: Cluster;
+  readonly #servers: readonly RoleState[];
+  readonly #voters: readonly RoleState[];
+  /** The shortest session that a ZKFC can have been given. */
+  readonly #timeoutMs: number;
+  /** The server that leads, or else the one that is best placed to. */
+  readonly #centre: RoleState | undefined;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#servers = cluster.ofKind('zookeeper');
+    const leadersFirst = this.#servers.toSorted((a, b) => Number(isLeading(b)) - Number(isLeading(a)));
+    const config = leadersFirst.find((server) => server.config)?.config?.zookeeper;
+    this.#voters = this.#servers.filter(({ sid = 0, mode }) =>
+      config?.voters.length ? config.voters.includes(sid) : mode !== 'observer',
+    );
+    const sessions = cluster.roles.flatMap((role) => role.config?.zkfc?.sessionTimeoutMs ?? []);
+    this.#timeoutMs = Math.min(20 * (config?.tickMs ?? 0), ...sessions);
+    [this.#centre] = leadersFirst
+      .filter((server) => this.#voters.includes(server))
+      .sort((a, b) => rankOf(this.#limitUnder(a)) - rankOf(this.#limitUnder(b)));
+    this.concerns = this.#assess(config?.isHierarchical === true);
+  }
+
+  /** What keeps this ZKFC from the servers that belong to the quorum. */
+  accessProblem(zkfc: RoleState): Problem | undefined {
+    const centre = this.#centre;
+    if (centre === undefined || !this.concerns.every(isUsable)) return undefined;
+    const listed = zkfc.config?.zkfc?.servers.map((address) => roleAt(this.#cluster.map, address)?.id);
+    const use = { timeoutMs: this.#timeoutMs, isNew: zkfc.hasSession === false, looksUp: true };
+    const servers = this.#servers.filter(({ id }) => !listed || listed.includes(id) || listed.includes(undefined));
+    const links = servers.map((server) => linkProblem(this.#cluster, zkfc, server, use));
+    const best = limitingOf(
+      servers.map((server, index) => worstOf(this.#memberProblem(server, centre), links[index])),
+      1,
+    );
+    if (!isUsable(best))
+      return (
+        best && {
+          ...best,
+          role: zkfc.id,
+          phrase: `{} ${best.level === 'failed' ? 'cannot' : 'may not'} reach a ZooKeeper quorum`,
+        }
+      );
+    // Its session may be on any of the servers.
+    const worst = worstOf(...links.filter((_, index) => servers[index]?.answers));
+    return worst && { ...worst, level: 'degraded' };
+  }
+
+  #assess(isHierarchical: boolean): readonly Concern[] {
+    const centre = this.#centre;
+    if (centre === undefined) return [unverified('zookeeper-quorum', 'unknown', 'no ZooKeeper server is observed')];
+    const problems = this.#voters.map((server) => this.#memberProblem(server, centre));
+    if (isHierarchical && isLeading(centre) && !problems.every(isUsable))
+      return concernOf('zookeeper-quorum', problems, NO_ELECTION, { level: 'unknown' });
+    const deciding = this.#limitUnder(centre);
+    if (!isUsable(deciding)) {
+      const causes = problems.filter((each) => rankOf(each) >= rankOf(deciding));
+      return concernOf('zookeeper-quorum', causes, NO_ELECTION, { title: 'no ZooKeeper quorum', deciding });
+    }
+    return riskOf('zookeeper-degraded', problems, marginText(this.#cluster, this.#voters, problems));
+  }
+
+  #limitUnder(leader: RoleState): Problem | undefined {
+    const problems = this.#voters.map((server) => this.#memberProblem(server, leader));
+    return worstOf(limitingOf(problems, majorityOf(problems)), this.#memberProblem(leader, leader));
+  }
+
+  #memberProblem(server: RoleState, leader: RoleState): Problem | undefined {
+    const cluster = this.#cluster;
+    const use = {
+      timeoutMs: this.#timeoutMs,
+      isNew: server.mode === 'looking',
+      ports: cluster.portsOf(leader).slice(1),
+    };
+    const link = linkProblem(cluster, server, leader, use);
+    return worstOf(
+      processProblem(cluster, server),
+      diskProblem(cluster, server, this.#timeoutMs),
+      link && { ...link, role: server.id, phrase: link.phrase.replace('{}', leader.id).replace(server.id, '{}') },
+      electionProblem(server, leader, this.#servers),
+    );
+  }
+}
+
+const isLeading = ({ answers, mode }: RoleState): boolean => answers && (mode === 'leader' || mode === 'standalone');
+
+function electionProblem(server: RoleState, leader: RoleState, servers: readonly RoleState[]): Problem | undefined {
+  if (!server.answers) return undefined;
+  const remedy = waitFor('for the leader election');
+  if (server.mode === 'looking')
+    return problemOf(server, 'failed', '{} is looking for a leader', `${server.id} is not serving requests.`, remedy);
+  if (isLeading(leader)) return undefined;
+  const evidence = `No server that a majority can use reports that it leads: ${servers.map(({ id, answers, mode }) => `${id} ${(answers && mode) || 'no answer'}`).join(', ')}.`;
+  return problemOf(
+    server,
+    server.mode === undefined ? 'unknown' : 'failed',
+    '{} has no working leader',
+    evidence,
+    remedy,
+  );
+}

@@ -1,0 +1,162 @@
+/**
+ * Random cases for the oracles: a topology, timers, stored blocks and up to three faults, all decided by one seed.
+ * ORACLE_SEEDS=FROM-TO replaces a test's own seeds.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { simCommand } from '../../src/api/sim-commands.js';
+import { openSimArena, runInSim } from '../../src/arena/sim.js';
+import { SeededRandom } from '../../src/base/prng.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
+import { topologyYaml } from '../../src/config/topology.js';
+import { writeClusterFiles } from '../../src/drill/cluster-files.js';
+import { sleep } from '../../src/host/host.js';
+import { injectRandomFault } from './faults.js';
+
+export function seedsOf(from, to) {
+  const [first, last = first] = process.env.ORACLE_SEEDS?.split('-').map(Number) ?? [from, to];
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
+
+function diceOf(seed, stream) {
+  const random = new SeededRandom(seed, stream);
+  return {
+    below: (bound) => random.below(bound),
+    chance: (share) => random.unit() < share,
+    pick: (values) => values[random.below(values.length)],
+  };
+}
+
+const TIMERS = {
+  'ha.zookeeper.session-timeout.ms': [4000, 6000, 9000],
+  'ha.health-monitor.check-interval.ms': [300, 700],
+  'ha.health-monitor.rpc-timeout.ms': [4000, 7000, 12_000],
+  'dfs.ha.zkfc.nn.http.timeout.ms': [0, 1500, 4000],
+  'ha.failover-controller.graceful-fence.rpc-timeout.ms': [1500, 4000],
+  'ha.failover-controller.graceful-fence.connection.retries': [0, 1, 2],
+  'ipc.client.connect.timeout': [2500, 4000],
+  'ipc.client.connect.retry.interval': [300, 600],
+  'dfs.ha.fencing.ssh.connect-timeout': [3000, 8000],
+  'dfs.qjournal.write-txns.timeout.ms': [4000, 9000],
+  'dfs.namenode.safemode.extension': [0, 8000, 20_000],
+  'dfs.ha.tail-edits.period': ['2s', '15s'],
+  'dfs.ha.log-roll.period': ['8s', '30s'],
+  'dfs.ha.tail-edits.in-progress': [true],
+  'dfs.ha.nn.not-become-active-in-safemode': [true],
+};
+
+const FENCING = [
+  ...Array(26).fill('shell(/bin/true)'),
+  ...Array(12).fill('sshfence\nshell(/bin/true)'),
+  ...Array(6).fill('sshfence'),
+  ...['shell(/bin/false)\nshell(/bin/true)', 'shell(/opt/fence.sh)\nshell(/bin/true)', 'shell(sleep 4)'],
+  ...['shell(/bin/false)', 'shell(sleep infinity)\nshell(/bin/true)'],
+];
+
+/** The cluster of a seed. `settings` maps Hadoop's keys to values. */
+export function drawShape(seed) {
+  const { pick, chance } = diceOf(seed, 1);
+  const timers = Object.entries(TIMERS).flatMap(([key, values]) => (chance(0.25) ? [[key, String(pick(values))]] : []));
+  return {
+    profile: pick(['fast', 'production']),
+    zookeepers: pick([1, 3, 3, 3, 3, 5]),
+    journalNodes: pick([3, 3, 3, 3, 5]),
+    nameNodes: pick([2, 2, 2, 3]),
+    dataNodes: pick([1, 2, 3, 3, 3]),
+    /** Whether the NameNodes have hosts of their own. */
+    dedicated: chance(0.25),
+    files: pick([0, 1, 1, 3]),
+    settings: {
+      ...Object.fromEntries(timers),
+      'dfs.ha.fencing.methods': pick(FENCING),
+      'dfs.ha.automatic-failover.enabled': String(!chance(0.03)),
+    },
+  };
+}
+
+export const DEFAULT_SHAPE = {
+  profile: 'production',
+  zookeepers: 3,
+  journalNodes: 3,
+  nameNodes: 2,
+  dataNodes: 3,
+  dedicated: false,
+  files: 1,
+  settings: {},
+};
+
+/** What `openSimArena` and `runSimulated` take. */
+export async function draftShape({ profile, zookeepers, journalNodes, nameNodes, dataNodes, dedicated, settings }) {
+  const offset = dedicated ? Math.max(zookeepers, journalNodes, dataNodes) : 0;
+  const hosts = Array.from(
+    { length: Math.max(zookeepers, journalNodes, dataNodes, offset + nameNodes) },
+    (_, index) => ({
+      name: `m${index + 1}`,
+      roles: [
+        ...(index < zookeepers ? ['zookeeper'] : []),
+        ...(index < journalNodes ? ['journalnode'] : []),
+        ...(index >= offset && index < offset + nameNodes ? ['namenode', 'zkfc'] : []),
+        ...(index < dataNodes ? ['datanode'] : []),
+      ],
+    }),
+  );
+  const addresses = hosts.slice(offset, offset + nameNodes).flatMap(({ name }, index) => [
+    [`dfs.namenode.rpc-address.hdfs-cluster.nn${index + 1}`, `${name}:9000`],
+    [`dfs.namenode.http-address.hdfs-cluster.nn${index + 1}`, `${name}:50070`],
+  ]);
+  const dir = mkdtempSync(join(tmpdir(), 'halab-oracle-'));
+  try {
+    const topology = { kind: 'counted', zookeepers, journalNodes, nameNodes };
+    const overrides = { hadoop: [...addresses, ...Object.entries(settings)], zoo: [], unset: [] };
+    const file = writeClusterFiles({ name: 'oracle', file: 'oracle', profile, topology, overrides }, dir);
+    writeFileSync(file, topologyYaml('oracle', hosts));
+    return await draftPlan(file);
+  } finally {
+    rmSync(dir, { recursive: true });
+  }
+}
+
+/**
+ * Runs `work` in virtual time, on a cluster with an active NameNode and stored files. `options` may replace the `shape`,
+ * and passes the rest to `openSimArena`. `injectFaults()` resolves with descriptions of what it did.
+ */
+export async function inCase(seed, work, { shape = drawShape(seed), ...options } = {}) {
+  const dice = diceOf(seed, 2);
+  const fencing = { unknownExitCode: dice.pick([0, 1]) };
+  const arena = await openSimArena({
+    drafted: await draftShape(shape),
+    seed,
+    runCommand: simCommand,
+    fencing,
+    ...options,
+  });
+  const pass = (ms) => sleep(arena.clock, ms);
+  const hdfs = async (line, stdin = '') => {
+    const result = await arena.command(['hdfs', ...line.split(' ')], { stdin });
+    if (result.exitCode !== 0) throw new Error(`seed ${seed}: hdfs ${line}: ${result.stderr}`);
+    return result.stdout;
+  };
+  const injectFaults = async (count = dice.pick([0, 1, 1, 1, 1, 2, 2, 2, 3])) => {
+    const done = [];
+    while (done.length < count) {
+      done.push(await injectRandomFault(arena, dice));
+      const waitMs = dice.below(dice.pick([500, 5000, 20_000, 40_000]));
+      done[done.length - 1] += `, wait ${waitMs} ms`;
+      await pass(waitMs);
+    }
+    return done;
+  };
+  try {
+    return await runInSim(arena, async () => {
+      if (!arena.map.automaticFailover) await hdfs('haadmin -transitionToActive nn1');
+      await pass(500 + dice.below(2000));
+      for (let file = 0; file < shape.files; file++) await hdfs(`dfs -put - /stored-${file}`, 'stored');
+      // A restarted NameNode waits in safe mode only for the blocks in finalized segments.
+      if (shape.files > 0) await hdfs('dfsadmin -rollEdits');
+      return work({ arena, shape, dice, pass, hdfs, injectFaults });
+    });
+  } finally {
+    await arena.close();
+  }
+}
