@@ -18,6 +18,27 @@ export interface PhaseWait {
   readonly count: number;
   /** Where the value comes from, such as `default` or `profile fast`. */
   readonly source: string;
+  /** How much of the phase it took. A timer can have started before the phase. Absent from older recordings. */
+  readonly waitedMs?: number;
+}
+
+/** Time that events explain although no configured timer expired, such as a slow fencing script. */
+export interface PhaseDelay {
+  readonly phase: Phase;
+  readonly text: string;
+  readonly ms: number;
+}
+
+/** The runs of one fencing method that had the same outcome. */
+export interface FencingRun {
+  /** The ZKFC that ran it. */
+  readonly by: string;
+  readonly target: string;
+  /** As dfs.ha.fencing.methods spells it, or `transitionToStandby`. */
+  readonly method: string;
+  readonly succeeded: boolean;
+  readonly timedOut: boolean;
+  readonly count: number;
 }
 
 export interface Failover {
@@ -35,4 +56,9 @@ export interface Failover {
    * promotion. Absent from older recordings.
    */
   readonly writeAcknowledged?: boolean;
+  readonly delays?: readonly PhaseDelay[];
+  /** The part of each phase that no wait or delay covers. It includes ordinary work. */
+  readonly unexplainedMs?: Readonly<Partial<Record<Phase, number>>>;
+  /** The fencing methods that ran, in the order of their last run. */
+  readonly fencing?: readonly FencingRun[];
 }

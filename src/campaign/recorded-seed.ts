@@ -3,11 +3,11 @@
  * not (steps, expectations) stays empty.
  */
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
-import type { StampedEvent } from '../base/events.js';
-import { concerned, describeFault } from '../base/fault-text.js';
+import { concerned } from '../base/fault-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
-import { failoversOf, type Blow } from '../drill/runner/failovers.js';
+import { accountOfRun, type Evidence } from '../account/run.js';
+import { failoverOf } from '../account/takeover.js';
 import { longestGap } from '../drill/runner/workload.js';
 import { runSeed, type SeedOptions, type SeedResult } from './campaign.js';
 import type { ClientOperation, Run, Scenario, Staged } from './scenario.js';
@@ -35,8 +35,7 @@ export async function recordSeed(
   options: SeedOptions = {},
 ): Promise<RecordedSeed> {
   const entries: Entry[] = [];
-  const events: StampedEvent[] = [];
-  const blows: Blow[] = [];
+  const injections: Evidence[] = [];
   const strikes: Strike[] = [];
   let staged: { readonly run: Run; readonly scene: Staged } | undefined;
   let startedAtMs = 0;
@@ -48,12 +47,10 @@ export async function recordSeed(
       startedAtMs = world.wallMs();
       world.observe({
         onEvent: (event) => {
-          events.push(event);
           const { wallMs, role, ...fact } = event;
           entries.push({ kind: 'event', event: fact, wallMs, role });
         },
         onFault: ({ phase, fault }) => {
-          if (phase === 'ended') blows.push({ atMs: world.wallMs(), text: `${describeFault(fault.fault)} ended` });
           entries.push({ kind: 'fault', phase, fault, wallMs: world.wallMs(), role: 'storm' });
         },
         onLog: (role, level, text) => {
@@ -66,10 +63,11 @@ export async function recordSeed(
       strikes.push(strike);
       const wallMs = staged!.run.world.wallMs();
       const targets = 'target' in strike ? [strike.target] : 'machine' in strike ? [strike.machine] : [];
-      blows.push({
-        atMs: wallMs,
+      injections.push({
+        kind: 'injection',
+        wallMs,
         text: describeBlow(strike),
-        met: strike.type === 'fault' ? concerned(strike) : targets,
+        targets: strike.type === 'fault' ? concerned(strike) : targets,
       });
       if (strike.type !== 'fault')
         entries.push({ kind: 'action', text: describeBlow(strike), targets, wallMs, role: 'storm' });
@@ -80,6 +78,7 @@ export async function recordSeed(
   const operations = scene.operations ?? [];
   entries.push(...operations.flatMap((operation) => operationEntry(operation, startedAtMs)));
   entries.sort((a, b) => a.wallMs - b.wallMs);
+  const { finished } = accountOfRun(map, { startedAtMs }, [...injections, ...entries]);
   const held = ran.verdict === 'held';
   entries.push({
     kind: 'verdict',
@@ -106,7 +105,11 @@ export async function recordSeed(
       steps: [],
       expectations: [],
       violations: ran.violations,
-      failovers: failoversOf({ map, before: undefined, events, startedAtMs, blows, acknowledged: [] }),
+      // A scenario's clients do not record which NameNode answered, so its first write is not known.
+      failovers: finished.map((each) => ({
+        ...failoverOf(each, startedAtMs, () => 'the scenario'),
+        writeAcknowledged: undefined,
+      })),
       client: clientOf(operations, ran),
       explanation: [`${strikes.length} faults were injected; ${ran.notes.at(-1) ?? 'no further details'}.`],
       lesson: '',

@@ -3,7 +3,7 @@ import { isAbsolute, relative } from 'node:path';
 import { FAILURE_NAMES } from '../predict/failure-name.js';
 import { failureOf } from '../predict/failure.js';
 import { SEVERITIES, type Finding, type Where } from '../predict/finding.js';
-import type { Addition } from '../predict/governing.js';
+import type { Addition } from '../predict/apache.js';
 import type { Governing, Predicted, Report, Varied } from '../predict/prediction.js';
 import type { Outcome, Spread } from '../predict/sample.js';
 import { PLAIN_STYLE, TextPage, type TextStyle } from '../report/text-page.js';

@@ -3,17 +3,17 @@
  * again and again: it knows when HDFS is back. The second is an application with the client settings of the
  * configuration: it knows when its next write goes through.
  */
-import { connectStringOf, controllerOf, mappedRoles } from '../base/cluster-map.js';
+import { connectStringOf, mappedRoles } from '../base/cluster-map.js';
 import { hasCode, LabError } from '../base/errors.js';
-import type { StampedEvent } from '../base/events.js';
 import { SeededRandom } from '../base/prng.js';
 import type { Arena } from '../arena/arena.js';
 import { sleep, type Clock, type Host } from '../host/host.js';
 import { clientOptionsFrom } from '../hdfs-client/config.js';
 import { FailoverProxyShell, type NamedEndpoint } from '../hdfs-client/failover-proxy-shell.js';
 import { EnsembleWriter, longestSilenceMs } from '../workload/ensemble-writer.js';
-import { PHASES, type Phase } from '../account/failover.js';
-import { failoverTimes } from '../account/stopwatch.js';
+import { governingKeys } from '../account/keys.js';
+import { accountOfRun, eventEvidence, writeEvidence, type Evidence } from '../account/run.js';
+import type { ClusterState } from '../observe/cluster-state.js';
 import { Workload, type Acknowledged } from '../workload/writer.js';
 import type { Failure } from './failure.js';
 import { found } from './found.js';
@@ -38,16 +38,17 @@ const USER = 'hdfs';
 /** The arena is settled. Rejects LabError: what could not be done or seen. */
 export async function measure(arena: Arena, failure: Failure, seed: number): Promise<Sample> {
   const host = arena.client('probe');
-  const events: StampedEvent[] = [];
+  const evidence: Evidence[] = [];
   const nameNodes = nameNodesOf(arena);
   // A takeover is heard of in virtual time: until then nobody needs to be asked forty times a second.
   const calmMs = arena.kind === 'sim' && failure.measured === 'takeover' ? CALM_MS : undefined;
   const probe = new Workload(host, nameNodes, { user: USER, directory: '/probe', lanes: 0, pauseMs: PROBE_MS, calmMs });
   const stopListening = arena.listen({
     onEvent: (event) => {
-      events.push(event);
+      evidence.push(eventEvidence(event));
       if (event.type === 'HaStateChanged') probe.stir();
     },
+    onFault: (change) => evidence.push({ kind: 'fault', role: 'lab', ...change }),
   });
   const application = new Application(arena, nameNodes);
   const ensemble =
@@ -72,10 +73,20 @@ export async function measure(arena: Arena, failure: Failure, seed: number): Pro
         remedy: 'With manual failover, make a NameNode active first. Check `halab status`.',
       });
     const faultAtMs = host.clock.wallMs();
+    evidence.push({ kind: 'injection', wallMs: faultAtMs, text: failure.title });
     await failure.strike(arena);
-    const seen: Seen = { arena, failure, clock: host.clock, probe, application, ensemble, events, from, faultAtMs };
-    const lock = before.lockHolder?.session;
-    return await outcome(seen, lock === undefined ? undefined : sessionId(lock));
+    return await outcome({
+      arena,
+      failure,
+      clock: host.clock,
+      probe,
+      application,
+      ensemble,
+      evidence,
+      before,
+      from,
+      faultAtMs,
+    });
   } finally {
     stopListening();
     await Promise.allSettled([probe.stop(), application.stop(), ensemble?.close()]);
@@ -89,14 +100,15 @@ interface Seen {
   readonly probe: Workload;
   readonly application: Application;
   readonly ensemble: EnsembleWriter | undefined;
-  readonly events: readonly StampedEvent[];
+  readonly evidence: readonly Evidence[];
+  readonly before: ClusterState;
   /** Active before. */
   readonly from: string;
   readonly faultAtMs: number;
 }
 
-async function outcome(seen: Seen, lockSession: bigint | undefined): Promise<Sample> {
-  const { failure, clock, probe, ensemble, faultAtMs, from, events } = seen;
+async function outcome(seen: Seen): Promise<Sample> {
+  const { failure, clock, probe, ensemble, faultAtMs, from, evidence } = seen;
   const none: Sample = { totalMs: undefined, limitMs: LIMIT_MS, phases: {} };
   switch (failure.measured) {
     case 'takeover': {
@@ -106,17 +118,10 @@ async function outcome(seen: Seen, lockSession: bigint | undefined): Promise<Sam
         () => probe.acknowledged.find(({ by, ackedAtMs }) => by !== from && ackedAtMs > faultAtMs),
         PROBE_MS,
       );
-      if (served === undefined) return none;
-      const { totalMs, phases } = failoverTimes(events, {
-        faultAtMs,
-        servedAtMs: served.ackedAtMs,
-        from,
-        to: served.by,
-        fromZkfc: zkfcOf(seen.arena, from),
-        toZkfc: zkfcOf(seen.arena, served.by),
-        lockSession,
-      });
-      return { ...none, totalMs, phases: present(phases), application: { ms: await applicationMs(seen, served) } };
+      const { phases, keys } = phasesOf(seen);
+      if (served === undefined) return { ...none, keys };
+      const totalMs = served.ackedAtMs - faultAtMs;
+      return { ...none, totalMs, phases, keys, application: { ms: await applicationMs(seen, served) } };
     }
     case 'silence': {
       await sleep(clock, WATCH_MS);
@@ -141,12 +146,24 @@ async function outcome(seen: Seen, lockSession: bigint | undefined): Promise<Sam
       const end = await found(
         clock,
         LIMIT_MS,
-        () => events.find(({ type, role, wallMs }) => type === 'QuorumLost' && role === from && wallMs >= faultAtMs),
+        () =>
+          evidence.find(
+            (each) =>
+              each.kind === 'event' &&
+              each.event.type === 'QuorumLost' &&
+              each.role === from &&
+              each.wallMs >= faultAtMs,
+          ),
         PROBE_MS,
       );
       return end === undefined
         ? none
-        : { ...none, totalMs: end.wallMs - faultAtMs, phases: { detect: end.wallMs - faultAtMs } };
+        : {
+            ...none,
+            totalMs: end.wallMs - faultAtMs,
+            phases: { detect: end.wallMs - faultAtMs },
+            keys: phasesOf(seen).keys,
+          };
     }
   }
 }
@@ -158,10 +175,20 @@ async function applicationMs({ clock, application, faultAtMs, from }: Seen, serv
   return next === undefined ? undefined : next.atMs - faultAtMs;
 }
 
-function present(phases: Readonly<Record<Phase, number | undefined>>): Sample['phases'] {
-  const out: Partial<Record<Phase, number>> = {};
-  for (const phase of PHASES) if (phases[phase] !== undefined) out[phase] = phases[phase];
-  return out;
+/** If the first successor failed before it acknowledged a write, the phases of both failovers are added. */
+function phasesOf({ arena, evidence, probe, before, faultAtMs }: Seen): Pick<Sample, 'phases' | 'keys'> {
+  const all = [...evidence, ...probe.acknowledged.map(writeEvidence)];
+  const { finished, unfinished } = accountOfRun(arena.map, { startedAtMs: faultAtMs, before }, all);
+  const ended = finished.flatMap((takeover) => takeover.phases);
+  const open =
+    unfinished === undefined
+      ? []
+      : [...unfinished.takeover.phases, { ...unfinished.takeover.ledger, phase: unfinished.phase }];
+  const phases: Record<string, number> = {};
+  const keys: Record<string, readonly string[]> = {};
+  for (const { phase, beganMs, endedMs } of ended) phases[phase] = (phases[phase] ?? 0) + endedMs - beganMs;
+  for (const each of [...ended, ...open]) keys[each.phase] = [...(keys[each.phase] ?? []), ...governingKeys(each)];
+  return { phases, keys };
 }
 
 /** Writes through a client as applications have it, one write after the other. */
@@ -214,13 +241,4 @@ function nameNodesOf({ map }: Arena): readonly NamedEndpoint[] {
   return mappedRoles(map)
     .filter(({ kind }) => kind === 'namenode')
     .map(({ id, address, ports }) => ({ id, host: address, port: ports[0]! }));
-}
-
-function zkfcOf({ map }: Arena, nameNodeId: string): string {
-  return controllerOf(map, nameNodeId)?.id ?? `zkfc of ${nameNodeId}`;
-}
-
-/** As ZooKeeper prints it, with or without 0x. */
-function sessionId(text: string): bigint {
-  return BigInt.asIntN(64, BigInt(text.startsWith('0x') ? text : `0x${text}`));
 }

@@ -114,12 +114,12 @@ export async function predict(options: PredictOptions): Promise<Report> {
   };
   options.onFindings?.(head);
   const answers = new Map<Job, Answer>();
-  const outcome = (failure: FailureName, of: KeyOverrides) => {
+  const runsOf = (failure: FailureName, of: KeyOverrides) => {
     const first = (rounds.findIndex((round) => round.keys === of) * failures.length + failures.indexOf(failure)) * runs;
     const mine = jobs.slice(first, first + runs).map((job) => answers.get(job)!);
     const samples = mine.flatMap((answer): Sample[] => ('sample' in answer ? [answer.sample] : []));
     const failed = mine.find((answer) => 'error' in answer);
-    return { outcome: outcomeOf(samples), error: failed === undefined ? undefined : textOf(failed) };
+    return { samples, error: failed === undefined ? undefined : textOf(failed) };
   };
 
   const predicted: Predicted[] = [];
@@ -131,8 +131,8 @@ export async function predict(options: PredictOptions): Promise<Report> {
     for (const failure of failures.slice(predicted.length)) {
       const first = predicted.length * runs;
       if (!jobs.slice(first, first + runs).every((each) => answers.has(each))) return;
-      const { outcome: found, error } = outcome(failure, keys);
-      const next = predictedOf(drafted, subject, failure, found, error);
+      const { samples, error } = runsOf(failure, keys);
+      const next = predictedOf(drafted, subject, failure, samples, error);
       predicted.push(next);
       options.onPredicted?.(next);
     }
@@ -145,7 +145,10 @@ export async function predict(options: PredictOptions): Promise<Report> {
           failures: failures.map((failure) => ({
             failure,
             title: failureOf(failure).title,
-            points: rounds.map((round) => ({ value: round.value!, ...outcome(failure, round.keys) })),
+            points: rounds.map((round) => {
+              const { samples, error } = runsOf(failure, round.keys);
+              return { value: round.value!, outcome: outcomeOf(samples), error };
+            }),
           })),
         };
   return { ...head, predicted, varied };

@@ -1,12 +1,12 @@
 /** What is predicted of a configuration: its failures with their times and keys, a varied key, and the findings. */
 import type { Drafted } from '../cluster/plan/draft.js';
 import { zooFileFor } from '../config/ensemble.js';
-import type { Phase } from '../account/failover.js';
+import { PHASES, type Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import type { Finding, Where } from './finding.js';
-import { additionsOf, APPLICATION_KEYS, GOVERNORS, type Addition, type Governor } from './governing.js';
-import type { Outcome } from './sample.js';
+import { additionsOf, APPLICATION_KEYS, unseenKeys, type Addition } from './apache.js';
+import { outcomeOf, type Outcome, type Sample } from './sample.js';
 import { hadoopWhere, zooWhere, type Subject } from './subject.js';
 
 /** A key with what it says here. `unseen`: not in a simulated run. */
@@ -69,7 +69,7 @@ export function predictedOf(
   drafted: Drafted,
   subject: Subject,
   failure: FailureName,
-  outcome: Outcome,
+  samples: readonly Sample[],
   error?: string,
 ): Predicted {
   const { title, meaning } = failureOf(failure);
@@ -78,14 +78,15 @@ export function predictedOf(
     failure,
     title,
     meaning,
-    outcome,
-    governed: Object.entries(GOVERNORS[failure]).map(([phase, keys]) => ({
-      phase: phase as Phase,
-      keys: keys
-        .filter(({ when }) => when?.(drafted) !== false)
-        .map((governor) => governingOf(drafted, subject, governor)),
-    })),
-    applicationKeys: APPLICATION_KEYS.map((governor) => governingOf(drafted, subject, governor)),
+    outcome: outcomeOf(samples),
+    governed: PHASES.flatMap((phase) => {
+      const seen = new Set(samples.flatMap(({ keys }) => keys?.[phase] ?? []));
+      const keys = [...seen, ...unseenKeys(failure, phase)].map((key) =>
+        governingOf(drafted, subject, key, !seen.has(key)),
+      );
+      return keys.length === 0 ? [] : { phase, keys };
+    }),
+    applicationKeys: APPLICATION_KEYS.map((key) => governingOf(drafted, subject, key, false)),
     additions: additionsOf(failure, conf),
     error,
   };
@@ -94,22 +95,23 @@ export function predictedOf(
 function governingOf(
   { cluster: { conf }, ensemble, draft }: Drafted,
   { zoo }: Subject,
-  { key, of, unseen }: Governor,
+  key: string,
+  unseen: boolean,
 ): Governing {
-  if (of === 'hadoop') return { ...hadoopWhere(conf, key), unseen: unseen === true, source: conf.sourceOf(key) };
+  if (!Object.hasOwn(ZOO_DEFAULTS, key)) return { ...hadoopWhere(conf, key), unseen, source: conf.sourceOf(key) };
   const host = ensemble.servers[0]?.host ?? draft.hosts[0]!.name;
   const file = zooFileFor(ensemble, host)!;
   const where = zooWhere(file, key, ZOO_DEFAULTS[key]);
   const own = file.properties.get(key);
   // The lab fills in what the user's zoo.cfg lacks, and writes one where there is none.
   if (own !== undefined && own.line > 0 && !zoo.some((written) => written.file.properties.has(key)))
-    return { ...where, file: undefined, line: undefined, unseen: unseen === true, source: 'default' };
+    return { ...where, file: undefined, line: undefined, unseen, source: 'default' };
   return {
     ...where,
     file: where.line === undefined ? undefined : where.file,
-    unseen: unseen === true,
+    unseen,
     source: own === undefined ? 'default' : own.line === 0 ? own.file : `${own.file}: line ${own.line}`,
   };
 }
 
-const ZOO_DEFAULTS: Readonly<Record<string, string>> = { tickTime: '3000', syncLimit: '5' };
+const ZOO_DEFAULTS: Readonly<Record<string, string>> = { tickTime: '3000', initLimit: '10', syncLimit: '5' };

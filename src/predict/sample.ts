@@ -20,6 +20,8 @@ export interface Sample {
   readonly limitMs: number;
   /** Undefined where it left no trace: it is counted into the next one. */
   readonly phases: Readonly<Partial<Record<Phase, number>>>;
+  /** The keys that governed each phase, also of a failover that did not finish. */
+  readonly keys?: Readonly<Partial<Record<Phase, readonly string[]>>>;
   /**
    * When an application that was connected, with the client settings of the configuration, wrote again; `ms` undefined:
    * not within two minutes. Absent: there is nothing to wait for.

@@ -1,146 +1,95 @@
 /** One failover in sentences. Durations and keys are left out: reports show them beside each phase. Pure. */
-import { durationText } from '../base/duration.js';
+import type { FencingRun } from '../account/failover.js';
+import type { Promoted, Takeover } from '../account/takeover.js';
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
+import { durationText } from '../base/duration.js';
 import type { StampedEvent } from '../base/events.js';
-import type { Phase, Failover } from '../account/failover.js';
-import { CONNECT_RETRY_INTERVAL, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from './waits.js';
+import { HEALTH_TIMEOUT, JOURNAL_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../base/timer-keys.js';
 import { plural, timesText } from './words.js';
 
 type Of<T extends StampedEvent['type']> = Extract<StampedEvent, { type: T }>;
+type Finder = <T extends StampedEvent['type']>(type: T, role?: string) => readonly Of<T>[];
 
-/** `events` are those between the fault and the first write after it. */
-export function explainFailover(
-  failover: Failover,
-  events: readonly StampedEvent[],
-  map: ClusterMap,
-): readonly string[] {
-  return new FailoverStory(failover, events, map).sentences();
+export interface RunEvents {
+  readonly startedAtMs: number;
+  readonly events: readonly StampedEvent[];
+  readonly map: ClusterMap;
 }
 
-class FailoverStory {
-  readonly #failover: Failover;
-  readonly #events: readonly StampedEvent[];
-  readonly #fromZkfc: string;
-  readonly #toZkfc: string;
-
-  constructor(failover: Failover, events: readonly StampedEvent[], map: ClusterMap) {
-    this.#failover = failover;
-    this.#events = events;
-    this.#fromZkfc = controllerOf(map, failover.from)?.id ?? 'no ZKFC';
-    this.#toZkfc = controllerOf(map, failover.to)?.id ?? 'no ZKFC';
-  }
-
-  sentences(): readonly string[] {
-    return [this.#struck(), this.#noticed(), this.#fenced(), this.#recovered()].filter(
-      (sentence) => sentence !== undefined,
-    );
-  }
-
-  #first<T extends StampedEvent['type']>(type: T, role?: string): Of<T> | undefined {
-    return this.#events.find((event): event is Of<T> => event.type === type && (role ?? event.role) === event.role);
-  }
-
-  #keysOf(phase: Phase): readonly string[] {
-    return (this.#failover.waits ?? []).filter((wait) => wait.phase === phase).map(({ key }) => key);
-  }
-
-  // --- what struck
-
-  #struck(): string {
-    const { beganMs, cause } = this.#failover;
-    // Its time is said once.
-    const what = cause?.replace(/ at [\d.]+ m?s$/, '') ?? 'a failover began without an injected fault';
-    return `At ${durationText(beganMs)}: ${what}.`;
-  }
-
-  // --- who noticed
-
-  #noticed(): string | undefined {
-    const { from, times } = this.#failover;
-    const lock = times.phases.elect === undefined ? undefined : `${this.#toZkfc} acquired the lock.`;
-    const parts = [from === undefined ? 'No NameNode was active.' : this.#lockReleased(from), lock];
-    return parts.filter((part) => part !== undefined).join(' ') || undefined;
-  }
-
-  #lockReleased(from: string): string | undefined {
-    const zkfc = this.#fromZkfc;
-    const health = this.#first('HealthChanged', zkfc);
-    if (health !== undefined && health.to !== 'SERVICE_HEALTHY') {
-      const keys = this.#keysOf('detect');
-      const how = keys.includes(HEALTH_TIMEOUT)
-        ? `${zkfc}'s health check of ${from} timed out.`
-        : health.to === 'SERVICE_UNHEALTHY'
-          ? `${from} reported to ${zkfc} that it was unhealthy.`
-          : keys.includes(JOURNAL_TIMEOUT)
-            ? `${from}'s write to the JournalNodes timed out, and ${zkfc} lost its connection to ${from}.`
-            : `${zkfc} lost its connection to ${from}.`;
-      const dump = keys.includes(THREAD_DUMP_TIMEOUT) ? 'timed out waiting for a thread dump, then ' : '';
-      return `${how} It ${dump}left the election.`;
-    }
-    if (this.#first('SessionExpired') !== undefined)
-      return `ZooKeeper stopped receiving heartbeats from ${zkfc}. Its session expired, which released the lock.`;
-    if (this.#events.some((event) => event.role === zkfc && isExpiry(event)))
-      return `ZooKeeper closed the session of ${zkfc}, which released the lock.`;
-    if (this.#first('StandbyRequested', zkfc) !== undefined)
-      return `${zkfc} transitioned ${from} to standby and released the lock.`;
-    if (this.#first('SessionClosed') !== undefined || this.#first('LockLost', zkfc) !== undefined)
-      return `The session of ${zkfc} ended, which released the lock.`;
-    return undefined;
-  }
-
-  // --- fencing
-
-  #fenced(): string | undefined {
-    const { from, to } = this.#failover;
-    const zkfc = this.#toZkfc;
-    const failures = this.#events.filter((event): event is Of<'FencingFailed'> => event.type === 'FencingFailed');
-    const fenced = this.#events.findLast(
-      (event): event is Of<'ActiveFenced'> => event.type === 'ActiveFenced' && event.role === zkfc,
-    );
-    const [failure] = failures;
-    const often = timesText(failures.length);
-    if (to === from && failure !== undefined)
-      return `${failure.role} held the lock and failed to fence ${failure.target} ${often}: ${failure.reason}`;
-    if (this.#first('FencingStarted', zkfc) === undefined)
-      return from === undefined || from === to
-        ? undefined
-        : 'The breadcrumb named no other NameNode, so no fencing was needed.';
-    if (fenced === undefined) return undefined;
-    const { target, method } = fenced;
-    const before = failure === undefined ? '' : ` Fencing had failed ${often} before.`;
-    if (method === 'transitionToStandby') return `${zkfc} transitioned ${target} to standby.${before}`;
-    const keys = this.#keysOf('fence');
-    const request = `${zkfc}'s request to transition ${target} to standby`;
-    const outcome = keys.includes(CONNECT_RETRY_INTERVAL)
-      ? 'failed after retrying the connection'
-      : keys.some((key) => key !== SSH_TIMEOUT)
-        ? 'timed out'
-        : 'failed';
-    const ssh = keys.includes(SSH_TIMEOUT) ? ', and sshfence timed out' : '';
-    return `${request} ${outcome}${ssh}. It fenced ${target} with ${shortMethod(method)}.${before}`;
-  }
-
-  // --- the journal
-
-  #recovered(): string {
-    const { from, to } = this.#failover;
-    const epoch = this.#first('WriterEpochEstablished', to);
-    const recovered = this.#first('SegmentsRecovered', to);
-    const caughtUp = this.#first('EditsCaughtUp', to);
-    const steps = [
-      epoch === undefined ? undefined : `obtained epoch ${epoch.epoch} from the JournalNodes`,
-      recovered === undefined ? undefined : `recovered the edit log up to txid ${recovered.lastTxid}`,
-      caughtUp === undefined ? undefined : `applied ${plural(caughtUp.edits, 'edit')}`,
-    ].filter((step) => step !== undefined);
-    return `${to} ${steps.length === 0 ? '' : `${steps.join(', ')} and `}became active${from === to ? ' again' : ''}.`;
-  }
+function finderOf(events: readonly StampedEvent[], fromMs: number, toMs: number): Finder {
+  const within = events.filter(({ wallMs }) => wallMs >= fromMs && wallMs <= toMs);
+  return (type, role) =>
+    within.filter((event): event is Of<typeof type> => event.type === type && (role ?? event.role) === event.role);
 }
 
-function isExpiry(event: StampedEvent): boolean {
-  return event.type === 'ZooKeeperSessionChanged' && event.to === 'expired';
+export function explainFailover(takeover: Promoted, run: RunEvents): readonly string[] {
+  const { from, to, beganMs, promotedMs, cause, fencing } = takeover;
+  const find = finderOf(run.events, beganMs, promotedMs);
+  const winners = [...new Set(find('LockCreated').map(({ role }) => role))];
+  const lock = winners.length === 0 ? '' : `${winners.join(' and then ')} acquired the lock.`;
+  const isUnfenced = winners.length > 0 && from !== undefined && from !== to && find('FencingStarted').length === 0;
+  // A step's text can end with its time, which is stated once.
+  const what = cause.step?.replace(/ at [\d.]+ m?s$/, '') ?? cause.text;
+  return [
+    `At ${durationText(cause.atMs - run.startedAtMs)}: ${what}.`,
+    `${releaseText(takeover, run)} ${lock}`.trim(),
+    isUnfenced ? 'The breadcrumb named no other NameNode, so no fencing was needed.' : fencingText(fencing),
+    promotionText(takeover, find),
+  ].filter((sentence) => sentence !== '');
 }
 
-/** `ShellCommandFencer(/bin/true)` of its whole name. */
-function shortMethod(method: string): string {
-  return method.replace(/^(?:[a-z]+\.)+/, '');
+function releaseText({ from, beganMs, phases, release }: Takeover, { events, map }: RunEvents): string {
+  if (from === undefined) return 'No NameNode was active.';
+  const zkfc = controllerOf(map, from)?.id;
+  if (zkfc === undefined) return '';
+  const expiry = `ZooKeeper stopped receiving heartbeats from ${zkfc}. Its session expired, which released the lock.`;
+  const detect = phases.find(({ phase }) => phase === 'detect');
+  if (detect === undefined) {
+    if (release === 'closed') return `The session of ${zkfc} was closed, which released the lock.`;
+    return release === 'expired' ? expiry : '';
+  }
+  const find = finderOf(events, beganMs, detect.endedMs);
+  const has = (key: string): boolean => detect.waits.some((wait) => wait.key === key);
+  const health = find('HealthChanged', zkfc).find(({ to }) => to !== 'SERVICE_HEALTHY');
+  const after = release === 'expired' ? ` ${expiry}` : '';
+  if (health === undefined) {
+    const ceded = find('StandbyRequested', zkfc).length > 0;
+    return `${zkfc} ${ceded ? `asked ${from} to become standby and ` : ''}left the election.${after}`;
+  }
+  let how = `${zkfc} lost its connection to ${from}.`;
+  if (has(HEALTH_TIMEOUT)) how = `${zkfc}'s health check of ${from} timed out.`;
+  else if (health.to === 'SERVICE_UNHEALTHY') how = `${from} reported to ${zkfc} that it was unhealthy.`;
+  else if (has(JOURNAL_TIMEOUT)) how = `${from}'s write to the JournalNodes timed out, and ${how}`;
+  const dump = has(THREAD_DUMP_TIMEOUT) ? 'timed out waiting for a thread dump, then ' : '';
+  return `${how} It ${dump}left the election.${after}`;
+}
+
+/** One sentence for each method that ran. */
+export function fencingText(fencing: readonly FencingRun[]): string {
+  const sentence = ({ by, target, method, succeeded, timedOut, count }: FencingRun): string => {
+    const often = count === 1 ? '' : ` ${timesText(count)}`;
+    const failure = `${timedOut ? 'timed out' : 'failed'}${often}.`;
+    if (method !== 'transitionToStandby')
+      return succeeded
+        ? `${by} fenced ${target} with ${method}${often}.`
+        : `Fencing ${target} with ${method} ${failure}`;
+    return succeeded
+      ? `${by} transitioned ${target} to standby${often}.`
+      : `${by}'s request to transition ${target} to standby ${failure}`;
+  };
+  return fencing.map(sentence).join(' ');
+}
+
+function promotionText({ from, to }: Promoted, find: Finder): string {
+  const failures = find('ActivationFailed').length;
+  const epoch = find('WriterEpochEstablished', to).at(-1);
+  const recovered = find('SegmentsRecovered', to).at(-1);
+  const caughtUp = find('EditsCaughtUp', to).at(-1);
+  const steps = [
+    epoch && `obtained epoch ${epoch.epoch} from the JournalNodes`,
+    recovered && `recovered the edit log up to txid ${recovered.lastTxid}`,
+    caughtUp && `applied ${plural(caughtUp.edits, 'edit')}`,
+  ].filter((step) => step !== undefined);
+  const before = failures === 0 ? '' : `The transition to active failed ${timesText(failures)}. `;
+  return `${before}${to} ${steps.length === 0 ? '' : `${steps.join(', ')} and `}became active${from === to ? ' again' : ''}.`;
 }

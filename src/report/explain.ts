@@ -1,71 +1,57 @@
-/** What happened in a run, in sentences drawn from its events, and the timers that its failovers waited for. Pure. */
-import { durationText } from '../base/duration.js';
-import { timesText } from './words.js';
-import { mappedRoles, type ClusterMap } from '../base/cluster-map.js';
-import type { StampedEvent } from '../base/events.js';
+/** What happened in a run, in sentences drawn from its account and its events. Pure. */
+import type { Progress } from '../account/progress.js';
+import type { RunFailovers } from '../account/run.js';
 import type { RoleEnded } from '../arena/arena.js';
-import type { Configuration } from '../config/hadoop/contract.js';
-import { explainFailover } from './explain-failover.js';
-import type { RunResult } from './result.js';
-import { waitsOf } from './waits.js';
+import { mappedRoles } from '../base/cluster-map.js';
+import { durationText } from '../base/duration.js';
+import { explainFailover, fencingText, type RunEvents } from './explain-failover.js';
+import type { ClientView } from './result.js';
+import { PHASE_WORDS, timesText } from './words.js';
 
-export interface ExplainFacts {
-  readonly result: Pick<RunResult, 'failovers' | 'startedAtMs' | 'client'>;
-  /** Of the run, in their order. */
-  readonly events: readonly StampedEvent[];
+export interface ExplainFacts extends RunEvents, RunFailovers {
   readonly ends: readonly { readonly atMs: number; readonly end: RoleEnded }[];
-  readonly map: ClusterMap;
-  readonly conf: Configuration;
-  /** Who says so: `profile fast`, `the drill`, `default`. */
-  readonly whence: (key: string) => string;
-}
-
-/** The parts of a result that are derived from the events and the configuration. */
-export function explained(facts: ExplainFacts): Pick<RunResult, 'failovers' | 'explanation'> {
-  const { result, map } = facts;
-  const told = result.failovers.map((timed) => {
-    const sinceMs = result.startedAtMs + timed.beganMs;
-    const events = facts.events.filter(({ wallMs }) => wallMs >= sinceMs && wallMs <= sinceMs + timed.times.totalMs);
-    const failover = { ...timed, waits: waitsOf(timed, { ...facts, events }) };
-    return { failover, sentences: explainFailover(failover, events, map) };
-  });
-  return {
-    failovers: told.map(({ failover }) => failover),
-    explanation: [
-      ...told.flatMap(({ sentences }) => sentences),
-      ...(told.length === 0 ? withoutFailover(facts) : []),
-      ...refusedWriters(facts),
-      ...ended(facts),
-      ...(map.automaticFailover ? [] : ['Automatic failover is disabled, so every transition was manual.']),
-    ],
-  };
+  readonly client: ClientView | undefined;
 }
 
 export function explain(facts: ExplainFacts): readonly string[] {
-  return explained(facts).explanation;
+  const { finished, unfinished, map } = facts;
+  return [
+    ...finished.flatMap((takeover) => explainFailover(takeover, facts)),
+    ...(unfinished === undefined ? withoutFailover(facts) : explainUnfinished(unfinished)),
+    ...refusedWriters(facts),
+    ...ended(facts),
+    ...(map.automaticFailover ? [] : ['Automatic failover is disabled, so every transition was manual.']),
+  ];
 }
 
-/** Nobody took over: either nobody had to, or nobody could. */
-function withoutFailover({ events, result }: ExplainFacts): readonly string[] {
+function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly string[] {
+  const { from, cause, fencing, setback } = takeover;
+  const state = isUnderWay
+    ? `The failover was still in its ${PHASE_WORDS[phase].name} phase.`
+    : 'No failover was under way.';
+  const sentences = [
+    `When the run ended, no NameNode had taken over${from === undefined ? '' : ` from ${from} (${cause.text})`}. ${state}`,
+    fencingText(fencing),
+  ].filter((sentence) => sentence !== '');
+  if (setback === undefined) return sentences;
+  const { step, target, count, reason } = setback;
+  return [
+    ...sentences,
+    step === 'fencing'
+      ? `Fencing failed ${timesText(count)} (${reason}). No other NameNode can become active until ${target} is fenced.`
+      : `${target} failed to become active: ${quotedError(reason)}`,
+  ];
+}
+
+function withoutFailover({ finished, events, client }: ExplainFacts): readonly string[] {
+  if (finished.length > 0) return [];
   const failures = events.filter((event) => event.type === 'FencingFailed');
   const [first] = failures;
-  if (first?.type === 'FencingFailed')
+  if (first !== undefined)
     return [
-      `${first.role} held the lock and could not fence ${first.target}. It tried ${timesText(failures.length)} ` +
-        `(${first.reason}). No NameNode can become active until ${first.target} is fenced.`,
+      `Fencing of ${first.target} failed ${timesText(failures.length)} (${first.reason}), so no other NameNode took over.`,
     ];
-  const begun = events.find((event) => event.type === 'FencingStarted');
-  const over = events.some((event) => event.type === 'ActiveFenced');
-  if (begun?.type === 'FencingStarted' && !over)
-    return [
-      `${begun.role} started fencing ${begun.target} and did not finish. It holds the lock meanwhile, so no other ` +
-        'NameNode can become active.',
-    ];
-  const failed = events.filter((event) => event.type === 'ActivationFailed');
-  if (failed[0]?.type === 'ActivationFailed')
-    return [`${failed[0].target} failed to become active: ${quotedError(failed[0].reason)}`];
-  const outageMs = result.client?.longestOutageMs;
-  if (outageMs === undefined || outageMs > CALM_MS) return [];
+  if (client === undefined || client.longestOutageMs > CALM_MS) return [];
   return ['No failover was needed, and writes continued.'];
 }
 

@@ -1,17 +1,38 @@
 /** A failover as one bar per phase, with the keys that governed it. */
 import { durationText } from '../base/duration.js';
 import type { Phase, Failover, PhaseWait } from '../account/failover.js';
+import { isInTicks } from '../base/timer-keys.js';
 import type { TextPage } from './text-page.js';
 import { handoverText, PHASE_WORDS, phasesOf } from './words.js';
 
 const LABEL_COLUMNS = 20;
 const MEANING_COLUMNS = Math.max(...Object.values(PHASE_WORDS).map(({ what }) => what.length));
 
-/** `key = 1 s (default)` for each timer of a phase. */
-export function waitTexts({ waits = [] }: Failover, phase: Phase): readonly string[] {
-  const text = ({ key, valueMs, count, source }: PhaseWait): string =>
-    `${key} = ${durationText(valueMs)} (${source}${count > 1 ? `, ${count} times` : ''})`;
-  return waits.filter((wait) => wait.phase === phase).map(text);
+/** A delay or an unexplained time is listed from this length, and from this share of its phase. */
+const NOTABLE_MS = 500;
+const NOTABLE_SHARE = 0.05;
+
+export const isNotable = (ms: number, phaseMs: number): boolean => ms >= Math.max(NOTABLE_MS, phaseMs * NOTABLE_SHARE);
+
+/** `key = 1 s (default)` for each timer of a phase, then its other delays and the time that nothing explains. */
+export function waitTexts(
+  { times, waits = [], delays = [], unexplainedMs }: Failover,
+  phase: Phase,
+): readonly string[] {
+  const rest = [...delays, { phase, text: 'unexplained', ms: unexplainedMs?.[phase] ?? 0 }];
+  return [
+    ...waits.filter((wait) => wait.phase === phase).map(waitText),
+    ...rest
+      .filter((each) => each.phase === phase && isNotable(each.ms, times.phases[phase] ?? 0))
+      .map(({ text, ms }) => `${text}: ${durationText(ms)}`),
+  ];
+}
+
+function waitText({ key, valueMs, count, source, waitedMs = Infinity }: PhaseWait): string {
+  const notes = [source, ...(count > 1 ? [`${count} times`] : [])];
+  // A session's timeout always starts at the last heartbeat, up to a third of it before the fault.
+  if (waitedMs < valueMs * count * 0.6) notes.push('started earlier');
+  return `${key}${isInTicks(key) ? ' × tickTime' : ''} = ${durationText(valueMs)} (${notes.join(', ')})`;
 }
 
 /** `scaleMs` is the length of a full bar; by default, the failover's own. */

@@ -1,12 +1,11 @@
 /**
- * The table of governing keys, held to the simulator: each key that is said to govern a phase changes it when it is
+ * The governing keys, tested against the simulator: each key that is said to govern a phase changes it when it is
  * changed, with the same seed; and a configuration that is said to get stuck does.
  */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { draftPlan, type KeyOverrides } from '../../src/cluster/plan/draft.js';
-import { FAILURE_NAMES, type FailureName } from '../../src/predict/failure-name.js';
-import { GOVERNORS } from '../../src/predict/governing.js';
+import { type KeyOverrides } from '../../src/cluster/plan/draft.js';
+import { type FailureName } from '../../src/predict/failure-name.js';
 import type { Sample } from '../../src/predict/sample.js';
 import { simulate } from '../../src/predict/simulate.js';
 import type { Phase } from '../../src/account/failover.js';
@@ -34,12 +33,28 @@ async function sampleOf(failure: FailureName, keys: KeyOverrides = {}, from = so
   return answer.sample;
 }
 
-const drafted = await draftPlan(source);
-const cases = FAILURE_NAMES.flatMap((failure) =>
-  Object.entries(GOVERNORS[failure]).flatMap(([phase, keys]) =>
-    keys
-      .filter(({ unseen, when }) => unseen !== true && when?.(drafted) !== false)
-      .map(({ key, of }) => ({ failure, phase: phase as Phase, key, of })),
+const RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
+const SESSION = ['ha.zookeeper.session-timeout.ms', 'tickTime'];
+const REFUSED = ['ipc.client.connect.retry.interval', RETRIES];
+
+const GOVERNED = {
+  'active-killed': { fence: REFUSED },
+  'zkfc-killed': { expire: SESSION },
+  'host-killed': { expire: SESSION, fence: REFUSED },
+  'host-dark': {
+    expire: SESSION,
+    fence: ['ipc.client.connect.timeout', RETRIES, 'dfs.ha.fencing.ssh.connect-timeout'],
+  },
+  'active-frozen': {
+    detect: ['ha.health-monitor.rpc-timeout.ms', 'dfs.ha.zkfc.nn.http.timeout.ms'],
+    fence: ['ha.failover-controller.graceful-fence.rpc-timeout.ms'],
+  },
+  'journal-majority-dark': { detect: ['dfs.qjournal.write-txns.timeout.ms'] },
+};
+
+const cases = Object.entries(GOVERNED).flatMap(([failure, phases]) =>
+  Object.entries(phases).flatMap(([phase, keys]) =>
+    keys.map((key) => ({ failure, phase: phase as Phase, key, of: key === 'tickTime' ? 'zoo' : 'hadoop' })),
   ),
 );
 
@@ -51,6 +66,11 @@ function usual(failure: FailureName): Promise<Sample> {
 }
 
 describe('a key that governs a phase changes it', { timeout: 120_000 }, () => {
+  test.each(Object.entries(GOVERNED))('%s names exactly these keys', async (failure, expected) => {
+    const named = Object.entries((await usual(failure)).keys).filter(([, keys]) => keys.length > 0);
+    expect(Object.fromEntries(named)).toEqual(expected);
+  });
+
   test.each(cases)('$failure, $phase: $key', async ({ failure, phase, key, of }) => {
     const was = (await usual(failure)).phases[phase]!;
     const is = (await sampleOf(failure, { [of]: { [key]: OTHER[key]! } })).phases[phase]!;
@@ -62,9 +82,10 @@ describe('a key that governs a phase changes it', { timeout: 120_000 }, () => {
 test('a dark host that carries the leader too costs syncLimit ticks more', { timeout: 60_000 }, async () => {
   const book = join(import.meta.dirname, '../../configs/book');
   // Seed 7 lets another server lead and another NameNode be active: both on m2.
-  const expireMs = async (syncLimit: string): Promise<number> =>
-    (await sampleOf('host-dark', { zoo: { syncLimit } }, book, 7)).phases.expire!;
-  const [few, many] = [await expireMs('5'), await expireMs('10')];
+  const samples = [];
+  for (const syncLimit of ['5', '10']) samples.push(await sampleOf('host-dark', { zoo: { syncLimit } }, book, 7));
+  expect(samples[0].keys.expire).toContain('syncLimit');
+  const [few, many] = samples.map(({ phases }) => phases.expire);
   expect(few).toBeGreaterThan(15_000);
   expect(many - few).toBeGreaterThan(7000);
 });

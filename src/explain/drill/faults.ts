@@ -1,7 +1,7 @@
 /** How a drill injects each cause of an incident, and the symptom that shows that it took effect. */
 import { CORE_DEFAULTS } from '../../config/hadoop/gen/core-default.js';
 import { HDFS_DEFAULTS } from '../../config/hadoop/gen/hdfs-default.js';
-import { HEALTH_TIMEOUT, JOURNAL_TIMEOUT } from '../../report/waits.js';
+import { HEALTH_TIMEOUT, JOURNAL_TIMEOUT } from '../../base/timer-keys.js';
 import type { CauseVariant, Diagnosis, Incident } from '../incident.js';
 
 /** A step or an expectation, as written in a drill file. */

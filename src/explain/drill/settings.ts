@@ -1,5 +1,5 @@
 /** The configuration of a drill that reproduces an incident: its timers and its fencing methods. */
-import { HEALTH_TIMEOUT, SESSION_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../report/waits.js';
+import { HEALTH_TIMEOUT, SESSION_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import type { FenceAttempt, Incident } from '../incident.js';
 import { type Injection, seconds } from './faults.js';
 

@@ -5,7 +5,7 @@ import { keySet } from '../../config/hadoop/nameservice.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import type { Report } from '../../predict/prediction.js';
 import { hadoopWhere, zooWhere, type Subject } from '../../predict/subject.js';
-import { CONNECT_TIMEOUT, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SESSION_TIMEOUT } from '../../report/waits.js';
+import { CONNECT_TIMEOUT, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { Incident } from '../incident.js';
 import type { ExplainedIncident, Setting } from './explanation.js';
 

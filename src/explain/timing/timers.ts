@@ -7,7 +7,7 @@ import {
   JOURNAL_TIMEOUT,
   SSH_TIMEOUT,
   THREAD_DUMP_TIMEOUT,
-} from '../../report/waits.js';
+} from '../../base/timer-keys.js';
 import type { FenceAttempt, IncidentWait } from '../incident.js';
 import type { MessageName } from '../messages/patterns.js';
 import { groupBy, isTimed, lengthMs, named, type Observation } from '../observation.js';

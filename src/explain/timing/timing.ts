@@ -1,5 +1,5 @@
 /** The times, timers and merged timeline of an incident. */
-import { SESSION_TIMEOUT } from '../../report/waits.js';
+import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { Diagnosis, Incident } from '../incident.js';
 import { byTime, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
 import type { Verdict } from '../rules/rule.js';

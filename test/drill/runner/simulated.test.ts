@@ -45,7 +45,7 @@ test('what does not come fails the drill, with what was seen instead', async () 
   expect(result.verdict).toBe('failed');
   expect(result.expectations.map(({ held }) => held)).toEqual([false, false, true]);
   expect(result.expectations[0]!.detail).toMatch(/is standby/);
-  expect(result.explanation[0]).toMatch(/held the lock and could not fence/);
+  expect(result.explanation.join(' ')).toMatch(/No other NameNode can become active until nn\d is fenced/);
 });
 
 test('hundreds of files that were given up are all recovered in the time that the judgement has', async () => {

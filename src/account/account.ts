@@ -1,0 +1,222 @@
+/**
+ * The account of a nameservice's failovers: a pure fold over events, faults, observed states and acknowledged writes.
+ * Reports, the dashboard, `predict` and `explain` all read it.
+ */
+import type { LoggedStep, StampedEvent } from '../base/events.js';
+import type { ServiceState } from '../observe/cluster-state.js';
+import type { Entry } from '../recorder/entry.js';
+import { withFault, withPowerCut, withStepSeen } from './disturbances.js';
+import {
+  activationRequested,
+  attemptFailed,
+  begin,
+  checkRestored,
+  demoted,
+  fencingRan,
+  lockCreated,
+  lockGivenUp,
+  promoted,
+  recovered,
+  sessionEnded,
+} from './phases.js';
+import { processEnded, processRuns, processStalled } from './processes.js';
+import { activeZkfcOf, memberOf, withFacts, type Account } from './state.js';
+import { endPhase } from './takeover.js';
+import { bookForActive, checkEnsemble, endTimer, startTimer } from './waits.js';
+
+export { newAccount } from './state.js';
+
+export function foldEntry(account: Account, entry: Entry): Account {
+  const { role, wallMs } = entry;
+  switch (entry.kind) {
+    case 'event':
+      return foldEvent(account, { ...entry.event, role, wallMs });
+    case 'fault':
+      return checkRestored(withFault(account, entry.fault, entry.phase, wallMs), wallMs);
+    case 'state':
+      return checkRestored(foldState(account, entry), wallMs);
+    default:
+      return account;
+  }
+}
+
+export function foldEvent(account: Account, event: StampedEvent): Account {
+  const next =
+    foldProcessEvent(account, event) ?? (memberOf(account, event.role) ? foldRoleEvent(account, event) : account);
+  return checkRestored(next, event.wallMs);
+}
+
+/** Fills in the active NameNode and the lock from a probe, if no event has shown them. */
+export function foldObservation(
+  account: Account,
+  { active, lockHolder }: Pick<ServiceState, 'active' | 'lockHolder'>,
+): Account {
+  const next = active === undefined ? account : withFirstActive(account, active);
+  const zkfc = memberOf(account, lockHolder?.id)?.zkfc;
+  return zkfc === undefined || lockHolder?.id !== next.active ? next : withFirstLock(next, zkfc, lockHolder?.session);
+}
+
+/** Records an HDFS write. `by` is the NameNode that acknowledged it, if that is known. */
+export function foldWrite(account: Account, by: string | undefined, atMs: number): Account {
+  const { last, running } = account;
+  if (last === undefined || last.servedMs !== undefined || running !== undefined) return account;
+  if ((by ?? last.to) !== last.to || atMs < last.promotedMs) return account;
+  const { phases, ledger } = endPhase(last, 'serve', atMs);
+  return { ...account, last: { ...last, phases, ledger, servedMs: atMs }, settledMs: atMs };
+}
+
+function withFirstActive(account: Account, active: string): Account {
+  if (account.active !== undefined || account.running !== undefined) return account;
+  return { ...withFacts(account, active, { isActive: true }), active };
+}
+
+function withFirstLock(account: Account, zkfc: string, session = ''): Account {
+  if (account.lock?.session !== undefined || account.running !== undefined) return account;
+  const digits = /^(?:0x)?([0-9a-f]+)$/i.exec(session)?.[1];
+  return {
+    ...account,
+    lock: { zkfc, session: digits === undefined ? undefined : BigInt.asIntN(64, BigInt(`0x${digits}`)) },
+  };
+}
+
+/** The states are those of report/seen-states.ts. */
+function foldState(
+  account: Account,
+  { role, state, position, wallMs: atMs }: Extract<Entry, { kind: 'state' }>,
+): Account {
+  if (memberOf(account, role) === undefined) return account;
+  if (state === 'paused' || state === 'silent') return processStalled(account, role, state, atMs);
+  if (state === 'dead' || state === 'stopped')
+    return processEnded(account, role, { text: `${role} ${state === 'dead' ? 'died' : state}`, atMs });
+  const next = processRuns(account, role, atMs);
+  switch (state) {
+    case 'active':
+      return next.running === undefined ? withFirstActive(next, role) : promoted(next, role, atMs);
+    case 'holds lock':
+      return withFirstLock(next, role, position?.session);
+    case 'leader':
+      return checkEnsemble(withFacts({ ...next, leader: role }, role, { isLooking: false }), atMs);
+    case 'looking':
+    case 'follower':
+    case 'standalone':
+      return checkEnsemble(withFacts(next, role, { isLooking: state === 'looking' }), atMs);
+    default:
+      return next;
+  }
+}
+
+function foldProcessEvent(account: Account, event: StampedEvent): Account | undefined {
+  const { role, wallMs: atMs } = event;
+  switch (event.type) {
+    case 'RoleKilled': {
+      const host = event.cause === 'power' ? memberOf(account, event.target)?.host : undefined;
+      if (host === undefined) return processEnded(account, event.target, { text: `${event.target} killed`, atMs });
+      const text = `${host} lost power`;
+      return processEnded(withPowerCut(account, host, text), event.target, { text, atMs });
+    }
+    case 'RoleGone': {
+      const { target } = event;
+      if (memberOf(account, target)) return processEnded(account, target, { text: `${target} died`, atMs });
+      const lost = account.members.filter(({ host }) => host === target);
+      return lost.reduce((each, { id }) => processEnded(each, id, { text: `${target} lost power`, atMs }), account);
+    }
+    case 'RoleStopped': {
+      const isAbort = event.code !== 0;
+      return processEnded(account, role, { text: `${role} ${isAbort ? 'aborted' : 'stopped'}`, atMs, isAbort });
+    }
+    case 'RolePaused':
+      return processStalled(account, event.target, 'paused', atMs);
+    case 'RoleResumed':
+      return processRuns(withStepSeen(account), event.target, atMs);
+    case 'RoleStarted':
+      return processRuns(account, role, atMs);
+    default:
+      return undefined;
+  }
+}
+
+function foldRoleEvent(account: Account, event: StampedEvent): Account {
+  const { role, wallMs: atMs } = event;
+  const { active } = account;
+  switch (event.type) {
+    case 'TimerStarted':
+      return startTimer(account, { ...event, startedMs: atMs - event.elapsedMs });
+    case 'TimerEnded': {
+      const timer = account.timers.find((each) => each.role === role && each.timer === event.timer);
+      return timer === undefined ? account : endTimer(account, timer, atMs, event.expired === true);
+    }
+    case 'LookingStarted':
+      return checkEnsemble(withFacts(account, role, { isLooking: true }), atMs);
+    case 'LeaderEstablished':
+      return checkEnsemble(
+        withFacts({ ...account, leader: role, leaderSinceMs: atMs }, role, { isLooking: false }),
+        atMs,
+      );
+    case 'FollowingEstablished':
+      return checkEnsemble(withFacts(account, role, { isLooking: false }), atMs);
+    case 'SessionExpired':
+    case 'SessionClosed':
+      return sessionEnded(account, event, event.type === 'SessionExpired' ? 'expired' : 'closed');
+    case 'HealthChanged':
+      if (role !== activeZkfcOf(account) || event.to === 'SERVICE_HEALTHY') return account;
+      return begin(account, { of: 'health', text: `${active} failed its health check`, atMs });
+    case 'StandbyRequested':
+      return role === activeZkfcOf(account)
+        ? begin(account, { of: 'request', text: 'graceful failover', atMs })
+        : account;
+    case 'ElectionJoined':
+      return withFacts(account, role, { hasLeft: false, joinedMs: atMs });
+    case 'ElectionLeft':
+      return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
+    case 'LockLost':
+      return role === activeZkfcOf(account)
+        ? begin(account, { of: 'request', text: `${role} lost the lock`, atMs })
+        : account;
+    case 'LockCreated':
+      return lockCreated(account, role, event.session, atMs);
+    case 'FencingAttempted':
+      return fencingRan(account, { ...event, by: role });
+    case 'FencingFailed':
+    case 'ActivationFailed': {
+      const { target, reason } = event;
+      return attemptFailed(account, { step: event.type === 'FencingFailed' ? 'fencing' : 'promotion', target, reason });
+    }
+    case 'ActivationRequested':
+      return activationRequested(account, role, atMs);
+    case 'HaStateChanged':
+      return event.to === 'ACTIVE' ? promoted(account, role, atMs) : demoted(account, role, atMs);
+    case 'SegmentsRecovered':
+    case 'BecameActive':
+      return foldStep(account, event.type, role, atMs);
+    case 'StepLogged':
+      return foldStep(account, event.step, role, atMs);
+    case 'SafeModeEntered':
+      return withFacts(account, role, { safeModeMs: atMs });
+    case 'SafeModeLeft': {
+      const fromMs = account.facts.get(role)?.safeModeMs ?? -Infinity;
+      return role === active
+        ? bookForActive(account, { fromMs, toMs: atMs, text: `${role} was in safe mode` })
+        : account;
+    }
+    default:
+      return account;
+  }
+}
+
+function foldStep(account: Account, step: LoggedStep, role: string, wallMs: number): Account {
+  switch (step) {
+    case 'SessionExpired':
+    case 'SessionClosed':
+      return sessionEnded(account, { role, wallMs }, step === 'SessionExpired' ? 'expired' : 'closed');
+    case 'LockCreated':
+      return lockCreated(account, role, undefined, wallMs);
+    case 'SegmentsRecovered':
+      return recovered(account, role, wallMs);
+    case 'BecameActive':
+      return promoted(account, role, wallMs);
+    case 'BecameStandby':
+      return demoted(account, role, wallMs);
+    default:
+      return account;
+  }
+}

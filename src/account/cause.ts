@@ -1,0 +1,84 @@
+/** Selects the cause of a failover: a disturbance on the path that its first symptom implicates. */
+import {
+  affectsLink,
+  affectsRole,
+  canWrite,
+  heartbeatBlocker,
+  inForce,
+  quorumOf,
+  reaches,
+  tippingPoint,
+} from './reach.js';
+import { memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+import type { Cause } from './takeover.js';
+
+export interface Symptom {
+  /** `request` is an orderly transition, which an operator or ZooKeeper can have prompted. */
+  readonly of: 'health' | 'abort' | 'session' | 'request';
+  readonly text: string;
+  readonly atMs: number;
+}
+
+/** A timeout that a fault started can still expire this long after the fault has ended. */
+const AFTEREFFECT_MS = 30_000;
+
+/** The earliest disturbance that will end the active NameNode's term unless it is healed. */
+export function threatOf(account: Account): Disturbance | undefined {
+  const active = memberOf(account, account.active);
+  if (active === undefined) return undefined;
+  const zkfc = account.isAutomatic ? memberOf(account, active.zkfc) : undefined;
+  const blocker = heartbeatBlocker(account, zkfc?.id);
+  return inForce(account).find(
+    (each) => each === blocker || each.role === active.id || (zkfc !== undefined && !reaches([each], zkfc, active)),
+  );
+}
+
+export function causeOf(account: Account, symptom: Symptom): Cause {
+  const { text, atMs, step, isSymptom } = findCause(account, symptom) ?? { ...symptom, isSymptom: true };
+  return { text, atMs, step, isSymptom };
+}
+
+function findCause(account: Account, symptom: Symptom): Cause | undefined {
+  const { injection } = account;
+  const step = injection && { text: injection.text, step: injection.text, atMs: injection.atMs };
+  const active = memberOf(account, account.active);
+  if (active === undefined) return step;
+  const threat = threatOf(account);
+  const lostJournal = symptom.of === 'abort' ? journalBlocker(account, active) : undefined;
+  if (lostJournal !== undefined && lostJournal.atMs < (threat?.atMs ?? Infinity)) return lostJournal;
+  if (threat !== undefined) return threat;
+  // A step with no effect of its own in the events is a command, or the closing of a session.
+  const near = [active.id, active.zkfc, active.host];
+  const isNear = injection?.targets?.some((target) => near.includes(target)) ?? true;
+  const command = injection?.isSeen !== true && isNear ? step : undefined;
+  const suspect = suspectOf(account, active, symptom);
+  if (command === undefined || suspect === undefined) return command ?? suspect;
+  return symptom.of === 'request' && command.atMs > suspect.atMs ? command : suspect;
+}
+
+function journalBlocker(account: Account, active: Member): Disturbance | undefined {
+  const nodes = membersOf(account, 'journalnode');
+  return tippingPoint(inForce(account), (some) => {
+    const lost = nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node));
+    return lost.length > 0 && 2 * lost.length >= nodes.length;
+  });
+}
+
+/** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */
+function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Disturbance | undefined {
+  const zkfc = memberOf(account, active.zkfc);
+  const servers = membersOf(account, 'zookeeper');
+  const isOnPath = (each: Disturbance, from: Member | undefined, peers: readonly Member[]): boolean =>
+    from !== undefined && peers.some((peer) => affectsRole(each, peer) || affectsLink(each, from, peer));
+  const recent = account.disturbances.filter(({ endedMs = atMs }) => atMs - endedMs < AFTEREFFECT_MS);
+  const latest = (matches: (each: Disturbance) => boolean): Disturbance | undefined =>
+    inForce(account).findLast(matches) ?? recent.findLast(matches);
+  if (of === 'health') return latest((each) => isOnPath(each, zkfc, [active]));
+  if (of === 'abort') return latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]));
+  return (
+    latest((each) => of === 'request' && each.fault?.fault.type === 'hold' && affectsRole(each, active)) ??
+    latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
+    tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??
+    latest((each) => zkfc !== undefined && [zkfc, ...servers].some((from) => isOnPath(each, from, servers)))
+  );
+}

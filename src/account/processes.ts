@@ -1,0 +1,52 @@
+/** Follows the processes of a nameservice as they end, freeze and return. */
+import { withDisturbance, withEnded } from './disturbances.js';
+import { begin } from './phases.js';
+import { inForce } from './reach.js';
+import { memberOf, type Account } from './state.js';
+import { book, bookForActive, checkEnsemble, endTimer } from './waits.js';
+
+export interface ProcessEnd {
+  readonly text: string;
+  readonly atMs: number;
+  /** The process ended by itself, so the cause is elsewhere. */
+  readonly isAbort?: boolean;
+}
+
+export function processEnded(account: Account, role: string, { text, atMs, isAbort = false }: ProcessEnd): Account {
+  const isDown = inForce(account).some((each) => each.role === role && each.kind === 'down');
+  if (memberOf(account, role) === undefined || isDown) return account;
+  const { active, lock, running } = account;
+  const noticed = (each: Account): Account =>
+    role === active || role === lock?.zkfc
+      ? begin(each, { of: !isAbort ? 'health' : role === active ? 'abort' : 'session', text, atMs })
+      : each;
+  const isFenced =
+    running !== undefined && role === active && account.timers.some(({ timer }) => timer === 'fence-method');
+  let next = forgetProcess(account, role, atMs);
+  next = withDisturbance(isAbort ? noticed(next) : next, { kind: 'down', role, text, atMs }, !isAbort && !isFenced);
+  next = checkEnsemble(noticed(next), atMs);
+  return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, ...lock } } : next;
+}
+
+function forgetProcess(account: Account, role: string, atMs: number): Account {
+  const next = account.timers
+    .filter((timer) => timer.role === role)
+    .reduce((each, timer) => endTimer(each, timer, atMs, false), account);
+  return { ...next, facts: new Map(next.facts).set(role, {}) };
+}
+
+export function processStalled(account: Account, role: string, kind: 'paused' | 'silent', atMs: number): Account {
+  if (memberOf(account, role) === undefined || inForce(account).some((each) => each.role === role)) return account;
+  const text = `${role} ${kind === 'paused' ? 'paused' : 'stopped answering'}`;
+  return checkEnsemble(withDisturbance(account, { kind, role, text, atMs }, kind === 'paused'), atMs);
+}
+
+export function processRuns(account: Account, role: string, atMs: number): Account {
+  const absence = inForce(account).find((each) => each.role === role);
+  if (absence === undefined) return account;
+  const next = withEnded(account, atMs, (each) => each.role === role);
+  if (absence.kind !== 'paused') return next;
+  const span = { fromMs: absence.atMs, toMs: atMs, text: `${role} was paused` };
+  if (role === account.running?.to || role === account.lock?.zkfc) return book(next, span);
+  return checkEnsemble(role === account.active ? bookForActive(next, span) : next, atMs);
+}

@@ -1,0 +1,82 @@
+/** The present moment of an account: the failover that is running, and what the nameservice is waiting for. */
+import { awaitedText } from '../base/event-text.js';
+import { SESSION_TIMEOUT } from '../base/timer-keys.js';
+import { threatOf } from './cause.js';
+import { PHASES, type Phase } from './failover.js';
+import { takeoverFrom } from './phases.js';
+import { heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
+import { factsOf, membersOf, type Account } from './state.js';
+import { isPast, type Setback, type Takeover } from './takeover.js';
+import { blockingTimer } from './waits.js';
+
+export interface Progress {
+  readonly takeover: Takeover;
+  readonly phase: Phase;
+  readonly phaseBeganMs: number;
+  /** False if the active NameNode is lost but nothing can replace it without a repair or a command. */
+  readonly isUnderWay: boolean;
+}
+
+export interface Wait {
+  readonly text: string;
+  /** `timeoutMs` is 0 if there is no limit or it is not known. */
+  readonly timer?: { readonly startedMs: number; readonly timeoutMs: number; readonly key?: string };
+  /** ZooKeeper counts from the last heartbeat, which no event reports. */
+  readonly isApproximate?: boolean;
+}
+
+/** Undefined while nothing threatens the active NameNode. Before the first symptom, healing the fault withdraws it. */
+export function progressOf(account: Account): Progress | undefined {
+  const threat = account.running === undefined ? threatOf(account) : undefined;
+  const takeover = threat === undefined ? account.running : takeoverFrom(account, threat);
+  if (takeover === undefined) return undefined;
+  const next = PHASES.find((each) => !isPast(takeover, each)) ?? 'serve';
+  const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
+  return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: canProceed(account, takeover) };
+}
+
+const hasQuorum = (account: Account): boolean =>
+  membersOf(account, 'zookeeper').length === 0 || quorumOf(account).length > 0;
+
+function canProceed(account: Account, takeover: Takeover): boolean {
+  const disturbances = inForce(account);
+  if (takeover.to !== undefined && blockingTimer(account) !== undefined) return true;
+  if (!account.isAutomatic) return takeover.to !== undefined && !isHalted(disturbances, takeover.to);
+  return (
+    hasQuorum(account) &&
+    membersOf(account, 'namenode').some(
+      ({ id, zkfc }) =>
+        !isHalted(disturbances, id) && !factsOf(account, zkfc).hasLeft && heartbeatBlocker(account, zkfc) === undefined,
+    )
+  );
+}
+
+/** `sessionTimeoutOf` gives the negotiated timeout of the lock's session, which may predate the account. */
+export function waitOf(
+  account: Account,
+  sessionTimeoutOf: (session: bigint | undefined) => number | undefined = () => undefined,
+): Wait | undefined {
+  const timer = blockingTimer(account);
+  if (timer !== undefined) return { text: `${timer.role} is waiting for ${awaitedText(timer)}`, timer };
+  const { lock, leader, leaderSinceMs = -Infinity } = account;
+  const progress = progressOf(account);
+  if (progress === undefined || !account.isAutomatic || !hasQuorum(account)) return undefined;
+  const isLeaderLost = leader !== undefined && !quorumOf(account).some(({ id }) => id === leader);
+  if (isLeaderLost || account.leaderlessMs !== undefined) return { text: 'Waiting for ZooKeeper to elect a leader' };
+  if (lock === undefined) return undefined;
+  const silentMs = lockSilentSince(account);
+  if (silentMs === undefined)
+    return isPast(progress.takeover, 'expire') ? undefined : { text: `${lock.zkfc} still holds the lock` };
+  // A new leader starts the timeout of every session again.
+  const startedMs = Math.max(silentMs, leaderSinceMs);
+  return {
+    text: `Waiting for the ZooKeeper session of ${lock.zkfc} to expire`,
+    timer: { startedMs, timeoutMs: sessionTimeoutOf(lock.session) ?? 0, key: SESSION_TIMEOUT },
+    isApproximate: true,
+  };
+}
+
+export function setbackText({ step, target, reason, count }: Setback): string {
+  const often = count === 1 ? 'once' : `${count} times`;
+  return `${step === 'fencing' ? 'Fencing' : 'Promotion'} of ${target} failed ${often}: ${reason}`;
+}

@@ -1,0 +1,91 @@
+/** Which roles can still talk to each other under a set of disturbances. */
+import {
+  diskState,
+  isRefused,
+  isUnresolved,
+  linkState,
+  silencing,
+  SOUND_LINK,
+  type Place,
+} from '../base/fault-policy.js';
+import { memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+
+export const placeOf = ({ id, host }: Member): Place => ({ role: id, host });
+
+export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
+  disturbances.filter(({ endedMs }) => endedMs === undefined);
+
+/** Silence does not count: it shows only that an observer cannot reach the role. */
+export const isHalted = (disturbances: readonly Disturbance[], id: string | undefined): boolean =>
+  disturbances.some(({ kind, role }) => role === id && (kind === 'down' || kind === 'paused'));
+
+export function reaches(disturbances: readonly Disturbance[], a: Member, b: Member): boolean {
+  if (isHalted(disturbances, b.id)) return false;
+  const faults = disturbances.flatMap(({ fault }) => fault ?? []);
+  return !linkState(faults, placeOf(a), placeOf(b)).cut && !linkState(faults, placeOf(b), placeOf(a)).cut;
+}
+
+export function canWrite(disturbances: readonly Disturbance[], member: Member): boolean {
+  const disk = diskState(
+    disturbances.flatMap(({ fault }) => fault ?? []),
+    placeOf(member),
+  );
+  return disk.failure === undefined && !disk.failingSync;
+}
+
+/** Whether the disturbance affects the link between two roles in any way. */
+export function affectsLink({ fault }: Disturbance, a: Member, b: Member): boolean {
+  if (fault === undefined) return false;
+  const [faults, from, to] = [[fault], placeOf(a), placeOf(b)];
+  return (
+    linkState(faults, from, to) !== SOUND_LINK ||
+    linkState(faults, to, from) !== SOUND_LINK ||
+    silencing(faults, from, to).length > 0 ||
+    isUnresolved(faults, from, [to]) ||
+    b.ports.some((port) => isRefused(faults, from, to, port))
+  );
+}
+
+/** Whether the disturbance affects a role's process or disk. */
+export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, kind }: Member): boolean {
+  const fault = inForce?.fault;
+  if (fault === undefined) return role === id;
+  if (!('on' in fault) || fault.type === 'clock' || fault.type === 'unsyncedLost') return false;
+  if (kind === 'zkfc' || (fault.type === 'hold' && kind !== 'namenode')) return false;
+  return fault.on.some((party) => party === id || party === host || party === '*');
+}
+
+/** The ZooKeeper servers that run and reach a majority. */
+export function quorumOf(account: Account, disturbances: readonly Disturbance[] = inForce(account)): readonly Member[] {
+  const servers = membersOf(account, 'zookeeper');
+  return servers.filter(
+    (server) =>
+      !isHalted(disturbances, server.id) &&
+      2 * servers.filter((peer) => reaches(disturbances, server, peer)).length > servers.length,
+  );
+}
+
+/** The disturbance with which `holds` became true, if it is true of all of them together. */
+export function tippingPoint(
+  disturbances: readonly Disturbance[],
+  holds: (some: readonly Disturbance[]) => boolean,
+): Disturbance | undefined {
+  return holds(disturbances) ? disturbances.find((_, index) => holds(disturbances.slice(0, index + 1))) : undefined;
+}
+
+/** What keeps a ZKFC's heartbeats from a working ensemble, so that its session will expire. */
+export function heartbeatBlocker(account: Account, id: string | undefined): Disturbance | undefined {
+  const zkfc = memberOf(account, id);
+  const disturbances = inForce(account);
+  if (zkfc === undefined || disturbances.length === 0) return undefined;
+  return tippingPoint(disturbances, (some) => {
+    if (isHalted(some, id)) return true;
+    const quorum = quorumOf(account, some);
+    return quorum.length > 0 && !quorum.some((server) => reaches(some, zkfc, server));
+  });
+}
+
+/** Since when the lock's session has had no heartbeats, if that is known. */
+export function lockSilentSince(account: Account): number | undefined {
+  return account.lock?.orphanedMs ?? heartbeatBlocker(account, account.lock?.zkfc)?.atMs;
+}

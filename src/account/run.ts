@@ -1,0 +1,55 @@
+/** The account of a whole run, from evidence that was collected from several sources. */
+import type { ClusterMap } from '../base/cluster-map.js';
+import { isProgressEvent, type StampedEvent } from '../base/events.js';
+import type { ServiceState } from '../observe/cluster-state.js';
+import type { Entry } from '../recorder/entry.js';
+import type { Acknowledged } from '../workload/writer.js';
+import { foldEntry, foldObservation, foldWrite } from './account.js';
+import { progressOf, type Progress } from './progress.js';
+import { newAccount, type Account, type Injection } from './state.js';
+import type { Promoted } from './takeover.js';
+
+export type Evidence =
+  | Entry
+  | ({ readonly kind: 'injection'; readonly wallMs: number } & Omit<Injection, 'atMs'>)
+  /** An HDFS write that the NameNode `by` acknowledged. */
+  | { readonly kind: 'write'; readonly wallMs: number; readonly by: string | undefined };
+
+export interface RunFailovers {
+  readonly finished: readonly Promoted[];
+  readonly unfinished: Progress | undefined;
+}
+
+export const eventEvidence = (event: StampedEvent): Evidence => ({
+  kind: 'event',
+  event,
+  role: event.role,
+  wallMs: event.wallMs,
+});
+
+export const writeEvidence = ({ by, ackedAtMs }: Acknowledged): Evidence => ({ kind: 'write', by, wallMs: ackedAtMs });
+
+export interface RunStart {
+  readonly startedAtMs: number;
+  /** The state in which the run began. */
+  readonly before?: Pick<ServiceState, 'active' | 'lockHolder'> | undefined;
+}
+
+/** Evidence with equal times keeps its order. Of the time before the run, only faults and timers count. */
+export function accountOfRun(
+  map: ClusterMap,
+  { startedAtMs, before }: RunStart,
+  evidence: readonly Evidence[],
+): RunFailovers {
+  let account: Account = { ...newAccount(map), settledMs: startedAtMs };
+  if (before !== undefined) account = foldObservation(account, before);
+  const finished = new Map<number, Promoted>();
+  for (const each of evidence.toSorted((a, b) => a.wallMs - b.wallMs)) {
+    if (each.wallMs < startedAtMs && each.kind === 'event' && !isProgressEvent(each.event)) continue;
+    if (each.kind === 'injection') account = { ...account, injection: { ...each, atMs: each.wallMs } };
+    else if (each.kind === 'write') account = foldWrite(account, each.by, each.wallMs);
+    else account = foldEntry(account, each);
+    if (account.last !== undefined) finished.set(account.last.promotedMs, account.last);
+  }
+  return { finished: [...finished.values()], unfinished: progressOf(account) };
+}

@@ -1,0 +1,111 @@
+/** What the account of one nameservice remembers. It is immutable plain data of bounded size. */
+import { controllerOf, mappedRoles, seenBy, type ClusterMap, type MappedRole } from '../base/cluster-map.js';
+import type { LabEvent } from '../base/events.js';
+import type { FaultInForce, Party } from '../base/fault.js';
+import type { Span } from './ledger.js';
+import type { Cause, Promoted, Takeover } from './takeover.js';
+
+export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports'> {
+  /** A NameNode's ZKFC. */
+  readonly zkfc?: string | undefined;
+}
+
+/** A step of a drill or campaign, reported just before it acts. */
+export interface Injection {
+  readonly atMs: number;
+  readonly text: string;
+  /** The roles and hosts that it affects, if they are known. */
+  readonly targets?: readonly Party[] | undefined;
+}
+
+/** A fault, or processes that do not run or answer. */
+export interface Disturbance extends Cause {
+  readonly kind: 'down' | 'paused' | 'silent' | 'fault';
+  readonly role?: string;
+  readonly fault?: FaultInForce;
+  readonly endedMs?: number;
+}
+
+export type RunningTimer = Omit<Extract<LabEvent, { type: 'TimerStarted' }>, 'type' | 'elapsedMs'> & {
+  readonly role: string;
+  readonly startedMs: number;
+};
+
+export interface Lock {
+  readonly zkfc: string;
+  readonly session: bigint | undefined;
+  /** When the process that owned the session ended. A restarted ZKFC does not resume it. */
+  readonly orphanedMs?: number;
+}
+
+/** What a role's current process has reported. */
+export interface RoleFacts {
+  /** A NameNode believes that it is active. */
+  readonly isActive?: boolean;
+  /** When a NameNode last entered safe mode. */
+  readonly safeModeMs?: number;
+  /** A ZKFC has left the election. */
+  readonly hasLeft?: boolean;
+  readonly joinedMs?: number;
+  /** A ZKFC's latest fencing wait ended with a timeout. */
+  readonly hasTimedOut?: boolean;
+  /** A ZooKeeper server is looking for a leader. */
+  readonly isLooking?: boolean;
+}
+
+export interface Account {
+  readonly members: readonly Member[];
+  readonly isAutomatic: boolean;
+  readonly facts: ReadonlyMap<string, RoleFacts>;
+  /** The NameNode that was promoted last. */
+  readonly active?: string | undefined;
+  readonly lock?: Lock | undefined;
+  /** Since when no session has held the lock. */
+  readonly unlockedMs?: number | undefined;
+  /** The ZooKeeper server that became leader last. */
+  readonly leader?: string;
+  readonly leaderSinceMs?: number;
+  /** Since when a majority of the ZooKeeper servers has been down or looking for a leader. */
+  readonly leaderlessMs?: number | undefined;
+  /** Those in force and the latest that have ended, oldest first. */
+  readonly disturbances: readonly Disturbance[];
+  /** The latest step. `isSeen` means that an event has shown its effect. */
+  readonly injection?: (Injection & { readonly isSeen?: boolean }) | undefined;
+  readonly timers: readonly RunningTimer[];
+  /** The latest waits, because a failover begins before its first symptom. */
+  readonly spans: readonly Span[];
+  /** The end of the previous failover. The next one cannot begin earlier. */
+  readonly settledMs: number;
+  readonly running?: Takeover | undefined;
+  readonly last?: Promoted | undefined;
+}
+
+export function accountOfMembers(members: readonly Member[], isAutomatic: boolean): Account {
+  return { members, isAutomatic, facts: new Map(), disturbances: [], timers: [], spans: [], settledMs: -Infinity };
+}
+
+export function newAccount(map: ClusterMap, nameservice: string = map.nameservice): Account {
+  const own = seenBy(map, nameservice);
+  const members = mappedRoles(own)
+    .filter(({ kind }) => kind !== 'datanode')
+    .map((role) => (role.kind === 'namenode' ? { ...role, zkfc: controllerOf(own, role.id)?.id } : role));
+  return accountOfMembers(members, own.automaticFailover);
+}
+
+export const memberOf = ({ members }: Account, id: string | undefined): Member | undefined =>
+  members.find((member) => member.id === id);
+
+export const membersOf = ({ members }: Account, kind: Member['kind']): readonly Member[] =>
+  members.filter((member) => member.kind === kind);
+
+export const activeZkfcOf = (account: Account): string | undefined => memberOf(account, account.active)?.zkfc;
+
+export const factsOf = ({ facts }: Account, id: string | undefined): RoleFacts => facts.get(id ?? '') ?? {};
+
+export function withFacts(account: Account, id: string, change: RoleFacts): Account {
+  return { ...account, facts: new Map(account.facts).set(id, { ...factsOf(account, id), ...change }) };
+}
+
+export function withRunning(account: Account, change: (running: Takeover) => Takeover): Account {
+  return account.running === undefined ? account : { ...account, running: change(account.running) };
+}

@@ -1,0 +1,103 @@
+/** A takeover is one failover while it is being recorded. Its phases are only ever appended. */
+import { PHASES, type Failover, type FailoverTimes, type FencingRun, type Phase } from './failover.js';
+import { newLedger, type Delay, type ExpiredTimer, type Ledger } from './ledger.js';
+
+export interface Cause {
+  /** Such as `nn1 killed` or `m1 lost power`. */
+  readonly text: string;
+  readonly atMs: number;
+  /** The step of a drill or campaign that injected it. */
+  readonly step?: string | undefined;
+  /** No fault is known, and `text` describes the first symptom. */
+  readonly isSymptom?: boolean;
+}
+
+export interface EndedPhase {
+  readonly phase: Phase;
+  readonly beganMs: number;
+  readonly endedMs: number;
+  readonly waits: readonly ExpiredTimer[];
+  readonly delays: readonly Delay[];
+  readonly unexplainedMs: number;
+}
+
+/** The last failed attempt to take over, unless a later attempt has got further. */
+export interface Setback {
+  readonly step: 'fencing' | 'promotion';
+  readonly target: string;
+  readonly reason: string;
+  readonly count: number;
+}
+
+/** Times are those of the wall clock. */
+export interface Takeover {
+  /** Undefined if no NameNode was known to be active. */
+  readonly from: string | undefined;
+  /** The latest candidate, until `promotedMs` is set. */
+  readonly to?: string | undefined;
+  readonly beganMs: number;
+  readonly cause: Cause;
+  readonly phases: readonly EndedPhase[];
+  /** The waits since the end of the last phase. */
+  readonly ledger: Ledger;
+  /** How the session that held the lock ended, if ZooKeeper reported it. */
+  readonly release?: 'expired' | 'closed';
+  readonly fencing: readonly FencingRun[];
+  readonly setback?: Setback | undefined;
+  readonly promotedMs?: number;
+  /** When the new active first acknowledged a write. */
+  readonly servedMs?: number;
+}
+
+export function newTakeover(from: string | undefined, cause: Cause, beganMs: number): Takeover {
+  return { from, cause, beganMs, phases: [], ledger: newLedger(beganMs), fencing: [] };
+}
+
+/** Whether `phase` has ended or was skipped. */
+export function isPast(takeover: Takeover | undefined, phase: Phase): boolean {
+  return takeover?.phases.some((ended) => PHASES.indexOf(ended.phase) >= PHASES.indexOf(phase)) ?? false;
+}
+
+/** Gives the time since the last phase to `phase`. A retry of an earlier step counts into the current phase. */
+export function endPhase(takeover: Takeover, phase: Phase, atMs: number): Takeover {
+  if (isPast(takeover, phase)) return takeover;
+  const { beganMs, lastMs, waits, delays, explainedMs } = takeover.ledger;
+  const endedMs = Math.max(lastMs, atMs);
+  const unexplainedMs = Math.max(0, endedMs - beganMs - explainedMs);
+  const ended = { phase, beganMs, endedMs, waits, delays, unexplainedMs };
+  return { ...takeover, phases: [...takeover.phases, ended], ledger: newLedger(endedMs) };
+}
+
+/** The lengths of the phases that have ended. */
+export function timesOf({ beganMs, phases, ledger }: Takeover): FailoverTimes {
+  const lengths = PHASES.map((name) => {
+    const ended = phases.find(({ phase }) => phase === name);
+    return [name, ended && ended.endedMs - ended.beganMs];
+  });
+  return { totalMs: ledger.beganMs - beganMs, phases: Object.fromEntries(lengths) };
+}
+
+export type Promoted = Takeover & { readonly to: string; readonly promotedMs: number };
+
+/** The stored form. `sourceOf` says where a timer's value comes from. */
+export function failoverOf(
+  takeover: Promoted,
+  startedAtMs: number,
+  sourceOf: (timer: ExpiredTimer) => string,
+): Failover {
+  const { from, to, beganMs, cause, phases, fencing, servedMs } = takeover;
+  return {
+    from,
+    to,
+    beganMs: beganMs - startedAtMs,
+    cause: cause.step,
+    times: timesOf(takeover),
+    waits: phases.flatMap(({ phase, waits }) =>
+      waits.map((wait) => ({ phase, ...wait, waitedMs: Math.round(wait.waitedMs), source: sourceOf(wait) })),
+    ),
+    writeAcknowledged: servedMs !== undefined,
+    delays: phases.flatMap(({ phase, delays }) => delays.map(({ text, ms }) => ({ phase, text, ms: Math.round(ms) }))),
+    unexplainedMs: Object.fromEntries(phases.map(({ phase, unexplainedMs }) => [phase, Math.round(unexplainedMs)])),
+    fencing,
+  };
+}

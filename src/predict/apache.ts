@@ -1,0 +1,62 @@
+/** What simulated runs cannot show: where Apache's programs take longer, and keys that matter only there or under load. */
+import type { LoadedConfiguration } from '../config/hadoop/load.js';
+import type { Phase } from '../account/failover.js';
+import type { FailureName } from './failure-name.js';
+import { failureOf } from './failure.js';
+
+/** Keys that have no effect in a simulated run, which has few edits and detects a broken connection at once. */
+export function unseenKeys(failure: FailureName, phase: Phase): readonly string[] {
+  if (phase === 'catchUp' && failureOf(failure).measured === 'takeover')
+    return ['dfs.ha.tail-edits.period', 'dfs.ha.log-roll.period'];
+  return phase === 'detect' && failure === 'active-killed' ? ['ha.health-monitor.check-interval.ms'] : [];
+}
+
+/** What Apache's programs add to a simulated time, for this reason. */
+export interface Addition {
+  readonly phase: Phase;
+  readonly leastMs: number;
+  readonly mostMs: number;
+  readonly why: string;
+}
+
+/** Measured beside Apache's cluster: what a JVM takes that runs through becoming active for the first time. */
+const FIRST_TIME: Addition = {
+  phase: 'serve',
+  leastMs: 300,
+  mostMs: 1200,
+  why: 'the first transition to active is slower in a JVM that has not warmed up (measured)',
+};
+
+export function additionsOf(failure: FailureName, conf: LoadedConfiguration): readonly Addition[] {
+  switch (failure) {
+    case 'active-killed':
+      return [
+        {
+          phase: 'detect',
+          leastMs: 0,
+          mostMs: conf.getTimeMs('ha.health-monitor.check-interval.ms'),
+          why: 'Hadoop detects a broken connection at the next health check; the lab detects it at once',
+        },
+        FIRST_TIME,
+      ];
+    case 'zookeeper-leader-killed':
+      return [
+        {
+          phase: 'serve',
+          leastMs: 300,
+          mostMs: 1500,
+          why: 'Apache ZooKeeper waits longer between election rounds (measured)',
+        },
+      ];
+    case 'journal-majority-dark':
+      return [];
+    default:
+      return [FIRST_TIME];
+  }
+}
+
+/** What decides when an application writes again that was connected to the lost NameNode. */
+export const APPLICATION_KEYS: readonly string[] = [
+  'ipc.client.rpc-timeout.ms',
+  'dfs.client.failover.sleep.base.millis',
+];
