@@ -1,6 +1,7 @@
 /** Tests a client: repeats a user's command as the workload of drills, each in a private lab. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { CALL_LOG_VARIABLE } from '../base/call-log.js';
 import { LabError } from '../base/errors.js';
 import type { ScriptMode } from '../base/user-script.js';
 import { TASK_MARK } from '../cluster/process/strays.js';
@@ -17,6 +18,7 @@ import {
 } from '../report/client-test.js';
 import type { RunResult } from '../report/result.js';
 import { clientEnvironment } from './client-environment.js';
+import { readCallTimes } from './client-test-calls.js';
 import { CommandRunner } from './client-test-command.js';
 import { runLive } from './drill-live.js';
 import { expandDrillSets, findDrill } from './drills.js';
@@ -108,6 +110,8 @@ async function runOne(
   const startedAtMs = Date.now();
   const runs: CommandRun[] = [];
   let [faultAtMs, healedAtMs] = [Infinity, Infinity];
+  let faultEndMs = -Infinity;
+  let callsAtMs: readonly number[] = [];
   let [closed, hasFailed] = [false, false];
   const runner = new CommandRunner(command, timeoutMs);
   const close = (): void => {
@@ -134,7 +138,7 @@ async function runOne(
   signal?.addEventListener('abort', close);
   try {
     result = await runLive(drill, {
-      env,
+      env: { ...env, [CALL_LOG_VARIABLE]: '1' },
       dir,
       signal,
       notice,
@@ -144,15 +148,21 @@ async function runOne(
       onStep(_text, index) {
         if (drill.steps[index]?.action.does !== 'wait') faultAtMs = Math.min(faultAtMs, performance.now());
       },
+      onStepDone({ index }) {
+        const step = drill.steps[index];
+        if (step?.action.does !== 'wait')
+          faultEndMs = Math.max(faultEndMs, performance.now() + (step?.forMs ?? Infinity));
+      },
       async alongside(lab, described) {
         const labEnv = clientEnvironment(lab, described, env);
         while (runs.length < HEALTHY_RUNS) if (!succeeded(await runOnce(labEnv))) throw new HealthyRunError();
         const repeating = repeat(labEnv);
         repeating.catch(() => {}); // `finish` reports it
         return {
-          finish() {
+          async finish() {
             healedAtMs = performance.now();
-            return repeating;
+            await repeating;
+            callsAtMs = readCallTimes(lab.dir);
           },
         };
       },
@@ -168,7 +178,7 @@ async function runOne(
   return {
     drill: drill.name,
     title: drill.title,
-    ...judgeRuns({ runs, faultAtMs, healedAtMs, longestFaultMs, drill: result }),
+    ...judgeRuns({ runs, callsAtMs, faultAtMs, faultEndMs, healedAtMs, longestFaultMs, drill: result }),
     startedAtMs,
     durationMs: Date.now() - startedAtMs,
   };

@@ -1,6 +1,7 @@
 /** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
 import { durationText } from '../base/duration.js';
 import type { RunResult } from '../report/result.js';
+import { plural } from '../report/words.js';
 
 export class Tally {
   readonly drill: string;
@@ -9,6 +10,7 @@ export class Tally {
   /** Of simulated runs, which end in any order, that of the lowest seed. */
   first: RunResult | undefined;
   #kind = 'live';
+  #openOutages = 0;
   readonly #outagesMs: number[] = [];
 
   constructor(drill: string) {
@@ -19,7 +21,8 @@ export class Tally {
     const { mode, client, verdict, seed = 0 } = result;
     this.runs++;
     if (mode === 'sim') this.#kind = 'simulated';
-    if (client?.longestOutageMs !== undefined) this.#outagesMs.push(client.longestOutageMs);
+    if (client?.outageOpen === true) this.#openOutages++;
+    else if (client?.longestOutageMs !== undefined) this.#outagesMs.push(client.longestOutageMs);
     if (verdict === 'passed') return;
     this.failed++;
     if (this.first === undefined || seed < (this.first.seed ?? 0)) this.first = result;
@@ -33,10 +36,11 @@ export class Tally {
         ? ''
         : `; longest outage ${durationText(outages[Math.floor(outages.length / 2)]!)} ` +
           `(median; ${durationText(outages[0]!)} to ${durationText(outages.at(-1)!)})`;
+    const open = this.#openOutages === 0 ? '' : `; outage still open at the end of ${plural(this.#openOutages, 'run')}`;
     const verdict =
       this.first === undefined
         ? 'all passed'
         : `${this.failed} failed; to repeat the first failure: ${this.first.repeat}`;
-    return `${this.drill}: ${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}, ${verdict}${spread}`;
+    return `${this.drill}: ${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}, ${verdict}${spread}${open}`;
   }
 }

@@ -28,6 +28,7 @@ import type { ServicePolicy } from '../wire/hadoop/rpc/service-authorization.js'
 import { noSite, type Site } from './site.js';
 import { bad, listed, storageConfigFrom, type StorageConfig } from './storage-config.js';
 import { trashConfigFrom, type TrashConfig } from './trash-emptier.js';
+import { CALL_LOG_PROPERTY } from '../base/call-log.js';
 
 /** Another NameNode of the nameservice. */
 export interface PeerNameNode {
@@ -113,6 +114,8 @@ export interface NameNodeConfig extends StorageConfig {
   readonly services: ServicePolicy | undefined;
   /** Undefined: nobody wants hdfs-audit.log. */
   readonly audit: Audit | undefined;
+  /** Records that a client's call has arrived. Defined only during a client test. */
+  readonly callLog: (() => void) | undefined;
   /** dfs.namenode.top.*; undefined: not counted. */
   readonly top: { readonly minutes: readonly number[]; readonly users: number } | undefined;
   /** hadoop.security.groups.cache.secs: how long a user's groups are taken for what they were. */
@@ -230,6 +233,7 @@ export function nameNodeConfigFrom(conf: Configuration, options: NameNodeConfigO
     services: servicePolicy(conf, (options.site ?? noSite).readFile),
     groupsKeptMs: conf.getInt('hadoop.security.groups.cache.secs') * 1000,
     audit: auditFrom(conf, options.site ?? noSite),
+    callLog: conf.systemProperty(CALL_LOG_PROPERTY) === undefined ? undefined : options.site?.openCallLog?.(),
     top: topFrom(conf),
     reread: options.reread,
     // Made when somebody asks: eight hundred keys, each expanded.

@@ -91,6 +91,7 @@ export class NameNodeCore {
       hostName: config.rpc.host,
       counts: () => this.blocks.reported,
       liveDataNodes: () => this.blocks.nodes.liveCount,
+      entered: (reason) => host.emit({ type: 'SafeModeEntered', reason }),
       left: () => {
         host.emit({ type: 'SafeModeLeft' });
         this.blocks.redundancy.start();

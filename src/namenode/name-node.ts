@@ -28,6 +28,7 @@ import { datanodeCalls, lifelineCalls } from './rpc/datanode-calls.js';
 import { Gate } from './rpc/gate.js';
 import { haCalls } from './rpc/ha-calls.js';
 import { localCalls } from './rpc/local-calls.js';
+import { loggedCalls } from './rpc/logged-calls.js';
 import { namenodeCalls } from './rpc/namenode-calls.js';
 import { reconfigurationCalls } from './rpc/reconfiguration-calls.js';
 import { refreshCalls } from './rpc/refresh-calls.js';
@@ -149,7 +150,7 @@ function clientPorts(core: NameNodeCore, gate: Gate, web: WebFace): ClientPorts 
       if (core.rpcServers.length > 0 || lifetime.isEnding) return;
       web.attach(core);
       web.serveClients(localCalls(audited(core, calls, 'webhdfs')));
-      core.rpcServers = await openRpc(host, core, gate, held.queueing(audited(core, calls, 'rpc')));
+      core.rpcServers = await openRpc(host, core, gate, loggedCalls(core, held.queueing(audited(core, calls, 'rpc'))));
       host.log.info(`NameNode RPC up at: ${config.rpc.host}:${config.rpc.port}`);
       if (lifetime.isEnding) await close();
     },

@@ -18,6 +18,8 @@ export interface SafeModeParts {
   readonly counts: () => { readonly total: number; readonly safe: number };
   /** Goes through all of them: not to be asked for each replica. */
   readonly liveDataNodes: () => number;
+  /** Called when a reason for it arises. A start counts only if safe mode outlasts the loading of the edits. */
+  readonly entered: (reason: 'startup' | 'manual' | 'resources') => void;
   /** Called each time it ends. */
   readonly left: () => void;
 }
@@ -81,7 +83,9 @@ export class SafeMode {
     // Whoever wants no blocks to be waited for wants no extension behind them either.
     if (this.#parts.config.threshold <= 0 && this.#isMet) this.#end();
     else this.counted();
-    if (this.isOn) this.#parts.log.info(`STATE* Safe mode ON. \n${this.tip}`);
+    if (!this.isOn) return;
+    this.#parts.log.info(`STATE* Safe mode ON. \n${this.tip}`);
+    this.#parts.entered('startup');
   }
 
   /** Some count has changed. Called for each replica that is reported. */
@@ -125,6 +129,7 @@ export class SafeMode {
 
   /** `noRoom`: there is too little for edits. What was entered by hand ends by hand. */
   enter(why: 'byHand' | 'noRoom' = 'byHand'): void {
+    if (this.#entered === undefined) this.#parts.entered(why === 'byHand' ? 'manual' : 'resources');
     if (why === 'byHand' || this.#entered === undefined) this.#entered = why;
   }
 
@@ -133,6 +138,7 @@ export class SafeMode {
   }
 
   hold(): void {
+    if (!this.#held) this.#parts.entered('manual');
     this.#held = true;
   }
 

@@ -14,6 +14,8 @@ export interface Site {
   writeLogFile(name: string, text: string): Promise<void>;
   /** Adds lines to a file there; undefined where there is none. */
   appendLog?(name: string): (line: string) => void;
+  /** Returns a function that adds the current time to the call log (base/call-log.ts). */
+  openCallLog?(): () => void;
   /** Of hadoop.log.dir, by name. */
   logFiles(): Promise<readonly LogFile[]>;
 }

@@ -43,7 +43,7 @@ export interface RunSummary {
   readonly id: string;
   readonly verdict: 'passed' | 'failed' | 'broken';
   readonly durationMs: number;
-  readonly client: { readonly longestOutageMs: number } | undefined;
+  readonly client: { readonly longestOutageMs: number; readonly outageOpen?: boolean } | undefined;
 }
 
 /** How far a run has come: kept here, since its entries cannot be read while they are written. */

@@ -9,6 +9,8 @@ interface Acks {
 }
 
 export interface ClientStory {
+  /** The service whose writes these are, if the result names it. */
+  readonly service?: string | undefined;
   readonly acks: readonly Acks[];
   readonly failuresMs: readonly number[];
   /** The longest first. */
@@ -18,6 +20,8 @@ export interface ClientStory {
 export interface Gap {
   readonly fromMs: number;
   readonly toMs: number;
+  /** The run ended at `toMs`, and the outage did not. */
+  readonly open?: boolean;
 }
 
 /** Gaps worth a mark, so many. */

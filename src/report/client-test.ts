@@ -23,8 +23,9 @@ export interface ClientDrillResult {
   readonly drill: string;
   readonly title: string;
   /**
-   * `survived`: every run exited with code 0 within the timeout, including one that started after the lab was healed.
-   * `failed`: a run that ended after the first fault did not. `inconclusive`: the client was not tested; see `error`.
+   * `survived`: every run exited with code 0 within the timeout, including one that started after the lab was healed,
+   * and the command called HDFS during the fault.
+   * `failed`: a run that ended after the first fault failed. `inconclusive`: the client was not tested; see `error`.
    */
   readonly outcome: 'survived' | 'failed' | 'inconclusive';
   readonly error: string | null;
@@ -37,6 +38,8 @@ export interface ClientDrillResult {
   readonly healthyMs: number | null;
   /** Runs that ended before the first fault, that overlapped the drill, and that started after the lab was healed. */
   readonly runs: { readonly before: number; readonly during: number; readonly after: number; readonly failed: number };
+  /** The command's RPC and WebHDFS calls that reached a NameNode during the fault, including rejected ones. */
+  readonly callsDuringFault: number;
   readonly firstFailure: FailedRun | null;
   /** Reasons to doubt that the drill tested what it describes. */
   readonly warnings: readonly string[];
@@ -58,6 +61,10 @@ export interface Observed {
   readonly runs: readonly CommandRun[];
   /** When the first fault was injected; Infinity if none was. */
   readonly faultAtMs: number;
+  /** When the last fault ended; Infinity if a step has no `for`. */
+  readonly faultEndMs: number;
+  /** When a NameNode received a call of the command. */
+  readonly callsAtMs: readonly number[];
   /** When the drill had ended and the lab was healed; Infinity if that point was not reached. */
   readonly healedAtMs: number;
   /** The longest `for` among the drill's steps. */
@@ -81,16 +88,32 @@ export function judgeRuns(observed: Observed): Judgement {
   const counts = { before: before.length, during: runs.length - before.length - after, after, failed };
   const firstFailure = firstFailureOf(runs);
   const healthyMs = median(before.filter(succeeded).map(({ startMs, endMs }) => Math.round(endMs - startMs)));
-  const error = whyInconclusive(observed, counts, firstFailure);
+  const callsDuringFault = countCallsDuringFault(observed);
+  // A failure needs no call as evidence, because no NameNode records a refused connection.
+  const isIdle = failed === 0 && callsDuringFault === 0;
+  const error = whyInconclusive(observed, counts, firstFailure) ?? (isIdle ? idleText(observed) : null);
   return {
     outcome: error !== null ? 'inconclusive' : failed > 0 ? 'failed' : 'survived',
     error,
     stallMs: error === null && healthyMs !== null ? stallOf(observed, healthyMs) : null,
     healthyMs,
     runs: counts,
+    callsDuringFault,
     firstFailure,
     warnings: error === null ? warningsOf(observed, healthyMs ?? 0) : [],
   };
+}
+
+/** A dead or paused NameNode receives a call only afterwards, so the run that spans the fault's end counts. */
+function countCallsDuringFault({ runs, callsAtMs, faultAtMs, faultEndMs, healedAtMs }: Observed): number {
+  const untilMs = Math.min(healedAtMs, runs.find(({ startMs }) => startMs >= faultEndMs)?.startMs ?? Infinity);
+  return callsAtMs.filter((atMs) => atMs >= faultAtMs && atMs < untilMs).length;
+}
+
+function idleText({ callsAtMs }: Observed): string {
+  return callsAtMs.length === 0
+    ? 'The command made no HDFS call. Make it use $HADOOP_CONF_DIR, $HALAB_NAMENODES or $HALAB_WEBHDFS.'
+    : 'No HDFS call of the command reached a NameNode during the fault. Use a short command that always calls HDFS.';
 }
 
 function firstFailureOf(runs: readonly CommandRun[]): FailedRun | null {

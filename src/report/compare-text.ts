@@ -4,7 +4,7 @@ import { addPhaseBars } from './phase-bars.js';
 import type { ReportedRun } from './recorded.js';
 import { TextPage, type TextStyle } from './text-page.js';
 import { addHeadline } from './text.js';
-import { verdictWord } from './words.js';
+import { verdictWord } from './outcome.js';
 
 /** The JSON rows keep their first names; these are the words that people read. */
 const LABELS: ReadonlyMap<string, string> = new Map([
@@ -32,7 +32,9 @@ export function compareText(a: ReportedRun, b: ReportedRun, style: TextStyle, ve
   for (const [name, { failovers }] of runs)
     for (const failover of failovers) addPhaseBars(page, failover, `${name}: failover`, scaleMs);
   page.gap();
+  const isSplit = a.client?.hdfs !== undefined && b.client?.hdfs !== undefined;
   for (const row of rows) {
+    if (isSplit && row.what === 'acknowledged') continue;
     if (SHOWN_ABOVE.test(row.what) || (row.a === row.b && !verbose)) continue;
     const change = /^[+-]/.test(row.difference) ? ` (${row.difference})` : '';
     page.paragraph('  ', `${label(row.what)}: ${label(row.a)} → ${label(row.b)}${change}`);

@@ -4,6 +4,7 @@ import type { ExpectationResult, RunResult } from './result.js';
 import { PHASES } from '../account/failover.js';
 import { PHASE_WORDS } from './words.js';
 import { pairExpectations } from './pair-expectations.js';
+import { lostCount, outageText, verdictWord } from './outcome.js';
 
 export interface Compared {
   readonly what: string;
@@ -17,16 +18,18 @@ export interface Compared {
 
 export function compareRuns(a: RunResult, b: RunResult): readonly Compared[] {
   const rows: Compared[] = [
-    words('verdict', a.verdict, b.verdict),
+    words('verdict', verdictWord(a), verdictWord(b)),
     words('drill', a.drill, b.drill),
     words('mode', modeOf(a), modeOf(b)),
     words('profile', a.profile, b.profile),
     length('duration', a.durationMs, b.durationMs),
-    length('longest outage', a.client?.longestOutageMs, b.client?.longestOutageMs),
+    a.client?.outageOpen === true || b.client?.outageOpen === true
+      ? incomparable('longest outage', a.client && outageText(a.client), b.client && outageText(b.client))
+      : length('longest outage', a.client?.longestOutageMs, b.client?.longestOutageMs),
     count('acknowledged', a.client?.acknowledged, b.client?.acknowledged),
     count('tried again', a.client?.retried, b.client?.retried),
     count('failed', a.client?.failed, b.client?.failed),
-    count('lost', a.client?.lost.length, b.client?.lost.length),
+    count('lost', a.client && lostCount(a.client), b.client && lostCount(b.client)),
     count('failovers', a.failovers.length, b.failovers.length),
     count('broken promises', a.violations.length, b.violations.length),
   ];
@@ -37,6 +40,10 @@ export function compareRuns(a: RunResult, b: RunResult): readonly Compared[] {
       rows.push(length(`  ${PHASE_WORDS[phase].name}`, first?.phases[phase], second?.phases[phase]));
   }
   for (const pair of pairExpectations(a, b)) rows.push(words(`expected: ${pair.text}`, heldOf(pair.a), heldOf(pair.b)));
+  rows.push(
+    count('acknowledged by HDFS', a.client?.hdfs?.acknowledged, b.client?.hdfs?.acknowledged),
+    count('acknowledged by ZooKeeper', a.client?.zooKeeper?.acknowledged, b.client?.zooKeeper?.acknowledged),
+  );
   return rows.filter((row) => row.a !== NOTHING || row.b !== NOTHING);
 }
 
@@ -58,6 +65,8 @@ const words = (what: string, a: string, b: string): Compared => ({
   difference: a === b ? '' : 'differs',
   percent: '',
 });
+
+const incomparable = (what: string, a = NOTHING, b = NOTHING): Compared => ({ ...words(what, a, b), difference: '' });
 
 const length = (what: string, a: number | undefined, b: number | undefined): Compared =>
   compared(what, a, b, durationText);

@@ -10,6 +10,7 @@ import { waitTexts } from './phase-bars.js';
 import type { Phase, Failover } from '../account/failover.js';
 import { storyOf, type Story } from './story.js';
 import { handoverText, momentText, phasesOf, PHASE_WORDS } from './words.js';
+import { failoverTimeText } from './outcome.js';
 
 /** So many failovers are shown near by; a run that flaps has more. */
 const NEAR_BY = 6;
@@ -72,7 +73,7 @@ function figure(drawn: Figure, label: string, caption: string): string {
 
 function nameOf(failover: Failover, index: number, of: number): string {
   const number = of > 1 ? `failover ${index + 1}` : 'failover';
-  return `${number} ${handoverText(failover)}: ${durationText(failover.times.totalMs)}`;
+  return `${number} ${handoverText(failover)}: ${failoverTimeText(failover)}`;
 }
 
 function wholeSpan(failover: Failover, index: number, of: number): NamedSpan {
@@ -115,7 +116,8 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
       },
     };
   });
-  if (views.length > 0 || client === undefined || client.longestOutageMs < 20) return views;
+  if (views.length > 0 || client === undefined || client.outageOpen === true || client.longestOutageMs < 20)
+    return views;
   const { longestOutageMs, longestOutageAtMs } = client;
   // An outage that is most of the run is near enough in the first picture.
   if (longestOutageMs > story.durationMs / 2) return [];

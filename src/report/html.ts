@@ -12,7 +12,8 @@ import { eventsSection } from './html-events.js';
 import { timelineSection } from './html-timeline.js';
 import { PAGE_SCRIPT } from './page-script.js';
 import { PAGE_STYLE } from './page-style.js';
-import { dateText, handoverText, momentText, plural, verdictWord } from './words.js';
+import { dateText, handoverText, momentText, plural } from './words.js';
+import { lostCount, outageText, remarks, verdictWord, writeCounts } from './outcome.js';
 
 export function htmlReport(
   result: RunResult,
@@ -25,7 +26,7 @@ export function htmlReport(
     head(result, verdict),
     figures(result),
     result.error === undefined || state === 'running' ? '' : `<p class="error">${xmlText(result.error)}</p>`,
-    ...notes.map((note) => `<p class="note">${xmlText(note)}</p>`),
+    ...[...remarks(result), ...notes].map((note) => `<p class="note">${xmlText(note)}</p>`),
     timelineSection(result, entries),
     explanation(result),
     lesson(result),
@@ -85,10 +86,12 @@ type FigureItem = readonly [name: string, value: string, isBad?: boolean];
 function figures({ client, failovers, durationMs }: RunResult): string {
   const items: FigureItem[] = [];
   if (client !== undefined) {
-    items.push(['longest outage', durationText(client.longestOutageMs)]);
-    items.push(['acknowledged writes', client.acknowledged.toLocaleString('en-US')]);
-    items.push(['retried / failed', `${client.retried} / ${client.failed}`]);
-    items.push(['lost', String(client.lost.length), client.lost.length > 0]);
+    const { acknowledged, retried, failed, of = 'acknowledged' } = writeCounts(client);
+    const lostWrites = lostCount(client);
+    items.push(['longest outage', outageText(client), client.outageOpen === true]);
+    items.push([`${of} writes`, acknowledged.toLocaleString('en-US')]);
+    items.push(['retried / failed', `${retried} / ${failed}`]);
+    items.push(['lost', String(lostWrites ?? 'unknown'), lostWrites !== 0]);
   }
   const [only] = failovers;
   if (failovers.length > 1) items.push(['failovers', String(failovers.length)]);
@@ -147,7 +150,7 @@ const SHOWN_LOST = 50;
 
 function lost({ client }: RunResult): string {
   if (client === undefined || client.lost.length === 0) return '';
-  const more = client.lost.length - SHOWN_LOST;
+  const more = (lostCount(client) ?? 0) - SHOWN_LOST;
   const rows = [
     ...client.lost.slice(0, SHOWN_LOST).map((each) => row([[each, 't-bad']])),
     ...(more > 0 ? [row([[`… and ${more} more`, 't-dim']])] : []),

@@ -7,7 +7,9 @@
  */
 import { xmlText } from '../base/xml-text.js';
 import type { ReportedRun } from './recorded.js';
-import { phasesOf, verdictWord } from './words.js';
+import { phasesOf } from './words.js';
+import { isWatch, lostText, remarks, verdictWord } from './outcome.js';
+import type { ClientView } from './result.js';
 
 export interface Case {
   readonly name: string;
@@ -41,7 +43,7 @@ export function junitXml(results: readonly ReportedRun[]): string {
       durationMs: result.durationMs,
       properties: properties(result),
       cases: casesOf(result),
-      output: [...result.explanation, `repeat: ${result.repeat}`].join('\n'),
+      output: [...result.explanation, ...remarks(result), `repeat: ${result.repeat}`].join('\n'),
     })),
   );
 }
@@ -81,8 +83,10 @@ function suite(result: Suite): { text: string; tests: number; failures: number; 
 }
 
 /** A run always has a case: one that was broken before anything was expected, too. */
-function casesOf({ expectations, violations, verdict, error, durationMs, state }: ReportedRun): readonly Case[] {
+function casesOf(run: ReportedRun): readonly Case[] {
+  const { expectations, violations, verdict, error, durationMs, state, client, steps } = run;
   if (state === 'running') return [{ name: 'the drill completes', atMs: durationMs, skipped: true }];
+  if (isWatch(run)) return [{ name: 'no invariant is violated', atMs: durationMs, skipped: true }];
   const cases: Case[] = [
     ...expectations.map(({ text, line, held, atMs, detail }) => ({
       name: line > 0 ? `line ${line}: ${text}` : text,
@@ -95,6 +99,22 @@ function casesOf({ expectations, violations, verdict, error, durationMs, state }
       fault: { element: 'failure' as const, type: 'promise', message },
     })),
   ];
+  if (client !== undefined && client.lost.length > 0) {
+    const fault = {
+      element: 'failure',
+      type: 'lost',
+      message: lostText(client),
+      details: client.lost.join('\n'),
+    } as const;
+    cases.push({ name: 'no acknowledged write is lost', atMs: durationMs, fault });
+  }
+  for (const { line, text, begunMs, error: message } of steps)
+    if (verdict === 'failed' && message !== undefined)
+      cases.push({
+        name: `line ${line}: ${text}`,
+        atMs: begunMs,
+        fault: { element: 'failure', type: 'step', message },
+      });
   if (verdict === 'broken') {
     const message = error ?? 'the drill could not be completed';
     cases.push({ name: 'the drill completes', atMs: durationMs, fault: { element: 'error', type: 'broken', message } });
@@ -119,19 +139,28 @@ function properties(result: ReportedRun): readonly (readonly [string, string])[]
     ['verdict', verdictWord(result, result.state)],
     ['profile', profile],
     ['source', source],
-    ...(client === undefined
-      ? []
-      : ([
-          ['acknowledged', String(client.acknowledged)],
-          ['lost', String(client.lost.length)],
-          ['longestOutageMs', client.longestOutageMs.toFixed(0)],
-        ] as const)),
+    ...(client === undefined ? [] : clientProperties(client)),
+    ...failovers.flatMap(({ writeAcknowledged }, index) =>
+      writeAcknowledged === false ? [[`failover.${index + 1}.writeAcknowledged`, 'false'] as const] : [],
+    ),
     ...failovers.flatMap((failover, index) =>
       phasesOf(failover).map(
         ({ phase, lengthMs }) => [`failover.${index + 1}.${phase}Ms`, lengthMs.toFixed(0)] as const,
       ),
     ),
   ];
+}
+
+function clientProperties(client: ClientView): readonly (readonly [string, string])[] {
+  return Object.entries({
+    acknowledged: client.acknowledged,
+    lost: client.lostCount ?? client.lost.length,
+    longestOutageMs: client.longestOutageMs.toFixed(0),
+    outageOpen: client.outageOpen,
+    readBack: client.readBack,
+    hdfsAcknowledged: client.hdfs?.acknowledged,
+    zooKeeperAcknowledged: client.zooKeeper?.acknowledged,
+  }).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)] as const]));
 }
 
 const seconds = (ms: number): string => (Math.max(0, ms) / 1000).toFixed(3);

@@ -2,6 +2,7 @@
 import { durationText } from '../base/duration.js';
 import { bucketsOf, type ClientStory } from './client-strip.js';
 import type { DrawnClient } from './figure.js';
+import { STILL_OPEN } from './outcome.js';
 import { beside, Rows, textWidth, xOf, type Scale } from './place.js';
 import { momentText } from './words.js';
 
@@ -11,7 +12,7 @@ const BAR = 4;
 
 /** Undefined where no client said anything. */
 export function layoutClient(
-  { acks, failuresMs, gaps }: ClientStory,
+  { acks, failuresMs, gaps, service = 'client' }: ClientStory,
   scale: Scale,
   y: number,
 ): DrawnClient | undefined {
@@ -28,7 +29,7 @@ export function layoutClient(
     y,
     width: right - left,
     height: HEIGHT,
-    label: { x: 0, y: y + 13, text: 'client' },
+    label: { x: 0, y: y + 13, text: service },
     bars: buckets.flatMap((value, index) => {
       if (value === 0) return [];
       const height = Math.max(1.5, (value / most) * (HEIGHT - 2));
@@ -51,7 +52,8 @@ export function layoutClient(
       .map((gap) => {
         const x = xOf(scale, gap.fromMs);
         const gapWidth = Math.max(1.5, xOf(scale, gap.toMs) - x);
-        const text = durationText(gap.toMs - gap.fromMs);
+        const text = gap.open === true ? STILL_OPEN : durationText(gap.toMs - gap.fromMs);
+        const length = gap.open === true ? 'until the end' : `for ${text}`;
         const room = textWidth(text, 12);
         const at = room + 6 <= gapWidth ? x + (gapWidth - room) / 2 : beside(x + gapWidth, room, left, right);
         const isFree = rows.place(at - 3, at + room + 3) !== undefined;
@@ -60,7 +62,7 @@ export function layoutClient(
           y,
           width: gapWidth,
           height: HEIGHT,
-          title: `no write acknowledged for ${text}, from ${momentText(gap.fromMs)} s`,
+          title: `no write acknowledged ${length}, from ${momentText(gap.fromMs)} s`,
           text: isFree ? { x: at, y: y + HEIGHT / 2 + 4, text } : undefined,
         };
       }),

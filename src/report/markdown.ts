@@ -4,7 +4,18 @@ import { printableLine } from '../base/printable.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PHASES } from '../account/failover.js';
-import { handoverText, momentText, PHASE_WORDS, plural, verdictWord } from './words.js';
+import { handoverText, momentText, PHASE_WORDS, plural } from './words.js';
+import {
+  acknowledgedText,
+  failoverTimeText,
+  lostCount,
+  lostText,
+  outageText,
+  remarks,
+  verdictWord,
+  writeCounts,
+} from './outcome.js';
+import { waitTexts } from './phase-bars.js';
 
 const MARKS = {
   passed: '✅ passed',
@@ -12,6 +23,7 @@ const MARKS = {
   broken: '⚠️ broken',
   running: '⏳ running',
   unfinished: '⚠️ unfinished',
+  watched: 'watched',
 } as const;
 
 export function markdown(result: RunResult, notes: readonly string[] = [], state?: Recorded['state']): string {
@@ -23,7 +35,9 @@ export function markdown(result: RunResult, notes: readonly string[] = [], state
     result.lesson.trim().split(/\r?\n/).map(inline).join('\n'),
     result.explanation.length === 0 ? '' : result.explanation.map((sentence) => `- ${inline(sentence)}`).join('\n'),
     client(result),
+    ...remarks(result).map(inline),
     failovers(result),
+    waits(result),
     expectations(result),
     violations(result),
     steps(result),
@@ -48,12 +62,14 @@ function head({ drill, mode, seed, profile, id, durationMs }: RunResult, verdict
 
 function client({ client: view }: RunResult): string {
   if (view === undefined) return '';
-  const lost = view.lost.length === 0 ? '0 lost' : `**${view.lost.length} lost**`;
+  const { retried, failed } = writeCounts(view);
+  const lost = lostCount(view) === 0 ? lostText(view) : `**${lostText(view)}**`;
+  const more = (lostCount(view) ?? 0) - 10;
   const lines = [
-    `Client: longest outage **${durationText(view.longestOutageMs)}**, ${view.acknowledged} acknowledged, ` +
-      `${view.retried} retried, ${view.failed} failed, ${lost}.`,
+    `Client: longest outage **${outageText(view)}**, ${acknowledgedText(view)}, ` +
+      `${retried} retried, ${failed} failed, ${lost}.`,
     ...view.lost.slice(0, 10).map((lost) => `- lost: ${inline(lost)}`),
-    ...(view.lost.length > 10 ? [`- … and ${view.lost.length - 10} more`] : []),
+    ...(more > 0 ? [`- … and ${more} more`] : []),
   ];
   return lines.join('\n');
 }
@@ -69,7 +85,7 @@ function failovers({ failovers: all }: RunResult): string {
       row([
         handoverText(failover),
         `${momentText(failover.beganMs)} s`,
-        durationText(failover.times.totalMs),
+        failoverTimeText(failover),
         ...PHASES.map((phase) => {
           const length = failover.times.phases[phase];
           return length === undefined ? '–' : durationText(length);
@@ -77,6 +93,15 @@ function failovers({ failovers: all }: RunResult): string {
       ]),
     ),
   ].join('\n');
+}
+
+function waits({ failovers: all }: RunResult): string {
+  const lines = all.flatMap((failover, index) =>
+    PHASES.flatMap((phase) =>
+      waitTexts(failover, phase).map((text) => `- Failover ${index + 1}, ${PHASE_WORDS[phase].name}: ${inline(text)}`),
+    ),
+  );
+  return lines.join('\n');
 }
 
 function expectations({ expectations: all }: RunResult): string {

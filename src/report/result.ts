@@ -28,17 +28,42 @@ export interface StepResult {
   readonly error?: string;
 }
 
-export interface ClientView {
+export interface WriteCounts {
   readonly acknowledged: number;
   readonly retried: number;
   readonly failed: number;
-  /** The longest time without an acknowledged write while writes were wanted. */
+}
+
+/** What the clients saw. The counts are sums over HDFS and ZooKeeper. Older recordings lack the optional fields. */
+export interface ClientView extends WriteCounts {
+  /** Absent without an HDFS writer. */
+  readonly hdfs?: WriteCounts;
+  /** Absent without a ZooKeeper writer. */
+  readonly zooKeeper?: WriteCounts;
+  /** The longest time without an acknowledged write while writes were wanted. With `outageOpen`, a lower bound. */
   readonly longestOutageMs: number;
   readonly longestOutageAtMs: number;
-  /** The same of a client of ZooKeeper itself, where there was one. */
+  /** Whether the run ended during an outage: no write issued after the last step was acknowledged. */
+  readonly outageOpen?: boolean;
+  /** With `outageOpen`: the last acknowledgement, in milliseconds since the run began. */
+  readonly openSinceMs?: number;
+  /** The longest outage of the ZooKeeper writer. With `ensembleOutageOpen`, a lower bound. */
   readonly ensembleOutageMs?: number;
-  /** What was acknowledged and is not there, in words. */
+  readonly ensembleOutageOpen?: boolean;
+  /** Whether the acknowledged writes were read back. If not, an empty `lost` proves nothing. */
+  readonly readBack?: boolean;
+  /** What was acknowledged and is not there, in words. A long list is shortened. */
   readonly lost: readonly string[];
+  /** The length of `lost` before it was shortened. */
+  readonly lostCount?: number;
+}
+
+/** A period that a NameNode spent in safe mode, in milliseconds since the run began. */
+export interface SafeModePeriod {
+  readonly nameNode: string;
+  readonly fromMs: number;
+  /** Absent if safe mode was still on when the run ended. */
+  readonly toMs?: number;
 }
 
 export interface RunResult extends RunMeta {
@@ -54,6 +79,10 @@ export interface RunResult extends RunMeta {
   readonly violations: readonly Violation[];
   readonly failovers: readonly Failover[];
   readonly client: ClientView | undefined;
+  /** Absent from older recordings. */
+  readonly safeMode?: readonly SafeModePeriod[];
+  /** The NameNode that acknowledged a test write after all faults were healed. */
+  readonly writableAfterHealing?: string;
   /** What happened, in sentences: how the failure was detected, how the old active was fenced, which roles exited. */
   readonly explanation: readonly string[];
 }

@@ -16,11 +16,12 @@ type Seen = Pick<RoleState, 'id' | 'kind' | 'answers' | 'haState' | 'mode' | 'de
 export class SeenStates {
   readonly #words = new Map<string, string>();
 
-  /** `lockHolder`: the NameNode whose ZKFC, beside it, holds the lock. */
+  /** `lockHolder`: the NameNode whose ZKFC, beside it, holds the lock in `lockSession`. */
   changes(
     hosts: readonly { readonly roles: readonly Seen[] }[],
     lockHolder: string | undefined,
     wallMs: number,
+    lockSession?: string,
   ): readonly Entry[] {
     const out: Entry[] = [];
     for (const { roles } of hosts) {
@@ -30,6 +31,7 @@ export class SeenStates {
         if (this.#words.get(role.id) === state) continue;
         this.#words.set(role.id, state);
         const known = POSITIONS.filter((name) => role[name] !== undefined).map((name) => [name, role[name]]);
+        if (state === 'holds lock' && lockSession !== undefined) known.push(['session', lockSession]);
         const position = known.length === 0 ? {} : { position: Object.fromEntries(known) };
         out.push({ kind: 'state', wallMs, role: role.id, state, detail: role.detail, ...position });
       }

@@ -65,17 +65,36 @@ export function storyOf(result: RunResult, entries: readonly Entry[]): Story {
       stretches: stretches.get(id) ?? [],
       marks: marks.get(id) ?? [],
     })),
-    bands: bandsOf(entries, result, durationMs),
+    bands: [...bandsOf(entries, result, durationMs), ...safeModeBands(result, durationMs)],
     flags: flagsOf(entries, startedAtMs),
-    client: clientStory(entries, startedAtMs, outageOf(result), failoverSpans(result)),
+    client: {
+      ...clientStory(entries, startedAtMs, outageOf(result), failoverSpans(result)),
+      service: serviceOf(result),
+    },
   };
 }
 
 const failoverSpans = ({ failovers }: RunResult): readonly Gap[] =>
   failovers.map(({ beganMs, times }) => ({ fromMs: beganMs, toMs: beganMs + times.totalMs }));
 
-function outageOf({ client }: RunResult): Gap | undefined {
+function serviceOf({ client }: RunResult): string | undefined {
+  if (client?.hdfs !== undefined) return 'HDFS writes';
+  return client?.zooKeeper === undefined ? undefined : 'ZK writes';
+}
+
+function safeModeBands({ safeMode = [] }: RunResult, durationMs: number): readonly Band[] {
+  return safeMode.map(({ nameNode, fromMs, toMs = durationMs }) => ({
+    text: `${nameNode} in safe mode`,
+    fromMs,
+    toMs,
+    family: 'disk',
+    roles: new Set([nameNode]),
+  }));
+}
+
+function outageOf({ client, durationMs }: RunResult): Gap | undefined {
   if (client === undefined) return undefined;
+  if (client.openSinceMs !== undefined) return { fromMs: client.openSinceMs, toMs: durationMs, open: true };
   const { longestOutageAtMs: fromMs, longestOutageMs } = client;
   return { fromMs, toMs: fromMs + longestOutageMs };
 }

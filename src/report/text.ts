@@ -4,7 +4,17 @@ import { addPhaseBars } from './phase-bars.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PLAIN_STYLE, TextPage, type TextStyle, type Tone } from './text-page.js';
-import { momentText, plural, verdictWord } from './words.js';
+import { momentText, plural } from './words.js';
+import {
+  acknowledgedText,
+  lostText,
+  openOutageText,
+  outageText,
+  safeModeText,
+  verdictWord,
+  writeCounts,
+  zooKeeperText,
+} from './outcome.js';
 
 export interface ReportOptions {
   readonly style?: TextStyle;
@@ -27,9 +37,11 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const { style = PLAIN_STYLE, verbose = false, brief = false, state } = options;
   const { client, failovers, explanation } = result;
   const page = new TextPage(style);
-  const outage = client === undefined ? undefined : `Outage ${durationText(client.longestOutageMs)}`;
+  const outage = client === undefined ? undefined : `Outage ${outageText(client)}`;
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
+  const open = openOutageText(result);
+  if (open !== undefined) page.paragraph('', open);
   for (const note of notes) page.paragraph('note: ', note);
   addFailures(page, result);
   for (const [index, failover] of failovers.entries())
@@ -44,8 +56,13 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   return page.toString();
 }
 
-function addFailures(page: TextPage, { expectations, violations, client, explanation }: RunResult): void {
+function addFailures(
+  page: TextPage,
+  { verdict, steps, expectations, violations, client, explanation }: RunResult,
+): void {
   page.gap();
+  for (const { error } of steps)
+    if (verdict === 'failed' && error !== undefined) page.paragraph(['  failed    ', 'bad'], error);
   for (const { held, text, detail } of expectations)
     if (!held) page.paragraph(['  failed    ', 'bad'], text, detailText(detail, explanation));
   for (const { check, atMs, message } of violations)
@@ -76,17 +93,18 @@ function addDetails(page: TextPage, { expectations, steps, lesson, explanation }
 }
 
 function addTotals(page: TextPage, result: RunResult): void {
-  const { client, expectations, violations, seed } = result;
+  const { client, expectations, violations, seed, safeMode = [] } = result;
   page.gap();
   if (client !== undefined) {
-    const { acknowledged, lost, failed, retried, ensembleOutageMs } = client;
+    const { failed, retried } = writeCounts(client);
     page.paragraph(
       'Writes     ',
-      `${acknowledged} acknowledged, ${lost.length} lost, ${failed} failed, ${retried} retried`,
+      `${acknowledgedText(client)}, ${lostText(client)}, ${failed} failed, ${retried} retried`,
     );
-    if (ensembleOutageMs !== undefined)
-      page.paragraph('ZooKeeper  ', `at most ${durationText(ensembleOutageMs)} between two writes`);
+    const zooKeeper = zooKeeperText(client);
+    if (zooKeeper !== undefined) page.paragraph('ZooKeeper  ', zooKeeper);
   }
+  if (safeMode.length > 0) page.paragraph('Safe mode  ', safeMode.map(safeModeText).join('; '));
   if (expectations.length > 0) {
     const passed = `${expectations.filter(({ held }) => held).length} of ${plural(expectations.length, 'expectation')}`;
     page.paragraph('Checks     ', `${passed} passed, ${plural(violations.length, 'invariant violation')}`);

@@ -210,9 +210,6 @@ const READ_BACK: Omit<ClientOptions, 'user'> = {
   sleepMaxMs: 1000,
 };
 
-/** A list for people. */
-const MOST_TOLD = 50;
-
 /** What was acknowledged in this directory and is not there, in words. */
 export async function missingOf(
   host: Host,
@@ -226,8 +223,7 @@ export async function missingOf(
     const listed = (await client.list(directory)) ?? [];
     const found = new Set(listed.map(({ path }) => `${directory}/${path.toString('utf8')}`));
     const missing = acknowledged.filter(({ path }) => !found.has(path));
-    const told = missing.slice(0, MOST_TOLD).map(({ path, by }) => `${path} was acknowledged by ${by} but is missing`);
-    return missing.length > MOST_TOLD ? [...told, `and ${missing.length - MOST_TOLD} more`] : told;
+    return missing.map(({ path, by }) => `${path} was acknowledged by ${by} but is missing`);
   } finally {
     client.close();
   }

@@ -43,6 +43,19 @@ test('a client that waits survives, and its stall is reported as JSON and JUnit'
   expect(readFileSync(junit, 'utf8')).toContain(`<property name="pause.stallMs" value="${stallMs}"/>`);
 });
 
+test.each([
+  ['inconclusive', 1, 'halab status'],
+  ['survived', 0, `node -e 'fetch(process.env.HALAB_WEBHDFS.split(",")[0] + "/webhdfs/v1/?op=LISTSTATUS")'`],
+])("the command's calls count, and those of probes and steps do not: %s", async (outcome, code, script) => {
+  const file = join(dir, 'steps.yaml');
+  const steps = '[{run: {command: hdfs dfs -mkdir /step}}, {run: {command: hdfs dfsadmin -safemode get}}]';
+  writeFileSync(file, `{drill: steps, title: t, lesson: l, steps: ${steps}, expect: [{failovers: {atMost: 0}}]}`);
+  const result = await run(halab, argsOf(script, '--json').with(2, file));
+  const error = code === 0 ? null : expect.stringContaining('made no HDFS call');
+  expect(JSON.parse(result.out).drills).toMatchObject([{ outcome, error }]);
+  expect(result.code).toBe(code);
+});
+
 test('a client that gives up fails the drill, and its output is shown', async () => {
   // The script gives up once, on the recorded event. A poll of the status could miss the pause.
   const paused = 'grep -qs RolePaused "$HALAB_DIR"/events/*';

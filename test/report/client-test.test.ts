@@ -16,7 +16,16 @@ function runsOf(...specs) {
 const passed = { steps: [], expectations: [], violations: [] };
 const exit3 = { exitCode: 3, output: 'first line\n<b>StandbyException</b>\u001b[0m\n' };
 const judge = (runs, more = {}) =>
-  judgeRuns({ runs, faultAtMs: 1150, healedAtMs: 3000, longestFaultMs: 1000, drill: passed, ...more });
+  judgeRuns({
+    runs,
+    callsAtMs: [500, 1200],
+    faultAtMs: 1150,
+    faultEndMs: 2150,
+    healedAtMs: 3000,
+    longestFaultMs: 1000,
+    drill: passed,
+    ...more,
+  });
 
 describe('judging the runs', () => {
   test('the stall is the longest wait for a success, less a healthy run; a cold first run does not count', () => {
@@ -26,6 +35,7 @@ describe('judging the runs', () => {
       stallMs: 600,
       healthyMs: 100,
       runs: { before: 3, during: 3, after: 1, failed: 0 },
+      callsDuringFault: 1,
       firstFailure: null,
       warnings: [],
     });
@@ -53,6 +63,9 @@ describe('judging the runs', () => {
     ['a later run fails before the fault', runsOf(900, 100, [100, exit3], 2000, 100), {}, /must be repeatable/],
     ['no fault was injected', runsOf(900, 100, 2000, 100), { faultAtMs: Infinity }, /No run .* overlapped/],
     ['no run follows the drill', runsOf(900, 100, 2000), {}, /No run/],
+    ['the command never calls HDFS', runsOf(900, 100, 2000, 100), { callsAtMs: [] }, /made no HDFS call/],
+    ['its calls miss the drill', runsOf(900, 100, 2000, 100), { callsAtMs: [1100, 3050] }, /during the fault/],
+    ['only a run after the fault calls', runsOf(900, 100, 1200, 800, 100), { callsAtMs: [2500] }, /during the fault/],
     ['the drill broke', runsOf(900, 100, 2000, 100), { drill: { ...passed, error: 'no nn7' } }, /no nn7/],
     ['a step failed', runsOf(900, 100, 2000, 100), { drill: { ...passed, steps: [{ error: 'exit 1' }] } }, /exit 1/],
     [

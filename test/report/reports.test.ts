@@ -79,7 +79,7 @@ describe('JUnit XML', () => {
 
   test('the rules can be broken', () => {
     const xml = junitXml([hostile.result]);
-    expect(faultsOf(xml.replace('failures="2"', 'failures="1"'))).not.toEqual([]);
+    expect(faultsOf(xml.replace('failures="4"', 'failures="1"'))).not.toEqual([]);
     expect(faultsOf(xml.replace(/ classname="[^"]*"/, ''))).toEqual(['testcase without classname']);
     expect(faultsOf(xml.replace('</failure>', '</failure><error type="a" message="b"/>'))).not.toEqual([]);
     expect(faultsOf(xml.replace(/timestamp="([^"]*)"/, 'timestamp="$1Z"'))).toHaveLength(1);
@@ -88,7 +88,7 @@ describe('JUnit XML', () => {
 
   test('a failed expectation and a broken promise are failures; what could not be carried out is an error', () => {
     const xml = junitXml([hostile.result]);
-    expect(xml).toContain('tests="3" failures="2" errors="0"');
+    expect(xml).toContain('tests="5" failures="4" errors="0"');
     expect(xml).toContain('<failure type="expectation" message="outage of 1.05 s\u{fffd}">');
     expect(xml).toContain('<testcase name="invariant OneWriter"');
     expect(junitXml([broken])).toContain('<error type="broken" message="no \u{fffd} lab">');

@@ -2,6 +2,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { ofNameservice, repeatLine, runInSimulator } from '../../api/run-drill.js';
 import { wholeNumber } from '../../api/arguments.js';
 import { LabError } from '../../base/errors.js';
@@ -108,7 +109,10 @@ export async function newDrill(file: string): Promise<void> {
       .replace(/\.ya?ml$/, '')
       .replace(/[^A-Za-z0-9-]+/g, '-')
       .replace(/^[^A-Za-z]+/, '') || 'drill';
-  const schema = relative(dirname(resolve(file)), join(drillsDir, 'schema.json'));
+  const schemaFile = join(drillsDir, 'schema.json');
+  const path = relative(dirname(resolve(file)), schemaFile);
+  // Editors read the schema's location only up to the first space.
+  const schema = /\s/.test(path) ? pathToFileURL(schemaFile).href : path;
   writeFileSync(file, drillTemplate(name, printableLine(schema)), { flag: 'wx' });
   print(`${file} was created. Run it with: ${repeatLine(file)}`);
 }

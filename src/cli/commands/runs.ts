@@ -2,6 +2,7 @@
 import { durationText } from '../../base/duration.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { listRuns, removeRun, type ListedRun } from '../../recorder/runs.js';
+import { isWatch, outageText, verdictWord } from '../../report/outcome.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
 
@@ -44,7 +45,10 @@ function listed(run: ListedRun): unknown {
     ...(lab === undefined ? {} : { lab }),
     recordedAtMs,
     ...(result === undefined ? {} : { verdict: result.verdict, durationMs: result.durationMs }),
-    ...(result?.client === undefined ? {} : { longestOutageMs: result.client.longestOutageMs }),
+    ...(result?.client === undefined
+      ? {}
+      : { longestOutageMs: result.client.longestOutageMs, outageOpen: result.client.outageOpen }),
+    ...(isWatch(meta) ? { watched: true } : {}),
   };
 }
 
@@ -55,8 +59,8 @@ function row(run: ListedRun): readonly string[] {
     run.id,
     meta.drill,
     meta.seed === undefined ? meta.mode : `${meta.mode} ${meta.seed}`,
-    result?.verdict ?? run.state,
-    result?.client === undefined ? '-' : durationText(result.client.longestOutageMs),
+    result === undefined ? run.state : verdictWord({ ...meta, verdict: result.verdict }),
+    result?.client === undefined ? '-' : outageText(result.client),
     result === undefined ? '-' : durationText(result.durationMs),
     localText(recordedAtMs),
   ];

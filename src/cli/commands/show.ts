@@ -7,6 +7,7 @@ import { readRecorded, reportedRun, type Recorded } from '../../report/recorded.
 import { htmlReport } from '../../report/html.js';
 import { junitXml } from '../../report/junit.js';
 import { markdown } from '../../report/markdown.js';
+import { isWatch } from '../../report/outcome.js';
 import { plainReport } from '../../report/text.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson, writeOut } from '../../tools/shared/terminal.js';
@@ -37,7 +38,7 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   if (options.markdown !== undefined) await put(options.markdown, markdown(result, notes, state));
   if (options.html !== undefined) await put(options.html, htmlReport(result, entries, notes, state));
   if (options.entries === true) for (const entry of entries) print(JSON.stringify(entry, narrowed));
-  else if (options.json === true) printJson({ state, notes, ...result });
+  else if (options.json === true) printJson({ state, notes, ...result, ...(isWatch(result) ? { watched: true } : {}) });
   else if (files.length === 0)
     printPage(plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state }));
   if (files.length > 0 || options.entries === true) for (const note of notes) notice(`note: ${note}`);

@@ -9,6 +9,7 @@ import type { ScriptPolicy } from '../../base/user-script.js';
 import type { Surroundings } from '../../config/hadoop/expand.js';
 import { systemPropertiesIn } from '../../config/jvm-flags.js';
 import { jvmFlagsOf, withHadoopEnv } from './hadoop-env.js';
+import { CALL_LOG_PROPERTY, CALL_LOG_VARIABLE } from '../../base/call-log.js';
 
 const OS_NAMES: Readonly<Record<string, string>> = { linux: 'Linux', darwin: 'Mac OS X', freebsd: 'FreeBSD' };
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'aarch64', ia32: 'x86' };
@@ -31,6 +32,7 @@ export function surroundingsIn(env: NodeJS.ProcessEnv, command?: string): Surrou
     properties: {
       ...javaProperties(env),
       ...hadoopProperties(env),
+      ...(env[CALL_LOG_VARIABLE] === undefined ? {} : { [CALL_LOG_PROPERTY]: 'true' }),
       ...systemPropertiesIn(...jvmFlagsOf(command, env)),
     },
   };

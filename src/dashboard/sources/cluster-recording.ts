@@ -56,6 +56,7 @@ export async function recordCluster(
         ...meta,
         id: recording.id,
         durationMs: Date.now() - startedAtMs,
+        // Kept for readers of the JSON. Reports show `watched` instead (report/outcome.ts).
         verdict: active === undefined ? 'failed' : 'passed',
         steps: [],
         expectations: [],

@@ -20,6 +20,8 @@ export interface ExpectationsOptions {
   readonly graceMs: number;
   /** Pause between two looks. */
   readonly lookEveryMs: number;
+  /** Whether the workload has the writer whose errors an `error` expectation matches. */
+  readonly hasHdfsWriter: boolean;
   readonly onDecided: (result: ExpectationResult) => void;
   /** Something in an expectation cannot be asked: the drill is broken. */
   readonly onBroken: (error: unknown) => void;
@@ -39,6 +41,8 @@ export class Expectations {
   readonly #waiting = new Map<string, (() => void)[]>();
   /** Texts of expectations whose variables were bound when they opened. A later step may redefine a variable. */
   readonly #texts = new Map<number, string>();
+  /** State expectations without a successful poll, with the reason. They cannot pass. */
+  readonly #unpolled = new Map<number, string>();
   #idle: (() => void)[] = [];
   #undecidedInTime: number;
 
@@ -108,6 +112,8 @@ export class Expectations {
   async #watch(expectation: Expectation, index: number, openedMs: number, acted: Promise<void>): Promise<void> {
     const { claim, timing } = expectation;
     if (timing.holds === 'atEnd') return;
+    if (claim.claims === 'error' && timing.holds === 'never' && !this.#options.hasHdfsWriter)
+      return this.#decide(index, false, 'the workload has no hdfs writer');
     const limitMs = timing.holds === 'within' ? timing.limitMs : timing.forMs;
     if (isHeard(claim)) {
       // Asynchronous: what happens meanwhile is kept for it.
@@ -129,6 +135,7 @@ export class Expectations {
       for (const happening of waiting) match(happening);
       this.#limit(index, limitMs, timing.holds !== 'within', 'did not occur');
     } else if (claim.claims === 'state') {
+      this.#unpolled.set(index, 'never polled');
       await acted;
       await this.#look(expectation, index, openedMs, limitMs);
     }
@@ -144,8 +151,10 @@ export class Expectations {
       const late = lookedMs > openedMs + limitMs;
       if (claim.claims !== 'state' || over) return;
       if (!late) {
-        const { differs } = await lookFor(claim, arena, names);
+        const { differs, failed } = await lookFor(claim, arena, names);
         if (over) return;
+        if (failed !== true) this.#unpolled.delete(index);
+        else if (this.#unpolled.has(index)) this.#unpolled.set(index, `never polled: ${differs}`);
         seen = differs ?? 'confirmed';
         const holds = differs === undefined;
         const at = `after ${durationText(lookedMs - openedMs)}`;
@@ -159,7 +168,7 @@ export class Expectations {
           this.#decide(
             index,
             timing.holds !== 'within',
-            timing.holds === 'within' ? seen : 'true for the whole period',
+            timing.holds === 'within' ? seen : timing.holds === 'never' ? 'did not occur' : 'true for the whole period',
           );
         return;
       }
@@ -189,6 +198,8 @@ export class Expectations {
 
   #decide(index: number, held: boolean, detail: string): void {
     if (this.results[index] !== undefined) return;
+    const unpolled = this.#unpolled.get(index);
+    if (held && unpolled !== undefined) return this.#decide(index, false, unpolled);
     const expectation = this.#all[index]!;
     const result: ExpectationResult = {
       text: this.#texts.get(index) ?? expandedExpectationText(expectation, this.#options.names.expand),

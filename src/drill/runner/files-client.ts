@@ -66,14 +66,14 @@ export class FilesClient {
       );
   }
 
-  /** Files under way are closed. */
-  async stop(): Promise<void> {
+  /** Begins no further file. Those under way can be closed only when the cluster serves, so `judge` waits for them. */
+  stop(): void {
     this.#over = true;
-    await Promise.all(this.#lanes);
   }
 
   /** What is not as it should be, in words. The cluster must serve. */
   async judge(): Promise<readonly string[]> {
+    await Promise.all(this.#lanes);
     const { conf, map } = this.#arena;
     const dataNodes = mappedRoles(map).filter(({ kind }) => kind === 'datanode').length;
     const found = [...this.#wrong];

@@ -2,7 +2,7 @@
  * Finds what a step waits for or an expectation claims: in what happens (a hearer of the story) or by looking at the
  * cluster again and again. The names in a claim mean what they mean when the finding begins.
  */
-import { messageOf } from '../../base/errors.js';
+import { hasCode, messageOf } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { EventClaim, LogClaim, StateClaim } from '../file/claims.js';
 import type { Claim } from '../file/expect.js';
@@ -70,7 +70,8 @@ async function eventMatcher(
   };
 }
 
-export type Looked = { readonly differs: string | undefined };
+/** `failed`: the poll itself failed, so it proves neither the state nor its absence. */
+export type Looked = { readonly differs: string | undefined; readonly failed?: boolean };
 
 /** A look takes at most about so long, where hosts are dark. */
 const LOOK_MS = 500;
@@ -88,7 +89,7 @@ export async function lookFor(claim: StateClaim, arena: Arena, names: Names): Pr
     }
     return { differs: undefined };
   } catch (error) {
-    return { differs: messageOf(error) };
+    return { differs: messageOf(error), failed: !hasCode(error, 'NO_SUCH_ROLE_NOW') };
   }
 }
 

@@ -28,6 +28,9 @@ export function judgeAfterwards(facts: Facts): void {
 const fits = (value: number, { atLeast, atMost }: Range): boolean =>
   (atLeast === undefined || value >= atLeast) && (atMost === undefined || value <= atMost);
 
+/** A period that has not ended can prove a lower bound, and never an upper one. */
+const fitsOpen = (soFarMs: number, range: Range): boolean => range.atMost === undefined && fits(soFarMs, range);
+
 function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: boolean, detail: string] | undefined {
   const { clients, story } = facts;
   // Events are stamped by the wall clock and steps by the monotonic one: live, the two differ by a few milliseconds.
@@ -36,11 +39,16 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
     case 'outage': {
       const outage = clients?.outage(claim.writer, story.startedAtMs + openedMs);
       if (outage === undefined) return [false, `the workload has no ${claim.writer} writer`];
+      if (outage.openSinceMs !== undefined)
+        return [fitsOpen(outage.lengthMs, claim.rangeMs), 'still open when the run ended'];
       return [fits(outage.lengthMs, claim.rangeMs), durationText(outage.lengthMs)];
     }
     case 'writes': {
-      const found = clients?.count(claim.what) ?? 0;
-      return [fits(found, claim.range), String(found)];
+      const view = clients?.view();
+      if (view === undefined) return [false, 'the workload has no writer'];
+      const { hdfs, zooKeeper, [claim.what]: found } = view;
+      const parts = hdfs && zooKeeper ? ` (HDFS ${hdfs[claim.what]}, ZooKeeper ${zooKeeper[claim.what]})` : '';
+      return [fits(found, claim.range), `${found}${parts}`];
     }
     case 'failovers':
       return [fits(failovers.length, claim.range), String(failovers.length)];
@@ -49,6 +57,9 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
       if (first === undefined) return [false, 'no failover occurred'];
       const length = claim.phase === 'total' ? first.times.totalMs : first.times.phases[claim.phase];
       if (length === undefined) return [false, 'the phase was not recorded'];
+      // Without an HDFS writer, a failover ends with the promotion.
+      if (claim.phase === 'total' && first.writeAcknowledged === false && facts.drill.workload.hdfs !== undefined)
+        return [fitsOpen(length, claim.rangeMs), `${first.to} became active but acknowledged no write`];
       return [fits(length, claim.rangeMs), durationText(length)];
     }
     default:

@@ -44,16 +44,23 @@ export function recordStory(story: Story, arena: Arena, record: (entry: Entry) =
   return {
     begin(state) {
       if (state === undefined) return;
-      const seen = new SeenStates().changes(state.hosts, state.lockHolder?.id, state.observedAtMs);
+      const seen = new SeenStates().changes(
+        state.hosts,
+        state.lockHolder?.id,
+        state.observedAtMs,
+        state.lockHolder?.session,
+      );
       for (const entry of seen) record(entry);
     },
     step: (index, phase, text) => now({ kind: 'step', index, phase, text }),
     action: (text, targets) => now({ kind: 'action', text, targets }),
     operation: (client, operation, wallMs) => note(client, wallMs, { kind: 'operation', operation }),
-    verdict({ verdict, error, expectations, violations }) {
+    verdict({ verdict, error, expectations, violations, steps, client }) {
       const wrong = [
         ...expectations.filter(({ held }) => !held).map(({ text }) => text),
         ...violations.map(({ message }) => message),
+        ...steps.flatMap((step) => step.error ?? []),
+        ...(client?.lost.slice(0, 1) ?? []),
       ];
       now({
         kind: 'verdict',

@@ -14,7 +14,9 @@ import type { Violation } from '../../checks/check.js';
 import type { Drill } from '../file/drill.js';
 import type { ExpectationResult, RunResult, StepResult } from '../../report/result.js';
 import type { Failover } from '../../account/failover.js';
-import { writableTogether } from '../../workload/writer.js';
+import { probeWrite, type WriteProbe } from '../../hdfs-client/write-probe.js';
+import type { Step } from '../file/steps.js';
+import { nameNodesOf, writableTogether } from '../../workload/writer.js';
 import { abortableArena } from './abortable-arena.js';
 import { Expectations } from './expectations.js';
 import { RunAccount } from './failovers.js';
@@ -23,12 +25,28 @@ import { liveChecks } from './live-checks.js';
 import { differs } from './look.js';
 import { Names } from './names.js';
 import { recordStory } from './record.js';
+import { safeModePeriods } from './safe-mode.js';
 import { Steps } from './steps.js';
 import { isChange, pause, Story } from './story.js';
 import { expandedStepText } from './words.js';
 import { Clients } from './workload.js';
 
+/** A Supervisor controls a run on a cluster that outlives it, where settling and healing everything would be wrong. */
+export interface Supervisor {
+  /** The state in which the run begins. The runner does not wait for the cluster to settle. */
+  readonly before: ClusterState;
+  /** The HDFS directory and the znode that the writers use. */
+  readonly path: string;
+  /** Awaited before each step. False ends the run, and a rejection breaks it. */
+  mayBegin(step: Step, clients: Clients): Promise<boolean>;
+  /** Undoes the steps. Called after the writers have stopped and before their writes are read back. */
+  restore(): Promise<void>;
+}
+
 export interface RunDrillOptions {
+  readonly supervisor?: Supervisor;
+  /** Tests whether the healed cluster accepts a write. Default: an RPC from a client of the arena. */
+  readonly probeWrite?: () => Promise<WriteProbe>;
   readonly meta: Omit<RunMeta, 'startedAtMs'>;
   /** The cluster's superuser: as whom clients write. */
   readonly user: string;
@@ -74,6 +92,7 @@ class DrillRun {
   readonly #lookEveryMs: number;
   #clients: Clients | undefined;
   #error: string | undefined;
+  #writableAfterHealing: string | undefined;
   #break!: (error: unknown) => void;
   readonly #broken: Promise<never>;
 
@@ -90,20 +109,20 @@ class DrillRun {
   }
 
   async run(): Promise<RunResult> {
-    const { record = () => {} } = this.#options;
+    const { record = () => {}, supervisor } = this.#options;
     const checks = this.#options.violations === undefined ? liveChecks(this.#arena, this.#story) : undefined;
     const recorder = recordStory(this.#story, this.#arena, record);
     let clients: Clients | undefined;
     const steps = this.#makeSteps(recorder.action, recorder.step, (role) => checks?.forget(role));
     const expectations = this.#makeExpectations();
     let before: ClusterState | undefined;
-    let lost: readonly string[] = [];
     let endedMs = 0;
     try {
-      before = await this.#settledBefore();
+      before = supervisor?.before ?? (await this.#settledBefore());
       await this.#names.keep(keptNames(this.#drill));
       clients = new Clients(this.#arena, await this.#workload(), {
         user: this.#options.user,
+        path: supervisor?.path,
         onOperation: recorder.operation,
         onTold: (client, error, wallMs) => this.#story.toldAClient(client, error, wallMs),
       });
@@ -115,16 +134,18 @@ class DrillRun {
       this.#story.begin();
       await this.#options.onBegin?.({ ...this.#options.meta, startedAtMs: this.#story.startedAtMs });
       recorder.begin(before);
-      await Promise.race([this.#main(steps, expectations), this.#broken]);
+      await Promise.race([this.#main(steps, expectations, clients), this.#broken]);
       await expectations.finish();
     } catch (error) {
       this.#error = messageOf(error);
     }
+    await clients?.confirm();
     // The wall clock has whole milliseconds.
     const runMs = this.#story.nowMs + 1;
     try {
       await clients?.stop();
-      if (this.#error === undefined) lost = await this.#mend(clients);
+      await supervisor?.restore();
+      if (this.#error === undefined) await this.#mend(clients);
       else if (this.#drill.heals) await this.#arena.heal().catch(() => {});
     } catch (error) {
       this.#error ??= messageOf(error);
@@ -136,7 +157,7 @@ class DrillRun {
       before,
       runMs,
       acknowledged: clients?.acknowledged ?? [],
-      client: clients?.view(lost),
+      client: clients?.view(),
     });
     if (this.#error === undefined)
       judgeAfterwards({ drill: this.#drill, expectations, clients, failovers, story: this.#story });
@@ -146,11 +167,10 @@ class DrillRun {
       expectations,
       clients,
       failovers,
-      lost,
       checks: checks?.violations(),
       endedMs,
     });
-    const told = { ...result, explanation };
+    const told = { ...result, safeMode: safeModePeriods(before, this.#story), explanation };
     recorder.verdict(told);
     await clients?.close().catch(() => {});
     this.#story.close();
@@ -203,6 +223,7 @@ class DrillRun {
       story: this.#story,
       graceMs: this.#arena.kind === 'live' ? GRACE_MS : 0,
       lookEveryMs: this.#lookEveryMs,
+      hasHdfsWriter: this.#drill.workload.hdfs !== undefined,
       onDecided: (result) => this.#options.onExpectation?.(result),
       onBroken: (error) => this.#break(error),
     });
@@ -222,9 +243,10 @@ class DrillRun {
     return { ...workload, hdfs: { ...workload.hdfs, client: client!.id } };
   }
 
-  async #main(steps: Steps, expectations: Expectations): Promise<void> {
+  async #main(steps: Steps, expectations: Expectations, clients: Clients): Promise<void> {
+    const { supervisor } = this.#options;
     expectations.open('start');
-    await steps.run();
+    if (!(await steps.run(supervisor && ((step) => supervisor.mayBegin(step, clients))))) return;
     await expectations.whenDecided();
     // What the clients make of the last thing that happened belongs to the run.
     await pause(this.#arena, TAIL_MS);
@@ -255,24 +277,43 @@ class DrillRun {
     }
   }
 
-  /** Everything is healed, the cluster settles, and what was acknowledged is there. */
-  async #mend(clients: Clients | undefined): Promise<readonly string[]> {
-    const { heals } = this.#drill;
-    if (heals) {
+  /** Everything is healed, the cluster accepts a write, and what was acknowledged is there. */
+  async #mend(clients: Clients | undefined): Promise<void> {
+    if (this.#drill.heals) {
       this.#options.say?.('healing');
       await this.#arena.heal();
       try {
-        // Who finds, once healed, that it has been replaced ends itself: somebody starts it again.
-        await this.#settled('the cluster to settle after all faults were healed', () => this.#arena.heal());
+        this.#writableAfterHealing = await this.#writable();
       } catch (error) {
         this.#violations.push({ check: 'Converges', atMs: this.#story.nowMs, message: messageOf(error) });
-        return [];
+        return;
       }
     } else {
       const { active } = await this.#arena.observe({ timeoutMs: 1000 });
-      if (active === undefined) return [];
+      if (active === undefined) return;
     }
-    return (await clients?.readBack()) ?? [];
+    await clients?.readBack();
+  }
+
+  /** Resolves with the NameNode that acknowledged a write on the settled cluster. Rejects LabError `NOT_READY`. */
+  async #writable(): Promise<string> {
+    const arena = this.#arena;
+    const options = { user: this.#options.user, timeoutMs: HEAL_EVERY_MS };
+    const probe =
+      this.#options.probeWrite ?? (() => probeWrite(arena.client('client-check'), nameNodesOf(arena.map), options));
+    const limitMs = SETTLE_LIMIT_MS + arena.conf.getTimeMs('dfs.namenode.safemode.extension');
+    const untilMs = this.#story.nowMs + limitMs;
+    for (;;) {
+      // A NameNode that finds that it has been replaced aborts, and is started again.
+      await this.#settled('the cluster to settle after all faults were healed', () => arena.heal());
+      const { by, errors } = await probe();
+      if (by !== undefined) return by;
+      if (this.#story.nowMs > untilMs)
+        throw new LabError(
+          'NOT_READY',
+          `no NameNode accepted a write within ${durationText(limitMs)} after healing: ${errors.join('; ')}`,
+        );
+    }
   }
 
   #judgeWriters(clients: Clients | undefined): void {
@@ -292,11 +333,12 @@ class DrillRun {
     expectations: Expectations;
     clients: Clients | undefined;
     failovers: readonly Failover[];
-    lost: readonly string[];
     checks: readonly Violation[] | undefined;
     endedMs: number;
   }): Omit<RunResult, 'explanation'> {
-    const { steps, expectations, clients, failovers, lost, checks } = parts;
+    const { steps, expectations, clients, failovers, checks } = parts;
+    const client = clients?.view();
+    const lost = client?.lost ?? [];
     const results = expectations.results.filter((result) => result !== undefined);
     const violations = [...(this.#options.violations?.() ?? checks ?? []), ...this.#violations];
     const failed =
@@ -313,7 +355,8 @@ class DrillRun {
       expectations: results,
       violations,
       failovers,
-      client: clients?.view(lost),
+      client,
+      ...(this.#writableAfterHealing === undefined ? {} : { writableAfterHealing: this.#writableAfterHealing }),
     };
   }
 }

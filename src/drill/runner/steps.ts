@@ -53,13 +53,20 @@ export class Steps {
     this.#options = options;
   }
 
-  /** Resolves when all steps are done and what was to be undone is. Rejects with what the drill could not do. */
-  async run(): Promise<void> {
+  /**
+   * Resolves when all steps are done and what was to be undone is, or with false as soon as `mayBegin` declines a step.
+   * Rejects with what the drill could not do.
+   */
+  async run(mayBegin?: (step: Step) => Promise<boolean>): Promise<boolean> {
     const { story } = this.#options;
     const unhear = story.hear((happening) => this.#recent.push(happening));
     try {
-      for (const [index, step] of this.#all.entries()) await this.#step(index, step);
+      for (const [index, step] of this.#all.entries()) {
+        if (mayBegin !== undefined && !(await mayBegin(step))) return false;
+        await this.#step(index, step);
+      }
       await Promise.all(this.#later);
+      return true;
     } finally {
       unhear();
     }
@@ -190,6 +197,9 @@ export class Steps {
           this.#run(action).catch((error: unknown) => {
             if (!hasCode(error, 'UNEXPECTED_RESULT')) throw error;
             this.unexpected.push(error.message);
+            const index = this.#all.indexOf(step);
+            const started = this.results[index];
+            if (started !== undefined) this.results[index] = { ...started, error: error.message };
           }),
         );
         return;

@@ -1,6 +1,8 @@
 /** The clients of a drill: who writes while things break, and what they saw of it. */
+import { withTimeout } from '../../base/abort.js';
+import { durationText } from '../../base/duration.js';
 import { connectStringOf } from '../../base/cluster-map.js';
-import { LabError } from '../../base/errors.js';
+import { assert, LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import { refuseMisspeltProvider } from '../../config/hadoop/class-names.js';
@@ -9,19 +11,29 @@ import type { NamedEndpoint } from '../../hdfs-client/failover-proxy-shell.js';
 import type { DrillWorkload } from '../file/drill.js';
 import type { Writer } from '../file/expect.js';
 import { EnsembleWriter } from '../../workload/ensemble-writer.js';
-import type { ClientView } from '../../report/result.js';
+import type { ClientView, WriteCounts } from '../../report/result.js';
 import { missingOf, nameNodesOf, Workload, type Acknowledged } from '../../workload/writer.js';
 import { FilesClient } from './files-client.js';
+import { WriteEvidence } from './write-evidence.js';
 
 const HDFS_CLIENT = 'client-1';
 const ENSEMBLE_CLIENT = 'client-2';
 
 /** Of a writer in virtual time, while nothing happens. */
 const CALM_MS = 250;
+/** The file writer also reads and deletes, so several of its pauses can pass without a write. */
+const FILE_PAUSES = 5;
+/** The writers retry indefinitely, so every wait for them needs a limit. */
+const BEGIN_LIMIT_MS = 60_000;
+const READ_BACK_LIMIT_MS = 600_000;
+const ENSEMBLE_READ_LIMIT_MS = 30_000;
+const LISTED_LOST = 50;
 
 export interface ClientsOptions {
   /** As whom: the cluster's superuser. */
   readonly user: string;
+  /** The HDFS directory and the znode to write to. Default: new ones. */
+  readonly path?: string | undefined;
   readonly onOperation: (client: string, operation: OperationFact, wallMs: number) => void;
   readonly onTold: (client: string, error: string, wallMs: number) => void;
 }
@@ -30,6 +42,11 @@ export interface Gap {
   readonly lengthMs: number;
   /** Wall clock. */
   readonly sinceMs: number;
+}
+
+interface Outage extends Gap {
+  /** Set if the run ended during an outage: the last acknowledgement, on the wall clock. */
+  readonly openSinceMs: number | undefined;
 }
 
 export class Clients {
@@ -42,12 +59,25 @@ export class Clients {
   /** Wall clock; undefined: nobody has written yet. */
   #begunMs: number | undefined;
   #endedMs = Infinity;
+  readonly #evidence = new Map<Writer, WriteEvidence>();
+  /** The writers that were served at the end of the run. */
+  readonly #served = new Set<Writer>();
+  /** Undefined until the writes have been read back. */
+  #lost: readonly string[] | undefined;
 
   constructor(arena: Arena, { hdfs, files, ensemble }: DrillWorkload, options: ClientsOptions) {
     this.#arena = arena;
     const stamp = arena.clock.wallMs().toString(36);
-    this.#directory = `/drill/${stamp}`;
-    const { user, onOperation, onTold } = options;
+    this.#directory = options.path ?? `/drill/${stamp}`;
+    const { user, onTold } = options;
+    const follow = (writer: Writer, pauseMs: number): ClientsOptions['onOperation'] => {
+      const evidence = new WriteEvidence(arena.clock, pauseMs);
+      this.#evidence.set(writer, evidence);
+      return (client, operation, wallMs) => {
+        evidence.add(operation, wallMs);
+        options.onOperation(client, operation, wallMs);
+      };
+    };
     this.#user = user;
     const calmMs = arena.kind === 'sim' ? CALM_MS : undefined;
     if (hdfs !== undefined) {
@@ -55,6 +85,7 @@ export class Clients {
       const known = ['patient', 'configured'].includes(hdfs.client) ? nameNodes : [wired(nameNodes, hdfs.client)];
       if (hdfs.client === 'configured') refuseMisspeltProvider(arena.conf, arena.map.nameservice);
       const client = clientOptionsFrom(arena.conf, { user, ha: hdfs.client === 'configured' });
+      const onOperation = follow('hdfs', hdfs.everyMs);
       this.#hdfs = new Workload(arena.client(HDFS_CLIENT), nameNodes, {
         user,
         directory: this.#directory,
@@ -67,10 +98,16 @@ export class Clients {
         onFault: (error, atMs) => onTold(HDFS_CLIENT, error, atMs),
       });
     }
-    if (files !== undefined) this.#files = new FilesClient(arena, files, `${this.#directory}-files`, options);
+    if (files !== undefined)
+      this.#files = new FilesClient(arena, files, `${this.#directory}-files`, {
+        ...options,
+        onOperation: follow('files', FILE_PAUSES * files.everyMs),
+      });
     if (ensemble !== undefined) {
       const connectString = connectStringOf(arena.map, ({ address }) => address);
-      this.#ensemble = new EnsembleWriter(arena.client(ENSEMBLE_CLIENT), connectString, `/halab-drill-${stamp}`, {
+      const onOperation = follow('ensemble', ensemble.everyMs);
+      const znode = options.path ?? `/halab-drill-${stamp}`;
+      this.#ensemble = new EnsembleWriter(arena.client(ENSEMBLE_CLIENT), connectString, znode, {
         pauseMs: ensemble.everyMs,
         calmMs,
         onOperation: (operation, atMs) => onOperation(ENSEMBLE_CLIENT, operation, atMs),
@@ -84,7 +121,11 @@ export class Clients {
 
   /** Resolves when each has written once. */
   async begin(): Promise<void> {
-    await Promise.all([this.#hdfs?.begin(), this.#files?.begin(), this.#ensemble?.begin()]);
+    await this.#all('the first writes', BEGIN_LIMIT_MS, [
+      this.#hdfs?.begin(),
+      this.#files?.begin(),
+      this.#ensemble?.begin(),
+    ]);
     this.#begunMs = this.#arena.clock.wallMs();
   }
 
@@ -94,41 +135,81 @@ export class Clients {
     this.#ensemble?.stir();
   }
 
+  /** Resolves when a NameNode other than `except` has acknowledged a write that was issued after this call. */
+  nextHdfsWrite(except?: string): Promise<true> {
+    const evidence = this.#evidence.get('hdfs');
+    assert(evidence !== undefined, 'the workload has no HDFS writer');
+    return evidence.nextWrite(except);
+  }
+
+  /** Tests whether each writer is served now. Without this evidence, its outage is open. */
+  async confirm(): Promise<void> {
+    if (this.#begunMs === undefined) return;
+    const tests = [...this.#evidence].map(async ([writer, evidence]) => {
+      if (await evidence.isServed()) this.#served.add(writer);
+    });
+    this.stir();
+    await Promise.all(tests);
+  }
+
   /** No more writes are wanted; those that are under way end. */
   async stop(): Promise<void> {
     this.#endedMs = Math.min(this.#endedMs, this.#arena.clock.wallMs());
     this.#ensemble?.stop();
-    await Promise.all([this.#hdfs?.stop(), this.#files?.stop()]);
+    this.#files?.stop();
+    await this.#hdfs?.stop();
   }
 
   /** The longest time without an acknowledgement while writes were wanted, from a moment of the wall clock on. */
-  outage(writer: Writer, sinceMs = 0): Gap | undefined {
+  outage(writer: Writer, sinceMs = 0): Outage | undefined {
     const client = { hdfs: this.#hdfs, files: this.#files, ensemble: this.#ensemble }[writer];
     if (client === undefined || this.#begunMs === undefined) return undefined;
     const rested = client instanceof FilesClient ? [] : client.restedMs;
-    return longestGap(client.ackedAtMs, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested);
+    const lastAckMs = client.ackedAtMs.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;
+    return {
+      ...longestGap(client.ackedAtMs, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested),
+      openSinceMs: this.#served.has(writer) ? undefined : lastAckMs,
+    };
   }
 
-  count(what: 'acknowledged' | 'retried' | 'failed'): number {
-    const hdfs = this.#hdfs;
-    const files = this.#files;
-    const ensemble = this.#ensemble;
-    switch (what) {
-      case 'acknowledged':
-        return (hdfs?.ackedAtMs.length ?? 0) + (files?.ackedAtMs.length ?? 0) + (ensemble?.ackedAtMs.length ?? 0);
-      case 'retried':
-        return (hdfs?.retried ?? 0) + (ensemble?.retried ?? 0);
-      case 'failed':
-        return (hdfs?.failed ?? 0) + (files?.failed ?? 0);
-    }
+  #counts(): WriteCounts & Pick<ClientView, 'hdfs' | 'zooKeeper'> {
+    const hdfs = {
+      acknowledged: (this.#hdfs?.ackedAtMs.length ?? 0) + (this.#files?.ackedAtMs.length ?? 0),
+      retried: this.#hdfs?.retried ?? 0,
+      failed: (this.#hdfs?.failed ?? 0) + (this.#files?.failed ?? 0),
+    };
+    const zooKeeper = {
+      acknowledged: this.#ensemble?.ackedAtMs.length ?? 0,
+      retried: this.#ensemble?.retried ?? 0,
+      failed: 0,
+    };
+    return {
+      acknowledged: hdfs.acknowledged + zooKeeper.acknowledged,
+      retried: hdfs.retried + zooKeeper.retried,
+      failed: hdfs.failed,
+      ...((this.#hdfs ?? this.#files) && { hdfs }),
+      ...(this.#ensemble && { zooKeeper }),
+    };
   }
 
-  /** What was acknowledged and is not there, in words. The cluster must serve. */
-  async readBack(): Promise<readonly string[]> {
-    const lost = [...(await this.#missing()), ...((await this.#files?.judge()) ?? [])];
-    const ensemble = await this.#ensemble?.end();
-    if (ensemble !== undefined) lost.push(ensemble);
-    return lost;
+  /** Looks for every acknowledged write. The cluster must serve. */
+  async readBack(): Promise<void> {
+    const inHdfs = await this.#all('HDFS to return the writes', READ_BACK_LIMIT_MS, [
+      this.#missing(),
+      this.#files?.judge(),
+    ]);
+    const inZooKeeper = await this.#all('ZooKeeper to return the writes', ENSEMBLE_READ_LIMIT_MS, [
+      this.#ensemble?.end(),
+    ]);
+    this.#lost = [...inHdfs.flat(), ...inZooKeeper].filter((text) => text !== undefined);
+  }
+
+  async #all<T>(what: string, limitMs: number, work: readonly T[]): Promise<Awaited<T>[]> {
+    const results = await withTimeout(this.#arena.clock, limitMs, Promise.all(work));
+    if (results !== undefined) return results;
+    throw new LabError('NOT_READY', `timed out after ${durationText(limitMs)} waiting for ${what}`, {
+      remedy: 'Check the logs of the roles.',
+    });
   }
 
   async #missing(): Promise<readonly string[]> {
@@ -140,19 +221,23 @@ export class Clients {
     return missingOf(check, nameNodes, this.#user, this.#directory, this.acknowledged);
   }
 
-  view(lost: readonly string[]): ClientView | undefined {
+  view(): ClientView | undefined {
     const main: Writer = this.#hdfs !== undefined ? 'hdfs' : this.#files !== undefined ? 'files' : 'ensemble';
     const outage = this.outage(main);
     if (outage === undefined) return undefined;
     const ensemble = this.outage('ensemble');
+    const sinceBegin = (wallMs: number): number => Math.max(0, wallMs - (this.#begunMs ?? 0));
+    const lost = this.#lost ?? [];
     return {
-      acknowledged: this.count('acknowledged'),
-      retried: this.count('retried'),
-      failed: this.count('failed'),
+      ...this.#counts(),
       longestOutageMs: outage.lengthMs,
-      longestOutageAtMs: Math.max(0, outage.sinceMs - (this.#begunMs ?? 0)),
-      ...(ensemble === undefined ? {} : { ensembleOutageMs: ensemble.lengthMs }),
-      lost,
+      longestOutageAtMs: sinceBegin(outage.sinceMs),
+      outageOpen: outage.openSinceMs !== undefined,
+      ...(outage.openSinceMs === undefined ? {} : { openSinceMs: sinceBegin(outage.openSinceMs) }),
+      ...(ensemble && { ensembleOutageMs: ensemble.lengthMs, ensembleOutageOpen: ensemble.openSinceMs !== undefined }),
+      readBack: this.#lost !== undefined,
+      lost: lost.length > LISTED_LOST ? [...lost.slice(0, LISTED_LOST), `and ${lost.length - LISTED_LOST} more`] : lost,
+      lostCount: lost.length,
     };
   }
 

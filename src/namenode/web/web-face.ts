@@ -93,6 +93,7 @@ export class WebFace {
   }
 
   async #webHdfs(request: HttpRequest): Promise<HttpResponse> {
+    this.#config.callLog?.();
     const [core, calls] = [this.#core, this.#calls];
     if (core === undefined || calls === undefined) {
       const { exceptionAnswer } = await import('../../wire/http/webhdfs-answer.js');

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createReadStream, existsSync } from 'node:fs';
 import { readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { CALL_LOG_NAME } from '../../base/call-log.js';
 import { messageOf } from '../../base/errors.js';
 import { STUB_SCRIPTS, type ScriptPolicy } from '../../base/user-script.js';
 import { readInputFile } from '../../config/input-file.js';
@@ -48,6 +49,11 @@ export function liveSite(
               () => {},
             )
           : sink.write(line);
+    },
+    openCallLog() {
+      const write = this.appendLog?.(`${CALL_LOG_NAME}.log`);
+      // The machine's clock, because a fault may have shifted the host's.
+      return () => write?.(String(Date.now()));
     },
     async logFiles() {
       const directory = await logDirectory();

@@ -13,6 +13,7 @@ async function run(body: string, arena = new FakeArena(), record?: (entry: Entry
   return arena.clock.until(
     runDrill(drill, arena, {
       user: 'hdfs',
+      probeWrite: async () => ({ by: arena.active, errors: [] }),
       meta: metaOf(drill, MAP, { mode: 'sim', repeat: '' }),
       ...(record === undefined ? {} : { record }),
     }),
@@ -121,7 +122,7 @@ test('states are looked at until they hold, always, never and at the end', async
   expect(slow.expectations.map(({ held, detail }) => [held, detail])).toEqual([
     [false, 'nn2 is standby, healthy'],
     [true, 'true for the whole period'],
-    [true, 'true for the whole period'],
+    [true, 'did not occur'],
     [true, 'confirmed'],
   ]);
 });

@@ -21,6 +21,7 @@ import { absolute, parsePath } from '../fs-shell/fs-path.js';
 import { Items } from '../fs-shell/items.js';
 import { javaClassOf, javaMessage } from '../java-message.js';
 import { CallFault, callFault } from './fault.js';
+import { cliCallerContext } from '../../../base/call-log.js';
 
 export interface DfsadminWorld {
   readonly host: Host;
@@ -67,7 +68,7 @@ export class Admin {
     this.world = world;
     this.#fileSystems = new FileSystems(world);
     this.#rpc = createRpcClient(host, {
-      callerContext: 'CLI',
+      callerContext: cliCallerContext(conf),
       user,
       realUser,
       ...ipcClientFrom(conf),
@@ -170,7 +171,12 @@ export class Admin {
     const { host, conf, user, realUser, localName } = this.world;
     const endpoint = parseHostPort(typed);
     if (endpoint?.port === undefined) throw new LineFault(`Does not contain a valid host:port authority: ${typed}`);
-    this.#patient ??= createRpcClient(host, { user, realUser, callerContext: 'CLI', ...ipcClientFrom(conf) });
+    this.#patient ??= createRpcClient(host, {
+      user,
+      realUser,
+      callerContext: cliCallerContext(conf),
+      ...ipcClientFrom(conf),
+    });
     const to = { host: endpoint.host, port: endpoint.port };
     try {
       return (await this.#patient.call(clientDatanodeProtocol, method, to, request as never)) as never;

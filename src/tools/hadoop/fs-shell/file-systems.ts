@@ -27,6 +27,7 @@ import { CommandFault, LineFault } from './fault.js';
 import { parsePath, type FsPath } from './fs-path.js';
 import { homeDirectory, homeInView } from './homes.js';
 import { tellAgain } from './told-again.js';
+import { cliCallerContext } from '../../../base/call-log.js';
 
 export const DEFAULT_RPC_PORT = 8020;
 const DEFAULT_HTTP_PORT = 9870;
@@ -228,7 +229,12 @@ export class FileSystems {
     const port = match[2] === undefined || match[2] === '' ? undefined : Number(match[2]);
     if (port !== undefined && port > 65535) throw new LineFault(`port out of range:${port}`);
     const provider = conf.get(`dfs.client.failover.proxy.provider.${name}`);
-    const options = clientOptionsFrom(conf, { user, realUser, callerContext: 'CLI', ha: provider !== undefined });
+    const options = clientOptionsFrom(conf, {
+      user,
+      realUser,
+      callerContext: cliCallerContext(conf),
+      ha: provider !== undefined,
+    });
     const kind = providerOf(conf, name);
     // That one asks whoever has the address, which moves.
     const logical = kind === 'IPFailoverProxyProvider' ? undefined : provider;

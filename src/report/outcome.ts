@@ -1,0 +1,90 @@
+/** The words for a run's verdict, outage and writes. Every output uses them, so that none claims more than another. */
+import { durationText } from '../base/duration.js';
+import type { RunMeta } from '../recorder/run-file.js';
+import type { ClientView, RunResult, SafeModePeriod, WriteCounts } from './result.js';
+import { momentText } from './words.js';
+import type { Failover } from '../account/failover.js';
+
+type Origin = Pick<RunMeta, 'drill' | 'plan'>;
+
+/** Whether `halab dash --cluster` made the recording. It tests nothing, whereas every drill has a plan. */
+export const isWatch = ({ drill, plan }: Origin): boolean => plan === undefined && drill.startsWith('watch-');
+
+/** The verdict as reports show it. A run without a result is stored as `broken`, but is shown by its state. */
+export function verdictWord(
+  run: Origin & Pick<RunResult, 'verdict'>,
+  state?: string,
+): RunResult['verdict'] | 'running' | 'unfinished' | 'watched' {
+  if (state === 'running' || state === 'unfinished') return state;
+  return isWatch(run) ? 'watched' : run.verdict;
+}
+
+export const STILL_OPEN = 'still open';
+
+export function outageText({
+  longestOutageMs,
+  outageOpen,
+}: Pick<ClientView, 'longestOutageMs' | 'outageOpen'>): string {
+  return outageOpen === true ? STILL_OPEN : durationText(longestOutageMs);
+}
+
+/** The sentences that explain an open outage; undefined if there is none. */
+export function openOutageText({ client, writableAfterHealing }: RunResult): string | undefined {
+  if (client?.openSinceMs === undefined) return undefined;
+  const healed = writableAfterHealing === undefined ? '' : ` After healing, ${writableAfterHealing} accepted a write.`;
+  return `The client's writes stopped at ${momentText(client.openSinceMs)} s and did not resume.${healed}`;
+}
+
+/** The number of lost writes; undefined if they were not read back. */
+export function lostCount({ readBack, lostCount: count, lost }: ClientView): number | undefined {
+  return readBack === false ? undefined : (count ?? lost.length);
+}
+
+export function lostText(client: ClientView): string {
+  const count = lostCount(client);
+  return count === undefined ? 'not read back' : `${count} lost`;
+}
+
+/** The counts that belong to the outage. `of` is undefined if the recording does not name the service. */
+export function writeCounts(client: ClientView): WriteCounts & { readonly of: string | undefined } {
+  const { hdfs, zooKeeper, acknowledged, retried, failed, ensembleOutageMs } = client;
+  if (hdfs !== undefined) return { ...hdfs, of: 'HDFS' };
+  if (zooKeeper !== undefined) return { ...zooKeeper, of: 'ZooKeeper' };
+  return { acknowledged, retried, failed, of: ensembleOutageMs === undefined ? undefined : 'HDFS or ZooKeeper' };
+}
+
+/** `512 acknowledged by HDFS` */
+export function acknowledgedText(client: ClientView): string {
+  const { acknowledged, of } = writeCounts(client);
+  return `${acknowledged} acknowledged${of === undefined ? '' : ` by ${of}`}`;
+}
+
+/** What the ZooKeeper writer saw; undefined if there was none. */
+export function zooKeeperText({ zooKeeper, ensembleOutageMs, ensembleOutageOpen }: ClientView): string | undefined {
+  if (ensembleOutageMs === undefined) return undefined;
+  const gap =
+    ensembleOutageOpen === true
+      ? `outage ${STILL_OPEN}`
+      : `at most ${durationText(ensembleOutageMs)} between two writes`;
+  return zooKeeper === undefined ? gap : `${zooKeeper.acknowledged} acknowledged, ${gap}`;
+}
+
+export function safeModeText({ nameNode, fromMs, toMs }: SafeModePeriod): string {
+  const end = toMs === undefined ? ', still on at the end' : ` to ${momentText(toMs)} s`;
+  return `${nameNode} from ${momentText(fromMs)} s${end}`;
+}
+
+/** Sentences that accompany the figures in HTML and Markdown. */
+export function remarks(result: RunResult): readonly string[] {
+  const { client, safeMode = [] } = result;
+  const zooKeeper = client && zooKeeperText(client);
+  return [
+    openOutageText(result),
+    safeMode.length === 0 ? undefined : `Safe mode: ${safeMode.map(safeModeText).join('; ')}.`,
+    zooKeeper && `ZooKeeper writer: ${zooKeeper}.`,
+  ].filter((remark) => remark !== undefined);
+}
+
+export function failoverTimeText({ times, writeAcknowledged }: Failover): string {
+  return `${durationText(times.totalMs)}${writeAcknowledged === false ? ' until active, no write acknowledged' : ''}`;
+}
