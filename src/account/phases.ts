@@ -43,10 +43,10 @@ export interface SessionEnd {
 export function sessionEnded(account: Account, end: SessionEnd, how: 'expired' | 'closed'): Account {
   const { lock } = account;
   if (lock === undefined || !endsLock(account, end, how)) return account;
-  const { wallMs: atMs, timeoutMs = 0, tickMs = 0 } = end;
+  const { wallMs: atMs, timeoutMs, tickMs = 0 } = end;
   const text = `the ZooKeeper session of ${lock.zkfc} ${how === 'expired' ? 'expired' : 'was closed'}`;
   let next = begin(account, { of: how === 'expired' ? 'session' : 'request', text, atMs });
-  if (how === 'expired') {
+  if (timeoutMs !== undefined) {
     const expired = { key: SESSION_TIMEOUT, valueMs: timeoutMs };
     next = book(next, { fromMs: atMs - timeoutMs - tickMs, toMs: atMs, text, expired });
   }

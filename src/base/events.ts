@@ -1,5 +1,5 @@
 /**
- * The closed set of events: what happened, in the past tense, for the dashboard, the stopwatch and the checks. A host
+ * The closed set of events: what happened, in the past tense, for the dashboard, the account and the checks. A host
  * stamps each with time and role (`StampedEvent`); live, they are written as NDJSON, one a line, with bigints as
  * decimal strings. `TraceEvent`s are per-operation facts that only the simulator's checks read.
  */
@@ -103,7 +103,6 @@ export type LoggedStep =
   | 'SessionClosed'
   | 'LockLost'
   | 'LockCreated'
-  | 'EpochPromised'
   | 'SegmentsRecovered'
   | 'EditsCaughtUp'
   | 'BecameActive'

@@ -9,7 +9,7 @@ import { OBSTACLES } from './rules/obstacles.js';
 import { evaluate } from './rules/rule.js';
 import { TRIGGERS } from './rules/triggers.js';
 import type { Scene } from './scene.js';
-import { fencingOf } from './timing/timers.js';
+import { fencingOf } from './timing/expiries.js';
 import { timingOf } from './timing/timing.js';
 
 const STALL_MESSAGES = named('pause', 'quorum-pause', 'full-gc', 'lock-held', 'slow-groups');

@@ -124,6 +124,8 @@ export interface IncidentPhase {
   readonly phase: Phase;
   readonly durationMs: number;
   readonly waits: readonly IncidentWait[];
+  /** The part of the phase that no logged timer covers. It includes ordinary work. */
+  readonly unexplainedMs?: number;
   /** The record that marks the end of the phase. */
   readonly evidence: readonly Evidence[];
 }

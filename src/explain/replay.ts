@@ -1,12 +1,12 @@
 /** An incident as a recorded run, which the reports and `halab dash --replay` read. */
-import type { LabEvent } from '../base/events.js';
+import type { LabEvent, LoggedStep, StampedEvent } from '../base/events.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
 import { type FailoverTimes, PHASES, type Failover } from '../account/failover.js';
 import type { Analysis, Incident, LoggedDaemon } from './incident.js';
 import { groupBy } from './observation.js';
 import { shortHost } from './sources/names.js';
-import { eventsOf, lastTxidOf, zkfcOf } from './timing/events.js';
+import { eventsOf, zkfcOf } from './timing/events.js';
 
 /** The replay shows the cluster for this long before and after the incident. */
 const MARGIN_MS = 1000;
@@ -16,7 +16,7 @@ export function replayOf(analysis: Analysis, incident: Incident): { result: RunR
   const startMs = incident.startMs ?? 0;
   const startedAtMs = startMs - MARGIN_MS;
   const daemons = rolesOf(analysis, incident);
-  const events = eventsOf(evidence, from ?? 'the old active', nameservice ?? '');
+  const events = [...eventsOf(evidence, from ?? 'the old active', nameservice ?? ''), ...promotionOf(incident)];
   const entries = [
     ...daemons.map(
       (daemon): Entry => ({
@@ -28,8 +28,7 @@ export function replayOf(analysis: Analysis, incident: Incident): { result: RunR
       }),
     ),
     ...faultEntries(incident, startMs),
-    ...events.map(({ role, wallMs, ...event }): Entry => ({ kind: 'event', role, wallMs, event })),
-    ...promotionEntries(incident),
+    ...events.flatMap(entriesOf),
     ...claims
       .filter(({ part }) => part !== 'consequence')
       .flatMap((claim) => claim.evidence)
@@ -111,14 +110,22 @@ function faultEntries({ trigger, from, pauseMs }: Incident, wallMs: number): rea
   }
 }
 
-function promotionEntries({ to, endMs, evidence }: Incident): readonly Entry[] {
+function promotionOf({ to, endMs }: Incident): readonly StampedEvent[] {
   if (to === null || endMs === null) return [];
-  const txid = lastTxidOf(evidence);
-  const events: LabEvent[] = [
-    { type: 'HaStateChanged', from: 'STANDBY', to: 'ACTIVE', txid },
-    { type: 'BecameActive', txid },
-  ];
-  return events.map((event) => ({ kind: 'event', role: to, wallMs: endMs, event }));
+  return [{ type: 'StepLogged', step: 'BecameActive', text: 'The NameNode became active.', role: to, wallMs: endMs }];
+}
+
+const STATE_AFTER: Readonly<Partial<Record<LoggedStep, string>>> = {
+  LockCreated: 'holds lock',
+  LockLost: 'waits',
+  BecameActive: 'active',
+  BecameStandby: 'standby',
+};
+
+function entriesOf({ role, wallMs, ...event }: StampedEvent): readonly Entry[] {
+  const entry: Entry = { kind: 'event', role, wallMs, event };
+  const state = event.type === 'StepLogged' ? STATE_AFTER[event.step] : undefined;
+  return state === undefined ? [entry] : [entry, { kind: 'state', role, wallMs, state, detail: '' }];
 }
 
 function failoversOf({ from, to, durationMs, phases, trigger }: Incident): readonly Failover[] {
@@ -128,5 +135,8 @@ function failoversOf({ from, to, durationMs, phases, trigger }: Incident): reado
   const waits = phases.flatMap(({ phase, waits: own }) =>
     own.flatMap(({ key, valueMs, count }) => (valueMs === null ? [] : { phase, key, valueMs, count, source: 'logs' })),
   );
-  return [{ from: from ?? undefined, to, beganMs: MARGIN_MS, cause: trigger ?? undefined, times, waits }];
+  const unexplainedMs = Object.fromEntries(phases.map((each) => [each.phase, each.unexplainedMs]));
+  return [
+    { from: from ?? undefined, to, beganMs: MARGIN_MS, cause: trigger ?? undefined, times, waits, unexplainedMs },
+  ];
 }

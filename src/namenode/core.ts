@@ -2,6 +2,7 @@
  * The parts of one running NameNode, wired. Each part owns its state and changes it alone; here nothing changes any
  * more. Mirrors the fields of NameNode and FSNamesystem.
  */
+import { TimerReport } from '../base/timer-report.js';
 import type { Host } from '../host/host.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import { BlockManager } from './blocks/block-manager.js';
@@ -91,6 +92,7 @@ export class NameNodeCore {
       hostName: config.rpc.host,
       counts: () => this.blocks.reported,
       liveDataNodes: () => this.blocks.nodes.liveCount,
+      extension: new TimerReport(host, 'safe-mode'),
       entered: (reason) => host.emit({ type: 'SafeModeEntered', reason }),
       left: () => {
         host.emit({ type: 'SafeModeLeft' });

@@ -5,6 +5,7 @@
  *
  *     threshold -> extension -> off       (no blocks, no extension, or no threshold at the start: off at once)
  */
+import type { TimerReport } from '../base/timer-report.js';
 import type { Clock, Log, Timer } from '../host/host.js';
 import type { SafeModeConfig } from './blocks/config.js';
 import { HadoopError } from './namespace/errors.js';
@@ -18,6 +19,7 @@ export interface SafeModeParts {
   readonly counts: () => { readonly total: number; readonly safe: number };
   /** Goes through all of them: not to be asked for each replica. */
   readonly liveDataNodes: () => number;
+  readonly extension: TimerReport;
   /** Called when a reason for it arises. A start counts only if safe mode outlasts the loading of the edits. */
   readonly entered: (reason: 'startup' | 'manual' | 'resources') => void;
   /** Called each time it ends. */
@@ -62,6 +64,7 @@ export class SafeMode {
    */
   loaded(isBehind: boolean): void {
     this.#monitor?.cancel();
+    this.#parts.extension.end();
     this.#status = 'threshold';
     this.#caughtUp = false;
     this.newerBytes = 0;
@@ -98,11 +101,13 @@ export class SafeMode {
   }
 
   #extend(): void {
-    const { clock, config, log } = this.#parts;
+    const { clock, config, extension, hostName, log } = this.#parts;
     this.#status = 'extension';
     this.#extensionEndMs = clock.nowMs() + config.extensionMs;
     log.info(`STATE* Safe mode extension entered. \n${this.tip}`);
+    extension.start({ target: hostName, timeoutMs: config.extensionMs, key: 'dfs.namenode.safemode.extension' });
     const look = (): void => {
+      extension.end(true);
       if (clock.nowMs() >= this.#extensionEndMs && this.#isMet) this.#end();
       else this.#monitor = clock.after(RECHECK_MS, look);
     };
@@ -120,6 +125,7 @@ export class SafeMode {
 
   #end(): void {
     this.#monitor?.cancel();
+    this.#parts.extension.end();
     this.#status = 'off';
     if (this.#held || this.#entered !== undefined) return;
     this.leftMs ??= this.#parts.clock.nowMs();

@@ -51,7 +51,7 @@ function withoutFailover({ finished, events, client }: ExplainFacts): readonly s
     return [
       `Fencing of ${first.target} failed ${timesText(failures.length)} (${first.reason}), so no other NameNode took over.`,
     ];
-  if (client === undefined || client.longestOutageMs > CALM_MS) return [];
+  if (client?.hdfs === undefined || client.outageOpen === true || client.longestOutageMs > CALM_MS) return [];
   return ['No failover was needed, and writes continued.'];
 }
 

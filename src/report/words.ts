@@ -54,14 +54,6 @@ export function handoverText({ from, to }: { readonly from: string | undefined; 
   return from === undefined ? to : `${from} → ${to}`;
 }
 
-/** The verdict as reports show it. A run without a result is stored as `broken`, but is shown by its state. */
-export function verdictWord<Verdict extends string>(
-  { verdict }: { readonly verdict: Verdict },
-  state?: string,
-): Verdict | 'running' | 'unfinished' {
-  return state === 'running' || state === 'unfinished' ? state : verdict;
-}
-
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }

@@ -10,7 +10,16 @@ function start(extensionMs: number, minDataNodes = 0, threshold = 0.999) {
   const { clock, log } = manual.host;
   const config = { threshold, minDataNodes, safeReplication: 1, extensionMs };
   const told = { counts: () => counts, liveDataNodes: () => counts.liveDataNodes };
-  const safeMode = new SafeMode({ clock, log, config, hostName: 'm1', ...told, entered() {}, left: () => void left++ });
+  const safeMode = new SafeMode({
+    clock,
+    log,
+    config,
+    hostName: 'm1',
+    ...told,
+    extension: { start() {}, end() {} },
+    entered() {},
+    left: () => void left++,
+  });
   return { manual, counts, safeMode, left: () => left };
 }
 

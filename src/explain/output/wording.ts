@@ -1,7 +1,7 @@
 /** The phrases that the text, Markdown and HTML reports share. */
 import { basename } from 'node:path';
 import { durationText } from '../../base/duration.js';
-import type { PhaseRow } from '../../report/phase-bars.js';
+import { isNotable, type PhaseRow } from '../../report/phase-bars.js';
 import { handoverText, PHASE_WORDS, plural } from '../../report/words.js';
 import type { Claim, ClockOffset, Evidence, Incident, IncidentWait } from '../incident.js';
 import type { Unread } from '../input/record.js';
@@ -163,17 +163,14 @@ interface CitedPhase extends PhaseRow {
 
 export function phaseRows(incident: ExplainedIncident): CitedPhase[] {
   const unfinished = incident.to === null ? incident.phases.length - 1 : -1;
-  return incident.phases.map(({ phase, durationMs, waits, evidence }, index) => ({
+  return incident.phases.map(({ phase, durationMs, waits, unexplainedMs = 0, evidence }, index) => ({
     name: PHASE_WORDS[phase].name,
-    // Logs do not show a client's first write.
-    what:
-      index === unfinished
-        ? 'no takeover followed'
-        : phase === 'serve'
-          ? 'NameNode becomes active'
-          : PHASE_WORDS[phase].what,
+    what: index === unfinished ? 'no takeover followed' : PHASE_WORDS[phase].what,
     lengthMs: durationMs,
-    waits: waits.map((wait) => waitText(wait, incident)),
+    waits: [
+      ...waits.map((wait) => waitText(wait, incident)),
+      ...(isNotable(unexplainedMs, durationMs) ? [`unexplained: ${durationText(unexplainedMs)}`] : []),
+    ],
     evidence,
   }));
 }

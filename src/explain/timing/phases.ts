@@ -1,46 +1,63 @@
-/** Times the phases of an incident with the lab's stopwatch. */
-import { PHASES } from '../../account/failover.js';
-import { failoverTimes } from '../../account/stopwatch.js';
+/** Times the phases of an incident by feeding the failover account what the logs prove. */
+import { foldEvent } from '../../account/account.js';
+import { promoted } from '../../account/phases.js';
+import { progressOf } from '../../account/progress.js';
+import { accountOfMembers, type Account, type Member } from '../../account/state.js';
+import { endPhase, isPast, newTakeover, type EndedPhase } from '../../account/takeover.js';
+import { book } from '../../account/waits.js';
 import type { Evidence, IncidentPhase } from '../incident.js';
-import { named } from '../observation.js';
 import type { Scene } from '../scene.js';
-import { eventsOf, OLD_SESSION, zkfcOf } from './events.js';
-import type { Wait } from './timers.js';
+import { eventsOf, zkfcOf } from './events.js';
+import type { Expiry } from './expiries.js';
 
 export function phasesOf(
   scene: Scene,
   timeline: readonly Evidence[],
-  span: { readonly startMs: number; readonly endMs: number },
-  waits: readonly Wait[],
+  { startMs, endMs }: { readonly startMs: number; readonly endMs: number },
+  expiries: readonly Expiry[],
 ): readonly IncidentPhase[] {
-  const from = scene.from?.id ?? '';
-  const { phases } = failoverTimes(eventsOf(timeline, from, ''), {
-    faultAtMs: span.startMs,
-    servedAtMs: span.endMs,
-    from,
-    fromZkfc: zkfcOf(from),
-    to: scene.takeover.findLast(named('catch-up-started', 'writing'))?.daemon.id ?? '',
-    toZkfc: scene.takeover.findLast(named('lock-won', 'activating'))?.daemon.id ?? '',
-    lockSession: OLD_SESSION,
-  });
-  const result: IncidentPhase[] = [];
-  let atMs = span.startMs;
-  let pending: Wait[] = [];
-  for (const phase of PHASES) {
-    // The stopwatch counts an unmarked phase into the next one, and its timers go with it.
-    pending.push(...waits.filter((wait) => wait.phase === phase));
-    const isStuck = phase === 'fence' && scene.to === undefined && scene.takeover.some(named('fence-failed'));
-    const durationMs = phases[phase] ?? (isStuck ? span.endMs - atMs : undefined);
-    if (durationMs === undefined || (phase === 'serve' && scene.to === undefined)) continue;
-    atMs += durationMs;
-    const evidence = timeline.filter((each) => each.atMs === atMs).slice(-1);
-    result.push({
-      phase,
-      durationMs,
-      waits: pending.map(({ key, valueMs, count }) => ({ key, valueMs, count })),
-      evidence,
-    });
-    pending = [];
-  }
-  return result;
+  const facts = [...expiries, ...eventsOf(timeline, scene.from?.id ?? '', '')]
+    .filter(({ wallMs }) => wallMs >= startMs && wallMs <= endMs)
+    .sort((a, b) => a.wallMs - b.wallMs);
+  const account = facts.reduce(
+    (each, fact) => ('type' in fact ? foldEvent(each, fact) : bookExpiry(each, fact)),
+    accountAt(scene, startMs),
+  );
+  const phases =
+    scene.to === undefined ? unfinishedPhases(account, endMs) : promoted(account, scene.to.id, endMs).last?.phases;
+  return (phases ?? []).map(({ phase, beganMs, endedMs, waits, unexplainedMs }) => ({
+    phase,
+    durationMs: endedMs - beganMs,
+    waits: waits.map(({ key, valueMs, count }) => ({ key, valueMs: valueMs || null, count })),
+    unexplainedMs,
+    evidence: timeline.filter(({ atMs }) => atMs === endedMs).slice(-1),
+  }));
+}
+
+function bookExpiry(account: Account, { key, valueMs, wallMs }: Expiry): Account {
+  return book(account, { fromMs: wallMs - valueMs, toMs: wallMs, text: key, expired: { key, valueMs } });
+}
+
+/** The diagnosis has already established that a failover began, and when. */
+function accountAt({ daemons, from }: Scene, atMs: number): Account {
+  const nameNodes = new Set([from, ...daemons.map(({ member }) => member)].flatMap((member) => member?.id ?? []));
+  const members = [
+    ...[...nameNodes].map((id) => ({ id, kind: 'namenode' as const, zkfc: zkfcOf(id) })),
+    ...daemons.filter(({ kind }) => kind !== 'namenode').map(({ id, kind }) => ({ id, kind })),
+  ].map((member): Member => ({ ...member, host: '', ports: [] }));
+  return {
+    ...accountOfMembers(members, true),
+    active: from?.id,
+    lock: { zkfc: zkfcOf(from?.id ?? ''), session: undefined },
+    running: newTakeover(from?.id, { text: 'incident', atMs }, atMs),
+  };
+}
+
+/** The phase in which a takeover got stuck lasts until its last record. */
+function unfinishedPhases(account: Account, endMs: number): readonly EndedPhase[] {
+  const progress = progressOf(account);
+  if (progress === undefined) return [];
+  const { takeover, phase, phaseBeganMs } = progress;
+  const isStuck = endMs > phaseBeganMs && (isPast(takeover, 'elect') || takeover.ledger.waits.length > 0);
+  return (isStuck ? endPhase(takeover, phase, endMs) : takeover).phases;
 }

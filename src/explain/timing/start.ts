@@ -64,6 +64,6 @@ export function startOf(scene: Scene, cited: readonly Observation[], sessionTime
   return {
     at: silence === undefined ? symptom.at : beganAt(silence),
     uncertaintyMs: null,
-    note: isSilent ? FIRST_SYMPTOM : undefined,
+    note: FIRST_SYMPTOM,
   };
 }

@@ -6,7 +6,7 @@ import type { Verdict } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
 import { phasesOf } from './phases.js';
 import { startOf } from './start.js';
-import { sessionTimeoutOf, type Wait, waitsOf } from './timers.js';
+import { expiriesOf, sessionTimeoutOf } from './expiries.js';
 
 const EXPIRY_TRIGGERS: readonly (Diagnosis | undefined)[] = ['zkfc-lost', 'zk-session-lost', 'host-lost'];
 
@@ -20,10 +20,15 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
   const sessionMs = sessionTimeoutOf(scene);
   const hasExpired =
     scene.expiry !== undefined || (EXPIRY_TRIGGERS.includes(trigger?.rule.name) && !scene.onset.some(named('yielded')));
-  const session: Wait = { phase: 'expire', key: SESSION_TIMEOUT, valueMs: sessionMs ?? null, count: 1 };
-  const waits = waitsOf(scene);
+  // Without ZooKeeper's log, the takeover shows when the session had expired at the latest.
+  const session = {
+    key: SESSION_TIMEOUT,
+    valueMs: sessionMs ?? 0,
+    wallMs: (scene.expiry ?? scene.attempt ?? scene.symptom).at,
+  };
+  const waits = expiriesOf(scene);
   const timers = Object.fromEntries(
-    [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === null ? [] : [[key, valueMs]])),
+    [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === 0 ? [] : [[key, valueMs]])),
   );
   const start = startOf(scene, trigger?.evidence ?? [], hasExpired ? sessionMs : undefined);
   const serving =

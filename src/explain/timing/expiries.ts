@@ -1,14 +1,16 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
-import type { Phase } from '../../account/failover.js';
 import {
+  ACTIVATION_TIMEOUT,
   CONNECT_RETRY_INTERVAL,
+  GRACEFUL_FENCE_TIMEOUT,
+  JOURNAL_CALL_TIMEOUTS,
   CONNECT_TIMEOUT,
   HEALTH_TIMEOUT,
   JOURNAL_TIMEOUT,
   SSH_TIMEOUT,
   THREAD_DUMP_TIMEOUT,
 } from '../../base/timer-keys.js';
-import type { FenceAttempt, IncidentWait } from '../incident.js';
+import type { FenceAttempt } from '../incident.js';
 import type { MessageName } from '../messages/patterns.js';
 import { groupBy, isTimed, lengthMs, named, type Observation } from '../observation.js';
 import { healthTimedOut } from '../rules/conditions.js';
@@ -16,22 +18,15 @@ import { atOnset, type Condition, failing, first, inTakeover, where } from '../r
 import type { Scene } from '../scene.js';
 
 const JOURNAL_KEYS: Readonly<Record<string, string>> = {
-  'sendEdits': JOURNAL_TIMEOUT,
+  ...JOURNAL_CALL_TIMEOUTS,
   'flush-failed': JOURNAL_TIMEOUT,
-  'startLogSegment': 'dfs.qjournal.start-segment.timeout.ms',
-  'segment-start-failed': 'dfs.qjournal.start-segment.timeout.ms',
-  'finalizeLogSegment': 'dfs.qjournal.finalize-segment.timeout.ms',
-  'segment-end-failed': 'dfs.qjournal.finalize-segment.timeout.ms',
-  'getJournalState': 'dfs.qjournal.get-journal-state.timeout.ms',
-  'newEpoch': 'dfs.qjournal.new-epoch.timeout.ms',
-  'prepareRecovery': 'dfs.qjournal.prepare-recovery.timeout.ms',
-  'acceptRecovery': 'dfs.qjournal.accept-recovery.timeout.ms',
+  'segment-start-failed': JOURNAL_CALL_TIMEOUTS.startLogSegment,
+  'segment-end-failed': JOURNAL_CALL_TIMEOUTS.finalizeLogSegment,
   'selectInputStreams': 'dfs.qjournal.select-input-streams.timeout.ms',
   'selectStreamingInputStreams': 'dfs.qjournal.select-input-streams.timeout.ms',
 };
 
 interface Timer {
-  readonly phase: Phase;
   /** Absent for a journal call, whose name selects the key. */
   readonly key?: string;
   /** The records that report its expiry. */
@@ -44,31 +39,17 @@ const graceful = inTakeover('graceful-failed');
 const retries = where(inTakeover('connect-retry'), ({ daemon }) => daemon.kind === 'zkfc');
 
 const TIMERS: readonly Timer[] = [
-  { phase: 'detect', key: HEALTH_TIMEOUT, expired: failing(healthTimedOut, 'timeout') },
-  { phase: 'detect', expired: first(atOnset('quorum-timeout')) },
+  { key: HEALTH_TIMEOUT, expired: failing(healthTimedOut, 'timeout') },
+  { expired: first(atOnset('quorum-timeout')) },
   {
-    phase: 'detect',
     key: THREAD_DUMP_TIMEOUT,
     expired: first(failing(atOnset('thread-dump-failed'), 'timeout')),
     since: 'not-responding',
   },
+  { key: CONNECT_RETRY_INTERVAL, expired: where(retries, ({ values }) => values.timeout !== undefined) },
+  { key: CONNECT_TIMEOUT, expired: where(failing(graceful, 'unreachable'), (seen) => lengthMs(seen) > 0) },
+  { key: GRACEFUL_FENCE_TIMEOUT, expired: failing(graceful, 'timeout') },
   {
-    phase: 'fence',
-    key: CONNECT_RETRY_INTERVAL,
-    expired: where(retries, ({ values }) => values.timeout !== undefined),
-  },
-  {
-    phase: 'fence',
-    key: CONNECT_TIMEOUT,
-    expired: where(failing(graceful, 'unreachable'), (seen) => lengthMs(seen) > 0),
-  },
-  {
-    phase: 'fence',
-    key: 'ha.failover-controller.graceful-fence.rpc-timeout.ms',
-    expired: failing(graceful, 'timeout'),
-  },
-  {
-    phase: 'fence',
     key: SSH_TIMEOUT,
     expired: where(
       failing(inTakeover('ssh-failed'), 'unreachable', 'timeout'),
@@ -76,15 +57,16 @@ const TIMERS: readonly Timer[] = [
     ),
     since: 'method-started',
   },
-  { phase: 'recover', expired: first(inTakeover('quorum-timeout')) },
-  {
-    phase: 'catchUp',
-    key: 'ha.failover-controller.new-active.rpc-timeout.ms',
-    expired: failing(inTakeover('activation-failed'), 'timeout'),
-  },
+  { expired: first(inTakeover('quorum-timeout')) },
+  { key: ACTIVATION_TIMEOUT, expired: failing(inTakeover('activation-failed'), 'timeout') },
 ];
 
-export type Wait = IncidentWait & { readonly phase: Phase };
+export interface Expiry {
+  readonly key: string;
+  /** 0 if the logs do not show it. */
+  readonly valueMs: number;
+  readonly wallMs: number;
+}
 
 const before = ({ all }: Scene, seen: Observation): readonly Observation[] =>
   all.slice(0, all.indexOf(seen)).filter(({ daemon }) => daemon === seen.daemon);
@@ -94,9 +76,10 @@ function elapsedMs(scene: Scene, since: MessageName, seen: Observation): number 
   return start !== undefined && isTimed(start) && isTimed(seen) ? seen.at - start.at : null;
 }
 
-export function waitsOf(scene: Scene): readonly Wait[] {
-  return TIMERS.flatMap(({ phase, key: fixedKey, expired, since }) => {
-    const records = expired(scene) ?? [];
+/** One expiry for each record that reports one. The account decides to which phase it belongs. */
+export function expiriesOf(scene: Scene): readonly Expiry[] {
+  return TIMERS.flatMap(({ key: fixedKey, expired, since }) => {
+    const records = [...new Map((expired(scene) ?? []).map((seen) => [seen.record, seen])).values()];
     const [seen] = records;
     if (seen === undefined) return [];
     const key =
@@ -104,14 +87,13 @@ export function waitsOf(scene: Scene): readonly Wait[] {
       before(scene, seen)
         .map(({ name, values }) => JOURNAL_KEYS[values.word ?? name])
         .findLast((each) => typeof each === 'string');
+    if (key === undefined) return [];
     const measuredMs = since && Math.floor(((elapsedMs(scene, since, seen) ?? 0) + 100) / 1000) * 1000;
-    const valueMs = lengthMs(seen) || Number(seen.values.timeout) || measuredMs || null;
-    // One graceful attempt connects several times, but reports only the last failure.
-    const tries =
-      key === CONNECT_TIMEOUT ? Math.round((elapsedMs(scene, 'should-fence', seen) ?? 0) / lengthMs(seen)) : 1;
-    return key === undefined
-      ? []
-      : { phase, key, valueMs, count: new Set(records.map(({ record }) => record)).size * Math.max(1, tries) };
+    const valueMs = lengthMs(seen) || Number(seen.values.timeout) || measuredMs || 0;
+    // A retry without a pause follows a connect timeout. Only the last attempt logs the value.
+    const earlier =
+      key === CONNECT_TIMEOUT ? (retries(scene) ?? []).filter(({ values }) => values.timeout === undefined) : [];
+    return [...earlier, ...records].map(({ at }) => ({ key, valueMs, wallMs: at }));
   });
 }
 
