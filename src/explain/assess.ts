@@ -93,11 +93,11 @@ function caveatsOf(scene: Scene): readonly string[] {
   const notes: string[] = [];
   if (from !== undefined && attempt === undefined) {
     if (symptom.standing === 'unknown' && episode.active === undefined)
-      notes.push(`The logs do not show whether ${from.id} was the active NameNode.`);
+      notes.push(`The logs do not show whether ${from.displayName} was the active NameNode.`);
     if (standbyDaemons(scene, 'namenode').length + standbyDaemons(scene, 'zkfc').length === 0)
       notes.push('The logs of the other NameNode and its ZKFC are missing. It may have taken over.');
   }
-  if (from !== undefined && from === to) notes.push(`${from.id} became active again.`);
+  if (from !== undefined && from === to) notes.push(`${from.displayName} became active again.`);
   const abandoned = takeover
     .filter(named('election-abandoned'))
     .reduce((sum, { record }) => sum + 1 + (record.omitted ?? 0), 0);

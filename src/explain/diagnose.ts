@@ -51,8 +51,9 @@ function incidentsOf(daemons: readonly Daemon[]): readonly Incident[] {
 }
 
 function describe({ daemons, members }: Sources): readonly LoggedDaemon[] {
-  const logged = daemons.map(({ id, kind, host, member, observations, logs }) => ({
+  const logged = daemons.map(({ id, displayName, kind, host, member, observations, logs }) => ({
     id,
+    displayName,
     kind,
     host: members.find((each) => each.host?.startsWith(`${host}.`))?.host ?? host ?? null,
     nameservice: member?.nameservice ?? null,
@@ -62,8 +63,9 @@ function describe({ daemons, members }: Sources): readonly LoggedDaemon[] {
   const mentioned = members
     .filter(({ id }) => !logged.some((daemon) => daemon.id === id))
     .map(
-      ({ id, host = null, nameservice = null }): LoggedDaemon => ({
+      ({ id, displayName, host = null, nameservice = null }): LoggedDaemon => ({
         id,
+        displayName,
         kind: 'namenode',
         host,
         nameservice,

@@ -70,8 +70,10 @@ export type CauseVariant =
 export type DaemonKind = 'namenode' | 'zkfc' | 'journalnode' | 'zookeeper';
 
 export interface LoggedDaemon {
-  /** Unique within the analysis, in the lab's style: `nn1`, `zkfc1`, `jn2`, `zk3`. */
+  /** Unique within the analysis, in the lab's style: `nn1`, `zkfc1`, `jn2`, `zk3`. The cluster's own may differ. */
   readonly id: string;
+  /** What reports call it: the id if the logs show it, and otherwise its kind and host, as in `nn@elm`. */
+  readonly displayName: string;
   readonly kind: DaemonKind;
   readonly host: string | null;
   readonly nameservice: string | null;

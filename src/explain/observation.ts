@@ -8,6 +8,7 @@ import type { MessageName } from './messages/patterns.js';
 /** A NameNode together with its ZKFC. Without a host it may be the same as any other member. */
 export interface Member {
   id: string;
+  displayName: string;
   host?: string;
   address?: string;
   port?: string;
@@ -16,6 +17,7 @@ export interface Member {
 
 export interface Daemon {
   id: string;
+  displayName: string;
   readonly kind: DaemonKind;
   readonly member: Member | undefined;
   readonly host: string | undefined;

@@ -216,7 +216,7 @@ describe('a quorum journal', () => {
     quorum = await startQuorum();
     await expect(quorum.open().becomeWriter()).rejects.toMatchObject({
       code: 'JOURNAL_NOT_FORMATTED',
-      remedy: expect.stringContaining('hdfs namenode -format'),
+      remedy: expect.stringContaining('Check dfs.journalnode.edits.dir'),
     });
   });
 

@@ -14,6 +14,7 @@ import type { Explanation } from '../../explain/output/explanation.js';
 import { explanationHtml } from '../../explain/output/html.js';
 import { explanationMarkdown } from '../../explain/output/markdown.js';
 import { explanationText } from '../../explain/output/text.js';
+import { withDisplayNames } from '../../explain/sources/display-names.js';
 import { TextPage } from '../../report/text-page.js';
 import { notice, printJson, writeOut } from '../../tools/shared/terminal.js';
 import { progressLine } from '../progress-line.js';
@@ -48,9 +49,10 @@ export async function explainCommand(given: readonly string[], options: Options)
   const onProgress = (read: ReadProgress): void => {
     if (read.bytes > 1024 * 1024) progress.show(progressText(read));
   };
-  const explanation = select(await explain(sources, { ...options, onProgress }).finally(progress.clear), number);
+  const found = select(await explain(sources, { ...options, onProgress }).finally(progress.clear), number);
+  const explanation = withDisplayNames(found);
 
-  if (options.json === true) printJson(explanation);
+  if (options.json === true) printJson(found);
   else if (![...outputs.values()].includes('-')) printPage(explanationText(explanation, textStyle(), options.verbose));
   if (options.markdown !== undefined) await write(options.markdown, explanationMarkdown(explanation));
   if (options.html !== undefined) await write(options.html, explanationHtml(explanation));

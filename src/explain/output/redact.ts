@@ -1,5 +1,6 @@
 /** `--redact`. It rewrites the explanation once, before any output is made from it, so that all outputs agree. */
 import { basename } from 'node:path';
+import { mapStrings } from '../map-strings.js';
 import type { Explanation } from './explanation.js';
 import { Redactor } from './redactor.js';
 
@@ -48,12 +49,6 @@ const isFile = (field: string): boolean => field === 'file' || field === 'files'
 function fileAlias({ daemons }: Explanation, file: string): string {
   if (file === 'stdin' || STOCK_FILE.test(basename(file))) return basename(file);
   const [owner, another] = daemons.filter(({ files }) => files.includes(file));
-  return owner === undefined || another !== undefined ? 'file' : `${owner.id}.log`;
-}
-
-function mapStrings<T>(value: T, field: string, change: (text: string, field: string) => string): T {
-  if (typeof value === 'string') return change(value, field) as T;
-  if (Array.isArray(value)) return value.map((item) => mapStrings(item, field, change)) as T;
-  if (value === null || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, key, change)])) as T;
+  if (owner === undefined || another !== undefined) return 'file';
+  return `${owner.displayName === owner.id ? owner.id : owner.kind}.log`;
 }

@@ -32,9 +32,9 @@ export function claimOf(part: Claim['part'], { rule, evidence }: Verdict<Claim['
   const waitMs = evidence.map(lengthMs).find((ms) => ms > 0);
   const fill = (text: string): string =>
     text
-      .replace('{from}', scene.from?.id ?? (scene.attempt ? 'the old active' : 'the NameNode'))
-      .replace('{daemon}', evidence[0]?.daemon.id ?? '')
-      .replace('{to}', scene.to?.id ?? 'the standby')
+      .replace('{from}', scene.from?.displayName ?? (scene.attempt ? 'the old active' : 'the NameNode'))
+      .replace('{daemon}', evidence[0]?.daemon.displayName ?? '')
+      .replace('{to}', scene.to?.displayName ?? 'the standby')
       .replace('{length}', waitMs === undefined ? 'the timeout' : durationText(waitMs));
   const wanted = missing.map((log) => LOGS[log]);
   const absent = wanted.filter(({ isPresent }) => !isPresent?.(scene)).map(({ text }) => text);

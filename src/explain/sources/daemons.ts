@@ -3,6 +3,7 @@ import type { Log } from '../input/record.js';
 import type { Match } from '../messages/match.js';
 import type { Standing } from '../messages/pattern.js';
 import { byTime, type Daemon, groupBy, isTimed, type Member, type Observation } from '../observation.js';
+import { nameByHost } from './display-names.js';
 import { Members } from './members.js';
 import { shortHost } from './names.js';
 import { type LogRoles, rolesIn } from './roles.js';
@@ -16,6 +17,8 @@ export interface Sources {
   /** Files with known messages that cannot be placed among the other logs, because they have no timestamps. */
   readonly undated: readonly string[];
 }
+
+const PREFIXES = { namenode: 'nn', zkfc: 'zkfc', journalnode: 'jn', zookeeper: 'zk' } as const;
 
 export function identifyDaemons(logs: readonly Log[]): Sources {
   const roles = new Map(logs.map((log) => [log, rolesIn(log)]));
@@ -32,7 +35,16 @@ export function identifyDaemons(logs: readonly Log[]): Sources {
   for (const stream of streams) {
     const { kind, member, labId: id = '' } = stream;
     const host = member?.host ?? hostOf(stream);
-    const daemon = byKey.get(keyOf(stream)) ?? { id, kind, member, host, logs: [], observations: [], offsetMs: 0 };
+    const daemon = byKey.get(keyOf(stream)) ?? {
+      id,
+      displayName: id,
+      kind,
+      member,
+      host,
+      logs: [],
+      observations: [],
+      offsetMs: 0,
+    };
     byKey.set(keyOf(stream), daemon);
     daemon.logs.push(...stream.logs);
     for (const match of stream.matches) {
@@ -60,8 +72,9 @@ export function identifyDaemons(logs: readonly Log[]): Sources {
   members.assignIds();
   for (const [kind, group] of groupBy(daemons, (daemon) => daemon.kind))
     for (const [index, daemon] of group.entries()) {
-      const memberId = kind === 'zkfc' ? daemon.member?.id.replace('nn', 'zkfc') : daemon.member?.id;
-      daemon.id ||= memberId ?? `${kind === 'zookeeper' ? 'zk' : 'jn'}${index + 1}`;
+      const prefix = PREFIXES[kind];
+      daemon.id ||= daemon.member?.id.replace('nn', prefix) ?? `${prefix}${index + 1}`;
+      daemon.displayName ||= daemon.member?.displayName.replace('nn', prefix) ?? nameByHost(prefix, daemon, group);
       daemon.observations = withoutDuplicates(daemon.observations.sort(byTime));
       for (const section of sectionsOf(daemon)) markStandings(section);
     }

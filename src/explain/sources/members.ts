@@ -2,6 +2,7 @@
 import { ActiveNodeInfo } from '../../wire/hadoop/gen/ha-zk-info.js';
 import type { Match } from '../messages/match.js';
 import type { Member } from '../observation.js';
+import { nameByHost } from './display-names.js';
 import { shortHost } from './names.js';
 
 type Endpoint = Pick<Member, 'host' | 'address' | 'port'>;
@@ -25,7 +26,7 @@ export class Members {
   readonly all: Member[] = [];
 
   add(endpoint: Endpoint = {}): Member {
-    const member = { id: '', ...endpoint };
+    const member = { id: '', displayName: '', ...endpoint };
     this.all.push(member);
     return member;
   }
@@ -56,7 +57,7 @@ export class Members {
     return member;
   }
 
-  /** Keeps the ids that the logs show, if they are unique, and numbers the other members by host. */
+  /** Keeps the ids that the logs show, if they are unique, and numbers and names the other members by host. */
   assignIds(): void {
     const keyOf = ({ host = 'zzz', address, port }: Member): string => `${host} ${address} ${port}`;
     this.all.sort((a, b) => keyOf(a).localeCompare(keyOf(b), 'en', { numeric: true }));
@@ -64,6 +65,7 @@ export class Members {
     for (const member of this.all) {
       if (taken.has(member.id)) member.id = '';
       taken.add(member.id);
+      member.displayName = member.id || nameByHost('nn', member, this.all);
     }
     let number = 1;
     for (const member of this.all.filter(({ id }) => id === '')) {

@@ -31,7 +31,7 @@ test('--redact covers every output, and the recording and the drill still work',
     halab show --json`);
   expect(printed).toContain('NameNode at host-1/198.18.0.1');
   expect(printed).not.toMatch(PRIVATE);
-  expect(await shell('halab dash --replay latest')).toMatch(/nn2.*ACTIVE/);
+  expect(await shell('halab dash --replay latest')).toMatch(/nn@host-2.*ACTIVE/);
   expect(await shell('halab drill run r.yaml --sim')).toContain('PASSED');
 });
 
@@ -59,7 +59,7 @@ test('--conf cites the line of a key, reports a changed value, and runs no scrip
   expect(readFileSync(join(dir, 'c.yaml'), 'utf8')).toContain('ipc.client.connect.timeout: 7000');
   expect(readFileSync(join(dir, 'c.yaml'), 'utf8')).toContain(`${key}: 45000`);
   expect(incident.settings).toContainEqual({ key, value: '9000', valueMs: 9000, file, line: head.split('\n').length });
-  expect(incident.notes).toContain(`The logs show ${key} = 45.0 s, but the configuration has 9.00 s.`);
+  expect(incident.notes).toContain(`The logs show ${key} = 45 s, but the configuration has 9 s.`);
   // The health check, the request for a thread dump and the graceful fence all time out.
   expect(Math.abs(incident.prediction.durationMs - (9000 + 20_000 + 5000))).toBeLessThan(2000);
   expect(existsSync(marker)).toBe(false);

@@ -140,7 +140,6 @@ export function quorumFailure(
 const REMEDIES = {
   FENCED: 'Another NameNode has become the writer of this journal; this one must not write any more.',
   JOURNAL_NOT_FORMATTED:
-    'Format it with `hdfs namenode -format` (a new cluster) or `hdfs namenode -initializeSharedEdits` (an ' +
-    'existing one).',
+    'Check dfs.journalnode.edits.dir, its mount, and the journal name in dfs.namenode.shared.edits.dir. Do not ' + 'format a journal that has been in use: formatting erases it on every JournalNode.',
   QUORUM_LOST: 'Check that a majority of the JournalNodes of dfs.namenode.shared.edits.dir run and can be reached.',
 } as const;
