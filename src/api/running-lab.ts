@@ -11,6 +11,7 @@ import { logFile } from '../cluster/state/state-dir.js';
 import { resolveTargets } from '../cluster/targets.js';
 import { waitForWritable } from '../cluster/writable.js';
 import type { Profile } from '../config/profile.js';
+import { checkLab } from './check.js';
 import { endpointsOf } from './client-environment.js';
 import { diskFaults, faultMs, inject, millisecondsOf, namesOf, netFaults, stepClock } from './faults.js';
 import { hold } from './holds.js';
@@ -89,6 +90,8 @@ export function runningLab(owned: PrivateLab, { env, warnings, profile, signal }
       return waitForActive(options);
     },
     status: async () => ({ ...(await probeLab(lab)), profile }),
+    check: ({ wait = 0, nameservice, signal: other } = {}) =>
+      checkLab(lab, { nameservice, limitMs: millisecondsOf(wait, 'wait'), signal: orStopped(other) }),
     logs: async (target) => {
       const roles = await resolveTargets(lab, namesOf(target));
       return (await Promise.all(roles.map(({ id }) => readFile(logFile(lab.dir, id), 'utf8').catch(() => '')))).join(

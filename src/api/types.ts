@@ -3,6 +3,7 @@ import type { StampedEvent } from '../base/events.js';
 import type { Fault, FaultInForce, HeldState } from '../base/fault.js';
 import type { ScriptMode } from '../base/user-script.js';
 import type { LabStatus } from '../cluster/status.js';
+import type { Readiness } from '../readiness/readiness.js';
 import type { Profile } from '../config/profile.js';
 
 /** A process (`nn1`), a host (`m1`), a kind (`journalnode`), an alias (`active`, `zk-leader`), or a list of these. */
@@ -122,6 +123,14 @@ export interface WaitOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface CheckOptions {
+  /** Wait up to this long for the verdict `ready`. Default: do not wait. */
+  readonly wait?: Duration | undefined;
+  /** Default: every nameservice. */
+  readonly nameservice?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
 export interface EventOptions {
   /** Milliseconds since 1970; 0 includes the start. Default: the time of the call. */
   readonly since?: number | undefined;
@@ -144,6 +153,8 @@ export interface RunningLab extends AsyncDisposable {
   /** Graceful failover, as `hdfs haadmin -failover`; by default to the first standby. Resolves with the new active. */
   failover(options?: WaitOptions & { readonly to?: string | undefined }): Promise<string>;
   status(): Promise<LabStatus>;
+  /** Whether HDFS would come back if the active NameNode died now, as `halab check`. Resolves whatever the verdict. */
+  check(options?: CheckOptions): Promise<Readiness>;
   /** Events in time order, until the lab stops or the signal aborts. */
   events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
   /** The log of one process, or of several in turn. */

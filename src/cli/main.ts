@@ -17,6 +17,6 @@ export async function main(argv: readonly string[]): Promise<void> {
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander has already printed the help or the error.
-    process.exitCode = error.exitCode === 0 ? Exit.OK : Exit.USAGE;
+    process.exitCode = error.exitCode === 0 ? Exit.OK : first === 'check' ? Exit.UNKNOWN : Exit.USAGE;
   }
 }

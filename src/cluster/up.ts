@@ -286,10 +286,19 @@ class Start {
         };
         // What is told in the end is a lab that answers, too: on a busy machine a second look may be too short for one.
         const settled = await look(false);
-        if (active && !isSettled(settled)) return undefined;
+        if (active && !(isSettled(settled) && this.#haveJoined(settled))) return undefined;
         return this.#options.memory === false ? settled : look(true);
       },
     );
+  }
+
+  /** A standby cannot take over before its ZKFC is in the election. */
+  #haveJoined(status: LabStatus): boolean {
+    const map = mapOfPlan(this.#lab.plan);
+    return rolesOf(status)
+      .filter(({ haState, health }) => haState === 'STANDBY' && health === 'healthy')
+      .map(({ id }) => rolesOf(status).find((role) => role.id === controllerOf(map, id)?.id))
+      .every((zkfc) => zkfc?.inElection !== false || !this.#started.some(({ id }) => id === zkfc.id));
   }
 
   #launch(roles: readonly PlannedRole[], options: LaunchOptions = {}): void {

@@ -8,8 +8,11 @@ import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state
 import { roleRows } from './rows.js';
 import { plainText, span, type Line } from './text.js';
 
-/** The table of roles, which `halab status` prints too. */
-export function roleTable(status: LabStatus): readonly string[] {
+/**
+ * The table of roles, which `halab status` prints too. If it is wider than `width`, the columns move closer together, and
+ * a detail that still does not fit goes below its row.
+ */
+export function roleTable(status: LabStatus, width = Infinity): readonly string[] {
   const rows = roleRows(status).map((row) => [
     row.host,
     row.id,
@@ -25,12 +28,17 @@ export function roleTable(status: LabStatus): readonly string[] {
   // Only a lab has processes on this machine.
   const table = status.dir === '' ? full.map((row) => row.filter((_, column) => full[0]?.[column] !== 'PID')) : full;
   const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  return table.map((row) =>
+  const lineOf = (row: readonly string[], gap: string): string =>
     row
       .map((value, column) => value.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  );
+      .join(gap)
+      .trimEnd();
+  const gap = table.every((row) => lineOf(row, '  ').length <= width) ? '  ' : ' ';
+  return table.flatMap((row, index) => {
+    if (lineOf(row, gap).length <= width) return lineOf(row, gap);
+    const detail = index === 0 ? '' : (row.at(-1) ?? '');
+    return [lineOf(row.slice(0, -1), gap), ...(detail === '' ? [] : [`${' '.repeat(widths[0]! + 3)}${detail}`])];
+  });
 }
 
 /** Title, who is active, one line a role. */

@@ -1,5 +1,6 @@
 /** Roles as rows of a table: strings and styles only, tested as text; frame.ts lays them out. */
 import { serves } from '../base/cluster-map.js';
+import { durationText } from '../base/duration.js';
 import { zxidText } from '../base/zxid.js';
 import { forEach, servicesOf, type RoleState } from '../observe/cluster-state.js';
 import { serviceText } from '../observe/data-nodes.js';
@@ -74,7 +75,13 @@ export function roleState(role: RoleStatus, host: HostStatus, status: LabStatus)
 
 function epochText(role: RoleState): string {
   if (role.kind === 'journalnode') return role.promisedEpoch ?? '';
-  return role.epoch ?? '';
+  return role.currentEpoch ?? role.epoch ?? '';
+}
+
+/** A standby's own detail in safe mode is Hadoop's whole tip, and an active has none. */
+function detailText({ answers, safeMode, safeModeReason, safeModeLeftMs, detail }: RoleState): string {
+  if (!answers || safeMode !== true || safeModeReason === undefined) return detail;
+  return `safe mode (${safeModeLeftMs === undefined ? safeModeReason : `${durationText(safeModeLeftMs, 0)} left`})`;
 }
 
 function positionText(role: RoleState): string {
@@ -96,7 +103,7 @@ export function roleRows(status: LabStatus): readonly Row[] {
         position: forEach(role, positionText),
         lag: forEach(role, ({ lag = '' }) => (lag === '0' ? '' : lag)),
         address: role.address === '' ? '' : `${role.address}:${role.port}`,
-        detail: forEach(role, ({ detail }) => detail),
+        detail: forEach(role, detailText),
       };
     }),
   );

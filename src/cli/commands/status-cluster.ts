@@ -4,7 +4,7 @@ import { ClusterWatcher, type EndpointStatus, type WatchedStatus } from '../../c
 import { roleTable } from '../../dashboard/lines.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
-import { electionText } from './status.js';
+import { activeText, electionText } from './status.js';
 
 export interface ClusterOptions {
   readonly cluster: string;
@@ -36,13 +36,9 @@ const endpointTable = (endpoints: readonly EndpointStatus[]): string =>
   table(endpoints.map(({ role, address, protocol }) => ['', role, address, protocol]));
 
 export function clusterText(status: WatchedStatus): string {
-  const roles = rolesOf(status);
-  const claims = roles.filter(({ haState }) => haState === 'ACTIVE').map(({ id }) => id);
-  const isUnknown = roles.some(({ kind, answers, state }) => kind === 'namenode' && !answers && state !== 'dead');
-  const active = claims.join(' and ') || (isUnknown ? 'unknown' : 'none');
-  const summary = roles.some(({ kind }) => kind === 'zookeeper')
-    ? electionText({ ...status, active })
-    : `active ${active}`;
+  const summary = rolesOf(status).some(({ kind }) => kind === 'zookeeper')
+    ? electionText(status, status)
+    : `active ${activeText(status, status)}`;
   // Without a lab directory, the table has no PID column.
   return [`cluster ${status.name}, from ${status.dir}`, summary, '', ...roleTable({ ...status, dir: '' })].join('\n');
 }

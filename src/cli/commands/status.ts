@@ -1,22 +1,29 @@
 /** `halab status [--json]` */
 import { faultLine } from '../../base/fault-text.js';
 import { openLab } from '../../cluster/lab.js';
+import { mapOfPlan } from '../../cluster/plan/plan.js';
 import { probeLab } from '../../cluster/probe.js';
 import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { serves } from '../../base/cluster-map.js';
 import { roleTable } from '../../dashboard/lines.js';
 import { rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
+import { assessReadiness } from '../../readiness/assess.js';
+import type { Readiness } from '../../readiness/readiness.js';
+import { readinessLine } from '../../readiness/text.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { print, printJson } from '../../tools/shared/terminal.js';
+import { textStyle } from '../text-output.js';
 
 export async function status(options: PlaceOptions & { json?: boolean; timeout?: string }): Promise<void> {
-  const found = await probeLab(openLab(placeOf(options)), { timeoutMs: Math.max(1, Number(options.timeout) || 1000) });
-  if (options.json === true) printJson(found);
-  else print(statusText(found));
+  const lab = openLab(placeOf(options));
+  const found = await probeLab(lab, { timeoutMs: Math.max(1, Number(options.timeout) || 1000) });
+  const readiness = assessReadiness(mapOfPlan(lab.plan), found);
+  if (options.json === true) printJson({ ...found, readiness });
+  else print(statusText(found, readiness, textStyle().width));
 }
 
-export function statusText(found: LabStatus): string {
+export function statusText(found: LabStatus, readiness: Readiness, width = Infinity): string {
   const services = servicesOf(found);
   const memory = found.pssKb === undefined ? '' : `   memory ${Math.round(found.pssKb / 1024)} MB`;
   const names = services.map(({ nameservice }) => nameservice).join(', ');
@@ -26,24 +33,32 @@ export function statusText(found: LabStatus): string {
     `lab ${found.name} (${found.profile}), ${named}${services.length > 1 ? memory : ''}`,
     ...services.map((service) =>
       controllers.some((role) => serves(role, service.nameservice))
-        ? electionText(service)
-        : `active ${service.active ?? 'none'}`,
+        ? electionText(found, service)
+        : `active ${activeText(found, service)}`,
     ),
   ];
-  if (services.length === 1) head[1] += memory;
+  if (services.length === 1) head[`${head[1]}${memory}`.length > width ? 0 : 1] += memory;
   const web = rolesOf(found).flatMap(({ kind, id, address, httpPort }) =>
     kind === 'namenode' && httpPort !== undefined ? [`Web UI  http://${address}:${httpPort}/ (${id})`] : [],
   );
-  const places = [...web, `Logs    ${stateDir(found.dir).logsDir}`].join('\n');
+  const places = [`Failover ${readinessLine(readiness)}`, ...web, `Logs    ${stateDir(found.dir).logsDir}`].join('\n');
   const faults = found.faults.map((fault) => faultLine(fault, found.probedAt));
   const broken = faults.length === 0 ? '' : `\n\nFaults in force (halab heal ends them):\n${faults.join('\n')}`;
-  return `${head.join('\n')}\n\n${roleTable(found).join('\n')}\n\n${places}${broken}`;
+  return `${head.join('\n')}\n\n${roleTable(found, width).join('\n')}\n\n${places}${broken}`;
 }
 
-export function electionText(service: ServiceState): string {
-  const { active, breadcrumb, electionUnreadable } = service;
+/** A NameNode that is alive but does not answer may be active. */
+export function activeText(found: LabStatus, { nameservice }: ServiceState): string {
+  const nameNodes = rolesOf(found).filter((role) => role.kind === 'namenode' && serves(role, nameservice));
+  const claims = nameNodes.filter(({ haState }) => haState === 'ACTIVE').map(({ id }) => id);
+  const isUnknown = nameNodes.some(({ answers, state }) => !answers && (state === 'running' || state === 'paused'));
+  return claims.join(' and ') || (isUnknown ? 'unknown' : 'none');
+}
+
+export function electionText(found: LabStatus, service: ServiceState): string {
+  const { breadcrumb, electionUnreadable } = service;
   const crumb = electionUnreadable === undefined ? (breadcrumb ?? 'none') : 'not readable';
-  return `active ${active ?? 'none'}   lock ${lockText(service)}   breadcrumb ${crumb}`;
+  return `active ${activeText(found, service)}   lock ${lockText(service)}   breadcrumb ${crumb}`;
 }
 
 function lockText({ lockHolder, electionUnreadable }: ServiceState): string {

@@ -78,6 +78,29 @@ export function addLabCommands(halab: HalabCommand): void {
     );
 
   halab
+    .command('check')
+    .group('watch')
+    .summary('Check whether a failover would work now')
+    .description('Check whether HDFS would come back if the active NameNode died now.')
+    .option('--wait <seconds>', 'Wait up to this long for the verdict to become ready')
+    .option('--timeout <ms>', 'Time limit for each process to respond (default: 1000)', milliseconds)
+    .option('--ns <nameservice>', 'Nameservice to check in a federated lab (default: all)')
+    .jsonOption()
+    .labOptions()
+    .note(
+      [
+        'Exit codes:',
+        '  0  ready',
+        '  1  at-risk: a failover works, but slowly or without redundancy',
+        '  2  not-ready',
+        '  3  unknown, or wrong usage',
+      ].join('\n'),
+    )
+    .example('halab check', 'Print the verdict, with the evidence for each finding')
+    .example('halab check --wait 60', 'After a restart, wait until the standby can take over')
+    .runs(async () => (await import('../commands/check.js')).check);
+
+  halab
     .command('logs')
     .group('watch')
     .description('Print or follow the logs of roles, merged in time order')

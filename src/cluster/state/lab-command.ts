@@ -8,9 +8,12 @@ interface LabLocation {
   readonly env?: NodeJS.ProcessEnv | undefined;
 }
 
-/** `halab WORDS`, followed by `--name` or `--dir` unless the lab is selected by default. */
+/** `halab WORDS`, with `--name` or `--dir` unless the lab is selected by default. */
 export function labCommand({ dir, env = process.env }: LabLocation, words: string): string {
   if (dir === placeOf({}, env).dir) return `halab ${words}`;
   const isNamed = dirname(dir) === stateHome(env);
-  return `halab ${words} ${isNamed ? `--name ${shellWord(basename(dir))}` : `--dir ${shellWord(dir)}`}`;
+  const selection = isNamed ? `--name ${shellWord(basename(dir))}` : `--dir ${shellWord(dir)}`;
+  // These two pass everything after their own options to Hadoop's command.
+  const own = /^(hdfs|haadmin)(?= )/.exec(words)?.[0] ?? words;
+  return `halab ${own} ${selection}${words.slice(own.length)}`;
 }

@@ -7,7 +7,8 @@ import { narrowed } from '../../base/event-json.js';
 import { printable, printableLine } from '../../base/printable.js';
 import { faultText } from '../../host/live/errors.js';
 
-export const Exit = { OK: 0, FAILED: 1, USAGE: 2 } as const;
+/** `halab check` uses UNKNOWN for every error, because 1 and 2 are verdicts there. */
+export const Exit = { OK: 0, FAILED: 1, USAGE: 2, UNKNOWN: 3 } as const;
 
 let escapingCommands = 0;
 

@@ -1,0 +1,65 @@
+/** `halab check`: prints the readiness verdict and exits as a monitoring plugin does. */
+import { checkLab } from '../../api/check.js';
+import { durationMs } from '../../base/duration.js';
+import { openLab, type Lab } from '../../cluster/lab.js';
+import { labCommand } from '../../cluster/state/lab-command.js';
+import { placeOf } from '../../cluster/state/state-dir.js';
+import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
+import { readinessLine } from '../../readiness/text.js';
+import { TextPage, type Tone } from '../../report/text-page.js';
+import type { PlaceOptions } from '../../tools/shared/place-options.js';
+import { Exit, notice, printJson, report } from '../../tools/shared/terminal.js';
+import { printPage, textStyle } from '../text-output.js';
+
+interface CheckOptions extends PlaceOptions {
+  readonly json?: boolean;
+  readonly ns?: string;
+  readonly wait?: string;
+  readonly timeout?: string;
+}
+
+const VERDICTS: Readonly<Record<ReadinessVerdict, { readonly exitCode: number; readonly tone: Tone }>> = {
+  ready: { exitCode: 0, tone: 'good' },
+  'at-risk': { exitCode: 1, tone: 'warn' },
+  'not-ready': { exitCode: 2, tone: 'bad' },
+  unknown: { exitCode: Exit.UNKNOWN, tone: 'warn' },
+};
+
+export async function check(options: CheckOptions): Promise<number> {
+  try {
+    const lab = openLab(placeOf(options));
+    const readiness = await checkLab(lab, {
+      nameservice: options.ns,
+      limitMs: options.wait === undefined ? 0 : durationMs(options.wait.replace(/\d$/, '$&s'), '--wait'),
+      timeoutMs: Number(options.timeout) || 1000,
+      onChange: (each) => notice(`waiting, ${readinessLine(each)}`),
+    });
+    if (options.json === true) printJson(readiness);
+    else printPage(checkText(readiness, lab));
+    return VERDICTS[readiness.verdict].exitCode;
+  } catch (error) {
+    report(error);
+    return Exit.UNKNOWN;
+  }
+}
+
+function checkText(readiness: Readiness, lab: Lab): string {
+  const page = new TextPage(textStyle());
+  const label = (verdict: ReadinessVerdict): string => verdict.replace('-', ' ').toUpperCase();
+  const where = (nameservice: string): string => (lab.plan.others === undefined ? '' : ` [${nameservice}]`);
+  const { verdict, findings, unverified } = readiness;
+  page.paragraph('', [label(verdict), VERDICTS[verdict].tone], readinessLine(readiness, 80).slice(verdict.length));
+  for (const { id, severity, nameservice, summary, evidence, consequence, nextStep, command } of findings) {
+    page.gap();
+    page.paragraph([label(severity).padEnd(15), VERDICTS[severity].tone], [summary, 'strong'], ` [${id}]${where(nameservice)}`);
+    page.paragraph('  Evidence     ', evidence);
+    page.paragraph('  Consequence  ', consequence);
+    page.paragraph('  Next step    ', nextStep);
+    if (command !== undefined) page.line(' '.repeat(15), [labCommand(lab, command), 'accent']);
+  }
+  page.gap();
+  if (unverified.length > 0) page.line(['Not verified', 'strong']);
+  for (const { summary, nameservice, decisive } of unverified)
+    page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? ' (a failover depends on this)' : ''}`);
+  return page.toString();
+}
