@@ -22,6 +22,7 @@ export interface RunningConfig {
     /** Negative if the standby never asks for a roll. */
     readonly rollPeriodMs: number;
     readonly tailPeriodMs: number;
+    readonly tailsInProgress: boolean;
     readonly checkpointPeriodMs: number;
     readonly checkpointTxns: number;
     readonly checkpointCheckMs: number;

@@ -8,6 +8,7 @@ export function runningConfigOf(config: NameNodeConfig): RunningConfig {
     namenode: {
       rollPeriodMs: config.logRollPeriodMs,
       tailPeriodMs: Math.max(config.tailEditsPeriodMs, config.tailEditsBackoffMaxMs),
+      tailsInProgress: config.tailInProgress,
       checkpointPeriodMs: config.checkpointPeriodMs,
       checkpointTxns: config.checkpointTxns,
       checkpointCheckMs: config.checkpointCheckPeriodMs,

@@ -20,7 +20,7 @@ import {
 } from './problem.js';
 import type { Remedy } from './readiness.js';
 import { safeModeProblem } from './safe-mode.js';
-import { absenceOf, controllerProblem } from './standby.js';
+import { absenceOf, controllerProblem, isUnreported } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
 
 export function activeConcerns(
@@ -79,9 +79,11 @@ export function noActive(
     const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
     if (obstacle !== undefined) return obstacle.remedy;
     if (ensemble !== undefined || successor === undefined) return waitFor('for the failover');
+    // haadmin refuses if it cannot ask another NameNode. Here each of those is known to have exited.
+    const force = nameNodes.every(({ answers }) => answers) ? '' : ' --forceactive';
     return act(
       `Promote ${successor.id}.`,
-      cluster.haadmin(`-transitionToActive ${shellWord(cluster.configuredId(successor))}`),
+      cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`),
     );
   };
   return {
@@ -108,7 +110,7 @@ function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): 
     const problem = problemOf(active, 'degraded', '{} is active without the lock', evidence, remedy);
     return concernOf('lock-mismatch', [problem], 'A ZKFC that holds the lock tries to promote its own NameNode.');
   }
-  if (control?.level === 'unknown' && cluster.zkfcOf(active)?.inElection === undefined)
+  if (control?.level === 'unknown' && isUnreported(cluster.zkfcOf(active)))
     return concernOf('slow-detection', [control], '');
   return riskOf('slow-detection', [control], `The lock of ${active.id} may be released only after a timeout.`);
 }

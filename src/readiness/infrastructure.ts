@@ -71,7 +71,14 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
 export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState): Problem | undefined {
   const applies = (one: readonly FaultInForce[]): boolean =>
     role.kind === 'namenode' && holdsOn(one, placeOf(role)).some((hold) => hold.state === state);
-  return byFaults(cluster, applies, role, 'failed', `{} is held in the state ${state}`);
+  // A NameNode that is to lose a reply serves until then, and another one may take over after it.
+  return byFaults(
+    cluster,
+    applies,
+    role,
+    state === 'lost-reply' ? 'unknown' : 'failed',
+    `{} is held in the state ${state}`,
+  );
 }
 
 interface LinkUse {
@@ -93,7 +100,7 @@ export function linkProblem(
 ): Problem | undefined {
   if (cluster.faults.length === 0) return undefined;
   const [a, b] = [placeOf(from), placeOf(to)];
-  const neighbours = cluster.roles.filter(({ host }) => host === to.host).map(placeOf);
+  const neighbours = placesOn(cluster, to);
   const predates = ({ uptimeMs = Infinity }: Peer, { sinceMs }: FaultInForce): boolean =>
     cluster.nowMs - uptimeMs < sinceMs;
   const both = (faults: readonly FaultInForce[]): readonly ReturnType<typeof linkState>[] => [
@@ -128,6 +135,15 @@ export function linkProblem(
     by(latencyLevel(roundTripMs(cluster.faults), timeoutMs), 'can reach {} only slowly', (one) => roundTripMs(one) > 0),
   );
 }
+
+/** Whether a lookup of the host of `to` fails now. */
+export function nameProblem(cluster: Cluster, from: Peer, to: Peer): Problem | undefined {
+  const applies = (one: readonly FaultInForce[]): boolean => isUnresolved(one, placeOf(from), placesOn(cluster, to));
+  return byFaults(cluster, applies, to, 'failed', `${from.id} cannot resolve the host of {}`);
+}
+
+const placesOn = ({ roles }: Cluster, { host }: Peer): readonly Place[] =>
+  roles.filter((role) => role.host === host).map(placeOf);
 
 export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number): Problem | undefined {
   const stateUnder = (faults: readonly FaultInForce[]): ReturnType<typeof diskState> =>

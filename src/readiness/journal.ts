@@ -1,7 +1,7 @@
 /** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
+import { diskProblem, linkProblem, nameProblem, processProblem } from './infrastructure.js';
 import {
   act,
   concernOf,
@@ -76,6 +76,13 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
   const nodes = cluster.ofKind('journalnode');
   const own = nodes.map((node) => nodeProblem(cluster, node));
   if (nodes.length === 0 || limitingOf(own, majorityOf(nodes))?.level === 'failed') return [];
+  const unresolved = nodes.map((node) => nameProblem(cluster, standby, node));
+  if (unresolved.some(Boolean))
+    return concernOf(
+      'journal-unresolved',
+      unresolved,
+      `${standby.id} aborts if it is promoted, because it must resolve every JournalNode.`,
+    );
   const problems = problemsFor(cluster, standby);
   const deciding = limitingOf(problems, majorityOf(nodes));
   if (!isUsable(deciding)) {
@@ -102,7 +109,7 @@ function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
     node.formatted === false
       ? problemOf(node, 'failed', '{} is not formatted', `${node.id} has no journal ${cluster.map.journal}.`, remedy)
       : undefined,
-    node.formatted === undefined && node.promisedEpoch === undefined ? notObserved(node, 'the journal') : undefined,
+    node.formatted === undefined ? notObserved(node, 'the journal') : undefined,
   );
 }
 
@@ -142,7 +149,9 @@ function gapConcerns({ active }: Cluster, standby: RoleState, nodes: readonly Ro
     if (found === undefined) {
       const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
       const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
-      const gap = problemOf(standby, 'failed', 'edits that {} needs are missing', evidence, readLog(standby));
+      // With in-progress tailing, the JournalNodes may still serve the edits from memory.
+      const level = standby.config?.namenode?.tailsInProgress ? 'unknown' : 'failed';
+      const gap = problemOf(standby, level, 'edits that {} needs are missing', evidence, readLog(standby));
       return concernOf(
         'edits-gap',
         [unlisted ? notObserved(unlisted, 'the segments') : gap],

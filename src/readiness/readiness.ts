@@ -17,6 +17,7 @@ export const FINDING_IDS = [
   'journal-quorum',
   'journal-degraded',
   'journal-out-of-sync',
+  'journal-unresolved',
   'edits-gap',
   'standby-unhealthy',
   'standby-safe-mode',

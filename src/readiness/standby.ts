@@ -109,12 +109,10 @@ function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefin
   const held = holdProblem(cluster, nameNode, 'no-active');
   if (held !== undefined || nameNode.health === 'healthy') return held;
   if (nameNode.health === undefined) return notObserved(nameNode, 'the health');
-  const causes = [
-    diskProblem(cluster, nameNode, Infinity),
-    holdProblem(cluster, nameNode, 'lost-reply'),
-    safeModeProblem(cluster, nameNode),
-  ];
-  const remedy = causes.find((cause) => cause?.level === 'failed')?.remedy ?? readLog(nameNode);
+  const causes = [diskProblem(cluster, nameNode, Infinity), safeModeProblem(cluster, nameNode)];
+  const remedy =
+    (causes.find((cause) => cause?.level === 'failed') ?? holdProblem(cluster, nameNode, 'lost-reply'))?.remedy ??
+    readLog(nameNode);
   return problemOf(nameNode, 'failed', '{} is unhealthy', `monitorHealth fails on ${nameNode.id}.`, remedy);
 }
 
@@ -146,10 +144,13 @@ export function controllerProblem(
     }),
     ensemble.accessProblem(zkfc),
     // An open port proves nothing: that of a frozen process still accepts connections.
-    zkfc.inElection === undefined ? notObserved(zkfc, 'the election state') : undefined,
+    isUnreported(zkfc) ? notObserved(zkfc, 'the election state') : undefined,
     isJoined || !isHealthy || ensemble.concerns.some(({ level }) => level === 'failed') ? undefined : joining,
   );
 }
+
+export const isUnreported = (zkfc: RoleState | undefined): boolean =>
+  zkfc?.inElection === undefined || zkfc.hasSession === undefined;
 
 function lagProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
   const { id, sinceEditsMs = 0, lag = '0' } = nameNode;

@@ -33,7 +33,9 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
   }
   const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
   const bestRank = Math.min(...candidates.map(rank));
-  const best = candidates.filter((each) => rank(each) === bestRank);
+  const best = candidates
+    .filter((each) => rank(each) === bestRank)
+    .sort((a, b) => Number(b.nameNode.answers) - Number(a.nameNode.answers));
   const rivals = candidates
     .filter((each) => !best.includes(each))
     .flatMap((rival) => {

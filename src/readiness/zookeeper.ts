@@ -102,25 +102,19 @@ export class Ensemble {
       processProblem(cluster, server),
       diskProblem(cluster, server, this.#timeoutMs),
       link && { ...link, role: server.id, phrase: link.phrase.replace('{}', leader.id).replace(server.id, '{}') },
-      electionProblem(server, leader, this.#servers),
+      electionProblem(server, leader),
     );
   }
 }
 
 const isLeading = ({ answers, mode }: RoleState): boolean => answers && (mode === 'leader' || mode === 'standalone');
 
-function electionProblem(server: RoleState, leader: RoleState, servers: readonly RoleState[]): Problem | undefined {
+function electionProblem(server: RoleState, leader: RoleState): Problem | undefined {
   if (!server.answers) return undefined;
   const remedy = waitFor('for the leader election');
   if (server.mode === 'looking')
     return problemOf(server, 'failed', '{} is looking for a leader', `${server.id} is not serving requests.`, remedy);
   if (isLeading(leader)) return undefined;
-  const evidence = `No server that a majority can use reports that it leads: ${servers.map(({ id, answers, mode }) => `${id} ${(answers && mode) || 'no answer'}`).join(', ')}.`;
-  return problemOf(
-    server,
-    server.mode === undefined ? 'unknown' : 'failed',
-    '{} has no working leader',
-    evidence,
-    remedy,
-  );
+  const evidence = `${server.id} follows a leader that a majority is not known to be able to use.`;
+  return problemOf(server, 'unknown', '{} may have to elect a new leader', evidence, remedy);
 }

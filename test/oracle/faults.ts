@@ -73,7 +73,14 @@ export async function injectRandomFault(arena, { pick, chance, below }) {
       ),
     ],
     [1, on('corrupt', some, each('corrupt'))],
-    [2, on('drop a segment of', () => (chance(0.5) ? ofKind('journalnode') : journalNodes()), each('dropSegment'))],
+    [
+      2,
+      on(
+        'drop a segment of',
+        () => (chance(0.5) ? ofKind('journalnode') : journalNodes()),
+        (roles) => attempt(each('dropSegment')(roles)),
+      ),
+    ],
     [
       2,
       on(

@@ -51,7 +51,11 @@ function checkText(readiness: Readiness, lab: Lab): string {
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], readinessLine(readiness, 80).slice(verdict.length));
   for (const { id, severity, nameservice, summary, evidence, consequence, nextStep, command } of findings) {
     page.gap();
-    page.paragraph([label(severity).padEnd(15), VERDICTS[severity].tone], [summary, 'strong'], ` [${id}]${where(nameservice)}`);
+    page.paragraph(
+      [label(severity).padEnd(15), VERDICTS[severity].tone],
+      [summary, 'strong'],
+      ` [${id}]${where(nameservice)}`,
+    );
     page.paragraph('  Evidence     ', evidence);
     page.paragraph('  Consequence  ', consequence);
     page.paragraph('  Next step    ', nextStep);

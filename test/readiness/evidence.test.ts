@@ -1,0 +1,66 @@
+/** Missing evidence never counts as healthy, and is never reported as a defect. */
+import { readFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { assessReadiness } from '../../src/readiness/assess.js';
+import { FINDING_IDS } from '../../src/readiness/readiness.js';
+import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
+
+let map;
+let healthy;
+
+beforeAll(() =>
+  inCase(
+    1,
+    async ({ arena, pass }) => {
+      await pass(100);
+      [map, healthy] = [arena.map, await arena.observe()];
+    },
+    { shape: DEFAULT_SHAPE },
+  ),
+);
+
+function changed(kind, change) {
+  const hosts = healthy.hosts.map((host) => ({
+    ...host,
+    roles: host.roles.map((role) => (role.kind === kind ? { ...role, ...change } : role)),
+  }));
+  return assessReadiness(map, { ...healthy, hosts });
+}
+
+test('the default cluster is ready', () => {
+  const standby = healthy.active === 'nn1' ? 'nn2' : 'nn1';
+  expect(assessReadiness(map, healthy)).toMatchObject({ verdict: 'ready', findings: [], successors: [standby] });
+});
+
+test.each([
+  ...['haState', 'health', 'safeMode', 'txid', 'openSegment', 'checkpoint', 'config'].map((field) => [
+    'namenode',
+    field,
+  ]),
+  ...['formatted', 'inSync', 'unreadSegments'].map((field) => ['journalnode', field]),
+  ...['config', 'inElection', 'hasSession'].map((field) => ['zkfc', field]),
+  ['zookeeper', 'mode'],
+  ['datanode', 'liveAt'],
+])('without the %s field %s, the verdict is unknown', (kind, field) => {
+  expect(changed(kind, { [field]: undefined })).toMatchObject({ verdict: 'unknown', findings: [] });
+});
+
+test.each(['namenode', 'journalnode', 'zkfc', 'zookeeper', 'datanode'])(
+  'if no %s answers, for no known reason, the verdict is unknown',
+  (kind) => {
+    expect(changed(kind, { answers: false, uptimeMs: 60_000 }).verdict).toBe('unknown');
+  },
+);
+
+test('an unreadable lock is unknown', () => {
+  const electionUnreadable = { why: 'NoAuth', closed: true };
+  expect(assessReadiness(map, { ...healthy, lockHolder: undefined, electionUnreadable })).toMatchObject({
+    verdict: 'unknown',
+    findings: [],
+  });
+});
+
+test('the manual lists every finding', () => {
+  const page = readFileSync(new URL('../../lab/guide/check.md', import.meta.url), 'utf8');
+  expect(FINDING_IDS.filter((id) => !page.includes(`\`${id}\``))).toEqual([]);
+});
