@@ -1,4 +1,4 @@
-/** Probes a simulated lab as cluster/probe.ts probes a live one: the roles' answers, plus their processes and faults. */
+/** Probes a simulated lab as cluster/probe.ts probes a live one: the roles' answers, plus processes and faults. */
 import { mappedRoles, type MappedRole } from '../base/cluster-map.js';
 import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import { cutOffText, RoleReports } from '../observe/lab-facts.js';

@@ -9,8 +9,8 @@ import { roleRows } from './rows.js';
 import { plainText, span, type Line } from './text.js';
 
 /**
- * The table of roles, which `halab status` prints too. If it is wider than `width`, the columns move closer together, and
- * a detail that still does not fit goes below its row.
+ * The table of roles, which `halab status` prints too. If it is wider than `width`, the columns move closer together,
+ * and a detail that still does not fit goes below its row.
  */
 export function roleTable(status: LabStatus, width = Infinity): readonly string[] {
   const rows = roleRows(status).map((row) => [

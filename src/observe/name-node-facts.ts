@@ -1,4 +1,4 @@
-/** Reads the attributes of a NameNode's beans NameNodeInfo and FSNamesystem. An attribute that is missing stays absent. */
+/** Reads the attributes of a NameNode's beans NameNodeInfo and FSNamesystem. A missing attribute stays absent. */
 import type { RoleState, SafeModeReason } from './cluster-state.js';
 import { jsonAttribute } from './data-nodes.js';
 

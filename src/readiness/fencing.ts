@@ -121,7 +121,9 @@ function addressProblem(cluster: Cluster, zkfc: RoleState, target: RoleState): P
     known?.host === stored.host || [known, stored].every((at) => roleAt(cluster.map, at)?.id === target.id);
   if (isSameHost && known?.port === stored.port) return undefined;
   const expected = known === undefined ? 'no address for it' : hostPortText(known.host, known.port);
-  const evidence = `The breadcrumb has ${hostPortText(stored.host, stored.port)} for ${target.id}, and ${zkfc.id} has ${expected}.`;
+  const evidence =
+    `The breadcrumb has ${hostPortText(stored.host, stored.port)} for ${target.id}, ` +
+    `and ${zkfc.id} has ${expected}.`;
   const remedy = act("Compare the NameNodes' RPC addresses in the configuration of every host.");
   return problemOf(zkfc, 'failed', "the breadcrumb's address is not the one that {} expects", evidence, remedy);
 }

@@ -133,7 +133,7 @@ export function controllerProblem(
       act('Add one to the topology.'),
     );
   const isJoined = zkfc.inElection === true && zkfc.hasSession === true;
-  const evidence = `${zkfc.id} reported ${zkfc.inElection ? 'no connection to ZooKeeper' : 'that it is outside the election'}.`;
+  const evidence = `${zkfc.id} has not reported ${zkfc.inElection ? 'a ZooKeeper session' : 'joining the election'}.`;
   const joining = problemOf(zkfc, 'degraded', '{} is not in the election', evidence, waitFor('for it to join'));
   return worstOf(
     processProblem(cluster, zkfc),

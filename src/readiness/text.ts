@@ -10,7 +10,8 @@ export function readinessLine({ verdict, findings, unverified, successors }: Rea
       : findings.filter(({ severity }) => severity === verdict);
   const summaries = [...new Set(reasons.map(({ summary }) => summary))];
   const lineOf = (count: number): string =>
-    `${verdict.replace('-', ' ')}: ${summaries.slice(0, count).join('; ')}${count < summaries.length ? ` (+${summaries.length - count} more)` : ''}`;
+    `${verdict.replace('-', ' ')}: ${summaries.slice(0, count).join('; ')}` +
+    (count < summaries.length ? ` (+${summaries.length - count} more)` : '');
   let count = summaries.length;
   while (count > 1 && lineOf(count).length > width) count--;
   return lineOf(count);

@@ -118,7 +118,7 @@ export async function draftShape({ profile, zookeepers, journalNodes, nameNodes,
 }
 
 /**
- * Runs `work` in virtual time, on a cluster with an active NameNode and stored files. `options` may replace the `shape`,
+ * Runs `work` in virtual time, on a cluster with an active NameNode and stored files. `options` may set the `shape`,
  * and passes the rest to `openSimArena`. `injectFaults()` resolves with descriptions of what it did.
  */
 export async function inCase(seed, work, { shape = drawShape(seed), ...options } = {}) {

@@ -21,7 +21,8 @@ beforeAll(async () => {
     (verdict) => `${withVerdict(verdict).length} ${verdict}`,
   );
   console.info(
-    `${counts.join(', ')}; ${trials.filter(brokePromise).length} broken promises, ${trials.filter(isFalseAlarm).length} false alarms`,
+    `${counts.join(', ')}; ${trials.filter(brokePromise).length} broken promises, ` +
+      `${trials.filter(isFalseAlarm).length} false alarms`,
   );
 }, 3_600_000);
 

@@ -1,22 +1,17 @@
 /** Missing evidence never counts as healthy, and is never reported as a defect. */
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { FINDING_IDS } from '../../src/readiness/readiness.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 
-let map;
-let healthy;
-
-beforeAll(() =>
-  inCase(
-    1,
-    async ({ arena, pass }) => {
-      await pass(100);
-      [map, healthy] = [arena.map, await arena.observe()];
-    },
-    { shape: DEFAULT_SHAPE },
-  ),
+const [map, healthy] = await inCase(
+  1,
+  async ({ arena, pass }) => {
+    await pass(100);
+    return [arena.map, await arena.observe()];
+  },
+  { shape: DEFAULT_SHAPE },
 );
 
 function changed(kind, change) {

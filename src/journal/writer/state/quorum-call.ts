@@ -140,6 +140,7 @@ export function quorumFailure(
 const REMEDIES = {
   FENCED: 'Another NameNode has become the writer of this journal; this one must not write any more.',
   JOURNAL_NOT_FORMATTED:
-    'Check dfs.journalnode.edits.dir, its mount, and the journal name in dfs.namenode.shared.edits.dir. Do not ' + 'format a journal that has been in use: formatting erases it on every JournalNode.',
+    'Check dfs.journalnode.edits.dir, its mount, and the journal name in dfs.namenode.shared.edits.dir. Do not ' +
+    'format a journal that has been in use: formatting erases it on every JournalNode.',
   QUORUM_LOST: 'Check that a majority of the JournalNodes of dfs.namenode.shared.edits.dir run and can be reached.',
 } as const;
