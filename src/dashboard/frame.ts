@@ -1,36 +1,54 @@
-/** The whole screen as styled lines of an exact size: the header, the tabs, the view, the status line and the keys. */
+/** The whole screen as styled lines of an exact size: header, verdict, tabs, view, status line and keys. */
 import { servicesOf } from '../observe/cluster-state.js';
 import { rateOf } from './history/load.js';
 import { isUnknown } from './history/reach.js';
-import { isStopped, servingOf } from './history/service.js';
+import { claimantsOf, isServing, isStale, isStopped } from './history/service.js';
 import { roleIn } from './history/status.js';
 import { hintsOf } from './keys.js';
 import { hasSidePane, isList, listOf, selectedRole, type List } from './list.js';
 import { ageText } from './protocol/format.js';
 import { bar, heading, sideBySide } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
+import { readinessOf } from './readiness.js';
 import type { Scene } from './scene.js';
 import { bodyHeight, viewsOf, type DashboardState } from './state.js';
 import { fit, graphemesOf, keyHints, lineWidth, span, spread, textWidth, type Line, type Span } from './text.js';
 import { recentEvents } from './views/events.js';
 import { overview } from './views/overview.js';
+import { verdictLine } from './views/readiness.js';
+
+/** Every NameNode of the nameservice that claims to be active, and what its clients get. */
+function claimsOf(scene: Scene, nameservice: string, label: string): Line {
+  const { history } = scene;
+  const isBlocked = readinessOf(scene).findings.some(
+    (each) => each.nameservice === nameservice && each.blocksWrites && each.id !== 'no-active',
+  );
+  const claimants = claimantsOf(history, nameservice).filter((role) => !isUnknown(role));
+  const stale = claimants.filter((role) => isStale(history, role));
+  const current = claimants
+    .filter((role) => !stale.includes(role))
+    .map((role) => {
+      if (!isServing(history, role)) return span(`  ✕ ${role.id} NOT ANSWERING`, 'bad');
+      return isBlocked || role.safeMode
+        ? span(`  ✕ ${role.id} ACTIVE, NO WRITES`, 'bad')
+        : span(`  ● ${role.id} ACTIVE`, 'good');
+    });
+  const isUnsure =
+    scene.replay?.incident !== undefined || rolesOfKind(history.status, 'namenode', nameservice).some(isUnknown);
+  const none = isUnsure ? span(`  ? ${label}ACTIVE UNKNOWN`, 'wait') : span(`  ✕ ${label}NO ACTIVE`, 'bad');
+  return [...stale.map(({ id }) => span(`  ▒ ${id} STALE`, 'wait')), ...(current.length > 0 ? current : [none])];
+}
 
 /** Who is active in each nameservice. If that takes more than `room` columns, the healthy ones are only counted. */
-function actives({ history }: Scene, room: number): Line {
-  const services = servicesOf(history.status);
-  const line = services.map(({ nameservice }) => {
-    const id = servingOf(history, nameservice)?.id;
-    if (id !== undefined) return span(`  ● ${id} ACTIVE`, 'good');
-    const label = services.length > 1 ? `${nameservice}: ` : '';
-    const isUnsure = rolesOfKind(history.status, 'namenode', nameservice).some(isUnknown);
-    return isUnsure ? span(`  ? ${label}ACTIVE UNKNOWN`, 'wait') : span(`  ✕ ${label}NO ACTIVE`, 'bad');
-  });
-  if (services.length === 1 || lineWidth(line) <= room) return line;
-  const failed = line.filter(({ style }) => style !== 'good');
-  return [
-    span(`  ● ${line.length - failed.length} of ${line.length} ACTIVE`, failed.length > 0 ? 'wait' : 'good'),
-    ...failed,
-  ];
+function actives(scene: Scene, room: number): Line {
+  const services = servicesOf(scene.history.status);
+  const lines = services.map(({ nameservice }) =>
+    claimsOf(scene, nameservice, services.length > 1 ? `${nameservice}: ` : ''),
+  );
+  if (services.length === 1 || lineWidth(lines.flat()) <= room) return lines.flat();
+  const serving = lines.filter((line) => line.some(({ style }) => style === 'good')).length;
+  const failed = lines.flat().filter(({ style }) => style !== 'good');
+  return [span(`  ● ${serving} of ${lines.length} ACTIVE`, failed.length > 0 ? 'wait' : 'good'), ...failed];
 }
 
 function header(scene: Scene, width: number): Line {
@@ -137,6 +155,7 @@ export function renderFrame(state: DashboardState): readonly Line[] {
   const body = list === undefined ? overview(state).lines : listLines(state, list);
   return [
     header(state.scene, width),
+    verdictLine(state.scene, width),
     tabs(state, width),
     ...Array.from({ length: bodyHeight(state.size) }, (_, row) => body[row] ?? []),
     statusLine(state, list),

@@ -11,6 +11,7 @@ import { REPORTERS } from './views/events.js';
 import { helpPage } from './views/help.js';
 import { journalView } from './views/journal.js';
 import { logsView } from './views/logs.js';
+import { readinessPage } from './views/readiness.js';
 import { KIND_NAMES, roleDetails } from './views/roles.js';
 import type { ViewRow } from './views/view.js';
 import { zkfcView } from './views/zkfc.js';
@@ -130,6 +131,8 @@ function pageRows(state: DashboardState, page: Page): readonly ViewRow[] {
           line: [cell(title, 24), span(` ${commandText(command)}`, 'dim')],
         })),
       ];
+    case 'readiness':
+      return pageRows(state, { kind: 'text', lines: readinessPage(scene, size.width - 1) });
     case 'help':
       return helpPage(scene, size.width - 1);
   }

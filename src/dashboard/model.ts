@@ -9,6 +9,8 @@ import {
   bodyHeight,
   step,
   viewsOf,
+  withLogOf,
+  withView,
   type Command,
   type DashboardState,
   type Input,
@@ -21,7 +23,6 @@ import { overview } from './views/overview.js';
 
 const MESSAGE_MS = 15_000;
 const LEVELS = ['debug', 'info', 'warn', 'error'] as const;
-const FRESH_VIEW = { page: undefined, cursor: undefined, filter: '', eventScroll: 0 };
 
 const after = <T>(all: readonly T[], current: T, by = 1): T | undefined =>
   all[(all.indexOf(current) + by + all.length) % all.length];
@@ -115,7 +116,7 @@ function perform(state: DashboardState, action: Action, key: string): Step {
       if (state.scene.watched) return refuse(state, 'Logs are not read from a real cluster.');
       const role = selectedRole(state);
       if (role === undefined) return refuse(state, 'Select a role first.');
-      return step(state, { ...FRESH_VIEW, view: 'Logs', logFilter: { ...state.logFilter, role } });
+      return step(state, withLogOf(state, role));
     }
     case 'move':
       return moved(state, { up: -1, down: 1, home: -Infinity }[key] ?? Infinity);
@@ -124,14 +125,15 @@ function perform(state: DashboardState, action: Action, key: string): Step {
     case 'view': {
       const views = viewsOf(state.scene);
       const view = key.endsWith('tab') ? after(views, state.view, key === 'tab' ? 1 : -1) : views[Number(key) - 1];
-      return step(state, view === undefined ? {} : { ...FRESH_VIEW, view });
+      return step(state, view === undefined ? {} : withView(state, view));
     }
     case 'enter':
       return entered(state);
     case 'back':
       return wentBack(state);
     case 'help':
-      return state.page?.kind === 'help' ? wentBack(state) : opened(state, { kind: 'help' });
+    case 'readiness':
+      return state.page?.kind === action ? wentBack(state) : opened(state, { kind: action });
     case 'quit':
       return step(state, {}, { type: 'quit' });
   }

@@ -1,5 +1,6 @@
 /** Line editing for the command line and the filter. */
-import { step, type DashboardState, type Step } from './state.js';
+import { roleIn } from './history/status.js';
+import { step, withLogOf, type DashboardState, type Step } from './state.js';
 import { graphemesOf, span } from './text.js';
 
 type Prompt = NonNullable<DashboardState['prompt']>;
@@ -38,6 +39,9 @@ export function onPromptKey(state: DashboardState, { kind, text }: Prompt, key: 
 function entered(state: DashboardState, line: string): Step {
   if (line === '') return step(state, { prompt: undefined });
   const commandHistory = [...state.commandHistory.filter((each) => each !== line), line];
+  // A readiness finding can advise `logs ROLE`, which the Logs view replaces.
+  const role = roleIn(state.scene.history.status, /^(?:halab +)?logs +(\S+)$/.exec(line)?.[1]);
+  if (role !== undefined) return step(withLogOf(state, role.id), { prompt: undefined, commandHistory });
   return step(
     state,
     { prompt: undefined, commandHistory },

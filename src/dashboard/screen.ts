@@ -1,4 +1,5 @@
 /** The dashboard on a terminal: keys in, frames out, and effects carried out, until the user leaves. */
+import { progressOf } from '../account/progress.js';
 import { messageOf } from '../base/errors.js';
 import { commandText } from './commands.js';
 import { renderFrame } from './frame.js';
@@ -31,7 +32,7 @@ export interface ScreenOptions {
 /** Frames come quickly while something counts up, and otherwise once a second. */
 function tickMs({ replay, history }: Scene): number {
   if (replay !== undefined) return replay.paused ? 1000 : 100;
-  const isFailingOver = [...history.failovers.values()].some(({ running }) => running !== undefined);
+  const isFailingOver = [...history.services.values()].some(({ account }) => progressOf(account)?.isUnderWay);
   return isFailingOver || runningTimers(history.protocol).length > 0 ? 100 : 1000;
 }
 

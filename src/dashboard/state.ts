@@ -16,15 +16,15 @@ export interface Size {
   readonly height: number;
 }
 
-/** The lines that the header, the tabs, the status line and the keys leave. */
-export const bodyHeight = ({ height }: Size): number => Math.max(height - 4, 0);
+/** The lines that the header, the verdict, the tabs, the status line and the keys leave. */
+export const bodyHeight = ({ height }: Size): number => Math.max(height - 5, 0);
 
 /** The words after `halab`. */
 export type Command = readonly string[];
 
 /** A page that covers the view until Esc. */
 export type Page =
-  | { readonly kind: 'help' }
+  | { readonly kind: 'help' | 'readiness' }
   | { readonly kind: 'text'; readonly lines: readonly Line[] }
   /** The details of a row or a role, kept current. `lines` are shown once the row is gone. */
   | { readonly kind: 'details'; readonly id: string; readonly lines: readonly Line[] }
@@ -92,6 +92,20 @@ export function initialState(scene: Scene, size: Size): DashboardState {
     isVisiting: false,
   };
 }
+
+export const withView = (state: DashboardState, view: ViewName): DashboardState => ({
+  ...state,
+  view,
+  page: undefined,
+  cursor: undefined,
+  filter: '',
+  eventScroll: 0,
+});
+
+export const withLogOf = (state: DashboardState, role: string): DashboardState => ({
+  ...withView(state, 'Logs'),
+  logFilter: { ...state.logFilter, role },
+});
 
 export const step = (state: DashboardState, changes: Partial<DashboardState>, ...effects: Effect[]): Step => ({
   state: { ...state, ...changes },

@@ -124,9 +124,9 @@ test('a failover that falls between two polls is still derived', async () => {
   await source.poll();
   states.reverse();
   await source.poll();
-  expect(source.scene('Overview').history.failovers.get('prod').last).toMatchObject({
+  expect(source.scene('Overview').history.services.get('prod').account.last).toMatchObject({
     from: 'b',
-    activated: { to: 'a' },
+    to: 'a',
   });
 });
 

@@ -68,6 +68,7 @@ const stateAfter = (scene, keys) =>
 
 test.each([
   ['a l', 'nn2', 'info'],
+  [': l o g s space z k 3 enter', 'zk3', 'info'],
   ['3 down l', 'jn2', 'info'],
   ['home enter l l', 'nn1', 'warn'],
 ])('the keys %s open the log of %s at level %s', (keys, role, level) => {

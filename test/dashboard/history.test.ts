@@ -72,12 +72,12 @@ const fencingFailed = (ms) => event(ms, 'zkfc1', 'FencingFailed', { target: 'nn2
 test.each([
   ['a kill that is reported after its symptom', [unhealthy('zkfc2', 'SERVICE_NOT_RESPONDING'), killed], 'nn2 killed'],
   ['a signal from outside', [unhealthy('zkfc2', 'SERVICE_NOT_RESPONDING'), signal(9, 'RoleGone', 'nn2')], 'nn2 died'],
-  ['a power loss', [signal(0, 'RoleGone', 'm2')], 'm2 went down'],
+  ['a power loss', [signal(0, 'RoleGone', 'm2')], 'm2 lost power'],
   ['a request to cede', [event(0, 'zkfc2', 'StandbyRequested', { target: 'nn2' })], 'graceful failover'],
   [
     'an expired session',
     [locked(0, 'zkfc1'), event(9, 'zkfc2', 'StandbyRequested', { target: 'nn2' })],
-    'nn2 lost the lock',
+    'zkfc1 acquired the lock',
   ],
 ])('the cause of a failover after %s', (_, entries, cause) => {
   expect(screenOf(after(...entries))).toContain(`cause: ${cause}\n`);
@@ -103,13 +103,21 @@ test.each([
   [
     'a successor whose ZKFC dies',
     [killed, locked(1, 'zkfc1'), signal(2, 'RoleKilled', 'zkfc1')],
-    /ZKFC of nn1 is not running.*\n.*session of zkfc1 to expire/,
+    /No failover is under way.*\n.*session of zkfc1 to expire[\s\S]*✕ zkfc1 is down/,
   ],
-  ['an unhealthy standby', [unhealthy('zkfc1', 'SERVICE_UNHEALTHY'), killed], /No NameNode can be elected: nn1/],
-  ['a dead standby', [signal(0, 'RoleKilled', 'nn1')], /If nn2 fails, no standby is ready/],
-  ['one lost JournalNode', [signal(0, 'RoleKilled', 'jn1')], /If nn2 fails, nn1 can take over/],
-  ['two lost JournalNodes', [signal(0, 'RoleKilled', 'jn1'), cut('nn2', 'jn3')], /majority lost.* jn1, jn3 return/],
-  ['an active that recovers in time', [paused, signal(9, 'RoleResumed', 'nn2')], /If nn2 fails, nn1 can take over/],
+  ['an unhealthy standby', [unhealthy('zkfc1', 'SERVICE_UNHEALTHY'), killed], /✕ nn1 is unhealthy/],
+  ['a dead standby', [signal(0, 'RoleKilled', 'nn1')], /✕ no standby \(nn1 is down\)/],
+  ['one lost JournalNode', [signal(0, 'RoleKilled', 'jn1')], /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*┘\nnn1/],
+  [
+    'two lost JournalNodes',
+    [signal(0, 'RoleKilled', 'jn1'), cut('nn2', 'jn3')],
+    /NO WRITES[\s\S]*jn1 is down[\s\S]*nn2 cannot reach jn3/,
+  ],
+  [
+    'an active that recovers in time',
+    [paused, signal(9, 'RoleResumed', 'nn2')],
+    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*┘\nnn1/,
+  ],
 ])('the panel explains %s', (_, entries, pattern) => {
   expect(screenOf(after(...entries))).toMatch(pattern);
 });
@@ -131,7 +139,7 @@ describe('two NameNodes claim to be active', () => {
 
   test('the one that was promoted last serves', () => {
     expect(screenOf(both)).toMatch(/● nn1 ACTIVE\n[\s\S]*nn1 +● ACTIVE.*nn2 +▒ active \(stale\)/);
-    expect(screenOf(both)).toMatch(/Failover nn2 → nn1[\s\S]*nn2 still believes.*\nnn1 +─+█+\nnn2 +█+▒+\n/);
+    expect(screenOf(both)).toMatch(/Failover nn2 → nn1[\s\S]*nn2 .*stale reads[\s\S]*\nnn1 +─+█+\nnn2 +█+▒+\n/);
   });
 
   test('the older one does not serve again when the newer one dies', () => {
@@ -161,10 +169,30 @@ test('a watched NameNode that cannot be read is unknown, not failed', () => {
   const closed = { unavailable: 'kerberos', answers: false, haState: undefined };
   const history = probed(healthy, { nn1: closed, nn2: closed });
   const watched = { pollMs: 2000, endpoints: [{ role: 'nn1', address: 'm1:8020', protocol: 'RPC', ...closed }] };
-  expect(screenOf(history, { watched })).toMatch(/read-only.*ACTIVE UNKNOWN[\s\S]*The state of nn1, nn2 is unknown/);
+  expect(screenOf(history, { watched })).toMatch(/read-only.*ACTIVE UNKNOWN[\s\S]*The state of nn2 is unknown/);
   for (const view of ['ZooKeeper', 'Journal', 'ZKFC'])
     expect(screenOf(history, { watched }, view)).toMatch(/^(?![\s\S]*so far)[\s\S]*not read from a real cluster/);
   expect(screenOf(history, { watched }, 'Endpoints')).toMatch(/nn1 +needs Kerberos +m1:8020 +RPC/);
+});
+
+test('a watched failover is not finished while the lock changes hands without a promotion', () => {
+  const lost = event(2000, 'zkfc1', 'LockLost', { session: 7n, reason: 'its znode was deleted' });
+  const history = after(signal(0, 'RoleGone', 'nn2'), locked(1000, 'zkfc1'), lost, locked(3000, 'zkfc1', 8n));
+  const watched = { pollMs: 1000, endpoints: [] };
+  expect(screenOf(history, { watched })).toContain('Failing over nn2 → nn1   4 s so far');
+  expect(screenOf(foldEntries(history, [promoted(4000, 'nn1')]), { watched })).toContain(
+    'Failover nn2 → nn1   about 4 s',
+  );
+});
+
+test("the cut that precedes a live lab's power loss is not the cause", () => {
+  const kills = ['nn2', 'zkfc2'].map((target) => event(90, 'lab', 'RoleKilled', { target, cause: 'power' }));
+  expect(screenOf(after(cut('m2', '*'), ...kills))).toContain('cause: m2 lost power');
+});
+
+test('a writer that starts after the promotion does not lengthen the failover', () => {
+  const history = after(killed, locked(9, 'zkfc1'), promoted(900, 'nn1'), write(3000, 'nn1'), write(3050, 'nn1'));
+  expect(screenOf(history)).toContain('Failover nn2 → nn1   900 ms   cause: nn2 killed   3 s ago');
 });
 
 test('the event list merges peers and retries', () => {

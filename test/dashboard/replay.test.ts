@@ -91,7 +91,9 @@ test('an incident from the logs of one host makes no claim about the other hosts
     })),
   });
   source.play('end');
-  expect(textOf(source)).toMatch(/from logs[\s\S]*cause: nn1 stopped answering[\s\S]*Incident +nn1 stalled/);
-  expect(textOf(source)).not.toMatch(/No NameNode|drill |writes/);
-  expect(plainText(frameOf(source, 80, 24, 'Journal')[2])).toContain('include no JournalNode');
+  expect(textOf(source)).toMatch(
+    /from logs.*\n.*unknown: logs[\s\S]*: nn1 stopped answering[\s\S]*Incident +nn1 stalled/,
+  );
+  expect(textOf(source)).not.toMatch(/No NameNode|No failover|drill |writes/);
+  expect(plainText(frameOf(source, 80, 24, 'Journal')[3])).toContain('include no JournalNode');
 });

@@ -55,7 +55,7 @@ test('every view, at four sizes', async () => {
     [80, 24],
   ]) {
     await tmux.resize(width, height);
-    await shows(new RegExp(`^.*\\n(?=.{${width}}\\n).*\\?( help)?\\n(.*\\n){${height - 3}}.*q quit\\n$`));
+    await shows(new RegExp(`^.*\\nReadiness.*\\n(?=.{${width}}\\n).*\\?( help)?\\n(.*\\n){${height - 4}}.*q quit\\n$`));
     for (const [index, pattern] of views.entries()) {
       await press(String(index + 1));
       await shows(index === 0 && height < 24 ? /3 hosts/ : pattern);
@@ -85,6 +85,7 @@ const LIVE = {
   enter: ['enter', /jn2: JournalNode on m2/],
   back: ['escape', /┌ m1/],
   help: ['?', /Act on the lab/, '?', /┌ m1/],
+  readiness: ['c', /will HDFS come back[\s\S]*Not verified/, 'c', /┌ m1/],
   allEvents: ['d', /showing all events/],
   scroll: ['pageup pageup', /10 events back/, 'pagedown', / 5 events back/, 'd', /\n\nk kill/],
   filter: ['/ promised enter', /faults.*\n(.*promised epoch.*\n)+\n*filter: promised/, 'escape', /\n\nk kill/],
@@ -171,12 +172,14 @@ test('the overview names the timer that a failover waits for', async () => {
   await settled();
   await open();
   await press('a', 'p', 'p');
-  await shows(/NO ACTIVE[\s\S]*to answer a health check: \d s left\n.* of 3 s \(ha\.health-monitor\.rpc-timeout\.ms\)/);
+  await shows(
+    /NOT ANSWERING[\s\S]*to answer a health check: \d s left\n.* of 3 s \(ha\.health-monitor\.rpc-timeout\.ms\)/,
+  );
   await shows(/nn\d ACTIVE[\s\S]*cause: nn\d paused/);
   await repair();
   await press('a', 'f', 'Enter');
   await shows(/session of zkfc\d to expire: about \d s left\n.*ha\.zookeeper\.session-timeout\.ms/);
-  await shows(/nn\d ACTIVE[\s\S]*nn\d still believes that it is active/);
+  await shows(/nn\d ACTIVE[\s\S]*nn\d .*serves stale reads/);
   await repair();
 }, 300_000);
 
@@ -189,5 +192,5 @@ test('the overview reports signals from outside, and a lost JournalNode majority
   process.kill(pids.jn2, 'SIGKILL');
   await shows(/lab +jn2 is down/);
   process.kill(pids.jn3, 'SIGKILL');
-  await shows(/JournalNode majority lost: writes are blocked until jn2, jn3 return/);
+  await shows(/no JournalNode quorum \(jn2, jn3 are down\)/);
 }, 120_000);

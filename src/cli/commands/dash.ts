@@ -4,12 +4,15 @@ import { LabError } from '../../base/errors.js';
 import { describeEvent, isDetail } from '../../base/event-text.js';
 import type { StampedEvent } from '../../base/events.js';
 import { labExists, openLab, type Lab } from '../../cluster/lab.js';
+import { mapOfPlan } from '../../cluster/plan/plan.js';
 import { tailEvents } from '../../cluster/process/events.js';
 import { strayProcesses } from '../../cluster/process/strays.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
+import type { LabStatus } from '../../cluster/status.js';
 import { renderFrame } from '../../dashboard/frame.js';
 import { statusLines } from '../../dashboard/lines.js';
 import { clockText } from '../../dashboard/protocol/format.js';
+import { readinessOf } from '../../dashboard/readiness.js';
 import type { Scene } from '../../dashboard/scene.js';
 import { runScreen } from '../../dashboard/screen.js';
 import { LiveSource } from '../../dashboard/sources/live.js';
@@ -18,6 +21,9 @@ import type { Source } from '../../dashboard/sources/source.js';
 import { initialState } from '../../dashboard/state.js';
 import { renderSvg } from '../../dashboard/svg.js';
 import { rowText } from '../../dashboard/text.js';
+import { assessReadiness } from '../../readiness/assess.js';
+import type { Readiness } from '../../readiness/readiness.js';
+import { readinessLine } from '../../readiness/text.js';
 import { readRecorded } from '../../report/recorded.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print } from '../../tools/shared/terminal.js';
@@ -48,6 +54,10 @@ export const wantsLines = ({ once, lines }: WatchOptions): boolean =>
 
 const eventText = (event: StampedEvent): string =>
   rowText(`${clockText(event.wallMs)} ${event.role.padEnd(6)} ${describeEvent(event).text}`);
+
+function printStatus(status: LabStatus, readiness: Readiness): void {
+  for (const line of [...statusLines(status), `Failover ${readinessLine(readiness)}`]) print(line);
+}
 
 export const pictureOf = (scene: Scene, title: string): string =>
   renderSvg(renderFrame(initialState(scene, PICTURE)), title);
@@ -81,7 +91,7 @@ async function replay(run: string, options: PlaceOptions & WatchOptions & Replay
   source.play('end');
   const scene = source.scene();
   if (options.svg !== undefined) return writeFile(options.svg, pictureOf(scene, `replay of ${recorded.result.id}`));
-  for (const line of statusLines(scene.history.status)) print(line);
+  printStatus(scene.history.status, readinessOf(scene));
   for (const entry of recorded.entries)
     if (entry.kind === 'event') print(eventText({ ...entry.event, wallMs: entry.wallMs, role: entry.role }));
 }
@@ -90,7 +100,8 @@ async function replay(run: string, options: PlaceOptions & WatchOptions & Replay
 export async function watch(lab: Lab, options: WatchOptions = {}): Promise<void> {
   if (options.svg === undefined && wantsLines(options)) {
     const { probeLab } = await import('../../cluster/probe.js');
-    for (const line of statusLines(await probeLab(lab, { memory: false }))) print(line);
+    const status = await probeLab(lab, { memory: false });
+    printStatus(status, assessReadiness(mapOfPlan(lab.plan), status));
     if (options.once === true) return;
     return untilInterrupted(async (signal) => {
       for await (const event of tailEvents(lab.dir, { signal })) if (!isDetail(event)) print(eventText(event));

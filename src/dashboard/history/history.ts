@@ -2,25 +2,29 @@
  * Everything that the screens know about a cluster, folded from entries and probes. A live lab, a running drill and a
  * recording all produce the same entries. The size of a history is bounded, however many entries it has seen.
  */
+import { foldEntry, foldObservation, newAccount } from '../../account/account.js';
+import { progressOf } from '../../account/progress.js';
+import type { Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { LabStatus } from '../../cluster/status.js';
-import { rolesOf } from '../../observe/cluster-state.js';
+import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { foldEvents, noFacts, type ProtocolFacts } from '../protocol/facts.js';
-import { trackFailovers, trackWrite, type Failovers } from './failovers.js';
+import { withAcks, type Service } from './clients.js';
 import { addToFeed, NO_FEED, type Feed } from './feed.js';
 import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
 import { addLoad, noLoad, type Load, type Tally } from './load.js';
 import { noteEvent } from './notes.js';
 import { reaches } from './reach.js';
-import type { Moment } from './service.js';
+import { isStopped, type Moment } from './service.js';
 import { applyEntry, roleIn, withLastStates, withRoles } from './status.js';
 
 export interface History extends Moment {
   /** A recording has no probes. Its txids are estimated from the writes that were acknowledged. */
   readonly isRecording: boolean;
-  readonly failovers: ReadonlyMap<string, Failovers>;
+  /** By nameservice. */
+  readonly services: ReadonlyMap<string, Service>;
   readonly lanes: Lanes;
   readonly marks: readonly Mark[];
   readonly writes: Load;
@@ -37,7 +41,7 @@ export function newHistory(map: ClusterMap, status: LabStatus, stepMs: number, i
     status,
     isRecording,
     notes: new Map(),
-    failovers: new Map(),
+    services: newServices(map),
     lanes: new Map(),
     marks: [],
     // Finer than a column, so that a short outage is a gap when the timeline is drawn at its finest scale.
@@ -47,6 +51,15 @@ export function newHistory(map: ClusterMap, status: LabStatus, stepMs: number, i
     protocol: noFacts(),
   };
 }
+
+const newServices = (map: ClusterMap): History['services'] =>
+  new Map(mappedServices(map).map(({ nameservice }) => [nameservice, { account: newAccount(map, nameservice) }]));
+
+const withAccounts = (
+  { services }: History,
+  fold: (account: Account, nameservice: string) => Account,
+): History['services'] =>
+  new Map([...services].map(([name, service]) => [name, { ...service, account: fold(service.account, name) }]));
 
 export const entryOfEvent = ({ wallMs, role, ...event }: StampedEvent): Entry => ({
   kind: 'event',
@@ -71,9 +84,13 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
       if (event !== undefined) events.push(event);
       const notes = event === undefined ? history.notes : noteEvent(history.notes, event);
       const status = applyEntry(history.status, history.map, entry);
-      const isRunning = [...history.failovers.values()].some(({ running }) => running !== undefined);
-      if (status === history.status && notes === history.notes && !isRunning) continue;
-      history = tracked({ ...history, status, notes }, entry, entry.wallMs);
+      const next = {
+        ...history,
+        status,
+        notes,
+        services: withAccounts(history, (account) => foldEntry(account, entry)),
+      };
+      history = status === history.status && notes === history.notes ? next : tracked(next, entry, entry.wallMs);
     }
   }
   const protocol = foldEvents(history.protocol, events);
@@ -92,28 +109,34 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
 /** `since`: the entries that were folded while the probe was under way, and that may be newer than its answers. */
 export function foldProbe(history: History, probed: LabStatus, since: readonly Entry[]): History {
   const { map, status: before } = history;
-  const known = { ...withLastStates(probed, before), faults: before.faults };
+  const known = withLastStates(probed, before);
   const status = since.reduce((each, entry) => applyEntry(each, map, entry), known);
   const grown = mappedServices(map).reduce((sum, { nameservice }) => sum + growthOf(before, probed, nameservice), 0);
   const tally = { fromMs: before.probedAt, toMs: probed.probedAt, count: grown };
   const edits = before.probedAt > 0 && grown > 0 ? addLoad(history.edits, [tally]) : history.edits;
-  return tracked({ ...history, status, edits }, undefined, probed.probedAt);
+  // A signal that was sent from outside before the dashboard opened has left no event.
+  const unreported = rolesOf(status)
+    .filter(({ id, state }) => state !== 'running' || roleIn(before, id)?.state !== state)
+    .map(({ id, state, detail }): Entry => ({ kind: 'state', role: id, state, detail, wallMs: probed.probedAt }));
+  const services = withAccounts(history, (account, name) =>
+    foldObservation(
+      unreported.reduce(foldEntry, account),
+      servicesOf(status).find(({ nameservice }) => nameservice === name) ?? status,
+    ),
+  );
+  return tracked({ ...history, status, edits, services }, undefined, probed.probedAt);
 }
 
 /** Makes the time until the next write not count as an outage. */
 export function withoutWriter(history: History): History {
-  const failovers = [...history.failovers].map(([name, each]) => [name, { ...each, lastAckMs: undefined }] as const);
-  return { ...history, failovers: new Map(failovers) };
+  const services = [...history.services].map(([name, each]) => [name, { ...each, acks: undefined }] as const);
+  return { ...history, services: new Map(services) };
 }
 
 function tracked(history: History, entry: Entry | undefined, atMs: number): History {
-  const failovers = mappedServices(history.map).map(({ nameservice }) => {
-    const before = history.failovers.get(nameservice) ?? {};
-    return [nameservice, trackFailovers(before, history, nameservice, entry, atMs)] as const;
-  });
   return {
     ...history,
-    failovers: new Map(failovers),
+    services: isStopped(history) ? newServices(history.map) : history.services,
     lanes: trackLanes(history.lanes, history, atMs),
     marks: entry === undefined ? history.marks : trackMarks(history.marks, entry, history),
   };
@@ -138,30 +161,28 @@ function writesIn(entry: Entry): Tally | undefined {
   return fromMs === undefined || toMs === undefined ? undefined : { fromMs, toMs, count };
 }
 
-function withWrites(history: History, operation: OperationFact | undefined, { fromMs, toMs, count }: Tally): History {
-  const { by, tookMs = 0 } = operation ?? {};
+function withWrites(history: History, operation: OperationFact | undefined, tally: Tally): History {
   const { status } = history;
-  const nameNode = roleIn(status, by ?? status.active);
+  const nameNode = roleIn(status, operation?.by ?? status.active);
   const nameservice = nameNode?.nameservices?.[0] ?? status.nameservice;
-  const first = trackWrite(history.failovers.get(nameservice) ?? {}, by, fromMs, tookMs);
-  const failovers = new Map(history.failovers).set(nameservice, { ...first, lastAckMs: toMs });
-  if (!history.isRecording || nameNode?.txid === undefined) return { ...history, failovers };
-  const txid = String(BigInt(nameNode.txid) + BigInt(count));
+  const services = new Map(
+    [...history.services].map(([name, each]) => [name, name === nameservice ? withAcks(each, tally, operation) : each]),
+  );
+  if (!history.isRecording || nameNode?.txid === undefined) return { ...history, services };
+  const txid = String(BigInt(nameNode.txid) + BigInt(tally.count));
   const estimated = withRoles(status, (role) => {
     if (role === nameNode || (role.kind === 'journalnode' && reaches(nameNode, role, status.faults))) return { txid };
     // How far a standby has read is not recorded.
     return role.kind === 'namenode' && role.txid !== undefined ? { txid: undefined } : undefined;
   });
-  return { ...history, failovers, status: estimated };
+  return { ...history, services, status: estimated };
 }
 
 /** The nameservices, those with a running failover first, and then by their last one. */
-export function servicesByUrgency({ map, failovers }: History): readonly string[] {
-  const beganMs = (name: string): number => {
-    const { running, last } = failovers.get(name) ?? {};
-    return running === undefined ? (last?.beganMs ?? 0) : Number.MAX_VALUE;
+export function servicesByUrgency({ services }: History): readonly string[] {
+  const urgency = ({ account }: Service): number => {
+    if (progressOf(account) !== undefined) return Number.MAX_VALUE;
+    return account.last?.from === undefined ? 0 : account.last.beganMs;
   };
-  return mappedServices(map)
-    .map(({ nameservice }) => nameservice)
-    .sort((a, b) => beganMs(b) - beganMs(a));
+  return [...services].sort(([, a], [, b]) => urgency(b) - urgency(a)).map(([name]) => name);
 }

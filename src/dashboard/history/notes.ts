@@ -4,12 +4,10 @@ import type { HealthState, StampedEvent } from '../../base/events.js';
 export interface RoleNote {
   /** The last interruption of its process, until it runs again. */
   readonly interrupted?: { readonly how: 'killed' | 'aborted' | 'paused'; readonly atMs: number } | undefined;
-  /** NameNode: when it last became active. This outlasts its process, as its epoch does. */
-  readonly activeSinceMs?: number | undefined;
+  /** NameNode: when it last obtained a writer epoch. This outlasts its process, as its epoch does. */
+  readonly epochSinceMs?: number | undefined;
   /** ZKFC: the state of its HealthMonitor. */
   readonly health?: HealthState;
-  /** ZKFC: it has given up or lost the lock, or has never had it. */
-  readonly isWithoutLock?: boolean;
 }
 
 export type Notes = ReadonlyMap<string, RoleNote>;
@@ -18,11 +16,12 @@ export type Notes = ReadonlyMap<string, RoleNote>;
 export function noteEvent(notes: Notes, event: StampedEvent): Notes {
   const { role, wallMs: atMs } = event;
   const replaced = (id: string, note: RoleNote): Notes =>
-    new Map(notes).set(id, { activeSinceMs: notes.get(id)?.activeSinceMs, ...note });
+    new Map(notes).set(id, { epochSinceMs: notes.get(id)?.epochSinceMs, ...note });
   const changed = (id: string, note: RoleNote): Notes => replaced(id, { ...notes.get(id), ...note });
   switch (event.type) {
     case 'RoleKilled':
     case 'RoleGone':
+      if (notes.get(event.target)?.interrupted?.how === 'aborted') return notes;
       return replaced(event.target, { interrupted: { how: 'killed', atMs } });
     case 'RoleStopped':
       return replaced(role, event.code === 0 ? {} : { interrupted: { how: 'aborted', atMs } });
@@ -31,17 +30,13 @@ export function noteEvent(notes: Notes, event: StampedEvent): Notes {
     case 'RoleResumed':
       return changed(event.target, { interrupted: undefined });
     case 'RoleLaunched':
-      return replaced(event.target, { isWithoutLock: true });
+      return replaced(event.target, {});
     case 'HaStateChanged':
-      return event.to === 'ACTIVE' ? changed(role, { activeSinceMs: atMs }) : notes;
+      return event.to === 'ACTIVE' ? changed(role, { epochSinceMs: atMs }) : notes;
+    case 'WriterEpochEstablished':
+      return changed(role, { epochSinceMs: atMs });
     case 'HealthChanged':
       return changed(role, { health: event.to });
-    case 'LockCreated':
-      return changed(role, { isWithoutLock: false });
-    case 'LockLost':
-    case 'ElectionLeft':
-    case 'StandbyRequested':
-      return changed(role, { isWithoutLock: true });
     default:
       return notes;
   }

@@ -1,12 +1,13 @@
 /** Keeps a status current between two probes, or through a recording, by applying each entry to it. */
 import { serves, type ClusterMap } from '../../base/cluster-map.js';
-import type { HaState, LabEvent } from '../../base/events.js';
+import type { HaState, HealthState, LabEvent } from '../../base/events.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { zxidText } from '../../base/zxid.js';
 import type { LabStatus, RoleStatus } from '../../cluster/status.js';
 import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
+import { RoleReports } from '../../observe/lab-facts.js';
 import type { Entry } from '../../recorder/entry.js';
-import { partnerOf, rolesOfKind } from '../protocol/roles.js';
+import { isGone, partnerOf, rolesOfKind } from '../protocol/roles.js';
 import { isCutOff } from './reach.js';
 
 type Identity = Pick<LabStatus, 'name' | 'dir' | 'startedAt' | 'profile'>;
@@ -51,7 +52,7 @@ export function roleIn({ hosts }: LabStatus, id: string | undefined): RoleStatus
 }
 
 /** The id of the NameNode that this ZKFC monitors. */
-export function monitoredBy(status: LabStatus, id: string): string | undefined {
+function monitoredBy(status: LabStatus, id: string): string | undefined {
   const zkfc = roleIn(status, id);
   return zkfc && partnerOf(status, zkfc)?.id;
 }
@@ -86,20 +87,55 @@ function withServiceOf(status: LabStatus, id: string, change: Partial<ServiceSta
   return withServices(status, ({ nameservice }) => role !== undefined && serves(role, nameservice) && change);
 }
 
-const FORGOTTEN: Change = {
-  answers: false,
-  pid: undefined,
-  uptimeMs: undefined,
-  pssKb: undefined,
-  haState: undefined,
-  health: undefined,
-  safeMode: undefined,
-  mode: undefined,
-  epoch: undefined,
-  zxid: undefined,
-  lag: undefined,
-  forOthers: undefined,
-  detail: '',
+/** The fields that outlast a process: its place in the cluster, and what others report about it. */
+const LASTING: readonly string[] = [
+  'id',
+  'kind',
+  'host',
+  'address',
+  'port',
+  'httpPort',
+  'sid',
+  'count',
+  'nameservices',
+  'unavailable',
+  'dataNode',
+  'liveAt',
+  'reportedAt',
+] satisfies (keyof RoleStatus)[];
+
+/** Forgets everything that the previous process of `target` reported. After a power loss, `target` is a host. */
+function withNewProcess(status: LabStatus, target: string, change: Change): LabStatus {
+  const isHost = change.state === 'dead' && roleIn(status, target) === undefined;
+  return withRoles(status, (role) => {
+    if ((isHost ? role.host : role.id) !== target) return undefined;
+    const outdated = Object.keys(role).filter((key) => !LASTING.includes(key));
+    return { ...Object.fromEntries(outdated.map((key) => [key, undefined])), answers: false, detail: '', ...change };
+  });
+}
+
+/** A change of the writer outdates what was known about its segment and about the JournalNodes that accept it. */
+function withHaState(
+  status: LabStatus,
+  id: string,
+  { from, to, txid }: Extract<LabEvent, { type: 'HaStateChanged' }>,
+): LabStatus {
+  return withRoles(status, (role) => {
+    if (role.id !== id)
+      return role.inSync !== undefined && [from, to].includes('ACTIVE') ? { inSync: undefined } : undefined;
+    const outdated = { openSegment: undefined, sinceEditsMs: undefined, lag: undefined };
+    return {
+      ...outdated,
+      haState: to,
+      txid: txid < 0n ? undefined : String(txid),
+      epoch: to === 'ACTIVE' ? role.epoch : undefined,
+    };
+  });
+}
+
+const HEALTH: Partial<Record<HealthState, RoleStatus['health']>> = {
+  SERVICE_HEALTHY: 'healthy',
+  SERVICE_UNHEALTHY: 'unhealthy',
 };
 
 /** Returns `status` itself if the entry says nothing about it. */
@@ -135,16 +171,11 @@ function applyEvent(status: LabStatus, map: ClusterMap, id: string, event: LabEv
   switch (event.type) {
     case 'RoleKilled':
     case 'RoleGone':
-      // After a power loss, the target is a host.
-      return withRoles(status, (role) =>
-        (roleIn(status, event.target) ? role.id : role.host) === event.target
-          ? { ...FORGOTTEN, state: 'dead' }
-          : undefined,
-      );
+      return withNewProcess(status, event.target, { state: 'dead' });
     case 'RoleStopped':
-      return withRole(status, id, { ...FORGOTTEN, state: event.code === 0 ? 'stopped' : 'dead' });
+      return withNewProcess(status, id, { state: event.code === 0 ? 'stopped' : 'dead' });
     case 'RoleLaunched':
-      return withRole(status, event.target, { ...FORGOTTEN, state: 'running', pid: event.pid, uptimeMs: 0 });
+      return withNewProcess(status, event.target, { state: 'running', pid: event.pid, uptimeMs: 0 });
     case 'RolePaused':
       return withRole(status, event.target, { state: 'paused', answers: false });
     case 'RoleResumed':
@@ -152,23 +183,43 @@ function applyEvent(status: LabStatus, map: ClusterMap, id: string, event: LabEv
     case 'RoleStarted':
       return reported({ detail: '' });
     case 'HaStateChanged':
-      return withRole(status, id, { haState: event.to, txid: event.txid < 0n ? undefined : String(event.txid) });
+      return withHaState(status, id, event);
+    case 'SafeModeEntered':
+    case 'SafeModeLeft':
+      return withRole(status, id, {
+        safeMode: event.type === 'SafeModeEntered',
+        safeModeReason: undefined,
+        safeModeLeftMs: undefined,
+        detail: '',
+      });
+    case 'HealthChanged':
+      return withRole(status, monitoredBy(status, id) ?? '', { health: HEALTH[event.to] });
+    case 'JournalFormatted':
+      return withJournal(status, map, id, event.journal, { formatted: true, detail: '' });
     case 'EditsCaughtUp':
       return withRole(status, id, { txid: String(event.txid) });
     case 'WriterEpochEstablished':
       return withRole(status, id, { epoch: String(event.epoch) });
+    case 'LeadershipEnded':
+    case 'FollowingEnded':
     case 'LookingStarted':
       return withRole(status, id, { mode: 'looking' });
     case 'LeaderEstablished':
     case 'FollowingEstablished': {
       const isObserver = roleIn(status, id)?.mode === 'observer';
       const mode = event.type === 'LeaderEstablished' ? 'leader' : isObserver ? 'observer' : 'follower';
-      return withRole(status, id, { mode, epoch: String(event.epoch), zxid: String(event.zxid) });
+      return withRole(status, id, {
+        mode,
+        currentEpoch: undefined,
+        detail: '',
+        epoch: String(event.epoch),
+        zxid: String(event.zxid),
+      });
     }
     case 'EpochPromised':
       return withJournal(status, map, id, event.journal, { promisedEpoch: String(event.epoch) });
     case 'SegmentStarted':
-      return withJournal(status, map, id, event.journal, { txid: String(event.firstTxid) });
+      return withJournal(status, map, id, event.journal, { txid: String(event.firstTxid), inSync: true });
     case 'SegmentFinalized':
       return withJournal(status, map, id, event.journal, { txid: String(event.lastTxid) });
     default:
@@ -182,6 +233,13 @@ const withJournal = (status: LabStatus, map: ClusterMap, id: string, journal: st
 
 function applyElectionEvent(status: LabStatus, id: string, event: LabEvent): LabStatus {
   switch (event.type) {
+    case 'ElectionJoined':
+    case 'ElectionLeft':
+    case 'ZooKeeperSessionChanged': {
+      const reports = new RoleReports();
+      reports.add({ ...event, role: id, wallMs: 0 });
+      return withRoles(status, (role) => (role.id === id ? reports.addTo(role) : undefined));
+    }
     case 'LockCreated':
       return withLock(status, id, zxidText(event.session));
     case 'SessionExpired':
@@ -191,9 +249,9 @@ function applyElectionEvent(status: LabStatus, id: string, event: LabEvent): Lab
       return withServices(status, (service) => owns(service) && { lockHolder: undefined });
     }
     case 'BreadcrumbWritten':
-      return withServiceOf(status, id, { breadcrumb: event.nameNode });
+      return withServiceOf(status, id, { breadcrumb: event.nameNode, breadcrumbAddress: undefined });
     case 'BreadcrumbDeleted':
-      return withServiceOf(status, id, { breadcrumb: undefined });
+      return withServiceOf(status, id, { breadcrumb: undefined, breadcrumbAddress: undefined });
     default:
       return status;
   }
@@ -208,7 +266,7 @@ const HA_STATES: readonly HaState[] = ['ACTIVE', 'STANDBY', 'OBSERVER', 'INITIAL
 function applyState(status: LabStatus, entry: Extract<Entry, { kind: 'state' }>): LabStatus {
   const { role: id, state: word, detail } = entry;
   const { session = '', ...position } = entry.position ?? {};
-  if (word === 'dead' || word === 'stopped') return withRole(status, id, { ...FORGOTTEN, state: word, detail });
+  if (word === 'dead' || word === 'stopped') return withNewProcess(status, id, { state: word, detail });
   if (word === 'paused') return withRole(status, id, { state: word, answers: false, detail });
   const kind = roleIn(status, id)?.kind;
   const change: Change = { state: 'running', answers: word !== 'silent', detail, ...position };
@@ -223,8 +281,10 @@ const MODES = ['leader', 'follower', 'observer', 'standalone', 'looking'] as con
 
 /** A probe cannot ask a paused or unreachable NameNode for its state, so it keeps the one that it last reported. */
 export function withLastStates(probed: LabStatus, before: LabStatus): LabStatus {
-  return withRoles(probed, (role) => {
-    if (role.answers || role.pid === undefined) return undefined;
+  return withRoles({ ...probed, faults: before.faults }, (role) => {
+    // It may have answered just before the fault began.
+    if (role.answers) return isCutOff(role, before.faults) ? { answers: false } : undefined;
+    if (isGone(role) || role.unavailable !== undefined) return undefined;
     const { haState, pid } = roleIn(before, role.id) ?? {};
     return haState !== undefined && (pid ?? role.pid) === role.pid ? { haState } : undefined;
   });

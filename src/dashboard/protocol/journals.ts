@@ -2,13 +2,16 @@
 import { serves } from '../../base/cluster-map.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf } from '../../observe/cluster-state.js';
+import type { Span } from '../text.js';
 import { bigintOf } from './format.js';
 import type { Segment } from './journal-facts.js';
-import { rolesOfKind } from './roles.js';
+import { journalDefect, rolesOfKind } from './roles.js';
 import type { ViewInput } from './view-input.js';
 
 export interface JournalCopy {
   readonly role: RoleStatus;
+  /** Why it accepts no edits although it answers. */
+  readonly defect: Span | undefined;
   readonly promisedEpoch: bigint | undefined;
   readonly writerEpoch: bigint | undefined;
   readonly lastTxid: bigint | undefined;
@@ -57,6 +60,7 @@ export function journalOf({ status, facts, inspection }: ViewInput, nameservice:
     const isWritten = newest?.inProgress === true && lastTxid !== undefined && lastTxid >= newest.firstTxid;
     return {
       role,
+      defect: role.answers && seen !== undefined ? journalDefect(seen) : undefined,
       promisedEpoch: disk?.promisedEpoch ?? highest([known?.promisedEpoch, bigintOf(seen?.promisedEpoch)]),
       writerEpoch: disk?.writerEpoch ?? highest([known?.writerEpoch, bigintOf(seen?.writerEpoch)]),
       lastTxid,

@@ -2,10 +2,9 @@
 import { serves } from '../../base/cluster-map.js';
 import { assert } from '../../base/errors.js';
 import type { LabStatus, RoleStatus } from '../../cluster/status.js';
-import { rolesOf } from '../../observe/cluster-state.js';
+import { rolesOf, type RoleState } from '../../observe/cluster-state.js';
 import { roleState } from '../rows.js';
 import { span, type Span } from '../text.js';
-import type { ProtocolFacts } from './facts.js';
 
 /** With `nameservice`, only the roles that serve it. */
 export function rolesOfKind(
@@ -25,16 +24,13 @@ export function stateOf(status: LabStatus, role: RoleStatus): Span {
   const host = status.hosts.find(({ roles }) => roles.includes(role));
   assert(host !== undefined, `${role.id} is a role of this status`);
   const { text, style } = roleState(role, host, status);
-  return span(text, style);
+  const defect = style === 'plain' ? [role, ...(role.forOthers ?? [])].map(journalDefect).find(Boolean) : undefined;
+  return defect ?? span(text, style);
 }
 
-/** A learner reports the epoch of its last transaction, which is behind its leader's until the epoch's first write. */
-export function currentEpochOf(status: LabStatus, facts: ProtocolFacts, server: RoleStatus): string | undefined {
-  if (server.mode !== 'follower' && server.mode !== 'observer') return server.epoch;
-  const reported = facts.zookeeper.servers.get(server.id)?.currentEpoch;
-  if (reported !== undefined) return String(reported);
-  const [leader, rival] = rolesOfKind(status, 'zookeeper').filter(({ mode }) => mode === 'leader');
-  return rival === undefined && Number(leader?.epoch) > Number(server.epoch) ? leader?.epoch : server.epoch;
+export function journalDefect({ formatted, inSync }: RoleState): Span | undefined {
+  if (formatted === false) return span('not formatted', 'bad');
+  return inSync === false ? span('out of sync', 'wait') : undefined;
 }
 
 /** A role's id without the nameservice that prefixes it in a federated lab, for that nameservice's section. */

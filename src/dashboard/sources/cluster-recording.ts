@@ -45,11 +45,11 @@ export async function recordCluster(
     add(entries, history): void {
       for (const entry of entries) recording.append(entry);
       active = history.status.active;
-      const last = history.failovers.get(map.nameservice)?.last;
-      if (last?.activated === undefined) return;
-      const { from, cause, beganMs, activated } = last;
-      const times = { totalMs: activated.atMs - beganMs, phases: NO_PHASES };
-      failovers.set(beganMs, { from, to: activated.to, cause, beganMs: beganMs - startedAtMs, times });
+      const last = history.services.get(map.nameservice)?.account.last;
+      if (last === undefined) return;
+      const { from, to, cause, beganMs, promotedMs } = last;
+      const times = { totalMs: promotedMs - beganMs, phases: NO_PHASES };
+      failovers.set(beganMs, { from, to, cause: cause.text, beganMs: beganMs - startedAtMs, times });
     },
     async finish(): Promise<void> {
       const result: RunResult = {

@@ -33,7 +33,9 @@ function mapOf({ drill, hosts }: RunResult, entries: readonly Entry[]): ClusterM
       return kind === 'client' ? [] : [{ id, kind, host: name, address: '', ports: [0], ...sid }];
     }),
   }));
-  const automaticFailover = entries.some(({ role }) => role.includes('zkfc'));
+  const automaticFailover = entries.some(
+    (entry) => entry.role.includes('zkfc') && (entry.kind !== 'state' || entry.state !== 'stopped'),
+  );
   return { name: drill, nameservice: journal, journal, electionZnode: '', automaticFailover, hosts: mapped };
 }
 

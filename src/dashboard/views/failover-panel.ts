@@ -1,90 +1,137 @@
-/** The failover panel: the stopwatch of the running or last failover, the running timer, and why it is stuck. */
+/** The failover panel: the account of the running or last failover, and the readiness findings that matter now. */
+import { progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { durationText } from '../../base/duration.js';
-import type { FailoverTimes } from '../../account/failover.js';
-import { timesOf, type Failover } from '../history/failovers.js';
+import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
+import type { RoleStatus } from '../../cluster/status.js';
+import type { ReadinessFinding } from '../../readiness/readiness.js';
+import type { Service } from '../history/clients.js';
 import { servicesByUrgency } from '../history/history.js';
-import { isUnknown } from '../history/reach.js';
-import { claimantsOf, isAutomatic, isStopped, lockHolderOf, servingOf } from '../history/service.js';
-import { monitoredBy, roleIn } from '../history/status.js';
-import { blockersOf, setbacksOf, successorsOf, waitOf, type Wait } from '../history/waits.js';
+import { answersClients, isUnknown } from '../history/reach.js';
+import { isStale, isStopped } from '../history/service.js';
+import { roleIn } from '../history/status.js';
 import { secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
+import { readinessOf } from '../readiness.js';
 import type { Scene } from '../scene.js';
 import { lineWidth, span, wrap, type Line } from '../text.js';
-import { phaseChart, phaseLines, stagesOf } from './phases.js';
+import { finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
+import { finishedStages, phaseChart, phaseLines, runningStages, type Stage } from './phases.js';
+import { findingLines, nextStepLines } from './readiness.js';
+import { safeModeLeftText } from './roles.js';
 
-/** Clients that have had no answer for this long are shown as waiting. */
-const STALLED_MS = 500;
+const NOT_RUNNING = 'The lab is not running. Start it with halab up.';
+const SAFE_MODE_KEY = 'dfs.namenode.safemode.extension';
+const MOST_FINDINGS = 2;
+
+interface Panel {
+  /** What keeps the nameservice from serving now. */
+  readonly urgent: readonly Line[];
+  readonly rest: readonly Line[];
+}
 
 /** What matters most comes first, because a low screen cuts the panel short. A tall one has a bar for each phase. */
 export function failoverPanel(scene: Scene, width: number, isTall = false): readonly Line[] {
   const { history } = scene;
   if (isStopped(history)) return [[span(history.status.dir === '' ? 'No state is known yet.' : NOT_RUNNING, 'strong')]];
-  const services = servicesByUrgency(history);
-  const panels = services.map((name, index) => {
-    const { running, last } = history.failovers.get(name) ?? {};
-    // An active NameNode that merely cannot be read may still be serving.
-    const isUnsure = rolesOfKind(history.status, 'namenode', name).some(
-      (role) => role.id === running?.from && isUnknown(role),
-    );
-    if (isUnsure && (lockHolderOf(history, name)?.id ?? running?.from) === running?.from)
-      return { first: [readiness(scene, name)], rest: [] };
-    const label = services.length > 1 ? [span(`${name}: `, 'strong')] : [];
-    const wait = waitOf(history, name);
-    // Nothing follows from what logs do not mention.
-    const blockers = scene.replay?.incident === undefined ? blockersOf(history, name) : setbacksOf(history, name);
-    const trouble = [
-      ...blockers.flatMap((text) => wrap([...label, span(text, 'bad')], width).slice(0, 2)),
-      ...(wait === undefined ? [] : waitLines(withRecordedTimeout(wait, scene), scene.nowMs, width)),
-    ];
-    const shown = running ?? (trouble.length === 0 && index === 0 ? last : undefined);
-    const serving = servingOf(history, name);
-    const stale = claimantsOf(history, name)
-      .filter((role) => role !== serving && role.state === 'running' && !isUnknown(role))
-      .flatMap(({ id }) => wrap([span(`${id} still believes that it is active, but it cannot serve clients.`)], width));
-    if (shown === undefined)
-      return trouble.length > 0
-        ? { first: trouble, rest: stale }
-        : { first: [], rest: [readiness(scene, name), ...stale] };
-    const times = stopwatchOf(scene, shown);
-    const stages = scene.watched ? [] : stagesOf(shown, times, wait?.isApproximate === true);
-    const phases = isTall && index === 0 ? phaseChart(stages, width) : phaseLines(stages, width);
-    return { first: [...titleLines(scene, name, shown, times, width), ...trouble], rest: [...phases, ...stale] };
+  const panels = servicesByUrgency(history).flatMap((name, index): Panel[] => {
+    const service = history.services.get(name);
+    if (service === undefined) return [];
+    // Polls are too coarse for phases, and there is room for those of one nameservice only.
+    const draw = (stages: readonly Stage[]): readonly Line[] =>
+      scene.watched || index > 0 ? [] : (isTall ? phaseChart : phaseLines)(stages, width);
+    const label = history.services.size > 1 ? [span(`${name}: `, 'strong')] : [];
+    const labelled = (lines: readonly Line[]): readonly Line[] =>
+      lines.flatMap((line, at) => (at === 0 ? wrap([...label, ...line], width) : [line]));
+    const { urgent, rest } = servicePanel(scene, name, service, width, draw);
+    return [{ urgent: labelled(urgent), rest: labelled(rest) }];
   });
-  // With several failovers at once, there is only room for what each one is waiting for.
-  const urgent = panels.filter(({ first }) => first.length > 0);
-  if (urgent.length > 1) return urgent.flatMap(({ first }) => first);
-  return [...urgent, ...panels.filter((panel) => !urgent.includes(panel))].flatMap(({ first, rest }) => [
-    ...first,
-    ...rest,
-  ]);
+  return [...panels.flatMap(({ urgent }) => urgent), ...panels.flatMap(({ rest }) => rest)];
 }
 
-const NOT_RUNNING = 'The lab is not running. Start it with halab up.';
+function servicePanel(
+  scene: Scene,
+  name: string,
+  service: Service,
+  width: number,
+  draw: (stages: readonly Stage[]) => readonly Line[],
+): Panel {
+  const { account } = service;
+  const { status } = scene.history;
+  const findings = readinessOf(scene).findings.filter(({ nameservice }) => nameservice === name);
+  const active = roleIn(status, account.active);
+  // An active NameNode that merely cannot be read may still be serving.
+  if (account.running === undefined && active !== undefined && isUnknown(active))
+    return { urgent: [[span(`The state of ${active.id} is unknown.`)]], rest: reasonLines(findings, width) };
+  const progress = progressOf(account);
+  const wait = waitOf(account, (session) => sessionTimeoutOf(scene, session));
+  const waiting = wait === undefined ? [] : waitLines(wait, scene.nowMs, width);
+  const remarks = nameNodeRemarks(scene, rolesOfKind(status, 'namenode', name), wait).flatMap((text) =>
+    wrap([span(text)], width),
+  );
+  if (progress?.isUnderWay) {
+    const obstacles = findings.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);
+    return {
+      urgent: [...runningTitle(scene, service, progress, width), ...setbackLines(progress, width), ...waiting],
+      rest: [...draw(runningStages(progress, scene.nowMs)), ...reasonLines(obstacles, width), ...remarks],
+    };
+  }
+  const reasons = [
+    ...remarks,
+    ...waiting,
+    ...reasonLines(findings, width),
+    ...nextStepLines(scene, findings[0], width),
+  ];
+  if (progress !== undefined)
+    return { urgent: [...runningTitle(scene, service, progress, width), ...reasons], rest: [] };
+  const { last } = account;
+  const title = last?.from === undefined ? [] : finishedTitle(scene, service, last, width);
+  // Watching may have begun in the middle of a failover.
+  if (findings.some(({ id, transient }) => id === 'no-active' && (transient || scene.watched)))
+    return { urgent: reasons, rest: title };
+  if (findings.some(({ id, blocksWrites }) => blocksWrites || id === 'zookeeper-quorum'))
+    return { urgent: [[NO_FAILOVER], ...reasons], rest: title };
+  const phases = last?.from === undefined ? [] : draw(finishedStages(finishedTimes(scene, last)));
+  return { urgent: [], rest: [...title, ...phases, ...reasons] };
+}
 
-/** What would happen if the active NameNode failed now. */
-function readiness({ history, replay, watched }: Scene, nameservice: string): Line {
-  const unknown = rolesOfKind(history.status, 'namenode', nameservice).filter(isUnknown);
-  if (unknown.length > 0) return [span(`The state of ${unknown.map(({ id }) => id).join(', ')} is unknown.`)];
-  const active = servingOf(history, nameservice)?.id;
-  if (replay?.incident !== undefined) return [span(`${active ?? 'No NameNode'} is known to be active.`)];
-  if (active === undefined) return [span(`No NameNode${nameservice && ` of ${nameservice}`} is active.`, 'bad')];
-  const successors = successorsOf(history, nameservice)
-    .map(({ id }) => id)
-    .join(' or ');
-  if (successors === '') return [span(`If ${active} fails, no standby is ready to take over.`, 'bad')];
-  // Polling cannot show whether a real cluster's election and fencing would work.
-  if (watched !== undefined) return [span(`${active} is active, with ${successors} as its standby.`)];
-  const how = isAutomatic(history.map, nameservice) ? 'can take over' : 'must be promoted by hand';
-  return [span(`If ${active} fails, ${successors} ${how}.`)];
+function setbackLines({ takeover: { setback } }: Progress, width: number): readonly Line[] {
+  return setback === undefined ? [] : wrap([span(setbackText(setback), 'bad')], width).slice(0, 2);
+}
+
+/** The header already shows how many NameNodes are active. The other findings say why. */
+function reasonLines(findings: readonly ReadinessFinding[], width: number): readonly Line[] {
+  return findings
+    .filter(({ id }) => id !== 'no-active' && id !== 'two-actives')
+    .slice(0, MOST_FINDINGS)
+    .flatMap((finding) => findingLines(finding, width));
+}
+
+/** What the NameNodes' cards have no room for. */
+function nameNodeRemarks(scene: Scene, nameNodes: readonly RoleStatus[], wait: Wait | undefined): readonly string[] {
+  const { history } = scene;
+  const aborted = nameNodes.filter(
+    ({ id, state }) => state === 'dead' && history.notes.get(id)?.interrupted?.how === 'aborted',
+  );
+  const remarks =
+    aborted.length === 0 ? [] : [`${aborted.map(({ id }) => id).join(', ')} aborted and must be started.`];
+  for (const role of nameNodes) {
+    if (isStale(history, role) && answersClients(role, history.status.faults))
+      remarks.push(`${role.id} still acts as the active: it serves stale reads and cannot commit edits.`);
+    const left = safeModeLeftText(role);
+    if (left !== undefined && wait?.timer?.key !== SAFE_MODE_KEY)
+      remarks.push(`${role.id} leaves safe mode in about ${left} (${SAFE_MODE_KEY}).`);
+  }
+  return remarks;
 }
 
 /** A recording starts after the ZKFCs have opened their sessions, so only its result has their timeout. */
-function withRecordedTimeout(wait: Wait, { replay }: Scene): Wait {
-  const { timer } = wait;
-  const recorded = replay?.failovers.flatMap(({ waits = [] }) => waits).find(({ key }) => key === timer?.key);
-  return timer?.timeoutMs === 0 && recorded ? { ...wait, timer: { ...timer, timeoutMs: recorded.valueMs } } : wait;
+function sessionTimeoutOf({ history, replay }: Scene, session: bigint | undefined): number | undefined {
+  const opened = session === undefined ? undefined : history.protocol.zookeeper.sessions.get(session);
+  return (
+    opened?.timeoutMs ??
+    replay?.failovers.flatMap(({ waits = [] }) => waits).find(({ key }) => key === SESSION_TIMEOUT)?.valueMs
+  );
 }
 
 function waitLines({ text, timer, isApproximate }: Wait, nowMs: number, width: number): readonly Line[] {
@@ -96,62 +143,9 @@ function waitLines({ text, timer, isApproximate }: Wait, nowMs: number, width: n
   const seconds = Math.ceil((timer.timeoutMs - elapsedMs) / 1000);
   const left = [
     span(': '),
-    span(seconds > 0 ? `${isApproximate ? 'about ' : ''}${seconds} s left` : 'due now', 'strong'),
+    span(seconds > 0 ? `${isApproximate ? 'about ' : ''}${durationText(seconds * 1000, 0)} left` : 'due now', 'strong'),
   ];
   const figures = [span(` ${elapsed} of ${durationText(timer.timeoutMs)}`), key];
   const barWidth = lineWidth(figures) + 8 > width ? 0 : width < 100 ? 8 : 24;
   return [...wrap([span(text), ...left], width), [...bar(elapsedMs / timer.timeoutMs, barWidth, 'wait'), ...figures]];
-}
-
-function successorOf({ history }: Scene, { activated, events }: Failover): string | undefined {
-  const elected = events.findLast(({ type }) => type === 'LockCreated');
-  return activated?.to ?? (elected && monitoredBy(history.status, elected.role));
-}
-
-/** Whether the promotion falls into this period of the recording. */
-function isPromotedWithin({ replay }: Scene, { activated }: Failover, beganMs: number, lengthMs: number): boolean {
-  const sinceMs = (activated?.atMs ?? -Infinity) - (replay?.fromMs ?? 0) - beganMs;
-  return sinceMs >= 0 && sinceMs <= lengthMs + 1;
-}
-
-function stopwatchOf(scene: Scene, failover: Failover): FailoverTimes {
-  const to = successorOf(scene, failover);
-  const recorded = scene.replay?.failovers.find(
-    (each) => each.to === to && isPromotedWithin(scene, failover, each.beganMs, each.times.totalMs),
-  );
-  return recorded?.times ?? timesOf(failover, scene.history.map, to, scene.nowMs);
-}
-
-function clientsText(scene: Scene, nameservice: string, failover: Failover): string {
-  const { served, activated, beganMs } = failover;
-  if (served?.waitedMs) {
-    const { longestOutageAtMs = -1, longestOutageMs = 0 } = scene.replay?.client ?? {};
-    const isLongest = isPromotedWithin(scene, failover, longestOutageAtMs, longestOutageMs);
-    return `   clients waited ${durationText(isLongest ? longestOutageMs : served.waitedMs)}`;
-  }
-  const lastAckMs = scene.history.failovers.get(nameservice)?.lastAckMs;
-  if (activated !== undefined || lastAckMs === undefined) return '';
-  // The client's usual pause before the fault is not part of the wait.
-  const waitingMs = scene.nowMs - (beganMs - lastAckMs < STALLED_MS ? Math.max(beganMs, lastAckMs) : lastAckMs);
-  return waitingMs > STALLED_MS ? `   clients waiting ${durationText(waitingMs)}` : '';
-}
-
-function titleLines(
-  scene: Scene,
-  nameservice: string,
-  failover: Failover,
-  { totalMs }: FailoverTimes,
-  width: number,
-): readonly Line[] {
-  const { from, activated, cause } = failover;
-  const candidate = roleIn(scene.history.status, successorOf(scene, failover));
-  const to = activated?.to ?? (candidate?.state === 'running' ? candidate.id : '?');
-  const polled = totalMs === 0 ? 'between two polls' : `about ${Math.round(totalMs / 1000)} s`;
-  const title = [
-    span(activated?.to === from ? `${from} is active again` : `Failover ${from} → ${to}`, activated ? 'good' : 'bad'),
-    span(`   ${scene.watched === undefined ? durationText(totalMs) : polled}`, 'strong'),
-  ];
-  const [clients, why] = [span(clientsText(scene, nameservice, failover)), span(`   cause: ${cause}`)];
-  if (lineWidth([...title, clients, why]) <= width) return [[...title, clients, why]];
-  return activated === undefined ? [[...title, why]] : [[...title, clients], [span(why.text.trimStart())]];
 }

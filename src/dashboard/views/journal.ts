@@ -44,13 +44,14 @@ function lagOf({ lastTxid }: Journal, txid: bigint | undefined): Span | undefine
 function nodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
   const { status, inspection, width } = input;
   const { id, nameservice, copies, quorum, committedTxid } = journal;
-  const up = copies.filter(({ role }) => role.state === 'running' && role.answers).length;
+  const up = copies.filter(({ role, defect }) => role.state === 'running' && role.answers && !defect).length;
+  const count = `${up} of ${copies.length} ${copies.some(({ defect }) => defect) ? 'accept edits' : 'up'}`;
   const unknown = copies.filter(({ role }) => isUnknown(role)).length;
   const health =
     up + unknown < quorum
-      ? span(`NO QUORUM: ${up} of ${copies.length} up, ${quorum} needed`, 'bad')
+      ? span(`NO QUORUM: ${count}, ${quorum} needed`, 'bad')
       : span(
-          `${up} of ${copies.length} up, ${unknown > 0 ? `${unknown} unknown, ` : ''}quorum ${quorum}`,
+          `${count}, ${unknown > 0 ? `${unknown} unknown, ` : ''}quorum ${quorum}`,
           up < copies.length ? 'wait' : 'dim',
         );
   const committed: Column<JournalCopy> = { title: 'COMMITTED', value: (copy) => copy.committedTxid, align: 'right' };
@@ -68,13 +69,13 @@ function nodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
       [
         { title: 'NODE', value: ({ role }) => role.id },
         { title: 'HOST', value: ({ role }) => role.host, optional: 2 },
-        { title: 'STATE', value: ({ role }) => stateOf(status, role) },
+        { title: 'STATE', value: ({ role, defect }) => defect ?? (role.answers ? 'running' : stateOf(status, role)) },
         { title: width < 100 ? 'PROMISED' : 'PROMISED EPOCH', value: (copy) => copy.promisedEpoch, align: 'right' },
         { title: width < 100 ? 'WRITER' : 'WRITER EPOCH', value: (copy) => copy.writerEpoch, align: 'right' },
         { title: 'LAST TXID', value: (copy) => copy.lastTxid, align: 'right' },
         ...(inspection === undefined ? [] : [{ ...committed, optional: 1 }]),
         { title: 'LAG', value: (copy) => lagOf(journal, copy.lastTxid), align: 'right' },
-        { title: '', value: ({ role }) => span(role.detail, 'dim'), minWidth: 16, optional: 3 },
+        { title: '', value: ({ role, defect }) => span(defect ? '' : role.detail, 'dim'), minWidth: 16, optional: 3 },
       ],
       copies,
       (copy) => ({ id: `${copy.role.id} ${nameservice}`, role: copy.role.id, details: () => nodeDetails(input, copy) }),

@@ -15,8 +15,8 @@ import { roleDetails, type RolesBlock } from './roles.js';
 import { timelineLines } from './timeline.js';
 
 /** From these heights of the body on, sections have headings, and phases have bars. */
-const ROOMY = 28;
-const TALL = 42;
+const ROOMY = 27;
+const TALL = 41;
 
 export interface Overview {
   readonly lines: readonly Line[];
@@ -37,7 +37,7 @@ export function overview(state: DashboardState): Overview {
   const [width, height] = [size.width, bodyHeight(size)];
   const isRoomy = height >= ROOMY;
   const roles =
-    cards(scene, role, width, Math.floor(height / 2)) ?? roleTable(scene, role, width, Math.floor(height * 0.38));
+    cards(scene, role, width, Math.ceil(height / 2)) ?? roleTable(scene, role, width, Math.floor((height + 1) * 0.38));
   const faults = status.faults
     .filter((fault) => !roles.drawn.includes(fault))
     .map((fault) => faultLine(fault, scene.nowMs));

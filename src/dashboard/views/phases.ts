@@ -1,8 +1,9 @@
 /** The phases of a failover, in one or two lines or as a chart. */
-import { durationText } from '../../base/duration.js';
 import { PHASES, type FailoverTimes } from '../../account/failover.js';
+import type { Progress } from '../../account/progress.js';
+import { timesOf } from '../../account/takeover.js';
+import { durationText } from '../../base/duration.js';
 import { PHASE_WORDS } from '../../report/words.js';
-import type { Failover } from '../history/failovers.js';
 import { cell, lineWidth, span, type Line, type Span, type Style } from '../text.js';
 
 export interface Stage {
@@ -13,25 +14,26 @@ export interface Stage {
   readonly style: Style;
 }
 
-/** Emphasizes the current phase of a running failover, and the longest phase of a finished one. */
-export function stagesOf({ activated, events }: Failover, times: FailoverTimes, isExpiring: boolean): readonly Stage[] {
-  const isRunning = activated === undefined;
-  // The stopwatch takes a failed health check for the end of detection until the ZKFC has left the election.
-  const hasLeft = events.some(({ type }) => type === 'ElectionLeft' || type === 'LockCreated');
-  const isDetecting = isRunning && !hasLeft && !isExpiring;
-  const phases = isDetecting ? { ...times.phases, detect: undefined, serve: times.totalMs } : times.phases;
-  const lastDone = PHASES.findLastIndex((phase) => phase !== 'serve' && phases[phase] !== undefined);
-  const current = !isRunning ? -1 : isExpiring ? PHASES.indexOf('expire') : lastDone + 1;
+/** The phases that occurred, with the longest one emphasized. */
+export function finishedStages({ phases }: FailoverTimes): readonly Stage[] {
   const longestMs = Math.max(...PHASES.map((phase) => phases[phase] ?? 0));
-  return PHASES.flatMap((phase, index): Stage[] => {
-    const { name, what } = PHASE_WORDS[phase];
-    // While the failover runs, the stopwatch counts the unfinished phase as the last one.
-    if (index === current) return [{ name: `▶ ${name}`, what, lengthMs: phases.serve, style: 'strong' }];
-    if (isRunning && index > current) return [{ name, what, lengthMs: undefined, style: 'dim' }];
-    const lengthMs = phases[phase];
-    if (lengthMs === undefined) return [];
-    return [{ name, what, lengthMs, style: !isRunning && lengthMs === longestMs ? 'strong' : 'plain' }];
-  });
+  return PHASES.filter((phase) => phases[phase] !== undefined).map((phase) => ({
+    ...PHASE_WORDS[phase],
+    lengthMs: phases[phase],
+    style: phases[phase] === longestMs ? 'strong' : 'plain',
+  }));
+}
+
+/** The phases that have ended, the current one, and those to come. */
+export function runningStages({ takeover, phase, phaseBeganMs }: Progress, nowMs: number): readonly Stage[] {
+  const { name, what } = PHASE_WORDS[phase];
+  return [
+    ...finishedStages(timesOf(takeover)).map((stage): Stage => ({ ...stage, style: 'plain' })),
+    { name: `▶ ${name}`, what, lengthMs: Math.max(0, nowMs - phaseBeganMs), style: 'strong' },
+    ...PHASES.slice(PHASES.indexOf(phase) + 1).map(
+      (later): Stage => ({ ...PHASE_WORDS[later], lengthMs: undefined, style: 'dim' }),
+    ),
+  ];
 }
 
 const lengthOf = ({ lengthMs }: Stage): string => (lengthMs === undefined ? '' : durationText(lengthMs));

@@ -1,13 +1,14 @@
 /** How the overview describes one role: its state, its main figure, its faults and its details. */
+import { durationText } from '../../base/duration.js';
 import { concerned, faultLine } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { forEach } from '../../observe/cluster-state.js';
-import { servingOf } from '../history/service.js';
+import { isServing, isStale } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
-import { currentEpochOf, stateOf } from '../protocol/roles.js';
+import { stateOf } from '../protocol/roles.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
@@ -41,9 +42,13 @@ function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
   const interrupted = history.notes.get(role.id)?.interrupted;
   const age = interrupted === undefined ? '' : ` ${ageText(nowMs, interrupted.atMs)}`;
   if (role.state === 'dead' || role.state === 'paused')
-    return span(`${role.state === 'dead' ? '✕' : '░'} ${text}${age}`, style);
-  const nameservice = role.nameservices?.[0] ?? history.status.nameservice;
-  if (style === 'good' && servingOf(history, nameservice) !== role) return span('▒ active (stale)', 'wait');
+    return span(
+      `${role.state === 'dead' ? '✕' : '░'} ${interrupted?.how === 'aborted' ? 'aborted' : text}${age}`,
+      style,
+    );
+  if (style === 'good' && isStale(history, role)) return span('▒ active (stale)', 'wait');
+  if (style === 'good' && !isServing(history, role)) return span('▒ not answering', 'wait');
+  if (style === 'good' && role.safeMode === true) return span('ACTIVE', 'wait');
   if (style === 'good' || style === 'mark')
     return span(role.kind === 'zkfc' ? `◆ ${text}` : `● ${text.toUpperCase()}`, style);
   if (role.kind === 'journalnode' && style === 'plain' && role.promisedEpoch !== undefined)
@@ -51,11 +56,20 @@ function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
   return span(text, style);
 }
 
+/** What is left of a NameNode's safe mode extension. Hadoop reports it rounded down to seconds. */
+export const safeModeLeftText = ({ answers, safeModeLeftMs }: RoleStatus): string | undefined =>
+  answers && safeModeLeftMs !== undefined ? durationText(safeModeLeftMs + 1000, 0) : undefined;
+
+/** The longest text comes first. */
+function safeModeTexts(role: RoleStatus): readonly string[] {
+  const left = safeModeLeftText(role);
+  return [...(left === undefined ? [] : [`safe mode ${left}`, `safe ${left}`]), 'safe mode', 'safe'];
+}
+
 function figureText({ history }: Scene, role: RoleStatus): string {
   if (!role.answers) return '';
-  if (role.safeMode === true) return 'safe mode';
   if (role.kind === 'zookeeper') {
-    const epoch = currentEpochOf(history.status, history.protocol, role);
+    const epoch = role.currentEpoch ?? role.epoch;
     return epoch === undefined ? '' : `epoch ${epoch}`;
   }
   if (role.kind !== 'zkfc')
@@ -81,22 +95,23 @@ export function roleLine(
     stateSpan(scene, role),
   ];
   const room = width - lineWidth(left);
-  const figure = figureText(scene, role);
-  const right = figure.length < room ? [cell(figure, room, 'dim', 'right')] : [];
+  const isSafe = role.answers && role.safeMode === true;
+  const figure = (isSafe ? safeModeTexts(role) : [figureText(scene, role)]).find(({ length }) => length < room);
+  const right = figure === undefined ? [] : [cell(figure, room, isSafe ? 'wait' : 'dim', 'right')];
   return fitTo([...left, ...right], width).map((part) => ({ ...part, hit: { select: role.id } }));
 }
 
 /** Everything that `halab status` prints about the role, and the faults that affect it. */
 export function roleDetails(scene: Scene, id: string | undefined, width: number): readonly Line[] {
-  const { status, notes, protocol } = scene.history;
+  const { status, notes } = scene.history;
   const [role, row] = [roleIn(status, id), roleRows(status).find((each) => each.id === id)];
   if (role === undefined || row === undefined) return [];
   const fields: Field[] = [
-    ['State', row.state],
+    ['State', stateOf(status, role).text],
     ['Detail', row.detail],
     ['Health', notes.get(role.id)?.health ?? role.health],
     ...faultsOn(scene, [role.id, role.host]).map((fault): Field => ['Fault', faultLine(fault, scene.nowMs)]),
-    ['Epoch', role.kind === 'zookeeper' ? currentEpochOf(status, protocol, role) : row.epoch],
+    ['Epoch', row.epoch],
     [role.kind === 'zookeeper' ? 'Zxid' : 'Txid', row.position],
     ['Lag', row.lag],
     ['Address', row.address],

@@ -13,7 +13,7 @@ import { cell, lineWidth, plainText, span, textWidth, type Line, type Span } fro
 const LOOK: Readonly<Record<LaneState, readonly [sign: Span, meaning: string]>> = {
   down: [span('✕', 'bad'), 'down'],
   paused: [span('░', 'wait'), 'paused'],
-  stale: [span('▒', 'wait'), 'stale active'],
+  stale: [span('▒', 'wait'), 'stale or silent active'],
   cutOff: [span('○', 'wait'), 'unreachable'],
   starting: [span('·', 'wait'), 'starting'],
   leading: [span('█', 'good'), 'active'],

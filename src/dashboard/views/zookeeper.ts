@@ -6,7 +6,7 @@ import { isUnknown } from '../history/reach.js';
 import { agoText, bigintOf, whenText, zxidParts } from '../protocol/format.js';
 import { LOCK, baseName } from '../protocol/ha-znodes.js';
 import { detailPage, heading, note, notPolled, sections, table } from '../protocol/layout.js';
-import { currentEpochOf, rolesOfKind, stateOf } from '../protocol/roles.js';
+import { rolesOfKind, stateOf } from '../protocol/roles.js';
 import { sessionsOf, timeLeft, type Session } from '../protocol/sessions.js';
 import type { ViewInput } from '../protocol/view-input.js';
 import type { Sync } from '../protocol/zookeeper-facts.js';
@@ -30,10 +30,10 @@ interface Server {
   readonly sync: Sync | undefined;
 }
 
-function serverOf({ facts, inspection, status }: ViewInput, role: RoleStatus): Server {
+function serverOf({ facts, inspection }: ViewInput, role: RoleStatus): Server {
   const known = facts.zookeeper.servers.get(role.id);
   const stored = inspection?.epochs?.get(role.id);
-  const epoch = bigintOf(currentEpochOf(status, facts, role));
+  const epoch = bigintOf(role.currentEpoch ?? role.epoch);
   return {
     role,
     accepted: stored === undefined ? (known?.acceptedEpoch ?? epoch) : stored.accepted,

@@ -73,7 +73,7 @@ describe('Journal', () => {
       await scene.write('/a', '/b', '/c');
       await scene.act('start', 'jn3');
       const lagging = textOf(journalView(await checked(scene)));
-      expect(lagging).toMatch(/^jn3 +m3 +running +1 +1 +1 +3$/m);
+      expect(lagging).toMatch(/^jn3 +m3 +out of sync +1 +1 +1 +3$/m);
       expect(lagging).toMatch(/^jn1 +│▒+ 4\njn2 +│▒+ 4\njn3 +│▒{7}·{22} 1$/m);
 
       await scene.act('kill', 'jn2');

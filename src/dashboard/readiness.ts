@@ -1,0 +1,28 @@
+/** The readiness model's answer for a scene. It is computed once for each status, not for each frame. */
+import type { LabStatus } from '../cluster/status.js';
+import { assessReadiness } from '../readiness/assess.js';
+import type { Readiness } from '../readiness/readiness.js';
+import { isStopped } from './history/service.js';
+import type { Scene } from './scene.js';
+
+const assessed = new WeakMap<LabStatus, Readiness>();
+
+export function readinessOf({ history, replay }: Pick<Scene, 'history' | 'replay'>): Readiness {
+  const { map, status, isRecording } = history;
+  const unknown = (summary: string): Readiness => ({
+    verdict: 'unknown',
+    findings: [],
+    unverified: [{ id: 'no-standby', nameservice: map.nameservice, summary, decisive: true }],
+    successors: [],
+  });
+  // In these cases, a role that has not been heard of would count as stopped.
+  if (replay?.incident !== undefined) return unknown('logs do not show the state of every role');
+  if (isRecording ? isStopped(history) : status.probedAt === 0) return unknown('no role has been probed yet');
+  const readiness = assessed.get(status) ?? assessReadiness(map, status);
+  assessed.set(status, readiness);
+  if (!isRecording) return readiness;
+  // The model reports each value that was not recorded as a risk, or as one that could not be read.
+  const findings = readiness.findings.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);
+  const verdict = readiness.verdict === 'not-ready' ? 'not-ready' : 'unknown';
+  return { ...unknown('a recording has no health checks or settings'), verdict, findings };
+}

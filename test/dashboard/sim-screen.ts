@@ -1,0 +1,75 @@
+/** The dashboard on a simulated lab. Like the live source, it folds events at once and probes once a second. */
+import { renderFrame } from '../../src/dashboard/frame.js';
+import { entryOfEvent, foldEntries, foldProbe, newHistory } from '../../src/dashboard/history/history.js';
+import { emptyStatus } from '../../src/dashboard/history/status.js';
+import { initialState } from '../../src/dashboard/state.js';
+import { plainText } from '../../src/dashboard/text.js';
+import { sleep } from '../../src/host/host.js';
+
+const LAB = { name: 'sim', dir: '/lab', startedAt: undefined, profile: 'fast' };
+
+export async function probe(arena) {
+  const state = await arena.observe();
+  return { ...LAB, ...state, probedAt: state.observedAtMs };
+}
+
+/** Pass it to the arena as a listener, and then call `watch`. */
+export class SimScreen {
+  #code;
+  #arena;
+  #history;
+  #entries = [];
+  #folded = 0;
+  #isWatching = true;
+
+  /** `code` replaces functions of the dashboard with those of a mutant. */
+  constructor(code = {}) {
+    this.#code = { renderFrame, foldEntries, foldProbe, ...code };
+  }
+
+  onEvent(event) {
+    this.#entries.push(entryOfEvent(event));
+  }
+
+  onFault(change) {
+    this.#entries.push({ kind: 'fault', role: 'lab', ...change });
+  }
+
+  /** Resolves after the first probe. */
+  async watch(arena) {
+    this.#arena = arena;
+    this.#history = newHistory(arena.map, emptyStatus(arena.map, LAB), 1000);
+    await this.#probe();
+    void this.#keepProbing();
+  }
+
+  stopProbing() {
+    this.#isWatching = false;
+  }
+
+  /** `changes` apply to the dashboard's state: `view`, `size` or `page`. */
+  text(changes = {}) {
+    const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [] };
+    const frame = this.#code.renderFrame({ ...initialState(scene, { width: 80, height: 24 }), ...changes });
+    return frame.map((line) => plainText(line).trimEnd()).join('\n');
+  }
+
+  async #keepProbing() {
+    while (this.#isWatching) {
+      await sleep(this.#arena.clock, 1000);
+      if (this.#isWatching) await this.#probe();
+    }
+  }
+
+  async #probe() {
+    const before = this.#entries.length;
+    const status = await probe(this.#arena);
+    this.#history = this.#code.foldProbe(this.#fold(), status, this.#entries.slice(before));
+  }
+
+  #fold() {
+    this.#history = this.#code.foldEntries(this.#history, this.#entries.slice(this.#folded));
+    this.#folded = this.#entries.length;
+    return this.#history;
+  }
+}
