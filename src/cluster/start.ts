@@ -1,6 +1,7 @@
 /**
  * Starts single roles of a lab and waits until each answers; what dies while it starts is told with the end of its log.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode } from '../base/errors.js';
 import { checkPort, portInUse } from './plan/addresses.js';
 import { stopRoles } from './process/control.js';
@@ -15,7 +16,12 @@ import { readPidFile, removePidFile } from './process/pid-file.js';
 import { hostOf, type PlannedRole } from './plan/plan.js';
 import { createProber } from './probe.js';
 import { waitFor } from './process/ready.js';
+import { SshFences } from './process/ssh-fences.js';
 import { eventsFile, pidFile } from './state/state-dir.js';
+
+const LIMIT_MS = 30_000;
+/** A shorter wait for a fencing attempt is not announced. */
+const SILENT_WAIT_MS = 1000;
 
 export interface StartOptions {
   readonly limitMs?: number;
@@ -48,6 +54,7 @@ export async function startRoles(
     for (const kinds of [['zookeeper', 'journalnode'], ['namenode'], ['zkfc', 'datanode']]) {
       const wave = roles.filter((role) => kinds.includes(role.kind));
       if (wave.length === 0) continue;
+      const launchedMs = Date.now();
       const launched = await underLabLock(lab, { notice: options.notice }, async () => {
         if (mustStop) await stopRoles(lab, roles);
         mustStop = false;
@@ -57,12 +64,19 @@ export async function startRoles(
       const failed = launched.find((result) => result.status === 'rejected');
       if (failed !== undefined) throw failed.reason;
       const wellLaunched = launched.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-      out.push(...wellLaunched);
-      await Promise.all(
-        wellLaunched
-          .filter(({ ran }) => !ran)
-          .map(({ role }) => untilItAnswers(lab, role, prober, { sinceMs, limitMs: options.limitMs ?? 30_000 })),
-      );
+      const answering = wellLaunched.map(async (started) => {
+        const { role, ran } = started;
+        if (ran) return started;
+        const answers = (): Promise<void> =>
+          untilItAnswers(lab, role, prober, { sinceMs, limitMs: options.limitMs ?? LIMIT_MS });
+        const fencer = await fencedWhileStarting(lab, role, answers, { ...options, launchedMs });
+        if (fencer === undefined) return started;
+        options.notice?.(`${fencer} fenced ${role.id} while it was starting; starting it again`);
+        const again = await underLabLock(lab, { notice: options.notice }, () => launchOne(lab, role, options));
+        await answers();
+        return again;
+      });
+      out.push(...(await Promise.all(answering)));
     }
     return out;
   } finally {
@@ -80,6 +94,36 @@ async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Pr
   const { pid, stale } = launch(lab, role);
   if (stale !== undefined) options.notice?.(`${role.id}: removed the stale pid file of process ${stale}`);
   return { role, pid, ran: false };
+}
+
+/**
+ * Waits until a launched role answers and has outlived the sshfence attempt under way, if any. Later attempts reach
+ * the NameNode and only ask it to become standby. Returns the ZKFC that killed it.
+ */
+async function fencedWhileStarting(
+  lab: Lab,
+  role: PlannedRole,
+  answers: () => Promise<void>,
+  { launchedMs, limitMs = LIMIT_MS, notice }: StartOptions & { readonly launchedMs: number },
+): Promise<string | undefined> {
+  if (role.kind !== 'namenode') return answers().then(() => undefined);
+  const death = (): Promise<unknown> =>
+    answers().catch((error: unknown) => (hasCode(error, 'ROLE_DIED') ? error : Promise.reject(error)));
+  let died = await death();
+  const fences = new SshFences(lab, role);
+  const answeredMs = Date.now();
+  const pendingAfter = async (ms: number): Promise<string | undefined> => {
+    while (fences.pendingFrom(answeredMs) !== undefined && Date.now() < answeredMs + ms) await sleep(20);
+    return fences.pendingFrom(answeredMs);
+  };
+  const slow = await pendingAfter(SILENT_WAIT_MS);
+  if (slow !== undefined) notice?.(`waiting for ${slow} to finish fencing ${role.id}`);
+  if ((await pendingAfter(limitMs)) !== undefined) notice?.(`${slow} is still fencing ${role.id}, and may kill it`);
+  const fencer = fences.succeededSince(launchedMs);
+  if (fencer !== undefined) died ??= await death();
+  if (died === undefined) return undefined;
+  if (fencer === undefined) throw died;
+  return fencer;
 }
 
 async function untilItAnswers(

@@ -2,7 +2,7 @@
  * Starts a role as a process of its own, detached from whoever started it: its output goes to its log, its pid to its
  * pid file. What the role then does is its own affair; whether it serves, ready.ts finds out.
  */
-import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +16,9 @@ import { closeGate, gateEnvironment } from './gate.js';
 import { nameLog } from './installations.js';
 import { envOf, type PlannedRole } from '../plan/plan.js';
 import { readPidFile, removePidFile, writePidFile } from './pid-file.js';
-import { logFile, pidFile } from '../state/state-dir.js';
+import { LineTail } from '../state/line-tail.js';
+import { eventsFile, logFile, pidFile } from '../state/state-dir.js';
+import { parseEvent } from './events.js';
 import { writeLabEvent } from './lab-events.js';
 
 export type RoleKindName = PlannedRole['kind'];
@@ -43,9 +45,14 @@ export const roleProgram = join(packageRoot, 'dist', 'bundle', 'role.js');
 export interface Launched {
   readonly role: PlannedRole;
   readonly pid: number;
-  /** A pid file was there, of a process that is gone. */
+  /** The process in a stale pid file, unless the lab launched it: every killed role leaves such a file. */
   readonly stale: number | undefined;
 }
+
+const logOffsets = new WeakMap<PlannedRole, number>();
+
+/** The size of a role's log when this process last launched it. What comes before belongs to earlier processes. */
+export const logOffsetOf = (role: PlannedRole): number => logOffsets.get(role) ?? 0;
 
 export interface LaunchOptions {
   /** Up to its gate only. */
@@ -79,11 +86,13 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
   };
   if (options.gated === true) closeGate(lab.dir, role.id);
   nameLog(lab, role);
+  const log = logFile(lab.dir, role.id);
+  logOffsets.set(role, existsSync(log) ? statSync(log).size : 0);
   const pid = spawnDetached(
     nodeFlags(role.kind, lab.plan.profile),
     [...roleArguments(lab, role), ...(options.args ?? [])],
     env,
-    logFile(lab.dir, role.id),
+    log,
     envOf(lab),
   );
   try {
@@ -94,7 +103,12 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
     throw diskError(error, path);
   }
   writeLabEvent(lab, { type: 'RoleLaunched', target: role.id, pid });
-  return { role, pid, stale: before.kind === 'stale' ? before.pid : undefined };
+  return { role, pid, stale: before.kind === 'stale' && !wasLaunched(lab, before.pid) ? before.pid : undefined };
+}
+
+function wasLaunched(lab: Lab, pid: number | undefined): boolean {
+  const events = new LineTail(eventsFile(lab.dir, 'lab')).read().map(parseEvent);
+  return events.some((event) => event?.type === 'RoleLaunched' && event.pid === pid);
 }
 
 export function roleArguments(lab: Lab, role: PlannedRole): string[] {

@@ -6,6 +6,7 @@ import { readFileSync, statfsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../base/errors.js';
 import type { Lab } from '../plan/plan.js';
+import { logOffsetOf } from './launch.js';
 import { readPidFile } from './pid-file.js';
 import type { PlannedRole } from '../plan/plan.js';
 import { hostRoot, logFile, pidFile, stateDir } from '../state/state-dir.js';
@@ -53,30 +54,37 @@ export function roleDied(lab: Lab, role: PlannedRole): LabError {
   const path = logFile(lab.dir, role.id);
   // Of a full disk no log can tell.
   const why =
-    lastError(path) ?? (statfsSync(lab.dir).bavail === 0 ? `${lab.dir}: no space left on the disk` : undefined);
-  return new LabError('ROLE_DIED', `${role.id} exited during startup${why === undefined ? '' : `: ${why}`}`, {
-    remedy: `See its log, ${path}. The root directory of ${role.host} is ${hostRoot(lab.dir, role.host)}`,
-    data: { role: role.id },
-  });
+    lastError(path, logOffsetOf(role)) ??
+    (statfsSync(lab.dir).bavail === 0 ? `${lab.dir}: no space left on the disk` : undefined);
+  return new LabError(
+    'ROLE_DIED',
+    `${role.id} exited during startup${why === undefined ? ' and logged no error' : `: ${why}`}`,
+    {
+      remedy: `See its log, ${path}. The root directory of ${role.host} is ${hostRoot(lab.dir, role.host)}`,
+      data: { role: role.id },
+    },
+  );
 }
 
 const STAMPED = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/;
 /** Of a message of many lines, so many are told; the log has the rest. */
 const MAX_LINES = 8;
 
-/** The last line of a log that is an error, without its stamp, with the lines that belong to it. */
-export function lastError(path: string): string | undefined {
+/** The last error in a log from byte `offset` on, without its stamp, with the lines that belong to it. */
+export function lastError(path: string, offset: number): string | undefined {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readFileSync(path).toString('utf8', offset);
   } catch {
     return undefined;
   }
   const lines = text.trimEnd().split('\n').slice(-40);
   let at = lines.findLastIndex((line) => STAMPED.test(line) && / (ERROR|FATAL) /.test(line));
   // What is not a role's own word: Node's, the shell's.
-  if (at < 0) at = lines.findLastIndex((line) => /^\S.*(Error|error|cannot|missing)/.test(line));
-  if (at < 0) return lines.at(-1) === '' ? undefined : lines.at(-1);
+  const lastRecord = lines.findLastIndex((line) => STAMPED.test(line));
+  if (at < 0)
+    at = lines.findLastIndex((line, index) => index > lastRecord && /^\S.*(Error|error|cannot|missing)/.test(line));
+  if (at < 0) return lastRecord === lines.length - 1 || lines.at(-1) === '' ? undefined : lines.at(-1);
   const end = lines.findIndex((line, index) => index > at && (STAMPED.test(line) || index >= at + MAX_LINES));
   return lines
     .slice(at, end < 0 ? undefined : end)

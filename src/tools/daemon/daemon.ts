@@ -148,7 +148,7 @@ export async function start(daemon: Daemon): Promise<Spoken> {
   if ('refused' in launched) return launched.refused;
   const { notes } = launched;
   if (await livesOn(daemon, logged)) return { code: 0, out: [], error: notes };
-  const why = lastError(daemon.logFile) ?? 'it printed no message';
+  const why = lastError(daemon.logFile, logged) ?? 'it logged no error';
   await locked(daemon, async () => {
     if (readPidFile(daemon.pidFile).kind !== 'alive') removePidFile(daemon.pidFile);
   });

@@ -1,0 +1,20 @@
+/** The reason that is quoted for a role that exits during startup. */
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lastError } from '../../src/cluster/process/ready.js';
+
+const record = (level: string, text: string): string => `2026-01-01 00:00:00,000 ${level} nn1: ${text}\n`;
+const earlier = record('ERROR', 'from an earlier process');
+
+test.each([
+  ['', undefined],
+  [record('INFO', 'Number of missing blocks: 0'), undefined],
+  [record('ERROR', 'not formatted') + record('INFO', 'Shutting down'), 'not formatted'],
+  [`${record('INFO', 'Starting')}RangeError: out of memory\n`, 'RangeError: out of memory'],
+])('the reason in %j is %s', (text, reason) => {
+  const path = join(mkdtempSync(join(tmpdir(), 'halab-log-')), 'nn1.log');
+  writeFileSync(path, earlier + text);
+  expect(lastError(path, earlier.length)).toBe(reason);
+});
