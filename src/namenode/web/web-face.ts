@@ -75,7 +75,7 @@ export class WebFace {
       case '/index.html':
       case '/dfshealth.html':
       case '/explorer.html':
-        return (await import('./page/page.js')).pageAnswer(this.#config);
+        return (await import('./page/page.js')).pageAnswer(this.#host, this.#config);
       case '/startupProgress': {
         const { startupProgress } = await import('./startup-progress.js');
         const body = JSON.stringify(startupProgress(this.#core, this.#startedMs, this.#host.clock.nowMs()));

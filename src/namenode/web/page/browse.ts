@@ -28,7 +28,7 @@ function crumbs(path) {
 
 function asking(path) {
   const form = h('form', {}, h('input', { name: 'path', value: path, 'aria-label': 'Path', autocomplete: 'off' }),
-    h('input', { name: 'user', value: user(), placeholder: 'as dr.who', size: 10, 'aria-label': 'User' }),
+    h('input', { name: 'user', value: user(), placeholder: 'as ' + about.staticUser, size: 10, 'aria-label': 'User' }),
       h('button', {}, 'Go'));
   form.addEventListener('submit', (event) => {
     event.preventDefault();

@@ -1,20 +1,27 @@
 /** GET /: one page with all that it needs in it. What it shows, it asks for itself. */
 import { hostPortText } from '../../../base/host-port.js';
 import { xmlText } from '../../../base/xml-text.js';
+import type { Host } from '../../../host/host.js';
 import type { HttpResponse } from '../../../wire/http/server.js';
-import type { NameNodeConfig } from '../../config.js';
+import { staticUser } from '../../../wire/http/web-user.js';
+import type { NameNodeConfig, PeerNameNode } from '../../config.js';
 import { BROWSE } from './browse.js';
 import { SCRIPT } from './script.js';
 import { STYLE } from './style.js';
 
-export function pageAnswer({ rpc, nameserviceId, nameNodeId, peers }: NameNodeConfig): HttpResponse {
+/** The link has the peer's address, because a browser cannot resolve the names of a lab's hosts. */
+async function linkTo(host: Host, { nameNodeId, http }: PeerNameNode): Promise<{ id: string; url: string }> {
+  const [address = http.host] = await host.net.resolve(http.host).catch(() => []);
+  return { id: nameNodeId, url: `http://${hostPortText(address, http.port)}/` };
+}
+
+export async function pageAnswer(host: Host, config: NameNodeConfig): Promise<HttpResponse> {
+  const { rpc, nameserviceId, nameNodeId, peers, properties } = config;
   const name = [nameNodeId, hostPortText(rpc.host, rpc.port)].filter((part) => part !== undefined).join(' ');
   const about = {
     nameservice: nameserviceId,
-    others: peers.map((peer) => ({
-      id: peer.nameNodeId,
-      url: `http://${hostPortText(peer.http.host, peer.http.port)}/`,
-    })),
+    staticUser: staticUser(properties),
+    others: await Promise.all(peers.map((peer) => linkTo(host, peer))),
   };
   const body = `<!DOCTYPE html>
 <html lang="en">
