@@ -4,7 +4,7 @@ title: The active NameNode is cut off from the network
 lesson: |
   The process is healthy and its port is open, but all its packets are dropped, as with a dead switch port or a firewall
   rule. No connection is refused or reset, so every caller waits for a timeout: the local ZKFC for its health check
-  timeout, and clients for their own. By the time the network recovers, the old active has been replaced.
+  timeout, and clients for their own. The old active is replaced, and aborts when its journal write fails.
 steps:
   - name: blow
     at: 2s

@@ -3,8 +3,8 @@ drill: fence-fails
 title: The fencing script fails
 lesson: |
   Every fencing method fails, so the old active must be assumed to be alive, and no other NameNode may become active.
-  The standby's ZKFC releases the lock, waits briefly and retries indefinitely. When the old active is restarted, its
-  own ZKFC acquires the lock. The breadcrumb names that same NameNode, so no fencing is needed.
+  The standby's ZKFC releases the lock, waits briefly and retries indefinitely. When the old active is restarted, either
+  ZKFC can take over: its own needs no fencing, and the other can now ask it to become standby.
 config:
   hadoop:
     dfs.ha.fencing.methods: shell(/bin/false)

@@ -2,10 +2,10 @@
 drill: freeze-active
 title: The active NameNode freezes
 lesson: |
-  The process exists and its connections stay open, but it does not respond, as in a long garbage collection or with a
-  hung disk. No call fails, so each stage waits for a timeout. Its ZKFC marks it unresponsive after
-  ha.health-monitor.rpc-timeout.ms (45 s by default). The other ZKFC's request to become standby then times out after
-  ha.failover-controller.graceful-fence.rpc-timeout.ms. With Apache's defaults, this is the slowest kind of failover.
+  The process keeps its connections open but does not respond, as in a long garbage collection. No call fails, so each
+  stage waits for a timeout. Its ZKFC waits for ha.health-monitor.rpc-timeout.ms (45 s by default), and then for a
+  thread dump (dfs.ha.zkfc.nn.http.timeout.ms, 20 s). The other ZKFC's request to become standby times out after
+  ha.failover-controller.graceful-fence.rpc-timeout.ms (5 s). With Apache's defaults, the failover takes about 70 s.
 steps:
   - name: blow
     at: 2s

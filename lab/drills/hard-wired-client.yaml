@@ -2,8 +2,8 @@
 drill: hard-wired-client
 title: A client is configured with only one NameNode
 lesson: |
-  A URI such as hdfs://nn1:9000/ works only while nn1 is active. The failover is fast and complete, but this client
-  fails for as long as the other NameNode is active. First its connections are refused, and then it receives `Operation
+  A URI such as hdfs://m1:9000/ works only while nn1 is active. The failover is fast and complete, but this client fails
+  for as long as the other NameNode is active. First its connections are refused, and then it receives `Operation
   category WRITE is not supported in state standby`. Configure clients with the nameservice instead.
 workload: {hdfs: {client: $active, every: 100ms}}
 steps:

@@ -2,9 +2,9 @@
 drill: name-unknown
 title: A host name does not resolve
 lesson: |
-  A client whose configuration names a host that is no longer in DNS fails immediately with UnknownHostException,
-  regardless of the cluster's state. In many clouds a name disappears with its host, and then the client does not even
-  try the other NameNode. Use names or addresses that outlive their hosts.
+  A client whose URI names a host that is no longer in DNS fails immediately with UnknownHostException, regardless of
+  the cluster's state. In many clouds a name disappears with its host. A client that uses the nameservice skips that
+  NameNode and tries the other one. Use the nameservice, and names that outlive their hosts.
 steps:
   - name: asked
     at: 1s

@@ -2,9 +2,9 @@
 drill: zk-quorum-lost
 title: ZooKeeper loses its quorum and regains it
 lesson: |
-  With a majority of the servers down, there is no leader, and sessions can be neither renewed nor expired. The ZKFCs
-  cannot tell who holds the lock, so they change nothing: the active stays active and HDFS keeps serving. Automatic
-  failover is unavailable during this time. When the quorum returns, the sessions continue.
+  Without a quorum there is no automatic failover, but HDFS keeps serving. Here the leader is lost, and the sessions
+  continue later. If both followers are lost instead, the active's ZKFC often reconnects to the leader, fails to write
+  and gives up its session. When the quorum returns, the active is then demoted until that old session expires.
 workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow
