@@ -10,6 +10,7 @@ import { createWorld } from '../../src/host/sim/index.js';
 import { IMAGE_REMEDY } from '../../src/namenode/image/name-directories.js';
 import { findingsOf, RULES } from '../../src/predict/findings.js';
 import { readSubject } from '../../src/predict/subject.js';
+import { COPY_FROM_LEADER } from '../../src/zookeeper/storage/remedy.js';
 import { inSimulatedCluster, type Session } from '../arena/sim-session.js';
 import { directoryWith } from '../predict/files.js';
 import { src } from '../tidy/sources.js';
@@ -128,6 +129,17 @@ const SCENARIOS: readonly Scenario[] = [
     name: 'a corrupt JournalNode',
     remedy: ADVICE['journal-storage'].variants.corrupt,
     play: replaceJournal('corrupt'),
+  },
+  {
+    name: 'a damaged ZooKeeper server',
+    remedy: COPY_FROM_LEADER,
+    async play(lab) {
+      await stop(lab, 'zk1');
+      await damage(lab, 'wipe', 'zk1');
+      await lab.start('zk1');
+      await lab.pass(5000);
+      await lab.kill('zk2');
+    },
   },
   {
     name: 'a missing parent znode',
