@@ -14,6 +14,14 @@ export function durationMs(text: string, what: string): number {
   return Number(match[1]) * UNITS[match[2]!]!;
 }
 
+/** A time limit in milliseconds. A number without a unit is in `bareUnit`. Throws LabError `USAGE` naming `what`. */
+export function timeLimitMs(text: string, what: string, bareUnit: 's' | 'ms'): number {
+  const bare = Number(text);
+  const ms = Number.isNaN(bare) ? durationMs(text, what) : bare * UNITS[bareUnit]!;
+  if (ms > 0) return ms;
+  throw new LabError('USAGE', `${what} ${text}: invalid time limit`, { remedy: 'Specify a time greater than 0.' });
+}
+
 /**
  * A duration for people: `767 ms`, `1.24 s`, `45 s`, `12 min 5 s`, `3 h`. A value that counts up or down on a screen
  * passes `decimals`, and then stays in seconds with that many decimals, so that its width does not jump.

@@ -90,3 +90,21 @@ test('a usage error points to the help of its own command', async () => {
     err: "error: missing required argument 'b'\nRun `halab net cut --help` for usage.\n",
   });
 });
+
+test.each([
+  ['failover', '`halab haadmin -failover FROM TO` or `halab kill-active`'],
+  ['net partition m1 m2', '`halab net halves A B` or `halab net isolate TARGET`'],
+  ['drill zombie-wakes --sim', '`halab drill run zombie-wakes`'],
+  ['drill lsit', 'list'],
+])('halab %s suggests %s', async (line, meant) => {
+  expect(await halab(...line.split(' '))).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`(Did you mean ${meant}?)`),
+  });
+});
+
+test('--lang accepts language tags and locales', async () => {
+  for (const tag of ['zh-CN', 'zh_CN.UTF-8'])
+    expect((await halab('learn', '--lang', tag)).out).toMatch(/从这里开始.*--lang zh$/m);
+  expect(await halab('learn', '--lang', 'fr')).toMatchObject({ code: 2, err: expect.stringContaining('en, zh') });
+});

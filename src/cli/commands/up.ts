@@ -1,5 +1,5 @@
 /** `halab up [TOPOLOGY]` */
-import { LabError } from '../../base/errors.js';
+import { timeLimitMs } from '../../base/duration.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openOrMakeLab } from '../../cluster/lab.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
@@ -47,12 +47,7 @@ export async function startLab(
 }
 
 export function secondsOf(text: string, option = '--timeout'): number {
-  const seconds = Number(text);
-  if (!(seconds > 0))
-    throw new LabError('USAGE', `${option} ${text}: not a number of seconds`, {
-      remedy: 'Specify a number greater than 0.',
-    });
-  return seconds * 1000;
+  return timeLimitMs(text, option, 's');
 }
 
 function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string {

@@ -17,9 +17,10 @@
  * A value whose placeholder is in completion/placeholders.ts (<file>, <target>, <nameservice>) needs no `completes`.
  * Definitions are loaded for every command line, so they import their implementation lazily.
  */
-import { Command, Option } from 'commander';
+import { Command, type ErrorOptions, Option } from 'commander';
 import { SCRIPT_MODES } from '../../base/user-script.js';
 import { Exit, report } from '../../tools/shared/terminal.js';
+import { suggestionFor } from './suggestions.js';
 
 /** The headings of `halab --help`, in order. */
 export const GROUPS = {
@@ -79,6 +80,15 @@ export class HalabCommand extends Command {
 
   override createCommand(name?: string): HalabCommand {
     return new HalabCommand(name);
+  }
+
+  override error(message: string, options?: ErrorOptions): never {
+    const [word = ''] = this.args;
+    const meant = options?.code === 'commander.unknownCommand' ? suggestionFor(this, word) : undefined;
+    return super.error(
+      meant === undefined ? message : `error: unknown command '${word}'\n(Did you mean ${meant}?)`,
+      options,
+    );
   }
 
   group(group: keyof typeof GROUPS): this {

@@ -1,7 +1,14 @@
 /** Definitions of `learn` and `learn check`. command.ts explains the methods. */
-import { Option } from 'commander';
-import { LANGUAGES } from '../../learn/types.js';
+import { InvalidArgumentError, Option } from 'commander';
+import { type Language, LANGUAGES } from '../../learn/types.js';
 import type { HalabCommand } from './command.js';
+
+/** Also accepts a language tag or a locale, such as zh-CN or en_US.UTF-8. */
+function languageOf(text: string): Language {
+  const language = LANGUAGES.find((each) => each === text.toLowerCase().split(/[-_.]/)[0]);
+  if (language === undefined) throw new InvalidArgumentError(`Allowed choices are ${LANGUAGES.join(', ')}.`);
+  return language;
+}
 
 export function addLearnCommands(halab: HalabCommand): void {
   const learn = halab
@@ -14,7 +21,9 @@ export function addLearnCommands(halab: HalabCommand): void {
     )
     .usage('[options] [lessons...]')
     .argument('[lessons...]', 'Lesson ids, numbers from the list, or lesson files')
-    .addOption(new Option('--lang <language>', 'Language, by default from the locale').choices(LANGUAGES))
+    .addOption(
+      new Option('--lang <language>', 'Language, by default from the locale').choices(LANGUAGES).argParser(languageOf),
+    )
     .addOption(new Option('--print', 'Print the lessons as plain text (default: all)').conflicts(['html', 'json']))
     .addOption(new Option('--html <file>', 'Write the lessons as one web page (default: all)').conflicts('json'))
     .jsonOption()
