@@ -4,7 +4,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { RoundResult } from '../../src/drill/kill-round.js';
+import type { RoundResult } from '../../src/drill/kill-active/rounds.js';
 import type { Shown } from '../../src/campaign/recipes/shown.js';
 import { LabFixture, root, run } from './lab-fixture.js';
 

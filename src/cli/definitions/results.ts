@@ -14,8 +14,8 @@ export function addResultCommands(halab: HalabCommand): void {
     .group('failover')
     .summary('Kill the active NameNode under load and time the failover')
     .description(
-      'Start writing, kill the active NameNode or another target, wait for the failover, and check that no ' +
-        'acknowledged write was lost.',
+      'Wait until a failover can work, start writing, and kill the active NameNode or another target. A round ' +
+        'passes if HDFS acknowledges a new write and has lost none. The killed processes are then restarted.',
     )
     .addOption(
       new Option('--target <what>', 'What to kill')
@@ -24,7 +24,7 @@ export function addResultCommands(halab: HalabCommand): void {
     )
     .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
-    .option('--timeout <seconds>', 'Time limit for a failover', '120')
+    .option('--timeout <seconds>', 'Time limit for becoming ready, and for a failover', '120')
     .option('--ns <nameservice>', NAMESERVICE)
     .jsonOption()
     .labOptions()

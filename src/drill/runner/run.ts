@@ -37,7 +37,7 @@ export interface Supervisor {
   readonly before: ClusterState;
   /** The HDFS directory and the znode that the writers use. */
   readonly path: string;
-  /** Awaited before each step. False ends the run, and a rejection breaks it. */
+  /** Awaited before each step. False fails the run, and a rejection breaks it. */
   mayBegin(step: Step, clients: Clients): Promise<boolean>;
   /** Undoes the steps. Called after the writers have stopped and before their writes are read back. */
   restore(): Promise<void>;
@@ -92,6 +92,7 @@ class DrillRun {
   readonly #lookEveryMs: number;
   #clients: Clients | undefined;
   #error: string | undefined;
+  #hasRunAllSteps = false;
   #writableAfterHealing: string | undefined;
   #break!: (error: unknown) => void;
   readonly #broken: Promise<never>;
@@ -123,6 +124,7 @@ class DrillRun {
       clients = new Clients(this.#arena, await this.#workload(), {
         user: this.#options.user,
         path: supervisor?.path,
+        measuresService: supervisor !== undefined,
         onOperation: recorder.operation,
         onTold: (client, error, wallMs) => this.#story.toldAClient(client, error, wallMs),
       });
@@ -246,7 +248,8 @@ class DrillRun {
   async #main(steps: Steps, expectations: Expectations, clients: Clients): Promise<void> {
     const { supervisor } = this.#options;
     expectations.open('start');
-    if (!(await steps.run(supervisor && ((step) => supervisor.mayBegin(step, clients))))) return;
+    this.#hasRunAllSteps = await steps.run(supervisor && ((step) => supervisor.mayBegin(step, clients)));
+    if (!this.#hasRunAllSteps) return;
     await expectations.whenDecided();
     // What the clients make of the last thing that happened belongs to the run.
     await pause(this.#arena, TAIL_MS);
@@ -288,7 +291,8 @@ class DrillRun {
         this.#violations.push({ check: 'Converges', atMs: this.#story.nowMs, message: messageOf(error) });
         return;
       }
-    } else {
+    } else if (clients?.view()?.outageOpen !== false || this.#drill.workload.hdfs === undefined) {
+      // No write shows that a NameNode could answer.
       const { active } = await this.#arena.observe({ timeoutMs: 1000 });
       if (active === undefined) return;
     }
@@ -342,7 +346,11 @@ class DrillRun {
     const results = expectations.results.filter((result) => result !== undefined);
     const violations = [...(this.#options.violations?.() ?? checks ?? []), ...this.#violations];
     const failed =
-      results.some(({ held }) => !held) || violations.length > 0 || lost.length > 0 || steps.unexpected.length > 0;
+      !this.#hasRunAllSteps ||
+      results.some(({ held }) => !held) ||
+      violations.length > 0 ||
+      lost.length > 0 ||
+      steps.unexpected.length > 0;
     const verdict = this.#error !== undefined ? 'broken' : failed ? 'failed' : 'passed';
     return {
       ...this.#options.meta,

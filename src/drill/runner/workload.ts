@@ -2,7 +2,7 @@
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
 import { connectStringOf } from '../../base/cluster-map.js';
-import { assert, LabError } from '../../base/errors.js';
+import { LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import { refuseMisspeltProvider } from '../../config/hadoop/class-names.js';
@@ -34,6 +34,11 @@ export interface ClientsOptions {
   readonly user: string;
   /** The HDFS directory and the znode to write to. Default: new ones. */
   readonly path?: string | undefined;
+  /**
+   * Ends an outage at the first write that any NameNode acknowledges, including those sent to each one directly. The
+   * client that fails over may still be waiting for a NameNode that is unreachable.
+   */
+  readonly measuresService?: boolean;
   readonly onOperation: (client: string, operation: OperationFact, wallMs: number) => void;
   readonly onTold: (client: string, error: string, wallMs: number) => void;
 }
@@ -56,6 +61,7 @@ export class Clients {
   readonly #ensemble: EnsembleWriter | undefined;
   readonly #directory: string;
   readonly #user: string;
+  readonly #measuresService: boolean;
   /** Wall clock; undefined: nobody has written yet. */
   #begunMs: number | undefined;
   #endedMs = Infinity;
@@ -79,6 +85,7 @@ export class Clients {
       };
     };
     this.#user = user;
+    this.#measuresService = options.measuresService === true;
     const calmMs = arena.kind === 'sim' ? CALM_MS : undefined;
     if (hdfs !== undefined) {
       const nameNodes = nameNodesOf(arena.map);
@@ -135,11 +142,9 @@ export class Clients {
     this.#ensemble?.stir();
   }
 
-  /** Resolves when a NameNode other than `except` has acknowledged a write that was issued after this call. */
-  nextHdfsWrite(except?: string): Promise<true> {
-    const evidence = this.#evidence.get('hdfs');
-    assert(evidence !== undefined, 'the workload has no HDFS writer');
-    return evidence.nextWrite(except);
+  /** As `WriteEvidence.nextWrite`. Resolves with false if the workload lacks this writer. */
+  async nextWrite(writer: Writer, except?: string): Promise<boolean> {
+    return this.#evidence.get(writer)?.nextWrite(except) ?? false;
   }
 
   /** Tests whether each writer is served now. Without this evidence, its outage is open. */
@@ -165,9 +170,11 @@ export class Clients {
     const client = { hdfs: this.#hdfs, files: this.#files, ensemble: this.#ensemble }[writer];
     if (client === undefined || this.#begunMs === undefined) return undefined;
     const rested = client instanceof FilesClient ? [] : client.restedMs;
-    const lastAckMs = client.ackedAtMs.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;
+    const isService = writer === 'hdfs' && this.#measuresService;
+    const acks = isService ? this.acknowledged.map(({ ackedAtMs }) => ackedAtMs) : client.ackedAtMs;
+    const lastAckMs = acks.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;
     return {
-      ...longestGap(client.ackedAtMs, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested),
+      ...longestGap(acks, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested),
       openSinceMs: this.#served.has(writer) ? undefined : lastAckMs,
     };
   }

@@ -28,6 +28,7 @@ function failsOver(afterMs: number): FakeArena {
     arena.in(100, () =>
       arena.emit('zkfc1', { type: 'HealthChanged', from: 'SERVICE_HEALTHY', to: 'SERVICE_NOT_RESPONDING' }),
     );
+    arena.in(100, () => arena.emit('zkfc1', { type: 'ElectionLeft', reason: 'not responding' }));
     arena.in(200, () => arena.emit('zk1', { type: 'SessionClosed', session: 1n }));
     arena.in(afterMs - 50, () => arena.emit('zkfc2', { type: 'LockCreated', session: 2n }));
     arena.in(afterMs, () => {

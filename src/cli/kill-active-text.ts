@@ -1,0 +1,63 @@
+/** The result of `halab kill-active` as text and as JSON. */
+import { durationText } from '../base/duration.js';
+import type { Round, Rounds } from '../drill/kill-active/rounds.js';
+import { lostCount, outageText, STILL_OPEN } from '../report/outcome.js';
+import { addPhaseBars } from '../report/phase-bars.js';
+import { TextPage, type TextStyle } from '../report/text-page.js';
+import { addHeadline, plainReport } from '../report/text.js';
+import { handoverText, plural } from '../report/words.js';
+import { table } from '../tools/shared/terminal.js';
+
+export function roundsText({ passed, rounds }: Rounds, style: TextStyle, verbose: boolean): string {
+  const report = ({ run }: Round): string => plainReport(run, [], { style, verbose, brief: true });
+  const isCutShort = !passed && rounds.every(({ result }) => result.passed);
+  const middle = rounds.toSorted((a, b) => a.result.outageMs - b.result.outageMs)[rounds.length >> 1];
+  const outages = spread(rounds.map(({ result }) => result.outageMs));
+  if (middle === undefined || outages === null || (rounds.length === 1 && !isCutShort))
+    return rounds.map(report).join('');
+  const page = new TextPage(style);
+  const count = `${plural(rounds.length, 'round')}${middle.result.manual ? ' with manual failover' : ''}`;
+  if (rounds.some(({ result }) => result.outageOpen)) addHeadline(page, 'failed', `Outage ${STILL_OPEN}`, count);
+  else {
+    const { median, least, most } = outages;
+    const verdict = isCutShort ? 'incomplete' : passed ? 'passed' : 'failed';
+    addHeadline(
+      page,
+      verdict,
+      `Median outage ${durationText(median)}`,
+      `${count}, ${durationText(least)} to ${durationText(most)}`,
+    );
+    for (const failover of middle.run.failovers) addPhaseBars(page, failover, 'Median round: failover');
+  }
+  page.gap();
+  const rows = rounds.map(({ result, run }) => [
+    result.failedOver ? handoverText(result).replace('→', '->') : result.from,
+    outageText(run.client),
+    String(result.hdfsAcknowledged),
+    String(lostCount(run.client) ?? 'unknown'),
+    run.id,
+  ]);
+  page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
+  const detailed = rounds.filter(({ result }) => verbose || !result.passed);
+  return [page.toString(), ...detailed.map(report)].join('\n\n');
+}
+
+/** The statistics leave out open outages, whose length is unknown. */
+export function roundsJson({ rounds, error }: Rounds): object {
+  const results = rounds.map(({ result }) => result);
+  const passed = results.filter((result) => result.passed).length;
+  return {
+    passed,
+    failed: results.length - passed,
+    outageMs: spread(results.flatMap((each) => (each.outageOpen ? [] : each.outageMs))),
+    zooKeeperOutageMs: spread(results.flatMap((each) => (each.zooKeeperOutageOpen ? [] : each.zooKeeperOutageMs))),
+    rounds: results,
+    error: error?.message,
+  };
+}
+
+function spread(values: readonly number[]): { median: number; least: number; most: number } | null {
+  const sorted = values.toSorted((a, b) => a - b);
+  const median = sorted[sorted.length >> 1];
+  return median === undefined ? null : { median, least: sorted[0] ?? median, most: sorted.at(-1) ?? median };
+}

@@ -1,0 +1,67 @@
+/** One round of `halab kill-active` as a drill. */
+import type { Arena } from '../../arena/arena.js';
+import { mappedRoles } from '../../base/cluster-map.js';
+import { shellWord } from '../../base/shell-word.js';
+import type { Profile } from '../../config/profile.js';
+import { rolesOf, type ClusterState } from '../../observe/cluster-state.js';
+import { parseDrill, type Drill } from '../file/drill.js';
+
+export const TARGETS = {
+  active: { what: 'the active NameNode', alias: 'active', failsOver: true },
+  zkfc: { what: "the active NameNode's ZKFC", alias: 'active-zkfc', failsOver: true },
+  'zk-leader': { what: 'the ZooKeeper leader', alias: 'zk-leader', failsOver: false },
+  jn: { what: 'a JournalNode', alias: undefined, failsOver: false },
+  host: { what: "all roles on the active NameNode's host", alias: 'active-host', failsOver: true },
+} as const;
+
+export type KillTarget = keyof typeof TARGETS;
+
+export interface RoundPlan {
+  readonly target: KillTarget;
+  readonly before: ClusterState;
+  readonly active: string;
+  /** The roles to kill. One that is already down is not among them, so that it is not started afterwards. */
+  readonly victims: readonly string[];
+  /** With manual failover: the standby to promote. */
+  readonly promote: string | undefined;
+}
+
+/** The steps have no timing of their own, because the round's supervisor releases each one. */
+export function killDrill(arena: Arena, plan: RoundPlan, limitMs: number, profile: Profile): Drill {
+  const { target, before, active, victims, promote } = plan;
+  const { what, alias, failsOver } = TARGETS[target];
+  const host = before.hosts.find(({ roles }) => roles.some(({ id }) => id === active));
+  const isPartOfHost = target === 'host' && victims.length !== host?.roles.length;
+  const hasEnsemble = rolesOf(before).some(({ mode }) => mode === 'leader' || mode === 'standalone');
+  // Each write to ZooKeeper is work for three servers: every 3 ms, that takes a quarter of two cores from the takeover.
+  const ensemble = `, ensemble: {every: ${target === 'zk-leader' || target === 'host' ? 3 : 25}ms}`;
+  const manual = promote === undefined ? '' : `; failover is manual, so halab runs haadmin to promote ${promote}`;
+  // The line of an expectation is part of its JUnit name.
+  const lines = [
+    `drill: kill-${target}`,
+    `title: ${JSON.stringify(`SIGKILL to ${what}, under load${manual}`)}`,
+    'lesson: ""',
+    `profile: ${profile}`,
+    `workload: {hdfs: {every: 2ms}${hasEnsemble ? ensemble : ''}}`,
+    'heal: false',
+    'steps:',
+    `  - {name: kill, kill: ${JSON.stringify(alias === undefined || isPartOfHost ? victims : alias)}, as: killed}`,
+    promote !== undefined && `  - {run: ${JSON.stringify(promotion(arena, active, promote))}}`,
+    '  - {start: $killed}',
+    '  - {wait: 300ms}',
+    'expect:',
+    failsOver && `  - {event: BecameActive, within: ${limitMs}ms}`,
+    `  - {outage: {atMost: ${limitMs}ms}}`,
+    target === 'zk-leader' && `  - {outage: {atMost: ${limitMs}ms}, of: ensemble}`,
+  ];
+  return parseDrill(lines.filter((line) => line !== false).join('\n'), `halab kill-${target}`);
+}
+
+/** `haadmin -failover` fences the old active, and refuses to run without a fencing method. */
+function promotion({ map, conf }: Arena, from: string, to: string): string {
+  const idOf = (role: string): string => mappedRoles(map).find(({ id }) => id === role)?.nameNodeId ?? role;
+  const suffixes = ['', `.${map.nameservice}`, `.${map.nameservice}.${idOf(from)}`];
+  const canFence = suffixes.some((suffix) => conf.get(`dfs.ha.fencing.methods${suffix}`)?.trim());
+  const action = canFence ? ['-failover', idOf(from), idOf(to)] : ['-transitionToActive', '--forceactive', idOf(to)];
+  return ['hdfs', 'haadmin', '-ns', map.nameservice, ...action].map(shellWord).join(' ');
+}

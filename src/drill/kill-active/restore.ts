@@ -1,0 +1,94 @@
+/** Returns a cluster to the state in which a round found it. */
+import type { Arena } from '../../arena/arena.js';
+import { withTimeout } from '../../base/abort.js';
+import { connectStringOf } from '../../base/cluster-map.js';
+import { durationText } from '../../base/duration.js';
+import { hasCode, LabError } from '../../base/errors.js';
+import {
+  FailoverProxyShell,
+  type ClientMethod,
+  type ClientRequest,
+  type ClientResponse,
+} from '../../hdfs-client/failover-proxy-shell.js';
+import { rolesOf, type RoleState } from '../../observe/cluster-state.js';
+import { nameNodesOf, PATIENT } from '../../workload/writer.js';
+import { ZooKeeperClient } from '../../zookeeper/client/client.js';
+import { pause } from '../runner/story.js';
+import { isDown } from './precondition.js';
+
+export const RESTORE_LIMIT_MS = 60_000;
+const CALL_LIMIT_MS = 10_000;
+const POLL_MS = 150;
+/** A fencing method that is still running can kill a NameNode that was just started. */
+const MAX_STARTS = 3;
+
+const hasJoined = ({ answers, mode, haState }: RoleState): boolean =>
+  answers && mode !== 'looking' && haState !== 'INITIALIZING';
+
+/** Starts those of the roles that are down, and waits until all have joined. Rejects LabError. */
+export async function restart(arena: Arena, ids: readonly string[]): Promise<void> {
+  let starts = 0;
+  await pollRoles(arena, ids, 'the cluster', RESTORE_LIMIT_MS, async (roles) => {
+    const down = roles.filter(isDown).map(({ id }) => id);
+    if (down.length > 0 && starts++ < MAX_STARTS) await arena.start(await arena.resolve(down));
+    return roles.every(hasJoined);
+  });
+}
+
+/** Rolls the edit log, because a restarted JournalNode takes part again only from the next segment. */
+export async function rejoinQuorum(arena: Arena, ids: readonly string[], user: string): Promise<void> {
+  const nodes = (await arena.resolve(ids)).filter(({ kind }) => kind === 'journalnode').map(({ id }) => id);
+  if (nodes.length === 0) return;
+  const { newSegmentTxId } = await callActive(arena, user, 'rollEdits', {});
+  await pollRoles(arena, nodes, 'the quorum', CALL_LIMIT_MS, async (roles) =>
+    roles.every(({ txid }) => txid !== undefined && BigInt(txid) >= newSegmentTxId),
+  );
+}
+
+async function pollRoles(
+  arena: Arena,
+  ids: readonly string[],
+  group: string,
+  limitMs: number,
+  isDone: (roles: readonly RoleState[]) => Promise<boolean>,
+): Promise<void> {
+  const untilMs = arena.clock.nowMs() + limitMs;
+  while (!(await isDone(rolesOf(await arena.observe()).filter(({ id }) => ids.includes(id))))) {
+    if (arena.clock.nowMs() > untilMs)
+      throw new LabError('NOT_READY', `${ids.join(', ')} did not rejoin ${group} within ${durationText(limitMs)}`);
+    await pause(arena, POLL_MS);
+  }
+}
+
+export async function removeDirectory(arena: Arena, path: string, user: string): Promise<void> {
+  await callActive(arena, user, 'delete', { src: path, recursive: true });
+}
+
+export async function removeZnode(arena: Arena, path: string): Promise<void> {
+  const connectString = connectStringOf(arena.map, ({ address }) => address);
+  const client = new ZooKeeperClient(arena.client('client-check'), { connectString, sessionTimeoutMs: CALL_LIMIT_MS });
+  try {
+    await client.connected(CALL_LIMIT_MS);
+    await client.delete(path);
+  } catch (error) {
+    if (!hasCode(error, 'NoNode')) throw error;
+  } finally {
+    await client.close();
+  }
+}
+
+async function callActive<M extends ClientMethod>(
+  arena: Arena,
+  user: string,
+  method: M,
+  request: ClientRequest<M>,
+): Promise<ClientResponse<M>> {
+  const client = new FailoverProxyShell(arena.client('client-check'), nameNodesOf(arena.map), { ...PATIENT, user });
+  try {
+    const answer = await withTimeout(arena.clock, CALL_LIMIT_MS, client.call(method, request));
+    if (answer !== undefined) return answer.response;
+    throw new LabError('NOT_READY', `no NameNode accepted ${method} within ${durationText(CALL_LIMIT_MS)}`);
+  } finally {
+    client.close();
+  }
+}

@@ -1,0 +1,100 @@
+/** RoundSupervisor releases the steps of a round on evidence, and restores the cluster however the round ends. */
+import type { Arena } from '../../arena/arena.js';
+import { untilAborted, withTimeout } from '../../base/abort.js';
+import { durationText } from '../../base/duration.js';
+import { LabError, messageOf } from '../../base/errors.js';
+import type { ClusterState } from '../../observe/cluster-state.js';
+import type { Step } from '../file/steps.js';
+import type { Supervisor } from '../runner/run.js';
+import { pause } from '../runner/story.js';
+import type { Clients } from '../runner/workload.js';
+import { TARGETS, type RoundPlan } from './plan.js';
+import { waitOut, type WaitOptions } from './precondition.js';
+import { rejoinQuorum, restart, RESTORE_LIMIT_MS } from './restore.js';
+
+const WARM_UP_MS = 300;
+/** Without a failover, the effects are watched for longer than a ZooKeeper election takes. */
+const WATCH_MS = 4000;
+/** The restart must not compete with the new active's first writes. */
+const SERVE_MS = 300;
+
+type Options = WaitOptions & { readonly user: string };
+
+export class RoundSupervisor implements Supervisor {
+  readonly before: ClusterState;
+  readonly path: string;
+  killed: readonly string[] = [];
+  /** Set when the promotion command has failed, so that no write can be expected. */
+  hasFailedStep = false;
+  /** Whether a write issued after the kill was acknowledged before the restart; after a failover, by the new active. */
+  resumed = false;
+  readonly #arena: Arena;
+  readonly #plan: RoundPlan;
+  readonly #options: Options;
+
+  constructor(arena: Arena, plan: RoundPlan, options: Options) {
+    this.#arena = arena;
+    this.#plan = plan;
+    this.#options = options;
+    this.before = plan.before;
+    this.path = `/halab-kill-active-${arena.clock.wallMs().toString(36)}`;
+  }
+
+  async mayBegin({ action }: Step, clients: Clients): Promise<boolean> {
+    switch (action.does) {
+      case 'kill':
+        await this.#pause(WARM_UP_MS);
+        return true;
+      case 'start':
+        this.resumed = !this.hasFailedStep && (await this.#waitForService(clients));
+        if (this.resumed) await this.#pause(SERVE_MS);
+        return this.resumed;
+      case 'wait':
+        await restart(this.#arena, this.killed);
+        await this.#wait(clients.nextWrite('ensemble'), this.#options.limitMs);
+        return true;
+      default:
+        this.#options.say(`failover is manual: promoting ${this.#plan.promote} as an operator would`);
+        return true;
+    }
+  }
+
+  async #waitForService(clients: Clients): Promise<boolean> {
+    const { limitMs, say } = this.#options;
+    const { target, active } = this.#plan;
+    const { failsOver } = TARGETS[target];
+    if (!failsOver) await this.#pause(WATCH_MS);
+    say(`waiting up to ${durationText(limitMs)} for ${failsOver ? 'a new active' : 'HDFS'} to acknowledge a write`);
+    return (await this.#wait(clients.nextWrite('hdfs', failsOver ? active : undefined), limitMs)) === true;
+  }
+
+  async restore(): Promise<void> {
+    if (this.killed.length === 0) return;
+    const { say, user } = this.#options;
+    if (!this.resumed) say(`start ${this.killed.join(', ')}`);
+    await restart(this.#arena, this.killed);
+    const { obstacles } = await waitOut(
+      this.#arena,
+      ({ readiness }) => readiness.findings.filter(({ blocksWrites }) => blocksWrites),
+      { limitMs: RESTORE_LIMIT_MS, say },
+    );
+    const [obstacle] = obstacles;
+    if (obstacle === undefined)
+      await rejoinQuorum(this.#arena, this.killed, user).catch((error: unknown) => say(`warning: ${messageOf(error)}`));
+    else say(`warning: HDFS does not accept writes: ${obstacle.summary}. ${obstacle.nextStep}`);
+  }
+
+  async #pause(ms: number): Promise<void> {
+    await this.#interruptible(pause(this.#arena, ms));
+  }
+
+  #wait<T>(work: Promise<T>, limitMs: number): Promise<T | undefined> {
+    return withTimeout(this.#arena.clock, limitMs, this.#interruptible(work));
+  }
+
+  #interruptible<T>(work: Promise<T>): Promise<T> {
+    return untilAborted(work, this.#options.signal).catch((cause: unknown) => {
+      throw new LabError('NOT_READY', 'the round was interrupted', { cause });
+    });
+  }
+}
