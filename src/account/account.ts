@@ -18,6 +18,7 @@ import {
   promoted,
   recovered,
   sessionEnded,
+  sessionExpired,
 } from './phases.js';
 import { processEnded, processRuns, processStalled } from './processes.js';
 import { activeZkfcOf, memberOf, withFacts, type Account } from './state.js';
@@ -128,6 +129,8 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
       return processStalled(account, event.target, 'paused', atMs);
     case 'RoleResumed':
       return processRuns(withStepSeen(account), event.target, atMs);
+    case 'RoleLaunched':
+      return withStepSeen(account);
     case 'RoleStarted':
       return processRuns(account, role, atMs);
     default:
@@ -137,7 +140,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
 
 function foldRoleEvent(account: Account, event: StampedEvent): Account {
   const { role, wallMs: atMs } = event;
-  const { active } = account;
+  const { active, lock } = account;
   switch (event.type) {
     case 'TimerStarted':
       return startTimer(account, { ...event, startedMs: atMs - event.elapsedMs });
@@ -155,8 +158,13 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'FollowingEstablished':
       return checkEnsemble(withFacts(account, role, { isLooking: false }), atMs);
     case 'SessionExpired':
+      return sessionExpired(account, event);
     case 'SessionClosed':
-      return sessionEnded(account, event, event.type === 'SessionExpired' ? 'expired' : 'closed');
+    case 'EphemeralsDeleted':
+      return sessionEnded(account, event);
+    case 'ZooKeeperSessionChanged':
+      if (event.to !== 'connected' || lock === undefined || event.session !== lock.session) return account;
+      return { ...account, lock: { ...lock, expiry: undefined } };
     case 'HealthChanged':
       if (role !== activeZkfcOf(account) || event.to === 'SERVICE_HEALTHY') return account;
       return begin(account, { of: 'health', text: `${active} failed its health check`, atMs });
@@ -170,7 +178,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':
       return role === activeZkfcOf(account)
-        ? begin(account, { of: 'request', text: `${role} lost the lock`, atMs })
+        ? begin(account, { of: 'session', text: `${role} lost the lock`, atMs })
         : account;
     case 'LockCreated':
       return lockCreated(account, role, event.session, atMs);
@@ -206,8 +214,9 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
 function foldStep(account: Account, step: LoggedStep, role: string, wallMs: number): Account {
   switch (step) {
     case 'SessionExpired':
+      return sessionExpired(account, { role, wallMs });
     case 'SessionClosed':
-      return sessionEnded(account, { role, wallMs }, step === 'SessionExpired' ? 'expired' : 'closed');
+      return sessionEnded(account, { role, wallMs });
     case 'LockCreated':
       return lockCreated(account, role, undefined, wallMs);
     case 'SegmentsRecovered':

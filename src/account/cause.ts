@@ -13,7 +13,7 @@ import { memberOf, membersOf, type Account, type Disturbance, type Member } from
 import type { Cause } from './takeover.js';
 
 export interface Symptom {
-  /** `request` is an orderly transition, which an operator or ZooKeeper can have prompted. */
+  /** `request` is an orderly transition or the closing of a session, which a command or a hold prompts. */
   readonly of: 'health' | 'abort' | 'session' | 'request';
   readonly text: string;
   readonly atMs: number;
@@ -47,14 +47,16 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   const lostJournal = symptom.of === 'abort' ? journalBlocker(account, active) : undefined;
   if (lostJournal !== undefined && lostJournal.atMs < (threat?.atMs ?? Infinity)) return lostJournal;
   if (threat !== undefined) return threat;
+  const suspect = suspectOf(account, active, symptom);
+  if (symptom.of !== 'request' || step === undefined) return suspect;
   // A step with no effect of its own in the events is a command, or the closing of a session.
   const near = [active.id, active.zkfc, active.host];
   const isNear = injection?.targets?.some((target) => near.includes(target)) ?? true;
-  const command = injection?.isSeen !== true && isNear ? step : undefined;
-  const suspect = suspectOf(account, active, symptom);
-  if (command === undefined || suspect === undefined) return command ?? suspect;
-  return symptom.of === 'request' && command.atMs > suspect.atMs ? command : suspect;
+  return injection?.isSeen !== true && isNear ? step : suspect;
 }
+
+const isDemotingHold = ({ fault }: Disturbance): boolean =>
+  fault?.fault.type === 'hold' && (fault.fault.state === 'no-active' || fault.fault.state === 'startup');
 
 function journalBlocker(account: Account, active: Member): Disturbance | undefined {
   const nodes = membersOf(account, 'journalnode');
@@ -75,8 +77,8 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
     inForce(account).findLast(matches) ?? recent.findLast(matches);
   if (of === 'health') return latest((each) => isOnPath(each, zkfc, [active]));
   if (of === 'abort') return latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]));
+  if (of === 'request') return inForce(account).findLast((each) => isDemotingHold(each) && affectsRole(each, active));
   return (
-    latest((each) => of === 'request' && each.fault?.fault.type === 'hold' && affectsRole(each, active)) ??
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
     tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??
     latest((each) => zkfc !== undefined && [zkfc, ...servers].some((from) => isOnPath(each, from, servers)))

@@ -2,10 +2,10 @@
 import { methodText } from '../base/event-text.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { causeOf, threatOf, type Symptom } from './cause.js';
-import type { FencingRun, Phase } from './failover.js';
+import type { FencingRun } from './failover.js';
 import { withSpan } from './ledger.js';
-import { lockSilentSince, quorumOf } from './reach.js';
-import { activeZkfcOf, factsOf, withFacts, withRunning, type Account } from './state.js';
+import { lockSilentSince } from './reach.js';
+import { activeZkfcOf, factsOf, withFacts, withRunning, type Account, type Lock } from './state.js';
 import { endPhase, isPast, newTakeover, type Cause, type Setback, type Takeover } from './takeover.js';
 import { book } from './waits.js';
 
@@ -21,14 +21,13 @@ export function begin(account: Account, symptom: Symptom): Account {
     : account;
 }
 
-const ended = (account: Account, phase: Phase, atMs: number): Account =>
-  withRunning(account, (running) => endPhase(running, phase, atMs));
-
 /** A ZKFC gave up the lock. That ends detection only if it can still tell ZooKeeper. */
 export function lockGivenUp(account: Account, zkfc: string, atMs: number): Account {
   if (zkfc !== activeZkfcOf(account)) return account;
-  const next = begin(account, { of: 'request', text: `${zkfc} lost the lock`, atMs });
-  return lockSilentSince(account) === undefined ? ended(next, 'detect', atMs) : next;
+  const next = begin(account, { of: 'session', text: `${zkfc} lost the lock`, atMs });
+  return lockSilentSince(account) === undefined
+    ? withRunning(next, (running) => endPhase(running, 'detect', atMs))
+    : next;
 }
 
 export interface SessionEnd {
@@ -40,35 +39,51 @@ export interface SessionEnd {
   readonly tickMs?: number;
 }
 
-export function sessionEnded(account: Account, end: SessionEnd, how: 'expired' | 'closed'): Account {
-  const { lock } = account;
-  if (lock === undefined || !endsLock(account, end, how)) return account;
-  const { wallMs: atMs, timeoutMs, tickMs = 0 } = end;
-  const text = `the ZooKeeper session of ${lock.zkfc} ${how === 'expired' ? 'expired' : 'was closed'}`;
-  let next = begin(account, { of: how === 'expired' ? 'session' : 'request', text, atMs });
-  if (timeoutMs !== undefined) {
-    const expired = { key: SESSION_TIMEOUT, valueMs: timeoutMs };
-    next = book(next, { fromMs: atMs - timeoutMs - tickMs, toMs: atMs, text, expired });
-  }
-  return withRunning({ ...next, lock: undefined, unlockedMs: atMs }, (running) =>
-    isPast(running, 'expire') ? running : { ...endPhase(running, 'expire', atMs), release: how },
-  );
+export function sessionExpired(
+  account: Account,
+  { role, wallMs, session, timeoutMs, tickMs = 0 }: SessionEnd,
+): Account {
+  const { lock, leader = role } = account;
+  if (lock === undefined || role !== leader || !ownsLock(lock, session, lockSilentSince(account) !== undefined))
+    return account;
+  // Logs and older recordings show neither the timeout nor the commit.
+  if (timeoutMs === undefined) return lockReleased(account, lock, wallMs, true);
+  const expired = { key: SESSION_TIMEOUT, valueMs: timeoutMs };
+  const expiry = { fromMs: wallMs - timeoutMs - tickMs, toMs: wallMs, text: SESSION_TIMEOUT, expired };
+  return { ...account, lock: { ...lock, session, expiry } };
 }
 
-function endsLock(account: Account, { role, session }: SessionEnd, how: 'expired' | 'closed'): boolean {
-  if (session === undefined) return true;
-  // A leader that has lost its followers still expires sessions, but cannot commit that.
-  const canCommit = (): boolean => role === (account.leader ?? role) && quorumOf(account).some(({ id }) => id === role);
-  if (account.lock?.session !== undefined) return session === account.lock.session && (how === 'closed' || canCommit());
-  // Older recordings do not name the lock's session.
-  return how === 'closed' ? isPast(account.running, 'detect') : lockSilentSince(account) !== undefined && canCommit();
+export function sessionEnded(account: Account, { wallMs, session }: SessionEnd): Account {
+  const { lock, running } = account;
+  return lock && ownsLock(lock, session, isPast(running, 'detect')) ? lockReleased(account, lock, wallMs) : account;
+}
+
+/** Older recordings do not name the lock's session. There, it is the first that ends while that `isExpected`. */
+function ownsLock(lock: Lock, session: bigint | undefined, isExpected: boolean): boolean {
+  return session === undefined || (lock.session === undefined ? isExpected : lock.session === session);
+}
+
+function lockReleased(
+  account: Account,
+  { zkfc, expiry }: Lock,
+  atMs: number,
+  hasExpired: boolean = expiry !== undefined,
+): Account {
+  const text = `the ZooKeeper session of ${zkfc} ${hasExpired ? 'expired' : 'was closed'}`;
+  const begun = begin(account, { of: hasExpired ? 'session' : 'request', text, atMs });
+  const next = { ...(expiry === undefined ? begun : book(begun, expiry)), lock: undefined, unlockedMs: atMs };
+  return withRunning(next, (running) =>
+    isPast(running, 'expire')
+      ? running
+      : { ...endPhase(running, 'expire', atMs), release: hasExpired ? 'expired' : 'closed' },
+  );
 }
 
 export function lockCreated(account: Account, zkfc: string, session: bigint | undefined, atMs: number): Account {
   const to = account.members.find((member) => member.zkfc === zkfc)?.id;
-  let next = begin(account, { of: 'request', text: `${zkfc} acquired the lock`, atMs });
-  // Another server can report the end of the old session after the watch has already fired.
-  if (account.lock?.session !== undefined) next = ended(next, 'expire', atMs);
+  let next = begin(account, { of: 'session', text: `${zkfc} acquired the lock`, atMs });
+  // A live lab can deliver the end of the old session after its consequence.
+  if (account.lock?.session !== undefined) next = lockReleased(next, account.lock, atMs);
   const { joinedMs = -Infinity } = factsOf(account, zkfc);
   const fromMs = account.unlockedMs ?? atMs;
   if (joinedMs > fromMs) next = book(next, { fromMs, toMs: joinedMs, text: `${zkfc} had not joined the election` });

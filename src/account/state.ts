@@ -36,6 +36,8 @@ export interface Lock {
   readonly session: bigint | undefined;
   /** When the process that owned the session ended. A restarted ZKFC does not resume it. */
   readonly orphanedMs?: number;
+  /** A leader has expired the session. The lock stays until that is committed. */
+  readonly expiry?: Span | undefined;
 }
 
 /** What a role's current process has reported. */

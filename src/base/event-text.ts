@@ -87,6 +87,8 @@ function described(event: LabEvent): Description {
       return { text: `session ${zxidText(event.session)} EXPIRED`, style: 'wait' };
     case 'SessionClosed':
       return { text: `session ${zxidText(event.session)} closed`, style: 'dim' };
+    case 'EphemeralsDeleted':
+      return { text: `deleted the ephemeral znodes of session ${zxidText(event.session)}`, style: 'dim' };
     case 'JournalFormatted':
       return { text: `formatted journal ${event.journal}`, style: 'plain' };
     case 'EpochPromised': {

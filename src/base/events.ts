@@ -141,6 +141,8 @@ type ProgressEvent =
     }
   /** The wait is over. `expired` is set if the timer ran to its end; older recordings never have it. */
   | { type: 'TimerEnded'; timer: TimerName; target: string; expired?: boolean }
+  /** The leader committed the end of a session that owned ephemeral znodes. An expiry alone may never be committed. */
+  | { type: 'EphemeralsDeleted'; session: bigint }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
   | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
   /** Only in incidents that were read from logs. */
@@ -159,6 +161,7 @@ const PROGRESS_EVENTS: Readonly<Record<ProgressEventType, true>> = {
   TimerEnded: true,
   SafeModeEntered: true,
   StepLogged: true,
+  EphemeralsDeleted: true,
   VoteChanged: true,
   RecoveryDecided: true,
   FencingAttempted: true,

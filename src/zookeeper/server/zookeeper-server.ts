@@ -109,10 +109,12 @@ class Server implements ZooKeeperServer, PortOwner {
   }
 
   apply(txn: Txn): void {
+    const { clientId: sessionId, cxid, type: op } = txn.header;
+    if (op === Op.closeSession && this.#replica.tracker !== undefined && this.#replica.tree.ephemerals.has(sessionId))
+      this.#host.emit({ type: 'EphemeralsDeleted', session: sessionId });
     const result = this.#replica.apply(txn);
     this.stats.applied(this.#host.clock.wallMs() - Number(txn.header.time), this.#mode);
     if (this.#replica.tracker !== undefined) this.stats.proposals.add(txn.bytes.length);
-    const { clientId: sessionId, cxid, type: op } = txn.header;
     const connection = this.#sessions.speakerOf(sessionId);
     if (connection === undefined) return;
     if (op === Op.createSession) this.#sessions.created(sessionId);

@@ -1,0 +1,63 @@
+/** The timers that really expired, from the simulated network, the commands that ran and the roles' logs. */
+
+const NO_ANSWER = String.raw`no answer from \S+ within (\d+) ms`;
+const LOGGED = [
+  ['ha.health-monitor.rpc-timeout.ms', `^Transport-level exception.*${NO_ANSWER}`],
+  [
+    'dfs.ha.zkfc.nn.http.timeout.ms',
+    String.raw`^Can't get local NN thread dump.*(?:received for|connection within) (\d+) ms`,
+  ],
+  ['ha.zookeeper.session-timeout.ms', String.raw`^Expiring session \S+, timeout of (\d+)ms`],
+  ['ha.failover-controller.graceful-fence.rpc-timeout.ms', `^Unable to gracefully make.*${NO_ANSWER}`],
+  ['ha.failover-controller.new-active.rpc-timeout.ms', `^Couldn't make.*${NO_ANSWER}`],
+  ['dfs.ha.fencing.ssh.connect-timeout', String.raw`via ssh: ssh: connect.*no connection within (\d+) ms`],
+].map(([key, pattern]) => [key, new RegExp(pattern)]);
+
+const JOURNAL_CALLS = {
+  sendEdits: 'write-txns',
+  getJournalState: 'get-journal-state',
+  newEpoch: 'new-epoch',
+  prepareRecovery: 'prepare-recovery',
+  acceptRecovery: 'accept-recovery',
+  startLogSegment: 'start-segment',
+  finalizeLogSegment: 'finalize-segment',
+};
+
+/** Each is `{ key, valueMs, atMs }`. */
+export function trueExpiries({ truth: { logs, connects }, conf, result }) {
+  const configured = (key, atMs) => ({ key, valueMs: conf.getTimeMs(key), atMs });
+  const ofLogs = logs.flatMap(({ role, text, atMs }) => {
+    for (const [key, pattern] of LOGGED) {
+      const match = pattern.exec(text);
+      if (match) return { key, valueMs: Number(match[1]), atMs };
+    }
+    if (text.includes('via ssh: Timeout, server')) return configured('dfs.ha.fencing.ssh.connect-timeout', atMs);
+    if (text.startsWith('STATE* Safe mode extension entered')) {
+      const key = 'dfs.namenode.safemode.extension';
+      return configured(key, atMs + conf.getTimeMs(key));
+    }
+    const silence = /following the leader: the leader.*was silent for (\d+) ms/.exec(text);
+    if (silence) {
+      const limits =
+        result.profile === 'fast' ? { syncLimit: 3000, initLimit: 10_000 } : { syncLimit: 10_000, initLimit: 20_000 };
+      return Object.entries(limits).flatMap(([key, valueMs]) => (valueMs <= silence[1] ? { key, valueMs, atMs } : []));
+    }
+    const timeout = /Timed out waiting (\d+)ms for a quorum/.exec(text);
+    if (!timeout) return [];
+    // The message does not name the call, but the warnings of the second before it do.
+    const warning = new RegExp(String.raw`\(timeout=${timeout[1]} ms\) for a response for (\w+)`);
+    return logs
+      .filter((each) => each.role === role && each.atMs <= atMs && each.atMs > atMs - timeout[1])
+      .flatMap((each) => JOURNAL_CALLS[warning.exec(each.text)?.[1]] ?? [])
+      .filter((call, index, calls) => calls.indexOf(call) === index)
+      .map((call) => ({ key: `dfs.qjournal.${call}.timeout.ms`, valueMs: Number(timeout[1]), atMs }));
+  });
+  const calls = connects.filter(({ port }) => port === 9000);
+  const ofNetwork = calls.flatMap(({ role, host, outcome, timeoutMs, atMs }, index) => {
+    if (outcome === 'CONNECT_TIMEOUT') return { key: 'ipc.client.connect.timeout', valueMs: timeoutMs, atMs };
+    const next = outcome !== 'open' && calls.slice(index + 1).find((each) => each.role === role && each.host === host);
+    const retry = configured('ipc.client.connect.retry.interval', next?.fromMs);
+    return retry.atMs - atMs >= retry.valueMs - 1 ? retry : [];
+  });
+  return [...ofLogs, ...ofNetwork];
+}

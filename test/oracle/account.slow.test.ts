@@ -1,0 +1,59 @@
+/** The account of a failover against the simulator's truth. ORACLE_SEEDS=FROM-TO selects other seeds. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import * as account from '../../src/account/account.js';
+import { runDrill } from '../../src/drill/runner/run.js';
+import { endRuns, mutated } from '../sim/compiled.js';
+import { complaintsAbout } from './account-judge.js';
+import { ACCOUNT_MUTANTS } from './account-mutants.js';
+import { runCase } from './account-run.js';
+import { DEFAULT_SHAPE, seedsOf } from './cases.js';
+
+const seeds = seedsOf(1, 40);
+const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
+
+test('no statement about a failover is false', { timeout: 240_000 + seeds.length * 10_000 }, async () => {
+  const complaints = [];
+  const failovers = [];
+  for (const seed of seeds) {
+    const run = await runCase(seed, runDrill);
+    const found = [...complaintsAbout(run, account)];
+    const faults = [...run.background, ...run.result.steps.map(({ text }) => text)];
+    if (found.length > 0) complaints.push(`seed ${seed}: ${found.join('; ')} [${faults.join('; ')}]`);
+    failovers.push(...run.result.failovers);
+  }
+  const counts = {
+    seeds: seeds.length,
+    failovers: failovers.length,
+    withoutWrite: failovers.filter(({ writeAcknowledged }) => !writeAcknowledged).length,
+    timers: failovers.flatMap(({ waits }) => waits).length,
+    fencingMethods: failovers.flatMap(({ fencing }) => fencing).length,
+    unexplainedShare:
+      sum(failovers.flatMap(({ unexplainedMs }) => Object.values(unexplainedMs))) /
+      sum(failovers.map(({ times }) => times.totalMs)),
+  };
+  if (process.env.ORACLE_SEEDS) console.info(counts);
+  expect(complaints).toEqual([]);
+  if (seeds.length < 40) return;
+  expect(counts.failovers).toBeGreaterThan(seeds.length / 2);
+  expect(counts.unexplainedShare).toBeLessThan(0.15);
+});
+
+afterAll(endRuns);
+
+test.each(ACCOUNT_MUTANTS)('the oracle catches a mutant: $name', async (mutant) => {
+  const options = {
+    shape: { ...DEFAULT_SHAPE, profile: 'fast', settings: mutant.settings ?? {} },
+    steps: mutant.steps,
+  };
+  expect([...complaintsAbout(await runCase(1, runDrill, options), account)]).toEqual([]);
+  const directory = mutated(mutant);
+  const runner = await import(join(directory, 'drill/runner/run.js'));
+  const fold = join(directory, 'account/account.js');
+  const complaints = complaintsAbout(
+    await runCase(1, runner.runDrill, options),
+    existsSync(fold) ? await import(fold) : account,
+  );
+  expect([...complaints].join('\n')).toMatch(mutant.caughtBy);
+});
