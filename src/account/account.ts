@@ -5,7 +5,7 @@
 import type { LoggedStep, StampedEvent } from '../base/events.js';
 import type { ServiceState } from '../observe/cluster-state.js';
 import type { Entry } from '../recorder/entry.js';
-import { withFault, withPowerCut, withStepSeen } from './disturbances.js';
+import { withFault, withKillReported, withStepSeen } from './disturbances.js';
 import {
   activationRequested,
   attemptFailed,
@@ -111,9 +111,11 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
   switch (event.type) {
     case 'RoleKilled': {
       const host = event.cause === 'power' ? memberOf(account, event.target)?.host : undefined;
-      if (host === undefined) return processEnded(account, event.target, { text: `${event.target} killed`, atMs });
-      const text = `${host} lost power`;
-      return processEnded(withPowerCut(account, host, text), event.target, { text, atMs });
+      const text = host === undefined ? `${event.target} killed` : `${host} lost power`;
+      return processEnded(withKillReported(account, { role: event.target, host, text, atMs }), event.target, {
+        text,
+        atMs,
+      });
     }
     case 'RoleGone': {
       const { target } = event;
@@ -178,7 +180,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':
       return role === activeZkfcOf(account)
-        ? begin(account, { of: 'session', text: `${role} lost the lock`, atMs })
+        ? begin(account, { of: lock?.expiry ? 'session' : 'request', text: `${role} lost the lock`, atMs })
         : account;
     case 'LockCreated':
       return lockCreated(account, role, event.session, atMs);

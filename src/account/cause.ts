@@ -21,6 +21,8 @@ export interface Symptom {
 
 /** A timeout that a fault started can still expire this long after the fault has ended. */
 const AFTEREFFECT_MS = 30_000;
+/** A live lab reports a signal after sending it, so the first symptom can precede its cause by this much. */
+export const REPORT_LAG_MS = 1000;
 
 /** The earliest disturbance that will end the active NameNode's term unless it is healed. */
 export function threatOf(account: Account): Disturbance | undefined {
@@ -48,8 +50,9 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   if (lostJournal !== undefined && lostJournal.atMs < (threat?.atMs ?? Infinity)) return lostJournal;
   if (threat !== undefined) return threat;
   const suspect = suspectOf(account, active, symptom);
-  if (symptom.of !== 'request' || step === undefined) return suspect;
-  // A step with no effect of its own in the events is a command, or the closing of a session.
+  if (step === undefined) return suspect;
+  if (symptom.of !== 'request' && (suspect !== undefined || symptom.atMs - step.atMs > REPORT_LAG_MS)) return suspect;
+  // A step that no event has shown is a command, the closing of a session, or a signal that is yet to be reported.
   const near = [active.id, active.zkfc, active.host];
   const isNear = injection?.targets?.some((target) => near.includes(target)) ?? true;
   return injection?.isSeen !== true && isNear ? step : suspect;
@@ -58,12 +61,22 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
 const isDemotingHold = ({ fault }: Disturbance): boolean =>
   fault?.fault.type === 'hold' && (fault.fault.state === 'no-active' || fault.fault.state === 'startup');
 
+/** The disturbance that took the journal's majority away. Its text also names the earlier losses. */
 function journalBlocker(account: Account, active: Member): Disturbance | undefined {
   const nodes = membersOf(account, 'journalnode');
-  return tippingPoint(inForce(account), (some) => {
-    const lost = nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node));
-    return lost.length > 0 && 2 * lost.length >= nodes.length;
-  });
+  const lostBy = (some: readonly Disturbance[]): number =>
+    nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node)).length;
+  const losses = inForce(account).filter((each) => lostBy([each]) > 0);
+  const last = tippingPoint(losses, (some) => 2 * lostBy(some) >= nodes.length);
+  return (
+    last && {
+      ...last,
+      text: losses
+        .slice(0, losses.indexOf(last) + 1)
+        .map(({ text }) => text)
+        .join(' and '),
+    }
+  );
 }
 
 /** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */

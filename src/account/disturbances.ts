@@ -1,12 +1,13 @@
 /** Records faults and lost processes, each with the step that injected it. */
 import { concerned, describeFault } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
-import { threatOf } from './cause.js';
+import { REPORT_LAG_MS, threatOf } from './cause.js';
+import { inForce } from './reach.js';
 import { memberOf, withRunning, type Account, type Disturbance } from './state.js';
 
 const KEPT_ENDED = 32;
-/** A live lab reports a signal after sending it, so the first symptom can precede its cause by this much. */
-const REPORT_LAG_MS = 1000;
+/** A live power loss waits for every role to apply the cut before it kills any. */
+const POWER_LAG_MS = 5000;
 
 /** `isInjected` is false for what the cluster did by itself, such as an abort or a kill by sshfence. */
 export function withDisturbance(account: Account, seen: Disturbance, isInjected: boolean): Account {
@@ -42,11 +43,28 @@ export function withFault(account: Account, fault: FaultInForce, phase: 'begun' 
   return withDisturbance(without, { kind: 'fault', fault, atMs, text: describeFault(fault.fault) }, true);
 }
 
-/** A live lab cuts a host's links just before it kills the processes. That cut is part of the power loss. */
-export function withPowerCut(account: Account, host: string, text: string): Account {
-  const cut = account.disturbances.findLast(({ fault: inForce, endedMs }) => {
-    const fault = inForce?.fault;
-    return endedMs === undefined && fault?.type === 'cut' && fault.from.includes(host) && fault.to.includes('*');
+interface Kill {
+  readonly role: string;
+  /** Set if the host lost power. */
+  readonly host: string | undefined;
+  readonly text: string;
+  readonly atMs: number;
+}
+
+/** Renames what a live lab shows before it reports a kill: the death itself, and the cut that starts a power loss. */
+export function withKillReported(account: Account, { role, host, text, atMs }: Kill): Account {
+  const parts = inForce(account).filter((each) => {
+    const fault = each.fault?.fault;
+    if (fault?.type === 'cut')
+      return (
+        host !== undefined && fault.from.includes(host) && fault.to.includes('*') && atMs - each.atMs < POWER_LAG_MS
+      );
+    return each.kind === 'down' && each.role === role && !each.isAbort && atMs - each.atMs < REPORT_LAG_MS;
   });
-  return { ...account, disturbances: account.disturbances.map((each) => (each === cut ? { ...each, text } : each)) };
+  const disturbances = account.disturbances.map((each) => (parts.includes(each) ? { ...each, text } : each));
+  return withRunning({ ...account, disturbances }, (running) =>
+    parts.some((each) => each.text === running.cause.text)
+      ? { ...running, cause: { ...running.cause, text } }
+      : running,
+  );
 }

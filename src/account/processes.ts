@@ -23,7 +23,11 @@ export function processEnded(account: Account, role: string, { text, atMs, isAbo
   const isFenced =
     running !== undefined && role === active && account.timers.some(({ timer }) => timer === 'fence-method');
   let next = forgetProcess(account, role, atMs);
-  next = withDisturbance(isAbort ? noticed(next) : next, { kind: 'down', role, text, atMs }, !isAbort && !isFenced);
+  next = withDisturbance(
+    isAbort ? noticed(next) : next,
+    { kind: 'down', role, text, atMs, isAbort },
+    !isAbort && !isFenced,
+  );
   next = checkEnsemble(noticed(next), atMs);
   return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, ...lock } } : next;
 }

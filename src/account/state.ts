@@ -23,6 +23,7 @@ export interface Disturbance extends Cause {
   readonly kind: 'down' | 'paused' | 'silent' | 'fault';
   readonly role?: string;
   readonly fault?: FaultInForce;
+  readonly isAbort?: boolean;
   readonly endedMs?: number;
 }
 

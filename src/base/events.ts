@@ -141,7 +141,7 @@ type ProgressEvent =
     }
   /** The wait is over. `expired` is set if the timer ran to its end; older recordings never have it. */
   | { type: 'TimerEnded'; timer: TimerName; target: string; expired?: boolean }
-  /** The leader committed the end of a session that owned ephemeral znodes. An expiry alone may never be committed. */
+  /** The end of a session that owned ephemeral znodes was committed. A serving follower does not report it. */
   | { type: 'EphemeralsDeleted'; session: bigint }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
   | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }

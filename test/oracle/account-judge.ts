@@ -205,7 +205,8 @@ export function* complaintsAbout(run, accountModule) {
     yield* checkWaits(expiries, failover, spans);
     yield* checkDelays(run, failover, spans);
     yield* checkFencing(run, failover, spans);
-    yield* checkCause(run, failover, causes[index], spans, isSingle && index === 0);
+    for (const stated of causes[index].split(' and '))
+      yield* checkCause(run, failover, stated, spans, isSingle && index === 0);
     for (const [phase, ms] of Object.entries(failover.unexplainedMs))
       if (isSingle && ms > UNEXPLAINED_MS) yield `unexplained: ${ms} ms of ${phase} after a single fault`;
   }

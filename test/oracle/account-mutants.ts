@@ -26,7 +26,9 @@ export const ACCOUNT_MUTANTS = [
     replace:
       '(next.running = { ...next.running, phases: [], ledger: { ...next.running.ledger, beganMs: next.running.beganMs } })',
     settings: { 'ipc.client.connect.timeout': '9000', 'dfs.qjournal.write-txns.timeout.ms': '8000' },
-    steps: (active) => [{ net: { isolate: active.replace('nn', 'm') } }],
+    steps: (active, standby) => [
+      { net: { cut: { from: active.replace('nn', 'm'), to: [standby.replace('nn', 'm'), 'm3'] } } },
+    ],
     caughtBy: /^rewritten: a phase changed/m,
   },
   {

@@ -155,7 +155,7 @@ export async function runCase(seed, runDrill, options) {
       if (step.name !== 'end') return true;
       const sinceMs = truth.nowMs();
       const isBack = () => truth.promotions.at(-1)?.atMs > truth.aimedMs && truth.writes.at(-1)?.atMs > sinceMs;
-      while (!isBack() && truth.nowMs() - sinceMs < (shape.profile === 'fast' ? 45_000 : 100_000)) await pass(500);
+      while (!isBack() && truth.nowMs() - sinceMs < (shape.profile === 'fast' ? 25_000 : 80_000)) await pass(500);
       await pass(4000);
       return false;
     };

@@ -110,7 +110,7 @@ class Server implements ZooKeeperServer, PortOwner {
 
   apply(txn: Txn): void {
     const { clientId: sessionId, cxid, type: op } = txn.header;
-    if (op === Op.closeSession && this.#replica.tracker !== undefined && this.#replica.tree.ephemerals.has(sessionId))
+    if (op === Op.closeSession && this.#mode !== 'follower' && this.#replica.tree.ephemerals.has(sessionId))
       this.#host.emit({ type: 'EphemeralsDeleted', session: sessionId });
     const result = this.#replica.apply(txn);
     this.stats.applied(this.#host.clock.wallMs() - Number(txn.header.time), this.#mode);

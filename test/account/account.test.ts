@@ -1,0 +1,118 @@
+/** The account on sequences that the simulator rarely or never produces. test/oracle compares it with the truth. */
+import { expect, test } from 'vitest';
+import { foldEntry, foldObservation, foldWrite, newAccount } from '../../src/account/account.js';
+import { progressOf, waitOf } from '../../src/account/progress.js';
+import { failoverOf, timesOf } from '../../src/account/takeover.js';
+import { waitTexts } from '../../src/report/phase-bars.js';
+
+const KINDS = { zk: 'zookeeper', jn: 'journalnode', nn: 'namenode', zkfc: 'zkfc' };
+const hosts = [1, 2, 3].map((n) => ({
+  name: `m${n}`,
+  roles: Object.entries(KINDS)
+    .slice(0, n === 3 ? 2 : 4)
+    .map(([prefix, kind]) => ({ id: prefix + n, kind, host: `m${n}`, ports: [] })),
+}));
+const START = foldObservation(newAccount({ nameservice: 'ns', automaticFailover: true, hosts }), {
+  active: 'nn1',
+  lockHolder: { id: 'nn1', session: '0x7' },
+});
+
+const event = (wallMs, role, type, fields) => ({ kind: 'event', wallMs, role, event: { type, ...fields } });
+const killed = (wallMs, target, cause) => event(wallMs, 'lab', 'RoleKilled', { target, cause });
+const cut = (wallMs, to, phase = 'begun') => ({
+  kind: 'fault',
+  wallMs,
+  phase,
+  fault: { id: 'f1', fault: { type: 'cut', from: ['m1'], to } },
+});
+const after = (...entries) => entries.reduce(foldEntry, START);
+const connect = {
+  timer: 'graceful-fence',
+  target: 'nn1',
+  key: 'ipc.client.connect.timeout',
+  timeoutMs: 20_000,
+  elapsedMs: 0,
+};
+const gone = event(10, 'lab', 'RoleGone', { target: 'nn1' });
+
+const PARTITION = [
+  cut(0, ['m2', 'm3']),
+  event(10_000, 'zk3', 'SessionExpired', { session: 7n, timeoutMs: 10_000 }),
+  event(10_000, 'zk3', 'EphemeralsDeleted', { session: 7n }),
+  event(10_010, 'zkfc2', 'LockCreated', { session: 8n }),
+  event(10_010, 'zkfc2', 'TimerStarted', { ...connect, attempt: 1, attempts: 2 }),
+  event(20_000, 'nn1', 'RoleStopped', { code: 1 }),
+  event(20_010, 'zkfc1', 'ElectionLeft'),
+  event(30_010, 'zkfc2', 'TimerEnded', { ...connect, expired: true }),
+  event(60_010, 'zkfc2', 'ActivationRequested'),
+  event(60_030, 'nn2', 'SegmentsRecovered'),
+  event(60_060, 'nn2', 'BecameActive'),
+];
+
+test('a partition: the old ZKFC leaves late, and 30 s without an event are not blamed on sshfence', () => {
+  const failover = failoverOf(after(...PARTITION).last, 0, () => 'default');
+  expect(failover.times).toEqual({
+    totalMs: 60_060,
+    phases: { expire: 10_000, elect: 10, fence: 50_000, recover: 20, catchUp: 30 },
+  });
+  expect(failover.writeAcknowledged).toBe(false);
+  expect(waitTexts(failover, 'fence')).toEqual(['ipc.client.connect.timeout = 20 s (default)', 'unexplained: 30 s']);
+});
+
+test('only a write by the new active ends serve', () => {
+  const account = foldWrite(foldWrite(after(...PARTITION), 'nn1', 60_070), 'nn2', 60_100);
+  expect(timesOf(account.last)).toMatchObject({ totalMs: 60_100, phases: { serve: 40 } });
+});
+
+test('a running failover has its phase and its wait, and an uncommitted expiry ends nothing', () => {
+  const [expiring, fencing] = [2, 7].map((count) => after(...PARTITION.slice(0, count)));
+  expect(progressOf(expiring)).toMatchObject({ phase: 'expire', isUnderWay: true });
+  expect(waitOf(expiring, () => 4000).timer).toMatchObject({ startedMs: 0, timeoutMs: 4000 });
+  expect(progressOf(fencing)).toMatchObject({ phase: 'fence', phaseBeganMs: 10_010 });
+  expect(waitOf(fencing).text).toBe('zkfc2 is waiting for nn1 to become standby (attempt 1 of 2)');
+});
+
+test('no failover is under way after a healed cut or without a ZooKeeper quorum', () => {
+  expect(progressOf(after(cut(0, ['*']), cut(500, ['*'], 'ended')))).toBeUndefined();
+  const noQuorum = [killed(0, 'zk1'), killed(0, 'zk2')];
+  expect(progressOf(after(...noQuorum))).toBeUndefined();
+  expect(progressOf(after(...noQuorum, killed(9, 'nn1'))).isUnderWay).toBe(false);
+});
+
+test.each([
+  ['nn1 killed', [gone, killed(30, 'nn1')]],
+  ['nn1 killed', [event(0, 'zkfc1', 'HealthChanged', { to: 'SERVICE_NOT_RESPONDING' }), killed(5, 'nn1')]],
+  ['m1 lost power', [cut(0, ['*']), killed(100, 'nn1', 'power')]],
+  ['m1 lost power', [cut(0, ['*']), gone, killed(100, 'nn1', 'power')]],
+  [
+    'jn2 killed and jn3 killed',
+    [killed(0, 'jn2'), killed(0, 'jn3'), killed(1, 'zk3'), event(9, 'nn1', 'RoleStopped', { code: 1 })],
+  ],
+  ['graceful failover', [killed(0, 'zk3'), event(9, 'zkfc1', 'StandbyRequested')]],
+  ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
+])('the cause is "%s" (%#)', (text, entries) => {
+  expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
+});
+
+test('a timer of an older recording, which does not say whether it expired, is not named', () => {
+  const { last } = after(...PARTITION.map((entry) => ({ ...entry, event: { ...entry.event, expired: undefined } })));
+  expect(
+    waitTexts(
+      failoverOf(last, 0, () => ''),
+      'fence',
+    )[0],
+  ).toBe('zkfc2 waited for nn1 to become standby: 20 s');
+});
+
+test('a retry loop does not grow the account', () => {
+  const round = (_, index) => [
+    event(1e9 + index * 21_000, 'zkfc2', 'TimerStarted', connect),
+    event(1e9 + index * 21_000 + 20_000, 'zkfc2', 'TimerEnded', { ...connect, expired: true }),
+  ];
+  const [few, many] = [100, 400].map((length) =>
+    after(...PARTITION.slice(0, 4), ...Array.from({ length }, round).flat()),
+  );
+  const size = ({ running, spans, timers }) => JSON.stringify([running, spans, timers]).length;
+  expect(many.running.ledger.waits).toMatchObject([{ count: 400 }]);
+  expect(size(many)).toBe(size(few));
+});
