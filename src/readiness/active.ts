@@ -69,7 +69,6 @@ export function noActive(
   const standbys = nameNodes.filter(({ id }) => !absences.some(({ role }) => role === id));
   const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
   const remedyOf = (): Remedy => {
-    if (cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead')) return act('Start the lab.', 'up');
     const holder = silent.find(({ id }) => id === cluster.service.lockHolder?.id);
     const keepsLock =
       holder?.state === 'running' &&

@@ -19,6 +19,17 @@ const MANUAL_FAILOVER: Concern = {
   remedy: act('Plan for a manual promotion, or configure automatic failover.'),
 };
 
+const STOPPED: Concern = {
+  id: 'no-active',
+  level: 'failed',
+  roles: [],
+  summary: 'the cluster is not running',
+  evidence: 'Every process is down.',
+  consequence: 'HDFS is unavailable.',
+  remedy: act('Start the cluster.', 'up'),
+  blocksWrites: true,
+};
+
 const WITHOUT_HA: Concern = {
   id: 'no-standby',
   level: 'failed',
@@ -67,6 +78,8 @@ function verdictOf(findings: readonly ReadinessFinding[], unverified: readonly U
 
 function assessService(cluster: Cluster): { concerns: readonly Concern[]; successors: readonly RoleState[] } {
   const { actives, active, map } = cluster;
+  const isStopped = cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead');
+  if (isStopped && cluster.faults.length === 0) return { concerns: [STOPPED], successors: [] };
   const hasHa = cluster.ofKind('namenode').length > 1;
   if (!hasHa && active !== undefined) return { concerns: [WITHOUT_HA], successors: [] };
   const ensemble = map.automaticFailover ? new Ensemble(cluster) : undefined;
