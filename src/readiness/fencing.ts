@@ -79,8 +79,7 @@ function methodProblem(
 ): Problem | undefined {
   const configured = (level: Problem['level'], phrase: string): Problem =>
     problemOf(zkfc, level, phrase, `${zkfc.id} started with this method in ${KEY}.`, REVIEW);
-  if (method.type === 'script')
-    return configured('unknown', 'the result of the fencing script is not known until it runs');
+  if (method.type === 'script') return configured('unknown', 'fencing depends on a script');
   if (method.type === 'constant') {
     if (isHanging(method)) return configured('failed', 'the fencing command hangs');
     if (!method.succeeds) return configured('failed', 'the fencing command always fails');

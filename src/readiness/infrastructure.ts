@@ -71,14 +71,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
 export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState): Problem | undefined {
   const applies = (one: readonly FaultInForce[]): boolean =>
     role.kind === 'namenode' && holdsOn(one, placeOf(role)).some((hold) => hold.state === state);
-  // A NameNode that is to lose a reply serves until then, and another one may take over after it.
-  return byFaults(
-    cluster,
-    applies,
-    role,
-    state === 'lost-reply' ? 'unknown' : 'failed',
-    `{} is held in the state ${state}`,
-  );
+  return byFaults(cluster, applies, role, 'failed', `{} is held in the state ${state}`);
 }
 
 interface LinkUse {

@@ -17,5 +17,5 @@ export function marginText(
   const count = `${usable.length} of ${members.length} are known to work, and ${needed} are needed.`;
   if (active === undefined) return count;
   const survives = usable.filter(({ host }) => host !== active.host).length >= needed;
-  return `${count} Losing the active's host ${active.host} would ${survives ? 'not ' : ''}leave too few.`;
+  return `${count} The quorum would ${survives ? '' : 'not '}survive the loss of the active's host ${active.host}.`;
 }

@@ -109,10 +109,12 @@ function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefin
   const held = holdProblem(cluster, nameNode, 'no-active');
   if (held !== undefined || nameNode.health === 'healthy') return held;
   if (nameNode.health === undefined) return notObserved(nameNode, 'the health');
-  const causes = [diskProblem(cluster, nameNode, Infinity), safeModeProblem(cluster, nameNode)];
-  const remedy =
-    (causes.find((cause) => cause?.level === 'failed') ?? holdProblem(cluster, nameNode, 'lost-reply'))?.remedy ??
-    readLog(nameNode);
+  const causes = [
+    diskProblem(cluster, nameNode, Infinity),
+    holdProblem(cluster, nameNode, 'lost-reply'),
+    safeModeProblem(cluster, nameNode),
+  ];
+  const remedy = causes.find((cause) => cause?.level === 'failed')?.remedy ?? readLog(nameNode);
   return problemOf(nameNode, 'failed', '{} is unhealthy', `monitorHealth fails on ${nameNode.id}.`, remedy);
 }
 

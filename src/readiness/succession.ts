@@ -2,7 +2,7 @@
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { fencingConcerns } from './fencing.js';
-import { concernOf, isUsable, limitingOf, rankOf, type Concern } from './problem.js';
+import { concernOf, isUsable, limitingOf, rankOf, unverified, type Concern } from './problem.js';
 import { absenceOf, candidateOf, type Candidate } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
 
@@ -53,21 +53,18 @@ function asRival(cluster: Cluster, rival: Candidate, best: readonly Candidate[])
   const { nameNode, election, promotion, service } = rival;
   // Nothing is known about a NameNode that does not answer.
   if (!nameNode.answers) return election;
-  const blocking = promotion.some(hasFailed) ? [] : service.filter((concern) => !isUsable(concern));
+  const mayNotServe = !promotion.some(hasFailed) && !service.every(isUsable);
   // A failed promotion leaves the rival's breadcrumb, so the next winner has to fence the rival.
   const fences = best.flatMap((each) => {
     const zkfc = cluster.zkfcOf(each.nameNode);
     return zkfc?.answers ? fencingConcerns(cluster, zkfc, nameNode).filter((concern) => !isUsable(concern)) : [];
   });
   return [
-    ...blocking.map((concern) => ({
-      ...concern,
-      consequence: `${nameNode.id} may win the election. ${concern.consequence}`,
-    })),
+    ...(mayNotServe
+      ? [unverified('no-standby', 'unknown', `${nameNode.id} may win the election and then not serve`)]
+      : []),
     ...fences.map((concern): Concern => ({ ...concern, level: 'unknown' })),
-    ...allOf(rival)
-      .filter((concern) => !blocking.includes(concern))
-      .map(asLostRedundancy),
+    ...allOf(rival).map(asLostRedundancy),
   ];
 }
 

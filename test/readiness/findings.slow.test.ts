@@ -72,7 +72,12 @@ const CASES = [
   ],
   ['standby-unhealthy', [{ type: 'fullDisk', on: ['nn2'] }], 'not ready: nn2 is unhealthy; nn2 cannot write to disk'],
   ['standby-safe-mode', ['kill nn2', 'start nn2', 6000], 'not ready: nn2 is in safe mode'],
-  ['standby-safe-mode', ['kill nn3', 'start nn3', 6000], 'not ready: nn3 is in safe mode', { nameNodes: 3 }],
+  [
+    'standby-safe-mode',
+    ['kill nn3', 'start nn3', 6000],
+    'unknown: nn3 may win the election and then not serve',
+    { nameNodes: 3 },
+  ],
   ['standby-safe-mode', ['hdfs dfsadmin -safemode enter'], 'not ready: nn2 is in safe mode'],
   ['standby-unreachable', [hold('unresponsive', 'nn2')], 'not ready: nn2 is held in the state unresponsive'],
   ['standby-storage', [{ type: 'readOnlyDisk', on: ['nn2'] }], 'not ready: nn2 cannot write to disk'],
@@ -153,8 +158,8 @@ test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>
 );
 
 test.for([
-  ['jn1', "Losing the active's host m1 would not leave too few.", true],
-  ['jn3', "Losing the active's host m1 would leave too few.", false],
+  ['jn1', "would survive the loss of the active's host m1", true],
+  ['jn3', "would not survive the loss of the active's host m1", false],
 ])('with %s down: %s', ([id, text, survives]) =>
   after([`kill ${id}`], { profile: 'fast' }, async ({ findings }, { arena }) => {
     expect(findings[0].consequence).toContain(text);
@@ -164,7 +169,7 @@ test.for([
 );
 
 test.for([
-  [[], fencing('shell(/opt/fence.sh)'), 'unknown: the result of the fencing script is not known until it runs'],
+  [[], fencing('shell(/opt/fence.sh)'), 'unknown: fencing depends on a script'],
   [['corrupt jn1'], {}, 'unknown: edits that nn2 needs were corrupted on jn1'],
 ])('what cannot be verified is unknown: %j %j', ([steps, shape, line]) =>
   after(steps, shape, (readiness) => expect(readinessLine(readiness)).toBe(line)),

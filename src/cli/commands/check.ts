@@ -64,6 +64,6 @@ function checkText(readiness: Readiness, lab: Lab): string {
   page.gap();
   if (unverified.length > 0) page.line(['Not verified', 'strong']);
   for (const { summary, nameservice, decisive } of unverified)
-    page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? ' (a failover depends on this)' : ''}`);
+    page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? '; the effect on a failover is unknown' : ''}`);
   return page.toString();
 }
