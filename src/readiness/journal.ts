@@ -1,4 +1,5 @@
 /** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
+import { RECOVERY } from '../base/recovery.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { diskProblem, linkProblem, nameProblem, processProblem } from './infrastructure.js';
@@ -102,7 +103,7 @@ const timeoutOf = ({ roles }: Cluster): number =>
   roles.find(({ config }) => config?.namenode)?.config?.namenode?.journalTimeoutMs ?? 0;
 
 function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
-  const remedy = act('Restore its directory as the drill wiped-journalnode describes. Do not format the journal.');
+  const remedy = act(RECOVERY.replaceJournal);
   return worstOf(
     processProblem(cluster, node),
     diskProblem(cluster, node, timeoutOf(cluster)),

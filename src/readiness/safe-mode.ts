@@ -1,5 +1,6 @@
 /** Why a NameNode is in safe mode, and whether waiting ends it. */
 import { durationText } from '../base/duration.js';
+import { hostPortText } from '../base/host-port.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { holdProblem, linkProblem, processProblem } from './infrastructure.js';
@@ -37,9 +38,13 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
     case 'block-reports':
       return because(`${id} needs more reports from DataNodes.`, reportsRemedy(cluster, nameNode));
     case 'manual':
+      // Without an address, the command would also end another NameNode's wait for its block reports.
       return because(
         `Safe mode was turned on manually on ${id}.`,
-        act('Leave safe mode once the maintenance is over.', cluster.dfsadmin('-safemode leave')),
+        act(
+          'Leave safe mode once the maintenance is over.',
+          `hdfs dfsadmin -fs hdfs://${hostPortText(nameNode.address, nameNode.port)} -safemode leave`,
+        ),
       );
     case 'resources':
       return because(`${id} is low on disk space.`, act('Free space in its name directories.'));

@@ -64,6 +64,7 @@ test('the verdict follows the lab, and each next step repairs it', async () => {
   expect(status).toContain(`Failover not ready: ${standby} is in safe mode`);
   expect(status.split('\n').filter((line) => line.length > 80 && !line.startsWith('Logs'))).toEqual([]);
   await follow('standby-safe-mode', 2);
+  await follow('active-rejects-writes', 1);
   await becomesReady();
 
   await api.kill('active');

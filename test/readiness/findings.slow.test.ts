@@ -78,7 +78,7 @@ const CASES = [
     'unknown: nn3 may win the election and then not serve',
     { nameNodes: 3 },
   ],
-  ['standby-safe-mode', ['hdfs dfsadmin -safemode enter'], 'not ready: nn2 is in safe mode'],
+  ['standby-safe-mode', ['hdfs dfsadmin -fs hdfs://m2:9000 -safemode enter'], 'not ready: nn2 is in safe mode'],
   ['standby-unreachable', [hold('unresponsive', 'nn2')], 'not ready: nn2 is held in the state unresponsive'],
   ['standby-storage', [{ type: 'readOnlyDisk', on: ['nn2'] }], 'not ready: nn2 cannot write to disk'],
   ['standby-zkfc', ['pause zkfc2'], 'not ready: zkfc2 is paused'],

@@ -1,6 +1,6 @@
 /** `halab check`: prints the readiness verdict and exits as a monitoring plugin does. */
 import { checkLab } from '../../api/check.js';
-import { durationMs } from '../../base/duration.js';
+import { timeLimitMs } from '../../base/duration.js';
 import { openLab, type Lab } from '../../cluster/lab.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { placeOf } from '../../cluster/state/state-dir.js';
@@ -30,7 +30,7 @@ export async function check(options: CheckOptions): Promise<number> {
     const lab = openLab(placeOf(options));
     const readiness = await checkLab(lab, {
       nameservice: options.ns,
-      limitMs: options.wait === undefined ? 0 : durationMs(options.wait.replace(/\d$/, '$&s'), '--wait'),
+      limitMs: options.wait === undefined || options.wait === '0' ? 0 : timeLimitMs(options.wait, '--wait', 's'),
       timeoutMs: Number(options.timeout) || 1000,
       onChange: (each) => notice(`waiting, ${readinessLine(each)}`),
     });
