@@ -120,20 +120,20 @@ describe('told, with the file and what to do', () => {
       'jn1',
       'a VERSION that is none',
       () => writeFileSync(join(jn, 'current/VERSION'), 'garbage'),
-      /\/hdfs-cluster\/current\/VERSION: the property \S+ is missing\n +Restore/,
+      /\/hdfs-cluster\/current\/VERSION: the property \S+ is missing\n +If only one JournalNode is damaged/,
     ],
     [
       'jn1',
       'no VERSION beside edits',
       () => rmSync(join(jn, 'current/VERSION')),
-      /\/hdfs-cluster\/current\/VERSION is missing beside \S+\n +Restore/,
+      /\/hdfs-cluster\/current\/VERSION is missing beside \S+\n +If only one JournalNode is damaged/,
       'up',
     ],
     [
       'jn1',
       'a promise that is no number',
       () => writeFileSync(join(jn, 'current/last-promised-epoch'), ''),
-      /\/hdfs-cluster\/current\/last-promised-epoch: not an epoch number\n +Stop this JournalNode/,
+      /\/hdfs-cluster\/current\/last-promised-epoch: not an epoch number\n +If only one JournalNode is damaged/,
     ],
     [
       'jn1',
