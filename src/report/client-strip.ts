@@ -6,6 +6,8 @@ interface Acks {
   readonly fromMs: number;
   readonly toMs: number;
   readonly count: number;
+  /** The duration of a single operation. */
+  readonly tookMs?: number;
 }
 
 export interface ClientStory {
@@ -47,7 +49,7 @@ export function clientStory(
     const atMs = entry.wallMs - startedAtMs;
     if (entry.kind === 'operation') {
       if (entry.operation.outcome === 'failed') failuresMs.push(atMs);
-      else acks.push({ fromMs: atMs, toMs: atMs, count: 1 });
+      else acks.push({ fromMs: atMs, toMs: atMs, count: 1, tookMs: entry.operation.tookMs });
     } else if (entry.kind === 'operations') {
       const { acknowledged, failed, firstAckMs, lastAckMs, longestPauseMs, longestPauseAtMs } = entry.operations;
       if (failed > 0) failuresMs.push(atMs);
@@ -59,11 +61,17 @@ export function clientStory(
   }
   acks.sort((a, b) => a.fromMs - b.fromMs);
   let lastMs: number | undefined;
-  for (const { fromMs, toMs } of acks) {
-    if (lastMs !== undefined && fromMs - lastMs >= LEAST_TOLD_MS) gaps.push({ fromMs: lastMs, toMs: fromMs });
+  for (const { fromMs, toMs, tookMs = Infinity } of acks) {
+    const gap = { fromMs: lastMs ?? fromMs, toMs: fromMs };
+    if (gap.toMs - gap.fromMs >= LEAST_TOLD_MS && isOutage(gap, tookMs, failuresMs)) gaps.push(gap);
     lastMs = Math.max(lastMs ?? toMs, toMs);
   }
   return { acks, failuresMs, gaps: chosen(gaps, told, spans) };
+}
+
+/** A gap is only the writer's own pause, unless a write failed in it or waited for most of it. */
+function isOutage({ fromMs, toMs }: Gap, waitedMs: number, failuresMs: readonly number[]): boolean {
+  return waitedMs >= (toMs - fromMs) / 2 || failuresMs.some((atMs) => atMs >= fromMs && atMs <= toMs);
 }
 
 /** A drill's ZooKeeper writer continues during an HDFS outage and would hide it. It is drawn only if it is alone. */

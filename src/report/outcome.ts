@@ -32,7 +32,7 @@ export function outageText({
 export function openOutageText({ client, writableAfterHealing }: RunResult): string | undefined {
   if (client?.openSinceMs === undefined) return undefined;
   const healed = writableAfterHealing === undefined ? '' : ` After healing, ${writableAfterHealing} accepted a write.`;
-  return `The client's writes stopped at ${momentText(client.openSinceMs)} s and did not resume.${healed}`;
+  return `The client received no acknowledgement after ${momentText(client.openSinceMs)} s.${healed}`;
 }
 
 /** The number of lost writes; undefined if they were not read back. */

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture, masters, root } from '../cluster/lab-fixture.js';
 
@@ -47,4 +47,15 @@ test('nothing is killed or written if the active would abort, or if there is no 
     err: expect.stringContaining('cannot commit edits'),
   });
   expect(await pids()).toEqual(restarted);
+});
+
+test('in a federation, every nameservice gets its roles and its JournalNode back', async () => {
+  const federated = new LabFixture();
+  onTestFinished(() => federated.end());
+  await federated.start({ topology: join(root, 'test/cluster/strangers/13-federation'), profile: 'production' });
+  const { code, err } = await federated.halab('kill-active', '--ns', 'ns1', '--target', 'host');
+  expect(code, err).toBe(0);
+  expect(rolesOf(await federated.status()).filter(({ state }) => state !== 'running')).toEqual([]);
+  const { findings } = JSON.parse((await federated.halab('check', '--json')).out);
+  expect(findings.map(({ id }) => id)).not.toContain('journal-out-of-sync');
 });

@@ -83,14 +83,11 @@ test.each([
   }),
 );
 
-test.each([
-  ['shell(/bin/true)', '-failover nn1 nn2'],
-  ['', '-transitionToActive --forceactive nn2'],
-])('with manual failover and the fencing method "%s", it runs haadmin %s', (method, command) =>
+test.each(['sshfence', ''])('with manual failover and the fencing method "%s", it promotes the standby', (method) =>
   inLab(
     async (lab) => {
       const seen = await witnessedKill(lab.arena);
-      expect(seen.said.join()).toContain(command);
+      expect(seen.said.join()).toContain('-transitionToActive --forceactive nn2');
       expect(roundsText(seen, PLAIN_STYLE, false)).toMatch(/^PASSED.*manual/s);
       expect(falseStatements(seen)).toEqual([]);
       await expectClean(lab);

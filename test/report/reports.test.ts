@@ -197,3 +197,12 @@ test('names and the repeat line cannot leave their code spans in Markdown', () =
   expect(text).toContain('drill `` a`<b> ``');
   expect(text).toContain('Repeat it: `halab\\n\\n<script>`');
 });
+
+test.each(['passed', 'failed'])('a watch recording that is stored as %s is shown as watched', (verdict) => {
+  const watch = { ...killActive.result, drill: 'watch-prod', plan: undefined, expectations: [], verdict };
+  expect(plainReport(watch)).toMatch(/^WATCHED/);
+  expect(markdown(watch)).toContain('**watched**');
+  expect(htmlReport(watch, [])).toContain('<title>watched:');
+  expect(junitXml([watch])).toContain('tests="1" failures="0" errors="0" skipped="1"');
+  expect(plainReport({ ...watch, plan: ['kill active'] })).not.toContain('WATCHED');
+});

@@ -91,7 +91,13 @@ describe('the client', () => {
         kind: 'operation',
         wallMs,
         role: 'c',
-        operation: { operation: 'mkdirs', path: '/', tookMs: 1, outcome: 'acknowledged', retries: 0 },
+        operation: {
+          operation: 'mkdirs',
+          path: '/',
+          tookMs: wallMs % 10 === 0 ? 40 : 1,
+          outcome: 'acknowledged',
+          retries: 0,
+        },
       }),
     );
     const gaps = (span: { fromMs: number; toMs: number }): unknown => clientStory(writes, 0, undefined, [span]).gaps;
@@ -183,11 +189,17 @@ describe('places', () => {
 
 test('ZooKeeper writes do not fill an HDFS outage in the client strip', () => {
   const writes = (role: string, operation: string, times: number[]): Entry[] =>
-    times.map((wallMs) => ({
+    times.map((wallMs, index) => ({
       kind: 'operation',
       role,
       wallMs,
-      operation: { operation, path: '/a', tookMs: 1, outcome: 'acknowledged', retries: 0 },
+      operation: {
+        operation,
+        path: '/a',
+        tookMs: wallMs - (times[index - 1] ?? 0),
+        outcome: 'acknowledged',
+        retries: 0,
+      },
     }));
   const zooKeeper = writes('client-2', 'setData', [50, 100, 150]);
   const both = clientStory([...writes('client-1', 'mkdirs', [0, 200]), ...zooKeeper], 0, undefined);

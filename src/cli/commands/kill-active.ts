@@ -1,9 +1,11 @@
 /** `halab kill-active`: rounds of breaking a lab under load, with a verdict. What lab/kill-active.sh runs. */
 import { openLiveArena } from '../../arena/live.js';
+import { mappedServices } from '../../base/cluster-map.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openLab } from '../../cluster/lab.js';
+import { mapOfPlan } from '../../cluster/plan/plan.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
@@ -58,8 +60,13 @@ export async function killActive(options: KillOptions): Promise<number> {
     },
   };
   const arena = await openLiveArena(lab, ns);
+  const otherServices = mappedServices(mapOfPlan(lab.plan)).filter(
+    (each) => each.nameservice !== arena.map.nameservice,
+  );
+  const others = await Promise.all(otherServices.map((each) => openLiveArena(lab, each.nameservice)));
+  const close = (): Promise<unknown> => Promise.all([arena, ...others].map((each) => each.close()));
   const outcome = await interruptible(
-    (signal) => runKillRounds(arena, { ...settings, signal }).finally(() => arena.close()),
+    (signal) => runKillRounds(arena, { ...settings, others, signal }).finally(close),
     'interrupted; restoring the lab (press Ctrl-C again to skip this)',
   );
   if (json) {

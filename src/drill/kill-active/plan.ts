@@ -1,6 +1,5 @@
 /** One round of `halab kill-active` as a drill. */
-import type { Arena } from '../../arena/arena.js';
-import { mappedRoles } from '../../base/cluster-map.js';
+import { mappedRoles, type ClusterMap } from '../../base/cluster-map.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { Profile } from '../../config/profile.js';
 import { rolesOf, type ClusterState } from '../../observe/cluster-state.js';
@@ -27,7 +26,7 @@ export interface RoundPlan {
 }
 
 /** The steps have no timing of their own, because the round's supervisor releases each one. */
-export function killDrill(arena: Arena, plan: RoundPlan, limitMs: number, profile: Profile): Drill {
+export function killDrill(map: ClusterMap, plan: RoundPlan, limitMs: number, profile: Profile): Drill {
   const { target, before, active, victims, promote } = plan;
   const { what, alias, failsOver } = TARGETS[target];
   const host = before.hosts.find(({ roles }) => roles.some(({ id }) => id === active));
@@ -46,7 +45,7 @@ export function killDrill(arena: Arena, plan: RoundPlan, limitMs: number, profil
     'heal: false',
     'steps:',
     `  - {name: kill, kill: ${JSON.stringify(alias === undefined || isPartOfHost ? victims : alias)}, as: killed}`,
-    promote !== undefined && `  - {run: ${JSON.stringify(promotion(arena, active, promote))}}`,
+    promote !== undefined && `  - {run: ${JSON.stringify(promotion(map, promote))}}`,
     '  - {start: $killed}',
     '  - {wait: 300ms}',
     'expect:',
@@ -57,11 +56,8 @@ export function killDrill(arena: Arena, plan: RoundPlan, limitMs: number, profil
   return parseDrill(lines.filter((line) => line !== false).join('\n'), `halab kill-${target}`);
 }
 
-/** `haadmin -failover` fences the old active, and refuses to run without a fencing method. */
-function promotion({ map, conf }: Arena, from: string, to: string): string {
-  const idOf = (role: string): string => mappedRoles(map).find(({ id }) => id === role)?.nameNodeId ?? role;
-  const suffixes = ['', `.${map.nameservice}`, `.${map.nameservice}.${idOf(from)}`];
-  const canFence = suffixes.some((suffix) => conf.get(`dfs.ha.fencing.methods${suffix}`)?.trim());
-  const action = canFence ? ['-failover', idOf(from), idOf(to)] : ['-transitionToActive', '--forceactive', idOf(to)];
-  return ['hdfs', 'haadmin', '-ns', map.nameservice, ...action].map(shellWord).join(' ');
+/** The old active is dead and needs no fencing. `-failover` would fence both NameNodes, and sshfence kills both. */
+function promotion(map: ClusterMap, standby: string): string {
+  const id = mappedRoles(map).find((role) => role.id === standby)?.nameNodeId ?? standby;
+  return `hdfs haadmin -ns ${shellWord(map.nameservice)} -transitionToActive --forceactive ${shellWord(id)}`;
 }

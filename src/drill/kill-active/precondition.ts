@@ -90,7 +90,7 @@ function refusal(obstacle: Obstacle, { limitMs, commandLine }: PlanOptions): Lab
   const waited = transient ? `after ${durationText(limitMs)} of waiting, ` : '';
   const remedy = transient ? `${nextStep} Then try again, or raise --timeout.` : nextStep;
   return new LabError('NOT_READY', `nothing was killed: ${waited}${summary}.\n  ${evidence}`.trimEnd(), {
-    remedy: command === undefined ? remedy : `${remedy} Run \`${commandLine(command)}\`, then try again.`,
+    remedy: command === undefined ? remedy : `${remedy}\n  Run \`${commandLine(command)}\`, then try again.`,
   });
 }
 

@@ -1,7 +1,7 @@
 /** Returns a cluster to the state in which a round found it. */
 import type { Arena } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
-import { connectStringOf } from '../../base/cluster-map.js';
+import { connectStringOf, mappedRoles } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
 import { hasCode, LabError } from '../../base/errors.js';
 import {
@@ -37,7 +37,9 @@ export async function restart(arena: Arena, ids: readonly string[]): Promise<voi
 
 /** Rolls the edit log, because a restarted JournalNode takes part again only from the next segment. */
 export async function rejoinQuorum(arena: Arena, ids: readonly string[], user: string): Promise<void> {
-  const nodes = (await arena.resolve(ids)).filter(({ kind }) => kind === 'journalnode').map(({ id }) => id);
+  const nodes = mappedRoles(arena.map)
+    .filter(({ id, kind }) => kind === 'journalnode' && ids.includes(id))
+    .map(({ id }) => id);
   if (nodes.length === 0) return;
   const { newSegmentTxId } = await callActive(arena, user, 'rollEdits', {});
   await pollRoles(arena, nodes, 'the quorum', CALL_LIMIT_MS, async (roles) =>

@@ -15,12 +15,10 @@ import { metaOf } from '../runner/words.js';
 import { killDrill, TARGETS, type KillTarget, type RoundPlan } from './plan.js';
 import { planRound, type PlanOptions } from './precondition.js';
 import { removeDirectory, removeZnode } from './restore.js';
-import { RoundSupervisor } from './supervisor.js';
+import { RoundSupervisor, type SupervisorOptions } from './supervisor.js';
 
-export interface RoundsOptions extends PlanOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
+export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
   readonly rounds: number;
-  /** The HDFS superuser. */
-  readonly user: string;
   readonly openRecording?: (meta: RunMeta) => Promise<Recording | undefined>;
 }
 
@@ -107,7 +105,7 @@ const REMEDY = 'See `halab check` and `halab logs`.';
 async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, options: RoundsOptions): Promise<Round> {
   const { limitMs, profile, source, repeat, user, say } = options;
   const plan = await makePlan();
-  const drill = killDrill(arena, plan, limitMs, profile);
+  const drill = killDrill(arena.map, plan, limitMs, profile);
   const supervisor = new RoundSupervisor(arena, plan, options);
   let recording: Recording | undefined;
   let refusal: unknown;

@@ -18,7 +18,12 @@ const WATCH_MS = 4000;
 /** The restart must not compete with the new active's first writes. */
 const SERVE_MS = 300;
 
-type Options = WaitOptions & { readonly user: string };
+export interface SupervisorOptions extends WaitOptions {
+  /** The HDFS superuser. */
+  readonly user: string;
+  /** The other nameservices of a federation, which may use a killed JournalNode too. */
+  readonly others?: readonly Arena[];
+}
 
 export class RoundSupervisor implements Supervisor {
   readonly before: ClusterState;
@@ -30,9 +35,9 @@ export class RoundSupervisor implements Supervisor {
   resumed = false;
   readonly #arena: Arena;
   readonly #plan: RoundPlan;
-  readonly #options: Options;
+  readonly #options: SupervisorOptions;
 
-  constructor(arena: Arena, plan: RoundPlan, options: Options) {
+  constructor(arena: Arena, plan: RoundPlan, options: SupervisorOptions) {
     this.#arena = arena;
     this.#plan = plan;
     this.#options = options;
@@ -70,7 +75,7 @@ export class RoundSupervisor implements Supervisor {
 
   async restore(): Promise<void> {
     if (this.killed.length === 0) return;
-    const { say, user } = this.#options;
+    const { say, user, others = [] } = this.#options;
     if (!this.resumed) say(`start ${this.killed.join(', ')}`);
     await restart(this.#arena, this.killed);
     const { obstacles } = await waitOut(
@@ -79,9 +84,12 @@ export class RoundSupervisor implements Supervisor {
       { limitMs: RESTORE_LIMIT_MS, say },
     );
     const [obstacle] = obstacles;
-    if (obstacle === undefined)
-      await rejoinQuorum(this.#arena, this.killed, user).catch((error: unknown) => say(`warning: ${messageOf(error)}`));
-    else say(`warning: HDFS does not accept writes: ${obstacle.summary}. ${obstacle.nextStep}`);
+    if (obstacle !== undefined)
+      return say(`warning: HDFS does not accept writes: ${obstacle.summary}. ${obstacle.nextStep}`);
+    for (const arena of [this.#arena, ...others])
+      await rejoinQuorum(arena, this.killed, user).catch((error: unknown) =>
+        say(`warning: ${arena.map.nameservice}: ${messageOf(error)}`),
+      );
   }
 
   async #pause(ms: number): Promise<void> {

@@ -32,6 +32,11 @@ export function recordStory(story: Story, arena: Arena, record: (entry: Entry) =
       case 'fault':
         note(DRILL, arena.clock.wallMs(), { kind: 'fault', phase: heard.phase, fault: heard.fault });
         return;
+      case 'end':
+        // In the simulator, no event reports a power loss or a crash.
+        if (arena.kind === 'sim' && roles.has(heard.end.role) && ['power', 'crash'].includes(heard.end.how))
+          note(heard.end.role, arena.clock.wallMs(), { kind: 'state', state: 'dead', detail: heard.end.reason });
+        return;
       case 'log': {
         const { role, level, text, wallMs } = heard.line;
         if (roles.has(role) && (level === 'warn' || level === 'error'))

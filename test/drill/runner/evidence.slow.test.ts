@@ -14,6 +14,7 @@ import { readRecorded } from '../../../src/report/recorded.js';
 import { PLAIN_STYLE } from '../../../src/report/text-page.js';
 import { plainReport } from '../../../src/report/text.js';
 import { root, run as exec } from '../../cluster/lab-fixture.js';
+import { storyOf } from '../../../src/report/story.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-evidence-'));
 const runs = join(dir, 'halab/runs');
@@ -116,4 +117,11 @@ test('every lost write is counted, and fails the JUnit suite', async () => {
   expect(result.client.lostCount).toBeGreaterThanOrEqual(result.client.acknowledged);
   expect(result.client.lost).toHaveLength(51);
   expect(junitXml([result])).toContain(`<failure type="lost" message="${result.client.lostCount} lost">`);
+});
+
+test("the timeline shows a host without power as dead, and does not take the writer's pauses for outages", async () => {
+  const result = await run({ steps: [{ at: '2s', powerLoss: ['m1', 'm2'] }], heal: false });
+  const { lanes, client } = storyOf(result, (await readRecorded(runs, result.id)).entries);
+  expect(lanes.find(({ role }) => role === 'nn1').stretches.at(-1).state).toBe('dead');
+  expect(client.gaps).toMatchObject([{ open: true }]);
 });

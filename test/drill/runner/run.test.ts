@@ -225,6 +225,7 @@ test('everything is recorded', async () => {
     'drill action',
     'drill step',
     'zkfc1 event',
+    'zkfc1 event',
     'zk1 event',
     'zkfc2 event',
     'nn2 event',

@@ -50,7 +50,7 @@ test('what does not come fails the drill, with what was seen instead', async () 
 
 test('hundreds of files that were given up are all recovered in the time that the judgement has', async () => {
   const result = await run(
-    'workload: {files: {every: 20ms, lanes: 3}}\nsteps:\n  - {at: 500ms, kill: datanode, for: 4s}\n' +
+    'workload: {files: {every: 20ms}}\nsteps:\n  - {kill: datanode, for: 4s}\n' +
       'expect:\n  - {outage: {atLeast: 3s}, of: files}\n',
   );
   expect(result).toMatchObject({ verdict: 'passed', client: { lost: [] } });
