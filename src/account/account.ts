@@ -15,7 +15,9 @@ import {
   fencingRan,
   lockCreated,
   lockGivenUp,
+  lockLost,
   promoted,
+  promotionStarted,
   recovered,
   sessionEnded,
   sessionExpired,
@@ -179,9 +181,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ElectionLeft':
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':
-      return role === activeZkfcOf(account)
-        ? begin(account, { of: lock?.expiry ? 'session' : 'request', text: `${role} lost the lock`, atMs })
-        : account;
+      return lockLost(account, role, event.session, atMs);
     case 'LockCreated':
       return lockCreated(account, role, event.session, atMs);
     case 'FencingAttempted':
@@ -193,6 +193,8 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     }
     case 'ActivationRequested':
       return activationRequested(account, role, atMs);
+    case 'PromotionStarted':
+      return promotionStarted(account, role, atMs);
     case 'HaStateChanged':
       return event.to === 'ACTIVE' ? promoted(account, role, atMs) : demoted(account, role, atMs);
     case 'SegmentsRecovered':

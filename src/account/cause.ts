@@ -59,7 +59,7 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
 }
 
 const isDemotingHold = ({ fault }: Disturbance): boolean =>
-  fault?.fault.type === 'hold' && (fault.fault.state === 'no-active' || fault.fault.state === 'startup');
+  fault?.fault.type === 'hold' && ['no-active', 'startup', 'lost-reply'].includes(fault.fault.state);
 
 /** The disturbance that took the journal's majority away. Its text also names the earlier losses. */
 function journalBlocker(account: Account, active: Member): Disturbance | undefined {

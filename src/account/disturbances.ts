@@ -19,7 +19,7 @@ export function withDisturbance(account: Account, seen: Disturbance, isInjected:
   return withRunning(next, (running) => {
     const isLate = running.cause.isSymptom && Math.abs(seen.atMs - running.beganMs) < REPORT_LAG_MS;
     const { text, step } = added;
-    return isLate && isInjected && threatOf(next) === added
+    return isLate && isInjected && seen.kind === 'down' && threatOf(next) === added
       ? { ...running, cause: { text, step, atMs: running.beganMs } }
       : running;
   });

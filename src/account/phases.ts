@@ -30,6 +30,15 @@ export function lockGivenUp(account: Account, zkfc: string, atMs: number): Accou
     : next;
 }
 
+/** The event also names the lock's session, which a probe may have failed to read. */
+export function lockLost(account: Account, zkfc: string, session: bigint, atMs: number): Account {
+  const { lock, unlockedMs } = account;
+  if (zkfc !== activeZkfcOf(account)) return account;
+  const next = begin(account, { of: lock?.expiry ? 'session' : 'request', text: `${zkfc} lost the lock`, atMs });
+  const isUnknown = lock?.session === undefined && unlockedMs === undefined && !isPast(next.running, 'expire');
+  return isUnknown ? { ...next, lock: { zkfc, session } } : next;
+}
+
 export interface SessionEnd {
   readonly role: string;
   readonly wallMs: number;
@@ -132,6 +141,13 @@ const promotionOf = (nameNode: string, atMs: number): Symptom => ({
   text: `${nameNode} was promoted`,
   atMs,
 });
+
+/** Without ZKFCs, nothing happens until an operator requests the transition. */
+export function promotionStarted(account: Account, to: string, atMs: number): Account {
+  if (account.isAutomatic || account.running === undefined || account.running.to !== undefined) return account;
+  const span = { fromMs: account.running.beganMs, toMs: atMs, text: 'waiting for a manual transition' };
+  return withRunning(book(account, span), (running) => ({ ...running, to }));
+}
 
 export function recovered(account: Account, to: string, atMs: number): Account {
   return withRunning(begin(account, promotionOf(to, atMs)), (running) => ({

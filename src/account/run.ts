@@ -6,7 +6,7 @@ import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
 import { foldEntry, foldObservation, foldWrite } from './account.js';
 import { progressOf, type Progress } from './progress.js';
-import { newAccount, type Account, type Injection } from './state.js';
+import { activeZkfcOf, newAccount, type Account, type Injection } from './state.js';
 import type { Promoted } from './takeover.js';
 
 export type Evidence =
@@ -43,6 +43,9 @@ export function accountOfRun(
 ): RunFailovers {
   let account: Account = { ...newAccount(map), settledMs: startedAtMs };
   if (before !== undefined) account = foldObservation(account, before);
+  const zkfc = account.isAutomatic ? activeZkfcOf(account) : undefined;
+  // A slow probe can miss the lock, which the active's ZKFC holds when a run begins.
+  if (zkfc !== undefined && account.lock === undefined) account = { ...account, lock: { zkfc, session: undefined } };
   const finished = new Map<number, Promoted>();
   for (const each of evidence.toSorted((a, b) => a.wallMs - b.wallMs)) {
     if (each.wallMs < startedAtMs && each.kind === 'event' && !isProgressEvent(each.event)) continue;

@@ -113,6 +113,8 @@ function described(event: LabEvent): Description {
         text: `${event.from} -> ${event.to} at txid ${event.txid}`,
         style: event.to === 'ACTIVE' ? 'good' : 'wait',
       };
+    case 'PromotionStarted':
+      return { text: 'began the transition to active', style: 'dim' };
     case 'WriterEpochEstablished':
       return { text: `became the journal's writer in epoch ${event.epoch}`, style: 'mark' };
     case 'RecoveryDecided': {

@@ -143,6 +143,8 @@ type ProgressEvent =
   | { type: 'TimerEnded'; timer: TimerName; target: string; expired?: boolean }
   /** The end of a session that owned ephemeral znodes was committed. A serving follower does not report it. */
   | { type: 'EphemeralsDeleted'; session: bigint }
+  /** A NameNode has begun its transition to active. */
+  | { type: 'PromotionStarted' }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
   | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
   /** Only in incidents that were read from logs. */
@@ -161,6 +163,7 @@ const PROGRESS_EVENTS: Readonly<Record<ProgressEventType, true>> = {
   TimerEnded: true,
   SafeModeEntered: true,
   StepLogged: true,
+  PromotionStarted: true,
   EphemeralsDeleted: true,
   VoteChanged: true,
   RecoveryDecided: true,

@@ -1,4 +1,4 @@
-/** What simulated runs cannot show: where Apache's programs take longer, and keys that matter only there or under load. */
+/** What simulated runs cannot show: the time that Apache's programs add, and keys that matter only there. */
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import type { Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';

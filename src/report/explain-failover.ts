@@ -91,5 +91,6 @@ function promotionText({ from, to }: Promoted, find: Finder): string {
     caughtUp && `applied ${plural(caughtUp.edits, 'edit')}`,
   ].filter((step) => step !== undefined);
   const before = failures === 0 ? '' : `The transition to active failed ${timesText(failures)}. `;
-  return `${before}${to} ${steps.length === 0 ? '' : `${steps.join(', ')} and `}became active${from === to ? ' again' : ''}.`;
+  const done = steps.length === 0 ? '' : `${steps.join(', ')} and `;
+  return `${before}${to} ${done}became active${from === to ? ' again' : ''}.`;
 }

@@ -29,10 +29,10 @@ function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly 
   const state = isUnderWay
     ? `The failover was still in its ${PHASE_WORDS[phase].name} phase.`
     : 'No failover was under way.';
-  const sentences = [
-    `When the run ended, no NameNode had taken over${from === undefined ? '' : ` from ${from} (${cause.text})`}. ${state}`,
-    fencingText(fencing),
-  ].filter((sentence) => sentence !== '');
+  const lost = from === undefined ? '' : ` from ${from} (${cause.text})`;
+  const sentences = [`When the run ended, no NameNode had taken over${lost}. ${state}`, fencingText(fencing)].filter(
+    (sentence) => sentence !== '',
+  );
   if (setback === undefined) return sentences;
   const { step, target, count, reason } = setback;
   return [
@@ -48,9 +48,7 @@ function withoutFailover({ finished, events, client }: ExplainFacts): readonly s
   const failures = events.filter((event) => event.type === 'FencingFailed');
   const [first] = failures;
   if (first !== undefined)
-    return [
-      `Fencing of ${first.target} failed ${timesText(failures.length)} (${first.reason}), so no other NameNode took over.`,
-    ];
+    return [`Fencing of ${first.target} failed ${timesText(failures.length)} (${first.reason}).`];
   if (client?.hdfs === undefined || client.outageOpen === true || client.longestOutageMs > CALM_MS) return [];
   return ['No failover was needed, and writes continued.'];
 }

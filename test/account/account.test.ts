@@ -88,6 +88,7 @@ test.each([
     'jn2 killed and jn3 killed',
     [killed(0, 'jn2'), killed(0, 'jn3'), killed(1, 'zk3'), event(9, 'nn1', 'RoleStopped', { code: 1 })],
   ],
+  ['nn1 left the active state', [event(0, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), cut(60, ['*'])]],
   ['graceful failover', [killed(0, 'zk3'), event(9, 'zkfc1', 'StandbyRequested')]],
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
 ])('the cause is "%s" (%#)', (text, entries) => {
@@ -102,6 +103,32 @@ test('a timer of an older recording, which does not say whether it expired, is n
       'fence',
     )[0],
   ).toBe('zkfc2 waited for nn1 to become standby: 20 s');
+});
+
+test('expire is timed although no probe could read the lock', () => {
+  const entries = [
+    killed(0, 'nn1'),
+    event(5, 'zkfc1', 'ElectionLeft'),
+    event(5, 'zkfc1', 'LockLost', { session: 7n }),
+    event(9, 'zk1', 'SessionClosed', { session: 7n }),
+  ];
+  expect(timesOf(entries.reduce(foldEntry, { ...START, lock: undefined }).running).phases).toEqual({
+    detect: 5,
+    expire: 4,
+  });
+});
+
+test('with manual failover, the wait for the operator is named', () => {
+  const steps = ['PromotionStarted', 'SegmentsRecovered', 'BecameActive'].map((type, index) =>
+    event(3000 + index, 'nn2', type),
+  );
+  const { last } = [killed(0, 'nn1'), ...steps].reduce(foldEntry, { ...START, isAutomatic: false, lock: undefined });
+  expect(
+    waitTexts(
+      failoverOf(last, 0, () => ''),
+      'recover',
+    ),
+  ).toEqual(['waiting for a manual transition: 3 s']);
 });
 
 test('a retry loop does not grow the account', () => {

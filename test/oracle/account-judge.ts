@@ -44,7 +44,9 @@ function* checkPhases({ truth }, { from, times }, spans, promotion) {
     const marks =
       { expire: truth.unlocks, catchUp: [promotion] }[phase] ??
       truth.logs.filter(({ role, text }) => MARKERS[phase].test(text) && (phase !== 'detect' || role === zkfcOf(from)));
-    const [first] = between(marks, beganMs, Infinity);
+    // After a reconnection, the old holder logs these steps again for the lock that it still has.
+    const [unlock] = phase === 'elect' || phase === 'fence' ? between(truth.unlocks, beganMs, toMs) : [];
+    const [first] = between(marks, unlock?.atMs ?? beganMs, Infinity);
     const offMs = first?.atMs - toMs;
     if (!(Math.abs(offMs) <= (phase === 'expire' || phase === 'recover' ? slackMs : 1)))
       yield `phases: ${phase} really ended ${Math.round(offMs)} ms later`;
@@ -162,7 +164,9 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   // Near their call timeout, one of two clients can succeed where the other fails.
   if (isSlow(truth)) return;
   const gapMs = longestGapMs(truth.writes);
-  if (Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS) yield `${stated} but a client waited ${gapMs} ms`;
+  // A NameNode can be active so briefly that only the drill's client reaches it.
+  const ownGapMs = longestGapMs(truth.edits.filter(({ path }) => path.startsWith('/drill/w')));
+  if (Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS && !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)) yield `${stated} but a client waited ${gapMs} ms`;
   const lately = between(truth.writes, truth.endMs - CLIENT_LAG_MS, truth.endMs).length;
   if (client.outageOpen ? lately >= CLIENT_LAG_MS / WRITE_EVERY_MS - 1 : lately === 0)
     yield `${stated} after ${lately} late writes`;

@@ -24,7 +24,8 @@ export const ACCOUNT_MUTANTS = [
     file: 'account/phases.ts',
     find: 'lockSilentSince(account) === undefined',
     replace:
-      '(next.running = { ...next.running, phases: [], ledger: { ...next.running.ledger, beganMs: next.running.beganMs } })',
+      '(next.running = { ...next.running, phases: [], ' +
+      'ledger: { ...next.running.ledger, beganMs: next.running.beganMs } })',
     settings: { 'ipc.client.connect.timeout': '9000', 'dfs.qjournal.write-txns.timeout.ms': '8000' },
     steps: (active, standby) => [
       { net: { cut: { from: active.replace('nn', 'm'), to: [standby.replace('nn', 'm'), 'm3'] } } },

@@ -17,6 +17,7 @@ const sample = (totalMs: number | undefined, more: Partial<Sample> = {}): Sample
   totalMs,
   limitMs: 300_000,
   phases: totalMs === undefined ? {} : { expire: totalMs - 1000, fence: 1000 },
+  keys: { expire: ['ha.zookeeper.session-timeout.ms', 'tickTime'] },
   ...more,
 });
 

@@ -1,4 +1,4 @@
-/** Translates evidence into the lab's events, for the account and the replay. A value that is not logged stays absent. */
+/** Translates evidence into the lab's events, for the account and the replay. It invents no value. */
 import type { LabEvent, LoggedStep, StampedEvent } from '../../base/events.js';
 import type { Evidence } from '../incident.js';
 import { matchRecord } from '../messages/match.js';

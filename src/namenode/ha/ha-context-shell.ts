@@ -135,6 +135,7 @@ export class HaContextShell {
         return Promise.all(standbyServices.map((service) => service.stop())).then(() => undefined);
       case 'becomeWriter':
         host.log.info('Starting services required for active state');
+        host.emit({ type: 'PromotionStarted' });
         return writer.takeOver().then((lastTxid) => ({ type: 'writer', lastTxid }));
       case 'catchUp':
         return this.#parts.catchUp(effect.upTo).then(() => ({ type: 'caughtUp', txid: namespace.lastTxid }));
