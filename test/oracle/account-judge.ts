@@ -166,7 +166,11 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   const gapMs = longestGapMs(truth.writes);
   // A NameNode can be active so briefly that only the drill's client reaches it.
   const ownGapMs = longestGapMs(truth.edits.filter(({ path }) => path.startsWith('/drill/w')));
-  if (Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS && !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)) yield `${stated} but a client waited ${gapMs} ms`;
+  if (
+    Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS &&
+    !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)
+  )
+    yield `${stated} but a client waited ${gapMs} ms`;
   const lately = between(truth.writes, truth.endMs - CLIENT_LAG_MS, truth.endMs).length;
   if (client.outageOpen ? lately >= CLIENT_LAG_MS / WRITE_EVERY_MS - 1 : lately === 0)
     yield `${stated} after ${lately} late writes`;

@@ -37,7 +37,7 @@ const CONTEXTS = (
 
 /** These identify nobody, and the meaning of a message depends on them. */
 const PUBLIC =
-  /^(?:null|nn|zkfc|jn|zk|localhost|_HOST|0\.0\.0\.0|127\.0\.0\.1|(?:(?:\/usr)?\/bin\/)?(?:true|false)|\/dev\/null|\d+)$/;
+  /^(?:null|nn|zkfc|jn|zk|localhost|_HOST|0\.0\.0\.0|127\.0\.0\.1|((\/usr)?\/bin\/)?(?:true|false)|\/dev\/null|\d+)$/;
 /** Names that are also terms of the report are replaced only where the context shows a name. */
 const TERMS =
   /^(?:hdfs|hadoop|ha|root|namenode|journal(?:node)?|zookeeper|active|standby|cluster|(?:nn|jn|zkfc|zk)\d*)$/;
