@@ -190,6 +190,19 @@ test("the cut that precedes a live lab's power loss is not the cause", () => {
   expect(screenOf(after(cut('m2', '*'), ...kills))).toContain('cause: m2 lost power');
 });
 
+test('a wait that the old active ends during the failover still counts', () => {
+  const resumed = [signal(2900, 'RoleResumed', 'nn2'), write(3000, 'nn2')];
+  const history = after(
+    write(0, 'nn2'),
+    paused,
+    locked(2000, 'zkfc1'),
+    ...resumed,
+    promoted(3100, 'nn1'),
+    write(3200, 'nn1'),
+  );
+  expect(screenOf(history)).toContain('clients waited 3 s');
+});
+
 test('a writer that starts after the promotion does not lengthen the failover', () => {
   const history = after(killed, locked(9, 'zkfc1'), promoted(900, 'nn1'), write(3000, 'nn1'), write(3050, 'nn1'));
   expect(screenOf(history)).toContain('Failover nn2 → nn1   900 ms   cause: nn2 killed   3 s ago');

@@ -7,27 +7,34 @@ import type { Tally } from './load.js';
 export interface Acks {
   readonly firstMs: number;
   readonly lastMs: number;
+  /** The latest long waits. The old active may end one, if its fault heals during the failover. */
+  readonly stalls: readonly { readonly endedMs: number; readonly ms: number }[];
 }
 
 export interface Service {
   readonly account: Account;
   /** Those of the current writer. */
   readonly acks?: Acks | undefined;
-  /** The gap before the write that ended `account.last`. It applies only if that has a `servedMs`. */
+  /** The longest wait for a write during `account.last`. It applies only if that has a `servedMs`. */
   readonly waitedMs?: number;
 }
 
 /** Clients that have had no answer for this long count as waiting. */
 const STALLED_MS = 500;
+const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
-  const { account: before, acks } = service;
-  const next = { ...service, acks: { firstMs: acks?.firstMs ?? fromMs, lastMs: toMs } };
+  const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
+  const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
+  const stalls = ms > STALLED_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
+  const next = { ...service, acks: { ...acks, lastMs: toMs, stalls } };
+  const { last } = before;
   // A writer that started after the promotion says nothing about the failover.
-  if (acks === undefined || acks.firstMs > (before.last?.promotedMs ?? -Infinity)) return next;
+  if (last === undefined || acks.firstMs >= last.promotedMs) return next;
   const account = foldWrite(before, operation?.by, fromMs);
-  if (account.last?.servedMs === before.last?.servedMs) return next;
-  return { ...next, account, waitedMs: Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity) };
+  if (account.last?.servedMs === last.servedMs) return next;
+  const during = stalls.filter(({ endedMs }) => endedMs > last.beganMs);
+  return { ...next, account, waitedMs: Math.max(ms, ...during.map((stall) => stall.ms)) };
 }
 
 /** How long the writer has been waiting in a failover that began at `beganMs`. Undefined if it is not waiting. */

@@ -118,7 +118,10 @@ export class LiveSource implements Source {
     this.#drill = isShown ? drillViewOf(run.file, run.state === 'running') : undefined;
     // A drill writes its profile into its lab's files, so only its recording names the profile.
     const profile = run?.file.meta.profile ?? probed.profile;
-    this.#history = foldProbe(this.#history, { ...probed, profile }, this.#sinceProbe);
+    // The lab may have been stopped and started since its file was read.
+    const oldestMs = probed.probedAt - Math.max(0, ...rolesOf(probed).map(({ uptimeMs = 0 }) => uptimeMs));
+    const startedAt = probed.startedAt && Math.max(probed.startedAt, oldestMs);
+    this.#history = foldProbe(this.#history, { ...probed, profile, startedAt }, this.#sinceProbe);
   }
 
   scene(view: ViewName): Scene {

@@ -1,0 +1,76 @@
+/** The real states of a simulated lab, from its processes, role objects, logs and writes. It reads no event and no probe. */
+import { mappedRoles } from '../../src/base/cluster-map.js';
+import { FailoverProxyShell, HADOOP_CLIENT } from '../../src/hdfs-client/failover-proxy-shell.js';
+import { sleep } from '../../src/host/host.js';
+
+/** Pass it to the arena as a listener. */
+export class Truth {
+  /** How often a ZKFC or a NameNode has logged a step of a takeover. */
+  steps = 0;
+  /** The ZKFCs that are running their fencing methods. */
+  fencing = new Set();
+  /** By NameNode: `standby` (which includes an observer), `active`, or `changing`. */
+  #services = new Map();
+  #epochs = new Map();
+  /** The id of a NameNode for each time that it left safe mode, changed its services, or ended. */
+  #changed = [];
+  #writes = 0;
+
+  onLog({ role, text }) {
+    if (/^Checking for any old active|^Trying (to make .* active|method)|winning of election/.test(text)) this.steps++;
+    if (text.includes('Beginning Service Fencing')) this.fencing.add(role);
+    if (/Fencing successful|Unable to fence/.test(text)) this.fencing.delete(role);
+    if (text.includes('Safe mode is OFF')) this.#changed.push(role);
+    if (text === 'Starting services required for standby state') this.#enter(role, 'standby');
+    if (text.startsWith('Stopping services started for')) this.#enter(role, 'changing');
+  }
+
+  /** A NameNode becomes active when a quorum has acknowledged the first edit of its segment. */
+  onTrace({ type, role, epoch }) {
+    if (type !== 'EditsAcknowledged' || this.#epochs.get(role) === epoch) return;
+    this.#epochs.set(role, epoch);
+    this.steps++;
+    this.#enter(role, 'active');
+  }
+
+  onEnd({ role }) {
+    this.fencing.delete(role);
+    if (this.#services.has(role)) this.#enter(role, 'changing');
+  }
+
+  #enter(role, services) {
+    this.#services.set(role, services);
+    this.#changed.push(role);
+  }
+
+  get changes() {
+    return this.#changed.length;
+  }
+
+  changesOf(id) {
+    return this.#changed.filter((each) => each === id).length;
+  }
+
+  roles({ map, lab: { cluster } }) {
+    return mappedRoles(map).map(({ id, kind }) => {
+      const process = cluster.running(id)?.state ?? 'down';
+      const state = kind === 'zookeeper' ? cluster.role(id)?.consensus.mode : this.#services.get(id);
+      return { id, kind, process, state: process === 'down' ? undefined : state };
+    });
+  }
+
+  /** Creates a directory through one NameNode. Resolves with `acknowledged`, `silent`, or the error. */
+  async write(arena, id, limitMs) {
+    const { address, ports } = mappedRoles(arena.map).find((role) => role.id === id);
+    const options = { ...HADOOP_CLIENT, user: 'hdfs', maxFailovers: 0, maxRetries: 0 };
+    const proxy = new FailoverProxyShell(arena.client('oracle'), [{ id, host: address, port: ports[0] }], options);
+    const call = proxy.call('mkdirs', {
+      src: `/oracle-${this.#writes++}`,
+      masked: { perm: 0o755 },
+      createParent: true,
+    });
+    const outcome = await Promise.race([call.then(() => 'acknowledged', String), sleep(arena.clock, limitMs)]);
+    proxy.close();
+    return outcome ?? 'silent';
+  }
+}

@@ -1,0 +1,174 @@
+/** Reads the dashboard and `halab status` as text at random moments of a case, and compares them with the truth. */
+import { mappedRoles } from '../../src/base/cluster-map.js';
+import { statusText } from '../../src/cli/commands/status.js';
+import { assessReadiness } from '../../src/readiness/assess.js';
+import { probe, SimScreen } from '../dashboard/sim-screen.js';
+import { inCase } from './cases.js';
+import { injectRandomFault } from './faults.js';
+import { Truth } from './headline-truth.js';
+
+/** Large enough for the cards of every topology. */
+const SIZE = { width: 130, height: 40 };
+/** A role reports a change a moment after making it, so a state is judged only if it lasts this long. */
+const STEADY_MS = 50;
+/** A probe may take a timeout for the roles and one for the lock, and the next one starts a second later. */
+const PROBED_MS = 4000;
+const WRITE_MS = 500;
+/** Longer than any chain of timers that precedes a step of a takeover. */
+const NEXT_STEP_MS = 200_000;
+const NO_STEP_MS = 60_000;
+
+/** What a state word claims. Words such as `no answer` claim only that the process runs. */
+const WORDS = [
+  [/^(dead|aborted|stopped)/, { process: 'down' }],
+  [/^paused/, { process: 'paused' }],
+  [/^(active|not answering)/, { process: 'running', state: 'active' }],
+  [/^(standby|observer)/, { process: 'running', state: 'standby' }],
+  ...['leader', 'follower', 'looking', 'standalone'].map((state) => [
+    new RegExp(`^${state}`),
+    { process: 'running', state },
+  ]),
+  [/^\w/, { process: 'running' }],
+];
+
+const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+const isSettled = ({ kind, process, state }) =>
+  kind !== 'namenode' || process === 'down' || state === 'active' || state === 'standby';
+
+function judgeWords(claim, where, roles, wordOf) {
+  for (const role of roles) {
+    const word = wordOf(role.id)?.toLowerCase() ?? '';
+    const [, { process, state = role.state } = {}] = WORDS.find(([pattern]) => pattern.test(word)) ?? [];
+    claim(
+      where,
+      process === role.process && (state === role.state || !isSettled(role)),
+      `"${word}" for ${JSON.stringify(role)}`,
+    );
+  }
+}
+
+/** Resolves with the result of `read` and the roles whose state was the same before, during and after it. */
+async function steadily({ arena, truth, pass }, read) {
+  const before = truth.roles(arena);
+  await pass(STEADY_MS);
+  const text = await read();
+  const during = truth.roles(arena);
+  await pass(STEADY_MS);
+  return { text, roles: truth.roles(arena).filter((role, at) => same(role, before[at]) && same(role, during[at])) };
+}
+
+async function judgeScreen(lab) {
+  const { text, roles } = await steadily(lab, () => lab.screen.text({ size: SIZE }));
+  const claim = lab.claimsIn(text);
+  const [header, verdict] = text.split('\n');
+  judgeWords(claim, 'card', roles, (id) => new RegExp(`│.${id} +(?:[^\\w ] )?([^│]*)`).exec(text)?.[1]);
+  const successors = / {2}ready: (.*) can take over/.exec(verdict)?.[1] ?? '';
+  claim('verdict', /^Readiness {2}(ready|at risk|not ready|unknown): \w/.test(verdict), 'no verdict');
+  for (const { id, process, state } of roles.filter((role) => role.kind === 'namenode' && isSettled(role))) {
+    claim('header', header.includes(id) === (state === 'active'), `${id} is ${state ?? process}`);
+    if (successors.includes(id)) claim('successor', process === 'running' && state === 'standby', id);
+    if (text.includes('no NameNode is active')) claim('no active', state !== 'active', `${id} is active`);
+  }
+}
+
+async function judgeStatus(lab) {
+  const { arena, code, truth } = lab;
+  const { changes } = truth;
+  const { text, roles } = await steadily(lab, async () => {
+    const status = await probe(arena);
+    return code.statusText(status, assessReadiness(arena.map, status), 80);
+  });
+  if (truth.changes !== changes) return;
+  const claim = lab.claimsIn(text);
+  const wordOf = (id) => new RegExp(`^m\\d+ +${id} +(.*)`, 'm').exec(text)?.[1];
+  judgeWords(claim, 'status row', roles, wordOf);
+  const named = /^active (.*?)( {3}|$)/m.exec(text)[1];
+  for (const { id, state } of roles.filter((role) => role.kind === 'namenode' && isSettled(role))) {
+    const isExcused = named !== 'none' && /^(paused|unreachable|no answer|starting)/.test(wordOf(id));
+    claim(
+      'status headline',
+      named.includes(id) ? state === 'active' : state !== 'active' || isExcused,
+      `${id} is ${state}`,
+    );
+  }
+}
+
+/** Only a NameNode that the header marks with ● acknowledges a write, and that one does not refuse it. */
+async function judgeWrites({ arena, screen, truth, claimsIn, pass }) {
+  const { changes } = truth;
+  await pass(PROBED_MS);
+  if (truth.changes !== changes) return;
+  const text = screen.text({ size: SIZE });
+  const claim = claimsIn(text);
+  const ids = truth.roles(arena).flatMap(({ id, kind }) => (kind === 'namenode' ? id : []));
+  const own = ids.map((id) => truth.changesOf(id));
+  const outcomes = await Promise.all(ids.map((id) => truth.write(arena, id, WRITE_MS)));
+  for (const [at, id] of ids.entries()) {
+    const outcome = outcomes[at];
+    if (truth.changesOf(id) !== own[at]) continue;
+    if (!text.includes(`● ${id} ACTIVE`)) claim('no writes', outcome !== 'acknowledged', `${id} acknowledged one`);
+    else
+      claim(
+        'writes',
+        outcome === 'acknowledged' || (outcome === 'silent' && !text.includes('Readiness  ready')),
+        `${id}: ${outcome}`,
+      );
+  }
+}
+
+/** With no further fault, a failover that is shown as running takes another step, and one shown as impossible does not. */
+async function judgeProgress({ arena, screen, truth, claimsIn, pass }) {
+  const text = screen.text({ size: SIZE });
+  const claim = claimsIn(text);
+  const { steps } = truth;
+  const stepsWithin = async (limitMs) => {
+    for (let ms = 0; ms < limitMs && truth.steps === steps; ms += 1000) await pass(1000);
+    return truth.steps > steps;
+  };
+  screen.stopProbing();
+  if (/ so far/.test(text))
+    claim('running failover', truth.fencing.size > 0 || (await stepsWithin(NEXT_STEP_MS)), 'no step followed');
+  // An active that cannot commit starts a failover later, by aborting.
+  else if (text.includes('No failover is under way') && !truth.roles(arena).some(({ state }) => state === 'active'))
+    claim('no failover', !(await stepsWithin(NO_STEP_MS)), 'a step followed');
+}
+
+/** Few random faults start a failover, so half of the cases end with one that should. */
+async function loseActive(arena, dice) {
+  const active = mappedRoles(arena.map).find(({ id }) => arena.lab.haStates.get(id) === 'ACTIVE');
+  if (active === undefined) return injectRandomFault(arena, dice);
+  const verb = dice.pick(['kill', 'pause', 'losePower']);
+  await arena[verb]([verb === 'losePower' ? active.host : active]);
+  return `${verb} ${active.id}`;
+}
+
+/**
+ * Resolves with the `kind` of every statement that was judged, and with those that were false. `mutant` replaces
+ * functions of the judged code, and `inject` the random faults.
+ */
+export async function judgeHeadlines(seed, { mutant = {}, inject, shape } = {}) {
+  const [screen, truth] = [new SimScreen(mutant), new Truth()];
+  const [judged, wrong, faults] = [[], [], []];
+  const claimsIn = (text) => (kind, isTrue, why) => {
+    judged.push(kind);
+    if (!isTrue)
+      wrong.push({ kind, report: `ORACLE_SEEDS=${seed} ${kind}: ${why}, after ${faults.join('; ')}\n${text}` });
+  };
+  const work = async ({ arena, dice, pass }) => {
+    const lab = { arena, pass, screen, truth, claimsIn, code: { statusText, ...mutant } };
+    await screen.watch(arena);
+    for (let left = inject ? 1 : dice.pick([1, 2, 2, 3, 4]); left > 0; left--) {
+      const random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;
+      faults.push(await (inject ?? random)(arena, dice));
+      for (const boundMs of [300, dice.pick([1000, 5000, 20_000])]) {
+        await pass(dice.below(boundMs));
+        await judgeScreen(lab);
+        await judgeStatus(lab);
+      }
+      if (inject || dice.chance(0.5)) await judgeWrites(lab);
+    }
+    await judgeProgress(lab);
+  };
+  await inCase(seed, work, { shape, listeners: [screen, truth] });
+  return { judged, wrong };
+}
