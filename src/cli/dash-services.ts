@@ -12,6 +12,7 @@ import { ReplaySource } from '../dashboard/sources/replay.js';
 import type { Command } from '../dashboard/state.js';
 import type { RunFile } from '../recorder/run-file.js';
 import { listRuns } from '../recorder/runs.js';
+import { verdictWord } from '../report/outcome.js';
 import { readRecorded } from '../report/recorded.js';
 import { splitLine } from './completion/split-line.js';
 
@@ -75,7 +76,9 @@ export function dashServices(runs: string, signal: AbortSignal): Services {
                 name: run.id,
                 title: run.file.meta.title,
                 lesson: run.file.meta.lesson,
-                outcome: run.file.result?.verdict ?? run.state,
+                outcome: run.file.result
+                  ? verdictWord({ ...run.file.meta, verdict: run.file.result.verdict })
+                  : run.state,
               },
             ]
           : [],

@@ -3,6 +3,7 @@ import { commandText, faultsFor } from './commands.js';
 import { note } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
 import type { ViewInput } from './protocol/view-input.js';
+import { isPolled } from './scene.js';
 import { bodyHeight, type DashboardState, type Page } from './state.js';
 import { cell, plainText, span, wrap, type Line } from './text.js';
 import { drillsView } from './views/drills.js';
@@ -90,7 +91,7 @@ function viewRows(state: DashboardState): readonly ViewRow[] {
     logs,
     nowMs,
     width,
-    isPolled: state.scene.watched !== undefined,
+    isPolled: isPolled(state.scene),
   };
   const kind = REPORTERS[state.view];
   const isPartial = input.isPolled || state.scene.replay?.incident !== undefined;

@@ -19,6 +19,8 @@ export interface ReplayState {
   readonly client: ClientView | undefined;
   /** The summary of an incident that was reconstructed from logs. Such a recording may lack any role or event. */
   readonly incident: string | undefined;
+  /** It was recorded from the polls of a watched cluster. */
+  readonly isPolled: boolean;
 }
 
 export interface WatchedEndpoint {
@@ -61,6 +63,9 @@ export interface CatalogItem {
   readonly lesson: string;
   readonly outcome?: string;
 }
+
+/** Whether events were derived from polls, so that times are coarse and the absence of an event says nothing. */
+export const isPolled = ({ replay, watched }: Scene): boolean => watched !== undefined || replay?.isPolled === true;
 
 /** Only a `live` lab can be changed. */
 export const modeOf = ({ replay, watched }: Scene): 'live' | 'replay' | 'watched' =>

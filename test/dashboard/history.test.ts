@@ -72,6 +72,11 @@ const fencingFailed = (ms) => event(ms, 'zkfc1', 'FencingFailed', { target: 'nn2
 test.each([
   ['a kill that is reported after its symptom', [unhealthy('zkfc2', 'SERVICE_NOT_RESPONDING'), killed], 'nn2 killed'],
   ['a signal from outside', [unhealthy('zkfc2', 'SERVICE_NOT_RESPONDING'), signal(9, 'RoleGone', 'nn2')], 'nn2 died'],
+  [
+    'a kill that the process watch sees first',
+    [signal(0, 'RoleGone', 'nn2'), signal(20, 'RoleKilled', 'nn2')],
+    'nn2 killed',
+  ],
   ['a power loss', [signal(0, 'RoleGone', 'm2')], 'm2 lost power'],
   ['a request to cede', [event(0, 'zkfc2', 'StandbyRequested', { target: 'nn2' })], 'graceful failover'],
   [

@@ -31,6 +31,16 @@ test('shows the outage that halab show prints', () => {
   }
 });
 
+test('the recording of a watched cluster has neither a drill verdict nor phases', () => {
+  const source = new ReplaySource({
+    ...killActive,
+    result: { ...killActive.result, drill: 'watch-prod', plan: undefined },
+  });
+  source.play('end');
+  expect(textOf(source)).toMatch(/Failover nn2 → nn1 +about \d s/);
+  expect(textOf(source)).not.toMatch(/drill PASSED|›/);
+});
+
 test('an animation stores a line once and moves it', () => {
   const frames = ['ab', 'bc'].map((rows, index) => ({
     atMs: index * 250,

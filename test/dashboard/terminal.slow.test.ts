@@ -179,7 +179,7 @@ test('the overview names the timer that a failover waits for', async () => {
   await repair();
   await press('a', 'f', 'Enter');
   await shows(/session of zkfc\d to expire: about \d s left\n.*ha\.zookeeper\.session-timeout\.ms/);
-  await shows(/nn\d ACTIVE[\s\S]*nn\d .*serves stale reads/);
+  await shows(/▒ nn\d STALE +● nn\d ACTIVE/);
   await repair();
 }, 300_000);
 

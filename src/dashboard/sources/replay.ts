@@ -2,6 +2,7 @@
 import type { ClusterMap } from '../../base/cluster-map.js';
 import { zxidText } from '../../base/zxid.js';
 import type { Entry } from '../../recorder/entry.js';
+import { isWatch } from '../../report/outcome.js';
 import type { RunResult } from '../../report/result.js';
 import { stepsOf } from '../drill-view.js';
 import { isMajor } from '../history/feed.js';
@@ -132,13 +133,24 @@ export class ReplaySource implements Source {
     const past = <T extends Entry>(some: readonly T[]): readonly T[] => some.slice(0, countUntil(some, nowMs));
     const latest = new Map(past(this.#steps).map((entry) => [entry.index, entry]));
     const incident = this.#result.source === 'logs' ? title : undefined;
+    const isPolled = isWatch(this.#result);
     const paused = this.#playingSinceMs === undefined;
     return {
       history: this.#checkpoints.after(countUntil(this.#entries, nowMs)),
       nowMs,
-      replay: { run, fromMs: this.#fromMs, toMs: this.#toMs, paused, speed: this.#speed, failovers, client, incident },
+      replay: {
+        run,
+        fromMs: this.#fromMs,
+        toMs: this.#toMs,
+        paused,
+        speed: this.#speed,
+        failovers,
+        client,
+        incident,
+        isPolled,
+      },
       drill:
-        incident !== undefined
+        incident !== undefined || isPolled
           ? undefined
           : {
               title,

@@ -13,7 +13,7 @@ import { secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import { readinessOf } from '../readiness.js';
-import type { Scene } from '../scene.js';
+import { isPolled, type Scene } from '../scene.js';
 import { lineWidth, span, wrap, type Line } from '../text.js';
 import { finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
 import { finishedStages, phaseChart, phaseLines, runningStages, type Stage } from './phases.js';
@@ -39,7 +39,7 @@ export function failoverPanel(scene: Scene, width: number, isTall = false): read
     if (service === undefined) return [];
     // Polls are too coarse for phases, and there is room for those of one nameservice only.
     const draw = (stages: readonly Stage[]): readonly Line[] =>
-      scene.watched || index > 0 ? [] : (isTall ? phaseChart : phaseLines)(stages, width);
+      isPolled(scene) || index > 0 ? [] : (isTall ? phaseChart : phaseLines)(stages, width);
     const label = history.services.size > 1 ? [span(`${name}: `, 'strong')] : [];
     const labelled = (lines: readonly Line[]): readonly Line[] =>
       lines.flatMap((line, at) => (at === 0 ? wrap([...label, ...line], width) : [line]));
@@ -87,7 +87,7 @@ function servicePanel(
   const { last } = account;
   const title = last?.from === undefined ? [] : finishedTitle(scene, service, last, width);
   // Watching may have begun in the middle of a failover.
-  if (findings.some(({ id, transient }) => id === 'no-active' && (transient || scene.watched)))
+  if (findings.some(({ id, transient }) => id === 'no-active' && (transient || isPolled(scene))))
     return { urgent: reasons, rest: title };
   if (findings.some(({ id, blocksWrites }) => blocksWrites || id === 'zookeeper-quorum'))
     return { urgent: [[NO_FAILOVER], ...reasons], rest: title };

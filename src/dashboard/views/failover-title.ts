@@ -6,7 +6,7 @@ import { durationText } from '../../base/duration.js';
 import { waitingMs, type Service } from '../history/clients.js';
 import { roleIn } from '../history/status.js';
 import { agoText } from '../protocol/format.js';
-import type { Scene } from '../scene.js';
+import { isPolled, type Scene } from '../scene.js';
 import { lineWidth, span, type Line, type Span } from '../text.js';
 
 export const NO_FAILOVER: Span = span('No failover is under way', 'strong');
@@ -28,7 +28,7 @@ export function runningTitle(
   { takeover, isUnderWay }: Progress,
   width: number,
 ): readonly Line[] {
-  const { history, nowMs, watched } = scene;
+  const { history, nowMs } = scene;
   const { from, to, beganMs, cause, setback } = takeover;
   const waitedMs = waitingMs(service, beganMs, nowMs);
   const clients = waitedMs !== undefined && span(`clients waiting ${durationText(waitedMs, isUnderWay ? 1 : 0)}`);
@@ -42,7 +42,7 @@ export function runningTitle(
       : setback === undefined
         ? `Failing over ${from} → ${candidate}`
         : `Failover from ${from} is stuck`;
-  const elapsed = durationText(Math.max(0, nowMs - beganMs), watched ? 0 : 1);
+  const elapsed = durationText(Math.max(0, nowMs - beganMs), isPolled(scene) ? 0 : 1);
   return flow([span(title, 'bad'), span(`${elapsed} so far`, 'strong'), span(`cause: ${cause.text}`), clients], width);
 }
 
@@ -79,7 +79,7 @@ export function finishedTitle(scene: Scene, service: Service, last: Promoted, wi
   return flow(
     [
       span(to === from ? `${from} became active again` : `Failover ${from} → ${to}`, 'good'),
-      span(scene.watched ? polled : durationText(totalMs), 'strong'),
+      span(isPolled(scene) ? polled : durationText(totalMs), 'strong'),
       clients !== undefined && span(clients),
       span(`cause: ${cause.text}`),
       span(agoText(scene.nowMs, promotedMs), 'dim'),
