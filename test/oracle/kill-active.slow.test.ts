@@ -54,13 +54,18 @@ test('the outage does not include the time that a client waits for an unreachabl
     { shape: { ...DEFAULT_SHAPE, nameNodes: 3, dedicated: true } },
   ));
 
-test('a second round waits until the restarted NameNode has left safe mode, and says so', () =>
-  inLab(async ({ arena }) => {
-    const seen = await witnessedKill(arena, { rounds: 2 });
-    expect(seen.passed).toBe(true);
-    expect(seen.said.join('\n')).toMatch(/round 2\/2: waiting: .*safe mode.*dfs.namenode.safemode.extension/);
-    expect(witnessOutageMs(seen)).toBeLessThan(5000);
-  }));
+test.each([2, 3])('with %i NameNodes, a second round waits for the end of safe mode, and says so', (nameNodes) =>
+  inCase(
+    1,
+    async ({ arena }) => {
+      const seen = await witnessedKill(arena, { rounds: 2 });
+      expect(seen.passed).toBe(true);
+      expect(seen.said.join('\n')).toMatch(/round 2\/2: waiting: .*safe mode.*dfs.namenode.safemode.extension/);
+      expect(witnessOutageMs(seen)).toBeLessThan(5000);
+    },
+    { shape: { ...DEFAULT_SHAPE, nameNodes } },
+  ),
+);
 
 test('rounds that could not begin prevent a pass', () =>
   inLab(async ({ arena }) => {

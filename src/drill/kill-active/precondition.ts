@@ -5,7 +5,7 @@ import { durationText } from '../../base/duration.js';
 import { assert, LabError } from '../../base/errors.js';
 import { rolesOf, type ClusterState, type RoleState } from '../../observe/cluster-state.js';
 import { majorityOf } from '../../readiness/quorum.js';
-import type { Readiness, ReadinessFinding, Remedy } from '../../readiness/readiness.js';
+import type { FindingId, Readiness, ReadinessFinding, Remedy } from '../../readiness/readiness.js';
 import { waitForReadiness } from '../../readiness/wait.js';
 import { TARGETS, type KillTarget, type RoundPlan } from './plan.js';
 
@@ -112,10 +112,14 @@ function obstaclesTo(target: KillTarget, assessed: Assessed, victims: readonly R
   ];
 }
 
+/** These matter even beside a standby that is ready, because the one that is starting may win the election. */
+const STARTING_STANDBY: readonly FindingId[] = ['no-standby', 'standby-safe-mode', 'standby-zkfc', 'no-datanode'];
+
 function prevents(target: KillTarget, { id, severity, blocksWrites, transient }: ReadinessFinding): boolean {
   if (blocksWrites || id === 'two-actives') return true;
   // The active is about to change.
   if (id === 'lock-mismatch') return transient;
+  if (transient && STARTING_STANDBY.includes(id)) return TARGETS[target].failsOver;
   if (severity !== 'not-ready' || id === 'manual-failover') return false;
   // A NameNode that outlives its ZKFC steps down on request.
   if (id === 'fencing' && target === 'zkfc') return false;

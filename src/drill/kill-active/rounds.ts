@@ -93,14 +93,15 @@ export async function runKillRounds(arena: Arena, options: RoundsOptions): Promi
     } catch (cause) {
       signal?.throwIfAborted();
       if (rounds.length === 0 || !(cause instanceof LabError)) throw cause;
-      error = new LabError(cause.code, label + cause.message, { remedy: cause.remedy ?? REMEDY, cause });
+      error = new LabError(cause.code, label + cause.message, { remedy: cause.remedy ?? remedyOf(options), cause });
     }
     signal?.throwIfAborted();
   }
   return { passed: error === undefined && rounds.every(({ result }) => result.passed), rounds, error };
 }
 
-const REMEDY = 'See `halab check` and `halab logs`.';
+const remedyOf = ({ commandLine }: RoundsOptions): string =>
+  `See \`${commandLine('check')}\` and \`${commandLine('logs')}\`.`;
 
 async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, options: RoundsOptions): Promise<Round> {
   const { limitMs, profile, source, repeat, user, say } = options;
@@ -150,7 +151,7 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
   await recording?.finish(run);
   await recording?.close();
   if (killed.length === 0 || client === undefined)
-    throw refusal ?? new LabError('NOT_READY', `nothing was killed: ${run.error}`, { remedy: REMEDY });
+    throw refusal ?? new LabError('NOT_READY', `nothing was killed: ${run.error}`, { remedy: remedyOf(options) });
   return {
     run: { ...run, client },
     result: resultOf(run, client, plan, killed),
@@ -181,18 +182,17 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, killed: r
   };
 }
 
-function errorOf(
-  run: RunResult,
-  { resumed }: RoundSupervisor,
-  { target, limitMs }: RoundsOptions,
-): LabError | undefined {
+function errorOf(run: RunResult, { resumed }: RoundSupervisor, options: RoundsOptions): LabError | undefined {
+  const { target, limitMs } = options;
   const broken = run.error ?? run.steps.find(({ error }) => error !== undefined)?.error;
-  if (broken !== undefined) return new LabError('NOT_READY', broken, { remedy: REMEDY });
+  if (broken !== undefined) return new LabError('NOT_READY', broken, { remedy: remedyOf(options) });
   const which = TARGETS[target].failsOver ? 'no other NameNode' : 'no NameNode';
   if (!resumed)
     return new LabError('NO_TAKEOVER', `${which} acknowledged a write within ${durationText(limitMs)}`, {
-      remedy: REMEDY,
+      remedy: remedyOf(options),
     });
   const failed = run.expectations.find(({ held }) => !held);
-  return failed && new LabError('NOT_READY', `expected that ${failed.text}: ${failed.detail}`, { remedy: REMEDY });
+  return (
+    failed && new LabError('NOT_READY', `expected that ${failed.text}: ${failed.detail}`, { remedy: remedyOf(options) })
+  );
 }
