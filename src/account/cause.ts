@@ -36,8 +36,8 @@ export function threatOf(account: Account): Disturbance | undefined {
 }
 
 export function causeOf(account: Account, symptom: Symptom): Cause {
-  const { text, atMs, step, isSymptom } = findCause(account, symptom) ?? { ...symptom, isSymptom: true };
-  return { text, atMs, step, isSymptom };
+  const { text, atMs, effectMs, step, isSymptom } = findCause(account, symptom) ?? { ...symptom, isSymptom: true };
+  return { text, atMs, effectMs, step, isSymptom };
 }
 
 function findCause(account: Account, symptom: Symptom): Cause | undefined {
@@ -58,8 +58,14 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   return injection?.isSeen !== true && isNear ? step : suspect;
 }
 
-const isDemotingHold = ({ fault }: Disturbance): boolean =>
-  fault?.fault.type === 'hold' && ['no-active', 'startup', 'lost-reply'].includes(fault.fault.state);
+/** A hold that takes a NameNode out of the active state. `lost-reply` does so at the active's next write. */
+export function demotingHold(account: Account, nameNode: Member): Disturbance | undefined {
+  const states = ['no-active', 'startup', ...(nameNode.id === account.active ? ['lost-reply'] : [])];
+  return inForce(account).findLast(
+    (each) =>
+      each.fault?.fault.type === 'hold' && states.includes(each.fault.fault.state) && affectsRole(each, nameNode),
+  );
+}
 
 /** The disturbance that took the journal's majority away. Its text also names the earlier losses. */
 function journalBlocker(account: Account, active: Member): Disturbance | undefined {
@@ -90,7 +96,10 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
     inForce(account).findLast(matches) ?? recent.findLast(matches);
   if (of === 'health') return latest((each) => isOnPath(each, zkfc, [active]));
   if (of === 'abort') return latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]));
-  if (of === 'request') return inForce(account).findLast((each) => isDemotingHold(each) && affectsRole(each, active));
+  if (of === 'request') {
+    const hold = demotingHold(account, active);
+    return hold && { ...hold, effectMs: atMs };
+  }
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
     tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??

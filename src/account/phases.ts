@@ -11,7 +11,7 @@ import { book } from './waits.js';
 
 /** A takeover that began with `cause`, with the waits since then. */
 export function takeoverFrom(account: Account, cause: Cause): Takeover {
-  const takeover = newTakeover(account.active, cause, Math.max(cause.atMs, account.settledMs));
+  const takeover = newTakeover(account.active, cause, Math.max(cause.effectMs ?? cause.atMs, account.settledMs));
   return { ...takeover, ledger: account.spans.reduce(withSpan, takeover.ledger) };
 }
 

@@ -1,7 +1,7 @@
 /** The present moment of an account: the failover that is running, and what the nameservice is waiting for. */
 import { awaitedText } from '../base/event-text.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
-import { threatOf } from './cause.js';
+import { demotingHold, threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
 import { heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
@@ -44,10 +44,14 @@ function canProceed(account: Account, takeover: Takeover): boolean {
   if (!account.isAutomatic) return takeover.to !== undefined && !isHalted(disturbances, takeover.to);
   return (
     hasQuorum(account) &&
-    membersOf(account, 'namenode').some(
-      ({ id, zkfc }) =>
-        !isHalted(disturbances, id) && !factsOf(account, zkfc).hasLeft && heartbeatBlocker(account, zkfc) === undefined,
-    )
+    membersOf(account, 'namenode')
+      .filter((nameNode) => demotingHold(account, nameNode) === undefined)
+      .some(
+        ({ id, zkfc }) =>
+          !isHalted(disturbances, id) &&
+          !factsOf(account, zkfc).hasLeft &&
+          heartbeatBlocker(account, zkfc) === undefined,
+      )
   );
 }
 

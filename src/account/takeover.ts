@@ -6,6 +6,8 @@ export interface Cause {
   /** Such as `nn1 killed` or `m1 lost power`. */
   readonly text: string;
   readonly atMs: number;
+  /** When it took effect, if it lay dormant until then. */
+  readonly effectMs?: number | undefined;
   /** The step of a drill or campaign that injected it. */
   readonly step?: string | undefined;
   /** No fault is known, and `text` describes the first symptom. */

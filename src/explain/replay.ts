@@ -112,7 +112,7 @@ function faultEntries({ trigger, from, pauseMs }: Incident, wallMs: number): rea
 
 function promotionOf({ to, endMs }: Incident): readonly StampedEvent[] {
   if (to === null || endMs === null) return [];
-  return [{ type: 'StepLogged', step: 'BecameActive', text: 'The NameNode became active.', role: to, wallMs: endMs }];
+  return [{ type: 'StepLogged', step: 'BecameActive', text: 'The NameNode became ACTIVE.', role: to, wallMs: endMs }];
 }
 
 const STATE_AFTER: Readonly<Partial<Record<LoggedStep, string>>> = {

@@ -147,9 +147,10 @@ function* checkCause(run, failover, stated, spans, isOfFirstStep) {
     id === zkfcOf(from) ||
     (kind === 'journalnode' && logged(from, /quorum/)) ||
     (kind === 'zookeeper' && logged(zkfcOf(from), /Session (disconnected|expired)/));
+  const isRequest =
+    stated.includes('-transitionToActive') || (stated.includes('-failover') && logged(zkfcOf(from), /to cede active/));
   const isDecoy = /clock|getServiceState/.test(stated);
-  if (isDecoy || !(hit.some(isRelevant) || stated.includes('-transitionToActive')))
-    yield `cause: "${stated}" did not affect ${from}`;
+  if (isDecoy || !(hit.some(isRelevant) || isRequest)) yield `cause: "${stated}" did not affect ${from}`;
 }
 
 function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {

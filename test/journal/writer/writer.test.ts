@@ -205,6 +205,7 @@ describe('giving up', () => {
     expect(say(effects)).toContain('failed FENCED');
     expect(state.failure!.message).toContain('Got too many exceptions to achieve quorum size 2/3');
     expect(state.failure!.message).toContain("jn2:8485: IPC's epoch 1 is less than the last promised epoch 2");
+    expect(state.failure!.message).not.toContain('successful');
   });
 
   it('loses the quorum after the time-out, and names the time', () => {
@@ -214,7 +215,7 @@ describe('giving up', () => {
     expect(state.pass('write', 20_099)).toBe(20_100);
     expect(state.failure).toBeUndefined();
     state.pass('write', 20_100);
-    expect(state.failure!.message).toContain('Timed out waiting 20000ms for a quorum of nodes to respond');
+    expect(state.failure!.message).toBe('Timed out waiting 20000ms for a quorum of nodes to respond.');
   });
 
   it('does not take a pause of its own process for a silence of the nodes', () => {
