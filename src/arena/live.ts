@@ -78,7 +78,7 @@ export async function openLiveArena(whole: Lab, nameservice?: string): Promise<A
     parties: (targets) => resolveParties(map, targets, (timeoutMs) => observe({ timeoutMs })),
 
     async start(roles) {
-      await startRoles(lab, planned(roles));
+      await startRoles(whole, planned(roles));
     },
     async stop(roles) {
       await underLabLock(lab, {}, () => stopRoles(lab, planned(roles)));
