@@ -57,7 +57,7 @@ function* checkServe({ truth }, { to, writeAcknowledged }, spans, promotion, nex
   const serve = spans.find(({ phase }) => phase === 'serve');
   const ofNew = (facts, toMs) => between(facts, promotion.atMs, toMs).filter(({ role }) => role === to);
   if ((serve !== undefined) !== writeAcknowledged) yield 'serve: writeAcknowledged contradicts the phases';
-  if (serve && !ofNew(truth.edits, serve.toMs).some(({ path }) => path.startsWith('/drill')))
+  if (serve && !ofNew(truth.served, serve.toMs).some(({ path }) => path.startsWith('/drill')))
     yield `serve: ${to} acknowledged no write`;
   const earlier = ofNew(truth.writes, serve?.toMs ?? nextMs);
   if (earlier.length > CLIENT_LAG_MS / WRITE_EVERY_MS) yield `serve: ${to} had acknowledged ${earlier.length} writes`;

@@ -96,6 +96,8 @@ function watch({ world }, truth) {
     },
     onTrace: (trace) => {
       if (trace.type === 'MutationAcknowledged') add(truth.edits, trace);
+      // This includes the retry of a write that the old active had already committed, which needs no new edit.
+      if (trace.type === 'MutationServed') add(truth.served, trace);
       const isUnlock = trace.type === 'EphemeralDeleted' && trace.path.endsWith('ActiveStandbyElectorLock');
       if (isUnlock && !truth.unlocks.some(({ session }) => session === trace.session)) add(truth.unlocks, trace);
     },
@@ -129,7 +131,18 @@ function startWriters(arena, truth) {
 
 /** `runDrill` is the product's, or a mutant's. */
 export async function runCase(seed, runDrill, options) {
-  const lists = ['connects', 'commands', 'logs', 'ends', 'faults', 'promotions', 'edits', 'unlocks', 'writes'];
+  const lists = [
+    'connects',
+    'commands',
+    'logs',
+    'ends',
+    'faults',
+    'promotions',
+    'edits',
+    'served',
+    'unlocks',
+    'writes',
+  ];
   const truth = { ...Object.fromEntries(lists.map((name) => [name, []])), nowMs: () => 0 };
   const { launch } = Machine.prototype;
   const spy = vi.spyOn(Machine.prototype, 'launch').mockImplementation(function (id, main) {
