@@ -7,6 +7,7 @@ import type { Expectations } from './expectations.js';
 import type { Story } from './story.js';
 
 import type { Clients } from './workload.js';
+import { failoverTimeText } from '../../report/outcome.js';
 
 interface Facts {
   readonly drill: Drill;
@@ -57,10 +58,7 @@ function judge(claim: Claim, openedMs: number, facts: Facts): readonly [held: bo
       if (first === undefined) return [false, 'no failover occurred'];
       const length = claim.phase === 'total' ? first.times.totalMs : first.times.phases[claim.phase];
       if (length === undefined) return [false, 'the phase was not recorded'];
-      // Without an HDFS writer, a failover ends with the promotion.
-      if (claim.phase === 'total' && first.writeAcknowledged === false && facts.drill.workload.hdfs !== undefined)
-        return [fitsOpen(length, claim.rangeMs), `${first.to} became active but acknowledged no write`];
-      return [fits(length, claim.rangeMs), durationText(length)];
+      return [fits(length, claim.rangeMs), claim.phase === 'total' ? failoverTimeText(first) : durationText(length)];
     }
     default:
       return undefined;

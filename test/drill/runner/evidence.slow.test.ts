@@ -37,10 +37,12 @@ test('a new active in safe mode leaves the outage open, in every output', async 
       { outage: { atMost: '1h' } },
       { outage: { atLeast: '1s' } },
       { outage: { atLeast: '1h' } },
+      { phase: { atMost: '1h' }, of: 'serve' },
       { phase: { atMost: '1h' } },
     ],
   });
-  expect(passes(result)).toEqual([true, false, true, false, false]);
+  expect(passes(result)).toEqual([true, false, true, false, false, true]);
+  expect(result.expectations.at(-1).detail).toContain('until active, no write acknowledged');
   expect(result).toMatchObject({ verdict: 'failed', client: { outageOpen: true, readBack: true } });
   const [{ to }] = result.failovers;
   expect(result.writableAfterHealing).toBe(to);

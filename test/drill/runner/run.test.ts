@@ -67,7 +67,7 @@ test('an event in its time', async () => {
   expect(result.steps).toMatchObject([{ text: 'kill active at 2 s', begunMs: 2000, line: 6 }]);
   expect(result.expectations.map(({ held, detail }) => [held, detail])).toEqual([
     [true, 'after 1.2 s, on nn2'],
-    [true, '1.2 s'],
+    [true, '1.2 s until active, no write acknowledged'],
     [true, '100 ms'],
   ]);
   expect(result.failovers).toMatchObject([
