@@ -146,7 +146,8 @@ function* checkCause(run, failover, stated, spans, isOfFirstStep) {
     id === from ||
     id === zkfcOf(from) ||
     (kind === 'journalnode' && logged(from, /quorum/)) ||
-    (kind === 'zookeeper' && logged(zkfcOf(from), /Session (disconnected|expired)/));
+    (kind === 'zookeeper' &&
+      (logged(zkfcOf(from), /Session (disconnected|expired)/) || logged(id, /^Expiring session/)));
   const isRequest =
     stated.includes('-transitionToActive') || (stated.includes('-failover') && logged(zkfcOf(from), /to cede active/));
   const isDecoy = /clock|getServiceState/.test(stated);

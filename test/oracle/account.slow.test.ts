@@ -21,6 +21,7 @@ test('no statement about a failover is false', { timeout: 240_000 + seeds.length
     const found = [...complaintsAbout(run, account)];
     const faults = [...run.background, ...run.result.steps.map(({ text }) => text)];
     if (found.length > 0) complaints.push(`seed ${seed}: ${found.join('; ')} [${faults.join('; ')}]`);
+    // A long run shows each complaint at once.
     if (found.length > 0) console.error(complaints.at(-1));
     failovers.push(...run.result.failovers);
   }
