@@ -1,4 +1,4 @@
-/** The real states of a simulated lab, from its processes, role objects, logs and writes. It reads no event and no probe. */
+/** The real states of a simulated lab, from its processes, role objects, logs, traces and writes. */
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { FailoverProxyShell, HADOOP_CLIENT } from '../../src/hdfs-client/failover-proxy-shell.js';
 import { sleep } from '../../src/host/host.js';
@@ -17,7 +17,7 @@ export class Truth {
   #writes = 0;
 
   onLog({ role, text }) {
-    if (/^Checking for any old active|^Trying (to make .* active|method)|winning of election/.test(text)) this.steps++;
+    if (/^Checking for any old active|^Trying (to make .* active|method)|^Couldn't make|winning of election/.test(text)) this.steps++;
     if (text.includes('Beginning Service Fencing')) this.fencing.add(role);
     if (/Fencing successful|Unable to fence/.test(text)) this.fencing.delete(role);
     if (text.includes('Safe mode is OFF')) this.#changed.push(role);

@@ -116,7 +116,7 @@ async function judgeWrites({ arena, screen, truth, claimsIn, pass }) {
   }
 }
 
-/** With no further fault, a failover that is shown as running takes another step, and one shown as impossible does not. */
+/** With no further fault, a running failover takes another step, and one that is not under way does not. */
 async function judgeProgress({ arena, screen, truth, claimsIn, pass }) {
   const text = screen.text({ size: SIZE });
   const claim = claimsIn(text);
