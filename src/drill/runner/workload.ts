@@ -150,8 +150,15 @@ export class Clients {
   /** Tests whether each writer is served now. Without this evidence, its outage is open. */
   async confirm(): Promise<void> {
     if (this.#begunMs === undefined) return;
+    const sinceMs = this.#arena.clock.wallMs();
     const tests = [...this.#evidence].map(async ([writer, evidence]) => {
-      if (await evidence.isServed()) this.#served.add(writer);
+      // A direct write shows that the service is back while the client is still trying an unreachable NameNode.
+      const isServed =
+        (await evidence.isServed()) ||
+        (writer === 'hdfs' &&
+          this.#measuresService &&
+          this.acknowledged.some(({ issuedAtMs }) => issuedAtMs > sinceMs));
+      if (isServed) this.#served.add(writer);
     });
     this.stir();
     await Promise.all(tests);
