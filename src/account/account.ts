@@ -176,6 +176,8 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return role === activeZkfcOf(account)
         ? begin(account, { of: 'request', text: 'graceful failover', atMs })
         : account;
+    case 'ReplyLost':
+      return withFacts(account, role, { hasLostReply: true });
     case 'ElectionJoined':
       return withFacts(account, role, { hasLeft: false, joinedMs: atMs });
     case 'ElectionLeft':

@@ -60,7 +60,7 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
 
 /** A hold that takes a NameNode out of the active state. `lost-reply` does so at the active's next write. */
 export function demotingHold(account: Account, nameNode: Member): Disturbance | undefined {
-  const states = ['no-active', 'startup', ...(nameNode.id === account.active ? ['lost-reply'] : [])];
+  const states = ['no-active', 'startup', ...(account.facts.get(nameNode.id)?.hasLostReply ? ['lost-reply'] : [])];
   return inForce(account).findLast(
     (each) =>
       each.fault?.fault.type === 'hold' && states.includes(each.fault.fault.state) && affectsRole(each, nameNode),

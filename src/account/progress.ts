@@ -4,8 +4,8 @@ import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { demotingHold, threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
-import { factsOf, membersOf, type Account } from './state.js';
+import { canWrite, heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf, reaches } from './reach.js';
+import { factsOf, memberOf, membersOf, type Account, type Member } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
@@ -35,8 +35,16 @@ export function progressOf(account: Account): Progress | undefined {
   return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: canProceed(account, takeover) };
 }
 
-const hasQuorum = (account: Account): boolean =>
-  membersOf(account, 'zookeeper').length === 0 || quorumOf(account).length > 0;
+/** A server that cannot log a transaction does not help to move the lock. */
+function hasQuorum(account: Account): boolean {
+  const disturbances = inForce(account);
+  const servers = membersOf(account, 'zookeeper');
+  const writers = servers.filter((server) => canWrite(disturbances, server));
+  const canLead = (server: Member): boolean =>
+    writers.includes(server) &&
+    2 * writers.filter((peer) => reaches(disturbances, server, peer)).length > servers.length;
+  return servers.length === 0 || quorumOf(account).some(canLead);
+}
 
 function canProceed(account: Account, takeover: Takeover): boolean {
   const disturbances = inForce(account);
@@ -46,12 +54,8 @@ function canProceed(account: Account, takeover: Takeover): boolean {
     hasQuorum(account) &&
     membersOf(account, 'namenode')
       .filter((nameNode) => demotingHold(account, nameNode) === undefined)
-      .some(
-        ({ id, zkfc }) =>
-          !isHalted(disturbances, id) &&
-          !factsOf(account, zkfc).hasLeft &&
-          heartbeatBlocker(account, zkfc) === undefined,
-      )
+      .filter((nameNode) => reaches(disturbances, memberOf(account, nameNode.zkfc) ?? nameNode, nameNode))
+      .some(({ zkfc }) => !factsOf(account, zkfc).hasLeft && heartbeatBlocker(account, zkfc) === undefined)
   );
 }
 

@@ -47,6 +47,8 @@ export interface RoleFacts {
   readonly isActive?: boolean;
   /** When a NameNode last entered safe mode. */
   readonly safeModeMs?: number;
+  /** A NameNode has discarded a reply under the hold `lost-reply`. */
+  readonly hasLostReply?: boolean;
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;
   readonly joinedMs?: number;

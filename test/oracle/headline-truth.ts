@@ -7,8 +7,8 @@ import { sleep } from '../../src/host/host.js';
 export class Truth {
   /** How often a ZKFC or a NameNode has logged a step of a takeover. */
   steps = 0;
-  /** The ZKFCs that are running their fencing methods. */
-  fencing = new Set();
+  /** The ZKFCs that are running their fencing methods, or waiting for a promotion. */
+  attempting = new Set();
   /** By NameNode: `standby` (which includes an observer), `active`, or `changing`. */
   #services = new Map();
   #epochs = new Map();
@@ -17,9 +17,10 @@ export class Truth {
   #writes = 0;
 
   onLog({ role, text }) {
-    if (/^Checking for any old active|^Trying (to make .* active|method)|^Couldn't make|winning of election/.test(text)) this.steps++;
-    if (text.includes('Beginning Service Fencing')) this.fencing.add(role);
-    if (/Fencing successful|Unable to fence/.test(text)) this.fencing.delete(role);
+    if (/^Checking for any old active|^Trying (to make .* active|method)|winning of election/.test(text)) this.steps++;
+    if (/Beginning Service Fencing|^Trying to make .* active/.test(text)) this.attempting.add(role);
+    if (/Fencing successful|Unable to fence|^Successfully transitioned|^Couldn't make/.test(text))
+      this.attempting.delete(role);
     if (text.includes('Safe mode is OFF')) this.#changed.push(role);
     if (text === 'Starting services required for standby state') this.#enter(role, 'standby');
     if (text.startsWith('Stopping services started for')) this.#enter(role, 'changing');
@@ -34,7 +35,7 @@ export class Truth {
   }
 
   onEnd({ role }) {
-    this.fencing.delete(role);
+    this.attempting.delete(role);
     if (this.#services.has(role)) this.#enter(role, 'changing');
   }
 

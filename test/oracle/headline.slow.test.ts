@@ -6,7 +6,9 @@ import { endRuns, mutated } from '../sim/compiled.js';
 import { DEFAULT_SHAPE, seedsOf } from './cases.js';
 import { judgeHeadlines } from './headline.js';
 
-const seeds = seedsOf(1, 30);
+/** Compound faults in which it is hard to tell whether a failover can proceed. */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [178, 5034, 5092, 5128, 5164, 5218, 5286, 5298];
+const seeds = [...seedsOf(1, 25), ...HARD_SEEDS];
 
 test('every statement is true', { timeout: 60_000 * seeds.length }, async () => {
   const counts = {};

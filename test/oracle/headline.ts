@@ -127,7 +127,7 @@ async function judgeProgress({ arena, screen, truth, claimsIn, pass }) {
   };
   screen.stopProbing();
   if (/ so far/.test(text))
-    claim('running failover', truth.fencing.size > 0 || (await stepsWithin(NEXT_STEP_MS)), 'no step followed');
+    claim('running failover', truth.attempting.size > 0 || (await stepsWithin(NEXT_STEP_MS)), 'no step followed');
   // An active that cannot commit starts a failover later, by aborting.
   else if (text.includes('No failover is under way') && !truth.roles(arena).some(({ state }) => state === 'active'))
     claim('no failover', !(await stepsWithin(NO_STEP_MS)), 'a step followed');
