@@ -45,6 +45,7 @@ test('the events of a take-over, in their order, and quickly', async () => {
   expect(await pair.transition('nn2', 'ACTIVE')).toBe(true);
   const own = events.filter(({ role, nowMs }) => role === 'nn2' && nowMs >= from);
   expect(own.map(({ type }) => type).filter((type) => type !== 'CheckpointSaved')).toEqual([
+    'PromotionStarted',
     'WriterEpochEstablished',
     'RecoveryDecided',
     'SegmentsRecovered',

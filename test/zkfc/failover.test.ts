@@ -127,6 +127,7 @@ describe('the active is lost', () => {
       'HealthChanged',
       'ElectionLeft',
       'LockLost',
+      'EphemeralsDeleted',
       'LockCreated',
       'FencingStarted',
       // First the request to become standby, then the fencing method.

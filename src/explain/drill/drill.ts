@@ -78,17 +78,13 @@ function windowMs({ timers, durationMs }: Incident, takesOver: boolean): number 
 }
 
 /** Expects only what the logs show. The duration may differ by 25 % or 2 s. */
-function takeover({ to, durationMs, obstacle }: Incident, within: string): readonly DrillItem[] {
+function takeover({ to, durationMs }: Incident, within: string): readonly DrillItem[] {
   if (to === null) return [];
   const active = { event: 'BecameActive', within };
   if (durationMs === null) return [active];
   const slackMs = Math.max(2000, durationMs / 4);
   const range = { atLeast: seconds(Math.max(0, durationMs - slackMs)), atMost: seconds(durationMs + slackMs) };
-  const because = `the real failover took ${seconds(durationMs)}`;
-  // The total of a failover ends with a write, which a NameNode in safe mode rejects.
-  return obstacle === 'safe-mode'
-    ? [{ ...active, within: range.atMost, because }]
-    : [active, { phase: range, because }];
+  return [active, { phase: range, because: `the real failover took ${seconds(durationMs)}` }];
 }
 
 function refuse(cause: Diagnosis): never {

@@ -87,7 +87,7 @@ describe('the leader', () => {
     expect(host.events.filter((event) => event.type === 'SessionExpired')).toEqual([]);
     await host.advance(6100);
     expect(host.events.filter((event) => event.type === 'SessionExpired')).toEqual([
-      { type: 'SessionExpired', session: 99n },
+      { type: 'SessionExpired', session: 99n, timeoutMs: 4000, tickMs: 2000 },
     ]);
     expect(server.adoptSession(99n, 4000, 3)).toBe(false);
     expect(server.view.stats.learnerRevalidations).toBe(1);

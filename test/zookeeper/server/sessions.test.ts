@@ -190,7 +190,7 @@ describe('the end', () => {
       expect(await watcher.events()).toEqual(['2 /e']);
       expect((await watcher.call(...exists('/e'))).err).toBe(ErrorCode.NONODE);
       expect(dying.wire.closedByServer).toBe(true);
-      expect(host.events).toContainEqual({ type: 'SessionExpired', session: sessionId });
+      expect(host.events).toContainEqual({ type: 'SessionExpired', timeoutMs: 4000, tickMs: 2000, session: sessionId });
       expect(host.traces).toContainEqual(expect.objectContaining({ type: 'SessionEndedAt', session: sessionId }));
       expect(host.traces).toContainEqual(
         expect.objectContaining({ type: 'EphemeralDeleted', path: '/e', session: sessionId }),
