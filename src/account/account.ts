@@ -136,7 +136,9 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
     case 'RoleLaunched':
       return withStepSeen(account);
     case 'RoleStarted':
-      return processRuns(account, role, atMs);
+      return processRuns({ ...account, voters: event.config?.zookeeper?.voters ?? account.voters }, role, atMs);
+    case 'EnsembleChanged':
+      return { ...account, voters: event.voters };
     default:
       return undefined;
   }

@@ -5,7 +5,7 @@ import { demotingHold, threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
 import { canWrite, heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf, reaches } from './reach.js';
-import { factsOf, memberOf, membersOf, type Account, type Member } from './state.js';
+import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
@@ -38,7 +38,7 @@ export function progressOf(account: Account): Progress | undefined {
 /** A server that cannot log a transaction does not help to move the lock. */
 function hasQuorum(account: Account): boolean {
   const disturbances = inForce(account);
-  const servers = membersOf(account, 'zookeeper');
+  const servers = votersOf(account);
   const writers = servers.filter((server) => canWrite(disturbances, server));
   const canLead = (server: Member): boolean =>
     writers.includes(server) &&

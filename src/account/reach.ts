@@ -8,7 +8,7 @@ import {
   SOUND_LINK,
   type Place,
 } from '../base/fault-policy.js';
-import { memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+import { memberOf, membersOf, votersOf, type Account, type Disturbance, type Member } from './state.js';
 
 export const placeOf = ({ id, host }: Member): Place => ({ role: id, host });
 
@@ -57,11 +57,11 @@ export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, k
 
 /** The ZooKeeper servers that run and reach a majority. */
 export function quorumOf(account: Account, disturbances: readonly Disturbance[] = inForce(account)): readonly Member[] {
-  const servers = membersOf(account, 'zookeeper');
-  return servers.filter(
+  const voters = votersOf(account);
+  return membersOf(account, 'zookeeper').filter(
     (server) =>
       !isHalted(disturbances, server.id) &&
-      2 * servers.filter((peer) => reaches(disturbances, server, peer)).length > servers.length,
+      2 * voters.filter((peer) => reaches(disturbances, server, peer)).length > voters.length,
   );
 }
 

@@ -1,7 +1,7 @@
 /** The account of a whole run, from evidence that was collected from several sources. */
 import type { ClusterMap } from '../base/cluster-map.js';
 import { isProgressEvent, type StampedEvent } from '../base/events.js';
-import type { ServiceState } from '../observe/cluster-state.js';
+import { rolesOf, type ClusterState } from '../observe/cluster-state.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
 import { foldEntry, foldObservation, foldWrite } from './account.js';
@@ -32,7 +32,7 @@ export const writeEvidence = ({ by, ackedAtMs }: Acknowledged): Evidence => ({ k
 export interface RunStart {
   readonly startedAtMs: number;
   /** The state in which the run began. */
-  readonly before?: Pick<ServiceState, 'active' | 'lockHolder'> | undefined;
+  readonly before?: (Pick<ClusterState, 'active' | 'lockHolder'> & Partial<ClusterState>) | undefined;
 }
 
 /** Evidence with equal times keeps its order. Of the time before the run, only faults and timers count. */
@@ -41,7 +41,10 @@ export function accountOfRun(
   { startedAtMs, before }: RunStart,
   evidence: readonly Evidence[],
 ): RunFailovers {
-  let account: Account = { ...newAccount(map), settledMs: startedAtMs };
+  const [voters] = rolesOf({ hosts: before?.hosts ?? [] }).flatMap(({ config }) =>
+    config?.zookeeper ? [config.zookeeper.voters] : [],
+  );
+  let account: Account = { ...newAccount(map), voters, settledMs: startedAtMs };
   if (before !== undefined) account = foldObservation(account, before);
   const zkfc = account.isAutomatic ? activeZkfcOf(account) : undefined;
   // A slow probe can miss the lock, which the active's ZKFC holds when a run begins.

@@ -5,7 +5,7 @@ import type { FaultInForce, Party } from '../base/fault.js';
 import type { Span } from './ledger.js';
 import type { Cause, Promoted, Takeover } from './takeover.js';
 
-export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports'> {
+export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports' | 'sid'> {
   /** A NameNode's ZKFC. */
   readonly zkfc?: string | undefined;
 }
@@ -77,6 +77,8 @@ export interface Account {
   /** The latest step. `isSeen` means that an event has shown its effect. */
   readonly injection?: (Injection & { readonly isSeen?: boolean }) | undefined;
   readonly timers: readonly RunningTimer[];
+  /** The ids of ZooKeeper's voting servers. Until they are known, every server counts. */
+  readonly voters?: readonly number[] | undefined;
   /** The latest waits, because a failover begins before its first symptom. */
   readonly spans: readonly Span[];
   /** The end of the previous failover. The next one cannot begin earlier. */
@@ -102,6 +104,11 @@ export const memberOf = ({ members }: Account, id: string | undefined): Member |
 
 export const membersOf = ({ members }: Account, kind: Member['kind']): readonly Member[] =>
   members.filter((member) => member.kind === kind);
+
+export const votersOf = (account: Account): readonly Member[] =>
+  membersOf(account, 'zookeeper').filter(
+    ({ sid }) => sid === undefined || !account.voters?.length || account.voters.includes(sid),
+  );
 
 export const activeZkfcOf = (account: Account): string | undefined => memberOf(account, account.active)?.zkfc;
 

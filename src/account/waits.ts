@@ -4,7 +4,7 @@ import type { TimerName } from '../base/events.js';
 import { CONNECT_RETRY_INTERVAL, isInTicks } from '../base/timer-keys.js';
 import { withSpan, type Span } from './ledger.js';
 import { inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
-import { activeZkfcOf, factsOf, membersOf, withFacts, withRunning, type Account, type RunningTimer } from './state.js';
+import { activeZkfcOf, factsOf, votersOf, withFacts, withRunning, type Account, type RunningTimer } from './state.js';
 import { isPast } from './takeover.js';
 
 const KEPT_SPANS = 16;
@@ -91,7 +91,7 @@ export function endTimer(account: Account, ended: RunningTimer, toMs: number, ha
 
 /** Notes when the ensemble has lost its leader. */
 export function checkEnsemble(account: Account, atMs: number): Account {
-  const servers = membersOf(account, 'zookeeper');
+  const servers = votersOf(account);
   const lost = servers.filter(({ id }) => factsOf(account, id).isLooking || isHalted(inForce(account), id));
   const isLeaderless = lost.length > 0 && 2 * lost.length >= servers.length;
   if (isLeaderless) return { ...account, leaderlessMs: account.leaderlessMs ?? atMs };

@@ -10,7 +10,7 @@ const hosts = [1, 2, 3].map((n) => ({
   name: `m${n}`,
   roles: Object.entries(KINDS)
     .slice(0, n === 3 ? 2 : 4)
-    .map(([prefix, kind]) => ({ id: prefix + n, kind, host: `m${n}`, ports: [] })),
+    .map(([prefix, kind]) => ({ id: prefix + n, kind, host: `m${n}`, ports: [], sid: n })),
 }));
 const START = foldObservation(newAccount({ nameservice: 'ns', automaticFailover: true, hosts }), {
   active: 'nn1',
@@ -142,4 +142,11 @@ test('a retry loop does not grow the account', () => {
   const size = ({ running, spans, timers }) => JSON.stringify([running, spans, timers]).length;
   expect(many.running.ledger.waits).toMatchObject([{ count: 400 }]);
   expect(size(many)).toBe(size(few));
+});
+
+test('ZooKeeper observers do not count towards the quorum', () => {
+  const withVoters = (voters) => event(0, 'zk1', 'RoleStarted', { config: { zookeeper: { voters } } });
+  const kills = [killed(10, 'zk2'), killed(10, 'zk3'), killed(20, 'nn1')];
+  expect(progressOf(after(withVoters([1]), ...kills)).isUnderWay).toBe(true);
+  expect(progressOf(after(withVoters([1, 2, 3]), ...kills)).isUnderWay).toBe(false);
 });
