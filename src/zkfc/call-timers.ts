@@ -10,7 +10,7 @@ import type { HaRpcConfig } from './config.js';
 
 type Phase = 'connecting' | 'open' | 'failed' | 'timedOut';
 
-export const isRpcTimeout = (outcome: unknown): boolean => hasCode(outcome, 'RPC_TIMEOUT');
+const isRpcTimeout = (outcome: unknown): boolean => hasCode(outcome, 'RPC_TIMEOUT');
 
 export class CallTimers {
   /** The RPC client must connect through this. */

@@ -11,7 +11,6 @@ import type { Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import { encodeActiveNodeInfo, targetOf } from './breadcrumb.js';
-import { isRpcTimeout } from './call-timers.js';
 import type { HaTarget, ZkfcConfig } from './config.js';
 import { runningConfigOf } from './running-config.js';
 import { ElectorShell } from './elector-shell.js';
@@ -177,8 +176,10 @@ export class ZKFailoverControllerShell implements RunningRole {
       case 'transitionToActive': {
         const patience = { timeoutMs: rpc.newActiveTimeoutMs, connectRetries: 1 };
         const wait = { target: local.nameNodeId, timeoutMs: patience.timeoutMs, key: ACTIVATION_TIMEOUT };
-        const outcome = this.#services.transitionToActive(local.address, 'REQUEST_BY_ZKFC', patience);
-        this.#transition(new TimerReport(this.#host, 'activation').during(wait, outcome, isRpcTimeout));
+        const call = (): Promise<void> => this.#services.transitionToActive(local.address, 'REQUEST_BY_ZKFC', patience);
+        this.#transition(
+          this.#services.timers.report(new TimerReport(this.#host, 'activation'), local.address, wait, call),
+        );
         break;
       }
       case 'transitionToStandby': {

@@ -112,8 +112,10 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
       return enter('fencing');
     case 'ActivationRequested':
       return enter('activating');
+    case 'TimerStarted':
+      return event.timer === 'activation' ? enter('activating') : undefined;
     case 'TimerEnded':
-      // If the activation failed, ActivationFailed follows at once.
+      // ActivationFailed follows at once if the activation failed, and TimerStarted if it is still connecting.
       return event.timer === 'activation' ? { ...enter('active'), failure: undefined } : undefined;
     case 'FencingFailed':
     case 'ActivationFailed':
