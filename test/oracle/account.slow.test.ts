@@ -10,7 +10,8 @@ import { ACCOUNT_MUTANTS } from './account-mutants.js';
 import { runCase } from './account-run.js';
 import { DEFAULT_SHAPE, seedsOf } from './cases.js';
 
-const seeds = seedsOf(1, 40);
+/** In 60316, a query runs while an earlier command causes the failover. */
+const seeds = [...seedsOf(1, 40), ...(process.env.ORACLE_SEEDS ? [] : [60316])];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 test('no statement about a failover is false', { timeout: 240_000 + seeds.length * 10_000 }, async () => {

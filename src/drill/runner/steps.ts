@@ -33,6 +33,9 @@ export interface StepsOptions {
   readonly onStrike: (text: string, met?: readonly Party[]) => void;
 }
 
+/** Queries and file operations are never the cause of a failover, even if one follows at once. */
+const CLIENT_COMMAND = /^(hdfs|hadoop) (dfs|fs|fsck|getconf|dfsadmin .*-report|haadmin .*-(get|checkHealth))(?!admin)/;
+
 export class Steps {
   readonly results: StepResult[] = [];
   /** Commands that ended otherwise than the drill says. */
@@ -190,7 +193,7 @@ export class Steps {
       case 'storm':
         return runStorm({ arena, storm: action, forMs: forMs!, onAction, onStrike });
       case 'run':
-        strikes();
+        if (!CLIENT_COMMAND.test(action.argv.join(' '))) strikes();
         onAction(actionText(action, names.expand), []);
         if (!action.background) return this.#run(action);
         this.#beside(
