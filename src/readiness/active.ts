@@ -70,11 +70,8 @@ export function noActive(
   const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
   const remedyOf = (): Remedy => {
     const holder = silent.find(({ id }) => id === cluster.service.lockHolder?.id);
-    const keepsLock =
-      holder?.state === 'running' &&
-      ensemble !== undefined &&
-      isUsable(controllerProblem(cluster, holder, ensemble, false));
-    const awaited = ensemble === undefined ? silent[0] : keepsLock ? holder : undefined;
+    // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
+    const awaited = ensemble === undefined ? silent[0] : holder?.state === 'running' ? holder : undefined;
     const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
     if (obstacle !== undefined) return obstacle.remedy;
     if (ensemble !== undefined || successor === undefined) return waitFor('for the failover');

@@ -49,7 +49,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     const service = assessService(new Cluster(map, state, name));
     successors.push(...service.successors.map(({ id }) => id));
     const unique = new Map(service.concerns.map((each) => [`${each.level} ${each.summary}`, each]));
-    for (const { id, level, remedy, blocksWrites = false, ...texts } of unique.values()) {
+    for (const { id, level, remedy, blocksWrites = false, keepsLock: _, ...texts } of unique.values()) {
       if (level === 'unknown' || level === 'unchecked')
         unverified.push({ id, nameservice: name, summary: texts.summary, decisive: level === 'unknown' });
       else

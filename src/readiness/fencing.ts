@@ -34,8 +34,11 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
   const stuck = `${zkfc.id} takes the lock but does not promote its NameNode.`;
   const mismatch = concernOf('breadcrumb-mismatch', [addressProblem(cluster, zkfc, target)], stuck);
   const request = linkProblem(cluster, zkfc, target, { isNew: true, looksUp: true });
-  // A former active that is still running needs no fencing if it obeys transitionToStandby.
-  if (mismatch.length > 0 || (cluster.active === undefined && target.answers && isUsable(request))) return mismatch;
+  // A former active that is running needs no fencing if it obeys transitionToStandby, unless a method already hangs.
+  const holder = cluster.role(cluster.service.lockHolder?.id);
+  const mayHang = holder !== undefined && cluster.zkfcOf(holder) === zkfc && config.fencing.some(isHanging);
+  const obeys = cluster.active === undefined && target.answers && isUsable(request) && !mayHang;
+  if (mismatch.length > 0 || obeys) return mismatch;
 
   const tried: (Problem | undefined)[] = [];
   for (const method of config.fencing) {
@@ -45,7 +48,11 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
   if (tried.length === 0) tried.push(problemOf(zkfc, 'failed', 'no method is configured', `${KEY} is empty.`, REVIEW));
   const deciding = limitingOf(tried, 1);
   if (!isUsable(deciding))
-    return concernOf('fencing', tried, stuck, { title: `${zkfc.id} cannot fence ${target.id}`, deciding });
+    return concernOf('fencing', tried, stuck, {
+      title: `${zkfc.id} cannot fence ${target.id}`,
+      deciding,
+      keepsLock: config.fencing.some(isHanging),
+    });
 
   const methods = config.fencing.slice(0, tried.length);
   const delays = tried.filter((_, index) => mayDelay(methods[index]));

@@ -26,6 +26,8 @@ export interface Concern {
   readonly consequence: string;
   readonly remedy: Remedy;
   readonly blocksWrites?: boolean;
+  /** A ZKFC that meets this never gives the lock up. */
+  readonly keepsLock?: boolean;
 }
 
 export const waitFor = (what: string): Remedy => ({ nextStep: `Wait ${what}.`, transient: true });
@@ -83,7 +85,7 @@ export function problemsText(problems: readonly Problem[]): string {
     .join('; ');
 }
 
-interface Meaning extends Partial<Pick<Concern, 'level' | 'blocksWrites'>> {
+interface Meaning extends Partial<Pick<Concern, 'level' | 'blocksWrites' | 'keepsLock'>> {
   /** Precedes the problems in the summary. */
   readonly title?: string;
   /** The problem that sets the level and the remedy. By default it is the worst one. */

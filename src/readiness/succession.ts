@@ -2,6 +2,7 @@
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { fencingConcerns } from './fencing.js';
+import { linkProblem } from './infrastructure.js';
 import { concernOf, isUsable, limitingOf, rankOf, unverified, type Concern } from './problem.js';
 import { absenceOf, candidateOf, type Candidate } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
@@ -32,7 +33,12 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     return { concerns: concernOf('no-standby', absences, 'No NameNode can take over.', meaning), successors: [] };
   }
   const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
-  const bestRank = Math.min(...candidates.map(rank));
+  // No other standby gets a turn while the lock's holder cannot finish its fencing.
+  const stuck = candidates.filter(
+    ({ nameNode, promotion }) =>
+      nameNode.id === cluster.service.lockHolder?.id && promotion.some(({ keepsLock }) => keepsLock),
+  );
+  const bestRank = Math.min(...(stuck.length > 0 ? stuck : candidates).map(rank));
   const best = candidates
     .filter((each) => rank(each) === bestRank)
     .sort((a, b) => Number(b.nameNode.answers) - Number(a.nameNode.answers));
@@ -40,12 +46,28 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     .filter((each) => !best.includes(each))
     .flatMap((rival) => {
       const mayWin = ensemble !== undefined && !rival.election.some(hasFailed);
-      return mayWin ? asRival(cluster, rival, best) : allOf(rival).map(asLostRedundancy);
+      if (mayWin) return asRival(cluster, rival, best);
+      return [
+        ...(mayWinBlindly(cluster, rival.nameNode) ? [mayWinInVain(rival.nameNode)] : []),
+        ...allOf(rival).map(asLostRedundancy),
+      ];
     });
   return {
     concerns: [...best.flatMap(allOf), ...rivals],
     successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
   };
+}
+
+const mayWinInVain = ({ id }: RoleState): Concern =>
+  unverified('no-standby', 'unknown', `${id} may win the election and then not serve`);
+
+/**
+ * A ZKFC that is cut off from its NameNode stays in the election until its health check times out. If it wins before
+ * then, it keeps the lock through 45 connection attempts.
+ */
+function mayWinBlindly(cluster: Cluster, nameNode: RoleState): boolean {
+  const zkfc = cluster.zkfcOf(nameNode);
+  return zkfc?.inElection === true && !isUsable(linkProblem(cluster, zkfc, nameNode));
 }
 
 /** A worse standby that may win the election before a better one does. */
@@ -60,9 +82,7 @@ function asRival(cluster: Cluster, rival: Candidate, best: readonly Candidate[])
     return zkfc?.answers ? fencingConcerns(cluster, zkfc, nameNode).filter((concern) => !isUsable(concern)) : [];
   });
   return [
-    ...(mayNotServe
-      ? [unverified('no-standby', 'unknown', `${nameNode.id} may win the election and then not serve`)]
-      : []),
+    ...(mayNotServe ? [mayWinInVain(nameNode)] : []),
     ...fences.map((concern): Concern => ({ ...concern, level: 'unknown' })),
     ...allOf(rival).map(asLostRedundancy),
   ];

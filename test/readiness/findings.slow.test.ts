@@ -24,6 +24,7 @@ async function moveBreadcrumb(arena) {
 /** The finding, the steps that cause it while nn1 is active, the verdict's line, and changes to the default cluster. */
 const CASES = [
   ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active; zkfc2 is down; nn1 is down'],
+  ['no-active', [cut('nn1', '*')], 'not ready: no active NameNode answers'],
   ['no-active', ['pause nn1'], 'not ready: no active NameNode answers'],
   ['no-active', ['kill nn1'], 'not ready: no NameNode is active; failover is manual', MANUAL],
   [
@@ -41,6 +42,7 @@ const CASES = [
   ['manual-failover', [], 'not ready: failover is manual', MANUAL],
   ['no-standby', ['kill nn2'], 'not ready: no standby (nn2 is down)'],
   ['no-standby', ['power m2'], 'not ready: no standby (nn2 is down)'],
+  ['no-standby', [cut('nn3', '*')], 'unknown: nn3 may win the election and then not serve', { nameNodes: 3 }],
   ['no-standby', ['kill nn3'], 'at risk: nn3 is down', { nameNodes: 3 }],
   [
     'no-standby',
@@ -91,6 +93,12 @@ const CASES = [
     ['power m1', 20_000],
     'not ready: no NameNode is active; zkfc2 cannot fence nn1 (m1 has no power); nn1 is down',
     fencing('sshfence'),
+  ],
+  [
+    'fencing',
+    ['kill nn1', 5000, 'start nn1', 45_000],
+    'not ready: no NameNode is active; zkfc2 cannot fence nn1 (the fencing command hangs)',
+    fencing('shell(sleep infinity)'),
   ],
   ['fencing-needs-host', [], 'at risk: sshfence needs m1 to be up', fencing('sshfence')],
   ['no-datanode', ['kill datanode'], 'not ready: too few DataNodes (dn1, dn2, dn3 are down)'],
