@@ -3,7 +3,7 @@ import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { holdProblem } from './infrastructure.js';
+import { CLIENTS, holdProblem, linkProblem } from './infrastructure.js';
 import {
   act,
   concernOf,
@@ -59,19 +59,25 @@ export function noActive(
   ensemble: Ensemble | undefined,
   successor: RoleState | undefined,
   blocker: Concern | undefined,
-): Concern {
+): readonly Concern[] {
   const nameNodes = cluster.ofKind('namenode');
   const absences = nameNodes.flatMap((each) => absenceOf(cluster, each) ?? []);
   const unknown = absences.filter(({ level }) => level === 'unknown');
-  if (unknown.length > 0) return unverified('no-active', 'unknown', problemsText(unknown));
+  if (unknown.length > 0) return [unverified('no-active', 'unknown', problemsText(unknown))];
   // A process that is paused or cut off may still consider itself active.
   const silent = nameNodes.filter(({ answers, state }) => !answers && state !== 'dead' && state !== 'stopped');
   const standbys = nameNodes.filter(({ id }) => !absences.some(({ role }) => role === id));
   const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
+  const { lockHolder, electionUnreadable } = cluster.service;
+  const holder = silent.find(({ id }) => id === lockHolder?.id);
   const remedyOf = (): Remedy => {
-    const holder = silent.find(({ id }) => id === cluster.service.lockHolder?.id);
     // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
-    const awaited = ensemble === undefined ? silent[0] : holder?.state === 'running' ? holder : undefined;
+    const awaited =
+      ensemble === undefined || electionUnreadable !== undefined
+        ? silent[0]
+        : holder?.state === 'running'
+          ? holder
+          : undefined;
     const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
     if (obstacle !== undefined) return obstacle.remedy;
     if (ensemble !== undefined || successor === undefined) return waitFor('for the failover');
@@ -82,7 +88,7 @@ export function noActive(
       cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`),
     );
   };
-  return {
+  const concern: Concern = {
     id: 'no-active',
     level: 'failed',
     roles: nameNodes.map(({ id }) => id),
@@ -92,10 +98,18 @@ export function noActive(
     remedy: remedyOf(),
     blocksWrites: true,
   };
+  if (holder === undefined || blocker !== undefined) return [concern];
+  const isPaused = holder.state === 'paused';
+  if (!isPaused && isUsable(linkProblem(cluster, CLIENTS, holder))) return [concern];
+  // Nothing is known to prevent a takeover from it, but what it has written cannot be checked.
+  return [
+    { ...concern, level: 'degraded' },
+    unverified('edits-gap', 'unknown', `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`),
+  ];
 }
 
 function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): readonly Concern[] {
-  if (!ensemble.concerns.every(isUsable)) return [];
+  if (!ensemble.hasLeader) return [];
   const { lockHolder, electionUnreadable } = cluster.service;
   if (electionUnreadable !== undefined)
     return [unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`)];
@@ -104,7 +118,14 @@ function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): 
     const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
     const remedy = control?.level === 'failed' ? control.remedy : waitFor('for the election to settle');
     const problem = problemOf(active, 'degraded', '{} is active without the lock', evidence, remedy);
-    return concernOf('lock-mismatch', [problem], 'A ZKFC that holds the lock tries to promote its own NameNode.');
+    const concerns = concernOf(
+      'lock-mismatch',
+      [problem],
+      'A ZKFC that holds the lock tries to promote its own NameNode.',
+    );
+    if (lockHolder === undefined || lockHolder.id !== cluster.service.breadcrumb) return concerns;
+    // Its outcome also depends on faults that have ended since it began.
+    return [...concerns, unverified('lock-mismatch', 'unknown', `the promotion of ${lockHolder.id} has already begun`)];
   }
   if (control?.level === 'unknown' && isUnreported(cluster.zkfcOf(active)))
     return concernOf('slow-detection', [control], '');

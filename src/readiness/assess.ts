@@ -93,7 +93,7 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
       ? activeConcerns(cluster, active, ensemble)
       : actives.length > 1
         ? twoActives(cluster)
-        : [noActive(cluster, ensemble, successors[0], blocker)];
+        : noActive(cluster, ensemble, successors[0], blocker);
   return {
     concerns: [...role, ...obstacles, ...(hasHa && ensemble === undefined ? [MANUAL_FAILOVER] : [])],
     successors,

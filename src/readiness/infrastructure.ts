@@ -109,16 +109,23 @@ export function linkProblem(
   const lossOf = (faults: readonly FaultInForce[]): number => Math.max(...both(faults).map(({ loss }) => loss));
   const by = (level: Level, phrase: string, applies: (one: readonly [FaultInForce]) => boolean): Problem | undefined =>
     byFaults(cluster, applies, to, level, `${from.id} ${phrase}`);
-  const unlessConnected = isNew ? 'failed' : 'unknown';
+  const refuses = (one: readonly FaultInForce[]): boolean => ports.some((port) => isRefused(one, a, b, port));
+  const mayBeConnected = ([fault]: readonly [FaultInForce]): boolean =>
+    !isNew && predates(from, fault) && predates(to, fault);
   return worstOf(
     by('failed', 'cannot reach {}', (one) => both(one).some(({ cut }) => cut)),
-    by(unlessConnected, 'cannot open connections to {}', (one) => ports.some((port) => isRefused(one, a, b, port))),
+    by('failed', 'cannot open connections to {}', (one) => refuses(one) && !mayBeConnected(one)),
+    by('unknown', 'cannot open connections to {}', refuses),
     by('failed', 'cannot resolve the host of {}', (one) => !predates(from, one[0]) && isUnresolved(one, a, neighbours)),
-    by(unlessConnected, 'cannot resolve the host of {}', (one) => looksUp && isUnresolved(one, a, neighbours)),
+    by(
+      isNew ? 'failed' : 'unknown',
+      'cannot resolve the host of {}',
+      (one) => looksUp && isUnresolved(one, a, neighbours),
+    ),
     by(
       'unknown',
       'may have half-open connections to {}',
-      (one) => !isNew && predates(from, one[0]) && predates(to, one[0]) && silencing(one, a, b).length > 0,
+      (one) => mayBeConnected(one) && silencing(one, a, b).length > 0,
     ),
     by(
       lossOf(cluster.faults) > TOLERATED_LOSS ? 'unknown' : 'degraded',
@@ -148,7 +155,8 @@ export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number
       cluster,
       (one) => stateUnder(one).failure !== undefined || stateUnder(one).failingSync,
       role,
-      'failed',
+      // A DataNode syncs a block only if the client or dfs.datanode.synconclose asks for it.
+      role.kind === 'datanode' && stateUnder(cluster.faults).failure === undefined ? 'unknown' : 'failed',
       '{} cannot write to disk',
     ),
     byFaults(

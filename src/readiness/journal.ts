@@ -148,6 +148,9 @@ function gapConcerns({ active }: Cluster, standby: RoleState, nodes: readonly Ro
   while (next < open) {
     const found = segments.find(({ firstTxid, lastTxid }) => BigInt(firstTxid) <= next && next <= BigInt(lastTxid));
     if (found === undefined) {
+      // The active reports its new segment before the JournalNodes have finalized the previous one.
+      if (!nodes.some(({ txid = '0' }) => BigInt(txid) >= open))
+        return [unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`)];
       const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
       const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
       // With in-progress tailing, the JournalNodes may still serve the edits from memory.

@@ -33,11 +33,12 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     return { concerns: concernOf('no-standby', absences, 'No NameNode can take over.', meaning), successors: [] };
   }
   const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
-  // No other standby gets a turn while the lock's holder cannot finish its fencing.
-  const stuck = candidates.filter(
-    ({ nameNode, promotion }) =>
-      nameNode.id === cluster.service.lockHolder?.id && promotion.some(({ keepsLock }) => keepsLock),
-  );
+  const isHolder = ({ id }: RoleState): boolean => id === cluster.service.lockHolder?.id;
+  // No other standby gets a turn while the lock's holder can finish neither its fencing nor its promotion.
+  const stuck = candidates.filter(({ nameNode, promotion }) => {
+    const cannotPromote = cluster.actives.length === 0 && nameNode.answers && mayWinBlindly(cluster, nameNode);
+    return isHolder(nameNode) && (cannotPromote || promotion.some(({ keepsLock }) => keepsLock));
+  });
   const bestRank = Math.min(...(stuck.length > 0 ? stuck : candidates).map(rank));
   const best = candidates
     .filter((each) => rank(each) === bestRank)
@@ -48,7 +49,7 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
       const mayWin = ensemble !== undefined && !rival.election.some(hasFailed);
       if (mayWin) return asRival(cluster, rival, best);
       return [
-        ...(mayWinBlindly(cluster, rival.nameNode) ? [mayWinInVain(rival.nameNode)] : []),
+        ...(!isHolder(rival.nameNode) && mayWinBlindly(cluster, rival.nameNode) ? [mayWinInVain(rival.nameNode)] : []),
         ...allOf(rival).map(asLostRedundancy),
       ];
     });

@@ -42,8 +42,13 @@ export class Ensemble {
     this.#timeoutMs = Math.min(20 * (config?.tickMs ?? 0), ...sessions);
     [this.#centre] = leadersFirst
       .filter((server) => this.#voters.includes(server))
-      .sort((a, b) => rankOf(this.#limitUnder(a)) - rankOf(this.#limitUnder(b)));
+      .sort((a, b) => this.#rankAsLeader(a) - this.#rankAsLeader(b));
     this.concerns = this.#assess(config?.isHierarchical === true);
+  }
+
+  /** The lock can be read only through a leader that has a majority. */
+  get hasLeader(): boolean {
+    return this.#centre !== undefined && isLeading(this.#centre) && this.concerns.every(isUsable);
   }
 
   /** What keeps this ZKFC from the servers that belong to the quorum. */
@@ -85,6 +90,12 @@ export class Ensemble {
     return riskOf('zookeeper-degraded', problems, marginText(this.#cluster, this.#voters, problems));
   }
 
+  /** A leader that is only slow may keep its place, however good the alternatives are. */
+  #rankAsLeader(server: RoleState): number {
+    const limit = this.#limitUnder(server);
+    return isLeading(server) && limit?.level !== 'failed' ? -1 : rankOf(limit);
+  }
+
   #limitUnder(leader: RoleState): Problem | undefined {
     const problems = this.#voters.map((server) => this.#memberProblem(server, leader));
     return worstOf(limitingOf(problems, majorityOf(problems)), this.#memberProblem(leader, leader));
@@ -116,5 +127,11 @@ function electionProblem(server: RoleState, leader: RoleState): Problem | undefi
     return problemOf(server, 'failed', '{} is looking for a leader', `${server.id} is not serving requests.`, remedy);
   if (isLeading(leader)) return undefined;
   const evidence = `${server.id} follows a leader that a majority is not known to be able to use.`;
-  return problemOf(server, 'unknown', '{} may have to elect a new leader', evidence, remedy);
+  return problemOf(
+    server,
+    server.mode === undefined ? 'unknown' : 'degraded',
+    '{} may have to elect a new leader',
+    evidence,
+    remedy,
+  );
 }

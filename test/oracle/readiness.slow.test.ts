@@ -10,13 +10,18 @@ import { inCase, seedsOf } from './cases.js';
 import { brokePromise, isFalseAlarm, trial } from './readiness-trial.js';
 import { LIMIT_MS } from './takeover.js';
 
+/** Takeovers that a stuck ZKFC or an earlier fault prevents, and waits that do not end by themselves. */
+const HARD_SEEDS = [50295, 50578, 50834, 70320, 90791, 90963, 110929];
+
 const trials = [];
+const hardTrials = [];
 const withVerdict = (wanted) => trials.filter(({ verdict }) => verdict === wanted);
 const described = ({ seed, faults, verdict, tookMs }) =>
   `seed ${seed}: ${faults.join('; ')}: ${verdict}, write after ${tookMs} ms`;
 
 beforeAll(async () => {
   for (const seed of seedsOf(1, 250)) trials.push(await trial(seed, assessReadiness));
+  for (const seed of HARD_SEEDS) hardTrials.push(await trial(seed, assessReadiness));
   const counts = ['ready', 'at-risk', 'not-ready', 'unknown'].map(
     (verdict) => `${withVerdict(verdict).length} ${verdict}`,
   );
@@ -29,7 +34,7 @@ beforeAll(async () => {
 afterAll(endRuns);
 
 test('at-risk is always followed by a takeover, and ready by a prompt one', () => {
-  expect(trials.filter(brokePromise).map(described)).toEqual([]);
+  expect([...trials, ...hardTrials].filter(brokePromise).map(described)).toEqual([]);
 });
 
 test('at most 5 % of not-ready are followed by a prompt takeover', () => {
@@ -46,7 +51,7 @@ test('at most 5 % are unknown, and every other verdict occurs in at least a tent
 test('when the advice is to wait, waiting ends it', { timeout: 3_600_000 }, async () => {
   const advisesWaiting = ({ verdict, findings }) =>
     verdict === 'not-ready' && findings.every(({ severity, transient }) => transient || severity !== verdict);
-  const waiting = trials.filter(({ map, state }) => advisesWaiting(assessReadiness(map, state)));
+  const waiting = [...trials, ...hardTrials].filter(({ map, state }) => advisesWaiting(assessReadiness(map, state)));
   expect(waiting.length).toBeGreaterThan(0);
   for (const each of waiting)
     await inCase(each.seed, async ({ arena, injectFaults }) => {

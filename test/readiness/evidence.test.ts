@@ -47,6 +47,11 @@ test.each(['namenode', 'journalnode', 'zkfc', 'zookeeper', 'datanode'])(
   },
 );
 
+test('a segment that is not finalized yet is no gap', () => {
+  expect(changed('journalnode', { unreadSegments: [] }).findings).toMatchObject([{ id: 'edits-gap' }]);
+  expect(changed('journalnode', { unreadSegments: [], txid: '1' })).toMatchObject({ verdict: 'unknown', findings: [] });
+});
+
 test('an unreadable lock is unknown', () => {
   const electionUnreadable = { why: 'NoAuth', closed: true };
   expect(assessReadiness(map, { ...healthy, lockHolder: undefined, electionUnreadable })).toMatchObject({

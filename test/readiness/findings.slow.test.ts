@@ -24,8 +24,9 @@ async function moveBreadcrumb(arena) {
 /** The finding, the steps that cause it while nn1 is active, the verdict's line, and changes to the default cluster. */
 const CASES = [
   ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active; zkfc2 is down; nn1 is down'],
-  ['no-active', [cut('nn1', '*')], 'not ready: no active NameNode answers'],
-  ['no-active', ['pause nn1'], 'not ready: no active NameNode answers'],
+  ['no-active', [cut('nn1', '*')], 'unknown: nn1 holds the lock but is unreachable'],
+  ['no-active', ['pause nn1'], 'unknown: nn1 holds the lock but is paused'],
+  ['no-active', [cut('m1', '*')], 'not ready: no active NameNode answers', { zookeepers: 1 }],
   ['no-active', ['kill nn1'], 'not ready: no NameNode is active; failover is manual', MANUAL],
   [
     'two-actives',
