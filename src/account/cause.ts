@@ -95,7 +95,12 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
   const latest = (matches: (each: Disturbance) => boolean): Disturbance | undefined =>
     inForce(account).findLast(matches) ?? recent.findLast(matches);
   if (of === 'health') return latest((each) => isOnPath(each, zkfc, [active]));
-  if (of === 'abort') return latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]));
+  // A lost journal majority has been ruled out, so the active's own disk comes before a minority of JournalNodes.
+  if (of === 'abort')
+    return (
+      latest((each) => !canWrite([each], active)) ??
+      latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]))
+    );
   if (of === 'request') {
     const hold = demotingHold(account, active);
     return hold && { ...hold, effectMs: atMs };

@@ -166,8 +166,8 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   // Near their call timeout, one of two clients can succeed where the other fails.
   if (isSlow(truth)) return;
   const gapMs = longestGapMs(truth.writes);
-  // A NameNode can be active so briefly that only the drill's client reaches it.
-  const ownGapMs = longestGapMs(truth.edits.filter(({ path }) => path.startsWith('/drill/w')));
+  // A NameNode can be active so briefly that only the drill's writers reach it.
+  const ownGapMs = longestGapMs(truth.edits.filter(({ path }) => path.startsWith('/drill/')));
   if (
     Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS &&
     !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)

@@ -10,8 +10,9 @@ import { ACCOUNT_MUTANTS } from './account-mutants.js';
 import { runCase } from './account-run.js';
 import { DEFAULT_SHAPE, seedsOf } from './cases.js';
 
-/** In 60316, a query runs while an earlier command causes the failover. */
-const seeds = [...seedsOf(1, 40), ...(process.env.ORACLE_SEEDS ? [] : [60316])];
+/** Unrelated steps and faults beside the cause, very brief service, and a promotion as the run ends. */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [60316, 80343, 80638, 80787, 80880];
+const seeds = [...seedsOf(1, 40), ...HARD_SEEDS];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 test('no statement about a failover is false', { timeout: 240_000 + seeds.length * 10_000 }, async () => {
