@@ -172,7 +172,8 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       if (event.to !== 'connected' || lock === undefined || event.session !== lock.session) return account;
       return { ...account, lock: { ...lock, expiry: undefined } };
     case 'HealthChanged':
-      if (role !== activeZkfcOf(account) || event.to === 'SERVICE_HEALTHY') return account;
+      if (event.to === 'SERVICE_HEALTHY') return account;
+      if (role !== activeZkfcOf(account)) return withFacts(account, role, { hasFailedCheck: true });
       return begin(account, { of: 'health', text: `${active} failed its health check`, atMs });
     case 'StandbyRequested':
       return role === activeZkfcOf(account)
@@ -181,7 +182,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ReplyLost':
       return withFacts(account, role, { hasLostReply: true });
     case 'ElectionJoined':
-      return withFacts(account, role, { hasLeft: false, joinedMs: atMs });
+      return withFacts(account, role, { hasLeft: false, hasFailedCheck: false, joinedMs: atMs });
     case 'ElectionLeft':
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':

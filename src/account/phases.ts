@@ -24,7 +24,8 @@ export function begin(account: Account, symptom: Symptom): Account {
 /** A ZKFC gave up the lock. That ends detection only if it can still tell ZooKeeper. */
 export function lockGivenUp(account: Account, zkfc: string, atMs: number): Account {
   if (zkfc !== activeZkfcOf(account)) return account;
-  const next = begin(account, { of: 'session', text: `${zkfc} lost the lock`, atMs });
+  const of = factsOf(account, zkfc).hasFailedCheck ? 'health' : 'session';
+  const next = begin(account, { of, text: `${zkfc} lost the lock`, atMs });
   return lockSilentSince(account) === undefined
     ? withRunning(next, (running) => endPhase(running, 'detect', atMs))
     : next;

@@ -49,6 +49,8 @@ export interface RoleFacts {
   readonly safeModeMs?: number;
   /** A NameNode has discarded a reply under the hold `lost-reply`. */
   readonly hasLostReply?: boolean;
+  /** A health check of a ZKFC has failed since it joined the election. It leaves once its current step is over. */
+  readonly hasFailedCheck?: boolean;
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;
   readonly joinedMs?: number;

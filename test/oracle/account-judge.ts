@@ -174,7 +174,8 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   )
     yield `${stated} but a client waited ${gapMs} ms`;
   const lately = between(truth.writes, truth.endMs - CLIENT_LAG_MS, truth.endMs).length;
-  if (client.outageOpen ? lately >= CLIENT_LAG_MS / WRITE_EVERY_MS - 1 : lately === 0)
+  const lateEdits = between(truth.edits, truth.endMs - CLIENT_LAG_MS, truth.endMs).length;
+  if (client.outageOpen ? lately >= CLIENT_LAG_MS / WRITE_EVERY_MS - 1 : lateEdits === 0)
     yield `${stated} after ${lately} late writes`;
   if (gapMs > 2500 && explanation.join().includes('writes continued')) yield 'outage: writes did not continue';
 }

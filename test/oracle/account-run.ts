@@ -159,8 +159,14 @@ export async function runCase(seed, runDrill, options) {
     const drill = parseDrill(JSON.stringify({ ...file, expect: [{ failovers: { atLeast: 0 } }] }), 'oracle');
     const entries = [];
     let background = [];
-    const mayBegin = async (step) => {
+    const mayBegin = async (step, clients) => {
       if (step === drill.steps[0]) {
+        // The run ends when its writers are asked to stop.
+        const stop = clients.stop.bind(clients);
+        clients.stop = () => {
+          truth.endMs ??= truth.nowMs();
+          return stop();
+        };
         await pass(1000);
         background = await injectFaults(options?.steps ? 0 : dice.pick([0, 0, 1, 1, 2]));
         truth.aimedMs = truth.nowMs();
@@ -173,7 +179,7 @@ export async function runCase(seed, runDrill, options) {
       return false;
     };
     const restore = async () => {
-      truth.endMs = truth.nowMs();
+      truth.endMs ??= truth.nowMs();
       // With no active NameNode, the runner does not spend time on reading the writes back.
       await arena.kill(mappedRoles(arena.map));
     };

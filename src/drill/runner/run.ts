@@ -142,12 +142,10 @@ class DrillRun {
       this.#error = messageOf(error);
     }
     await clients?.confirm();
-    await clients?.stop().catch((error: unknown) => {
-      this.#error ??= messageOf(error);
-    });
     // The wall clock has whole milliseconds.
     const runMs = this.#story.nowMs + 1;
     try {
+      await clients?.stop();
       await supervisor?.restore();
       if (this.#error === undefined) await this.#mend(clients);
       else if (this.#drill.heals) await this.#arena.heal().catch(() => {});

@@ -234,7 +234,10 @@ export class Steps {
             step.as,
             roles.map(({ id }) => id),
           );
-        strikes();
+        onStrike(
+          text,
+          roles.map(({ id }) => id),
+        );
         return this.#roleVerb(action.does, roles, forMs);
       }
     }
