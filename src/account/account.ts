@@ -171,10 +171,12 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ZooKeeperSessionChanged':
       if (event.to !== 'connected' || lock === undefined || event.session !== lock.session) return account;
       return { ...account, lock: { ...lock, expiry: undefined } };
-    case 'HealthChanged':
+    case 'HealthChanged': {
       if (event.to === 'SERVICE_HEALTHY') return account;
-      if (role !== activeZkfcOf(account)) return withFacts(account, role, { hasFailedCheck: true });
-      return begin(account, { of: 'health', text: `${active} failed its health check`, atMs });
+      const next = withFacts(account, role, { hasFailedCheck: true });
+      if (role !== activeZkfcOf(account)) return next;
+      return begin(next, { of: 'health', text: `${active} failed its health check`, atMs });
+    }
     case 'StandbyRequested':
       return role === activeZkfcOf(account)
         ? begin(account, { of: 'request', text: 'graceful failover', atMs })

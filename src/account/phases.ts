@@ -175,6 +175,7 @@ export function demoted(account: Account, nameNode: string, atMs: number): Accou
 export function checkRestored(account: Account, atMs: number): Account {
   const { running, active, lock } = account;
   if (running === undefined || running.to !== active || !factsOf(account, active).isActive) return account;
+  if (factsOf(account, lock?.zkfc).hasFailedCheck) return account;
   return lock !== undefined && lock.orphanedMs === undefined && threatOf(account) === undefined
     ? settled(account, atMs)
     : account;

@@ -11,7 +11,9 @@ import { runCase } from './account-run.js';
 import { DEFAULT_SHAPE, seedsOf } from './cases.js';
 
 /** Unrelated steps and faults beside the cause, very brief service, and a promotion as the run ends. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951];
+const HARD_SEEDS = process.env.ORACLE_SEEDS
+  ? []
+  : [60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951, 130197, 130693];
 const seeds = [...seedsOf(1, 40), ...HARD_SEEDS];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
