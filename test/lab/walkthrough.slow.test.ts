@@ -114,6 +114,9 @@ const CHECKS: Readonly<Record<string, Check>> = {
     await perform();
     expect((await shell('hdfs dfs -cat /README.md')).out).toBe(readPage('README.md'));
   },
+  'halab check --wait 30': async (perform) => {
+    expect(await perform()).toMatch(/^READY: nn2 can take over$/m);
+  },
   'halab kill-active': killsTheActiveOf('book'),
   'hdfs dfs -ls /': async (perform) => {
     expect(await perform()).toMatch(/ \/README\.md$/m);
