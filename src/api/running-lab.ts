@@ -5,7 +5,7 @@ import { openLiveArena } from '../arena/live.js';
 import { assert, LabError } from '../base/errors.js';
 import { openLab } from '../cluster/lab.js';
 import { labSeenBy, nameNodesOfPlan, type Lab } from '../cluster/plan/plan.js';
-import { tailEvents } from '../cluster/process/events.js';
+import { tailEvents } from '../cluster/runtime/events.js';
 import { logFile } from '../cluster/state/state-dir.js';
 import { waitForWritable } from '../cluster/writable.js';
 import { waitForReadiness } from '../readiness/wait.js';

@@ -7,7 +7,7 @@ import { hasCode } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { inForceAt } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
-import { tailEvents } from '../cluster/process/events.js';
+import { tailEvents } from '../cluster/runtime/events.js';
 import { readFaultFile } from '../cluster/faults/fault-store.js';
 import { followLogs } from '../cluster/process/log-lines.js';
 import { readPidFile } from '../cluster/process/pid-file.js';

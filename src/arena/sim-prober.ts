@@ -1,6 +1,6 @@
 /** Probes a simulated lab as cluster/probe.ts probes a live one: the roles' answers, plus processes and faults. */
 import { mappedRoles, type MappedRole } from '../base/cluster-map.js';
-import { credentialsOf } from '../cluster/election-auth.js';
+import { credentialsOf } from '../cluster/plan/election-auth.js';
 import type { Host } from '../host/host.js';
 import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import type { Credentials } from '../observe/election-reader.js';

@@ -89,7 +89,7 @@ export async function simRole(role: MappedRole, drafted: SimPlan, user: string):
       return { ...own, format, bootstrap };
     }
     case 'zkfc': {
-      const { zkfcConfigOn } = await import('../cluster/election-auth.js');
+      const { zkfcConfigOn } = await import('../cluster/plan/election-auth.js');
       const { ensureChroot } = await import('../cluster/plan/chroot.js');
       const { formatZk } = await import('../zkfc/format-zk.js');
       const { startZkfc } = await import('../zkfc/zkfc.js');

@@ -5,7 +5,7 @@ import { release } from './plan/reservation.js';
 import { killProcess, stopProcess, stopRoles } from './process/control.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
-import { hasLiveJvm, stopRelay } from './faults/relay-process.js';
+import { hasLiveJvm, stopRelay } from './runtime/apache/relay-process.js';
 import { openLab, type Lab } from './lab.js';
 import { isLabDirectory, removeLab } from './directory/lab-directory.js';
 import { takeLabLock } from './process/lab-lock.js';

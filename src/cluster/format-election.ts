@@ -10,7 +10,7 @@ import { electorConfigFrom } from '../zkfc/zkfc.js';
 import { ZooKeeperClient } from '../zookeeper/client/client.js';
 import type { ZkfcConfig } from '../zkfc/config.js';
 import { ensureChroot } from './plan/chroot.js';
-import { zkfcConfigOn } from './election-auth.js';
+import { zkfcConfigOn } from './plan/election-auth.js';
 import type { Lab } from './lab.js';
 import { envOf, hostOf, hostsTable, isApache, type PlannedRole } from './plan/plan.js';
 import { faultsFile, hostRoot, logFile } from './state/state-dir.js';

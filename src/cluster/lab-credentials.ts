@@ -1,7 +1,7 @@
 /** The credentials with which a live lab's ZKFCs authenticate to ZooKeeper. */
 import { DISK } from '../config/input-file.js';
 import type { Credentials } from '../observe/election-reader.js';
-import { credentialsOf } from './election-auth.js';
+import { credentialsOf } from './plan/election-auth.js';
 import type { Lab } from './lab.js';
 import { readHadoop } from './plan/hadoop-conf.js';
 import { hadoopDirOf } from './process/environment.js';

@@ -186,7 +186,7 @@ async function chooseRuntimes(
     if (choice !== undefined) choices[product] = absoluteChoice(choice, process.cwd());
   }
   if (ofTopology === undefined && Object.keys(choices).length === 0 && existing?.lab.plan.version !== 2) return draft;
-  const { checkDirectory, checkRuntimeChanges, provideReleases, withRuntimes } = await import('./apache/runtimes.js');
+  const { checkDirectory, checkRuntimeChanges, provideReleases, withRuntimes } = await import('./runtime/choose.js');
   const chosen = withRuntimes(draft, ofTopology ?? {}, choices);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, existing.described);
   const jvms = chosen.hosts.flatMap(({ roles }) => roles.filter(isApache));

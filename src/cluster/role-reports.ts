@@ -1,7 +1,7 @@
 /** Follows a live lab's event files for what its roles report about themselves. */
 import { REPORT_EVENTS, RoleReports } from '../observe/lab-facts.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
-import { followApacheRoles, parseEvent } from './process/events.js';
+import { followApacheRoles, parseEvent } from './runtime/events.js';
 import { LineTail } from './state/line-tail.js';
 import { eventsFile } from './state/state-dir.js';
 

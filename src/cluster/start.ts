@@ -5,18 +5,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode } from '../base/errors.js';
 import { checkPort, portInUse } from './plan/addresses.js';
 import { stopRoles } from './process/control.js';
-import { roleEventReader } from './process/events.js';
+import { roleEventReader } from './runtime/events.js';
 import { readFaults } from './faults/faults.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import type { Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch } from './process/launch.js';
+import { launch } from './runtime/launch.js';
 import { readPidFile, removePidFile } from './process/pid-file.js';
 import { hostOf, isApache, type PlannedRole } from './plan/plan.js';
 import { createProber } from './probe.js';
 import { waitFor } from './process/ready.js';
-import { SshFences } from './process/ssh-fences.js';
+import { SshFences } from './ssh-fences.js';
 import { pidFile } from './state/state-dir.js';
 
 const LIMIT_MS = 30_000;
@@ -99,7 +99,7 @@ async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Pr
   for (const port of role.ports)
     if ((await checkPort(address, port)) === 'in-use') throw portInUse(address, port, role.id);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
-  if (isApache(role)) await (await import('./apache/prepare.js')).prepareJvms(lab, [role], options);
+  if (isApache(role)) await (await import('./runtime/apache/prepare.js')).prepareJvms(lab, [role], options);
   const { pid, stale } = launch(lab, role);
   if (stale !== undefined) options.notice?.(`${role.id}: removed the stale pid file of process ${stale}`);
   return { role, pid, ran: false };

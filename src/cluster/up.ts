@@ -8,19 +8,19 @@ import { readFileSync } from 'node:fs';
 import { untilAborted } from '../base/abort.js';
 import { controllerOf, mappedServices } from '../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
-import type { PreparedJvms } from './apache/prepare.js';
+import type { PreparedJvms } from './runtime/apache/prepare.js';
 import { accepts, checkPort, portInUse } from './plan/addresses.js';
 import { undoStart } from './down.js';
 import type { Described } from './plan/draft.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { checkFormattable, lateServers, lookWhatIsFormatted, writeMyIds } from './first-use.js';
-import { parseEvent, readEvents } from './process/events.js';
+import { parseEvent, readEvents } from './runtime/events.js';
 import { openGate, type GateWord } from './process/gate.js';
 import { guardLab, type Guard } from './process/guard.js';
 import { saveLab, type Lab } from './lab.js';
 import { takeLabLock } from './process/lab-lock.js';
-import { launch, logOffsetOf, type Launched, type LaunchOptions } from './process/launch.js';
+import { launch, logOffsetOf, type Launched, type LaunchOptions } from './runtime/launch.js';
 import { readPidFile, removePidFile } from './process/pid-file.js';
 import {
   envOf,
@@ -195,7 +195,7 @@ class Start {
 
   async #prepare(roles: readonly PlannedRole[]): Promise<PreparedJvms | undefined> {
     if (roles.length === 0) return undefined;
-    const { prepareJvms } = await import('./apache/prepare.js');
+    const { prepareJvms } = await import('./runtime/apache/prepare.js');
     const { notice, onProgress } = this.#options;
     const how = { notice: onProgress, signal: this.#givingUp.signal, described: this.#described, mayRecord: true };
     const prepared = await prepareJvms(this.#lab, roles, how);
@@ -318,7 +318,7 @@ class Start {
     const { formatElection } = await import('./format-election.js');
     if (this.#isGivenUp) return;
     const withApache = async (): Promise<void> =>
-      (await import('./apache/format-zk.js')).formatZkWithApache(this.#lab, first, this.#givingUp.signal);
+      (await import('./runtime/apache/format-zk.js')).formatZkWithApache(this.#lab, first, this.#givingUp.signal);
     const conf = configurationOn(this.#lab, first.host, this.#described);
     const formatting = formatElection(view, first, conf, isApache(first) ? withApache : undefined);
     this.#formattings.push(formatting);

@@ -1,7 +1,7 @@
 /** What `halab up` would refuse in a drafted lab: its names, and the configuration of each of its processes. */
 import { LabError, messageOf } from '../base/errors.js';
 import { isWildcard } from '../base/host-port.js';
-import { zkfcConfigOn } from '../cluster/election-auth.js';
+import { zkfcConfigOn } from '../cluster/plan/election-auth.js';
 import type { Drafted } from '../cluster/plan/draft.js';
 import { checkNames } from '../cluster/plan/names.js';
 import type { PlannedRole } from '../cluster/plan/plan.js';

@@ -1,6 +1,6 @@
 /** The releases of Hadoop whose defaults a prediction can assume. */
 import { LabError } from '../base/errors.js';
-import { lineOf, versionIn } from '../cluster/apache/release.js';
+import { lineOf, versionIn } from '../cluster/runtime/apache/release.js';
 import { RELEASE_DEFAULTS } from '../config/hadoop/gen/release-defaults.js';
 import type { ReleaseDefaults } from '../config/hadoop/load.js';
 import { isVersion, OWN_RUNTIME } from '../config/runtimes.js';

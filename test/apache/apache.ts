@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { nodeFlags, roleProgram, type RoleKindName } from '../../src/cluster/process/launch.js';
+import { nodeFlags, roleProgram, type RoleKindName } from '../../src/cluster/runtime/launch.js';
 import { settle } from './cache.js';
 import { cacheDirectory, jvmOptions, type Classpath } from './jvm.js';
 

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { delimiter, join } from 'node:path';
-import { fetchRelease } from '../../src/cluster/apache/maven.js';
+import { fetchRelease } from '../../src/cluster/runtime/apache/maven.js';
 import { cacheDirectory, makeArchive } from './jvm.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));

@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { directoryOf } from '../../src/cluster/apache/release.js';
+import { directoryOf } from '../../src/cluster/runtime/apache/release.js';
 import { RELEASE_DEFAULTS } from '../../src/config/hadoop/gen/release-defaults.js';
 import { readPropertyFile } from '../../src/config/hadoop/xml.js';
 import { DISK } from '../../src/config/input-file.js';

@@ -8,7 +8,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
-import { directoryOf, jarsIn } from '../../dist/cluster/apache/release.js';
+import { directoryOf, jarsIn } from '../../dist/cluster/runtime/apache/release.js';
 
 const [version = '3.3.6'] = process.argv.slice(2);
 const FILES_PER_ROUND = 300_000;

@@ -14,7 +14,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { nodeFlags, roleProgram } from '../../dist/cluster/process/launch.js';
+import { nodeFlags, roleProgram } from '../../dist/cluster/runtime/launch.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const cache = join(here, '../../.cache/apache');

@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { EventFiles, readEvents } from '../../src/cluster/process/events.js';
+import { EventFiles, readEvents } from '../../src/cluster/runtime/events.js';
 import { parseLogLine } from '../../src/cluster/process/log-lines.js';
 import { map } from '../logs/recorded.js';
 

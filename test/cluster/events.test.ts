@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { EventFiles, readEvents, tailEvents } from '../../src/cluster/process/events.js';
+import { EventFiles, readEvents, tailEvents } from '../../src/cluster/runtime/events.js';
 import { LineTail } from '../../src/cluster/state/line-tail.js';
 
 let dir: string;

@@ -1,6 +1,6 @@
 /** `halab up` restarts a ZKFC that lost ZooKeeper, and recognizes that case by the error code of its exit event. */
 import { expect, onTestFinished, test } from 'vitest';
-import { readEvents } from '../../src/cluster/process/events.js';
+import { readEvents } from '../../src/cluster/runtime/events.js';
 import { startLab } from '../../src/index.js';
 
 test('a ZKFC that cannot reach ZooKeeper reports NO_ZOOKEEPER when it exits', async () => {

@@ -10,7 +10,7 @@ import { healAll, losePower, restorePower } from '../../src/cluster/power.js';
 import { createProber, probeLab, type Prober } from '../../src/cluster/probe.js';
 import { faultsFile } from '../../src/cluster/state/state-dir.js';
 import { writableTogether, type Workload } from '../../src/workload/writer.js';
-import { readEvents } from '../../src/cluster/process/events.js';
+import { readEvents } from '../../src/cluster/runtime/events.js';
 import { isSettled } from '../../src/observe/cluster-state.js';
 import { lostOf, writerOn } from './lab-writer.js';
 import { LabFixture, masters } from './lab-fixture.js';

@@ -1,6 +1,6 @@
 /** In a new lab the first NameNode is the active one, whichever process is slow. */
 import { expect, onTestFinished, test } from 'vitest';
-import { readEvents } from '../../src/cluster/process/events.js';
+import { readEvents } from '../../src/cluster/runtime/events.js';
 import { LabFixture } from './lab-fixture.js';
 
 function startingLab() {

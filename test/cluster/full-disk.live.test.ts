@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { clientHost } from '../../src/cluster/client-host.js';
-import { readEvents } from '../../src/cluster/process/events.js';
+import { readEvents } from '../../src/cluster/runtime/events.js';
 import { openLab, type Lab } from '../../src/cluster/lab.js';
 import { readPidFile } from '../../src/cluster/process/pid-file.js';
 import { hostRoot, logFile, pidFile } from '../../src/cluster/state/state-dir.js';

@@ -5,7 +5,7 @@ import { LabError } from '../../base/errors.js';
 import { describeEvent, isDetail } from '../../base/event-text.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { Lab } from '../../cluster/lab.js';
-import { tailEvents } from '../../cluster/process/events.js';
+import { tailEvents } from '../../cluster/runtime/events.js';
 import { selectLab } from '../../cluster/registry.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';

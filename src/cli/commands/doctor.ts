@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { shellWord } from '../../base/shell-word.js';
 import { hasCode } from '../../base/errors.js';
-import { findJava, findOnPath, type Java } from '../../cluster/apache/java.js';
+import { findJava, findOnPath, type Java } from '../../cluster/runtime/apache/java.js';
 import { checkPort } from '../../cluster/plan/addresses.js';
 import { knownLabs } from '../../cluster/registry.js';
 import { Exit, print, printJson } from '../../tools/shared/terminal.js';

@@ -6,7 +6,7 @@ import { readFileSync, statfsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../base/errors.js';
 import type { Lab } from '../plan/plan.js';
-import { logOffsetOf } from './launch.js';
+import { logOffsetOf } from '../runtime/launch.js';
 import { readPidFile } from './pid-file.js';
 import type { PlannedRole } from '../plan/plan.js';
 import { hostRoot, logFile, pidFile, stateDir } from '../state/state-dir.js';

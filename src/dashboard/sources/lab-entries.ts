@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { isApache, rolesOfPlan } from '../../cluster/plan/plan.js';
-import { EventFiles } from '../../cluster/process/events.js';
+import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';

@@ -11,7 +11,7 @@ import type { EventClaim } from '../file/claims.js';
 import type { Expectation } from '../file/expect.js';
 import type { ExpectationResult, NotChecked } from '../../report/result.js';
 import { isHeard, lookFor, matcherOf } from './finder.js';
-import type { JvmStarts } from './jvm-starts.js';
+import type { JvmStarts } from './slow-starts.js';
 import type { Names } from './names.js';
 import { pause, type Happening, type Story } from './story.js';
 import { expandedExpectationText } from './words.js';

@@ -24,7 +24,7 @@ import { RunAccount } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
 import { liveChecks } from './live-checks.js';
 import { differs } from './look.js';
-import { JvmStarts } from './jvm-starts.js';
+import { JvmStarts } from './slow-starts.js';
 import { Names } from './names.js';
 import { recordStory } from './record.js';
 import { safeModePeriods } from './safe-mode.js';

@@ -1,6 +1,6 @@
 /** Refuses a drill, before its lab starts, if a step needs something that Apache's daemons cannot provide. */
 import { LabError } from '../../base/errors.js';
-import { whyUnsupported } from '../../cluster/plan/fault-support.js';
+import { whyUnsupported } from '../../cluster/plan/runtime-traits.js';
 import { isApache, mapOfPlan, type Plan, type PlannedRole, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Drill } from '../file/drill.js';

@@ -9,7 +9,7 @@ import type { Party } from '../../base/fault.js';
 import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js';
 import type { StepResult } from '../../report/result.js';
 import { lookFor, matcherOf } from './finder.js';
-import type { JvmStarts } from './jvm-starts.js';
+import type { JvmStarts } from './slow-starts.js';
 import type { Names } from './names.js';
 import { runStorm } from './storm.js';
 import { pause, type Happening, type Story } from './story.js';

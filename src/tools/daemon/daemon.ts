@@ -13,7 +13,7 @@ import { recordStop, stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
 import { underLabLock } from '../../cluster/process/lab-lock.js';
-import { launch, nodeFlags, spawnDetached, type RoleKindName } from '../../cluster/process/launch.js';
+import { launch, nodeFlags, spawnDetached, type RoleKindName } from '../../cluster/runtime/launch.js';
 import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
 import { writeMyId } from '../../cluster/first-use.js';
 import { hadoopDirOf, zooFileOf } from '../../cluster/process/environment.js';
@@ -213,7 +213,7 @@ async function prepared(daemon: Daemon): Promise<Daemon> {
   const { here, role } = daemon.place;
   const isZooKeeper = role.kind === 'zookeeper';
   refuseOtherConfiguration(here.lab, role, isZooKeeper ? daemon.args[0] : daemon.env?.['HADOOP_CONF_DIR']);
-  await (await import('../../cluster/apache/prepare.js')).prepareJvms(here.lab, [role], { notice });
+  await (await import('../../cluster/runtime/apache/prepare.js')).prepareJvms(here.lab, [role], { notice });
   return { ...daemon, args: isZooKeeper ? [] : daemon.args, env: {} };
 }
 

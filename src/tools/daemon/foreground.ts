@@ -4,7 +4,7 @@ import { roleEnvironment } from '../../cluster/process/environment.js';
 import { releasePorts } from '../../cluster/faults/kept-ports.js';
 import { whereAmI } from '../../cluster/here.js';
 import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
-import { refuseForeground } from './apache-tool.js';
+import { refuseForeground } from './runtime-tool.js';
 import { daemonOf, locked, type DaemonKind } from './daemon.js';
 import type { Invocation } from '../shared/role-context.js';
 import { runRole } from './run-role.js';

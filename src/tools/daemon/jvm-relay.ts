@@ -2,8 +2,8 @@
 import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { messageOf } from '../../base/errors.js';
-import { updateJvmHosts } from '../../cluster/apache/hosts.js';
-import { hasLiveJvm, relayFiles } from '../../cluster/faults/relay-process.js';
+import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
+import { hasLiveJvm, relayFiles } from '../../cluster/runtime/apache/relay-process.js';
 import { openLab } from '../../cluster/lab.js';
 import { hostOf, isApache, type PlannedRole, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';

@@ -153,7 +153,7 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
     const [conf, { liveSite }, { zkfcConfigOn }, { startZkfc }] = await Promise.all([
       roleConfiguration(context),
       import('./live-site.js'),
-      import('../../cluster/election-auth.js'),
+      import('../../cluster/plan/election-auth.js'),
       import('../../zkfc/zkfc.js'),
     ]);
     const { nameserviceId, nameNodeId } = await ownNameNode(context, conf);

@@ -1,5 +1,5 @@
 /** `hdfs zkfc -formatZK [-force] [-nonInteractive]`: what is done once. Mirrors ZKFailoverController.doRun. */
-import { zkfcConfigOn } from '../../cluster/election-auth.js';
+import { zkfcConfigOn } from '../../cluster/plan/election-auth.js';
 import { DISK } from '../../config/input-file.js';
 import { ZKFC_USAGE, formatZk } from '../../zkfc/format-zk.js';
 import { confirm } from '../shared/hdfs-confirm.js';

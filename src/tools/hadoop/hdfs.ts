@@ -238,7 +238,7 @@ async function run(command: string, args: readonly string[], invocation: Invocat
     case 'datanode':
     case 'secondarynamenode':
     case 'zkfc': {
-      const { runApacheTool } = await import('../daemon/apache-tool.js');
+      const { runApacheTool } = await import('../daemon/runtime-tool.js');
       const byApache = await runApacheTool(command, args, invocation);
       const code = byApache ?? (args.length === 0 ? undefined : await onceOnly(command, args, invocation));
       if (code !== undefined) return code;

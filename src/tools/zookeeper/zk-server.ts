@@ -9,7 +9,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { ZOOKEEPER_VERSION } from '../../base/versions.js';
 import { roleHere, whereAmI, whereAmIWith } from '../../cluster/here.js';
-import { nodeFlags, roleProgram } from '../../cluster/process/launch.js';
+import { nodeFlags, roleProgram } from '../../cluster/runtime/launch.js';
 import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { isJmxDisabled, readLines, systemProperties, zooEnvironment } from '../../config/zoo.js';
@@ -208,7 +208,7 @@ async function foreground(daemon: Daemon): Promise<number> {
   const { place } = daemon;
   let env: NodeJS.ProcessEnv = process.env;
   if (place !== undefined) {
-    (await import('../daemon/apache-tool.js')).refuseForeground(place.role);
+    (await import('../daemon/runtime-tool.js')).refuseForeground(place.role);
     const [{ roleEnvironment }, { writeMyId }] = await Promise.all([
       import('../../cluster/process/environment.js'),
       import('../../cluster/first-use.js'),

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkJava, findJava } from '../../../src/cluster/apache/java.js';
-import { fetchRelease } from '../../../src/cluster/apache/maven.js';
-import { cacheDirectory, jarsIn, runtimeFrom } from '../../../src/cluster/apache/release.js';
+import { checkJava, findJava } from '../../../src/cluster/runtime/apache/java.js';
+import { fetchRelease } from '../../../src/cluster/runtime/apache/maven.js';
+import { cacheDirectory, jarsIn, runtimeFrom } from '../../../src/cluster/runtime/apache/release.js';
 import { put } from '../sandbox-fixture.js';
 import { fakeEnvironment, fakeJdk, hadoopJars, jarWith, zooKeeperJars } from './fake-tools.js';
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cacheDirectory } from '../../../src/cluster/apache/release.js';
+import { cacheDirectory } from '../../../src/cluster/runtime/apache/release.js';
 import { openLab, openOrMakeLab } from '../../../src/cluster/lab.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { writePidFile } from '../../../src/cluster/process/pid-file.js';

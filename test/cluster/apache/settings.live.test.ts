@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isHarmless } from '../../../src/cluster/apache/hadoop-keys.js';
-import { hadoopSettings } from '../../../src/cluster/apache/hadoop-settings.js';
-import { jvmHostsText } from '../../../src/cluster/apache/hosts.js';
-import { hadoopLaunchFile, zooLaunchFile } from '../../../src/cluster/apache/launch-settings.js';
-import { zooSettings } from '../../../src/cluster/apache/zoo-settings.js';
+import { isHarmless } from '../../../src/cluster/runtime/apache/hadoop-keys.js';
+import { hadoopSettings } from '../../../src/cluster/runtime/apache/hadoop-settings.js';
+import { jvmHostsText } from '../../../src/cluster/runtime/apache/hosts.js';
+import { hadoopLaunchFile, zooLaunchFile } from '../../../src/cluster/runtime/apache/launch-settings.js';
+import { zooSettings } from '../../../src/cluster/runtime/apache/zoo-settings.js';
 import { openOrMakeLab } from '../../../src/cluster/lab.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { renderClient } from '../../../src/cluster/plan/render.js';

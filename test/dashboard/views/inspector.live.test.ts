@@ -6,7 +6,7 @@ import { clientHost } from '../../../src/cluster/client-host.js';
 import type { InspectionSubject } from '../../../src/cluster/inspect/inspection.js';
 import { openInspector, type Inspector } from '../../../src/cluster/inspect/inspector.js';
 import { openLab, type Lab } from '../../../src/cluster/lab.js';
-import { readEvents } from '../../../src/cluster/process/events.js';
+import { readEvents } from '../../../src/cluster/runtime/events.js';
 import { openLogs } from '../../../src/cluster/process/logs.js';
 import { foldEvents, noFacts } from '../../../src/dashboard/protocol/facts.js';
 import { journalView } from '../../../src/dashboard/views/journal.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseDrill } from '../../../src/drill/file/drill.js';
-import { JvmStarts } from '../../../src/drill/runner/jvm-starts.js';
+import { JvmStarts } from '../../../src/drill/runner/slow-starts.js';
 import { runDrill } from '../../../src/drill/runner/run.js';
 import { metaOf } from '../../../src/drill/runner/words.js';
 import { FakeArena, MAP } from './fake-arena.js';

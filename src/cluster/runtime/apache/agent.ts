@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import { packageRoot } from '../../config/package-root.js';
-import { diskError } from '../../host/live/errors.js';
-import { RELAYED_ADDRESS } from '../../host/live/jvm-relay.js';
-import { hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
+import { LabError } from '../../../base/errors.js';
+import { packageRoot } from '../../../config/package-root.js';
+import { diskError } from '../../../host/live/errors.js';
+import { RELAYED_ADDRESS } from '../../../host/live/jvm-relay.js';
+import { hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { ensureRelay, relayFiles } from './relay-process.js';
 
 const SOURCES = join(packageRoot, 'lab', 'agent');

@@ -12,7 +12,7 @@ import type { StampedEvent } from '../../base/events.js';
 import { mapOfPlan, type Plan } from '../plan/plan.js';
 import { LineTail } from '../state/line-tail.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
-import { ApacheEvents } from './apache-events.js';
+import { ApacheEvents } from './apache/events.js';
 
 export interface TailOptions {
   /** Only what is stamped at or after this, milliseconds since 1970. */

@@ -6,8 +6,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, wr
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { hasCode, LabError, messageOf } from '../../base/errors.js';
-import { takeLock } from '../../host/live/lock-file.js';
+import { hasCode, LabError, messageOf } from '../../../base/errors.js';
+import { takeLock } from '../../../host/live/lock-file.js';
 import { findOnPath } from './java.js';
 import { directoryOf, PRODUCTS, releaseText, versionIn, type Release } from './release.js';
 

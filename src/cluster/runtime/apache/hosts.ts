@@ -3,14 +3,14 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import { isUnresolved, type Place } from '../../base/fault-policy.js';
-import type { FaultInForce } from '../../base/fault.js';
-import { sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
-import { readFaults } from '../faults/faults.js';
-import { portOn } from '../plan/addresses.js';
-import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../plan/plan.js';
-import { jvmDir } from '../state/state-dir.js';
+import { LabError } from '../../../base/errors.js';
+import { isUnresolved, type Place } from '../../../base/fault-policy.js';
+import type { FaultInForce } from '../../../base/fault.js';
+import { sameHost, type HostPort } from '../../../config/hadoop/nameservice.js';
+import { readFaults } from '../../faults/faults.js';
+import { portOn } from '../../plan/addresses.js';
+import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../../plan/plan.js';
+import { jvmDir } from '../../state/state-dir.js';
 
 /** The file for -Djdk.net.hosts.file. A reverse lookup returns the first name of the first line with the address. */
 export function jvmHostsText(lab: Lab, role: PlannedRole, faults = readFaults(lab)): string {

@@ -1,5 +1,5 @@
 /** The fencing methods of a JVM's ZKFC. */
-import { parseFencingMethods } from '../../zkfc/fencing/methods.js';
+import { parseFencingMethods } from '../../../zkfc/fencing/methods.js';
 
 /**
  * The agent (lab/agent) confines `shell` and `sshfence`. `powershell` fails, as it does on any system but Windows.

@@ -2,9 +2,9 @@
 import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, isAbsolute, join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import { isVersion } from '../../config/runtimes.js';
-import type { ApacheRuntime, PlannedRole } from '../plan/plan.js';
+import { LabError } from '../../../base/errors.js';
+import { isVersion } from '../../../config/runtimes.js';
+import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
 import { topLevelEntries } from './jar-entries.js';
 
 export type Product = 'hadoop' | 'zookeeper';

@@ -6,9 +6,9 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { envOf, type Lab, type PlannedRole } from '../plan/plan.js';
-import { taskEnvironment } from '../process/jvm-process.js';
-import { jvmDir } from '../state/state-dir.js';
+import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import { taskEnvironment } from './jvm-process.js';
+import { jvmDir } from '../../state/state-dir.js';
 import { TUNING } from './command.js';
 import type { Java } from './java.js';
 import { cacheDirectory } from './release.js';

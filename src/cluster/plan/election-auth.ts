@@ -2,14 +2,14 @@
  * ha.zookeeper.acl and ha.zookeeper.auth as a lab's ZKFCs have them. Either may be `@/path`, a file that its user
  * wrote: it is read where it was written, on this machine, not below a host's root (src/ARCHITECTURE.md, paths).
  */
-import { LabError } from '../base/errors.js';
-import { unreadableReason, type Files } from '../config/files.js';
-import type { Configuration } from '../config/hadoop/contract.js';
-import { keySet } from '../config/hadoop/nameservice.js';
-import { clientLogin, clientTls } from '../config/zookeeper/client-settings.js';
-import type { Credentials } from '../observe/election-reader.js';
-import { zkfcConfigFrom, type ZkfcConfig } from '../zkfc/config.js';
-import { parseAuths } from '../zkfc/zookeeper-security.js';
+import { LabError } from '../../base/errors.js';
+import { unreadableReason, type Files } from '../../config/files.js';
+import type { Configuration } from '../../config/hadoop/contract.js';
+import { keySet } from '../../config/hadoop/nameservice.js';
+import { clientLogin, clientTls } from '../../config/zookeeper/client-settings.js';
+import type { Credentials } from '../../observe/election-reader.js';
+import { zkfcConfigFrom, type ZkfcConfig } from '../../zkfc/config.js';
+import { parseAuths } from '../../zkfc/zookeeper-security.js';
 
 type Options = Parameters<typeof zkfcConfigFrom>[1];
 

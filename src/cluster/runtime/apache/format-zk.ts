@@ -1,10 +1,10 @@
 /** `hdfs zkfc -formatZK` by Apache's own tool. */
 import { join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import type { Lab, PlannedRole } from '../plan/plan.js';
-import { jvmEnvironment, START_SCRIPT } from '../process/jvm-process.js';
-import { lastError } from '../process/ready.js';
-import { jvmDir, setupLogFile } from '../state/state-dir.js';
+import { LabError } from '../../../base/errors.js';
+import type { Lab, PlannedRole } from '../../plan/plan.js';
+import { jvmEnvironment, START_SCRIPT } from './jvm-process.js';
+import { lastError } from '../../process/ready.js';
+import { jvmDir, setupLogFile } from '../../state/state-dir.js';
 
 /** The exit code if the election's node exists, and so stays. */
 const FORMAT_DENIED = 2;

@@ -2,11 +2,11 @@
  * Follows the attempts to fence one NameNode with sshfence. That method kills whichever process has the NameNode's
  * port, so an attempt that began before a restart can kill the new process.
  */
-import type { StampedEvent } from '../../base/events.js';
-import { type Lab, type PlannedRole, rolesOfPlan } from '../plan/plan.js';
-import { pidFile } from '../state/state-dir.js';
-import { roleEventReader } from './events.js';
-import { readPidFile } from './pid-file.js';
+import type { StampedEvent } from '../base/events.js';
+import { type Lab, type PlannedRole, rolesOfPlan } from './plan/plan.js';
+import { pidFile } from './state/state-dir.js';
+import { roleEventReader } from './runtime/events.js';
+import { readPidFile } from './process/pid-file.js';
 
 interface Fencer {
   readonly id: string;

@@ -1,21 +1,21 @@
 /** The settings that halab's own roles report in their events. A JVM's log lacks them, so they are stored beside it. */
-import { LabError } from '../../base/errors.js';
+import { LabError } from '../../../base/errors.js';
 import {
   ACTIVATION_TIMEOUT,
   CONNECT_TIMEOUT,
   GRACEFUL_FENCE_TIMEOUT,
   SSH_TIMEOUT,
   THREAD_DUMP_TIMEOUT,
-} from '../../base/timer-keys.js';
-import { configurationOf } from '../../config/hadoop/load.js';
-import { zooConfigOf, type ZooFile } from '../../config/zoo.js';
-import type { LaunchSettings } from '../../logs/events/translator.js';
-import { nameNodeConfigFrom } from '../../namenode/config.js';
-import { runningConfigOf as runningNameNode } from '../../namenode/running-config.js';
-import { zkfcConfigFrom } from '../../zkfc/config.js';
-import { runningConfigOf as runningZkfc } from '../../zkfc/running-config.js';
-import { hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
-import { LAUNCH_SETTINGS } from '../state/state-dir.js';
+} from '../../../base/timer-keys.js';
+import { configurationOf } from '../../../config/hadoop/load.js';
+import { zooConfigOf, type ZooFile } from '../../../config/zoo.js';
+import type { LaunchSettings } from '../../../logs/events/translator.js';
+import { nameNodeConfigFrom } from '../../../namenode/config.js';
+import { runningConfigOf as runningNameNode } from '../../../namenode/running-config.js';
+import { zkfcConfigFrom } from '../../../zkfc/config.js';
+import { runningConfigOf as runningZkfc } from '../../../zkfc/running-config.js';
+import { hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import { LAUNCH_SETTINGS } from '../../state/state-dir.js';
 
 const TIMEOUTS = [ACTIVATION_TIMEOUT, CONNECT_TIMEOUT, GRACEFUL_FENCE_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT];
 

@@ -1,10 +1,10 @@
 /** The command line of a role's JVM, and the shell script that runs it (process/jvm-process.ts starts the script). */
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { shellWord } from '../../base/shell-word.js';
-import type { RoleName } from '../../config/topology.js';
-import type { Lab, PlannedRole } from '../plan/plan.js';
-import { jvmDir, setupLogFile, stateDir } from '../state/state-dir.js';
+import { shellWord } from '../../../base/shell-word.js';
+import type { RoleName } from '../../../config/topology.js';
+import type { Lab, PlannedRole } from '../../plan/plan.js';
+import { jvmDir, setupLogFile, stateDir } from '../../state/state-dir.js';
 
 const HDFS = 'org.apache.hadoop.hdfs';
 

@@ -13,9 +13,9 @@ import { envOf, isApache, rolesOfPlan, type ApacheRuntime, type Lab, type Planne
 import { readPidFile } from '../process/pid-file.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
-import { checkJava, findJava, type Java } from './java.js';
-import { fetchRelease, type Progress } from './maven.js';
-import { lineOf, PRODUCTS, productOf, releaseOf, releaseText, runtimeFrom, type Release } from './release.js';
+import { checkJava, findJava, type Java } from './apache/java.js';
+import { fetchRelease, type Progress } from './apache/maven.js';
+import { lineOf, PRODUCTS, productOf, releaseOf, releaseText, runtimeFrom, type Release } from './apache/release.js';
 
 const rolesOfDraft = ({ hosts }: Draft): readonly PlannedRole[] => hosts.flatMap(({ roles }) => roles);
 

@@ -10,17 +10,17 @@ import { LabError } from '../../base/errors.js';
 import type { Profile } from '../../config/profile.js';
 import { diskError } from '../../host/live/errors.js';
 import type { Lab } from '../plan/plan.js';
-import { roleEnvironment, zooFileOf } from './environment.js';
+import { roleEnvironment, zooFileOf } from '../process/environment.js';
 import { packageRoot } from '../../config/package-root.js';
-import { closeGate, gateEnvironment } from './gate.js';
-import { spawnJvm, type JvmProcess } from './jvm-process.js';
-import { nameLog } from './installations.js';
+import { closeGate, gateEnvironment } from '../process/gate.js';
+import { spawnJvm, type JvmProcess } from './apache/jvm-process.js';
+import { nameLog } from '../process/installations.js';
 import { chosenProfile, envOf, isApache, type PlannedRole } from '../plan/plan.js';
-import { readPidFile, removePidFile, writePidFile } from './pid-file.js';
+import { readPidFile, removePidFile, writePidFile } from '../process/pid-file.js';
 import { LineTail } from '../state/line-tail.js';
 import { eventsFile, logFile, pidFile } from '../state/state-dir.js';
 import { parseEvent } from './events.js';
-import { writeLabEvent } from './lab-events.js';
+import { writeLabEvent } from '../process/lab-events.js';
 
 export type RoleKindName = PlannedRole['kind'];
 

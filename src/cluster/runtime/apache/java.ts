@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { promisify } from 'node:util';
-import { LabError, messageOf } from '../../base/errors.js';
+import { LabError, messageOf } from '../../../base/errors.js';
 import { releaseText, type Release } from './release.js';
 
 export interface Java {

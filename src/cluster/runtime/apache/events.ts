@@ -1,13 +1,13 @@
 /** Follows the log of a role that is one of Apache's daemons, and returns it as events. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { ClusterMap, MappedRole } from '../../base/cluster-map.js';
-import type { StampedEvent } from '../../base/events.js';
-import { DaemonLog } from '../../logs/events/daemon-log.js';
-import type { LaunchSettings } from '../../logs/events/translator.js';
-import { LineTail } from '../state/line-tail.js';
-import { jvmDir, LAUNCH_SETTINGS, logFile } from '../state/state-dir.js';
-import { readStateFile } from '../state/state-file.js';
+import type { ClusterMap, MappedRole } from '../../../base/cluster-map.js';
+import type { StampedEvent } from '../../../base/events.js';
+import { DaemonLog } from '../../../logs/events/daemon-log.js';
+import type { LaunchSettings } from '../../../logs/events/translator.js';
+import { LineTail } from '../../state/line-tail.js';
+import { jvmDir, LAUNCH_SETTINGS, logFile } from '../../state/state-dir.js';
+import { readStateFile } from '../../state/state-file.js';
 
 const CHUNK_BYTES = 1024 * 1024;
 /** The offset of every time zone is a multiple of this. */

@@ -2,14 +2,14 @@
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, utimesSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import { packageRoot } from '../../config/package-root.js';
-import { diskError } from '../../host/live/errors.js';
-import { envOf, isApache, type Lab, rolesOfPlan } from '../plan/plan.js';
-import { killProcess } from '../process/control.js';
-import { readPidFile, removePidFile, writePidFile } from '../process/pid-file.js';
-import { TASK_MARK } from '../process/strays.js';
-import { faultsFile, pidFile } from '../state/state-dir.js';
+import { LabError } from '../../../base/errors.js';
+import { packageRoot } from '../../../config/package-root.js';
+import { diskError } from '../../../host/live/errors.js';
+import { envOf, isApache, type Lab, rolesOfPlan } from '../../plan/plan.js';
+import { killProcess } from '../../process/control.js';
+import { readPidFile, removePidFile, writePidFile } from '../../process/pid-file.js';
+import { TASK_MARK } from '../../process/strays.js';
+import { faultsFile, pidFile } from '../../state/state-dir.js';
 
 export function relayFiles(dir: string): { readonly pid: string; readonly port: string; readonly log: string } {
   const base = join(dirname(faultsFile(dir)), 'relay');

@@ -1,5 +1,5 @@
 /** The files that a JVM needs besides its configuration, and that Apache ships only in its tarballs. */
-import type { RoleName } from '../../config/topology.js';
+import type { RoleName } from '../../../config/topology.js';
 
 /** The stock layouts, which `halab explain` reads. Standard output is the role's log. */
 const LOG4J = `log4j.rootLogger=INFO,out

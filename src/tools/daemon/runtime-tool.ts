@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { whereAmI } from '../../cluster/here.js';
 import { isApache, type PlannedRole } from '../../cluster/plan/plan.js';
-import { jvmEnvironment, START_SCRIPT } from '../../cluster/process/jvm-process.js';
+import { jvmEnvironment, START_SCRIPT } from '../../cluster/runtime/apache/jvm-process.js';
 import { readPidFile } from '../../cluster/process/pid-file.js';
 import { jvmDir, pidFile } from '../../cluster/state/state-dir.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
@@ -41,7 +41,7 @@ export async function runApacheTool(
   refuseOtherConfiguration(lab, role, invocation.confDir);
   const script = join(jvmDir(lab.dir, role.host, role.id), START_SCRIPT);
   if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script))
-    await (await import('../../cluster/apache/prepare.js')).prepareJvms(lab, [role], { notice });
+    await (await import('../../cluster/runtime/apache/prepare.js')).prepareJvms(lab, [role], { notice });
   const { execa } = await import('execa');
   const options = { env: jvmEnvironment(lab, role), extendEnv: false, stdio: 'inherit', reject: false } as const;
   return exitCodeOfChild(await execa('/bin/sh', [script, ...properties, ...args], options));

@@ -2,9 +2,9 @@
  * The allow-list of Hadoop keys for a JVM. A key passes only if its value cannot name a path, an address, a program or
  * a foreign class. hadoop-settings.ts writes the paths and addresses itself.
  */
-import { CODE_DEFAULTS } from '../../config/hadoop/defaults.js';
-import { CORE_DEFAULTS } from '../../config/hadoop/gen/core-default.js';
-import { HDFS_DEFAULTS } from '../../config/hadoop/gen/hdfs-default.js';
+import { CODE_DEFAULTS } from '../../../config/hadoop/defaults.js';
+import { CORE_DEFAULTS } from '../../../config/hadoop/gen/core-default.js';
+import { HDFS_DEFAULTS } from '../../../config/hadoop/gen/hdfs-default.js';
 
 /** A number, a size, a duration or a boolean. */
 export const SCALAR = /^([+-]?[\d.]+(e-?\d+)?[a-z]{0,2}|0x[\da-f]+|true|false)$/i;

@@ -1,6 +1,6 @@
 /** Reads the names in a jar from its central directory, without unpacking it. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { LabError, messageOf } from '../../base/errors.js';
+import { LabError, messageOf } from '../../../base/errors.js';
 
 const END_SIGNATURE = Buffer.from('PK\x05\x06', 'latin1');
 const ENTRY_SIGNATURE = 0x02014b50;

@@ -3,12 +3,12 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join } from 'node:path';
-import { LabError } from '../../base/errors.js';
-import { envOf, type Lab, type PlannedRole } from '../plan/plan.js';
-import { jvmDir, logFile } from '../state/state-dir.js';
-import { roleEnvironment } from './environment.js';
-import type { GateWord } from './gate.js';
-import { TASK_MARK } from './strays.js';
+import { LabError } from '../../../base/errors.js';
+import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import { jvmDir, logFile } from '../../state/state-dir.js';
+import { roleEnvironment } from '../../process/environment.js';
+import type { GateWord } from '../../process/gate.js';
+import { TASK_MARK } from '../../process/strays.js';
 
 export const START_SCRIPT = 'start.sh';
 
