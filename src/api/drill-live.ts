@@ -4,7 +4,8 @@ import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { untilAborted } from '../base/abort.js';
 import { LabError } from '../base/errors.js';
 import type { Described } from '../cluster/plan/draft.js';
-import { envOf, isApache, labSeenBy, rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
+import { envOf, labSeenBy, type Lab } from '../cluster/plan/plan.js';
+import { limitOf } from '../cluster/plan/runtime-traits.js';
 import type { FixedEndpoints, RuntimeOptions } from '../cluster/plan/shape.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import type { Consent } from '../cluster/script-review.js';
@@ -40,9 +41,6 @@ export interface LiveOptions extends Pick<RunDrillOptions, 'onStep' | 'onStepDon
   readonly alongside?: (lab: Lab, described: Described) => Promise<{ finish(): Promise<void> }>;
 }
 
-const UP_LIMIT_MS = 120_000;
-const JVM_UP_LIMIT_MS = 300_000;
-
 /** Throws LabError `ALREADY_RUNNING` if `dir` contains a lab. */
 export function refuseExistingLab(dir: string | undefined, env: Environment | undefined, subject: string): void {
   if (dir !== undefined && existsSync(stateDir(dir).labFile))
@@ -67,7 +65,7 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
     checkRunnable(drill, labSeenBy(owned.lab).plan);
     for (const warning of owned.warnings) notice(`warning: ${warning}`);
     const wait = drill.begin === 'settled' ? 'active' : 'started';
-    const limitMs = rolesOfPlan(owned.lab.plan).some(isApache) ? JVM_UP_LIMIT_MS : UP_LIMIT_MS;
+    const limitMs = limitOf(owned.lab.plan, 'drillUpMs');
     if (drill.begin !== 'bare') await owned.start({ wait, promotes: true, limitMs, signal });
     const { lab, described } = owned;
     const arena = openLiveArena(lab, { nameservice: labSeenBy(lab).plan.nameservice, polls: true });

@@ -18,10 +18,12 @@ export function defaultEnvironment(): Environment {
 }
 
 export async function startLab(given: StartLabOptions = {}): Promise<RunningLab> {
-  const options: StartLabOptions = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));
+  const options: StartLabOptions = Object.fromEntries(
+    Object.entries(given).filter(([, value]) => value !== null && value !== undefined),
+  );
   const { profile, scripts = 'stub' } = options;
   if (profile !== undefined) checkChoice('profile', profile, PROFILES);
-  return startLabWith(options, { mode: checkChoice('scripts', scripts, SCRIPT_MODES) });
+  return startLabWith({ timeout: START_TIMEOUT, ...options }, { mode: checkChoice('scripts', scripts, SCRIPT_MODES) });
 }
 
 /** `startLab` with the caller's own way to decide about scripts, and to choose the lab's name and addresses. */
@@ -31,7 +33,7 @@ export async function startLabWith(
 ): Promise<RunningLab> {
   const { topology, profile, dir, name, oneAddress, env = defaultEnvironment(), signal } = options;
   signal?.throwIfAborted();
-  const limitMs = millisecondsOf(options.timeout ?? START_TIMEOUT, 'timeout');
+  const limitMs = options.timeout === undefined ? undefined : millisecondsOf(options.timeout, 'timeout');
   const warnings: string[] = [];
   const notice = (text: string): void => void warnings.push(text);
   const owned = await openPrivateLab({

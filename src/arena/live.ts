@@ -6,13 +6,15 @@ import { mappedRoles, mappedServices, type ClusterMap, type MappedRole } from '.
 import { LabError, messageOf } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { clientHost } from '../cluster/client-host.js';
-import { control, stopRoles, type ControlAction } from '../cluster/process/control.js';
+import { control, type ControlAction } from '../cluster/process/control.js';
+import { stopRoles } from '../cluster/runtime/launch.js';
+import { whyUnsupported } from '../cluster/plan/runtime-traits.js';
 import { hadoopDirOf, shellEnvironment } from '../cluster/process/environment.js';
 import { isRunning } from '../cluster/faults/fault-store.js';
-import { healFaults, inflictFault, readFaults } from '../cluster/faults/faults.js';
+import { inflictFault, readFaults } from '../cluster/faults/faults.js';
 import { underLabLock } from '../cluster/process/lab-lock.js';
 import { readPidFile } from '../cluster/process/pid-file.js';
-import { hostOf, isApache, labSeenBy, mapOfPlan, type Lab, type PlannedRole } from '../cluster/plan/plan.js';
+import { hostOf, labSeenBy, mapOfPlan, type Lab, type PlannedRole } from '../cluster/plan/plan.js';
 import type { ProbeOptions, Prober } from '../cluster/probe.js';
 import { labScripts } from '../cluster/state/script-choice.js';
 import { pidFile } from '../cluster/state/state-dir.js';
@@ -115,9 +117,9 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
         return signalled(role, found.kind === 'alive' ? found.pid : undefined);
       });
       await (await power()).losePower(whole, hosts);
-      const withJvm = hosts.filter((name) => hostOf(whole.plan, name).roles.some(isApache));
-      if (withJvm.length > 0)
-        notice(`unsynced data is not discarded on hosts with Apache's daemons (${withJvm.join(', ')})`);
+      const keeping = hosts.filter((name) => whyUnsupported('unsyncedLost', hostOf(whole.plan, name).roles));
+      if (keeping.length > 0)
+        notice(`unsynced data is not discarded on hosts with Apache's daemons (${keeping.join(', ')})`);
       return changed(affected);
     },
     restorePower: async (hosts) => changed(await (await power()).restorePower(whole, hosts, { notice })),
@@ -125,8 +127,9 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
     inflict: async (fault, options) => changed(await inflictFault(lab, fault, options)),
     faults: () => readFaults(lab),
     async heal(ids) {
-      if (ids !== undefined) return changed({ faults: await healFaults(lab, ids), resumed: [], started: [] });
-      const { faults, resumed, started } = await (await power()).healAll(whole, { notice });
+      const { endFaults, healAll } = await power();
+      if (ids !== undefined) return changed({ faults: await endFaults(lab, ids), resumed: [], started: [] });
+      const { faults, resumed, started } = await healAll(whole, { notice });
       return changed({ faults, resumed: resumed.map(({ id }) => id), started: started.map(({ id }) => id) });
     },
     async expireSession(role) {

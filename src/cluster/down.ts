@@ -2,16 +2,17 @@
 import { hasCode } from '../base/errors.js';
 import { forgetClientHosts } from './client-host.js';
 import { release } from './plan/reservation.js';
-import { killProcess, stopProcess, stopRoles } from './process/control.js';
+import { killProcess, stopProcess } from './process/control.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
-import { hasLiveJvm, stopRelay } from './runtime/apache/relay-process.js';
+import { stopRoles } from './runtime/launch.js';
+import { byRuntime, RUNTIMES } from './runtime/select.js';
 import { openLab, type Lab } from './lab.js';
 import { isLabDirectory, removeLab } from './directory/lab-directory.js';
 import { takeLabLock } from './process/lab-lock.js';
-import { isApache, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { unregisterLab } from './registry.js';
-import { isOfLab, labProcesses, strayProcesses } from './process/strays.js';
+import { strayProcesses } from './process/strays.js';
 
 export interface Downed {
   /** Ids of those that had to be killed. */
@@ -60,7 +61,7 @@ function remove(dir: string, env?: NodeJS.ProcessEnv): readonly string[] {
 
 async function stopStrays(dir: string): Promise<readonly number[]> {
   await releasePorts(dir);
-  await stopRelay(dir);
+  for (const runtime of RUNTIMES) await runtime.afterDown?.(dir);
   const strays = strayProcesses(dir);
   await Promise.all(strays.map((pid) => stopProcess(pid, 1500)));
   return strays;
@@ -71,12 +72,7 @@ const UNDO_LIMIT_MS = 2000;
 /** Stops the roles of a start that has failed or died, and what ran only for them. The caller holds the lab's lock. */
 export async function undoStart(lab: Lab, roles: readonly PlannedRole[]): Promise<void> {
   await stopRoles(lab, roles, UNDO_LIMIT_MS);
-  const ids = roles.filter(isApache).map(({ id }) => id);
-  if (ids.length === 0) return;
-  // `zkfc -formatZK` has no pid file.
-  const tools = [...labProcesses()].filter(([, env]) => isOfLab(env, lab.dir) && ids.includes(env.HALAB_ID ?? ''));
-  await Promise.all(tools.map(([pid]) => killProcess(pid)));
-  if (!hasLiveJvm(lab)) await stopRelay(lab.dir);
+  for (const [runtime, its] of byRuntime(roles)) await runtime.afterFailedStart?.(lab, its);
 }
 
 /** SIGKILL to every process of the lab at once. */

@@ -1,30 +1,26 @@
-/**
- * `hdfs zkfc -formatZK` by the supervisor, with the very code of that command. Loaded when the processes are under way.
- */
+/** `hdfs zkfc -formatZK` during a start. Loaded when the processes are under way. */
 import { hasCode, LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { DISK } from '../config/input-file.js';
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
-import { formatZk } from '../zkfc/format-zk.js';
-import { electorConfigFrom } from '../zkfc/zkfc.js';
-import { ZooKeeperClient } from '../zookeeper/client/client.js';
-import type { ZkfcConfig } from '../zkfc/config.js';
 import { ensureChroot } from './plan/chroot.js';
 import { zkfcConfigOn } from './plan/election-auth.js';
 import type { Lab } from './lab.js';
-import { envOf, hostOf, hostsTable, isApache, type PlannedRole } from './plan/plan.js';
+import { envOf, hostOf, hostsTable, type PlannedRole } from './plan/plan.js';
+import { isObservedByLog } from './plan/runtime-traits.js';
+import { runtimeOf } from './runtime/select.js';
 import { faultsFile, hostRoot, logFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 
 /** This session is over in a moment. On a busy machine its start may take longer than the lock of a ZKFC lives. */
 const SESSION_TIMEOUT_MS = 30_000;
 
-/** `hdfs zkfc -formatZK`, unless the election's node is there. `formatInstead` runs Apache's tool. */
+/** `hdfs zkfc -formatZK`, unless the election's node is there. */
 export async function formatElection(
   lab: Lab,
   role: PlannedRole,
   conf: Configuration,
-  formatInstead?: () => Promise<void>,
+  signal: AbortSignal,
 ): Promise<void> {
   const config = zkfcConfigOn(conf, DISK, {
     nameserviceId: lab.plan.nameservice,
@@ -35,8 +31,7 @@ export async function formatElection(
   const host = hostOfRole(lab, role);
   const format = async (): Promise<number> => {
     await ensureChroot(host, patient);
-    if (formatInstead !== undefined) return (await isFormatted(host, patient)) ? 2 : formatInstead().then(() => 0);
-    return formatZk(host, patient, { force: false, nonInteractive: true, confirm: async () => false });
+    return runtimeOf(role).formatElection({ lab, zkfc: role, host, config: patient, signal });
   };
   // There is a leader: on a busy machine one session may fail all the same.
   const code = await format().catch((error: unknown) => {
@@ -50,19 +45,6 @@ export async function formatElection(
     });
 }
 
-/** False if that cannot be determined: the tool then finds out, or reports why it cannot. */
-async function isFormatted(host: LiveHost, config: ZkfcConfig): Promise<boolean> {
-  const client = new ZooKeeperClient(host, await electorConfigFrom(host, config));
-  try {
-    await client.connected(config.sessionTimeoutMs);
-    return (await client.exists(config.parentZnode)) !== undefined;
-  } catch {
-    return false;
-  } finally {
-    await client.close();
-  }
-}
-
 /** A Host that sees the role's machine as the role does; what it logs goes to the role's log. */
 function hostOfRole(lab: Lab, role: PlannedRole): LiveHost {
   const { address } = hostOf(lab.plan, role.host);
@@ -71,8 +53,8 @@ function hostOfRole(lab: Lab, role: PlannedRole): LiveHost {
     address,
     root: hostRoot(lab.dir, role.host),
     hosts: hostsTable(lab.plan),
-    // The log of one of Apache's daemons has only that daemon's lines.
-    ...(isApache(role) ? {} : { logFile: logFile(lab.dir, role.id) }),
+    // A log that is translated to events must have only its daemon's lines.
+    ...(isObservedByLog(role) ? {} : { logFile: logFile(lab.dir, role.id) }),
     faults: { file: faultsFile(lab.dir), host: role.host },
   });
 }

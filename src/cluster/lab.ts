@@ -15,7 +15,7 @@ import { bookTopology } from './plan/default-topology.js';
 import { checkSameEndpoints } from './plan/fixed-endpoints.js';
 import { changesFiles, type FixedEndpoints, type RuntimeOptions, type Shape, type StoredShape } from './plan/shape.js';
 import type { ShapedFiles } from './shaped-lab.js';
-import { isApache, type Lab, type Plan } from './plan/plan.js';
+import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
@@ -186,14 +186,10 @@ async function chooseRuntimes(
     if (choice !== undefined) choices[product] = absoluteChoice(choice, process.cwd());
   }
   if (ofTopology === undefined && Object.keys(choices).length === 0 && existing?.lab.plan.version !== 2) return draft;
-  const { checkDirectory, checkRuntimeChanges, provideReleases, withRuntimes } = await import('./runtime/choose.js');
+  const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
   const chosen = withRuntimes(draft, ofTopology ?? {}, choices);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, existing.described);
-  const jvms = chosen.hosts.flatMap(({ roles }) => roles.filter(isApache));
-  if (isChanged && jvms.length > 0) {
-    checkDirectory(place.dir);
-    await provideReleases(place, jvms, { notice: options.onProgress, signal: options.signal });
-  }
+  if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
 }
 

@@ -8,7 +8,9 @@ import { control } from './process/control.js';
 import { healFaults, inflictFaults, readFaults } from './faults/faults.js';
 import { announcePowerLoss, keepPorts, keptHosts, releasePorts } from './faults/kept-ports.js';
 import { readPidFile } from './process/pid-file.js';
-import { hostOf, isApache, rolesOfPlan, type Lab, type PlannedHost, type PlannedRole } from './plan/plan.js';
+import { hostOf, rolesOfPlan, type Lab, type PlannedHost, type PlannedRole } from './plan/plan.js';
+import { whyUnsupported } from './plan/runtime-traits.js';
+import { RUNTIMES } from './runtime/select.js';
 import { startRoles, type StartOptions } from './start.js';
 import { pidFile } from './state/state-dir.js';
 
@@ -32,8 +34,7 @@ async function cutAndKill(lab: Lab, planned: readonly PlannedHost[]): Promise<re
   const faults = await inflictFaults(
     lab,
     planned.flatMap(({ name, roles }): Fault[] => [
-      // What a JVM has written stays in the page cache, synced or not.
-      ...(roles.some(isApache) ? [] : [{ type: 'unsyncedLost', on: [name] } as const]),
+      ...(whyUnsupported('unsyncedLost', roles) ? [] : [{ type: 'unsyncedLost', on: [name] } as const]),
       { type: 'cut', from: [name], to: ['*'] },
     ]),
   );
@@ -51,7 +52,7 @@ export async function restorePower(lab: Lab, hosts: readonly string[], options: 
   const ids = readFaults(lab)
     .filter(({ fault }) => names.some((name) => isOfLostPower(fault, name)))
     .map(({ id }) => id);
-  if (ids.length > 0) await healFaults(lab, ids);
+  if (ids.length > 0) await endFaults(lab, ids);
   await startRoles(
     lab,
     planned.flatMap(({ roles }) => roles.filter((role) => stateOf(lab, role) !== 'stopped')),
@@ -65,6 +66,12 @@ function isOfLostPower(fault: Fault, host: string): boolean {
   return fault.type === 'cut' && only(fault.from, host) && only(fault.to, '*') && fault.oneWay !== true;
 }
 
+/** Ends these faults, or all. Every running role must follow, so what applies faults for it must be running. */
+export function endFaults(lab: Lab, ids?: readonly string[]): Promise<readonly FaultInForce[]> {
+  for (const runtime of RUNTIMES) runtime.restoreFaultPath?.(lab);
+  return healFaults(lab, ids);
+}
+
 export interface Healed {
   readonly faults: readonly FaultInForce[];
   readonly resumed: readonly PlannedRole[];
@@ -73,7 +80,7 @@ export interface Healed {
 
 /** Ends every fault, resumes what is paused, starts what is dead; what was stopped in order stays so. */
 export async function healAll(lab: Lab, options: StartOptions = {}): Promise<Healed> {
-  const faults = await healFaults(lab);
+  const faults = await endFaults(lab);
   const all = rolesOfPlan(lab.plan);
   const paused = all.filter((role) => stateOf(lab, role) === 'paused');
   if (paused.length > 0) await control(lab, paused, 'resume');

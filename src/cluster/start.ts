@@ -4,23 +4,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode } from '../base/errors.js';
 import { checkPort, portInUse } from './plan/addresses.js';
-import { stopRoles } from './process/control.js';
 import { roleEventReader } from './runtime/events.js';
 import { readFaults } from './faults/faults.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import type { Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch } from './runtime/launch.js';
+import { launch, prepareRoles, stopRoles } from './runtime/launch.js';
 import { readPidFile, removePidFile } from './process/pid-file.js';
-import { hostOf, isApache, type PlannedRole } from './plan/plan.js';
+import { hostOf, type PlannedRole } from './plan/plan.js';
+import { traitsOf } from './plan/runtime-traits.js';
 import { createProber } from './probe.js';
 import { waitFor } from './process/ready.js';
 import { SshFences } from './ssh-fences.js';
 import { pidFile } from './state/state-dir.js';
 
-const LIMIT_MS = 30_000;
-const JVM_LIMIT_MS = 90_000;
+/** Timeout for a fencing attempt that is under way. */
+const FENCING_LIMIT_MS = 30_000;
 /** A shorter wait for a fencing attempt is not announced. */
 const SILENT_WAIT_MS = 1000;
 
@@ -75,7 +75,7 @@ export async function startRoles(
         const answers = (): Promise<void> =>
           untilItAnswers(lab, role, prober, {
             sinceMs,
-            limitMs: options.limitMs ?? (isApache(role) ? JVM_LIMIT_MS : LIMIT_MS),
+            limitMs: options.limitMs ?? traitsOf(role).limits.startMs,
           });
         const fencer = await fencedWhileStarting(lab, role, answers, { ...options, launchedMs });
         if (fencer === undefined) return started;
@@ -99,10 +99,8 @@ async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Pr
   for (const port of role.ports)
     if ((await checkPort(address, port)) === 'in-use') throw portInUse(address, port, role.id);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
-  if (isApache(role)) await (await import('./runtime/apache/prepare.js')).prepareJvms(lab, [role], options);
-  const { pid, stale } = launch(lab, role);
-  if (stale !== undefined) options.notice?.(`${role.id}: removed the stale pid file of process ${stale}`);
-  return { role, pid, ran: false };
+  await prepareRoles(lab, [role], options);
+  return { role, pid: launch(lab, role, {}, options.notice).pid, ran: false };
 }
 
 /**
@@ -113,7 +111,7 @@ async function fencedWhileStarting(
   lab: Lab,
   role: PlannedRole,
   answers: () => Promise<void>,
-  { launchedMs, limitMs = LIMIT_MS, notice }: StartOptions & { readonly launchedMs: number },
+  { launchedMs, limitMs = FENCING_LIMIT_MS, notice }: StartOptions & { readonly launchedMs: number },
 ): Promise<string | undefined> {
   if (role.kind !== 'namenode') return answers().then(() => undefined);
   const death = (): Promise<unknown> =>
@@ -152,7 +150,7 @@ async function untilItAnswers(
           what: `${role.id} to respond`,
           limitMs: Math.max(0, deadline - Date.now()),
           roles: [role],
-          pollMs: isApache(role) ? 100 : 15,
+          pollMs: traitsOf(role).limits.probeMs,
         },
         async () => {
           const { answers, detail } = await prober.look(role);

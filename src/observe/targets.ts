@@ -24,22 +24,23 @@ const KINDS: readonly string[] = [
   'datanode',
 ] satisfies MappedRole['kind'][];
 
-/** Names whose meaning only a look at the cluster tells. */
-export const MOVING_TARGETS = [
-  'active',
-  'standby',
-  'active-zkfc',
-  'standby-zkfc',
-  'active-host',
-  'standby-host',
-  'zk-leader',
-  'zk-follower',
-  'zk:minority',
-  'zk:majority',
-  'jn:minority',
-  'jn:majority',
-] as const;
-export type MovingTarget = (typeof MOVING_TARGETS)[number];
+/** Names whose meaning only a look at the cluster tells, and the kind of role that each selects. */
+const MOVING = {
+  active: 'namenode',
+  standby: 'namenode',
+  'active-zkfc': 'zkfc',
+  'standby-zkfc': 'zkfc',
+  'active-host': 'namenode',
+  'standby-host': 'namenode',
+  'zk-leader': 'zookeeper',
+  'zk-follower': 'zookeeper',
+  'zk:minority': 'zookeeper',
+  'zk:majority': 'zookeeper',
+  'jn:minority': 'journalnode',
+  'jn:majority': 'journalnode',
+} as const;
+export type MovingTarget = keyof typeof MOVING;
+export const MOVING_TARGETS = Object.keys(MOVING) as readonly MovingTarget[];
 
 /** Those that each nameservice has to itself. */
 const OF_SERVICE: readonly string[] = MOVING_TARGETS.filter((name) => !name.startsWith('zk'));
@@ -95,6 +96,15 @@ export async function resolveParties(map: ClusterMap, names: readonly string[], 
       .map((role) => role.host);
   });
   return [...new Set(parties)];
+}
+
+/** The roles that a name can mean in any state of the cluster. An unknown name means none. */
+export function possibleRoles(map: ClusterMap, name: string): readonly MappedRole[] {
+  const fixed = fixedTarget(map, name === '*' ? 'all' : name);
+  const target = MOVING_TARGETS.find((each) => name === each || name.endsWith(`.${each}`));
+  if (fixed !== undefined || target === undefined) return fixed ?? [];
+  const roles = mappedRoles(map).filter(({ kind }) => kind === MOVING[target]);
+  return target.endsWith('-host') ? roles.flatMap(({ host }) => possibleRoles(map, host)) : roles;
 }
 
 /** Undefined where no name moves. */

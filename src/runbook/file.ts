@@ -27,7 +27,7 @@ export interface Scenario {
   /** Keys with which the lab starts. */
   readonly start: Settings;
   readonly cause: readonly RehearsalStep[];
-  /** Replaces `cause` on Apache's daemons. */
+  /** Replaces `cause` if that has a fault which Apache's daemons cannot receive. */
   readonly causeOnApache: readonly RehearsalStep[] | undefined;
   /** Steps between the final check and the failover that ends every rehearsal. */
   readonly proof: readonly RehearsalStep[];
@@ -133,7 +133,7 @@ function runbookShape(
         plan: may(settings, 'Keys that name every daemon which runs at some time.'),
         start: may(settings, 'Keys with which the lab starts.'),
         cause: may(unprinted, 'The steps that cause the problem.'),
-        causeOnApache: may(unprinted, "The same on Apache's daemons, if it differs."),
+        causeOnApache: may(unprinted, "The same on Apache's daemons, if they cannot receive a fault of `cause`."),
         proof: may(unprinted, 'Steps after the final check.'),
       }),
       'The drill that executes the runbook.',

@@ -1,6 +1,6 @@
 /**
- * Runs Apache's own programs for a test: one-shot (`java`) or as a server (`startJava`), from the jars that fetch.ts
- * brought, with a configuration directory in front of the class path. Every process started here is ended by `stopAll`.
+ * Runs single programs for a test, from the jars that fetch.ts brought: roles by their `Runtime` (`startRole`,
+ * `runRole`), and Apache's clients by their main class (`startJava`, `java`). `stopAll` ends every one of them.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -8,9 +8,10 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { nodeFlags, roleProgram, type RoleKindName } from '../../src/cluster/runtime/launch.js';
+import type { Program, Runtime } from '../../src/cluster/runtime/runtime.js';
+import type { RoleName } from '../../src/config/topology.js';
 import { settle } from './cache.js';
-import { cacheDirectory, jvmOptions, type Classpath } from './jvm.js';
+import { cacheDirectory, CLIENT_FLAGS, jvmOptions, type Classpath } from './jvm.js';
 
 export type { Classpath };
 
@@ -29,6 +30,8 @@ export interface JavaOptions {
   readonly asShipped?: boolean;
 }
 
+type RoleOptions = Partial<JavaOptions>;
+
 export interface JavaResult {
   readonly code: number | null;
   readonly stdout: string;
@@ -43,15 +46,29 @@ const PATIENCE_MS = 240_000;
 
 const running = new Set<ChildProcess>();
 
-function commandLine(main: string, args: readonly string[], options: JavaOptions): string[] {
-  const properties = Object.entries(options.properties ?? {}).map(([key, value]) => `-D${key}=${value}`);
-  const directories = [...(options.conf === undefined ? [] : [options.conf]), ...(options.extra ?? [])];
-  return [...properties, ...jvmOptions(options.classpath, directories, options.asShipped), main, ...args];
+function launch(main: string, args: readonly string[], options: JavaOptions): ChildProcess {
+  return launchJvm({ executable: 'java', flags: CLIENT_FLAGS, entry: [main] }, args, options);
 }
 
-function launch(main: string, args: readonly string[], options: JavaOptions): ChildProcess {
+function launchJvm({ executable, flags, entry }: Program, args: readonly string[], options: JavaOptions): ChildProcess {
+  const properties = Object.entries(options.properties ?? {}).map(([key, value]) => `-D${key}=${value}`);
+  const directories = [...(options.conf === undefined ? [] : [options.conf]), ...(options.extra ?? [])];
+  const words = [...properties, ...jvmOptions(options.classpath, directories, options.asShipped ? [] : flags)];
   // Java writes what it prints in the encoding of the locale.
-  return launchProgram('java', commandLine(main, args, options), { LC_ALL: 'C.UTF-8', ...options.env });
+  return launchProgram(executable, [...words, ...entry, ...args], { LC_ALL: 'C.UTF-8', ...options.env });
+}
+
+/**
+ * A role as its runtime starts it, but outside a lab: it reads the test's files as they are, which a lab would filter
+ * and rewrite. Options other than `conf` concern only a JVM.
+ */
+function launchRole(runtime: Runtime, kind: RoleName, args: readonly string[], options: RoleOptions): ChildProcess {
+  const program = runtime.program(kind);
+  if (program.executable === 'java')
+    return launchJvm(program, args, { classpath: kind === 'zookeeper' ? 'zk' : 'hadoop', ...options });
+  return launchProgram(program.executable, [...program.flags, ...program.entry, ...args], {
+    HADOOP_CONF_DIR: options.conf,
+  });
 }
 
 function launchProgram(program: string, args: readonly string[], env: JavaOptions['env']): ChildProcess {
@@ -62,8 +79,11 @@ function launchProgram(program: string, args: readonly string[], env: JavaOption
 }
 
 /** Runs a main class to its end. */
-export async function java(main: string, args: readonly string[], options: JavaOptions): Promise<JavaResult> {
-  const child = launch(main, args, options);
+export function java(main: string, args: readonly string[], options: JavaOptions): Promise<JavaResult> {
+  return resultOf(launch(main, args, options), options);
+}
+
+async function resultOf(child: ChildProcess, options: RoleOptions): Promise<JavaResult> {
   let stdout = '';
   let stderr = '';
   child.stdout!.on('data', (chunk: Buffer) => {
@@ -172,15 +192,18 @@ export interface JavaServer {
   finish(): Promise<number | null>;
 }
 
-/** Starts a main class that goes on until killed. */
+/** Starts a client that goes on until killed. */
 export function startJava(main: string, args: readonly string[], options: JavaOptions): JavaServer {
   return serverOf(launch(main, args, options));
 }
 
-/** A role of ours in the place of such a class: alone, from the configuration in `conf`, with the heap of a lab. */
-export function startOurs(kind: RoleKindName, args: readonly string[], conf: string): JavaServer {
-  const words = [...nodeFlags(kind), roleProgram, kind, ...args];
-  return serverOf(launchProgram(process.execPath, words, { HADOOP_CONF_DIR: conf }));
+export function startRole(runtime: Runtime, kind: RoleName, args: readonly string[], options: RoleOptions = {}) {
+  return serverOf(launchRole(runtime, kind, args, options));
+}
+
+/** Runs a command of a role, such as `-format`, to its end. */
+export function runRole(runtime: Runtime, kind: RoleName, args: readonly string[], options: RoleOptions = {}) {
+  return resultOf(launchRole(runtime, kind, args, options), options);
 }
 
 function serverOf(child: ChildProcess): JavaServer {

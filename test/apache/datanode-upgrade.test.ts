@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { nameNodeConfigFrom } from '../../src/namenode/config.js';
@@ -11,7 +12,7 @@ import { clientNamenodeProtocol } from '../../src/wire/hadoop/protocols/client-n
 import { createRpcClient } from '../../src/wire/hadoop/rpc/client.js';
 import { temporaryDirectory } from '../host/live/temporary.js';
 import { freePort, nextNetwork } from '../network.js';
-import { eventually, startJava, stopAll } from './apache.js';
+import { eventually, startRole, stopAll } from './apache.js';
 import type { JavaServer } from './apache.js';
 
 const directory = temporaryDirectory();
@@ -41,7 +42,7 @@ function startDataNode(): JavaServer {
   for (const file of ['core-site.xml', 'hdfs-site.xml'])
     writeFileSync(join(conf, file), `<configuration>${entries.join('')}</configuration>`);
   const options = { classpath: 'hadoop', conf, env: { HADOOP_USER_NAME: 'hdfs' }, properties: { 'user.name': 'hdfs' } };
-  return startJava('org.apache.hadoop.hdfs.server.datanode.DataNode', [], options as Parameters<typeof startJava>[2]);
+  return startRole(apacheRuntime, 'datanode', [], options);
 }
 
 test('an upgrade makes it keep what it has, and the end of it lets that go', async () => {

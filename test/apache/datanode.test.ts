@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { dataNodeConfigFrom } from '../../src/datanode/config.js';
 import { startDataNode } from '../../src/datanode/data-node.js';
@@ -15,7 +16,7 @@ import type { RunningRole } from '../../src/host/role.js';
 import { temporaryDirectory } from '../host/live/temporary.js';
 import { freePort, nextNetwork } from '../network.js';
 import { WHATEVER_THE_LOAD } from '../placement.js';
-import { eventually, java, javac, startJava, stopAll } from './apache.js';
+import { eventually, java, javac, runRole, startRole, stopAll } from './apache.js';
 
 const directory = temporaryDirectory();
 const network = nextNetwork();
@@ -87,10 +88,10 @@ async function hand(step: string, work: () => Promise<void>): Promise<void> {
 
 beforeAll(async () => {
   const hadoop = { classpath: 'hadoop' as const, conf: configuration(0), ...environment };
-  const formatted = await java('org.apache.hadoop.hdfs.server.namenode.NameNode', ['-format', '-force'], hadoop);
+  const formatted = await runRole(apacheRuntime, 'namenode', ['-format', '-force'], hadoop);
   expect(formatted.code, formatted.stderr).toBe(0);
-  startJava('org.apache.hadoop.hdfs.server.namenode.NameNode', [], hadoop);
-  startJava('org.apache.hadoop.hdfs.server.datanode.DataNode', [], { ...hadoop, conf: configuration(apaches) });
+  startRole(apacheRuntime, 'namenode', [], hadoop);
+  startRole(apacheRuntime, 'datanode', [], { ...hadoop, conf: configuration(apaches) });
   await Promise.all(numbers.map(start));
   const seen = async (): Promise<true | undefined> => {
     const answer = await fetch(

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { expireSession } from '../../src/arena/expire-session.js';
 import { clientHost } from '../../src/cluster/client-host.js';
 import { hasCode } from '../../src/base/errors.js';
@@ -10,7 +11,7 @@ import { fourLetterWord, parseServerReport } from '../../src/observe/four-letter
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { nextNetwork } from '../network.js';
-import { eventually, startJava, stopAll } from './apache.js';
+import { eventually, startRole, stopAll } from './apache.js';
 
 const root = mkdtempSync(join(tmpdir(), 'halab-expire-'));
 const sids = [1, 2, 3];
@@ -38,7 +39,7 @@ test('whichever server its client talks to', async () => {
         ...sids.map((other) => `server.${other}=${addressOf(other)}:2888:3888\n`),
       ].join('\n'),
     );
-    startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [file], { classpath: 'zk' });
+    startRole(apacheRuntime, 'zookeeper', [file]);
   }
   await eventually('an ensemble', async () => {
     const reports = await Promise.all(

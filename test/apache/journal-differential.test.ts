@@ -3,13 +3,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { journalNodeConfigFrom } from '../../src/journal/config.js';
 import { startJournalNode } from '../../src/journal/journal-node.js';
 import { qjournalProtocol } from '../../src/wire/hadoop/protocols/qjournal.js';
 import { nextNetwork } from '../network.js';
-import { eventually, startJava, stopAll } from './apache.js';
+import { eventually, startRole, stopAll } from './apache.js';
 import { RandomCalls } from './journal-differential/calls.js';
 import { COUNT, seeds } from './lockstep.js';
 import { RpcDifferential } from './rpc-differential.js';
@@ -46,7 +47,7 @@ test.each(seeds(1))(
     );
     for (const name of ['core-site.xml', 'hdfs-site.xml'])
       writeFileSync(join(conf, name), `<configuration>${properties.join('\n')}</configuration>`);
-    startJava('org.apache.hadoop.hdfs.qjournal.server.JournalNode', [], { classpath: 'hadoop', conf });
+    startRole(apacheRuntime, 'journalnode', [], { conf });
     const host = createLiveHost({ id: 'jn1', address: own, logLevel: 'error' });
     const config = journalNodeConfigFrom(configurationOf(settings(join(home, 'ours'), own)), { address: own });
     const role = await startJournalNode(host, config);

@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import type { Host } from '../../src/host/host.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { httpGet } from '../../src/wire/http/client.js';
@@ -14,7 +15,7 @@ import { opDigests } from '../../src/wire/edits/segment/digest.js';
 import { encodeEndLogSegment, encodeStartLogSegment } from '../../src/wire/edits/segment/frame.js';
 import { nsInfo, readAll, startQuorum, writerConfig } from '../journal/quorum-fixture.js';
 import type { Quorum } from '../journal/quorum-fixture.js';
-import { eventually, java, ToolJvm, startJava, stopAll } from './apache.js';
+import { eventually, runRole, startRole, stopAll, ToolJvm } from './apache.js';
 import type { JavaServer } from './apache.js';
 
 let quorum: Quorum;
@@ -80,7 +81,7 @@ async function startApacheJournalNode(): Promise<JavaServer> {
       'dfs.ha.tail-edits.in-progress': 'true',
     },
   );
-  const server = startJava('org.apache.hadoop.hdfs.qjournal.server.JournalNode', [], { classpath: 'hadoop', conf });
+  const server = startRole(apacheRuntime, 'journalnode', [], { conf });
   await eventually('the JournalNode answers /jmx', () =>
     beanOf(address, 8480, 'Hadoop:service=JournalNode,name=JournalNodeInfo'),
   );
@@ -328,9 +329,8 @@ describe("Hadoop's NameNodes over our JournalNodes", () => {
           'dfs.namenode.safemode.threshold-pct': '0',
         },
       );
-    const nameNode = 'org.apache.hadoop.hdfs.server.namenode.NameNode';
     const command = (name: string, id: string) =>
-      java(nameNode, [name, '-nonInteractive'], { classpath: 'hadoop', conf: conf(id) });
+      runRole(apacheRuntime, 'namenode', [name, '-nonInteractive'], { conf: conf(id) });
     const tools = new ToolJvm({ classpath: 'hadoop', conf: conf('nn1') });
     const state = async (address: string): Promise<true | undefined> =>
       (await beanOf(address, 50070, 'Hadoop:service=NameNode,name=NameNodeStatus'))['State'] === 'standby'
@@ -343,10 +343,10 @@ describe("Hadoop's NameNodes over our JournalNodes", () => {
 
     expect((await command('-format', 'nn1')).code).toBe(0);
     expect(readFileSync(current(0, 'VERSION'), 'utf8')).toMatch(/^storageType=JOURNAL_NODE$/m);
-    const nn1 = startJava(nameNode, [], { classpath: 'hadoop', conf: conf('nn1') });
+    const nn1 = startRole(apacheRuntime, 'namenode', [], { conf: conf('nn1') });
     await eventually('nn1 is standby', () => state(`${network}.11`));
     expect((await command('-bootstrapStandby', 'nn2')).code).toBe(0);
-    startJava(nameNode, [], { classpath: 'hadoop', conf: conf('nn2') });
+    startRole(apacheRuntime, 'namenode', [], { conf: conf('nn2') });
     await eventually('nn2 is standby', () => state(`${network}.12`));
     const haadmin = 'org.apache.hadoop.hdfs.tools.DFSHAAdmin';
     expect((await tools.run(haadmin, ['-transitionToActive', 'nn1'])).code).toBe(0);

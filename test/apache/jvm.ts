@@ -14,24 +14,17 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { TUNING } from '../../src/cluster/runtime/apache/command.js';
+import { supportFiles } from '../../src/cluster/runtime/apache/support-files.js';
 import { nextNetwork } from '../network.js';
 
 export const cacheDirectory = fileURLToPath(new URL('../../.cache/apache/', import.meta.url));
 
 export type Classpath = 'zk' | 'zk-old' | 'hadoop' | 'hadoop-old';
 
-/** An archive serves only JVMs that have those of the one that wrote it. */
-const OPTIONS = [
-  '-Xmx256m',
-  '-XX:+UseSerialGC',
-  '-XX:TieredStopAtLevel=1',
-  '-Djava.net.preferIPv4Stack=true',
-  `-Djava.io.tmpdir=${tmpdir()}`,
-  // A JVM tells on standard output that an archive is not for it, amid what a program says.
-  '-Xlog:disable',
-];
+export const CLIENT_FLAGS: readonly string[] = [...TUNING, '-Xmx256m'];
 
 const LOG4J = `log4j.rootLogger=WARN,console
 log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -48,26 +41,25 @@ function commonConfiguration(): string {
   common = join(cacheDirectory, 'conf');
   mkdirSync(common, { recursive: true });
   writeFileSync(join(common, 'log4j.properties'), LOG4J);
-  // Hadoop's web faces come in its tarball, not in its jars; its servers start only with a directory for each.
-  for (const face of ['hdfs', 'journal', 'datanode', 'static']) {
-    mkdirSync(join(common, 'webapps', face, 'WEB-INF'), { recursive: true });
-    writeFileSync(
-      join(common, 'webapps', face, 'WEB-INF', 'web.xml'),
-      '<?xml version="1.0"?>\n<web-app version="2.4" xmlns="http://java.sun.com/xml/ns/j2ee"/>\n',
-    );
+  const files = (['namenode', 'journalnode', 'datanode'] as const).flatMap((it) => Object.entries(supportFiles(it)));
+  for (const [name, text] of files.filter(([name]) => name.startsWith('webapps/'))) {
+    mkdirSync(dirname(join(common, name)), { recursive: true });
+    writeFileSync(join(common, name), text);
   }
   return common;
 }
 
 /**
  * What stands between `java` and the main class; `directories` come behind the jars, and the first of them wins.
- * `asShipped`: the JVM chooses heap, collector and compiler, as under Hadoop's scripts; for measuring.
+ * With empty `flags`, the JVM chooses its heap, collector and compiler, as under Hadoop's scripts, and uses no archive.
  */
-export function jvmOptions(profile: Classpath, directories: readonly string[], asShipped = false): readonly string[] {
+export function jvmOptions(profile: Classpath, directories: readonly string[], flags = CLIENT_FLAGS): string[] {
   const archive = archiveOf(profile);
-  const tuned = [...OPTIONS, ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : [])];
   return [
-    ...(asShipped ? OPTIONS.filter((option) => option.startsWith('-D')) : tuned),
+    ...flags,
+    ...(flags.length > 0 && existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
+    '-Djava.net.preferIPv4Stack=true',
+    `-Djava.io.tmpdir=${tmpdir()}`,
     '-cp',
     [...jarsOf(profile), ...directories, commonConfiguration()].join(':'),
   ];
@@ -95,9 +87,7 @@ export async function makeArchive(profile: Classpath, version: string): Promise<
   const archive = archiveOf(profile);
   const source = fileURLToPath(new URL(loader, import.meta.url));
   const stamp = `${archive}.for`;
-  // Each run of the tests has another temporary directory, and an archive does not mind.
-  const options = OPTIONS.filter((option) => !option.startsWith('-D'));
-  const made = [version, ...options, ...jarsOf(profile), readFileSync(source, 'utf8')].join('\n');
+  const made = [version, ...CLIENT_FLAGS, ...jarsOf(profile), readFileSync(source, 'utf8')].join('\n');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === made) return;
   process.stderr.write(`making an archive of Apache's classes (${profile}) ...\n`);
   rmSync(archive, { force: true });

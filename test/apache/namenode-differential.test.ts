@@ -3,13 +3,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import { nameNodeConfigFrom } from '../../src/namenode/config.js';
 import { formatNameNode, startNameNode } from '../../src/namenode/name-node.js';
 import { clientNamenodeProtocol } from '../../src/wire/hadoop/protocols/client-namenode.js';
 import { nextNetwork } from '../network.js';
-import { eventually, java, startJava, stopAll } from './apache.js';
+import { eventually, runRole, startRole, stopAll } from './apache.js';
 import { RandomCalls } from './namenode-differential/calls.js';
 import { COUNT, seeds } from './lockstep.js';
 import { RpcDifferential } from './rpc-differential.js';
@@ -44,9 +45,8 @@ async function startTheirs(directory: string, address: string): Promise<void> {
   for (const name of ['core-site.xml', 'hdfs-site.xml'])
     writeFileSync(join(conf, name), `<configuration>${properties.join('\n')}</configuration>`);
   const options = { classpath: 'hadoop', conf, env: { HADOOP_USER_NAME: 'root' } } as const;
-  const main = 'org.apache.hadoop.hdfs.server.namenode.NameNode';
-  expect((await java(main, ['-format', '-nonInteractive'], options)).code).toBe(0);
-  startJava(main, [], options);
+  expect((await runRole(apacheRuntime, 'namenode', ['-format', '-nonInteractive'], options)).code).toBe(0);
+  startRole(apacheRuntime, 'namenode', [], options);
 }
 
 async function startOurs(directory: string, address: string): Promise<{ stop(): Promise<void> }> {

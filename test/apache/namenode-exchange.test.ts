@@ -5,16 +5,17 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { bootstrapStandby, formatNameNode, startNameNode, upgradeNameNode } from '../../src/namenode/name-node.js';
 import type { RollingUpgradeInfoProto } from '../../src/wire/hadoop/gen/client-namenode-protocol.js';
 import { clientNamenodeProtocol } from '../../src/wire/hadoop/protocols/client-namenode.js';
 import { createCluster } from '../namenode/cluster-fixture.js';
 import type { Cluster } from '../namenode/cluster-fixture.js';
 import { refusedWrites, writeRefusals } from '../namenode/write-refusals.js';
-import { eventually, java, startJava, stopAll } from './apache.js';
+import { eventually, java, startRole, stopAll } from './apache.js';
 import type { JavaServer } from './apache.js';
 
-const NAME_NODE = 'org.apache.hadoop.hdfs.server.namenode.NameNode';
+const [NAME_NODE] = apacheRuntime.program('namenode').entry;
 const ENV = { HADOOP_USER_NAME: 'hdfs' };
 const PROPERTIES = { 'user.name': 'hdfs' };
 
@@ -73,8 +74,7 @@ async function apacheOnce(id: 'nn1' | 'nn2', main: string, ...args: string[]): P
 }
 
 async function startApache(index: 0 | 1, ...args: string[]): Promise<JavaServer> {
-  const server = startJava(NAME_NODE, args, {
-    classpath: 'hadoop',
+  const server = startRole(apacheRuntime, 'namenode', args, {
     conf: configuration(index === 0 ? 'nn1' : 'nn2'),
     env: ENV,
     properties: PROPERTIES,

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { root, run, type Ran } from '../cluster/lab-fixture.js';
 import { nextNetwork } from '../network.js';
-import { eventually, java, startJava, stopAll } from './apache.js';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
+import { eventually, java, startRole, stopAll } from './apache.js';
 
 const home = mkdtempSync(join(tmpdir(), 'halab-plain-'));
 const host = `${nextNetwork()}.1`;
@@ -49,7 +50,7 @@ test('a checkpoint by the one, a start over the same directories by the other', 
   expect(images).toHaveLength(2);
 
   await hdfs('--daemon', 'stop', 'namenode');
-  startJava('org.apache.hadoop.hdfs.server.namenode.NameNode', [], options);
+  startRole(apacheRuntime, 'namenode', [], options);
   const listed = await eventually("Apache's NameNode", async () => {
     const { code, out } = await hdfs('dfs', '-ls', '/');
     return code === 0 ? out : undefined;

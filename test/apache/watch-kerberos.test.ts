@@ -7,10 +7,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { root, run } from '../cluster/lab-fixture.js';
 import { nextNetwork } from '../network.js';
 import { siteDirectory } from '../observe/watched-sim.js';
-import { eventually, java, startJava, type JavaServer } from './apache.js';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
+import { eventually, runRole, startRole, type JavaServer } from './apache.js';
 import { REALM, startKdc } from './kdc.js';
 
-const NAME_NODE = 'org.apache.hadoop.hdfs.server.namenode.NameNode';
 const network = nextNetwork();
 const address = `${network}.1`;
 const home = mkdtempSync(join(tmpdir(), 'kerberos-'));
@@ -72,8 +72,8 @@ beforeAll(async () => {
   });
   execFileSync('kinit', ['-k', '-t', kdc.keytab('operator'), 'operator'], { env: { ...process.env, ...ticket } });
   const options = { classpath: 'hadoop', conf: home, properties: { 'java.security.krb5.conf': kdc.config } };
-  expect(await java(NAME_NODE, ['-format', '-nonInteractive'], options)).toMatchObject({ code: 0 });
-  nameNode = startJava(NAME_NODE, [], options);
+  expect(await runRole(apacheRuntime, 'namenode', ['-format', '-nonInteractive'], options)).toMatchObject({ code: 0 });
+  nameNode = startRole(apacheRuntime, 'namenode', [], options);
   const exited = nameNode.exited.then(() => nameNode.output());
   const started = eventually('the RPC port', async () => {
     const { endpoints } = await halab('status', ticket);

@@ -6,13 +6,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 import type { RunningRole } from '../../src/host/role.js';
 import { nameNodeConfigFrom } from '../../src/namenode/config.js';
 import { formatNameNode, startNameNode } from '../../src/namenode/name-node.js';
 import { nextNetwork } from '../network.js';
-import { eventually, startJava, stopAll } from './apache.js';
+import { eventually, startRole, stopAll } from './apache.js';
 
 const work = mkdtempSync(join(tmpdir(), 'halab-webhdfs-'));
 const network = nextNetwork();
@@ -46,11 +47,9 @@ beforeAll(async () => {
       );
       for (const file of ['core-site.xml', 'hdfs-site.xml'])
         writeFileSync(join(conf, file), `<configuration>${xml.join('')}</configuration>`);
-      startJava('org.apache.hadoop.hdfs.server.namenode.NameNode', [], {
-        classpath: 'hadoop',
+      startRole(apacheRuntime, 'namenode', [], {
         conf,
-        // What Hadoop's web is made with reaches into classes that newer JVMs close.
-        env: { HADOOP_USER_NAME: 'hdfs', JAVA_TOOL_OPTIONS: '--add-opens=java.base/java.lang=ALL-UNNAMED' },
+        env: { HADOOP_USER_NAME: 'hdfs' },
       });
     }
   }

@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import type { LabEvent } from '../../src/base/events.js';
 import { loadConfiguration } from '../../src/config/hadoop/read.js';
 import type { Host } from '../../src/host/host.js';
@@ -25,10 +26,9 @@ import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { quorumPeerConfig } from '../../src/config/quorum-peer-config.js';
 import { startQuorumPeer } from '../../src/zookeeper/quorum-peer.js';
 import { nextNetwork } from '../network.js';
-import { eventually, java, startJava, stopAll } from './apache.js';
+import { eventually, runRole, startRole, stopAll } from './apache.js';
 import type { JavaResult } from './apache.js';
 
-const ZKFC = 'org.apache.hadoop.hdfs.tools.DFSZKFailoverController';
 const network = nextNetwork();
 const ZOOKEEPER = { host: `${network}.9`, port: 2181 };
 const ADDRESS = { nn1: `${network}.1`, nn2: `${network}.2` } as const;
@@ -80,7 +80,7 @@ async function startZooKeeper(make: 'Apache' | 'our'): Promise<void> {
       '',
     ].join('\n'),
   );
-  startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [file], { classpath: 'zk' });
+  startRole(apacheRuntime, 'zookeeper', [file]);
 }
 
 /** A configuration directory for one of the two, and what we make of it. */
@@ -178,7 +178,7 @@ const reached = (what: string, holds: () => boolean): Promise<true> =>
  */
 async function formatByJava(dir: string, ...options: string[]): Promise<JavaResult> {
   for (let timeoutMs = 15_000; ; timeoutMs *= 2) {
-    const result = await java(ZKFC, ['-formatZK', ...options], { classpath: 'hadoop', conf: dir, timeoutMs });
+    const result = await runRole(apacheRuntime, 'zkfc', ['-formatZK', ...options], { conf: dir, timeoutMs });
     const hung = result.code === null;
     if (!hung || timeoutMs > 200_000) return result;
   }
@@ -231,7 +231,7 @@ describe.each(['Apache', 'our'] as const)('on %s ZooKeeper', (make) => {
     const second = new FakeNameNode('nn2');
     await first.start();
     await second.start();
-    const theirs = startJava(ZKFC, [], { classpath: 'hadoop', conf: nn1.dir });
+    const theirs = startRole(apacheRuntime, 'zkfc', [], { conf: nn1.dir });
     await reached("nn1 active by Hadoop's ZKFC", () => first.state === 'ACTIVE');
     const lockByJava = await eventually('the lock', () => read('/hadoop-ha/ns/ActiveStandbyElectorLock'));
     expect(await read('/hadoop-ha/ns/ActiveBreadCrumb')).toBe(lockByJava);
@@ -313,7 +313,7 @@ test(
     const second = new FakeNameNode('nn2');
     await first.start();
     await second.start();
-    const theirs = startJava(ZKFC, [], { classpath: 'hadoop', conf: nn1.dir });
+    const theirs = startRole(apacheRuntime, 'zkfc', [], { conf: nn1.dir });
     await reached("nn1 active by Hadoop's ZKFC", () => first.state === 'ACTIVE');
     const ours = await startZkfc(host('zkfc2', ADDRESS.nn2), nn2.config);
     running.push(() => ours.stop());
@@ -335,7 +335,7 @@ test.each([
   await startZooKeeper('our');
   const { dir, config } = configure('nn1', more);
   if (code === 4) await formatByUs(config, true);
-  const theirs = await java(ZKFC, [], { classpath: 'hadoop', conf: dir });
+  const theirs = await runRole(apacheRuntime, 'zkfc', [], { conf: dir });
   expect(theirs.code).toBe(code);
   const error = await startZkfc(host('zkfc1', ADDRESS.nn1), config).then(
     () => undefined,

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
 import { clientHost } from '../../src/cluster/client-host.js';
 import { fourLetterWord } from '../../src/observe/four-letter.js';
 import { loadZooConfig } from '../../src/config/zoo.js';
@@ -15,7 +16,7 @@ import { findProperty } from '../../src/config/zookeeper/keys.js';
 import type { QuorumPeerConfig } from '../../src/config/quorum-peer-config.js';
 import { lay, nameOf, ZOO_CASES } from '../config/zoo-cases.js';
 import { freePort } from '../network.js';
-import { eventually, jar, java, javac, startJava, stopAll } from './apache.js';
+import { eventually, jar, java, javac, startRole, stopAll } from './apache.js';
 
 const source = (name: string): string => fileURLToPath(new URL(`java/${name}.java`, import.meta.url));
 
@@ -111,8 +112,7 @@ test('a line of zoo.cfg is stronger than -D, in Apache as here', async () => {
     file,
     `dataDir=${root}/data\nclientPort=${port}\nadmin.enableServer=false\n4lw.commands.whitelist=ruok\n`,
   );
-  const server = startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [file], {
-    classpath: 'zk',
+  const server = startRole(apacheRuntime, 'zookeeper', [file], {
     properties: { 'zookeeper.4lw.commands.whitelist': 'mntr', 'zookeeper.admin.enableServer': 'true' },
   });
   const answer = (word: string) =>

@@ -1,13 +1,16 @@
 /**
  * The book's cluster out of Apache's own processes: three ZooKeeper servers, three JournalNodes, two NameNodes and
  * their ZKFCs, ten JVMs on three loopback addresses, Apache's timers. For measuring beside a lab. It may have three
- * DataNodes, and a process of ours may stand in the place of any of them.
+ * DataNodes, and a process of ours may stand in the place of any of them. It is not a lab: its files, formatting and
+ * network are independent of the code that the tests compare with it.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { clientHost } from '../../src/cluster/client-host.js';
+import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
+import { ownRuntime } from '../../src/cluster/runtime/own.js';
 import { fourLetterWord, parseServerReport } from '../../src/observe/four-letter.js';
 import type { NamedEndpoint } from '../../src/hdfs-client/failover-proxy-shell.js';
 import { createLiveHost } from '../../src/host/live/index.js';
@@ -16,20 +19,18 @@ import { haServiceProtocol } from '../../src/wire/hadoop/protocols/ha-service.js
 import { createRpcClient } from '../../src/wire/hadoop/rpc/client.js';
 import type { Endpoint } from '../../src/host/host.js';
 import { freePort, nextNetwork } from '../network.js';
-import { eventually, startJava, startOurs, type JavaOptions, type JavaServer } from '../apache/apache.js';
+import { eventually, startRole, type JavaOptions, type JavaServer } from '../apache/apache.js';
 import type { BreakableCluster } from './breakage.js';
 
 const NAMESERVICE = 'hdfs-cluster';
 const HOSTS = [1, 2, 3] as const;
 
-const HDFS = 'org.apache.hadoop.hdfs';
-
 const KINDS = {
-  zk: { ours: 'zookeeper', main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain', hosts: HOSTS, port: 2181 },
-  jn: { ours: 'journalnode', main: `${HDFS}.qjournal.server.JournalNode`, hosts: HOSTS, port: 8485 },
-  nn: { ours: 'namenode', main: `${HDFS}.server.namenode.NameNode`, hosts: [1, 2], port: 9000 },
-  zkfc: { ours: 'zkfc', main: `${HDFS}.tools.DFSZKFailoverController`, hosts: [1, 2], port: 8019 },
-  dn: { ours: 'datanode', main: `${HDFS}.server.datanode.DataNode`, hosts: HOSTS },
+  zk: { role: 'zookeeper', hosts: HOSTS, port: 2181 },
+  jn: { role: 'journalnode', hosts: HOSTS, port: 8485 },
+  nn: { role: 'namenode', hosts: [1, 2], port: 9000 },
+  zkfc: { role: 'zkfc', hosts: [1, 2], port: 8019 },
+  dn: { role: 'datanode', hosts: HOSTS },
 } as const;
 type Kind = keyof typeof KINDS;
 
@@ -201,10 +202,10 @@ export class ApacheCluster implements BreakableCluster {
     const { ours, asShipped = false } = this.#shape;
     const kind = kindOf(id);
     const conf = this.conf(hostIndexOf(id));
-    if (ours?.test(id)) return startOurs(KINDS[kind].ours, args, conf);
+    const runtime = ours?.test(id) ? ownRuntime : apacheRuntime;
     const classpath = this.#shape.isHadoop2 ? 'hadoop-old' : kind === 'zk' ? 'zk' : 'hadoop';
     const properties = this.#shape.properties?.(hostIndexOf(id)) ?? {};
-    return startJava(KINDS[kind].main, args, { classpath, conf, asShipped, properties, ...options });
+    return startRole(runtime, KINDS[kind].role, args, { classpath, conf, asShipped, properties, ...options });
   }
 
   /** The role's most recent process, unless `kill` ended it. */

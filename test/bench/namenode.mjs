@@ -78,9 +78,10 @@ async function compare() {
 
 async function measure(dist, clientDist, seconds, port) {
   const directory = mkdtempSync(join(tmpdir(), 'halab-bench-'));
-  // With the heap that a lab of this build gives its NameNodes.
-  const { nodeFlags } = await import(join(dist, 'cluster/process/launch.js'));
-  const args = [...nodeFlags('namenode'), fileURLToPath(import.meta.url), '--server', dist, directory, String(port)];
+  // Both builds get the heap that a lab gives its NameNodes.
+  const { ownRuntime } = await import('../../dist/cluster/runtime/own.js');
+  const { flags } = ownRuntime.program('namenode');
+  const args = [...flags, fileURLToPath(import.meta.url), '--server', dist, directory, String(port)];
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const rates = {};
   const cpuSeconds = () =>

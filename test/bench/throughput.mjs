@@ -14,7 +14,8 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { nodeFlags, roleProgram } from '../../dist/cluster/runtime/launch.js';
+import { apacheRuntime } from '../../dist/cluster/runtime/apache/runtime.js';
+import { ownRuntime } from '../../dist/cluster/runtime/own.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const cache = join(here, '../../.cache/apache');
@@ -60,14 +61,18 @@ function testJars() {
   });
 }
 
+const OURS = ownRuntime.program('namenode');
+
 /** How each is started; ours with the heap of a lab. */
 const MAKES = {
   "Apache's": (conf) => [
     'java',
     '-Djava.net.preferIPv4Stack=true',
-    ...['-cp', `${conf}:${classpath}`, 'org.apache.hadoop.hdfs.server.namenode.NameNode'],
+    '-cp',
+    `${conf}:${classpath}`,
+    ...apacheRuntime.program('namenode').entry,
   ],
-  ours: () => [process.execPath, ...nodeFlags('namenode'), roleProgram, 'namenode'],
+  ours: () => [OURS.executable, ...OURS.flags, ...OURS.entry],
 };
 
 function start(name, index) {

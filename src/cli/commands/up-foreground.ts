@@ -14,11 +14,9 @@ const CLIENT_VARIABLE = /^(HALAB_|HADOOP_CONF_DIR$|PATH$|no_proxy$|NO_PROXY$)/;
 export async function upForeground(
   topology: string | undefined,
   options: UpCommandOptions,
-  limitMs: number | undefined,
+  timeout: number | undefined,
 ): Promise<void> {
   const parent = process.ppid;
-  const usesJvms = options.hadoop !== undefined || options.zookeeper !== undefined;
-  const timeout = limitMs ?? (usesJvms ? 180_000 : 60_000);
   const { name, profile, oneAddress } = options;
   // Without a name or directory the lab is private, so that several harnesses can run at once.
   const dir = options.dir === undefined && name === undefined ? undefined : placeOf(options).dir;

@@ -21,7 +21,7 @@ import { inForceAt } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { diskError, systemCode } from '../../host/live/errors.js';
 import { takeLock } from '../../host/live/lock-file.js';
-import { parseEvent } from '../runtime/events.js';
+import { parseEvent } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';

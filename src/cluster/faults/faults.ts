@@ -8,7 +8,6 @@ import { inForceAt, linkState } from '../../base/fault-policy.js';
 import type { Fault, FaultInForce } from '../../base/fault.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
 import { keptHosts, releasePorts } from './kept-ports.js';
-import { ensureRelay, hasLiveJvm } from '../runtime/apache/relay-process.js';
 import { checkRuntimes } from '../plan/runtime-traits.js';
 import { readPidFile } from '../process/pid-file.js';
 import { mapOfPlan, rolesOfPlan, type Lab } from '../plan/plan.js';
@@ -65,7 +64,6 @@ export async function inflictFaults(
  * for an id that is not in force, `NOT_READY`.
  */
 export async function healFaults(lab: Lab, ids?: readonly string[]): Promise<readonly FaultInForce[]> {
-  if (hasLiveJvm(lab)) ensureRelay(lab);
   // First, so that no role connects to a port that is merely kept.
   await releasePorts(lab.dir, ids && reachableWithout(lab, ids));
   if (ids === undefined && hasNothingToHeal(lab)) return [];

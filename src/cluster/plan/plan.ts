@@ -40,9 +40,6 @@ export interface PlannedRole {
   readonly runtime?: ApacheRuntime;
 }
 
-/** Whether the role's process is a JVM that runs Apache's daemon. */
-export const isApache = (role: Pick<PlannedRole, 'runtime'>): boolean => role.runtime !== undefined;
-
 export interface PlannedHost {
   readonly name: string;
   /** Other names by which the configuration calls it. */

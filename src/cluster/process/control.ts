@@ -1,10 +1,9 @@
 /** Kills, pauses, resumes and stops processes of a lab: what a person does to a machine, by signals. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../base/errors.js';
-import type { Lab } from '../plan/plan.js';
+import type { Lab, PlannedRole } from '../plan/plan.js';
 import { writeLabEvent } from './lab-events.js';
-import { readPidFile, removePidFile } from './pid-file.js';
-import { isApache, type PlannedRole } from '../plan/plan.js';
+import { readPidFile } from './pid-file.js';
 import { processFacts } from './processes.js';
 import { pidFile } from '../state/state-dir.js';
 
@@ -63,46 +62,6 @@ export async function control(
   return done;
 }
 
-/** How long an orderly stop may take before it is a kill. */
-const STOP_LIMIT_MS = 8000;
-
-/**
- * SIGTERM, and SIGKILL to what does not go in time; paused ones are woken to hear it. In waves, so that a NameNode can
- * still close its segment on JournalNodes that live. Pid files are removed. Resolves with those that had to be killed.
- * The caller holds the lab's lock.
- */
-export async function stopRoles(
-  lab: Lab,
-  roles: readonly PlannedRole[],
-  limitMs = STOP_LIMIT_MS,
-): Promise<readonly PlannedRole[]> {
-  const killed: PlannedRole[] = [];
-  for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper']]) {
-    await Promise.all(
-      roles
-        .filter((role) => wave.includes(role.kind))
-        .map(async (role) => {
-          const path = pidFile(lab.dir, role.id);
-          const found = readPidFile(path);
-          if (found.kind === 'alive') {
-            if (await stopProcess(found.pid, limitMs)) recordStop(lab, role);
-            else killed.push(role);
-            // Its process group may still have one of Apache's tools, which was formatting.
-            if (isApache(role)) send(-found.pid, 'SIGKILL');
-          }
-          removePidFile(path);
-        }),
-    );
-  }
-  return killed;
-}
-
-/** Records that SIGTERM stopped a role that does not log it: Apache's ZooKeeper. */
-export function recordStop(lab: Lab, role: PlannedRole): void {
-  if (isApache(role) && role.kind === 'zookeeper')
-    writeLabEvent(lab, { type: 'RoleStopped', code: 0, reason: 'SIGTERM' }, role.id);
-}
-
 /** False if it had to be killed. */
 export async function stopProcess(pid: number, limitMs: number): Promise<boolean> {
   send(pid, 'SIGTERM');
@@ -117,7 +76,7 @@ export async function killProcess(pid: number): Promise<void> {
   await goneWithin(pid, DYING_LIMIT_MS);
 }
 
-function send(pid: number, signal: NodeJS.Signals): void {
+export function send(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {

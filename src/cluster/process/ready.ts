@@ -2,11 +2,10 @@
  * Waiting for roles by asking them, with a limit; a process that dies while it is waited for ends the wait with the end
  * of its log.
  */
-import { readFileSync, statfsSync } from 'node:fs';
+import { readFileSync, statfsSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../base/errors.js';
 import type { Lab } from '../plan/plan.js';
-import { logOffsetOf } from '../runtime/launch.js';
 import { readPidFile } from './pid-file.js';
 import type { PlannedRole } from '../plan/plan.js';
 import { hostRoot, logFile, pidFile, stateDir } from '../state/state-dir.js';
@@ -18,6 +17,15 @@ export interface WaitOptions {
   /** Their death ends the wait. */
   readonly roles?: readonly PlannedRole[];
   readonly pollMs?: number;
+}
+
+const logOffsets = new WeakMap<PlannedRole, number>();
+
+/** The size of a role's log when this process last launched it. What comes before belongs to earlier processes. */
+export const logOffsetOf = (role: PlannedRole): number => logOffsets.get(role) ?? 0;
+
+export function markLog(lab: Lab, role: PlannedRole): void {
+  logOffsets.set(role, statSync(logFile(lab.dir, role.id), { throwIfNoEntry: false })?.size ?? 0);
 }
 
 /** Proving that a process is alive reads several files, which is too much for every poll of a start. */

@@ -9,14 +9,15 @@ import { OWN_RUNTIME, type RuntimeChoices } from '../../config/runtimes.js';
 import { ROLE_NAMES } from '../../config/topology.js';
 import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
 import type { Described, Draft } from '../plan/draft.js';
-import { envOf, isApache, rolesOfPlan, type ApacheRuntime, type Lab, type PlannedRole } from '../plan/plan.js';
+import { rolesOfPlan, type ApacheRuntime, type Lab, type PlannedRole } from '../plan/plan.js';
 import { readPidFile } from '../process/pid-file.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
-import { checkJava, findJava, type Java } from './apache/java.js';
-import { fetchRelease, type Progress } from './apache/maven.js';
-import { lineOf, PRODUCTS, productOf, releaseOf, releaseText, runtimeFrom, type Release } from './apache/release.js';
+import { checkDirectory, provideReleases } from './apache/provide.js';
+import { lineOf, PRODUCTS, productOf, releaseOf, releaseText, runtimeFrom } from './apache/release.js';
+import type { Progress } from './runtime.js';
 
+const isApache = (role: PlannedRole): boolean => role.runtime !== undefined;
 const rolesOfDraft = ({ hosts }: Draft): readonly PlannedRole[] => hosts.flatMap(({ roles }) => roles);
 
 /**
@@ -117,31 +118,10 @@ function storedData(lab: Lab, role: PlannedRole, { cluster, ensemble }: Describe
   return directories.filter((directory) => existsSync(directory));
 }
 
-/** The releases that these roles run, each once. */
-export function releasesOf(roles: readonly PlannedRole[]): readonly Release[] {
-  const all = roles.flatMap((role) => releaseOf(role) ?? []);
-  return [...new Map(all.map((release) => [JSON.stringify(release), release])).values()];
-}
-
-/** Checks Java and fetches what the roles need. Rejects LabError `UNSUPPORTED`, or as `fetchRelease` does. */
-export async function provideReleases(
-  lab: Pick<Lab, 'env'>,
-  roles: readonly PlannedRole[],
-  progress: Progress,
-): Promise<Java> {
-  const env = envOf(lab);
-  const java = await findJava(env);
-  const releases = releasesOf(roles);
-  for (const release of releases) checkJava(java, release);
-  for (const release of releases) if (release.dir === undefined) await fetchRelease(release, env, progress);
-  return java;
-}
-
-/** Throws LabError `BAD_PATH` if Java or Hadoop would split or expand the lab's directory, and so leave it. */
-export function checkDirectory(dir: string): void {
-  const found = /[:,%]|\$\{|\p{Cc}/u.exec(dir)?.[0];
-  if (found !== undefined)
-    throw new LabError('BAD_PATH', `${dir}: Apache's daemons cannot use a directory with ${JSON.stringify(found)}`, {
-      remedy: 'Choose another directory with --dir.',
-    });
+/** Checks that the draft's runtimes can run in this place, and fetches their releases. */
+export async function provideRuntimes(place: Pick<Lab, 'dir' | 'env'>, draft: Draft, how: Progress): Promise<void> {
+  const jvms = rolesOfDraft(draft).filter(isApache);
+  if (jvms.length === 0) return;
+  checkDirectory(place.dir);
+  await provideReleases(place, jvms, how);
 }

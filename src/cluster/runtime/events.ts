@@ -7,12 +7,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mappedRoles } from '../../base/cluster-map.js';
-import { widened } from '../../base/event-json.js';
 import type { StampedEvent } from '../../base/events.js';
 import { mapOfPlan, type Plan } from '../plan/plan.js';
+import { parseEvent } from '../process/lab-events.js';
 import { LineTail } from '../state/line-tail.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
-import { ApacheEvents } from './apache/events.js';
+import { runtimeOf } from './select.js';
 
 export interface TailOptions {
   /** Only what is stamped at or after this, milliseconds since 1970. */
@@ -24,25 +24,15 @@ export interface TailOptions {
   readonly signal?: AbortSignal;
 }
 
-/** One line as an event; undefined for anything else. */
-export function parseEvent(line: string): StampedEvent | undefined {
-  if (line === '') return undefined;
-  try {
-    const value = JSON.parse(line, widened) as { type?: unknown; wallMs?: unknown; role?: unknown };
-    return typeof value.type === 'string' && typeof value.wallMs === 'number' && typeof value.role === 'string'
-      ? (value as StampedEvent)
-      : undefined;
-  } catch {
-    return undefined; // the last line of a process that was killed while it wrote
-  }
-}
+type EventReader = () => readonly StampedEvent[];
 
-/** A follower for each role that is one of Apache's daemons, or only for those in `ids`. */
-export function followApacheRoles(dir: string, plan: Plan, ids?: readonly string[]): readonly ApacheEvents[] {
+/** Follows the logs from which events are translated: those of all roles, or of the ones in `ids`. */
+export function followLogs(dir: string, plan: Plan, ids?: readonly string[]): EventReader {
   const map = mapOfPlan(plan);
-  return mappedRoles(map)
-    .filter(({ id, runtime }) => runtime !== undefined && (ids?.includes(id) ?? true))
-    .map((role) => new ApacheEvents(dir, map, role));
+  const readers = mappedRoles(map)
+    .filter(({ id }) => ids?.includes(id) ?? true)
+    .flatMap((role) => runtimeOf(role).followLog?.(dir, map, role) ?? []);
+  return () => readers.flatMap((read) => read());
 }
 
 /** Whoever opened the lab has checked its format. */
@@ -55,17 +45,17 @@ function storedPlan(labDir: string): Plan | undefined {
 }
 
 /** Returns a function that reads the new events of one role. */
-export function roleEventReader(dir: string, plan: Plan, id: string): () => readonly StampedEvent[] {
-  const [apache] = followApacheRoles(dir, plan, [id]);
-  const own = new LineTail(eventsFile(dir, id));
-  return () => apache?.read() ?? own.read().flatMap((line) => parseEvent(line) ?? []);
+export function roleEventReader(dir: string, plan: Plan, id: string): EventReader {
+  const logged = followLogs(dir, plan, [id]);
+  const reported = new LineTail(eventsFile(dir, id));
+  return () => [...reported.read().flatMap((line) => parseEvent(line) ?? []), ...logged()];
 }
 
 /** EventFiles returns a lab's events in time order, each of them once. */
 export class EventFiles {
   readonly #labDir: string;
   readonly #dir: string;
-  #apache: readonly ApacheEvents[] | undefined;
+  #logged: EventReader | undefined;
   readonly #tails = new Map<string, LineTail>();
   #heldBack: readonly StampedEvent[] = [];
 
@@ -99,15 +89,14 @@ export class EventFiles {
       if (tail === undefined) this.#tails.set(name, (tail = new LineTail(join(this.#dir, name))));
       out.push(...tail.read().flatMap((line) => parseEvent(line) ?? []));
     }
-    return out.concat(...this.#apacheRoles().map((role) => role.read())).filter((event) => event.wallMs >= sinceMs);
+    return out.concat(this.#readLogs()).filter((event) => event.wallMs >= sinceMs);
   }
 
   /** The lab may not have been created yet. */
-  #apacheRoles(): readonly ApacheEvents[] {
-    if (this.#apache !== undefined) return this.#apache;
-    const plan = storedPlan(this.#labDir);
-    if (plan !== undefined) this.#apache = followApacheRoles(this.#labDir, plan);
-    return this.#apache ?? [];
+  #readLogs(): readonly StampedEvent[] {
+    const plan = this.#logged === undefined ? storedPlan(this.#labDir) : undefined;
+    if (plan !== undefined) this.#logged = followLogs(this.#labDir, plan);
+    return this.#logged?.() ?? [];
   }
 }
 

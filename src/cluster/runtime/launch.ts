@@ -1,73 +1,35 @@
 /**
- * Starts a role as a process of its own, detached from whoever started it: its output goes to its log, its pid to its
- * pid file. What the role then does is its own affair; whether it serves, ready.ts finds out.
+ * Prepares, launches and stops the roles of a lab, each by its runtime. A role is a detached process with a log and a
+ * pid file; whether it serves, process/ready.ts finds out.
  */
-import { closeSync, existsSync, mkdirSync, openSync, statSync } from 'node:fs';
-import { spawn } from 'node:child_process';
-import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
-import type { Profile } from '../../config/profile.js';
 import { diskError } from '../../host/live/errors.js';
-import type { Lab } from '../plan/plan.js';
-import { roleEnvironment, zooFileOf } from '../process/environment.js';
-import { packageRoot } from '../../config/package-root.js';
-import { closeGate, gateEnvironment } from '../process/gate.js';
-import { spawnJvm, type JvmProcess } from './apache/jvm-process.js';
+import type { Lab, PlannedRole } from '../plan/plan.js';
+import { stopProcess } from '../process/control.js';
 import { nameLog } from '../process/installations.js';
-import { chosenProfile, envOf, isApache, type PlannedRole } from '../plan/plan.js';
+import { readEventFile, writeLabEvent } from '../process/lab-events.js';
 import { readPidFile, removePidFile, writePidFile } from '../process/pid-file.js';
-import { LineTail } from '../state/line-tail.js';
-import { eventsFile, logFile, pidFile } from '../state/state-dir.js';
-import { parseEvent } from './events.js';
-import { writeLabEvent } from '../process/lab-events.js';
+import { markLog } from '../process/ready.js';
+import { pidFile } from '../state/state-dir.js';
+import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime.js';
+import { byRuntime, runtimeOf } from './select.js';
 
-export type RoleKindName = PlannedRole['kind'];
-
-/** Small heaps, since thirteen processes share one machine: each collects its garbage a little sooner. */
-export function nodeFlags(kind: RoleKindName | 'secondarynamenode', profile: Profile = 'production'): string[] {
-  const oldSpaceMb = /namenode$/.test(kind) ? 1024 : kind === 'zookeeper' ? 512 : 256;
-  // These two keep next to nothing of a call beyond its answer: there is little to collect, and one helper is enough.
-  const isLight = kind === 'zkfc' || kind === 'journalnode';
-  // Node starts four helpers on any machine. Each takes memory, and one without a core of its own gains nothing.
-  const helpers = isLight ? 1 : Math.max(1, Math.min(4, availableParallelism() - 1));
-  // Labs with the fast profile serve tests and lessons, often many at once: memory matters more than throughput.
-  const isLean = profile === 'fast';
-  return [
-    `--max-old-space-size=${oldSpaceMb}`,
-    `--max-semi-space-size=${isLight || isLean ? 1 : 4}`,
-    ...(isLean ? ['--no-sparkplug'] : []),
-    `--v8-pool-size=${helpers}`,
-  ];
+/** For roles that do not run. Rejects LabError of the runtime or the configuration. */
+export async function prepareRoles(
+  lab: Lab,
+  roles: readonly PlannedRole[],
+  options: PrepareOptions,
+): Promise<readonly Prepared[]> {
+  return Promise.all(byRuntime(roles).flatMap(([runtime, its]) => runtime.prepare?.(lab, its, options) ?? []));
 }
 
-export const roleProgram = join(packageRoot, 'dist', 'bundle', 'role.js');
-
-export interface Launched extends JvmProcess {
-  readonly role: PlannedRole;
-  /** The process in a stale pid file, unless the lab launched it: every killed role leaves such a file. */
-  readonly stale: number | undefined;
-}
-
-const logOffsets = new WeakMap<PlannedRole, number>();
-
-/** The size of a role's log when this process last launched it. What comes before belongs to earlier processes. */
-export const logOffsetOf = (role: PlannedRole): number => logOffsets.get(role) ?? 0;
-
-export interface LaunchOptions {
-  /** Up to its gate only. */
-  readonly gated?: boolean;
-  /** Words behind those that every such role gets. */
-  readonly args?: readonly string[] | undefined;
-  /** Over what every such role is told. */
-  readonly env?: Readonly<Record<string, string>> | undefined;
-}
-
-/**
- * Starts it unless it runs. One of Apache's daemons must have been prepared (apache/prepare.ts). Throws LabError
- * `ALREADY_RUNNING` (with `data.pid`), `NOT_BUILT`, `LAUNCH_FAILED`, `DISK_FULL`.
- */
-export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {}): Launched {
+/** Starts a prepared role. Throws LabError `ALREADY_RUNNING` (with `data.pid`), `LAUNCH_FAILED`, `DISK_FULL`. */
+export function launch(
+  lab: Lab,
+  role: PlannedRole,
+  options: LaunchOptions,
+  notice?: (text: string) => void,
+): RoleProcess {
   const path = pidFile(lab.dir, role.id);
   const before = readPidFile(path);
   if (before.kind === 'alive') {
@@ -78,9 +40,8 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
   }
   if (before.kind === 'stale') removePidFile(path);
   nameLog(lab, role);
-  const log = logFile(lab.dir, role.id);
-  logOffsets.set(role, existsSync(log) ? statSync(log).size : 0);
-  const started = isApache(role) ? spawnJvm(lab, role, options) : { pid: spawnOwn(lab, role, options) };
+  markLog(lab, role);
+  const started = runtimeOf(role).launch(lab, role, options);
   const { pid } = started;
   try {
     writePidFile(path, pid);
@@ -90,68 +51,44 @@ export function launch(lab: Lab, role: PlannedRole, options: LaunchOptions = {})
     throw diskError(error, path);
   }
   writeLabEvent(lab, { type: 'RoleLaunched', target: role.id, pid });
-  const stale = before.kind === 'stale' && !wasLaunched(lab, before.pid) ? before.pid : undefined;
-  return { ...started, role, stale };
+  // Every killed role leaves its pid file, so only that of an unknown process is reported.
+  if (before.kind === 'stale' && before.pid !== undefined && !wasLaunched(lab, before.pid))
+    notice?.(`${role.id}: removed the stale pid file of process ${before.pid}`);
+  return started;
 }
 
-function spawnOwn(lab: Lab, role: PlannedRole, options: LaunchOptions): number {
-  const env = {
-    // glibc's heaps for other threads are a megabyte a process that is hardly used; Hadoop's scripts set this as well.
-    MALLOC_ARENA_MAX: envOf(lab)['MALLOC_ARENA_MAX'] ?? '2',
-    ...roleEnvironment(lab, role),
-    ...(options.gated === true ? gateEnvironment(lab.dir, role.id) : {}),
-    ...options.env,
-  };
-  if (options.gated === true) closeGate(lab.dir, role.id);
-  return spawnDetached(
-    nodeFlags(role.kind, chosenProfile(lab.plan)),
-    [...roleArguments(lab, role), ...(options.args ?? [])],
-    env,
-    logFile(lab.dir, role.id),
-    envOf(lab),
-  );
-}
+const wasLaunched = (lab: Lab, pid: number): boolean =>
+  readEventFile(lab.dir, 'lab').some((event) => event.type === 'RoleLaunched' && event.pid === pid);
 
-function wasLaunched(lab: Lab, pid: number | undefined): boolean {
-  const events = new LineTail(eventsFile(lab.dir, 'lab')).read().map(parseEvent);
-  return events.some((event) => event?.type === 'RoleLaunched' && event.pid === pid);
-}
+/** How long an orderly stop may take before it is a kill. */
+const STOP_LIMIT_MS = 8000;
 
-export function roleArguments(lab: Lab, role: PlannedRole): string[] {
-  return role.kind === 'zookeeper' ? ['zookeeper', zooFileOf(lab, role.host, role.sid)] : [role.kind];
-}
-
-/** Returns the pid. Its standard output and error go behind what the log holds already. */
-export function spawnDetached(
-  flags: readonly string[],
-  args: readonly string[],
-  env: Readonly<Record<string, string>>,
-  log: string,
-  inherited: NodeJS.ProcessEnv = process.env,
-): number {
-  if (!existsSync(roleProgram)) {
-    throw new LabError('NOT_BUILT', `${roleProgram} is missing`, { remedy: 'run `npm ci && npm run build`' });
+/**
+ * SIGTERM, and SIGKILL to what does not go in time; paused ones are woken to hear it. In waves, so that a NameNode can
+ * still close its segment on JournalNodes that live. Pid files are removed. Resolves with those that had to be killed.
+ * The caller holds the lab's lock.
+ */
+export async function stopRoles(
+  lab: Lab,
+  roles: readonly PlannedRole[],
+  limitMs = STOP_LIMIT_MS,
+): Promise<readonly PlannedRole[]> {
+  const killed: PlannedRole[] = [];
+  for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper']]) {
+    await Promise.all(
+      roles
+        .filter((role) => wave.includes(role.kind))
+        .map(async (role) => {
+          const path = pidFile(lab.dir, role.id);
+          const found = readPidFile(path);
+          if (found.kind === 'alive') {
+            const isOrderly = await stopProcess(found.pid, limitMs);
+            if (!isOrderly) killed.push(role);
+            runtimeOf(role).afterStop?.(lab, role, { pid: found.pid, isOrderly });
+          }
+          removePidFile(path);
+        }),
+    );
   }
-  mkdirSync(join(log, '..'), { recursive: true });
-  const output = openSync(log, 'a');
-  try {
-    // The one child that execa does not start: it goes on when its parent has ended, and writes to a file of its own.
-    const child = spawn(process.execPath, [...flags, roleProgram, ...args], {
-      detached: true,
-      stdio: ['ignore', output, output],
-      // Reading a machine's certificates doubles the start of a Node that never speaks TLS.
-      env: { ...inherited, NODE_EXTRA_CA_CERTS: undefined, UV_THREADPOOL_SIZE: '4', ...env },
-      cwd: '/',
-    });
-    // Without a listener a failed spawn would throw out of nowhere; the pid tells.
-    child.on('error', () => {});
-    if (child.pid === undefined)
-      throw new LabError('LAUNCH_FAILED', `cannot start ${process.execPath}`, {
-        remedy: 'Check the available memory and the process limit (ulimit -u).',
-      });
-    child.unref();
-    return child.pid;
-  } finally {
-    closeSync(output);
-  }
+  return killed;
 }

@@ -84,7 +84,7 @@ export function stateDir(dir: string): StateDir {
 export const hostConf = (dir: string, host: string): string => join(dir, NAMES.conf, component(host));
 /** Where a shell on the host finds its installations (installations.ts). */
 export const hostHome = (dir: string, host: string): string => join(dir, NAMES.homes, component(host));
-/** What the JVM of a role starts from (apache/prepare.ts). */
+/** What the JVM of a role starts from (runtime/apache/prepare.ts). */
 export const jvmDir = (dir: string, host: string, id: string): string =>
   join(hostHome(dir, host), 'jvm', component(id));
 export const hostRoot = (dir: string, host: string): string => join(dir, component(host));

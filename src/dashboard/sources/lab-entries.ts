@@ -3,7 +3,8 @@ import { watch, type FSWatcher } from 'node:fs';
 import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import type { FaultInForce } from '../../base/fault.js';
-import { isApache, rolesOfPlan } from '../../cluster/plan/plan.js';
+import { rolesOfPlan } from '../../cluster/plan/plan.js';
+import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
@@ -32,7 +33,11 @@ export class LabEntries {
   watch(onChange: () => void): () => void {
     const { dir: labDir, plan } = this.#arena.lab;
     const { eventsDir, logsDir } = stateDir(labDir);
-    const dirs = [eventsDir, dirname(faultsFile(labDir)), ...(rolesOfPlan(plan).some(isApache) ? [logsDir] : [])];
+    const dirs = [
+      eventsDir,
+      dirname(faultsFile(labDir)),
+      ...(rolesOfPlan(plan).some(isObservedByLog) ? [logsDir] : []),
+    ];
     const watchers = dirs.map((dir) =>
       orElse<FSWatcher | undefined>(() => watch(dir, onChange).on('error', () => {}), undefined),
     );

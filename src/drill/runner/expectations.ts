@@ -6,12 +6,13 @@ import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
 import type { Arena } from '../../arena/arena.js';
+import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { whyUnobservable } from '../../logs/events/coverage.js';
 import type { EventClaim } from '../file/claims.js';
 import type { Expectation } from '../file/expect.js';
 import type { ExpectationResult, NotChecked } from '../../report/result.js';
 import { isHeard, lookFor, matcherOf } from './finder.js';
-import type { JvmStarts } from './slow-starts.js';
+import type { SlowStarts } from './slow-starts.js';
 import type { Names } from './names.js';
 import { pause, type Happening, type Story } from './story.js';
 import { expandedExpectationText } from './words.js';
@@ -20,7 +21,7 @@ export interface ExpectationsOptions {
   readonly arena: Arena;
   readonly names: Names;
   readonly story: Story;
-  readonly jvmStarts: JvmStarts;
+  readonly slowStarts: SlowStarts;
   /** Live events come a moment after they happened. */
   readonly graceMs: number;
   /** Pause between two looks. */
@@ -146,7 +147,7 @@ export class Expectations {
 
   #noteGap(index: number, { event, where }: EventClaim, roles: readonly MappedRole[]): void {
     const fields = where.map(([field]) => field);
-    this.#unobservable.set(index, whyUnobservable(event, fields, roles));
+    this.#unobservable.set(index, whyUnobservable(event, fields, roles.filter(isObservedByLog)));
   }
 
   async #watch(expectation: Expectation, index: number, openedMs: number, acted: Promise<void>): Promise<void> {
@@ -185,9 +186,9 @@ export class Expectations {
   }
 
   async #look({ claim, timing }: Expectation, index: number, openedMs: number, limitMs = Infinity): Promise<void> {
-    const { arena, names, story, lookEveryMs, jvmStarts } = this.#options;
+    const { arena, names, story, lookEveryMs, slowStarts } = this.#options;
     // The time to reach a state does not include the start of a JVM.
-    const startsMs = (): number => (timing.holds === 'within' ? jvmStarts.spentSince(openedMs) : 0);
+    const startsMs = (): number => (timing.holds === 'within' ? slowStarts.spentSince(openedMs) : 0);
     const endMs = (): number => openedMs + limitMs + startsMs();
     let over = false;
     this.#until(index, () => (over = true));

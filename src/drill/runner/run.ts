@@ -24,13 +24,13 @@ import { RunAccount } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
 import { liveChecks } from './live-checks.js';
 import { differs } from './look.js';
-import { JvmStarts } from './slow-starts.js';
+import { SlowStarts } from './slow-starts.js';
 import { Names } from './names.js';
 import { recordStory } from './record.js';
 import { safeModePeriods } from './safe-mode.js';
 import { Steps } from './steps.js';
 import { isChange, pause, Story } from './story.js';
-import { checkAwaitedEvents, hasApache, uncheckedInvariants } from './unobservable.js';
+import { checkAwaitedEvents, reliesOnLogs, uncheckedInvariants } from './unobservable.js';
 import { expandedStepText } from './words.js';
 import { Clients } from './workload.js';
 
@@ -94,7 +94,7 @@ class DrillRun {
   readonly #options: RunDrillOptions;
   readonly #story: Story;
   readonly #names: Names;
-  readonly #jvmStarts: JvmStarts;
+  readonly #slowStarts: SlowStarts;
   readonly #account: RunAccount;
   readonly #violations: Violation[] = [];
   readonly #lookEveryMs: number;
@@ -114,7 +114,7 @@ class DrillRun {
     this.#story = new Story(arena);
     this.#account = new RunAccount(arena, conf, this.#story, drill);
     this.#names = new Names(arena);
-    this.#jvmStarts = new JvmStarts(arena.map, () => this.#story.nowMs);
+    this.#slowStarts = new SlowStarts(arena.map, () => this.#story.nowMs);
     this.#broken = new Promise((_resolve, reject) => (this.#break = reject));
     this.#broken.catch(() => {});
   }
@@ -207,7 +207,7 @@ class DrillRun {
       arena: this.#arena,
       names: this.#names,
       story: this.#story,
-      jvmStarts: this.#jvmStarts,
+      slowStarts: this.#slowStarts,
       lookEveryMs: this.#lookEveryMs,
       expectedToEnd: ({ name }) =>
         this.#drill.expectations.flatMap(({ claim, after }) =>
@@ -237,7 +237,7 @@ class DrillRun {
       arena: this.#arena,
       names: this.#names,
       story: this.#story,
-      jvmStarts: this.#jvmStarts,
+      slowStarts: this.#slowStarts,
       graceMs: this.#arena.kind === 'live' ? GRACE_MS : 0,
       lookEveryMs: this.#lookEveryMs,
       hasHdfsWriter: this.#drill.workload.hdfs !== undefined,
@@ -378,7 +378,7 @@ class DrillRun {
       steps: steps.results,
       expectations: results,
       violations,
-      ...(hasApache(map) && { notChecked: [...expectations.notChecked, ...uncheckedInvariants(map)] }),
+      ...(reliesOnLogs(map) && { notChecked: [...expectations.notChecked, ...uncheckedInvariants(map)] }),
       failovers,
       client,
       ...(this.#writableAfterHealing === undefined ? {} : { writableAfterHealing: this.#writableAfterHealing }),

@@ -1,10 +1,11 @@
-/** Refuses a drill, before its lab starts, if a step needs something that Apache's daemons cannot provide. */
+/** Refuses a drill, before its lab starts, if a step needs something that the lab's runtimes cannot provide. */
+import { mappedRoles, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import { whyUnsupported } from '../../cluster/plan/runtime-traits.js';
-import { isApache, mapOfPlan, type Plan, type PlannedRole, rolesOfPlan } from '../../cluster/plan/plan.js';
-import { sameHost } from '../../config/hadoop/nameservice.js';
+import { mapOfPlan, type Plan, rolesOfPlan } from '../../cluster/plan/plan.js';
+import { possibleRoles } from '../../observe/targets.js';
 import type { Drill } from '../file/drill.js';
-import type { Action } from '../file/steps.js';
+import type { Action, Step } from '../file/steps.js';
 import { checkAwaitedEvents } from './unobservable.js';
 
 /** A drill that was refused, and so has no result. */
@@ -15,10 +16,9 @@ export interface NotRun {
 
 /** Throws LabError `UNSUPPORTED`, which `notRunOf` recognizes. */
 export function checkRunnable(drill: Drill, plan: Plan): void {
-  if (!rolesOfPlan(plan).some(isApache)) return;
   try {
     for (const { action, line } of drill.steps) {
-      const reason = whyRefused(action, drill, plan);
+      const reason = whyRefused(action, drill.steps, plan);
       if (reason === undefined) continue;
       const fewer = action.does === 'storm' ? 'List other kinds of fault in `of`, or use' : 'Use';
       throw new LabError('UNSUPPORTED', `line ${line}: ${reason}`, {
@@ -40,37 +40,28 @@ export function notRunOf(error: unknown): NotRun {
   throw error;
 }
 
-function whyRefused(action: Action, drill: Drill, plan: Plan): string | undefined {
+/** Why the runtimes of the plan cannot perform this action of one of `steps`. */
+export function whyRefused(action: Action, steps: readonly Step[], plan: Plan): string | undefined {
   if (action.does === 'storm') return action.kinds.map((kind) => whyUnsupported(kind, rolesOfPlan(plan))).find(Boolean);
   if (action.does !== 'fault' || !('on' in action.fault)) return undefined;
   const { fault } = action;
+  const map = mapOfPlan(plan);
   const targets = fault.type === 'hold' && fault.state === 'no-active' ? ['namenode'] : fault.on;
-  const roles = rolesOfPlan(plan).filter((role) => targets.some((target) => mayMean(target, role, drill, plan)));
+  const ids = targets.flatMap((target) => mayMean(target, steps, map)).map(({ id }) => id);
+  const roles = rolesOfPlan(plan).filter(({ id }) => ids.includes(id));
   return whyUnsupported(fault.type, roles);
 }
 
-/** Whether the target can mean this role at some time. Which NameNode will be `active` is not known yet. */
-function mayMean(target: string, role: PlannedRole, drill: Drill, plan: Plan): boolean {
+/** The roles that a target or `$name` can mean at some time. */
+function mayMean(target: string, steps: readonly Step[], map: ClusterMap): readonly MappedRole[] {
   const name = target.replace(/^\$/, '');
-  const sources = target.startsWith('$') ? drill.steps.filter((step) => step.as === name) : [];
-  if (sources.length > 0) {
-    const earlier = { ...drill, steps: drill.steps.filter((step) => !sources.includes(step)) };
-    return sources.some(({ action }) => {
-      if (!('targets' in action)) return true;
-      const isOfHost = action.does === 'powerLoss' || action.does === 'restorePower';
-      const meant = isOfHost ? rolesOfPlan(plan).filter(({ host }) => host === role.host) : [role];
-      return action.targets.some((each) => meant.some((one) => mayMean(each, one, earlier, plan)));
-    });
-  }
-  if (['*', 'all', role.id, role.kind].includes(name) || sameHost(name, role.host)) return true;
-  if (/(^|\.)(active|standby)-host$/.test(name))
-    return rolesOfPlan(plan).some(({ kind, host }) => kind === 'namenode' && host === role.host);
-  return MOVING[role.kind]?.test(name) === true;
+  const sources = target.startsWith('$') ? steps.filter((step) => step.as === name) : [];
+  if (sources.length === 0) return possibleRoles(map, name);
+  const others = steps.filter((step) => !sources.includes(step));
+  return sources.flatMap(({ action }) => {
+    if (!('targets' in action)) return mappedRoles(map);
+    const roles = action.targets.flatMap((each) => mayMean(each, others, map));
+    const isOfHost = action.does === 'powerLoss' || action.does === 'restorePower';
+    return isOfHost ? roles.flatMap(({ host }) => possibleRoles(map, host)) : roles;
+  });
 }
-
-const MOVING: Readonly<Partial<Record<PlannedRole['kind'], RegExp>>> = {
-  namenode: /(^|\.)(active|standby)$/,
-  zkfc: /(^|\.)(active|standby)-zkfc$/,
-  zookeeper: /(^|\.)zk[:-]/,
-  journalnode: /(^|\.)jn:/,
-};

@@ -1,7 +1,8 @@
-/** The time that a drill spends starting JVMs. It depends on the machine, not on any timer of the cluster. */
+/** The time that a drill spends starting slow processes, such as JVMs. No timer of the cluster governs it. */
 import { type ClusterMap, mappedRoles } from '../../base/cluster-map.js';
+import { traitsOf } from '../../cluster/plan/runtime-traits.js';
 
-export class JvmStarts {
+export class SlowStarts {
   readonly #map: ClusterMap;
   readonly #nowMs: () => number;
   /** They do not overlap. The last one may still be open. */
@@ -13,12 +14,12 @@ export class JvmStarts {
     this.#nowMs = nowMs;
   }
 
-  /** Measures `work`, which starts these roles or hosts, if one of them is a JVM. */
+  /** Measures `work`, which starts these roles or hosts, if one of them starts slowly. */
   measure<T>(targets: readonly string[], work: Promise<T>): Promise<T> {
-    const isJvm = mappedRoles(this.#map).some(
-      ({ id, host, runtime }) => runtime !== undefined && (targets.includes(id) || targets.includes(host)),
+    const isSlow = mappedRoles(this.#map).some(
+      (role) => traitsOf(role).startsSlowly && (targets.includes(role.id) || targets.includes(role.host)),
     );
-    if (!isJvm) return work;
+    if (!isSlow) return work;
     if (this.#running++ === 0) this.#periods.push({ fromMs: this.#nowMs(), toMs: Infinity });
     return work.finally(() => {
       const last = this.#periods.at(-1);
@@ -26,7 +27,7 @@ export class JvmStarts {
     });
   }
 
-  /** How much of the time from `sinceMs` until now a JVM was starting. */
+  /** How much of the time from `sinceMs` until now such a role was starting. */
   spentSince(sinceMs: number): number {
     const nowMs = this.#nowMs();
     return this.#periods.reduce(

@@ -9,7 +9,7 @@ import type { Party } from '../../base/fault.js';
 import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js';
 import type { StepResult } from '../../report/result.js';
 import { lookFor, matcherOf } from './finder.js';
-import type { JvmStarts } from './slow-starts.js';
+import type { SlowStarts } from './slow-starts.js';
 import type { Names } from './names.js';
 import { runStorm } from './storm.js';
 import { pause, type Happening, type Story } from './story.js';
@@ -19,7 +19,7 @@ export interface StepsOptions {
   readonly arena: Arena;
   readonly names: Names;
   readonly story: Story;
-  readonly jvmStarts: JvmStarts;
+  readonly slowStarts: SlowStarts;
   readonly lookEveryMs: number;
   /** The targets that the drill expects to end by themselves after this step. */
   readonly expectedToEnd: (step: Step) => readonly string[];
@@ -253,7 +253,7 @@ export class Steps {
   async #hostVerb(verb: HostVerb, hosts: readonly string[], forMs: number | undefined): Promise<void> {
     const { arena, onAction } = this.#options;
     onAction(actionText({ does: verb, targets: hosts }), hosts);
-    if (verb === 'restorePower') return this.#options.jvmStarts.measure(hosts, arena.restorePower(hosts));
+    if (verb === 'restorePower') return this.#options.slowStarts.measure(hosts, arena.restorePower(hosts));
     this.#undo(forMs, (await powerOff(arena, hosts)).undo);
   }
 
@@ -265,7 +265,7 @@ export class Steps {
       for (const role of roles) await arena[verb === 'expire' ? 'expireSession' : verb](role);
     else {
       const starting = verb === 'start' || verb === 'restart' ? ids : [];
-      await this.#options.jvmStarts.measure<unknown>(starting, arena[verb](roles));
+      await this.#options.slowStarts.measure<unknown>(starting, arena[verb](roles));
       this.#undo(forMs, undoOf(arena, verb, roles));
     }
   }
@@ -276,7 +276,7 @@ export class Steps {
     this.#beside(
       pause(arena, forMs).then(async () => {
         onAction(actionText({ does: undo.verb, targets: undo.targets }), undo.targets);
-        await this.#options.jvmStarts.measure(undo.verb === 'resume' ? [] : undo.targets, undo.run());
+        await this.#options.slowStarts.measure(undo.verb === 'resume' ? [] : undo.targets, undo.run());
       }),
     );
   }

@@ -1,15 +1,16 @@
-/** What a run cannot observe because roles are Apache's daemons. It is reported as not checked, never as passed. */
+/** What a run cannot observe because events come from logs. It is reported as not checked, never as passed. */
 import type { Phase } from '../../account/failover.js';
 import type { Takeover } from '../../account/takeover.js';
 import { mappedRoles, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
+import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { isNeverReported } from '../../logs/events/coverage.js';
 import type { NotChecked } from '../../report/result.js';
 import type { Drill } from '../file/drill.js';
 
-export const hasApache = (map: ClusterMap, kind?: MappedRole['kind']): boolean =>
-  mappedRoles(map).some((role) => role.runtime !== undefined && role.kind === (kind ?? role.kind));
+export const reliesOnLogs = (map: ClusterMap, kind?: MappedRole['kind']): boolean =>
+  mappedRoles(map).some((role) => isObservedByLog(role) && role.kind === (kind ?? role.kind));
 
 /** The invariants of checks/qjm.ts and checks/ha.ts that need a trace of each call. */
 const TRACED = [
@@ -22,7 +23,7 @@ const TRACED = [
 ];
 
 export function uncheckedInvariants(map: ClusterMap): readonly NotChecked[] {
-  if (!hasApache(map, 'namenode') && !hasApache(map, 'journalnode')) return [];
+  if (!reliesOnLogs(map, 'namenode') && !reliesOnLogs(map, 'journalnode')) return [];
   const reason = "Apache's daemons write no traces";
   return TRACED.map((text) => ({ of: 'invariant', text, reason }));
 }
@@ -34,7 +35,7 @@ export function unknownPhases(
   events: readonly StampedEvent[],
 ): readonly Phase[] {
   const expire = phases.find(({ phase }) => phase === 'expire');
-  if (expire === undefined || !hasApache(map, 'zookeeper')) return [];
+  if (expire === undefined || !reliesOnLogs(map, 'zookeeper')) return [];
   const isRelease = ({ type, wallMs }: StampedEvent): boolean =>
     (type === 'SessionClosed' || type === 'EphemeralsDeleted') && wallMs >= expire.beganMs && wallMs <= expire.endedMs;
   const elect = phases.find(({ phase }) => phase === 'elect');
@@ -46,7 +47,7 @@ export function checkAwaitedEvents({ steps }: Drill, map: ClusterMap): void {
   for (const { when, line } of steps) {
     if (when.when !== 'seen' || when.claim.claims !== 'event') continue;
     const { event } = when.claim;
-    if (isNeverReported(event, mappedRoles(map)))
+    if (isNeverReported(event, mappedRoles(map), isObservedByLog))
       throw new LabError(
         'UNSUPPORTED',
         `the step on line ${line} waits for ${event}, which Apache's daemons do not log`,

@@ -42,14 +42,14 @@ const DAEMONS: Readonly<Record<MappedRole['kind'], string>> = {
   datanode: 'DataNode',
 };
 
-/** Why one of `roles` might not report such an event with these fields. Undefined if all of them would. */
+/** Why the log of one of `roles` might not show such an event with these fields. Undefined if all of them would. */
 export function whyUnobservable(
   type: LabEvent['type'],
   fields: readonly string[],
   roles: readonly MappedRole[],
 ): string | undefined {
   const gap = GAPS[type];
-  const role = gap && roles.find(({ kind, runtime }) => runtime !== undefined && kind === (gap.of ?? kind));
+  const role = gap && roles.find(({ kind }) => kind === (gap.of ?? kind));
   if (gap === undefined || role === undefined) return undefined;
   const daemon = `Apache's ${DAEMONS[role.kind]}`;
   if (gap.shown !== undefined) return `${daemon} does not log ${gap.shown === 'partly' ? 'every ' : ''}${type}`;
@@ -58,8 +58,12 @@ export function whyUnobservable(
 }
 
 /** Whether no role among `roles` can ever report such an event. */
-export function isNeverReported(type: LabEvent['type'], roles: readonly MappedRole[]): boolean {
+export function isNeverReported(
+  type: LabEvent['type'],
+  roles: readonly MappedRole[],
+  isObservedByLog: (role: MappedRole) => boolean,
+): boolean {
   const gap = GAPS[type];
   const reporters = roles.filter(({ kind }) => kind === (gap?.of ?? kind));
-  return gap?.shown === 'never' && reporters.length > 0 && reporters.every(({ runtime }) => runtime !== undefined);
+  return gap?.shown === 'never' && reporters.length > 0 && reporters.every(isObservedByLog);
 }

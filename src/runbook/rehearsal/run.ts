@@ -2,11 +2,12 @@
 import type { Arena } from '../../arena/arena.js';
 import { assert } from '../../base/errors.js';
 import type { ClusterSource } from '../../cluster/cluster-files.js';
-import { envOf, isApache, rolesOfPlan } from '../../cluster/plan/plan.js';
+import { envOf } from '../../cluster/plan/plan.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import type { Drill } from '../../drill/file/drill.js';
 import { callStep, type Step } from '../../drill/file/steps.js';
 import { runDrill } from '../../drill/runner/run.js';
+import { whyRefused } from '../../drill/runner/runnable.js';
 import { metaOf } from '../../drill/runner/words.js';
 import type { Clients } from '../../drill/runner/workload.js';
 import type { RehearsalStep, RunbookFile } from '../file.js';
@@ -28,8 +29,8 @@ function partsOf({ runbook, scenario }: RunbookFile, stage: Stage, clients: () =
     steps.flatMap((step) => ('kind' in step ? actionsOf(step, stage).map(callStep) : [step]));
   const part = (name: RehearsalPart, steps: readonly Step[]): [RehearsalPart, Step][] =>
     steps.map((step) => [name, step]);
-  const hasJvms = rolesOfPlan(stage.lab.plan).some((role) => role.kind !== 'zookeeper' && isApache(role));
-  const cause = (hasJvms ? scenario.causeOnApache : undefined) ?? scenario.cause;
+  const isRefused = scenario.cause.some((step) => !('kind' in step) && whyRefused(step.action, [], stage.lab.plan));
+  const cause = (isRefused ? scenario.causeOnApache : undefined) ?? scenario.cause;
   return [
     ...part('cause', compile([WRITE_FILE, ...cause])),
     ...SECTIONS.flatMap((section) => part(section, compile(runbook[section]))),

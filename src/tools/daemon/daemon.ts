@@ -6,19 +6,18 @@ import { statSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LabError } from '../../base/errors.js';
 import { releasePorts } from '../../cluster/faults/kept-ports.js';
 import { accepts, checkPort, portInUse } from '../../cluster/plan/addresses.js';
-import { recordStop, stopProcess } from '../../cluster/process/control.js';
+import { stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
 import { underLabLock } from '../../cluster/process/lab-lock.js';
-import { launch, nodeFlags, spawnDetached, type RoleKindName } from '../../cluster/runtime/launch.js';
+import { launch, prepareRoles } from '../../cluster/runtime/launch.js';
+import { spawnOwn } from '../../cluster/runtime/own.js';
+import { runtimeOf } from '../../cluster/runtime/select.js';
 import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
 import { writeMyId } from '../../cluster/first-use.js';
-import { hadoopDirOf, zooFileOf } from '../../cluster/process/environment.js';
-import { canonical } from '../../cluster/process/strays.js';
-import { isApache, type Lab, type PlannedRole } from '../../cluster/plan/plan.js';
+import type { PlannedRole } from '../../cluster/plan/plan.js';
 import { lastError } from '../../cluster/process/ready.js';
 import { logFile, pidFile } from '../../cluster/state/state-dir.js';
 import { userName } from '../../cluster/plan/surroundings.js';
@@ -28,7 +27,7 @@ import { notice } from '../shared/terminal.js';
 const STOP_TIMEOUT_S = 5;
 
 /** A SecondaryNameNode is no role of a lab: it belongs to a NameNode without HA. */
-export type DaemonKind = RoleKindName | 'secondarynamenode';
+export type DaemonKind = PlannedRole['kind'] | 'secondarynamenode';
 
 export interface Daemon {
   /** As the scripts call it: `namenode`. */
@@ -203,36 +202,16 @@ async function launchOnce(
     }
   }
   if (daemon.place?.role.kind === 'zookeeper') writeMyId(daemon.place.here.lab, daemon.place.role);
-  begin(await prepared(daemon));
+  await begin(daemon);
   return { notes };
 }
 
-/** One of Apache's daemons starts from the lab's rendered configuration. Rejects LabError `UNSUPPORTED` for another. */
-async function prepared(daemon: Daemon): Promise<Daemon> {
-  if (daemon.place === undefined || !isApache(daemon.place.role)) return daemon;
-  const { here, role } = daemon.place;
-  const isZooKeeper = role.kind === 'zookeeper';
-  refuseOtherConfiguration(here.lab, role, isZooKeeper ? daemon.args[0] : daemon.env?.['HADOOP_CONF_DIR']);
-  await (await import('../../cluster/runtime/apache/prepare.js')).prepareJvms(here.lab, [role], { notice });
-  return { ...daemon, args: isZooKeeper ? [] : daemon.args, env: {} };
-}
-
-/** `asked` is the directory of `--config`, or a zoo.cfg. Throws LabError `UNSUPPORTED` unless it is the lab's. */
-export function refuseOtherConfiguration(lab: Lab, { id, kind, host, sid }: PlannedRole, asked?: string): void {
-  const own = kind === 'zookeeper' ? zooFileOf(lab, host, sid) : hadoopDirOf(lab, host);
-  if (asked !== undefined && canonical(asked) !== canonical(own))
-    throw new LabError('UNSUPPORTED', `${id} is one of Apache's daemons, so it cannot start from ${asked}`, {
-      remedy: `Change the lab's own configuration, ${lab.plan.source}.`,
-    });
-}
-
-function begin(daemon: Daemon): void {
-  if (daemon.place !== undefined) {
-    launch(daemon.place.here.lab, daemon.place.role, { args: daemon.args, env: daemon.env });
-    return;
-  }
-  const pid = spawnDetached(nodeFlags(daemon.kind), [daemon.kind, ...daemon.args], daemon.env ?? {}, daemon.logFile);
-  writePidFile(daemon.pidFile, pid);
+async function begin({ kind, place, args, env, logFile: log, pidFile: path }: Daemon): Promise<void> {
+  if (place === undefined) return writePidFile(path, spawnOwn(kind, args, { env: { ...process.env, ...env }, log }));
+  const { here, role } = place;
+  const options = runtimeOf(role).acceptOptions(here.lab, role, { args, env });
+  await prepareRoles(here.lab, [role], { notice });
+  launch(here.lab, role, options);
 }
 
 /** `logged`: how long its log was before. */
@@ -268,7 +247,8 @@ export async function stop(daemon: Daemon): Promise<Spoken> {
   }
   const { stopSeconds: seconds = STOP_TIMEOUT_S } = daemon;
   const orderly = await stopProcess(found.pid, seconds * 1000);
-  if (orderly && daemon.place !== undefined) recordStop(daemon.place.here.lab, daemon.place.role);
+  const { here, role } = daemon.place ?? {};
+  if (here && role) runtimeOf(role).afterStop?.(here.lab, role, { pid: found.pid, isOrderly: orderly });
   removePidFile(daemon.pidFile);
   return {
     code: 0,

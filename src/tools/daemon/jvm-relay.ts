@@ -3,9 +3,9 @@ import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { messageOf } from '../../base/errors.js';
 import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
-import { hasLiveJvm, relayFiles } from '../../cluster/runtime/apache/relay-process.js';
+import { hasLiveJvm, jvmRoles, relayFiles } from '../../cluster/runtime/apache/relay-process.js';
 import { openLab } from '../../cluster/lab.js';
-import { hostOf, isApache, type PlannedRole, rolesOfPlan } from '../../cluster/plan/plan.js';
+import { hostOf, type PlannedRole } from '../../cluster/plan/plan.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';
 import { LiveFaults } from '../../host/live/faults.js';
 import { createLiveHost } from '../../host/live/index.js';
@@ -48,8 +48,7 @@ async function relay(dir: string): Promise<void> {
     } catch {
       // The last plan stays valid.
     }
-    for (const role of rolesOfPlan(lab.plan))
-      if (isApache(role) && !roles.has(role.id)) roles.set(role.id, follow(role));
+    for (const role of jvmRoles(lab)) if (!roles.has(role.id)) roles.set(role.id, follow(role));
   };
   const refreshed = <T>(find: () => T): T => {
     if (!find()) refresh();

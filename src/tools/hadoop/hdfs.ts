@@ -238,9 +238,9 @@ async function run(command: string, args: readonly string[], invocation: Invocat
     case 'datanode':
     case 'secondarynamenode':
     case 'zkfc': {
-      const { runApacheTool } = await import('../daemon/runtime-tool.js');
-      const byApache = await runApacheTool(command, args, invocation);
-      const code = byApache ?? (args.length === 0 ? undefined : await onceOnly(command, args, invocation));
+      const { runRuntimeTool } = await import('../daemon/runtime-tool.js');
+      const byRuntime = await runRuntimeTool(command, args, invocation);
+      const code = byRuntime ?? (args.length === 0 ? undefined : await onceOnly(command, args, invocation));
       if (code !== undefined) return code;
       break;
     }

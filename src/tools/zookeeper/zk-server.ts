@@ -9,7 +9,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { ZOOKEEPER_VERSION } from '../../base/versions.js';
 import { roleHere, whereAmI, whereAmIWith } from '../../cluster/here.js';
-import { nodeFlags, roleProgram } from '../../cluster/runtime/launch.js';
+import { ownRuntime } from '../../cluster/runtime/own.js';
 import { readPidFile, removePidFile, writePidFile } from '../../cluster/process/pid-file.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { isJmxDisabled, readLines, systemProperties, zooEnvironment } from '../../config/zoo.js';
@@ -98,13 +98,12 @@ async function run(verb: Verb, place: Place): Promise<number> {
       await end(daemon);
       greet(place);
       return begin(daemon);
-    case 'print-cmd':
-      print(
-        [process.execPath, ...nodeFlags('zookeeper'), roleProgram, 'zookeeper', ...daemon.args]
-          .map((part) => `"${part}"`)
-          .join(' ') + ` > "${daemon.logFile}" 2>&1 < /dev/null`,
-      );
+    case 'print-cmd': {
+      const { executable, flags, entry } = ownRuntime.program('zookeeper');
+      const words = [executable, ...flags, ...entry, ...daemon.args].map((word) => `"${word}"`);
+      print(`${words.join(' ')} > "${daemon.logFile}" 2>&1 < /dev/null`);
       return 0;
+    }
     case 'start-foreground':
       return foreground(daemon);
   }

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { stringify } from 'yaml';
 import { clientHost } from '../../../src/cluster/client-host.js';
 import { openLab } from '../../../src/cluster/lab.js';
-import { isApache, rolesOfPlan } from '../../../src/cluster/plan/plan.js';
+import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { stateDir } from '../../../src/cluster/state/state-dir.js';
 import type { RunningLab } from '../../../src/index.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
@@ -52,7 +52,7 @@ export class MixedHdfs extends TestLab {
     this.running = await this.start({ topology, config: { ...CONFIG, 'ha.zookeeper.quorum': 'm1:2181', ...config } });
     expect(
       rolesOfPlan(this.#plan)
-        .flatMap((role) => (isApache(role) ? role.id : []))
+        .flatMap((role) => (role.runtime ? role.id : []))
         .sort(),
     ).toEqual([...apache].sort());
     await this.well('conf', this.conf);

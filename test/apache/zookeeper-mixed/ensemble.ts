@@ -9,6 +9,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { apacheRuntime } from '../../../src/cluster/runtime/apache/runtime.js';
 import { startRelay, type Relay } from '../../../src/host/relay.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import type { Host } from '../../../src/host/host.js';
@@ -19,7 +20,7 @@ import type { QuorumServer, SnapshotCompression } from '../../../src/config/quor
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
 import { startQuorumPeer } from '../../../src/zookeeper/quorum-peer.js';
 import type { RunningQuorumPeer } from '../../../src/zookeeper/quorum-peer.js';
-import { eventually, startJava } from '../apache.js';
+import { eventually, startRole } from '../apache.js';
 import type { JavaServer } from '../apache.js';
 import type { Breaking } from '../../host/live/breaking.js';
 import { nextNetwork } from '../../network.js';
@@ -227,8 +228,7 @@ export class MixedEnsemble {
       <pattern>%d{HH:mm:ss.SSS} zk${sid} %-5p %c{1} - %m%n</pattern></encoder></appender>
       <root level="INFO"><appender-ref ref="out"/></root></configuration>`,
     );
-    const server: JavaServer = startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [zoo], {
-      classpath: 'zk',
+    const server: JavaServer = startRole(apacheRuntime, 'zookeeper', [zoo], {
       conf: directory,
       asShipped: this.#asShipped,
       properties: {

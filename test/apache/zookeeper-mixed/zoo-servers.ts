@@ -5,12 +5,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { apacheRuntime } from '../../../src/cluster/runtime/apache/runtime.js';
 import { fourLetterWord } from '../../../src/observe/four-letter.js';
 import { loadZooConfig, systemProperties } from '../../../src/config/zoo.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { startQuorumPeer } from '../../../src/zookeeper/quorum-peer.js';
 import { nextNetwork } from '../../network.js';
-import { eventually, jar, startJava } from '../apache.js';
+import { eventually, jar, startRole } from '../apache.js';
 import type { Make } from './ensemble.js';
 
 /** What ZooKeeper's AdminServer is made of comes with Hadoop's jars. */
@@ -76,8 +77,7 @@ export class ZooServers {
   }
 
   #theirs(file: string, flags: readonly string[]) {
-    const server = startJava('org.apache.zookeeper.server.quorum.QuorumPeerMain', [file], {
-      classpath: 'zk',
+    const server = startRole(apacheRuntime, 'zookeeper', [file], {
       extra: WEB.map((name) => jar('hadoop', name)),
       properties: Object.fromEntries(flags.map((flag) => flag.split(/=(.*)/s) as [string, string])),
     });

@@ -1,10 +1,11 @@
-/** The command line of a role's JVM, and the shell script that runs it (process/jvm-process.ts starts the script). */
+/** The command line of a role's JVM, and the shell script that runs it (jvm-process.ts starts the script). */
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { shellWord } from '../../../base/shell-word.js';
 import type { RoleName } from '../../../config/topology.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
 import { jvmDir, setupLogFile, stateDir } from '../../state/state-dir.js';
+import type { Program } from '../runtime.js';
 
 const HDFS = 'org.apache.hadoop.hdfs';
 
@@ -27,6 +28,17 @@ export const TUNING = [
   '-Xlog:disable',
 ];
 
+/** It needs the release's jars on its class path. A lab replaces the executable with the Java that it has checked. */
+export function jvmProgram(kind: RoleName): Program {
+  // Hadoop 3.3's WebHDFS needs it.
+  const opens = kind === 'zookeeper' ? [] : ['--add-opens=java.base/java.lang=ALL-UNNAMED'];
+  return {
+    executable: 'java',
+    flags: [...TUNING, `-Xmx${DAEMONS[kind].heapMb}m`, ...opens],
+    entry: [DAEMONS[kind].main],
+  };
+}
+
 /** The options of every JVM of a role, apart from its class path and its class data archive. */
 export function jvmArguments(lab: Lab, role: PlannedRole): readonly string[] {
   const directory = jvmDir(lab.dir, role.host, role.id);
@@ -45,13 +57,7 @@ export function jvmArguments(lab: Lab, role: PlannedRole): readonly string[] {
           'hadoop.log.dir': stateDir(lab.dir).logsDir,
         }),
   };
-  return [
-    ...TUNING,
-    `-Xmx${DAEMONS[role.kind].heapMb}m`,
-    // Hadoop 3.3's WebHDFS needs it.
-    ...(role.kind === 'zookeeper' ? [] : ['--add-opens=java.base/java.lang=ALL-UNNAMED']),
-    ...Object.entries(properties).map(([name, value]) => `-D${name}=${value}`),
-  ];
+  return [...jvmProgram(role.kind).flags, ...Object.entries(properties).map(([name, value]) => `-D${name}=${value}`)];
 }
 
 export interface JvmCommand {
@@ -72,7 +78,7 @@ export function startScript(lab: Lab, role: PlannedRole, { java, jars, options }
   const directory = jvmDir(lab.dir, role.host, role.id);
   const log = shellWord(setupLogFile(lab.dir, role.id));
   const config = role.kind === 'zookeeper' ? [join(directory, 'zoo.cfg')] : [];
-  const command = [java, ...options, DAEMONS[role.kind].main, ...config].map(shellWord).join(' \\\n    ');
+  const command = [java, ...options, ...jvmProgram(role.kind).entry, ...config].map(shellWord).join(' \\\n    ');
   return `# Starts ${role.id}. halab writes this directory again before each start, so changes are lost.
 cd ${shellWord(directory)} || exit
 export CLASSPATH=${shellWord([...jars, directory].join(delimiter))}

@@ -1,27 +1,47 @@
 /** `hdfs zkfc -formatZK` by Apache's own tool. */
-import { join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
-import type { Lab, PlannedRole } from '../../plan/plan.js';
-import { jvmEnvironment, START_SCRIPT } from './jvm-process.js';
+import { electorConfigFrom } from '../../../zkfc/zkfc.js';
+import { ZooKeeperClient } from '../../../zookeeper/client/client.js';
 import { lastError } from '../../process/ready.js';
-import { jvmDir, setupLogFile } from '../../state/state-dir.js';
+import { setupLogFile } from '../../state/state-dir.js';
+import type { FormatRequest } from '../runtime.js';
+import { jvmEnvironment, startScriptOf } from './jvm-process.js';
 
 /** The exit code if the election's node exists, and so stays. */
 const FORMAT_DENIED = 2;
 
-/** `zkfc` has been prepared. Rejects LabError `FORMAT_FAILED`. */
-export async function formatZkWithApache(lab: Lab, zkfc: PlannedRole, signal: AbortSignal): Promise<void> {
+/** The ZKFC has been prepared. Rejects LabError `FORMAT_FAILED`. */
+export async function formatZkWithApache(request: FormatRequest): Promise<number> {
+  if (await isFormatted(request)) return FORMAT_DENIED;
+  const { lab, zkfc, signal } = request;
   const { execa } = await import('execa');
   const log = setupLogFile(lab.dir, zkfc.id);
-  const script = join(jvmDir(lab.dir, zkfc.host, zkfc.id), START_SCRIPT);
   // The tool gives up if it has no session within the session timeout, which may be too short for a starting JVM.
-  const words = ['-Dha.zookeeper.session-timeout.ms=30000', '-formatZK', '-nonInteractive'];
-  const { exitCode } = await execa('/bin/sh', ['-c', 'exec /bin/sh "$@" >"$0" 2>&1', log, script, ...words], {
-    ...{ env: jvmEnvironment(lab, zkfc), extendEnv: false, stdio: 'ignore', reject: false, cleanup: false },
-    ...{ cancelSignal: signal, killSignal: 'SIGKILL' },
+  const words = [startScriptOf(lab, zkfc), '-Dha.zookeeper.session-timeout.ms=30000', '-formatZK', '-nonInteractive'];
+  const { exitCode } = await execa('/bin/sh', ['-c', 'exec /bin/sh "$@" >"$0" 2>&1', log, ...words], {
+    env: jvmEnvironment(lab, zkfc),
+    extendEnv: false,
+    stdio: 'ignore',
+    reject: false,
+    cleanup: false,
+    cancelSignal: signal,
+    killSignal: 'SIGKILL',
   });
-  if (exitCode !== 0 && exitCode !== FORMAT_DENIED)
-    throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK failed: ${lastError(log, 0) ?? `exit code ${exitCode}`}`, {
-      remedy: `See its log, ${log}.`,
-    });
+  if (exitCode === 0 || exitCode === FORMAT_DENIED) return exitCode;
+  throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK failed: ${lastError(log, 0) ?? `exit code ${exitCode}`}`, {
+    remedy: `See its log, ${log}.`,
+  });
+}
+
+/** Saves the start of a JVM. False if it cannot be determined: the tool then finds out, or reports why it cannot. */
+async function isFormatted({ host, config }: FormatRequest): Promise<boolean> {
+  const client = new ZooKeeperClient(host, await electorConfigFrom(host, config));
+  try {
+    await client.connected(config.sessionTimeoutMs);
+    return (await client.exists(config.parentZnode)) !== undefined;
+  } catch {
+    return false;
+  } finally {
+    await client.close();
+  }
 }

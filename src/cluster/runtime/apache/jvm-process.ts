@@ -1,16 +1,16 @@
-/** Starts the script that cluster/apache/prepare.ts has written for a role, with a clean environment. */
-import { spawn } from 'node:child_process';
-import { closeSync, mkdirSync, openSync } from 'node:fs';
-import type { Socket } from 'node:net';
-import { dirname, join } from 'node:path';
-import { LabError } from '../../../base/errors.js';
+/** Starts the script that prepare.ts has written for a role, with a clean environment. */
+import { join } from 'node:path';
 import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { jvmDir, logFile } from '../../state/state-dir.js';
 import { roleEnvironment } from '../../process/environment.js';
-import type { GateWord } from '../../process/gate.js';
+import { spawnDetached } from '../../process/spawn.js';
 import { TASK_MARK } from '../../process/strays.js';
+import type { LaunchOptions, RoleProcess } from '../runtime.js';
 
 export const START_SCRIPT = 'start.sh';
+
+export const startScriptOf = (lab: Lab, { host, id }: PlannedRole): string =>
+  join(jvmDir(lab.dir, host, id), START_SCRIPT);
 
 /** Everything else stays out, above all JAVA_TOOL_OPTIONS, CLASSPATH and the variables of a real installation. */
 const INHERITED = ['PATH', 'HOME', 'USER', 'LOGNAME', 'TZ', 'XDG_STATE_HOME', 'XDG_CACHE_HOME', 'HADOOP_USER_NAME'];
@@ -37,40 +37,12 @@ export const taskEnvironment = (lab: Lab): Record<string, string> => ({
   HALAB_DIR: lab.dir,
 });
 
-export interface JvmProcess {
-  readonly pid: number;
-  /** Of a gated process. Its gate is a pipe from this process, so it exits if this process dies first. */
-  readonly openGate?: (word: GateWord) => void;
-}
-
-/** Throws LabError `LAUNCH_FAILED`. */
-export function spawnJvm(
-  lab: Lab,
-  role: PlannedRole,
-  options: { gated?: boolean; args?: readonly string[] | undefined; env?: Record<string, string> | undefined },
-): JvmProcess {
-  const { gated = false, args = [], env } = options;
-  const log = logFile(lab.dir, role.id);
-  mkdirSync(dirname(log), { recursive: true });
-  const output = openSync(log, 'a');
-  try {
-    const child = spawn('/bin/sh', [join(jvmDir(lab.dir, role.host, role.id), START_SCRIPT), ...args], {
-      detached: true,
-      stdio: [gated ? 'pipe' : 'ignore', output, output],
-      env: { ...jvmEnvironment(lab, role), ...env, ...(gated && { HALAB_GATE: 'stdin' }) },
-      cwd: '/',
-    });
-    child.on('error', () => {});
-    if (child.pid === undefined)
-      throw new LabError('LAUNCH_FAILED', `cannot start /bin/sh for ${role.id}`, {
-        remedy: 'Check the available memory and the process limit (ulimit -u).',
-      });
-    child.unref();
-    const gate = child.stdin as Socket | null;
-    if (gate === null) return { pid: child.pid };
-    gate.on('error', () => {}).unref();
-    return { pid: child.pid, openGate: (word) => void gate.end(`${word}\n`) };
-  } finally {
-    closeSync(output);
-  }
+/** Its gate is a pipe from this process. Throws LabError `LAUNCH_FAILED`. */
+export function spawnJvm(lab: Lab, role: PlannedRole, { gated = false, args = [], env }: LaunchOptions): RoleProcess {
+  const { pid, stdin } = spawnDetached('/bin/sh', [startScriptOf(lab, role), ...args], {
+    env: { ...jvmEnvironment(lab, role), ...env, ...(gated && { HALAB_GATE: 'stdin' }) },
+    log: logFile(lab.dir, role.id),
+    stdin: gated ? 'pipe' : 'ignore',
+  });
+  return { pid, openGate: (word) => void stdin?.end(`${word}\n`) };
 }

@@ -8,13 +8,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { hasCode, LabError, messageOf } from '../../../base/errors.js';
 import { takeLock } from '../../../host/live/lock-file.js';
+import type { Progress } from '../runtime.js';
 import { findOnPath } from './java.js';
 import { directoryOf, PRODUCTS, releaseText, versionIn, type Release } from './release.js';
-
-export interface Progress {
-  readonly notice?: ((text: string) => void) | undefined;
-  readonly signal?: AbortSignal | undefined;
-}
 
 const PARTIAL = 'partial-';
 const PROGRESS_MS = 3000;

@@ -13,36 +13,19 @@ import { environmentOfCopy } from '../../plan/zoo-for-lab.js';
 import { START_SCRIPT } from './jvm-process.js';
 import { labScripts } from '../../state/script-choice.js';
 import { jvmDir } from '../../state/state-dir.js';
+import type { Prepared, PrepareOptions } from '../runtime.js';
 import { ClassArchive } from './class-archive.js';
 import { jvmArguments, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
 import { jvmHostsText } from './hosts.js';
 import { hadoopLaunchFile, zooLaunchFile } from './launch-settings.js';
-import type { Progress } from './maven.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf, releaseText, versionIn, type Release } from './release.js';
-import { checkDirectory, provideReleases } from '../choose.js';
+import { checkDirectory, provideReleases } from './provide.js';
 import { supportFiles } from './support-files.js';
 import { zooSettings } from './zoo-settings.js';
 
-export interface PrepareOptions extends Progress {
-  /** The lab's configuration, if the caller has read it. */
-  readonly described?: Described;
-  /** Record the classes that the JVMs load. The caller then calls `finish` once they have started. */
-  readonly mayRecord?: boolean;
-}
-
-export interface PreparedJvms {
-  /** Says which of the user's keys the JVMs do not get. */
-  readonly warning: string | undefined;
-  finish(): Promise<void>;
-}
-
 /** For roles that are Apache's and do not run. Rejects LabError of Java, Maven or the configuration. */
-export async function prepareJvms(
-  lab: Lab,
-  roles: readonly PlannedRole[],
-  options: PrepareOptions = {},
-): Promise<PreparedJvms> {
+export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], options: PrepareOptions): Promise<Prepared> {
   const { notice, signal, mayRecord = false } = options;
   const { dir, plan, env } = lab;
   checkDirectory(dir);

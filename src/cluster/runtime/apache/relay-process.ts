@@ -1,13 +1,12 @@
 /** Starts and stops the one process (tools/daemon/jvm-relay.ts) through which the JVMs of a lab connect. */
-import { spawn } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, rmSync, utimesSync } from 'node:fs';
+import { rmSync, utimesSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { LabError } from '../../../base/errors.js';
 import { packageRoot } from '../../../config/package-root.js';
 import { diskError } from '../../../host/live/errors.js';
-import { envOf, isApache, type Lab, rolesOfPlan } from '../../plan/plan.js';
+import { envOf, type Lab, type PlannedRole, rolesOfPlan } from '../../plan/plan.js';
 import { killProcess } from '../../process/control.js';
 import { readPidFile, removePidFile, writePidFile } from '../../process/pid-file.js';
+import { spawnDetached } from '../../process/spawn.js';
 import { TASK_MARK } from '../../process/strays.js';
 import { faultsFile, pidFile } from '../../state/state-dir.js';
 
@@ -16,8 +15,11 @@ export function relayFiles(dir: string): { readonly pid: string; readonly port: 
   return { pid: `${base}.pid`, port: `${base}.port`, log: `${base}.log` };
 }
 
+export const jvmRoles = ({ plan }: Lab): readonly PlannedRole[] =>
+  rolesOfPlan(plan).filter(({ runtime }) => runtime !== undefined);
+
 export const hasLiveJvm = (lab: Lab): boolean =>
-  rolesOfPlan(lab.plan).some((role) => isApache(role) && readPidFile(pidFile(lab.dir, role.id)).kind === 'alive');
+  jvmRoles(lab).some(({ id }) => readPidFile(pidFile(lab.dir, id)).kind === 'alive');
 
 /** It does not wait: an agent waits for the port file. Throws LabError `LAUNCH_FAILED`, `DISK_FULL`. */
 export function ensureRelay(lab: Lab): void {
@@ -27,7 +29,6 @@ export function ensureRelay(lab: Lab): void {
     if (readPidFile(files.pid).kind === 'alive') utimesSync(files.pid, new Date(), new Date());
     else {
       rmSync(files.port, { force: true });
-      mkdirSync(dirname(files.log), { recursive: true });
       writePidFile(files.pid, spawnRelay(lab, files.log));
     }
   } catch (error) {
@@ -36,21 +37,11 @@ export function ensureRelay(lab: Lab): void {
 }
 
 function spawnRelay(lab: Lab, log: string): number {
-  const output = openSync(log, 'a');
   const program = join(packageRoot, 'dist', 'bundle', 'jvm-relay.js');
   const unset = { HALAB_ID: undefined, NODE_OPTIONS: undefined, NODE_EXTRA_CA_CERTS: undefined };
-  const child = spawn(process.execPath, ['--max-semi-space-size=2', '--v8-pool-size=1', program, lab.dir], {
-    detached: true,
-    stdio: ['ignore', output, output],
-    env: { ...envOf(lab), ...unset, ...TASK_MARK, HALAB_DIR: lab.dir },
-    cwd: '/',
-  });
-  closeSync(output);
-  child.on('error', () => {}).unref();
-  if (child.pid !== undefined) return child.pid;
-  throw new LabError('LAUNCH_FAILED', `cannot start ${process.execPath}`, {
-    remedy: 'Check the available memory and the process limit (ulimit -u).',
-  });
+  const args = ['--max-semi-space-size=2', '--v8-pool-size=1', program, lab.dir];
+  const env = { ...envOf(lab), ...unset, ...TASK_MARK, HALAB_DIR: lab.dir };
+  return spawnDetached(process.execPath, args, { env, log }).pid;
 }
 
 export async function stopRelay(dir: string): Promise<void> {

@@ -1,0 +1,80 @@
+/** Apache's daemons. Each is a JVM that starts from a prepared directory and whose events come from its log. */
+import { existsSync, readFileSync } from 'node:fs';
+import { LabError } from '../../../base/errors.js';
+import { exitCodeOfChild } from '../../../host/live/exec.js';
+import type { Lab, PlannedRole } from '../../plan/plan.js';
+import { APACHE_TRAITS } from '../../plan/runtime-traits.js';
+import { killProcess, send } from '../../process/control.js';
+import { hadoopDirOf, zooFileOf } from '../../process/environment.js';
+import { writeLabEvent } from '../../process/lab-events.js';
+import { readPidFile } from '../../process/pid-file.js';
+import { logOffsetOf } from '../../process/ready.js';
+import { canonical, isOfLab, labProcesses } from '../../process/strays.js';
+import { logFile, pidFile } from '../../state/state-dir.js';
+import type { Runtime } from '../runtime.js';
+import { jvmProgram } from './command.js';
+import { ApacheEvents } from './events.js';
+import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
+import { ensureRelay, hasLiveJvm, stopRelay } from './relay-process.js';
+
+export const apacheRuntime: Runtime = {
+  ...APACHE_TRAITS,
+  program: jvmProgram,
+  prepare: async (lab, roles, options) => (await import('./prepare.js')).prepareJvms(lab, roles, options),
+  launch: spawnJvm,
+  acceptOptions(lab, role, { args = [], env }) {
+    const isZooKeeper = role.kind === 'zookeeper';
+    refuseOtherConfiguration(lab, role, isZooKeeper ? args[0] : env?.HADOOP_CONF_DIR);
+    return { args: isZooKeeper ? [] : args };
+  },
+  formatElection: async (request) => (await import('./format-zk.js')).formatZkWithApache(request),
+  async runTool(lab, role, { args, confDir, notice }) {
+    refuseOtherConfiguration(lab, role, confDir);
+    const script = startScriptOf(lab, role);
+    if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script))
+      await apacheRuntime.prepare?.(lab, [role], { notice });
+    const { execa } = await import('execa');
+    const options = { env: jvmEnvironment(lab, role), extendEnv: false, stdio: 'inherit', reject: false } as const;
+    return exitCodeOfChild(await execa('/bin/sh', [script, ...args], options));
+  },
+  ready: {
+    // A NameNode listens before it has started, and refuses calls until then.
+    serves: async (probeNameNode) => (await probeNameNode()).haState !== undefined,
+    hasWon: async (_lab, _zkfc, probeNameNode) => (await probeNameNode()).haState === 'ACTIVE',
+    hasJoined: (lab, zkfc) => readFileSync(logFile(lab.dir, zkfc.id)).includes(' to standby state', logOffsetOf(zkfc)),
+    // Its exit does not show the cause.
+    mayHaveLostZooKeeper: () => true,
+  },
+  followLog(labDir, map, role) {
+    const events = new ApacheEvents(labDir, map, role);
+    return () => events.read();
+  },
+  afterStop(lab, role, { pid, isOrderly }) {
+    // ZooKeeper does not log SIGTERM.
+    if (isOrderly && role.kind === 'zookeeper')
+      writeLabEvent(lab, { type: 'RoleStopped', code: 0, reason: 'SIGTERM' }, role.id);
+    // The process group may still have a tool that was formatting.
+    send(-pid, 'SIGKILL');
+  },
+  async afterFailedStart(lab, roles) {
+    // `zkfc -formatZK` has no pid file.
+    const tools = [...labProcesses()].filter(
+      ([, env]) => isOfLab(env, lab.dir) && roles.some(({ id }) => id === env.HALAB_ID),
+    );
+    await Promise.all(tools.map(([pid]) => killProcess(pid)));
+    if (!hasLiveJvm(lab)) await stopRelay(lab.dir);
+  },
+  restoreFaultPath(lab) {
+    if (hasLiveJvm(lab)) ensureRelay(lab);
+  },
+  afterDown: stopRelay,
+};
+
+/** `asked` is the directory of `--config`, or a zoo.cfg. Throws LabError `UNSUPPORTED` unless it is the lab's. */
+function refuseOtherConfiguration(lab: Lab, { id, kind, host, sid }: PlannedRole, asked?: string): void {
+  const own = kind === 'zookeeper' ? zooFileOf(lab, host, sid) : hadoopDirOf(lab, host);
+  if (asked !== undefined && canonical(asked) !== canonical(own))
+    throw new LabError('UNSUPPORTED', `${id} is one of Apache's daemons, so it cannot start from ${asked}`, {
+      remedy: `Change the lab's own configuration, ${lab.plan.source}.`,
+    });
+}
