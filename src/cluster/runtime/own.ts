@@ -12,7 +12,7 @@ import { closeGate, gateEnvironment, openGate } from '../process/gate.js';
 import { readEventFile } from '../process/lab-events.js';
 import { spawnDetached } from '../process/spawn.js';
 import { logFile } from '../state/state-dir.js';
-import type { Program, Runtime } from './runtime.js';
+import type { Program, RoleProcess, Runtime } from './runtime.js';
 
 type Kind = PlannedRole['kind'] | 'secondarynamenode';
 
@@ -53,7 +53,7 @@ export function spawnOwn(
 export const ownRuntime: Runtime = {
   ...OWN_TRAITS,
   program,
-  launch(lab, role, { gated = false, args = [], env: overrides }) {
+  launch(lab, role, { gated = false, args = [], env: overrides }): RoleProcess {
     const env = {
       // Each of glibc's arenas for other threads costs a megabyte and is hardly used. Hadoop's scripts set this too.
       MALLOC_ARENA_MAX: '2',
@@ -68,7 +68,7 @@ export const ownRuntime: Runtime = {
     return { pid, openGate: (word) => openGate(lab.dir, role.id, word) };
   },
   acceptOptions: (_lab, _role, options) => options,
-  async formatElection({ host, config }) {
+  async formatElection({ host, config }): Promise<number> {
     const { formatZk } = await import('../../zkfc/format-zk.js');
     return formatZk(host, config, { force: false, nonInteractive: true, confirm: async () => false });
   },
@@ -77,7 +77,7 @@ export const ownRuntime: Runtime = {
     serves: async () => true,
     hasWon: async (lab, { id }) => readEventFile(lab.dir, id).some(({ type }) => type === 'LockCreated'),
     hasJoined: (_lab, _zkfc, { inElection }) => inElection !== false,
-    mayHaveLostZooKeeper(lab, { id }) {
+    mayHaveLostZooKeeper(lab, { id }): boolean {
       const launch = readEventFile(lab.dir, 'lab').findLast((it) => it.type === 'RoleLaunched' && it.target === id);
       const stop = readEventFile(lab.dir, id).findLast((event) => event.type === 'RoleStopped');
       const code = stop !== undefined && stop.wallMs >= (launch?.wallMs ?? 0) ? stop.errorCode : undefined;

@@ -1,6 +1,7 @@
 /** Apache's daemons. Each is a JVM that starts from a prepared directory and whose events come from its log. */
 import { existsSync, readFileSync } from 'node:fs';
 import { LabError } from '../../../base/errors.js';
+import type { StampedEvent } from '../../../base/events.js';
 import { exitCodeOfChild } from '../../../host/live/exec.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
 import { APACHE_TRAITS } from '../../plan/runtime-traits.js';
@@ -11,7 +12,7 @@ import { readPidFile } from '../../process/pid-file.js';
 import { logOffsetOf } from '../../process/ready.js';
 import { canonical, isOfLab, labProcesses } from '../../process/strays.js';
 import { logFile, pidFile } from '../../state/state-dir.js';
-import type { Runtime } from '../runtime.js';
+import type { LaunchOptions, Runtime } from '../runtime.js';
 import { jvmProgram } from './command.js';
 import { ApacheEvents } from './events.js';
 import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
@@ -22,13 +23,13 @@ export const apacheRuntime: Runtime = {
   program: jvmProgram,
   prepare: async (lab, roles, options) => (await import('./prepare.js')).prepareJvms(lab, roles, options),
   launch: spawnJvm,
-  acceptOptions(lab, role, { args = [], env }) {
+  acceptOptions(lab, role, { args = [], env }): LaunchOptions {
     const isZooKeeper = role.kind === 'zookeeper';
     refuseOtherConfiguration(lab, role, isZooKeeper ? args[0] : env?.HADOOP_CONF_DIR);
     return { args: isZooKeeper ? [] : args };
   },
   formatElection: async (request) => (await import('./format-zk.js')).formatZkWithApache(request),
-  async runTool(lab, role, { args, confDir, notice }) {
+  async runTool(lab, role, { args, confDir, notice }): Promise<number> {
     refuseOtherConfiguration(lab, role, confDir);
     const script = startScriptOf(lab, role);
     if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script))
@@ -45,18 +46,18 @@ export const apacheRuntime: Runtime = {
     // Its exit does not show the cause.
     mayHaveLostZooKeeper: () => true,
   },
-  followLog(labDir, map, role) {
+  followLog(labDir, map, role): () => readonly StampedEvent[] {
     const events = new ApacheEvents(labDir, map, role);
     return () => events.read();
   },
-  afterStop(lab, role, { pid, isOrderly }) {
+  afterStop(lab, role, { pid, isOrderly }): void {
     // ZooKeeper does not log SIGTERM.
     if (isOrderly && role.kind === 'zookeeper')
       writeLabEvent(lab, { type: 'RoleStopped', code: 0, reason: 'SIGTERM' }, role.id);
     // The process group may still have a tool that was formatting.
     send(-pid, 'SIGKILL');
   },
-  async afterFailedStart(lab, roles) {
+  async afterFailedStart(lab, roles): Promise<void> {
     // `zkfc -formatZK` has no pid file.
     const tools = [...labProcesses()].filter(
       ([, env]) => isOfLab(env, lab.dir) && roles.some(({ id }) => id === env.HALAB_ID),
@@ -64,7 +65,7 @@ export const apacheRuntime: Runtime = {
     await Promise.all(tools.map(([pid]) => killProcess(pid)));
     if (!hasLiveJvm(lab)) await stopRelay(lab.dir);
   },
-  restoreFaultPath(lab) {
+  restoreFaultPath(lab): void {
     if (hasLiveJvm(lab)) ensureRelay(lab);
   },
   afterDown: stopRelay,
