@@ -2,7 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { hasCode } from '../../src/base/errors.js';
 import type { ClusterState } from '../../src/observe/cluster-state.js';
-import { movingTarget, resolveParties, resolveRoles } from '../../src/observe/targets.js';
+import {
+  MOVING_TARGETS,
+  movingTarget,
+  possibleRoles,
+  resolveParties,
+  resolveRoles,
+} from '../../src/observe/targets.js';
 import { sampleMap, sampleState } from './sample.js';
 
 const settled = sampleState({
@@ -136,3 +142,23 @@ describe('parties of a fault', () => {
     expect(await codeOf(resolveParties(sampleMap, ['client-'], never))).toBe('UNKNOWN_TARGET');
   });
 });
+
+test.each([...MOVING_TARGETS, 'm3', 'zkfc', 'nn1'])(
+  '%s can mean each role that it means in some state',
+  async (name) => {
+    const states = [1, 2, 3].flatMap((leader) =>
+      [1, 2].map((active) =>
+        sampleState({
+          ...Object.fromEntries([1, 2, 3].map((sid) => [`zk${sid}`, { mode: sid === leader ? 'leader' : 'follower' }])),
+          [`nn${active}`]: { haState: 'ACTIVE' },
+          [`nn${3 - active}`]: { haState: 'STANDBY' },
+        }),
+      ),
+    );
+    const meant = (await Promise.all(states.map((state) => ids([name], state)))).flat();
+    const possible = possibleRoles(sampleMap, name).map(({ id }) => id);
+    const kinds = (all: string[]) => new Set(all.map((id) => id.slice(0, -1)));
+    expect(possible).toEqual(expect.arrayContaining(meant));
+    expect(kinds(possible)).toEqual(kinds(meant));
+  },
+);

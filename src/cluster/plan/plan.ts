@@ -2,12 +2,12 @@
  * The plan of a lab: every role with its id, host, address and ports, worked out once (draft.ts) from a topology and
  * the user's files, and kept as lab.json.
  */
-import { mappedServices, seenBy, serves, type ClusterMap, type MappedService } from '../../base/cluster-map.js';
+import { mappedServices, seenBy, serves } from '../../base/cluster-map.js';
+import type { ClusterMap, MappedRole, MappedService } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Profile } from '../../config/profile.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
-import type { RoleName } from '../../config/topology.js';
 import type { StoredShape } from './shape.js';
 
 /** The release of Hadoop or ZooKeeper whose daemon runs a role. */
@@ -17,24 +17,8 @@ export interface ApacheRuntime {
   readonly dir?: string;
 }
 
-export interface PlannedRole {
-  readonly id: string;
-  readonly kind: RoleName;
-  readonly host: string;
-  /** What it listens on; the first is the one people talk to. */
-  readonly ports: readonly number[];
-  readonly httpPort?: number;
-  /** ZooKeeper's server number. */
-  readonly sid?: number;
-  /** NameNode, and the ZKFC beside it. */
-  readonly nameNodeId?: string;
-  /** The nameservices that it serves, where there are others that it does not. */
-  readonly nameservices?: readonly string[];
-  /** Of one process that is many DataNodes. */
-  readonly count?: number;
-  /** Keys that hold for it above its host's files, where that has several of its kind. */
-  readonly settings?: Readonly<Record<string, string>>;
-  /** The same for ZooKeeper: its own zoo.cfg; where there is none, the lab has written one (zooFileOf). */
+export interface PlannedRole extends Omit<MappedRole, 'address'> {
+  /** A ZooKeeper server's own zoo.cfg; where there is none, the lab has written one (zooFileOf). */
   readonly zooFile?: string;
   /** Absent if the role runs on halab's own implementation. */
   readonly runtime?: ApacheRuntime;

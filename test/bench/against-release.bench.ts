@@ -1,0 +1,71 @@
+/**
+ * This checkout against another built one, in alternating rounds: the time and memory (PSS) of `halab up`, the size of
+ * the course page, and the page's time to an active NameNode. It fails if a median is more than a tenth worse.
+ *
+ *   OTHER=CHECKOUT ROUNDS=9 npx vitest run --config test/bench/vitest.config.ts against-release
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { launch, openHtml } from '../browser.js';
+import { DESKTOP } from '../learn/page/browsing.js';
+
+const { OTHER, ROUNDS = '9' } = process.env;
+const MAX_RATIO = 1.1;
+
+async function up(halab) {
+  const home = mkdtempSync(join(tmpdir(), 'halab-bench-'));
+  const run = (...args) => execa(halab, [...args, '--dir', join(home, 'lab')], { env: { XDG_STATE_HOME: home } });
+  try {
+    const beganMs = performance.now();
+    await run('up');
+    const upMs = performance.now() - beganMs;
+    return { upMs, upMb: JSON.parse((await run('status', '--json')).stdout).pssKb / 1024 };
+  } finally {
+    await run('down', '--wipe');
+    rmSync(home, { recursive: true });
+  }
+}
+
+async function openCourse(halab, browser) {
+  const { stdout: html } = await execa(halab, ['learn', '--html', '-', '--lang', 'en']);
+  const page = await openHtml(browser, html, DESKTOP);
+  const isActive = `document.querySelector('.status').textContent.startsWith('nn1 is the active') && performance.now()`;
+  // The page's policy forbids the eval that waitForFunction uses.
+  const pageMs = await page.evaluate(
+    `new Promise((resolve) => setInterval(() => { const ms = ${isActive}; if (ms) resolve(ms); }, 5))`,
+  );
+  await page.close();
+  return { pageKb: Buffer.byteLength(html) / 1000, pageMs };
+}
+
+/** The medians of each figure, for this checkout and the other. The first round fills caches and is not counted. */
+async function compare(measure) {
+  if (OTHER === undefined) throw new Error('Set OTHER to the directory of another built checkout.');
+  const sides = [join(import.meta.dirname, '../..'), OTHER].map((root) => ({ root, results: [] }));
+  for (let round = 0; round <= Number(ROUNDS); round++)
+    for (const { root, results } of sides) results.push(await measure(join(root, 'lab/bin/halab')));
+  const rows = Object.keys(sides[0].results[0]).map((figure) => {
+    const [ours, other] = sides.map(({ results }) => median(results.slice(1).map((result) => result[figure])));
+    return { figure, ours: Math.round(ours), other: Math.round(other), ratio: Number((ours / other).toFixed(3)) };
+  });
+  console.table(rows);
+  return rows.filter(({ ratio }) => !(ratio <= MAX_RATIO));
+}
+
+const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
+
+test('halab up is at most a tenth slower or larger', async () => {
+  expect(await compare(up)).toEqual([]);
+});
+
+test('the course page is at most a tenth slower or larger', async () => {
+  const browser = await launch();
+  try {
+    expect(await compare((halab) => openCourse(halab, browser))).toEqual([]);
+  } finally {
+    await browser.close();
+  }
+});
