@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseDrill } from '../../../src/drill/file/drill.js';
-import { JvmStarts } from '../../../src/drill/runner/slow-starts.js';
+import { SlowStarts } from '../../../src/drill/runner/slow-starts.js';
 import { runDrill } from '../../../src/drill/runner/run.js';
 import { metaOf } from '../../../src/drill/runner/words.js';
 import { FakeArena, MAP } from './fake-arena.js';
@@ -11,7 +11,7 @@ test('only the starts of JVMs count, and overlapping ones count once', async () 
     { id: 'zk1', host: 'm1' },
   ];
   let nowMs = 0;
-  const starts = new JvmStarts({ hosts: [{ name: 'm1', roles }] }, () => nowMs);
+  const starts = new SlowStarts({ hosts: [{ name: 'm1', roles }] }, () => nowMs);
   const begin = (atMs, target) => {
     nowMs = atMs;
     let finish = () => {};
