@@ -1,36 +1,16 @@
 /** Follows the README's walkthrough in order, and checks what each command and key press claims to do. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
-import type { DrillResult, LabStatus } from '../../src/index.js';
+import type { DrillResult } from '../../src/index.js';
 import { type Ran, run } from '../cluster/lab-fixture.js';
-import { readPage, root } from './pages.js';
+import { readPage } from './pages.js';
+import { commandsOf, createReader } from './reader.js';
 
-const home = mkdtempSync(join(tmpdir(), 'halab-test-'));
-/** Links to the checkout, so that files that the steps write stay out of it. */
-const clone = join(home, 'clone');
-const labDir = (name: string): string => join(home, 'state/halab', name);
-const env = { XDG_STATE_HOME: join(home, 'state'), TMUX_TMPDIR: home, LC_ALL: 'C.UTF-8' };
-
-/** The `export` lines so far, which every later command needs. */
-const exported: string[] = [];
-const shell = (line: string): Promise<Ran> =>
-  run('bash', ['-c', ['cd "$0"', ...exported, line].join('\n'), clone], env);
+const { clone, env, shell, labDir, json, roles, nameNodes, cleanUp } = createReader();
 const tmux = (...args: string[]): Promise<Ran> => run('tmux', ['-L', 'walkthrough', '-f', '/dev/null', ...args], env);
 const screen = async (): Promise<string> => (await tmux('capture-pane', '-p')).out;
-const halab = (...args: string[]): Promise<Ran> => run(join(root, 'lab/bin/halab'), args, env);
-const json = async <T>(...args: string[]): Promise<T> => JSON.parse((await halab(...args, '--json')).out) as T;
-
-type Role = LabStatus['hosts'][number]['roles'][number];
-const roles = async (lab = 'book'): Promise<Role[]> =>
-  (await json<LabStatus>('status', '--name', lab)).hosts.flatMap((host) => host.roles);
-
-/** The HA state of nn1 and nn2, or the process state of one that does not answer. */
-async function nameNodes(lab = 'book'): Promise<string[]> {
-  return (await roles(lab)).filter(({ kind }) => kind === 'namenode').map(({ haState, state }) => haState ?? state);
-}
 
 /** The states of nn1 and nn2 when the NameNode that was active before is in `former`, and the other has taken over. */
 const afterFailover = (before: readonly string[], former: string): string[] =>
@@ -153,12 +133,11 @@ const CHECKS: Readonly<Record<string, Check>> = {
 function stepsOf(readme: string): string[] {
   const [, walkthrough = ''] = /^## Walkthrough\n(.*?)^## /ms.exec(readme) ?? [];
   return [...walkthrough.matchAll(/^```\w*\n(.*?)^```$|^\| (`.*?`) \|/gms)].flatMap(([, block, keys]) =>
-    keys === undefined ? block.trim().replace(/ +#.*/g, '').split('\n') : keys,
+    keys === undefined ? commandsOf(block).map(({ command }) => command) : keys,
   );
 }
 
 async function perform(step: string): Promise<string> {
-  if (step.startsWith('export ')) exported.push(step);
   const keys = step.match(/(?<=`)[^` ]+(?=`)/g)?.map((key) => (key === 'Esc' ? 'Escape' : key));
   const { code, out, err } = await (keys !== undefined
     ? tmux('send-keys', ...keys)
@@ -171,8 +150,7 @@ async function perform(step: string): Promise<string> {
 
 afterAll(async () => {
   await tmux('kill-server');
-  await halab('down', '--all');
-  rmSync(home, { recursive: true, force: true });
+  await cleanUp();
 });
 
 const steps = stepsOf(readPage('README.md'));
@@ -182,7 +160,5 @@ test('every step of the walkthrough has a check, and every check a step', () => 
 });
 
 test('every step of the walkthrough does what the README says', async () => {
-  mkdirSync(clone);
-  for (const name of readdirSync(root)) if (name !== 'report.html') symlinkSync(join(root, name), join(clone, name));
   for (const step of steps) await CHECKS[step](() => perform(step));
 });
