@@ -24,12 +24,18 @@ const keyRows = (page: string): string[][] =>
 describe('the drill format', () => {
   const page = readPage('lab/guide/drill-format.md');
 
-  /** Every property name and enumerated value of a JSON Schema, except the names of events. */
-  function keywordsOf(schema: unknown): string[] {
+  /** The property names that a JSON Schema does not describe, and its enumerated values except the names of events. */
+  function undescribedIn(schema: unknown): string[] {
     if (typeof schema !== 'object' || schema === null) return [];
-    const { properties = {}, enum: values = [] } = schema as { properties?: object; enum?: string[] };
-    const own = [...Object.keys(properties), ...values.filter((value) => !(value in EVENT_FIELDS))];
-    return [...own, ...Object.values(schema).flatMap(keywordsOf)];
+    const { properties = {}, enum: values = [] } = schema as {
+      properties?: Record<string, { description?: string }>;
+      enum?: string[];
+    };
+    const own = [
+      ...Object.keys(properties).filter((name) => !properties[name].description),
+      ...values.filter((value) => !(value in EVENT_FIELDS)),
+    ];
+    return [...own, ...Object.values(schema).flatMap(undescribedIn)];
   }
 
   test('its examples are valid drills', () => {
@@ -37,9 +43,12 @@ describe('the drill format', () => {
     expect(names).toEqual(['my-failover', 'slow-journal-then-failover']);
   });
 
-  test('every keyword is documented', () => {
-    const keywords = new Set(keywordsOf(drillSchema()));
-    expect([...keywords]).toEqual(expect.arrayContaining(['steps', 'perSecond', 'headless', 'atMost']));
+  test('every keyword is described by the schema or on the page', () => {
+    expect(page).toContain('(../drills/schema.json)');
+    const sample = { properties: { a: { description: 'A', properties: { b: { enum: ['c'] } } } } };
+    expect(undescribedIn(sample)).toEqual(['b', 'c']);
+    const keywords = new Set(undescribedIn(drillSchema()));
+    expect([...keywords]).toEqual(expect.arrayContaining(['headless', 'catchUp']));
     expect(undocumented(page, keywords)).toEqual([]);
   });
 
@@ -111,6 +120,13 @@ describe('the causes of halab explain', () => {
   });
 });
 
+test.each([
+  ['lab/guide', 22_000, GUIDE],
+  ['src/ARCHITECTURE.md', 2000, ['src/ARCHITECTURE.md']],
+])('%s has at most %i words, as `wc -w` counts them', (_name, limit, pages) => {
+  expect(pages.map(readPage).join('').match(/\S+/g).length).toBeLessThanOrEqual(limit);
+});
+
 describe('references', () => {
   /** The anchors that GitHub gives to a page's headings. */
   const anchorsOf = (page: string): string[] =>
@@ -129,6 +145,11 @@ describe('references', () => {
       }),
     );
     expect(broken).toEqual([]);
+  });
+
+  test("the README's table links to every page", () => {
+    const [, table] = readPage('README.md').split('## Manual');
+    expect(GUIDE.filter((page) => !table.includes(`(${page})`))).toEqual([]);
   });
 
   test('every page that a message names exists', () => {

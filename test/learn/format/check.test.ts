@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkLesson } from '../../../src/learn/check.js';
 import { lessonFile } from '../engine/lesson-fixture.js';
 
-const manual = readFileSync(new URL('../../../lab/guide/learn.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../lab/guide/lesson-format.md', import.meta.url), 'utf8');
 const example = /```yaml\n(.*?)```/s.exec(manual)[1];
 const lineOf = (part) => example.slice(0, example.indexOf(part)).split('\n').length;
 
