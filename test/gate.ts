@@ -29,6 +29,7 @@ const LIVE_IN_FULL_ONLY = [
   'cli/completion-shells',
   'dashboard/large-cluster',
   'dashboard/sim/terminal',
+  'lab/experiments',
   'learn/live/build-it',
   'learn/page/page',
   'learn/player/terminal',

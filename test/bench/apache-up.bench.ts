@@ -2,6 +2,7 @@
  * `halab up --hadoop 3.3.6 --zookeeper 3.8.4` against starting the same thirteen daemons by the steps of Hadoop's
  * manual with default JVM flags, in alternating rounds. Both end when one NameNode is active, the other is standby, and
  * both have three DataNodes. It fails if halab's median is above 0.7 of the manual's, or its memory (PSS) above 2 GB.
+ * A plain `halab up` is measured in the same rounds.
  *
  *   ROUNDS=3 npx vitest run --config test/bench/vitest.config.ts apache-up
  */
@@ -33,10 +34,10 @@ function byManual() {
   );
 }
 
-function byHalab() {
+function byHalab(options = ['--hadoop', '3.3.6', '--zookeeper', '3.8.4']) {
   const lab = new TestLab();
   return measure(
-    () => lab.well('up', '--hadoop', '3.3.6', '--zookeeper', '3.8.4'),
+    () => lab.well('up', ...options),
     () => lab.processes(),
     () => lab.end(),
   );
@@ -45,18 +46,20 @@ function byHalab() {
 const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
 test("halab up against the manual's steps", async () => {
-  // This start fills the cache and is not counted.
+  // These starts fill the caches and are not counted.
   await byHalab();
-  const results = { manual: [], halab: [] };
+  await byHalab([]);
+  const results = { manual: [], halab: [], ownRoles: [] };
   for (let round = 0; round < rounds; round++) {
     results.manual.push(await byManual());
     results.halab.push(await byHalab());
+    results.ownRoles.push(await byHalab([]));
   }
-  const [manual, halab] = Object.values(results).map((all) => ({
+  const [manual, halab, ownRoles] = Object.values(results).map((all) => ({
     seconds: Number(median(all.map(({ seconds }) => seconds)).toFixed(1)),
     memoryMb: Math.round(median(all.map(({ memoryMb }) => memoryMb))),
   }));
-  console.table({ manual, halab });
+  console.table({ manual, halab, ownRoles });
   const ratio = halab.seconds / manual.seconds;
   console.log(`halab takes ${ratio.toFixed(2)} of the time (at most ${MAX_RATIO}), median of ${rounds} rounds`);
   expect(ratio).toBeLessThanOrEqual(MAX_RATIO);

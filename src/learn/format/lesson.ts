@@ -1,4 +1,4 @@
-/** Loads a simulated lesson. lab/guide/learn.md documents the format. */
+/** Loads a simulated lesson. lab/guide/lesson-format.md documents the format. */
 import { LabError } from '../../base/errors.js';
 import { isProgressEvent } from '../../base/events.js';
 import { nearestWord } from '../../base/nearest.js';
@@ -55,7 +55,7 @@ function checkTypes(
       if (allowed.includes(word) || isProgressEvent({ type: word })) continue;
       const near = nearestWord(word, allowed);
       const problem = `unknown type ${word}${near === undefined ? '' : `; did you mean ${near}?`}`;
-      attempt(() => refuse(place, undefined, problem, 'See lab/guide/learn.md for the types.'));
+      attempt(() => refuse(place, undefined, problem, 'See lab/guide/lesson-format.md for the types.'));
     }
   };
   if (event !== undefined) check([event.type], EVENT_NAMES);
