@@ -2,16 +2,14 @@
  * How commands speak: results on standard output, everything else on standard error, exit codes 0, 1 (failed), 2
  * (usage).
  */
-import { hasCode } from '../../base/errors.js';
 import { narrowed } from '../../base/event-json.js';
 import { printable } from '../../base/printable.js';
 import { faultText } from '../../host/live/errors.js';
 import { outputStream } from './embedding.js';
+import { exitCodeFor } from './exit.js';
 
 export { table } from '../../base/table.js';
-
-/** `halab check` uses UNKNOWN for every error, because 1 and 2 are verdicts there. */
-export const Exit = { OK: 0, FAILED: 1, USAGE: 2, UNKNOWN: 3 } as const;
+export { Exit } from './exit.js';
 
 let escapingCommands = 0;
 
@@ -61,5 +59,5 @@ export function printJson(value: unknown): void {
 /** Prints the error for a person and gives the exit code. */
 export function report(error: unknown, program = 'halab'): number {
   notice(`${program}: ${faultText(error)}`);
-  return hasCode(error, 'USAGE', 'UNKNOWN_TARGET') ? Exit.USAGE : Exit.FAILED;
+  return exitCodeFor(error);
 }
