@@ -6,6 +6,14 @@ import { bundledLicenses } from './licenses.mjs';
 
 const OUTPUT = { format: 'iife', comments: false, minify: true };
 
+/** commander uses files and child processes only for executable subcommands, which halab does not have. */
+const COMMANDER_SHIMS = {
+  'node:child_process': 'unavailable.js',
+  'node:events': 'events.js',
+  'node:fs': 'unavailable.js',
+  'node:process': 'process.js',
+};
+
 /** A browser cannot load a module later, so an import that is not bundled must fail the build. */
 function onLog(level, log, report) {
   report(['UNRESOLVED_IMPORT', 'MISSING_GLOBAL_NAME'].includes(log.code) ? 'error' : level, log);
@@ -25,10 +33,19 @@ function buildWorker(root, dist, to) {
     process: [shim('globals.js'), 'process'],
     setImmediate: [shim('globals.js'), 'setImmediate'],
   };
+  // Only commander gets these, so that any other import of them still fails the build.
+  const forCommander = {
+    name: 'commander-shims',
+    resolveId: {
+      filter: { id: Object.keys(COMMANDER_SHIMS).map((id) => new RegExp(`^${id}$`)) },
+      handler: (id, importer) => (/node_modules[\\/]commander[\\/]/.test(importer) ? shim(COMMANDER_SHIMS[id]) : null),
+    },
+  };
   return build({
     cwd: root,
     input: join(dist, 'learn/page/worker/main.js'),
     platform: 'browser',
+    plugins: [forCommander],
     resolve: { alias },
     transform: { inject, define: { 'import.meta.url': "''" } },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },

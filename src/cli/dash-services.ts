@@ -15,7 +15,7 @@ import { listRuns } from '../recorder/runs.js';
 import { verdictWord } from '../report/outcome.js';
 import { readRecorded } from '../report/recorded.js';
 import { embedding } from '../tools/shared/embedding.js';
-import type { Dispatch } from './definitions/command.js';
+import type { Dispatch } from '../commands/command.js';
 
 const POLL_MS = 200;
 const LISTED_RUNS = 10;

@@ -1,10 +1,10 @@
 /** `halab`: parses a command line and runs the command. Exit codes: 0, 1 (failed), 2 (wrong usage). */
 import { CommanderError } from 'commander';
 import { allowV8Tuning } from '../campaign/sim-thread.js';
+import { parserExitCode } from '../commands/program.js';
 import { setExitCode } from '../tools/shared/embedding.js';
-import { Exit, print, withEscapedOutput } from '../tools/shared/terminal.js';
-import { runAction } from './definitions/command.js';
-import { program } from './program.js';
+import { print, withEscapedOutput } from '../tools/shared/terminal.js';
+import { perform, program } from './program.js';
 
 /** Sets the exit code. */
 export async function main(argv: readonly string[]): Promise<void> {
@@ -13,13 +13,13 @@ export async function main(argv: readonly string[]): Promise<void> {
   if (first === '__complete')
     return print((await import('./completion/reply.js')).completionReply(rest[0], rest.slice(1)));
   if ((first === 'hdfs' || first === 'haadmin') && rest[0] !== '--help')
-    return runAction(async () => (await import('./commands/hdfs.js')).hdfsInLab, first, rest);
+    return perform(async () => async () => (await import('./commands/hdfs.js')).hdfsInLab(first, rest));
   allowV8Tuning();
   try {
     await withEscapedOutput(() => program(main).parseAsync([...argv], { from: 'user' }));
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander has already printed the help or the error.
-    setExitCode(error.exitCode === 0 ? Exit.OK : first === 'check' ? Exit.UNKNOWN : Exit.USAGE);
+    setExitCode(parserExitCode(error, argv));
   }
 }

@@ -1,19 +1,12 @@
 /** Opens the lab that a command line selects. cluster/registry.ts has the rule. */
-import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { LabError } from '../base/errors.js';
 import { labExists, openLab, type Lab } from '../cluster/lab.js';
 import { selectLab } from '../cluster/registry.js';
 import { labSelection } from '../cluster/state/lab-command.js';
+import type { Use } from '../commands/context.js';
 import { commandEnv } from '../tools/shared/embedding.js';
 import type { PlaceOptions } from '../tools/shared/place-options.js';
 import { notice } from '../tools/shared/terminal.js';
-
-interface Use {
-  readonly nameservice?: string | undefined;
-  readonly polls?: boolean;
-  /** The command destroys data, so it refuses to guess between two labs. */
-  readonly destroys?: boolean;
-}
 
 /** Throws LabError `NO_LAB`, or `USAGE` for a guess that could destroy data. */
 export function selectedLab(options: PlaceOptions, { destroys = false }: Use = {}): Lab {
@@ -35,6 +28,3 @@ export function mentionOthers(dirs: readonly string[]): void {
   const selections = dirs.map((dir) => labSelection({ dir })).join(' or ');
   notice(`halab: The default lab is not running. To select a running lab, add ${selections}.`);
 }
-
-export const selectedArena = (options: PlaceOptions, use: Use = {}): LiveArena =>
-  openLiveArena(selectedLab(options, use), { ...use, notice: (text) => notice(`halab: ${text}`) });

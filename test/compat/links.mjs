@@ -22,6 +22,12 @@ const COMMANDS = [
   ...['check --wait 10 --ns hdfs-cluster', 'writer stop'],
 ].map((line) => line.split(' '));
 
+/** `kill`, `net cut` and so on. */
+export const commandNames = ({ commands }) =>
+  commands.flatMap((each) =>
+    each.commands.length === 0 ? each.name() : commandNames(each).map((below) => `${each.name()} ${below}`),
+  );
+
 /** Returns each `fragment`, the `scene` that the release reads from it, and the `roles` of that scene's cluster. */
 export async function linksOf(root) {
   const load = (path) => import(join(root, 'dist', path));
@@ -29,9 +35,12 @@ export async function linksOf(root) {
   const { SETTINGS, settingsFrom } = await load('learn/page/settings.js');
   const { clusterTexts } = await load('learn/page/page.js');
   const { draftedOf } = await load('learn/page/worker/cluster.js');
-  const { COMMANDS: known, prepare } = await load('dashboard/sim/commands.js');
-  for (const command of COMMANDS) prepare(command);
-  const missing = Object.keys(known).filter((name) => !COMMANDS.some((words) => words.join(' ').startsWith(name)));
+  const { addSimCommands, prepare } = await load('dashboard/sim/program.js');
+  const refused = COMMANDS.find((words) => words[0] !== 'status' && prepare(words).isQuery);
+  if (refused !== undefined) throw new Error(`the release refuses this command: ${refused.join(' ')}`);
+  const halab = (await load('commands/program.js')).newProgram(() => {}, {});
+  addSimCommands(halab);
+  const missing = commandNames(halab).filter((name) => !COMMANDS.some((words) => words.join(' ').startsWith(name)));
   if (missing.length > 0) throw new Error(`add these commands to links.mjs: ${missing.join(', ')}`);
 
   const scenes = {

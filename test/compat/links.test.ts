@@ -1,7 +1,7 @@
 /** The playground links that a release wrote open with the same settings, cluster and actions. */
 import { describe, expect, test } from 'vitest';
-import { prepare } from '../../src/dashboard/sim/commands.js';
 import { pictureOf } from '../../src/dashboard/sim/picture.js';
+import { prepare } from '../../src/dashboard/sim/program.js';
 import { SimSource } from '../../src/dashboard/sim/source.js';
 import { clusterTexts } from '../../src/learn/page/page.js';
 import { type PlaygroundScene, sceneOf } from '../../src/learn/page/scene-link.js';
@@ -21,7 +21,9 @@ describe.each(withLinks)('links of release $name', ({ links }) => {
     const { settings, actions, atMs } = sceneOf(fragment);
     expect(settings).toMatchObject(scene.settings);
     expect({ actions, atMs }).toEqual({ actions: scene.actions, atMs: scene.atMs });
-    for (const { command } of actions) expect(() => prepare(command), command.join(' ')).not.toThrow();
+    // A line that the parser refuses is a query too.
+    for (const { command } of actions)
+      expect(prepare(command).isQuery, command.join(' ')).toBe(command[0] === 'status');
     const { hosts } = draftedOf(settings, await clusterTexts()).draft;
     expect(hosts.flatMap((host) => host.roles.map(({ id }) => `${id} on ${host.name}`))).toEqual(roles);
   });

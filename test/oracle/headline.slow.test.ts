@@ -48,7 +48,7 @@ async function promoteSecond(arena) {
 const MUTANTS = [
   {
     name: 'status prints "active none" for two actives',
-    file: 'cli/commands/status.ts',
+    file: 'dashboard/status-text.ts',
     find: "claims.join(' and ')",
     replace: "(claims.length === 1 ? claims[0] : '')",
     inject: promoteSecond,
@@ -101,7 +101,7 @@ afterAll(endRuns);
 test.each(MUTANTS)('the oracle fails if $name', async ({ inject, caughtBy, ...mutation }) => {
   const directory = mutated(mutation);
   const mutant = {};
-  for (const file of ['cli/commands/status.js', 'dashboard/frame.js', 'dashboard/history/history.js'])
+  for (const file of ['dashboard/status-text.js', 'dashboard/frame.js', 'dashboard/history/history.js'])
     if (existsSync(join(directory, file))) Object.assign(mutant, await import(join(directory, file)));
   const options = { inject, shape: DEFAULT_SHAPE };
   expect((await judgeHeadlines(1, options)).wrong).toEqual([]);

@@ -1,6 +1,6 @@
 /** Reads the dashboard and `halab status` as text at random moments of a case, and compares them with the truth. */
 import { mappedRoles } from '../../src/base/cluster-map.js';
-import { statusText } from '../../src/cli/commands/status.js';
+import { statusText } from '../../src/dashboard/status-text.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { probe, SimScreen } from '../dashboard/sim-screen.js';
 import { inCase } from './cases.js';

@@ -37,6 +37,8 @@ const allowed: Record<string, readonly string[]> = {
   recorder: ['base', 'host'],
   dashboard: [
     'base',
+    'commands',
+    'src/tools/shared/exit.ts',
     'api',
     'wire',
     'config',
@@ -54,8 +56,8 @@ const allowed: Record<string, readonly string[]> = {
 
 /** Imports point to the right, type imports included, so folders form no cycle. */
 const LAYERS = [
-  ...['cli', 'index.ts', 'learn', 'dashboard', 'api', 'explain', 'predict', 'campaign', 'runbook', 'drill', 'report'],
-  ...['account', 'workload', 'checks'],
+  ...['cli', 'index.ts', 'learn', 'dashboard', 'commands', 'api', 'explain', 'predict', 'campaign', 'runbook'],
+  ...['drill', 'report', 'account', 'workload', 'checks'],
   ...['tools/hadoop', 'tools/zookeeper', 'tools/hosts', 'tools/daemon', 'tools/shared', 'arena', 'recorder'],
   ...['cluster', 'cluster/faults', 'cluster/process', 'cluster/sandbox', 'cluster/directory', 'cluster/plan'],
   ...['cluster/state', 'logs', 'readiness', 'observe', 'zkfc', 'datanode', 'namenode', 'hdfs-client', 'journal'],
@@ -111,13 +113,13 @@ describe('who may import whom', () => {
     const control = /^src\/cluster\/(faults\/|process\/|(power|start)\.ts)/;
     // A private lab's guard stops the whole lab when its owner dies.
     const bad = srcImports
-      .filter(({ from }) => ['cli', 'dashboard', 'api', 'drill', 'learn'].includes(folderOf(from)))
+      .filter(({ from }) => ['cli', 'dashboard', 'commands', 'api', 'drill', 'learn'].includes(folderOf(from)))
       .filter(({ to }) => control.test(to) && !readers.test(to))
       .map(({ from, to }) => `${from} -> ${to}`);
     expect(bad).toEqual(['src/api/private-lab.ts -> src/cluster/process/guard.ts']);
     const signalling = src.filter(
       ({ path, text }) =>
-        /^src\/(cli|dashboard)\//.test(path) && /process\.kill\((?!\w+, 0\))|removePidFile/.test(text),
+        /^src\/(cli|dashboard|commands)\//.test(path) && /process\.kill\((?!\w+, 0\))|removePidFile/.test(text),
     );
     expect(signalling.map(({ path }) => path)).toEqual([]);
   });

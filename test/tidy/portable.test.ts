@@ -32,7 +32,7 @@ test('the walk finds indirect and dynamic imports', () => {
 });
 
 test.each(['screen', 'sim/source', 'sim/services', 'sim/picture'])('the dashboard: %s can run in a worker', (name) => {
-  // These only compute.
-  const harmless = / -> (node:buffer|string-width|wrap-ansi)$/;
+  // These only compute. The page's worker has a shim for the modules that commander imports.
+  const harmless = / -> (commander|node:buffer|string-width|wrap-ansi)$/;
   expect(forbiddenImports(`src/dashboard/${name}.ts`).filter((chain) => !harmless.test(chain))).toEqual([]);
 });

@@ -1,11 +1,12 @@
 /** `halab check --cluster CONFDIR` */
 import { CLUSTER_POLL_MS, sampleCluster } from '../../api/watch-cluster.js';
+import { runCheck, type CheckOptions } from '../../commands/actions/check.js';
+import type { CommandContext } from '../../commands/context.js';
 import { notice } from '../../tools/shared/terminal.js';
-import { runCheck, type CheckOptions } from './check.js';
 import { SAMPLING_NOTICE, TIMEOUT_MS, UNTIL_VERDICT, openWatcher, type ClusterOptions } from './status-cluster.js';
 
-export function checkCluster(options: CheckOptions & ClusterOptions): Promise<number> {
-  return runCheck(options, () => {
+export function checkCluster(context: CommandContext, options: CheckOptions & ClusterOptions): Promise<number> {
+  return runCheck(context, options, async () => {
     const watcher = openWatcher(options, UNTIL_VERDICT);
     const onWait = (): void => notice(SAMPLING_NOTICE);
     return {

@@ -4,10 +4,13 @@ import { createInterface } from 'node:readline';
 import { simCommand } from '../../api/sim-commands.js';
 import { LabError } from '../../base/errors.js';
 import { isDetail } from '../../base/event-text.js';
+import { statusLines } from '../../dashboard/lines.js';
 import { openPainter } from '../../dashboard/painter.js';
+import { readinessOf } from '../../dashboard/readiness.js';
 import { runScreen, type Services } from '../../dashboard/screen.js';
 import { simServices } from '../../dashboard/sim/services.js';
 import { SimSource } from '../../dashboard/sim/source.js';
+import { readinessLine } from '../../readiness/text.js';
 import { Exit, notice, print } from '../../tools/shared/terminal.js';
 import { dashServices } from '../dash-services.js';
 import { openSimFiles, saveDrill, type SimFilesOptions } from '../dash-sim-files.js';
@@ -88,7 +91,8 @@ async function runLines(
   { once }: WatchOptions,
   signal: AbortSignal,
 ): Promise<number> {
-  print((await source.run(['status'])).output);
+  const { history } = source.scene('Overview');
+  print([...statusLines(history.status), `Failover ${readinessLine(readinessOf({ history }))}`].join('\n'));
   if (once === true) return Exit.OK;
   let exitCode: number = Exit.OK;
   signal.addEventListener('abort', () => void source.stop());

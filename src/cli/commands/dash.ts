@@ -29,7 +29,7 @@ import { readRecorded } from '../../report/recorded.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print } from '../../tools/shared/terminal.js';
 import { dashServices, runningDrills } from '../dash-services.js';
-import type { Dispatch } from '../definitions/command.js';
+import type { Dispatch } from '../../commands/command.js';
 import { untilInterrupted } from '../interrupt.js';
 import { selectedLab } from '../selected-lab.js';
 

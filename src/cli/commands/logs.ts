@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { printableLine } from '../../base/printable.js';
 import { openLogs, type LogLevel, type LogLine } from '../../cluster/process/logs.js';
 import { stateDir } from '../../cluster/state/state-dir.js';
-import { selectedArena } from '../selected-lab.js';
+import { liveCluster } from '../live-cluster.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print } from '../../tools/shared/terminal.js';
 
@@ -18,7 +18,7 @@ const SEVERITY: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 
 const POLL_MS = 200;
 
 export async function logs(targets: readonly string[], options: LogsOptions): Promise<void> {
-  const arena = selectedArena(options);
+  const { arena } = liveCluster(options);
   const { lab } = arena;
   const roles = (await arena.resolve(targets.length === 0 ? ['all'] : targets)).map(({ id }) => id);
   // The last lines of a level can be anywhere in a log.

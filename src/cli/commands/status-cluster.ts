@@ -1,13 +1,14 @@
 /** `halab status --cluster CONFDIR` */
 import { sampleCluster, watchCluster } from '../../api/watch-cluster.js';
 import type { ClusterWatcher, EndpointStatus, WatchedStatus } from '../../observe/watch/watcher.js';
+import type { CommandContext } from '../../commands/context.js';
 import { roleTable } from '../../dashboard/lines.js';
+import { activeText, electionText } from '../../dashboard/status-text.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { assessReadiness } from '../../readiness/assess.js';
 import type { Readiness } from '../../readiness/readiness.js';
 import { watchedLine } from '../../readiness/text.js';
-import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
-import { activeText, electionText } from './status.js';
+import { notice, table } from '../../tools/shared/terminal.js';
 
 export interface ClusterOptions {
   readonly cluster: string;
@@ -19,6 +20,7 @@ export const UNTIL_VERDICT = 'until there is a verdict';
 export const SAMPLING_NOTICE = 'Sampling the health checks. Hadoop caches their counters, for 10 s by default.';
 
 export async function statusCluster(
+  { print, printJson }: CommandContext,
   options: ClusterOptions & { json?: boolean; dryRun?: boolean; singlePoll?: boolean; timeout?: string },
 ): Promise<void> {
   if (options.dryRun === true) {

@@ -1,6 +1,6 @@
 /** Completes a `halab` command line from the command definitions, for the shells and for the dashboard. */
 import type { Argument, Command, Option } from 'commander';
-import { HalabCommand, type ValueSource } from '../definitions/command.js';
+import { HalabCommand, type ValueSource } from '../../commands/command.js';
 import { program } from '../program.js';
 import { simOptions } from '../sim/options.js';
 import { hdfsCandidates } from './hadoop.js';

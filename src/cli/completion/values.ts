@@ -12,7 +12,7 @@ import { runsDir, stateHome, type LabPlace } from '../../cluster/state/state-dir
 import { COURSE } from '../../learn/format/course.js';
 import { MOVING_TARGETS } from '../../observe/targets.js';
 import { listRuns } from '../../recorder/runs.js';
-import type { ValueKind } from '../definitions/command.js';
+import type { ValueKind } from '../../commands/command.js';
 
 /** Selects the lab, like `--dir` and `--name`. Those options take precedence when they are on the line. */
 export interface CompletionContext {

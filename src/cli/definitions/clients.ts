@@ -1,7 +1,7 @@
 /** Definitions of the commands that run Apache's tools against a lab. command.ts explains the methods. */
 import { Option } from 'commander';
 import { PROFILES } from '../../config/profile.js';
-import type { HalabCommand } from './command.js';
+import type { HalabCommand } from '../../commands/command.js';
 
 export function addClientCommands(halab: HalabCommand): void {
   // `haadmin` and `hdfs` have no action: `main` passes their arguments on unparsed.
@@ -60,4 +60,19 @@ export function addClientCommands(halab: HalabCommand): void {
     .labOptions()
     .example('halab conf ./lab-conf', 'Write a directory to use as HADOOP_CONF_DIR')
     .runs(async () => (await import('../commands/conf.js')).conf);
+
+  halab
+    .command('relay')
+    .group('faults')
+    .summary("Apply the lab's network faults to an Apache process")
+    .description(
+      "Relay the connections of an Apache process that replaces a role of the lab, so that the lab's network " +
+        'faults apply to it.',
+    )
+    .argument('<role>', 'The role that the Apache process replaces')
+    .argument('<routes...>', 'LISTEN=TO: the address to listen on and the address to forward to')
+    .example('halab relay zk1 127.0.1.9:2888=m2:2888', "Relay zk1's connection to the quorum port of m2")
+    .jsonOption()
+    .labOptions()
+    .runs(async () => (await import('../commands/relay.js')).relay);
 }

@@ -2,8 +2,8 @@
 import { Option } from 'commander';
 import { LabError } from '../../base/errors.js';
 import { PROFILES } from '../../config/profile.js';
-import { clusterOption, labOrCluster } from './cluster.js';
-import type { Dispatch, HalabCommand } from './command.js';
+import { clusterOption, selectsCluster } from '../../commands/definitions/cluster.js';
+import type { Dispatch, HalabCommand } from '../../commands/command.js';
 import { addClusterOptions, wholeNumber } from './shape.js';
 
 const SIM_FLAGS = ['seed', 'profile', 'namenodes', 'datanodes', 'observers', 'manualFailover', 'set'];
@@ -15,11 +15,8 @@ async function runDash(topology: string | undefined, options: object): Promise<n
     throw new LabError('USAGE', `${flag === undefined ? topology : `--${flag}`} applies only to a simulation.`, {
       remedy: 'Add --sim, or start a lab with `halab up`.',
     });
-  const load = labOrCluster(
-    async () => (await import('../commands/dash.js')).dash,
-    async () => (await import('../commands/dash-cluster.js')).dashCluster,
-  );
-  await (await load())(options);
+  if (selectsCluster(options)) await (await import('../commands/dash-cluster.js')).dashCluster(options as never);
+  else await (await import('../commands/dash.js')).dash(options as never);
   return undefined;
 }
 

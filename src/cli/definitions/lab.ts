@@ -1,10 +1,10 @@
 /** Definitions of the commands that start, stop and inspect a lab. command.ts explains the methods. */
 import { Option } from 'commander';
 import { PROFILES } from '../../config/profile.js';
-import { CLUSTER_NAMESERVICE, clusterOption, labOrCluster } from './cluster.js';
-import type { HalabCommand } from './command.js';
+import { addStatusCommands } from '../../commands/definitions/status.js';
+import type { HalabCommand } from '../../commands/command.js';
 import { addShapeOptions } from './shape.js';
-import { count, milliseconds } from './values.js';
+import { count } from '../../commands/values.js';
 
 export function addLabCommands(halab: HalabCommand): void {
   addShapeOptions(halab.command('up'))
@@ -54,66 +54,10 @@ export function addLabCommands(halab: HalabCommand): void {
     .example('halab list', 'Show the name, state and directory of each lab')
     .runs(async () => (await import('../commands/list.js')).list);
 
-  halab
-    .command('status')
-    .group('watch')
-    .summary('Show the active NameNode and the state of every process')
-    .description('Show the active NameNode, the holder of the election lock, and the state of every process.')
-    .option(
-      '--timeout <ms>',
-      'Time limit for each process to respond (default: 1000; with --cluster, 5000)',
-      milliseconds,
-    )
-    .addOption(clusterOption())
-    .option('--ns <nameservice>', CLUSTER_NAMESERVICE)
-    .option('--dry-run', 'With --cluster: list the addresses without contacting them')
-    .option('--single-poll', 'With --cluster: do not wait for the second sample that the verdict needs')
-    .jsonOption()
-    .labOptions()
-    .example('halab status', 'Show the state of the lab')
-    .example('halab status --json', 'Print it for a script')
-    .example('halab status --cluster /etc/hadoop/conf', 'Show the state of a real cluster, read-only')
-    .runs(
-      labOrCluster(
-        async () => (await import('../commands/status.js')).status,
-        async () => (await import('../commands/status-cluster.js')).statusCluster,
-      ),
-    );
-
-  halab
-    .command('check')
-    .group('watch')
-    .summary('Check whether a failover would work now')
-    .description('Check whether HDFS would come back if the active NameNode died now.')
-    .option('--wait <seconds>', 'Wait up to this long for the verdict to become ready')
-    .option(
-      '--timeout <ms>',
-      'Time limit for each process to respond (default: 1000; with --cluster, 5000)',
-      milliseconds,
-    )
-    .addOption(clusterOption())
-    .option('--ns <nameservice>', 'Nameservice to check (default: all; with --cluster, that of fs.defaultFS)')
-    .addOption(new Option('--prometheus', "Print the result in Prometheus's text format").conflicts('json'))
-    .jsonOption()
-    .labOptions()
-    .note(
-      [
-        'Exit codes:',
-        '  0  ready',
-        '  1  at-risk: a failover works, but slowly or without redundancy',
-        '  2  not-ready',
-        '  3  unknown, or wrong usage',
-      ].join('\n'),
-    )
-    .example('halab check', 'Print the verdict, with the evidence for each finding')
-    .example('halab check --wait 60', 'After a restart, wait until the standby can take over')
-    .example('halab check --cluster /etc/hadoop/conf', 'Check a real cluster, read-only')
-    .runs(
-      async () => async (options: object) =>
-        'cluster' in options
-          ? (await import('../commands/check-cluster.js')).checkCluster(options as never)
-          : (await import('../commands/check.js')).check(options),
-    );
+  addStatusCommands(halab, {
+    status: async () => (await import('../commands/status-cluster.js')).statusCluster,
+    check: async () => (await import('../commands/check-cluster.js')).checkCluster,
+  });
 
   halab
     .command('logs')

@@ -1,7 +1,7 @@
 /** Definitions of `learn` and `learn check`. command.ts explains the methods. */
 import { InvalidArgumentError, Option } from 'commander';
 import { type Language, LANGUAGES } from '../../learn/types.js';
-import type { HalabCommand } from './command.js';
+import type { HalabCommand } from '../../commands/command.js';
 
 /** Also accepts a language tag or a locale, such as zh-CN or en_US.UTF-8. */
 function languageOf(text: string): Language {

@@ -1,6 +1,6 @@
 /** The definition of `runbook`. command.ts explains the methods. */
 import { RUNBOOK_GOALS } from '../../base/runbooks.js';
-import type { HalabCommand } from './command.js';
+import type { HalabCommand } from '../../commands/command.js';
 import { addRuntimeOptions } from './shape.js';
 
 export function addRunbookCommand(halab: HalabCommand): void {

@@ -1,7 +1,7 @@
 /** Definitions of `doctor`, `completion` and `help`. command.ts explains the methods. */
 import { Argument } from 'commander';
-import { showHelp } from '../help.js';
-import type { HalabCommand } from './command.js';
+import { showHelp } from '../../commands/help.js';
+import type { HalabCommand } from '../../commands/command.js';
 
 export function addSetupCommands(halab: HalabCommand): void {
   halab

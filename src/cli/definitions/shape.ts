@@ -1,7 +1,7 @@
 /** The options of `up` and `run` that change the cluster without editing its files. */
 import { InvalidArgumentError } from 'commander';
-import type { HalabCommand } from './command.js';
-import { property } from './values.js';
+import type { HalabCommand } from '../../commands/command.js';
+import { property } from '../../commands/values.js';
 
 export function wholeNumber(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.');

@@ -3,8 +3,8 @@ import { Argument, InvalidArgumentError, Option } from 'commander';
 import { SCENARIO_NAMES } from '../../campaign/scenario.js';
 import { FAILURE_NAMES, type FailureName } from '../../predict/failure-name.js';
 import { DEFAULT_RUNS } from '../../predict/timing.js';
-import type { HalabCommand } from './command.js';
-import { count } from './values.js';
+import type { HalabCommand } from '../../commands/command.js';
+import { count } from '../../commands/values.js';
 
 function failures(name: string, before: readonly FailureName[] = []): readonly FailureName[] {
   const found = FAILURE_NAMES.find((known) => known === name);

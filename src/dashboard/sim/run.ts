@@ -18,7 +18,8 @@ import type { Scene } from '../scene.js';
 import { startLabWriter } from '../sources/lab-writer.js';
 import { SUBJECTS } from '../sources/source.js';
 import type { ViewName } from '../state.js';
-import { failure, prepare, type CommandContext, type Outcome } from './commands.js';
+import type { Controls, Outcome } from './context.js';
+import { loadCommand, type Loaded } from './program.js';
 import type { SimAction } from './script.js';
 import { withMethods, withTrail, type Trail } from './trail.js';
 import { SimWatch } from './watch.js';
@@ -45,7 +46,7 @@ export class SimRun {
   readonly arena: SimArena;
   readonly watch: SimWatch;
   readonly trail: Trail = { steps: [], outcomes: [], load: [] };
-  readonly context: CommandContext;
+  readonly controls: Controls;
   readonly #messages: SimMessages | undefined;
   readonly #performed: SimAction[] = [];
   #startMs = 0;
@@ -85,7 +86,7 @@ export class SimRun {
       withRoles(this.watch.history.status, (role) =>
         role.answers ? undefined : { haState: undefined, mode: undefined },
       );
-    this.context = {
+    this.controls = {
       probing,
       arena: withMethods(probing, {
         observe,
@@ -157,9 +158,10 @@ export class SimRun {
       if (end === 'until') await world.run({ untilMs: world.nowMs });
       if (this.#error !== undefined) throw this.#error;
       if (next === undefined || next.atMs > world.nowMs) return;
+      const run = await loadCommand(next.command);
       this.#performed.push(next);
       // As an event of the world, its promises settle before the next event.
-      world.at(0, () => void this.#perform(next).then((outcome) => onOutcome(next, outcome)));
+      world.at(0, () => void this.#perform(next, run).then((outcome) => onOutcome(next, outcome)));
       await world.run({ untilMs: world.nowMs });
     }
   }
@@ -211,17 +213,11 @@ export class SimRun {
     await this.watch.start();
   }
 
-  async #perform({ command }: SimAction): Promise<Outcome> {
+  #perform({ command }: SimAction, run: Loaded): Promise<Outcome> {
     const wallMs = this.arena.world.wallMs();
     this.watch.add({ kind: 'action', text: commandText(command), targets: [], role: 'lab', wallMs });
     this.#running++;
-    try {
-      return await prepare(command).run(this.context);
-    } catch (error) {
-      return failure(error);
-    } finally {
-      this.#running--;
-    }
+    return run(this.controls).finally(() => this.#running--);
   }
 
   #noteOutcome(event: StampedEvent): void {

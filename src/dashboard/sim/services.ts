@@ -5,12 +5,13 @@ import { durationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { HELD_STATES } from '../../base/fault.js';
 import { splitLine } from '../../base/split-line.js';
+import type { HalabCommand } from '../../commands/command.js';
+import { newProgram } from '../../commands/program.js';
 import { MOVING_TARGETS } from '../../observe/targets.js';
 import type { Services } from '../screen.js';
 import type { Command } from '../state.js';
 import { simTimeText } from '../views/sim.js';
-import { parseWords } from './command-line.js';
-import { COMMANDS, failure, type Outcome } from './commands.js';
+import { addSimCommands, SELECTION, TOOLS } from './program.js';
 import type { SimSource } from './source.js';
 
 export interface SimServicesOptions {
@@ -19,7 +20,7 @@ export interface SimServicesOptions {
 }
 
 /** These control the session, and are not actions. */
-export const SESSION_COMMANDS: readonly string[] = ['goto', 'save'];
+const SESSION_COMMANDS: readonly string[] = ['goto', 'save'];
 
 const wordsOf = (line: string): Command => splitLine(line.replace(/^\s*(halab\s+)?/, ''));
 
@@ -31,43 +32,62 @@ function timeOf(text: string, nowMs: number): number {
 }
 
 export function simServices(source: SimSource, { save }: SimServicesOptions = {}): Services {
-  async function run(command: Command): Promise<Outcome> {
-    const [name = '', ...words] = command;
-    if (!SESSION_COMMANDS.includes(name)) return source.run(command);
-    const [value = ''] = parseWords(name, { args: name === 'goto' ? 'TIME' : 'FILE' }, words).args;
-    if (name === 'goto') {
-      await source.seek(timeOf(value, source.time.atMs));
-      return { ok: true, output: `now at ${simTimeText(source.time.atMs)}` };
-    }
-    if (save === undefined) throw new LabError('UNSUPPORTED', 'Drills can be saved in `halab dash --sim`.');
-    await source.arrived();
-    return { ok: true, output: await save(value) };
+  function addSessionCommands(halab: HalabCommand): void {
+    const add = (
+      name: string,
+      description: string,
+      argument: string,
+      run: (value: string) => Promise<string>,
+    ): void => {
+      const command = halab.command(name).description(description).argument(argument).jsonOption();
+      command.acts(async () => async (context, _, value: string) => context.print(await run(value)));
+    };
+    add('goto', 'Go to a time and pause', '<time>', async (time) => {
+      await source.seek(timeOf(time, source.time.atMs));
+      return `now at ${simTimeText(source.time.atMs)}`;
+    });
+    add('save', 'Save the actions up to the present as a drill', '<file>', async (file) => {
+      if (save === undefined) throw new LabError('UNSUPPORTED', 'Drills can be saved in `halab dash --sim`.');
+      await source.arrived();
+      return save(file);
+    });
   }
+  const halab = newProgram(() => {}, {});
+  addSimCommands(halab);
+  addSessionCommands(halab);
   return {
-    run: (command) => run(command).catch(failure),
+    async run(command): ReturnType<Services['run']> {
+      const isAboutSession = SESSION_COMMANDS.includes(command[0] ?? '');
+      const ran = isAboutSession ? source.query(command, addSessionCommands) : source.run(command);
+      const { exitCode, output } = await ran;
+      return { ok: exitCode === 0, output };
+    },
     parse: (line) => wordsOf(line.trimEnd()),
-    complete: async (line) => completions(source, wordsOf(line)),
+    complete: async (line) => completions(halab, source, wordsOf(line)),
     catalog: async () => [],
     open: () => Promise.reject(new LabError('UNSUPPORTED', 'Drills run in `halab dash`.')),
   };
 }
 
-function completions(source: SimSource, words: Command): readonly string[] {
+function completions(halab: HalabCommand, source: SimSource, words: Command): readonly string[] {
   const [before, partial = ''] = [words.slice(0, -1), words.at(-1)];
   const { map, status } = source.scene('Overview').history;
-  const names = [...Object.keys(COMMANDS), ...SESSION_COMMANDS].map((name) => name.split(' '));
-  const next = names.flatMap((name) =>
-    before.every((word, at) => word === name[at]) ? (name[before.length] ?? []) : [],
-  );
-  const [, syntax] = Object.entries(COMMANDS).find(([name]) => `${before.join(' ')} `.startsWith(`${name} `)) ?? [];
+  let [command, args] = [halab, before];
+  while (command.commands.length > 0 && args.length > 0) {
+    const below = command.commands.find((each) => each.name() === args[0]);
+    if (below === undefined) return [];
+    [command, args] = [below as HalabCommand, args.slice(1)];
+  }
   const roles = mappedRoles(map).flatMap(({ id, host, kind }) => [id, host, kind]);
-  let candidates: readonly string[] = /TARGET|A B/.test(syntax?.args ?? '')
+  const takesTargets = command.registeredArguments.some((each) => /^(targets?|hosts|a)$/.test(each.name()));
+  let candidates: readonly string[] = takesTargets
     ? [...roles, ...MOVING_TARGETS, 'all']
-    : next;
-  if (partial.startsWith('--')) candidates = (syntax?.options ?? []).map((option) => `--${option}`);
+    : command.commands.map((each) => each.name());
+  if (partial.startsWith('--'))
+    candidates = command.options.flatMap(({ long = '' }) => (SELECTION.test(long) ? [] : long));
   else if (before[0] === 'heal') candidates = status.faults.map(({ id }) => id);
   else if (before.join() === 'hold') candidates = HELD_STATES;
-  else if (syntax?.args === 'WORDS') candidates = haadminWords(before, mappedRoles(map));
+  else if (TOOLS.has(command.name())) candidates = haadminWords(before, mappedRoles(map));
   return [...new Set(candidates)].filter((word) => word.startsWith(partial));
 }
 

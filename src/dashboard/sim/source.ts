@@ -8,8 +8,9 @@ import { REAL_CLOCK, type RealClock, type RealTimer } from '../clock.js';
 import type { Scene, SimTime } from '../scene.js';
 import type { Source } from '../sources/source.js';
 import type { Command, Play, ViewName } from '../state.js';
-import { failure, prepare, type Outcome } from './commands.js';
+import { failure, type Outcome } from './context.js';
 import { drillOf, type DrillHeader, type SavedDrill } from './drill.js';
+import { loadCommand, prepare, type AddCommands } from './program.js';
 import { SimRun, type SimSetup, type Slicer } from './run.js';
 import { checkActions, LAST_MS, type SimAction } from './script.js';
 
@@ -155,8 +156,7 @@ export class SimSource implements Source {
   async run(command: Command): Promise<Outcome> {
     try {
       checkActions([...this.#actions.filter(({ atMs }) => atMs <= this.#positionMs), { atMs: LAST_MS, command }]);
-      const prepared = prepare(command);
-      if (prepared.isQuery) return await prepared.run(this.#shown.context);
+      if (prepare(command).isQuery) return await this.query(command);
     } catch (error) {
       return failure(error);
     }
@@ -165,6 +165,11 @@ export class SimSource implements Source {
       this.#skip = undefined;
       this.#changed();
     });
+  }
+
+  /** Runs a command now, without making it an action. Never rejects. */
+  async query(command: Command, addCommands?: AddCommands): Promise<Outcome> {
+    return (await loadCommand(command, addCommands))(this.#shown.controls);
   }
 
   toggleWriter(): void {
@@ -254,8 +259,7 @@ export class SimSource implements Source {
   #keep(actions: readonly SimAction[], fromMs: number): void {
     this.#actions = actions;
     this.#reachedMs = fromMs;
-    for (const action of this.#awaited.keys())
-      if (!actions.includes(action)) this.#settle(action, { ok: false, output: 'undone' });
+    for (const action of this.#awaited.keys()) if (!actions.includes(action)) this.#settle(action, failure('undone'));
   }
 
   readonly #settle = (action: SimAction, outcome: Outcome): void => {

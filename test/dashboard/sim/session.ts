@@ -12,11 +12,11 @@ import { plainText } from '../../../src/dashboard/text.js';
 const drafts = {};
 
 /** It is paused, and stops with the test. */
-export async function open({ profile = 'production', ...options } = {}) {
+export async function open({ profile = 'production', ...options } = {}, onEnd = onTestFinished) {
   drafts[profile] ??= draftPlan(bookTopology(), { profile });
   const drafted = await drafts[profile];
   const source = await SimSource.open({ drafted, seed: 1, paused: true, runCommand: simCommand, ...options });
-  onTestFinished(() => source.stop());
+  onEnd(() => source.stop());
   return source;
 }
 
@@ -27,9 +27,9 @@ export function screenOf(source, view = 'Overview', size = { width: 80, height: 
 
 export const wait = (source, ms) => source.seek(source.time.atMs + ms);
 
-/** Runs a command line, and lets time pass until it has ended. */
+/** Runs a command line or its words, and lets time pass until it has ended. */
 export async function run(source, line) {
-  const outcome = source.run(line.split(' '));
+  const outcome = source.run(typeof line === 'string' ? line.split(' ') : line);
   await source.arrived();
   while (source.time.isBusy) await wait(source, 100);
   return outcome;

@@ -2,8 +2,9 @@
 import { basename } from 'node:path';
 import { commandText, failoverCommand } from '../../../dashboard/commands.js';
 import { runScreen, type Painter, type PainterListener } from '../../../dashboard/screen.js';
-import { failure, prepare } from '../../../dashboard/sim/commands.js';
+import { failure } from '../../../dashboard/sim/context.js';
 import { pictureOf } from '../../../dashboard/sim/picture.js';
+import { prepare } from '../../../dashboard/sim/program.js';
 import type { SimAction } from '../../../dashboard/sim/script.js';
 import { simServices } from '../../../dashboard/sim/services.js';
 import { SimSource, SPEEDS } from '../../../dashboard/sim/source.js';
@@ -144,7 +145,8 @@ export class Playground implements Painter {
   }
 
   async #run(command: readonly string[]): Promise<void> {
-    const { ok, output } = await this.#source.run(command);
+    const { exitCode, output } = await this.#source.run(command);
+    const ok = exitCode === 0;
     this.#report({ type: 'result', ok, text: ok ? commandText(command) : `${commandText(command)}: ${output.trim()}` });
   }
 }

@@ -1,7 +1,7 @@
 /** The layout of `--help`: commands grouped by task, then options, then examples. */
 import { Help, type Command } from 'commander';
 import { nearestWord } from '../base/nearest.js';
-import { GROUPS, HalabCommand } from './definitions/command.js';
+import { GROUPS, HalabCommand } from './command.js';
 
 const GROUP_ORDER: readonly string[] = Object.values(GROUPS);
 

@@ -1,6 +1,6 @@
 /** Parsers for option values. Commander prints their messages after "argument 'x' is invalid." */
 import { InvalidArgumentError } from 'commander';
-import { timeLimitMs } from '../../base/duration.js';
+import { timeLimitMs } from '../base/duration.js';
 
 /** Returns milliseconds, whether or not `text` has a unit. 0 selects the default. */
 export function milliseconds(text: string): string {

@@ -1,9 +1,7 @@
 /** Definitions of the commands that signal a lab's processes. command.ts explains the methods. */
-import type { ActOptions } from '../commands/act.js';
-import type { HalabCommand } from './command.js';
+import type { Verb } from '../../arena/actions.js';
+import type { HalabCommand } from '../command.js';
 import { TARGETS } from './faults.js';
-
-type Verb = Parameters<typeof import('../commands/act.js').act>[0];
 
 export function addProcessCommands(halab: HalabCommand): void {
   const add = (verb: Verb, description: string): HalabCommand =>
@@ -12,10 +10,7 @@ export function addProcessCommands(halab: HalabCommand): void {
       .group('faults')
       .description(description)
       .argument('<targets...>', TARGETS)
-      .runs(async () => {
-        const { act } = await import('../commands/act.js');
-        return (targets: string[], options: ActOptions) => act(verb, targets, options);
-      });
+      .acts(async () => (await import('../actions/act.js')).act(verb));
 
   const commands = [
     add('kill', 'Kill processes with SIGKILL, like a crash')

@@ -1,7 +1,6 @@
 /** Definitions of the commands that inject and heal faults. command.ts explains the methods. */
 import { HELD_STATES } from '../../base/fault.js';
-import type { BreakOptions } from '../inflict.js';
-import type { HalabCommand } from './command.js';
+import type { HalabCommand } from '../command.js';
 
 export const TARGETS =
   'Roles (nn1, jn2, zk3, zkfc1), hosts (m1), kinds of role (journalnode), or aliases: active, standby, active-zkfc, ' +
@@ -20,18 +19,13 @@ const HOLD_HELP = `States (default target):
   lost-reply    The next write is applied, its reply is lost, and the other
                 NameNode takes over (active)`;
 
-type Act = (...args: never[]) => Promise<void>;
+type ActionName = keyof typeof import('../actions/faults.js');
 
-/** Sets the action. Options may come before or after a subcommand's name, so it receives its parent's too. */
-function injects(command: HalabCommand, load: () => Promise<Act>): HalabCommand {
-  return command
+function injects(name: ActionName, command: HalabCommand): void {
+  command
     .jsonOption()
     .labOptions()
-    .runs(async () => {
-      const act = (await load()) as (...args: unknown[]) => Promise<void>;
-      return (...given: unknown[]) =>
-        act(...given.slice(0, command.registeredArguments.length), command.optsWithGlobals());
-    });
+    .acts(async () => (await import('../actions/faults.js'))[name]);
 }
 
 function addParent(halab: HalabCommand, name: string, description: string): HalabCommand {
@@ -53,6 +47,7 @@ export function addFaultCommands(halab: HalabCommand): void {
     'Set the clock of a host 90 seconds ahead',
   );
   injects(
+    'step',
     clock
       .command('step')
       .description('Step the wall clock forwards or backwards')
@@ -61,10 +56,10 @@ export function addFaultCommands(halab: HalabCommand): void {
       .option(...FOR)
       .example('halab clock step m1 +90s', 'Set the clock of a host 90 seconds ahead')
       .example('halab clock step -- nn1 -90s', 'Set the clock of a NameNode 90 seconds back'),
-    async () => (await import('../commands/clock.js')).step,
   );
 
   injects(
+    'hold',
     halab
       .command('hold')
       .group('faults')
@@ -79,10 +74,10 @@ export function addFaultCommands(halab: HalabCommand): void {
       })
       .note(HOLD_HELP)
       .example('halab hold no-active --for 30s', 'Leave the cluster without an active NameNode for 30 seconds'),
-    async () => (await import('../commands/hold.js')).hold,
   );
 
   injects(
+    'expire',
     halab
       .command('expire')
       .group('faults')
@@ -90,10 +85,10 @@ export function addFaultCommands(halab: HalabCommand): void {
       .argument('<targets...>', 'ZKFCs (zkfc1, active-zkfc)')
       .completes({ targets: 'zkfc' })
       .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock"),
-    async () => (await import('../commands/expire.js')).expire,
   );
 
   injects(
+    'heal',
     halab
       .command('heal')
       .group('faults')
@@ -106,22 +101,6 @@ export function addFaultCommands(halab: HalabCommand): void {
       .completes({ ids: 'fault' })
       .example('halab heal', 'Undo everything')
       .example('halab heal f1', 'Remove one fault'),
-    async () => (await import('../commands/heal.js')).heal,
-  );
-
-  injects(
-    halab
-      .command('relay')
-      .group('faults')
-      .summary("Apply the lab's network faults to an Apache process")
-      .description(
-        "Relay the connections of an Apache process that replaces a role of the lab, so that the lab's network " +
-          'faults apply to it.',
-      )
-      .argument('<role>', 'The role that the Apache process replaces')
-      .argument('<routes...>', 'LISTEN=TO: the address to listen on and the address to forward to')
-      .example('halab relay zk1 127.0.1.9:2888=m2:2888', "Relay zk1's connection to the quorum port of m2"),
-    async () => (await import('../commands/relay.js')).relay,
   );
 }
 
@@ -183,56 +162,37 @@ function addNetworkCommands(halab: HalabCommand): void {
       .option('--from <party>', 'Affect only lookups by these roles or hosts')
       .example('halab net unresolve m3', 'Remove a host from DNS'),
   };
-  for (const name of Object.keys(commands) as (keyof typeof commands)[])
-    injects(commands[name].option(...FOR), async () => (await import('../commands/net.js'))[name]);
+  for (const name of Object.keys(commands) as (keyof typeof commands)[]) injects(name, commands[name].option(...FOR));
 }
 
 function addDiskCommands(halab: HalabCommand): void {
   const disk = addParent(halab, 'disk', 'Inject disk faults: slow, full, read-only, corrupt')
     .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode')
     .example('halab disk full jn1 jn2 --for 20s', 'Fill the disks of a JournalNode majority for 20 seconds');
-  const commands = (): Promise<typeof import('../commands/disk.js')> => import('../commands/disk.js');
-  const add = (name: string, description: string): HalabCommand =>
-    disk.command(name).description(description).argument('<targets...>', TARGETS);
-
-  injects(
+  const add = (name: string, description: string, purpose: string): HalabCommand =>
     disk
+      .command(name)
+      .description(description)
+      .argument('<targets...>', TARGETS)
+      .example(`halab disk ${name} jn1`, purpose);
+
+  const lasting = {
+    slow: disk
       .command('slow')
       .description('Add latency to every write and sync')
       .argument('<target>', TARGETS)
       .argument('<time>', 'Latency to add, such as 50ms')
       .option(...JITTER)
-      .option(...FOR)
       .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode'),
-    async () => {
-      const { slow } = await commands();
-      return (target: string, time: string, options: BreakOptions) => slow([target], time, options);
-    },
-  );
+    full: add('full', 'Fail writes with "no space left on device"', 'Fill the disk of a JournalNode'),
+    readOnly: add('readonly', 'Make the file system read-only', 'Make the disk of a JournalNode read-only'),
+    failSync: add('fail-sync', 'Accept writes but fail every sync', 'Make fsync fail on a JournalNode'),
+    loseUnsynced: add('lose-unsynced', 'Discard unsynced data when the process is killed', 'Prepare a power loss'),
+  };
+  for (const name of Object.keys(lasting) as (keyof typeof lasting)[]) injects(name, lasting[name].option(...FOR));
 
-  for (const [name, type, description, purpose] of [
-    ['full', 'fullDisk', 'Fail writes with "no space left on device"', 'Fill the disk of a JournalNode'],
-    ['readonly', 'readOnlyDisk', 'Make the file system read-only', 'Make the disk of a JournalNode read-only'],
-    ['fail-sync', 'failingSync', 'Accept writes but fail every sync', 'Make fsync fail on a JournalNode'],
-    ['lose-unsynced', 'unsyncedLost', 'Discard unsynced data when the process is killed', 'Prepare a power loss'],
-  ] as const)
-    injects(
-      add(name, description)
-        .option(...FOR)
-        .example(`halab disk ${name} jn1`, purpose),
-      async () => {
-        const { broken } = await commands();
-        return (targets: string[], options: BreakOptions) => broken(type, targets, options);
-      },
-    );
-
-  for (const [name, description, purpose] of [
-    ['wipe', 'Delete the data of stopped roles', 'Replace the disk of a stopped JournalNode'],
-    ['corrupt', "Corrupt a role's newest data file", 'Corrupt the edit log of a JournalNode'],
-    ['drop-segment', "Delete a JournalNode's newest finalized segment", 'Leave a gap in the edit log of a JournalNode'],
-  ] as const)
-    injects(add(name, description).example(`halab disk ${name} jn1`, purpose), async () => {
-      const { atOnce } = await commands();
-      return (targets: string[], options: BreakOptions) => atOnce(name, targets, options);
-    });
+  injects('wipe', add('wipe', 'Delete the data of stopped roles', 'Replace the disk of a stopped JournalNode'));
+  injects('corrupt', add('corrupt', "Corrupt a role's newest data file", 'Corrupt the edit log of a JournalNode'));
+  const drop = "Delete a JournalNode's newest finalized segment";
+  injects('dropSegment', add('drop-segment', drop, 'Leave a gap in the edit log of a JournalNode'));
 }

@@ -14,13 +14,13 @@
  *       .labOptions()
  *       .runs(async () => (await import('../commands/show.js')).show);
  *
- * A value whose placeholder is in completion/placeholders.ts (<file>, <target>, <nameservice>) needs no `completes`.
+ * A value whose placeholder is in cli/completion/placeholders.ts (<file>, <target>) needs no `completes`.
  * Definitions are loaded for every command line, so they import their implementation lazily.
+ * A command that also runs on a simulated cluster is in definitions/, and ends with `acts` instead of `runs`.
  */
 import { Command, type ErrorOptions, Option } from 'commander';
-import { SCRIPT_MODES } from '../../base/user-script.js';
-import { setExitCode } from '../../tools/shared/embedding.js';
-import { Exit, report } from '../../tools/shared/terminal.js';
+import { SCRIPT_MODES } from '../base/user-script.js';
+import type { CommandContext } from './context.js';
 import { suggestionFor } from './suggestions.js';
 
 /** The headings of `halab --help`, in order. */
@@ -65,16 +65,17 @@ export interface Example {
 /** Runs a `halab` command line. The dashboard gets it as a parameter, because the definitions import the dashboard. */
 export type Dispatch = (argv: readonly string[]) => Promise<void>;
 
-type Action<A extends unknown[]> = (...args: A) => Promise<number | undefined> | Promise<void>;
+/** The number is the exit code. */
+type Done = Promise<number | undefined> | Promise<void>;
 
-/** Loads and runs an action. The number that it returns is the exit code. */
-export async function runAction<A extends unknown[]>(load: () => Promise<Action<A>>, ...args: A): Promise<void> {
-  try {
-    setExitCode((await (await load())(...args)) ?? Exit.OK);
-  } catch (error) {
-    setExitCode(report(error));
-  }
-}
+/** Imports an implementation. It receives the context, the options, and then the arguments. */
+export type Load = (options: object) => Promise<(context: CommandContext, options: never, ...args: never[]) => Done>;
+
+/** Imports the implementation of a parsed command line, and binds it to the line's arguments and options. */
+export type Invocation = () => Promise<(context: CommandContext) => Done>;
+
+/** What a program does with a parsed command line. The CLI runs it at once, and a simulation at its virtual time. */
+export type Perform = (invocation: Invocation, command: HalabCommand) => Promise<void> | void;
 
 /** A list option takes a command for more of its values, and the command's options are taken for halab's. */
 const SEPARATOR_ERRORS = ['commander.missingArgument', 'commander.unknownOption'];
@@ -84,10 +85,16 @@ export class HalabCommand extends Command {
   readonly notes: string[] = [];
   /** Keyed by argument name or long option. */
   readonly valueSources = new Map<string, readonly ValueSource[]>();
+  readonly #perform: Perform;
   #separatorHint: string | undefined;
 
+  constructor(name: string | undefined, perform: Perform) {
+    super(name);
+    this.#perform = perform;
+  }
+
   override createCommand(name?: string): HalabCommand {
-    return new HalabCommand(name);
+    return new HalabCommand(name, this.#perform);
   }
 
   override error(message: string, options?: ErrorOptions): never {
@@ -154,7 +161,21 @@ export class HalabCommand extends Command {
   }
 
   /** Sets the action, which receives the arguments and then the options. */
-  runs<A extends unknown[]>(load: () => Promise<Action<A>>): this {
-    return this.action((...args: unknown[]) => runAction(load, ...(args as A)));
+  runs<A extends unknown[]>(load: () => Promise<(...args: A) => Done>): this {
+    return this.acts(async () => {
+      const action = await load();
+      return () => action(...([...this.processedArgs, this.opts(), this] as A));
+    });
+  }
+
+  /** Sets an action that uses only its context. Options may precede a subcommand, so it receives its parent's too. */
+  acts(load: Load): this {
+    return this.action(() =>
+      this.#perform(async () => {
+        const options = this.optsWithGlobals();
+        const action = await load(options);
+        return (context) => action(context, options as never, ...(this.processedArgs as never[]));
+      }, this),
+    );
   }
 }

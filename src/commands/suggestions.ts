@@ -1,7 +1,7 @@
 /** Suggestions for unknown commands that are not misspellings, but another word for what halab does. */
 import type { Command } from 'commander';
-import { nearestWord } from '../../base/nearest.js';
-import { shellWord } from '../../base/shell-word.js';
+import { nearestWord } from '../base/nearest.js';
+import { shellWord } from '../base/shell-word.js';
 
 const FAILOVER = '`halab haadmin -failover FROM TO` or `halab kill-active`';
 const PARTITION = '`halab net halves A B` or `halab net isolate TARGET`';

@@ -1,27 +1,19 @@
-/** `halab status [--json]` */
-import { faultLine } from '../../base/fault-text.js';
-import { stateDir } from '../../cluster/state/state-dir.js';
-import type { LabStatus } from '../../cluster/status.js';
-import { serves } from '../../base/cluster-map.js';
-import { roleTable } from '../../dashboard/lines.js';
-import { rolesOf, servicesOf, type ServiceState } from '../../observe/cluster-state.js';
-import { assessReadiness } from '../../readiness/assess.js';
-import type { Readiness } from '../../readiness/readiness.js';
-import { readinessLine } from '../../readiness/text.js';
-import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { print, printJson } from '../../tools/shared/terminal.js';
-import { selectedArena } from '../selected-lab.js';
-import { textStyle } from '../text-output.js';
+/** The text of `halab status`. */
+import { serves } from '../base/cluster-map.js';
+import { faultLine } from '../base/fault-text.js';
+import type { LabStatus } from '../cluster/status.js';
+import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
+import type { Readiness } from '../readiness/readiness.js';
+import { readinessLine } from '../readiness/text.js';
+import { roleTable } from './lines.js';
 
-export async function status(options: PlaceOptions & { json?: boolean; timeout?: string }): Promise<void> {
-  const arena = selectedArena(options);
-  const found = await arena.observe({ memory: true, timeoutMs: Math.max(1, Number(options.timeout) || 1000) });
-  const readiness = assessReadiness(arena.map, found);
-  if (options.json === true) printJson({ ...found, readiness });
-  else print(statusText(found, readiness, textStyle().width));
-}
-
-export function statusText(found: LabStatus, readiness: Readiness, width = Infinity): string {
+/** A simulated cluster has no `logsDir` and no web UI to open, and its last probe may be older than `nowMs`. */
+export function statusText(
+  found: LabStatus,
+  readiness: Readiness,
+  width: number,
+  { logsDir, nowMs = found.probedAt }: { readonly logsDir?: string; readonly nowMs?: number } = {},
+): string {
   const services = servicesOf(found);
   const memory = found.pssKb === undefined ? '' : `   memory ${Math.round(found.pssKb / 1024)} MB`;
   const names = services.map(({ nameservice }) => nameservice).join(', ');
@@ -39,8 +31,10 @@ export function statusText(found: LabStatus, readiness: Readiness, width = Infin
   const web = rolesOf(found).flatMap(({ kind, id, address, httpPort }) =>
     kind === 'namenode' && httpPort !== undefined ? [`Web UI  http://${address}:${httpPort}/ (${id})`] : [],
   );
-  const places = [`Failover ${readinessLine(readiness)}`, ...web, `Logs    ${stateDir(found.dir).logsDir}`].join('\n');
-  const faults = found.faults.map((fault) => faultLine(fault, found.probedAt));
+  const places = [`Failover ${readinessLine(readiness)}`, ...(logsDir ? [...web, `Logs    ${logsDir}`] : [])].join(
+    '\n',
+  );
+  const faults = found.faults.map((fault) => faultLine(fault, nowMs));
   const broken = faults.length === 0 ? '' : `\n\nFaults in force (halab heal ends them):\n${faults.join('\n')}`;
   return `${head.join('\n')}\n\n${roleTable(found, width).join('\n')}\n\n${places}${broken}`;
 }

@@ -1,0 +1,28 @@
+/** The selected lab, as the shared commands use it. Each part is loaded only by the command that needs it. */
+import { openLiveArena, type LiveArena } from '../arena/live.js';
+import { reviewScripts } from '../cluster/lab.js';
+import { labCommand } from '../cluster/state/lab-command.js';
+import { stateDir } from '../cluster/state/state-dir.js';
+import type { Cluster, SharedOptions, Use } from '../commands/context.js';
+import { consentOf } from '../tools/shared/script-consent.js';
+import { notice } from '../tools/shared/terminal.js';
+import { selectedLab } from './selected-lab.js';
+import { textStyle } from './text-output.js';
+
+export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { readonly arena: LiveArena } {
+  const lab = selectedLab(options, use);
+  const arena = openLiveArena(lab, { ...use, notice: (text) => notice(`halab: ${text}`) });
+  return {
+    arena,
+    commandLine: (words) => labCommand(lab, words),
+    status: arena.observe,
+    async statusText(status, readiness): Promise<string> {
+      const { statusText } = await import('../dashboard/status-text.js');
+      return statusText(status, readiness, textStyle().width, { logsDir: stateDir(status.dir).logsDir });
+    },
+    reviewScripts: () => reviewScripts(lab, consentOf()),
+    killActive: async (rounds) =>
+      (await import('./commands/kill-active.js')).killActive(lab, { ...rounds, ns: use.nameservice }, options),
+    close: arena.close,
+  };
+}

@@ -1,0 +1,35 @@
+/**
+ * `halab kill|pause|resume|stop|start|restart TARGET…`. With `--for`, kill and pause stay until the time is up, or
+ * until Ctrl-C, and then undo what they did.
+ */
+import { actOn, changedIds, PAST, undoAfter, type Verb } from '../../arena/actions.js';
+import { durationMs, durationText } from '../../base/duration.js';
+import type { CommandContext, SharedOptions } from '../context.js';
+
+interface ActOptions extends SharedOptions {
+  readonly for?: string;
+  /** kill: whole hosts, of which nobody hears any more, and which keep only what was synced. */
+  readonly powerLoss?: boolean;
+}
+
+export const act =
+  (verb: Verb) =>
+  async (context: CommandContext, options: ActOptions, targets: readonly string[]): Promise<void> => {
+    const { print, printJson, notice } = context;
+    const forMs = options.for === undefined ? undefined : durationMs(options.for, '--for');
+    const { arena, reviewScripts } = await context.open(options);
+    const starts = verb === 'start' || verb === 'restart';
+    if (starts) await reviewScripts();
+    const action = options.powerLoss === true ? 'powerLoss' : verb;
+    const { affected, undo } = await actOn(arena, action, targets);
+    const unchanged = starts ? 'is already running' : 'was not running';
+    const roles = affected.map(({ id, pid, changed }) => ({ id, pid, done: changed ? PAST[action] : unchanged }));
+    if (options.json === true) printJson({ name: arena.map.name, action: verb, roles });
+    else for (const { id, pid, done } of roles) print(`${id} ${done}${pid === undefined ? '' : ` (pid ${pid})`}`);
+    if (forMs === undefined || undo === undefined) return;
+    await context.untilInterrupted((signal) => {
+      notice(`halab: waiting for ${durationText(forMs)}; press Ctrl-C to end the fault sooner`);
+      return undoAfter(arena, undo, forMs, signal);
+    });
+    notice(`halab: ${changedIds(affected).join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`);
+  };

@@ -1,0 +1,104 @@
+/** `halab net`, `disk`, `clock`, `hold`, `expire` and `heal`. Each export is the action of one command. */
+import { bytesPerSecondOf, chanceOf, offsetMsOf } from '../../api/fault-values.js';
+import { diskFaults, hold as holdState, netFaults, stepClock } from '../../api/faults.js';
+import type { Arena } from '../../arena/arena.js';
+import { durationMs } from '../../base/duration.js';
+import { describeFault, faultLine } from '../../base/fault-text.js';
+import type { FaultInForce } from '../../base/fault.js';
+import type { CommandContext, SharedOptions } from '../context.js';
+
+/** The options as they are typed. Each command's definition admits only some of them. */
+interface FaultOptions extends SharedOptions {
+  readonly for?: string;
+  readonly port?: string;
+  readonly oneWay?: boolean;
+  readonly jitter?: string;
+  readonly from?: string;
+  readonly over: string;
+}
+
+type Given = Omit<FaultOptions, 'for' | 'port'> & Record<'for' | 'port', number | undefined>;
+type Action<A extends unknown[]> = (context: CommandContext, options: FaultOptions, ...args: A) => Promise<void>;
+
+/** An action that injects a fault and prints it. */
+const fault =
+  <A extends unknown[]>(inject: (arena: Arena, given: Given, ...args: A) => Promise<FaultInForce>): Action<A> =>
+  async (context, options, ...args) => {
+    const forMs = options.for === undefined ? undefined : durationMs(options.for, '--for');
+    const port = options.port === undefined ? undefined : Number(options.port);
+    const { arena, commandLine } = await context.open(options);
+    const inForce = await inject(arena, { ...options, for: forMs, port }, ...args);
+    if (options.json === true) context.printJson({ name: arena.map.name, faults: [inForce] });
+    else context.print(`${faultLine(inForce, inForce.sinceMs)}; end it with \`${commandLine(`heal ${inForce.id}`)}\``);
+  };
+
+const between = (name: 'cut' | 'halves' | 'bridge' | 'halfOpen'): Action<[string, string]> =>
+  fault((arena, given, a, b) => netFaults(arena)[name](a, b, given));
+
+const around = (name: 'isolate' | 'dark' | 'refuse' | 'unresolve'): Action<[string[]]> =>
+  fault((arena, given, targets) => netFaults(arena)[name](targets, given));
+
+const onDisks = (name: 'full' | 'readOnly' | 'failSync' | 'loseUnsynced'): Action<[string[]]> =>
+  fault((arena, given, targets) => diskFaults(arena)[name](targets, given));
+
+const onData =
+  (name: 'wipe' | 'corrupt' | 'dropSegment', action: string, done: string): Action<[string[]]> =>
+  async (context, options, targets) => {
+    const { arena } = await context.open(options, { destroys: true });
+    const roles = (await diskFaults(arena)[name](targets)).map(({ id, paths }) => ({ id, done, paths }));
+    if (options.json === true) context.printJson({ name: arena.map.name, action, roles });
+    else for (const { id, paths } of roles) context.print(`${id} ${done}: ${paths.join(', ')}`);
+  };
+
+export const cut = between('cut');
+export const halves = between('halves');
+export const bridge = between('bridge');
+export const halfOpen = between('halfOpen');
+export const isolate = around('isolate');
+export const dark = around('dark');
+export const refuse = around('refuse');
+export const unresolve = around('unresolve');
+export const delay = fault((arena, given, a: string, b: string, time: string) =>
+  netFaults(arena).delay(a, b, time, given),
+);
+export const loss = fault((arena, given, a: string, b: string, part: string) =>
+  netFaults(arena).loss(a, b, chanceOf(part), given),
+);
+export const bandwidth = fault((arena, given, a: string, b: string, rate: string) =>
+  netFaults(arena).bandwidth(a, b, bytesPerSecondOf(rate), given),
+);
+
+export const slow = fault((arena, given, on: string, time: string) => diskFaults(arena).slow(on, time, given));
+export const full = onDisks('full');
+export const readOnly = onDisks('readOnly');
+export const failSync = onDisks('failSync');
+export const loseUnsynced = onDisks('loseUnsynced');
+export const wipe = onData('wipe', 'wipe', 'wiped');
+export const corrupt = onData('corrupt', 'corrupt', 'damaged');
+export const dropSegment = onData('dropSegment', 'drop-segment', 'dropped');
+
+export const step = fault((arena, given, on: string, by: string) => stepClock(arena, on, offsetMsOf(by), given));
+export const hold = fault((arena, given, state: string, target?: string) =>
+  holdState(arena, state, { ...given, target }),
+);
+
+export async function expire(context: CommandContext, options: SharedOptions, targets: string[]): Promise<void> {
+  const { arena } = await context.open(options);
+  const roles = await arena.resolve(targets);
+  for (const role of roles) {
+    await arena.expireSession(role);
+    if (options.json !== true) context.print(`${role.id}: ZooKeeper session expired`);
+  }
+  if (options.json === true)
+    context.printJson({ name: arena.map.name, action: 'expire', roles: roles.map(({ id }) => id) });
+}
+
+export async function heal(context: CommandContext, options: SharedOptions, ids: string[]): Promise<void> {
+  const { arena } = await context.open(options);
+  const { faults, resumed, started } = await arena.heal(ids.length > 0 ? ids : undefined);
+  if (options.json === true) return context.printJson({ name: arena.map.name, faults, resumed, started });
+  for (const each of faults) context.print(`${each.id} healed  ${describeFault(each.fault)}`);
+  for (const id of resumed) context.print(`${id} resumed`);
+  for (const id of started) context.print(`${id} started`);
+  if (faults.length + resumed.length + started.length === 0) context.print('Nothing to heal.');
+}

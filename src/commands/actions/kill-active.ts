@@ -1,0 +1,33 @@
+/** `halab kill-active`: rounds of breaking a lab under load, with a verdict. What lab/kill-active.sh runs. */
+import { timeLimitMs } from '../../base/duration.js';
+import { LabError } from '../../base/errors.js';
+import { checkOptionLimit } from '../../base/limits.js';
+import type { KillTarget } from '../../drill/kill-active/plan.js';
+import { roundsJson, roundsText } from '../../drill/kill-active/text.js';
+import { Exit } from '../../tools/shared/exit.js';
+import type { CommandContext, SharedOptions } from '../context.js';
+
+export interface KillOptions extends SharedOptions {
+  readonly target: KillTarget;
+  readonly rounds: string;
+  readonly timeout: string;
+  /** Of several nameservices, the one whose takeover is measured. */
+  readonly ns?: string;
+  readonly verbose?: boolean;
+}
+
+/** Resolves with 0 if every round passed. */
+export async function killActive(context: CommandContext, options: KillOptions): Promise<number> {
+  const { target, ns, json = false, verbose = false } = options;
+  const rounds = Number(options.rounds);
+  if (!Number.isInteger(rounds) || rounds < 1)
+    throw new LabError('USAGE', `--rounds ${options.rounds}: expected a whole number of at least 1`);
+  checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
+  const limitMs = timeLimitMs(options.timeout, '--timeout', 's');
+  const cluster = await context.open(options, { nameservice: ns });
+  const outcome = await cluster.killActive({ target, rounds, limitMs });
+  if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome) });
+  else context.printPage(roundsText(outcome, context.style(), verbose));
+  if (outcome.error !== undefined) throw outcome.error;
+  return outcome.passed ? Exit.OK : Exit.FAILED;
+}

@@ -1,0 +1,47 @@
+/** What a shared command needs from the program that runs it: the CLI, or a simulation in Node or a browser. */
+import type { Arena } from '../arena/arena.js';
+import type { LabStatus } from '../cluster/status.js';
+import type { Rounds, RoundsOptions } from '../drill/kill-active/rounds.js';
+import type { Readiness } from '../readiness/readiness.js';
+import type { TextStyle } from '../report/text-page.js';
+import type { PlaceOptions } from '../tools/shared/place-options.js';
+
+export interface SharedOptions extends PlaceOptions {
+  readonly json?: boolean;
+}
+
+export interface Use {
+  readonly nameservice?: string | undefined;
+  /** The command probes repeatedly, and calls `close` afterwards. */
+  readonly polls?: boolean;
+  /** The command destroys data, so it refuses to guess between two labs. */
+  readonly destroys?: boolean;
+}
+
+/** A live lab or a simulated cluster. */
+export interface Cluster {
+  readonly arena: Arena;
+  /** The line that the user types to run a command on this cluster. */
+  commandLine(words: string): string;
+  status(options: { readonly timeoutMs: number; readonly memory?: boolean }): Promise<LabStatus>;
+  statusText(status: LabStatus, readiness: Readiness): Promise<string>;
+  /** Called before roles are started, which may run the user's scripts. */
+  reviewScripts(): Promise<unknown>;
+  killActive(options: Pick<RoundsOptions, 'target' | 'rounds' | 'limitMs'>): Promise<Rounds>;
+  close(): Promise<void>;
+}
+
+export interface CommandContext {
+  open(options: SharedOptions, use?: Use): Promise<Cluster>;
+  style(): TextStyle;
+  print(text: string): void;
+  printJson(value: object): void;
+  /** Prints the text of a TextPage. */
+  printPage(text: string): void;
+  /** Reports progress. */
+  notice(text: string): void;
+  /** Prints an error. */
+  report(error: unknown): void;
+  /** Runs `work` with a signal that aborts when the user interrupts the command. */
+  untilInterrupted<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T>;
+}

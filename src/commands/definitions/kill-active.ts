@@ -1,0 +1,30 @@
+/** Definition of `kill-active`. */
+import { Option } from 'commander';
+import type { HalabCommand } from '../command.js';
+
+export const NAMESERVICE = 'Nameservice to use in a federated lab';
+
+export function addKillActiveCommand(halab: HalabCommand): void {
+  halab
+    .command('kill-active')
+    .group('failover')
+    .summary('Kill the active NameNode under load and time the failover')
+    .description(
+      'Wait until a failover can work, start writing, and kill the active NameNode or another target. A round ' +
+        'passes if HDFS acknowledges a new write and has lost none. The killed processes are then restarted.',
+    )
+    .addOption(
+      new Option('--target <what>', 'What to kill')
+        .choices(['active', 'zkfc', 'zk-leader', 'jn', 'host'])
+        .default('active'),
+    )
+    .option('--verbose', 'Also print the explanation and the steps')
+    .option('--rounds <n>', 'Number of rounds', '1')
+    .option('--timeout <seconds>', 'Time limit for becoming ready, and for a failover', '120')
+    .option('--ns <nameservice>', NAMESERVICE)
+    .jsonOption()
+    .labOptions()
+    .example('halab kill-active', 'Time one failover')
+    .example('halab kill-active --target zkfc --rounds 3', "Kill the active NameNode's ZKFC, three times")
+    .acts(async () => (await import('../actions/kill-active.js')).killActive);
+}
