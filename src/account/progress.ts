@@ -4,7 +4,16 @@ import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { demotingHold, threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { canWrite, heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf, reaches } from './reach.js';
+import {
+  canWrite,
+  certainlyReaches,
+  heartbeatBlocker,
+  inForce,
+  isHalted,
+  lockSilentSince,
+  quorumOf,
+  reaches,
+} from './reach.js';
 import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
@@ -15,6 +24,8 @@ export interface Progress {
   readonly phaseBeganMs: number;
   /** False if the active NameNode is lost but nothing can replace it without a repair or a command. */
   readonly isUnderWay: boolean;
+  /** It is not under way because ZooKeeper has no leader, but the links may still allow an election. */
+  readonly mayResume: boolean;
 }
 
 export interface Wait {
@@ -32,26 +43,30 @@ export function progressOf(account: Account): Progress | undefined {
   if (takeover === undefined) return undefined;
   const next = PHASES.find((each) => !isPast(takeover, each)) ?? 'serve';
   const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
-  return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: canProceed(account, takeover) };
+  const isPossible = canProceed(account, takeover, reaches);
+  // Unreliable links count only while the ensemble has a leader, which shows that they work.
+  const mayResume =
+    isPossible && account.leaderlessMs !== undefined && !canProceed(account, takeover, certainlyReaches);
+  return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: isPossible && !mayResume, mayResume };
 }
 
 /** A server that cannot log a transaction does not help to move the lock. */
-function hasQuorum(account: Account): boolean {
+function hasQuorum(account: Account, isLinked = reaches): boolean {
   const disturbances = inForce(account);
   const servers = votersOf(account);
   const writers = servers.filter((server) => canWrite(disturbances, server));
   const canLead = (server: Member): boolean =>
     writers.includes(server) &&
-    2 * writers.filter((peer) => reaches(disturbances, server, peer)).length > servers.length;
+    2 * writers.filter((peer) => isLinked(disturbances, server, peer)).length > servers.length;
   return servers.length === 0 || quorumOf(account).some(canLead);
 }
 
-function canProceed(account: Account, takeover: Takeover): boolean {
+function canProceed(account: Account, takeover: Takeover, isLinked: typeof reaches): boolean {
   const disturbances = inForce(account);
   if (takeover.to !== undefined && blockingTimer(account) !== undefined) return true;
   if (!account.isAutomatic) return takeover.to !== undefined && !isHalted(disturbances, takeover.to);
   return (
-    hasQuorum(account) &&
+    hasQuorum(account, isLinked) &&
     membersOf(account, 'namenode')
       .filter((nameNode) => demotingHold(account, nameNode) === undefined)
       .filter((nameNode) => reaches(disturbances, memberOf(account, nameNode.zkfc) ?? nameNode, nameNode))

@@ -1,16 +1,14 @@
 /** Which roles can still talk to each other under a set of disturbances. */
-import {
-  diskState,
-  isRefused,
-  isUnresolved,
-  linkState,
-  silencing,
-  SOUND_LINK,
-  type Place,
-} from '../base/fault-policy.js';
+import { diskState } from '../base/fault-policy.js';
+import type { FaultInForce } from '../base/fault.js';
+import { obstaclesOn, placeOf, reachOf, SHORT_TIMEOUT_MS, type LinkUse } from '../base/reachability.js';
 import { memberOf, membersOf, votersOf, type Account, type Disturbance, type Member } from './state.js';
 
-export const placeOf = ({ id, host }: Member): Place => ({ role: id, host });
+const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
+  disturbances.flatMap(({ fault }) => fault ?? []);
+
+/** An account knows neither the roles' timeouts nor the age of their connections. */
+const useOf = ({ ports }: Member): LinkUse => ({ ports, looksUp: true, timeoutMs: SHORT_TIMEOUT_MS });
 
 export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
   disturbances.filter(({ endedMs }) => endedMs === undefined);
@@ -19,32 +17,21 @@ export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
 export const isHalted = (disturbances: readonly Disturbance[], id: string | undefined): boolean =>
   disturbances.some(({ kind, role }) => role === id && (kind === 'down' || kind === 'paused'));
 
-export function reaches(disturbances: readonly Disturbance[], a: Member, b: Member): boolean {
-  if (isHalted(disturbances, b.id)) return false;
-  const faults = disturbances.flatMap(({ fault }) => fault ?? []);
-  return !linkState(faults, placeOf(a), placeOf(b)).cut && !linkState(faults, placeOf(b), placeOf(a)).cut;
-}
+/** False only if `a` certainly cannot reach `b`. */
+export const reaches = (disturbances: readonly Disturbance[], a: Member, b: Member): boolean =>
+  !isHalted(disturbances, b.id) && reachOf(faultsOf(disturbances), a, b, useOf(b)) !== 'no';
+
+export const certainlyReaches = (disturbances: readonly Disturbance[], a: Member, b: Member): boolean =>
+  !isHalted(disturbances, b.id) && reachOf(faultsOf(disturbances), a, b, useOf(b)) === 'yes';
 
 export function canWrite(disturbances: readonly Disturbance[], member: Member): boolean {
-  const disk = diskState(
-    disturbances.flatMap(({ fault }) => fault ?? []),
-    placeOf(member),
-  );
+  const disk = diskState(faultsOf(disturbances), placeOf(member));
   return disk.failure === undefined && !disk.failingSync;
 }
 
 /** Whether the disturbance affects the link between two roles in any way. */
-export function affectsLink({ fault }: Disturbance, a: Member, b: Member): boolean {
-  if (fault === undefined) return false;
-  const [faults, from, to] = [[fault], placeOf(a), placeOf(b)];
-  return (
-    linkState(faults, from, to) !== SOUND_LINK ||
-    linkState(faults, to, from) !== SOUND_LINK ||
-    silencing(faults, from, to).length > 0 ||
-    isUnresolved(faults, from, [to]) ||
-    b.ports.some((port) => isRefused(faults, from, to, port))
-  );
-}
+export const affectsLink = (disturbance: Disturbance, a: Member, b: Member): boolean =>
+  obstaclesOn(faultsOf([disturbance]), a, b, useOf(b)).length > 0;
 
 /** Whether the disturbance affects a role's process or disk. */
 export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, kind }: Member): boolean {

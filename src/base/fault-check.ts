@@ -1,9 +1,10 @@
 /** Refuses faults that cannot be applied, in a live lab and in the simulator alike. */
 import { mappedRoles, type ClusterMap } from './cluster-map.js';
 import { LabError, unreachable } from './errors.js';
-import { isRefused, isUnresolved, linkState, silencing, SOUND_LINK, type Place } from './fault-policy.js';
+import type { Place } from './fault-policy.js';
 import { describeFault } from './fault-text.js';
 import { HELD_STATES, type Fault, type FaultInForce, type NetworkFault, type Party } from './fault.js';
+import { obstaclesOn, type Peer } from './reachability.js';
 
 /** A client, of which a lab may have any number. */
 export const CLIENT: Place = { role: 'client-', host: undefined };
@@ -85,21 +86,8 @@ function wrongNumber(fault: Fault): string | undefined {
 }
 
 function touchesAnybody(map: ClusterMap, fault: NetworkFault, clients: readonly Party[]): boolean {
-  const places: Place[] = [CLIENT, ...mappedRoles(map).map(({ id, host }) => ({ role: id, host }))];
-  for (const role of clients) places.push({ role, host: undefined });
+  const peers: Peer[] = [...mappedRoles(map), ...[CLIENT.role, ...clients].map((id) => ({ id }))];
   const inForce = [{ id: '', fault, sinceMs: 0 }];
-  return places.some((a) =>
-    places.some((b) => {
-      switch (fault.type) {
-        case 'refuse':
-          return isRefused(inForce, a, b, fault.port ?? 0);
-        case 'halfOpen':
-          return silencing(inForce, a, b).length > 0;
-        case 'unresolved':
-          return b.host !== undefined && isUnresolved(inForce, a, [b]);
-        default:
-          return linkState(inForce, a, b) !== SOUND_LINK;
-      }
-    }),
-  );
+  const use = { ports: ['port' in fault ? (fault.port ?? 0) : 0], looksUp: true };
+  return peers.some((a) => peers.some((b) => obstaclesOn(inForce, a, b, use).length > 0));
 }

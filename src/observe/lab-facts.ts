@@ -1,8 +1,7 @@
 /** What a lab, live or simulated, knows about its roles beyond their answers: their processes, faults and events. */
-import type { MappedRole } from '../base/cluster-map.js';
 import type { StampedEvent } from '../base/events.js';
-import { linkState, type Place } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
+import { obstaclesOn, type Peer } from '../base/reachability.js';
 import type { RoleState } from './cluster-state.js';
 
 type Reported = Pick<RoleState, 'config' | 'inElection' | 'hasSession' | 'corruptedFiles'> & {
@@ -64,13 +63,7 @@ function changeBy(event: StampedEvent, { config, corruptedFiles = [] }: Reported
 }
 
 /** Names the faults that separate a role from the prober, or returns ''. Such a role is not worth waiting for. */
-export function cutOffText(
-  prober: string,
-  { id, host }: Pick<MappedRole, 'id' | 'host'>,
-  faults: readonly FaultInForce[],
-): string {
-  const self: Place = { role: prober, host: undefined };
-  const role: Place = { role: id, host };
-  const cuts = faults.filter((fault) => linkState([fault], self, role).cut || linkState([fault], role, self).cut);
-  return cuts.length === 0 ? '' : `cut off by ${cuts.map((fault) => fault.id).join(', ')}`;
+export function cutOffText(prober: string, role: Peer, faults: readonly FaultInForce[]): string {
+  const cuts = obstaclesOn(faults, { id: prober }, role).filter(({ level }) => level === 'failed');
+  return cuts.length === 0 ? '' : `cut off by ${cuts.map(({ cause }) => cause.id).join(', ')}`;
 }

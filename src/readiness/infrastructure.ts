@@ -1,26 +1,35 @@
 /** The problems of a process, a link or a disk, from process states and injected faults. */
-import { diskState, holdsOn, isRefused, isUnresolved, linkState, silencing, type Place } from '../base/fault-policy.js';
+import { diskState, holdsOn } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
-import type { FaultInForce, HeldState } from '../base/fault.js';
+import type { FaultInForce, HeldState, NetworkFault } from '../base/fault.js';
+import {
+  latencyLevel,
+  obstaclesOn,
+  placeOf,
+  reachOf,
+  type Level,
+  type LinkUse,
+  type Peer,
+} from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { act, problemOf, readLog, waitFor, worstOf, type Level, type Problem } from './problem.js';
+import { act, problemOf, readLog, waitFor, worstOf, type Problem } from './problem.js';
 
-/** One end of a link. */
-export type Peer = Pick<RoleState, 'id' | 'uptimeMs'> & { readonly host: string | undefined };
-
-export const CLIENTS: Peer = { id: 'clients', host: undefined };
+export const CLIENTS: Peer = { id: 'clients' };
 
 /** A process that does not answer counts as starting for this long. */
 const STARTING_MS = 5000;
-/** One protocol step makes several round trips or disk calls, and all must fit within its timeout. */
-const TRIPS_PER_TIMEOUT = 10;
-/** Up to this share of lost packets, retransmission only adds latency. */
-const TOLERATED_LOSS = 0.05;
-/** The size of an exchange for which a bandwidth limit is converted to latency. */
-const EXCHANGE_BYTES = 4096;
 
-const placeOf = ({ id, host }: Peer): Place => ({ role: id, host });
+/** Of two equally bad problems of a link, the earlier one here is reported. */
+const PHRASES: Readonly<Record<NetworkFault['type'], string>> = {
+  cut: 'cannot reach {}',
+  refuse: 'cannot open connections to {}',
+  unresolved: 'cannot resolve the host of {}',
+  halfOpen: 'may have half-open connections to {}',
+  loss: 'may lose packets to {}',
+  delay: 'can reach {} only slowly',
+  bandwidth: 'can reach {} only slowly',
+};
 
 /** The problem that is caused by the faults for which `applies` holds. */
 function byFaults(
@@ -50,7 +59,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
       `${id} is stopped by SIGSTOP.`,
       act('Resume what is paused.', `resume ${id}`),
     );
-  const isCutOff = linkState(cluster.faults, placeOf(role), placeOf(CLIENTS)).cut;
+  const isCutOff = reachOf(cluster.faults, CLIENTS, role) === 'no';
   if (state === 'dead' || state === 'stopped') {
     const needsHost = state === 'dead' && (role.powerless === true || isCutOff);
     const remedy = needsHost ? act('Bring the host back.', 'heal') : act('Start what is down.', `start ${id}`);
@@ -83,76 +92,35 @@ export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState)
   return byFaults(cluster, applies, role, 'failed', `{} is held in the state ${state}`);
 }
 
-interface LinkUse {
-  /** Latency is compared with this. By default the caller waits indefinitely. */
-  readonly timeoutMs?: number | undefined;
-  /** The caller opens a new connection. Otherwise it may have one that is older than the fault. */
-  readonly isNew?: boolean;
-  /** The caller resolves the name for every connection, and not just at its start. */
-  readonly looksUp?: boolean;
-  /** By default, the first port of `to`. */
-  readonly ports?: readonly number[];
-}
-
+/** By default, the caller needs the first port of `to`. */
 export function linkProblem(
   cluster: Cluster,
   from: Peer,
   to: Peer & { readonly port: number },
-  { timeoutMs = Infinity, isNew = false, looksUp = false, ports = [to.port] }: LinkUse = {},
+  use: LinkUse = {},
 ): Problem | undefined {
   if (cluster.faults.length === 0) return undefined;
-  const [a, b] = [placeOf(from), placeOf(to)];
-  const neighbours = placesOn(cluster, to);
-  const predates = ({ uptimeMs = Infinity }: Peer, { sinceMs }: FaultInForce): boolean =>
-    cluster.nowMs - uptimeMs < sinceMs;
-  const both = (faults: readonly FaultInForce[]): readonly ReturnType<typeof linkState>[] => [
-    linkState(faults, a, b),
-    linkState(faults, b, a),
-  ];
-  const roundTripMs = (faults: readonly FaultInForce[]): number =>
-    both(faults).reduce(
-      (sum, { delayMs, jitterMs, bytesPerSecond = Infinity }) =>
-        sum + delayMs + jitterMs + (1000 * EXCHANGE_BYTES) / bytesPerSecond,
-      0,
-    );
-  const lossOf = (faults: readonly FaultInForce[]): number => Math.max(...both(faults).map(({ loss }) => loss));
-  const by = (level: Level, phrase: string, applies: (one: readonly [FaultInForce]) => boolean): Problem | undefined =>
-    byFaults(cluster, applies, to, level, `${from.id} ${phrase}`);
-  const refuses = (one: readonly FaultInForce[]): boolean => ports.some((port) => isRefused(one, a, b, port));
-  const mayBeConnected = ([fault]: readonly [FaultInForce]): boolean =>
-    !isNew && predates(from, fault) && predates(to, fault);
-  return worstOf(
-    by('failed', 'cannot reach {}', (one) => both(one).some(({ cut }) => cut)),
-    by('failed', 'cannot open connections to {}', (one) => refuses(one) && !mayBeConnected(one)),
-    by('unknown', 'cannot open connections to {}', refuses),
-    by('failed', 'cannot resolve the host of {}', (one) => !predates(from, one[0]) && isUnresolved(one, a, neighbours)),
-    by(
-      isNew ? 'failed' : 'unknown',
-      'cannot resolve the host of {}',
-      (one) => looksUp && isUnresolved(one, a, neighbours),
-    ),
-    by(
-      'unknown',
-      'may have half-open connections to {}',
-      (one) => mayBeConnected(one) && silencing(one, a, b).length > 0,
-    ),
-    by(
-      lossOf(cluster.faults) > TOLERATED_LOSS ? 'unknown' : 'degraded',
-      'may lose packets to {}',
-      (one) => lossOf(one) > 0,
-    ),
-    by(latencyLevel(roundTripMs(cluster.faults), timeoutMs), 'can reach {} only slowly', (one) => roundTripMs(one) > 0),
-  );
+  const defaults = { nowMs: cluster.nowMs, ports: [to.port], neighbours: rolesBeside(cluster, to) };
+  const obstacles = obstaclesOn(cluster.faults, from, to, { ...defaults, ...use });
+  const problems = Object.values(PHRASES).flatMap((phrase) => {
+    const alike = obstacles.filter(({ cause }) => PHRASES[cause.fault.type as NetworkFault['type']] === phrase);
+    return alike.map(({ level }) => {
+      const causes = alike.filter((each) => each.level === level).map(({ cause }) => cause);
+      return byFaults(cluster, ([fault]) => causes.includes(fault), to, level, `${from.id} ${phrase}`);
+    });
+  });
+  return worstOf(...problems);
 }
 
 /** Whether a lookup of the host of `to` fails now. */
 export function nameProblem(cluster: Cluster, from: Peer, to: Peer): Problem | undefined {
-  const applies = (one: readonly FaultInForce[]): boolean => isUnresolved(one, placeOf(from), placesOn(cluster, to));
-  return byFaults(cluster, applies, to, 'failed', `${from.id} cannot resolve the host of {}`);
+  const use = { isNew: true, looksUp: true, neighbours: rolesBeside(cluster, to) };
+  const applies = (one: readonly [FaultInForce]): boolean =>
+    one[0].fault.type === 'unresolved' && reachOf(one, from, to, use) === 'no';
+  return byFaults(cluster, applies, to, 'failed', `${from.id} ${PHRASES.unresolved}`);
 }
 
-const placesOn = ({ roles }: Cluster, { host }: Peer): readonly Place[] =>
-  roles.filter((role) => role.host === host).map(placeOf);
+const rolesBeside = ({ roles }: Cluster, { host }: Peer): readonly Peer[] => roles.filter((role) => role.host === host);
 
 export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number): Problem | undefined {
   const stateUnder = (faults: readonly FaultInForce[]): ReturnType<typeof diskState> =>
@@ -177,6 +145,3 @@ export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number
     ),
   );
 }
-
-const latencyLevel = (latencyMs: number, timeoutMs: number): Level =>
-  latencyMs * TRIPS_PER_TIMEOUT > timeoutMs ? 'unknown' : 'degraded';

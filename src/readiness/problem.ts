@@ -1,9 +1,7 @@
 /** The values that the readiness rules exchange. */
+import type { Level } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { FindingId, Remedy } from './readiness.js';
-
-/** `degraded`: it works, with a delay. `unknown`: the evidence does not show whether it works. */
-export type Level = 'degraded' | 'unknown' | 'failed';
 
 /** A Problem is an observed defect of one process, link or disk. */
 export interface Problem {

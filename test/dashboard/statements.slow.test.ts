@@ -121,6 +121,36 @@ test.each([
   }),
 );
 
+const ENSEMBLE = { from: ['zk1', 'zk2', 'zk3'], to: ['zk1', 'zk2', 'zk3'] };
+
+test.each([
+  ['packet loss', { type: 'loss', chance: 0.8 }],
+  ['latency', { type: 'delay', delayMs: 30_000 }],
+  ['a bandwidth limit', { type: 'bandwidth', bytesPerSecond: 1 }],
+])('no failover is running while %s keeps ZooKeeper from a quorum', (_, fault) =>
+  onScreen(async ({ arena, after }) => {
+    await arena.inflict({ ...fault, ...ENSEMBLE });
+    const screens = [];
+    while (screens.length < 24) screens.push(await after(5000, { size: { width: 200, height: 40 } }));
+    const withoutQuorum = screens.filter((text) => text.includes('No ZKFC can take the lock'));
+    expect(withoutQuorum.length).toBeGreaterThan(12);
+    for (const text of withoutQuorum) expect(text).not.toMatch(RUNNING_FAILOVER);
+  }),
+);
+
+test('a failover runs if ZooKeeper keeps its leader in spite of packet loss', () =>
+  onScreen(async ({ arena, act, after }) => {
+    await arena.inflict({ type: 'loss', chance: 0.1, ...ENSEMBLE });
+    await act('pause', 'nn1');
+    expect(await after(5000)).toContain('Failing over nn1');
+  }));
+
+test('the header and the verdict agree about an active whose replies are lost', () =>
+  onScreen(async ({ arena, after }) => {
+    await arena.inflict({ type: 'loss', chance: 0.99, from: ['nn1'], to: ['*'] });
+    expect(await after(6000)).toMatch(/nn1 NOT ANSWERING[\s\S]*nn1 is not responding/);
+  }));
+
 test('the older of two actives serves stale reads', () =>
   onScreen(async ({ arena, act, after, hdfs }) => {
     await arena.inflict({ type: 'refuse', from: ['zkfc2'], to: ['nn1'] });

@@ -7,6 +7,7 @@ import { progressOf } from '../../account/progress.js';
 import type { Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
+import { reachOf } from '../../base/reachability.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
@@ -16,7 +17,6 @@ import { addToFeed, NO_FEED, type Feed } from './feed.js';
 import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
 import { addLoad, noLoad, type Load, type Tally } from './load.js';
 import { noteEvent } from './notes.js';
-import { reaches } from './reach.js';
 import { isStopped, type Moment } from './service.js';
 import { applyEntry, roleIn, withLastStates, withRoles } from './status.js';
 
@@ -171,7 +171,8 @@ function withWrites(history: History, operation: OperationFact | undefined, tall
   if (!history.isRecording || nameNode?.txid === undefined) return { ...history, services };
   const txid = String(BigInt(nameNode.txid) + BigInt(tally.count));
   const estimated = withRoles(status, (role) => {
-    if (role === nameNode || (role.kind === 'journalnode' && reaches(nameNode, role, status.faults))) return { txid };
+    const isJournal = role.kind === 'journalnode' && role.state === 'running';
+    if (role === nameNode || (isJournal && reachOf(status.faults, nameNode, role) !== 'no')) return { txid };
     // How far a standby has read is not recorded.
     return role.kind === 'namenode' && role.txid !== undefined ? { txid: undefined } : undefined;
   });

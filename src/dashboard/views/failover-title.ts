@@ -25,7 +25,7 @@ function flow(parts: readonly (Span | false)[], width: number): readonly Line[] 
 export function runningTitle(
   scene: Scene,
   service: Service,
-  { takeover, isUnderWay }: Progress,
+  { takeover, isUnderWay, mayResume }: Progress,
   width: number,
   isStuck = false,
 ): readonly Line[] {
@@ -33,8 +33,9 @@ export function runningTitle(
   const { from, to, beganMs, cause } = takeover;
   const waitedMs = waitingMs(service, beganMs, nowMs);
   const clients = waitedMs !== undefined && span(`clients waiting ${durationText(waitedMs, isUnderWay ? 1 : 0)}`);
+  const idle = mayResume ? span('No failover can proceed now', 'strong') : NO_FAILOVER;
   // Nothing follows from what logs do not mention.
-  const stalled = scene.replay?.incident === undefined ? NO_FAILOVER : span('The logs show no takeover', 'strong');
+  const stalled = scene.replay?.incident === undefined ? idle : span('The logs show no takeover', 'strong');
   if (!isUnderWay) return flow([stalled, span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), clients], width);
   const candidate = roleIn(history.status, to)?.state === 'running' ? to : '?';
   const title =
