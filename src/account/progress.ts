@@ -1,19 +1,11 @@
 /** The present moment of an account: the failover that is running, and what the nameservice is waiting for. */
 import { awaitedText } from '../base/event-text.js';
+import type { Reach } from '../base/reachability.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { demotingHold, threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import {
-  canWrite,
-  certainlyReaches,
-  heartbeatBlocker,
-  inForce,
-  isHalted,
-  lockSilentSince,
-  quorumOf,
-  reaches,
-} from './reach.js';
+import { canWrite, heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf, reaches } from './reach.js';
 import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
@@ -43,30 +35,29 @@ export function progressOf(account: Account): Progress | undefined {
   if (takeover === undefined) return undefined;
   const next = PHASES.find((each) => !isPast(takeover, each)) ?? 'serve';
   const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
-  const isPossible = canProceed(account, takeover, reaches);
+  const isPossible = canProceed(account, takeover, 'maybe');
   // Unreliable links count only while the ensemble has a leader, which shows that they work.
-  const mayResume =
-    isPossible && account.leaderlessMs !== undefined && !canProceed(account, takeover, certainlyReaches);
+  const mayResume = isPossible && account.leaderlessMs !== undefined && !canProceed(account, takeover, 'yes');
   return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: isPossible && !mayResume, mayResume };
 }
 
 /** A server that cannot log a transaction does not help to move the lock. */
-function hasQuorum(account: Account, isLinked = reaches): boolean {
+function hasQuorum(account: Account, least: Reach = 'maybe'): boolean {
   const disturbances = inForce(account);
   const servers = votersOf(account);
   const writers = servers.filter((server) => canWrite(disturbances, server));
   const canLead = (server: Member): boolean =>
     writers.includes(server) &&
-    2 * writers.filter((peer) => isLinked(disturbances, server, peer)).length > servers.length;
+    2 * writers.filter((peer) => reaches(disturbances, server, peer, least)).length > servers.length;
   return servers.length === 0 || quorumOf(account).some(canLead);
 }
 
-function canProceed(account: Account, takeover: Takeover, isLinked: typeof reaches): boolean {
+function canProceed(account: Account, takeover: Takeover, least: Reach): boolean {
   const disturbances = inForce(account);
   if (takeover.to !== undefined && blockingTimer(account) !== undefined) return true;
   if (!account.isAutomatic) return takeover.to !== undefined && !isHalted(disturbances, takeover.to);
   return (
-    hasQuorum(account, isLinked) &&
+    hasQuorum(account, least) &&
     membersOf(account, 'namenode')
       .filter((nameNode) => demotingHold(account, nameNode) === undefined)
       .filter((nameNode) => reaches(disturbances, memberOf(account, nameNode.zkfc) ?? nameNode, nameNode))

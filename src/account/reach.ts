@@ -1,7 +1,7 @@
 /** Which roles can still talk to each other under a set of disturbances. */
 import { diskState } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
-import { obstaclesOn, placeOf, reachOf, SHORT_TIMEOUT_MS, type LinkUse } from '../base/reachability.js';
+import { obstaclesOn, placeOf, reachOf, SHORT_TIMEOUT_MS, type LinkUse, type Reach } from '../base/reachability.js';
 import { memberOf, membersOf, votersOf, type Account, type Disturbance, type Member } from './state.js';
 
 const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
@@ -17,12 +17,10 @@ export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
 export const isHalted = (disturbances: readonly Disturbance[], id: string | undefined): boolean =>
   disturbances.some(({ kind, role }) => role === id && (kind === 'down' || kind === 'paused'));
 
-/** False only if `a` certainly cannot reach `b`. */
-export const reaches = (disturbances: readonly Disturbance[], a: Member, b: Member): boolean =>
-  !isHalted(disturbances, b.id) && reachOf(faultsOf(disturbances), a, b, useOf(b)) !== 'no';
-
-export const certainlyReaches = (disturbances: readonly Disturbance[], a: Member, b: Member): boolean =>
-  !isHalted(disturbances, b.id) && reachOf(faultsOf(disturbances), a, b, useOf(b)) === 'yes';
+/** `least` is the weakest answer of the model that counts. */
+export function reaches(disturbances: readonly Disturbance[], a: Member, b: Member, least: Reach = 'maybe'): boolean {
+  return !isHalted(disturbances, b.id) && ['yes', least].includes(reachOf(faultsOf(disturbances), a, b, useOf(b)));
+}
 
 export function canWrite(disturbances: readonly Disturbance[], member: Member): boolean {
   const disk = diskState(faultsOf(disturbances), placeOf(member));

@@ -30,6 +30,9 @@ export interface LinkUse {
 /** `degraded`: it works, with a delay. `unknown`: the evidence does not show whether it works. */
 export type Level = 'degraded' | 'unknown' | 'failed';
 
+/** `maybe` depends on chance, on timing, or on whether a connection is older than a fault. */
+export type Reach = 'yes' | 'maybe' | 'no';
+
 /** An Obstacle is the effect of one fault on a link. */
 export interface Obstacle {
   readonly cause: FaultInForce;
@@ -58,8 +61,7 @@ export function obstaclesOn(faults: Faults, from: Peer, to: Peer, use: LinkUse =
   });
 }
 
-/** `maybe` depends on chance, on timing, or on whether a connection is older than a fault. */
-export function reachOf(faults: Faults, from: Peer, to: Peer, use?: LinkUse): 'yes' | 'maybe' | 'no' {
+export function reachOf(faults: Faults, from: Peer, to: Peer, use?: LinkUse): Reach {
   const levels = obstaclesOn(faults, from, to, use).map(({ level }) => level);
   return levels.includes('failed') ? 'no' : levels.includes('unknown') ? 'maybe' : 'yes';
 }

@@ -1,16 +1,9 @@
 /** The problems of a process, a link or a disk, from process states and injected faults. */
-import { diskState, holdsOn } from '../base/fault-policy.js';
+import { diskState, holdsOn, isUnresolved } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
 import type { FaultInForce, HeldState, NetworkFault } from '../base/fault.js';
-import {
-  latencyLevel,
-  obstaclesOn,
-  placeOf,
-  reachOf,
-  type Level,
-  type LinkUse,
-  type Peer,
-} from '../base/reachability.js';
+import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachability.js';
+import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { act, problemOf, readLog, waitFor, worstOf, type Problem } from './problem.js';
@@ -114,9 +107,8 @@ export function linkProblem(
 
 /** Whether a lookup of the host of `to` fails now. */
 export function nameProblem(cluster: Cluster, from: Peer, to: Peer): Problem | undefined {
-  const use = { isNew: true, looksUp: true, neighbours: rolesBeside(cluster, to) };
-  const applies = (one: readonly [FaultInForce]): boolean =>
-    one[0].fault.type === 'unresolved' && reachOf(one, from, to, use) === 'no';
+  const places = rolesBeside(cluster, to).map(placeOf);
+  const applies = (one: readonly FaultInForce[]): boolean => isUnresolved(one, placeOf(from), places);
   return byFaults(cluster, applies, to, 'failed', `${from.id} ${PHRASES.unresolved}`);
 }
 
