@@ -20,6 +20,10 @@ export function nearestWord(
   return best;
 }
 
+/** For configuration keys and ids, which resemble each other: at most two changes, and one in a short word. */
+export const nearestSpelling = (word: string, allowed: readonly string[]): string | undefined =>
+  nearestWord(word, allowed, word.length < 6 ? 1 : 2);
+
 /** Letters to add, drop, change or swap with their neighbour; `limit` is as good as more. */
 function editDistance(a: string, b: string, limit: number): number {
   // Configuration keys share long prefixes, which cost nothing.

@@ -5,6 +5,7 @@ import { checkOptionLimit } from '../base/limits.js';
 import { runOnThreads } from '../campaign/sim-thread.js';
 import { draftPlan, type Drafted, type KeyOverrides } from '../cluster/plan/draft.js';
 import { unknownClasses } from '../config/hadoop/class-names.js';
+import { suffixesOf } from '../config/hadoop/names.js';
 import { withoutHa } from '../config/hadoop/without-ha.js';
 import type { Profile } from '../config/profile.js';
 import type { FailureName } from './failure-name.js';
@@ -57,11 +58,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
   const { source, profile, runs, seed, namespaceSize = 0, editRate = 0 } = options;
   const subject = await readSubject(source, options.hadoop);
   const { version: hadoop, defaults } = subject.release;
-  const suffixes = subject.services.flatMap(({ id, nameNodeIds }) => [
-    ...nameNodeIds.map((nameNode) => `${id}.${nameNode}`),
-    id,
-  ]);
-  const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixes);
+  const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixesOf(subject.conf));
   const total = runs * options.failures.length * (variation?.values.length ?? 1);
   checkOptionLimit('runs', total, `--runs ${runs} for every failure and value makes ${total} runs`);
   const tooLarge = subject.refused.find((error) => hasCode(error, 'TOO_LARGE'));

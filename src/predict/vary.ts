@@ -4,9 +4,8 @@ import { checkOptionLimit, LIMITS } from '../base/limits.js';
 import type { KeyOverrides } from '../cluster/plan/draft.js';
 import { currentName } from '../config/hadoop/deprecated.js';
 import { findHadoopKey } from '../config/hadoop/keys.js';
-import { isHadoopKey } from '../config/hadoop/names.js';
+import { judgeKey } from '../config/hadoop/misspelt.js';
 import { findFileKey, meantFileKey } from '../config/zookeeper/keys.js';
-import { isZooKey, nearestHadoopKey, withoutSuffix } from './spelling.js';
 
 export interface Variation {
   readonly key: string;
@@ -46,22 +45,21 @@ function steps(text: string, range: RegExpExecArray): readonly string[] {
 }
 
 function ownerOf(text: string, key: string, suffixes: readonly string[]): Variation['of'] {
-  const bare = withoutSuffix(key);
-  const suffixed = bare !== undefined && suffixes.includes(bare.suffix);
-  if (isZooKey(key)) {
-    const { state, note } = findFileKey(key)!;
+  const zooKey = findFileKey(key);
+  if (zooKey !== undefined) {
+    const { state, note } = zooKey;
     if (state !== 'works') throw usage(text, `${key} has no effect in a lab: ${note}`, 'see src/KEYS.md');
     return 'zoo';
   }
-  if (!isHadoopKey(key) && !suffixed) {
-    const meant = nearestHadoopKey(key, suffixes) ?? meantFileKey(key);
+  const { verdict, name, meant = meantFileKey(key) } = judgeKey(key, suffixes);
+  if (verdict !== 'known') {
     throw usage(
       text,
       `unknown key ${key}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
       meant === undefined ? 'src/KEYS.md lists them' : `write ${meant}=...`,
     );
   }
-  const found = findHadoopKey(currentName(suffixed ? bare.base : key));
+  const found = findHadoopKey(currentName(name.replace(/^ipc\.\d+\./, 'ipc.[port_number].')));
   if (found !== undefined && found.state !== 'works')
     throw usage(text, `${key} has no effect in a lab: ${found.note}`, 'see src/KEYS.md');
   return 'hadoop';

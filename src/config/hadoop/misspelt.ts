@@ -1,33 +1,53 @@
-/**
- * Keys that somebody set and Hadoop has never heard of, though it has one that differs by a slip of the pen: nobody
- * else would tell, and the default would hold.
- */
-import { nearestWord } from '../../base/nearest.js';
+/** Decides whether a key is a misspelling of one of Hadoop's. Hadoop would ignore it and use the default. */
+import { nearestSpelling, nearestWord } from '../../base/nearest.js';
 import { currentName } from './deprecated.js';
+import { THE_LAB } from './for-lab.js';
 import type { LoadedConfiguration } from './load.js';
-import { HADOOP_NAMES, isHadoopKey } from './names.js';
+import { ID_KEYS, isHadoopKey, namesLike, splitKey, splitsOf, suffixesOf, type SplitKey } from './names.js';
+import { suffixed } from './nameservice.js';
 
-/** Of other file systems there are more than Hadoop knows. */
-const MEANT = [...HADOOP_NAMES].filter((key) =>
-  /^(dfs|ha|fs\.(trash|checkpoint)|hadoop\.tmp)\.|^fs\.defaultFS$/.test(key),
-);
+export interface JudgedKey extends SplitKey {
+  /** `ignored-id`: the name takes no id. `unknown-id`: it takes one, but the suffix is not among the ids. */
+  readonly verdict: 'known' | 'ignored-id' | 'unknown-id' | 'misspelt' | 'unknown';
+  /** The whole key that was probably intended. */
+  readonly meant?: string | undefined;
+}
 
-/** What to say of each. */
+/** `ids` are the suffixes that the cluster defines, if they are known. */
+export function judgeKey(key: string, ids: readonly string[] = []): JudgedKey {
+  const split = splitKey(key, ids);
+  if (isHadoopKey(split.name))
+    return { ...split, verdict: ids.includes(split.suffix) && !ID_KEYS.includes(split.name) ? 'ignored-id' : 'known' };
+  const owner = splitsOf(key).find(({ name }) => ID_KEYS.includes(name));
+  // Some keys extend one that takes an id, such as dfs.namenode.name.dir.restore.
+  const names = namesLike(key).filter((name) => owner === undefined || name.startsWith(`${owner.name}.`));
+  const near = isHadoopKey(`${split.name}.ms`) ? `${split.name}.ms` : nearestSpelling(split.name, names);
+  if (near !== undefined) return { ...split, verdict: 'misspelt', meant: suffixed(currentName(near), split.suffix) };
+  if (owner !== undefined) {
+    const id = nearestSpelling(owner.suffix, ids);
+    return { ...owner, verdict: 'unknown-id', meant: id && `${owner.name}.${id}` };
+  }
+  // Without a known id as evidence, two changes are too many: ha.zookeeper.ssl.* is not ha.zookeeper.acl.
+  for (const each of splitsOf(key)) {
+    const name = nearestWord(each.name, ID_KEYS, 1);
+    if (name !== undefined) return { ...each, verdict: 'misspelt', meant: `${name}.${each.suffix}` };
+  }
+  return { ...split, verdict: 'unknown' };
+}
+
+/** Judges every key that the configuration sets. */
+export function judgeKeys(conf: LoadedConfiguration): readonly (JudgedKey & { readonly key: string })[] {
+  const ids = suffixesOf(conf);
+  return [...conf.settings().keys()].map((key) => ({ key, ...judgeKey(key, ids) }));
+}
+
+/** A warning for each misspelt key of the configuration. */
 export function misspelt(conf: LoadedConfiguration): readonly string[] {
-  const keys = [...conf.settings().keys()].filter((key) => /^(dfs|ha|fs|hadoop\.tmp)\b/.test(key));
-  const ids = new Set(
-    keys.filter((key) => /^dfs\.(nameservices$|ha\.namenodes\.)/.test(key)).flatMap((key) => conf.getList(key)),
-  );
-  // An id may contain dots itself; its first part is enough to find where the suffix begins.
-  const firstParts = new Set([...ids].map((id) => id.split('.')[0]));
-  return keys.flatMap((key) => {
-    const parts = key.split('.');
-    const suffixAt = parts.findIndex((part, index) => index > 0 && firstParts.has(part));
-    const base = suffixAt < 0 ? key : parts.slice(0, suffixAt).join('.');
-    if (isHadoopKey(base) || isHadoopKey(key)) return [];
-    const meant = nearestWord(base, MEANT, 2);
+  const settings = conf.settings();
+  return judgeKeys(conf).flatMap(({ key, verdict, meant }) => {
     if (meant === undefined) return [];
-    const right = `${currentName(meant)}${key.slice(base.length)}`;
-    return [`${conf.sourceOf(key)}: ${key}: unknown Hadoop key; did you mean ${right}?`];
+    // The id may also be that of a NameNode that was removed, or of a nameservice that the lab leaves out.
+    if (verdict === 'unknown-id' && (settings.has(meant) || conf.sourceOf('dfs.nameservices') === THE_LAB)) return [];
+    return [`${conf.sourceOf(key)}: ${key}: unknown Hadoop key; did you mean ${meant}?`];
   });
 }

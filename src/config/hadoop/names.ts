@@ -1,10 +1,43 @@
 /** The names of Hadoop's configuration keys, whether or not a lab uses them. */
+import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { DEPRECATED_KEYS } from './deprecated.js';
 import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 import { RELEASE_DEFAULTS } from './gen/release-defaults.js';
 import { findHadoopKey, HADOOP_KEYS } from './keys.js';
+
+/**
+ * The keys that a nameservice or NameNode can have to itself, by a suffix: NameNode.NAMENODE_SPECIFIC_KEYS and
+ * NAMESERVICE_SPECIFIC_KEYS, ZKFailoverController.ZKFC_CONF_KEYS, and those that append the id themselves.
+ */
+export const ID_KEYS: readonly string[] = `dfs.client.failover.proxy.provider dfs.client.failover.random.order
+  dfs.client.failover.resolve-needed dfs.client.failover.resolver.impl dfs.client.failover.resolver.useFQDN
+  dfs.ha.automatic-failover.enabled dfs.ha.fencing.methods dfs.ha.namenode.id dfs.ha.namenodes dfs.ha.zkfc.port
+  dfs.journalnode.edits.dir dfs.namenode.edits.dir dfs.namenode.name.dir dfs.namenode.shared.edits.dir
+  dfs.namenode.checkpoint.dir dfs.namenode.checkpoint.edits.dir
+  dfs.namenode.rpc-address dfs.namenode.rpc-bind-host dfs.namenode.servicerpc-address dfs.namenode.servicerpc-bind-host
+  dfs.namenode.http-address dfs.namenode.http-bind-host dfs.namenode.https-address dfs.namenode.https-bind-host
+  dfs.namenode.lifeline.rpc-address dfs.namenode.lifeline.rpc-bind-host
+  dfs.namenode.backup.address dfs.namenode.backup.dnrpc-address dfs.namenode.backup.http-address
+  dfs.namenode.secondary.http-address dfs.namenode.secondary.https-address dfs.secondary.namenode.keytab.file
+  dfs.namenode.keytab.file dfs.namenode.kerberos.principal dfs.namenode.kerberos.internal.spnego.principal
+  ha.zookeeper.acl ha.zookeeper.auth ha.zookeeper.parent-znode ha.zookeeper.quorum
+  ha.zookeeper.session-timeout.ms`.split(/\s+/);
+
+const STORAGE_TYPE_KEYS = ['dfs.datanode.du.reserved', 'dfs.datanode.du.reserved.pct'].flatMap((name) =>
+  ['disk', 'ssd', 'archive', 'ram_disk', 'nvdimm', 'provided'].map((type) => `${name}.${type}`),
+);
+
+/** Keys that contain a port, a user or a URI scheme. */
+const TEMPLATES = [
+  ...Object.keys(CORE_DEFAULTS).filter((key) => key.includes('[port_number]')),
+  ...['hosts', 'groups', 'users'].map((list) => `hadoop.proxyuser.[user].${list}`),
+  'fs.[scheme].impl',
+  'fs.[scheme].impl.disable.cache',
+  'fs.AbstractFileSystem.[scheme].impl',
+  'dfs.namenode.edits.journal-plugin.[scheme]',
+];
 
 /** The keys of Hadoop 3.3.6, without patterns. */
 export const HADOOP_NAMES: ReadonlySet<string> = new Set(
@@ -14,21 +47,58 @@ export const HADOOP_NAMES: ReadonlySet<string> = new Set(
     ...Object.keys(CODE_DEFAULTS),
     ...DEPRECATED_KEYS.keys(),
     ...HADOOP_KEYS.map(({ key }) => key),
-    'dfs.client.failover.proxy.provider',
+    ...ID_KEYS,
     'dfs.cluster.administrators',
-    'dfs.permissions.superusergroup',
     'hadoop.security.group.mapping.ldap.search.attr.memberof',
     'hadoop.security.group.mapping.ldap.url',
   ].filter((key) => !/[*[]/.test(key)),
 );
 
-/** A file system can be registered under any scheme. */
-const FILE_SYSTEM = /^fs\.(AbstractFileSystem\.)?[\w-]+\.impl$/;
+const LATER_NAMES = Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs }));
+
+/** The templates, filled in with the parts that `key` has in the same positions. */
+function templatesFor(key: string): readonly string[] {
+  const parts = key.split('.');
+  const fill = (part: string, index: number): string =>
+    part.startsWith('[') && (part !== '[port_number]' || Number(parts[index]) > 0) ? (parts[index] ?? part) : part;
+  return TEMPLATES.map((template) => template.split('.').map(fill).join('.'));
+}
 
 /** Whether any supported release has the key. */
-export function isHadoopKey(key: string): boolean {
-  const isLater = Object.values(RELEASE_DEFAULTS).some(
-    ({ core, hdfs }) => Object.hasOwn(core, key) || Object.hasOwn(hdfs, key),
-  );
-  return isLater || FILE_SYSTEM.test(key) || HADOOP_NAMES.has(key) || findHadoopKey(key) !== undefined;
+export const isHadoopKey = (key: string): boolean =>
+  HADOOP_NAMES.has(key) || LATER_NAMES.includes(key) || templatesFor(key).includes(key) || !!findHadoopKey(key);
+
+/** The keys for which `key` may be mistaken. Other file systems copy the keys of those that Hadoop includes. */
+export function namesLike(key: string): readonly string[] {
+  const isOfOtherScheme = (name: string): boolean => {
+    const [, scheme] = /^fs\.(\w+)\./.exec(name) ?? [];
+    return !!scheme && HADOOP_NAMES.has(`fs.AbstractFileSystem.${scheme}.impl`) && !key.includes(`.${scheme}.`);
+  };
+  const names = [...HADOOP_NAMES, ...LATER_NAMES, ...STORAGE_TYPE_KEYS, ...templatesFor(key)];
+  return names.filter((name) => !isOfOtherScheme(name));
+}
+
+export interface SplitKey {
+  readonly name: string;
+  /** Empty if there is none. */
+  readonly suffix: string;
+}
+
+/** Every way to split the key at a dot, shortest name first. */
+export const splitsOf = (key: string): readonly SplitKey[] =>
+  [...key.matchAll(/\./g)].map(({ index }) => ({ name: key.slice(0, index), suffix: key.slice(index + 1) }));
+
+/** Separates a key from its storage type, or from one of `ids`. */
+export function splitKey(key: string, ids: readonly string[]): SplitKey {
+  const splits = isHadoopKey(key) ? [] : splitsOf(key);
+  const found = STORAGE_TYPE_KEYS.includes(key) ? splits.at(-1) : splits.find(({ suffix }) => ids.includes(suffix));
+  return found ?? { name: key, suffix: '' };
+}
+
+/** The suffixes that select one of these nameservices or its NameNodes. */
+export function suffixesOf(conf: Configuration, nameservices = conf.getList('dfs.nameservices')): readonly string[] {
+  return nameservices.flatMap((id) => {
+    const nameNodes = conf.getList(`dfs.ha.namenodes.${id}`);
+    return [...nameNodes.map((nameNode) => `${id}.${nameNode}`), id, ...nameNodes];
+  });
 }

@@ -3,7 +3,7 @@
  * not know becomes the system property `zookeeper.<key>`, which `-D` sets as well; some properties have another name
  * and come by `-D` alone. What a server does with a key is read in load.ts; src/KEYS.md is made of this table.
  */
-import { nearestWord } from '../../base/nearest.js';
+import { nearestSpelling } from '../../base/nearest.js';
 import { GUIDE_NAMES } from './guide-names.js';
 import { NO_MEANING_KEYS } from './keys-no-meaning.js';
 import { REFUSED_KEYS } from './keys-refused.js';
@@ -59,13 +59,20 @@ export function findProperty(name: string): ZooKeeperKey | undefined {
 
 /** The key of zoo.cfg that an unknown one was meant to be: at most two letters away, and one in a short word. */
 export function meantFileKey(key: string): string | undefined {
-  return GUIDE_NAMES.get(key) ?? nearestWord(key, fileKeys, key.length < 6 ? 1 : 2);
+  return GUIDE_NAMES.get(key) ?? nearestSpelling(key, fileKeys);
 }
 
 /** The same of a system property that begins with `zookeeper.`, by what follows that. */
 export function meantProperty(key: string): string | undefined {
   const meant = meantFileKey(key);
   return meant !== undefined && findProperty(`zookeeper.${meant}`) !== undefined ? `zookeeper.${meant}` : undefined;
+}
+
+/** How to set a system property whose name is written in zoo.cfg, where it has no effect. */
+export function misplacedPropertyRemedy(key: string): string | undefined {
+  const where = findProperty(key)?.where;
+  if (where === 'both') return `write ${key.slice('zookeeper.'.length)}, without "zookeeper."`;
+  return where && `set the system property, SERVER_JVMFLAGS=-D${key}=... in zookeeper-env.sh`;
 }
 
 /** What to say of an unknown key. */

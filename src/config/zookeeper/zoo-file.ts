@@ -9,7 +9,7 @@ import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
 import { invisibleIn, isHiddenComment, visibleKey } from './invisible.js';
-import { askWhetherMeant, findFileKey, findProperty, meantFileKey } from './keys.js';
+import { askWhetherMeant, findFileKey, meantFileKey, misplacedPropertyRemedy } from './keys.js';
 import { bad, badFile, boolean, hasComment, integer, long, placeOf, portNumber } from './values.js';
 
 /** Lines that override those of the file. */
@@ -142,11 +142,8 @@ function checkKey(property: JavaProperty, warnings: string[]): void {
 }
 
 function whatUnknownMeans(key: string): string {
-  const plain = findProperty(key);
-  if (plain !== undefined && plain.where === 'property')
-    return `has no effect in zoo.cfg: set the system property, SERVER_JVMFLAGS=-D${key}=...`;
-  if (key.startsWith('zookeeper.') && findProperty(key) !== undefined)
-    return `has no effect in zoo.cfg: write ${key.slice('zookeeper.'.length)}, without "zookeeper."`;
+  const remedy = misplacedPropertyRemedy(key);
+  if (remedy !== undefined) return `has no effect in zoo.cfg: ${remedy}`;
   return `unknown ZooKeeper key${askWhetherMeant(meantFileKey(key))}`;
 }
 

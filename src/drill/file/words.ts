@@ -1,7 +1,7 @@
 /** The small words of a drill file: times, sizes, chances, texts to look for, targets, configuration keys. */
 import { HADOOP_KEYS } from '../../config/hadoop/keys.js';
-import { isHadoopKey } from '../../config/hadoop/names.js';
-import { findFileKey, ZOOKEEPER_KEYS } from '../../config/zookeeper/keys.js';
+import { judgeKey } from '../../config/hadoop/misspelt.js';
+import { findFileKey, meantFileKey, ZOOKEEPER_KEYS } from '../../config/zookeeper/keys.js';
 import { nearestWord } from '../../base/nearest.js';
 import { refuse, type Place } from './reading.js';
 import { mapOf, object, oneOrMore, may, scalar, turned, type Shape } from './shape.js';
@@ -103,41 +103,33 @@ export const oneTarget = target;
 
 const value = scalar('a value', { type: ['string', 'number', 'boolean'] }, (written) => written);
 
-function checkKey(known: boolean, key: string, place: Place, node: unknown, names: readonly string[]): void {
-  if (known || place.reading.lineOf(node) === undefined) return;
-  const near = nearestWord(key, names);
-  if (near !== undefined)
-    refuse(
-      place,
-      node,
-      `unknown key ${key}; did you mean ${near}?`,
-      'Use a configuration key that Hadoop or ZooKeeper defines.',
-    );
+type Table = readonly { readonly key: string }[];
+type Settings = readonly (readonly [key: string, value: string])[];
+
+/**
+ * A mapping of configuration keys. A misspelt key is refused if it resembles one in `table`, which a lab documents.
+ * The others only get the lab's warning, because drill files of earlier releases may contain them.
+ */
+function keysOf(what: string, table: Table, meantBy: (key: string) => string | undefined): Shape<Settings> {
+  const names = table.map(({ key }) => key).filter((key) => !key.endsWith('*'));
+  const check = (key: string, place: Place, node: unknown): void => {
+    const meant = place.reading.lineOf(node) === undefined ? undefined : meantBy(key);
+    const remedy = 'Use a configuration key that Hadoop or ZooKeeper defines.';
+    if (meant && nearestWord(key, names)) refuse(place, node, `unknown key ${key}; did you mean ${meant}?`, remedy);
+  };
+  return mapOf({ what, check }, value);
 }
 
-const hadoopNames = HADOOP_KEYS.map(({ key }) => key).filter((key) => !key.endsWith('*'));
-const zooNames = ZOOKEEPER_KEYS.flatMap(({ key, where }) => (where === 'property' || key.endsWith('*') ? [] : [key]));
+const zooFileKeys = ZOOKEEPER_KEYS.filter(({ where }) => where !== 'property');
 
 /** A key that nobody knows is let through, as Hadoop and ZooKeeper do, unless it looks like one of theirs misspelt. */
 export const overrides = object('a mapping with hadoop, zoo and unset', {
   hadoop: may(
-    mapOf(
-      {
-        what: 'Hadoop configuration keys',
-        check: (key, place, node) => checkKey(isHadoopKey(key), key, place, node, hadoopNames),
-      },
-      value,
-    ),
+    keysOf('Hadoop configuration keys', HADOOP_KEYS, (key) => judgeKey(key).meant),
     'Keys of core-site.xml and hdfs-site.xml. They override the files and the profile.',
   ),
   zoo: may(
-    mapOf(
-      {
-        what: 'zoo.cfg keys',
-        check: (key, place, node) => checkKey(findFileKey(key) !== undefined, key, place, node, zooNames),
-      },
-      value,
-    ),
+    keysOf('zoo.cfg keys', zooFileKeys, (key) => (findFileKey(key) ? undefined : meantFileKey(key))),
     'Keys of zoo.cfg. They override the file and the profile.',
   ),
   unset: may(oneOrMore(text), 'Keys to remove from the Hadoop configuration files.'),

@@ -1,13 +1,13 @@
 /** Rules about who is meant: nameservices, NameNodes, the clients' way to them, keys that nobody reads. */
 import { durationText } from '../../base/duration.js';
+import { nearestSpelling } from '../../base/nearest.js';
 import { citeRunbook } from '../../base/runbooks.js';
 import type { Rule } from '../finding.js';
 import { AUTOMATIC, hadoopWhere, zooWhere } from '../subject.js';
-import { isHadoopKey } from '../../config/hadoop/names.js';
+import { judgeKeys } from '../../config/hadoop/misspelt.js';
 import { keySet, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { visibleKey } from '../../config/zookeeper/invisible.js';
-import { findProperty, meantFileKey } from '../../config/zookeeper/keys.js';
-import { isZooKey, nearest, nearestHadoopKey, suffixesOf, withoutSuffix } from '../spelling.js';
+import { askWhetherMeant, findFileKey, meantFileKey, misplacedPropertyRemedy } from '../../config/zookeeper/keys.js';
 
 const PROVIDER = 'dfs.client.failover.proxy.provider';
 const DEFAULT_FS = 'fs.defaultFS';
@@ -108,14 +108,11 @@ export const NAME_RULES: readonly Rule[] = [
         ];
       const retries = 'ipc.client.connect.max.retries.on.timeouts';
       const waitMs = (1 + conf.getInt(retries)) * conf.getTimeMs('ipc.client.connect.timeout');
-      const meant =
-        nearest(
-          host,
-          services.map(({ id }) => id),
-        ) ?? services[0]!.id;
+      const ids = services.map(({ id }) => id);
+      const meant = nearestSpelling(host, ids) ?? ids[0]!;
       return [
         {
-          title: `${DEFAULT_FS} is one host, ${authority}, not nameservice ${services.map(({ id }) => id).join(', ')}`,
+          title: `${DEFAULT_FS} is one host, ${authority}, not nameservice ${ids.join(', ')}`,
           why:
             'Clients with this address do not fail over: they get StandbyException from a standby, and retry an ' +
             `unreachable host for ${durationText(waitMs)} (${retries}).`,
@@ -211,47 +208,28 @@ export const NAME_RULES: readonly Rule[] = [
   {
     id: 'misspelt-key',
     severity: 'warning',
-    look: (subject) => {
-      const { conf } = subject;
-      const known = suffixesOf(subject);
-      return [...conf.settings().keys()].flatMap((key) => {
-        if (isHadoopKey(key) || withoutSuffix(key) !== undefined) return [];
-        const meant = nearestHadoopKey(key, known);
-        if (meant === undefined || meant === key) return [];
-        return [
-          {
-            title: `no such key: ${key}; did you mean ${meant}?`,
-            why: 'Hadoop silently ignores unknown keys, so the intended key keeps its default.',
-            where: [hadoopWhere(conf, key)],
-            remedy: `write ${meant}`,
-          },
-        ];
-      });
-    },
+    look: ({ conf }) =>
+      judgeKeys(conf)
+        .filter(({ verdict }) => verdict === 'misspelt')
+        .map(({ key, meant }) => ({
+          title: `no such key: ${key}; did you mean ${meant}?`,
+          why: 'Hadoop silently ignores unknown keys, so the intended key keeps its default.',
+          where: [hadoopWhere(conf, key)],
+          remedy: `write ${meant}`,
+        })),
   },
   {
     id: 'unknown-suffix',
     severity: 'warning',
-    look: (subject) => {
-      const { conf } = subject;
-      const known = suffixesOf(subject);
-      return [...conf.settings().keys()].flatMap((key) => {
-        const split = withoutSuffix(key);
-        if (split === undefined || isHadoopKey(key) || known.includes(split.suffix)) return [];
-        const meant = nearest(split.suffix, known);
-        return [
-          {
-            title: `${key}: no nameservice or NameNode is called ${split.suffix}`,
-            why: 'The setting is never read and has no effect.',
-            where: [hadoopWhere(conf, key), hadoopWhere(conf, 'dfs.nameservices')],
-            remedy:
-              meant === undefined
-                ? `remove it, or add ${split.suffix} to dfs.nameservices`
-                : `write ${split.base}.${meant}`,
-          },
-        ];
-      });
-    },
+    look: ({ conf }) =>
+      judgeKeys(conf)
+        .filter(({ verdict }) => verdict === 'unknown-id')
+        .map(({ key, suffix, meant }) => ({
+          title: `${key}: no nameservice or NameNode is called ${suffix}`,
+          why: 'The setting is never read and has no effect.',
+          where: [hadoopWhere(conf, key), hadoopWhere(conf, 'dfs.nameservices')],
+          remedy: meant === undefined ? `remove it, or add ${suffix} to dfs.nameservices` : `write ${meant}`,
+        })),
   },
   {
     id: 'unknown-zoo-key',
@@ -260,27 +238,15 @@ export const NAME_RULES: readonly Rule[] = [
       zoo.flatMap(({ file }) =>
         [...file.properties.values()].flatMap((line) => {
           const { key } = line;
-          if (isZooKey(key) || visibleKey(line) !== key) return [];
-          const property = findProperty(key);
-          const meant = meantFileKey(key);
-          return [
-            {
-              title:
-                property !== undefined
-                  ? `${key} has no effect in zoo.cfg`
-                  : `unknown ZooKeeper key ${key}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
-              why: 'ZooKeeper silently ignores the line and uses the default.',
-              where: [zooWhere(file, key)],
-              remedy:
-                property !== undefined
-                  ? property.where === 'both'
-                    ? `write ${key.slice('zookeeper.'.length)}, without "zookeeper."`
-                    : `set the system property: SERVER_JVMFLAGS=-D${key}=... in zookeeper-env.sh`
-                  : meant === undefined
-                    ? 'remove it'
-                    : `write ${meant}`,
-            },
-          ];
+          if (findFileKey(key) !== undefined || visibleKey(line) !== key) return [];
+          const [misplaced, meant] = [misplacedPropertyRemedy(key), meantFileKey(key)];
+          const unknown = `unknown ZooKeeper key ${key}${askWhetherMeant(meant)}`;
+          return {
+            title: misplaced === undefined ? unknown : `${key} has no effect in zoo.cfg`,
+            why: 'ZooKeeper silently ignores the line and uses the default.',
+            where: [zooWhere(file, key)],
+            remedy: misplaced ?? (meant === undefined ? 'remove it' : `write ${meant}`),
+          };
         }),
       ),
   },
@@ -323,24 +289,14 @@ export const NAME_RULES: readonly Rule[] = [
   {
     id: 'unknown-ha-key',
     severity: 'note',
-    look: (subject) => {
-      const known = suffixesOf(subject);
-      const mine = /^(ha|dfs\.ha|dfs\.qjournal|dfs\.journalnode)\./;
-      return [...subject.conf.settings().keys()]
-        .filter(
-          (key) =>
-            mine.test(key) &&
-            !isHadoopKey(key) &&
-            !known.some((suffix) => key.endsWith(`.${suffix}`) && isHadoopKey(key.slice(0, -suffix.length - 1))) &&
-            withoutSuffix(key) === undefined &&
-            nearestHadoopKey(key, known) === undefined,
-        )
-        .map((key) => ({
-          title: `Hadoop ${subject.release.version} has no key ${key}`,
+    look: ({ conf, release }) =>
+      judgeKeys(conf)
+        .filter(({ key, verdict }) => verdict === 'unknown' && /^(ha|dfs\.(ha|qjournal|journalnode))\./.test(key))
+        .map(({ key }) => ({
+          title: `Hadoop ${release.version} has no key ${key}`,
           why: 'Hadoop silently ignores it.',
-          where: [hadoopWhere(subject.conf, key)],
+          where: [hadoopWhere(conf, key)],
           remedy: 'look it up in src/KEYS.md, or remove it',
-        }));
-    },
+        })),
   },
 ];

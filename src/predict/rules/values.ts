@@ -1,9 +1,9 @@
 /** Rules about settings that do not take effect as they are written. */
-import { HADOOP_NAMES, isHadoopKey } from '../../config/hadoop/names.js';
+import { judgeKeys } from '../../config/hadoop/misspelt.js';
+import { HADOOP_NAMES } from '../../config/hadoop/names.js';
 import { keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { Rule } from '../finding.js';
 import { declares, RELEASES } from '../release.js';
-import { suffixesOf, withoutSuffix } from '../spelling.js';
 import { hadoopWhere } from '../subject.js';
 
 /** Keys that Hadoop reads without trimming them, and the effect of white space. */
@@ -33,24 +33,16 @@ export const VALUE_RULES: readonly Rule[] = [
   {
     id: 'suffix-ignored',
     severity: 'warning',
-    look: (subject) => {
-      const { conf, roles } = subject;
-      const suffixes = suffixesOf(subject);
-      return [...conf.settings().keys()].flatMap((key) => {
-        const suffix = suffixes.find((each) => key.endsWith(`.${each}`));
-        if (suffix === undefined || roles.keysRead.has(key) || withoutSuffix(key) !== undefined) return [];
-        const plain = key.slice(0, -suffix.length - 1);
-        if (!roles.keysRead.has(plain) || !isHadoopKey(plain)) return [];
-        return [
-          {
-            title: `${key} has no effect: ${plain} takes no suffix`,
-            why: 'Only some keys can be set for one nameservice or NameNode. This one is read without a suffix.',
-            where: [hadoopWhere(conf, key), hadoopWhere(conf, plain)],
-            remedy: `write ${plain}, in the files of the hosts that it is meant for`,
-          },
-        ];
-      });
-    },
+    look: ({ conf, roles }) =>
+      judgeKeys(conf)
+        .filter(({ verdict }) => verdict === 'ignored-id')
+        .filter(({ key, name }) => roles.keysRead.has(name) && !roles.keysRead.has(key))
+        .map(({ key, name }) => ({
+          title: `${key} has no effect: ${name} takes no suffix`,
+          why: 'Only some keys can be set for one nameservice or NameNode. This one is read without a suffix.',
+          where: [hadoopWhere(conf, key), hadoopWhere(conf, name)],
+          remedy: `write ${name}, in the files of the hosts that it is meant for`,
+        })),
   },
   {
     id: 'key-of-later-release',

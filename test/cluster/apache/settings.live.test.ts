@@ -43,13 +43,20 @@ test('the keys of the fast profile pass, and other keys are listed', async () =>
   const box = new Sandbox();
   const dropped = {
     'dfs.client.read.shortcircuit': 'true',
+    'dfs.datanode.du.reserved./real': '1024',
+    'dfs.datanode.du.reserved.disk': '/real',
     'dfs.datanode.http.internal-proxy.port': '8080',
+    'dfs.namenode.keytab.file.hdfs-cluster.nn1': '/real/keytab',
     'dfs.namenode.legacy-oiv-image.dir': '/real',
     'dfs.namenode.rpc-address.other.nn1': 'real.example:8020',
     'hadoop.zk.address': '2130706433',
     'net.topology.script.file.name': '/real/rack.sh',
   };
-  const passed = { 'dfs.ha.tail-edits.in-progress.hdfs-cluster': 'true', 'ipc.9000.backoff.enable': 'true' };
+  const passed = {
+    'dfs.datanode.du.reserved.ssd': '1024',
+    'dfs.ha.tail-edits.in-progress.hdfs-cluster': 'true',
+    'ipc.9000.backoff.enable': 'true',
+  };
   for (const [key, value] of Object.entries({ ...dropped, ...passed })) box.set(key, value);
   const { hadoop, lab, role, zoo } = await open(box, { profile: 'fast' });
   expect(hadoop('nn1').dropped.toSorted()).toEqual(Object.keys(dropped));

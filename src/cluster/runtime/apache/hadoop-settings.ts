@@ -10,6 +10,7 @@ import { isWildcard } from '../../../base/host-port.js';
 import { LabError } from '../../../base/errors.js';
 import { clusterServices, type HadoopCluster, type Nameservice } from '../../../config/hadoop/cluster.js';
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
+import { splitKey, suffixesOf } from '../../../config/hadoop/names.js';
 import { suffixed, type HostPort } from '../../../config/hadoop/nameservice.js';
 import { DISK, readInputFile } from '../../../config/input-file.js';
 import { storageLocations } from '../../../datanode/config.js';
@@ -53,12 +54,14 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
   const conf = cluster.conf.saying({ properties: Object.entries(role.settings ?? {}) });
   const services = clusterServices(cluster);
   const service = services.find(({ id }) => serves(role, id)) ?? services[0];
+  const served = services.map(({ id }) => id);
+  const ids = suffixesOf(conf, served);
   const passed = new Map<string, string>();
   const dropped: string[] = [];
   for (const [key, value] of conf.settings()) {
-    const names = withoutSuffixes(key, services);
-    if (names.some((name) => isHarmless(name, value))) passed.set(key, value);
-    else if (value !== '' && !names.some((name) => REPLACED.test(name))) dropped.push(key);
+    const { name } = splitKey(key, ids);
+    if (isHarmless(name, value)) passed.set(key, value);
+    else if (value !== '' && !REPLACED.test(name)) dropped.push(key);
   }
   const hostLists = role.kind === 'namenode' ? HOST_LISTS.filter((key) => conf.get(key)) : [];
   const directory = jvmDir(lab.dir, role.host, role.id);
@@ -81,16 +84,6 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
 }
 
 const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'];
-
-/** The key, and what remains of it without the suffix of a nameservice, a NameNode or a storage type. */
-function withoutSuffixes(key: string, services: readonly Nameservice[]): readonly string[] {
-  const suffixes = services.flatMap(({ id, nameNodes }) => [
-    id,
-    ...nameNodes.flatMap(({ nameNodeId }) => [nameNodeId, `${id}.${nameNodeId}`]),
-  ]);
-  const found = [...suffixes, 'disk', 'ssd', 'archive', 'ram_disk'].filter((suffix) => key.endsWith(`.${suffix}`));
-  return [key, ...found.map((suffix) => key.slice(0, -suffix.length - 1))];
-}
 
 function journalUri(lab: Lab, { journal }: Nameservice): string {
   return `qjournal://${journal.nodes.map((node) => jvmEndpoint(lab, node)).join(';')}/${journal.name}`;
