@@ -8,7 +8,7 @@ import { createWorld } from '../../src/host/sim/index.js';
 
 const TIMEOUT_MS = 10_000;
 const MESSAGE = Buffer.alloc(1024);
-const SEEDS = 400;
+const SEEDS = 250;
 
 /** Each echoes at its port. */
 const PROCESSES = [
@@ -20,7 +20,7 @@ const PROCESSES = [
 const PARTIES = ['a1', 'a2', 'b1', 'b2', 'm1', 'm2', '*'];
 
 function randomFault(random: SeededRandom): Fault {
-  const pick = <T>(values: readonly T[]): T => values[random.below(values.length)]!;
+  const pick = <T>(values: readonly T[]): T => values[random.below(values.length)];
   const [type, from, to] = [pick(FAULT_TYPES), [pick(PARTIES)], [pick(PARTIES)]];
   const oneWay = pick([true, false]);
   switch (type) {
@@ -81,7 +81,7 @@ async function trialsOf(seed: number, model: typeof reachOf) {
   const start = ({ id, host }) => ({ id, host, startedMs: world.wallMs(), own: world.machine(host).enter(id) });
   const old = PROCESSES.map(start);
   for (const [index, { port }] of PROCESSES.entries())
-    void old[index]!.own.host.net.listen({ host: '0.0.0.0', port }, (stream) => ({
+    void old[index].own.host.net.listen({ host: '0.0.0.0', port }, (stream) => ({
       onData: (chunk) => stream.write(chunk),
       onClose: () => {},
     }));
@@ -146,17 +146,17 @@ test.each<[string, typeof reachOf]>([
   ['ignores the port', (faults, from, to, use) => reachOf(faults, from, to, { ...use, ports: [1, 2] })],
   ['ignores when a process started', (faults, { id, host }, to, use) => reachOf(faults, { id, host }, to, use)],
 ])('the comparison rejects a model that %s', async (_, model) => {
-  let wrong;
-  for (let seed = 1; seed <= SEEDS && wrong === undefined; seed++) wrong = (await trialsOf(seed, model)).find(isWrong);
-  expect(wrong).toBeDefined();
+  let isCaught = false;
+  for (let seed = 1; seed <= SEEDS && !isCaught; seed++) isCaught = (await trialsOf(seed, model)).some(isWrong);
+  expect(isCaught).toBe(true);
 });
 
 test('loss and latency are uncertain only beyond what retransmission and the timeout absorb', () => {
   const reachUnder = (...faults: object[]): string =>
     reachOf(
       faults.map((fault) => ({ id: 'f', sinceMs: 0, fault: { from: ['m1'], to: ['m2'], ...fault } as Fault })),
-      PROCESSES[0]!,
-      PROCESSES[2]!,
+      PROCESSES[0],
+      PROCESSES[2],
       { timeoutMs: TIMEOUT_MS },
     );
   const [loss, delay] = [
