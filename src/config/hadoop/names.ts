@@ -56,11 +56,11 @@ export const HADOOP_NAMES: ReadonlySet<string> = new Set(
 
 const LATER_NAMES = Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs }));
 
-/** The templates, filled in with the parts that `key` has in the same positions. */
+/** The templates, filled in with the number in `key`, or with the part that it has in the same position. */
 function templatesFor(key: string): readonly string[] {
-  const parts = key.split('.');
+  const [parts, port] = [key.split('.'), /\d+/.exec(key)?.[0]];
   const fill = (part: string, index: number): string =>
-    part.startsWith('[') && (part !== '[port_number]' || Number(parts[index]) > 0) ? (parts[index] ?? part) : part;
+    part.startsWith('[') ? ((part === '[port_number]' ? port : parts[index]) ?? part) : part;
   return TEMPLATES.map((template) => template.split('.').map(fill).join('.'));
 }
 

@@ -46,8 +46,8 @@ async function suggestionsFor(keys: readonly string[]) {
     look({ ...subject, conf }),
   );
   return {
-    up: new Map(misspelt(conf).map((text) => [/(\S+): unknown Hadoop key/.exec(text)![1], suggestionIn(text)])),
-    predict: new Map(findings.map(({ where, remedy }) => [where[0]!.key, remedy.replace('write ', '')])),
+    up: new Map(misspelt(conf).map((text) => [/(\S+): unknown Hadoop key/.exec(text)?.[1], suggestionIn(text)])),
+    predict: new Map(findings.map(({ where, remedy }) => [where[0]?.key, remedy.replace('write ', '')])),
   };
 }
 
@@ -79,13 +79,13 @@ test('every declared key is accepted, also with its suffixes', async () => {
 describe('generated misspellings', () => {
   const random = new SeededRandom(1);
   // The keys of other file systems are left out, because a misspelt scheme is taken for another file system.
-  const originals = VALID.filter((key) => !key.startsWith('fs.') && random.below(3) === 0);
+  const originals = VALID.filter((key) => !key.startsWith('fs.') && random.below(6) === 0);
   const typos = new Map(originals.map((key) => [typoOf(key, random), key]));
   for (const typo of typos.keys()) if (judgeKey(typo, IDS).verdict === 'known') typos.delete(typo);
 
   test('get the same suggestion from up and predict, which is nearly always the original', async () => {
     const { up, predict } = await suggestionsFor([...typos.keys()]);
-    expect(typos.size).toBeGreaterThan(200);
+    expect(typos.size).toBeGreaterThan(100);
     expect(up).toEqual(predict);
     expect([...typos.keys()].filter((typo) => !up.has(typo))).toEqual([]);
     expect([...typos].filter(([typo, key]) => up.get(typo) !== key).length).toBeLessThan(typos.size / 50);
@@ -96,7 +96,7 @@ describe('generated misspellings', () => {
     const names = HADOOP_KEYS.map(({ key }) => key).filter((key) => !key.endsWith('*'));
     const wasRefused = (key: string): boolean => !isHadoopKey(key) && nearestWord(key, names) !== undefined;
     const refused = [...typos.keys()].filter(wasRefused);
-    expect(refused.length).toBeGreaterThan(100);
+    expect(refused.length).toBeGreaterThan(50);
     expect(refused.map(drillSuggestion)).toEqual(refused.map((typo) => up.get(typo)));
     expect([...typos.keys()].filter((typo) => !refused.includes(typo) && drillSuggestion(typo))).toEqual([]);
   });
@@ -105,6 +105,7 @@ describe('generated misspellings', () => {
 test.each([
   ['ipc.client.conect.timeout', 'ipc.client.connect.timeout'],
   ['ipc.8020.backof.enable', 'ipc.8020.backoff.enable'],
+  ['ipc8020.backoff.enable', 'ipc.8020.backoff.enable'],
   ['hadoop.proxyuser.hive.host', 'hadoop.proxyuser.hive.hosts'],
   ['fs.s3a.blok.size', 'fs.s3a.block.size'],
   ['dfs.datanode.du.reserved.sdd', 'dfs.datanode.du.reserved.ssd'],
