@@ -135,6 +135,7 @@ test.each([
     const withoutQuorum = screens.filter((text) => text.includes('No ZKFC can take the lock'));
     expect(withoutQuorum.length).toBeGreaterThan(12);
     for (const text of withoutQuorum) expect(text).not.toMatch(RUNNING_FAILOVER);
+    expect(withoutQuorum.join()).toContain('No failover can proceed now');
   }),
 );
 
