@@ -19,6 +19,8 @@ export function describeEvent(event: LabEvent): Description {
 /** ` at txid 5`, or nothing if the value is unknown. */
 const ifKnown = (words: string, value: bigint): string => (value === UNKNOWN ? '' : ` ${words} ${value}`);
 
+const sessionText = (session: bigint): string => (session === UNKNOWN ? '' : ` (session ${zxidText(session)})`);
+
 /** Total over the closed set, so that a new event cannot be forgotten. */
 function described(event: LabEvent): Description {
   switch (event.type) {
@@ -161,7 +163,7 @@ function described(event: LabEvent): Description {
     case 'ElectionLeft':
       return { text: `left the election: ${event.reason}`, style: 'wait' };
     case 'LockCreated':
-      return { text: `acquired the lock (session ${zxidText(event.session)})`, style: 'mark' };
+      return { text: `acquired the lock${sessionText(event.session)}`, style: 'mark' };
     case 'LockLost':
       return { text: `lost the lock: ${event.reason}`, style: 'wait' };
     case 'ZooKeeperSessionChanged':

@@ -104,7 +104,9 @@ export type TimerName =
 
 /** The steps that a real cluster's logs can prove without showing the values that the step's own event requires. */
 export type LoggedStep =
+  | 'HealthChanged'
   | 'SessionDisconnected'
+  | 'SessionRejected'
   | 'SessionExpired'
   | 'SessionClosed'
   | 'LockLost'
@@ -153,7 +155,7 @@ type ProgressEvent =
   | { type: 'PromotionStarted' }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
   | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
-  /** Only in incidents that were read from logs. */
+  /** Only from logs that do not show all values of the step's own event. */
   | { type: 'StepLogged'; step: LoggedStep; text: string }
   /** The server now votes for `leader`, whose history ends at `zxid` in `epoch`. Repeats of a vote are not emitted. */
   | { type: 'VoteChanged'; round: bigint; leader: number; zxid: bigint; epoch: bigint }

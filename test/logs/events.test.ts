@@ -98,7 +98,15 @@ describe('other releases and roles', () => {
     const life =
       'RoleStarted HaStateChanged BecameStandby WriterEpochEstablished SegmentsRecovered EditsCaughtUp ' +
       'HaStateChanged BecameActive';
-    expect(steps(captured('nn1', 'namenode-3.5.0'))).toBe(`${life} QuorumLost RoleStopped ${life} RoleStopped`);
+    // The capture was trimmed without the last message of a promotion, which this release also logs.
+    const started = line(
+      'CacheReplicationMonitor',
+      'Starting CacheReplicationMonitor with interval 30000 milliseconds',
+    );
+    const text = readFileSync(new URL('fixtures/namenode-3.5.0.log', import.meta.url), 'utf8');
+    expect(steps(translate('nn1', text.replaceAll(/^storage types=.*/gm, `$&\n${started}`)))).toBe(
+      `${life} QuorumLost RoleStopped ${life} RoleStopped`,
+    );
   });
 
   test('a server of ZooKeeper 3.9.7 follows, loses its leader and leads', () => {
@@ -108,6 +116,11 @@ describe('other releases and roles', () => {
     );
     expect(events.at(-1)).toMatchObject({ epoch: 2n, supporters: [1, 2] });
   });
+});
+
+test('a NameNode without the cache monitor becomes active too', () => {
+  const disabled = line('CacheManager', 'Not starting CacheReplicationMonitor as name-node caching is disabled.');
+  expect(typesOf(translate('nn1', disabled))).toEqual(['HaStateChanged', 'BecameActive']);
 });
 
 test('a restarted process knows nothing of its predecessor', () => {

@@ -33,8 +33,8 @@ export const map = {
 
 export const roleOf = (id) => mappedRoles(map).find((role) => role.id === id);
 
-export const logOf = (id, settings = {}) =>
-  new DaemonLog({ role: roleOf(id), map, settings: () => settings, onJournal() {} });
+export const logOf = (id, settings = {}, isExcerpt = false) =>
+  new DaemonLog({ role: roleOf(id), map, isExcerpt, settings: () => settings, onJournal() {} });
 
 const incident = (name) => new URL(`../explain/fixtures/${name}/`, import.meta.url);
 

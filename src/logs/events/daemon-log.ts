@@ -5,7 +5,7 @@
 import type { MappedRole } from '../../base/cluster-map.js';
 import type { LabEvent, StampedEvent } from '../../base/events.js';
 import { parseHeader } from '../layouts.js';
-import { matcherOf } from '../messages/match.js';
+import { matcherOf, type Match } from '../messages/match.js';
 import type { Wordings } from '../messages/pattern.js';
 import { PATTERNS } from '../messages/patterns.js';
 import { ROUTINE_MESSAGES } from '../messages/routine.js';
@@ -55,7 +55,12 @@ const MAX_LINE_CHARS = 2048;
 
 const match = matcherOf<LoggedName, Wordings>({ ...PATTERNS, ...ROUTINE_MESSAGES });
 
-export interface DaemonLogOptions extends Pick<Daemon, 'role' | 'map' | 'onJournal'> {
+type Matches = readonly Match<LoggedName, Wordings>[];
+
+const mainOf = (matches: Matches): Matches[number] | undefined =>
+  matches.find(({ pattern }) => !pattern.nested) ?? matches[0];
+
+export interface DaemonLogOptions extends Pick<Daemon, 'role' | 'map' | 'isExcerpt' | 'onJournal'> {
   /** Called for each process. */
   settings(): LaunchSettings;
 }
@@ -115,20 +120,28 @@ export class DaemonLog {
   #close(isOver: boolean): readonly StampedEvent[] {
     const record = this.#open;
     if (record === undefined) return [];
-    const logged = loggedIn(record);
-    if (logged !== undefined || isOver) this.#open = undefined;
+    const matches = record.logger === undefined ? [] : match(record);
+    if (matches.length > 0 || isOver) this.#open = undefined;
     if (record.level === 'ERROR' && this.#process !== undefined) {
-      const code = logged && this.#options.role.kind === 'zkfc' ? ZKFC_EXIT_CODES[logged.name] : undefined;
+      const main = mainOf(matches);
+      const code = main && this.#options.role.kind === 'zkfc' ? ZKFC_EXIT_CODES[main.name] : undefined;
       this.#process.error = { text: withoutFrames(record.message), code };
     }
-    if (logged === undefined) return [];
+    return this.addRecord(matches, record.time);
+  }
+
+  /** Returns the events of a record that the caller has parsed and matched. */
+  addRecord(matches: Matches, atMs: number): readonly StampedEvent[] {
+    const main = mainOf(matches);
+    if (main === undefined) return [];
     const { id: role } = this.#options.role;
-    return this.#translate(logged).map((event) => ({ wallMs: record.time, role, ...event }));
+    const logged = { ...main, others: matches.filter((other) => other !== main), atMs };
+    return this.#translate(logged).map((event) => ({ wallMs: atMs, role, ...event }));
   }
 
   #translate(logged: Logged): readonly LabEvent[] {
     const { name, values, record } = logged;
-    const { role } = this.#options;
+    const { role, isExcerpt } = this.#options;
     // Any failed call is logged here, with the client's arguments.
     if (record.logger === 'Server' && name !== 'rpc-listening' && name !== 'journal-call-failed') return [];
     if (this.#process === undefined || name === 'started' || name === 'zk-starting') {
@@ -137,7 +150,7 @@ export class DaemonLog {
       this.#process = { settings, translate, state: 'starting' };
     }
     const process = this.#process;
-    if (process.state === 'ended') return [];
+    if (process.state === 'ended' && !isExcerpt) return [];
     const end = (code: number, reason: string): readonly LabEvent[] => {
       process.state = 'ended';
       const hasNoZooKeeper = role.kind === 'zkfc' && code === ZKFC_EXIT_CODES['zk-unreachable'];
@@ -156,7 +169,7 @@ export class DaemonLog {
       case 'exited':
       case 'zk-exited': {
         const [, reason = process.error?.text] = /^Exiting with status -?\d+: (.*)/s.exec(record.message) ?? [];
-        return end(Number(values.status), withoutFrames(reason ?? record.message));
+        return [...process.translate(logged), ...end(Number(values.status), withoutFrames(reason ?? record.message))];
       }
       case 'shut-down':
         return process.error?.code === undefined ? [] : end(process.error.code, process.error.text);
@@ -164,10 +177,4 @@ export class DaemonLog {
         return process.translate(logged);
     }
   }
-}
-
-function loggedIn(record: LogRecord & { readonly time: number }): Logged | undefined {
-  const matches = record.logger === undefined ? [] : match(record);
-  const main = matches.find(({ pattern }) => !pattern.nested) ?? matches[0];
-  return main && { ...main, others: matches.filter((other) => other !== main), atMs: record.time };
 }

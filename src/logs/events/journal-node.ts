@@ -4,11 +4,11 @@ import { decimal, type Daemon, type Translate, type Translator } from './transla
 
 export const JOURNAL_NODE: Translator = { loggers: ['Journal', 'FileJournalManager'], start };
 
-function start({ onJournal }: Daemon): Translate {
+function start({ map, onJournal }: Daemon): Translate {
   const promised = new Map<string, bigint>();
 
   return ({ name, values, others, record }) => {
-    const { nameservice: journal = '' } = values;
+    const { nameservice: journal = map.journal } = values;
     const epoch = decimal(values.epoch);
     switch (name) {
       case 'journal-opened':

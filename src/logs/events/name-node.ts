@@ -2,15 +2,7 @@
 import { mappedServices, serves } from '../../base/cluster-map.js';
 import { UNKNOWN, type HaState, type LabEvent } from '../../base/events.js';
 import { JOURNAL_CALL_TIMEOUTS } from '../../base/timer-keys.js';
-import {
-  decimal,
-  exceptionOf,
-  expired,
-  type Daemon,
-  type Logged,
-  type Translate,
-  type Translator,
-} from './translator.js';
+import { decimal, exceptionOf, expired, type Daemon, type Translate, type Translator } from './translator.js';
 
 /** These also log paths that clients have chosen, so only the beginning of a record counts. */
 const QUOTING_LOGGERS = ['FSNamesystem', 'FSDirectory', 'StateChange'];
@@ -19,58 +11,53 @@ export const NAME_NODE: Translator = {
   loggers: [
     ...QUOTING_LOGGERS,
     ...['FSEditLog', 'QuorumJournalManager', 'StandbyCheckpointer', 'FSImageFormatProtobuf', 'TransferFsImage'],
+    ...['CacheReplicationMonitor', 'CacheManager'],
   ],
   start,
 };
 
 function start(daemon: Daemon): Translate {
-  const parts = [transitions(), journal(daemon), checkpoints(), safeMode()];
+  const parts = [transitions(daemon), journal(daemon), checkpoints(), safeMode(daemon)];
   return (logged) =>
     QUOTING_LOGGERS.includes(logged.record.logger ?? '') && logged.positions[0] !== 0
       ? []
       : parts.flatMap((part) => part(logged));
 }
 
-function transitions(): Translate {
+function transitions({ isExcerpt }: Daemon): Translate {
   let state: HaState = 'INITIALIZING';
-  /** What is known of the promotion that is under way. */
-  let promotion: { lastTxid: bigint; segments: number; txid: bigint } | undefined;
-  const enter = (to: HaState, txid: bigint): LabEvent => {
-    const from = state;
+  /** What is known of the latest promotion. */
+  let recovered = { lastTxid: UNKNOWN, segments: -1 };
+  let txid = UNKNOWN;
+  const enter = (to: HaState, txid: bigint): readonly LabEvent[] => {
+    const change: LabEvent = { type: 'HaStateChanged', from: state, to, txid };
     state = to;
-    promotion = undefined;
-    return { type: 'HaStateChanged', from, to, txid };
+    if (to === 'OBSERVER') return isExcerpt ? [] : [change];
+    const became: LabEvent = to === 'ACTIVE' ? { type: 'BecameActive', txid } : { type: 'BecameStandby', txid };
+    return isExcerpt ? [{ type: 'StepLogged', step: became.type, text: `is ${to}` }] : [change, became];
   };
 
   return ({ name, values, record }) => {
     switch (name) {
       case 'standby-started':
-        return record.message.includes('observer')
-          ? [enter('OBSERVER', UNKNOWN)]
-          : [enter('STANDBY', UNKNOWN), { type: 'BecameStandby', txid: UNKNOWN }];
+        return enter(record.message.includes('observer') ? 'OBSERVER' : 'STANDBY', UNKNOWN);
       case 'promotion-started':
-        promotion = { lastTxid: UNKNOWN, segments: 0, txid: UNKNOWN };
+        recovered = { lastTxid: UNKNOWN, segments: isExcerpt ? -1 : 0 };
+        txid = UNKNOWN;
         return [{ type: 'PromotionStarted' }];
       case 'epoch-started':
         return [{ type: 'WriterEpochEstablished', epoch: decimal(values.epoch) }];
       case 'recovery-chosen':
-        promotion &&= { ...promotion, lastTxid: decimal(values.lastTxid), segments: 1 };
+        recovered = { lastTxid: decimal(values.lastTxid), segments: 1 };
         return [];
       case 'catch-up-started':
-        return promotion
-          ? [{ type: 'SegmentsRecovered', lastTxid: promotion.lastTxid, segments: promotion.segments }]
-          : [];
-      case 'writing': {
-        const txid = decimal(values.txid);
-        promotion &&= { ...promotion, txid };
-        return [{ type: 'EditsCaughtUp', txid: txid - 1n, edits: -1 }];
-      }
-      case 'quota-initialized': {
-        // This is the last step that the transition logs before it releases the namesystem lock.
-        if (promotion === undefined) return [];
-        const { txid } = promotion;
-        return [enter('ACTIVE', txid), { type: 'BecameActive', txid }];
-      }
+        return [{ type: 'SegmentsRecovered', ...recovered }];
+      case 'writing':
+        txid = decimal(values.txid);
+        return txid === UNKNOWN ? [] : [{ type: 'EditsCaughtUp', txid: txid - 1n, edits: -1 }];
+      case 'services-started':
+        // This is the last step that FSNamesystem.startActiveServices logs before it releases the namesystem lock.
+        return enter('ACTIVE', txid);
       case 'data-node-lost':
         return [{ type: 'DataNodeLost', dataNode: values.peer ?? '' }];
       default:
@@ -79,27 +66,31 @@ function transitions(): Translate {
   };
 }
 
-const CALLS: Readonly<Record<string, string>> = {
-  'flush-failed': 'sendEdits',
-  'segment-start-failed': 'startLogSegment',
-  'segment-end-failed': 'finalizeLogSegment',
-};
+/** The key of each call's timeout, by the name of the call or by the message that reports its failure. */
+const JOURNAL_KEYS: ReadonlyMap<string, string> = new Map([
+  ...Object.entries(JOURNAL_CALL_TIMEOUTS),
+  ['flush-failed', JOURNAL_CALL_TIMEOUTS.sendEdits],
+  ['segment-start-failed', JOURNAL_CALL_TIMEOUTS.startLogSegment],
+  ['segment-end-failed', JOURNAL_CALL_TIMEOUTS.finalizeLogSegment],
+  ['selectInputStreams', 'dfs.qjournal.select-input-streams.timeout.ms'],
+  ['selectStreamingInputStreams', 'dfs.qjournal.select-input-streams.timeout.ms'],
+]);
 
 function journal({ role, map }: Daemon): Translate {
   const target = mappedServices(map).find(({ nameservice }) => serves(role, nameservice))?.journal ?? '';
-  const keys: Readonly<Record<string, string>> = JOURNAL_CALL_TIMEOUTS;
-  let awaited: string | undefined;
-  const timeoutOf = ({ others }: Logged): readonly LabEvent[] => {
-    const ms = others.find(({ name }) => name === 'quorum-timeout')?.values.ms;
-    const call = others.map(({ name }) => CALLS[name]).find(Boolean) ?? awaited;
-    const key = call !== undefined && Object.hasOwn(keys, call) ? keys[call] : undefined;
-    return ms === undefined ? [] : expired({ timer: 'journal-quorum', target, key, timeoutMs: Number(ms) });
-  };
+  let key: string | undefined;
+  let expiredAtMs = -Infinity;
 
   return (logged) => {
-    if (logged.name === 'journal-waiting') awaited = logged.values.word;
-    if (logged.name !== 'journal-failed' || !logged.record.message.includes('mgr=QJM')) return [];
-    return [...timeoutOf(logged), { type: 'QuorumLost', reason: exceptionOf(logged) }];
+    const all = [logged, ...logged.others];
+    for (const { name, values } of all) key = JOURNAL_KEYS.get(values.word ?? name) ?? key;
+    const isLost = logged.name === 'journal-failed' && logged.record.message.includes('mgr=QJM');
+    const loss: readonly LabEvent[] = isLost ? [{ type: 'QuorumLost', reason: exceptionOf(logged) }] : [];
+    const timeoutMs = Number(all.find(({ name }) => name === 'quorum-timeout')?.values.ms ?? 0);
+    // The records of an abort repeat its exception.
+    if (timeoutMs === 0 || logged.atMs - expiredAtMs < timeoutMs) return loss;
+    expiredAtMs = logged.atMs;
+    return [...expired({ timer: 'journal-quorum', target, key, timeoutMs }), ...loss];
   };
 }
 
@@ -133,13 +124,13 @@ function checkpoints(): Translate {
   };
 }
 
-function safeMode(): Translate {
-  let isOn = false;
+function safeMode({ isExcerpt }: Daemon): Translate {
+  let isOn = isExcerpt ? undefined : false;
   let isShortOfSpace = false;
 
   return ({ name, record }) => {
     if (name === 'no-resources') isShortOfSpace = true;
-    if (name === 'safe-mode-off' && isOn) {
+    if (name === 'safe-mode-off' && isOn !== false) {
       isOn = false;
       isShortOfSpace = false;
       return [{ type: 'SafeModeLeft' }];
@@ -147,6 +138,7 @@ function safeMode(): Translate {
     if (name !== 'safe-mode-on' || isOn) return [];
     isOn = true;
     const isStartup = !record.message.startsWith('STATE* Safe mode is ON');
+    if (isExcerpt && !isStartup && !isShortOfSpace) return [];
     return [{ type: 'SafeModeEntered', reason: isStartup ? 'startup' : isShortOfSpace ? 'resources' : 'manual' }];
   };
 }

@@ -25,6 +25,8 @@ export interface LaunchSettings {
 export interface Daemon extends LaunchSettings {
   readonly role: MappedRole;
   readonly map: ClusterMap;
+  /** Any record can be missing, so no state is assumed and nothing follows from the absence of a message. */
+  readonly isExcerpt?: boolean;
   /** Receives the directory of each journal that a JournalNode opens. */
   onJournal(directory: string): void;
 }

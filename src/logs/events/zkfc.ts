@@ -1,5 +1,6 @@
 /** The events in the log of one of Apache's ZKFCs. */
-import { UNKNOWN, type HealthState, type LabEvent } from '../../base/events.js';
+import { describeEvent } from '../../base/event-text.js';
+import { UNKNOWN, type HealthState, type LabEvent, type LoggedStep } from '../../base/events.js';
 import { ACTIVATION_TIMEOUT, CONNECT_TIMEOUT, HEALTH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import { fencing } from './fencing.js';
 import {
@@ -30,7 +31,7 @@ const HEALTH: Readonly<Partial<Record<LoggedName, HealthState>>> = {
   'monitor-failed': 'HEALTH_MONITOR_FAILED',
 };
 
-function health({ role, timeoutsMs }: Daemon): Translate {
+function health({ role, timeoutsMs, isExcerpt }: Daemon): Translate {
   const target = role.nameNodeId ?? '';
   let state: HealthState = 'INITIALIZING';
 
@@ -39,13 +40,14 @@ function health({ role, timeoutsMs }: Daemon): Translate {
     if (to !== undefined) {
       const from = state;
       state = to;
-      return [{ type: 'HealthChanged', from, to }];
+      if (!isExcerpt) return [{ type: 'HealthChanged', from, to }];
+      return from === to ? [] : [{ type: 'StepLogged', step: 'HealthChanged', text: `health state is ${to}` }];
     }
     switch (name) {
       case 'health-failed': {
         const key = failure === 'timeout' ? HEALTH_TIMEOUT : failure === 'unreachable' ? CONNECT_TIMEOUT : undefined;
-        if (key === undefined || values.ms === undefined) return [];
-        return expired({ timer: 'health-check', target, key, timeoutMs: Number(values.ms) });
+        if (key === undefined || (key === CONNECT_TIMEOUT && values.ms === undefined)) return [];
+        return expired({ timer: 'health-check', target, key, timeoutMs: Number(values.ms ?? timeoutsMs?.[key] ?? 0) });
       }
       case 'local-service': {
         if (!others.some((other) => other.name === 'unhealthy' || other.name === 'not-responding')) return [];
@@ -79,11 +81,12 @@ function activation({ role, timeoutsMs }: Daemon): Translate {
         ];
       case 'activated':
         return [{ type: 'TimerEnded', timer: 'activation', target }];
-      case 'activation-failed':
-        return [
-          { type: 'TimerEnded', timer: 'activation', target, expired: logged.failure === 'timeout' },
-          { type: 'ActivationFailed', target, reason: exceptionOf(logged) },
-        ];
+      case 'activation-failed': {
+        const failed: LabEvent = { type: 'ActivationFailed', target, reason: exceptionOf(logged) };
+        if (logged.failure !== 'timeout') return [{ type: 'TimerEnded', timer: 'activation', target }, failed];
+        const waitedMs = Number(logged.values.ms ?? timeoutMs);
+        return [...expired({ timer: 'activation', target, key: ACTIVATION_TIMEOUT, timeoutMs: waitedMs }), failed];
+      }
       default:
         return [];
     }
@@ -91,20 +94,23 @@ function activation({ role, timeoutsMs }: Daemon): Translate {
 }
 
 /** Joining the election is not logged, so it is reported with its outcome. */
-function election({ role }: Daemon): Translate {
+function election({ role, isExcerpt }: Daemon): Translate {
   const nameNode = role.nameNodeId ?? '';
   let session = UNKNOWN;
   let lastExpired: bigint | undefined;
   let hasLock = false;
-  let hasJoined = false;
+  let hasJoined = isExcerpt === true;
   let wasDisconnected = false;
   let reason: string | undefined;
   let deletingMs: number | undefined;
   const join = (): readonly LabEvent[] => {
-    if (hasJoined) return [];
+    const isNew = !hasJoined && !isExcerpt;
     hasJoined = true;
-    return [{ type: 'ElectionJoined' }];
+    return isNew ? [{ type: 'ElectionJoined' }] : [];
   };
+  /** An excerpt can lack the record with the session's id. */
+  const orStep = (step: LoggedStep, event: LabEvent): LabEvent =>
+    isExcerpt && session === UNKNOWN ? { type: 'StepLogged', step, text: describeEvent(event).text } : event;
   const loseLock = (why: string): readonly LabEvent[] => {
     if (!hasLock) return [];
     hasLock = false;
@@ -118,13 +124,13 @@ function election({ role }: Daemon): Translate {
         return [{ type: 'ZooKeeperSessionChanged', to: 'connected', session }];
       case 'disconnected':
         wasDisconnected = true;
-        return [{ type: 'ZooKeeperSessionChanged', to: 'disconnected', session }];
+        return [orStep('SessionDisconnected', { type: 'ZooKeeperSessionChanged', to: 'disconnected', session })];
       // An elector that has left the election ignores the expiry, and only its client logs it.
       case 'session-rejected':
       case 'session-expired': {
         const isKnown = lastExpired === session;
         lastExpired = session;
-        const change: LabEvent = { type: 'ZooKeeperSessionChanged', to: 'expired', session };
+        const change = orStep('SessionRejected', { type: 'ZooKeeperSessionChanged', to: 'expired', session });
         return [...(isKnown ? [] : [change]), ...(name === 'session-expired' ? loseLock('session expired') : [])];
       }
       case 'lock-won': {
@@ -132,9 +138,10 @@ function election({ role }: Daemon): Translate {
         const isKept = hasLock && wasDisconnected;
         wasDisconnected = false;
         if (isKept) return [];
-        const lost = loseLock('the lock was deleted');
+        const lost = isExcerpt ? [] : loseLock('the lock was deleted');
         hasLock = true;
-        return [...join(), ...lost, { type: 'LockCreated', session }];
+        lastExpired = undefined;
+        return [...join(), ...lost, orStep('LockCreated', { type: 'LockCreated', session })];
       }
       case 'election-lost':
         return [...join(), ...loseLock('another session owns it'), { type: 'StandbyRequested', target: nameNode }];
@@ -143,13 +150,12 @@ function election({ role }: Daemon): Translate {
       case 'cede-requested':
         reason = 'asked to cede the active role';
         return [{ type: 'StandbyRequested', target: nameNode }];
-      case 'election-quit':
-        reason = 'the NameNode is not healthy';
-        return [];
       case 'local-service':
         if (others.some((other) => other.name === 'state-mismatch')) reason = 'the NameNode changed its state';
         return [];
+      case 'election-quit':
       case 'yielded': {
+        if (name === 'election-quit') reason = 'the NameNode is not healthy';
         const left: readonly LabEvent[] = hasJoined ? [{ type: 'ElectionLeft', reason: reason ?? 'it yielded' }] : [];
         hasJoined = false;
         reason = undefined;

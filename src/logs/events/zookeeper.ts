@@ -13,7 +13,7 @@ export const ZOOKEEPER: Translator = {
 /** Sessions that expire together are closed together, so few are ever pending. */
 const KEPT_EXPIRIES = 1000;
 
-function start({ role, map, config }: Daemon): Translate {
+function start({ role, map, config, isExcerpt }: Daemon): Translate {
   /** ZooKeeper's logical clock, which counts from 0 in each process. */
   let round = 0n;
   let vote: { readonly leader: number; readonly zxid: bigint } | undefined;
@@ -29,7 +29,7 @@ function start({ role, map, config }: Daemon): Translate {
       case 'zk-looking':
         round++;
         vote = undefined;
-        return [{ type: 'LookingStarted', round }];
+        return isExcerpt ? [] : [{ type: 'LookingStarted', round }];
       case 'zk-vote': {
         // A server sends its votes to itself too. One that joins an ensemble adopts the vote of its leader.
         const isOwn = Number(values.sid) === role.sid;

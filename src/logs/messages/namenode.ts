@@ -106,7 +106,7 @@ export const NAMENODE_MESSAGES = {
   'roll-received': { by, text: ['Roll Edit Log from'], during: 'active' },
   'services-started': {
     by,
-    text: ['Starting CacheReplicationMonitor with interval'],
+    text: ['Starting CacheReplicationMonitor with interval', 'Not starting CacheReplicationMonitor as'],
     meaning: 'The services of the active state are running.',
   },
   'roll-failed': {

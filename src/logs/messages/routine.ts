@@ -45,7 +45,6 @@ export const ROUTINE_MESSAGES = {
     text: ['Using longest log:', 'Using already-accepted recovery for segment'],
     details: ['endTxId: {lastTxid}'],
   },
-  'quota-initialized': { text: ['Quota initialization completed'] },
   'checkpoint-triggered': { text: ['Triggering checkpoint because', 'Triggering a rollback fsimage'] },
   'image-saving': { text: ['Saving image file'], details: ['fsimage.ckpt_{txid}'] },
   'image-saved': { text: ['fsimage.ckpt_{txid} of size {count} bytes saved', 'Downloaded file fsimage.ckpt_{txid}'] },
