@@ -42,6 +42,8 @@ export interface Observation extends Match {
 
 export const MINUTE_MS = 60_000;
 
+export const zkfcOf = (nameNode: string): string => nameNode.replace('nn', 'zkfc');
+
 export const byTime = (a: Observation, b: Observation): number => a.at - b.at || a.order - b.order;
 
 export const named =

@@ -4,19 +4,18 @@ import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
 import { type FailoverTimes, PHASES, type Failover } from '../account/failover.js';
 import type { Analysis, Incident, LoggedDaemon } from './incident.js';
-import { groupBy } from './observation.js';
+import { groupBy, zkfcOf } from './observation.js';
 import { shortHost } from './sources/names.js';
-import { eventsOf, zkfcOf } from './timing/events.js';
+import { eventsOfIncident } from './translate.js';
 
 /** The replay shows the cluster for this long before and after the incident. */
 const MARGIN_MS = 1000;
 
 export function replayOf(analysis: Analysis, incident: Incident): { result: RunResult; entries: Entry[] } {
-  const { from, trigger, obstacle, nameservice, evidence, claims } = incident;
+  const { from, trigger, obstacle, claims } = incident;
   const startMs = incident.startMs ?? 0;
   const startedAtMs = startMs - MARGIN_MS;
   const daemons = rolesOf(analysis, incident);
-  const events = [...eventsOf(evidence, from ?? 'the old active', nameservice ?? ''), ...promotionOf(incident)];
   const entries = [
     ...daemons.map(
       (daemon): Entry => ({
@@ -28,7 +27,7 @@ export function replayOf(analysis: Analysis, incident: Incident): { result: RunR
       }),
     ),
     ...faultEntries(incident, startMs),
-    ...events.flatMap(entriesOf),
+    ...eventsOfIncident(incident, daemons).flatMap(entriesOf),
     ...claims
       .filter(({ part }) => part !== 'consequence')
       .flatMap((claim) => claim.evidence)
@@ -110,14 +109,9 @@ function faultEntries({ trigger, from, pauseMs }: Incident, wallMs: number): rea
   }
 }
 
-function promotionOf({ to, endMs }: Incident): readonly StampedEvent[] {
-  if (to === null || endMs === null) return [];
-  return [{ type: 'StepLogged', step: 'BecameActive', text: 'The NameNode became ACTIVE.', role: to, wallMs: endMs }];
-}
-
 const STATE_AFTER: Readonly<Partial<Record<LoggedStep, string>>> = {
   LockCreated: 'holds lock',
-  LockLost: 'waits',
+  SessionRejected: 'waits',
   BecameActive: 'active',
   BecameStandby: 'standby',
 };

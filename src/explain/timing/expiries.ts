@@ -1,65 +1,18 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
-import {
-  ACTIVATION_TIMEOUT,
-  CONNECT_RETRY_INTERVAL,
-  GRACEFUL_FENCE_TIMEOUT,
-  JOURNAL_CALL_TIMEOUTS,
-  CONNECT_TIMEOUT,
-  HEALTH_TIMEOUT,
-  JOURNAL_TIMEOUT,
-  SSH_TIMEOUT,
-  THREAD_DUMP_TIMEOUT,
-} from '../../base/timer-keys.js';
+import { methodText } from '../../base/event-text.js';
+import type { TimerName } from '../../base/events.js';
+import { HEALTH_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
+import { GRACEFUL } from '../../logs/events/fencing.js';
 import type { FenceAttempt } from '../incident.js';
-import type { MessageName } from '../../logs/messages/patterns.js';
-import { byTime, groupBy, isTimed, lastBefore, lengthMs, messagesOf, named, type Observation } from '../observation.js';
-import { healthTimedOut } from '../rules/conditions.js';
-import { atOnset, type Condition, failing, first, inTakeover, where } from '../rules/rule.js';
+import { byTime, groupBy, lastBefore, messagesOf, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
+import { eventsOfRecords } from '../translate.js';
 
-const JOURNAL_KEYS: Readonly<Record<string, string>> = {
-  ...JOURNAL_CALL_TIMEOUTS,
-  'flush-failed': JOURNAL_TIMEOUT,
-  'segment-start-failed': JOURNAL_CALL_TIMEOUTS.startLogSegment,
-  'segment-end-failed': JOURNAL_CALL_TIMEOUTS.finalizeLogSegment,
-  'selectInputStreams': 'dfs.qjournal.select-input-streams.timeout.ms',
-  'selectStreamingInputStreams': 'dfs.qjournal.select-input-streams.timeout.ms',
+/** These timers expire without logging their value. It is measured if their start is in the logs. */
+const MEASURED: Readonly<Partial<Record<TimerName, string>>> = {
+  'thread-dump': THREAD_DUMP_TIMEOUT,
+  'fence-method': SSH_TIMEOUT,
 };
-
-interface Timer {
-  /** Absent for a journal call, whose name selects the key. */
-  readonly key?: string;
-  /** The records that report its expiry. */
-  readonly expired: Condition;
-  /** The message that starts it, for a timer whose value is not logged. */
-  readonly since?: MessageName;
-}
-
-const graceful = inTakeover('graceful-failed');
-const retries = where(inTakeover('connect-retry'), ({ daemon }) => daemon.kind === 'zkfc');
-
-const TIMERS: readonly Timer[] = [
-  { key: HEALTH_TIMEOUT, expired: failing(healthTimedOut, 'timeout') },
-  { expired: first(atOnset('quorum-timeout')) },
-  {
-    key: THREAD_DUMP_TIMEOUT,
-    expired: first(failing(atOnset('thread-dump-failed'), 'timeout')),
-    since: 'not-responding',
-  },
-  { key: CONNECT_RETRY_INTERVAL, expired: where(retries, ({ values }) => values.timeout !== undefined) },
-  { key: CONNECT_TIMEOUT, expired: where(failing(graceful, 'unreachable'), (seen) => lengthMs(seen) > 0) },
-  { key: GRACEFUL_FENCE_TIMEOUT, expired: failing(graceful, 'timeout') },
-  {
-    key: SSH_TIMEOUT,
-    expired: where(
-      failing(inTakeover('ssh-failed'), 'unreachable', 'timeout'),
-      ({ record }) => !/No ?Route/i.test(record.message),
-    ),
-    since: 'method-started',
-  },
-  { expired: first(inTakeover('quorum-timeout')) },
-  { key: ACTIVATION_TIMEOUT, expired: failing(inTakeover('activation-failed'), 'timeout') },
-];
 
 export interface Expiry {
   readonly key: string;
@@ -68,33 +21,35 @@ export interface Expiry {
   readonly wallMs: number;
 }
 
-const before = ({ all }: Scene, seen: Observation): readonly Observation[] =>
-  all.slice(0, all.indexOf(seen)).filter(({ daemon }) => daemon === seen.daemon);
-
-function elapsedMs(scene: Scene, since: MessageName, seen: Observation): number | null {
-  const start = before(scene, seen).findLast(named(since));
-  return start !== undefined && isTimed(start) && isTimed(seen) ? seen.at - start.at : null;
+/** The account decides to which phase an expiry belongs. Of a thread dump or a journal call, only the first counts. */
+export function expiriesOf({ onset, takeover }: Scene): readonly Expiry[] {
+  const [failing, taking] = [expiredIn(onset), expiredIn(takeover)];
+  const of = (side: typeof failing, timer: TimerName): readonly Expiry[] => side.filter((each) => each.timer === timer);
+  return [
+    ...of(failing, 'health-check').filter(({ key }) => key === HEALTH_TIMEOUT),
+    ...of(failing, 'journal-quorum').slice(0, 1),
+    ...of(failing, 'thread-dump').slice(0, 1),
+    ...of(taking, 'graceful-fence'),
+    ...of(taking, 'fence-method'),
+    ...of(taking, 'journal-quorum').slice(0, 1),
+    ...of(taking, 'activation'),
+  ];
 }
 
-/** One expiry for each record that reports one. The account decides to which phase it belongs. */
-export function expiriesOf(scene: Scene): readonly Expiry[] {
-  return TIMERS.flatMap(({ key: fixedKey, expired, since }) => {
-    const records = [...new Map((expired(scene) ?? []).map((seen) => [seen.record, seen])).values()];
-    const [seen] = records;
-    if (seen === undefined) return [];
-    const key =
-      fixedKey ??
-      before(scene, seen)
-        .map(({ name, values }) => JOURNAL_KEYS[values.word ?? name])
-        .findLast((each) => typeof each === 'string');
-    if (key === undefined) return [];
-    const measuredMs = since && Math.floor(((elapsedMs(scene, since, seen) ?? 0) + 100) / 1000) * 1000;
-    const valueMs = lengthMs(seen) || Number(seen.values.timeout) || measuredMs || 0;
-    // A retry without a pause follows a connect timeout. Only the last attempt logs the value.
-    const earlier =
-      key === CONNECT_TIMEOUT ? (retries(scene) ?? []).filter(({ values }) => values.timeout === undefined) : [];
-    return [...earlier, ...records].map(({ at }) => ({ key, valueMs, wallMs: at }));
+function expiredIn(records: readonly Observation[]): readonly (Expiry & { readonly timer: TimerName })[] {
+  const started = new Map<string, { key?: string; timeoutMs: number; wallMs: number }>();
+  const expiries = eventsOfRecords(records).flatMap((event) => {
+    if (event.type === 'TimerStarted') started.set(`${event.role} ${event.timer}`, event);
+    if (event.type !== 'TimerEnded' || !event.expired) return [];
+    const { role, timer, wallMs } = event;
+    const start = started.get(`${role} ${timer}`);
+    const key = MEASURED[timer] ?? start?.key;
+    const measuredMs = timer in MEASURED && start ? Math.floor((wallMs - start.wallMs + 100) / 1000) * 1000 : 0;
+    return key === undefined ? [] : { timer, key, valueMs: start?.timeoutMs || measuredMs || 0, wallMs };
   });
+  // A key has one value, which only some records show: of several connection attempts, only the last.
+  const values = new Map(expiries.toReversed().flatMap(({ key, valueMs }) => (valueMs ? [[key, valueMs]] : [])));
+  return expiries.map((expiry) => ({ ...expiry, valueMs: values.get(expiry.key) ?? 0 }));
 }
 
 /** The negotiated value, which can differ from the configured one. */
@@ -105,29 +60,19 @@ export function sessionTimeoutOf({ expiry, daemons, symptom }: Scene): number | 
   return Number(expiry?.values.timeout ?? latest?.values.timeout) || undefined;
 }
 
-const METHODS = new Map([
-  ['SshFenceByTcpPort', 'sshfence'],
-  ['ShellCommandFencer', 'shell'],
-  ['PowerShellFencer', 'powershell'],
-]);
-
 export function fencingOf({ takeover }: Scene): readonly FenceAttempt[] {
-  const attempts: FenceAttempt[] = [];
-  let start: Observation | undefined;
-  for (const seen of takeover) {
-    if (named('should-fence', 'method-started')(seen)) start = seen;
-    const succeeded = named('graceful-succeeded', 'fence-succeeded')(seen);
-    if (start === undefined || !(succeeded || named('graceful-failed', 'method-failed')(seen))) continue;
-    const { method = 'graceful', argument = 'null' } = start.values;
-    attempts.push({
-      method: METHODS.get(method.replace(/.*\./, '')) ?? method,
-      argument: argument === 'null' ? null : argument,
-      succeeded,
-      count: 1,
-      durationMs: isTimed(start) && isTimed(seen) ? seen.at - start.at : null,
-    });
+  let start: { method?: string; wallMs: number } | undefined;
+  const attempts = eventsOfRecords(takeover).flatMap((event): FenceAttempt[] => {
+    if (event.type === 'FencingStarted') start = { method: GRACEFUL, wallMs: event.wallMs };
+    if (event.type === 'TimerStarted' && event.timer === 'fence-method') start = event;
+    if (event.type !== 'FencingAttempted') return [];
+    const [, name = '', text = 'null'] = /^([^(]*)(?:\((.*)\))?/.exec(methodText(event.method)) ?? [];
+    const tookMs = start?.method === event.method ? event.wallMs - start.wallMs : Number.NaN;
+    const { succeeded } = event;
     start = undefined;
-  }
+    const [method, argument] = [name === GRACEFUL ? 'graceful' : name, text === 'null' ? null : text];
+    return [{ method, argument, succeeded, count: 1, durationMs: Number.isNaN(tookMs) ? null : tookMs }];
+  });
   const groups = groupBy(attempts, ({ method, argument, succeeded }) => `${method} ${argument} ${succeeded}`);
   return [...groups.values()].flatMap((group) =>
     group.slice(0, 1).map((attempt) => ({ ...attempt, count: group.length })),

@@ -1,30 +1,33 @@
 /** Times the phases of an incident by feeding the failover account what the logs prove. */
 import { foldEvent } from '../../account/account.js';
-import { promoted } from '../../account/phases.js';
 import { progressOf } from '../../account/progress.js';
 import { accountOfMembers, type Account, type Member } from '../../account/state.js';
 import { endPhase, isPast, newTakeover, type EndedPhase } from '../../account/takeover.js';
 import { book } from '../../account/waits.js';
+import type { StampedEvent } from '../../base/events.js';
 import type { Evidence, IncidentPhase } from '../incident.js';
+import { type Observation, zkfcOf } from '../observation.js';
 import type { Scene } from '../scene.js';
-import { eventsOf, zkfcOf } from './events.js';
+import { eventsOfIncident } from '../translate.js';
 import type { Expiry } from './expiries.js';
 
+/** `release` is the record of the end of the lock's session. */
 export function phasesOf(
   scene: Scene,
   timeline: readonly Evidence[],
   { startMs, endMs }: { readonly startMs: number; readonly endMs: number },
   expiries: readonly Expiry[],
+  release: Observation | undefined,
 ): readonly IncidentPhase[] {
-  const facts = [...expiries, ...eventsOf(timeline, scene.from?.id ?? '', '')]
+  const incident = { evidence: timeline, nameservice: null, to: scene.to?.id ?? null, endMs };
+  const facts = [...expiries, ...releasedAt(release), ...eventsOfIncident(incident, scene.daemons)]
     .filter(({ wallMs }) => wallMs >= startMs && wallMs <= endMs)
     .sort((a, b) => a.wallMs - b.wallMs);
   const account = facts.reduce(
     (each, fact) => ('type' in fact ? foldEvent(each, fact) : bookExpiry(each, fact)),
     accountAt(scene, startMs),
   );
-  const phases =
-    scene.to === undefined ? unfinishedPhases(account, endMs) : promoted(account, scene.to.id, endMs).last?.phases;
+  const phases = scene.to === undefined ? unfinishedPhases(account, endMs) : account.last?.phases;
   return (phases ?? []).map(({ phase, beganMs, endedMs, waits, unexplainedMs }) => ({
     phase,
     durationMs: endedMs - beganMs,
@@ -33,6 +36,10 @@ export function phasesOf(
     evidence: timeline.filter(({ atMs }) => atMs === endedMs).slice(-1),
   }));
 }
+
+/** The account does not know which session held the lock. */
+const releasedAt = (seen: Observation | undefined): readonly StampedEvent[] =>
+  seen ? [{ type: 'StepLogged', step: 'SessionClosed', text: '', role: seen.daemon.id, wallMs: seen.at }] : [];
 
 function bookExpiry(account: Account, { key, valueMs, wallMs }: Expiry): Account {
   return book(account, { fromMs: wallMs - valueMs, toMs: wallMs, text: key, expired: { key, valueMs } });

@@ -2,7 +2,7 @@
 import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import { findFailure } from '../../logs/messages/failures.js';
 import type { Diagnosis, Incident } from '../incident.js';
-import { byTime, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
+import { byTime, differ, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
 import { rootExceptionOf } from '../quote.js';
 import type { Verdict } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
@@ -33,14 +33,12 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === 0 ? [] : [[key, valueMs]])),
   );
   const start = startOf(scene, trigger?.evidence ?? [], hasExpired ? sessionMs : undefined);
-  const serving =
-    promotion?.name === 'writing'
-      ? scene.all.find((seen) => seen.name === 'services-started' && seen.at >= promotion.at)
-      : undefined;
-  const end = serving ?? promotion ?? alarms.at(-1) ?? scene.symptom;
+  const end = servingOf(scene) ?? promotion ?? alarms.at(-1) ?? scene.symptom;
+  const release = releaseOf(scene, scene.expiry ?? cited.find(named('session-expiring')), start.at);
+  const marks = release !== undefined && release.at <= end.at ? [release, end] : [end];
   const failed = failureOf(scene);
   const failure = failed.map(evidenceOf)[0] ?? null;
-  const evidence = timelineOf(scene, [...cited, ...failed, end], start.at, end.at).map(evidenceOf);
+  const evidence = timelineOf(scene, [...cited, ...failed, ...marks], start.at, end.at).map(evidenceOf);
   if (!scene.all.some(isTimed) || (promotion !== undefined && !(isTimed(end) && isTimed(scene.symptom)))) {
     const notes = ['Timestamps are missing, so no times are reported.'];
     return {
@@ -60,12 +58,35 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     ...span,
     durationMs: promotion === undefined ? null : end.at - start.at,
     startUncertaintyMs: start.uncertaintyMs,
-    phases: phasesOf(scene, evidence, span, hasExpired ? [session, ...waits] : waits),
+    phases: phasesOf(scene, evidence, span, hasExpired ? [session, ...waits] : waits, release),
     timers,
     evidence,
     failure,
     notes: start.note === undefined ? [] : [start.note],
   };
+}
+
+/** The record from which a live lab also reports BecameActive. */
+function servingOf({ all, to, attempt, episode }: Scene): Observation | undefined {
+  const since = episode.alarms.findLast(named('promotion-started', 'writing')) ?? attempt;
+  if (to === undefined || since === undefined) return undefined;
+  return all.find(
+    (seen) =>
+      seen.name === 'services-started' && isTimed(seen) && seen.at >= since.at && !differ(seen.daemon.member, to),
+  );
+}
+
+/** ZooKeeper's record of the end of the lock's session, or else its expiry or the ZKFC's own record. */
+function releaseOf({ all, onset }: Scene, expiry: Observation | undefined, startMs: number): Observation | undefined {
+  const left = expiry ?? onset.find((seen) => named('election-quit', 'yielded')(seen) && seen.at >= startMs);
+  const later = all.filter(({ at }) => at >= (left?.at ?? Infinity));
+  const closed = later.find(({ name, daemon }) => name === 'session-closed' && daemon === left?.daemon);
+  const session = expiry?.values.session ?? `0x${closed?.values.hex}`;
+  return (
+    later.find(({ name, values }) => name === 'session-closing' && values.session === session) ??
+    expiry ??
+    onset.find(({ name, at }) => name === 'session-closed' && at >= startMs)
+  );
 }
 
 const endsAttempt = named(
@@ -107,7 +128,7 @@ function timelineOf(
 ): readonly Observation[] {
   const { all, expiry, episode, onset } = scene;
   const isRelevant = (seen: Observation): boolean => {
-    if (named('session-expiring', 'session-dropped')(seen)) return seen === expiry;
+    if (named('session-expiring', 'session-dropped', 'session-closing')(seen)) return seen === expiry;
     if (seen.name === 'session-closed') return onset.includes(seen) && seen.at >= startMs;
     return seen.pattern.meaning !== undefined && seen.at >= startMs && seen.at <= endMs;
   };

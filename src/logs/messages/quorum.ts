@@ -82,6 +82,7 @@ export const QUORUM_MESSAGES = {
       'Submitting global closeSession request for session {session}',
       'Processed session termination for sessionid: {session}',
     ],
+    meaning: 'ZooKeeper ended the session, which releases the lock.',
   },
   'session-dropped': {
     by,

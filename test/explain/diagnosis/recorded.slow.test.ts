@@ -1,5 +1,7 @@
 /** Diagnoses of the recorded incidents, against what an independent monitor saw. */
 import { describe, expect, test } from 'vitest';
+import { UNKNOWN } from '../../../src/base/events.js';
+import { zxidText } from '../../../src/base/zxid.js';
 import { replayOf } from '../../../src/explain/replay.js';
 import { analyze, causesOf, recordings } from './recorded.js';
 
@@ -75,7 +77,10 @@ describe.each(recordings.filter(({ truth }) => truth !== null))('$name', async (
   test('replays only sessions, epochs and counts that were logged', () => {
     const text = files.map((file) => file.text).join('\n');
     for (const { event } of replayOf(analysis, incident).entries.filter(({ kind }) => kind === 'event')) {
-      for (const field of ['session', 'txid', 'lastTxid', 'edits', 'segments']) expect(event).not.toHaveProperty(field);
+      const isKnown = (field) => Number(event[field] ?? UNKNOWN) !== Number(UNKNOWN);
+      expect(['lastTxid', 'edits', 'segments'].filter(isKnown)).toEqual([]);
+      if (isKnown('session')) expect(text).toContain(zxidText(event.session));
+      if (isKnown('txid')) expect(text).toContain(`writing edit logs at txnid ${event.txid + 1n}\n`);
       if (event.type === 'EpochPromised') expect(text).toContain(`from ${event.previous} to ${event.epoch}`);
       if (event.type === 'WriterEpochEstablished') expect(text).toContain(`started new epoch ${event.epoch}`);
     }
