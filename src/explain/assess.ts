@@ -10,7 +10,6 @@ import { obstaclesOf } from './rules/obstacles.js';
 import { evaluate } from './rules/rule.js';
 import { TRIGGERS } from './rules/triggers.js';
 import type { Scene } from './scene.js';
-import { fencingOf } from './timing/expiries.js';
 import { timingOf } from './timing/timing.js';
 
 const STALL_MESSAGES = named('pause', 'quorum-pause', 'full-gc', 'lock-held', 'slow-groups');
@@ -44,7 +43,6 @@ export function assess(scene: Scene): Incident | undefined {
     summary: (trigger?.rule.name === 'cannot-tell' && obstacle ? claims[1] : claims[0])?.summary ?? '',
     claims,
     ...timing,
-    fencing: fencingOf(scene),
     pauseMs: stall === undefined ? null : lengthMs(stall),
     notes: [...notes, ...caveatsOf(scene)],
   };

@@ -1,7 +1,6 @@
 /** Passes an incident's records to the translator of logs/events. */
 import type { StampedEvent } from '../base/events.js';
 import { DaemonLog } from '../logs/events/daemon-log.js';
-import type { LaunchSettings } from '../logs/events/translator.js';
 import { matchRecord, type Match } from '../logs/messages/match.js';
 import type { Incident, LoggedDaemon } from './incident.js';
 import { groupBy, isTimed, type Observation } from './observation.js';
@@ -16,8 +15,9 @@ function translatorOf(daemons: readonly Source[], journal: string): Add {
   const nameNodes = roles.filter(({ kind }) => kind === 'namenode');
   const hosts = nameNodes.map((role) => ({ name: role.host, address: '', roles: [role] }));
   const map = { name: '', nameservice: journal, journal, automaticFailover: true, electionZnode: '', hosts };
-  const options = { map, isExcerpt: true, settings: (): LaunchSettings => ({}), onJournal() {} };
-  const logs = new Map(roles.map((role) => [role.id, new DaemonLog({ ...options, role })]));
+  const logs = new Map(
+    roles.map((role) => [role.id, new DaemonLog({ role, map, isExcerpt: true, settings: () => ({}), onJournal() {} })]),
+  );
   return (daemon, matches, atMs) => logs.get(daemon)?.addRecord(matches, atMs) ?? [];
 }
 

@@ -1,10 +1,9 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
-import { methodText } from '../../base/event-text.js';
-import type { TimerName } from '../../base/events.js';
+import type { StampedEvent, TimerName } from '../../base/events.js';
 import { HEALTH_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import { GRACEFUL } from '../../logs/events/fencing.js';
 import type { FenceAttempt } from '../incident.js';
-import { byTime, groupBy, lastBefore, messagesOf, type Observation } from '../observation.js';
+import { byTime, groupBy, lastBefore, messagesOf } from '../observation.js';
 import type { Scene } from '../scene.js';
 import { eventsOfRecords } from '../translate.js';
 
@@ -22,8 +21,8 @@ export interface Expiry {
 }
 
 /** The account decides to which phase an expiry belongs. Of a thread dump or a journal call, only the first counts. */
-export function expiriesOf({ onset, takeover }: Scene): readonly Expiry[] {
-  const [failing, taking] = [expiredIn(onset), expiredIn(takeover)];
+export function expiriesOf({ onset }: Scene, takeover: readonly StampedEvent[]): readonly Expiry[] {
+  const [failing, taking] = [expiredIn(eventsOfRecords(onset)), expiredIn(takeover)];
   const of = (side: typeof failing, timer: TimerName): readonly Expiry[] => side.filter((each) => each.timer === timer);
   return [
     ...of(failing, 'health-check').filter(({ key }) => key === HEALTH_TIMEOUT),
@@ -36,9 +35,9 @@ export function expiriesOf({ onset, takeover }: Scene): readonly Expiry[] {
   ];
 }
 
-function expiredIn(records: readonly Observation[]): readonly (Expiry & { readonly timer: TimerName })[] {
+function expiredIn(events: readonly StampedEvent[]): readonly (Expiry & { readonly timer: TimerName })[] {
   const started = new Map<string, { key?: string; timeoutMs: number; wallMs: number }>();
-  const expiries = eventsOfRecords(records).flatMap((event) => {
+  const expiries = events.flatMap((event) => {
     if (event.type === 'TimerStarted') started.set(`${event.role} ${event.timer}`, event);
     if (event.type !== 'TimerEnded' || !event.expired) return [];
     const { role, timer, wallMs } = event;
@@ -60,17 +59,24 @@ export function sessionTimeoutOf({ expiry, daemons, symptom }: Scene): number | 
   return Number(expiry?.values.timeout ?? latest?.values.timeout) || undefined;
 }
 
-export function fencingOf({ takeover }: Scene): readonly FenceAttempt[] {
+const METHODS = new Map([
+  [GRACEFUL, 'graceful'],
+  ['SshFenceByTcpPort', 'sshfence'],
+  ['ShellCommandFencer', 'shell'],
+  ['PowerShellFencer', 'powershell'],
+]);
+
+export function fencingOf(takeover: readonly StampedEvent[]): readonly FenceAttempt[] {
   let start: { method?: string; wallMs: number } | undefined;
-  const attempts = eventsOfRecords(takeover).flatMap((event): FenceAttempt[] => {
+  const attempts = takeover.flatMap((event): FenceAttempt[] => {
     if (event.type === 'FencingStarted') start = { method: GRACEFUL, wallMs: event.wallMs };
     if (event.type === 'TimerStarted' && event.timer === 'fence-method') start = event;
     if (event.type !== 'FencingAttempted') return [];
-    const [, name = '', text = 'null'] = /^([^(]*)(?:\((.*)\))?/.exec(methodText(event.method)) ?? [];
+    const [, name = '', text = 'null'] = /^([^(]*)(?:\((.*)\))?/.exec(event.method) ?? [];
     const tookMs = start?.method === event.method ? event.wallMs - start.wallMs : Number.NaN;
     const { succeeded } = event;
     start = undefined;
-    const [method, argument] = [name === GRACEFUL ? 'graceful' : name, text === 'null' ? null : text];
+    const [method, argument] = [METHODS.get(name.replace(/.*\./, '')) ?? name, text === 'null' ? null : text];
     return [{ method, argument, succeeded, count: 1, durationMs: Number.isNaN(tookMs) ? null : tookMs }];
   });
   const groups = groupBy(attempts, ({ method, argument, succeeded }) => `${method} ${argument} ${succeeded}`);

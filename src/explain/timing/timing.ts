@@ -6,16 +6,15 @@ import { byTime, differ, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Ob
 import { rootExceptionOf } from '../quote.js';
 import type { Verdict } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
+import { eventsOfRecords } from '../translate.js';
 import { phasesOf } from './phases.js';
 import { startOf } from './start.js';
-import { expiriesOf, sessionTimeoutOf } from './expiries.js';
+import { expiriesOf, fencingOf, sessionTimeoutOf } from './expiries.js';
 
 const EXPIRY_TRIGGERS: readonly (Diagnosis | undefined)[] = ['zkfc-lost', 'zk-session-lost', 'host-lost'];
 
-type Timing = Pick<
-  Incident,
-  'startMs' | 'endMs' | 'durationMs' | 'startUncertaintyMs' | 'phases' | 'timers' | 'evidence' | 'failure' | 'notes'
->;
+type Times = 'startMs' | 'endMs' | 'durationMs' | 'startUncertaintyMs';
+type Timing = Pick<Incident, Times | 'phases' | 'timers' | 'evidence' | 'failure' | 'fencing' | 'notes'>;
 
 export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, cited: readonly Observation[]): Timing {
   const { promotion, alarms } = scene.episode;
@@ -28,7 +27,8 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     valueMs: sessionMs ?? 0,
     wallMs: (scene.expiry ?? scene.attempt ?? scene.symptom).at,
   };
-  const waits = expiriesOf(scene);
+  const takeover = eventsOfRecords(scene.takeover);
+  const [waits, fencing] = [expiriesOf(scene, takeover), fencingOf(takeover)];
   const timers = Object.fromEntries(
     [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === 0 ? [] : [[key, valueMs]])),
   );
@@ -50,6 +50,7 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
       timers,
       evidence,
       failure,
+      fencing,
       notes,
     };
   }
@@ -62,6 +63,7 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     timers,
     evidence,
     failure,
+    fencing,
     notes: start.note === undefined ? [] : [start.note],
   };
 }

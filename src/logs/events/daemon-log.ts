@@ -135,7 +135,10 @@ export class DaemonLog {
     const main = mainOf(matches);
     if (main === undefined) return [];
     const { id: role } = this.#options.role;
-    const logged = { ...main, others: matches.filter((other) => other !== main), atMs };
+    // Spreading the match is several times slower.
+    const { name, pattern, record, values, failure, positions } = main;
+    const others = matches.filter((other) => other !== main);
+    const logged = { name, pattern, record, values, failure, positions, others, atMs };
     return this.#translate(logged).map((event) => ({ wallMs: atMs, role, ...event }));
   }
 
