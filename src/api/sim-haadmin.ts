@@ -2,9 +2,6 @@
 import type { SimCommand } from '../arena/sim.js';
 import { LabError } from '../base/errors.js';
 import { runHaadmin } from '../tools/hadoop/haadmin/haadmin.js';
-import { COMMANDS } from '../tools/hadoop/haadmin/usage.js';
-
-export const HAADMIN_COMMANDS: readonly string[] = Object.keys(COMMANDS);
 
 export const simHaadmin: SimCommand = async (argv, { host, hostName, lab, stdin }) => {
   const [program, command, ...args] = argv;

@@ -9,7 +9,7 @@
 import { isProgressEvent } from '../base/events.js';
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { assert, LabError } from '../base/errors.js';
-import { checkFault, faultsNamed } from '../base/fault-check.js';
+import { checkFault, faultsNamed, dataInUse } from '../base/fault-check.js';
 import { sleep, type Host } from '../host/host.js';
 import { createWorld, type World, type WorldOptions } from '../host/sim/index.js';
 import type { ClusterState, ProcessState } from '../observe/cluster-state.js';
@@ -282,10 +282,7 @@ class Simulated implements SimArena {
   }
 
   async wipe(role: MappedRole): Promise<readonly string[]> {
-    if (this.lab.cluster.running(role.id) !== undefined)
-      throw new LabError('ALREADY_RUNNING', `${role.id} is running, so its directories are in use`, {
-        remedy: `Stop or kill ${role.id} first.`,
-      });
+    if (this.lab.cluster.running(role.id) !== undefined) throw dataInUse(role.id);
     const machine = this.world.machine(role.host);
     // A call that a killed process had under way would bring a part of it back.
     const busyMs = machine.diskBusyUntilMs - this.world.nowMs;

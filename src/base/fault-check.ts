@@ -91,3 +91,6 @@ function touchesAnybody(map: ClusterMap, fault: NetworkFault, clients: readonly 
   const use = { ports: ['port' in fault ? (fault.port ?? 0) : 0], looksUp: true };
   return peers.some((a) => peers.some((b) => obstaclesOn(inForce, a, b, use).length > 0));
 }
+
+export const dataInUse = (id: string): LabError =>
+  new LabError('ALREADY_RUNNING', `${id} is running, so its data is in use`, { remedy: `Stop or kill ${id} first.` });

@@ -2,7 +2,7 @@
 import { REPORT_EVENTS, RoleReports } from '../observe/lab-facts.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
 import { parseEvent } from './process/lab-events.js';
-import { followLogs } from './runtime/events.js';
+import { followLoggedEvents } from './runtime/events.js';
 import { LineTail } from './state/line-tail.js';
 import { eventsFile } from './state/state-dir.js';
 
@@ -16,7 +16,7 @@ export function followReports(lab: Lab): () => RoleReports {
     kind === 'datanode' || kind === 'journalnode' ? [] : id,
   );
   const tails = ['lab', ...ids].map((id) => new LineTail(eventsFile(lab.dir, id)));
-  const logged = followLogs(lab.dir, lab.plan, ids);
+  const logged = followLoggedEvents(lab.dir, lab.plan, ids);
   return () => {
     for (const line of tails.flatMap((tail) => tail.read())) {
       const event = RELEVANT.test(line) ? parseEvent(line) : undefined;

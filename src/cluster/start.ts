@@ -3,7 +3,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode } from '../base/errors.js';
-import { checkPort, portInUse } from './plan/addresses.js';
+import { checkPortsOf } from './plan/addresses.js';
 import { roleEventReader } from './runtime/events.js';
 import { readFaults } from './faults/faults.js';
 import { releasePorts } from './faults/kept-ports.js';
@@ -12,7 +12,7 @@ import type { Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
 import { launch, prepareRoles, stopRoles } from './runtime/launch.js';
 import { readPidFile, removePidFile } from './process/pid-file.js';
-import { hostOf, type PlannedRole } from './plan/plan.js';
+import type { PlannedRole } from './plan/plan.js';
 import { traitsOf } from './plan/runtime-traits.js';
 import { createProber } from './probe.js';
 import { waitFor } from './process/ready.js';
@@ -95,9 +95,7 @@ export async function startRoles(
 async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Promise<Started> {
   const found = readPidFile(pidFile(lab.dir, role.id));
   if (found.kind === 'alive') return { role, pid: found.pid, ran: true };
-  const { address } = hostOf(lab.plan, role.host);
-  for (const port of role.ports)
-    if ((await checkPort(address, port)) === 'in-use') throw portInUse(address, port, role.id);
+  await checkPortsOf(lab.plan, role);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
   await prepareRoles(lab, [role], options);
   return { role, pid: launch(lab, role, {}, options.notice).pid, ran: false };

@@ -3,14 +3,13 @@
  * wait is for an answer, never for a time. If a step fails, the roles that were started are stopped again.
  */
 import { untilAborted } from '../base/abort.js';
-import { LabError } from '../base/errors.js';
 import { undoStart } from './down.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { saveLab, type Lab } from './lab.js';
-import { checkPort, portInUse } from './plan/addresses.js';
+import { checkPortsOf } from './plan/addresses.js';
 import type { Described } from './plan/draft.js';
-import { hostOf, rolesToRun, type PlannedRole } from './plan/plan.js';
+import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
 import { prepareRoles } from './runtime/launch.js';
 import type { LabStatus } from './status.js';
@@ -47,7 +46,7 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   for (const { warning } of prepared) if (warning !== undefined) options.notice?.(`warning: ${warning}`);
   launcher.startClock();
   await releasePorts(lab.dir);
-  await Promise.all(missing.flatMap((role) => role.ports.map((port) => checkFree(lab, role, port))));
+  await Promise.all(missing.map((role) => checkPortsOf(lab.plan, role)));
   // Left over from a lab whose processes were gone before `down`.
   if (missing.length === all.length) forgetFaults(lab);
   const firstIsActive = options.wait === 'active' && lab.startedAt === undefined && missing.length === all.length;
@@ -56,14 +55,4 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   saveLab({ ...lab, startedAt: missing.length > 0 ? Date.now() : lab.startedAt });
   for (const { finish } of prepared) await finish();
   return status;
-}
-
-async function checkFree({ plan }: Lab, role: PlannedRole, port: number): Promise<void> {
-  const { address } = hostOf(plan, role.host);
-  const verdict = await checkPort(address, port);
-  if (verdict === 'in-use') throw portInUse(address, port, role.id);
-  if (verdict === 'forbidden')
-    throw new LabError('PORT_FORBIDDEN', `${role.id} needs ${address}:${port}, which only root may open`, {
-      remedy: 'use a port above 1023',
-    });
 }

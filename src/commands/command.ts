@@ -14,7 +14,7 @@
  *       .labOptions()
  *       .runs(async () => (await import('../commands/show.js')).show);
  *
- * A value whose placeholder is in cli/completion/placeholders.ts (<file>, <target>) needs no `completes`.
+ * A value whose placeholder is in completion/placeholders.ts (<file>, <target>) needs no `completes`.
  * Definitions are loaded for every command line, so they import their implementation lazily.
  * A command that also runs on a simulated cluster is in definitions/, and ends with `acts` instead of `runs`.
  */

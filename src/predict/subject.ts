@@ -94,7 +94,7 @@ export interface Subject {
  * `hadoop` selects a release; by default it is the topology's, or 3.3.6. Rejects LabError `USAGE`, `CONFIG_MISSING`,
  * `BAD_TOPOLOGY`, and `BAD_CONFIG` of a Hadoop file that is no XML.
  */
-export async function readSubject(path: string, hadoop?: string, hostEnv = process.env): Promise<Subject> {
+export async function readSubject(path: string, hadoop?: string): Promise<Subject> {
   const located = locateTopology(path);
   const topology = located.kind === 'file' ? readTopology(located.file) : undefined;
   const release = releaseOf(hadoop ?? topology?.runtimes?.['hadoop']);
@@ -131,7 +131,7 @@ export async function readSubject(path: string, hadoop?: string, hostEnv = proce
     ...(files.shared === undefined ? [] : [{ name: undefined, file: files.shared }]),
   ];
   for (const { name, file } of places) {
-    const env = await zooEnvironment(hostEnv, dirname(file), scripts);
+    const env = await zooEnvironment(process.env, dirname(file), scripts);
     const around = { hadKerberos: false, quorum, overlay: {}, scripts };
     // The draft of the lab reports why a file is refused.
     const inLab = await readForLab({ shared: file, byHost: {} }, around).then(

@@ -67,7 +67,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'disk drop-segment': { before: [ROLL, ROLL], good: 'jn3', bad: ['zk1'] },
   'disk corrupt': { good: 'jn3', bad: ['zkfc1'] },
-  'disk wipe': { before: ['stop dn3'], good: 'dn3', bad: ['dn9'] },
+  'disk wipe': { before: ['stop dn3'], good: 'dn3', bad: ['dn9', 'dn1'] },
 };
 
 const lab = new LabFixture();

@@ -7,7 +7,7 @@ import { printableLine } from '../../base/printable.js';
 import { splitLine } from '../../base/split-line.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import { completion } from './complete.js';
-import type { Candidate } from './values.js';
+import type { Candidate } from '../../commands/completion/values.js';
 
 /**
  * zsh and fish pass the words after `halab`. bash splits words at `:` and `=` too, so it passes the line up to the

@@ -5,6 +5,7 @@
 import { lstatSync, mkdirSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
 import { entriesIn, ownedByOldLab } from './old-lab.js';
 import { ownedFile } from '../state/state-dir.js';
 import { readStateFile, writeStateFile } from '../state/state-file.js';
@@ -71,10 +72,6 @@ export function isOwned(dir: string, path: string): boolean {
 export function staysInside(dir: string, path: string): boolean {
   let existing = path;
   while (!isPresent(existing)) existing = dirname(existing);
-  try {
-    return isWithin(realpathSync(dir), realpathSync(existing));
-  } catch {
-    // A link whose target is missing.
-    return false;
-  }
+  // realpath fails for a link whose target is missing.
+  return orElse(() => isWithin(realpathSync(dir), realpathSync(existing)), false);
 }

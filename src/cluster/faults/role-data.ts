@@ -3,6 +3,7 @@ import { closeSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'n
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { dataInUse } from '../../base/fault-check.js';
 import { readZooFile } from '../../config/zoo.js';
 import { diskError } from '../../host/live/errors.js';
 import { newestSegment, noSegments } from '../../journal/names.js';
@@ -34,11 +35,7 @@ async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly stri
 
 /** Resolves with the directories that are gone. Rejects LabError `ALREADY_RUNNING`, `UNSUPPORTED`. */
 export async function wipeRole(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
-  if (readPidFile(pidFile(lab.dir, role.id)).kind === 'alive') {
-    throw new LabError('ALREADY_RUNNING', `${role.id} is running, so its data is in use`, {
-      remedy: `stop it first: halab stop ${role.id}`,
-    });
-  }
+  if (readPidFile(pidFile(lab.dir, role.id)).kind === 'alive') throw dataInUse(role.id);
   const directories = await directoriesOf(lab, role);
   for (const directory of directories) rmSync(directory, { recursive: true, force: true });
   return directories;

@@ -6,6 +6,7 @@ import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { mappedServices, serves } from '../../base/cluster-map.js';
 import { assert } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { readZooFile } from '../../config/zoo.js';
 import type { Host } from '../../host/host.js';
@@ -109,18 +110,10 @@ export class StoredState {
 
 /** Undefined if the file is missing or damaged, as it may be after a fault. */
 function numberIn(path: string): bigint | undefined {
-  try {
-    return wholeNumber(readFileSync(path, 'latin1').trim());
-  } catch {
-    return undefined;
-  }
+  return orElse(() => wholeNumber(readFileSync(path, 'latin1').trim()), undefined);
 }
 
 /** Sorted. Empty if the directory is missing, as it is after a wipe. */
 function namesIn(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(directory).sort(), []);
 }

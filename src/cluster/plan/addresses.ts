@@ -10,7 +10,7 @@ import { checkLimit } from '../../base/limits.js';
 import type { Draft } from './draft.js';
 import { addressAfter, fixedPortsOf } from './fixed-endpoints.js';
 import type { FixedEndpoints } from './shape.js';
-import type { Plan, PlannedHost } from './plan.js';
+import { hostOf, type Plan, type PlannedHost, type PlannedRole } from './plan.js';
 import { isEphemeral, unreliablePorts } from './port-choice.js';
 import { release, reserve } from './reservation.js';
 
@@ -232,6 +232,19 @@ async function firstTaken(
 const EPHEMERAL_REMEDY =
   '. If nothing listens there, an outgoing connection may have this ephemeral port, ' +
   'until about a minute after it closes.';
+
+/** Rejects LabError `ADDRESS_IN_USE` or `PORT_FORBIDDEN` unless the role can open all of its ports. */
+export async function checkPortsOf(plan: Plan, { id, host, ports }: PlannedRole): Promise<void> {
+  const { address } = hostOf(plan, host);
+  for (const port of ports) {
+    const verdict = await checkPort(address, port);
+    if (verdict === 'in-use') throw portInUse(address, port, id);
+    if (verdict === 'forbidden')
+      throw new LabError('PORT_FORBIDDEN', `${id} needs ${address}:${port}, which only root may open`, {
+        remedy: 'use a port above 1023',
+      });
+  }
+}
 
 export function portInUse(address: string, port: number, role: string): LabError {
   return new LabError('ADDRESS_IN_USE', `${role} needs ${address}:${port}, which is in use by another process`, {

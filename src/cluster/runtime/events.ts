@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
+import { orElse } from '../../base/or-else.js';
 import { mapOfPlan, type Plan } from '../plan/plan.js';
 import { parseEvent } from '../process/lab-events.js';
 import { LineTail } from '../state/line-tail.js';
@@ -27,7 +28,7 @@ export interface TailOptions {
 type EventReader = () => readonly StampedEvent[];
 
 /** Follows the logs from which events are translated: those of all roles, or of the ones in `ids`. */
-export function followLogs(dir: string, plan: Plan, ids?: readonly string[]): EventReader {
+export function followLoggedEvents(dir: string, plan: Plan, ids?: readonly string[]): EventReader {
   const map = mapOfPlan(plan);
   const readers = mappedRoles(map)
     .filter(({ id }) => ids?.includes(id) ?? true)
@@ -37,16 +38,12 @@ export function followLogs(dir: string, plan: Plan, ids?: readonly string[]): Ev
 
 /** Whoever opened the lab has checked its format. */
 function storedPlan(labDir: string): Plan | undefined {
-  try {
-    return JSON.parse(readFileSync(stateDir(labDir).labFile, 'utf8')) as Plan;
-  } catch {
-    return undefined;
-  }
+  return orElse(() => JSON.parse(readFileSync(stateDir(labDir).labFile, 'utf8')) as Plan, undefined);
 }
 
 /** Returns a function that reads the new events of one role. */
 export function roleEventReader(dir: string, plan: Plan, id: string): EventReader {
-  const logged = followLogs(dir, plan, [id]);
+  const logged = followLoggedEvents(dir, plan, [id]);
   const reported = new LineTail(eventsFile(dir, id));
   return () => [...reported.read().flatMap((line) => parseEvent(line) ?? []), ...logged()];
 }
@@ -95,7 +92,7 @@ export class EventFiles {
   /** The lab may not have been created yet. */
   #readLogs(): readonly StampedEvent[] {
     const plan = this.#logged === undefined ? storedPlan(this.#labDir) : undefined;
-    if (plan !== undefined) this.#logged = followLogs(this.#labDir, plan);
+    if (plan !== undefined) this.#logged = followLoggedEvents(this.#labDir, plan);
     return this.#logged?.() ?? [];
   }
 }

@@ -1,4 +1,5 @@
 /** The lock and the breadcrumb of a nameservice, decoded from their znodes or derived from the status and events. */
+import { orElse } from '../../base/or-else.js';
 import { zxidText } from '../../base/zxid.js';
 import type { Znode, ZnodeTree } from '../../cluster/inspect/inspection.js';
 import type { ServiceState } from '../../observe/cluster-state.js';
@@ -41,11 +42,7 @@ export function treeOf({ inspection }: ViewInput): ZnodeTree | undefined {
 /** Undefined for other znodes, and for data that is not an ActiveNodeInfo. */
 export function activeNodeInfo({ path, data }: Znode): ActiveNodeInfo | undefined {
   if (data === undefined || (baseName(path) !== LOCK && baseName(path) !== BREADCRUMB)) return undefined;
-  try {
-    return ActiveNodeInfo.decode(data);
-  } catch {
-    return undefined;
-  }
+  return orElse(() => ActiveNodeInfo.decode(data), undefined);
 }
 
 export function activeNodeFields(info: ActiveNodeInfo | undefined): readonly Field[] {

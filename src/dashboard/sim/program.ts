@@ -16,7 +16,7 @@ import type { Command } from '../state.js';
 import { failure, simContext, type Controls, type Outcome, type SimContext } from './context.js';
 
 /** Apache's programs, by the command that runs them. They parse their own words. */
-export const TOOLS: ReadonlyMap<string, Command> = new Map([
+const TOOLS: ReadonlyMap<string, Command> = new Map([
   ['hdfs', ['hdfs']],
   ['haadmin', ['hdfs', 'haadmin']],
   ['zkCli.sh', ['zkCli.sh']],

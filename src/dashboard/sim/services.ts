@@ -1,17 +1,14 @@
 /** What the dashboard's loop needs for a simulation. It reaches nothing outside of the simulator. */
-import { HAADMIN_COMMANDS } from '../../api/sim-haadmin.js';
-import { mappedRoles } from '../../base/cluster-map.js';
 import { durationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
-import { HELD_STATES } from '../../base/fault.js';
 import { splitLine } from '../../base/split-line.js';
 import type { HalabCommand } from '../../commands/command.js';
+import { complete } from '../../commands/completion/complete.js';
 import { newProgram } from '../../commands/program.js';
-import { MOVING_TARGETS } from '../../observe/targets.js';
 import type { Services } from '../screen.js';
 import type { Command } from '../state.js';
 import { simTimeText } from '../views/sim.js';
-import { addSimCommands, SELECTION, TOOLS } from './program.js';
+import { addSimCommands, SELECTION } from './program.js';
 import type { SimSource } from './source.js';
 
 export interface SimServicesOptions {
@@ -21,6 +18,7 @@ export interface SimServicesOptions {
 
 /** These control the session, and are not actions. */
 const SESSION_COMMANDS: readonly string[] = ['goto', 'save'];
+const HDFS_COMMANDS = ['haadmin', 'dfs', 'dfsadmin', 'fsck', 'getconf'];
 
 const wordsOf = (line: string): Command => splitLine(line.replace(/^\s*(halab\s+)?/, ''));
 
@@ -69,30 +67,11 @@ export function simServices(source: SimSource, { save }: SimServicesOptions = {}
   };
 }
 
-function completions(halab: HalabCommand, source: SimSource, words: Command): readonly string[] {
-  const [before, partial = ''] = [words.slice(0, -1), words.at(-1)];
+function completions(program: HalabCommand, source: SimSource, words: Command): readonly string[] {
   const { map, status } = source.scene('Overview').history;
-  let [command, args] = [halab, before];
-  while (command.commands.length > 0 && args.length > 0) {
-    const below = command.commands.find((each) => each.name() === args[0]);
-    if (below === undefined) return [];
-    [command, args] = [below as HalabCommand, args.slice(1)];
-  }
-  const roles = mappedRoles(map).flatMap(({ id, host, kind }) => [id, host, kind]);
-  const takesTargets = command.registeredArguments.some((each) => /^(targets?|hosts|a)$/.test(each.name()));
-  let candidates: readonly string[] = takesTargets
-    ? [...roles, ...MOVING_TARGETS, 'all']
-    : command.commands.map((each) => each.name());
-  if (partial.startsWith('--'))
-    candidates = command.options.flatMap(({ long = '' }) => (SELECTION.test(long) ? [] : long));
-  else if (before[0] === 'heal') candidates = status.faults.map(({ id }) => id);
-  else if (before.join() === 'hold') candidates = HELD_STATES;
-  else if (TOOLS.has(command.name())) candidates = haadminWords(before, mappedRoles(map));
-  return [...new Set(candidates)].filter((word) => word.startsWith(partial));
-}
-
-function haadminWords(before: Command, roles: ReturnType<typeof mappedRoles>): readonly string[] {
-  if (!before.includes('haadmin'))
-    return before.join() === 'hdfs' ? ['haadmin', 'dfs', 'dfsadmin', 'fsck', 'getconf'] : [];
-  return before.at(-1) === 'haadmin' ? HAADMIN_COMMANDS : roles.flatMap(({ nameNodeId }) => nameNodeId ?? []);
+  const { candidates } = complete(words, {
+    program,
+    valuesIn: () => ({ cluster: () => ({ map, faults: () => status.faults }), hdfsCommands: HDFS_COMMANDS }),
+  });
+  return candidates.map(({ word }) => word).filter((word) => !SELECTION.test(word));
 }

@@ -3,6 +3,7 @@
  * second, so it keeps each process's /proc file open. Without /proc, it notices only the end of a process.
  */
 import { closeSync, openSync, readSync } from 'node:fs';
+import { orElse } from '../../base/or-else.js';
 import type { RoleStatus } from '../../cluster/status.js';
 
 const EVENTS = { dead: 'RoleGone', paused: 'RolePaused', running: 'RoleResumed' } as const;
@@ -17,11 +18,7 @@ export interface ProcessChange {
 const head = Buffer.alloc(64);
 
 function openStat(pid: number): number | undefined {
-  try {
-    return openSync(`/proc/${pid}/stat`, 'r');
-  } catch {
-    return undefined;
-  }
+  return orElse(() => openSync(`/proc/${pid}/stat`, 'r'), undefined);
 }
 
 function stateOf(pid: number, fd: number | undefined): State {

@@ -1,4 +1,5 @@
 /** The NameNodes that the logs mention, by their RPC addresses. */
+import { orElse } from '../../base/or-else.js';
 import { ActiveNodeInfo } from '../../wire/hadoop/gen/ha-zk-info.js';
 import type { Match } from '../../logs/messages/match.js';
 import type { Member } from '../observation.js';
@@ -90,10 +91,6 @@ export class Members {
 }
 
 function decodeBreadcrumb(hex: string): ActiveNodeInfo | undefined {
-  try {
-    return ActiveNodeInfo.decode(Buffer.from(hex, 'hex'));
-  } catch {
-    // The value was truncated or masked.
-    return undefined;
-  }
+  // The value may be truncated or masked.
+  return orElse(() => ActiveNodeInfo.decode(Buffer.from(hex, 'hex')), undefined);
 }

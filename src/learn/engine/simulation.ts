@@ -4,7 +4,7 @@ import { openSimArena, runInSim, type SimArena } from '../../arena/sim.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { assert, hasCode } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
-import { linkState, type Place } from '../../base/fault-policy.js';
+import { reachOf, type Peer } from '../../base/reachability.js';
 import { Violations } from '../../checks/check.js';
 import { listenerOf } from '../../checks/watch.js';
 import { STEP_LIMIT_MS } from '../format/step.js';
@@ -166,9 +166,8 @@ export class Simulation {
 
   cuts(): Step['cuts'] {
     const all = mappedRoles(this.arena.lab.targets);
-    const place = (role: string): Place => ({ role, host: all.find(({ id }) => id === role)?.host });
-    const isCut = (a: string, b: string): boolean => linkState(this.arena.faults(), place(a), place(b)).cut;
-    return pairsOf(this.#plan.nodes).filter(([a, b]) => isCut(a, b) || isCut(b, a));
+    const peer = (id: string): Peer => all.find((role) => role.id === id) ?? { id };
+    return pairsOf(this.#plan.nodes).filter(([a, b]) => reachOf(this.arena.faults(), peer(a), peer(b)) === 'no');
   }
 
   /** The lifelines that show these processes. */

@@ -1,4 +1,5 @@
 /** The events of an HDFS cluster that appear in the diagram as notes. */
+import { methodText } from '../../base/event-text.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { Text } from '../types.js';
 
@@ -11,13 +12,6 @@ export function describeHdfsEvent(event: StampedEvent): { readonly label: Text; 
     label: { en: label[0], zh: label[1] },
     caption: { en: `${event.role} ${caption[0]}.`, zh: `${event.role} ${caption[1]}。` },
   };
-}
-
-/** Events name a fencing method by its Java class, but learners know it from dfs.ha.fencing.methods. */
-function configuredName(method: string): string {
-  return method
-    .replace(/^[\w.]+SshFenceByTcpPort(\(null\))?/, 'sshfence')
-    .replace(/^[\w.]+ShellCommandFencer/, 'shell');
 }
 
 /** The label, and the caption without its subject. */
@@ -94,7 +88,7 @@ function wording(event: StampedEvent): readonly [Pair, Pair] | undefined {
       ];
     case 'FencingAttempted': {
       const { target } = event;
-      const method = configuredName(event.method);
+      const method = methodText(event.method);
       const [en, zh] = event.succeeded ? ['succeeded', '成功'] : ['failed', '失败'];
       return [
         [`${method} ${en}`, `${method} ${zh}`],

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { nearestWord } from '../../base/nearest.js';
+import { orElse } from '../../base/or-else.js';
 import { storageOn } from '../../cluster/directory/storage-dirs.js';
 import type { Described } from '../../cluster/plan/draft.js';
 import type { Lab } from '../../cluster/plan/plan.js';
@@ -101,11 +102,7 @@ function attempt(check: () => readonly Text[]): readonly Text[] {
 
 /** A file's text, or nothing if it cannot be read. Its reader reports why. */
 function contentOf(file: string): string {
-  try {
-    return readFileSync(file, 'latin1');
-  } catch {
-    return '';
-  }
+  return orElse(() => readFileSync(file, 'latin1'), '');
 }
 
 const differs = (place: string, actual: string, wanted: string): Text => ({

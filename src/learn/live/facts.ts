@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { orElse } from '../../base/or-else.js';
 import { clientHost } from '../../cluster/client-host.js';
 import { hadoopStorage } from '../../cluster/directory/storage-dirs.js';
 import type { Lab } from '../../cluster/lab.js';
@@ -85,11 +86,10 @@ function storageFacts({ lab, described }: LessonLab): readonly Fact[] {
 }
 
 function clusterIdIn(directory: string): string | undefined {
-  try {
-    return /^clusterID=(.+)$/m.exec(readFileSync(join(directory, 'current', 'VERSION'), 'utf8'))?.[1];
-  } catch {
-    return undefined;
-  }
+  return orElse(
+    () => /^clusterID=(.+)$/m.exec(readFileSync(join(directory, 'current', 'VERSION'), 'utf8'))?.[1],
+    undefined,
+  );
 }
 
 async function hasElectionZnode(lab: Lab, { address, port }: RoleStatus): Promise<boolean> {

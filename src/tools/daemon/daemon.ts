@@ -7,7 +7,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { releasePorts } from '../../cluster/faults/kept-ports.js';
-import { accepts, checkPort, portInUse } from '../../cluster/plan/addresses.js';
+import { accepts, checkPortsOf } from '../../cluster/plan/addresses.js';
 import { stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
@@ -189,19 +189,13 @@ async function launchOnce(
   if (daemon.place !== undefined) {
     const { here, role } = daemon.place;
     await releasePorts(here.lab.dir, [role.host]);
-    for (const port of role.ports) {
-      if ((await checkPort(here.host.address, port)) === 'in-use') {
-        return {
-          refused: {
-            code: 1,
-            out: [],
-            error: [...notes, `ERROR: ${portInUse(here.host.address, port, role.id).toString()}`],
-          },
-        };
-      }
+    try {
+      await checkPortsOf(here.lab.plan, role);
+    } catch (error) {
+      return { refused: { code: 1, out: [], error: [...notes, `ERROR: ${String(error)}`] } };
     }
+    if (role.kind === 'zookeeper') writeMyId(here.lab, role);
   }
-  if (daemon.place?.role.kind === 'zookeeper') writeMyId(daemon.place.here.lab, daemon.place.role);
   await begin(daemon);
   return { notes };
 }

@@ -10,8 +10,9 @@ import { readFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
-import { holdsOn, isUnresolved, linkState, type Place } from '../../base/fault-policy.js';
+import { holdsOn, isUnresolved, type Place } from '../../base/fault-policy.js';
 import { isAddress } from '../../base/host-port.js';
+import { reachOf } from '../../base/reachability.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { UserScript } from '../../base/user-script.js';
 import { accepts } from '../../cluster/plan/addresses.js';
@@ -113,13 +114,11 @@ const ownPlace = (): Place => ({ role: process.env['HALAB_ID'] ?? 'client-ssh', 
 
 /** False when the time to connect is up. Somebody who asks from a ZKFC's process is that ZKFC to the faults. */
 async function isReached(lab: Lab, host: PlannedHost, argv: readonly string[]): Promise<boolean> {
-  const here = ownPlace();
-  const there: Place = { role: 'sshd', host: host.name };
+  const { role: id, host: from } = ownPlace();
   const seconds = argv.map((word) => /^ConnectTimeout=(\d+)$/.exec(word)?.[1]).find((found) => found !== undefined);
   const deadline = Date.now() + (seconds === undefined ? TCP_PATIENCE_MS : Number(seconds) * 1000);
   for (;;) {
-    const faults = readFaults(lab);
-    if (!linkState(faults, here, there).cut && !linkState(faults, there, here).cut) return true;
+    if (reachOf(readFaults(lab), { id, host: from }, { id: 'sshd', host: host.name }) !== 'no') return true;
     if (Date.now() >= deadline) return false;
     await sleep(POLL_MS);
   }

@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, isAbsolute, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
+import { orElse } from '../../../base/or-else.js';
 import { isVersion } from '../../../config/runtimes.js';
 import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
 import { topLevelEntries } from './jar-entries.js';
@@ -118,9 +119,5 @@ export function jarsIn(product: Product, dir: string): readonly string[] {
 }
 
 function namesIn(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(directory).sort(), []);
 }

@@ -1,5 +1,5 @@
 /** The values that a placeholder in a usage line stands for, unless its command says otherwise with `completes`. */
-import type { ValueSource } from '../../commands/command.js';
+import type { ValueSource } from '../command.js';
 
 export const PLACEHOLDERS: ReadonlyMap<string, ValueSource> = new Map([
   ['target', 'target'],

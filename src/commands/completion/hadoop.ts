@@ -2,28 +2,19 @@
 import { COMMANDS as DFSADMIN_COMMANDS } from '../../tools/hadoop/dfsadmin/usage.js';
 import { HELP as DFS_HELP } from '../../tools/hadoop/fs-shell/help-texts.js';
 import { COMMANDS as HAADMIN_COMMANDS } from '../../tools/hadoop/haadmin/usage.js';
-import { CLIENT_COMMANDS } from '../../tools/shared/default-lab.js';
-import { candidatesOf, nameNodeIds, valuesOf, type Candidate, type CompletionContext } from './values.js';
+import { candidatesOf, nameNodeIds, valuesOf, type Candidate, type Values } from './values.js';
 
 /** `before`: the complete words after `hdfs`. */
-export function hdfsCandidates(
-  before: readonly string[],
-  partial: string,
-  context: CompletionContext,
-): readonly Candidate[] {
+export function hdfsCandidates(before: readonly string[], partial: string, context: Values): readonly Candidate[] {
   const [command, ...rest] = before;
-  if (command === undefined) return candidatesOf(CLIENT_COMMANDS);
+  if (command === undefined) return candidatesOf(context.hdfsCommands);
   if (command === 'haadmin') return haadminCandidates(rest, partial, context);
   if (rest.length > 0) return [];
   if (command === 'dfsadmin') return candidatesOf(Object.keys(DFSADMIN_COMMANDS));
   return command === 'dfs' ? candidatesOf(Object.keys(DFS_HELP).map((name) => `-${name}`)) : [];
 }
 
-function haadminCandidates(
-  before: readonly string[],
-  partial: string,
-  context: CompletionContext,
-): readonly Candidate[] {
+function haadminCandidates(before: readonly string[], partial: string, context: Values): readonly Candidate[] {
   if (before.at(-1) === '-ns') return valuesOf('nameservice', context);
   const nameservice = before.includes('-ns') ? before[before.indexOf('-ns') + 1] : undefined;
   const at = before.findIndex((word) => Object.hasOwn(HAADMIN_COMMANDS, word));
