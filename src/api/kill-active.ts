@@ -26,7 +26,10 @@ export async function killActiveIn(lab: Lab, { ns, onRecording, ...options }: Ki
   const flags = [target !== 'active' && `--target ${target}`, ns !== undefined && `--ns ${shellWord(ns)}`];
   return runKillRounds(arena, {
     ...options,
-    ...{ profile: chosenProfile(lab.plan), source, others, user: userName(envOf(lab)) },
+    profile: chosenProfile(lab.plan),
+    source,
+    others,
+    user: userName(envOf(lab)),
     repeat: labCommand(lab, ['kill-active', ...flags].filter(Boolean).join(' ')),
     commandLine: (args) => labCommand(lab, args),
     async openRecording(meta) {

@@ -45,7 +45,13 @@ export async function rehearse(file: RunbookFile, options: InternalOptions): Pro
     return Object.fromEntries(Object.entries(settings).map(([key, value]) => [fill(key), fill(value)]));
   };
   const owned = await openPrivateLab({
-    ...{ dir, name: source.name, env, consent, notice, onProgress, signal },
+    dir,
+    name: source.name,
+    env,
+    consent,
+    notice,
+    onProgress,
+    signal,
     runtimes: { hadoop: options.hadoop ?? ofTopology?.hadoop, zookeeper: options.zookeeper ?? ofTopology?.zookeeper },
     writeFiles: (into) => files.write(into, filled(file.scenario.plan)),
   });

@@ -37,43 +37,52 @@ const fault = typeOf(
 );
 const faultOrId = typeOf('an injected fault or its id', (value) => text.accepts(isRecord(value) ? value.id : value));
 
+/** The options of every function that starts a private lab. */
+const privateLab = { dir: path, scripts: text, env, signal, hadoop: text, zookeeper: text };
+const files = { topology: path, profile: text, config: settings, zoo: settings };
+const shape = { nameNodes: number, dataNodes: number, observers: number, manualFailover: flag };
+const endpoints = { address: text, rpcPorts: ports, httpPorts: ports, oneAddress: flag };
+const stepped = { ...privateLab, nameservice: text, onStep: callback, onWarning: callback };
+const seeded = { seed: count, runs: count, jobs: count };
+
 export const FUNCTIONS = {
   startLab: {
     options: optionsOf<Api.StartLabOptions & { name: unknown; oneAddress: unknown }>({
-      ...{ topology: path, profile: text, config: settings, zoo: settings, dir: path, env, scripts: text, signal },
-      ...{ timeout: duration, nameNodes: number, dataNodes: number, observers: number, manualFailover: flag },
-      ...{ address: text, rpcPorts: ports, httpPorts: ports, name: text, oneAddress: flag },
-      ...{ hadoop: text, zookeeper: text, onProgress: callback },
+      ...files,
+      ...shape,
+      ...endpoints,
+      ...privateLab,
+      name: text,
+      timeout: duration,
+      onProgress: callback,
     }),
   },
   runDrill: {
     nameOrFile: text,
     options: optionsOf<RunDrillOptions>({
-      ...{ sim: flag, seed: count, nameservice: text, dir: path, recordTo: path, scripts: text, env, signal },
-      ...{ onStep: callback, onExpectation: callback, onWarning: callback, hadoop: text, zookeeper: text },
+      sim: flag,
+      seed: count,
+      recordTo: path,
+      ...stepped,
+      onExpectation: callback,
     }),
   },
   rehearseRunbook: {
     id: text,
-    options: optionsOf<RehearseOptions>({
-      ...{ topology: path, nameservice: text, dir: path, scripts: text, env, signal, hadoop: text, zookeeper: text },
-      ...{ onStep: callback, onProgress: callback, onWarning: callback },
-    }),
+    options: optionsOf<RehearseOptions>({ topology: path, ...stepped, onProgress: callback }),
   },
-  simulate: {
-    options: optionsOf<SimulateOptions>({
-      scenarios: texts,
-      seed: count,
-      runs: count,
-      jobs: count,
-      onResult: callback,
-    }),
-  },
+  simulate: { options: optionsOf<SimulateOptions>({ scenarios: texts, ...seeded, onResult: callback }) },
   predict: {
     source: path,
     options: optionsOf<PredictOptions>({
-      ...{ failures: texts, runs: count, seed: count, profile: text, nameservice: text, vary: text, jobs: count },
-      ...{ hadoop: text, namespaceSize: count, editRate: count },
+      failures: texts,
+      ...seeded,
+      profile: text,
+      nameservice: text,
+      vary: text,
+      hadoop: text,
+      namespaceSize: count,
+      editRate: count,
       onProgress: callback,
     }),
   },

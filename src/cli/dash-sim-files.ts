@@ -62,7 +62,10 @@ export async function openSimFiles(given: string | undefined, options: SimFilesO
     if (whole.runtimes !== undefined)
       warnings.push("The simulator runs halab's own roles, and ignores the topology's runtimes.");
     return {
-      ...{ drafted, warnings, topology, remove },
+      drafted,
+      warnings,
+      topology,
+      remove,
       profile: source?.profile ?? drafted.draft.profile,
       config: Object.fromEntries(Object.entries(config).filter(([, keys]) => Object.keys(keys).length > 0)),
       copy: isCopied ? scratch : undefined,

@@ -15,8 +15,15 @@ export function shapeOf(options: ShapeOptions): Shape & FixedEndpoints & Runtime
   const settings = Object.entries(options.set ?? {});
   const isZoo = (key: string): boolean => findFileKey(key) !== undefined;
   return {
-    ...{ nameNodes: namenodes, dataNodes: datanodes, observers, manualFailover, address, rpcPorts, httpPorts },
-    ...{ hadoop: options.hadoop, zookeeper: options.zookeeper },
+    nameNodes: namenodes,
+    dataNodes: datanodes,
+    observers,
+    manualFailover,
+    address,
+    rpcPorts,
+    httpPorts,
+    hadoop: options.hadoop,
+    zookeeper: options.zookeeper,
     config: { ...options.define, ...Object.fromEntries(settings.filter(([key]) => !isZoo(key))) },
     zoo: Object.fromEntries(settings.filter(([key]) => isZoo(key))),
   };

@@ -98,7 +98,12 @@ function storedShape({ topology, profile, shape = {} }: Request): StoredShape {
   return {
     topology: topology === undefined ? undefined : resolve(topology),
     profile: profile ?? headerOf(pathOf({ topology })).profile,
-    ...{ nameNodes, dataNodes, observers, manualFailover, config: asText(config), zoo: asText(zoo) },
+    nameNodes,
+    dataNodes,
+    observers,
+    manualFailover,
+    config: asText(config),
+    zoo: asText(zoo),
   };
 }
 
@@ -131,7 +136,9 @@ function sourceOf(shape: StoredShape): ClusterSource {
   const path = pathOf(shape);
   const { name } = headerOf(path);
   const plain: ClusterSource = {
-    ...{ name, file: path, profile: shape.profile },
+    name,
+    file: path,
+    profile: shape.profile,
     topology: { kind: 'named', name: path },
     overrides: { hadoop: [], zoo: [], unset: [] },
   };

@@ -100,8 +100,12 @@ test('a start, a write and a fenced failover touch no decoy', async () => {
   const gcLog = `-Xlog:gc:${decoy('gc.log')}`;
   const env = {
     ...process.env,
-    ...{ HADOOP_HOME: hadoop, HADOOP_CONF_DIR: box.conf, CLASSPATH: box.conf },
-    ...{ JAVA_TOOL_OPTIONS: gcLog, JDK_JAVA_OPTIONS: gcLog, _JAVA_OPTIONS: gcLog },
+    HADOOP_HOME: hadoop,
+    HADOOP_CONF_DIR: box.conf,
+    CLASSPATH: box.conf,
+    JAVA_TOOL_OPTIONS: gcLog,
+    JDK_JAVA_OPTIONS: gcLog,
+    _JAVA_OPTIONS: gcLog,
   };
   const before = box.outside();
   const lab = await startLab({ topology: box.conf, dir: box.dir, hadoop, zookeeper: '3.8.4', env, timeout: '5m' });

@@ -61,13 +61,19 @@ test('a column may be appended to a table, but not inserted', () => {
   const recorded = tablesOf('RUN  TOOK\na    1 s\n\n| at | total |\n| --- | ---: |\n');
   expect(missingFrom(tablesOf('RUN  TOOK  WHEN\n| at | total | more |\n|---|---|---|'), recorded)).toEqual([]);
   expect(missingFrom(tablesOf('RUN  WHEN  TOOK\n| total | at |\n|---|---|'), recorded)).toEqual([
-    ...['RUN > TOOK', 'at', 'at > total'],
+    'RUN > TOOK',
+    'at',
+    'at > total',
   ]);
 });
 
 test('a field is listed with its path and type, across lines of JSON', () => {
   expect(fieldsOf('{"a":[{"b":1},{"c":null}]}\n{\n  "d": "x",\n  "seen": {"E": 1}\n}\n')).toEqual([
-    ...['.a array', '.a[] object', '.a[].b number', '.d string', '.seen object'],
+    '.a array',
+    '.a[] object',
+    '.a[].b number',
+    '.d string',
+    '.seen object',
   ]);
 });
 

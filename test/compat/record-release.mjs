@@ -49,10 +49,20 @@ hosts:
 
 /** One fault of each type. */
 const FAULTS = [
-  ...['net cut dn1 dn2 --one-way', 'net delay dn1 dn3 5ms --jitter 2ms', 'net loss dn2 dn3 10%'],
-  ...['net bandwidth dn2 dn3 1m', 'net refuse dn3 --from dn1 --port 9866', 'net half-open dn1 dn2'],
-  ...['net unresolve dn3 --from dn1', 'disk slow dn1 1ms', 'disk full dn2', 'disk readonly dn3', 'disk fail-sync dn3'],
-  ...['disk lose-unsynced dn1', 'clock step dn3 +1s', 'hold safe-mode'],
+  'net cut dn1 dn2 --one-way',
+  'net delay dn1 dn3 5ms --jitter 2ms',
+  'net loss dn2 dn3 10%',
+  'net bandwidth dn2 dn3 1m',
+  'net refuse dn3 --from dn1 --port 9866',
+  'net half-open dn1 dn2',
+  'net unresolve dn3 --from dn1',
+  'disk slow dn1 1ms',
+  'disk full dn2',
+  'disk readonly dn3',
+  'disk fail-sync dn3',
+  'disk lose-unsynced dn1',
+  'clock step dn3 +1s',
+  'hold safe-mode',
 ];
 
 /** Calls `work` with a new directory that has the release's configs/, and a function that runs a line there. */

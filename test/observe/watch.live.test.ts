@@ -64,7 +64,14 @@ const count = (text) => requests.join('').split(text).length - 1;
 function kerberosRefusal() {
   const field = (tag, text) => [tag, text.length, ...Buffer.from(text)];
   const header = [
-    ...[0x08, 0xff, 0xff, 0xff, 0xff, 0x0f, 0x10, 2],
+    0x08,
+    0xff,
+    0xff,
+    0xff,
+    0xff,
+    0x0f,
+    0x10,
+    2,
     ...field(0x22, 'org.apache.hadoop.security.AccessControlException'),
     ...field(0x2a, 'SIMPLE authentication is not enabled.'),
   ];

@@ -50,8 +50,11 @@ const FENCING = [
   ...Array(26).fill('shell(/bin/true)'),
   ...Array(12).fill('sshfence\nshell(/bin/true)'),
   ...Array(6).fill('sshfence'),
-  ...['shell(/bin/false)\nshell(/bin/true)', 'shell(/opt/fence.sh)\nshell(/bin/true)', 'shell(sleep 4)'],
-  ...['shell(/bin/false)', 'shell(sleep infinity)\nshell(/bin/true)'],
+  'shell(/bin/false)\nshell(/bin/true)',
+  'shell(/opt/fence.sh)\nshell(/bin/true)',
+  'shell(sleep 4)',
+  'shell(/bin/false)',
+  'shell(sleep infinity)\nshell(/bin/true)',
 ];
 
 /** The cluster of a seed. `settings` maps Hadoop's keys to values. */

@@ -50,7 +50,12 @@ export async function witnessedKill(arena, { sabotage, run = runKillRounds, ...o
   };
   const spied = new Proxy(arena, { get: (_, key) => spies[key] ?? arena[key]?.bind?.(arena) ?? arena[key] });
   const outcome = await run(spied, {
-    ...{ target: 'active', rounds: 1, limitMs: LIMIT_MS, profile: 'production', source: '', repeat: '' },
+    target: 'active',
+    rounds: 1,
+    limitMs: LIMIT_MS,
+    profile: 'production',
+    source: '',
+    repeat: '',
     user: arena.lab.user,
     commandLine: (args) => `halab ${args}`,
     say: (text) => seen.said.push(text),

@@ -38,7 +38,11 @@ export async function dashSim(topology: string | undefined, options: SimDashOpti
     for (const warning of warnings) notice(`halab: warning: ${warning}`);
     const isLines = options.svg === undefined && wantsLines(options);
     const opened = await SimSource.open({
-      ...{ drafted, profile, seed, speed, runCommand: simCommand },
+      drafted,
+      profile,
+      seed,
+      speed,
+      runCommand: simCommand,
       onEvent(event): void {
         // A rewind repeats the events up to its destination.
         if (isLines && source !== undefined && source.time.rewound === undefined && !isDetail(event))

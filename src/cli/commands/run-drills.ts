@@ -31,7 +31,13 @@ export async function runDrills(command: readonly string[], options: RunDrillsOp
   if (junit !== undefined) await writeReport(junit, '');
   const result = await interruptible((signal) =>
     testClient(command, {
-      ...{ drills, topology, profile, scripts, dir, timeoutMs, signal },
+      drills,
+      topology,
+      profile,
+      scripts,
+      dir,
+      timeoutMs,
+      signal,
       shape: shapeOf(options),
       skip: options.skip,
       expectFail: options.expectFail,

@@ -65,8 +65,17 @@ async function rehearseCommand(id: string, topology: string | undefined, options
   const result = await interruptible(
     (signal) =>
       rehearseRunbook(id, {
-        ...{ topology, hadoop, zookeeper, dir, nameservice, signal, env: commandEnv(), consent: consentOf(options) },
-        ...{ onStep, onWarning: report, onProgress: report },
+        topology,
+        hadoop,
+        zookeeper,
+        dir,
+        nameservice,
+        signal,
+        env: commandEnv(),
+        consent: consentOf(options),
+        onStep,
+        onWarning: report,
+        onProgress: report,
       }),
     'interrupted: stopping the lab',
   );

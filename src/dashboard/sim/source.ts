@@ -112,7 +112,13 @@ export class SimSource implements Source {
     const isRewinding = seekingMs !== undefined && (this.#run !== this.#shown || seekingMs < atMs);
     const repeatedMs = this.#run === this.#shown ? 0 : this.#run.nowMs;
     return {
-      ...{ seed: this.#setup.seed, startMs, atMs, isBusy, seekingMs, actions: this.#actions, notice: this.#notice },
+      seed: this.#setup.seed,
+      startMs,
+      atMs,
+      isBusy,
+      seekingMs,
+      actions: this.#actions,
+      notice: this.#notice,
       endMs: Math.max(this.#reachedMs, this.#actions.at(-1)?.atMs ?? 0),
       paused: this.#isPaused,
       speed: this.#speed,

@@ -54,8 +54,8 @@ export async function coursePage(infos: readonly LessonInfo[], language: Languag
   const worker = gzipSync(await built('course-worker.js')).toString('base64');
   // A worker that is started from a blob inherits this policy.
   const policy = [
-    ...["default-src 'none'", "base-uri 'none'", "form-action 'none'", 'img-src data:', 'worker-src blob:'],
-    ...[`style-src ${hashSource(STYLE)}`, `script-src ${hashSource(script)}`],
+    "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; worker-src blob:",
+    `style-src ${hashSource(STYLE)}; script-src ${hashSource(script)}`,
   ];
   return `<!doctype html>
 <html lang="en">

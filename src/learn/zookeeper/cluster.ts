@@ -15,11 +15,9 @@ import { ensemblePlan, ZooKeeperStage, type Ensemble } from './stage.js';
 /** More lifelines do not fit in 80 columns. */
 const MOST_NODES = 6;
 
-const MESSAGE_NAMES = [
-  ...['election', 'dial', 'vote'],
-  ...['quorum', ...Object.keys(PacketType)],
-  ...['client', 'connect', 'connected', 'expired', 'reply', ...Object.values(Op).map(opName)],
-];
+const ELECTION_MESSAGES = ['election', 'dial', 'vote'];
+const CLIENT_MESSAGES = ['client', 'connect', 'connected', 'expired', 'reply', ...Object.values(Op).map(opName)];
+const MESSAGE_NAMES = [...ELECTION_MESSAGES, 'quorum', ...Object.keys(PacketType), ...CLIENT_MESSAGES];
 
 const clientMap = mapOf(
   {

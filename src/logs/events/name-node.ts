@@ -8,11 +8,10 @@ import { decimal, exceptionOf, expired, type Daemon, type Translate, type Transl
 const QUOTING_LOGGERS = ['FSNamesystem', 'FSDirectory', 'StateChange'];
 
 export const NAME_NODE: Translator = {
-  loggers: [
-    ...QUOTING_LOGGERS,
-    ...['FSEditLog', 'QuorumJournalManager', 'StandbyCheckpointer', 'FSImageFormatProtobuf', 'TransferFsImage'],
-    ...['CacheReplicationMonitor', 'CacheManager'],
-  ],
+  loggers: `FSEditLog QuorumJournalManager StandbyCheckpointer FSImageFormatProtobuf TransferFsImage
+    CacheReplicationMonitor CacheManager`
+    .split(/\s+/)
+    .concat(QUOTING_LOGGERS),
   start,
 };
 

@@ -14,10 +14,8 @@ import {
 } from './translator.js';
 
 export const ZKFC: Translator = {
-  loggers: [
-    ...['HealthMonitor', 'ActiveStandbyElector', 'ZKFailoverController', 'FailoverController', 'NodeFencer'],
-    ...['SshFenceByTcpPort', 'ClientCnxn', 'ZooKeeper', 'Client'],
-  ],
+  loggers: `HealthMonitor ActiveStandbyElector ZKFailoverController FailoverController NodeFencer
+    SshFenceByTcpPort ClientCnxn ZooKeeper Client`.split(/\s+/),
   start(daemon): Translate {
     const parts = [health(daemon), fencing(daemon), activation(daemon), election(daemon)];
     return (logged) => parts.flatMap((part) => part(logged));

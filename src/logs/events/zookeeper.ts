@@ -3,10 +3,8 @@ import { UNKNOWN } from '../../base/events.js';
 import { exceptionOf, hexadecimal, roleOf, type Daemon, type Translate, type Translator } from './translator.js';
 
 export const ZOOKEEPER: Translator = {
-  loggers: [
-    ...['FastLeaderElection', 'Leader', 'Learner', 'Follower', 'Observer', 'ZooKeeperServer', 'QuorumZooKeeperServer'],
-    ...['QuorumPeerConfig', 'NIOServerCnxnFactory', 'NettyServerCnxnFactory', 'ServiceUtils'],
-  ],
+  loggers: `FastLeaderElection Leader Learner Follower Observer ZooKeeperServer QuorumZooKeeperServer
+    QuorumPeerConfig NIOServerCnxnFactory NettyServerCnxnFactory ServiceUtils`.split(/\s+/),
   start,
 };
 

@@ -26,10 +26,8 @@ export async function signIn(exec: Exec, url: string, trusted: readonly string[]
 
 async function negotiate(exec: Exec, target: readonly string[]): Promise<SignIn> {
   // -q must come first. It skips ~/.curlrc, which could add a proxy, redirects or the delegation of the ticket.
-  const args = [
-    ...['-q', '--silent', '--show-error', '--globoff', '--noproxy', '*', '--max-time', String(TIMEOUT_S)],
-    ...['--negotiate', '--user', ':', '--dump-header', '-', '--output', '/dev/null', ...target],
-  ];
+  const connection = ['-q', '--silent', '--show-error', '--globoff', '--noproxy', '*', '--max-time', String(TIMEOUT_S)];
+  const args = [...connection, '--negotiate', '--user', ':', '--dump-header', '-', '--output', '/dev/null', ...target];
   let [status, cookie, error] = ['', '', ''];
   const onStdout = (line: string): void => {
     status = /^HTTP\/\S+ (\d+)/.exec(line)?.[1] ?? status;

@@ -47,7 +47,10 @@ export async function readSite(file: RunbookFile, options: SiteOptions): Promise
   const { cluster, draft, runtimes } = whole;
   const keys = Object.entries(OVERLAYS.fast.hadoop).filter(([key]) => SHORTENED.includes(key));
   const source = (): ClusterSource => ({
-    ...{ name: file.runbook.id, file: file.file, profile: draft.profile, topology: { kind: 'named', name: path } },
+    name: file.runbook.id,
+    file: file.file,
+    profile: draft.profile,
+    topology: { kind: 'named', name: path },
     overrides: { hadoop: [...keys], zoo: [], unset: [] },
   });
   if (nameservice !== undefined) {

@@ -26,7 +26,12 @@ async function relay(dir: string): Promise<void> {
     const { id, host } = role;
     const { log, emit, random } = createLiveHost({ id, eventsFile: eventsFile(dir, id), logStream: process.stderr });
     const faults = new LiveFaults({
-      ...{ file: faultsFile(dir), host, role: id, log, random, env: process.env },
+      file: faultsFile(dir),
+      host,
+      role: id,
+      log,
+      random,
+      env: process.env,
       applied: (version) => emit({ type: 'FaultsApplied', version }),
     });
     const followNames = async (): Promise<void> => {

@@ -47,16 +47,26 @@ export function play(source, ...plays) {
 
 export const anyCommand = fc
   .constantFrom(
-    ...['kill active', 'kill zk-leader', 'kill active-zkfc', 'kill jn:minority', 'kill m1 --power-loss --for 3s'],
-    ...['pause active', 'pause zk-follower --for 2s', 'restart standby', 'stop nn1', 'heal', 'expire active-zkfc'],
-    ...['net isolate active-host --for 4s', 'net loss m1 m2 30%', 'net delay active journalnode 20ms', 'disk full jn1'],
-    ...[
-      'haadmin -failover nn1 nn2',
-      'hdfs dfs -mkdir /a',
-      'kill-active',
-      'writer start',
-      'writer stop',
-      'hold no-active',
-    ],
+    'kill active',
+    'kill zk-leader',
+    'kill active-zkfc',
+    'kill jn:minority',
+    'kill m1 --power-loss --for 3s',
+    'pause active',
+    'pause zk-follower --for 2s',
+    'restart standby',
+    'stop nn1',
+    'heal',
+    'expire active-zkfc',
+    'net isolate active-host --for 4s',
+    'net loss m1 m2 30%',
+    'net delay active journalnode 20ms',
+    'disk full jn1',
+    'haadmin -failover nn1 nn2',
+    'hdfs dfs -mkdir /a',
+    'kill-active',
+    'writer start',
+    'writer stop',
+    'hold no-active',
   )
   .map((line) => line.split(' '));

@@ -16,7 +16,13 @@ async function killActive({ arena }: SmallCluster, options: Partial<RoundsOption
   for (const id of writers) arena.client(id);
   await arena.inflict({ type: 'delay', delayMs: 50, from: writers, to: ['*'] });
   const outcome = await runKillRounds(arena, {
-    ...{ target: 'active', rounds: 1, limitMs: 5000, profile: 'fast', source: '', repeat: '', user: arena.lab.user },
+    target: 'active',
+    rounds: 1,
+    limitMs: 5000,
+    profile: 'fast',
+    source: '',
+    repeat: '',
+    user: arena.lab.user,
     commandLine: (args) => `halab ${args}`,
     say: (text) => progress.push(text),
     ...options,

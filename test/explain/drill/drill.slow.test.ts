@@ -19,8 +19,17 @@ function simulate(drill) {
 }
 
 test.each([
-  ...['namenode-died', 'namenode-stalled-tuned', 'jvm-pause', 'host-lost-tuned', 'zkfc-lost', 'zk-session-lost'],
-  ...['journal-timeout', 'disk-full', 'manual-failover', 'safe-mode', 'slow-catch-up'],
+  'namenode-died',
+  'namenode-stalled-tuned',
+  'jvm-pause',
+  'host-lost-tuned',
+  'zkfc-lost',
+  'zk-session-lost',
+  'journal-timeout',
+  'disk-full',
+  'manual-failover',
+  'safe-mode',
+  'slow-catch-up',
 ])('%s fails over within a quarter or 2 s of the true duration', async (name) => {
   const { totalMs } = recordings.find((each) => each.name === name).truth;
   const { verdict, failovers } = await simulate(reproducingDrill(await incidentOf(name)));
@@ -29,8 +38,14 @@ test.each([
 });
 
 test.each([
-  ...['fence-failed-host-lost', 'journal-down', 'journal-storage', 'name-resolution'],
-  ...['edits-gap', 'zk-auth', 'no-zkfc', 'promotion-failed'],
+  'fence-failed-host-lost',
+  'journal-down',
+  'journal-storage',
+  'name-resolution',
+  'edits-gap',
+  'zk-auth',
+  'no-zkfc',
+  'promotion-failed',
 ])('%s leaves no active NameNode', async (name) => {
   expect(await simulate(reproducingDrill(await incidentOf(name)))).toMatchObject({ verdict: 'passed', failovers: [] });
 });

@@ -17,9 +17,22 @@ import { choose, DESKTOP, go, PHONE, POLL, press, settled, shows, textOf } from 
 const TALL = { viewport: { ...DESKTOP.viewport, height: 1400 } };
 const PAUSED = '#playground?version=1&seed=1&at=2000';
 const COMMANDS = [
-  ...['kill active', 'pause active', 'net isolate active-host', 'haadmin -failover nn1 nn2', 'kill zk-leader', 'heal'],
-  ...['kill m2 --power-loss', 'net loss m1 * 30%', 'net delay m2 m3 50ms --jitter 20ms', 'expire zkfc1', 'restart jn1'],
-  ...['disk full jn2', 'clock step m1 +90s', 'writer start', 'restart nn2', 'net cut zkfc1 m3 --for 3s'],
+  'kill active',
+  'pause active',
+  'net isolate active-host',
+  'haadmin -failover nn1 nn2',
+  'kill zk-leader',
+  'heal',
+  'kill m2 --power-loss',
+  'net loss m1 * 30%',
+  'net delay m2 m3 50ms --jitter 20ms',
+  'expire zkfc1',
+  'restart jn1',
+  'disk full jn2',
+  'clock step m1 +90s',
+  'writer start',
+  'restart nn2',
+  'net cut zkfc1 m3 --for 3s',
 ].map((line) => line.split(' '));
 
 /** The ten scenes use each command at least once. */

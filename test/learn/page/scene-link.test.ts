@@ -10,8 +10,17 @@ test('a link of this release keeps its meaning', () => {
   const counts = 'zookeepers=5&journalNodes=1&nameNodes=3&dataNodes=0';
   expect(sceneOf(`#playground?seed=7&${counts}&${timers}&do=9000+net+delay+m1+*+200ms&at=12000`)).toEqual({
     settings: {
-      ...{ seed: 7, zookeepers: 5, journalNodes: 1, nameNodes: 3, dataNodes: 0, tickTime: 500, sessionTimeout: 2000 },
-      ...{ checkInterval: 200, checkTimeout: 3000, dumpTimeout: 0, fenceTimeout: 900 },
+      seed: 7,
+      zookeepers: 5,
+      journalNodes: 1,
+      nameNodes: 3,
+      dataNodes: 0,
+      tickTime: 500,
+      sessionTimeout: 2000,
+      checkInterval: 200,
+      checkTimeout: 3000,
+      dumpTimeout: 0,
+      fenceTimeout: 900,
     },
     actions: [{ atMs: 9000, command: ['net', 'delay', 'm1', '*', '200ms'] }],
     atMs: 12000,

@@ -10,15 +10,30 @@ const reason = (headers, { method = 'GET', target = '/conf', host = LAB } = {}) 
   foreignRequestReason(host, { method, target, headers: new Map(Object.entries(headers)) });
 
 test.each([
-  ...['m1', 'M1:50070', 'm1.:50070', 'nn_1.lab.test:9870', 'localhost:9870', 'lab.localhost', ''],
-  ...['127.9.0.1:50070', '0.0.0.0:50070', '192.0.2.1', '[::1]:8080'],
+  'm1',
+  'M1:50070',
+  'm1.:50070',
+  'nn_1.lab.test:9870',
+  'localhost:9870',
+  'lab.localhost',
+  '',
+  '127.9.0.1:50070',
+  '0.0.0.0:50070',
+  '192.0.2.1',
+  '[::1]:8080',
 ])('Host "%s" is served', (host) => {
   expect(reason({ host })).toBeUndefined();
 });
 
 test.each([
-  ...['evil.invalid:50070', 'm1.evil.invalid', '127.0.0.1.evil.invalid', 'localhost.evil.invalid', 'notlocalhost'],
-  ...['m1, evil.invalid', 'm1:1@evil.invalid', '[m1'],
+  'evil.invalid:50070',
+  'm1.evil.invalid',
+  '127.0.0.1.evil.invalid',
+  'localhost.evil.invalid',
+  'notlocalhost',
+  'm1, evil.invalid',
+  'm1:1@evil.invalid',
+  '[m1',
 ])('Host "%s" is refused, also for its own pages', (host) => {
   expect(reason({ host })).toContain(`Host "${host}" is not a host of this lab`);
   expect(reason({ host, origin: `http://${host}`, 'sec-fetch-site': 'same-origin' }, { target: '/' })).toBeDefined();
@@ -34,8 +49,15 @@ test.each(['http://m1:50070', 'http://m2:9864', 'https://localhost:3000', 'http:
 );
 
 test.each([
-  ...['http://evil.invalid', 'http://192.0.2.1', 'http://127.evil.invalid', 'http://m1.evil.invalid', 'null', ''],
-  ...['file://', 'http://localhost@evil.invalid', 'http://m1 http://evil.invalid'],
+  'http://evil.invalid',
+  'http://192.0.2.1',
+  'http://127.evil.invalid',
+  'http://m1.evil.invalid',
+  'null',
+  '',
+  'file://',
+  'http://localhost@evil.invalid',
+  'http://m1 http://evil.invalid',
 ])('a page of "%s" may not', (page) => {
   for (const method of ['GET', 'POST', 'OPTIONS'])
     expect(reason({ host: 'm1', origin: page, referer: 'http://m1/' }, { method })).toContain(`(Origin: ${page})`);

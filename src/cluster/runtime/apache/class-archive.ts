@@ -76,7 +76,11 @@ export class ClassArchive {
     const { execa } = await import('execa');
     const dump = ['-Xshare:dump', `-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${archive}`];
     await execa(this.#java.path, [...TUNING, '-Xmx512m', ...dump, '-cp', this.#jars.join(delimiter)], {
-      ...{ env: taskEnvironment(this.#lab), extendEnv: false, stdio: 'ignore', cleanup: false, timeout: DUMP_LIMIT_MS },
+      env: taskEnvironment(this.#lab),
+      extendEnv: false,
+      stdio: 'ignore',
+      cleanup: false,
+      timeout: DUMP_LIMIT_MS,
       ...(signal && { cancelSignal: signal }),
     });
   }

@@ -79,7 +79,13 @@ async function runMaven(
   const goal = ['dependency:copy-dependencies', '-DincludeScope=runtime', '-DoutputDirectory=jars'];
   // -U: a download that failed earlier is tried again.
   const child = execa(maven, ['--batch-mode', '-U', ...goal], {
-    ...{ cwd: work, env, extendEnv: false, stdin: 'ignore', all: true, reject: false, cleanup: false },
+    cwd: work,
+    env,
+    extendEnv: false,
+    stdin: 'ignore',
+    all: true,
+    reject: false,
+    cleanup: false,
     ...(signal && { cancelSignal: signal }),
   });
   let [files, reported] = [0, 0];
