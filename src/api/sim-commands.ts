@@ -18,36 +18,20 @@ import { runHaadmin } from '../tools/hadoop/haadmin/haadmin.js';
 import { genericOptions } from '../tools/shared/generic-options.js';
 import { confirm } from '../tools/shared/hdfs-confirm.js';
 import { nameNodeAction } from '../tools/daemon/namenode-options.js';
-import type { Typed } from '../tools/shared/typed-lines.js';
 import { ZkShell } from '../tools/zookeeper/zk-cli/shell.js';
 import { zkCliOptions } from '../tools/zookeeper/zk-cli.js';
-
-interface Terminal {
-  out(text: string): void;
-  err(text: string): void;
-  readonly lines: Typed;
-}
+import { simTerminal, type Terminal } from './sim-haadmin.js';
 
 /** As a shell would tell of it: what is wrong with a command is printed, and its exit code says so. */
 export const simCommand: SimCommand = async (argv, place): Promise<CommandResult> => {
-  let stdout = '';
-  let stderr = '';
-  const typed = place.stdin.split('\n').slice(0, place.stdin.endsWith('\n') ? -1 : undefined);
-  if (place.stdin === '') typed.length = 0;
-  const terminal: Terminal = {
-    out: (text) => void (stdout += text),
-    err: (text) => void (stderr += text),
-    lines: { next: async () => typed.shift() },
-  };
-  let exitCode: number;
+  const { terminal, output } = simTerminal(place.stdin);
   try {
-    exitCode = await run(argv, place, terminal);
+    return { exitCode: await run(argv, place, terminal), ...output };
   } catch (error) {
     if (!(error instanceof LabError) || error.code === 'UNSUPPORTED') throw error;
-    stderr += `${argv[0]}: ${error.toString()}\n`;
-    exitCode = exitCodeOf(error);
+    terminal.err(`${argv[0]}: ${error.toString()}\n`);
+    return { exitCode: exitCodeOf(error), ...output };
   }
-  return { exitCode, stdout, stderr };
 };
 
 function unsupported(argv: readonly string[]): LabError {

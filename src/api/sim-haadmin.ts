@@ -2,6 +2,25 @@
 import type { SimCommand } from '../arena/sim.js';
 import { LabError } from '../base/errors.js';
 import { runHaadmin } from '../tools/hadoop/haadmin/haadmin.js';
+import type { Typed } from '../tools/shared/typed-lines.js';
+
+export interface Terminal {
+  out(text: string): void;
+  err(text: string): void;
+  readonly lines: Typed;
+}
+
+/** Gives a command the lines of its input, and collects its output. */
+export function simTerminal(stdin: string): { terminal: Terminal; output: { stdout: string; stderr: string } } {
+  const output = { stdout: '', stderr: '' };
+  const typed = stdin === '' ? [] : stdin.replace(/\n$/, '').split('\n');
+  const to =
+    (stream: keyof typeof output): Terminal['out'] =>
+    (text) => {
+      output[stream] += text;
+    };
+  return { terminal: { out: to('stdout'), err: to('stderr'), lines: { next: async () => typed.shift() } }, output };
+}
 
 export const simHaadmin: SimCommand = async (argv, { host, hostName, lab, stdin }) => {
   const [program, command, ...args] = argv;
@@ -9,17 +28,6 @@ export const simHaadmin: SimCommand = async (argv, { host, hostName, lab, stdin 
     throw new LabError('UNSUPPORTED', `${argv.slice(0, 2).join(' ')} is not available here; hdfs haadmin is`, {
       remedy: 'Run it in `halab dash --sim`.',
     });
-  const output = { stdout: '', stderr: '' };
-  const typed = stdin.split('\n').filter((line) => line !== '');
-  const io: Parameters<typeof runHaadmin>[3] = {
-    out(text): void {
-      output.stdout += text;
-    },
-    err(text): void {
-      output.stderr += text;
-    },
-    lines: { next: async () => typed.shift() },
-  };
-  const exitCode = await runHaadmin(host, lab.conf, args, io, { user: lab.user, hostName });
-  return { exitCode, ...output };
+  const { terminal, output } = simTerminal(stdin);
+  return { exitCode: await runHaadmin(host, lab.conf, args, terminal, { user: lab.user, hostName }), ...output };
 };

@@ -6,6 +6,15 @@
 import { LabError } from './errors.js';
 import type { RoleKind } from './events.js';
 
+/** What messages call each kind of role, in the order in which roles are listed. */
+export const DAEMON_NAMES: Readonly<Record<MappedRole['kind'], string>> = {
+  namenode: 'NameNode',
+  zkfc: 'ZKFC',
+  journalnode: 'JournalNode',
+  zookeeper: 'ZooKeeper server',
+  datanode: 'DataNode',
+};
+
 export interface MappedRole {
   /** `zk1`, `jn2`, `nn1`, `zkfc1`, `dn3`. */
   readonly id: string;

@@ -203,9 +203,9 @@ const HEALTH: Readonly<Record<HealthState, string>> = {
 /** A fencing method as dfs.ha.fencing.methods spells it. Events and logs name Hadoop's class instead. */
 export function methodText(method: string): string {
   return method
-    .replace(/^org\.apache\.hadoop\.ha\.ShellCommandFencer/, 'shell')
-    .replace(/^org\.apache\.hadoop\.ha\.PowerShellFencer/, 'powershell')
-    .replace(/^org\.apache\.hadoop\.ha\.SshFenceByTcpPort(\(null\))?/, 'sshfence');
+    .replace(/^(?:[\w.]+\.)?ShellCommandFencer/, 'shell')
+    .replace(/^(?:[\w.]+\.)?PowerShellFencer/, 'powershell')
+    .replace(/^(?:[\w.]+\.)?SshFenceByTcpPort(\(null\))?/, 'sshfence');
 }
 
 type Awaited = Pick<

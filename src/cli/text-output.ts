@@ -1,6 +1,8 @@
 /** Chooses the width, colour and character set of results, and prints them. */
+import { writeFile } from 'node:fs/promises';
 import type { TextStyle } from '../report/text-page.js';
 import { outputStream } from '../tools/shared/embedding.js';
+import { notice, writeOut } from '../tools/shared/terminal.js';
 
 /** Output that is not a terminal has no colour, and wraps only if COLUMNS is set. */
 export function textStyle(
@@ -17,4 +19,11 @@ export function textStyle(
 /** Prints the text of a TextPage, which has escaped its contents already. `print` would escape its colours too. */
 export function printPage(text: string): void {
   outputStream('stdout').write(`${text}\n`);
+}
+
+/** `-` is the standard output. */
+export async function writeOutput(file: string, text: string, hint = ''): Promise<void> {
+  if (file === '-') return void writeOut(text);
+  await writeFile(file, text);
+  notice(`wrote ${file}${hint}`);
 }

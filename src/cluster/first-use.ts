@@ -3,7 +3,7 @@
  * would format anything. Nothing that is there is formatted again. `hdfs namenode -format` and `-bootstrapStandby` are
  * then done by the NameNodes' own processes, told at their gates; `hdfs zkfc -formatZK` is format-election.ts.
  */
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { zooFileFor } from '../config/ensemble.js';
@@ -20,6 +20,7 @@ import { envOf, hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { hostPath } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 import { labCommand } from './state/lab-command.js';
+import { namesIn, versionField } from './state/storage-files.js';
 
 /**
  * Writes the number of each ZooKeeper server into its myid, where there is none. Where there is none at all, they are
@@ -51,7 +52,7 @@ export function lateServers(lab: Lab, { ensemble }: Described): readonly Planned
     const { servers, groups, dataDir } = zooFileFor(ensemble, role.host, role.sid)!;
     const votes = groups === undefined && servers.some(({ sid, type }) => sid === role.sid && type === 'participant');
     const history = hostPath(lab.dir, role.host, dataDir, 'version-2');
-    return votes ? [{ role, isEmpty: contentOf(history).length === 0 }] : [];
+    return votes ? [{ role, isEmpty: namesIn(history).length === 0 }] : [];
   });
   const empty = voters.filter(({ isEmpty }) => isEmpty).map(({ role }) => role);
   const others = voters.length - empty.length;
@@ -96,7 +97,7 @@ export function lookWhatIsFormatted(lab: Lab, { cluster: { conf } }: Described):
     images.some((dir) =>
       // A crash may have left the directory of before under one of the other names: a start mends that.
       ['current', 'previous.tmp', 'removed.tmp'].some((state) =>
-        contentOf(join(dir, state)).some((name) => /^fsimage_(rollback_)?\d+$/.test(name)),
+        namesIn(join(dir, state)).some((name) => /^fsimage_(rollback_)?\d+$/.test(name)),
       ),
     );
   const bare = nameNodes.filter((each) => !isFormatted(each));
@@ -105,7 +106,9 @@ export function lookWhatIsFormatted(lab: Lab, { cluster: { conf } }: Described):
     bare: bare.map(({ role }) => role),
     journalNodes: all.filter((role) => role.kind === 'journalnode' && existsSync(journalDirectory(lab, role, conf))),
     bareDirectories: bare.map(({ images }) => images[0]!),
-    clusterId: nameNodes.filter(isFormatted).flatMap(({ images }) => images.flatMap(clusterIdIn))[0],
+    clusterId: nameNodes
+      .filter(isFormatted)
+      .flatMap(({ images }) => images.flatMap((dir) => versionField(dir, 'clusterID') ?? []))[0],
   };
 }
 
@@ -144,18 +147,4 @@ export function checkFormattable(lab: Lab, found: Formatted): void {
         `\`${labCommand(lab, 'down --wipe')}\`.`,
     },
   );
-}
-
-function clusterIdIn(directory: string): readonly string[] {
-  const file = join(directory, 'current', 'VERSION');
-  return existsSync(file) ? (/^clusterID=(.+)$/m.exec(readFileSync(file, 'utf8'))?.slice(1) ?? []) : [];
-}
-
-/** Names in a directory; none if it is absent. */
-function contentOf(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory);
-  } catch {
-    return [];
-  }
 }

@@ -1,4 +1,5 @@
 /** The rows of the open page or view, filtered, and the cursor among them. The overview is not a list. */
+import { DAEMON_NAMES } from '../base/cluster-map.js';
 import { commandText, faultsFor } from './commands.js';
 import { note } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
@@ -13,7 +14,7 @@ import { helpPage } from './views/help.js';
 import { journalView } from './views/journal.js';
 import { logsView } from './views/logs.js';
 import { readinessPage } from './views/readiness.js';
-import { KIND_NAMES, roleDetails } from './views/roles.js';
+import { roleDetails } from './views/roles.js';
 import type { ViewRow } from './views/view.js';
 import { actionRows } from './views/sim.js';
 import { zkfcView } from './views/zkfc.js';
@@ -97,7 +98,7 @@ function viewRows(state: DashboardState): readonly ViewRow[] {
   const kind = REPORTERS[state.view];
   const isPartial = input.isPolled || state.scene.replay?.incident !== undefined;
   if (isPartial && kind !== undefined && rolesOfKind(history.status, kind).length === 0)
-    return note(width, `The ${input.isPolled ? 'configuration files' : 'logs'} include no ${KIND_NAMES[kind]}.`);
+    return note(width, `The ${input.isPolled ? 'configuration files' : 'logs'} include no ${DAEMON_NAMES[kind]}.`);
   switch (state.view) {
     case 'Overview':
       return [];

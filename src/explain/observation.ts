@@ -1,4 +1,5 @@
 /** The working model of the analysis: a matched message, attributed to a daemon and placed on a common clock. */
+import { partitionPoint } from '../base/partition-point.js';
 import type { DaemonKind, Evidence } from './incident.js';
 import type { Log } from './input/record.js';
 import type { Match } from '../logs/messages/match.js';
@@ -80,15 +81,7 @@ export const spans = ({ logs, offsetMs }: Daemon, fromMs: number, toMs = fromMs)
   );
 
 /** The index of the first of the sorted observations that is at or after this time. */
-function indexAt(sorted: readonly Observation[], at: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle]?.at ?? 0) < at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const indexAt = (sorted: readonly Observation[], at: number): number => partitionPoint(sorted, (seen) => seen.at < at);
 
 /** The sorted observations in a period, including both ends. */
 export const between = (sorted: readonly Observation[], fromMs: number, toMs: number): readonly Observation[] =>

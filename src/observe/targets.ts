@@ -4,6 +4,7 @@
  * several nameservices each has an active of its own: `ns2.active`.
  */
 import {
+  DAEMON_NAMES,
   controllerOf,
   mappedRoles,
   mappedServices,
@@ -16,13 +17,7 @@ import type { Party } from '../base/fault.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
 import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
 
-const KINDS: readonly string[] = [
-  'zookeeper',
-  'journalnode',
-  'namenode',
-  'zkfc',
-  'datanode',
-] satisfies MappedRole['kind'][];
+const KINDS = Object.keys(DAEMON_NAMES);
 
 /** Names whose meaning only a look at the cluster tells, and the kind of role that each selects. */
 const MOVING = {

@@ -1,6 +1,5 @@
 /** `halab explain PATH...`: diagnoses a cluster's logs, and writes reports of them. */
 import { fstatSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { wholeNumber } from '../../api/arguments.js';
 import { explain, type ExplainOptions } from '../../api/explain.js';
 import type { Drilled } from '../../api/reproduce.js';
@@ -21,7 +20,7 @@ import { TextPage } from '../../report/text-page.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import { notice, printJson, writeOut } from '../../tools/shared/terminal.js';
 import { progressLine } from '../progress-line.js';
-import { printPage, textStyle } from '../text-output.js';
+import { printPage, textStyle, writeOutput } from '../text-output.js';
 
 interface Options extends ExplainOptions {
   readonly incident?: string;
@@ -60,8 +59,8 @@ export async function explainCommand(given: readonly string[], options: Options)
   const drill = drilled === undefined || drilled instanceof LabError ? null : drilled.reproduction;
   if (options.json === true) printJson(options.drill === undefined ? found : { ...found, drill });
   else if (![...outputs.values()].includes('-')) printPage(explanationText(explanation, textStyle(), options.verbose));
-  if (options.markdown !== undefined) await write(options.markdown, explanationMarkdown(explanation));
-  if (options.html !== undefined) await write(options.html, explanationHtml(explanation));
+  if (options.markdown !== undefined) await writeOutput(options.markdown, explanationMarkdown(explanation));
+  if (options.html !== undefined) await writeOutput(options.html, explanationHtml(explanation));
   if (options.record === true || options.drill !== undefined) await writeLast(explanation, options, drilled);
 }
 
@@ -122,14 +121,8 @@ async function writeLast(explanation: Explanation, options: Options, drilled?: D
   }
   if (drilled instanceof LabError) throw drilled;
   if (drill === undefined || drilled === undefined) return;
-  await write(drill, drilled.text, `; run it with: halab drill run ${shellWord(drill)} --sim`);
+  await writeOutput(drill, drilled.text, `; run it with: halab drill run ${shellWord(drill)} --sim`);
   const text = reproductionText(drilled.reproduction, incident);
   if ([...outputsOf(options).values()].includes('-')) notice(text);
   else writeOut(`\n${text}\n`);
-}
-
-async function write(file: string, text: string, hint = ''): Promise<void> {
-  if (file === '-') return void writeOut(text);
-  await writeFile(file, text);
-  notice(`wrote ${file}${hint}`);
 }

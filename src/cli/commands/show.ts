@@ -1,5 +1,4 @@
 /** `halab show RUN`: a recorded run as text, or as a report. */
-import { writeFile } from 'node:fs/promises';
 import { narrowed } from '../../base/event-json.js';
 import { LabError } from '../../base/errors.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
@@ -11,8 +10,8 @@ import { isWatch } from '../../report/outcome.js';
 import { plainReport } from '../../report/text.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { notice, print, printJson, writeOut } from '../../tools/shared/terminal.js';
-import { printPage, textStyle } from '../text-output.js';
+import { notice, print, printJson } from '../../tools/shared/terminal.js';
+import { printPage, textStyle, writeOutput } from '../text-output.js';
 
 interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;
@@ -35,21 +34,12 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   for (const name of wanted) all.push(await readRecorded(dir, name));
   const [first] = all as [Recorded];
   const { result, notes, entries, state } = first;
-  if (options.junit !== undefined) await put(options.junit, junitXml(all.map(reportedRun)));
-  if (options.markdown !== undefined) await put(options.markdown, markdown(result, notes, state));
-  if (options.html !== undefined) await put(options.html, htmlReport(result, entries, notes, state));
+  if (options.junit !== undefined) await writeOutput(options.junit, junitXml(all.map(reportedRun)));
+  if (options.markdown !== undefined) await writeOutput(options.markdown, markdown(result, notes, state));
+  if (options.html !== undefined) await writeOutput(options.html, htmlReport(result, entries, notes, state));
   if (options.entries === true) for (const entry of entries) print(JSON.stringify(entry, narrowed));
   else if (options.json === true) printJson({ state, notes, ...result, ...(isWatch(result) ? { watched: true } : {}) });
   else if (files.length === 0)
     printPage(plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state }));
   if (files.length > 0 || options.entries === true) for (const note of notes) notice(`note: ${note}`);
-}
-
-/** `-` is the standard output. */
-async function put(file: string, text: string): Promise<void> {
-  if (file === '-') writeOut(text);
-  else {
-    await writeFile(file, text);
-    notice(`wrote ${file}`);
-  }
 }

@@ -2,7 +2,7 @@
  * Reads epochs, segments and checkpoints from the roles' storage directories. Files can be read while their role is
  * dead, frozen or isolated, which is when they matter most.
  */
-import { readFileSync, readdirSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { mappedServices, serves } from '../../base/cluster-map.js';
 import { assert } from '../../base/errors.js';
@@ -16,6 +16,7 @@ import { readHadoop } from '../plan/hadoop-conf.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../plan/plan.js';
 import { hadoopDirOf, zooFileOf } from '../process/environment.js';
 import { labScripts } from '../state/script-choice.js';
+import { namesIn } from '../state/storage-files.js';
 import type { Checkpoint, StoredEpochs, StoredJournal } from './inspection.js';
 import { segmentsAmong, wholeNumber } from './stored-values.js';
 
@@ -111,9 +112,4 @@ export class StoredState {
 /** Undefined if the file is missing or damaged, as it may be after a fault. */
 function numberIn(path: string): bigint | undefined {
   return orElse(() => wholeNumber(readFileSync(path, 'latin1').trim()), undefined);
-}
-
-/** Sorted. Empty if the directory is missing, as it is after a wipe. */
-function namesIn(directory: string): readonly string[] {
-  return orElse(() => readdirSync(directory).sort(), []);
 }

@@ -3,7 +3,7 @@
  * the user's files, and kept as lab.json.
  */
 import { mappedServices, seenBy, serves } from '../../base/cluster-map.js';
-import type { ClusterMap, MappedRole, MappedService } from '../../base/cluster-map.js';
+import type { ClusterMap, MappedRole } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Profile } from '../../config/profile.js';
@@ -24,11 +24,7 @@ export interface PlannedRole extends Omit<MappedRole, 'address'> {
   readonly runtime?: ApacheRuntime;
 }
 
-export interface PlannedHost {
-  readonly name: string;
-  /** Other names by which the configuration calls it. */
-  readonly aliases?: readonly string[];
-  readonly address: string;
+export interface PlannedHost extends Omit<ClusterMap['hosts'][number], 'roles'> {
   /** Added to every port where all hosts share one address; 0 otherwise. */
   readonly portShift: number;
   /** Ports that the user has chosen instead of the shifted ones, by the port of the configuration. */
@@ -38,18 +34,15 @@ export interface PlannedHost {
   readonly roles: readonly PlannedRole[];
 }
 
-export interface Plan extends MappedService {
+export interface Plan extends Omit<ClusterMap, 'hosts'> {
   /** 2 if a role has a `runtime`. */
   readonly version: 1 | 2;
-  readonly name: string;
   readonly profile: Profile;
   /** The topology file or directory it was made from. */
   readonly source: string;
   readonly hadoopDir: string;
   /** There are several copies of the files, or none: the lab has written what holds (hadoopDirOf). */
   readonly hasCopies?: true;
-  /** Federation: the nameservices besides the first. */
-  readonly others?: readonly MappedService[];
   /** How many NameNodes of each nameservice, counted from its last, start as observers. */
   readonly observers?: number;
   /** Present if `source` is the lab's own copy of the configuration, written with these options. */

@@ -5,6 +5,7 @@
  */
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { orElse } from '../../base/or-else.js';
 import { labEnvironmentOf } from './process-environment.js';
 import { processFacts, type ProcessFacts } from './processes.js';
 import { roleOfPidFile } from '../state/state-dir.js';
@@ -70,9 +71,5 @@ const birthFile = (path: string): string => join(dirname(path), `.${basename(pat
 
 /** None where it cannot be read. */
 function linesOf(path: string): readonly string[] {
-  try {
-    return readFileSync(path, 'utf8').split('\n');
-  } catch {
-    return [];
-  }
+  return orElse(() => readFileSync(path, 'utf8').split('\n'), []);
 }

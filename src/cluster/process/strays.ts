@@ -1,5 +1,6 @@
 /** Processes of labs, found by the lab's directory in their environment, with or without a pid file. */
 import { realpathSync } from 'node:fs';
+import { orElse } from '../../base/or-else.js';
 import { labEnvironments, type LabVariables } from './process-environment.js';
 
 /** Marks a command that a drill runs, so that it is stopped with the lab. */
@@ -22,9 +23,5 @@ export function isOfLab(env: LabVariables | undefined, labDir: string): boolean 
 
 /** The path without symbolic links, if it exists. */
 export function canonical(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
+  return orElse(() => realpathSync(path), path);
 }

@@ -1,5 +1,6 @@
 /** A recording as a source: the scene at any moment of the run, played forwards or stepped backwards. */
 import type { ClusterMap } from '../../base/cluster-map.js';
+import { partitionPoint } from '../../base/partition-point.js';
 import { zxidText } from '../../base/zxid.js';
 import type { Entry } from '../../recorder/entry.js';
 import { isWatch } from '../../report/outcome.js';
@@ -56,15 +57,8 @@ function withLockSession(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /** How many of the entries, which are in time order, have happened by `atMs`. */
-function countUntil(entries: readonly Entry[], atMs: number): number {
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((entries[middle]?.wallMs ?? Infinity) <= atMs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const countUntil = (entries: readonly Entry[], atMs: number): number =>
+  partitionPoint(entries, ({ wallMs }) => wallMs <= atMs);
 
 export class ReplaySource implements Source {
   readonly #result: RunResult;

@@ -1,4 +1,5 @@
 /** How the overview describes one role: its state, its main figure, its faults and its details. */
+import { DAEMON_NAMES } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
 import { concerned, faultLine } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
@@ -13,16 +14,7 @@ import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
 
-/** In the order in which roles are listed. */
-export const KIND_NAMES: Readonly<Record<RoleStatus['kind'], string>> = {
-  namenode: 'NameNode',
-  zkfc: 'ZKFC',
-  journalnode: 'JournalNode',
-  zookeeper: 'ZooKeeper server',
-  datanode: 'DataNode',
-};
-
-export const KINDS = Object.keys(KIND_NAMES) as readonly RoleStatus['kind'][];
+export const KINDS = Object.keys(DAEMON_NAMES) as readonly RoleStatus['kind'][];
 
 /** Roles on screen, as cards or as a table. */
 export interface RolesBlock {
@@ -121,7 +113,7 @@ export function roleDetails(scene: Scene, id: string | undefined, width: number)
   ];
   return detailPage(
     width,
-    `${role.id}: ${KIND_NAMES[role.kind]} on ${role.host}`,
+    `${role.id}: ${DAEMON_NAMES[role.kind]} on ${role.host}`,
     fields.filter(([, value]) => value),
   );
 }

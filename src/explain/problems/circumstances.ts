@@ -1,4 +1,5 @@
 /** What a program was doing when it logged a problem, and what became of it. */
+import { DAEMON_NAMES } from '../../base/cluster-map.js';
 import type { Incident } from '../incident.js';
 import type { Log } from '../input/record.js';
 import { MINUTE_MS } from '../observation.js';
@@ -82,15 +83,13 @@ export const isExcerpt = ({ records, loggers }: Log): boolean =>
     [...loggers.values()].reduce((sum, count) => sum + count, 0),
   ) <= EXCERPT_RECORDS;
 
-const KIND_NAMES = { namenode: 'NameNode', zkfc: 'ZKFC', journalnode: 'JournalNode', zookeeper: 'ZooKeeper server' };
-
 export const sourceOf = ({ log }: Entry): string => log.label ?? log.file.replace(/.*[/!]/, '');
 
 /** A daemon whose host is unknown is named by its log. */
 export function nameOf(entry: Entry, assumed = 'program'): string {
   const { daemon } = entry;
   if (daemon !== undefined && !daemon.displayName.includes('unknown')) return daemon.displayName;
-  return `the ${isDataNode(entry) ? 'DataNode' : daemon ? KIND_NAMES[daemon.kind] : assumed} in ${sourceOf(entry)}`;
+  return `the ${isDataNode(entry) ? 'DataNode' : daemon ? DAEMON_NAMES[daemon.kind] : assumed} in ${sourceOf(entry)}`;
 }
 
 /** Capitalizes an article, but not a daemon's name. */

@@ -1,4 +1,5 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
+import { methodText } from '../../base/event-text.js';
 import type { StampedEvent, TimerName } from '../../base/events.js';
 import { HEALTH_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import { GRACEFUL } from '../../logs/events/fencing.js';
@@ -59,24 +60,17 @@ export function sessionTimeoutOf({ expiry, daemons, symptom }: Scene): number | 
   return Number(expiry?.values.timeout ?? latest?.values.timeout) || undefined;
 }
 
-const METHODS = new Map([
-  [GRACEFUL, 'graceful'],
-  ['SshFenceByTcpPort', 'sshfence'],
-  ['ShellCommandFencer', 'shell'],
-  ['PowerShellFencer', 'powershell'],
-]);
-
 export function fencingOf(takeover: readonly StampedEvent[]): readonly FenceAttempt[] {
   let start: { method?: string; wallMs: number } | undefined;
   const attempts = takeover.flatMap((event): FenceAttempt[] => {
     if (event.type === 'FencingStarted') start = { method: GRACEFUL, wallMs: event.wallMs };
     if (event.type === 'TimerStarted' && event.timer === 'fence-method') start = event;
     if (event.type !== 'FencingAttempted') return [];
-    const [, name = '', text = 'null'] = /^([^(]*)(?:\((.*)\))?/.exec(event.method) ?? [];
+    const [, name = '', text = 'null'] = /^([^(]*)(?:\((.*)\))?/.exec(methodText(event.method)) ?? [];
     const tookMs = start?.method === event.method ? event.wallMs - start.wallMs : Number.NaN;
     const { succeeded } = event;
     start = undefined;
-    const [method, argument] = [METHODS.get(name.replace(/.*\./, '')) ?? name, text === 'null' ? null : text];
+    const [method, argument] = [name === GRACEFUL ? 'graceful' : name, text === 'null' ? null : text];
     return [{ method, argument, succeeded, count: 1, durationMs: Number.isNaN(tookMs) ? null : tookMs }];
   });
   const groups = groupBy(attempts, ({ method, argument, succeeded }) => `${method} ${argument} ${succeeded}`);

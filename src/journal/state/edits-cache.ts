@@ -2,6 +2,7 @@
  * The newest edits in memory, for readers that follow an open segment over RPC. Holds only what is durable here.
  * Mirrors org.apache.hadoop.hdfs.qjournal.server.JournaledEditsCache.
  */
+import { partitionPoint } from '../../base/partition-point.js';
 import { encodeSegmentHeader } from '../../wire/edits/segment/header.js';
 import { scanOps } from '../../wire/edits/segment/scan.js';
 import { cacheMiss } from './refusal.js';
@@ -101,13 +102,6 @@ export class EditsCache {
 
   /** First batch that ends at or after `txid`. */
   #indexOf(txid: bigint): number {
-    let low = 0;
-    let high = this.#batches.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#batches[middle]!.lastTxid < txid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#batches, ({ lastTxid }) => lastTxid < txid);
   }
 }

@@ -1,8 +1,5 @@
 /** Finds out what is true of a live lab, from its processes, its ports and its storage directories. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { orElse } from '../../base/or-else.js';
 import { clientHost } from '../../cluster/client-host.js';
 import { hadoopStorage } from '../../cluster/directory/storage-dirs.js';
 import type { Lab } from '../../cluster/lab.js';
@@ -10,6 +7,7 @@ import { envOf, type PlannedRole, rolesOfPlan } from '../../cluster/plan/plan.js
 import { userName } from '../../cluster/plan/surroundings.js';
 import { probeLab } from '../../cluster/probe.js';
 import { configurationOn } from '../../cluster/render-hosts.js';
+import { versionField } from '../../cluster/state/storage-files.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { nameNodesApart } from '../../config/hadoop/one-host.js';
 import { rolesOf } from '../../observe/cluster-state.js';
@@ -72,7 +70,7 @@ function storageFacts({ lab, described }: LessonLab): readonly Fact[] {
     const conf = configurationOn(lab, role.host, described);
     // Where the hosts share an address, the second NameNode moves to a directory of its own.
     const properties = [...nameNodesApart(conf).settings];
-    return hadoopStorage(lab, role, conf.saying({ properties })).map(clusterIdIn)[0];
+    return hadoopStorage(lab, role, conf.saying({ properties })).map((dir) => versionField(dir, 'clusterID'))[0];
   };
   const roles = rolesOfPlan(lab.plan);
   const shared = roles.flatMap((role) => (role.kind === 'journalnode' && clusterId(role)) || []);
@@ -83,13 +81,6 @@ function storageFacts({ lab, described }: LessonLab): readonly Fact[] {
     if (own !== undefined) facts.push(`${role.id} ${shared.includes(own) ? 'formatted' : 'mismatched'}`);
   }
   return facts;
-}
-
-function clusterIdIn(directory: string): string | undefined {
-  return orElse(
-    () => /^clusterID=(.+)$/m.exec(readFileSync(join(directory, 'current', 'VERSION'), 'utf8'))?.[1],
-    undefined,
-  );
 }
 
 async function hasElectionZnode(lab: Lab, { address, port }: RoleStatus): Promise<boolean> {

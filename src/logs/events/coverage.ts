@@ -1,5 +1,5 @@
 /** Which events the logs of Apache's daemons show. What they do not show can be neither confirmed nor ruled out. */
-import type { MappedRole } from '../../base/cluster-map.js';
+import { DAEMON_NAMES, type MappedRole } from '../../base/cluster-map.js';
 import type { LabEvent } from '../../base/events.js';
 
 interface Gap {
@@ -34,14 +34,6 @@ const GAPS: Readonly<Partial<Record<LabEvent['type'], Gap>>> = {
   ElectionLeft: { of: 'zkfc', fields: ['reason'] },
 };
 
-const DAEMONS: Readonly<Record<MappedRole['kind'], string>> = {
-  zookeeper: 'ZooKeeper server',
-  journalnode: 'JournalNode',
-  namenode: 'NameNode',
-  zkfc: 'ZKFC',
-  datanode: 'DataNode',
-};
-
 /** Why the log of one of `roles` might not show such an event with these fields. Undefined if all of them would. */
 export function whyUnobservable(
   type: LabEvent['type'],
@@ -51,7 +43,7 @@ export function whyUnobservable(
   const gap = GAPS[type];
   const role = gap && roles.find(({ kind }) => kind === (gap.of ?? kind));
   if (gap === undefined || role === undefined) return undefined;
-  const daemon = `Apache's ${DAEMONS[role.kind]}`;
+  const daemon = `Apache's ${DAEMON_NAMES[role.kind]}`;
   if (gap.shown !== undefined) return `${daemon} does not log ${gap.shown === 'partly' ? 'every ' : ''}${type}`;
   const field = fields.find((each) => gap.fields?.includes(each));
   return field && `${daemon} does not always log the ${field} of ${type}`;

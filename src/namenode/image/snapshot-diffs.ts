@@ -4,6 +4,7 @@
  * history.ts's intervals when an image is saved; load-snapshots.ts makes intervals of it again. Mirrors
  * FSImageFormatPBSnapshot.Saver.
  */
+import { partitionPoint } from '../../base/partition-point.js';
 import type { ImageWriter } from '../../wire/fsimage/container.js';
 import type { StringTableBuilder } from '../../wire/fsimage/strings.js';
 import {
@@ -185,16 +186,7 @@ function diffsOf(directory: InodeDirectory, { versions, past }: History): Diff[]
     return { id, version: versionOf.get(id), created: [], deleted: [], childrenSize: 0 };
   });
   /** The last snapshot not later than `id`. */
-  const indexOf = (id: number): number => {
-    let low = 0;
-    let high = ids.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (ids[middle]! <= id) low = middle + 1;
-      else high = middle;
-    }
-    return low - 1;
-  };
+  const indexOf = (id: number): number => partitionPoint(ids, (each) => each <= id) - 1;
   const place = (name: string, since: number, upTo: number): void => {
     const first = indexOf(since);
     if (first >= 0) diffs[first]!.created.push(name);

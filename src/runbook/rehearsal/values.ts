@@ -2,7 +2,7 @@
  * The values of a runbook's variables in a lab. Every path is below the root of the host on which the command runs, and
  * every address to connect to is the lab's, so the printed commands stay in the sandbox.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
@@ -12,6 +12,7 @@ import { quorumOf } from '../../cluster/plan/hadoop-conf.js';
 import { hostOf, type Lab, type PlannedRole } from '../../cluster/plan/plan.js';
 import { hadoopDirOf } from '../../cluster/process/environment.js';
 import { hostPath } from '../../cluster/state/state-dir.js';
+import { versionField } from '../../cluster/state/storage-files.js';
 import { zooFileFor } from '../../config/ensemble.js';
 import { getSuffixed, type HostPort } from '../../config/hadoop/nameservice.js';
 import { newestSegment } from '../../journal/names.js';
@@ -25,12 +26,6 @@ const CHANGED_KEY = 'dfs.namenode.checkpoint.txns';
 
 function journalUri({ service }: Site, nodes: readonly HostPort[]): string {
   return `qjournal://${nodes.map(({ host, port }) => hostPortText(host, port)).join(';')}/${service.journal.name}`;
-}
-
-/** A property in the VERSION file of a storage directory. */
-function versionField(directory: string, name: string): string | undefined {
-  const text = readFileSync(join(directory, 'current', 'VERSION'), 'utf8');
-  return new RegExp(`^${name}=(.+)$`, 'm').exec(text)?.[1];
 }
 
 /** The values that follow from the configuration alone. They are known before there is a lab. */

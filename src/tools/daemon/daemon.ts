@@ -171,18 +171,12 @@ async function launchOnce(
   daemon: Daemon,
 ): Promise<{ readonly refused: Spoken } | { readonly notes: readonly string[] }> {
   const found = readPidFile(daemon.pidFile);
-  if (found.kind === 'alive') {
-    return {
-      refused: {
-        code: 1,
-        out: [],
-        error: [
-          `${daemon.name} is running as process ${found.pid}.  Stop it first and ensure ${daemon.pidFile} file is ` +
-            `empty before retry.`,
-        ],
-      },
-    };
-  }
+  const refuse = (...error: string[]): { readonly refused: Spoken } => ({ refused: { code: 1, out: [], error } });
+  if (found.kind === 'alive')
+    return refuse(
+      `${daemon.name} is running as process ${found.pid}.  Stop it first and ensure ${daemon.pidFile} file is ` +
+        `empty before retry.`,
+    );
   const notes =
     found.kind === 'stale' ? [`removed the stale pid file ${daemon.pidFile} of process ${found.pid ?? '?'}`] : [];
   removePidFile(daemon.pidFile);
@@ -192,7 +186,7 @@ async function launchOnce(
     try {
       await checkPortsOf(here.lab.plan, role);
     } catch (error) {
-      return { refused: { code: 1, out: [], error: [...notes, `ERROR: ${String(error)}`] } };
+      return refuse(...notes, `ERROR: ${String(error)}`);
     }
     if (role.kind === 'zookeeper') writeMyId(here.lab, role);
   }

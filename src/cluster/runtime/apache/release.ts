@@ -1,11 +1,11 @@
 /** Which releases of Hadoop and ZooKeeper a lab can run, and where their jars are. */
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, isAbsolute, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
-import { orElse } from '../../../base/or-else.js';
 import { isVersion } from '../../../config/runtimes.js';
 import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
+import { namesIn } from '../../state/storage-files.js';
 import { topLevelEntries } from './jar-entries.js';
 
 export type Product = 'hadoop' | 'zookeeper';
@@ -116,8 +116,4 @@ export function jarsIn(product: Product, dir: string): readonly string[] {
   return [...paths].flatMap(([name, path]) =>
     hasReload4j && /^(slf4j-log4j12|log4j-1\.2\.\d)/.test(name) ? [] : path,
   );
-}
-
-function namesIn(directory: string): readonly string[] {
-  return orElse(() => readdirSync(directory).sort(), []);
 }
