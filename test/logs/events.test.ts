@@ -175,9 +175,8 @@ test("text that a client, a script or halab's own role has logged is no event", 
 });
 
 test('an event is unobservable only on the roles of Apache that would report it', () => {
-  const own = { ...roleOf('nn1'), runtime: undefined };
   expect(whyUnobservable('ReplyLost', [], [roleOf('nn1')])).toBe("Apache's NameNode does not log ReplyLost");
-  expect(whyUnobservable('ReplyLost', [], [own, roleOf('zk1')])).toBeUndefined();
+  expect(whyUnobservable('ReplyLost', [], [roleOf('zk1')])).toBeUndefined();
   expect(whyUnobservable('BecameStandby', [], [roleOf('nn1')])).toBeUndefined();
   expect(whyUnobservable('BecameStandby', ['txid'], [roleOf('nn1')])).toContain('the txid of BecameStandby');
 });

@@ -1,4 +1,5 @@
-/** Who may import whom: the table of src/ARCHITECTURE.md. knip-production.test.ts finds cycles among files. */
+/** Who may import whom: the picture in src/ARCHITECTURE.md. knip-production.test.ts finds cycles among files. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { importsOf, srcImports } from './import-graph.js';
 import { folderOf, roles, src } from './sources.js';
@@ -55,14 +56,10 @@ const allowed: Record<string, readonly string[]> = {
 };
 
 /** Imports point to the right, type imports included, so folders form no cycle. */
-const LAYERS = [
-  ...['cli', 'index.ts', 'learn', 'dashboard', 'commands', 'api', 'explain', 'predict', 'campaign', 'runbook'],
-  ...['drill', 'report', 'account', 'workload', 'checks'],
-  ...['tools/hadoop', 'tools/zookeeper', 'tools/hosts', 'tools/daemon', 'tools/shared', 'arena', 'recorder'],
-  ...['cluster', 'cluster/faults', 'cluster/process', 'cluster/sandbox', 'cluster/directory', 'cluster/plan'],
-  ...['cluster/state', 'logs', 'readiness', 'observe', 'zkfc', 'datanode', 'namenode', 'hdfs-client', 'journal'],
-  ...['zookeeper', 'config', 'wire', 'host', 'base'],
-];
+const LAYERS = `cli index.ts learn dashboard commands api explain predict campaign runbook drill report account workload
+  checks tools/hadoop tools/zookeeper tools/hosts tools/daemon tools/shared arena recorder cluster cluster/runtime
+  cluster/faults cluster/process cluster/sandbox cluster/directory cluster/plan cluster/state logs readiness observe
+  zkfc datanode namenode hdfs-client journal zookeeper config wire host base`.split(/\s+/);
 const layerOf = (path) => LAYERS.findLastIndex((layer) => `${path}/`.startsWith(`src/${layer}/`));
 
 test.each([
@@ -97,6 +94,12 @@ describe('who may import whom', () => {
     expect(bad.map(({ from, to }) => `${from} -> ${to}`)).toEqual([]);
   });
 
+  test('the picture in ARCHITECTURE.md has every folder, in that order', () => {
+    const page = readFileSync(new URL('../../src/ARCHITECTURE.md', import.meta.url), 'utf8');
+    const drawn = [...page.matchAll(/^[┌├└]─.*─(.*)$/gm)].flatMap(([, folders]) => folders.split(/ +/));
+    expect(drawn).toEqual([...new Set(LAYERS.map((layer) => layer.split('/')[0]))]);
+  });
+
   test('only the layers above observe choose a host', () => {
     const bad = srcImports.filter(
       ({ from, to, typeOnly }) =>
@@ -109,8 +112,8 @@ describe('who may import whom', () => {
   });
 
   test('the CLI, the dashboard and drills reach processes and faults only through an Arena', () => {
-    const readers = /\/process\/(events|logs|log-lines|pid-file|strays|environment)\.ts$/;
-    const control = /^src\/cluster\/(faults\/|process\/|(power|start)\.ts)/;
+    const readers = /\/(runtime\/events|process\/(logs|log-lines|pid-file|strays|environment))\.ts$/;
+    const control = /^src\/cluster\/(faults\/|process\/|runtime\/(?!apache)|(power|start)\.ts)/;
     // A private lab's guard stops the whole lab when its owner dies.
     const bad = srcImports
       .filter(({ from }) => ['cli', 'dashboard', 'commands', 'api', 'drill', 'learn'].includes(folderOf(from)))
@@ -135,5 +138,38 @@ describe('who may import whom', () => {
     // The compiler keeps `import { type T }`, but knip leaves it out of its search for cycles.
     const bad = src.filter(({ text }) => /^(import|export) \{(\s*type [^,}]+,)*\s*(type [^,}]+)?\} from/m.test(text));
     expect(bad.map(({ path }) => path)).toEqual([]);
+  });
+});
+
+describe('the Runtime interface', () => {
+  const outside = (path: string): boolean => !path.startsWith('src/cluster/runtime/');
+
+  test('its implementations are not imported from outside', () => {
+    const found = srcImports
+      .filter(({ from, to }) => outside(from) && /^src\/cluster\/runtime\/(apache\/|own\.ts)/.test(to))
+      .map(({ from, to }) => `${from} -> ${to.replace('src/cluster/runtime/', '')}`);
+    expect(found.sort()).toEqual([
+      // These run no role: they check the machine for Java, and a version for its form.
+      'src/cli/commands/doctor.ts -> apache/java.ts',
+      'src/predict/release.ts -> apache/release.ts',
+      // Outside a lab, there are only halab's roles.
+      'src/tools/daemon/daemon.ts -> own.ts',
+      // The relay is a program of Apache's runtime.
+      'src/tools/daemon/jvm-relay.ts -> apache/hosts.ts',
+      'src/tools/daemon/jvm-relay.ts -> apache/relay-process.ts',
+      'src/tools/zookeeper/zk-server.ts -> own.ts',
+    ]);
+  });
+
+  test("nothing outside asks for a role's runtime", () => {
+    const asks = /(?<!machine)\.runtime\b|[{,] runtime[,} ]|\b(OWN|APACHE)_TRAITS\b/;
+    expect(src.filter(({ path, text }) => outside(path) && asks.test(text)).map(({ path }) => path)).toEqual([
+      // It prints the release.
+      'src/cli/commands/up.ts',
+      // It is the interface's plain data.
+      'src/cluster/plan/runtime-traits.ts',
+      // It copies the release to the status.
+      'src/cluster/probe.ts',
+    ]);
   });
 });

@@ -10,6 +10,8 @@ import { complete, type Completion } from '../../commands/completion/complete.js
 import { candidatesOf, type Candidate, type Values } from '../../commands/completion/values.js';
 import { COURSE } from '../../learn/format/course.js';
 import { listRuns } from '../../recorder/runs.js';
+import { COMMANDS as DFSADMIN_COMMANDS } from '../../tools/hadoop/dfsadmin/usage.js';
+import { HELP as DFS_HELP } from '../../tools/hadoop/fs-shell/help-texts.js';
 import { CLIENT_COMMANDS } from '../../tools/shared/default-lab.js';
 import { program } from '../program.js';
 import { simOptions } from '../sim/options.js';
@@ -31,9 +33,13 @@ export function completion(words: readonly string[], given: Selection = {}): Com
   });
 }
 
+const DFS_COMMANDS = Object.keys(DFS_HELP).map((name) => `-${name}`);
+
 const valuesIn = (selection: Selection): Values => ({
   cluster: () => openLiveArena(openLab(placeIn(selection))),
   hdfsCommands: CLIENT_COMMANDS,
+  subcommandsOf: (command) =>
+    command === 'dfs' ? DFS_COMMANDS : command === 'dfsadmin' ? Object.keys(DFSADMIN_COMMANDS) : [],
   lab: () => labs(selection),
   run: () => runs(selection),
   drill: () => candidatesOf(shippedDrills()),

@@ -1,6 +1,4 @@
 /** Completion of the arguments that `halab hdfs` and `halab haadmin` pass on to Hadoop's commands. */
-import { COMMANDS as DFSADMIN_COMMANDS } from '../../tools/hadoop/dfsadmin/usage.js';
-import { HELP as DFS_HELP } from '../../tools/hadoop/fs-shell/help-texts.js';
 import { COMMANDS as HAADMIN_COMMANDS } from '../../tools/hadoop/haadmin/usage.js';
 import { candidatesOf, nameNodeIds, valuesOf, type Candidate, type Values } from './values.js';
 
@@ -9,9 +7,7 @@ export function hdfsCandidates(before: readonly string[], partial: string, conte
   const [command, ...rest] = before;
   if (command === undefined) return candidatesOf(context.hdfsCommands);
   if (command === 'haadmin') return haadminCandidates(rest, partial, context);
-  if (rest.length > 0) return [];
-  if (command === 'dfsadmin') return candidatesOf(Object.keys(DFSADMIN_COMMANDS));
-  return command === 'dfs' ? candidatesOf(Object.keys(DFS_HELP).map((name) => `-${name}`)) : [];
+  return rest.length > 0 ? [] : candidatesOf(context.subcommandsOf?.(command) ?? []);
 }
 
 function haadminCandidates(before: readonly string[], partial: string, context: Values): readonly Candidate[] {

@@ -10,6 +10,7 @@ import type { ValueKind } from '../command.js';
 export interface Values extends Partial<Record<ValueKind, () => readonly Candidate[]>> {
   cluster(): Pick<Arena, 'map' | 'faults'>;
   readonly hdfsCommands: readonly string[];
+  subcommandsOf?(hdfsCommand: string): readonly string[];
 }
 
 export interface Candidate {

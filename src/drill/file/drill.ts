@@ -173,8 +173,8 @@ const drillShape = object('a drill', {
   seed: may(count(0), 'Random seed for a simulated run.'),
   begin: may(
     word('beginning', ['settled', 'started', 'bare']),
-    'Initial state: settled (running, with one active NameNode), up (started) or bare (nothing formatted or ' +
-      'started). Default: settled.',
+    'Initial state: settled (running, with one active NameNode), started (running, without waiting for an active) or ' +
+      'bare (nothing formatted or started). Default: settled.',
   ),
   workload: may(
     workload,
