@@ -8,11 +8,12 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { healFaults, inflictFault } from '../../src/cluster/faults/faults.js';
+import { inflictFault } from '../../src/cluster/faults/faults.js';
 import { attachAgent, buildAgent } from '../../src/cluster/runtime/apache/agent.js';
 import { relayFiles } from '../../src/cluster/runtime/apache/relay-process.js';
 import { openLab, openOrMakeLab } from '../../src/cluster/lab.js';
 import { hostOf, type Lab, rolesOfPlan } from '../../src/cluster/plan/plan.js';
+import { endFaults } from '../../src/cluster/power.js';
 import { killProcess } from '../../src/cluster/process/control.js';
 import { roleEnvironment } from '../../src/cluster/process/environment.js';
 import { writePidFile } from '../../src/cluster/process/pid-file.js';
@@ -76,7 +77,7 @@ beforeAll(async () => {
   expect(await ask('resolve m2')).toBe(m2);
 });
 
-afterEach(() => healFaults(lab));
+afterEach(() => endFaults(lab));
 
 afterAll(async () => {
   for (const server of servers) server.close();
@@ -117,7 +118,7 @@ describe.each([
     const before = accepted.length;
     await cut('m2', '*');
     expect(await dial(700)).toMatch(/ConnectTimeoutException/);
-    await healFaults(lab);
+    await endFaults(lab);
     await sleep(500);
     expect(accepted.slice(before).map(({ text, socket }) => text || socket.readyState)).not.toContain('open');
   });
@@ -139,7 +140,7 @@ describe.each([
     await ask('send up');
     await expect.poll(() => peer.text).toBe('up');
     expect(await ask('read 300')).toMatch(/SocketTimeoutException/);
-    await healFaults(lab);
+    await endFaults(lab);
     expect(await ask('read 30000')).toBe('down');
   });
 
@@ -184,7 +185,7 @@ describe.each([
     client.end('ruok');
     await sleep(300);
     expect(text).toBe('127.0.0.1 ');
-    await healFaults(lab);
+    await endFaults(lab);
     await closed;
     expect(text).toBe('127.0.0.1 ruok bye');
   });
@@ -193,7 +194,7 @@ describe.each([
 test('healing replaces a relay that has died', async () => {
   await killProcess(Number(readFileSync(relayFiles(lab.dir).pid, 'utf8')));
   expect(await ask(`connect nio m2 ${JOURNAL_PORT} 1000`)).toMatch(/relay is not running/);
-  await healFaults(lab);
+  await endFaults(lab);
   expect(await ask(`connect nio m2 ${JOURNAL_PORT} 30000`)).toMatch(/^connected/);
 });
 
@@ -215,7 +216,7 @@ describe('fencing', () => {
     expect(await ask('fence sshfence')).toBe('false');
     expect(log).toMatch(/Unable to connect to m2 as user .*\n.*Connection timed out/);
     expect(nameNode.signalCode).toBeNull();
-    await healFaults(lab);
+    await endFaults(lab);
     expect(await ask('fence sshfence(hdfs:2222)'), log).toBe('true');
     expect((await ended)[1]).toBe('SIGKILL');
   });

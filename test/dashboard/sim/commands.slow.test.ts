@@ -45,7 +45,7 @@ test('commands act and answer as in a lab, and bad ones are refused', async () =
   const services = simServices(source);
   expect(await services.complete('ki')).toEqual(['kill', 'kill-active']);
   expect(await services.complete('net cut nn')).toEqual(['nn1', 'nn2']);
-  expect(await services.complete('net bridge m1 m2 --')).toEqual(['--over', '--for', '--json']);
+  expect(await services.complete('net bridge m1 m2 --')).toEqual(['--over', '--for', '--json', '--help']);
   expect(await services.complete('hdfs haadmin -fa')).toEqual(['-failover']);
   expect(await services.run(['goto', '0:01.5'])).toEqual({ ok: true, output: 'now at 0:01.500' });
   expect(await services.run(['goto', '-0.25s'])).toEqual({ ok: true, output: 'now at 0:01.250' });
