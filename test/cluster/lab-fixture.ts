@@ -10,6 +10,7 @@ import { probeLab, type ProbeOptions } from '../../src/cluster/probe.js';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
 import type { LabStatus } from '../../src/cluster/status.js';
 import { startLab, type RunningLab, type StartLabOptions } from '../../src/index.js';
+import { failedCommands } from '../setup/failed-commands.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The book's cluster with short timers and without DataNodes. */
@@ -43,6 +44,7 @@ export function run(
       args,
       { env: { ...clean, ...env }, maxBuffer: 16 * 1024 * 1024 },
       (error, out, err) => {
+        if (error !== null) failedCommands.push(`==> ${file} ${args.join(' ')} <==\n${(out + err).slice(-4000)}`);
         resolve({ code: error === null ? 0 : typeof error.code === 'number' ? error.code : 128, out, err });
       },
     );

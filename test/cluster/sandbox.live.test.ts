@@ -68,8 +68,7 @@ describe('scripts', () => {
     const { box, halab } = user();
     const ran = addScripts(box);
     expect(await halab('up', box.conf, ...UP, '--scripts', 'stub')).toMatchObject({ code: 0 });
-    const round = await halab('kill-active');
-    expect(round.code, round.out + round.err).toBe(0);
+    expect(await halab('kill-active')).toMatchObject({ code: 0 });
     const ssh = await halab('shell', '-c', 'zkCli.sh ls / && ssh -p 1 127.0.9.9 poweroff && scp -P 1 a 127.0.9.9:b');
     expect(ssh).toMatchObject({
       code: 0,

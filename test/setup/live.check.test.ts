@@ -12,6 +12,7 @@ const HEAD = `
 import { mkdirSync, readdirSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { run } from ${JSON.stringify(here('../cluster/lab-fixture.ts'))};
 const isOpen = (path) => readdirSync('/proc/self/fd').some((fd) => {
   try { return readlinkSync('/proc/self/fd/' + fd) === path } catch {}
 });
@@ -22,10 +23,11 @@ async function removedLab(name) {
   writeFileSync(dir + '/logs/nn1.log', 'FIRST LINE\\n' + 'filler\\n'.repeat(50) + name.toUpperCase() + ' ENDS\\n');
   while (!isOpen(dir + '/logs/nn1.log')) await new Promise((resolve) => setTimeout(resolve, 20));
   rmSync(dir, { recursive: true });
+  await run('sh', ['-c', 'echo $0_COMMAND ENDS; false', name.toUpperCase()]);
 }
 `;
 
-test('a failed test or hook prints the end of its logs, also if the lab has been removed', async () => {
+test('a failed test or hook prints its failed commands and the end of its logs, also if the lab has been removed', async () => {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'halab-setup-')));
   onTestFinished(() => rmSync(project, { recursive: true }));
   mkdirSync(join(project, 'tmp'));
@@ -50,5 +52,10 @@ test('a failed test or hook prints the end of its logs, also if the lab has been
     reject: false,
   });
   expect(exitCode).toBe(1);
-  expect(all.match(/^(FIRST LINE|\w+ ENDS)$/gm)?.sort(), all).toEqual(['FAILING ENDS', 'HOOK ENDS']);
+  expect(all.match(/^(FIRST LINE|\w+ ENDS)$/gm)?.sort(), all).toEqual([
+    'FAILING ENDS',
+    'FAILING_COMMAND ENDS',
+    'HOOK ENDS',
+    'HOOK_COMMAND ENDS',
+  ]);
 });

@@ -1,8 +1,9 @@
-/** Runs before each live test file: gives it a directory of its own, and prints its labs' logs if it fails. */
+/** Runs before each live test file: gives it a directory of its own, and prints logs and errors if a test fails. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach } from 'vitest';
+import { failedCommands } from './failed-commands.js';
 import { LabLogs } from './lab-logs.js';
 
 // A worker runs many files, and each would otherwise get a directory inside that of the file before it.
@@ -17,10 +18,12 @@ const collecting = setInterval(() => logs.collect(), 500).unref();
 function printLogs() {
   const tails = logs.tails();
   if (tails !== '') console.error(tails);
+  for (const output of failedCommands.slice(-3)) console.error(output);
 }
 
 beforeEach(({ onTestFailed }) => {
   logs.close('removed');
+  failedCommands.length = 0;
   onTestFailed(printLogs);
 });
 
