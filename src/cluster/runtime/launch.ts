@@ -46,7 +46,7 @@ export function launch(
   try {
     writePidFile(path, pid);
   } catch (error) {
-    // Nobody could find it again.
+    // Without a pid file, no command could stop it.
     process.kill(pid, 'SIGKILL');
     throw diskError(error, path);
   }
