@@ -27,7 +27,7 @@ async function removedLab(name) {
 }
 `;
 
-test('a failed test or hook prints its failed commands and the end of its logs, also if the lab has been removed', async () => {
+test('a failed test or hook prints its failed commands and its logs, also of a removed lab', async () => {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'halab-setup-')));
   onTestFinished(() => rmSync(project, { recursive: true }));
   mkdirSync(join(project, 'tmp'));
