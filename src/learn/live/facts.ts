@@ -1,5 +1,6 @@
 /** Finds out what is true of a live lab, from its processes, its ports and its storage directories. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { orElse } from '../../base/or-else.js';
 import { clientHost } from '../../cluster/client-host.js';
 import { hadoopStorage } from '../../cluster/directory/storage-dirs.js';
 import type { Lab } from '../../cluster/lab.js';
@@ -70,7 +71,9 @@ function storageFacts({ lab, described }: LessonLab): readonly Fact[] {
     const conf = configurationOn(lab, role.host, described);
     // Where the hosts share an address, the second NameNode moves to a directory of its own.
     const properties = [...nameNodesApart(conf).settings];
-    return hadoopStorage(lab, role, conf.saying({ properties })).map((dir) => versionField(dir, 'clusterID'))[0];
+    return hadoopStorage(lab, role, conf.saying({ properties })).map((dir) =>
+      orElse(() => versionField(dir, 'clusterID'), undefined),
+    )[0];
   };
   const roles = rolesOfPlan(lab.plan);
   const shared = roles.flatMap((role) => (role.kind === 'journalnode' && clusterId(role)) || []);
