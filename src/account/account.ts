@@ -21,6 +21,8 @@ import {
   recovered,
   sessionEnded,
   sessionExpired,
+  standbyRequested,
+  withoutGrace,
 } from './phases.js';
 import { processEnded, processRuns, processStalled } from './processes.js';
 import { activeZkfcOf, memberOf, withFacts, type Account } from './state.js';
@@ -178,9 +180,9 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return begin(next, { of: 'health', text: `${active} failed its health check`, atMs });
     }
     case 'StandbyRequested':
-      return role === activeZkfcOf(account)
-        ? begin(account, { of: 'request', text: 'graceful failover', atMs })
-        : account;
+      return role === activeZkfcOf(account) ? standbyRequested(account, atMs) : account;
+    case 'FencingStarted':
+      return withoutGrace(account);
     case 'ReplyLost':
       return withFacts(account, role, { hasLostReply: true });
     case 'ElectionJoined':

@@ -63,6 +63,8 @@ export interface Failover {
   readonly fencing?: readonly FencingRun[];
   /** Adjacent phases that occurred, but whose lengths Apache's logs do not show. The total includes them. */
   readonly unknownPhases?: readonly Phase[];
+  /** True if the old active became standby on request, so that nothing failed or was fenced. Otherwise absent. */
+  readonly graceful?: boolean;
 }
 
 export function withUnknownPhases(failover: Failover, unknownPhases: readonly Phase[]): Failover {

@@ -21,6 +21,16 @@ export function begin(account: Account, symptom: Symptom): Account {
     : account;
 }
 
+/** A ZKFC that has lost its lock also makes this request, but then the failover has already begun. */
+export function standbyRequested(account: Account, atMs: number): Account {
+  if (account.running !== undefined) return account;
+  const next = begin(account, { of: 'request', text: 'graceful failover', atMs });
+  return withRunning(next, (running) => ({ ...running, graceful: threatOf(account) === undefined }));
+}
+
+export const withoutGrace = (account: Account): Account =>
+  withRunning(account, (running) => ({ ...running, graceful: false }));
+
 /** A ZKFC gave up the lock. That ends detection only if it can still tell ZooKeeper. */
 export function lockGivenUp(account: Account, zkfc: string, atMs: number): Account {
   if (zkfc !== activeZkfcOf(account)) return account;

@@ -1,5 +1,6 @@
 /** The present moment of an account: the failover that is running, and what the nameservice is waiting for. */
 import { awaitedText } from '../base/event-text.js';
+import type { TimerName } from '../base/events.js';
 import type { Reach } from '../base/reachability.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { demotingHold, threatOf } from './cause.js';
@@ -21,6 +22,12 @@ export interface Progress {
 }
 
 export interface Wait {
+  /** A role's timer, a ZooKeeper election, the expiry of the lock's session, or a lock that its holder keeps. */
+  readonly kind: TimerName | 'election' | 'session' | 'lock';
+  /** The role that runs the timer. For a session, that is the ZooKeeper leader, if it is known. */
+  readonly role?: string | undefined;
+  /** The role that is awaited, or the ZKFC that holds the lock. */
+  readonly target?: string | undefined;
   readonly text: string;
   /** `timeoutMs` is 0 if there is no limit or it is not known. */
   readonly timer?: { readonly startedMs: number; readonly timeoutMs: number; readonly key?: string };
@@ -71,23 +78,41 @@ export function waitOf(
   sessionTimeoutOf: (session: bigint | undefined) => number | undefined = () => undefined,
 ): Wait | undefined {
   const timer = blockingTimer(account);
-  if (timer !== undefined) return { text: `${timer.role} is waiting for ${awaitedText(timer)}`, timer };
+  if (timer !== undefined) {
+    const { role, target } = timer;
+    return { kind: timer.timer, role, target, text: `${role} is waiting for ${awaitedText(timer)}`, timer };
+  }
   const { lock, leader, leaderSinceMs = -Infinity } = account;
   const progress = progressOf(account);
   if (progress === undefined || !account.isAutomatic || !hasQuorum(account)) return undefined;
   const isLeaderLost = leader !== undefined && !quorumOf(account).some(({ id }) => id === leader);
-  if (isLeaderLost || account.leaderlessMs !== undefined) return { text: 'Waiting for ZooKeeper to elect a leader' };
+  if (isLeaderLost || account.leaderlessMs !== undefined)
+    return { kind: 'election', text: 'Waiting for ZooKeeper to elect a leader' };
   if (lock === undefined) return undefined;
   const silentMs = lockSilentSince(account);
   if (silentMs === undefined)
-    return isPast(progress.takeover, 'expire') ? undefined : { text: `${lock.zkfc} still holds the lock` };
+    return isPast(progress.takeover, 'expire')
+      ? undefined
+      : { kind: 'lock', target: lock.zkfc, text: `${lock.zkfc} still holds the lock` };
   // A new leader starts the timeout of every session again.
   const startedMs = Math.max(silentMs, leaderSinceMs);
   return {
+    kind: 'session',
+    role: leader,
+    target: lock.zkfc,
     text: `Waiting for the ZooKeeper session of ${lock.zkfc} to expire`,
     timer: { startedMs, timeoutMs: sessionTimeoutOf(lock.session) ?? 0, key: SESSION_TIMEOUT },
     isApproximate: true,
   };
+}
+
+/**
+ * A frozen NameNode that was active. Its kernel still accepts connections, so a client without an RPC timeout, which is
+ * the default of Hadoop 3.3.6, waits for it until the process resumes or ends.
+ */
+export function frozenActiveOf(account: Account): string | undefined {
+  const paused = inForce(account).flatMap(({ kind, role }) => (kind === 'paused' ? role : []));
+  return membersOf(account, 'namenode').find(({ id }) => paused.includes(id) && factsOf(account, id).isActive)?.id;
 }
 
 export function setbackText({ step, target, reason, count }: Setback): string {

@@ -45,6 +45,8 @@ export interface Takeover {
   /** How the session that held the lock ended, if ZooKeeper reported it. */
   readonly release?: 'expired' | 'closed';
   readonly fencing: readonly FencingRun[];
+  /** The active's ZKFC was asked to cede, and so far nothing has failed or needed fencing. */
+  readonly graceful?: boolean;
   readonly setback?: Setback | undefined;
   readonly promotedMs?: number;
   /** When the new active first acknowledged a write. */
@@ -87,7 +89,7 @@ export function failoverOf(
   startedAtMs: number,
   sourceOf: (timer: ExpiredTimer) => string,
 ): Failover {
-  const { from, to, beganMs, cause, phases, fencing, servedMs } = takeover;
+  const { from, to, beganMs, cause, phases, fencing, servedMs, graceful } = takeover;
   return {
     from,
     to,
@@ -101,5 +103,6 @@ export function failoverOf(
     delays: phases.flatMap(({ phase, delays }) => delays.map(({ text, ms }) => ({ phase, text, ms: Math.round(ms) }))),
     unexplainedMs: Object.fromEntries(phases.map(({ phase, unexplainedMs }) => [phase, Math.round(unexplainedMs)])),
     fencing,
+    ...(graceful && { graceful }),
   };
 }

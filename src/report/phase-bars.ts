@@ -3,7 +3,7 @@ import { durationText } from '../base/duration.js';
 import { PHASES, type Phase, type Failover, type PhaseWait } from '../account/failover.js';
 import { isInTicks } from '../base/timer-keys.js';
 import type { TextPage } from './text-page.js';
-import { handoverText, PHASE_WORDS } from './words.js';
+import { handoverText, PHASE_WORDS, phaseWords } from './words.js';
 
 const LABEL_COLUMNS = 20;
 const MEANING_COLUMNS = Math.max(...Object.values(PHASE_WORDS).map(({ what }) => what.length));
@@ -46,7 +46,7 @@ export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Fail
   const { times, unknownPhases = [] } = failover;
   const phases = PHASES.filter((phase) => times.phases[phase] !== undefined || unknownPhases.includes(phase));
   const rows = phases.map((phase) => ({
-    ...PHASE_WORDS[phase],
+    ...phaseWords(failover, phase),
     lengthMs: times.phases[phase],
     waits: waitTexts(failover, phase),
   }));

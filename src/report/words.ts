@@ -1,6 +1,7 @@
 /** How reports say lengths, moments and names. */
 import { durationText } from '../base/duration.js';
 import { PHASES, type Phase } from '../account/failover.js';
+import { stepOf, type Course, type Step } from '../account/steps.js';
 
 /** A moment of a run: seconds since it began, `12.345`. */
 export function momentText(ms: number): string {
@@ -17,7 +18,12 @@ export function dateText(wallMs: number): string {
   return `${new Date(wallMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
-export const PHASE_WORDS: Readonly<Record<Phase, { readonly name: string; readonly what: string }>> = {
+export interface PhaseWords {
+  readonly name: string;
+  readonly what: string;
+}
+
+export const PHASE_WORDS: Readonly<Record<Step, PhaseWords>> = {
   detect: { name: 'detect', what: 'ZKFC detects the failure' },
   expire: { name: 'expire', what: 'ZooKeeper session ends' },
   elect: { name: 'elect', what: 'another ZKFC takes the lock' },
@@ -25,7 +31,13 @@ export const PHASE_WORDS: Readonly<Record<Phase, { readonly name: string; readon
   recover: { name: 'recover', what: 'edit log is recovered' },
   catchUp: { name: 'catch up', what: 'new active applies edits' },
   serve: { name: 'serve', what: 'first write is acknowledged' },
+  demote: { name: 'demote', what: 'old active becomes standby' },
+  release: { name: 'release', what: 'its ZKFC releases the lock' },
+  announce: { name: 'announce', what: 'ZKFC writes its breadcrumb' },
 };
+
+export const phaseWords = (course: Course, phase: Phase, hasEnded?: boolean): PhaseWords =>
+  PHASE_WORDS[stepOf(course, phase, hasEnded)];
 
 export interface PhaseLength {
   readonly phase: Phase;

@@ -104,7 +104,10 @@ function polledWait(scene: Scene, progress: Progress | undefined): Wait | undefi
   if (!isPolled(scene) || !progress?.isUnderWay || electionUnreadable !== undefined) return undefined;
   if (lockHolder?.id === from) return undefined;
   const lock = lockHolder === undefined ? 'The lock is free' : `The ZKFC of ${lockHolder.id} holds the lock`;
-  return { text: from !== undefined && breadcrumb === from ? `${lock}, and ${from} has not been fenced` : lock };
+  return {
+    kind: 'lock',
+    text: from !== undefined && breadcrumb === from ? `${lock}, and ${from} has not been fenced` : lock,
+  };
 }
 
 function setbackLines({ takeover: { setback } }: Progress, width: number): readonly Line[] {

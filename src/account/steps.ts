@@ -1,0 +1,18 @@
+/** What happened in a phase. Results keep the names of `PHASES`; captions must also fit a failover without a failure. */
+import type { Failover, Phase } from './failover.js';
+
+/**
+ * `demote` and `release` are the phases `detect` and `expire` of a graceful failover. `announce` is a `fence` phase in
+ * which the new ZKFC only wrote its breadcrumb.
+ */
+export type Step = Phase | 'demote' | 'release' | 'announce';
+
+/** A Takeover or a stored Failover. */
+export type Course = Pick<Failover, 'graceful' | 'fencing'>;
+
+/** Until the `fence` phase has ended, a first fencing method may be running or still to come. */
+export function stepOf({ graceful = false, fencing }: Course, phase: Phase, hasEnded = true): Step {
+  if (phase === 'fence') return graceful || (hasEnded && fencing?.length === 0) ? 'announce' : phase;
+  if (!graceful) return phase;
+  return phase === 'detect' ? 'demote' : phase === 'expire' ? 'release' : phase;
+}
