@@ -2,6 +2,7 @@
 import { renderFrame } from '../../src/dashboard/frame.js';
 import { entryOfEvent, foldEntries, foldProbe, newHistory } from '../../src/dashboard/history/history.js';
 import { emptyStatus } from '../../src/dashboard/history/status.js';
+import { startLabWriter } from '../../src/dashboard/sources/lab-writer.js';
 import { initialState } from '../../src/dashboard/state.js';
 import { plainText } from '../../src/dashboard/text.js';
 import { sleep } from '../../src/host/host.js';
@@ -15,11 +16,14 @@ export async function probe(arena) {
 
 /** Pass it to the arena as a listener, and then call `watch`. */
 export class SimScreen {
+  /** When the writer's calls returned. */
+  acks = [];
   #code;
   #arena;
   #history;
   #entries = [];
   #folded = 0;
+  #writer;
   #isWatching = true;
 
   /** `code` replaces functions of the dashboard with those of a mutant. */
@@ -43,13 +47,23 @@ export class SimScreen {
     void this.#keepProbing();
   }
 
+  /** As the key `w` does. */
+  startWriter() {
+    const onWrite = (entry) => {
+      this.#entries.push(entry);
+      this.acks.push(entry.wallMs);
+    };
+    this.#writer = { lost: 0 };
+    startLabWriter(this.#arena, { user: this.#arena.lab.user, id: '1', onWrite, onLost: () => {} });
+  }
+
   stopProbing() {
     this.#isWatching = false;
   }
 
   /** `changes` apply to the dashboard's state: `view`, `size` or `page`. */
   text(changes = {}) {
-    const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [] };
+    const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [], writer: this.#writer };
     const frame = this.#code.renderFrame({ ...initialState(scene, { width: 80, height: 24 }), ...changes });
     return frame.map((line) => plainText(line).trimEnd()).join('\n');
   }

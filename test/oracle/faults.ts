@@ -5,6 +5,48 @@ import { describeFault } from '../../src/base/fault-text.js';
 import { HELD_STATES } from '../../src/base/fault.js';
 import { sleep } from '../../src/host/host.js';
 
+/** Earlier faults can make a start or a command hang or fail, which is part of the case. */
+const attemptIn = (arena, work) => Promise.race([work.catch(() => {}), sleep(arena.clock, 3000)]);
+
+/**
+ * A severe fault of any kind on a path that keeps `active` in its role, or a graceful failover from it. Few random
+ * faults hit these paths. Resolves with a description.
+ */
+export async function injectAimedFault(arena, { pick, chance }, active) {
+  const all = mappedRoles(arena.map);
+  const idsOf = (kind) => all.flatMap((role) => (role.kind === kind ? role.id : []));
+  const [servers, journal] = [idsOf('zookeeper'), idsOf('journalnode')];
+  const zkfc = active.id.replace('nn', 'zkfc');
+  if (chance(0.1)) {
+    const line = `haadmin -failover ${active.id} ${pick(idsOf('namenode').filter((id) => id !== active.id))}`;
+    void arena.command(['hdfs', ...line.split(' ')]).catch(() => {});
+    return line;
+  }
+  const [from, to] = pick([
+    [[zkfc], servers],
+    [idsOf('zkfc'), servers],
+    [servers, servers],
+    [[zkfc], [active.id]],
+    [[active.id], journal],
+    [idsOf('namenode'), journal],
+    [[active.host], ['*']],
+  ]);
+  const on = pick([[active.id], [active.host], servers, journal]);
+  const fault = pick([
+    { type: 'cut', from, to, oneWay: chance(0.25) },
+    { type: 'cut', from, to },
+    { type: 'loss', from, to, chance: pick([0.3, 0.6, 0.8, 0.95]) },
+    { type: 'delay', from, to, delayMs: pick([400, 3000, 30_000]) },
+    { type: 'bandwidth', from, to, bytesPerSecond: pick([10, 100, 1000]) },
+    { type: pick(['refuse', 'halfOpen']), from, to },
+    { type: 'slowDisk', on, delayMs: pick([2000, 30_000]) },
+    { type: pick(['fullDisk', 'readOnlyDisk', 'failingSync']), on },
+    { type: 'hold', state: pick(HELD_STATES), on: [active.id] },
+  ]);
+  await attemptIn(arena, arena.inflict(fault));
+  return describeFault(fault);
+}
+
 /** Resolves with a description. The fault stays in force. */
 export async function injectRandomFault(arena, { pick, chance, below }) {
   const all = mappedRoles(arena.map);
@@ -19,8 +61,7 @@ export async function injectRandomFault(arena, { pick, chance, below }) {
   ];
   const ids = (roles) => roles.map(({ id }) => id);
   const link = () => ({ from: [party()], to: chance(0.5) ? [party()] : ids(some()) });
-  /** Earlier faults can make a start or a command hang or fail, which is part of the case. */
-  const attempt = (work) => Promise.race([work.catch(() => {}), sleep(arena.clock, 3000)]);
+  const attempt = (work) => attemptIn(arena, work);
   const hdfs = async (line) => {
     await attempt(arena.command(['hdfs', ...line.split(' ')], { stdin: 'Y\n' }));
     for (const { name } of arena.map.hosts)

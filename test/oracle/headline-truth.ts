@@ -15,8 +15,22 @@ export class Truth {
   /** The id of a NameNode for each time that it left safe mode, changed its services, or ended. */
   #changed = [];
   #writes = 0;
+  /** Set by the case. Each of the following facts has an `atMs`, which is 0 before that. */
+  nowMs = () => 0;
+  logs = [];
+  promotions = [];
+  faults = [];
+
+  #add(list, fact) {
+    list.push({ ...fact, atMs: this.nowMs() });
+  }
+
+  onFault({ phase, fault }) {
+    if (phase === 'begun') this.#add(this.faults, fault);
+  }
 
   onLog({ role, text }) {
+    this.#add(this.logs, { role, text });
     if (/^Checking for any old active|^Trying (to make .* active|method)|winning of election/.test(text)) this.steps++;
     if (/Beginning Service Fencing|^Trying to make .* active/.test(text)) this.attempting.add(role);
     if (/Fencing successful|Unable to fence|^Successfully transitioned|^Couldn't make/.test(text))
@@ -31,6 +45,7 @@ export class Truth {
     if (type !== 'EditsAcknowledged' || this.#epochs.get(role) === epoch) return;
     this.#epochs.set(role, epoch);
     this.steps++;
+    this.#add(this.promotions, { role });
     this.#enter(role, 'active');
   }
 

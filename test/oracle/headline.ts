@@ -1,11 +1,13 @@
-/** Reads the dashboard and `halab status` as text at random moments of a case, and compares them with the truth. */
+/** Reads the dashboard, `status` and `haadmin` as text at random moments of a case, and compares them with the truth. */
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { statusText } from '../../src/dashboard/status-text.js';
+import { sleep } from '../../src/host/host.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { probe, SimScreen } from '../dashboard/sim-screen.js';
 import { inCase } from './cases.js';
-import { injectRandomFault } from './faults.js';
+import { injectAimedFault, injectRandomFault } from './faults.js';
 import { Truth } from './headline-truth.js';
+import { judgeBlockedClient, judgeOutlook, judgePanel } from './panel.js';
 
 /** Large enough for the cards of every topology. */
 const SIZE = { width: 130, height: 40 };
@@ -14,9 +16,6 @@ const STEADY_MS = 50;
 /** A probe may take a timeout for the roles and one for the lock, and the next one starts a second later. */
 const PROBED_MS = 4000;
 const WRITE_MS = 500;
-/** Longer than any chain of timers that precedes a step of a takeover. */
-const NEXT_STEP_MS = 200_000;
-const NO_STEP_MS = 60_000;
 
 /** What a state word claims. Words such as `no answer` claim only that the process runs. */
 const WORDS = [
@@ -31,6 +30,8 @@ const WORDS = [
   [/^\w/, { process: 'running' }],
 ];
 
+const cardWord = (text, id) => new RegExp(`│.${id} +(?:[^\\w ] )?([^│]*)`).exec(text)?.[1];
+const statusWord = (text, id) => new RegExp(`^m\\d+ +${id} +(.*)`, 'm').exec(text)?.[1];
 const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const isSettled = ({ kind, process, state }) =>
   kind !== 'namenode' || process === 'down' || state === 'active' || state === 'standby';
@@ -61,7 +62,7 @@ async function judgeScreen(lab) {
   const { text, roles } = await steadily(lab, () => lab.screen.text({ size: SIZE }));
   const claim = lab.claimsIn(text);
   const [header, verdict] = text.split('\n');
-  judgeWords(claim, 'card', roles, (id) => new RegExp(`│.${id} +(?:[^\\w ] )?([^│]*)`).exec(text)?.[1]);
+  judgeWords(claim, 'card', roles, (id) => cardWord(text, id));
   const successors = / {2}ready: (.*) can take over/.exec(verdict)?.[1] ?? '';
   claim('verdict', /^Readiness {2}(ready|at risk|not ready|unknown): \w/.test(verdict), 'no verdict');
   for (const { id, process, state } of roles.filter((role) => role.kind === 'namenode' && isSettled(role))) {
@@ -80,7 +81,7 @@ async function judgeStatus(lab) {
   });
   if (truth.changes !== changes) return;
   const claim = lab.claimsIn(text);
-  const wordOf = (id) => new RegExp(`^m\\d+ +${id} +(.*)`, 'm').exec(text)?.[1];
+  const wordOf = (id) => statusWord(text, id);
   judgeWords(claim, 'status row', roles, wordOf);
   const named = /^active (.*?)( {3}|$)/m.exec(text)[1];
   for (const { id, state } of roles.filter((role) => role.kind === 'namenode' && isSettled(role))) {
@@ -116,26 +117,48 @@ async function judgeWrites({ arena, screen, truth, claimsIn, pass }) {
   }
 }
 
-/** With no further fault, a running failover takes another step, and one that is not under way does not. */
-async function judgeProgress({ arena, screen, truth, claimsIn, pass }) {
-  const text = screen.text({ size: SIZE });
-  const claim = claimsIn(text);
-  const { steps } = truth;
-  const stepsWithin = async (limitMs) => {
-    for (let ms = 0; ms < limitMs && truth.steps === steps; ms += 1000) await pass(1000);
-    return truth.steps > steps;
+/** Asks each NameNode as a user does. One that answers is shown in that state by the dashboard and by `status`. */
+async function judgeHaadmin(lab) {
+  const { arena, screen, truth, code, pass, claimsIn } = lab;
+  const { changes } = truth;
+  await pass(PROBED_MS);
+  const ids = truth.roles(arena).flatMap(({ id, kind }) => (kind === 'namenode' ? id : []));
+  const ask = async (id) => {
+    const ran = lab.command(['hdfs', 'haadmin', '-getServiceState', id]).catch(() => {});
+    return (await Promise.race([ran, pass(WRITE_MS)]))?.stdout.trim();
   };
-  screen.stopProbing();
-  if (/ so far/.test(text))
-    claim('running failover', truth.attempting.size > 0 || (await stepsWithin(NEXT_STEP_MS)), 'no step followed');
-  // An active that cannot commit starts a failover later, by aborting.
-  else if (text.includes('No failover is under way') && !truth.roles(arena).some(({ state }) => state === 'active'))
-    claim('no failover', !(await stepsWithin(NO_STEP_MS)), 'a step followed');
+  const [status, ...answers] = await Promise.all([probe(arena), ...ids.map(ask)]);
+  if (truth.changes !== changes) return;
+  const [text, table] = [screen.text({ size: SIZE }), code.statusText(status, assessReadiness(arena.map, status), 80)];
+  const claim = claimsIn(`${text}\n${table}`);
+  // Over a lossy link, one call can be lucky and the next not.
+  const isLossy = arena.world.faults.some(({ fault }) => ['loss', 'delay', 'bandwidth'].includes(fault.type));
+  for (const [at, id] of ids.entries()) {
+    const answer = answers[at];
+    const words = [cardWord(text, id), statusWord(table, id)].map((word) => word?.toLowerCase() ?? '');
+    const why = `haadmin: ${id} is ${answer}; the others: ${words.join(', ')}`;
+    const agrees = (word) => word.startsWith(answer) || (isLossy && /^(no answer|not answering)/.test(word));
+    if (/^(active|standby|observer)$/.test(answer)) claim('haadmin', words.every(agrees), why);
+    else if (!isLossy && truth.roles(arena).some((role) => role.id === id && isSettled(role)))
+      claim('haadmin', !text.includes(`● ${id} ACTIVE`), why);
+  }
+}
+
+const activeOf = ({ map, lab }) => mappedRoles(map).find(({ id }) => lab.haStates.get(id) === 'ACTIVE');
+
+function aimAtActive(arena, dice) {
+  const active = activeOf(arena);
+  return active === undefined ? injectRandomFault(arena, dice) : injectAimedFault(arena, dice, active);
+}
+
+async function heal(arena) {
+  await Promise.race([arena.heal().catch(() => {}), sleep(arena.clock, 3000)]);
+  return 'heal';
 }
 
 /** Few random faults start a failover, so half of the cases end with one that should. */
 async function loseActive(arena, dice) {
-  const active = mappedRoles(arena.map).find(({ id }) => arena.lab.haStates.get(id) === 'ACTIVE');
+  const active = activeOf(arena);
   if (active === undefined) return injectRandomFault(arena, dice);
   const verb = dice.pick(['kill', 'pause', 'losePower']);
   await arena[verb]([verb === 'losePower' ? active.host : active]);
@@ -144,9 +167,10 @@ async function loseActive(arena, dice) {
 
 /**
  * Resolves with the `kind` of every statement that was judged, and with those that were false. `mutant` replaces
- * functions of the judged code, and `inject` the random faults.
+ * functions of the judged code, and `inject` the random faults. `haadmin` runs on `host`, by default outside.
+ * Odd seeds aim most faults at the active NameNode, and every second of them runs the dashboard's writer.
  */
-export async function judgeHeadlines(seed, { mutant = {}, inject, shape } = {}) {
+export async function judgeHeadlines(seed, { mutant = {}, inject, shape, host } = {}) {
   const [screen, truth] = [new SimScreen(mutant), new Truth()];
   const [judged, wrong, faults] = [[], [], []];
   const claimsIn = (text) => (kind, isTrue, why) => {
@@ -155,19 +179,30 @@ export async function judgeHeadlines(seed, { mutant = {}, inject, shape } = {}) 
       wrong.push({ kind, report: `ORACLE_SEEDS=${seed} ${kind}: ${why}, after ${faults.join('; ')}\n${text}` });
   };
   const work = async ({ arena, dice, pass }) => {
-    const lab = { arena, pass, screen, truth, claimsIn, code: { statusText, ...mutant } };
+    const command = (argv) => arena.command(argv, { host });
+    const lab = { arena, pass, screen, truth, faults, claimsIn, command, code: { statusText, ...mutant } };
+    const text = () => screen.text({ size: SIZE });
+    truth.nowMs = () => arena.world.wallMs();
     await screen.watch(arena);
+    const isAimed = seed % 2 === 1;
+    if (seed % 4 === 1) screen.startWriter();
+    await pass(500);
     for (let left = inject ? 1 : dice.pick([1, 2, 2, 3, 4]); left > 0; left--) {
-      const random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;
+      let random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;
+      if (isAimed && dice.chance(0.7)) random = faults.length > 0 && dice.chance(0.4) ? heal : aimAtActive;
       faults.push(await (inject ?? random)(arena, dice));
-      for (const boundMs of [300, dice.pick([1000, 5000, 20_000])]) {
+      for (const boundMs of [300, dice.pick([1000, 5000, 20_000]), ...(isAimed ? [40_000] : [])]) {
         await pass(dice.below(boundMs));
         await judgeScreen(lab);
         await judgeStatus(lab);
+        judgePanel(lab, text());
       }
       if (inject || dice.chance(0.5)) await judgeWrites(lab);
+      if (left > 1 || inject) await judgeHaadmin(lab);
     }
-    await judgeProgress(lab);
+    await judgeOutlook(lab, text);
+    await judgeBlockedClient(lab, screen.text());
+    await judgeHaadmin(lab);
   };
   await inCase(seed, work, { shape, listeners: [screen, truth] });
   return { judged, wrong };
