@@ -44,7 +44,7 @@ function unsupported(argv: readonly string[]): LabError {
 }
 
 function run(argv: readonly string[], place: SimCommandPlace, terminal: Terminal): Promise<number> {
-  const { host, hostName, lab } = place;
+  const { host, hostName, confHost, lab } = place;
   const line =
     (tell: (text: string) => void) =>
     (text: string): void =>
@@ -60,7 +60,7 @@ function run(argv: readonly string[], place: SimCommandPlace, terminal: Terminal
   const conf = lab.conf.saying(commandLine);
   switch (command) {
     case 'haadmin':
-      return runHaadmin(host, conf, args, terminal, { user: lab.user, hostName });
+      return runHaadmin(host, conf, args, terminal, { user: lab.user, hostName, confHost });
     case 'getconf':
       return Promise.resolve(getconf(conf, args, { out: line(terminal.out), err: line(terminal.err) }));
     case 'dfsadmin':

@@ -22,12 +22,13 @@ export function simTerminal(stdin: string): { terminal: Terminal; output: { stdo
   return { terminal: { out: to('stdout'), err: to('stderr'), lines: { next: async () => typed.shift() } }, output };
 }
 
-export const simHaadmin: SimCommand = async (argv, { host, hostName, lab, stdin }) => {
+export const simHaadmin: SimCommand = async (argv, { host, hostName, confHost, lab, stdin }) => {
   const [program, command, ...args] = argv;
   if (program !== 'hdfs' || command !== 'haadmin')
     throw new LabError('UNSUPPORTED', `${argv.slice(0, 2).join(' ')} is not available here; hdfs haadmin is`, {
       remedy: 'Run it in `halab dash --sim`.',
     });
   const { terminal, output } = simTerminal(stdin);
-  return { exitCode: await runHaadmin(host, lab.conf, args, terminal, { user: lab.user, hostName }), ...output };
+  const exitCode = await runHaadmin(host, lab.conf, args, terminal, { user: lab.user, hostName, confHost });
+  return { exitCode, ...output };
 };

@@ -115,7 +115,11 @@ export interface Arena {
    */
   dropSegment(role: MappedRole): Promise<readonly string[]>;
 
-  /** Runs one of the lab's commands on a host (`hdfs haadmin -failover nn1 nn2`); without a shell. */
+  /**
+   * Runs one of the lab's commands (`hdfs haadmin -failover nn1 nn2`), without a shell. Without `host`, a client
+   * command (base/client-commands.ts) is an outside client with the first host's configuration, and any other command
+   * runs on the first host.
+   */
   command(
     argv: readonly string[],
     options?: { readonly host?: string; readonly stdin?: string },

@@ -7,6 +7,7 @@
  * two messages. One that waits for a role, such as `start`, resolves only while the world runs.
  */
 import { isProgressEvent } from '../base/events.js';
+import { isClientCommand } from '../base/client-commands.js';
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { assert, LabError } from '../base/errors.js';
 import { checkFault, faultsNamed, dataInUse } from '../base/fault-check.js';
@@ -28,6 +29,8 @@ export interface SimCommandPlace {
   /** Of a process on that host. */
   readonly host: Host;
   readonly hostName: string;
+  /** The host whose configuration applies: `hostName`, or the first host for an outside client. */
+  readonly confHost: string;
   readonly lab: SimLab;
   readonly stdin: string;
 }
@@ -66,6 +69,8 @@ const LOOK_MS = 1000;
 const FRESH_MS = 100;
 const EXPIRE_LIMIT_MS = 30_000;
 const HOLD_POLL_MS = 5;
+/** The machine outside the cluster on which client commands run. */
+const TERMINAL = { name: 'client-host', address: '127.201.0.1' } as const;
 
 /** Rejects LabError of the configuration, of what was set up, or `SIM_STUCK`. */
 export async function openSimArena(options: SimArenaOptions): Promise<SimArena> {
@@ -303,7 +308,7 @@ class Simulated implements SimArena {
   // --- commands
 
   command(...[argv, options = {}]: Parameters<Arena['command']>): Promise<CommandResult> {
-    const { stdin = '', host: hostName = this.map.hosts[0]!.name } = options;
+    const { stdin = '', host: confHost = this.map.hosts[0]!.name } = options;
     const run = this.#runCommand;
     if (run === undefined)
       return Promise.reject(
@@ -311,9 +316,16 @@ class Simulated implements SimArena {
           remedy: 'Open the arena with the runCommand option.',
         }),
       );
+    const hostName = options.host === undefined && isClientCommand(argv) ? this.#terminal() : confHost;
     return this.lab.asProcess(hostName, `command-${++this.#commands}`, (host) =>
-      run(argv, { host, hostName, lab: this.lab, stdin }),
+      run(argv, { host, hostName, confHost, lab: this.lab, stdin }),
     );
+  }
+
+  /** Added on first use, because a machine draws a random number. */
+  #terminal(): string {
+    const { name, address } = TERMINAL;
+    return (this.world.findMachine(name) ?? this.world.addMachine(name, address)).name;
   }
 
   /** Needs no running world: its clients are gone at once. */

@@ -200,6 +200,27 @@ export function arenaContract(opened, drive = (work) => work()) {
       expect(stdout.trim()).toBe('active');
     });
 
+    test('without a host are an outside client, which an isolated first host does not affect', async () => {
+      const fault = await arena.inflict({ type: 'cut', from: ['m1'], to: ['*'] });
+      await until('nn2 to become active', ({ active }) => active === 'nn2');
+      const quick = [
+        '-D',
+        'ipc.client.connect.timeout=500',
+        '-D',
+        'ha.failover-controller.cli-check.rpc-timeout.ms=2000',
+      ];
+      const rows = async (options) => {
+        const { stdout } = await arena.command(['hdfs', 'haadmin', ...quick, '-getAllServiceState'], options);
+        return stdout.match(/^m\d|(?<= {5})(active|standby|Failed to connect)/gm);
+      };
+      const [outside, inside] = await Promise.all([rows({}), rows({ host: 'm1' })]);
+      expect(outside).toEqual(['m1', 'Failed to connect', 'm2', 'active']);
+      expect(inside).toEqual(['m1', expect.stringMatching(/active|standby|Failed/), 'm2', 'Failed to connect']);
+      expect(await arena.command(['hdfs', 'dfs', ...quick, '-mkdir', '-p', '/outside'])).toMatchObject({ exitCode: 0 });
+      expect((await arena.command(['zkCli.sh', '-server', 'm2:2181', 'ls', '/'])).stdout).toContain('hadoop-ha');
+      await arena.heal([fault.id]);
+    });
+
     test('an error is an exit code', async () => {
       expect((await arena.command(['hdfs', 'haadmin', '-getServiceState', 'nn9'])).exitCode).not.toBe(0);
     });

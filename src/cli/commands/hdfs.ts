@@ -1,5 +1,6 @@
 /** `halab hdfs ...` and `halab haadmin ...`: Hadoop's commands against a lab, whatever HADOOP_CONF_DIR names. */
 import { resolve } from 'node:path';
+import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { LabError } from '../../base/errors.js';
 import { isWithin } from '../../cluster/directory/ownership.js';
 import { openLab } from '../../cluster/lab.js';
@@ -7,7 +8,6 @@ import { labCommand } from '../../cluster/state/lab-command.js';
 import { selectLab } from '../../cluster/registry.js';
 import { clientDir } from '../../cluster/state/state-dir.js';
 import { hdfs } from '../../tools/hadoop/hdfs.js';
-import { CLIENT_COMMANDS } from '../../tools/shared/default-lab.js';
 import { notice } from '../../tools/shared/terminal.js';
 import { describeLab } from './list.js';
 

@@ -12,7 +12,7 @@ import { COURSE } from '../../learn/format/course.js';
 import { listRuns } from '../../recorder/runs.js';
 import { COMMANDS as DFSADMIN_COMMANDS } from '../../tools/hadoop/dfsadmin/usage.js';
 import { HELP as DFS_HELP } from '../../tools/hadoop/fs-shell/help-texts.js';
-import { CLIENT_COMMANDS } from '../../tools/shared/default-lab.js';
+import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { program } from '../program.js';
 import { simOptions } from '../sim/options.js';
 

@@ -2,6 +2,7 @@
  * Writes what was done to a simulation as a drill. A live lab is slower than the simulator and elects its own leaders,
  * so the drill waits for the promotions that the user waited for, and expects only what does not depend on a race.
  */
+import { isClientCommand, OUTSIDE } from '../../base/client-commands.js';
 import { Document, isMap, isSeq, visit } from 'yaml';
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
@@ -178,7 +179,8 @@ class DrillWriter {
         if (argv.length === 1 || argv.some((word) => /^\$[A-Za-z]|\$\{/.test(word) || word === ''))
           return this.#leftOut(`the command ${argv.join(' ')}`);
         const background = doneMs > (next?.atMs ?? Number.MAX_VALUE) || undefined;
-        return { run: { command: argv, exit: exitCode ?? [0, 1, 255], background } };
+        const on = isClientCommand(argv) ? OUTSIDE : undefined;
+        return { run: { command: argv, on, exit: exitCode ?? [0, 1, 255], background } };
       }
       default: {
         const [first = '', ...others] = operation.targets;

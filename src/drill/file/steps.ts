@@ -186,7 +186,7 @@ const commandFields = object('a mapping with command', {
     'The command, which runs without a shell. Variables are substituted: $active as a whole word, ${active} within ' +
       'a word.',
   ),
-  on: may(oneTarget, 'The host to run the command on. Default: the first host.'),
+  on: may(oneTarget, 'The host to run the command on, or `client` for an outside client. Default: the first host.'),
   stdin: may(text, 'Standard input of the command.'),
   exit: may(oneOrMore(count(0, 255)), 'Expected exit code, or a list of them. Default: 0.'),
   stdout: may(pattern, 'Text that standard output must contain.'),

@@ -1,4 +1,5 @@
 /** Carries a drill's steps out, one after the other, over an Arena. */
+import { OUTSIDE } from '../../base/client-commands.js';
 import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
 import type { MappedRole } from '../../base/cluster-map.js';
@@ -290,8 +291,10 @@ export class Steps {
   async #run({ argv, host, stdin, exit, stdout, stderr }: RunAction): Promise<void> {
     const { arena, names } = this.#options;
     const words = names.words(argv);
+    const isOutside = host === OUTSIDE && !arena.map.hosts.some(({ name }) => name === host);
+    const on = host ?? arena.map.hosts[0]!.name;
     const result = await arena.command(words, {
-      ...(host === undefined ? {} : { host: (await names.hosts([host]))[0] ?? host }),
+      ...(isOutside ? {} : { host: host === undefined ? on : ((await names.hosts([on]))[0] ?? on) }),
       ...(stdin === undefined ? {} : { stdin }),
     });
     const wrong: string[] = [];

@@ -3,10 +3,11 @@
  * with plain configuration. Each command is loaded when it is asked for. What the script itself understands is
  * hdfs-script.ts, what every tool understands generic-options.ts.
  */
+import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { HADOOP_VERSION } from '../../base/versions.js';
 import type { DaemonKind } from '../daemon/daemon.js';
-import { CLIENT_COMMANDS, enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
+import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { thisMachine } from './haadmin/this-machine.js';
 import { GENERAL_OPTIONS, GENERIC_USAGE, asksForHelp, genericOptions } from '../shared/generic-options.js';

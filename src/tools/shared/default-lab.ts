@@ -7,18 +7,6 @@ import { labCommand } from '../../cluster/state/lab-command.js';
 /** `own`: the user's configuration or lab applies. `none`: there is neither that nor a lab to fall back on. */
 export type ConfigurationSource = 'own' | 'lab' | 'none';
 
-/** The commands of `hdfs` that use the running lab. Those that format or open a role's storage never do. */
-export const CLIENT_COMMANDS: readonly string[] = [
-  'haadmin',
-  'dfs',
-  'dfsadmin',
-  'fsck',
-  'getconf',
-  'groups',
-  'lsSnapshottableDir',
-  'snapshotDiff',
-];
-
 const SYSTEM_CONF_DIR = '/etc/hadoop/conf';
 const CLUSTER_KEY = /^(fs\.default(FS|\.name)$|dfs\.nameservices$|dfs\.namenode\.(service)?rpc-address)/;
 

@@ -48,7 +48,7 @@ const OTHER_NODE_TIMEOUT_MS = 5000;
 /**
  * Resolves with the exit code. `argv` without the generic options, which `conf` holds. `user`: who the NameNodes see;
  * default is the configuration's or `hdfs`. `hostName`: this host's, for messages; default is the machine's. `quiet`:
- * what Hadoop logs as INFO is left out.
+ * what Hadoop logs as INFO is left out. `confHost`: the host whose nameservice is the default, if not this one.
  */
 export async function runHaadmin(
   host: Host,
@@ -58,6 +58,7 @@ export async function runHaadmin(
   options: {
     readonly user?: string;
     readonly hostName?: string | undefined;
+    readonly confHost?: string | undefined;
     readonly quiet?: boolean;
     readonly machine?: ThisMachine;
   } = {},
@@ -68,8 +69,8 @@ export async function runHaadmin(
     const log = clientLog(host, (line) => io.err(`${line}\n`));
     const onConnectRetry = tellConnectRetry(host, log, rpc.connectRetryIntervalMs);
     services = new HaServices(host, rpc, options.quiet === true ? {} : { onConnectRetry });
-    const { machine = NO_MACHINE } = options;
-    return await new Haadmin(host, conf, io, services, rpc, options.hostName ?? machine.name, machine).run(argv);
+    const { machine = NO_MACHINE, hostName = machine.name, confHost = hostName } = options;
+    return await new Haadmin(host, conf, io, services, rpc, { hostName, confHost }, machine).run(argv);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     io.err(`${error.code === 'BAD_CONFIG' ? `Illegal argument: ${error.message}` : error.toString()}\n`);
@@ -89,6 +90,7 @@ class Haadmin {
   readonly #services: HaServices;
   readonly #rpc: HaRpcConfig;
   readonly #hostName: string;
+  readonly #confHost: string;
   readonly #machine: ThisMachine;
   #nameservice: string | undefined;
   #source: RequestSource = 'REQUEST_BY_USER';
@@ -99,7 +101,7 @@ class Haadmin {
     io: HaadminIo,
     services: HaServices,
     rpc: HaRpcConfig,
-    hostName: string,
+    { hostName, confHost }: { readonly hostName: string; readonly confHost: string },
     machine: ThisMachine,
   ) {
     this.#host = host;
@@ -108,6 +110,7 @@ class Haadmin {
     this.#services = services;
     this.#rpc = rpc;
     this.#hostName = hostName;
+    this.#confHost = confHost;
     this.#machine = machine;
   }
 
@@ -345,7 +348,7 @@ class Haadmin {
 
   /** Of several nameservices, the one that has a NameNode on this machine, or on this host of a lab. */
   async #localNameservice(all: readonly string[]): Promise<string | undefined> {
-    const here = this.#hostName === this.#machine.name ? undefined : await addressOf(this.#host, this.#hostName);
+    const here = this.#confHost === this.#machine.name ? undefined : await addressOf(this.#host, this.#confHost);
     const own = new Set(this.#machine.addresses());
     const wanted = this.#conf.get('dfs.ha.namenode.id');
     const found: string[] = [];
