@@ -13,8 +13,11 @@ import { memberOf, membersOf, type Account, type Disturbance, type Member } from
 import type { Cause } from './takeover.js';
 
 export interface Symptom {
-  /** `request` is an orderly transition or the closing of a session, which a command or a hold prompts. */
-  readonly of: 'health' | 'abort' | 'session' | 'request';
+  /**
+   * `request` is an orderly transition or the closing of a session, which a command or a hold prompts. `lock` is a lost
+   * lock whose session no leader has expired: either a request, or a ZKFC that has given up on ZooKeeper.
+   */
+  readonly of: 'health' | 'abort' | 'session' | 'request' | 'lock';
   readonly text: string;
   readonly atMs: number;
 }
@@ -51,7 +54,8 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   if (threat !== undefined) return threat;
   const suspect = suspectOf(account, active, symptom);
   if (step === undefined) return suspect;
-  if (symptom.of !== 'request' && (suspect !== undefined || symptom.atMs - step.atMs > REPORT_LAG_MS)) return suspect;
+  const isRequest = symptom.of === 'request' || symptom.of === 'lock';
+  if (!isRequest && (suspect !== undefined || symptom.atMs - step.atMs > REPORT_LAG_MS)) return suspect;
   // A step that no event has shown is a command, the closing of a session, or a signal that is yet to be reported.
   const near = [active.id, active.zkfc, active.host];
   const isNear = injection?.targets?.some((target) => near.includes(target)) ?? true;
@@ -101,10 +105,8 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
       latest((each) => !canWrite([each], active)) ??
       latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]))
     );
-  if (of === 'request') {
-    const hold = demotingHold(account, active);
-    return hold && { ...hold, effectMs: atMs };
-  }
+  const hold = of === 'session' ? undefined : demotingHold(account, active);
+  if (hold !== undefined || of === 'request') return hold && { ...hold, effectMs: atMs };
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
     tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??

@@ -65,6 +65,8 @@ export interface Failover {
   readonly unknownPhases?: readonly Phase[];
   /** True if the old active became standby on request, so that nothing failed or was fenced. Otherwise absent. */
   readonly graceful?: boolean;
+  /** True if the old active's ZKFC left the election although no health check had failed. Otherwise absent. */
+  readonly leftHealthy?: boolean;
 }
 
 export function withUnknownPhases(failover: Failover, unknownPhases: readonly Phase[]): Failover {

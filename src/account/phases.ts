@@ -34,18 +34,23 @@ export const withoutGrace = (account: Account): Account =>
 /** A ZKFC gave up the lock. That ends detection only if it can still tell ZooKeeper. */
 export function lockGivenUp(account: Account, zkfc: string, atMs: number): Account {
   if (zkfc !== activeZkfcOf(account)) return account;
-  const of = factsOf(account, zkfc).hasFailedCheck ? 'health' : 'session';
-  const next = begin(account, { of, text: `${zkfc} lost the lock`, atMs });
-  return lockSilentSince(account) === undefined
-    ? withRunning(next, (running) => endPhase(running, 'detect', atMs))
-    : next;
+  const { hasFailedCheck = false } = factsOf(account, zkfc);
+  const isForced = account.lock !== undefined && account.lock.zkfc !== zkfc;
+  const next = begin(
+    account,
+    isForced
+      ? { of: 'request', text: `${account.active} was promoted without the lock`, atMs }
+      : { of: hasFailedCheck ? 'health' : 'session', text: `${zkfc} lost the lock`, atMs },
+  );
+  if (lockSilentSince(account) !== undefined || isPast(next.running, 'detect')) return next;
+  return withRunning(next, (running) => ({ ...endPhase(running, 'detect', atMs), leftHealthy: !hasFailedCheck }));
 }
 
 /** The event also names the lock's session, which a probe may have failed to read. */
 export function lockLost(account: Account, zkfc: string, session: bigint, atMs: number): Account {
   const { lock, unlockedMs } = account;
   if (zkfc !== activeZkfcOf(account)) return account;
-  const next = begin(account, { of: lock?.expiry ? 'session' : 'request', text: `${zkfc} lost the lock`, atMs });
+  const next = begin(account, { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs });
   const isUnknown = lock?.session === undefined && unlockedMs === undefined && !isPast(next.running, 'expire');
   return isUnknown ? { ...next, lock: { zkfc, session } } : next;
 }

@@ -3,11 +3,12 @@ import { awaitedText } from '../base/event-text.js';
 import type { TimerName } from '../base/events.js';
 import type { Reach } from '../base/reachability.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
-import { demotingHold, threatOf } from './cause.js';
+import { candidatesOf, hasQuorum, reachesJournal } from './candidates.js';
+import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { canWrite, heartbeatBlocker, inForce, isHalted, lockSilentSince, quorumOf, reaches } from './reach.js';
-import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
+import { inForce, lockSilentSince, quorumOf } from './reach.js';
+import { factsOf, membersOf, type Account } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
@@ -19,6 +20,8 @@ export interface Progress {
   readonly isUnderWay: boolean;
   /** It is not under way because ZooKeeper has no leader, but the links may still allow an election. */
   readonly mayResume: boolean;
+  /** Whether the faults in force let a NameNode take the lock and the journal. Fencing may still fail. */
+  readonly chance: Reach;
 }
 
 export interface Wait {
@@ -40,37 +43,31 @@ export function progressOf(account: Account): Progress | undefined {
   const threat = account.running === undefined ? threatOf(account) : undefined;
   const takeover = threat === undefined ? account.running : takeoverFrom(account, threat);
   if (takeover === undefined) return undefined;
-  const next = PHASES.find((each) => !isPast(takeover, each)) ?? 'serve';
+  const next = phasesAhead(account, takeover)[0] ?? 'serve';
   const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
-  const isPossible = canProceed(account, takeover, 'maybe');
+  const at = { takeover, phase, phaseBeganMs: takeover.ledger.beganMs };
+  const candidates = candidatesOf(account, takeover, 'maybe');
+  if (candidates.length === 0) return { ...at, isUnderWay: false, mayResume: false, chance: 'no' };
+  const reliable = candidatesOf(account, takeover, 'yes');
   // Unreliable links count only while the ensemble has a leader, which shows that they work.
-  const mayResume = isPossible && account.leaderlessMs !== undefined && !canProceed(account, takeover, 'yes');
-  return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs, isUnderWay: isPossible && !mayResume, mayResume };
+  const mayResume = account.leaderlessMs !== undefined && reliable.length === 0;
+  const isTrying = takeover.to !== undefined && takeover.to === holderOf(account) && takeover.to !== takeover.from;
+  const chance = reliable.some((each) => reachesJournal(account, each, 'yes'))
+    ? 'yes'
+    : candidates.some((each) => reachesJournal(account, each, 'maybe'))
+      ? 'maybe'
+      : 'no';
+  const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || chance === 'no');
+  return { ...at, isUnderWay, mayResume, chance };
 }
 
-/** A server that cannot log a transaction does not help to move the lock. */
-function hasQuorum(account: Account, least: Reach = 'maybe'): boolean {
-  const disturbances = inForce(account);
-  const servers = votersOf(account);
-  const writers = servers.filter((server) => canWrite(disturbances, server));
-  const canLead = (server: Member): boolean =>
-    writers.includes(server) &&
-    2 * writers.filter((peer) => reaches(disturbances, server, peer, least)).length > servers.length;
-  return servers.length === 0 || quorumOf(account).some(canLead);
+/** Without ZKFCs, a failover begins with the promotion. */
+function phasesAhead({ isAutomatic }: Account, takeover: Takeover): readonly Phase[] {
+  return PHASES.slice(isAutomatic ? 0 : PHASES.indexOf('recover')).filter((each) => !isPast(takeover, each));
 }
 
-function canProceed(account: Account, takeover: Takeover, least: Reach): boolean {
-  const disturbances = inForce(account);
-  if (takeover.to !== undefined && blockingTimer(account) !== undefined) return true;
-  if (!account.isAutomatic) return takeover.to !== undefined && !isHalted(disturbances, takeover.to);
-  return (
-    hasQuorum(account, least) &&
-    membersOf(account, 'namenode')
-      .filter((nameNode) => demotingHold(account, nameNode) === undefined)
-      .filter((nameNode) => reaches(disturbances, memberOf(account, nameNode.zkfc) ?? nameNode, nameNode))
-      .some(({ zkfc }) => !factsOf(account, zkfc).hasLeft && heartbeatBlocker(account, zkfc) === undefined)
-  );
-}
+const holderOf = (account: Account): string | undefined =>
+  account.members.find(({ zkfc }) => zkfc !== undefined && zkfc === account.lock?.zkfc)?.id;
 
 /** `sessionTimeoutOf` gives the negotiated timeout of the lock's session, which may predate the account. */
 export function waitOf(

@@ -1,7 +1,15 @@
 /** Which roles can still talk to each other under a set of disturbances. */
 import { diskState } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
-import { obstaclesOn, placeOf, reachOf, SHORT_TIMEOUT_MS, type LinkUse, type Reach } from '../base/reachability.js';
+import {
+  latencyLevel,
+  obstaclesOn,
+  placeOf,
+  reachOf,
+  SHORT_TIMEOUT_MS,
+  type LinkUse,
+  type Reach,
+} from '../base/reachability.js';
 import { memberOf, membersOf, votersOf, type Account, type Disturbance, type Member } from './state.js';
 
 const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
@@ -22,9 +30,10 @@ export function reaches(disturbances: readonly Disturbance[], a: Member, b: Memb
   return !isHalted(disturbances, b.id) && ['yes', least].includes(reachOf(faultsOf(disturbances), a, b, useOf(b)));
 }
 
-export function canWrite(disturbances: readonly Disturbance[], member: Member): boolean {
+export function canWrite(disturbances: readonly Disturbance[], member: Member, least: Reach = 'maybe'): boolean {
   const disk = diskState(faultsOf(disturbances), placeOf(member));
-  return disk.failure === undefined && !disk.failingSync;
+  const isSlow = latencyLevel(disk.delayMs + disk.jitterMs, SHORT_TIMEOUT_MS) === 'unknown';
+  return disk.failure === undefined && !disk.failingSync && (least === 'maybe' || !isSlow);
 }
 
 /** Whether the disturbance affects the link between two roles in any way. */

@@ -47,6 +47,7 @@ export interface Takeover {
   readonly fencing: readonly FencingRun[];
   /** The active's ZKFC was asked to cede, and so far nothing has failed or needed fencing. */
   readonly graceful?: boolean;
+  readonly leftHealthy?: boolean;
   readonly setback?: Setback | undefined;
   readonly promotedMs?: number;
   /** When the new active first acknowledged a write. */
@@ -89,7 +90,7 @@ export function failoverOf(
   startedAtMs: number,
   sourceOf: (timer: ExpiredTimer) => string,
 ): Failover {
-  const { from, to, beganMs, cause, phases, fencing, servedMs, graceful } = takeover;
+  const { from, to, beganMs, cause, phases, fencing, servedMs, graceful, leftHealthy } = takeover;
   return {
     from,
     to,
@@ -104,5 +105,6 @@ export function failoverOf(
     unexplainedMs: Object.fromEntries(phases.map(({ phase, unexplainedMs }) => [phase, Math.round(unexplainedMs)])),
     fencing,
     ...(graceful && { graceful }),
+    ...(leftHealthy && { leftHealthy }),
   };
 }

@@ -8,7 +8,7 @@ import type { Governing, Predicted, Report, Varied } from '../predict/prediction
 import type { Outcome, Spread } from '../predict/sample.js';
 import type { Scale } from '../predict/scale.js';
 import { PLAIN_STYLE, TextPage, type TextStyle } from '../report/text-page.js';
-import { PHASE_WORDS, plural } from '../report/words.js';
+import { PHASE_WORDS, phaseWords, plural } from '../report/words.js';
 import { table } from '../tools/shared/terminal.js';
 
 /** Phases shorter than this say nothing. */
@@ -125,7 +125,12 @@ function phasesText(predicted: readonly Predicted[], style: TextStyle): string {
       if (spread.median < WORTH_MS && !isSlowerOnApache) continue;
       const bar = page.bar(spread.median / Math.max(1, spread.median, outcome.total?.median ?? 0), BAR_COLUMNS);
       const keys = governed.find((each) => each.phase === phase)?.keys ?? [];
-      addRow(PHASE_WORDS[phase].name, `${number(spread.median)} s`, bar, keys);
+      addRow(
+        phaseWords({ graceful: one.failure === 'graceful-failover' }, phase).name,
+        `${number(spread.median)} s`,
+        bar,
+        keys,
+      );
     }
     const late = lateText(outcome);
     if (late !== undefined) addRow('client', late, '', one.applicationKeys);

@@ -50,7 +50,8 @@ export function roleState(role: RoleStatus, host: HostStatus, status: LabStatus)
         style: role.mode === 'leader' ? 'mark' : role.mode === 'looking' ? 'wait' : 'plain',
       };
     case 'namenode':
-      if (role.health === 'unhealthy') return { text: 'unhealthy', style: 'bad' };
+      if (role.health === 'unhealthy')
+        return { text: role.haState ? `${role.haState.toLowerCase()}, unhealthy` : 'unhealthy', style: 'bad' };
       if (role.haState === 'ACTIVE') return { text: 'active', style: 'good' };
       return {
         text: (role.haState ?? 'running').toLowerCase(),

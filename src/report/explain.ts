@@ -6,7 +6,7 @@ import { mappedRoles } from '../base/cluster-map.js';
 import { durationText } from '../base/duration.js';
 import { explainFailover, fencingText, type RunEvents } from './explain-failover.js';
 import type { ClientView } from './result.js';
-import { PHASE_WORDS, timesText } from './words.js';
+import { phaseWords, timesText } from './words.js';
 
 export interface ExplainFacts extends RunEvents, RunFailovers {
   readonly ends: readonly { readonly atMs: number; readonly end: RoleEnded }[];
@@ -27,7 +27,7 @@ export function explain(facts: ExplainFacts): readonly string[] {
 function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly string[] {
   const { from, cause, fencing, setback } = takeover;
   const state = isUnderWay
-    ? `The failover was still in its ${PHASE_WORDS[phase].name} phase.`
+    ? `The failover was still in its ${phaseWords(takeover, phase, false).name} phase.`
     : 'No failover was under way.';
   const lost = from === undefined ? '' : ` from ${from} (${cause.text})`;
   const sentences = [`When the run ended, no NameNode had taken over${lost}. ${state}`, fencingText(fencing)].filter(

@@ -9,7 +9,7 @@ import type { Figure } from './figure.js';
 import { waitTexts } from './phase-bars.js';
 import type { Phase, Failover } from '../account/failover.js';
 import { storyOf, type Story } from './story.js';
-import { handoverText, momentText, phasesOf, PHASE_WORDS } from './words.js';
+import { handoverText, momentText, phasesOf, phaseWords } from './words.js';
 import { failoverTimeText } from './outcome.js';
 
 /** So many failovers are shown near by; a run that flaps has more. */
@@ -32,7 +32,7 @@ function legend(hasClient: boolean): string {
 }
 
 function phaseCaption(failover: Failover, phase: Phase): string {
-  const { name, what } = PHASE_WORDS[phase];
+  const { name, what } = phaseWords(failover, phase);
   return `${name}: ${[what, ...waitTexts(failover, phase)].join(', ')}`;
 }
 
@@ -110,8 +110,9 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
       view: {
         ...around(failover.beganMs, failover.times.totalMs),
         spans: phases.map(({ phase, beganMs, lengthMs }) => {
-          const text = `${PHASE_WORDS[phase].name} ${durationText(lengthMs)}`;
-          return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${PHASE_WORDS[phase].what}` };
+          const words = phaseWords(failover, phase);
+          const text = `${words.name} ${durationText(lengthMs)}`;
+          return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${words.what}` };
         }),
       },
     };

@@ -4,7 +4,7 @@ import { printableLine } from '../base/printable.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PHASES } from '../account/failover.js';
-import { handoverText, momentText, PHASE_WORDS, plural } from './words.js';
+import { handoverText, momentText, PHASE_WORDS, phaseWords, plural } from './words.js';
 import {
   acknowledgedText,
   failoverTimeText,
@@ -101,7 +101,9 @@ function failovers({ failovers: all }: RunResult): string {
 function waits({ failovers: all }: RunResult): string {
   const lines = all.flatMap((failover, index) =>
     PHASES.flatMap((phase) =>
-      waitTexts(failover, phase).map((text) => `- Failover ${index + 1}, ${PHASE_WORDS[phase].name}: ${inline(text)}`),
+      waitTexts(failover, phase).map(
+        (text) => `- Failover ${index + 1}, ${phaseWords(failover, phase).name}: ${inline(text)}`,
+      ),
     ),
   );
   return lines.join('\n');

@@ -33,6 +33,7 @@ export const PHASE_WORDS: Readonly<Record<Step, PhaseWords>> = {
   serve: { name: 'serve', what: 'first write is acknowledged' },
   demote: { name: 'demote', what: 'old active becomes standby' },
   release: { name: 'release', what: 'its ZKFC releases the lock' },
+  leave: { name: 'leave', what: 'ZKFC leaves the election' },
   announce: { name: 'announce', what: 'ZKFC writes its breadcrumb' },
 };
 

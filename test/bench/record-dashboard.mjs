@@ -59,8 +59,8 @@ try {
     frames.length = 0;
     await record(undefined, /ACTIVE/, 1500);
     await record('k', /again/, 500);
-    await record('k', /clients waited/, 0, 250);
-    await record(undefined, /clients waited/, 2500);
+    await record('k', /writer waited/, 0, 250);
+    await record(undefined, /writer waited/, 2500);
   } finally {
     tmux('kill-server');
   }

@@ -137,7 +137,7 @@ test('a stopped lab is not reported as a set of failures', () => {
 
 test("a client's pause before the fault does not count as waiting", () => {
   const history = after(write(-400, 'nn2'), killed, locked(9, 'zkfc1'), promoted(900, 'nn1'), write(950, 'nn1', 940));
-  expect(screenOf(history)).toContain('Failover nn2 → nn1   950 ms   clients waited 940 ms');
+  expect(screenOf(history)).toContain('Failover nn2 → nn1   950 ms   writer waited 940 ms');
 });
 
 describe('two NameNodes claim to be active', () => {
@@ -217,7 +217,7 @@ test('a wait that the old active ends during the failover still counts', () => {
     promoted(3100, 'nn1'),
     write(3200, 'nn1'),
   );
-  expect(screenOf(history)).toContain('clients waited 3 s');
+  expect(screenOf(history)).toContain('writer waited 3 s');
 });
 
 test('a writer that starts after the promotion does not lengthen the failover', () => {

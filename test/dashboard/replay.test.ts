@@ -27,7 +27,7 @@ test('shows the outage that halab show prints', () => {
     const client = { ...recorded.result.client, longestOutageAtMs: 0, longestOutageMs: 9870 };
     const source = new ReplaySource({ ...recorded, result: { ...recorded.result, client } });
     source.play('end');
-    expect(textOf(source)).toContain('clients waited 9.87 s');
+    expect(textOf(source)).toContain('writer waited 9.87 s');
   }
 });
 

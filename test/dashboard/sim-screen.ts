@@ -18,6 +18,7 @@ export async function probe(arena) {
 export class SimScreen {
   /** When the writer's calls returned. */
   acks = [];
+  probeMs = 1000;
   #code;
   #arena;
   #history;
@@ -70,7 +71,7 @@ export class SimScreen {
 
   async #keepProbing() {
     while (this.#isWatching) {
-      await sleep(this.#arena.clock, 1000);
+      await sleep(this.#arena.clock, this.probeMs);
       if (this.#isWatching) await this.#probe();
     }
   }

@@ -119,9 +119,9 @@ const LIVE = {
   command: [': stat tab', /:status/, 'enter', /HOST +ROLE/, '1', /┌ m1/],
   writer: ['w', /[1-9]\d* writes\/s/],
   active: ['a', />nn\d +● ACTIVE/],
-  kill: ['k', /Press k again to run: halab kill nn\d/, 'k', / 0 lost[\s\S]*clients waited .*cause: nn\d killed/],
+  kill: ['k', /Press k again to run: halab kill nn\d/, 'k', / 0 lost[\s\S]*writer waited .*cause: nn\d killed/],
   restart: ['R R', /nn\d +standby[\s\S]*health check passed.*\n✓ halab restart/],
-  failover: ['F F', /clients waited[\s\S]*cause: graceful failover[\s\S]*✓ halab haadmin/],
+  failover: ['F F', /writer waited[\s\S]*cause: graceful failover[\s\S]*✓ halab haadmin/],
   quit: ['C-c', /^exit code 0/, () => open(), 'q', /^exit code 0/],
 };
 

@@ -20,6 +20,7 @@ export class Truth {
   logs = [];
   promotions = [];
   faults = [];
+  unlocks = [];
 
   #add(list, fact) {
     list.push({ ...fact, atMs: this.nowMs() });
@@ -27,6 +28,11 @@ export class Truth {
 
   onFault({ phase, fault }) {
     if (phase === 'begun') this.#add(this.faults, fault);
+  }
+
+  /** A NameNode can abort between this and its first edit. */
+  onEvent({ type, role }) {
+    if (type === 'BecameActive') this.#add(this.promotions, { role });
   }
 
   onLog({ role, text }) {
@@ -41,11 +47,12 @@ export class Truth {
   }
 
   /** A NameNode becomes active when a quorum has acknowledged the first edit of its segment. */
-  onTrace({ type, role, epoch }) {
+  onTrace({ type, role, epoch, path, session }) {
+    const isUnlock = type === 'EphemeralDeleted' && path.endsWith('ActiveStandbyElectorLock');
+    if (isUnlock && !this.unlocks.some((each) => each.session === session)) this.#add(this.unlocks, { session });
     if (type !== 'EditsAcknowledged' || this.#epochs.get(role) === epoch) return;
     this.#epochs.set(role, epoch);
     this.steps++;
-    this.#add(this.promotions, { role });
     this.#enter(role, 'active');
   }
 

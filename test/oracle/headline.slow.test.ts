@@ -1,7 +1,8 @@
-/** The dashboard's header, cards and failover panel, and `halab status`, tested against the simulator. */
+/** The dashboard's header, cards and failover panel, `status` and `haadmin`, tested against the simulator. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { sleep } from '../../src/host/host.js';
 import { endRuns, mutated } from '../sim/compiled.js';
 import { DEFAULT_SHAPE, seedsOf } from './cases.js';
 import { judgeHeadlines } from './headline.js';
@@ -22,14 +23,32 @@ test('every statement is true', { timeout: 60_000 * seeds.length }, async () => 
   expect(reports.length, reports.join('\n\n')).toBe(0);
   if (!process.env.ORACLE_SEEDS)
     expect(Object.keys(counts)).toEqual(
-      expect.arrayContaining(['writes', 'no writes', 'no active', 'running failover']),
+      expect.arrayContaining([
+        'writes',
+        'no writes',
+        'no active',
+        'failing over',
+        'ruled out',
+        'haadmin',
+        'cause',
+        'waited',
+        'demote',
+        'blocked',
+        'countdown',
+      ]),
     );
 });
+
+async function signal(arena, verb, targets) {
+  const roles = await arena.resolve(targets);
+  await arena[verb](roles);
+  return `${verb} ${roles.map(({ id }) => id).join(' ')}`;
+}
 
 const kill =
   (...targets) =>
   async (arena) =>
-    arena.kill(await arena.resolve(targets));
+    signal(arena, 'kill', targets);
 
 const hold = (state) => async (arena) => arena.inflict({ type: 'hold', state, on: await arena.parties(['active']) });
 
@@ -40,8 +59,22 @@ async function promoteSecond(arena) {
     from: await arena.parties(['standby-zkfc']),
     to: await arena.parties(['active']),
   });
-  await kill('active-zkfc')(arena);
+  const killed = await kill('active-zkfc')(arena);
   await arena.lab.until('two actives', () => [...arena.lab.haStates.values()].every((state) => state === 'ACTIVE'));
+  return killed;
+}
+
+async function failOver(arena) {
+  const [from, to] = await arena.resolve(['active', 'standby']);
+  await arena.command(['hdfs', 'haadmin', '-failover', from.id, to.id]);
+  return 'haadmin -failover';
+}
+
+async function splitEnsemble(arena) {
+  const servers = await arena.parties(['zookeeper']);
+  await arena.inflict({ type: 'cut', from: servers, to: servers });
+  await sleep(arena.clock, 30_000);
+  await arena.heal();
 }
 
 /** Each has a fault that exposes it, so that it does not depend on what a seed happens to draw. */
@@ -56,19 +89,19 @@ const MUTANTS = [
   },
   {
     name: 'a failover runs although no ZKFC does',
-    file: 'dashboard/views/failover-title.ts',
+    file: 'dashboard/outlook.ts',
     find: 'if (!isUnderWay)',
-    replace: 'if (false)',
+    replace: "return 'proceeding'; if (false)",
     inject: kill('zkfc'),
-    caughtBy: 'running failover',
+    caughtBy: 'endless failover',
   },
   {
     name: 'a running failover is denied',
-    file: 'dashboard/views/failover-title.ts',
+    file: 'dashboard/outlook.ts',
     find: 'if (!isUnderWay)',
-    replace: 'if (true)',
-    inject: async (arena) => arena.losePower(await arena.parties(['active-host'])),
-    caughtBy: 'no failover',
+    replace: "return 'none'; if (false)",
+    inject: async (arena) => arena.losePower(await arena.parties(['active-host'])).then(() => 'losePower'),
+    caughtBy: 'ruled out',
   },
   {
     name: 'the older of two actives counts as serving',
@@ -94,6 +127,38 @@ const MUTANTS = [
     inject: kill('active'),
     caughtBy: 'header',
   },
+  {
+    name: 'a graceful failover detects a failure and fences',
+    file: 'account/steps.ts',
+    find: "if (phase === 'fence')",
+    replace: 'return phase; if (false)',
+    inject: failOver,
+    caughtBy: 'fence',
+  },
+  {
+    name: 'a failover proceeds without a JournalNode quorum',
+    file: 'dashboard/outlook.ts',
+    find: 'if (takeover.setback !== undefined)',
+    replace: "return 'proceeding'; if (false)",
+    inject: (arena) => signal(arena, 'pause', ['jn1', 'jn2', 'active']),
+    caughtBy: 'failing over',
+  },
+  {
+    name: 'the cause is a symptom of a healed fault',
+    file: 'account/phases.ts',
+    find: "'session' : 'lock'",
+    replace: "'session' : 'request'",
+    inject: splitEnsemble,
+    caughtBy: 'cause',
+  },
+  {
+    name: 'a frozen NameNode blocks no client',
+    file: 'account/progress.ts',
+    find: 'paused.includes(id)',
+    replace: 'false',
+    inject: (arena) => signal(arena, 'pause', ['active']),
+    caughtBy: 'frozen',
+  },
 ];
 
 afterAll(endRuns);
@@ -104,6 +169,13 @@ test.each(MUTANTS)('the oracle fails if $name', async ({ inject, caughtBy, ...mu
   for (const file of ['dashboard/status-text.js', 'dashboard/frame.js', 'dashboard/history/history.js'])
     if (existsSync(join(directory, file))) Object.assign(mutant, await import(join(directory, file)));
   const options = { inject, shape: DEFAULT_SHAPE };
-  expect((await judgeHeadlines(1, options)).wrong).toEqual([]);
-  expect((await judgeHeadlines(1, { ...options, mutant })).wrong.map(({ kind }) => kind)).toContain(caughtBy);
+  expect((await judgeHeadlines(2, options)).wrong).toEqual([]);
+  expect((await judgeHeadlines(2, { ...options, mutant })).wrong.map(({ kind }) => kind)).toContain(caughtBy);
+});
+
+test("the oracle fails if haadmin runs on the active NameNode's isolated host", async () => {
+  const inject = (arena) => arena.inflict({ type: 'cut', from: ['m1'], to: ['*'] });
+  const options = { inject, shape: DEFAULT_SHAPE };
+  expect((await judgeHeadlines(2, options)).wrong).toEqual([]);
+  expect((await judgeHeadlines(2, { ...options, host: 'm1' })).wrong.map(({ kind }) => kind)).toContain('haadmin');
 });

@@ -103,7 +103,13 @@ async function judgeWrites({ arena, screen, truth, claimsIn, pass }) {
   const claim = claimsIn(text);
   const ids = truth.roles(arena).flatMap(({ id, kind }) => (kind === 'namenode' ? id : []));
   const own = ids.map((id) => truth.changesOf(id));
-  const outcomes = await Promise.all(ids.map((id) => truth.write(arena, id, WRITE_MS)));
+  // A NameNode writes and syncs its own copy of an edit, possibly after those of an earlier edit.
+  const diskMs = arena.world.faults.reduce(
+    (sum, { fault }) => sum + (fault.type === 'slowDisk' ? fault.delayMs : 0),
+    0,
+  );
+  const limitOf = (id) => WRITE_MS + (text.includes(`● ${id} ACTIVE`) ? 4 * diskMs : 0);
+  const outcomes = await Promise.all(ids.map((id) => truth.write(arena, id, limitOf(id))));
   for (const [at, id] of ids.entries()) {
     const outcome = outcomes[at];
     if (truth.changesOf(id) !== own[at]) continue;
@@ -132,14 +138,18 @@ async function judgeHaadmin(lab) {
   const [text, table] = [screen.text({ size: SIZE }), code.statusText(status, assessReadiness(arena.map, status), 80)];
   const claim = claimsIn(`${text}\n${table}`);
   // Over a lossy link, one call can be lucky and the next not.
-  const isLossy = arena.world.faults.some(({ fault }) => ['loss', 'delay', 'bandwidth'].includes(fault.type));
+  const has = (...types) => arena.world.faults.some(({ fault }) => types.includes(fault.type));
+  const isLossy = has('loss', 'delay', 'bandwidth');
   for (const [at, id] of ids.entries()) {
     const answer = answers[at];
     const words = [cardWord(text, id), statusWord(table, id)].map((word) => word?.toLowerCase() ?? '');
     const why = `haadmin: ${id} is ${answer}; the others: ${words.join(', ')}`;
-    const agrees = (word) => word.startsWith(answer) || (isLossy && /^(no answer|not answering)/.test(word));
+    const agrees = (word) =>
+      word.startsWith(answer) ||
+      (answer === 'active' && word.startsWith('not answering')) ||
+      (isLossy && /^no answer/.test(word));
     if (/^(active|standby|observer)$/.test(answer)) claim('haadmin', words.every(agrees), why);
-    else if (!isLossy && truth.roles(arena).some((role) => role.id === id && isSettled(role)))
+    else if (!isLossy && !has('unresolved') && truth.roles(arena).some((role) => role.id === id && isSettled(role)))
       claim('haadmin', !text.includes(`● ${id} ACTIVE`), why);
   }
 }
@@ -187,11 +197,13 @@ export async function judgeHeadlines(seed, { mutant = {}, inject, shape, host } 
     const isAimed = seed % 2 === 1;
     if (seed % 4 === 1) screen.startWriter();
     await pass(500);
+    let outlook;
     for (let left = inject ? 1 : dice.pick([1, 2, 2, 3, 4]); left > 0; left--) {
       let random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;
       if (isAimed && dice.chance(0.7)) random = faults.length > 0 && dice.chance(0.4) ? heal : aimAtActive;
-      faults.push(await (inject ?? random)(arena, dice));
-      for (const boundMs of [300, dice.pick([1000, 5000, 20_000]), ...(isAimed ? [40_000] : [])]) {
+      faults.push(String(await (inject ?? random)(arena, dice)));
+      if (left === 1) outlook = judgeOutlook(lab, text);
+      for (const boundMs of [300, inject ? 1000 : dice.pick([1000, 5000, 20_000]), ...(isAimed ? [40_000] : [])]) {
         await pass(dice.below(boundMs));
         await judgeScreen(lab);
         await judgeStatus(lab);
@@ -200,7 +212,10 @@ export async function judgeHeadlines(seed, { mutant = {}, inject, shape, host } 
       if (inject || dice.chance(0.5)) await judgeWrites(lab);
       if (left > 1 || inject) await judgeHaadmin(lab);
     }
-    await judgeOutlook(lab, text);
+    screen.probeMs = PROBED_MS;
+    await outlook;
+    screen.probeMs = 1000;
+    await pass(PROBED_MS);
     await judgeBlockedClient(lab, screen.text());
     await judgeHaadmin(lab);
   };

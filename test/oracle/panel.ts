@@ -7,11 +7,14 @@ const REPORT_MS = 50;
 const WRITER_MS = 1000;
 /** Longer than any chain of timers that precedes a promotion. */
 const PROMOTION_MS = 200_000;
+/** A ZooKeeper tick, by which a session can outlive its timeout, and its commit. */
+const OVERDUE_MS = 3000;
 const QUIET_MS = 60_000;
 const SAMPLE_MS = 2000;
 const BLOCKED_MS = 5000;
 
 const zkfcOf = (nameNode) => nameNode.replace('nn', 'zkfc');
+const WON = /^Checking for any old active/;
 const UNITS = { ms: 1, s: 1000, min: 60_000 };
 const DURATION = String.raw`(?:[\d.]+ (?:ms|s|min)\b ?)+`;
 const msOf = (text) => [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, unit]) => sum + n * UNITS[unit], 0);
@@ -20,15 +23,20 @@ const msOf = (text) => [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, 
 function read(text) {
   const durationAfter = (words) => new RegExp(`${words} (${DURATION})`).exec(text)?.[1];
   return {
-    running: /Failing over (\w+) → (\w+|\?)/.exec(text)?.slice(1),
+    running: /(?:Failing|Trying to fail) over (\w+) → (\w+|\?)/.exec(text)?.slice(1),
     finished: (/Failover (\w+) → (\w+)/.exec(text) ?? /((\w+)) became active again/.exec(text))?.slice(1),
     cause: /cause: (.*?)(?: {2}|$)/m.exec(text)?.[1],
     waited: durationAfter('(?:writer|clients) waited'),
     waiting: durationAfter('(?:writer|clients) waiting'),
     phases: /^\W*(?:▶ )?[a-z]+(?: up)? [^\n]*›.*/m.exec(text)?.[0].split(' › ') ?? [],
+    countdown: new RegExp(`(${DURATION})of (${DURATION})`).exec(text)?.slice(1).map(msOf),
+    holder: /(\w+) still holds the lock/.exec(text)?.[1],
+    awaitsLeader: text.includes('Waiting for ZooKeeper to elect'),
+    aborted: /(\w+) aborted and must/.exec(text)?.[1],
     blocked: /default Hadoop client .*?blocked on (\w+)/.exec(text)?.[1],
     isDenied: text.includes('No failover is under way'),
-    isRuledOut: /Failover from \w+ cannot complete/.test(text),
+    isRuledOut: text.includes('cannot complete'),
+    isHedged: /A failover may follow|Trying to fail over|No failover can proceed now/.test(text),
   };
 }
 
@@ -36,7 +44,7 @@ function read(text) {
 const EFFECTS = [
   [/^graceful failover$/, /-failover/],
   [/^the ZooKeeper session of \w+ was closed$/, /^expire/],
-  [/^\w+ (was promoted|left the active state)$/, /haadmin/],
+  [/^\w+ (was promoted.*|left the active state)$/, /haadmin/],
 ];
 
 /** The roles and hosts of the injected fault that `stated` describes. */
@@ -56,7 +64,12 @@ function judgeCause(lab, claim, from, cause) {
     const isRelevant = ({ id, kind }) => [from, zkfcOf(from)].includes(id) || /zookeeper|journalnode/.test(kind);
     const isHit = ({ name, roles }) =>
       roles.some((role) => isRelevant(role) && [role.id, name, '*'].some((each) => parties.includes(each)));
-    if (action) claim('cause', lab.faults.some((line) => action.test(line)), `no action: ${stated}`);
+    if (action)
+      claim(
+        'cause',
+        lab.faults.some((line) => action.test(line)),
+        `no action: ${stated}`,
+      );
     else claim('cause', parties !== undefined && hosts.some(isHit), `not an injected fault on ${from}: ${stated}`);
   }
 }
@@ -66,7 +79,13 @@ function judgePhases({ truth }, claim, from, phases, sinceMs) {
   const logged = (pattern, role) =>
     truth.logs.some((line) => line.atMs >= sinceMs && pattern.test(line.text) && (role ?? line.role) === line.role);
   const ended = (name) => phases.some((phase) => new RegExp(`^\\W*${name} +\\d`).test(phase) && !phase.includes('▶'));
-  const hasFailed = logged(/entered state: (?!SERVICE_HEALTHY)/, zkfcOf(from));
+  const checks = truth.logs.filter(({ role, text }) => role === zkfcOf(from) && text.includes(' entered state: '));
+  // A check that fails during the promotion takes effect after it.
+  const wonMs = truth.logs.findLast(
+    (line) => line.role === zkfcOf(from) && WON.test(line.text) && line.atMs <= sinceMs,
+  )?.atMs;
+  const current = checks.filter((_, index) => !(checks[index + 1]?.atMs < wonMs));
+  const hasFailed = current.some(({ text }) => !text.endsWith('SERVICE_HEALTHY'));
   if (ended('detect')) claim('detect', hasFailed, 'no health check failed');
   if (ended('fence')) claim('fence', logged(/^Should fence/), 'nothing was fenced');
   if (ended('demote')) claim('demote', logged(/to cede active role/, zkfcOf(from)), 'it was not asked to cede');
@@ -84,6 +103,31 @@ function judgeWriter({ truth, screen: { acks } }, claim, text, { waited, waiting
   claim('waited', isTrue, `it waited ${gaps.at(-1)} ms for the promotion`);
 }
 
+function judgeWait({ truth, arena }, claim, { countdown, holder, awaitsLeader, aborted }) {
+  const nowMs = truth.nowMs();
+  if (countdown) claim('countdown', countdown[0] <= countdown[1] + OVERDUE_MS, 'it is overdue');
+  if (holder) {
+    const won = truth.logs.findLast(({ text }) => WON.test(text));
+    const isReleased = truth.unlocks.some(({ atMs }) => atMs > won.atMs && atMs < nowMs - OVERDUE_MS);
+    claim('lock', won.role === holder && !isReleased, `${won.role} won last${isReleased ? ', and released it' : ''}`);
+  }
+  const roles = truth.roles(arena);
+  if (aborted) claim('aborted', roles.find(({ id }) => id === aborted).process === 'down', 'it runs');
+  // A leader that is cut off or frozen keeps its mode until a timeout, and so do its followers.
+  const isUndisturbed = arena.world.faults.length === 0 && roles.every(({ process }) => process !== 'paused');
+  const servers = roles.filter(({ kind }) => kind === 'zookeeper');
+  if (awaitsLeader && isUndisturbed)
+    claim(
+      'election',
+      servers.some(({ state }) => state !== 'leader' && state !== 'follower'),
+      'it has one',
+    );
+}
+
+/** Without a lasting fault or a finding to go with it, a doubt would hide a failover that is certain. */
+const mayDoubt = ({ arena }, text) =>
+  arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') || text.includes('not ready');
+
 export function judgePanel(lab, text) {
   const { truth } = lab;
   const claim = lab.claimsIn(text);
@@ -92,10 +136,13 @@ export function judgePanel(lab, text) {
   if (last.atMs > truth.nowMs() - REPORT_MS) return panel;
   const [from, to] = panel.running ?? panel.finished ?? [];
   if (panel.running) claim('from', from === last.role, `${last.role} was promoted last`);
-  else if (panel.finished) claim('handover', from === before?.role && to === last.role, `${before?.role} → ${last.role}`);
+  else if (panel.finished)
+    claim('handover', from === before?.role && to === last.role, `${before?.role} → ${last.role}`);
+  if (panel.isHedged) claim('doubt', mayDoubt(lab, text), 'nothing is uncertain');
   if (panel.cause) judgeCause(lab, claim, from ?? last.role, panel.cause);
   if (from) judgePhases(lab, claim, from, panel.phases, (panel.running ? last : before)?.atMs);
   judgeWriter(lab, claim, text, panel, last);
+  judgeWait(lab, claim, panel);
   return panel;
 }
 
@@ -115,6 +162,7 @@ export async function judgeBlockedClient(lab, text) {
 /** Watches the panel without further faults. What it announces must happen, and what it rules out must not. */
 export async function judgeOutlook(lab, screenText) {
   const { truth, pass, claimsIn } = lab;
+  await pass(REPORT_MS);
   const promotions = truth.promotions.length;
   const beganMs = truth.nowMs();
   let [announced, ruledOut, steps, stepMs] = [undefined, undefined, truth.steps, beganMs];
@@ -127,7 +175,7 @@ export async function judgeOutlook(lab, screenText) {
       return;
     }
     if (truth.steps !== steps) [steps, stepMs] = [truth.steps, truth.nowMs()];
-    if (panel.running) announced ??= text;
+    if (panel.running && !panel.isHedged) announced ??= text;
     const hasActive = truth.roles(lab.arena).some(({ state }) => state === 'active');
     // An active that cannot commit starts a failover later, by aborting.
     if (panel.isRuledOut || (panel.isDenied && !hasActive)) ruledOut ??= text;
@@ -135,7 +183,7 @@ export async function judgeOutlook(lab, screenText) {
       if (ruledOut) claimsIn(ruledOut)('ruled out', true);
       if (!announced) return;
       const isOneAttempt = truth.attempting.size > 0 && truth.nowMs() - stepMs > QUIET_MS / 2;
-      claimsIn(text)('endless failover', !panel.running || isOneAttempt, 'no promotion followed');
+      claimsIn(text)('endless failover', !text.includes('Failing over') || isOneAttempt, 'no promotion followed');
       claimsIn(announced)('failing over', isUnforeseeable(lab), `no promotion followed, and then:\n${text}\nbefore`);
       return;
     }

@@ -9,13 +9,14 @@ import { servicesByUrgency } from '../history/history.js';
 import { answersClients, isUnknown } from '../history/reach.js';
 import { isStale, isStopped } from '../history/service.js';
 import { roleIn } from '../history/status.js';
+import { outlookOf } from '../outlook.js';
 import { secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import { readinessOf } from '../readiness.js';
 import { isPolled, type Scene } from '../scene.js';
 import { lineWidth, span, wrap, type Line } from '../text.js';
-import { finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
+import { clientNote, finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
 import { finishedStages, phaseChart, phaseLines, runningStages, type Stage } from './phases.js';
 import { findingLines, nextStepLines } from './readiness.js';
 import { safeModeLeftText } from './roles.js';
@@ -66,15 +67,17 @@ function servicePanel(
   const progress = progressOf(account);
   const wait = polledWait(scene, progress) ?? waitOf(account, (session) => sessionTimeoutOf(scene, session));
   const waiting = wait === undefined ? [] : waitLines(wait, scene.nowMs, width);
-  const remarks = nameNodeRemarks(scene, rolesOfKind(status, 'namenode', name), wait).flatMap((text) =>
-    wrap([span(text)], width),
+  const remarks = [clientNote(service), ...nameNodeRemarks(scene, rolesOfKind(status, 'namenode', name), wait)].flatMap(
+    (text) => (text === undefined ? [] : wrap([span(text)], width)),
   );
   if (progress?.isUnderWay) {
     const obstacles = findings.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);
-    // Polls do not see the failed attempts, but the readiness rules may know that none can succeed.
-    const isStuck = isPolled(scene) && obstacles.some(({ id }) => id === 'fencing' || id === 'breadcrumb-mismatch');
     return {
-      urgent: [...runningTitle(scene, service, progress, width, isStuck), ...setbackLines(progress, width), ...waiting],
+      urgent: [
+        ...runningTitle(scene, service, progress, width, outlookOf(scene, name, progress)),
+        ...setbackLines(progress, width),
+        ...waiting,
+      ],
       rest: [...draw(runningStages(progress, scene.nowMs)), ...reasonLines(obstacles, width), ...remarks],
     };
   }
@@ -85,7 +88,10 @@ function servicePanel(
     ...nextStepLines(scene, findings[0], width),
   ];
   if (progress !== undefined)
-    return { urgent: [...runningTitle(scene, service, progress, width), ...reasons], rest: [] };
+    return {
+      urgent: [...runningTitle(scene, service, progress, width, outlookOf(scene, name, progress)), ...reasons],
+      rest: [],
+    };
   const { last } = account;
   const title = last?.from === undefined ? [] : finishedTitle(scene, service, last, width);
   // Watching may have begun in the middle of a failover.
@@ -93,7 +99,7 @@ function servicePanel(
     return { urgent: reasons, rest: title };
   if (findings.some(({ id, blocksWrites }) => blocksWrites || id === 'zookeeper-quorum'))
     return { urgent: [[NO_FAILOVER], ...reasons], rest: title };
-  const phases = last?.from === undefined ? [] : draw(finishedStages(finishedTimes(scene, last)));
+  const phases = last?.from === undefined ? [] : draw(finishedStages(finishedTimes(scene, last), last));
   return { urgent: [], rest: [...title, ...phases, ...reasons] };
 }
 

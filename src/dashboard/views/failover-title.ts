@@ -1,10 +1,11 @@
 /** The heading of a running, stalled or finished failover: who, for how long, and why. */
 import type { FailoverTimes } from '../../account/failover.js';
-import type { Progress } from '../../account/progress.js';
+import { frozenActiveOf, type Progress } from '../../account/progress.js';
 import { timesOf, type Promoted } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
 import { waitingMs, type Service } from '../history/clients.js';
 import { roleIn } from '../history/status.js';
+import type { Outlook } from '../outlook.js';
 import { agoText } from '../protocol/format.js';
 import { isPolled, type Scene } from '../scene.js';
 import { lineWidth, span, type Line, type Span } from '../text.js';
@@ -22,30 +23,47 @@ function flow(parts: readonly (Span | false)[], width: number): readonly Line[] 
   return lines;
 }
 
+const IDLE_TITLES: Partial<Record<Outlook, Span>> = {
+  none: NO_FAILOVER,
+  leaderless: span('No failover can proceed now', 'strong'),
+  possible: span('A failover may follow', 'strong'),
+};
+
+function activityText(outlook: Outlook, from: string | undefined, candidate: string | undefined): string {
+  const subject = from === undefined ? `Promotion of ${candidate ?? 'a NameNode'}` : `Failover from ${from}`;
+  if (outlook === 'stuck') return `${subject} is stuck`;
+  if (outlook === 'impossible') return `${subject} cannot complete`;
+  const isSure = outlook === 'proceeding';
+  if (from === undefined) return `${isSure ? 'Promoting' : 'Trying to promote'} ${candidate ?? '?'}`;
+  return `${isSure ? 'Failing over' : 'Trying to fail over'} ${from} → ${candidate ?? '?'}`;
+}
+
 export function runningTitle(
   scene: Scene,
   service: Service,
-  { takeover, isUnderWay, mayResume }: Progress,
+  { takeover, isUnderWay }: Progress,
   width: number,
-  isStuck = false,
+  outlook: Outlook,
 ): readonly Line[] {
   const { history, nowMs } = scene;
   const { from, to, beganMs, cause } = takeover;
   const waitedMs = waitingMs(service, beganMs, nowMs);
-  const clients = waitedMs !== undefined && span(`clients waiting ${durationText(waitedMs, isUnderWay ? 1 : 0)}`);
-  const idle = mayResume ? span('No failover can proceed now', 'strong') : NO_FAILOVER;
-  // Nothing follows from what logs do not mention.
-  const stalled = scene.replay?.incident === undefined ? idle : span('The logs show no takeover', 'strong');
-  if (!isUnderWay) return flow([stalled, span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), clients], width);
-  const candidate = roleIn(history.status, to)?.state === 'running' ? to : '?';
-  const title =
-    from === undefined
-      ? `Promoting ${candidate}`
-      : isStuck || takeover.setback !== undefined
-        ? `Failover from ${from} is stuck`
-        : `Failing over ${from} → ${candidate}`;
+  const writer = waitedMs !== undefined && span(`writer waiting ${durationText(waitedMs, isUnderWay ? 1 : 0)}`);
+  const idle = IDLE_TITLES[outlook];
+  if (idle !== undefined) {
+    // Nothing follows from what logs do not mention.
+    const stalled = scene.replay?.incident === undefined ? idle : span('The logs show no takeover', 'strong');
+    return flow([stalled, span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), writer], width);
+  }
+  const title = activityText(outlook, from, roleIn(history.status, to)?.state === 'running' ? to : undefined);
   const elapsed = durationText(Math.max(0, nowMs - beganMs), isPolled(scene) ? 0 : 1);
-  return flow([span(title, 'bad'), span(`${elapsed} so far`, 'strong'), span(`cause: ${cause.text}`), clients], width);
+  return flow([span(title, 'bad'), span(`${elapsed} so far`, 'strong'), span(`cause: ${cause.text}`), writer], width);
+}
+
+/** The writer gives up on a call after two seconds, so its wait says nothing about such a client. */
+export function clientNote({ account }: Service): string | undefined {
+  const frozen = frozenActiveOf(account);
+  return frozen && `A default Hadoop client stays blocked on ${frozen}: it has no RPC timeout.`;
 }
 
 /** Whether the promotion falls into this period of the recording. */
@@ -62,27 +80,27 @@ export function finishedTimes(scene: Scene, last: Promoted): FailoverTimes {
   return recorded?.times ?? timesOf(last);
 }
 
-function clientsText(scene: Scene, service: Service, last: Promoted): string | undefined {
+function writerText(scene: Scene, service: Service, last: Promoted): string | undefined {
   if (last.servedMs === undefined) {
     const ms =
       (service.acks?.lastMs ?? 0) > last.promotedMs ? undefined : waitingMs(service, last.beganMs, scene.nowMs);
-    return ms === undefined ? undefined : `clients waiting ${durationText(ms, 0)}`;
+    return ms === undefined ? undefined : `writer waiting ${durationText(ms, 0)}`;
   }
   const { longestOutageAtMs = -1, longestOutageMs = 0, outageOpen = false } = scene.replay?.client ?? {};
   const isLongest = !outageOpen && isPromotedWithin(scene, last, longestOutageAtMs, longestOutageMs);
-  return `clients waited ${durationText(isLongest ? longestOutageMs : (service.waitedMs ?? 0))}`;
+  return `writer waited ${durationText(isLongest ? longestOutageMs : (service.waitedMs ?? 0))}`;
 }
 
 export function finishedTitle(scene: Scene, service: Service, last: Promoted, width: number): readonly Line[] {
   const { from, to, cause, promotedMs } = last;
   const { totalMs } = finishedTimes(scene, last);
   const polled = totalMs === 0 ? 'between two polls' : `about ${durationText(totalMs, 0)}`;
-  const clients = clientsText(scene, service, last);
+  const writer = writerText(scene, service, last);
   return flow(
     [
       span(to === from ? `${from} became active again` : `Failover ${from} → ${to}`, 'good'),
       span(isPolled(scene) ? polled : durationText(totalMs), 'strong'),
-      clients !== undefined && span(clients),
+      writer !== undefined && span(writer),
       span(`cause: ${cause.text}`),
       span(agoText(scene.nowMs, promotedMs), 'dim'),
     ],

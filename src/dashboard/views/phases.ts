@@ -1,9 +1,10 @@
 /** The phases of a failover, in one or two lines or as a chart. */
 import { PHASES, type FailoverTimes } from '../../account/failover.js';
 import type { Progress } from '../../account/progress.js';
+import type { Course } from '../../account/steps.js';
 import { timesOf } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
-import { PHASE_WORDS } from '../../report/words.js';
+import { phaseWords } from '../../report/words.js';
 import { cell, lineWidth, span, type Line, type Span, type Style } from '../text.js';
 
 export interface Stage {
@@ -15,10 +16,10 @@ export interface Stage {
 }
 
 /** The phases that occurred, with the longest one emphasized. */
-export function finishedStages({ phases }: FailoverTimes): readonly Stage[] {
+export function finishedStages({ phases }: FailoverTimes, course: Course): readonly Stage[] {
   const longestMs = Math.max(...PHASES.map((phase) => phases[phase] ?? 0));
   return PHASES.filter((phase) => phases[phase] !== undefined).map((phase) => ({
-    ...PHASE_WORDS[phase],
+    ...phaseWords(course, phase),
     lengthMs: phases[phase],
     style: phases[phase] === longestMs ? 'strong' : 'plain',
   }));
@@ -26,12 +27,12 @@ export function finishedStages({ phases }: FailoverTimes): readonly Stage[] {
 
 /** The phases that have ended, the current one, and those to come. */
 export function runningStages({ takeover, phase, phaseBeganMs }: Progress, nowMs: number): readonly Stage[] {
-  const { name, what } = PHASE_WORDS[phase];
+  const { name, what } = phaseWords(takeover, phase, false);
   return [
-    ...finishedStages(timesOf(takeover)).map((stage): Stage => ({ ...stage, style: 'plain' })),
+    ...finishedStages(timesOf(takeover), takeover).map((stage): Stage => ({ ...stage, style: 'plain' })),
     { name: `▶ ${name}`, what, lengthMs: Math.max(0, nowMs - phaseBeganMs), style: 'strong' },
     ...PHASES.slice(PHASES.indexOf(phase) + 1).map(
-      (later): Stage => ({ ...PHASE_WORDS[later], lengthMs: undefined, style: 'dim' }),
+      (later): Stage => ({ ...phaseWords(takeover, later, false), lengthMs: undefined, style: 'dim' }),
     ),
   ];
 }

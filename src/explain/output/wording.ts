@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { durationText } from '../../base/duration.js';
 import { isNotable, type PhaseRow } from '../../report/phase-bars.js';
-import { handoverText, PHASE_WORDS, plural } from '../../report/words.js';
+import { handoverText, phaseWords, plural } from '../../report/words.js';
 import type { Claim, ClockOffset, Evidence, Incident, IncidentWait } from '../incident.js';
 import type { Unread } from '../input/record.js';
 import { hasDay, hasFullDate } from '../../logs/timestamp.js';
@@ -224,9 +224,10 @@ interface CitedPhase extends PhaseRow {
 
 export function phaseRows(incident: ExplainedIncident): CitedPhase[] {
   const unfinished = incident.to === null ? incident.phases.length - 1 : -1;
+  const course = { graceful: incident.trigger === 'manual-failover' && incident.fencing.length === 0 };
   return incident.phases.map(({ phase, durationMs, waits, unexplainedMs = 0, evidence }, index) => ({
-    name: PHASE_WORDS[phase].name,
-    what: index === unfinished ? 'no takeover followed' : PHASE_WORDS[phase].what,
+    ...phaseWords(course, phase),
+    ...(index === unfinished && { what: 'no takeover followed' }),
     lengthMs: durationMs,
     waits: [
       ...waits.map((wait) => waitText(wait, incident)),

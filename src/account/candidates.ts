@@ -1,0 +1,53 @@
+/** Which NameNodes can take over. `least` is the weakest answer of the reachability model that counts. */
+import type { Reach } from '../base/reachability.js';
+import { demotingHold } from './cause.js';
+import { canWrite, heartbeatBlocker, inForce, isHalted, quorumOf, reaches } from './reach.js';
+import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
+import type { Takeover } from './takeover.js';
+import { blockingTimer } from './waits.js';
+
+/** The ZooKeeper servers that could lead. One that cannot log a transaction does not help to move the lock. */
+function leadersOf(account: Account, least: Reach): readonly Member[] {
+  const disturbances = inForce(account);
+  const servers = votersOf(account);
+  const writers = servers.filter((server) => canWrite(disturbances, server, least));
+  const canLead = (server: Member): boolean =>
+    writers.includes(server) &&
+    2 * writers.filter((peer) => reaches(disturbances, server, peer, least)).length > servers.length;
+  return quorumOf(account).filter(canLead);
+}
+
+export const hasQuorum = (account: Account, least: Reach = 'maybe'): boolean =>
+  votersOf(account).length === 0 || leadersOf(account, least).length > 0;
+
+/** The NameNodes whose promotion is running, or that a ZKFC will try to promote. */
+export function candidatesOf(account: Account, takeover: Takeover, least: Reach): readonly Member[] {
+  const disturbances = inForce(account);
+  const chosen = membersOf(account, 'namenode').filter(({ id }) => id === takeover.to && !isHalted(disturbances, id));
+  if (!account.isAutomatic) return chosen;
+  const leaders = leadersOf(account, least);
+  const canTakeLock = (nameNode: Member): boolean => {
+    const zkfc = memberOf(account, nameNode.zkfc) ?? nameNode;
+    return (
+      demotingHold(account, nameNode) === undefined &&
+      reaches(disturbances, zkfc, nameNode, least) &&
+      !factsOf(account, nameNode.zkfc).hasLeft &&
+      heartbeatBlocker(account, nameNode.zkfc) === undefined &&
+      (least === 'maybe' ||
+        leaders.length === 0 ||
+        leaders.some((server) => reaches(disturbances, zkfc, server, least)))
+    );
+  };
+  const others = hasQuorum(account, least) ? membersOf(account, 'namenode').filter(canTakeLock) : [];
+  return least === 'maybe' && blockingTimer(account) !== undefined ? [...chosen, ...others] : others;
+}
+
+/** Whether the NameNode can write to a majority of the JournalNodes, if there are any. */
+export function reachesJournal(account: Account, nameNode: Member, least: Reach): boolean {
+  const disturbances = inForce(account);
+  const nodes = membersOf(account, 'journalnode');
+  const usable = nodes.filter(
+    (node) => reaches(disturbances, nameNode, node, least) && canWrite(disturbances, node, least),
+  );
+  return nodes.length === 0 || 2 * usable.length > nodes.length;
+}
