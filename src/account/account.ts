@@ -205,7 +205,8 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'PromotionStarted':
       return promotionStarted(account, role, atMs);
     case 'HaStateChanged':
-      return event.to === 'ACTIVE' ? promoted(account, role, atMs) : demoted(account, role, atMs);
+      if (event.to === 'ACTIVE') return promoted(account, role, atMs);
+      return demoted(withFacts(account, role, { isObserver: event.to === 'OBSERVER' }), role, atMs);
     case 'SegmentsRecovered':
     case 'BecameActive':
       return foldStep(account, event.type, role, atMs);

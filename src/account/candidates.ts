@@ -26,12 +26,15 @@ export function candidatesOf(account: Account, takeover: Takeover, least: Reach)
   const chosen = membersOf(account, 'namenode').filter(({ id }) => id === takeover.to && !isHalted(disturbances, id));
   if (!account.isAutomatic) return chosen;
   const leaders = leadersOf(account, least);
+  // A ZKFC joins the election again when its NameNode is healthy, as after a restart.
+  const mayRejoin = (nameNode: Member): boolean =>
+    canWrite(disturbances, nameNode) && !factsOf(account, nameNode.id).isObserver;
   const canTakeLock = (nameNode: Member): boolean => {
     const zkfc = memberOf(account, nameNode.zkfc) ?? nameNode;
     return (
       demotingHold(account, nameNode) === undefined &&
       reaches(disturbances, zkfc, nameNode, least) &&
-      !factsOf(account, nameNode.zkfc).hasLeft &&
+      (!factsOf(account, nameNode.zkfc).hasLeft || (least === 'maybe' && mayRejoin(nameNode))) &&
       heartbeatBlocker(account, nameNode.zkfc) === undefined &&
       (least === 'maybe' ||
         leaders.length === 0 ||

@@ -8,7 +8,7 @@ import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
 import { inForce, lockSilentSince, quorumOf } from './reach.js';
-import { factsOf, membersOf, type Account } from './state.js';
+import { activeZkfcOf, factsOf, membersOf, type Account } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
@@ -52,6 +52,8 @@ export function progressOf(account: Account): Progress | undefined {
   // Unreliable links count only while the ensemble has a leader, which shows that they work.
   const mayResume = account.leaderlessMs !== undefined && reliable.length === 0;
   const isTrying = takeover.to !== undefined && takeover.to === holderOf(account) && takeover.to !== takeover.from;
+  if (!isTrying && !mayResume && reliable.some(({ id }) => id === takeover.from) && mayStayActive(account, takeover))
+    return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
   const chance = reliable.some((each) => reachesJournal(account, each, 'yes'))
     ? 'yes'
     : candidates.some((each) => reachesJournal(account, each, 'maybe'))
@@ -60,6 +62,10 @@ export function progressOf(account: Account): Progress | undefined {
   const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || chance === 'no');
   return { ...at, isUnderWay, mayResume, chance };
 }
+
+/** The old active is healthy and has not been asked to cede, so its ZKFC may win the lock back. */
+const mayStayActive = (account: Account, { from, graceful }: Takeover): boolean =>
+  !graceful && factsOf(account, from).isActive === true && !factsOf(account, activeZkfcOf(account)).hasFailedCheck;
 
 /** Without ZKFCs, a failover begins with the promotion. */
 function phasesAhead({ isAutomatic }: Account, takeover: Takeover): readonly Phase[] {

@@ -45,6 +45,7 @@ export interface Lock {
 export interface RoleFacts {
   /** A NameNode believes that it is active. */
   readonly isActive?: boolean;
+  readonly isObserver?: boolean;
   /** When a NameNode last entered safe mode. */
   readonly safeModeMs?: number;
   /** A NameNode has discarded a reply under the hold `lost-reply`. */

@@ -12,7 +12,7 @@ import { isPolled, type Scene } from './scene.js';
  * | `attempting` | It is under way, but an unreliable link or a finding may stop it |
  * | `stuck` | An attempt has failed, and the ZKFCs keep trying |
  * | `impossible` | Attempts are made, but none can succeed without a repair |
- * | `possible` | No successor is trying yet, and whether one will depends on an unreliable link or disk |
+ * | `possible` | No successor is trying yet, and it is not certain that one will |
  * | `leaderless` | ZooKeeper has no leader, and may or may not elect one |
  * | `none` | Nothing happens without a repair or a command |
  */

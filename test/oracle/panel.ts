@@ -124,9 +124,10 @@ function judgeWait({ truth, arena }, claim, { countdown, holder, awaitsLeader, a
     );
 }
 
-/** Without a lasting fault or a finding to go with it, a doubt would hide a failover that is certain. */
+/** Without an unreliable link, a finding or an active that still serves, a doubt would hide a failover that is certain. */
 const mayDoubt = ({ arena }, text) =>
-  arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') || text.includes('not ready');
+  arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') ||
+  /not ready|● \w+ ACTIVE/.test(text);
 
 export function judgePanel(lab, text) {
   const { truth } = lab;
