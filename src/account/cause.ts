@@ -110,6 +110,12 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
     tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??
-    latest((each) => zkfc !== undefined && [zkfc, ...servers].some((from) => isOnPath(each, from, servers)))
+    latest(
+      (each) =>
+        zkfc !== undefined &&
+        // The loss of one server does not make a ZKFC give up: it connects to another.
+        (of !== 'lock' || each.kind === 'fault') &&
+        [zkfc, ...servers].some((from) => isOnPath(each, from, servers)),
+    )
   );
 }

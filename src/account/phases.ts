@@ -23,8 +23,15 @@ export function begin(account: Account, symptom: Symptom): Account {
 
 /** A ZKFC that has lost its lock also makes this request, but then the failover has already begun. */
 export function standbyRequested(account: Account, atMs: number): Account {
-  if (account.running !== undefined) return account;
-  const next = begin(account, { of: 'request', text: 'graceful failover', atMs });
+  const { running: seen } = account;
+  // A live lab can deliver the NameNode's demotion before the request that caused it.
+  const isLate =
+    seen?.cause.isSymptom === true &&
+    seen.phases.length === 0 &&
+    atMs <= seen.beganMs &&
+    !factsOf(account, seen.from).isActive;
+  if (seen !== undefined && !isLate) return account;
+  const next = begin({ ...account, running: undefined }, { of: 'request', text: 'graceful failover', atMs });
   return withRunning(next, (running) => ({ ...running, graceful: threatOf(account) === undefined }));
 }
 

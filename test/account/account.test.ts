@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { foldEntry, foldObservation, foldWrite, newAccount } from '../../src/account/account.js';
 import { progressOf, waitOf } from '../../src/account/progress.js';
+import { stepOf } from '../../src/account/steps.js';
 import { failoverOf, timesOf } from '../../src/account/takeover.js';
 import { waitTexts } from '../../src/report/phase-bars.js';
 
@@ -90,7 +91,9 @@ test.each([
   ],
   ['nn1 left the active state', [event(0, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), cut(60, ['*'])]],
   ['graceful failover', [killed(0, 'zk3'), event(9, 'zkfc1', 'StandbyRequested')]],
+  ['graceful failover', [event(9, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), event(8, 'zkfc1', 'StandbyRequested')]],
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
+  ['zk3 killed', [killed(0, 'zk2'), killed(5, 'zk3'), event(9000, 'zkfc1', 'LockLost')]],
 ])('the cause is "%s" (%#)', (text, entries) => {
   expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
 });
@@ -149,4 +152,35 @@ test('ZooKeeper observers do not count towards the quorum', () => {
   const kills = [killed(10, 'zk2'), killed(10, 'zk3'), killed(20, 'nn1')];
   expect(progressOf(after(withVoters([1]), ...kills)).isUnderWay).toBe(true);
   expect(progressOf(after(withVoters([1, 2, 3]), ...kills)).isUnderWay).toBe(false);
+});
+
+const ceded = event(0, 'zkfc1', 'StandbyRequested');
+const unhealthy = event(0, 'zkfc1', 'HealthChanged', { to: 'SERVICE_UNHEALTHY' });
+const fenced = [
+  event(5, 'zkfc2', 'FencingStarted', { target: 'nn1' }),
+  event(6, 'zkfc2', 'FencingAttempted', { target: 'nn1', method: 'sshfence', succeeded: true }),
+];
+
+test.each([
+  ['demote release elect announce', ceded, []],
+  ['leave expire elect fence', ceded, fenced],
+  ['detect expire elect fence', unhealthy, fenced],
+])('a stored failover has the steps %s', (steps, first, fencing) => {
+  const { last } = after(
+    first,
+    event(2, 'zkfc1', 'ElectionLeft'),
+    event(3, 'zk1', 'SessionClosed', { session: 7n }),
+    event(4, 'zkfc2', 'LockCreated', { session: 8n }),
+    ...fencing,
+    event(7, 'zkfc2', 'ActivationRequested'),
+    event(8, 'nn2', 'BecameActive'),
+  );
+  const stored = JSON.parse(JSON.stringify(failoverOf(last, 0, () => 'default')));
+  expect(['detect', 'expire', 'elect', 'fence'].map((phase) => stepOf(stored, phase)).join(' ')).toBe(steps);
+});
+
+test('with manual failover, the running phase is never one of a ZKFC', () => {
+  const manual = foldObservation(newAccount({ nameservice: 'ns', automaticFailover: false, hosts }), { active: 'nn1' });
+  const account = [killed(0, 'nn1'), event(9, 'nn2', 'PromotionStarted')].reduce(foldEntry, manual);
+  expect(progressOf(account)).toMatchObject({ phase: 'recover', isUnderWay: true });
 });
