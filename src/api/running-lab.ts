@@ -1,5 +1,4 @@
 /** The object that `startLab` returns. */
-import { readFile } from 'node:fs/promises';
 import { actOn, changedIds, type Verb } from '../arena/actions.js';
 import { openLiveArena } from '../arena/live.js';
 import { assert, LabError } from '../base/errors.js';
@@ -7,6 +6,7 @@ import { openLab } from '../cluster/lab.js';
 import { labSeenBy, nameNodesOfPlan, type Lab } from '../cluster/plan/plan.js';
 import { tailEvents } from '../cluster/runtime/events.js';
 import { logFile } from '../cluster/state/state-dir.js';
+import { LineTail } from '../host/live/line-tail.js';
 import { waitForWritable } from '../cluster/writable.js';
 import { waitForReadiness } from '../readiness/wait.js';
 import { checkArguments, type Signature } from './arguments.js';
@@ -95,9 +95,9 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
     },
     logs: async (target) => {
       const roles = await arena.resolve(namesOf(target));
-      return (await Promise.all(roles.map(({ id }) => readFile(logFile(lab.dir, id), 'utf8').catch(() => '')))).join(
-        '',
-      );
+      return roles
+        .flatMap(({ id }) => new LineTail(logFile(lab.dir, id)).readLast(() => false).map((line) => `${line}\n`))
+        .join('');
     },
     kill: (target, { powerLoss = false } = {}) => act(powerLoss ? 'powerLoss' : 'kill')(target),
     pause: act('pause'),

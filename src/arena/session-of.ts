@@ -5,14 +5,14 @@
 import { controllerOf, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import { checkHasSession } from './expire-session.js';
-import { readEvents } from '../cluster/runtime/events.js';
+import { roleEventReader } from '../cluster/runtime/events.js';
 import { mapOfPlan, type Lab } from '../cluster/plan/plan.js';
 import { servicesOf, type ClusterState } from '../observe/cluster-state.js';
 
 /** Rejects LabError `NO_SUCH_ROLE_NOW` where it has none, `UNSUPPORTED` where nobody can tell. */
 export async function sessionOf(lab: Lab, role: MappedRole, observe: () => Promise<ClusterState>): Promise<bigint> {
   const { id } = checkHasSession(role);
-  const last = readEvents(lab.dir).findLast(({ role, type }) => role === id && type === 'ZooKeeperSessionChanged');
+  const last = roleEventReader(lab.dir, lab.plan, id)().findLast(({ type }) => type === 'ZooKeeperSessionChanged');
   if (last?.type === 'ZooKeeperSessionChanged') {
     if (last.to !== 'expired') return last.session;
     throw new LabError('NO_SUCH_ROLE_NOW', `${id} currently has no ZooKeeper session: its session has expired`, {

@@ -138,7 +138,7 @@ async function untilItAnswers(
   { sinceMs, limitMs }: { readonly sinceMs: number; readonly limitMs: number },
 ): Promise<void> {
   const deadline = Date.now() + limitMs;
-  const ownEvents = roleEventReader(lab.dir, lab.plan, role.id);
+  const ownEvents = roleEventReader(lab.dir, lab.plan, role.id, sinceMs);
   const saysSo = (): boolean => ownEvents().some(({ type, wallMs }) => type === 'RoleStarted' && wallMs >= sinceMs);
   for (;;) {
     try {

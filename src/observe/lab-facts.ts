@@ -8,17 +8,6 @@ type Reported = Pick<RoleState, 'config' | 'inElection' | 'hasSession' | 'corrup
   readonly epoch?: string;
 };
 
-/** The events that `RoleReports` reads. */
-export const REPORT_EVENTS: readonly StampedEvent['type'][] = [
-  'RoleStarted',
-  'EnsembleChanged',
-  'FollowingEstablished',
-  'ElectionJoined',
-  'ElectionLeft',
-  'ZooKeeperSessionChanged',
-  'StorageCorrupted',
-];
-
 /** RoleReports keeps what each role last reported about itself. */
 export class RoleReports {
   readonly #byRole = new Map<string, Reported>();

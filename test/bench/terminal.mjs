@@ -32,6 +32,7 @@ export function onTerminal(command, env) {
       while (!pattern.test(stripVTControlCharacters(output))) await once(child.stdout, 'data', { signal });
       return performance.now() - startedMs;
     },
+    peakKb: () => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))[1]),
     cpuMs() {
       const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
       return (Number(fields[11]) + Number(fields[12])) * 10;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { EventFiles, readEvents, tailEvents } from '../../src/cluster/runtime/events.js';
-import { LineTail } from '../../src/cluster/state/line-tail.js';
+import { LineTail } from '../../src/host/live/line-tail.js';
 
 let dir: string;
 beforeEach(() => {

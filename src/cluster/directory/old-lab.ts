@@ -33,7 +33,7 @@ export function ownedByOldLab(dir: string): readonly string[] | undefined {
     ...(plan === undefined ? [] : rolesOfPlan(plan).map(({ id }) => id)),
     ...entriesIn(eventsDir).map(({ name }) => name.replace(/\.ndjson$/, '')),
   ]);
-  const isLog = (name: string): boolean => ids.has(name.replace(/^hdfs-audit-/, '').replace(/\.log$/, ''));
+  const isLog = (name: string): boolean => ids.has(name.replace(/^hdfs-audit-/, '').replace(/\.log(\.1)?$/, ''));
   const rendered = plan?.hosts.filter(
     ({ name, portShift, zooFile }) =>
       hosts.includes(name) &&
@@ -44,7 +44,7 @@ export function ownedByOldLab(dir: string): readonly string[] | undefined {
     ...labFiles(dir),
     ...matching(logsDir, isLog),
     ...matching(pidsDir, (name) => /\.(pid|gate)(\.birth|\.new)?$/.test(name)),
-    ...matching(eventsDir, (name) => name.endsWith('.ndjson')),
+    ...matching(eventsDir, (name) => /\.(ndjson(\.1)?|(ndjson|log)\.summary)$/.test(name)),
     ...matching(faultsDir, (name) => name.startsWith('in-force.json')),
     ...(plan?.source.startsWith(drillDir(dir)) === true ? [drillDir(dir)] : []),
     ...(rendered ?? []).map(({ name }) => hostConf(dir, name)),

@@ -2,17 +2,7 @@
  * The file of the faults in force: read, changed by one command at a time, and waited for until every running role says
  * that it carries the change. A role that is paused reads it when it goes on.
  */
-import {
-  closeSync,
-  fstatSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasCode, LabError } from '../../base/errors.js';
@@ -20,8 +10,9 @@ import { faultFileText, NO_FAULTS, parseFaultFile, type FaultFile, type FaultPla
 import { inForceAt } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { diskError, systemCode } from '../../host/live/errors.js';
+import { LineTail } from '../../host/live/line-tail.js';
 import { takeLock } from '../../host/live/lock-file.js';
-import { parseEvent } from '../process/lab-events.js';
+import { parseEvents } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';
@@ -124,10 +115,10 @@ function placesOf({ plan }: Lab): readonly FaultPlace[] {
   );
 }
 
-/** A role whose word is awaited, and how much of its events is old. */
+/** A role whose word is awaited, and its new events. */
 interface Waiting {
   readonly id: string;
-  offset: number;
+  readonly tail: LineTail;
 }
 
 /** Whether the role's process is alive and not paused. */
@@ -139,7 +130,7 @@ export function isRunning(lab: Lab, id: string): boolean {
 function running(lab: Lab): Waiting[] {
   return rolesOfPlan(lab.plan)
     .filter(({ id }) => isRunning(lab, id))
-    .map(({ id }) => ({ id, offset: eventsSince(eventsFile(lab.dir, id), Infinity).end }));
+    .map(({ id }) => ({ id, tail: LineTail.atEnd(eventsFile(lab.dir, id)) }));
 }
 
 /** Ids of those that have not said so in time; what has ended or was paused meanwhile is not waited for. */
@@ -147,12 +138,9 @@ async function untilCarried(lab: Lab, waiting: readonly Waiting[], version: numb
   const deadline = Date.now() + CARRY_LIMIT_MS;
   let left = waiting;
   while (left.length > 0) {
-    left = left.filter((role) => {
-      const { text, end } = eventsSince(eventsFile(lab.dir, role.id), role.offset);
-      role.offset = end;
-      const events = text.split('\n').map(parseEvent);
-      return !events.some((event) => event?.type === 'FaultsApplied' && event.version >= version);
-    });
+    left = left.filter(
+      ({ tail }) => !parseEvents(tail.read()).some((it) => it.type === 'FaultsApplied' && it.version >= version),
+    );
     if (left.length === 0) break;
     const late = Date.now() >= deadline;
     if (late) left = left.filter(({ id }) => isRunning(lab, id));
@@ -160,23 +148,4 @@ async function untilCarried(lab: Lab, waiting: readonly Waiting[], version: numb
     await sleep(POLL_MS);
   }
   return left.map(({ id }) => id);
-}
-
-/** Whole lines from `offset` on. */
-function eventsSince(path: string, offset: number): { readonly text: string; readonly end: number } {
-  let descriptor: number;
-  try {
-    descriptor = openSync(path, 'r');
-  } catch {
-    return { text: '', end: 0 };
-  }
-  try {
-    const { size } = fstatSync(descriptor);
-    if (size <= offset) return { text: '', end: Math.min(size, offset) };
-    const bytes = Buffer.alloc(size - offset);
-    const whole = bytes.lastIndexOf(10, readSync(descriptor, bytes, 0, bytes.length, offset) - 1) + 1;
-    return { text: bytes.toString('utf8', 0, whole), end: offset + whole };
-  } finally {
-    closeSync(descriptor);
-  }
 }

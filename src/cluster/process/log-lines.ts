@@ -1,7 +1,6 @@
 /** The logs of a lab's roles as they are written, line by line. Lines that belong to the one before are left out. */
-import { statSync } from 'node:fs';
 import type { LogLevel } from '../../host/live/index.js';
-import { LineTail } from '../state/line-tail.js';
+import { LineTail } from '../../host/live/line-tail.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { logFile } from '../state/state-dir.js';
 
@@ -40,9 +39,6 @@ export function parseLogLine(role: string, line: string): RoleLogLine | undefine
 
 /** From what the logs hold now on. Returns how to read what was added since. */
 export function followLogs(lab: Lab): () => readonly RoleLogLine[] {
-  const tails = rolesOfPlan(lab.plan).map(({ id }) => {
-    const path = logFile(lab.dir, id);
-    return { id, tail: new LineTail(path, statSync(path, { throwIfNoEntry: false })?.size ?? 0) };
-  });
+  const tails = rolesOfPlan(lab.plan).map(({ id }) => ({ id, tail: LineTail.atEnd(logFile(lab.dir, id)) }));
   return () => tails.flatMap(({ id, tail }) => tail.read().flatMap((line) => parseLogLine(id, line) ?? []));
 }

@@ -2,9 +2,10 @@
  * Waiting for roles by asking them, with a limit; a process that dies while it is waited for ends the wait with the end
  * of its log.
  */
-import { readFileSync, statfsSync, statSync } from 'node:fs';
+import { statfsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../base/errors.js';
+import { LineTail } from '../../host/live/line-tail.js';
 import type { Lab } from '../plan/plan.js';
 import { readPidFile } from './pid-file.js';
 import type { PlannedRole } from '../plan/plan.js';
@@ -19,13 +20,16 @@ export interface WaitOptions {
   readonly pollMs?: number;
 }
 
-const logOffsets = new WeakMap<PlannedRole, number>();
+const launchMarks = new WeakMap<PlannedRole, LineTail>();
 
-/** The size of a role's log when this process last launched it. What comes before belongs to earlier processes. */
-export const logOffsetOf = (role: PlannedRole): number => logOffsets.get(role) ?? 0;
+/** What a role has logged since this process last launched it, or else the end of its log. */
+export function loggedSinceLaunch(lab: Lab, role: PlannedRole): string {
+  const mark = launchMarks.get(role);
+  return mark?.peek() ?? new LineTail(logFile(lab.dir, role.id)).readLast(({ length }) => length > 500).join('\n');
+}
 
 export function markLog(lab: Lab, role: PlannedRole): void {
-  logOffsets.set(role, statSync(logFile(lab.dir, role.id), { throwIfNoEntry: false })?.size ?? 0);
+  launchMarks.set(role, LineTail.atEnd(logFile(lab.dir, role.id)));
 }
 
 /** Proving that a process is alive reads several files, which is too much for every poll of a start. */
@@ -69,7 +73,7 @@ export function roleDied(lab: Lab, role: PlannedRole): LabError {
   const path = logFile(lab.dir, role.id);
   // Of a full disk no log can tell.
   const why =
-    lastError(path, logOffsetOf(role)) ??
+    lastError(loggedSinceLaunch(lab, role)) ??
     (statfsSync(lab.dir).bavail === 0 ? `${lab.dir}: no space left on the disk` : undefined);
   return new LabError(
     'ROLE_DIED',
@@ -85,14 +89,8 @@ const STAMPED = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/;
 /** Of a message of many lines, so many are told; the log has the rest. */
 const MAX_LINES = 8;
 
-/** The last error in a log from byte `offset` on, without its stamp, with the lines that belong to it. */
-export function lastError(path: string, offset: number): string | undefined {
-  let text: string;
-  try {
-    text = readFileSync(path).toString('utf8', offset);
-  } catch {
-    return undefined;
-  }
+/** The last error in a part of a log, without its stamp, with the lines that belong to it. */
+export function lastError(text: string): string | undefined {
   // Without the frames of a JVM's stack traces.
   const lines = text
     .replace(/^\t.*\n/gm, '')

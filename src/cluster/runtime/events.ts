@@ -9,14 +9,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { orElse } from '../../base/or-else.js';
+import { summarizedEvents } from '../../host/live/event-summary.js';
+import { storedSummary, type Summarized } from '../../host/live/summary.js';
 import { mapOfPlan, type Plan } from '../plan/plan.js';
-import { parseEvent } from '../process/lab-events.js';
-import { LineTail } from '../state/line-tail.js';
+import { type EventReader, followEventFile } from '../process/lab-events.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
 import { runtimeOf } from './select.js';
 
 export interface TailOptions {
-  /** Only what is stamped at or after this, milliseconds since 1970. */
+  /** As for `EventFiles`, in milliseconds since 1970. */
   readonly sinceMs?: number;
   /** How often the files are looked at. */
   readonly pollMs?: number;
@@ -25,14 +26,12 @@ export interface TailOptions {
   readonly signal?: AbortSignal;
 }
 
-type EventReader = () => readonly StampedEvent[];
-
 /** Follows the logs from which events are translated: those of all roles, or of the ones in `ids`. */
-export function followLoggedEvents(dir: string, plan: Plan, ids?: readonly string[]): EventReader {
+export function followLoggedEvents(dir: string, plan: Plan, ids?: readonly string[], sinceMs?: number): EventReader {
   const map = mapOfPlan(plan);
   const readers = mappedRoles(map)
     .filter(({ id }) => ids?.includes(id) ?? true)
-    .flatMap((role) => runtimeOf(role).followLog?.(dir, map, role) ?? []);
+    .flatMap((role) => runtimeOf(role).followLog?.(dir, map, role, sinceMs) ?? []);
   return () => readers.flatMap((read) => read());
 }
 
@@ -41,76 +40,91 @@ function storedPlan(labDir: string): Plan | undefined {
   return orElse(() => JSON.parse(readFileSync(stateDir(labDir).labFile, 'utf8')) as Plan, undefined);
 }
 
-/** Returns a function that reads the new events of one role. */
-export function roleEventReader(dir: string, plan: Plan, id: string): EventReader {
-  const logged = followLoggedEvents(dir, plan, [id]);
-  const reported = new LineTail(eventsFile(dir, id));
-  return () => [...reported.read().flatMap((line) => parseEvent(line) ?? []), ...logged()];
+/** Returns a function that reads the new events of one role. `sinceMs` is as for `followEventFile`. */
+export function roleEventReader(dir: string, plan: Plan, id: string, sinceMs?: number): EventReader {
+  const logged = followLoggedEvents(dir, plan, [id], sinceMs);
+  const reported = followEventFile(eventsFile(dir, id), sinceMs);
+  return () => [...reported(), ...logged()];
 }
+
+interface EventFilesOptions {
+  /** All events from this time on. Without it, older events are thinned out to the last ones of each kind. */
+  readonly sinceMs?: number | undefined;
+  /** Of a long file without a summary, only the end is read. `skipped` then lists it. */
+  readonly skipsBacklog?: boolean;
+}
+
+/** Summarizing more than this would delay a dashboard's first frame. */
+const BACKLOG_BYTES = 1024 * 1024;
 
 /** EventFiles returns a lab's events in time order, each of them once. */
 export class EventFiles {
+  readonly skipped: Summarized[] = [];
   readonly #labDir: string;
   readonly #dir: string;
+  readonly #options: EventFilesOptions;
   #logged: EventReader | undefined;
-  readonly #tails = new Map<string, LineTail>();
+  readonly #readers = new Map<string, EventReader>();
   #heldBack: readonly StampedEvent[] = [];
 
-  constructor(labDir: string) {
+  constructor(labDir: string, options: EventFilesOptions = {}) {
     this.#labDir = labDir;
     this.#dir = stateDir(labDir).eventsDir;
+    this.#options = options;
   }
 
   /** An event that occurs during the call is left for the next one: its cause may be in a file that was read before. */
-  read(sinceMs = 0): StampedEvent[] {
+  read(): StampedEvent[] {
     const fromMs = Date.now();
-    const events = [...this.#heldBack, ...this.#readFiles(sinceMs)].sort((a, b) => a.wallMs - b.wallMs);
+    const events = [...this.#heldBack, ...this.#readFiles()].sort((a, b) => a.wallMs - b.wallMs);
     const toMs = Date.now();
     const isTooNew = ({ wallMs }: StampedEvent): boolean => wallMs > fromMs && wallMs <= toMs;
     this.#heldBack = events.filter(isTooNew);
     return events.filter((event) => !isTooNew(event));
   }
 
-  #readFiles(sinceMs: number): StampedEvent[] {
-    let names: string[] = [];
-    try {
-      names = readdirSync(this.#dir)
-        .filter((name) => name.endsWith('.ndjson'))
-        .sort();
-    } catch {
-      // No events yet.
+  #readFiles(): StampedEvent[] {
+    const { sinceMs = 0 } = this.#options;
+    for (const name of orElse(() => readdirSync(this.#dir), [])) {
+      // For a moment during a rotation, only the rotated file exists.
+      const current = /^(.*\.ndjson)(\.1)?$/.exec(name)?.[1];
+      if (current !== undefined && !this.#readers.has(current))
+        this.#readers.set(current, this.#follow(join(this.#dir, current)));
     }
-    const out: StampedEvent[] = [];
-    for (const name of names) {
-      let tail = this.#tails.get(name);
-      if (tail === undefined) this.#tails.set(name, (tail = new LineTail(join(this.#dir, name))));
-      out.push(...tail.read().flatMap((line) => parseEvent(line) ?? []));
-    }
-    return out.concat(this.#readLogs()).filter((event) => event.wallMs >= sinceMs);
+    const readers = [...this.#readers].sort(([a], [b]) => (a < b ? -1 : 1));
+    return [...readers.flatMap(([, read]) => read()), ...this.#readLogs()].filter(({ wallMs }) => wallMs >= sinceMs);
+  }
+
+  #follow(path: string): EventReader {
+    const { sinceMs, skipsBacklog = false } = this.#options;
+    const file = summarizedEvents(path);
+    if (!skipsBacklog || storedSummary(file).tail.unreadBytes() <= BACKLOG_BYTES) return followEventFile(path, sinceMs);
+    this.skipped.push(file);
+    return followEventFile(path, Infinity);
   }
 
   /** The lab may not have been created yet. */
   #readLogs(): readonly StampedEvent[] {
     const plan = this.#logged === undefined ? storedPlan(this.#labDir) : undefined;
-    if (plan !== undefined) this.#logged = followLoggedEvents(this.#labDir, plan);
+    if (plan !== undefined) this.#logged = followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs);
     return this.#logged?.() ?? [];
   }
 }
 
 /** What the files hold now, in time order. */
 export function readEvents(labDir: string, sinceMs = 0): StampedEvent[] {
-  return new EventFiles(labDir).read(sinceMs);
+  return new EventFiles(labDir, { sinceMs }).read();
 }
 
 /** What the files hold, then what is added, until the signal is aborted. */
 export async function* tailEvents(labDir: string, options: TailOptions = {}): AsyncGenerator<StampedEvent, void, void> {
-  const { sinceMs = 0, pollMs = 100, settleMs = 50, signal } = options;
-  const files = new EventFiles(labDir);
+  const { sinceMs, pollMs = 100, settleMs = 50, signal } = options;
+  const files = new EventFiles(labDir, { sinceMs });
   let waiting: StampedEvent[] = [];
   while (signal?.aborted !== true) {
     // Before the reading, however long that takes: what was written by then is in whichever file is read first.
     const until = Date.now() - settleMs;
-    waiting = [...waiting, ...files.read(sinceMs)].sort((a, b) => a.wallMs - b.wallMs);
+    waiting = [...waiting, ...files.read()].sort((a, b) => a.wallMs - b.wallMs);
     let ready = waiting.findIndex((event) => event.wallMs > until);
     if (ready < 0) ready = waiting.length;
     for (const event of waiting.slice(0, ready)) yield event;

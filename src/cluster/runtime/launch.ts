@@ -7,7 +7,7 @@ import { diskError } from '../../host/live/errors.js';
 import type { Lab, PlannedRole } from '../plan/plan.js';
 import { stopProcess } from '../process/control.js';
 import { nameLog } from '../process/installations.js';
-import { readEventFile, writeLabEvent } from '../process/lab-events.js';
+import { readEventFile, rotateLabEvents, writeLabEvent } from '../process/lab-events.js';
 import { readPidFile, removePidFile, writePidFile } from '../process/pid-file.js';
 import { markLog } from '../process/ready.js';
 import { pidFile } from '../state/state-dir.js';
@@ -40,6 +40,7 @@ export function launch(
   }
   if (before.kind === 'stale') removePidFile(path);
   nameLog(lab, role);
+  rotateLabEvents(lab.dir);
   markLog(lab, role);
   const started = runtimeOf(role).launch(lab, role, options);
   const { pid } = started;

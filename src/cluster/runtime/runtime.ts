@@ -30,7 +30,7 @@ export interface Runtime extends RuntimeTraits {
   runTool?(lab: Lab, role: PlannedRole, request: ToolRequest): Promise<number>;
   readonly ready: Readiness;
   /** Follows the events that the role does not write to its event file. Each call returns the new ones. */
-  followLog?(labDir: string, map: ClusterMap, role: MappedRole): () => readonly StampedEvent[];
+  followLog?(labDir: string, map: ClusterMap, role: MappedRole, sinceMs?: number): () => readonly StampedEvent[];
   /** Called when the role's process has exited after SIGTERM (`isOrderly`) or SIGKILL. */
   afterStop?(lab: Lab, role: PlannedRole, stopped: { readonly pid: number; readonly isOrderly: boolean }): void;
   /** Ends what ran only for these roles, whose start has failed and which have been stopped. */

@@ -9,6 +9,7 @@
  *   homes/     m1/hadoop, m1/zookeeper: what `halab shell` calls $HADOOP_HOME and $ZOOKEEPER_HOME
  *              m1/jvm/nn1: the configuration and start script of a role that is one of Apache's daemons
  *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …
+ *              nn1.log.1 and nn1.ndjson.1 are rotated files; nn1.ndjson.summary has the older events that matter
  *   lock       held while one command changes the lab        bashrc  of `halab shell`
  *   faults/    in-force.json: what is broken on purpose now; every process of the lab watches the directory
  *   runs/      recordings of drills, of a lab that lies outside the state home
@@ -116,6 +117,9 @@ export const shellFile = (dir: string): string => join(dir, NAMES.shell);
 export const logFile = (dir: string, id: string): string => join(dir, NAMES.logs, `${component(id)}.log`);
 /** The output of the last of Apache's tools that formatted or bootstrapped for a role. */
 export const setupLogFile = (dir: string, id: string): string => logFile(dir, `${id}.setup`);
+/** The summary (host/live/summary.ts) of the log of one of Apache's daemons. */
+export const logSummaryFile = (dir: string, id: string): string =>
+  join(dir, NAMES.events, `${component(id)}.log.summary`);
 export const eventsFile = (dir: string, id: string): string => join(dir, NAMES.events, `${component(id)}.ndjson`);
 
 /** `$XDG_STATE_HOME/halab`, by default `~/.local/state/halab`: one directory a lab. */

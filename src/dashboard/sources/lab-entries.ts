@@ -8,6 +8,7 @@ import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
+import { summarizeInSteps } from '../../host/live/summary.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
 
@@ -17,9 +18,20 @@ export class LabEntries {
   readonly #events: EventFiles;
   #faults: readonly FaultInForce[] = [];
 
-  constructor(arena: LiveArena) {
+  /** With `skipsBacklog`, the first read does not wait until long event files have been summarized. */
+  constructor(arena: LiveArena, skipsBacklog = false) {
     this.#arena = arena;
-    this.#events = new EventFiles(arena.lab.dir);
+    this.#events = new EventFiles(arena.lab.dir, { skipsBacklog });
+  }
+
+  get isPartial(): boolean {
+    return this.#events.skipped.length > 0;
+  }
+
+  /** Summarizes the files that were skipped, and returns entries that start again from the beginning. */
+  async completed(signal: AbortSignal): Promise<LabEntries> {
+    for (const file of this.#events.skipped) await summarizeInSteps(file, signal).catch(() => {});
+    return new LabEntries(this.#arena);
   }
 
   /** Returns how to stop. Where the file system reports no changes, the caller's polling still finds them. */

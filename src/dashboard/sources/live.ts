@@ -29,7 +29,9 @@ export class LiveSource implements Source {
   readonly #lab: Lab;
   readonly #arena: LiveArena;
   readonly #runsDirs: readonly string[];
-  readonly #entries: LabEntries;
+  readonly #blank: History;
+  readonly #stopping = new AbortController();
+  #entries: LabEntries;
   readonly #processes = new ProcessWatch();
   #processTimer: NodeJS.Timeout | undefined;
   readonly #inspections = new Map<ViewName, Inspection>();
@@ -49,7 +51,6 @@ export class LiveSource implements Source {
   #unwatch = (): void => {};
   #probeTimer: NodeJS.Timeout | undefined;
   #readTimer: NodeJS.Timeout | undefined;
-  #isStopped = false;
 
   /** `runsDirs`: where a drill that runs against this lab is recorded. */
   constructor(lab: Lab, runsDirs: readonly string[]) {
@@ -59,9 +60,14 @@ export class LiveSource implements Source {
     this.dir = dir;
     this.#lab = lab;
     this.#runsDirs = runsDirs;
-    this.#entries = new LabEntries(this.#arena);
-    this.#history = newHistory(map, emptyStatus(map, { name: plan.name, dir, startedAt, profile: plan.profile }), 1000);
+    this.#entries = new LabEntries(this.#arena, true);
+    this.#blank = newHistory(map, emptyStatus(map, { name: plan.name, dir, startedAt, profile: plan.profile }), 1000);
+    this.#history = this.#blank;
     this.#read();
+  }
+
+  get #isStopped(): boolean {
+    return this.#stopping.signal.aborted;
   }
 
   start(onChange: () => void): void {
@@ -106,6 +112,17 @@ export class LiveSource implements Source {
     const oldestMs = probed.probedAt - Math.max(0, ...rolesOf(probed).map(({ uptimeMs = 0 }) => uptimeMs));
     const startedAt = probed.startedAt && Math.max(probed.startedAt, oldestMs);
     this.#history = foldProbe(this.#history, { ...probed, profile, startedAt }, this.#sinceProbe);
+    if (this.#entries.isPartial) await this.#completeHistory();
+  }
+
+  /** Replaces a history that lacks old events. The screen shows that one meanwhile. */
+  async #completeHistory(): Promise<void> {
+    this.#onChange();
+    const entries = await this.#entries.completed(this.#stopping.signal);
+    if (this.#isStopped) return;
+    this.#entries = entries;
+    this.#history = this.#blank;
+    await this.probe();
   }
 
   scene(view: ViewName): Scene {
@@ -152,7 +169,7 @@ export class LiveSource implements Source {
   }
 
   async stop(): Promise<void> {
-    this.#isStopped = true;
+    this.#stopping.abort();
     this.#unwatch();
     clearInterval(this.#processTimer);
     clearTimeout(this.#probeTimer);

@@ -11,14 +11,14 @@ import type { Host } from '../host.js';
 import { liveClock } from './clock.js';
 import { liveDisk } from './disk.js';
 import { DiskTrouble } from './disk-trouble.js';
-import { eventLine } from './event-log.js';
+import { eventAppender, eventLine } from './event-log.js';
 import { createLiveExec } from './exec.js';
 import { LiveFaults, type FaultSource } from './faults.js';
 import { localNames } from './local-names.js';
 import { lineLog, type LogLevel } from './log.js';
 import { liveNet } from './net.js';
 import { watchMachine } from './machine.js';
-import { fileAppender, fileSink, type Sink } from './sink.js';
+import { fileSink, type Sink } from './sink.js';
 
 export interface LiveHostOptions {
   readonly id: string;
@@ -58,7 +58,7 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
   if (options.logFile !== undefined) logSinks.push(fileSink(options.logFile));
   // At once: a command asks and prints on the same stream, and that must not overtake what was logged before.
   if (logStream !== undefined) logSinks.push({ write: (line) => void logStream.write(`${line}\n`), flush() {} });
-  const appendEvent = options.eventsFile === undefined ? undefined : fileAppender(options.eventsFile);
+  const appendEvent = options.eventsFile === undefined ? undefined : eventAppender(options.eventsFile);
   const logged = { info: 0, warn: 0, error: 0 };
   const log = lineLog(id, options.logLevel ?? 'info', logSinks, liveClock.wallMs, logged);
 

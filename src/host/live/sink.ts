@@ -3,8 +3,10 @@
  * microseconds into the page cache), so that nothing is left behind when the process exits. A full or failing disk
  * loses lines, never the role.
  */
-import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { orElse } from '../../base/or-else.js';
+import { isStandardError, ROTATION_BYTES, rotatedFile, rotateIfFull } from './rotation.js';
 
 export interface Sink {
   /** `line` without its newline. */
@@ -13,31 +15,47 @@ export interface Sink {
   flush(): void;
 }
 
-/** Appends text at once. The file is created, with its directories, at the first. */
-export function fileAppender(path: string): (text: string) => void {
+export interface AppendOptions {
+  /** The file is never rotated. */
+  readonly isUnbounded?: boolean;
+  readonly beforeRotation?: () => void;
+}
+
+/** Appends whole lines at once, and rotates the file. It is created, with its directories, at the first call. */
+export function fileAppender(path: string, options: AppendOptions = {}): (text: string) => void {
   let fd: number | undefined;
+  /** What can be written before the file's size is checked again. */
+  let roomBytes = 0;
+  const close = (): void => {
+    const open = fd;
+    fd = undefined;
+    if (open !== undefined) orElse(() => closeSync(open), undefined);
+  };
   return (text) => {
     try {
+      if (roomBytes <= 0) close();
       if (fd === undefined) {
         mkdirSync(dirname(path), { recursive: true });
+        if (options.isUnbounded !== true) rotateIfFull(path, options.beforeRotation);
         fd = openSync(path, 'a');
+        const { size } = fstatSync(fd);
+        roomBytes = ROTATION_BYTES - (size % ROTATION_BYTES);
       }
-      writeSync(fd, text);
+      roomBytes -= writeSync(fd, text);
     } catch {
       // Nowhere to report it. Opened anew at the next line: the directory may come back.
-      if (fd !== undefined)
-        try {
-          closeSync(fd);
-        } catch {
-          /* already gone */
-        }
-      fd = undefined;
+      close();
     }
   };
 }
 
-export function fileSink(path: string): Sink {
-  const append = fileAppender(path);
+/** Standard error, or a rotating replacement if standard error is the log at `path`. */
+export function standardErrorLog(path: string): { write(text: string): unknown } {
+  return [path, rotatedFile(path)].some(isStandardError) ? { write: fileAppender(path) } : process.stderr;
+}
+
+export function fileSink(path: string, options?: AppendOptions): Sink {
+  const append = fileAppender(path, options);
   let gathered = '';
   const flush = (): void => {
     if (gathered !== '') append(gathered);

@@ -45,7 +45,7 @@ const ZKFC_EXIT_CODES: Readonly<Partial<Record<LoggedName, number>>> = {
 };
 
 /** Both layouts begin with log4j's ISO8601 date. A line of an exception can look like the rest of a header. */
-const HEADER = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /;
+export const HEADER = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /;
 const FIRST_LINE = /STARTUP_MSG: $|Reading configuration from: /;
 /** What a killed process left of its last line, in front of its successor's first one. */
 const CUT_LINE = /^.*(?=\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} )/;
@@ -59,6 +59,49 @@ type Matches = readonly Match<LoggedName, Wordings>[];
 
 const mainOf = (matches: Matches): Matches[number] | undefined =>
   matches.find(({ pattern }) => !pattern.nested) ?? matches[0];
+
+type TimedRecord = LogRecord & { readonly time: number };
+
+const cleanLine = (line: string): string =>
+  (FIRST_LINE.test(line) ? line.replace(CUT_LINE, '') : line).slice(0, MAX_LINE_CHARS);
+
+/** Undefined if the translator does not read the record that this line begins. */
+function recordOf(translator: Translator, line: string, onTime?: (time: number) => void): TimedRecord | undefined {
+  const { timestamp, level, logger: name = '', message = '' } = parseHeader(line) ?? {};
+  if (timestamp === undefined) return undefined;
+  onTime?.(timestamp.time);
+  const logger = name.slice(name.lastIndexOf('.') + 1).replace(/\$.*/, '');
+  const isRead = translator.loggers.includes(logger) || PROCESS_LOGGERS.includes(logger);
+  // ZooKeeper logs why it exits under its main class.
+  if (!isRead && level !== 'ERROR') return undefined;
+  return { file: '', line: 0, time: timestamp.time, level, logger: isRead ? logger : undefined, message };
+}
+
+/** Splits a log into the lines of each record, without those beyond what is translated. */
+export function recordsIn(lines: readonly string[]): readonly (readonly string[])[] {
+  const records: string[][] = [];
+  let chars = 0;
+  for (const line of lines.map(cleanLine)) {
+    if (HEADER.test(line)) {
+      records.push([line]);
+      chars = 0;
+    } else if (chars < MAX_RECORD_CHARS) {
+      records.at(-1)?.push(line);
+      chars += line.length + 1;
+    }
+  }
+  return records;
+}
+
+/** Names the messages in a record. It is empty if the record has no effect on the events of a daemon of this kind. */
+export function subjectOfRecord(kind: MappedRole['kind'], [header = '', ...more]: readonly string[]): string {
+  const record = recordOf(TRANSLATORS[kind], header);
+  if (record === undefined) return '';
+  const matches =
+    record.logger === undefined ? [] : match({ ...record, message: [record.message, ...more].join('\n') });
+  if (matches.length === 0) return record.level === 'ERROR' ? 'error' : '';
+  return matches.map(({ name }) => name).join(' ');
+}
 
 export interface DaemonLogOptions extends Pick<Daemon, 'role' | 'map' | 'isExcerpt' | 'onJournal'> {
   /** Called for each process. */
@@ -78,7 +121,7 @@ export class DaemonLog {
   readonly #translator: Translator;
   #process: Process | undefined;
   /** The last record, until it has been translated. More of its lines can follow. */
-  #open: (LogRecord & { readonly time: number }) | undefined;
+  #open: TimedRecord | undefined;
   /** The time of the last record. */
   lastMs: number | undefined;
 
@@ -94,26 +137,15 @@ export class DaemonLog {
   add(lines: readonly string[], isComplete: boolean): readonly StampedEvent[] {
     const events: StampedEvent[] = [];
     for (const whole of lines) {
-      const line = (FIRST_LINE.test(whole) ? whole.replace(CUT_LINE, '') : whole).slice(0, MAX_LINE_CHARS);
+      const line = cleanLine(whole);
       if (HEADER.test(line)) {
         events.push(...this.#close(true));
-        this.#open = this.#recordOf(line);
+        this.#open = recordOf(this.#translator, line, (time) => (this.lastMs = time));
       } else if (this.#open !== undefined && this.#open.message.length < MAX_RECORD_CHARS) {
         this.#open = { ...this.#open, message: `${this.#open.message}\n${line}` };
       }
     }
     return isComplete ? [...events, ...this.#close(false)] : events;
-  }
-
-  #recordOf(line: string): (LogRecord & { readonly time: number }) | undefined {
-    const { timestamp, level, logger: name = '', message = '' } = parseHeader(line) ?? {};
-    if (timestamp === undefined) return undefined;
-    this.lastMs = timestamp.time;
-    const logger = name.slice(name.lastIndexOf('.') + 1).replace(/\$.*/, '');
-    const isRead = this.#translator.loggers.includes(logger) || PROCESS_LOGGERS.includes(logger);
-    // ZooKeeper logs why it exits under its main class.
-    if (!isRead && level !== 'ERROR') return undefined;
-    return { file: '', line: 0, time: timestamp.time, level, logger: isRead ? logger : undefined, message };
   }
 
   /** A record without an event stays open unless `isOver`, because the line that gives it one may still follow. */

@@ -2,7 +2,6 @@
  * `--daemon start|stop|status`: a role in the background under a pid file, with the wording and exit codes of Hadoop's
  * scripts. In a lab the pid file and log are the lab's; outside they are where HADOOP_PID_DIR and HADOOP_LOG_DIR say.
  */
-import { statSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,6 +19,7 @@ import { writeMyId } from '../../cluster/first-use.js';
 import type { PlannedRole } from '../../cluster/plan/plan.js';
 import { lastError } from '../../cluster/process/ready.js';
 import { logFile, pidFile } from '../../cluster/state/state-dir.js';
+import { LineTail } from '../../host/live/line-tail.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
@@ -146,12 +146,12 @@ const WATCH_MS = 1500;
 
 /** Starts it and sees that it lives. In a lab, under its lock until it is launched. */
 export async function start(daemon: Daemon): Promise<Spoken> {
-  const logged = sizeOf(daemon.logFile);
+  const logged = LineTail.atEnd(daemon.logFile);
   const launched = await locked(daemon, () => launchOnce(daemon));
   if ('refused' in launched) return launched.refused;
   const { notes } = launched;
   if (await livesOn(daemon, logged)) return { code: 0, out: [], error: notes };
-  const why = lastError(daemon.logFile, logged) ?? 'it logged no error';
+  const why = lastError(logged.peek()) ?? 'it logged no error';
   await locked(daemon, async () => {
     if (readPidFile(daemon.pidFile).kind !== 'alive') removePidFile(daemon.pidFile);
   });
@@ -202,8 +202,8 @@ async function begin({ kind, place, args, env, logFile: log, pidFile: path }: Da
   launch(here.lab, role, options);
 }
 
-/** `logged`: how long its log was before. */
-async function livesOn(daemon: Daemon, logged: number): Promise<boolean> {
+/** `logged`: what it has logged since its launch. */
+async function livesOn(daemon: Daemon, logged: LineTail): Promise<boolean> {
   const port =
     daemon.place === undefined
       ? undefined
@@ -213,17 +213,13 @@ async function livesOn(daemon: Daemon, logged: number): Promise<boolean> {
   while (Date.now() < deadline) {
     if (readPidFile(daemon.pidFile).kind !== 'alive') return false;
     if (port !== undefined && (await accepts(port.host, port.port))) return true;
-    if (port === undefined && !hasSpoken && sizeOf(daemon.logFile) > logged) {
+    if (port === undefined && !hasSpoken && logged.unreadBytes() > 0) {
       hasSpoken = true;
       deadline = Date.now() + WATCH_MS;
     }
     await sleep(20);
   }
   return readPidFile(daemon.pidFile).kind === 'alive';
-}
-
-function sizeOf(file: string): number {
-  return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 }
 
 /** In a lab, the caller holds its lock: several may be stopped at once (`locked`). */

@@ -1,6 +1,7 @@
 /** The relay of a lab with Apache's daemons: `jvm-relay.js DIR`. It applies the faults in the name of each JVM. */
 import { existsSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
 import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
 import { hasLiveJvm, jvmRoles, relayFiles } from '../../cluster/runtime/apache/relay-process.js';
@@ -11,20 +12,25 @@ import { LiveFaults } from '../../host/live/faults.js';
 import { createLiveHost } from '../../host/live/index.js';
 import { type RelayedRole, startJvmRelay } from '../../host/live/jvm-relay.js';
 import { powerMarker } from '../../host/live/powered-off.js';
+import { standardErrorLog } from '../../host/live/sink.js';
+import { summarizeInSteps } from '../../host/live/summary.js';
 import { report } from '../shared/terminal.js';
 
 const POLL_MS = 1000;
 /** How long it runs without a JVM. A tool such as `zkfc -formatZK` has no pid file. */
 const IDLE_LIMIT_MS = 60_000;
+/** A JVM rotates its own log, so the relay keeps the log's summary current. */
+const SUMMARY_MS = 30_000;
 
 async function relay(dir: string): Promise<void> {
   const files = relayFiles(dir);
+  const logStream = standardErrorLog(files.log);
   const roles = new Map<string, RelayedRole>();
   let lab = openLab({ dir, name: undefined });
 
   const follow = (role: PlannedRole): RelayedRole => {
     const { id, host } = role;
-    const { log, emit, random } = createLiveHost({ id, eventsFile: eventsFile(dir, id), logStream: process.stderr });
+    const { log, emit, random } = createLiveHost({ id, eventsFile: eventsFile(dir, id), logStream });
     const faults = new LiveFaults({
       file: faultsFile(dir),
       host,
@@ -75,6 +81,16 @@ async function relay(dir: string): Promise<void> {
     if (hasLiveJvm(lab)) neededMs = Date.now();
     if (claimedMs === undefined || Date.now() > Math.max(neededMs, claimedMs) + IDLE_LIMIT_MS) process.exit(0);
   }, POLL_MS);
+
+  for (;;) {
+    await sleep(SUMMARY_MS);
+    try {
+      const { summarizedLog } = await import('../../cluster/runtime/apache/log-summary.js');
+      for (const role of jvmRoles(lab)) await summarizeInSteps(summarizedLog(dir, role));
+    } catch (error) {
+      logStream.write(`cannot summarize the logs: ${messageOf(error)}\n`);
+    }
+  }
 }
 
 relay(process.argv[2] ?? '').catch((error: unknown) => process.exit(report(error)));

@@ -36,7 +36,11 @@ export function liveSite(
     },
     writeLogFile: async (name, text) => writeFile(join(await logDirectory(), name), text),
     appendLog(name) {
-      const file = logDirectory().then((directory) => fileSink(join(directory, name.replace(/(?=\.log$)/, mark))));
+      // A client test needs all of its calls, and its lab ends with it.
+      const options = { isUnbounded: name.startsWith(CALL_LOG_NAME) };
+      const file = logDirectory().then((directory) =>
+        fileSink(join(directory, name.replace(/(?=\.log$)/, mark)), options),
+      );
       let sink: Sink | undefined;
       file.then(
         (opened) => (sink = opened),

@@ -13,10 +13,11 @@ import { readHostsFile } from '../../cluster/state/hosts-file.js';
 import { labExec } from '../../cluster/sandbox/lab-exec.js';
 import { hostSetup } from '../../config/package-root.js';
 import { processScripts } from '../../cluster/state/script-choice.js';
-import { stateDir } from '../../cluster/state/state-dir.js';
+import { logFile, stateDir } from '../../cluster/state/state-dir.js';
 import { clientUser, surroundings, userName } from '../../cluster/plan/surroundings.js';
 import { isProfile, type Profile } from '../../config/profile.js';
 import { createLiveHost, LOG_LEVELS, type LiveHost, type LogLevel } from '../../host/live/index.js';
+import { standardErrorLog } from '../../host/live/sink.js';
 import type { CommandLine, LoadedConfiguration } from '../../config/hadoop/load.js';
 import type { NameNodeAddress } from '../../config/hadoop/nameservice.js';
 import { notice } from './terminal.js';
@@ -142,6 +143,9 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
   const level = context.logLevel;
   // A log that can take no more (its disk is full, its reader gone) loses lines, not the role.
   if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => {});
+  const lab = context.env['HALAB_DIR'];
+  const role = context.env['HALAB_ID'];
+  const logStream = lab && role ? standardErrorLog(logFile(lab, role)) : process.stderr;
   const host = createLiveHost({
     id,
     address: context.address,
@@ -151,7 +155,7 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
     env: forScripts(context.env),
     faults: context.faultsFile === undefined ? undefined : { file: context.faultsFile, host: context.hostName },
     // A client says nothing of itself unless it is asked for every detail.
-    ...(options.quiet === true && level !== 'debug' ? {} : { logStream: process.stderr }),
+    ...(options.quiet === true && level !== 'debug' ? {} : { logStream }),
     ...(level !== undefined && (LOG_LEVELS as readonly string[]).includes(level)
       ? { logLevel: level as LogLevel }
       : {}),

@@ -1,10 +1,10 @@
 /** The command line of a role's JVM, and the shell script that runs it (jvm-process.ts starts the script). */
-import { delimiter, join } from 'node:path';
+import { delimiter, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { shellWord } from '../../../base/shell-word.js';
 import type { RoleName } from '../../../config/topology.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
-import { jvmDir, setupLogFile, stateDir } from '../../state/state-dir.js';
+import { jvmDir, logFile, setupLogFile, stateDir } from '../../state/state-dir.js';
 import type { Program } from '../runtime.js';
 
 const HDFS = 'org.apache.hadoop.hdfs';
@@ -49,6 +49,8 @@ export function jvmArguments(lab: Lab, role: PlannedRole): readonly string[] {
     'jdk.net.hosts.file': join(directory, 'hosts'),
     'java.security.properties': join(directory, 'java.security'),
     'zookeeper.sasl.client': 'false',
+    // Relative, because logback interprets parentheses and percent signs in a path.
+    'halab.log': relative(directory, logFile(lab.dir, role.id)),
     ...(role.kind === 'zookeeper'
       ? { 'logback.configurationFile': join(directory, 'logback.xml') }
       : {
@@ -78,12 +80,13 @@ export function startScript(lab: Lab, role: PlannedRole, { java, jars, options }
   const directory = jvmDir(lab.dir, role.host, role.id);
   const log = shellWord(setupLogFile(lab.dir, role.id));
   const config = role.kind === 'zookeeper' ? [join(directory, 'zoo.cfg')] : [];
-  const command = [java, ...options, ...jvmProgram(role.kind).entry, ...config].map(shellWord).join(' \\\n    ');
+  const words = [...options, ...jvmProgram(role.kind).entry, ...config].map(shellWord).join(' \\\n    ');
   return `# Starts ${role.id}. halab writes this directory again before each start, so changes are lost.
 cd ${shellWord(directory)} || exit
 export CLASSPATH=${shellWord([...jars, directory].join(delimiter))}
+logging=
 run() {
-  exec ${command} "$@"
+  exec ${shellWord(java)} $logging ${words} "$@"
 }
 setup() {
   (run "$@") </dev/null >${log} 2>&1 && return
@@ -98,6 +101,7 @@ if [ -n "$HALAB_GATE" ]; then
     ${role.kind === 'namenode' ? SETUP.join('\n    ') : '*) ;;'}
   esac
 fi
+if [ -n "$HALAB_DAEMON" ]; then logging=-Dhalab.appender=file; fi
 run "$@"
 `;
 }

@@ -3,11 +3,13 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ClusterMap, MappedRole } from '../../../base/cluster-map.js';
 import type { StampedEvent } from '../../../base/events.js';
-import { DaemonLog } from '../../../logs/events/daemon-log.js';
+import { LineTail } from '../../../host/live/line-tail.js';
+import { storedSummary, summarize, type Summarized, type Summary } from '../../../host/live/summary.js';
+import { DaemonLog, HEADER } from '../../../logs/events/daemon-log.js';
 import type { LaunchSettings } from '../../../logs/events/translator.js';
-import { LineTail } from '../../state/line-tail.js';
-import { jvmDir, LAUNCH_SETTINGS, logFile } from '../../state/state-dir.js';
+import { jvmDir, LAUNCH_SETTINGS } from '../../state/state-dir.js';
 import { readStateFile } from '../../state/state-file.js';
+import { summarizedLog } from './log-summary.js';
 
 const CHUNK_BYTES = 1024 * 1024;
 /** The offset of every time zone is a multiple of this. */
@@ -15,20 +17,25 @@ const ZONE_STEP_MS = 15 * 60_000;
 const MAX_ZONE_MS = 14 * 3_600_000;
 /** How long after its timestamp a record may have reached the file. */
 const WRITE_LAG_MS = 10_000;
+/** A summary keeps enough records of each kind to be complete for this long. */
+const RECENT_MS = 1000;
+const TIMESTAMP_CHARS = '2026-01-31 12:00:00,000'.length;
 
 export class ApacheEvents {
   readonly #id: string;
-  readonly #path: string;
-  readonly #tail: LineTail;
+  readonly #file: Summarized;
+  readonly #sinceMs: number;
+  #tail: LineTail | undefined;
   readonly #log: DaemonLog;
   /** The last segment in progress, by journal directory. */
   readonly #segments = new Map<string, { changedMs?: number; name?: string }>();
   #zoneMs: number | undefined;
 
-  constructor(dir: string, map: ClusterMap, role: MappedRole) {
+  /** Without `sinceMs`, older events are thinned out to the last ones of each kind. */
+  constructor(dir: string, map: ClusterMap, role: MappedRole, sinceMs = Infinity) {
     this.#id = role.id;
-    this.#path = logFile(dir, role.id);
-    this.#tail = new LineTail(this.#path);
+    this.#file = summarizedLog(dir, role);
+    this.#sinceMs = sinceMs;
     this.#log = new DaemonLog({
       role,
       map,
@@ -38,19 +45,34 @@ export class ApacheEvents {
     });
   }
 
-  /** The events since the last call. The first call returns those of the whole log. */
+  /** The events since the last call. The first call returns the earlier ones too. */
   read(): readonly StampedEvent[] {
     return [...this.#logged(), ...[...this.#segments.keys()].flatMap((directory) => this.#started(directory))];
   }
 
   #logged(): readonly StampedEvent[] {
     const chunks: (readonly StampedEvent[])[] = [];
+    if (this.#tail === undefined) {
+      const { lines, tail } = this.#sinceMs < Date.now() - RECENT_MS ? this.#retained() : summarize(this.#file);
+      this.#tail = tail;
+      chunks.push(this.#log.add(lines, tail.unreadBytes() === 0));
+    }
     for (let lines = this.#tail.read(CHUNK_BYTES); lines.length > 0; lines = this.#tail.read(CHUNK_BYTES))
-      chunks.push(this.#log.add(lines, this.#tail.isAtEnd));
+      chunks.push(this.#log.add(lines, this.#tail.leftBytes === 0));
     const { lastMs } = this.#log;
     if (chunks.length === 0 || lastMs === undefined) return [];
     const zoneMs = this.#zoneAt(lastMs);
     return chunks.flat().map((event) => ({ ...event, wallMs: event.wallMs - zoneMs }));
+  }
+
+  /** All that rotation has kept, after the part of the summary that precedes it. The translator needs that part. */
+  #retained(): Summary {
+    const tail = new LineTail(this.#file.path);
+    const retained = tail.readLast(() => false);
+    const first = retained.find((line) => HEADER.test(line))?.slice(0, TIMESTAMP_CHARS) ?? '';
+    const { lines } = storedSummary(this.#file);
+    const end = lines.findIndex((line) => HEADER.test(line) && line >= first);
+    return { lines: [...lines.slice(0, end < 0 ? undefined : end), ...retained], tail };
   }
 
   /**
@@ -58,7 +80,7 @@ export class ApacheEvents {
    * unless the file was copied.
    */
   #zoneAt(lastMs: number): number {
-    const aheadMs = lastMs - (statSync(this.#path, { throwIfNoEntry: false })?.mtimeMs ?? Number.NaN);
+    const aheadMs = lastMs - (statSync(this.#file.path, { throwIfNoEntry: false })?.mtimeMs ?? Number.NaN);
     const zoneMs = Math.round(aheadMs / ZONE_STEP_MS) * ZONE_STEP_MS;
     if (Math.abs(aheadMs - zoneMs) < WRITE_LAG_MS && Math.abs(zoneMs) <= MAX_ZONE_MS) this.#zoneMs = zoneMs;
     return this.#zoneMs ?? -60_000 * new Date(lastMs).getTimezoneOffset();

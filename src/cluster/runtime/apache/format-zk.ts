@@ -1,5 +1,6 @@
 /** `hdfs zkfc -formatZK` by Apache's own tool. */
 import { LabError } from '../../../base/errors.js';
+import { LineTail } from '../../../host/live/line-tail.js';
 import { electorConfigFrom } from '../../../zkfc/zkfc.js';
 import { ZooKeeperClient } from '../../../zookeeper/client/client.js';
 import { lastError } from '../../process/ready.js';
@@ -28,7 +29,8 @@ export async function formatZkWithApache(request: FormatRequest): Promise<number
     killSignal: 'SIGKILL',
   });
   if (exitCode === 0 || exitCode === FORMAT_DENIED) return exitCode;
-  throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK failed: ${lastError(log, 0) ?? `exit code ${exitCode}`}`, {
+  const why = lastError(new LineTail(log).peek()) ?? `exit code ${exitCode}`;
+  throw new LabError('FORMAT_FAILED', `hdfs zkfc -formatZK failed: ${why}`, {
     remedy: `See its log, ${log}.`,
   });
 }

@@ -40,7 +40,7 @@ export const taskEnvironment = (lab: Lab): Record<string, string> => ({
 /** Its gate is a pipe from this process. Throws LabError `LAUNCH_FAILED`. */
 export function spawnJvm(lab: Lab, role: PlannedRole, { gated = false, args = [], env }: LaunchOptions): RoleProcess {
   const { pid, stdin } = spawnDetached('/bin/sh', [startScriptOf(lab, role), ...args], {
-    env: { ...jvmEnvironment(lab, role), ...env, ...(gated && { HALAB_GATE: 'stdin' }) },
+    env: { ...jvmEnvironment(lab, role), ...env, HALAB_DAEMON: '1', ...(gated && { HALAB_GATE: 'stdin' }) },
     log: logFile(lab.dir, role.id),
     stdin: gated ? 'pipe' : 'ignore',
   });

@@ -5,6 +5,7 @@ import { assert, LabError } from '../../../base/errors.js';
 import { zooFileFor } from '../../../config/ensemble.js';
 import { systemProperties } from '../../../config/zoo.js';
 import { diskError } from '../../../host/live/errors.js';
+import { summarizeInSteps } from '../../../host/live/summary.js';
 import { attachAgent, buildAgent } from './agent.js';
 import { draftPlan, type Described } from '../../plan/draft.js';
 import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
@@ -19,6 +20,7 @@ import { jvmArguments, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
 import { jvmHostsText } from './hosts.js';
 import { hadoopLaunchFile, zooLaunchFile } from './launch-settings.js';
+import { summarizedLog } from './log-summary.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf, releaseText, versionIn, type Release } from './release.js';
 import { checkDirectory, provideReleases } from './provide.js';
 import { supportFiles } from './support-files.js';
@@ -38,6 +40,8 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
   for (const role of roles) {
     const release = releaseOf(role);
     assert(release !== undefined, `${role.id} is not one of Apache's daemons`);
+    // The log of an earlier release can be long, and reading it must not count against the start's time limit.
+    await summarizeInSteps(summarizedLog(dir, role), signal);
     const key = JSON.stringify(release);
     const jars = classPaths.get(key)?.jars ?? jarsOf(lab, release);
     const archive = classPaths.get(key)?.archive ?? new ClassArchive(lab, java, jars);

@@ -1,5 +1,5 @@
 /** Apache's daemons. Each is a JVM that starts from a prepared directory and whose events come from its log. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { LabError } from '../../../base/errors.js';
 import type { StampedEvent } from '../../../base/events.js';
 import { exitCodeOfChild } from '../../../host/live/exec.js';
@@ -9,9 +9,9 @@ import { killProcess, send } from '../../process/control.js';
 import { hadoopDirOf, zooFileOf } from '../../process/environment.js';
 import { writeLabEvent } from '../../process/lab-events.js';
 import { readPidFile } from '../../process/pid-file.js';
-import { logOffsetOf } from '../../process/ready.js';
+import { loggedSinceLaunch } from '../../process/ready.js';
 import { canonical, isOfLab, labProcesses } from '../../process/strays.js';
-import { logFile, pidFile } from '../../state/state-dir.js';
+import { pidFile } from '../../state/state-dir.js';
 import type { LaunchOptions, Runtime } from '../runtime.js';
 import { jvmProgram } from './command.js';
 import { ApacheEvents } from './events.js';
@@ -42,12 +42,12 @@ export const apacheRuntime: Runtime = {
     // A NameNode listens before it has started, and refuses calls until then.
     serves: async (probeNameNode) => (await probeNameNode()).haState !== undefined,
     hasWon: async (_lab, _zkfc, probeNameNode) => (await probeNameNode()).haState === 'ACTIVE',
-    hasJoined: (lab, zkfc) => readFileSync(logFile(lab.dir, zkfc.id)).includes(' to standby state', logOffsetOf(zkfc)),
+    hasJoined: (lab, zkfc) => loggedSinceLaunch(lab, zkfc).includes(' to standby state'),
     // Its exit does not show the cause.
     mayHaveLostZooKeeper: () => true,
   },
-  followLog(labDir, map, role): () => readonly StampedEvent[] {
-    const events = new ApacheEvents(labDir, map, role);
+  followLog(labDir, map, role, sinceMs): () => readonly StampedEvent[] {
+    const events = new ApacheEvents(labDir, map, role, sinceMs);
     return () => events.read();
   },
   afterStop(lab, role, { pid, isOrderly }): void {

@@ -1,25 +1,51 @@
 /** The files that a JVM needs besides its configuration, and that Apache ships only in its tarballs. */
 import type { RoleName } from '../../../config/topology.js';
+import { ROTATION_BYTES } from '../../../host/live/rotation.js';
 
-/** The stock layouts, which `halab explain` reads. Standard output is the role's log. */
-const LOG4J = `log4j.rootLogger=INFO,out
+const HADOOP_LAYOUT = '%d{ISO8601} %p %c: %m%n';
+const ZOOKEEPER_LAYOUT = '%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n';
+
+/**
+ * The stock layouts, which `halab explain` reads. A tool logs to standard output. A daemon's start script selects the
+ * appender `file`, which rotates as host/live/rotation.ts does.
+ */
+const LOG4J = `halab.appender=out
+log4j.rootLogger=INFO,\${halab.appender}
 log4j.appender.out=org.apache.log4j.ConsoleAppender
 log4j.appender.out.layout=org.apache.log4j.PatternLayout
-log4j.appender.out.layout.ConversionPattern=%d{ISO8601} %p %c: %m%n
+log4j.appender.out.layout.ConversionPattern=${HADOOP_LAYOUT}
+log4j.appender.file=org.apache.log4j.RollingFileAppender
+log4j.appender.file.File=\${halab.log}
+log4j.appender.file.MaxFileSize=${ROTATION_BYTES}
+log4j.appender.file.MaxBackupIndex=1
+log4j.appender.file.layout=org.apache.log4j.PatternLayout
+log4j.appender.file.layout.ConversionPattern=${HADOOP_LAYOUT}
 log4j.logger.org.apache.hadoop.hdfs.server.namenode.FSNamesystem.audit=WARN
 log4j.logger.NameNodeMetricsLog=WARN
 log4j.logger.DataNodeMetricsLog=WARN
 log4j.logger.http.requests=WARN
 `;
 
-/** Without the two lines that each of the lab's probes would cause. */
+/** Without the two lines that each of the lab's probes would cause, or logback's report of the unused appender. */
 const LOGBACK = `<configuration>
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder><pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern></encoder>
+    <encoder><pattern>${ZOOKEEPER_LAYOUT}</pattern></encoder>
+  </appender>
+  <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+    <file>\${halab.log}</file>
+    <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+      <fileNamePattern>\${halab.log}.%i</fileNamePattern>
+      <maxIndex>1</maxIndex>
+    </rollingPolicy>
+    <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+      <maxFileSize>${ROTATION_BYTES}</maxFileSize>
+    </triggeringPolicy>
+    <encoder><pattern>${ZOOKEEPER_LAYOUT}</pattern></encoder>
   </appender>
   <logger name="org.apache.zookeeper.server.NIOServerCnxn" level="WARN"/>
   <logger name="org.apache.zookeeper.server.command" level="WARN"/>
-  <root level="INFO"><appender-ref ref="out"/></root>
+  <root level="INFO"><appender-ref ref="\${halab.appender:-out}"/></root>
 </configuration>
 `;
 

@@ -1,0 +1,193 @@
+/**
+ * LineTail follows a file of lines that another process writes and rotates (rotation.ts). It returns each whole line
+ * once, unless the file is rotated twice between two reads. A truncated or replaced file is read from its start.
+ */
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { orElse } from '../../base/or-else.js';
+import { ROTATION_BYTES, rotatedFile } from './rotation.js';
+
+/** How much of a file has been read. The file is recognized by its content, because inode numbers are reused. */
+export interface Cursor {
+  readonly offset: number;
+  /** The first bytes of the file, and those before `offset`. */
+  readonly fingerprint: string;
+}
+
+interface OpenFile {
+  readonly descriptor: number;
+  readonly inode: number;
+  readonly size: number;
+  offset: number;
+}
+
+/** The most that rotation keeps. Of a larger file, which an earlier release wrote, `readLast` reads no more. */
+export const RETAINED_BYTES = 2 * ROTATION_BYTES;
+
+/** A good amount for one read of a long file. */
+export const PIECE_BYTES = 96 * 1024;
+
+const FINGERPRINT_BYTES = 64;
+const FIRST_STEP_BYTES = 16 * 1024;
+const NEWLINE = 10;
+
+export class LineTail {
+  readonly #path: string;
+  #cursors: readonly Cursor[];
+  /** The state of the files when a read last found no further line. */
+  #exhausted = '';
+  /** What the last read left unread, including an unfinished line. */
+  leftBytes = 0;
+
+  constructor(path: string, cursors: readonly Cursor[] = []) {
+    this.#path = path;
+    this.#cursors = cursors;
+  }
+
+  /** A tail that skips what the file holds now. */
+  static atEnd(path: string): LineTail {
+    const tail = new LineTail(path);
+    tail.#withFiles((files) => {
+      for (const file of files) file.offset = file.size;
+    });
+    return tail;
+  }
+
+  /** A new tail continues from these. */
+  get cursors(): readonly Cursor[] {
+    return this.#cursors;
+  }
+
+  unreadBytes(): number {
+    return this.#withFiles(unreadIn);
+  }
+
+  /** Reads at most `maxBytes`. A longer line is returned in pieces. */
+  read(maxBytes = Infinity): readonly string[] {
+    return linesOf(this.readText(maxBytes));
+  }
+
+  /** Like `read`, as one text with its line ends. */
+  readText(maxBytes = Infinity): string {
+    const version = versionOf(this.#path) + versionOf(rotatedFile(this.#path));
+    if (version === this.#exhausted) return '';
+    const text = this.#withFiles((files) => takeLines(files, maxBytes));
+    if (text === '' || this.leftBytes === 0) this.#exhausted = version;
+    return text;
+  }
+
+  /** Reads to the end, and returns the lines that contain `text`. It is fast, because it decodes no other line. */
+  readMatching(text: string): readonly string[] {
+    return this.#withFiles((files) => files.flatMap((file) => takeMatching(file, text)));
+  }
+
+  /** Reads the last lines, going back in growing steps until `isEnough`. The next read continues after them. */
+  readLast(isEnough: (lines: readonly string[]) => boolean): readonly string[] {
+    return this.#withFiles((files) => {
+      const total = files.reduce((sum, { size }) => sum + size, 0);
+      for (let bytes = FIRST_STEP_BYTES; ; bytes *= 4) {
+        const startsMidLine = seekFromEnd(files, bytes);
+        const lines = linesOf(takeLines(files, Infinity)).slice(startsMidLine ? 1 : 0);
+        if (bytes >= Math.min(total, RETAINED_BYTES) || isEnough(lines)) return lines;
+      }
+    });
+  }
+
+  /** The unread text, including an unfinished last line. It stays unread. */
+  peek(): string {
+    return this.#withFiles((files) => files.map((file) => bytesAt(file, file.offset, file.size).toString()).join(''));
+  }
+
+  /** `use` receives the rotated file and then the current one, as far as they exist, and may move their offsets. */
+  #withFiles<T>(use: (files: readonly OpenFile[]) => T): T {
+    // In this order, a rotation between the two calls hides no file.
+    const opened = [this.#path, rotatedFile(this.#path)].flatMap((path) => open(path) ?? []);
+    try {
+      const files = opened.filter(({ inode }, index) => index === 0 || inode !== opened[0]?.inode).reverse();
+      for (const file of files) {
+        const own = this.#cursors.filter(({ offset, fingerprint }) => fingerprintOf(file, offset) === fingerprint);
+        file.offset = Math.max(0, ...own.map(({ offset }) => offset));
+      }
+      const result = use(files);
+      this.#cursors = files.map((file) => ({ offset: file.offset, fingerprint: fingerprintOf(file, file.offset) }));
+      this.leftBytes = unreadIn(files);
+      return result;
+    } finally {
+      for (const { descriptor } of opened) closeSync(descriptor);
+    }
+  }
+}
+
+export const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
+
+const unreadIn = (files: readonly OpenFile[]): number => files.reduce((sum, file) => sum + file.size - file.offset, 0);
+
+function versionOf(path: string): string {
+  const stats = orElse(() => statSync(path, { throwIfNoEntry: false }), undefined);
+  return `${stats?.ino} ${stats?.size} ${stats?.mtimeMs};`;
+}
+
+function open(path: string): OpenFile | undefined {
+  let descriptor: number;
+  try {
+    descriptor = openSync(path, 'r');
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
+    throw error;
+  }
+  const { ino: inode, size } = fstatSync(descriptor);
+  return { descriptor, inode, size, offset: 0 };
+}
+
+let scratch: Buffer | undefined;
+
+/** The result is valid until the next call: a new buffer for each piece of a long file would pile up. */
+function bytesAt({ descriptor }: OpenFile, from: number, to: number): Buffer {
+  const length = Math.max(0, to - from);
+  const bytes = length > PIECE_BYTES ? Buffer.allocUnsafe(length) : (scratch ??= Buffer.allocUnsafe(PIECE_BYTES));
+  return bytes.subarray(0, readSync(descriptor, bytes, 0, length, from));
+}
+
+function fingerprintOf(file: OpenFile, offset: number): string {
+  const length = Math.min(offset, FINGERPRINT_BYTES);
+  return [0, offset - length].map((from) => bytesAt(file, from, from + length).toString('latin1')).join('');
+}
+
+/** Advances by the whole lines within `maxBytes`, or by a piece of a longer line. */
+function takeBytes(file: OpenFile, maxBytes: number): Buffer {
+  const bytes = bytesAt(file, file.offset, Math.min(file.size, file.offset + maxBytes));
+  const end = bytes.lastIndexOf(NEWLINE) + 1 || (bytes.length === maxBytes ? maxBytes : 0);
+  file.offset += end;
+  return bytes.subarray(0, end);
+}
+
+function takeMatching(file: OpenFile, text: string): readonly string[] {
+  const lines: string[] = [];
+  for (let bytes = takeBytes(file, PIECE_BYTES); bytes.length > 0; bytes = takeBytes(file, PIECE_BYTES))
+    for (let at = bytes.indexOf(text); at >= 0; ) {
+      const end = bytes.indexOf(NEWLINE, at);
+      if (end < 0) break;
+      lines.push(bytes.toString('utf8', bytes.lastIndexOf(NEWLINE, at) + 1, end));
+      at = bytes.indexOf(text, end);
+    }
+  return lines;
+}
+
+/** With a limit, it reads from one file only. */
+function takeLines(files: readonly OpenFile[], maxBytes: number): string {
+  let text = '';
+  for (const file of files) {
+    text += takeBytes(file, maxBytes).toString();
+    if (text !== '' && maxBytes !== Infinity) break;
+  }
+  return text;
+}
+
+/** Returns whether the new position may be inside a line. */
+function seekFromEnd(files: readonly OpenFile[], bytes: number): boolean {
+  let left = bytes;
+  for (const file of files.toReversed()) {
+    file.offset = Math.max(0, file.size - left);
+    left -= file.size - file.offset;
+  }
+  return files.some(({ offset, size }) => offset > 0 && offset < size);
+}
