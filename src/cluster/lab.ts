@@ -2,11 +2,13 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
+import { orElse } from '../base/or-else.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Profile } from '../config/profile.js';
 import { absoluteChoice, type RuntimeChoices } from '../config/runtimes.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import { allotAddresses } from './plan/addresses.js';
+import { installationOf, inThisInstallation } from './plan/bundled.js';
 import type { Described, Draft } from './plan/draft.js';
 import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
 import { checkNames } from './plan/names.js';
@@ -17,6 +19,7 @@ import { changesFiles, type FixedEndpoints, type RuntimeOptions, type Shape, typ
 import type { ShapedFiles } from './shaped-lab.js';
 import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
+import { checkStillThere } from './moved-source.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { replan } from './replan.js';
@@ -54,6 +57,8 @@ export interface OpenedLab {
   readonly warnings: readonly string[];
 }
 
+type StoredLab = Plan & { readonly startedAt?: number; readonly installation?: string };
+
 /** The lab of this place. Throws LabError `NO_LAB` if there is none. */
 export function openLab(place: LabPlace): Lab {
   const { labFile, dir } = stateDir(place.dir);
@@ -66,10 +71,14 @@ export function openLab(place: LabPlace): Lab {
     });
   }
   try {
-    const { startedAt, ...plan } = JSON.parse(text) as Plan & { startedAt?: number };
+    const { startedAt, installation, ...plan } = JSON.parse(text) as StoredLab;
     refuseNewerFormat(labFile, plan.version, 2);
     if (![1, 2].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
-    return { dir, plan: completed(plan), startedAt, env: place.env };
+    const stored = completed(plan);
+    const lab = { dir, plan: inThisInstallation(dir, stored, installation), startedAt, env: place.env };
+    // The links that identified an earlier release's installation are about to be replaced.
+    if (lab.plan !== stored && installation === undefined) orElse(() => saveLab(lab), undefined);
+    return lab;
   } catch (error) {
     if (hasCode(error, 'NEWER_FORMAT')) throw error;
     throw new LabError('BAD_LAB', `${labFile}: ${messageOf(error)}`, {
@@ -112,6 +121,7 @@ export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): 
 }
 
 async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Promise<OpenedLab> {
+  if (options.topology === undefined) checkStillThere(lab, lab.plan.source);
   const stored = readScriptChoice(lab.dir);
   const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env };
   const { drafted, choice } = await draftWithConsent(
@@ -133,6 +143,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
   const told = [...warnings];
+  if (plan.source !== lab.plan.source) told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
   if (JSON.stringify(plan) !== JSON.stringify(lab.plan)) {
     told.push(...giveJournals(lab, changed, described));
     writeHostsFile(changed);
@@ -242,6 +253,8 @@ export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promi
 export function saveLab(lab: Lab): void {
   const { labFile } = stateDir(lab.dir);
   mkdirSync(dirname(labFile), { recursive: true });
-  writeFileSync(`${labFile}.new`, `${JSON.stringify({ ...lab.plan, startedAt: lab.startedAt }, null, 2)}\n`);
-  renameSync(`${labFile}.new`, labFile);
+  const stored = { ...lab.plan, startedAt: lab.startedAt, installation: installationOf(lab.plan) };
+  const scratch = `${labFile}.${process.pid}.new`;
+  writeFileSync(scratch, `${JSON.stringify(stored, null, 2)}\n`);
+  renameSync(scratch, labFile);
 }

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
 import type { Profile } from '../config/profile.js';
+import { mayReplace } from './moved-source.js';
 import { allotAddresses } from './plan/addresses.js';
 import type { Draft } from './plan/draft.js';
 import { readPidFile } from './process/pid-file.js';
@@ -23,7 +24,10 @@ export async function replan(draft: Draft, lab: Lab, profile?: Profile): Promise
   const anew =
     `To start a second lab beside it: ${secondLabCommand(draft, lab, profile)}\n` +
     `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`;
-  if (draft.source !== plan.source || draft.profile !== plan.profile) throw refuse('', anew);
+  if (!mayReplace(plan.source, draft.source) || draft.profile !== plan.profile) throw refuse('', anew);
+  const isMoved = draft.source !== plan.source || draft.shape?.topology !== plan.shape?.topology;
+  if (isMoved && draft.nameservice !== plan.nameservice)
+    throw refuse(`, whose nameservice is ${plan.nameservice}, not ${draft.nameservice}`, anew);
   const lost = plan.hosts.flatMap(({ name, roles }) => {
     const now = draft.hosts.find((host) => host.name === name);
     if (now === undefined) return [name];

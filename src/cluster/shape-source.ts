@@ -1,10 +1,9 @@
 /** Expresses a shape as the topology and the overrides that cluster-files.ts writes. */
-import { dirname, join } from 'node:path';
 import { LabError } from '../base/errors.js';
-import { packageRoot } from '../config/package-root.js';
 import { locateTopology } from '../config/topology.js';
 import { topologyPathOf, type ClusterSource, type ClusterTopology } from './cluster-files.js';
 import { NAMESERVICE } from './counted.js';
+import { bundledPath } from './plan/bundled.js';
 import { changesCounts, type Settings, type Shape } from './plan/shape.js';
 import type { Keys } from './site-copy.js';
 
@@ -32,13 +31,10 @@ const OBSERVER_READS: Keys = [
 
 const pairs = (settings: Settings = {}): Keys => Object.entries(settings).map(([key, value]) => [key, String(value)]);
 
-/** Whether a topology file or directory is configs/book or configs/fast. */
+/** Whether a topology file or directory is configs/book or configs/fast, of any installation. */
 export function isDefaultCluster(path: string): boolean {
   const located = locateTopology(path);
-  return (
-    located.kind === 'file' &&
-    ['book', 'fast'].some((name) => dirname(located.file) === join(packageRoot, 'configs', name))
-  );
+  return located.kind === 'file' && /^configs\/(book|fast)\//.test(bundledPath(located.file) ?? '');
 }
 
 /** `source` in this shape. The shape's settings override everything else. Throws LabError `USAGE`. */

@@ -12,6 +12,7 @@ import { locateTopology, readTopology } from '../config/topology.js';
 import { writeClusterFiles, type ClusterSource } from './cluster-files.js';
 import { claimFilesDirectory } from './directory/lab-directory.js';
 import { isWithin } from './directory/ownership.js';
+import { checkStillThere, mayReplace } from './moved-source.js';
 import { bookTopology } from './plan/default-topology.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
 import { hasSettings, type Settings, type Shape, type StoredShape } from './plan/shape.js';
@@ -53,8 +54,13 @@ export async function reopenShaped<T>(
   const { shape: asked = {} } = request;
   const hasCopy = isWithin(drillDir(dir), plan.source);
   // Earlier releases recorded nothing about a copy, and wrote it again from the caller's options.
-  const stored: StoredShape =
+  const recorded: StoredShape =
     plan.shape ?? (hasCopy ? storedShape({ ...request, shape: {} }) : { topology: plan.source, profile: plan.profile });
+  const isMoved =
+    request.topology !== undefined &&
+    ![pathOf(recorded), plan.source].includes(pathOf(request)) &&
+    mayReplace(pathOf(recorded), pathOf(request));
+  const stored = isMoved ? { ...recorded, topology: pathOf(request) } : recorded;
   const difference =
     differenceOf(stored, request, plan.source) ??
     (!hasCopy && hasSettings(asked) ? 'without overridden settings' : undefined);
@@ -73,7 +79,10 @@ export async function reopenShaped<T>(
     });
   // The user's own files may have changed, and the bundled ones have not.
   const isCurrent = isSame && (runs || (isDefaultCluster(pathOf(stored)) && existsSync(plan.source)));
-  if (!hasCopy || isCurrent) return reopen({ topology: undefined, name: plan.name, shape: plan.shape, warnings: [] });
+  const unchanged = { name: plan.name, shape: plan.shape && stored, warnings: [] };
+  if (!hasCopy) return reopen({ ...unchanged, topology: request.topology });
+  if (isCurrent && (runs || !isMoved)) return reopen({ ...unchanged, topology: undefined });
+  if (request.topology === undefined) checkStillThere(lab, pathOf(stored));
   const kept = { ...wanted.config, ...wanted.zoo };
   const dropped = Object.keys({ ...stored.config, ...stored.zoo }).filter((key) => !Object.hasOwn(kept, key));
   const warnings = dropped.map((key) => `${key} is no longer set: the new settings replace those of the last start`);
