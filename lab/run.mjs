@@ -5,6 +5,9 @@ import { existsSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import nodeVersion from './node-version.cjs';
+
+nodeVersion.exitIfUnsupported();
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -17,11 +20,6 @@ process.stdout.on('error', (error) => {
 
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 export async function run(name, argv = process.argv.slice(2)) {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19)) {
-    console.error(`halab needs Node 20.19 or later; this is ${process.version}`);
-    process.exit(1);
-  }
   const program = join(root, 'dist', 'bundle', `${name}.js`);
   if (!existsSync(program)) {
     const setup = join(root, 'lab', 'setup.mjs');
@@ -37,5 +35,6 @@ export async function run(name, argv = process.argv.slice(2)) {
 
 // The commands that are shell scripts call this file itself.
 if (process.argv[1] !== undefined && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
-  await run(process.argv[2], process.argv.slice(3));
+  // An old Node cannot parse a top-level await.
+  void run(process.argv[2], process.argv.slice(3));
 }

@@ -97,7 +97,8 @@ for (const name of Object.keys(PROGRAMS))
 // `require` then share one instance, and `instanceof LabError` works across both.
 const api = output.find(({ fileName }) => fileName === 'index-program.js').exports;
 const entry = api.map((name) => `exports.${name} = api.${name};\n`).join('');
-writeFileSync(join(to, 'index.js'), `const api = require('./load.js')('./index-program.js');\n${entry}`);
+const nodeCheck = "require('../../lab/node-version.cjs').throwIfUnsupported();\n";
+writeFileSync(join(to, 'index.js'), `${nodeCheck}const api = require('./load.js')('./index-program.js');\n${entry}`);
 const bundled = [...output.flatMap(({ moduleIds }) => moduleIds), ...(await page)];
 writeFileSync(join(to, 'THIRD-PARTY-LICENSES.txt'), bundledLicenses(bundled));
 copyDeclarations(dist, join(dist, 'types'));

@@ -87,14 +87,6 @@ function sourcesDigest() {
   return hash.digest('hex');
 }
 
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
-  fail(
-    `Node ${process.versions.node} is too old`,
-    'Install Node 20.19 or newer (https://nodejs.org), then run the same command again.',
-  );
-}
-
 // `npm ci` runs this script again as `prepare`. The outer run does the build.
 if (process.env.HALAB_INSTALLING === root) process.exit(0);
 

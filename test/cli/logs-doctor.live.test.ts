@@ -56,6 +56,7 @@ const healthy: Machine = {
 
 test.each<[Partial<Machine>, string, string, string]>([
   [{ node: '20.18.3' }, 'node', 'error', '20.19'],
+  [{ node: '22.1.0' }, 'node', 'error', '22.3'],
   [{ loopback: 'one' }, 'loopback', 'warning', 'halab status'],
   [{ loopback: 'none' }, 'loopback', 'error', 'loopback interface'],
   [{ openFiles: 256 }, 'open-files', 'warning', 'ulimit -n'],

@@ -1,10 +1,13 @@
 /** `halab doctor`: checks whether this machine can run a lab, and prints a remedy for each problem. */
 import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
 import { hasCode } from '../../base/errors.js';
 import { findJava, findOnPath, type Java } from '../../cluster/runtime/apache/java.js';
 import { checkPort } from '../../cluster/plan/addresses.js';
 import { knownLabs } from '../../cluster/registry.js';
+import { packageRoot } from '../../config/package-root.js';
 import { Exit, print, printJson } from '../../tools/shared/terminal.js';
 import { textStyle } from '../text-output.js';
 import { describeLab, type Listed } from './list.js';
@@ -33,6 +36,10 @@ export interface Machine {
     readonly maven: string | undefined;
   };
 }
+
+const { nodeProblem } = createRequire(join(packageRoot, 'package.json'))('./lab/node-version.cjs') as {
+  nodeProblem(version: string): { readonly message: string; readonly remedy: string } | undefined;
+};
 
 const MIN_OPEN_FILES = 1024;
 const MIN_SIZE = { columns: 60, rows: 15 };
@@ -76,7 +83,7 @@ export function diagnose(machine: Machine): readonly Finding[] {
     message,
     remedy,
   });
-  const [major = 0, minor = 0] = node.split('.').map(Number);
+  const unsupported = nodeProblem(node);
   const stale = labs.flatMap(({ dir, state }): Finding[] => {
     const down = `halab down --dir ${shellWord(dir)}`;
     if (state === 'orphaned')
@@ -88,9 +95,9 @@ export function diagnose(machine: Machine): readonly Finding[] {
     return [];
   });
   return [
-    major > 20 || (major === 20 && minor >= 19)
+    unsupported === undefined
       ? ok('node', `Node ${node}`)
-      : problem('node', 'error', `Node ${node} is too old`, 'Install Node 20.19 or later.'),
+      : problem('node', 'error', unsupported.message, unsupported.remedy),
     {
       all: ok('loopback', 'Each host can have its own loopback address'),
       one: problem(

@@ -1,0 +1,36 @@
+// Whether this Node is supported, by `engines` in package.json. Every entry point loads this file first, so it uses
+// nothing that an old Node lacks.
+'use strict';
+
+/** Each range is `^MAJOR.MINOR.0` or `>=MAJOR.MINOR.0`. */
+const RANGES = require('../package.json')
+  .engines.node.split(' || ')
+  .map((range) => {
+    const [major, minor] = range.match(/\d+/g).map(Number);
+    return { major, minor, isOpen: range.startsWith('>=') };
+  });
+
+const REQUIRED = RANGES.map(({ major, minor, isOpen }) => `${major}.${minor} or ${isOpen ? 'later' : `a later ${major}.x`}`).join(', or ');
+
+/** Returns the message and the remedy for an unsupported version, and otherwise undefined. */
+function nodeProblem(version = process.versions.node) {
+  const [major, minor] = version.split('.').map(Number);
+  if (RANGES.some((range) => (major === range.major ? minor >= range.minor : range.isOpen && major > range.major)))
+    return undefined;
+  return { message: `Node ${version} is not supported`, remedy: `Install Node ${REQUIRED}: https://nodejs.org` };
+}
+
+function exitIfUnsupported() {
+  const problem = nodeProblem();
+  if (problem === undefined) return;
+  console.error(`halab: ${problem.message}\n  ${problem.remedy}`);
+  process.exit(1);
+}
+
+function throwIfUnsupported() {
+  const problem = nodeProblem();
+  if (problem === undefined) return;
+  throw Object.assign(new Error(`halab: ${problem.message}. ${problem.remedy}`), { code: 'UNSUPPORTED' });
+}
+
+module.exports = { nodeProblem, exitIfUnsupported, throwIfUnsupported };

@@ -1,0 +1,38 @@
+/** An unsupported Node is refused by every entry point, by the rule in package.json. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { nodeProblem } from '../../lab/node-version.cjs';
+
+const root = join(import.meta.dirname, '../..');
+
+test('versions without zlib.crc32 or process.getBuiltinModule are not supported', () => {
+  const versions = ['18.20.8', '20.18.3', '20.19.0', '20.20.1', '21.7.3', '22.2.0', '22.3.0', '23.0.0', '24.1.0'];
+  expect(versions.filter((version) => nodeProblem(version) === undefined)).toEqual([
+    '20.19.0',
+    '20.20.1',
+    '22.3.0',
+    '23.0.0',
+    '24.1.0',
+  ]);
+});
+
+test.each(['README.md', 'CONTRIBUTING.md'])('%s states the same versions', (page) => {
+  const required = /Install (.*?):/.exec(nodeProblem('18.0.0').remedy)[1];
+  expect(readFileSync(join(root, page), 'utf8')).toContain(required);
+});
+
+test.each([
+  ['lab/bin/halab', 'doctor'],
+  ['lab/bin/hdfs', 'version'],
+  ['lab/bin/jps'],
+  ['lab/run.mjs', 'hadoop', 'version'],
+  ['lab/setup.mjs'],
+  ['dist/bundle/index.js'],
+])('%s refuses Node 22.1', (...args) => {
+  const pretend = `data:text/javascript,Object.defineProperty(process, 'versions', { value: { node: '22.1.0' } })`;
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', pretend, ...args], { cwd: root });
+  expect([status, `${stdout}`]).toEqual([1, '']);
+  expect(`${stderr}`).toContain('halab: Node 22.1.0 is not supported');
+});
