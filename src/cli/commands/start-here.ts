@@ -7,12 +7,14 @@ import { placeOf } from '../../cluster/state/state-dir.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import type { ScriptOptions } from '../../tools/shared/script-consent.js';
 import { notice } from '../../tools/shared/terminal.js';
+import { safeModeNotes, safeModeText } from '../safe-mode-notes.js';
 import { watch, type WatchOptions } from './dash.js';
 import { startLab } from './up.js';
 
 export async function startHere(options: PlaceOptions & ScriptOptions & WatchOptions): Promise<void> {
   notice('halab: starting the lab …');
-  await startLab(undefined, options, 60_000);
+  const { status } = await startLab(undefined, options, 60_000);
+  for (const note of safeModeNotes(status)) notice(`halab: HDFS is in safe mode: ${safeModeText(note)}`);
   const lab = openLab(placeOf(options));
   await watch(lab, { ...options, isFirstVisit: true });
   notice(`Lab ${lab.plan.name} is still running. To put its commands on your PATH:`);

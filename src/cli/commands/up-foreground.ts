@@ -5,6 +5,7 @@ import { placeOf } from '../../cluster/state/state-dir.js';
 import { consentOf } from '../../tools/shared/script-consent.js';
 import { notice, print } from '../../tools/shared/terminal.js';
 import { interruptible, SIGNALS } from '../interrupt.js';
+import { type SafeModeNote, safeModeNotes, safeModeText } from '../safe-mode-notes.js';
 import { shapeOf } from '../shape-options.js';
 import type { UpCommandOptions } from './up.js';
 
@@ -32,22 +33,32 @@ export async function upForeground(
   try {
     for (const warning of lab.warnings) notice(`halab: warning: ${warning}`);
     const released = untilReleased(parent);
-    const { active = null } = await lab.status();
-    print(options.json === true ? readyLine(lab, active) : readyText(lab, active));
+    const status = await lab.status();
+    const [active, safeMode] = [status.active ?? null, safeModeNotes(status)];
+    print((options.json === true ? readyLine : readyText)(lab, active, safeMode));
     await released;
   } finally {
     await lab.stop();
   }
 }
 
-function readyLine({ dir, confDir, endpoints, env }: RunningLab, active: string | null): string {
+function readyLine(
+  { dir, confDir, endpoints, env }: RunningLab,
+  active: string | null,
+  safeMode: readonly SafeModeNote[],
+): string {
   const variables = Object.fromEntries(Object.entries(env).filter(([name]) => CLIENT_VARIABLE.test(name)));
-  return JSON.stringify({ ready: true, active, dir, confDir, endpoints, env: variables });
+  return JSON.stringify({ ready: true, active, dir, confDir, endpoints, env: variables, safeMode });
 }
 
-function readyText({ dir, confDir, endpoints }: RunningLab, active: string | null): string {
+function readyText(
+  { dir, confDir, endpoints }: RunningLab,
+  active: string | null,
+  safeMode: readonly SafeModeNote[],
+): string {
   return [
     `The lab is up: ${active ?? 'no NameNode'} is active. Press Ctrl-C to stop it.`,
+    ...safeMode.map((note) => `  Safe mode: ${safeModeText(note)}`),
     ...endpoints.nameNodes.map(({ id, rpc, webhdfs }) => `  ${id}  ${rpc}  ${webhdfs}`),
     `  HADOOP_CONF_DIR=${confDir}`,
     `  HALAB_DIR=${dir}`,

@@ -9,6 +9,7 @@ import { bringUp } from '../../cluster/up.js';
 import type { Profile } from '../../config/profile.js';
 import { interruptible } from '../interrupt.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
+import { safeModeNotes, safeModeText } from '../safe-mode-notes.js';
 import { shapeOf, type ShapeOptions } from '../shape-options.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
@@ -28,7 +29,7 @@ export async function up(topology: string | undefined, options: UpCommandOptions
   if (options.foreground === true) return (await import('./up-foreground.js')).upForeground(topology, options, limitMs);
   const begun = performance.now();
   const { status } = await startLab(topology, options, limitMs);
-  if (options.json === true) printJson(status);
+  if (options.json === true) printJson({ ...status, safeMode: safeModeNotes(status) });
   else print(upText(status, performance.now() - begun, options));
 }
 
@@ -83,6 +84,7 @@ function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string 
   ];
   return [
     `lab ${status.name} is up: ${who} active (${took})`,
+    ...safeModeNotes(status).map((note) => `  Safe mode  ${safeModeText(note)}`),
     `  Hosts      ${addresses}`,
     ...(releases.size === 0 ? [] : [`  Apache     ${[...releases].sort().join(', ')}`]),
     ...web.map((url) => `  Web UI     ${url}`),
