@@ -138,7 +138,7 @@ export interface CheckOptions {
 }
 
 export interface EventOptions {
-  /** Milliseconds since 1970; 0 includes the start. Default: the time of the call. */
+  /** Milliseconds since 1970; 0 includes all that rotation has kept. Default: the time of the call. */
   readonly since?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -166,7 +166,7 @@ export interface RunningLab extends AsyncDisposable {
   check(options?: CheckOptions): Promise<Readiness>;
   /** Events in time order, until the lab stops or the signal aborts. */
   events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
-  /** The log of one process, or of several in turn. */
+  /** The last 16 MiB of the log of one process, or of several in turn. */
   logs(target: Target): Promise<string>;
 
   /** SIGKILL. With `powerLoss`, whole hosts become unreachable and lose what they had not synced. */

@@ -20,6 +20,7 @@ import type { ShapedFiles } from './shaped-lab.js';
 import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
+import { removedProgramWarnings } from './process/removed-program.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { replan } from './replan.js';
@@ -142,7 +143,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
-  const told = [...warnings];
+  const told = [...warnings, ...removedProgramWarnings(lab)];
   if (plan.source !== lab.plan.source) told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
   if (JSON.stringify(plan) !== JSON.stringify(lab.plan)) {
     told.push(...giveJournals(lab, changed, described));
