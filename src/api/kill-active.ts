@@ -10,7 +10,8 @@ import { runsDir } from '../cluster/state/state-dir.js';
 import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
 import { openRecording } from '../recorder/recording.js';
 
-export interface KillActiveOptions extends Pick<RoundsOptions, 'target' | 'rounds' | 'limitMs' | 'say' | 'signal'> {
+export interface KillActiveOptions
+  extends Pick<RoundsOptions, 'target' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
   /** Required in a federated lab. */
   readonly ns: string | undefined;
   readonly onRecording: (id: string) => void;

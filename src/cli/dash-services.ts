@@ -75,9 +75,7 @@ export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSign
                 name: run.id,
                 title: run.file.meta.title,
                 lesson: run.file.meta.lesson,
-                outcome: run.file.result
-                  ? verdictWord({ ...run.file.meta, verdict: run.file.result.verdict })
-                  : run.state,
+                outcome: run.file.result ? verdictWord({ ...run.file.meta, ...run.file.result }) : run.state,
               },
             ]
           : [],

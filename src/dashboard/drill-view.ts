@@ -7,7 +7,7 @@ export type StepPhase = 'to come' | 'begun' | 'done' | 'failed';
 export interface DrillView {
   readonly title: string;
   readonly steps: readonly { readonly text: string; readonly phase: StepPhase }[];
-  /** Undefined while it runs. `gone`: its process ended before it did. */
+  /** Undefined while it runs. `gone`: it was interrupted, or its process ended before it did. */
   readonly verdict: RunSummary['verdict'] | 'gone' | undefined;
 }
 
@@ -15,7 +15,7 @@ export function drillViewOf({ meta, progress, result }: RunFile, isRunning: bool
   return {
     title: meta.title,
     steps: stepsOf(meta.plan ?? [], progress.steps),
-    verdict: result?.verdict ?? (isRunning ? undefined : 'gone'),
+    verdict: result?.interrupted ? 'gone' : (result?.verdict ?? (isRunning ? undefined : 'gone')),
   };
 }
 

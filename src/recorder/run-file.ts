@@ -42,6 +42,7 @@ export interface RunMeta {
 export interface RunSummary {
   readonly id: string;
   readonly verdict: 'passed' | 'failed' | 'broken';
+  readonly interrupted?: true;
   readonly durationMs: number;
   readonly client: { readonly longestOutageMs: number; readonly outageOpen?: boolean } | undefined;
 }

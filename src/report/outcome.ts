@@ -12,10 +12,11 @@ export const isWatch = ({ drill, plan }: Origin): boolean => plan === undefined 
 
 /** The verdict as reports show it. A run without a result is stored as `broken`, but is shown by its state. */
 export function verdictWord(
-  run: Origin & Pick<RunResult, 'verdict'>,
+  run: Origin & Pick<RunResult, 'verdict' | 'interrupted'>,
   state?: string,
 ): RunResult['verdict'] | 'running' | 'unfinished' | 'watched' {
   if (state === 'running' || state === 'unfinished') return state;
+  if (run.interrupted) return 'unfinished';
   return isWatch(run) ? 'watched' : run.verdict;
 }
 

@@ -85,6 +85,8 @@ export interface RunResult extends RunMeta {
   readonly verdict: 'passed' | 'failed' | 'broken';
   /** Why it is broken. */
   readonly error?: string;
+  /** It is broken because the user interrupted it. */
+  readonly interrupted?: true;
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly violations: readonly Violation[];

@@ -107,3 +107,17 @@ test('an incident from the logs of one host makes no claim about the other hosts
   expect(textOf(source)).not.toMatch(/No NameNode|No failover|drill |writes/);
   expect(plainText(frameOf(source, 80, 24, 'Journal')[3])).toContain('include no JournalNode');
 });
+
+test.each([
+  [{ state: 'unfinished' }, {}, 'gone'],
+  [{}, { interrupted: true }, 'gone'],
+  [{}, {}, 'broken'],
+])('the replay of a broken run with %j and %j ends as %s', (recording, result, verdict) => {
+  const source = new ReplaySource({
+    ...killActive,
+    ...recording,
+    result: { ...killActive.result, verdict: 'broken', ...result },
+  });
+  source.play('end');
+  expect(source.scene().drill.verdict).toBe(verdict);
+});

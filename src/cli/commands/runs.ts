@@ -60,7 +60,7 @@ function row(run: ListedRun): readonly string[] {
     run.id,
     meta.drill,
     meta.seed === undefined ? meta.mode : `${meta.mode} ${meta.seed}`,
-    result === undefined ? run.state : verdictWord({ ...meta, verdict: result.verdict }),
+    result === undefined ? run.state : verdictWord({ ...meta, ...result }),
     result?.client === undefined ? '-' : outageText(result.client),
     result === undefined ? '-' : durationText(result.durationMs),
     localText(recordedAtMs),

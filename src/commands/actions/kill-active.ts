@@ -3,6 +3,7 @@ import { timeLimitMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
 import type { KillTarget } from '../../drill/kill-active/plan.js';
+import type { Rounds } from '../../drill/kill-active/rounds.js';
 import { roundsJson, roundsText } from '../../drill/kill-active/text.js';
 import { Exit } from '../../tools/shared/exit.js';
 import type { CommandContext, SharedOptions } from '../context.js';
@@ -25,9 +26,12 @@ export async function killActive(context: CommandContext, options: KillOptions):
   checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
   const limitMs = timeLimitMs(options.timeout, '--timeout', 's');
   const cluster = await context.open(options, { nameservice: ns });
-  const outcome = await cluster.killActive({ target, rounds, limitMs });
-  if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome) });
-  else context.printPage(roundsText(outcome, context.style(), verbose));
+  const print = (outcome: Rounds): void => {
+    if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome) });
+    else context.printPage(roundsText(outcome, context.style(), verbose));
+  };
+  const outcome = await cluster.killActive({ target, rounds, limitMs, onInterrupted: print });
+  print(outcome);
   if (outcome.error !== undefined) throw outcome.error;
   return outcome.passed ? Exit.OK : Exit.FAILED;
 }

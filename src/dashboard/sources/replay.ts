@@ -3,9 +3,9 @@ import type { ClusterMap } from '../../base/cluster-map.js';
 import { partitionPoint } from '../../base/partition-point.js';
 import { zxidText } from '../../base/zxid.js';
 import type { Entry } from '../../recorder/entry.js';
-import { isWatch } from '../../report/outcome.js';
+import { isWatch, verdictWord } from '../../report/outcome.js';
 import type { RunResult } from '../../report/result.js';
-import { stepsOf } from '../drill-view.js';
+import { type DrillView, stepsOf } from '../drill-view.js';
 import { isMajor } from '../history/feed.js';
 import { newHistory } from '../history/history.js';
 import { emptyStatus } from '../history/status.js';
@@ -19,6 +19,8 @@ const LANE_STEPS_MS = [50, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000];
 const LANE_COLUMNS = 70;
 
 export interface Recorded {
+  /** That of its recording, if it has one. */
+  readonly state?: string;
   readonly result: RunResult;
   readonly entries: readonly Entry[];
 }
@@ -62,6 +64,7 @@ const countUntil = (entries: readonly Entry[], atMs: number): number =>
 
 export class ReplaySource implements Source {
   readonly #result: RunResult;
+  readonly #verdict: DrillView['verdict'];
   readonly #entries: readonly Entry[];
   readonly #steps: readonly Extract<Entry, { kind: 'step' }>[];
   readonly #logs: readonly Extract<Entry, { kind: 'log' }>[];
@@ -75,9 +78,10 @@ export class ReplaySource implements Source {
   /** The real time at which `#atMs` was reached; undefined while paused. */
   #playingSinceMs: number | undefined;
 
-  constructor({ result, entries }: Recorded, speed = 1) {
+  constructor({ result, entries, state }: Recorded, speed = 1) {
     const { drill: name, profile, startedAtMs, durationMs } = result;
     this.#result = result;
+    this.#verdict = verdictWord(result, state) === 'unfinished' ? 'gone' : result.verdict;
     this.#entries = withLockSession(entries);
     this.#steps = entries.filter((entry) => entry.kind === 'step');
     this.#logs = entries.filter((entry) => entry.kind === 'log');
@@ -123,7 +127,7 @@ export class ReplaySource implements Source {
   scene(): Scene {
     this.#advance();
     const nowMs = this.#atMs;
-    const { id: run, title, plan, steps, verdict, failovers, client } = this.#result;
+    const { id: run, title, plan, steps, failovers, client } = this.#result;
     const past = <T extends Entry>(some: readonly T[]): readonly T[] => some.slice(0, countUntil(some, nowMs));
     const latest = new Map(past(this.#steps).map((entry) => [entry.index, entry]));
     const incident = this.#result.source === 'logs' ? title : undefined;
@@ -149,7 +153,7 @@ export class ReplaySource implements Source {
           : {
               title,
               steps: stepsOf(plan ?? steps.map(({ text }) => text), [...latest.values()]),
-              verdict: nowMs >= this.#toMs ? verdict : undefined,
+              verdict: nowMs >= this.#toMs ? this.#verdict : undefined,
             },
       logs: past(this.#logs).slice(-2000),
     };

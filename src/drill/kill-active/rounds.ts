@@ -19,6 +19,8 @@ import { RoundSupervisor, type SupervisorOptions } from './supervisor.js';
 
 export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
   readonly rounds: number;
+  /** After an abort, receives the rounds that were complete, if there are any. */
+  readonly onInterrupted?: (completed: Rounds) => void;
   readonly openRecording?: (meta: RunMeta) => Promise<Recording | undefined>;
 }
 
@@ -79,6 +81,12 @@ export async function runKillRounds(arena: Arena, options: RoundsOptions): Promi
   const { random } = arena.client('client-check');
   const rounds: Round[] = [];
   let error: LabError | undefined;
+  const throwIfAborted = (): void => {
+    if (signal?.aborted !== true) return;
+    const stop = new LabError('NOT_READY', `interrupted after ${rounds.length} of ${count} rounds`);
+    if (rounds.length > 0) options.onInterrupted?.({ passed: false, rounds, error: stop });
+    signal.throwIfAborted();
+  };
   while (rounds.length < count && error === undefined) {
     const label = count === 1 ? '' : `round ${rounds.length + 1}/${count}: `;
     const labelled = { ...options, say: (text: string) => options.say(label + text) };
@@ -91,14 +99,14 @@ export async function runKillRounds(arena: Arena, options: RoundsOptions): Promi
         await untilAborted(pause(arena, random.unit() * MAX_PAUSE_MS), signal);
       }
       const round = await runRound(arena, plan, labelled);
-      rounds.push(round);
+      if (round.run.interrupted !== true) rounds.push(round);
       error = round.error;
     } catch (cause) {
-      signal?.throwIfAborted();
+      throwIfAborted();
       if (rounds.length === 0 || !(cause instanceof LabError)) throw cause;
       error = new LabError(cause.code, label + cause.message, { remedy: cause.remedy ?? remedyOf(options), cause });
     }
-    signal?.throwIfAborted();
+    throwIfAborted();
   }
   return { passed: error === undefined && rounds.every(({ result }) => result.passed), rounds, error };
 }
@@ -144,7 +152,8 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
       }
     },
   });
-  const run = { ...outcome, id: recording?.id ?? outcome.id };
+  const interrupted = outcome.verdict === 'broken' && options.signal?.aborted === true;
+  const run = { ...outcome, id: recording?.id ?? outcome.id, ...(interrupted && { interrupted }) };
   const { client } = run;
   const { killed } = supervisor;
   // Reading the znode back removes it.

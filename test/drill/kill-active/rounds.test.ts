@@ -1,6 +1,8 @@
 /** The rounds of `kill-active` on a simulated cluster: targets, verdicts, refusals, and the state that they leave. */
 import { describe, expect, test } from 'vitest';
 import { mappedRoles } from '../../../src/base/cluster-map.js';
+import { drillLines, drillViewOf } from '../../../src/dashboard/drill-view.js';
+import { plainText } from '../../../src/dashboard/text.js';
 import { runKillRounds, type RoundsOptions } from '../../../src/drill/kill-active/rounds.js';
 import { roundsJson, roundsText } from '../../../src/drill/kill-active/text.js';
 import { PLAIN_STYLE } from '../../../src/report/text-page.js';
@@ -190,6 +192,32 @@ describe('a round that fails', () => {
       atKill(cluster, () => interruption.abort('interrupted'));
       await expect(killActive(cluster, { signal: interruption.signal })).rejects.toBe('interrupted');
       await expectRestored(cluster);
+    }));
+
+  test('an interruption reports the rounds that passed, and a dashboard shows the last one as interrupted', () =>
+    inSmallCluster({}, async (cluster) => {
+      const interruption = new AbortController();
+      const [reported, headings] = [[], []];
+      const finish = (result) =>
+        headings.push(
+          plainText(drillLines(drillViewOf({ meta: result, progress: { steps: [] }, result }, false), 80, 1)[0]),
+        );
+      const options = {
+        rounds: 3,
+        signal: interruption.signal,
+        say: (text) =>
+          text.startsWith('round 2/3: waiting up to') &&
+          text.includes('acknowledge') &&
+          interruption.abort('interrupted'),
+        openRecording: async () => ({ id: 'run', append() {}, finish, close() {} }),
+        onInterrupted: (rounds) => reported.push(rounds),
+      };
+      await expect(killActive(cluster, options)).rejects.toBe('interrupted');
+      expect(reported.map(roundsJson)).toMatchObject([
+        { passed: 1, failed: 0, error: 'interrupted after 1 of 3 rounds' },
+      ]);
+      expect(roundsText(reported[0], PLAIN_STYLE, false)).toMatch(/^INCOMPLETE .*1 round/);
+      expect(headings.map((text) => text.split('  ')[0])).toEqual(['drill PASSED', 'drill interrupted']);
     }));
 });
 
