@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openLab, openOrMakeLab } from '../../src/cluster/lab.js';
 import { installationsOn } from '../../src/cluster/process/installations.js';
+import type { LabPlace } from '../../src/cluster/state/state-dir.js';
 import { packageRoot } from '../../src/config/package-root.js';
 
 let home = '';
 let old = '';
-let place;
+let place: LabPlace;
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'halab-moved-'));
   old = join(home, 'old');

@@ -25,13 +25,23 @@ test.each([1, 100, PER_FILE])('a follower that reads after every %i lines gets e
   const count = 3 * PER_FILE + 5;
   for (let number = 0; number < count; number++) {
     append(numbered(number));
-    if (number % period === 0 || number === count - 1) seen.push(...tail.read().map((line) => Number.parseInt(line)));
+    if (number % period === 0 || number === count - 1)
+      seen.push(...tail.read().map((line) => Number.parseInt(line, 10)));
   }
   expect(seen).toEqual(Array.from({ length: count }, (_, number) => number));
   expect(readdirSync(dir).map((name) => [name, statSync(join(dir, name)).size])).toEqual([
     ['nn1.log', 5 * LINE_BYTES],
     ['nn1.log.1', ROTATION_BYTES],
   ]);
+});
+
+test("a quiet appender follows another one's rotations, as the DataNodes of one process must", () => {
+  const [quiet, busy] = [fileAppender(path), fileAppender(path)];
+  quiet('first\n');
+  for (let number = 0; number <= 2 * PER_FILE; number++) busy(numbered(number));
+  const tail = LineTail.atEnd(path);
+  quiet('second\n');
+  expect(tail.read()).toEqual(['second']);
 });
 
 test('a file that is already too long is rotated at the first line', () => {

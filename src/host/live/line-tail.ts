@@ -34,7 +34,7 @@ export class LineTail {
   readonly #path: string;
   #cursors: readonly Cursor[];
   /** The state of the files when a read last found no further line. */
-  #exhausted = '';
+  #exhausted: string | undefined;
   /** What the last read left unread, including an unfinished line. */
   leftBytes = 0;
 
@@ -70,9 +70,11 @@ export class LineTail {
   readText(maxBytes = Infinity): string {
     const version = versionOf(this.#path) + versionOf(rotatedFile(this.#path));
     if (version === this.#exhausted) return '';
-    const text = this.#withFiles((files) => takeLines(files, maxBytes));
-    if (text === '' || this.leftBytes === 0) this.#exhausted = version;
-    return text;
+    return this.#withFiles((files) => {
+      const text = takeLines(files, maxBytes);
+      if (text === '' && (files.length > 0 || version === '')) this.#exhausted = version;
+      return text;
+    });
   }
 
   /** Reads to the end, and returns the lines that contain `text`. It is fast, because it decodes no other line. */
@@ -100,8 +102,11 @@ export class LineTail {
   /** `use` receives the rotated file and then the current one, as far as they exist, and may move their offsets. */
   #withFiles<T>(use: (files: readonly OpenFile[]) => T): T {
     // In this order, a rotation between the two calls hides no file.
-    const opened = [this.#path, rotatedFile(this.#path)].flatMap((path) => open(path) ?? []);
+    const found = [this.#path, rotatedFile(this.#path)].map(open);
+    const opened = found.filter((file) => typeof file !== 'string');
     try {
+      // The cursors stay as they are until the files can be opened again.
+      if (found.includes('unreadable')) return use([]);
       const files = opened.filter(({ inode }, index) => index === 0 || inode !== opened[0]?.inode).reverse();
       for (const file of files) {
         const own = this.#cursors.filter(({ offset, fingerprint }) => fingerprintOf(file, offset) === fingerprint);
@@ -123,16 +128,15 @@ const unreadIn = (files: readonly OpenFile[]): number => files.reduce((sum, file
 
 function versionOf(path: string): string {
   const stats = orElse(() => statSync(path, { throwIfNoEntry: false }), undefined);
-  return `${stats?.ino} ${stats?.size} ${stats?.mtimeMs};`;
+  return stats === undefined ? '' : `${path} ${stats.ino} ${stats.size} ${stats.mtimeMs};`;
 }
 
-function open(path: string): OpenFile | undefined {
+function open(path: string): OpenFile | 'missing' | 'unreadable' {
   let descriptor: number;
   try {
     descriptor = openSync(path, 'r');
   } catch (error) {
-    if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
-    throw error;
+    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'missing' : 'unreadable';
   }
   const { ino: inode, size } = fstatSync(descriptor);
   return { descriptor, inode, size, offset: 0 };
@@ -143,7 +147,8 @@ let scratch: Buffer | undefined;
 /** The result is valid until the next call: a new buffer for each piece of a long file would pile up. */
 function bytesAt({ descriptor }: OpenFile, from: number, to: number): Buffer {
   const length = Math.max(0, to - from);
-  const bytes = length > PIECE_BYTES ? Buffer.allocUnsafe(length) : (scratch ??= Buffer.allocUnsafe(PIECE_BYTES));
+  scratch ??= Buffer.allocUnsafe(PIECE_BYTES);
+  const bytes = length > PIECE_BYTES ? Buffer.allocUnsafe(length) : scratch;
   return bytes.subarray(0, readSync(descriptor, bytes, 0, length, from));
 }
 

@@ -19,10 +19,10 @@ export function isStandardError(path: string): boolean {
   }, false);
 }
 
-/** Only one process at a time may rotate a file. After a failure, the file keeps growing until the next attempt. */
-export function rotateIfFull(path: string, beforeRotation?: () => void): void {
-  orElse(() => {
-    if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) < ROTATION_BYTES) return;
+/** Returns whether it has rotated the file. Only one process at a time may do that. */
+export function rotateIfFull(path: string, beforeRotation?: () => void): boolean {
+  return orElse(() => {
+    if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) < ROTATION_BYTES) return false;
     beforeRotation?.();
     const rotated = rotatedFile(path);
     // Node cannot reopen standard error, where V8 reports a crash, so that file must keep a name.
@@ -31,5 +31,6 @@ export function rotateIfFull(path: string, beforeRotation?: () => void): void {
       renameSync(rotated, `${path.replace(/\.log$/, '')}.out`);
     }
     renameSync(path, rotated);
-  }, undefined);
+    return true;
+  }, false);
 }

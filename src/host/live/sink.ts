@@ -21,11 +21,17 @@ export interface AppendOptions {
   readonly beforeRotation?: () => void;
 }
 
+/** A file's size is checked after this much, because one process can have several appenders for it. */
+const CHECK_BYTES = 256 * 1024;
+/** Counts this process's rotations. After one, every appender opens its file again. */
+let rotations = 0;
+
 /** Appends whole lines at once, and rotates the file. It is created, with its directories, at the first call. */
 export function fileAppender(path: string, options: AppendOptions = {}): (text: string) => void {
   let fd: number | undefined;
   /** What can be written before the file's size is checked again. */
   let roomBytes = 0;
+  let seenRotations = 0;
   const close = (): void => {
     const open = fd;
     fd = undefined;
@@ -33,13 +39,14 @@ export function fileAppender(path: string, options: AppendOptions = {}): (text: 
   };
   return (text) => {
     try {
-      if (roomBytes <= 0) close();
+      if (roomBytes <= 0 || seenRotations !== rotations) close();
       if (fd === undefined) {
         mkdirSync(dirname(path), { recursive: true });
-        if (options.isUnbounded !== true) rotateIfFull(path, options.beforeRotation);
+        if (options.isUnbounded !== true && rotateIfFull(path, options.beforeRotation)) rotations++;
+        seenRotations = rotations;
         fd = openSync(path, 'a');
         const { size } = fstatSync(fd);
-        roomBytes = ROTATION_BYTES - (size % ROTATION_BYTES);
+        roomBytes = Math.min(CHECK_BYTES, ROTATION_BYTES - (size % ROTATION_BYTES));
       }
       roomBytes -= writeSync(fd, text);
     } catch {
