@@ -14,6 +14,6 @@ export function mayReplace(before: string, named: string): boolean {
 export function checkStillThere(lab: Lab, source: string): void {
   if (existsSync(source)) return;
   throw new LabError('CONFIG_MISSING', `The lab in ${lab.dir} was made from ${source}, which no longer exists.`, {
-    remedy: `If the files have moved, specify their new path. The lab keeps its data: ${labCommand(lab, 'up NEW_PATH')}`,
+    remedy: `If the files have moved, specify their path. The lab keeps its data: ${labCommand(lab, 'up NEW_PATH')}`,
   });
 }

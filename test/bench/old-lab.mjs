@@ -1,12 +1,13 @@
 // `status`, `kill-active` and the dashboard's first frame on a lab with a hundred days of events, against a new lab, in
-// alternating rounds. It fails if a median time or peak memory is more than 1.5 times the new lab's. The old lab's files
-// are unrotated, as release 0.4.0 left them: "first" is a call that finds no summaries, and "later" the call after it.
+// alternating rounds. It fails if a median time or peak memory is more than 1.5 times the new lab's. The old lab's
+// files are unrotated, as release 0.4.0 left them: "first" is a call that finds no summaries, and "later" the next one.
 // Linux only; needs util-linux's `script` and 2 GB in the temporary directory.
 //   node lab/setup.mjs && node test/bench/old-lab.mjs
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { median, onTerminal } from './terminal.mjs';
 
 const MAX_RATIO = 1.5;
@@ -108,7 +109,7 @@ async function firstFrame(name) {
   const result = { ms: await dash.until(/nn\d ACTIVE/), kb: dash.peakKb() };
   // The dashboard writes the summaries after its first frame.
   const isSummarized = () => readdirSync(join(dirOf(name), 'events')).includes('nn2.ndjson.summary');
-  while (name === 'old' && !isSummarized()) await dash.until(/./);
+  while (name === 'old' && !isSummarized()) await sleep(50);
   dash.press('q');
   await dash.closed;
   return result;

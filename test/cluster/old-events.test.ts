@@ -16,7 +16,6 @@ import { followEventsOfType, readEventFile } from '../../src/cluster/process/lab
 import { EventFiles, readEvents } from '../../src/cluster/runtime/events.js';
 import { eventAppender } from '../../src/host/live/event-log.js';
 import { ROTATION_BYTES } from '../../src/host/live/rotation.js';
-import { summarizeInSteps } from '../../src/host/live/summary.js';
 import { map } from '../logs/recorded.js';
 
 let dir = '';
@@ -55,10 +54,10 @@ test('a dashboard can begin with the end of a long file, and summarize it afterw
   const first = new EventFiles(dir, { skipsBacklog: true });
   expect(first.read().at(-1).wallMs).toBe(nowMs);
   expect(existsSync(`${path}.summary`)).toBe(false);
-  await summarizeInSteps(first.skipped[0]);
+  await first.summarizeSkipped();
   const second = new EventFiles(dir, { skipsBacklog: true });
   expect(notSegments(second.read())).toEqual(['RoleStarted', 'EpochPromised']);
-  expect(second.skipped).toEqual([]);
+  expect([first.hasSkipped, second.hasSkipped]).toEqual([true, false]);
 });
 
 test("a role's start and its epoch outlast the files that held them, without any reader", () => {

@@ -54,7 +54,7 @@ export function followEventFile(path: string, sinceMs?: number): EventReader {
   };
 }
 
-/** Follows the events of one type. It needs no current summary, so it is fast on the long file of an earlier release. */
+/** Follows the events of one type. It needs no current summary, so it is fast on an earlier release's long file. */
 export function followEventsOfType(path: string, type: LabEvent['type']): EventReader {
   let tail: LineTail | undefined;
   return () => {

@@ -10,7 +10,7 @@ import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { orElse } from '../../base/or-else.js';
 import { summarizedEvents } from '../../host/live/event-summary.js';
-import { storedSummary, type Summarized } from '../../host/live/summary.js';
+import { storedSummary, summarizeInSteps, type Summarized } from '../../host/live/summary.js';
 import { mapOfPlan, type Plan } from '../plan/plan.js';
 import { type EventReader, followEventFile } from '../process/lab-events.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
@@ -50,7 +50,7 @@ export function roleEventReader(dir: string, plan: Plan, id: string, sinceMs?: n
 interface EventFilesOptions {
   /** All events from this time on. Without it, older events are thinned out to the last ones of each kind. */
   readonly sinceMs?: number | undefined;
-  /** Of a long file without a summary, only the end is read. `skipped` then lists it. */
+  /** Of a long file without a summary, only the end is read. */
   readonly skipsBacklog?: boolean;
 }
 
@@ -59,7 +59,7 @@ const BACKLOG_BYTES = 1024 * 1024;
 
 /** EventFiles returns a lab's events in time order, each of them once. */
 export class EventFiles {
-  readonly skipped: Summarized[] = [];
+  readonly #skipped: Summarized[] = [];
   readonly #labDir: string;
   readonly #dir: string;
   readonly #options: EventFilesOptions;
@@ -71,6 +71,15 @@ export class EventFiles {
     this.#labDir = labDir;
     this.#dir = stateDir(labDir).eventsDir;
     this.#options = options;
+  }
+
+  get hasSkipped(): boolean {
+    return this.#skipped.length > 0;
+  }
+
+  /** Summarizes the files of which only the end was read, so that the next instance need not skip them. */
+  async summarizeSkipped(signal?: AbortSignal): Promise<void> {
+    for (const file of this.#skipped) await summarizeInSteps(file, signal);
   }
 
   /** An event that occurs during the call is left for the next one: its cause may be in a file that was read before. */
@@ -99,7 +108,7 @@ export class EventFiles {
     const { sinceMs, skipsBacklog = false } = this.#options;
     const file = summarizedEvents(path);
     if (!skipsBacklog || storedSummary(file).tail.unreadBytes() <= BACKLOG_BYTES) return followEventFile(path, sinceMs);
-    this.skipped.push(file);
+    this.#skipped.push(file);
     return followEventFile(path, Infinity);
   }
 

@@ -8,7 +8,6 @@ import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
-import { summarizeInSteps } from '../../host/live/summary.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
 
@@ -25,12 +24,12 @@ export class LabEntries {
   }
 
   get isPartial(): boolean {
-    return this.#events.skipped.length > 0;
+    return this.#events.hasSkipped;
   }
 
   /** Summarizes the files that were skipped, and returns entries that start again from the beginning. */
   async completed(signal: AbortSignal): Promise<LabEntries> {
-    for (const file of this.#events.skipped) await summarizeInSteps(file, signal).catch(() => {});
+    await this.#events.summarizeSkipped(signal).catch(() => {});
     return new LabEntries(this.#arena);
   }
 

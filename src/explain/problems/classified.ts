@@ -79,7 +79,7 @@ function casesIn(log: readonly Marked[], { isExplained, incidents }: ProblemInpu
     const [{ row, entry }] = own;
     const isNear = ({ entry: { record } }: Sighting): boolean => Math.abs(record.line - entry.record.line) < NEAR_LINES;
     const cause = cases.find(({ sightings: other }) => row.secondary && !other[0].row.secondary && other.some(isNear));
-    cause?.explains.push(...own.map((each) => each.entry), ...explains);
+    for (const each of [...own.map((sighting) => sighting.entry), ...explains]) cause?.explains.push(each);
     return cause === undefined;
   });
 }

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
 import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
-import { hasLiveJvm, jvmRoles, relayFiles } from '../../cluster/runtime/apache/relay-process.js';
+import { hasLiveJvm, jvmRoles, relayFiles, summarizeLogs } from '../../cluster/runtime/apache/relay-process.js';
 import { openLab } from '../../cluster/lab.js';
 import { hostOf, type PlannedRole } from '../../cluster/plan/plan.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';
@@ -13,13 +13,11 @@ import { createLiveHost } from '../../host/live/index.js';
 import { type RelayedRole, startJvmRelay } from '../../host/live/jvm-relay.js';
 import { powerMarker } from '../../host/live/powered-off.js';
 import { standardErrorLog } from '../../host/live/sink.js';
-import { summarizeInSteps } from '../../host/live/summary.js';
 import { report } from '../shared/terminal.js';
 
 const POLL_MS = 1000;
 /** How long it runs without a JVM. A tool such as `zkfc -formatZK` has no pid file. */
 const IDLE_LIMIT_MS = 60_000;
-/** A JVM rotates its own log, so the relay keeps the log's summary current. */
 const SUMMARY_MS = 30_000;
 
 async function relay(dir: string): Promise<void> {
@@ -84,12 +82,9 @@ async function relay(dir: string): Promise<void> {
 
   for (;;) {
     await sleep(SUMMARY_MS);
-    try {
-      const { summarizedLog } = await import('../../cluster/runtime/apache/log-summary.js');
-      for (const role of jvmRoles(lab)) await summarizeInSteps(summarizedLog(dir, role));
-    } catch (error) {
-      logStream.write(`cannot summarize the logs: ${messageOf(error)}\n`);
-    }
+    await summarizeLogs(lab).catch((error: unknown) =>
+      logStream.write(`cannot summarize the logs: ${messageOf(error)}\n`),
+    );
   }
 }
 

@@ -1,4 +1,4 @@
-/** What the summary of the log of one of Apache's daemons keeps: the last records of each message that is translated. */
+/** What the summary of an Apache daemon's log keeps: the last records of each message that is translated. */
 import type { MappedRole } from '../../../base/cluster-map.js';
 import type { Summarized } from '../../../host/live/summary.js';
 import { recordsIn, subjectOfRecord } from '../../../logs/events/daemon-log.js';

@@ -3,6 +3,7 @@ import { rmSync, utimesSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { packageRoot } from '../../../config/package-root.js';
 import { diskError } from '../../../host/live/errors.js';
+import { summarizeInSteps } from '../../../host/live/summary.js';
 import { envOf, type Lab, type PlannedRole, rolesOfPlan } from '../../plan/plan.js';
 import { killProcess } from '../../process/control.js';
 import { readPidFile, removePidFile, writePidFile } from '../../process/pid-file.js';
@@ -20,6 +21,12 @@ export const jvmRoles = ({ plan }: Lab): readonly PlannedRole[] =>
 
 export const hasLiveJvm = (lab: Lab): boolean =>
   jvmRoles(lab).some(({ id }) => readPidFile(pidFile(lab.dir, id)).kind === 'alive');
+
+/** A JVM rotates its own log, so the relay must keep the log's summary current. */
+export async function summarizeLogs(lab: Lab): Promise<void> {
+  const { summarizedLog } = await import('./log-summary.js');
+  for (const role of jvmRoles(lab)) await summarizeInSteps(summarizedLog(lab.dir, role));
+}
 
 /** It does not wait: an agent waits for the port file. Throws LabError `LAUNCH_FAILED`, `DISK_FULL`. */
 export function ensureRelay(lab: Lab): void {
