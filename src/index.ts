@@ -23,7 +23,7 @@ export type { ExplainedIncident as Incident } from './explain/output/explanation
 export type { Problem } from './explain/problems/problem.js';
 export type { ProblemCause } from './explain/problems/rules.js';
 export type { ExplainVerdict } from './explain/verdict.js';
-export type { Readiness, ReadinessFinding, ReadinessVerdict, Unverified } from './readiness/readiness.js';
+export type { Readiness, ReadinessFinding, ReadinessVerdict, RootCause, Unverified } from './readiness/readiness.js';
 export type { Rehearsal, Runbook };
 export type { DrillResult, ExplainOptions, Explanation, LogSource, Prediction, SimulationSummary };
 

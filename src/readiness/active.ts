@@ -34,7 +34,7 @@ export function activeConcerns(
     safeModeProblem(cluster, active),
     rpcProblem(active),
   );
-  const consequence = `The active ${active.id} acknowledges no writes.`;
+  const consequence = `${active.id} is active, but acknowledges no writes.`;
   return [
     ...concernOf(
       'active-rejects-writes',
@@ -75,15 +75,17 @@ export function noActive(
   const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
   const { lockHolder, electionUnreadable } = cluster.service;
   const holder = silent.find(({ id }) => id === lockHolder?.id);
+  // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
+  const awaited =
+    ensemble === undefined || electionUnreadable !== undefined
+      ? silent[0]
+      : holder?.state === 'running'
+        ? holder
+        : undefined;
+  const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
+  const lost = absences.find(({ role }) => role === cluster.service.breadcrumb);
+  const summary = silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers';
   const remedyOf = (): Remedy => {
-    // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
-    const awaited =
-      ensemble === undefined || electionUnreadable !== undefined
-        ? silent[0]
-        : holder?.state === 'running'
-          ? holder
-          : undefined;
-    const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
     if (obstacle !== undefined) return obstacle.remedy;
     if (ensemble !== undefined || successor === undefined) return waitFor('for the failover');
     if (cluster.isWatched)
@@ -99,7 +101,9 @@ export function noActive(
     id: 'no-active',
     level: 'failed',
     roles: nameNodes.map(({ id }) => id),
-    summary: silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers',
+    summary,
+    impact: summary,
+    rootCauses: blocker === undefined ? (obstacle ?? lost)?.remedy.causes : blocker.rootCauses,
     evidence: `${states.join('; ')}.`,
     consequence: 'HDFS accepts no writes.',
     remedy: remedyOf(),
@@ -136,7 +140,7 @@ function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): 
   }
   if (control?.level === 'unknown' && (cluster.isWatched || isUnreported(cluster.zkfcOf(active))))
     return concernOf('slow-detection', [control], '');
-  return riskOf('slow-detection', [control], `The lock of ${active.id} may be released only after a timeout.`);
+  return riskOf('slow-detection', [control], `If ${active.id} fails, its lock may be released only after a timeout.`);
 }
 
 /** Ambari and Cloudera Manager also warn at twice the configured limits. */
@@ -168,7 +172,10 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
     (checkpoint.txnsSince > 2 * config.checkpointTxns && runningMs > graceMs);
   const evidence = `The image of ${active.id} is ${durationText(ageMs)} and ${checkpoint.txnsSince} transactions old.`;
   const standby = nameNodes.find((each) => each !== active) ?? active;
-  const remedy = act(`Read the log for the reason. ${citeRunbook('resume-checkpoints')}`, `logs ${standby.id}`);
+  const remedy = act(
+    `Look for the reason in the log of ${standby.id}. ${citeRunbook('resume-checkpoints')}`,
+    `logs ${standby.id}`,
+  );
   const overdue = isOverdue ? problemOf(active, 'degraded', 'a checkpoint is overdue', evidence, remedy) : undefined;
   return [
     ...concernOf('checkpoint-overdue', [overdue], 'Edits accumulate, and a NameNode takes longer to restart.'),

@@ -59,7 +59,15 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     const service = assessService(new Cluster(map, state, name));
     successors.push(...service.successors.map(({ id }) => id));
     const unique = new Map(service.concerns.map((each) => [`${each.level} ${each.summary}`, each]));
-    for (const { id, level, remedy, blocksWrites = false, keepsLock: _, ...texts } of unique.values()) {
+    for (const {
+      id,
+      level,
+      remedy,
+      blocksWrites = false,
+      rootCauses = [],
+      keepsLock: _,
+      ...texts
+    } of unique.values()) {
       if (level === 'unknown' || level === 'unchecked')
         unverified.push({ id, nameservice: name, summary: texts.summary, decisive: level === 'unknown' });
       else
@@ -68,10 +76,12 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
           severity: level === 'failed' ? 'not-ready' : 'at-risk',
           nameservice: name,
           ...texts,
-          ...remedy,
+          nextStep: remedy.nextStep,
+          transient: remedy.transient,
           // The commands act on a lab.
-          ...(state.isWatched && { command: undefined }),
+          command: state.isWatched ? undefined : remedy.command,
           blocksWrites,
+          rootCauses,
         });
     }
   }

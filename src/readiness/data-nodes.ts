@@ -28,15 +28,37 @@ export function dataNodeConcerns(cluster: Cluster, standby: RoleState): readonly
   const problems = nodes.flatMap(({ count = 1 }, index) =>
     Array<Problem | undefined>(count).fill(worstOf(own[index], contacts[index])),
   );
-  const deciding = limitingOf(problems, standby.config?.namenode?.minReplication ?? 1);
+  const deciding = limitingOf(problems, minReplicationOf(standby));
   if (!isUsable(deciding))
-    return concernOf('no-datanode', problems, `If ${standby.id} is promoted, no block can be written.`, {
+    return concernOf('no-datanode', problems, noBlocksText(standby, cannotStoreNow(cluster, standby)), {
       title: 'too few DataNodes',
       deciding,
     });
   const missing = contacts.filter((contact, index) => nodes[index]?.answers && !isUsable(contact));
-  return riskOf('datanodes-unregistered', missing, `If ${standby.id} is promoted, it may not know their replicas.`);
+  return riskOf(
+    'datanodes-unregistered',
+    missing,
+    `If ${standby.id} is promoted, it may not know where some replicas are.`,
+  );
 }
+
+const noBlocksText = ({ id }: RoleState, isSoNow: boolean): string =>
+  isSoNow ? 'No block can be written, now or after a failover.' : `If ${id} is promoted, no block can be written.`;
+
+/** Whether the active lacks DataNodes too. Without an active, only the DataNodes' own problems count. */
+function cannotStoreNow(cluster: Cluster, standby: RoleState): boolean {
+  const { active } = cluster;
+  const problems = cluster
+    .ofKind('datanode')
+    .flatMap((node) =>
+      Array<Problem | undefined>(node.count ?? 1).fill(
+        worstOf(storageProblem(cluster, node), active && contactProblem(cluster, node, active)),
+      ),
+    );
+  return limitingOf(problems, minReplicationOf(active ?? standby))?.level === 'failed';
+}
+
+const minReplicationOf = ({ config }: RoleState): number => config?.namenode?.minReplication ?? 1;
 
 /** Of a watched cluster, only the number of DataNodes at each NameNode is known. */
 function countConcerns({ active }: Cluster, standby: RoleState): readonly Concern[] {
@@ -47,13 +69,17 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
   const onActive = active === undefined ? '' : ` and ${other.live} on ${active.id}`;
   const evidence = `NumLiveDataNodes is ${own.live} on ${standby.id}${onActive}.`;
   const remedy = act(`Check that the DataNodes are running and are configured with the address of ${standby.id}.`);
-  if (own.live < (standby.config?.namenode?.minReplication ?? 1)) {
+  if (own.live < minReplicationOf(standby)) {
     const few = problemOf(standby, 'failed', '{} has too few live DataNodes', evidence, remedy);
-    return concernOf('no-datanode', [few], `If ${standby.id} is promoted, no block can be written.`);
+    return concernOf('no-datanode', [few], noBlocksText(standby, other.live < minReplicationOf(active ?? standby)));
   }
   if (own.live >= other.live) return [];
   const fewer = problemOf(standby, 'degraded', '{} has fewer live DataNodes than the active', evidence, remedy);
-  return concernOf('datanodes-unregistered', [fewer], `If ${standby.id} is promoted, it may not know their replicas.`);
+  return concernOf(
+    'datanodes-unregistered',
+    [fewer],
+    `If ${standby.id} is promoted, it may not know where some replicas are.`,
+  );
 }
 
 function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined {

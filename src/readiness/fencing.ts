@@ -5,6 +5,7 @@ import { citeRunbook } from '../base/runbooks.js';
 import { hostPortText } from '../base/host-port.js';
 import type { FenceOutline } from '../base/running-config.js';
 import type { RoleState } from '../observe/cluster-state.js';
+import { hostCause, repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { linkProblem } from './infrastructure.js';
 import {
@@ -32,7 +33,7 @@ const REVIEW = act(`Review ${KEY}.`);
 export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleState): readonly Concern[] {
   const config = zkfc.config?.zkfc;
   if (config === undefined) return concernOf('fencing', [notObserved(zkfc, 'the fencing methods')], '');
-  const stuck = `${zkfc.id} takes the lock but does not promote its NameNode.`;
+  const stuck = `${zkfc.id} can take the lock, but cannot promote its NameNode.`;
   const mismatch = concernOf('breadcrumb-mismatch', [addressProblem(cluster, zkfc, target)], stuck);
   const request = linkProblem(cluster, zkfc, target, { isNew: true, looksUp: true });
   // A former active that is running needs no fencing if it obeys transitionToStandby, unless a method already hangs.
@@ -109,7 +110,7 @@ function methodProblem(
           'failed',
           `${target.host} has no power`,
           `sshfence must log in to ${target.host}.`,
-          act('Bring the host back.', 'heal'),
+          repair(hostCause(target.host, true)),
         )
       : undefined,
     link && { ...link, role: target.id, phrase: link.phrase.replace('{}', sshd.id) },
@@ -136,7 +137,7 @@ function addressProblem(cluster: Cluster, zkfc: RoleState, target: RoleState): P
     // A ZKFC compares IP addresses.
     if (cluster.isWatched && !(knownIp?.length && storedIp?.length)) {
       const phrase = `${known.host} and the breadcrumb's ${stored.host} could not both be resolved`;
-      return problemOf(zkfc, 'unknown', phrase, '', act('Check the names.'));
+      return problemOf(zkfc, 'unknown', phrase, '', act('Check that both names resolve on this machine.'));
     }
   }
   const expected = known === undefined ? 'no address for it' : hostPortText(known.host, known.port);

@@ -5,8 +5,10 @@ import type { FaultInForce, HeldState, NetworkFault } from '../base/fault.js';
 import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachability.js';
 import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
+import { faultCause, hostCause, isolatedBy, processCause, repair, repairOf, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { act, problemOf, readLog, waitFor, worstOf, type Problem } from './problem.js';
+import type { RootCause } from './readiness.js';
 
 export const CLIENTS: Peer = { id: 'clients' };
 
@@ -35,11 +37,28 @@ function byFaults(
   const faults = cluster.faults.filter((fault) => applies([fault]));
   if (faults.length === 0) return undefined;
   const evidence = faults.map(({ id, fault }) => `Fault ${id} is in force (${describeFault(fault)}).`).join(' ');
-  const remedy = act('End the fault.', `heal ${faults.map(({ id }) => id).join(' ')}`);
-  return problemOf(role, level, phrase, evidence, {
-    ...remedy,
-    transient: faults.every(({ untilMs }) => untilMs !== undefined),
-  });
+  const causes = faults.map((each) => lostHost(cluster, isolatedBy(each.fault)) ?? faultCause(each));
+  const type = causes.some((each) => each.type === 'host') ? 'host' : 'fault';
+  const transient = faults.every(({ untilMs }) => untilMs !== undefined);
+  return problemOf(role, level, phrase, evidence, repairOf(type, causes, transient));
+}
+
+/** In a live lab, a host without power is one that is isolated and runs nothing. */
+function lostHost({ roles, faults }: Cluster, host: string | undefined): RootCause | undefined {
+  const own = roles.filter((role) => role.host === host);
+  if (host === undefined || !own.some(({ state }) => state === 'dead')) return undefined;
+  if (own.some(({ powerless }) => powerless)) return hostCause(host, true);
+  const isSilent = own.every(({ state }) => state === 'dead' || state === 'stopped');
+  return isSilent && faults.some(({ fault }) => isolatedBy(fault) === host) ? hostCause(host, false) : undefined;
+}
+
+function restartOf(cluster: Cluster, role: RoleState): Repair {
+  const { id, host, state } = role;
+  const lost = state === 'dead' ? lostHost(cluster, host) : undefined;
+  if (lost !== undefined) return repair(lost);
+  if (state === 'dead' && reachOf(cluster.faults, CLIENTS, role) === 'no')
+    return act(`End the faults and start ${id}.`, 'heal');
+  return repair(processCause('down', id));
 }
 
 export function processProblem(cluster: Cluster, role: RoleState): Problem | undefined {
@@ -50,14 +69,11 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
       'failed',
       '{} is paused',
       `${id} is stopped by SIGSTOP.`,
-      act('Resume what is paused.', `resume ${id}`),
+      repair(processCause('paused', id)),
     );
-  const isCutOff = reachOf(cluster.faults, CLIENTS, role) === 'no';
   if (state === 'dead' || state === 'stopped') {
-    const needsHost = state === 'dead' && (role.powerless === true || isCutOff);
-    const remedy = needsHost ? act('Bring the host back.', 'heal') : act('Start what is down.', `start ${id}`);
     const evidence = cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
-    return problemOf(role, 'failed', '{} is down', evidence, remedy);
+    return problemOf(role, 'failed', '{} is down', evidence, restartOf(cluster, role));
   }
   if (role.answers) return undefined;
   if (role.unavailable !== undefined && role.unavailable !== 'slow')
@@ -66,7 +82,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
       'unknown',
       `{} could not be read (${detail})`,
       `${id}: ${detail}.`,
-      act('Check the access.'),
+      act(`Check that this machine is allowed to read the state of ${id}.`),
     );
   const held = holdProblem(cluster, role, 'startup');
   if (held !== undefined) return held;
@@ -75,7 +91,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
   if (link?.level === 'failed') return { ...link, level: 'unknown', phrase: '{} is unreachable' };
   const evidence = `${id} did not answer${detail === '' ? '' : ` (${detail})`}.`;
   return (role.uptimeMs ?? Infinity) < STARTING_MS
-    ? problemOf(role, 'failed', '{} is starting', evidence, waitFor('for the start to finish'))
+    ? problemOf(role, 'failed', '{} is starting', evidence, waitFor(`for ${id} to start`))
     : problemOf(role, 'unknown', '{} is not responding', evidence, link?.remedy ?? readLog(role));
 }
 

@@ -28,7 +28,7 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   const own = nodes.map((node) => nodeProblem(cluster, node));
   const limit = limitingOf(own, majorityOf(nodes));
   if (limit?.level === 'failed') {
-    const consequence = 'No edit can be committed. A NameNode that writes or is promoted aborts, and must be started.';
+    const consequence = 'No edit can be committed, and a NameNode that tries aborts.';
     return concernOf('journal-quorum', own, consequence, {
       title: 'no JournalNode quorum',
       deciding: limit,
@@ -168,7 +168,7 @@ function gapConcerns(
       return concernOf(
         'edits-gap',
         [unlisted ? notObserved(unlisted, 'the segments') : gap],
-        `${standby.id} aborts at the gap.`,
+        `If ${standby.id} is promoted, it aborts at the gap.`,
       );
     }
     needed.push(BigInt(found.firstTxid));

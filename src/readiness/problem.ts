@@ -1,7 +1,8 @@
 /** The values that the readiness rules exchange. */
 import type { Level } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
-import type { FindingId, Remedy } from './readiness.js';
+import { distinctCauses, repairOf, type Repair } from './causes.js';
+import type { FindingId, Remedy, RootCause } from './readiness.js';
 
 /** A Problem is an observed defect of one process, link or disk. */
 export interface Problem {
@@ -10,7 +11,7 @@ export interface Problem {
   readonly phrase: string;
   readonly role: string;
   readonly evidence: string;
-  readonly remedy: Remedy;
+  readonly remedy: Repair;
 }
 
 /** A Concern is what problems mean for a failover. assess.ts turns it into a finding or an unverified item. */
@@ -22,8 +23,10 @@ export interface Concern {
   readonly summary: string;
   readonly evidence: string;
   readonly consequence: string;
-  readonly remedy: Remedy;
+  readonly remedy: Repair;
   readonly blocksWrites?: boolean;
+  readonly rootCauses?: readonly RootCause[] | undefined;
+  readonly impact?: string;
   /** A ZKFC that meets this never gives the lock up. */
   readonly keepsLock?: boolean;
 }
@@ -32,7 +35,8 @@ export const waitFor = (what: string): Remedy => ({ nextStep: `Wait ${what}.`, t
 
 export const act = (nextStep: string, command?: string): Remedy => ({ nextStep, command, transient: false });
 
-export const readLog = ({ id }: Pick<RoleState, 'id'>): Remedy => act('Read the log for the reason.', `logs ${id}`);
+export const readLog = ({ id }: Pick<RoleState, 'id'>): Remedy =>
+  act(`Look for the reason in the log of ${id}.`, `logs ${id}`);
 
 export const idsOf = (roles: readonly Pick<RoleState, 'id'>[]): string => roles.map(({ id }) => id).join(', ');
 
@@ -41,7 +45,7 @@ export const problemOf = (
   level: Level,
   phrase: string,
   evidence: string,
-  remedy: Remedy,
+  remedy: Repair,
 ): Problem => ({
   level,
   phrase,
@@ -100,12 +104,15 @@ export function concernOf(
   if (deciding === undefined) return [];
   const problems = found.filter((each) => each !== undefined);
   const text = problemsText(problems);
+  const impact = deciding.level === 'unknown' ? undefined : title;
   return [
     {
       id,
       level: deciding.level,
       roles: distinct(problems.map(({ role }) => role)),
-      summary: title === undefined || deciding.level === 'unknown' ? text : `${title} (${text})`,
+      summary: impact === undefined ? text : `${impact} (${text})`,
+      ...(impact !== undefined && { impact }),
+      rootCauses: deciding.remedy.causes && distinctCauses(causesOf(problems)),
       evidence: distinct(problems.map(({ evidence }) => evidence)).join(' '),
       consequence,
       remedy: forAll(deciding.remedy, problems),
@@ -128,10 +135,11 @@ export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summar
   return { id, level, roles: [], summary, evidence: '', consequence: '', remedy: act('') };
 }
 
+const causesOf = (problems: readonly Problem[]): readonly RootCause[] =>
+  problems.flatMap(({ remedy }) => remedy.causes ?? []);
+
 /** Combines `start jn1` and `start jn2` into `start jn1 jn2`. */
-function forAll(remedy: Remedy, problems: readonly Problem[]): Remedy {
-  const commands = distinct(
-    problems.flatMap(({ remedy: each }) => (each.nextStep === remedy.nextStep && each.command) || []),
-  );
-  return commands.length < 2 ? remedy : { ...remedy, command: distinct(commands.join(' ').split(' ')).join(' ') };
+function forAll(remedy: Repair, problems: readonly Problem[]): Repair {
+  const [cause] = remedy.causes ?? [];
+  return cause === undefined ? remedy : repairOf(cause.type, causesOf(problems), remedy.transient);
 }

@@ -14,7 +14,8 @@ export function marginText(
   const usable = members.filter((_, index) => isUsable(problems[index]));
   if (usable.length === members.length) return 'A failover may take longer.';
   const needed = majorityOf(members);
-  const count = `${usable.length} of ${members.length} are known to work, and ${needed} are needed.`;
+  const kind = members[0]?.kind === 'zookeeper' ? 'ZooKeeper servers' : 'JournalNodes';
+  const count = `${usable.length} of ${members.length} ${kind} are known to work, and ${needed} are needed.`;
   if (active === undefined) return count;
   const survives = usable.filter(({ host }) => host !== active.host).length >= needed;
   return `${count} The quorum would ${survives ? '' : 'not '}survive the loss of the active's host ${active.host}.`;

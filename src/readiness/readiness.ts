@@ -43,6 +43,14 @@ export interface Remedy {
   readonly transient: boolean;
 }
 
+/** A RootCause is a process that is down or paused, a host that is down, or an injected fault. */
+export interface RootCause {
+  readonly type: 'down' | 'paused' | 'host' | 'fault';
+  /** The role's id, the host's name or the fault's id. */
+  readonly target: string;
+  readonly summary: string;
+}
+
 export interface ReadinessFinding extends Remedy {
   readonly id: FindingId;
   readonly severity: 'at-risk' | 'not-ready';
@@ -53,6 +61,10 @@ export interface ReadinessFinding extends Remedy {
   readonly consequence: string;
   /** HDFS cannot acknowledge a write now, whether or not a failover would work. */
   readonly blocksWrites: boolean;
+  /** Empty if the evidence shows none. */
+  readonly rootCauses: readonly RootCause[];
+  /** What the cluster has lost, without the reason: `no standby`. Absent if the summary is only a reason. */
+  readonly impact?: string;
 }
 
 export interface Unverified {

@@ -3,6 +3,7 @@ import { durationText } from '../base/duration.js';
 import { citeRunbook } from '../base/runbooks.js';
 import { hostPortText } from '../base/host-port.js';
 import type { RoleState } from '../observe/cluster-state.js';
+import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { holdProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
@@ -16,19 +17,18 @@ import {
   worstOf,
   type Problem,
 } from './problem.js';
-import type { Remedy } from './readiness.js';
 
 export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
   const { id, safeMode, safeModeReason, safeModeLeftMs } = nameNode;
   if (safeMode === undefined) return notObserved(nameNode, 'the safe mode state');
   if (!safeMode) return undefined;
-  const because = (evidence: string, remedy: Remedy): Problem =>
+  const because = (evidence: string, remedy: Repair): Problem =>
     problemOf(nameNode, 'failed', '{} is in safe mode', evidence, remedy);
   const held = holdProblem(cluster, nameNode, 'safe-mode');
   if (held !== undefined) return because(held.evidence, held.remedy);
   switch (safeModeReason) {
     case 'starting':
-      return because(`${id} is starting up.`, waitFor('for it to read the shared edits'));
+      return because(`${id} is starting up.`, waitFor(`for ${id} to read the shared edits`));
     case 'extension':
       return because(
         `${id} has its block reports, and is waiting for dfs.namenode.safemode.extension.`,
@@ -48,7 +48,7 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
         ),
       );
     case 'resources':
-      return because(`${id} is low on disk space.`, act('Free space in its name directories.'));
+      return because(`${id} is low on disk space.`, act(`Free some space in the name directories of ${id}.`));
     case 'future-blocks':
       return because(`DataNodes have blocks that are newer than the metadata of ${id}.`, readLog(nameNode));
     case undefined:
@@ -57,8 +57,8 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
 }
 
 /** Waiting helps only while a DataNode that has not reported yet is able to. */
-function reportsRemedy(cluster: Cluster, nameNode: RoleState): Remedy {
-  if (cluster.isWatched) return act('Check that its DataNodes are running and can reach it.');
+function reportsRemedy(cluster: Cluster, nameNode: RoleState): Repair {
+  if (cluster.isWatched) return act(`Check that the DataNodes are running and can reach ${nameNode.id}.`);
   const problems = cluster
     .ofKind('datanode')
     .filter(({ liveAt, reportedAt = liveAt }) => !reportedAt?.includes(nameNode.id))

@@ -38,8 +38,11 @@ const TAILING_SLACK_MS = 5000;
 /** `ensemble` is undefined with manual failover. */
 export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
   const { id } = nameNode;
-  const excluded = `${id} cannot take over.`;
-  const absent = concernOf('no-standby', [absenceOf(cluster, nameNode)], excluded);
+  const absent = concernOf(
+    'no-standby',
+    [absenceOf(cluster, nameNode)],
+    'A failover has one NameNode fewer to choose from.',
+  );
   if (absent.length > 0) return { nameNode, election: absent, promotion: [], service: [] };
 
   const zkfc = ensemble && cluster.zkfcOf(nameNode);
@@ -58,14 +61,22 @@ export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ens
   return {
     nameNode,
     election: [
-      ...concernOf('standby-unhealthy', [health], excluded),
-      ...concernOf('standby-zkfc', [control], orSlow(control, excluded)),
+      ...concernOf('standby-unhealthy', [health], 'A NameNode that fails its health check is not promoted.'),
+      ...concernOf('standby-zkfc', [control], orSlow(control, `Without a working ZKFC, ${id} cannot take over.`)),
     ],
     promotion: [
       ...(zkfc?.answers && target !== undefined && target !== nameNode ? fencingConcerns(cluster, zkfc, target) : []),
       ...recoveryConcerns(cluster, nameNode),
-      ...concernOf('standby-storage', [disk], orSlow(disk, `${id} cannot write its own copy of the edits.`)),
-      ...riskOf('standby-lag', [lagProblem(cluster, nameNode)], `${id} must apply these edits before it serves.`),
+      ...concernOf(
+        'standby-storage',
+        [disk],
+        orSlow(disk, `If ${id} is promoted, it cannot save its own copy of the edits.`),
+      ),
+      ...riskOf(
+        'standby-lag',
+        [lagProblem(cluster, nameNode)],
+        `A takeover by ${id} takes longer, because it must catch up first.`,
+      ),
     ],
     service: [
       ...concernOf(
@@ -103,7 +114,7 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
         'failed',
         `{} is ${haState.toLowerCase()}`,
         evidence,
-        waitFor('for the transition to finish'),
+        waitFor(`for ${id} to finish its transition`),
       );
 }
 
@@ -135,13 +146,13 @@ export function controllerProblem(
       'failed',
       '{} has no ZKFC',
       `The topology has no ZKFC on ${nameNode.host}.`,
-      act('Add one to the topology.'),
+      act(`Add a ZKFC to ${nameNode.host} in the topology.`),
     );
   const mayJoin = isHealthy && !ensemble.concerns.some(({ level }) => level === 'failed');
   if (cluster.isWatched) return activityProblem(cluster, zkfc, nameNode, mayJoin);
   const isJoined = zkfc.inElection === true && zkfc.hasSession === true;
   const evidence = `${zkfc.id} has not reported ${zkfc.inElection ? 'a ZooKeeper session' : 'joining the election'}.`;
-  const joining = problemOf(zkfc, 'degraded', '{} is not in the election', evidence, waitFor('for it to join'));
+  const joining = problemOf(zkfc, 'degraded', '{} is not in the election', evidence, waitFor(`for ${zkfc.id} to join`));
   return worstOf(
     processProblem(cluster, zkfc),
     linkProblem(cluster, zkfc, nameNode, {

@@ -30,7 +30,10 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     .map((each) => absenceOf(cluster, each));
   if (absences.every((absence) => absence?.level === 'failed')) {
     const meaning = { title: 'no standby', deciding: limitingOf(absences, 1) };
-    return { concerns: concernOf('no-standby', absences, 'No NameNode can take over.', meaning), successors: [] };
+    const { active } = cluster;
+    const consequence = `${active === undefined ? 'No' : `If ${active.id} fails, no`} NameNode can take over.`;
+    const concerns = concernOf('no-standby', absences, consequence, meaning);
+    return { concerns: active === undefined ? concerns : concerns.map(withPurpose), successors: [] };
   }
   const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
   const isHolder = ({ id }: RoleState): boolean => id === cluster.service.lockHolder?.id;
@@ -57,6 +60,13 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     concerns: [...best.flatMap(allOf), ...rivals],
     successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
   };
+}
+
+/** After a failover, this is the step that remains. */
+function withPurpose(concern: Concern): Concern {
+  const { remedy } = concern;
+  if (remedy.causes === undefined) return concern;
+  return { ...concern, remedy: { ...remedy, nextStep: remedy.nextStep.replace(/\.$/, ' to regain a standby.') } };
 }
 
 const mayWinInVain = ({ id }: RoleState): Concern =>

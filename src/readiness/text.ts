@@ -1,4 +1,5 @@
 /** A readiness verdict in one line. */
+import { groupFindings } from './groups.js';
 import type { Readiness } from './readiness.js';
 
 /** `not ready: no standby (nn2 is down)`. Further reasons are added as long as the line fits in `width`. */
@@ -7,7 +8,7 @@ export function readinessLine({ verdict, findings, unverified, successors }: Rea
   const reasons =
     verdict === 'unknown'
       ? unverified.filter(({ decisive }) => decisive)
-      : findings.filter(({ severity }) => severity === verdict);
+      : groupFindings(findings).filter(({ severity }) => severity === verdict);
   const summaries = [...new Set(reasons.map(({ summary }) => summary))];
   const lineOf = (count: number): string =>
     `${verdict.replace('-', ' ')}: ${summaries.slice(0, count).join('; ')}` +

@@ -29,7 +29,13 @@ export function activityProblem(
   const stalled = `MonitorHealthNumOps of ${nameNode.id} has stopped rising.`;
   if (healthChecks === 'stalled' && zkfc.unavailable === 'slow') {
     const evidence = `${zkfc.id} does not answer on its port. ${stalled}`;
-    return problemOf(zkfc, 'failed', '{} is frozen', evidence, act('Take a thread dump of it, and restart it.'));
+    return problemOf(
+      zkfc,
+      'failed',
+      '{} is frozen',
+      evidence,
+      act(`Take a thread dump of ${zkfc.id}, and restart it.`),
+    );
   }
   const process = processProblem(cluster, zkfc);
   if (process !== undefined) return process;

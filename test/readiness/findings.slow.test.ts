@@ -23,10 +23,10 @@ async function moveBreadcrumb(arena) {
 
 /** The finding, the steps that cause it while nn1 is active, the verdict's line, and changes to the default cluster. */
 const CASES = [
-  ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active; zkfc2 is down; nn1 is down'],
+  ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active (zkfc2 is down); nn1 is down'],
   ['no-active', [cut('nn1', '*')], 'unknown: nn1 holds the lock but is unreachable'],
   ['no-active', ['pause nn1'], 'unknown: nn1 holds the lock but is paused'],
-  ['no-active', [cut('m1', '*')], 'not ready: no active NameNode answers', { zookeepers: 1 }],
+  ['no-active', [cut('m1', '*')], 'not ready: no active NameNode answers (m1 is isolated)', { zookeepers: 1 }],
   ['no-active', ['kill nn1'], 'not ready: no NameNode is active; failover is manual', MANUAL],
   [
     'two-actives',
@@ -42,7 +42,7 @@ const CASES = [
   ],
   ['manual-failover', [], 'not ready: failover is manual', MANUAL],
   ['no-standby', ['kill nn2'], 'not ready: no standby (nn2 is down)'],
-  ['no-standby', ['power m2'], 'not ready: no standby (nn2 is down)'],
+  ['no-standby', ['power m2'], 'not ready: no standby (m2 has no power)'],
   ['no-standby', [cut('nn3', '*')], 'unknown: nn3 may win the election and then not serve', { nameNodes: 3 }],
   ['no-standby', ['kill nn3'], 'at risk: nn3 is down', { nameNodes: 3 }],
   [
@@ -66,14 +66,14 @@ const CASES = [
   [
     'journal-unresolved',
     [{ type: 'unresolved', from: ['*'], to: ['m3'] }],
-    'not ready: nn2 cannot resolve the host of jn3',
+    'not ready: nn2 cannot resolve the host of jn3 (DNS fails for m3)',
   ],
   [
     'edits-gap',
     ['hdfs dfsadmin -rollEdits', 100, 'dropSegment journalnode'],
     'not ready: edits that nn2 needs are missing',
   ],
-  ['standby-unhealthy', [{ type: 'fullDisk', on: ['nn2'] }], 'not ready: nn2 is unhealthy; nn2 cannot write to disk'],
+  ['standby-unhealthy', [{ type: 'fullDisk', on: ['nn2'] }], 'not ready: nn2 is unhealthy (the disk is full on nn2)'],
   ['standby-safe-mode', ['kill nn2', 'start nn2', 6000], 'not ready: nn2 is in safe mode'],
   [
     'standby-safe-mode',
@@ -89,12 +89,7 @@ const CASES = [
   ['standby-lag', [cut('nn1', 'nn2'), 'hdfs dfs -mkdir /a', 25_000], 'at risk: nn2 is lagging', { profile: 'fast' }],
   ['breadcrumb-mismatch', [moveBreadcrumb], "not ready: the breadcrumb's address is not the one that zkfc2 expects"],
   ['fencing', [], 'not ready: zkfc2 cannot fence nn1 (the fencing command always fails)', fencing('shell(exit 1)')],
-  [
-    'fencing',
-    ['power m1', 20_000],
-    'not ready: no NameNode is active; zkfc2 cannot fence nn1 (m1 has no power); nn1 is down',
-    fencing('sshfence'),
-  ],
+  ['fencing', ['power m1', 20_000], 'not ready: no NameNode is active (m1 has no power)', fencing('sshfence')],
   [
     'fencing',
     ['kill nn1', 5000, 'start nn1', 45_000],
@@ -174,6 +169,17 @@ test.for([
     expect(findings[0].consequence).toContain(text);
     await arena.losePower(['m1']);
     expect((await timeToWrite(arena, 200_000)) < Infinity).toBe(survives);
+  }),
+);
+
+test.for([
+  ['kill datanode', 'No block can be written, now or after a failover.', false],
+  [cut('nn2', 'dn1 dn2 dn3'), 'If nn2 is promoted, no block can be written.', true],
+])('after %j: %s', ([step, text, isStored]) =>
+  after([step], {}, async ({ findings }, { arena }) => {
+    expect(findings.find(({ id }) => id === 'no-datanode').consequence).toBe(text);
+    const { exitCode } = await arena.command(['hdfs', 'dfs', '-put', '-', '/now'], { stdin: 'now' });
+    expect(exitCode === 0).toBe(isStored);
   }),
 );
 

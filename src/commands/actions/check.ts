@@ -1,6 +1,7 @@
 /** `halab check`: prints the readiness verdict and exits as a monitoring plugin does. */
 import { timeLimitMs } from '../../base/duration.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
+import { groupFindings } from '../../readiness/groups.js';
 import { prometheusText } from '../../readiness/prometheus.js';
 import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
 import { readinessLine, watchedLine } from '../../readiness/text.js';
@@ -75,15 +76,17 @@ function checkText(readiness: Readiness, { map, commandLine }: Checked, style: T
   const { verdict, findings, unverified } = readiness;
   const line = commandLine === undefined ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], line.slice(verdict.length));
-  for (const { id, severity, nameservice, summary, evidence, consequence, nextStep, command } of findings) {
+  for (const group of groupFindings(findings)) {
+    const { severity, summary, evidence, consequences, nextStep, command } = group;
+    const tags = [
+      ...group.findings.map(({ id }) => ` [${id}]`),
+      ...group.findings.map((each) => where(each.nameservice)),
+    ];
     page.gap();
-    page.paragraph(
-      [label(severity).padEnd(15), VERDICTS[severity].tone],
-      [summary, 'strong'],
-      ` [${id}]${where(nameservice)}`,
-    );
+    page.paragraph([label(severity).padEnd(15), VERDICTS[severity].tone], [summary, 'strong'], ...new Set(tags));
     page.paragraph('  Evidence     ', evidence);
-    page.paragraph('  Consequence  ', consequence);
+    for (const [index, text] of consequences.entries())
+      page.paragraph((index === 0 ? '  Consequence' : '').padEnd(15), text);
     page.paragraph('  Next step    ', nextStep);
     if (command !== undefined && commandLine !== undefined) page.line(' '.repeat(15), [commandLine(command), 'accent']);
   }

@@ -1,0 +1,47 @@
+/** One entry for each root cause, as every text for people presents the findings. */
+import { causeKey, causesText } from './causes.js';
+import type { ReadinessFinding } from './readiness.js';
+
+/** A FindingGroup has the severity and the next step of its most urgent finding, and the texts of all. */
+export interface FindingGroup extends Pick<ReadinessFinding, 'severity' | 'summary' | 'evidence' | 'nextStep'> {
+  readonly command?: string | undefined;
+  readonly consequences: readonly string[];
+  readonly findings: readonly ReadinessFinding[];
+}
+
+const distinct = (texts: readonly string[]): readonly string[] => [...new Set(texts)];
+
+/**
+ * Joins the findings that have exactly the same root causes, and keeps their order. A finding that needs two causes,
+ * such as a lost quorum, therefore joins neither of them.
+ */
+export function groupFindings(findings: readonly ReadinessFinding[]): readonly FindingGroup[] {
+  const groups = new Map<string | number, [ReadinessFinding, ...ReadinessFinding[]]>();
+  for (const [index, finding] of findings.entries()) {
+    const key = finding.rootCauses.map(causeKey).sort().join('\n') || index;
+    const members = groups.get(key);
+    groups.set(key, members === undefined ? [finding] : [...members, finding]);
+  }
+  return [...groups.values()].map((members) => {
+    const [{ severity, nextStep, command }] = members;
+    const sentences = members.flatMap(({ evidence }) => evidence.split(/(?<=\.) /));
+    return {
+      severity,
+      summary: summaryOf(members[0], members),
+      evidence: distinct(sentences).join(' '),
+      consequences: distinct(members.map(({ consequence }) => consequence)),
+      nextStep,
+      command,
+      findings: members,
+    };
+  });
+}
+
+/** The worst effect and its cause: `no standby (m1 is isolated)`. For a mere risk, the cause says enough. */
+function summaryOf(first: ReadinessFinding, members: readonly ReadinessFinding[]): string {
+  const { summary, severity, impact, rootCauses } = first;
+  if (members.every((each) => each.summary === summary)) return summary;
+  const cause = causesText(rootCauses);
+  const effect = impact ?? (severity === 'not-ready' ? summary : cause);
+  return effect === cause ? cause : `${effect} (${cause})`;
+}
