@@ -40,6 +40,8 @@ function claimsOf(scene: Scene, nameservice: string, label: string): Line {
   return [...stale.map(({ id }) => span(`  ▒ ${id} STALE`, 'wait')), ...(current.length > 0 ? current : [none])];
 }
 
+const isGood = (claims: Line): boolean => claims.some(({ style }) => style === 'good');
+
 /** Who is active in each nameservice. If that takes more than `room` columns, the healthy ones are only counted. */
 function actives(scene: Scene, room: number): Line {
   const services = servicesOf(scene.history.status);
@@ -47,16 +49,23 @@ function actives(scene: Scene, room: number): Line {
     claimsOf(scene, nameservice, services.length > 1 ? `${nameservice}: ` : ''),
   );
   if (services.length === 1 || lineWidth(lines.flat()) <= room) return lines.flat();
-  const serving = lines.filter((line) => line.some(({ style }) => style === 'good')).length;
+  const serving = lines.filter(isGood).length;
   const failed = lines.flat().filter(({ style }) => style !== 'good');
   return [span(`  ● ${serving} of ${lines.length} ACTIVE`, failed.length > 0 ? 'wait' : 'good'), ...failed];
+}
+
+/** The average of the last second would outlast the NameNode that acknowledged those writes. */
+function writeRate(scene: Scene): number {
+  const { history, nowMs } = scene;
+  const isServed = [...history.services].some(([name, { acks }]) => acks && isGood(claimsOf(scene, name, '')));
+  return isServed ? Math.round(rateOf(history.writes, nowMs)) : 0;
 }
 
 function header(scene: Scene, width: number): Line {
   const { history, nowMs, replay, watched, writer } = scene;
   const { name, profile, startedAt } = history.status;
   const load = [
-    ...(writer || replay?.client ? [span(`  ${Math.round(rateOf(history.writes, nowMs))} writes/s`)] : []),
+    ...(writer || replay?.client ? [span(`  ${writeRate(scene)} writes/s`)] : []),
     ...(writer ? [span(`  ${writer.lost} lost`, writer.lost > 0 ? 'bad' : 'plain')] : []),
   ];
   const right = [...actives(scene, width - lineWidth(load)), ...load];

@@ -13,6 +13,7 @@ import { REPORTERS } from './views/events.js';
 import { helpPage } from './views/help.js';
 import { journalView } from './views/journal.js';
 import { logsView } from './views/logs.js';
+import { failoverPage } from './views/failover-panel.js';
 import { readinessPage } from './views/readiness.js';
 import { roleDetails } from './views/roles.js';
 import type { ViewRow } from './views/view.js';
@@ -135,7 +136,10 @@ function pageRows(state: DashboardState, page: Page): readonly ViewRow[] {
         })),
       ];
     case 'readiness':
-      return pageRows(state, { kind: 'text', lines: readinessPage(scene, size.width - 1) });
+      return pageRows(state, {
+        kind: 'text',
+        lines: [...failoverPage(scene, size.width - 1), ...readinessPage(scene, size.width - 1)],
+      });
     case 'help':
       return helpPage(scene, size.width - 1);
   }

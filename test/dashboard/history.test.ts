@@ -58,8 +58,8 @@ const probed = (history, changes, since = []) =>
   foldProbe(history, { ...withRoles(history.status, ({ id }) => changes[id]), probedAt: startMs }, since);
 
 /** The 80x24 screen, 4 s after the start. */
-function screenOf(history, scene = {}, view = 'Overview') {
-  const state = initialState({ history, nowMs: startMs + 4000, logs: [], ...scene }, { width: 80, height: 24 });
+function screenOf(history, scene = {}, view = 'Overview', height = 24) {
+  const state = initialState({ history, nowMs: startMs + 4000, logs: [], ...scene }, { width: 80, height });
   return renderFrame({ ...state, view })
     .map((line) => plainText(line).trimEnd())
     .join('\n');
@@ -86,19 +86,19 @@ test.each([
     'zkfc1 acquired the lock',
   ],
 ])('the cause of a failover after %s', (_, entries, cause) => {
-  expect(screenOf(after(...entries))).toContain(`cause: ${cause}\n`);
+  expect(screenOf(after(...entries))).toMatch(new RegExp(`cause: ${cause}( ─|\n)`));
 });
 
 test.each([
   [
     'a frozen active',
     [paused, timer(1000, 'zkfc2', 'health-check', 45_000)],
-    /health check: 42 s left\n.* 3\.0 s of 45 s \(the\.key\)\n▶ detect/,
+    /health check: 42 s left\n.* 3\.0 s of 45 s \(the\.key\)\n  ▶ detect/,
   ],
   [
     'an isolated host',
     [event(0, 'zk1', 'SessionOpened', { session: 5n, timeoutMs: 10_000 }), locked(0, 'zkfc2', 5n), cut('m2', '*')],
-    /session of zkfc2 to expire: about 6 s left\n.*\n▶ expire/,
+    /session of zkfc2 to expire: about 6 s left\n.*\n  ▶ expire/,
   ],
   [
     'a fencing script that hangs',
@@ -109,11 +109,19 @@ test.each([
   [
     'a successor whose ZKFC dies',
     [killed, locked(1, 'zkfc1'), signal(2, 'RoleKilled', 'zkfc1')],
-    /No failover is under way.*\n.*session of zkfc1 to expire[\s\S]*✕ zkfc1 is down/,
+    /No failover is under way.*\n.*session of zkfc1 to expire[\s\S]*! zkfc1 is down/,
   ],
-  ['an unhealthy standby', [unhealthy('zkfc1', 'SERVICE_UNHEALTHY'), killed], /✕ nn1 is unhealthy/],
-  ['a dead standby', [signal(0, 'RoleKilled', 'nn1')], /✕ no standby \(nn1 is down\)/],
-  ['one lost JournalNode', [signal(0, 'RoleKilled', 'jn1')], /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*┘\nnn1/],
+  ['an unhealthy standby', [unhealthy('zkfc1', 'SERVICE_UNHEALTHY'), killed], /! nn1 is unhealthy/],
+  [
+    'a dead standby',
+    [signal(0, 'RoleKilled', 'nn1')],
+    /no standby \(nn1 is down\)[\s\S]*If nn2 fails, no NameNode can take over/,
+  ],
+  [
+    'one lost JournalNode',
+    [signal(0, 'RoleKilled', 'jn1')],
+    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Failover ─+\n+─ Timeline/,
+  ],
   [
     'two lost JournalNodes',
     [signal(0, 'RoleKilled', 'jn1'), cut('nn2', 'jn3')],
@@ -122,7 +130,7 @@ test.each([
   [
     'an active that recovers in time',
     [paused, signal(9, 'RoleResumed', 'nn2')],
-    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*┘\nnn1/,
+    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Failover ─+\n+─ Timeline/,
   ],
 ])('the panel explains %s', (_, entries, pattern) => {
   expect(screenOf(after(...entries))).toMatch(pattern);
@@ -131,7 +139,7 @@ test.each([
 test('a stopped lab is not reported as a set of failures', () => {
   const history = after(...rolesOf(healthy.status).map(({ id }) => event(0, id, 'RoleStopped', { code: 0 })));
   expect(screenOf({ ...history, status: { ...history.status, dir: '/lab' } })).toMatch(
-    /┘\nThe lab is not running.*\nnn1/,
+    /Failover ─+\n +The lab is not running.*\n+─ Timeline/,
   );
 });
 
@@ -145,7 +153,7 @@ describe('two NameNodes claim to be active', () => {
 
   test('the one that was promoted last serves', () => {
     expect(screenOf(both)).toMatch(/● nn1 ACTIVE\n[\s\S]*nn1 +● ACTIVE.*nn2 +▒ active \(stale\)/);
-    expect(screenOf(both)).toMatch(/Failover nn2 → nn1[\s\S]*nn2 .*stale reads[\s\S]*\nnn1 +─+█+\nnn2 +█+▒+\n/);
+    expect(screenOf(both)).toMatch(/Failover nn2 → nn1[\s\S]*nn2 .*stale reads[\s\S]*\n +nn1 +─+█+\n +nn2 +█+▒+\n/);
   });
 
   test('the older one does not serve again when the newer one dies', () => {
@@ -179,7 +187,24 @@ test.each([
   [cut('jn1', '*'), /▼jn1[\s\S]*▼ f1 30 s left.*\n {2}└◀╌+ f1 link cut ╌+▶┴─+┘\n/],
   [cut('nn1', 'jn1'), /▼ f1 +link cut: nn1 ↔ jn1 \(30 s left\)/],
 ])('a network fault is drawn between the hosts that it separates: %#', (entry, pattern) => {
-  expect(screenOf(after(entry), { nowMs: startMs })).toMatch(pattern);
+  expect(screenOf(after(entry), { nowMs: startMs }, 'Overview', 26)).toMatch(pattern);
+  expect(screenOf(after(entry), { nowMs: startMs })).toMatch(/▼ f1 30 s left[\s\S]*▼ f1 +link cut: .* \(30 s left\)/);
+});
+
+test('the header shows no writes as soon as no NameNode acknowledges them', () => {
+  const writing = after(...[3100, 3300, 3500].map((ms) => write(ms, 'nn2')));
+  const scene = { writer: { lost: 0 } };
+  expect(screenOf(writing, scene)).toContain('● nn2 ACTIVE  3 writes/s');
+  expect(screenOf(foldEntries(writing, [signal(3900, 'RoleKilled', 'nn2')]), scene)).toContain('NO ACTIVE  0 writes/s');
+});
+
+test.each([
+  [killed, 'NN down'],
+  [paused, 'NN silent'],
+])("a ZKFC's card calls its NameNode down only if it is: %#", (entry, text) => {
+  expect(screenOf(after(entry, unhealthy('zkfc2', 'SERVICE_NOT_RESPONDING'), locked(9, 'zkfc1')))).toMatch(
+    new RegExp(`zkfc2 [^│]*${text}│`),
+  );
 });
 
 test('a watched NameNode that cannot be read is unknown, not failed', () => {
@@ -222,7 +247,7 @@ test('a wait that the old active ends during the failover still counts', () => {
 
 test('a writer that starts after the promotion does not lengthen the failover', () => {
   const history = after(killed, locked(9, 'zkfc1'), promoted(900, 'nn1'), write(3000, 'nn1'), write(3050, 'nn1'));
-  expect(screenOf(history)).toContain('Failover nn2 → nn1   900 ms   cause: nn2 killed   3 s ago');
+  expect(screenOf(history)).toMatch(/Failover nn2 → nn1 {3}900 ms {3}cause: nn2 killed ─+ 3 s ago/);
 });
 
 test('the event list merges peers and retries', () => {

@@ -63,10 +63,15 @@ export class SimScreen {
   }
 
   /** `changes` apply to the dashboard's state: `view`, `size` or `page`. */
-  text(changes = {}) {
+  frame(changes = {}) {
     const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [], writer: this.#writer };
-    const frame = this.#code.renderFrame({ ...initialState(scene, { width: 80, height: 24 }), ...changes });
-    return frame.map((line) => plainText(line).trimEnd()).join('\n');
+    return this.#code.renderFrame({ ...initialState(scene, { width: 80, height: 24 }), ...changes });
+  }
+
+  text(changes = {}) {
+    return this.frame(changes)
+      .map((line) => plainText(line).trimEnd())
+      .join('\n');
   }
 
   async #keepProbing() {

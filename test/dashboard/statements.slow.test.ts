@@ -6,6 +6,13 @@ import { SimScreen } from './sim-screen.js';
 
 const RUNNING_FAILOVER = /Failing over|so far|▶ [a-z]/;
 
+const redOf = (screen) =>
+  screen
+    .frame()
+    .flat()
+    .flatMap(({ style, text }) => (style === 'bad' ? text : []))
+    .join('');
+
 /** nn1 is active at the start. */
 function onScreen(play, settings = {}) {
   const screen = new SimScreen();
@@ -28,7 +35,7 @@ test('the verdict is in every view and size, also after a failover, whose age is
     expect(await after(0)).toContain('Readiness  ready: nn2 can take over');
     await act('kill', 'nn1');
     expect(screen.text()).toContain('Readiness  not ready: no NameNode is active');
-    expect(await after(15_000)).toMatch(/Failover nn1 → nn2 .*cause: nn1 killed +1\d s ago[\s\S]*:start nn1/);
+    expect(await after(15_000)).toMatch(/Failover nn1 → nn2 .*cause: nn1 killed ─+ 1\d s ago[\s\S]*:start nn1/);
     for (const view of VIEWS)
       for (const [width, height] of [
         [30, 5],
@@ -38,6 +45,34 @@ test('the verdict is in every view and size, also after a failover, whose age is
       ])
         expect(screen.text({ view, size: { width, height } })).toMatch(/^.*\n.*not ready: no standby/);
     expect(await after(0, { page: { kind: 'readiness' } })).toMatch(/Evidence +nn1 is not running[\s\S]*Not verified/);
+  }));
+
+test('a finished failover is a success with one next step, and only the dead NameNode is red', () =>
+  onScreen(async ({ act, after, screen }) => {
+    await act('kill', 'nn1');
+    const text = await after(3000);
+    expect(text.match(/no standby/g)).toHaveLength(1);
+    expect(text).toContain('Next: Start nn1 to regain a standby.  :start nn1');
+    expect(redOf(screen)).toMatch(/^✕ dead 3 s✕+$/);
+  }));
+
+test('manual failover is not red', () =>
+  onScreen(
+    async ({ after, screen }) => {
+      expect(await after(0)).toContain('not ready: failover is manual');
+      expect(redOf(screen)).toBe('');
+    },
+    { 'dfs.ha.automatic-failover.enabled': 'false' },
+  ));
+
+test('what the panel leaves out is marked, and c shows it', () =>
+  onScreen(async ({ arena, act, after }) => {
+    for (const host of ['m1', 'm2', 'm3']) await arena.inflict({ type: 'clock', on: [host], byMs: 5 });
+    await act('kill', 'nn1');
+    const text = await after(3000);
+    expect(text).toMatch(/Failover nn1 → nn2 .* c more\n/);
+    expect(text).not.toContain('▼ f3  clock skew');
+    expect(await after(0, { page: { kind: 'readiness' } })).toMatch(/Failover nn1 → nn2[\s\S]*▼ f3 {2}clock skew/);
   }));
 
 test('what a process reported does not count after its restart', () =>
@@ -192,7 +227,7 @@ test('a failover whose fencing fails is stuck', () =>
     async ({ act, after }) => {
       await act('kill', 'nn1');
       const text = await after(9000);
-      expect(text).toMatch(/Failover from nn1 is stuck +9\.0 s so far.*\nFencing of nn1 failed \d times/);
+      expect(text).toMatch(/Failover from nn1 is stuck +9\.0 s so far.*\n +Fencing of nn1 failed \d times/);
       expect(text).not.toContain('nn1 → nn2');
     },
     { 'dfs.ha.fencing.methods': 'shell(/bin/false)' },

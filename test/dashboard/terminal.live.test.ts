@@ -47,7 +47,7 @@ afterAll(async () => {
 
 test('every view, at four sizes', async () => {
   await open();
-  const views = [/faults/, /zxid/i, /promised/i, /HEALTHY/i, /hadoop-ha/, /level: info/, /Enter runs one/];
+  const views = [/Timeline/, /zxid/i, /promised/i, /HEALTHY/i, /hadoop-ha/, /level: info/, /Enter runs one/];
   for (const [width, height] of [
     [60, 15],
     [120, 40],
@@ -88,7 +88,7 @@ const LIVE = {
   readiness: ['c', /will HDFS come back[\s\S]*Not verified/, 'c', /┌ m1/],
   allEvents: ['d', /showing all events/],
   scroll: ['pageup pageup', /10 events back/, 'pagedown', / 5 events back/, 'd', /\n\nk kill/],
-  filter: ['/ promised enter', /faults.*\n(.*promised epoch.*\n)+\n*filter: promised/, 'escape', /\n\nk kill/],
+  filter: ['/ promised enter', /Events.*\n(.*promised epoch.*\n)+\n*filter: promised/, 'escape', /\n\nk kill/],
   view: [
     '2',
     /Servers/,
@@ -114,12 +114,12 @@ const LIVE = {
   log: ['l', /level: warn +role: jn2/, 'l l', /jn2 +INFO/, 'escape', />jn2/],
   pause: ['p p', /jn2 +░ paused[\s\S]*✓ halab pause jn2\n.*r resume/],
   resume: ['r', /jn2 +epoch[\s\S]*✓ halab resume jn2/],
-  fault: ['f', /Faults for jn2/, 'down enter', /◀╌+ f\d link cut ╌+▶[\s\S]*✓ halab net isolate jn2/],
+  fault: ['f', /Faults for jn2/, 'down enter', /┌ m2 ▼ f\d[\s\S]*✓ halab net isolate jn2/],
   heal: ['h', /jn2 +epoch[\s\S]*✓ halab heal/],
   command: [': stat tab', /:status/, 'enter', /HOST +ROLE/, '1', /┌ m1/],
   writer: ['w', /[1-9]\d* writes\/s/],
   active: ['a', />nn\d +● ACTIVE/],
-  kill: ['k', /Press k again to run: halab kill nn\d/, 'k', / 0 lost[\s\S]*writer waited .*cause: nn\d killed/],
+  kill: ['k', /Press k again to run: halab kill nn\d/, 'k', / 0 lost[\s\S]*writer waited [\s\S]*cause: nn\d killed/],
   restart: ['R R', /nn\d +standby[\s\S]*health check passed.*\n✓ halab restart/],
   failover: ['F F', /writer waited[\s\S]*cause: graceful failover[\s\S]*✓ halab haadmin/],
   quit: ['C-c', /^exit code 0/, () => open(), 'q', /^exit code 0/],

@@ -24,6 +24,18 @@ export function heading(width: number, title: string, ...summary: readonly (Span
   return { line: rest > 1 ? [...line, span(` ${'─'.repeat(rest)}`, 'dim')] : line };
 }
 
+/** The content of the overview's regions and the titles of its separators begin in this column. */
+export const INDENT = 2;
+
+export const indented = (line: Line): Line => [span(' '.repeat(INDENT)), ...line];
+
+/** A separator of exactly `width` columns with text at both ends. The left text gives way. */
+export function rule(left: Line, right: Line, width: number): Line {
+  const end = lineWidth(right) === 0 ? [] : [span(' '), ...right];
+  const start = cut([span('─ ', 'dim'), ...left], width - lineWidth(end) - 3);
+  return [...start, span(` ${'─'.repeat(Math.max(width - lineWidth([...start, ...end]) - 1, 0))}`, 'dim'), ...end];
+}
+
 /** A sentence, wrapped to the width. */
 export function note(width: number, text: string, style: Style = 'dim'): readonly ViewRow[] {
   return wrap([span(text, style)], width).map((line) => ({ line }));

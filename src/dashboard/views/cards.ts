@@ -25,7 +25,10 @@ function edge(left: string, label: Line, right: string, width: number): Line {
   return [...start, span('─'.repeat(width - 1 - lineWidth(start)) + right, 'dim')];
 }
 
-/** Undefined if the cards need more than `room` lines. */
+/**
+ * Undefined if the cards need more than `room` lines. A single row of cards can do without its lower edge, and keeps
+ * spare lines for links, so that its height does not depend on the faults.
+ */
 export function cards(
   scene: Scene,
   selected: string | undefined,
@@ -36,22 +39,27 @@ export function cards(
   const idWidth = Math.max(5, ...rolesOf({ hosts }).map(({ id }) => textWidth(id)));
   const across = Math.min(hosts.length, Math.floor(fullWidth / (LEAST_WIDTH + idWidth)));
   if (across === 0) return undefined;
-  const width = Math.floor(fullWidth / across);
+  const cardWidth = Math.floor(fullWidth / across);
   const rows = Array.from({ length: Math.ceil(hosts.length / across) }, (_, row) => {
     const beside = hosts.slice(row * across, (row + 1) * across);
     return beside.map((host) => ({ host, slots: slotsOf(host, beside) }));
   });
   const spare = rows.reduce((left, [first]) => left - (first?.slots.length ?? 0) - 2, room);
-  if (spare < 0) return undefined;
-  const links = rows.length > 1 ? [] : linksOf(hosts, faults).slice(0, Math.min(spare, MOST_LINKS));
+  const isOpen = spare === -1 && rows.length === 1;
+  if (spare < 0 && !isOpen) return undefined;
+  const linkRows = rows.length > 1 || isOpen ? 0 : Math.min(spare, MOST_LINKS);
+  const links = linksOf(hosts, faults).slice(0, linkRows);
   const card = (host: HostStatus, slots: readonly (RoleStatus | undefined)[], index: number): readonly Line[] => {
+    const width = index === across - 1 ? fullWidth - index * cardWidth : cardWidth;
     const marks = faultsOn(scene, [host.name, ...host.roles.map(({ id }) => id)])
       .map((fault) => `${fault.id} ${timeLeftText(fault, scene.nowMs)}`.trim())
       .join(', ');
     const hasAddress = width > host.name.length + 32 && host.address !== '' && host.address !== host.name;
     const corner = links.some(({ ends }) => ends.has(index)) ? '└─┬' : '└';
+    const mark = marks === '' ? [] : [span(`${isOpen ? '' : ' '}▼ ${marks} `, 'wait')];
+    const detail = isOpen && marks !== '' ? mark : [span(hasAddress ? `${host.address} ` : '', 'dim')];
     return [
-      edge('┌', [span(` ${host.name} `, 'strong'), span(hasAddress ? `${host.address} ` : '', 'dim')], '┐', width),
+      edge('┌', [span(` ${host.name} `, 'strong'), ...detail], '┐', width),
       ...slots.map((role) => [
         span('│', 'dim'),
         ...(role
@@ -59,7 +67,7 @@ export function cards(
           : fitTo([], width - 2)),
         span('│', 'dim'),
       ]),
-      edge(corner, marks === '' ? [] : [span(` ▼ ${marks} `, 'bad')], '┘', width),
+      ...(isOpen ? [] : [edge(corner, mark, '┘', width)]),
     ];
   };
   const lines = rows.flatMap((row) => {
@@ -67,7 +75,11 @@ export function cards(
     return (drawn[0] ?? []).map((_, line) => drawn.flatMap((each) => each[line] ?? []));
   });
   return {
-    lines: [...lines, ...links.map((link) => linkLine(link, width))],
+    lines: [
+      ...lines,
+      ...links.map((link) => linkLine(link, cardWidth)),
+      ...Array<Line>(linkRows - links.length).fill([]),
+    ],
     columns: rows.flat().map(({ slots }) => slots.map((role) => role?.id)),
     drawn: links.map(({ inForce }) => inForce),
   };

@@ -5,14 +5,17 @@ import { clockText } from '../protocol/format.js';
 import { heading } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import type { DashboardState, ViewName } from '../state.js';
-import { cell, span, textWidth, type Line } from '../text.js';
+import { cell, span, textWidth, type Line, type Style } from '../text.js';
+
+/** An event is in the past, and red is for what is broken now. */
+const PAST_STYLES: Partial<Record<Style, Style>> = { bad: 'wait', wait: 'plain' };
 
 export function eventLines(shown: readonly FeedItem[], width: number): Line[] {
   const rolesWidth = Math.min(Math.max(6, ...shown.map(({ roles }) => textWidth(rolesText(roles)))), 20);
   return shown.map(({ wallMs, roles, text, style, count }) => [
     span(`${clockText(wallMs).slice(0, width < 70 ? 8 : 12)} `, 'dim'),
     cell(rolesText(roles), rolesWidth, 'strong'),
-    span(` ${text}`, style === 'wait' ? 'plain' : style),
+    span(` ${text}`, PAST_STYLES[style] ?? style),
     span(count > 1 ? ` (${count} times)` : '', 'dim'),
   ]);
 }

@@ -1,172 +1,133 @@
-/** The failover panel: the account of the running or last failover, and the readiness findings that matter now. */
-import { progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
-import { durationText } from '../../base/duration.js';
-import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
-import type { RoleStatus } from '../../cluster/status.js';
-import type { ReadinessFinding } from '../../readiness/readiness.js';
-import type { Service } from '../history/clients.js';
+/** The failover panel: a title line and a fixed number of rows, and the page that has all that they leave out. */
+import { faultLine } from '../../base/fault-text.js';
+import type { FaultInForce } from '../../base/fault.js';
+import { drillLines } from '../drill-view.js';
 import { servicesByUrgency } from '../history/history.js';
-import { answersClients, isUnknown } from '../history/reach.js';
-import { isStale, isStopped } from '../history/service.js';
-import { roleIn } from '../history/status.js';
-import { outlookOf } from '../outlook.js';
-import { secondsText } from '../protocol/format.js';
-import { bar } from '../protocol/layout.js';
-import { rolesOfKind } from '../protocol/roles.js';
+import { isStopped, servingOf } from '../history/service.js';
+import { indented, INDENT, rule } from '../protocol/layout.js';
 import { readinessOf } from '../readiness.js';
-import { isPolled, type Scene } from '../scene.js';
-import { lineWidth, span, wrap, type Line } from '../text.js';
-import { clientNote, finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
-import { finishedStages, phaseChart, phaseLines, runningStages, type Stage } from './phases.js';
-import { findingLines, nextStepLines } from './readiness.js';
-import { safeModeLeftText } from './roles.js';
+import { modeOf, type Scene } from '../scene.js';
+import { lineWidth, plainText, span, type Line, type Span } from '../text.js';
+import { fitItems, GAP, spaced, textItem, type PanelItem } from './panel-items.js';
+import { servicePanel, type ServicePanel } from './service-panel.js';
 
 const NOT_RUNNING = 'The lab is not running. Start it with halab up.';
-const SAFE_MODE_KEY = 'dfs.namenode.safemode.extension';
-const MOST_FINDINGS = 2;
+const PLAIN_TITLE = span('Failover', 'strong');
+const MORE: Span = { ...span('c more', 'key'), hit: { key: 'c' } };
+/** What a title leaves for its rule and for the mark. */
+const RULE_WIDTH = 4 + MORE.text.length;
+/** The same for any age, so that the title does not change as time passes. */
+const AGE_WIDTH = 11;
+/** From this many rows on, each phase has a bar. */
+const CHART_ROWS = 11;
 
 interface Panel {
-  /** What keeps the nameservice from serving now. */
-  readonly urgent: readonly Line[];
-  readonly rest: readonly Line[];
+  readonly title: Line;
+  readonly age: string | undefined;
+  readonly items: readonly PanelItem[];
 }
 
-/** What matters most comes first, because a low screen cuts the panel short. A tall one has a bar for each phase. */
-export function failoverPanel(scene: Scene, width: number, isTall = false): readonly Line[] {
-  const { history } = scene;
-  if (isStopped(history)) return [[span(history.status.dir === '' ? 'No state is known yet.' : NOT_RUNNING, 'strong')]];
-  const panels = servicesByUrgency(history).flatMap((name, index): Panel[] => {
-    const service = history.services.get(name);
-    if (service === undefined) return [];
-    // Polls are too coarse for phases, and there is room for those of one nameservice only.
-    const draw = (stages: readonly Stage[]): readonly Line[] =>
-      isPolled(scene) || index > 0 ? [] : (isTall ? phaseChart : phaseLines)(stages, width);
-    const label = history.services.size > 1 ? [span(`${name}: `, 'strong')] : [];
-    const labelled = (lines: readonly Line[]): readonly Line[] =>
-      lines.flatMap((line, at) => (at === 0 ? wrap([...label, ...line], width) : [line]));
-    const { urgent, rest } = servicePanel(scene, name, service, width, draw);
-    return [{ urgent: labelled(urgent), rest: labelled(rest) }];
+/** The heading with the details that fit within `room` columns. The others become the first item. */
+function withTitle(label: Line, { heading, details, age, items }: ServicePanel, room: number, width: number): Panel {
+  let title = [...label, ...spaced(heading)];
+  const rest = details.flatMap(({ topic, text }) => (text === false ? [] : [{ topic, text }]));
+  while (rest[0] !== undefined && lineWidth([...title, GAP, rest[0].text]) <= room) {
+    title = [...title, GAP, rest[0].text];
+    rest.shift();
+  }
+  const line = spaced(rest.map(({ text }) => text));
+  const overflow =
+    rest[0] !== undefined && lineWidth(line) <= width
+      ? [textItem(rest[0].topic, line, width)]
+      : rest.map(({ topic, text }) => textItem(topic, [text], width));
+  return { title, age, items: [...overflow, ...items] };
+}
+
+/** The most urgent nameservice has the title. Each of the others begins with a row for its own. */
+function servicesPanel(scene: Scene, width: number): Panel {
+  const { services } = scene.history;
+  const [first, ...others] = servicesByUrgency(scene.history)
+    .flatMap((name) => {
+      const service = services.get(name);
+      return service === undefined ? [] : [{ name, panel: servicePanel(scene, name, service, width) }];
+    })
+    .filter(({ panel }) => panel.heading.length + panel.items.length > 0)
+    .sort((a, b) => Number(b.panel.isUrgent) - Number(a.panel.isUrgent));
+  if (first === undefined) return { title: [PLAIN_TITLE], age: undefined, items: [] };
+  const labelOf = (name: string): Line => (services.size > 1 ? [span(`${name}: `, 'strong')] : []);
+  const { heading, age } = first.panel;
+  const room = width - RULE_WIDTH - (age === undefined ? 0 : AGE_WIDTH);
+  const main = withTitle(
+    labelOf(first.name),
+    { ...first.panel, heading: heading.length > 0 ? heading : [PLAIN_TITLE] },
+    room,
+    width,
+  );
+  // Roles that the nameservices share would be reported once for each.
+  const stated = new Set(main.items.map(textOf));
+  const further = others.flatMap(({ name, panel }): readonly PanelItem[] => {
+    const { title, items } = withTitle(labelOf(name), panel, width, width);
+    const own = items.filter((item) => item.topic !== 'phases' && !stated.has(textOf(item)));
+    const header = panel.heading.length === 0 ? [] : [textItem(panel.isUrgent ? 'state' : 'remark', title, width)];
+    return [...header, ...own.map((item): PanelItem => (panel.isUrgent ? item : { ...item, topic: 'aside' }))];
   });
-  return [...panels.flatMap(({ urgent }) => urgent), ...panels.flatMap(({ rest }) => rest)];
+  return { ...main, items: [...main.items, ...further] };
 }
 
-function servicePanel(
-  scene: Scene,
-  name: string,
-  service: Service,
-  width: number,
-  draw: (stages: readonly Stage[]) => readonly Line[],
-): Panel {
-  const { account } = service;
-  const { status } = scene.history;
-  const findings = readinessOf(scene).findings.filter(({ nameservice }) => nameservice === name);
-  const active = roleIn(status, account.active);
-  // An active NameNode that merely cannot be read may still be serving.
-  if (account.running === undefined && active !== undefined && isUnknown(active))
-    return { urgent: [[span(`The state of ${active.id} is unknown.`)]], rest: reasonLines(findings, width) };
-  const progress = progressOf(account);
-  const wait = polledWait(scene, progress) ?? waitOf(account, (session) => sessionTimeoutOf(scene, session));
-  const waiting = wait === undefined ? [] : waitLines(wait, scene.nowMs, width);
-  const remarks = [clientNote(service), ...nameNodeRemarks(scene, rolesOfKind(status, 'namenode', name), wait)].flatMap(
-    (text) => (text === undefined ? [] : wrap([span(text)], width)),
+const textOf = ({ forms }: PanelItem): string => plainText(forms[0]?.flat() ?? []);
+
+/** `drawn`: the faults that are on screen as links. */
+function panelOf(scene: Scene, width: number, drawn: readonly FaultInForce[]): Panel {
+  const { history, replay, drill, nowMs } = scene;
+  const { status } = history;
+  const stopped = textItem(
+    'state',
+    [span(status.dir === '' ? 'No state is known yet.' : NOT_RUNNING, 'strong')],
+    width,
   );
-  if (progress?.isUnderWay) {
-    const obstacles = findings.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);
-    return {
-      urgent: [
-        ...runningTitle(scene, service, progress, width, outlookOf(scene, name, progress)),
-        ...setbackLines(progress, width),
-        ...waiting,
-      ],
-      rest: [...draw(runningStages(progress, scene.nowMs)), ...reasonLines(obstacles, width), ...remarks],
-    };
-  }
-  const reasons = [
-    ...remarks,
-    ...waiting,
-    ...reasonLines(findings, width),
-    ...nextStepLines(scene, findings[0], width),
+  const panel = isStopped(history)
+    ? { title: [PLAIN_TITLE], age: undefined, items: [stopped] }
+    : servicesPanel(scene, width);
+  const items: readonly PanelItem[] = [
+    ...panel.items,
+    ...status.faults
+      .filter((fault) => !drawn.includes(fault))
+      .map((fault) => textItem('fault', [span('▼ ', 'wait'), span(faultLine(fault, nowMs))], width)),
+    ...(replay?.incident ? [textItem('drill', [span('Incident  ', 'key'), span(replay.incident)], width)] : []),
+    ...(drill === undefined ? [] : [{ topic: 'drill', forms: [drillLines(drill, width, 1)] } as const]),
   ];
-  if (progress !== undefined)
-    return {
-      urgent: [...runningTitle(scene, service, progress, width, outlookOf(scene, name, progress)), ...reasons],
-      rest: [],
-    };
-  const { last } = account;
-  const title = last?.from === undefined ? [] : finishedTitle(scene, service, last, width);
-  // Watching may have begun in the middle of a failover.
-  if (findings.some(({ id, transient }) => id === 'no-active' && (transient || isPolled(scene))))
-    return { urgent: reasons, rest: title };
-  if (findings.some(({ id, blocksWrites }) => blocksWrites || id === 'zookeeper-quorum'))
-    return { urgent: [[NO_FAILOVER], ...reasons], rest: title };
-  const phases = last?.from === undefined ? [] : draw(finishedStages(finishedTimes(scene, last), last));
-  return { urgent: [], rest: [...title, ...phases, ...reasons] };
+  return { ...panel, items };
 }
 
-/** A ZKFC writes its own breadcrumb as soon as it has fenced the old active, and frees the lock if it cannot. */
-function polledWait(scene: Scene, progress: Progress | undefined): Wait | undefined {
-  const { lockHolder, breadcrumb, electionUnreadable } = scene.history.status;
-  const from = progress?.takeover.from;
-  if (!isPolled(scene) || !progress?.isUnderWay || electionUnreadable !== undefined) return undefined;
-  if (lockHolder?.id === from) return undefined;
-  const lock = lockHolder === undefined ? 'The lock is free' : `The ZKFC of ${lockHolder.id} holds the lock`;
-  return {
-    kind: 'lock',
-    text: from !== undefined && breadcrumb === from ? `${lock}, and ${from} has not been fenced` : lock,
-  };
-}
-
-function setbackLines({ takeover: { setback } }: Progress, width: number): readonly Line[] {
-  return setback === undefined ? [] : wrap([span(setbackText(setback), 'bad')], width).slice(0, 2);
-}
-
-/** The header already shows how many NameNodes are active. The other findings say why. */
-function reasonLines(findings: readonly ReadinessFinding[], width: number): readonly Line[] {
-  return findings
-    .filter(({ id }) => id !== 'no-active' && id !== 'two-actives')
-    .slice(0, MOST_FINDINGS)
-    .flatMap((finding) => findingLines(finding, width));
-}
-
-/** What the NameNodes' cards have no room for. */
-function nameNodeRemarks(scene: Scene, nameNodes: readonly RoleStatus[], wait: Wait | undefined): readonly string[] {
+/** What an empty panel suggests. */
+function hintOf(scene: Scene): string {
   const { history } = scene;
-  const aborted = nameNodes.filter(
-    ({ id, state }) => state === 'dead' && history.notes.get(id)?.interrupted?.how === 'aborted',
-  );
-  const remarks =
-    aborted.length === 0 ? [] : [`${aborted.map(({ id }) => id).join(', ')} aborted and must be started.`];
-  for (const role of nameNodes) {
-    if (isStale(history, role) && answersClients(role, history.status.faults))
-      remarks.push(`${role.id} still acts as the active: it serves stale reads and cannot commit edits.`);
-    const left = safeModeLeftText(role);
-    if (left !== undefined && wait?.timer?.key !== SAFE_MODE_KEY)
-      remarks.push(`${role.id} leaves safe mode in about ${left} (${SAFE_MODE_KEY}).`);
-  }
-  return remarks;
+  const active = servingOf(history, history.status.nameservice);
+  if (modeOf(scene) !== 'live' || active === undefined || readinessOf(scene).verdict !== 'ready') return '';
+  return `To see one, select ${active.id} and press k twice to kill it.`;
 }
 
-/** A recording starts after the ZKFCs have opened their sessions, so only its result has their timeout. */
-function sessionTimeoutOf({ history, replay }: Scene, session: bigint | undefined): number | undefined {
-  const opened = session === undefined ? undefined : history.protocol.zookeeper.sessions.get(session);
-  return (
-    opened?.timeoutMs ??
-    replay?.failovers.flatMap(({ waits = [] }) => waits).find(({ key }) => key === SESSION_TIMEOUT)?.valueMs
-  );
+/** Exactly `rows` lines below the title. */
+export function failoverPanel(
+  scene: Scene,
+  width: number,
+  rows: number,
+  drawn: readonly FaultInForce[],
+): readonly Line[] {
+  const { title, age, items } = panelOf(scene, width - INDENT, drawn);
+  const { lines, isComplete } = fitItems(items, rows, rows >= CHART_ROWS);
+  const shown = items.length === 0 && title[0] === PLAIN_TITLE ? [[span(hintOf(scene), 'dim')]] : lines;
+  const right = [...(age === undefined ? [] : [span(age, 'dim')]), ...(isComplete ? [] : [MORE])];
+  while (right.length > 0 && lineWidth([...title, ...right]) + INDENT + 2 + 2 * right.length > width) right.shift();
+  const end = right.flatMap((part, index) => (index === 0 ? [part] : [span('  '), part]));
+  return [rule(title, end, width), ...Array.from({ length: rows }, (_, row) => indented(shown[row] ?? []))];
 }
 
-function waitLines({ text, timer, isApproximate }: Wait, nowMs: number, width: number): readonly Line[] {
-  if (timer === undefined) return [[span(text)]];
-  const elapsedMs = Math.max(0, nowMs - timer.startedMs);
-  const elapsed = secondsText(elapsedMs);
-  const key = span(timer.key === undefined ? '' : ` (${timer.key})`, 'dim');
-  if (timer.timeoutMs === 0) return [[span(text)], [span(isApproximate ? elapsed : `${elapsed}, no timeout`), key]];
-  const seconds = Math.ceil((timer.timeoutMs - elapsedMs) / 1000);
-  const left = [
-    span(': '),
-    span(seconds > 0 ? `${isApproximate ? 'about ' : ''}${durationText(seconds * 1000, 0)} left` : 'due now', 'strong'),
-  ];
-  const figures = [span(` ${elapsed} of ${durationText(timer.timeoutMs)}`), key];
-  const barWidth = lineWidth(figures) + 8 > width ? 0 : width < 100 ? 8 : 24;
-  return [...wrap([span(text), ...left], width), [...bar(elapsedMs / timer.timeoutMs, barWidth, 'wait'), ...figures]];
+/** The whole panel, followed by an empty line. Nothing if the panel is empty. */
+export function failoverPage(scene: Scene, width: number): readonly Line[] {
+  const { title, age, items } = panelOf(scene, width - INDENT, []);
+  // The findings follow on the same page.
+  const own = items.filter(({ topic }) => topic !== 'obstacle' && topic !== 'finding' && topic !== 'next');
+  if (own.length === 0 && title.at(-1) === PLAIN_TITLE) return [];
+  return [rule(title, [span(age ?? '', 'dim')], width), ...fitItems(own, Infinity, true).lines.map(indented), []];
 }

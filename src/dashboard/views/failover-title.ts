@@ -8,19 +8,15 @@ import { roleIn } from '../history/status.js';
 import type { Outlook } from '../outlook.js';
 import { agoText } from '../protocol/format.js';
 import { isPolled, type Scene } from '../scene.js';
-import { lineWidth, span, type Line, type Span } from '../text.js';
+import { span, type Span } from '../text.js';
 
 export const NO_FAILOVER: Span = span('No failover is under way', 'strong');
 
-/** Puts as many parts on each line as fit. */
-function flow(parts: readonly (Span | false)[], width: number): readonly Line[] {
-  const lines: Line[] = [];
-  for (const part of parts.filter((each) => each !== false)) {
-    const longer = [...(lines.at(-1) ?? []), span('   '), part];
-    if (lines.length > 0 && lineWidth(longer) <= width) lines[lines.length - 1] = longer;
-    else lines.push([part]);
-  }
-  return lines;
+/** A Title's parts are laid out by the panel. */
+export interface Title {
+  readonly heading: readonly Span[];
+  readonly cause: Span;
+  readonly writer: Span | false;
 }
 
 const IDLE_TITLES: Partial<Record<Outlook, Span>> = {
@@ -42,9 +38,8 @@ export function runningTitle(
   scene: Scene,
   service: Service,
   { takeover, isUnderWay }: Progress,
-  width: number,
   outlook: Outlook,
-): readonly Line[] {
+): Title {
   const { history, nowMs } = scene;
   const { from, to, beganMs, cause } = takeover;
   const waitedMs = waitingMs(service, beganMs, nowMs);
@@ -53,11 +48,15 @@ export function runningTitle(
   if (idle !== undefined) {
     // Nothing follows from what logs do not mention.
     const stalled = scene.replay?.incident === undefined ? idle : span('The logs show no takeover', 'strong');
-    return flow([stalled, span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), writer], width);
+    return { heading: [stalled], cause: span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), writer };
   }
   const title = activityText(outlook, from, roleIn(history.status, to)?.state === 'running' ? to : undefined);
   const elapsed = durationText(Math.max(0, nowMs - beganMs), isPolled(scene) ? 0 : 1);
-  return flow([span(title, 'bad'), span(`${elapsed} so far`, 'strong'), span(`cause: ${cause.text}`), writer], width);
+  return {
+    heading: [span(title, 'bad'), span(`${elapsed} so far`, 'strong')],
+    cause: span(`cause: ${cause.text}`),
+    writer,
+  };
 }
 
 /** The writer gives up on a call after two seconds, so its wait says nothing about such a client. */
@@ -91,19 +90,17 @@ function writerText(scene: Scene, service: Service, last: Promoted): string | un
   return `writer waited ${durationText(isLongest ? longestOutageMs : (service.waitedMs ?? 0))}`;
 }
 
-export function finishedTitle(scene: Scene, service: Service, last: Promoted, width: number): readonly Line[] {
-  const { from, to, cause, promotedMs } = last;
+export function finishedTitle(scene: Scene, service: Service, last: Promoted): Title {
+  const { from, to, cause } = last;
   const { totalMs } = finishedTimes(scene, last);
   const polled = totalMs === 0 ? 'between two polls' : `about ${durationText(totalMs, 0)}`;
   const writer = writerText(scene, service, last);
-  return flow(
-    [
+  return {
+    heading: [
       span(to === from ? `${from} became active again` : `Failover ${from} → ${to}`, 'good'),
       span(isPolled(scene) ? polled : durationText(totalMs), 'strong'),
-      writer !== undefined && span(writer),
-      span(`cause: ${cause.text}`),
-      span(agoText(scene.nowMs, promotedMs), 'dim'),
     ],
-    width,
-  );
+    cause: span(`cause: ${cause.text}`),
+    writer: writer !== undefined && span(writer),
+  };
 }

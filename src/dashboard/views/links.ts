@@ -38,13 +38,13 @@ export function linkLine({ inForce: { id, fault }, ends }: Link, cardWidth: numb
     const length = (index - before) * cardWidth - 1;
     const joint = span(at === stops.length - 1 ? '┘' : '┴', 'dim');
     if (side === sideBefore && side !== 'both') return [span('─'.repeat(length), 'dim'), joint];
-    const label = cut([span(` ${id} ${faultName(fault)} `, 'bad')], length - 2);
+    const label = cut([span(` ${id} ${faultName(fault)} `, 'wait')], length - 2);
     const dashes = (length - 2 - lineWidth(label)) / 2;
     const isRightwards = side === 'to' || sideBefore === 'from';
     return [
-      span((isOneWay && isRightwards ? '╌' : '◀') + '╌'.repeat(Math.floor(dashes)), 'bad'),
+      span((isOneWay && isRightwards ? '╌' : '◀') + '╌'.repeat(Math.floor(dashes)), 'wait'),
       ...label,
-      span('╌'.repeat(Math.ceil(dashes)) + (isOneWay && !isRightwards ? '╌' : '▶'), 'bad'),
+      span('╌'.repeat(Math.ceil(dashes)) + (isOneWay && !isRightwards ? '╌' : '▶'), 'wait'),
       joint,
     ];
   });

@@ -62,6 +62,20 @@ export function phaseLines(stages: readonly Stage[], width: number): readonly Li
   ];
 }
 
+/** Always one line: the shortest phases lose their lengths until it fits. */
+export function phaseSummary(stages: readonly Stage[], width: number): Line {
+  const timed = stages.toSorted(
+    (a, b) => Number(b.style === 'strong') - Number(a.style === 'strong') || (b.lengthMs ?? 0) - (a.lengthMs ?? 0),
+  );
+  const lineOf = (): Line =>
+    joined(
+      stages.map((stage) => span(`${stage.name} ${timed.includes(stage) ? lengthOf(stage) : ''}`.trim(), stage.style)),
+      width >= 72 ? ' › ' : '›',
+    );
+  while (timed.length > 1 && lineWidth(lineOf()) > width) timed.pop();
+  return lineOf();
+}
+
 /** A line per phase, whose bar starts where the one before it ends. */
 export function phaseChart(stages: readonly Stage[], width: number): readonly Line[] {
   const totalMs = Math.max(

@@ -1,23 +1,30 @@
 /** The readiness verdict as a line of every screen, its findings in the overview, and the page that lists them all. */
-import type { ReadinessFinding, ReadinessVerdict } from '../../readiness/readiness.js';
+import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
+import type { Readiness, ReadinessFinding } from '../../readiness/readiness.js';
 import { readinessLine, watchedLine } from '../../readiness/text.js';
-import { detailPage } from '../protocol/layout.js';
+import { detailPage, rule } from '../protocol/layout.js';
 import { readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
-import { lineWidth, span, spread, wrap, type Line, type Style } from '../text.js';
+import { lineWidth, plainText, span, spread, wrap, type Line, type Style } from '../text.js';
+import { textItem, type PanelItem, type Topic } from './panel-items.js';
 
-const STYLES: Readonly<Record<ReadinessVerdict, Style>> = {
-  ready: 'good',
-  'at-risk': 'wait',
-  'not-ready': 'bad',
-  unknown: 'plain',
-};
+export const isManual = ({ id }: ReadinessFinding): boolean => id === 'manual-failover';
+
+/** Red means that HDFS does not serve now. Manual failover is a choice, and no reason for a warning. */
+function styleOf(findings: readonly ReadinessFinding[]): Style {
+  if (findings.some(({ blocksWrites }) => blocksWrites)) return 'bad';
+  return findings.every(isManual) ? 'plain' : 'wait';
+}
+
+const verdictStyle = ({ verdict, findings }: Readiness): Style => (verdict === 'ready' ? 'good' : styleOf(findings));
+
+const labelOf = (width: number): string => (width < 40 ? '' : 'Readiness  ');
+
+const verdictText = (scene: Scene, width: number): string =>
+  (scene.watched ? watchedLine : readinessLine)(readinessOf(scene), width - labelOf(width).length);
 
 export function verdictLine(scene: Scene, width: number): Line {
-  const readiness = readinessOf(scene);
-  const label = width < 40 ? '' : 'Readiness  ';
-  const text = (scene.watched ? watchedLine : readinessLine)(readiness, width - label.length);
-  const line = [span(label, 'dim'), span(text, STYLES[readiness.verdict])];
+  const line = [span(labelOf(width), 'dim'), span(verdictText(scene, width), verdictStyle(readinessOf(scene)))];
   const hint = [span('  c details', 'key')];
   return spread(line, lineWidth([...line, ...hint]) > width ? [] : hint, width).map((part) => ({
     ...part,
@@ -25,36 +32,53 @@ export function verdictLine(scene: Scene, width: number): Line {
   }));
 }
 
-/** Commands are shown as they are typed in the dashboard, which runs them on the lab that it shows. */
-function nextStepOf(scene: Scene, { nextStep, command }: ReadinessFinding): string | undefined {
+/** Whether the verdict's line shows all of this summary. */
+export function isInVerdict(scene: Scene, { summary }: FindingGroup, width: number): boolean {
+  const text = verdictText(scene, width);
+  return text.endsWith(`: ${summary}`) && labelOf(width).length + text.length <= width;
+}
+
+/** A command is shown as it is typed in the dashboard, which runs it on the lab that it shows. */
+function nextStepOf(scene: Scene, { nextStep, command }: FindingGroup): Line | undefined {
   const mode = modeOf(scene);
   if (mode === 'replay') return undefined;
-  return mode === 'live' && command !== undefined ? `${nextStep}  :${command}` : nextStep;
+  return [
+    span(nextStep),
+    ...(mode === 'live' && command !== undefined ? [span('  '), span(`:${command}`, 'key')] : []),
+  ];
 }
 
-export function findingLines({ summary, severity, consequence }: ReadinessFinding, width: number): readonly Line[] {
-  const sign = severity === 'not-ready' ? '✕' : '!';
-  return wrap([span(`${sign} ${summary}.`, STYLES[severity]), span(` ${consequence}`)], width);
+/** The summary and the worst consequence. */
+export function findingItem(topic: Topic, { summary, consequences, findings }: FindingGroup, width: number): PanelItem {
+  const style = styleOf(findings);
+  const brief = [span(`${style === 'bad' ? '✕' : '!'} ${summary}.`, style)];
+  return textItem(topic, [...brief, span(` ${consequences[0]}`)], width, brief);
 }
 
-export function nextStepLines(scene: Scene, finding: ReadinessFinding | undefined, width: number): readonly Line[] {
-  const text = finding && nextStepOf(scene, finding);
-  return text === undefined ? [] : wrap([span('Next: ', 'dim'), span(text)], width);
+export function nextStepItems(scene: Scene, group: FindingGroup | undefined, width: number): readonly PanelItem[] {
+  const step = group && nextStepOf(scene, group);
+  if (step === undefined) return [];
+  const label = span('Next: ', 'strong');
+  return [textItem('next', [label, ...step], width, [label, ...step.slice(-1)])];
 }
 
 export function readinessPage(scene: Scene, width: number): readonly Line[] {
   const { findings, unverified } = readinessOf(scene);
-  const parts = findings.map((finding) =>
-    detailPage(width, `${finding.severity.replace('-', ' ')}: ${finding.summary}`, [
-      ['Nameservice', scene.history.map.others?.length ? finding.nameservice : undefined],
-      ['Evidence', finding.evidence],
-      ['Consequence', finding.consequence],
-      ['Next step', nextStepOf(scene, finding)],
-    ]).filter((line) => line.length > 0),
+  const parts = groupFindings(findings).map((group) => {
+    const nameservices = [...new Set(group.findings.map(({ nameservice }) => nameservice))].join(', ');
+    const step = nextStepOf(scene, group);
+    return detailPage(width, `${group.severity.replace('-', ' ')}: ${group.summary}`, [
+      ['Nameservice', scene.history.map.others?.length ? nameservices : undefined],
+      ['Evidence', group.evidence],
+      ['Consequence', group.consequences.join('\n')],
+      ['Next step', step && plainText(step)],
+    ]).filter((line) => line.length > 0);
+  });
+  const gaps = [...new Set(unverified.map(({ summary }) => summary))].flatMap((summary) =>
+    wrap([span(`- ${summary}`)], width),
   );
-  const gaps = [...new Set(unverified.map(({ summary }) => summary))].map((summary) => [span(`- ${summary}`)]);
   return [
-    [span('If the active NameNode dies now, will HDFS come back?', 'dim')],
+    rule([span('If the active NameNode dies now, will HDFS come back?', 'strong')], [], width),
     ...(parts.length > 0 ? parts : [[[span('No findings.')]]]).flatMap((lines) => [[], ...lines]),
     ...(gaps.length > 0 ? [[], [span('Not verified', 'strong')], ...gaps] : []),
   ];

@@ -1,8 +1,9 @@
 /** The roles as a scrolling table, for a screen on which the cards do not fit. NameNodes come first. */
 import type { RoleStatus } from '../../cluster/status.js';
+import { rule } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import type { Scene } from '../scene.js';
-import { cell, span, spread, textWidth, type Line } from '../text.js';
+import { cell, span, textWidth, type Line } from '../text.js';
 import { KINDS, roleLine, type RolesBlock } from './roles.js';
 
 /** The cursor, a state and the gaps. */
@@ -28,18 +29,18 @@ export function roleTable(scene: Scene, selected: string | undefined, fullWidth:
     return [...roleLine(scene, role, { isSelected: role.id === selected, idWidth, width, place }), span(' │', 'dim')];
   };
   const count = shown.flat().length;
-  const range = count < all.length ? ` ${first * height + 1}-${first * height + count} of ${all.length}` : '';
+  const range = count < all.length ? `${first * height + 1}-${first * height + count} of ${all.length}` : '';
   // A failure must be visible even if its row is not.
   const failed = all.filter(({ answers }) => !answers).map(({ id }) => id);
   const summary = [
     span(`${status.hosts.length} hosts  `, 'strong'),
     failed.length === 0
       ? span(`all ${all.length} roles answer`, 'dim')
-      : span(`${failed.length} not answering: ${failed.join(' ')}`, 'bad'),
+      : span(`${failed.length} not answering: ${failed.join(' ')}`, 'wait'),
   ];
   return {
     lines: [
-      spread(summary, [span(range, 'dim')], fullWidth),
+      rule(summary, [span(range, 'dim')], fullWidth),
       ...Array.from({ length: height }, (_, row) => shown.flatMap((roles) => roles.slice(row, row + 1).flatMap(entry))),
     ],
     columns: columns.map((roles) => roles.map(({ id }) => id)),

@@ -9,7 +9,7 @@ import { isServing, isStale } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
-import { stateOf } from '../protocol/roles.js';
+import { isGone, partnerOf, stateOf } from '../protocol/roles.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
@@ -45,7 +45,8 @@ function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
     return span(role.kind === 'zkfc' ? `◆ ${text}` : `● ${text.toUpperCase()}`, style);
   if (role.kind === 'journalnode' && style === 'plain' && role.promisedEpoch !== undefined)
     return span(`epoch ${forEach(role, ({ promisedEpoch = '' }) => promisedEpoch)}`);
-  return span(text, style);
+  // Of the roles, only a dead one is red.
+  return span(text, style === 'bad' ? 'wait' : style);
 }
 
 /** What is left of a NameNode's safe mode extension. Hadoop reports it rounded down to seconds. */
@@ -68,8 +69,11 @@ function figureText({ history }: Scene, role: RoleStatus): string {
     return role.txid === undefined
       ? ''
       : `tx ${history.isRecording ? '~' : ''}${forEach(role, ({ txid = '' }) => txid)}`;
-  const { health = 'SERVICE_HEALTHY' } = history.notes.get(role.id) ?? {};
-  return health === 'SERVICE_HEALTHY' ? '' : health === 'SERVICE_UNHEALTHY' ? 'NN unfit' : 'NN down';
+  const { health } = history.notes.get(role.id) ?? {};
+  if (health === 'SERVICE_UNHEALTHY') return 'NN unfit';
+  if (health !== 'SERVICE_NOT_RESPONDING') return '';
+  const nameNode = partnerOf(history.status, role);
+  return nameNode !== undefined && isGone(nameNode) ? 'NN down' : 'NN silent';
 }
 
 /** Exactly `width` columns: the id, `place`, the state and, if it fits, the figure. A click selects the role. */
@@ -80,7 +84,7 @@ export function roleLine(
 ): Line {
   const isFaulty = faultsOn(scene, place.length > 0 ? [role.id, role.host] : [role.id]).length > 0;
   const left = [
-    isSelected ? span('>', 'key') : span(isFaulty ? '▼' : ' ', 'bad'),
+    isSelected ? span('>', 'key') : span(isFaulty ? '▼' : ' ', 'wait'),
     cell(role.id, idWidth, isSelected ? 'selected' : 'strong'),
     span(' '),
     ...place,

@@ -1,10 +1,11 @@
 /** The overview's lanes: each role's states, the client load and the faults. They grow from the left, then scroll. */
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesByUrgency } from '../history/history.js';
-import type { LaneChange, LaneState } from '../history/lanes.js';
+import type { LaneChange, LaneState, Mark } from '../history/lanes.js';
 import { countIn } from '../history/load.js';
 import { isStopped } from '../history/service.js';
 import { clockText } from '../protocol/format.js';
+import { INDENT, rule } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import type { Scene } from '../scene.js';
 import { cell, lineWidth, plainText, span, textWidth, type Line, type Span } from '../text.js';
@@ -13,7 +14,7 @@ import { cell, lineWidth, plainText, span, textWidth, type Line, type Span } fro
 const LOOK: Readonly<Record<LaneState, readonly [sign: Span, meaning: string]>> = {
   down: [span('✕', 'bad'), 'down'],
   paused: [span('░', 'wait'), 'paused'],
-  stale: [span('▒', 'wait'), 'stale or silent active'],
+  stale: [span('▒', 'wait'), 'stale or silent'],
   cutOff: [span('○', 'wait'), 'unreachable'],
   starting: [span('·', 'wait'), 'starting'],
   leading: [span('█', 'good'), 'active'],
@@ -22,17 +23,29 @@ const LOOK: Readonly<Record<LaneState, readonly [sign: Span, meaning: string]>> 
 };
 
 const BLANK = span(' ');
-const FAULT = span('▼', 'bad');
+const AXIS = span('─', 'dim');
+const IN_FORCE = span('━', 'wait');
+const FAULT = span('▼', 'wait');
 const REPAIR = span('▲', 'good');
 const PRECEDENCE = Object.keys(LOOK) as readonly LaneState[];
 const TICK_COLUMNS = 20;
 
-/** Each sign of a lane and what it means. */
+/** Each sign and what it means. A narrow screen leaves out the last ones. */
 export const LEGEND: readonly Line[] = [
-  ...Object.values(LOOK).reverse(),
+  ...[LOOK.leading, LOOK.following, LOOK.down, LOOK.paused, LOOK.stale, LOOK.cutOff, LOOK.observer],
   [FAULT, 'fault'] as const,
   [REPAIR, 'repair'] as const,
-].map(([sign, meaning]) => [sign, span(` ${meaning}  `, 'dim')]);
+  LOOK.starting,
+  [IN_FORCE, 'fault in force'] as const,
+].map(([sign, meaning]) => [sign, span(` ${meaning}`, 'dim')]);
+const ALWAYS_EXPLAINED = 2;
+
+export interface Timeline {
+  /** The title with the legend, and the lanes. */
+  readonly lines: readonly Line[];
+  /** The times, the faults and the repairs. */
+  readonly axis: Line;
+}
 
 /** One sign for each of `count` columns from `first`. */
 function signsOf(changes: readonly LaneChange[], stepMs: number, first: number, count: number): readonly Span[] {
@@ -46,20 +59,23 @@ function signsOf(changes: readonly LaneChange[], stepMs: number, first: number, 
   return ranks.map((rank) => looks[rank]?.[0] ?? BLANK);
 }
 
-/** At most `room` lines. NameNodes come first; with room to spare, a time axis, a legend and other roles are added. */
-export function timelineLines(
+/** At most `room` lanes: the NameNodes, the load, and then the other roles. */
+export function timeline(
   { history, nowMs, replay, watched, drill, writer }: Scene,
   width: number,
   room: number,
-): readonly Line[] {
+  axisLabel: string,
+): Timeline {
   const { status, lanes, marks } = history;
-  const nameNodes = servicesByUrgency(history).flatMap((name) => rolesOfKind(status, 'namenode', name));
+  const all = rolesOfKind(status, 'namenode');
+  const urgent = servicesByUrgency(history).flatMap((name) => rolesOfKind(status, 'namenode', name));
+  const nameNodes = all.length <= room ? all : urgent;
   const others: RoleStatus[] = [];
   for (const kind of ['zkfc', 'journalnode', 'zookeeper'] as const) {
     const roles = rolesOfKind(status, kind);
-    if (nameNodes.length + others.length + roles.length + 4 <= room) others.push(...roles);
+    if (nameNodes.length + others.length + roles.length + 1 <= room) others.push(...roles);
   }
-  const labelWidth = Math.max(6, ...[...nameNodes, ...others].map(({ id }) => textWidth(id))) + 1;
+  const labelWidth = Math.max(6, ...[...nameNodes, ...others].map(({ id }) => textWidth(id))) + INDENT + 1;
   const beganMs = Math.min(nowMs, ...[...lanes.values()].map(([change]) => change?.fromMs ?? nowMs));
   // A history that is shorter than the screen is drawn at a finer scale.
   const steps = ((replay?.toMs ?? nowMs) - beganMs) / history.edits.stepMs;
@@ -68,8 +84,8 @@ export function timelineLines(
   const last = Math.floor(nowMs / stepMs);
   const first = Math.max(Math.floor(beganMs / stepMs), last - Math.max(width - labelWidth, 1) + 1);
   const columns = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const lane = (label: string, signs: readonly Span[]): Line => {
-    const line = [cell(label, labelWidth, 'strong')];
+  const lane = (label: string, signs: readonly Span[], margin = '  '): Line => {
+    const line = [span(margin, 'dim'), cell(label, labelWidth - INDENT, 'strong')];
     for (const { text, style } of signs) {
       const before = line.at(-1);
       if (before?.style === style) line[line.length - 1] = { style, text: before.text + text };
@@ -90,27 +106,50 @@ export function timelineLines(
     watched || drill || hasWrites || isStopped(history) ? 'none seen' : 'none; w starts a writer',
     'dim',
   );
-  const faults = columns.map((at) => {
-    const mark = marks.findLast(({ atMs }) => atMs < (at + 1) * stepMs);
-    if (mark === undefined || mark.atMs < at * stepMs) return mark?.isBroken ? span('─', 'bad') : BLANK;
-    return mark.kind === 'fault' ? FAULT : REPAIR;
-  });
   const isFromLogs = replay?.incident !== undefined;
-  const main = [
+  const drawn = [
     ...nameNodes.map(roleLane),
     ...(isFromLogs ? [] : [lane(hasWrites ? 'writes' : 'edits', most > 0 ? load : [idle])]),
-    ...(isFromLogs || watched
-      ? []
-      : [lane('faults', faults.every((sign) => sign === BLANK) ? [span('none', 'dim')] : faults)]),
-  ];
-  if (room < main.length + 2) return main.slice(0, room);
-  const ticks = Array.from({ length: Math.floor((width - labelWidth) / TICK_COLUMNS) }, (_, index) =>
-    cell(`└${clockText((first + index * TICK_COLUMNS) * stepMs).slice(0, stepMs < 50 ? 10 : 8)}`, TICK_COLUMNS, 'dim'),
-  );
-  const all = [...main, ...others.map(roleLane)];
-  const drawn = plainText(all.flat());
-  const legend = [[span('Timeline  ', 'strong')], ...LEGEND.filter(([sign]) => sign && drawn.includes(sign.text))];
-  while (legend.length > 1 && lineWidth(legend.flat()) > width) legend.pop();
-  const rule = span('─'.repeat(Math.max(width - lineWidth(legend.flat()), 0)), 'dim');
-  return [[...legend.flat(), rule], ...all, lane('', ticks)];
+    ...others.map(roleLane),
+  ].slice(0, Math.max(room, 0));
+  const faults = isFromLogs || watched ? [] : columns.map((at) => faultSign(marks, at * stepMs, (at + 1) * stepMs));
+  const clockAt = (column: number): string => clockText((first + column) * stepMs).slice(0, stepMs < 50 ? 10 : 8);
+  const axis = axisSigns(faults, width - labelWidth, clockAt);
+  return {
+    lines: [legendLine([...drawn.flat(), ...axis], width), ...drawn],
+    axis: lane(axisLabel, axis, axisLabel === '' ? '  ' : '─ '),
+  };
+}
+
+/** A fault or repair within the period, or else whether a fault is in force. */
+function faultSign(marks: readonly Mark[], fromMs: number, toMs: number): Span {
+  const mark = marks.findLast(({ atMs }) => atMs < toMs);
+  if (mark === undefined || mark.atMs < fromMs) return mark?.isBroken ? IN_FORCE : AXIS;
+  return mark.kind === 'fault' ? FAULT : REPAIR;
+}
+
+/** The faults' signs with times between them. A time moves to the right rather than hide a fault or a repair. */
+function axisSigns(faults: readonly Span[], count: number, clockAt: (column: number) => string): readonly Span[] {
+  const signs = Array.from({ length: Math.max(count, 0) }, (_, column) => faults[column] ?? AXIS);
+  const length = clockAt(0).length + 1;
+  const isFree = (at: number): boolean =>
+    signs.slice(at, at + length).every((sign) => sign !== FAULT && sign !== REPAIR);
+  const ticks: number[] = [];
+  for (let at = 0; at + length <= count; at++) {
+    const previous = ticks.at(-1) ?? -TICK_COLUMNS;
+    const isDue = Math.floor(at / TICK_COLUMNS) > Math.floor(previous / TICK_COLUMNS) && at > previous + length;
+    if (isDue && isFree(at)) ticks.push(at);
+  }
+  for (const at of ticks.length === 0 && length <= count ? [0] : ticks)
+    signs.splice(at, length, ...[...`┴${clockAt(at)}`].map((character) => span(character, 'dim')));
+  return signs;
+}
+
+/** The title, and the meaning of the signs that are on screen. The help page lists all of them. */
+function legendLine(drawn: Line, width: number): Line {
+  const text = plainText(drawn);
+  const entries = LEGEND.filter(([sign], at) => at < ALWAYS_EXPLAINED || (sign && text.includes(sign.text)));
+  const lineOf = (): Line => [span('Timeline', 'strong'), ...entries.flatMap((entry) => [span('  '), ...entry])];
+  while (entries.length > 1 && lineWidth(lineOf()) > width - INDENT - 3) entries.pop();
+  return rule(lineOf(), [], width);
 }

@@ -62,7 +62,7 @@ test('a kill, a freeze, a partition and a graceful failover, with every time key
   expect(readFileSync(join(home, 'd.yaml'), 'utf8')).toContain('-failover');
 
   const views = [
-    /faults/,
+    /Timeline/,
     /◆ lock/,
     /txid 0, \d+ s ago/,
     /HEALTHY/,

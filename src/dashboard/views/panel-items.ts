@@ -1,0 +1,71 @@
+/** Fits statements into a fixed number of rows: whole, in a shorter form, or not at all. */
+import { fit, lineWidth, span, wrap, type Line, type Span } from '../text.js';
+
+/** What a panel can state, the most important first. */
+const PRIORITY = [
+  'state',
+  'setback',
+  'wait',
+  'client',
+  'cause',
+  'next',
+  'drill',
+  'obstacle',
+  'timer',
+  'stale',
+  'phases',
+  'remark',
+  'finding',
+  'aside',
+  'fault',
+] as const;
+
+export type Topic = (typeof PRIORITY)[number];
+
+export interface PanelItem {
+  readonly topic: Topic;
+  /** The full form, and then ever shorter ones. */
+  readonly forms: readonly (readonly Line[])[];
+  /** Replaces the full form in a panel that is asked for charts. */
+  readonly chart?: readonly Line[];
+}
+
+export interface Fitted {
+  readonly lines: readonly Line[];
+  readonly isComplete: boolean;
+}
+
+export const GAP: Span = span('   ');
+
+export const spaced = (parts: readonly Span[]): Line =>
+  parts.flatMap((part, index) => (index === 0 ? [part] : [GAP, part]));
+
+/** Wrapped text. Its short form is `brief`, or else the text cut with an ellipsis. */
+export function textItem(topic: Topic, line: Line, width: number, brief = line): PanelItem {
+  return { topic, forms: [wrap(line, width), ...(lineWidth(line) > width ? [[fit(brief, width)]] : [])] };
+}
+
+/** As many items as possible get their shortest form, and then a longer one. They keep their order. */
+export function fitItems(items: readonly PanelItem[], rows: number, hasCharts = false): Fitted {
+  const ranked = items.toSorted((a, b) => PRIORITY.indexOf(a.topic) - PRIORITY.indexOf(b.topic));
+  const chosen = new Map<PanelItem, readonly Line[]>();
+  let left = rows;
+  const choose = (item: PanelItem, forms: PanelItem['forms']): void => {
+    const room = left + (chosen.get(item)?.length ?? 0);
+    const form = forms.find(({ length }) => length <= room);
+    if (form === undefined) return;
+    chosen.set(item, form);
+    left = room - form.length;
+  };
+  const isMinor = ({ topic }: PanelItem): boolean => PRIORITY.indexOf(topic) >= PRIORITY.indexOf('aside');
+  for (const tier of [ranked.filter((item) => !isMinor(item)), ranked.filter(isMinor)]) {
+    for (const item of tier) choose(item, item.forms.slice(-1));
+    for (const item of tier) choose(item, item.forms);
+  }
+  const isComplete = items.every((item) => chosen.get(item) === item.forms[0]);
+  for (const item of ranked) if (hasCharts && item.chart !== undefined) choose(item, [item.chart]);
+  return {
+    lines: items.flatMap((item) => chosen.get(item) ?? []),
+    isComplete,
+  };
+}
