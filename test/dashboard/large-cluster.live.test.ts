@@ -50,7 +50,7 @@ test.each([
 
 test('a failure is reported even if its row is off the screen', async () => {
   await tmux.press('end', 'k', 'k', 'home');
-  await tmux.shows(/30 hosts +1 not answering: dn27 +1-\d+ of 41/);
+  await tmux.shows(/30 hosts +1 not answering: dn27 ─+ 1-\d+ of 41/);
 }, 120_000);
 
 test('the protocol views have a section for each nameservice', async () => {
@@ -64,5 +64,7 @@ test('the protocol views have a section for each nameservice', async () => {
 test('failing fencing blocks one nameservice, and the overview says why', async () => {
   await tmux.press('end', 'a', 'a', 'k', 'k');
   await tmux.shows(/ns1\.nn\d ACTIVE +✕ ns2: NO ACTIVE/);
-  await tmux.shows(/Fencing of nn\d failed[\s\S]*ns2\.zkfc\d is waiting for .*\d s left[\s\S]*▶ fence/);
+  await tmux.shows(/Fencing of nn\d failed[\s\S]*ns2\.zkfc\d is waiting for .*\d s left[\s\S]*cannot fence/);
+  await tmux.press('c');
+  await tmux.shows(/ns2: Failover from ns2\.nn\d is stuck[\s\S]*▶ fence/);
 }, 120_000);

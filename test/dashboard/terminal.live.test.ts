@@ -114,7 +114,7 @@ const LIVE = {
   log: ['l', /level: warn +role: jn2/, 'l l', /jn2 +INFO/, 'escape', />jn2/],
   pause: ['p p', /jn2 +░ paused[\s\S]*✓ halab pause jn2\n.*r resume/],
   resume: ['r', /jn2 +epoch[\s\S]*✓ halab resume jn2/],
-  fault: ['f', /Faults for jn2/, 'down enter', /┌ m2 ▼ f\d[\s\S]*✓ halab net isolate jn2/],
+  fault: ['f', /Faults for jn2/, 'down enter', /▼ f\d \d+ s left[\s\S]*✓ halab net isolate jn2/],
   heal: ['h', /jn2 +epoch[\s\S]*✓ halab heal/],
   command: [': stat tab', /:status/, 'enter', /HOST +ROLE/, '1', /┌ m1/],
   writer: ['w', /[1-9]\d* writes\/s/],
