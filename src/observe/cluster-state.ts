@@ -100,8 +100,11 @@ export interface RoleState {
   readonly healthChecks?: 'running' | 'stalled' | 'sampling';
   readonly dataNodeCounts?: { readonly live: number; readonly dead: number };
   readonly automaticFailover?: boolean;
-  /** Where `config` comes from. `conflict`: from the daemon, whose fencing methods differ from those in the files. */
-  readonly configSource?: 'daemon' | 'files' | 'conflict';
+  /**
+   * Where `config` comes from. `mixed`: from the daemon, but the fencing methods, which it lacks, from the files.
+   * `conflict`: from the daemon, whose fencing methods differ from those in the files.
+   */
+  readonly configSource?: 'daemon' | 'files' | 'mixed' | 'conflict';
   /** ZooKeeper server: the sessions on it that watch the lock. */
   readonly lockWatchers?: readonly string[];
 

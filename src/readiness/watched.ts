@@ -94,6 +94,11 @@ export function blindSpots(cluster: Cluster): readonly Concern[] {
       standbys.filter(({ configSource }) => configSource === 'files'),
       (ids) => `the settings on the host of ${ids}: /conf could not be read, so the local files were used`,
     ),
+    ...about(
+      'fencing',
+      zkfcs.filter(({ configSource }) => configSource === 'mixed'),
+      (ids) => `the settings of ${ids}: the fencing methods are from the local files, and the rest from /conf`,
+    ),
     ...about('journal-unresolved', standbys, (ids) => `DNS and the network between ${ids} and the other daemons`),
     ...about('standby-unreachable', standbys, (ids) => `whether clients can reach ${ids} and get answers`),
     ...about('standby-storage', standbys, (ids) => `whether the name directories of ${ids} can be written`),

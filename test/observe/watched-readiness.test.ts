@@ -4,6 +4,7 @@ import { renderFrame } from '../../src/dashboard/frame.js';
 import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
 import { initialState } from '../../src/dashboard/state.js';
 import { plainText } from '../../src/dashboard/text.js';
+import { settingsOf } from '../../src/observe/watch/settings.js';
 import { readinessLine } from '../../src/readiness/text.js';
 import { ActiveNodeInfo } from '../../src/wire/hadoop/gen/ha-zk-info.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
@@ -89,6 +90,16 @@ test.for([
     expect(readiness.findings).toEqual([]);
   }),
 );
+
+test("the fencing methods come from the files if the NameNode's /conf has none", () =>
+  after([], {}, ({ arena }) => {
+    const files = [...arena.conf.settings()];
+    const properties = files.filter(([key]) => key !== FENCING).map(([key, value]) => ({ key, value }));
+    expect(settingsOf(files, { nameserviceId: 'hdfs-cluster', nameNodeId: 'nn2' }, { properties })).toMatchObject({
+      configSource: 'mixed',
+      config: { zkfc: { fencing: [{ type: 'constant', succeeds: true }] } },
+    });
+  }));
 
 test("without wchp, a standby ZKFC's session is listed as unverified", () =>
   after([], {}, async ({ arena }) => {

@@ -31,13 +31,18 @@ const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
 
 /** `served` is the JSON of the NameNode's /conf. If that cannot be used, the settings are those of `files`. */
 export function settingsOf(files: Properties, ids: Ids, served?: Bean): Settings {
-  const local = parse(files, ids);
+  const own = [...files];
+  const local = parse(own, ids);
   if (!Array.isArray(served?.properties)) return { ...local, configSource: 'files' };
   const properties = (served.properties as readonly (Bean | null)[]).map(
     (each) => [String(each?.key), String(each?.value)] as const,
   );
-  const running = parse(properties, ids);
+  // A NameNode does not need the fencing methods, so its settings may lack them.
+  const isFencing = ([key]: readonly [string, string]): boolean => key.startsWith(FENCING);
+  const missing = properties.some(isFencing) ? [] : own.filter(isFencing);
+  const running = parse([...properties, ...missing], ids);
   if (running.config.namenode === undefined) return { ...local, configSource: 'files' };
+  if (missing.length > 0) return { automaticFailover: false, ...running, configSource: 'mixed' };
   const [inFiles, inDaemon] = [local, running].map(({ config }) => JSON.stringify(config.zkfc?.fencing));
   const configSource = inFiles === undefined || inFiles === inDaemon ? 'daemon' : 'conflict';
   return { automaticFailover: false, ...running, configSource };
