@@ -176,6 +176,15 @@ describe('two NameNodes claim to be active', () => {
   });
 });
 
+test.each([
+  ['the process that was killed', 60_000, 'dead'],
+  ['a new process', 100, 'running'],
+])('a later probe that finds %s', (_, uptimeMs, state) => {
+  const found = withRoles(healthy.status, ({ id }) => (id === 'nn2' ? { answers: false, uptimeMs } : undefined));
+  const history = foldProbe(after(killed), { ...found, probedAt: startMs + 300 }, []);
+  expect(roleIn(history.status, 'nn2').state).toBe(state);
+});
+
 test('a probe does not undo an event that arrived while it was under way', () => {
   const history = foldProbe(after(killed), healthy.status, [killed]);
   expect(roleIn(history.status, 'nn2').state).toBe('dead');

@@ -18,7 +18,7 @@ import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
 import { addLoad, noLoad, type Load, type Tally } from './load.js';
 import { noteEvent } from './notes.js';
 import { isStopped, type Moment } from './service.js';
-import { applyEntry, roleIn, withLastStates, withRoles } from './status.js';
+import { applyEntry, roleIn, withLastStates, withoutDying, withRoles } from './status.js';
 
 export interface History extends Moment {
   /** A recording has no probes. Its txids are estimated from the writes that were acknowledged. */
@@ -109,7 +109,7 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
 /** `since`: the entries that were folded while the probe was under way, and that may be newer than its answers. */
 export function foldProbe(history: History, probed: LabStatus, since: readonly Entry[]): History {
   const { map, status: before } = history;
-  const known = withLastStates(probed, before);
+  const known = withLastStates(withoutDying(probed, history.notes), before);
   const status = since.reduce((each, entry) => applyEntry(each, map, entry), known);
   const grown = mappedServices(map).reduce((sum, { nameservice }) => sum + growthOf(before, probed, nameservice), 0);
   const tally = { fromMs: before.probedAt, toMs: probed.probedAt, count: grown };

@@ -8,6 +8,7 @@ import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
 import { RoleReports } from '../../observe/lab-facts.js';
 import type { Entry } from '../../recorder/entry.js';
 import { isGone, partnerOf, rolesOfKind } from '../protocol/roles.js';
+import type { Notes } from './notes.js';
 import { isCutOff } from './reach.js';
 
 type Identity = Pick<LabStatus, 'name' | 'dir' | 'startedAt' | 'profile'>;
@@ -278,6 +279,15 @@ function applyState(status: LabStatus, entry: Extract<Entry, { kind: 'state' }>)
 }
 
 const MODES = ['leader', 'follower', 'observer', 'standalone', 'looking'] as const;
+
+/** A large process, such as a JVM, takes a moment to end after it is killed. A probe may still find it. */
+export function withoutDying(probed: LabStatus, notes: Notes): LabStatus {
+  return withRoles(probed, ({ id, state, answers, uptimeMs = 0 }) => {
+    const { how, atMs = 0 } = notes.get(id)?.interrupted ?? {};
+    const isKilled = how === 'killed' && probed.probedAt - uptimeMs < atMs;
+    return isKilled && state === 'running' && !answers ? { state: 'dead', pid: undefined } : undefined;
+  });
+}
 
 /** A probe cannot ask a paused or unreachable NameNode for its state, so it keeps the one that it last reported. */
 export function withLastStates(probed: LabStatus, before: LabStatus): LabStatus {
