@@ -58,7 +58,7 @@ export const BINDINGS = {
   level: { keys: ['l'], label: 'l', scope: 'Logs', footer: 'level', help: 'Change the lowest level shown' },
   source: { keys: ['s'], label: 's', scope: 'Logs', footer: 'role', help: 'Show one role after another, or all' },
   log: { keys: ['l'], label: 'l', scope: 'all', footer: 'log', help: "Open the selected role's log" },
-  readiness: { keys: ['c'], label: 'c', scope: 'all', help: 'Show the findings behind the readiness verdict' },
+  readiness: { keys: ['c'], label: 'c', scope: 'all', help: 'Show the whole failover panel and all findings' },
   move: { keys: ['up', 'down', 'home', 'end'], label: '↑ ↓ Home End', scope: 'all', help: 'Select a role or a row' },
   scroll: {
     keys: ['pageup', 'pagedown'],

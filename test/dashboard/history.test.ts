@@ -93,12 +93,12 @@ test.each([
   [
     'a frozen active',
     [paused, timer(1000, 'zkfc2', 'health-check', 45_000)],
-    /health check: 42 s left\n.* 3\.0 s of 45 s \(the\.key\)\n  ▶ detect/,
+    /health check: 42 s left\n.* 3\.0 s of 45 s \(the\.key\)\n {2}▶ detect/,
   ],
   [
     'an isolated host',
     [event(0, 'zk1', 'SessionOpened', { session: 5n, timeoutMs: 10_000 }), locked(0, 'zkfc2', 5n), cut('m2', '*')],
-    /session of zkfc2 to expire: about 6 s left\n.*\n  ▶ expire/,
+    /session of zkfc2 to expire: about 6 s left\n.*\n {2}▶ expire/,
   ],
   [
     'a fencing script that hangs',

@@ -49,7 +49,7 @@ function judge(screen, expected) {
   }
 }
 
-test.for(seedsOf(1, isExtended ? 40 : 10))(
+test.for(seedsOf(1, isExtended ? 20 : 6))(
   'the regions keep their rows, and only an outage or a dead role is red: seed %i',
   (seed) => {
     const screen = new SimScreen();

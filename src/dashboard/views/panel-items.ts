@@ -1,5 +1,6 @@
 /** Fits statements into a fixed number of rows: whole, in a shorter form, or not at all. */
-import { fit, lineWidth, span, wrap, type Line, type Span } from '../text.js';
+import { cut } from '../protocol/layout.js';
+import { lineWidth, span, wrap, type Line, type Span } from '../text.js';
 
 /** What a panel can state, the most important first. */
 const PRIORITY = [
@@ -42,7 +43,7 @@ export const spaced = (parts: readonly Span[]): Line =>
 
 /** Wrapped text. Its short form is `brief`, or else the text cut with an ellipsis. */
 export function textItem(topic: Topic, line: Line, width: number, brief = line): PanelItem {
-  return { topic, forms: [wrap(line, width), ...(lineWidth(line) > width ? [[fit(brief, width)]] : [])] };
+  return { topic, forms: [wrap(line, width), ...(lineWidth(line) > width ? [[cut(brief, width)]] : [])] };
 }
 
 /** As many items as possible get their shortest form, and then a longer one. They keep their order. */
