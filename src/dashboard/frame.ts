@@ -1,7 +1,7 @@
 /** The whole screen as styled lines of an exact size: header, verdict, tabs, view, status line and keys. */
 import { servicesOf } from '../observe/cluster-state.js';
 import { rateOf } from './history/load.js';
-import { isUnknown } from './history/reach.js';
+import { isHung, isUnknown } from './history/reach.js';
 import { claimantsOf, isServing, isStale, isStopped } from './history/service.js';
 import { roleIn } from './history/status.js';
 import { hintsOf } from './keys.js';
@@ -29,6 +29,7 @@ function claimsOf(scene: Scene, nameservice: string, label: string): Line {
   const current = claimants
     .filter((role) => !stale.includes(role))
     .map((role) => {
+      if (isHung(role, history.status.faults)) return span(`  ✕ ${role.id} ACTIVE, HUNG`, 'bad');
       if (!isServing(history, role)) return span(`  ✕ ${role.id} NOT ANSWERING`, 'bad');
       return isBlocked || role.safeMode
         ? span(`  ✕ ${role.id} ACTIVE, NO WRITES`, 'bad')

@@ -144,10 +144,7 @@ async function judgeHaadmin(lab) {
     const answer = answers[at];
     const words = [cardWord(text, id), statusWord(table, id)].map((word) => word?.toLowerCase() ?? '');
     const why = `haadmin: ${id} is ${answer}; the others: ${words.join(', ')}`;
-    const agrees = (word) =>
-      word.startsWith(answer) ||
-      (answer === 'active' && word.startsWith('not answering')) ||
-      (isLossy && /^no answer/.test(word));
+    const agrees = (word) => word.startsWith(answer) || (isLossy && /^(no answer|not answering)/.test(word));
     if (/^(active|standby|observer)$/.test(answer)) claim('haadmin', words.every(agrees), why);
     else if (!isLossy && !has('unresolved') && truth.roles(arena).some((role) => role.id === id && isSettled(role)))
       claim('haadmin', !text.includes(`● ${id} ACTIVE`), why);

@@ -18,6 +18,10 @@ export function answersClients(role: RoleStatus, faults: readonly FaultInForce[]
   return !holdsOn(faults, placeOf(role)).some(({ state }) => state === 'unresponsive' || state === 'startup');
 }
 
+/** Whether the NameNode reports its state, also to `haadmin`, while it leaves the calls of HDFS clients unanswered. */
+export const isHung = (role: RoleStatus, faults: readonly FaultInForce[]): boolean =>
+  role.answers && holdsOn(faults, placeOf(role)).some(({ state }) => state === 'unresponsive');
+
 /** Whether a role of a watched cluster may be working although its state cannot be read. */
 export const isUnknown = ({ unavailable, answers }: RoleStatus): boolean =>
   !answers && unavailable !== undefined && unavailable !== 'down';

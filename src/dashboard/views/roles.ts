@@ -5,6 +5,7 @@ import { concerned, faultLine } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { forEach } from '../../observe/cluster-state.js';
+import { isHung } from '../history/reach.js';
 import { isServing, isStale } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
@@ -39,6 +40,7 @@ function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
       style,
     );
   if (style === 'good' && isStale(history, role)) return span('▒ active (stale)', 'wait');
+  if (style === 'good' && isHung(role, history.status.faults)) return span('▒ active (hung)', 'wait');
   if (style === 'good' && !isServing(history, role)) return span('▒ not answering', 'wait');
   if (style === 'good' && role.safeMode === true) return span('ACTIVE', 'wait');
   if (style === 'good' || style === 'mark')
