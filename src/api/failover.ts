@@ -31,7 +31,7 @@ export async function failOver(
     signal.throwIfAborted();
   }
   const argv = ['hdfs', 'haadmin', '-ns', arena.map.nameservice, '-failover', from.nameNodeId, target.nameNodeId];
-  const { exitCode, stdout, stderr } = await arena.command(argv, { host: target.host });
+  const { exitCode, stdout, stderr } = await arena.command(argv);
   if (exitCode !== 0) throw new LabError('FAILOVER_FAILED', `${stdout}\n${stderr}`.trim());
 }
 

@@ -7,6 +7,7 @@ import { connectStringOf } from '../base/cluster-map.js';
 import type { CommandResult } from '../arena/arena.js';
 import type { SimCommand, SimCommandPlace } from '../arena/sim.js';
 import { exitCodeOf, LabError } from '../base/errors.js';
+import { forOutsideAdmin } from '../config/hadoop/outside-client.js';
 import { bootstrapStandby, formatNameNode, initializeSharedEdits } from '../namenode/name-node.js';
 import { formatZk } from '../zkfc/format-zk.js';
 import { runDfsadmin } from '../tools/hadoop/dfsadmin/dfsadmin.js';
@@ -24,7 +25,7 @@ import { simTerminal, type Terminal } from './sim-haadmin.js';
 
 /** As a shell would tell of it: what is wrong with a command is printed, and its exit code says so. */
 export const simCommand: SimCommand = async (argv, place): Promise<CommandResult> => {
-  const { terminal, output } = simTerminal(place.stdin);
+  const { terminal, output } = simTerminal(place);
   try {
     return { exitCode: await run(argv, place, terminal), ...output };
   } catch (error) {
@@ -57,7 +58,8 @@ function run(argv: readonly string[], place: SimCommandPlace, terminal: Terminal
   const isClient = ['haadmin', 'dfsadmin', 'dfs', 'fsck', 'getconf'].includes(command);
   if (program !== 'hdfs' || fault !== undefined || files.length > 0) throw unsupported(argv);
   if (!isClient && (properties.length > 0 || fs !== undefined)) throw unsupported(argv);
-  const conf = lab.conf.saying(commandLine);
+  const given = lab.conf.saying(commandLine);
+  const conf = hostName !== confHost && ['haadmin', 'dfsadmin'].includes(command) ? forOutsideAdmin(given) : given;
   switch (command) {
     case 'haadmin':
       return runHaadmin(host, conf, args, terminal, { user: lab.user, hostName, confHost });

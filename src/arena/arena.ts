@@ -20,6 +20,9 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
+/** Receives the pieces of a running command's standard output and standard error. */
+export type OnOutput = (text: string) => void;
+
 /** A line of a role's log. */
 export interface LogLine {
   readonly wallMs: number;
@@ -122,7 +125,7 @@ export interface Arena {
    */
   command(
     argv: readonly string[],
-    options?: { readonly host?: string; readonly stdin?: string },
+    options?: { readonly host?: string; readonly stdin?: string; readonly onOutput?: OnOutput | undefined },
   ): Promise<CommandResult>;
   /** From now on; returns how to stop. */
   listen(listener: ArenaListener): () => void;

@@ -2,6 +2,8 @@
  * The live arena: a lab's processes on this machine. What is done to them is `cluster`'s affair; here it becomes the
  * verbs of the Arena, over roles as a map has them.
  */
+import { StringDecoder } from 'node:string_decoder';
+import { isClientCommand } from '../base/client-commands.js';
 import { mappedRoles, mappedServices, type ClusterMap, type MappedRole } from '../base/cluster-map.js';
 import { LabError, messageOf } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
@@ -9,7 +11,7 @@ import { clientHost } from '../cluster/client-host.js';
 import { control, type ControlAction } from '../cluster/process/control.js';
 import { stopRoles } from '../cluster/runtime/launch.js';
 import { whyUnsupported } from '../cluster/plan/runtime-traits.js';
-import { hadoopDirOf, shellEnvironment } from '../cluster/process/environment.js';
+import { hadoopDirOf, OUTSIDE_MARK, shellEnvironment } from '../cluster/process/environment.js';
 import { isRunning } from '../cluster/faults/fault-store.js';
 import { inflictFault, readFaults } from '../cluster/faults/faults.js';
 import { underLabLock } from '../cluster/process/lab-lock.js';
@@ -22,7 +24,7 @@ import type { LabStatus } from '../cluster/status.js';
 import { TASK_MARK } from '../cluster/process/strays.js';
 import { exitCodeOfChild } from '../host/live/index.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
-import type { Affected, Arena } from './arena.js';
+import type { Affected, Arena, OnOutput } from './arena.js';
 import { LiveWatch } from './live-watch.js';
 
 /** The ensemble may be electing. */
@@ -147,8 +149,10 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
     corrupt: onData('corruptRole'),
     dropSegment: onData('dropSegment'),
 
-    command: (argv, { host = firstHost, stdin = '' } = {}) =>
-      run(argv, { ...shellEnvironment(lab, host), ...TASK_MARK }, stdin),
+    command(argv, { host, stdin = '', onOutput } = {}): ReturnType<Arena['command']> {
+      const outside = host === undefined && isClientCommand(argv) ? OUTSIDE_MARK : {};
+      return run(argv, { ...shellEnvironment(lab, host ?? firstHost), ...outside, ...TASK_MARK }, stdin, onOutput);
+    },
     listen(listener) {
       watch ??= new LiveWatch(lab, own.clock, concernsOnly(whole, map));
       const leave = watch.add(listener);
@@ -183,11 +187,22 @@ function concernsOnly(whole: Lab, map: ClusterMap): (event: StampedEvent) => boo
   };
 }
 
-async function run(argv: readonly string[], env: NodeJS.ProcessEnv, input: string): ReturnType<Arena['command']> {
+async function run(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  input: string,
+  onOutput?: OnOutput,
+): ReturnType<Arena['command']> {
   const [file, ...args] = argv;
   if (file === undefined) throw new LabError('USAGE', 'the command is empty');
   const { execa } = await import('execa');
-  const ended = await execa(file, args, { env, extendEnv: false, input, reject: false });
+  const child = execa(file, args, { env, extendEnv: false, input, reject: false });
+  if (onOutput !== undefined)
+    for (const stream of [child.stdout, child.stderr]) {
+      const decoder = new StringDecoder();
+      stream?.on('data', (chunk: Buffer) => onOutput(decoder.write(chunk)));
+    }
+  const ended = await child;
   if (ended.exitCode === undefined && ended.signal === undefined)
     throw new LabError('EXEC_FAILED', `cannot run ${file}: ${messageOf(ended.cause)}`, {
       remedy: 'Specify a command from lab/bin, or one that is installed on this machine.',

@@ -15,7 +15,7 @@ import { sleep, type Host } from '../host/host.js';
 import { createWorld, type World, type WorldOptions } from '../host/sim/index.js';
 import type { ClusterState, ProcessState } from '../observe/cluster-state.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
-import type { Affected, Arena, ArenaListener, CommandResult, Healed } from './arena.js';
+import type { Affected, Arena, ArenaListener, CommandResult, Healed, OnOutput } from './arena.js';
 import { checkHasSession, expireSession, serversOf } from './expire-session.js';
 import { drive, type DriveOptions } from './sim-drive.js';
 import { damage, dropNewestSegment, removeAll } from './sim-disk.js';
@@ -33,6 +33,7 @@ export interface SimCommandPlace {
   readonly confHost: string;
   readonly lab: SimLab;
   readonly stdin: string;
+  readonly onOutput: OnOutput | undefined;
 }
 
 /** Runs a command of the lab (`hdfs haadmin …`) over the Host it is given: cli knows them, an arena does not. */
@@ -308,7 +309,7 @@ class Simulated implements SimArena {
   // --- commands
 
   command(...[argv, options = {}]: Parameters<Arena['command']>): Promise<CommandResult> {
-    const { stdin = '', host: confHost = this.map.hosts[0]!.name } = options;
+    const { stdin = '', onOutput, host: confHost = this.map.hosts[0]!.name } = options;
     const run = this.#runCommand;
     if (run === undefined)
       return Promise.reject(
@@ -318,7 +319,7 @@ class Simulated implements SimArena {
       );
     const hostName = options.host === undefined && isClientCommand(argv) ? this.#terminal() : confHost;
     return this.lab.asProcess(hostName, `command-${++this.#commands}`, (host) =>
-      run(argv, { host, hostName, confHost, lab: this.lab, stdin }),
+      run(argv, { host, hostName, confHost, lab: this.lab, stdin, onOutput }),
     );
   }
 

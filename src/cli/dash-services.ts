@@ -25,19 +25,18 @@ const NEEDS_SHELL =
 
 const withoutProgram = (line: string): string => line.replace(/^\s*(halab\s+)?/, '');
 
-type Ran = Awaited<ReturnType<Services['run']>>;
-
 /** The live runs that are under way, newest first. */
 export const runningDrills = (runs: string): readonly RunFile[] =>
   listRuns(runs).flatMap((run) => (run.state === 'running' && existsSync(run.file.lab ?? '') ? [run.file] : []));
 
 /** Commands run in this process. `signal` interrupts them as Ctrl-C would. */
 export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSignal): Services {
-  const halab = async (command: Command, dir: string | undefined): Promise<Ran> => {
+  const halab: Services['run'] = async (command, dir, onOutput) => {
     const [first, ...rest] = command;
     if (dir !== undefined && (first === 'hdfs' || first === 'haadmin')) {
       const arena = openLiveArena(openLab({ dir, name: undefined }));
-      const { exitCode, stdout, stderr } = await arena.command(['hdfs', ...(first === 'hdfs' ? rest : command)]);
+      const argv = ['hdfs', ...(first === 'hdfs' ? rest : command)];
+      const { exitCode, stdout, stderr } = await arena.command(argv, { onOutput });
       return { ok: exitCode === 0, output: [stdout, stderr].filter(Boolean).join('\n') };
     }
     const own = { env: { ...process.env, HALAB_DIR: dir }, signal, output: '', exitCode: 0 };

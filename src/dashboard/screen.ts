@@ -1,4 +1,5 @@
 /** The dashboard on a terminal or a page: keys in, frames out, and effects carried out, until the user leaves. */
+import type { OnOutput } from '../arena/arena.js';
 import { progressOf } from '../account/progress.js';
 import { messageOf } from '../base/errors.js';
 import { REAL_CLOCK, type RealClock, type RealTimer } from './clock.js';
@@ -8,7 +9,15 @@ import { runningTimers } from './protocol/facts.js';
 import { opened, update, withoutOldMessage } from './model.js';
 import type { CatalogItem, Scene } from './scene.js';
 import type { Source } from './sources/source.js';
-import { initialState, type Command, type DashboardState, type Effect, type Input, type Size } from './state.js';
+import {
+  initialState,
+  type Command,
+  type DashboardState,
+  type Page,
+  type Effect,
+  type Input,
+  type Size,
+} from './state.js';
 import { hitAt, span, type Line, type Span } from './text.js';
 import { catalogCommand } from './views/drills.js';
 
@@ -30,8 +39,12 @@ export interface Painter {
 
 /** What the dashboard needs from the CLI. */
 export interface Services {
-  /** Runs `halab` on the lab in `dir`. */
-  run(command: Command, dir: string | undefined): Promise<{ readonly ok: boolean; readonly output: string }>;
+  /** Runs `halab` on the lab in `dir`. `onOutput` receives the output of Apache's commands while they run. */
+  run(
+    command: Command,
+    dir: string | undefined,
+    onOutput?: OnOutput,
+  ): Promise<{ readonly ok: boolean; readonly output: string }>;
   parse(line: string): Command;
   complete(line: string, dir: string | undefined): Promise<readonly string[]>;
   catalog(): Promise<readonly CatalogItem[]>;
@@ -48,6 +61,9 @@ export interface ScreenOptions {
   /** Aborting it closes the dashboard. */
   readonly signal: AbortSignal;
 }
+
+/** A command that still runs this long after printing something gets a page with its output so far. */
+const PARTIAL_OUTPUT_MS = 300;
 
 /** Frames come quickly while something counts up, and otherwise once a second. */
 function tickMs({ replay, sim, history }: Scene): number {
@@ -129,10 +145,30 @@ export async function runScreen(home: Source, services: Services, options: Scree
   async function run(command: Command, isTyped: boolean): Promise<void> {
     const text = commandText(command);
     showLasting(span(`Running: ${text}`));
-    const { ok, output } = await services.run(command, source.dir);
+    let page: Page | undefined;
+    const open = (output: string): void => {
+      const lines = output.trimEnd().split('\n');
+      const next: Page = { kind: 'text', lines: lines.map((line) => [span(line)]) };
+      state = page !== undefined && state.page === page ? { ...state, page: next } : opened(state, next).state;
+      page = next;
+    };
+    let printed = '';
+    let delay: RealTimer | undefined;
+    const showPrinted = (): void => {
+      delay = undefined;
+      // A page that the user has closed stays closed until the command ends.
+      if (state.page !== page && page !== undefined) return;
+      open(printed);
+      show({});
+    };
+    const onOutput = (piece: string): void => {
+      printed += piece;
+      delay ??= clock.after(PARTIAL_OUTPUT_MS, showPrinted);
+    };
+    const running = services.run(command, source.dir, isTyped ? onOutput : undefined);
+    const { ok, output } = await running.finally(() => delay?.cancel());
     const lines = output.trimEnd().split('\n');
-    if (lines.length > 1 && (isTyped || !ok))
-      state = opened(state, { kind: 'text', lines: lines.map((line) => [span(line)]) }).state;
+    if ((lines.length > 1 && (isTyped || !ok)) || (page !== undefined && state.page === page)) open(output);
     const result = lines.length === 1 && (isTyped || !ok) ? `: ${lines[0]}` : '';
     // An open question must stay on screen.
     if (state.pending !== undefined) return;

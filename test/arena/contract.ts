@@ -203,20 +203,19 @@ export function arenaContract(opened, drive = (work) => work()) {
     test('without a host are an outside client, which an isolated first host does not affect', async () => {
       const fault = await arena.inflict({ type: 'cut', from: ['m1'], to: ['*'] });
       await until('nn2 to become active', ({ active }) => active === 'nn2');
-      const quick = [
-        '-D',
-        'ipc.client.connect.timeout=500',
-        '-D',
-        'ha.failover-controller.cli-check.rpc-timeout.ms=2000',
-      ];
-      const rows = async (options) => {
-        const { stdout } = await arena.command(['hdfs', 'haadmin', ...quick, '-getAllServiceState'], options);
-        return stdout.match(/^m\d|(?<= {5})(active|standby|Failed to connect)/gm);
-      };
-      const [outside, inside] = await Promise.all([rows({}), rows({ host: 'm1' })]);
-      expect(outside).toEqual(['m1', 'Failed to connect', 'm2', 'active']);
-      expect(inside).toEqual(['m1', expect.stringMatching(/active|standby|Failed/), 'm2', 'Failed to connect']);
-      expect(await arena.command(['hdfs', 'dfs', ...quick, '-mkdir', '-p', '/outside'])).toMatchObject({ exitCode: 0 });
+      const states = (words, options) => arena.command(['hdfs', 'haadmin', ...words, '-getAllServiceState'], options);
+      const rowsOf = ({ stdout }) => stdout.match(/^m\d|(?<= {5})(active|standby|Failed to connect)/gm);
+      const pieces = [];
+      const [outside, inside, written] = await Promise.all([
+        states([], { onOutput: (text) => pieces.push(text) }),
+        states(['-D', 'ipc.client.connect.max.retries.on.timeouts=0'], { host: 'm1' }),
+        arena.command(['hdfs', 'dfs', '-mkdir', '-p', '/outside']),
+      ]);
+      expect(rowsOf(outside)).toEqual(['m1', 'Failed to connect', 'm2', 'active']);
+      expect(outside.stderr).not.toContain('Retrying connect');
+      expect(pieces.join('')).toContain(outside.stdout);
+      expect(rowsOf(inside).slice(2)).toEqual(['m2', 'Failed to connect']);
+      expect(written).toMatchObject({ exitCode: 0 });
       expect((await arena.command(['zkCli.sh', '-server', 'm2:2181', 'ls', '/'])).stdout).toContain('hadoop-ha');
       await arena.heal([fault.id]);
     });

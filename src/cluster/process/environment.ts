@@ -15,6 +15,12 @@ import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { eventsFile, faultsFile, hostConf, hostRoot, stateDir } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 
+/**
+ * Added to a host's environment, it makes a client command an outside client: it uses that host's files, but its
+ * connections do not come from there.
+ */
+export const OUTSIDE_MARK = { HALAB_OUTSIDE: '1' } as const;
+
 /** For everything that runs on a host of a lab. */
 export function hostEnvironment(lab: Lab, hostName: string): Record<string, string> {
   const host = hostOf(lab.plan, hostName);
@@ -22,6 +28,8 @@ export function hostEnvironment(lab: Lab, hostName: string): Record<string, stri
   return {
     HALAB_DIR: lab.dir,
     HALAB_HOST: host.name,
+    // A fence script of an outside haadmin can start processes.
+    HALAB_OUTSIDE: '',
     HALAB_ADDRESS: host.address,
     HALAB_ROOT: hostRoot(lab.dir, host.name),
     HALAB_HOSTS: stateDir(lab.dir).hostsFile,

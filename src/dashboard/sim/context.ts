@@ -1,5 +1,5 @@
 /** A simulated cluster as the context of a command. The command's output is collected, and shown when it ends. */
-import type { Arena } from '../../arena/arena.js';
+import type { Arena, OnOutput } from '../../arena/arena.js';
 import { LabError } from '../../base/errors.js';
 import { narrowed } from '../../base/event-json.js';
 import type { Cluster, CommandContext } from '../../commands/context.js';
@@ -15,6 +15,8 @@ export interface Controls {
   /** It probes the roles, which takes virtual time. */
   readonly probing: Arena;
   readonly user: string;
+  /** Receives the output of one of Apache's commands while it runs. */
+  readonly onOutput?: OnOutput;
   scene(): Scene;
   setWriter(isOn: boolean): void;
   /** Reports that a command has started or stopped its own writers. */

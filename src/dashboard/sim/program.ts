@@ -31,7 +31,8 @@ async function runTool(context: CommandContext, argv: Command): Promise<number> 
   const isFederated = (await arena.configuration()).getList('dfs.nameservices').length > 1;
   const lacksName = argv[1] === 'haadmin' && !argv.includes('-ns') && !argv.some((word) => word.startsWith('-D'));
   const named = isFederated && lacksName ? argv.toSpliced(2, 0, '-ns', arena.map.nameservice) : argv;
-  const { exitCode, stdout, stderr } = await arena.command(named);
+  const { onOutput } = (context as SimContext).controls;
+  const { exitCode, stdout, stderr } = await arena.command(named, { onOutput });
   for (const text of [stdout, stderr]) if (text !== '') context.print(text);
   return exitCode;
 }

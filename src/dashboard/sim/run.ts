@@ -3,6 +3,7 @@
  * time depend on the files, the seed and the actions, and not on the slices in which it was advanced.
  */
 import { simHaadmin } from '../../api/sim-haadmin.js';
+import type { OnOutput } from '../../arena/arena.js';
 import { inspectSim } from '../../arena/sim-inspector.js';
 import { SimMessages, type SimMessage } from '../../arena/sim-messages.js';
 import { openSimArena, type SimArena, type SimCommand } from '../../arena/sim.js';
@@ -150,6 +151,7 @@ export class SimRun {
     actions: readonly SimAction[],
     shouldStop: () => boolean,
     onOutcome: (action: SimAction, outcome: Outcome) => void,
+    onOutput: (action: SimAction, text: string) => void = () => {},
   ): Promise<void> {
     const { world } = this.arena;
     for (;;) {
@@ -161,7 +163,8 @@ export class SimRun {
       const run = await loadCommand(next.command);
       this.#performed.push(next);
       // As an event of the world, its promises settle before the next event.
-      world.at(0, () => void this.#perform(next, run).then((outcome) => onOutcome(next, outcome)));
+      const print = (text: string): void => onOutput(next, text);
+      world.at(0, () => void this.#perform(next, run, print).then((outcome) => onOutcome(next, outcome)));
       await world.run({ untilMs: world.nowMs });
     }
   }
@@ -213,11 +216,11 @@ export class SimRun {
     await this.watch.start();
   }
 
-  #perform({ command }: SimAction, run: Loaded): Promise<Outcome> {
+  #perform({ command }: SimAction, run: Loaded, onOutput: OnOutput): Promise<Outcome> {
     const wallMs = this.arena.world.wallMs();
     this.watch.add({ kind: 'action', text: commandText(command), targets: [], role: 'lab', wallMs });
     this.#running++;
-    return run(this.controls).finally(() => this.#running--);
+    return run({ ...this.controls, onOutput }).finally(() => this.#running--);
   }
 
   #noteOutcome(event: StampedEvent): void {

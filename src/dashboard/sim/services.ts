@@ -54,9 +54,9 @@ export function simServices(source: SimSource, { save }: SimServicesOptions = {}
   addSimCommands(halab);
   addSessionCommands(halab);
   return {
-    async run(command): ReturnType<Services['run']> {
+    async run(command, _dir, onOutput): ReturnType<Services['run']> {
       const isAboutSession = SESSION_COMMANDS.includes(command[0] ?? '');
-      const ran = isAboutSession ? source.query(command, addSessionCommands) : source.run(command);
+      const ran = isAboutSession ? source.query(command, addSessionCommands) : source.run(command, onOutput);
       const { exitCode, output } = await ran;
       return { ok: exitCode === 0, output };
     },

@@ -2,6 +2,7 @@
  * A simulated cluster as a source, with time under the user's control. Virtual time advances in short slices, between
  * which input is handled. A rewind repeats the run from its start with the same seed and actions.
  */
+import type { OnOutput } from '../../arena/arena.js';
 import type { SimMessage } from '../../arena/sim-messages.js';
 import { messageOf } from '../../base/errors.js';
 import { REAL_CLOCK, type RealClock, type RealTimer } from '../clock.js';
@@ -41,6 +42,13 @@ interface Skip {
   readonly limitMs: number;
 }
 
+/** A command whose outcome the user waits for. */
+interface Typed {
+  readonly command: Command;
+  readonly onOutput: OnOutput | undefined;
+  resolve(outcome: Outcome): void;
+}
+
 const slicerOf =
   (clock: RealClock): Slicer =>
   () => {
@@ -64,8 +72,8 @@ export class SimSource implements Source {
   #seekingMs: number | undefined;
   #skip: Skip | undefined;
   /** Commands that have not been given a time yet. */
-  readonly #typed: { readonly command: Command; resolve(outcome: Outcome): void }[] = [];
-  readonly #awaited = new Map<SimAction, (outcome: Outcome) => void>();
+  readonly #typed: Typed[] = [];
+  readonly #awaited = new Map<SimAction, Typed>();
   /** While playing: the virtual time that was due at a real time. */
   #pace: { readonly dueMs: number; readonly realMs: number } | undefined;
   #notice: string | undefined;
@@ -159,7 +167,7 @@ export class SimSource implements Source {
   }
 
   /** Runs a command at the next whole millisecond, and drops the actions after it. Never rejects. */
-  async run(command: Command): Promise<Outcome> {
+  async run(command: Command, onOutput?: OnOutput): Promise<Outcome> {
     try {
       checkActions([...this.#actions.filter(({ atMs }) => atMs <= this.#positionMs), { atMs: LAST_MS, command }]);
       if (prepare(command).isQuery) return await this.query(command);
@@ -167,7 +175,7 @@ export class SimSource implements Source {
       return failure(error);
     }
     return new Promise((resolve) => {
-      this.#typed.push({ command, resolve });
+      this.#typed.push({ command, onOutput, resolve });
       this.#skip = undefined;
       this.#changed();
     });
@@ -269,7 +277,7 @@ export class SimSource implements Source {
   }
 
   readonly #settle = (action: SimAction, outcome: Outcome): void => {
-    this.#awaited.get(action)?.(outcome);
+    this.#awaited.get(action)?.resolve(outcome);
     this.#awaited.delete(action);
   };
 
@@ -296,7 +304,7 @@ export class SimSource implements Source {
     if (typed !== undefined) {
       const action = { atMs: Math.min(Math.floor(this.#run.nowMs) + 1, LAST_MS), command: typed.command };
       this.#keep([...this.#actions.filter(({ atMs }) => atMs <= this.#run.nowMs), action], action.atMs);
-      this.#awaited.set(action, typed.resolve);
+      this.#awaited.set(action, typed);
       await this.#advance(action.atMs, () => false);
       return this.#report(0);
     }
@@ -347,7 +355,9 @@ export class SimSource implements Source {
 
   async #advance(untilMs: number, shouldStop: () => boolean): Promise<void> {
     const actions = this.#actions;
-    await this.#run.advance(untilMs, actions, shouldStop, this.#settle);
+    await this.#run.advance(untilMs, actions, shouldStop, this.#settle, (action, text) =>
+      this.#awaited.get(action)?.onOutput?.(text),
+    );
     if (actions === this.#actions) this.#reachedMs = Math.max(this.#reachedMs, this.#run.nowMs);
   }
 

@@ -24,6 +24,8 @@ export interface LiveHostOptions {
   readonly id: string;
   /** The role's own address: connections to other loopback addresses leave from it. */
   readonly address?: string | undefined;
+  /** The address that is tried first for `localhost`. Default: `address`. */
+  readonly localhost?: string | undefined;
   /** Directory below which the role's absolute paths lie; absent: the machine's own. */
   readonly root?: string | undefined;
   /** Names that this lab knows, before the machine's resolver is asked. */

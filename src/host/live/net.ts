@@ -38,11 +38,13 @@ const hiddenName = (name: string): LabError =>
 export interface LiveNetOptions {
   /** The role's own address. */
   readonly address?: string | undefined;
+  /** The address that is tried first for `localhost`. Default: `address`. */
+  readonly localhost?: string | undefined;
   /** Names in small letters: their case does not matter. */
   readonly hosts?: ReadonlyMap<string, string> | undefined;
 }
 
-export function liveNet({ address, hosts }: LiveNetOptions, faults?: LiveFaults): Net {
+export function liveNet({ address, localhost = address, hosts }: LiveNetOptions, faults?: LiveFaults): Net {
   /** Without asking anyone: an address, or a name of the table. */
   const known = (name: string): string | undefined =>
     hosts?.get(name.toLowerCase()) ?? (isIP(name) === 0 ? undefined : name);
@@ -166,8 +168,8 @@ export function liveNet({ address, hosts }: LiveNetOptions, faults?: LiveFaults)
     };
     const to = known(endpoint.host) ?? (endpoint.host === 'localhost' ? MACHINE : undefined);
     if (isHidden(endpoint.host, !lookUp)) process.nextTick(() => stream.fail(hiddenName(endpoint.host)));
-    else if (to === MACHINE && address !== undefined && address !== MACHINE && isLoopback(address))
-      void answers(address, endpoint.port).then((here) => go(here ? address : MACHINE));
+    else if (to === MACHINE && localhost !== undefined && localhost !== MACHINE && isLoopback(localhost))
+      void answers(localhost, endpoint.port).then((here) => go(here ? localhost : MACHINE));
     else if (to !== undefined) process.nextTick(go, to);
     else
       resolve(endpoint.host)

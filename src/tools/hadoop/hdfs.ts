@@ -6,6 +6,7 @@
 import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { HADOOP_VERSION } from '../../base/versions.js';
+import { forOutsideAdmin } from '../../config/hadoop/outside-client.js';
 import type { DaemonKind } from '../daemon/daemon.js';
 import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
@@ -135,7 +136,7 @@ export async function asScript(
   run: () => Promise<number>,
 ): Promise<number> {
   try {
-    await enterLab(env);
+    await enterLab(env, { isClient: name === 'hdfs' || name === 'hadoop' });
     return await run();
   } catch (error) {
     if (error instanceof ScriptFault) {
@@ -158,6 +159,8 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
   }
   if (!COMMANDS.includes(command))
     throw new ScriptFault(`ERROR: ${command} is not COMMAND nor fully qualified CLASSNAME.`);
+  // A daemon, and what formats its storage, needs a host.
+  if (DAEMONS.includes(command)) delete env.HALAB_OUTSIDE;
   const { confDir } = options;
   const logLevel = shownLevel(options, env);
   const told = toldBy(options);
@@ -286,11 +289,16 @@ async function daemon(
   return spoken.code;
 }
 
+async function adminConfiguration(context: RoleContext): ReturnType<typeof hadoopConfiguration> {
+  const conf = await hadoopConfiguration(context);
+  return context.hostName === context.confHost?.name ? conf : forOutsideAdmin(conf);
+}
+
 async function dfsadmin(args: readonly string[], context: RoleContext): Promise<number> {
   const [{ runDfsadmin }, { hostname }] = await Promise.all([import('./dfsadmin/dfsadmin.js'), import('node:os')]);
   return runDfsadmin(args, {
     host: hostFor(context, 'client-dfsadmin', { quiet: true }),
-    conf: await hadoopConfiguration(context),
+    conf: await adminConfiguration(context),
     ...clientUser(),
     localName: `${context.hostName ?? hostname()}/${context.address ?? '127.0.0.1'}`,
     out: print,
@@ -308,18 +316,24 @@ async function haadmin(args: readonly string[], invocation: Invocation): Promise
   const plain = roleContext(invocation);
   // Fencing by hand reaches the lab's hosts, as the ZKFC's does.
   const context =
-    plain.hostName === undefined
+    plain.confHost === undefined
       ? plain
       : roleContext({ ...invocation, env: { ...plain.env, PATH: pathBetweenHosts(plain.env) } });
   return runHaadmin(
     hostFor(context, 'haadmin', { quiet: true }),
-    await hadoopConfiguration(context),
+    await adminConfiguration(context),
     args,
     {
       out: (text) => void writeOut(text),
       err: writeErr,
       lines: typedLines(),
     },
-    { user: userName(), hostName: plain.hostName, quiet: isQuiet(plain), machine: thisMachine() },
+    {
+      user: userName(),
+      hostName: plain.hostName,
+      confHost: plain.confHost?.name,
+      quiet: isQuiet(plain),
+      machine: thisMachine(),
+    },
   );
 }

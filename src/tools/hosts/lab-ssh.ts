@@ -110,7 +110,10 @@ function wordsOf(argv: readonly string[]): { readonly name: string; readonly com
 const TCP_PATIENCE_MS = 127_000;
 const POLL_MS = 50;
 
-const ownPlace = (): Place => ({ role: process.env['HALAB_ID'] ?? 'client-ssh', host: process.env['HALAB_HOST'] });
+const ownPlace = ({ HALAB_ID = 'client-ssh', HALAB_HOST, HALAB_OUTSIDE } = process.env): Place => ({
+  role: HALAB_ID,
+  host: HALAB_OUTSIDE ? undefined : HALAB_HOST,
+});
 
 /** False when the time to connect is up. Somebody who asks from a ZKFC's process is that ZKFC to the faults. */
 async function isReached(lab: Lab, host: PlannedHost, argv: readonly string[]): Promise<boolean> {

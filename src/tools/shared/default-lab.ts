@@ -27,14 +27,14 @@ export function hasHadoopConfiguration(
   );
 }
 
-/** Changes `env` to that of the implied lab's first host, unless a lab is selected already or none is implied. */
+/** Changes `env` to that of a client of the implied lab, unless a lab is selected already or none is implied. */
 export async function enterDefaultLab(env: NodeJS.ProcessEnv): Promise<ConfigurationSource> {
   if (isSet(env, 'HALAB_DIR') || isSet(env, 'HALAB_HOST')) return 'own';
   const { runningLabs, selectLab } = await import('../../cluster/registry.js');
   const { dir } = selectLab({}, env).place;
   if (!runningLabs(env).includes(dir)) return 'none';
   env.HALAB_DIR = dir;
-  await enterLab(env);
+  await enterLab(env, { isClient: true });
   return 'lab';
 }
 

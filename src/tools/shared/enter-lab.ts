@@ -1,12 +1,13 @@
 /**
- * A command with HALAB_DIR alone in its environment (a script, not a lab's shell) runs on the lab's first host. On a
- * lab's host, the configuration is the lab's where none is named, as Hadoop's script falls back on its installation's.
+ * A command with HALAB_DIR alone in its environment (a script, not a lab's shell) runs on the lab's first host, or with
+ * `isClient`, outside all hosts with that host's files. On a lab's host, the configuration is the lab's where none is
+ * named, as Hadoop's script falls back on its installation's.
  */
-export async function enterLab(env: NodeJS.ProcessEnv = process.env): Promise<void> {
+export async function enterLab(env: NodeJS.ProcessEnv = process.env, { isClient = false } = {}): Promise<void> {
   const has = (name: string): boolean => (env[name] ?? '') !== '';
   const onHost = has('HALAB_HOST');
   if (!has('HALAB_DIR') || (onHost && has('HADOOP_CONF_DIR'))) return;
-  const [{ openLab }, { hostEnvironment }] = await Promise.all([
+  const [{ openLab }, { hostEnvironment, OUTSIDE_MARK }] = await Promise.all([
     import('../../cluster/lab.js'),
     import('../../cluster/process/environment.js'),
   ]);
@@ -16,4 +17,5 @@ export async function enterLab(env: NodeJS.ProcessEnv = process.env): Promise<vo
     // A configuration that was asked for stays asked for.
     if (name === 'HADOOP_CONF_DIR' ? !has(name) : !onHost) env[name] = value;
   }
+  if (isClient && !onHost) Object.assign(env, OUTSIDE_MARK);
 }

@@ -38,8 +38,10 @@ export interface Invocation {
 export interface RoleContext {
   /** Given in a lab; otherwise the role names itself. */
   readonly id: string | undefined;
-  /** The lab host's name. */
+  /** The lab host's name. Undefined for an outside client too. */
   readonly hostName: string | undefined;
+  /** The lab host whose files apply, and which `localhost` means. An outside client has one too. */
+  readonly confHost: { readonly name: string; readonly address: string | undefined } | undefined;
   /** Given to a NameNode or ZKFC of a lab with several. */
   readonly nameservice: string | undefined;
   /** The cluster's id, for a namespace that is formatted beside others. */
@@ -77,13 +79,17 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
   const hostsFile = set('HALAB_HOSTS');
   const boundary = hostsFile === undefined ? undefined : boundaryOf(hostsFile, set('HALAB_ADDRESS'));
   const settings = Object.entries(JSON.parse(set('HALAB_SETTINGS') ?? '{}') as Record<string, string>);
+  const name = set('HALAB_HOST');
+  const confHost = name === undefined ? undefined : { name, address: set('HALAB_ADDRESS') };
+  const isOutside = set('HALAB_OUTSIDE') !== undefined;
   return {
     id: set('HALAB_ID'),
-    hostName: set('HALAB_HOST'),
+    hostName: isOutside ? undefined : name,
+    confHost,
     nameservice: set('HALAB_NS'),
     clusterId: set('HALAB_CLUSTER_ID'),
     dataNodes: Number(set('HALAB_DATANODES') ?? 1),
-    address: set('HALAB_ADDRESS'),
+    address: isOutside ? undefined : set('HALAB_ADDRESS'),
     root: set('HALAB_ROOT'),
     profile,
     hosts: hostsFile === undefined ? undefined : readHostsFile(hostsFile),
@@ -149,6 +155,7 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
   const host = createLiveHost({
     id,
     address: context.address,
+    localhost: context.confHost?.address,
     root: context.root,
     hosts: context.hosts,
     eventsFile: context.eventsFile,

@@ -30,7 +30,7 @@ const UNUSABLE_FILE = 2;
 
 export async function main(argv: readonly string[]): Promise<void> {
   try {
-    await enterLab();
+    await enterLab(process.env, { isClient: true });
     const { server, clientFile } = zkCliOptions(argv, () => {});
     const wantsLab = server === undefined && clientFile === undefined && !process.env['ZOOCFGDIR'];
     const source = wantsLab ? await enterDefaultLab(process.env) : 'own';
@@ -128,8 +128,8 @@ function defaultServer(): string {
   const here = whereAmI();
   const role = here?.host.roles.find(({ kind }) => kind === 'zookeeper');
   if (here === undefined) return 'localhost:2181';
-  if (role !== undefined) return `${here.host.name}:${role.ports[0]}`;
-  // A host without a server: any other will do.
+  if (role !== undefined && roleContext().hostName !== undefined) return `${here.host.name}:${role.ports[0]}`;
+  // An outside client, or a host without a server: any server will do.
   return connectStringOf(here.lab.plan);
 }
 
