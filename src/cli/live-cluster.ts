@@ -16,6 +16,7 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
     arena,
     commandLine: (words) => labCommand(lab, words),
     status: arena.observe,
+    probe: (timeoutMs) => arena.observe({ timeoutMs }),
     async statusText(status, readiness): Promise<string> {
       const { statusText } = await import('../dashboard/status-text.js');
       return statusText(status, readiness, textStyle().width, { logsDir: stateDir(status.dir).logsDir });

@@ -2,6 +2,7 @@
 import type { Arena } from '../arena/arena.js';
 import type { LabStatus } from '../cluster/status.js';
 import type { Rounds, RoundsOptions } from '../drill/kill-active/rounds.js';
+import type { ClusterState } from '../observe/cluster-state.js';
 import type { Readiness } from '../readiness/readiness.js';
 import type { TextStyle } from '../report/text-page.js';
 import type { PlaceOptions } from '../tools/shared/place-options.js';
@@ -24,6 +25,8 @@ export interface Cluster {
   /** The line that the user types to run a command on this cluster. */
   commandLine(words: string): string;
   status(options: { readonly timeoutMs: number; readonly memory?: boolean }): Promise<LabStatus>;
+  /** Asks the roles now. In a simulation, `status` and `arena.observe` return what the screen shows instead. */
+  probe(timeoutMs: number): Promise<ClusterState>;
   statusText(status: LabStatus, readiness: Readiness): Promise<string>;
   /** Called before roles are started, which may run the user's scripts. */
   reviewScripts(): Promise<unknown>;

@@ -60,3 +60,7 @@ export function failoverCommand(history: History, selected: string | undefined):
   if (to === undefined) return 'No standby NameNode is available.';
   return ['haadmin', ...(map.others?.length ? ['-ns', nameservice] : []), '-failover', from, to];
 }
+
+/** The part of a successful command's output that a key or button must show: `heal` ends with what remains. */
+export const resultLine = ([name]: Command, output: string): string | undefined =>
+  name === 'heal' ? output.trimEnd().split('\n').at(-1) : undefined;

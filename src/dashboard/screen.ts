@@ -3,7 +3,7 @@ import type { OnOutput } from '../arena/arena.js';
 import { progressOf } from '../account/progress.js';
 import { messageOf } from '../base/errors.js';
 import { REAL_CLOCK, type RealClock, type RealTimer } from './clock.js';
-import { commandText } from './commands.js';
+import { commandText, resultLine } from './commands.js';
 import { renderFrame } from './frame.js';
 import { runningTimers } from './protocol/facts.js';
 import { opened, update, withoutOldMessage } from './model.js';
@@ -169,7 +169,8 @@ export async function runScreen(home: Source, services: Services, options: Scree
     const { ok, output } = await running.finally(() => delay?.cancel());
     const lines = output.trimEnd().split('\n');
     if ((lines.length > 1 && (isTyped || !ok)) || (page !== undefined && state.page === page)) open(output);
-    const result = lines.length === 1 && (isTyped || !ok) ? `: ${lines[0]}` : '';
+    const line = lines.length === 1 && (isTyped || !ok) ? lines[0] : ok ? resultLine(command, output) : undefined;
+    const result = line === undefined ? '' : `: ${line}`;
     // An open question must stay on screen.
     if (state.pending !== undefined) return;
     show({ message: span(`${ok ? '✓' : '✕'} ${text}${result}`, ok ? 'good' : 'bad') });

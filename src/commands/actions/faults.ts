@@ -1,9 +1,9 @@
-/** `halab net`, `disk`, `clock`, `hold`, `expire` and `heal`. Each export is the action of one command. */
+/** `halab net`, `disk`, `clock`, `hold` and `expire`. Each export is the action of one command. */
 import { bytesPerSecondOf, chanceOf, offsetMsOf } from '../../api/fault-values.js';
 import { diskFaults, hold as holdState, netFaults, stepClock } from '../../api/faults.js';
 import type { Arena } from '../../arena/arena.js';
 import { durationMs } from '../../base/duration.js';
-import { describeFault, faultLine } from '../../base/fault-text.js';
+import { faultLine } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { CommandContext, SharedOptions } from '../context.js';
 
@@ -91,14 +91,4 @@ export async function expire(context: CommandContext, options: SharedOptions, ta
   }
   if (options.json === true)
     context.printJson({ name: arena.map.name, action: 'expire', roles: roles.map(({ id }) => id) });
-}
-
-export async function heal(context: CommandContext, options: SharedOptions, ids: string[]): Promise<void> {
-  const { arena } = await context.open(options);
-  const { faults, resumed, started } = await arena.heal(ids.length > 0 ? ids : undefined);
-  if (options.json === true) return context.printJson({ name: arena.map.name, faults, resumed, started });
-  for (const each of faults) context.print(`${each.id} healed  ${describeFault(each.fault)}`);
-  for (const id of resumed) context.print(`${id} resumed`);
-  for (const id of started) context.print(`${id} started`);
-  if (faults.length + resumed.length + started.length === 0) context.print('Nothing to heal.');
 }

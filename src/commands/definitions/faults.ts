@@ -19,6 +19,9 @@ const HOLD_HELP = `States (default target):
   lost-reply    The next write is applied, its reply is lost, and the other
                 NameNode takes over (active)`;
 
+/** The default of `heal --wait`. */
+export const HEAL_WAIT = '30';
+
 type ActionName = keyof typeof import('../actions/faults.js');
 
 function injects(name: ActionName, command: HalabCommand): void {
@@ -87,21 +90,23 @@ export function addFaultCommands(halab: HalabCommand): void {
       .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock"),
   );
 
-  injects(
-    'heal',
-    halab
-      .command('heal')
-      .group('faults')
-      .summary('Remove faults and bring killed or frozen processes back')
-      .description(
-        'Remove the faults with these ids. Without ids, remove every fault, resume frozen processes, start killed ' +
-          'ones, and restore power to hosts.',
-      )
-      .argument('[ids...]', 'Fault ids, as `halab status` shows them (f1 f2)')
-      .completes({ ids: 'fault' })
-      .example('halab heal', 'Undo everything')
-      .example('halab heal f1', 'Remove one fault'),
-  );
+  halab
+    .command('heal')
+    .group('faults')
+    .summary('Remove faults and bring killed or frozen processes back')
+    .description(
+      'Remove the faults with these ids. Without ids, remove every fault, resume frozen processes, start killed ' +
+        'ones, and restore power to hosts. When no fault is left, wait for the cluster to settle, restart a replaced ' +
+        'active NameNode that aborts, and print what remains.',
+    )
+    .argument('[ids...]', 'Fault ids, as `halab status` shows them (f1 f2)')
+    .option('--wait <seconds>', 'Wait up to this long; 0 neither waits nor restarts', HEAL_WAIT)
+    .completes({ ids: 'fault' })
+    .example('halab heal', 'Undo everything')
+    .example('halab heal f1', 'Remove one fault')
+    .jsonOption()
+    .labOptions()
+    .acts(async () => (await import('../actions/heal.js')).heal);
 }
 
 function addNetworkCommands(halab: HalabCommand): void {

@@ -58,6 +58,7 @@ function simCluster({ arena, probing, user, scene, setLoaded }: Controls): Clust
     arena,
     commandLine,
     status: async () => scene().history.status,
+    probe: (timeoutMs) => probing.observe({ timeoutMs }),
     statusText: async (status, readiness) => statusText(status, readiness, Infinity, { nowMs: scene().nowMs }),
     reviewScripts: async () => {},
     killActive(rounds): ReturnType<Cluster['killActive']> {

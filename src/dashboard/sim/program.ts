@@ -5,7 +5,7 @@ import { assert, LabError } from '../../base/errors.js';
 import { act } from '../../commands/actions/act.js';
 import type { HalabCommand, Invocation, Perform } from '../../commands/command.js';
 import type { CommandContext, SharedOptions } from '../../commands/context.js';
-import { addFaultCommands } from '../../commands/definitions/faults.js';
+import { addFaultCommands, HEAL_WAIT } from '../../commands/definitions/faults.js';
 import { addKillActiveCommand } from '../../commands/definitions/kill-active.js';
 import { addProcessCommands } from '../../commands/definitions/processes.js';
 import { addStatusCommands } from '../../commands/definitions/status.js';
@@ -67,10 +67,19 @@ export function addSimCommands(halab: HalabCommand): void {
   add(writer, 'stop', 'Stop the writer').acts(async () => setWriter.bind(null, false));
 }
 
+const withWait = (words: Command, seconds: string): Command =>
+  words[0] === 'heal' && !words.some((word) => /^--wait\b/.test(word))
+    ? words.toSpliced(1, 0, '--wait', seconds)
+    : words;
+
+/** A typed command as an action. A stored `heal` without `--wait` is from a release in which it did not wait. */
+export const forStorage = (words: Command): Command => withWait(words, HEAL_WAIT);
+
 /** Rewrites the forms that a simulation accepts beyond the CLI's. Stored links and scripts contain them. */
 function forParser(words: Command): Command {
   const [name = ''] = words;
   if (TOOLS.has(name)) return words.toSpliced(1, 0, '--');
+  if (name === 'heal') return withWait(words, '0');
   // An empty target selects the default.
   if (name === 'hold') return words.filter((word) => word !== '');
   // The last argument of these may begin with a dash without a preceding `--`: `clock step nn1 -90s`, `goto -10s`.

@@ -11,7 +11,7 @@ import type { Source } from '../sources/source.js';
 import type { Command, Play, ViewName } from '../state.js';
 import { failure, type Outcome } from './context.js';
 import { drillOf, type DrillHeader, type SavedDrill } from './drill.js';
-import { loadCommand, prepare, type AddCommands } from './program.js';
+import { forStorage, loadCommand, prepare, type AddCommands } from './program.js';
 import { SimRun, type SimSetup, type Slicer } from './run.js';
 import { checkActions, LAST_MS, type SimAction } from './script.js';
 
@@ -167,7 +167,8 @@ export class SimSource implements Source {
   }
 
   /** Runs a command at the next whole millisecond, and drops the actions after it. Never rejects. */
-  async run(command: Command, onOutput?: OnOutput): Promise<Outcome> {
+  async run(typed: Command, onOutput?: OnOutput): Promise<Outcome> {
+    const command = forStorage(typed);
     try {
       checkActions([...this.#actions.filter(({ atMs }) => atMs <= this.#positionMs), { atMs: LAST_MS, command }]);
       if (prepare(command).isQuery) return await this.query(command);

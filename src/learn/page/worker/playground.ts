@@ -1,6 +1,6 @@
 /** The playground's half in the worker: the simulated dashboard, with a painter that reports to the page. */
 import { basename } from 'node:path';
-import { commandText, failoverCommand } from '../../../dashboard/commands.js';
+import { commandText, failoverCommand, resultLine } from '../../../dashboard/commands.js';
 import { runScreen, type Painter, type PainterListener } from '../../../dashboard/screen.js';
 import { failure } from '../../../dashboard/sim/context.js';
 import { pictureOf } from '../../../dashboard/sim/picture.js';
@@ -147,6 +147,7 @@ export class Playground implements Painter {
   async #run(command: readonly string[]): Promise<void> {
     const { exitCode, output } = await this.#source.run(command);
     const ok = exitCode === 0;
-    this.#report({ type: 'result', ok, text: ok ? commandText(command) : `${commandText(command)}: ${output.trim()}` });
+    const line = ok ? resultLine(command, output) : output.trim();
+    this.#report({ type: 'result', ok, text: `${commandText(command)}${line === undefined ? '' : `: ${line}`}` });
   }
 }
