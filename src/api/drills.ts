@@ -38,15 +38,16 @@ export function expandDrillSets(names: readonly string[]): readonly string[] {
   return [...new Set(names.flatMap(expand))];
 }
 
+const MAX_SUGGESTIONS = 3;
+
 /** A name of a shipped drill, or a file. Throws LabError `BAD_DRILL`, `UNKNOWN_TARGET`. */
 export function findDrill(nameOrFile: string): Drill {
   if (/[/\\]|\.ya?ml$/.test(nameOrFile)) return readDrill(nameOrFile);
   const file = join(drillsDir, `${nameOrFile}.yaml`);
   if (existsSync(file)) return readDrill(file);
-  const near = nearestWord(
-    nameOrFile,
-    [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile),
-  );
+  const names = [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile);
+  const containing = names.filter((name) => `-${name}-`.includes(`-${nameOrFile}-`)).slice(0, MAX_SUGGESTIONS);
+  const near = containing.length > 0 ? containing.join(' or ') : nearestWord(nameOrFile, names);
   throw new LabError(
     'UNKNOWN_TARGET',
     `unknown drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`,

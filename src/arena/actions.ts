@@ -8,7 +8,8 @@ import type { Affected, Arena } from './arena.js';
 export type Verb = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
 interface Performed {
-  readonly affected: readonly Affected[];
+  /** `isAlready`: the process exists, but `pause` found it paused, or `resume` found it running. */
+  readonly affected: readonly (Affected & { readonly isAlready?: boolean })[];
   /** It leaves alone the processes that were not running before. */
   readonly undo: Undo | undefined;
 }
@@ -51,8 +52,15 @@ export async function powerOff(arena: Arena, hosts: readonly string[]): Promise<
 export async function actOn(arena: Arena, verb: Verb | 'powerLoss', targets: readonly string[]): Promise<Performed> {
   const roles = await arena.resolve(targets);
   if (verb !== 'powerLoss') {
-    const affected = (await arena[verb](roles)) ?? roles.map(({ id }) => ({ id, changed: true }));
-    const changed = roles.filter(({ id }) => changedIds(affected).includes(id));
+    // A signal reaches a process that is already in the state that it asks for.
+    const isAlready = ({ id }: MappedRole): boolean =>
+      verb === 'resume' ? arena.isRunning(id) : verb === 'pause' && !arena.isRunning(id);
+    const already = roles.filter(isAlready).map(({ id }) => id);
+    const reached = await arena[verb](roles);
+    const affected = reached.map((each) =>
+      each.changed && already.includes(each.id) ? { ...each, changed: false, isAlready: true } : each,
+    );
+    const changed = roles.filter(({ id }) => changedIds(reached).includes(id));
     return { affected, undo: undoOf(arena, verb, changed) };
   }
   const hosts = [...new Set(roles.map(({ host }) => host))];

@@ -91,7 +91,7 @@ export interface Arena {
   start(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   restart(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   /** In order: SIGTERM. */
-  stop(roles: readonly MappedRole[]): Promise<void>;
+  stop(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   /** SIGKILL, all at once. These three reject LabError `NOT_RUNNING` if none of the roles is running. */
   kill(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   pause(roles: readonly MappedRole[]): Promise<readonly Affected[]>;

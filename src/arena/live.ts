@@ -106,9 +106,12 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
 
     start: start(false),
     restart: start(true),
-    async stop(roles) {
-      await underLabLock(lab, { notice }, () => stopRoles(lab, planned(roles)));
-    },
+    stop: (roles) =>
+      underLabLock(lab, { notice }, async () => {
+        const affected = roles.map(({ id }) => ({ id, changed: readPidFile(pidFile(lab.dir, id)).kind === 'alive' }));
+        await stopRoles(lab, planned(roles));
+        return affected;
+      }),
     kill: signal('kill'),
     pause: signal('pause'),
     resume: signal('resume'),

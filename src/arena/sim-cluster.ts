@@ -125,6 +125,7 @@ export class SimCluster {
   }
 
   pause(id: string): void {
+    if (this.running(id)?.state === 'paused') return;
     this.world.emit({ type: 'RolePaused', target: id });
     this.running(id)?.pause();
   }

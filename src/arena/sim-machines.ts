@@ -28,10 +28,12 @@ export class SimMachines {
     return affected;
   }
 
-  async stop(roles: readonly MappedRole[]): Promise<void> {
+  async stop(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
+    const affected = this.#running(roles);
     for (const { id } of roles) this.#stopped.add(id);
     for (const wave of WAVES)
       await Promise.all(roles.filter(({ kind }) => wave.includes(kind)).map(({ id }) => this.#lab.cluster.stop(id)));
+    return affected;
   }
 
   stateOf(id: string): ProcessState {

@@ -221,7 +221,7 @@ class Simulated implements SimArena {
     return this.start(roles);
   }
 
-  stop(roles: readonly MappedRole[]): Promise<void> {
+  stop(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
     return this.#machines.stop(roles);
   }
 

@@ -51,8 +51,8 @@ export function program(dispatch: Dispatch = async () => {}): HalabCommand {
     .example('halab up --profile fast', 'Start a lab with short timers')
     .example('halab dash', 'Watch it')
     .example('halab haadmin -getAllServiceState', 'Ask which NameNode is active')
-    .example('halab kill-active', 'Kill the active NameNode and time the failover')
-    .example('halab learn', 'List the lessons on ZooKeeper and HDFS failover');
+    .example('halab kill-active', 'Kill the active and time the failover')
+    .example('halab learn', 'List the lessons');
   addLabCommands(halab);
   addDashboardCommands(halab, dispatch);
   addLearnCommands(halab);

@@ -87,6 +87,7 @@ export class HalabCommand extends Command {
   readonly valueSources = new Map<string, readonly ValueSource[]>();
   readonly #perform: Perform;
   #separatorHint: string | undefined;
+  #targetHint: string | undefined;
 
   constructor(name: string | undefined, perform: Perform) {
     super(name);
@@ -99,9 +100,11 @@ export class HalabCommand extends Command {
 
   override error(message: string, options?: ErrorOptions): never {
     const [word = ''] = this.args;
-    const hint = this.#separatorHint;
-    if (hint !== undefined && SEPARATOR_ERRORS.includes(options?.code ?? ''))
-      return super.error(`${message}\n${hint}`, options);
+    const code = options?.code ?? '';
+    const hint =
+      (code === 'commander.missingArgument' ? this.#targetHint : undefined) ??
+      (SEPARATOR_ERRORS.includes(code) ? this.#separatorHint : undefined);
+    if (hint !== undefined) return super.error(`${message}\n${hint}`, options);
     const meant = options?.code === 'commander.unknownCommand' ? suggestionFor(this, word) : undefined;
     return super.error(
       meant === undefined ? message : `error: unknown command '${word}'\n(Did you mean ${meant}?)`,
@@ -121,6 +124,12 @@ export class HalabCommand extends Command {
   /** For a command that runs another: what to add to the errors that a forgotten `--` causes. */
   separatorHint(text: string): this {
     this.#separatorHint = text;
+    return this;
+  }
+
+  /** What to add to the error for a missing argument. */
+  targetHint(text: string): this {
+    this.#targetHint = text;
     return this;
   }
 

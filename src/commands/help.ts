@@ -1,4 +1,4 @@
-/** The layout of `--help`: commands grouped by task, then options, then examples. */
+/** The layout of `--help`: commands grouped by task, then options, then examples. The program's examples come first. */
 import { Help, type Command } from 'commander';
 import { nearestWord } from '../base/nearest.js';
 import { GROUPS, HalabCommand } from './command.js';
@@ -60,9 +60,13 @@ function formatHelp(command: Command, help: Help): string {
   const commandWidth = help.longestSubcommandTermLength(command, help);
   const examples = command instanceof HalabCommand ? command.examples : [];
   const exampleLines = examples.map(({ line, purpose }) => `  # ${purpose}\n  ${line}`);
+  const isTop = command.parent === null;
+  const lineWidth = Math.max(0, ...examples.map(({ line }) => line.length));
+  const firstSteps = examples.map(({ line, purpose }) => [line, purpose] as const);
   const parts = [
     `Usage: ${help.commandUsage(command)}`,
     help.boxWrap(help.commandDescription(command).replace(/(?<=[^.])$/, '.'), width),
+    ...section('Getting started:', isTop ? firstSteps : [], lineWidth),
     ...groups.flatMap((group) =>
       section(
         group,
@@ -83,7 +87,7 @@ function formatHelp(command: Command, help: Help): string {
       help.padWidth(command, help),
     ),
     ...(command instanceof HalabCommand ? command.notes : []),
-    ...(examples.length === 0 ? [] : [`Examples:\n${exampleLines.join('\n\n')}`]),
+    ...(isTop || examples.length === 0 ? [] : [`Examples:\n${exampleLines.join('\n\n')}`]),
     ...(subcommands.length === 0 ? [] : [`Run \`${commandPath(command)} help COMMAND\` for the options of a command.`]),
   ];
   return `${parts.join('\n\n')}\n`;

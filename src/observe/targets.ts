@@ -14,6 +14,7 @@ import {
 } from '../base/cluster-map.js';
 import { hasCode, LabError } from '../base/errors.js';
 import type { Party } from '../base/fault.js';
+import { nearestWord } from '../base/nearest.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
 import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
 
@@ -230,7 +231,13 @@ function unknownTarget(map: ClusterMap, name: string): LabError {
     services.length > 1 && OF_SERVICE.includes(target) ? services.map((id) => `${id}.${target}`) : [target],
   );
   const others = [...moving, ...KINDS, 'all'];
-  return new LabError('UNKNOWN_TARGET', `unknown target ${name}`, {
-    remedy: `roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; also ${others.join(', ')}`,
-  });
+  // Ids and host names differ in one digit, so a wrong number has no likely correction.
+  const near = /\d$/.test(name) ? undefined : nearestWord(name, [...others, ...roles, ...hosts]);
+  return new LabError(
+    'UNKNOWN_TARGET',
+    `unknown target ${name}${near === undefined ? '' : `; did you mean ${near}?`}`,
+    {
+      remedy: `roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; also ${others.join(', ')}`,
+    },
+  );
 }

@@ -33,8 +33,10 @@ export async function control(
 ): Promise<readonly Controlled[]> {
   if (process.platform === 'win32' && action !== 'kill')
     throw new LabError('UNSUPPORTED', `${action} needs SIGSTOP, which Windows lacks`, { remedy: 'run the lab in WSL' });
+  const unchanged = new Set<PlannedRole>();
   const done = roles.map((role): Controlled => {
     const found = readPidFile(pidFile(lab.dir, role.id));
+    if (found.kind === 'alive' && action !== 'kill' && found.facts.paused === (action === 'pause')) unchanged.add(role);
     return { role, pid: found.kind === 'alive' ? found.pid : undefined };
   });
   // A host is lost all at once: nothing comes between the signals, and the ZKFC, which could still tell of the
@@ -48,7 +50,8 @@ export async function control(
     }
   }
   for (const { role, pid } of done)
-    if (pid !== undefined) writeLabEvent(lab, { type: EVENTS[action], target: role.id, pid, ...told });
+    if (pid !== undefined && !unchanged.has(role))
+      writeLabEvent(lab, { type: EVENTS[action], target: role.id, pid, ...told });
   if (done.every(({ pid }) => pid === undefined)) {
     throw new LabError('NOT_RUNNING', `${roles.map((role) => role.id).join(', ')}: not running`, {
       remedy: `start it with \`halab start ${roles.map((role) => role.id).join(' ')}\``,

@@ -23,7 +23,12 @@ export const act =
     const action = options.powerLoss === true ? 'powerLoss' : verb;
     const { affected, undo } = await actOn(arena, action, targets);
     const unchanged = starts ? 'is already running' : 'was not running';
-    const roles = affected.map(({ id, pid, changed }) => ({ id, pid, done: changed ? PAST[action] : unchanged }));
+    const already = verb === 'pause' ? 'is already paused' : 'was not paused';
+    const roles = affected.map(({ id, pid, changed, isAlready }) => ({
+      id,
+      pid,
+      done: changed ? PAST[action] : isAlready === true ? already : unchanged,
+    }));
     if (options.json === true) printJson({ name: arena.map.name, action: verb, roles });
     else for (const { id, pid, done } of roles) print(`${id} ${done}${pid === undefined ? '' : ` (pid ${pid})`}`);
     if (forMs === undefined || undo === undefined) return;
@@ -31,5 +36,7 @@ export const act =
       notice(`halab: waiting for ${durationText(forMs)}; press Ctrl-C to end the fault sooner`);
       return undoAfter(arena, undo, forMs, signal);
     });
-    notice(`halab: ${changedIds(affected).join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`);
+    notice(
+      `halab: ${(verb === 'pause' ? undo.targets : changedIds(affected)).join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`,
+    );
   };

@@ -22,8 +22,12 @@ export function addProcessCommands(halab: HalabCommand): void {
       .option('--for <time>', 'Wait, then resume them after this time (20s, 2m) or on Ctrl-C')
       .example('halab pause active --for 20s', 'Freeze the active NameNode for 20 seconds'),
     add('resume', 'Resume frozen processes with SIGCONT').example('halab resume nn1', 'Resume a frozen NameNode'),
-    add('stop', 'Stop processes gracefully with SIGTERM').example('halab stop jn3', 'Shut down a JournalNode'),
-    add('start', 'Start processes that are not running').example('halab start nn1', 'Start a killed NameNode again'),
+    add('stop', 'Stop processes gracefully with SIGTERM')
+      .targetHint('To stop the whole lab, run `halab down`.')
+      .example('halab stop jn3', 'Shut down a JournalNode'),
+    add('start', 'Start processes that are not running')
+      .targetHint('To start the whole lab, run `halab up`.')
+      .example('halab start nn1', 'Start a killed NameNode again'),
     add('restart', 'Stop processes and start them again').example('halab restart standby', 'Restart the standby'),
   ];
   for (const command of commands) command.jsonOption().labOptions();
