@@ -17,55 +17,10 @@ if shopt -q login_shell; then _halab_restore; fi
 # Its output is passed to kill, so no PATH may select the JDK's jps, which lists real NameNodes.
 function jps { "$_halab_lab/bin/jps" "$@"; }
 
-# What pages read, go to and clear away. The words stay as they are where this machine has them.
-function _halab_here {
-  local name=$1 word here IFS= installed='/[^/]*(hadoop|zookeeper)[^/]*(/(bin|conf|etc|logs|sbin)(/.*)?|/?)$'
-  local -a words=() found
-  shift
-  # Some directories of an installation are links to the user's own files.
-  if [[ -n ${HALAB_REMOTE-} && $name == rm && $(pwd -P)/ != "$(builtin cd "$HALAB_DIR" && pwd -P)"/* ]]; then
-    echo "rm: refusing to remove files in $PWD from another host" >&2
-    return 1
-  fi
-  for word; do
-    found=("$word")
-    # Who came by ssh means another disk, and clears nothing away from this one.
-    [[ -n ${HALAB_REMOTE-} && $name =~ ^(cd|mkdir|rm)$ ]] && here= || here=$word
-    if [[ $word == /* && ! ($here && -e $here) ]]; then
-      # Without quotes: a pattern that matches nothing here may match there.
-      found=($HALAB_ROOT$word)
-      # Nothing of an installation is cleared away: it is the lab's own.
-      if [[ ! $name =~ ^(mkdir|rm)$ && ($name == cd || ! -e ${found[0]}) && $word =~ $installed ]]; then
-        if [[ ${BASH_REMATCH[1]} == hadoop ]]; then found=($HADOOP_HOME${BASH_REMATCH[2]})
-        else found=($ZOOKEEPER_HOME${BASH_REMATCH[2]}); fi
-      fi
-      [[ -z $here || -e ${found[0]} ]] || found=("$word")
-    fi
-    words+=("${found[@]}")
-  done
-  unset IFS
-  command "$name" ${words[@]+"${words[@]}"}
-}
-for _halab_name in cat cd du head less ls more rm tail ${HALAB_REMOTE:+mkdir}; do
-  # Somebody's own function stays.
-  declare -F "$_halab_name" > /dev/null || eval "function $_halab_name { _halab_here $_halab_name \"\$@\"; }"
-done
-
-# What pages do to a machine to see the other NameNode take over, would be done to this one.
-function _halab_spared {
-  echo "$1: refused, because $HALAB_HOST is this machine. To simulate it, run: halab $2" >&2
-  return 1
-}
-for _halab_name in halt init poweroff reboot shutdown; do
-  eval "function $_halab_name { _halab_spared $_halab_name \"kill $HALAB_HOST --power-loss\"; }"
-done
-for _halab_name in service systemctl; do
-  eval "function $_halab_name {
-    if [[ \$* =~ (stop|restart).*(network|NetworkManager) || \$* =~ network.*stop ]]; then
-      _halab_spared $_halab_name \"net isolate $HALAB_HOST\"
-    else command $_halab_name \"\$@\"; fi
-  }"
-done
+. "$_halab_lab/host-files.bash"
+. "$_halab_lab/host-machine.bash"
+# sh does not read this file, so `sh start.sh` runs in bash, as it does on the Red Hat systems of most tutorials.
+function sh { bash "$@"; }
 
 # `sudo -u hdfs hdfs dfs -ls /`, `su - hdfs -c 'jps'`: all of a lab runs as one user, who may do in it what hdfs may on a
 # cluster. Anybody else asks as himself.
@@ -79,12 +34,22 @@ function sudo {
   local -a words=("$@")
   local user=
   while [[ ${words[0]-} == -* ]]; do
-    [[ ${words[0]} == -u ]] && words=("${words[@]:1}") && user=${words[0]-}
+    case ${words[0]} in
+      -u | --user | -[EHin]u) words=("${words[@]:1}") && user=${words[0]-} ;;
+      -[CDghpRrTtU] | --group) words=("${words[@]:1}") ;;
+    esac
     words=("${words[@]:1}")
   done
-  local own=${words[0]-}
-  own=$_halab_lab/bin/${own##*/}
+  local name=${words[0]-} check=_halab_manages
+  local own=$_halab_lab/bin/${name##*/}
+  case ${name##*/} in
+    bash | dash | env | nice | nohup | setsid | sh | su | sudo | time | timeout | xargs | zsh)
+      check=_halab_line_manages ;;
+  esac
+  [[ $name != *[=\ ]* ]] || check=_halab_line_manages
   if [[ -f $own ]]; then _halab_as "$user" "$own" "${words[@]:1}"
+  elif [[ $name == test || $name == '[' ]]; then "${words[@]}"
+  elif [[ -n $name ]] && $check "${words[@]}"; then _halab_refuse "${words[@]}"
   else command sudo "$@"; fi
 }
 function su {
@@ -96,6 +61,7 @@ function su {
   done
   own=${line%%[[:space:]]*}
   if [[ -n $own && -f $_halab_lab/bin/${own##*/} ]]; then _halab_as "$user" bash -c "$line"
+  elif _halab_line_manages "$@"; then _halab_refuse su "$@"
   else command su "$@"; fi
 }
 

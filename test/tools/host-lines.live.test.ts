@@ -62,3 +62,8 @@ test('a line that a program runs, with no shell around it, is on the host, too',
   const args = ['shell', '--dir', lab.dir, 'm1', '-c', 'yarn-daemon.sh start nodemanager'];
   expect((await run(join(root, 'lab/bin/halab'), args, { SHLVL: '0' })).err).toContain('there is no YARN in the lab');
 });
+
+test("a command after -- meets the shell's functions too", async () => {
+  await lab.on('m1', 'mkdir -p "$HALAB_ROOT/halab-test-direct"');
+  expect(await lab.halab('shell', 'm1', '--', 'test', '-d', '/halab-test-direct')).toMatchObject({ code: 0 });
+});

@@ -41,13 +41,25 @@ export async function shell(
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
   const env = shellEnvironment(lab, host.name);
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
-  if (command.length > 0) return runIn(command[0]!, command.slice(1), env);
+  if (command.length > 0) {
+    const [name = '', ...args] = command;
+    return (await isWrapped(name, env))
+      ? runIn('bash', ['-c', '"$0" "$@"', name, ...args], env)
+      : runIn(name, args, env);
+  }
   if (made)
     notice(
       `Created lab ${lab.plan.name}. No process is running yet. Run \`halab up\`, or start each one yourself: ` +
         'zkServer.sh start, hdfs --daemon start journalnode, hdfs namenode -format, …',
     );
   return runIn('bash', ['--rcfile', rcFile(lab), '-i'], env);
+}
+
+/** Whether lab/host.bash replaces this command with a function. */
+async function isWrapped(name: string, env: NodeJS.ProcessEnv): Promise<boolean> {
+  const { execa } = await import('execa');
+  const options = { env, extendEnv: false, stdio: 'ignore', reject: false } as const;
+  return (await execa('bash', ['-c', 'declare -F -- "$0"', name], options)).exitCode === 0;
 }
 
 /** The user's own settings would set the prompt; they are read first. Who reads /etc/profile gets all of it again. */
