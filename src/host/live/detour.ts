@@ -26,6 +26,7 @@ export class Detour {
   /** The receiver wants nothing now. */
   #held = false;
   #running = false;
+  #isAbandoned = false;
   #freeMs = 0;
   #lastDueMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -84,6 +85,11 @@ export class Detour {
     }
   }
 
+  /** This end has closed the connection. What is still on its way does not keep the process alive. */
+  abandon(): void {
+    this.#isAbandoned = true;
+  }
+
   clear(): void {
     clearTimeout(this.#timer);
     this.#pieces = [];
@@ -110,6 +116,7 @@ export class Detour {
       const waitMs = piece.dueMs - performance.now();
       if (waitMs > 0) {
         this.#timer = setTimeout(() => this.run(), waitMs);
+        if (this.#isAbandoned) this.#timer.unref();
         break;
       }
       this.#pieces.shift();

@@ -235,7 +235,10 @@ export class LiveStream implements Stream {
     this.resume();
     const timer = setTimeout(() => this.#close(), LINGER_MS);
     timer.unref();
-    this.#socket.once('close', () => clearTimeout(timer));
+    this.#socket.once('close', () => {
+      // Under a fault, word of the peer's end may still be on its way.
+      if (this.#closed) clearTimeout(timer);
+    });
   }
 
   destroy(): void {
@@ -256,6 +259,8 @@ export class LiveStream implements Stream {
     this.#destroyed = true;
     this.#detours.back.clear();
     this.#socket.unref();
+    this.#detours.out.abandon();
+    this.#detours.back.abandon();
     this.#detours.out.push(0, () => this.#socket.destroySoon());
     setImmediate(() => this.#finish());
   }

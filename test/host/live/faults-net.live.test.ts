@@ -298,3 +298,13 @@ test.each([1, 2, 3])('seed %i: whatever comes and goes, every byte arrives once 
   client.stream.end();
   await until(() => peer.over === 'end' && client.over === 'end');
 });
+
+test('a delayed close does not keep the process alive', async () => {
+  const { client } = await pair();
+  await lab.inForce({ type: 'delay', from: ['m1'], to: ['m2'], delayMs: 60_000 });
+  const timers = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length;
+  const before = timers();
+  client.stream.destroy();
+  expect(timers()).toBe(before);
+  await lab.inForce();
+});
