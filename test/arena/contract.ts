@@ -212,7 +212,7 @@ export function arenaContract(opened, drive = (work) => work()) {
         arena.command(['hdfs', 'dfs', '-mkdir', '-p', '/outside']),
       ]);
       expect(rowsOf(outside)).toEqual(['m1', 'Failed to connect', 'm2', 'active']);
-      expect(outside.stderr).not.toContain('Retrying connect');
+      expect(outside.stderr).toBe('');
       expect(pieces.join('')).toContain(outside.stdout);
       expect(rowsOf(inside).slice(2)).toEqual(['m2', 'Failed to connect']);
       expect(written).toMatchObject({ exitCode: 0 });

@@ -52,7 +52,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'disk lose-unsynced': { good: 'dn1', bad: ['dn1 --for'] },
   'clock step': { good: 'dn1 +90s', bad: ['dn1 90s', 'dn1'] },
   hold: { good: 'safe-mode nn2', bad: ['asleep', 'safe-mode jn1'] },
-  heal: { before: ['net cut dn1 dn2', 'pause dn3'], good: '', bad: ['f999'] },
+  heal: { before: ['net cut dn1 dn2', 'pause dn3'], good: '', bad: ['f999', '--wait soon'] },
   kill: { good: 'dn1', bad: ['', 'dn9', 'dn1 --power-loss', 'dn1 --force', '-9 dn1'] },
   pause: { good: 'dn1 --for 100ms', bad: ['dn1 --for soon'] },
   resume: { before: ['pause dn1'], good: 'dn1', bad: ['dn1 --for 1s'] },

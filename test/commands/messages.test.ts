@@ -3,6 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { findDrill } from '../../src/api/drills.js';
 import { program } from '../../src/cli/program.js';
 import { resultLine } from '../../src/dashboard/commands.js';
+import { runScreen } from '../../src/dashboard/screen.js';
+import { simServices } from '../../src/dashboard/sim/services.js';
+import { plainText } from '../../src/dashboard/text.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { open, perform, run, wait } from '../dashboard/sim/session.js';
 
@@ -82,14 +85,28 @@ test('the help begins with the first commands of a new user', () => {
   expect(commands.slice(0, 5).join('')).toBe('  halab up  halab dash  halab haadmin  halab kill-active  halab learn');
 });
 
-test('haadmin passes each row on as soon as it is known', async () => {
+test("the dashboard shows each of haadmin's rows as soon as it is known, and what heal leaves", async () => {
   const source = await open();
-  await run(source, 'net isolate m2');
-  let printed = '';
-  const outcome = source.run(['haadmin', '-getAllServiceState'], (text) => (printed += text));
-  await source.arrived();
-  await wait(source, 1000);
-  expect(printed).toMatch(/^m1:9000 +active +\n$/);
-  await wait(source, 20_000);
-  expect((await outcome).output).toMatch(/\nm2:9000 +Failed to connect/);
+  await perform(source, ['net isolate m2', 'stop dn3']);
+  let [screen, listener] = ['', undefined];
+  const paint = (lines) => (screen = lines.map(plainText).join('\n'));
+  const openPainter = async (given) => {
+    listener = given;
+    return { size: () => ({ width: 80, height: 24 }), paint, close() {} };
+  };
+  const closed = new AbortController();
+  const left = runScreen(source, simServices(source), { openPainter, signal: closed.signal });
+  const after = async (keys, ms, pattern) => {
+    for (const key of keys) listener.onKey(key === ' ' ? 'space' : key);
+    await source.arrived();
+    await wait(source, ms);
+    await expect.poll(() => screen, { interval: 10 }).toMatch(pattern);
+  };
+  await expect.poll(() => screen, { interval: 1 }).not.toBe('');
+  await after([...':haadmin -getAllServiceState', 'enter'], 1000, /m1:9000 +active/);
+  expect(screen).toMatch(/Running: halab haadmin/);
+  await after([], 20_000, /m2:9000 +Failed to connect/);
+  await after(['escape', 'h'], 30_000, /✓ halab heal: Remaining: dn3 is stopped \(run `:start dn3`\)/);
+  closed.abort();
+  await left;
 });

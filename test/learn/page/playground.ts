@@ -127,7 +127,7 @@ export function playgroundTests(show) {
     expect(await at(2500)).toEqual(during);
     await at(3000);
     expect(await at(2500)).toEqual(during);
-    await hashOf(page).toMatch(/kill\+active&do=\d+\+heal&at=2500$/);
+    await hashOf(page).toMatch(/kill\+active&do=\d+\+heal\+--wait\+30&at=2500$/);
     expect(await inNode(sceneOf(await page.evaluate('location.hash')))).toEqual(during[2]);
     await click(page, '[name=undo]');
     await shows(page, '.status', /^nn1 is the active NameNode/);

@@ -393,11 +393,13 @@ class Haadmin {
 
   async #failed(error: unknown, to: Endpoint): Promise<OperationFailed> {
     const name = this.#hostName;
+    // An outside client's machine is not a host of the lab, which looks up no other names.
+    const isOutside = name === this.#machine.name && name !== this.#confHost;
     return new OperationFailed(
       javaMessage(
         error,
         to,
-        `${name}/${(await addressOf(this.#host, name)) ?? '127.0.0.1'}`,
+        `${name}/${(isOutside ? undefined : await addressOf(this.#host, name)) ?? '127.0.0.1'}`,
         this.#rpc.connectTimeoutMs,
       ),
     );
