@@ -71,7 +71,8 @@ export async function inSmallCluster(shape: Shape, work: (cluster: SmallCluster)
   const arena = await openSimArena({ drafted: draft(shape), seed: 1, runCommand: simCommand });
   try {
     await runInSim(arena, async () => {
-      if (shape.failover === 'manual') await arena.command(['hdfs', 'haadmin', '-transitionToActive', 'nn1']);
+      if (shape.failover === 'manual')
+        await arena.command(['hdfs', 'haadmin', '-transitionToActive', 'nn1'], { host: 'm1' });
       await work(new SmallCluster(arena));
     });
   } finally {

@@ -123,7 +123,7 @@ export async function recover(arena: Arena, options: RecoveryOptions): Promise<r
       (role) => role.kind === 'namenode' && role.state === 'dead' && (restartsLeft.get(role.id) ?? 0) > 0,
     );
     if (exited !== undefined) {
-      restartsLeft.set(exited.id, restartsLeft.get(exited.id)! - 1);
+      restartsLeft.set(exited.id, (restartsLeft.get(exited.id) ?? 0) - 1);
       if (await started(arena, exited.id)) onRestart(exited.id);
       wasFinal = false;
       continue;

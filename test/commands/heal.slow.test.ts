@@ -7,7 +7,7 @@ import { inCase, seedsOf } from '../oracle/cases.js';
 
 /** Resolves with the command's JSON. A role that cannot start is an error that names it. */
 async function healed(arena) {
-  let printed;
+  let printed: unknown;
   const probe = (timeoutMs) => arena.observe({ timeoutMs });
   const context = {
     open: async () => ({ arena, probe, commandLine: String, close: async () => {} }),

@@ -64,9 +64,7 @@ export async function injectRandomFault(arena, { pick, chance, below }) {
   const attempt = (work) => attemptIn(arena, work);
   const hdfs = async (line) => {
     await attempt(arena.command(['hdfs', ...line.split(' ')], { stdin: 'Y\n' }));
-    for (const { name } of arena.map.hosts)
-      for (const instance of [...arena.world.machine(name).instances])
-        if (instance.id.startsWith('command-')) instance.kill();
+    for (const instance of arena.world.machine('client-host').instances) instance.kill();
     return line;
   };
   const inject = async (fault) => {
