@@ -36,7 +36,6 @@ export const act =
       notice(`halab: waiting for ${durationText(forMs)}; press Ctrl-C to end the fault sooner`);
       return undoAfter(arena, undo, forMs, signal);
     });
-    notice(
-      `halab: ${(verb === 'pause' ? undo.targets : changedIds(affected)).join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`,
-    );
+    const undone = verb === 'pause' ? undo.targets : changedIds(affected);
+    notice(`halab: ${undone.join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`);
   };
