@@ -134,7 +134,7 @@ test.each([
   [
     'an unresponsive active',
     ({ arena }) => arena.inflict({ type: 'hold', state: 'unresponsive', on: ['nn1'] }),
-    /nn1 NOT ANSWERING[\s\S]*held in the state unresponsive/,
+    /nn1 ACTIVE, HUNG[\s\S]*held in the state unresponsive/,
   ],
   ['no ZKFC', ({ act }) => act('kill', 'zkfc'), /zkfc2 is down/],
   [

@@ -19,13 +19,13 @@ const UNITS = { ms: 1, s: 1000, min: 60_000 };
 const DURATION = String.raw`(?:[\d.]+ (?:ms|s|min)\b ?)+`;
 const msOf = (text) => [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, unit]) => sum + n * UNITS[unit], 0);
 
-/** The panel's statements. A part ends at a gap of two columns, or with its line. */
+/** The panel's statements. A part ends at a gap of two columns, at a rule, or with its line. */
 function read(text) {
   const durationAfter = (words) => new RegExp(`${words} (${DURATION})`).exec(text)?.[1];
   return {
     running: /(?:Failing|Trying to fail) over (\w+) → (\w+|\?)/.exec(text)?.slice(1),
     finished: (/Failover (\w+) → (\w+)/.exec(text) ?? /((\w+)) became active again/.exec(text))?.slice(1),
-    cause: /cause: (.*?)(?: {2}|$)/m.exec(text)?.[1],
+    cause: /cause: (.*?)(?: {2}| ─|$)/m.exec(text)?.[1],
     waited: durationAfter('(?:writer|clients) waited'),
     waiting: durationAfter('(?:writer|clients) waiting'),
     phases: /^\W*(?:▶ )?[a-z]+(?: up)? [^\n]*›.*/m.exec(text)?.[0].split(' › ') ?? [],
