@@ -69,10 +69,10 @@ describe.each(commands.map((command) => [commandPath(command), command] as const
 
 test('the overview lists every command on one line, under a heading', async () => {
   const { out } = await halab('--help');
-  expect(out.match(/^\w.*:$/gm)).toEqual([...Object.values(GROUPS), 'Options:', 'Examples:']);
+  expect(out.match(/^\w.*:$/gm)).toEqual(['Getting started:', ...Object.values(GROUPS), 'Options:']);
   for (const command of program().commands)
     expect(out).toContain(`\n  ${command.name().padEnd(11)}  ${command.summary() || command.description()}\n`);
-  expect(out).toContain('\n  halab haadmin -getAllServiceState\n');
+  expect(out).toContain('\n  halab haadmin -getAllServiceState  Ask which NameNode is active\n');
 });
 
 test('help for an unknown command suggests the nearest one', async () => {
