@@ -19,6 +19,14 @@ function onLog(level, log, report) {
   report(['UNRESOLVED_IMPORT', 'MISSING_GLOBAL_NAME'].includes(log.code) ? 'error' : level, log);
 }
 
+const NODE_GLOBALS = ['Buffer', 'process', 'global', 'setImmediate', 'clearImmediate', '__dirname', '__filename'];
+
+/** The page's own script has no shims. Each of Node's globals becomes an import that fails the build. */
+export function buildPageScript(input, file) {
+  const inject = Object.fromEntries(NODE_GLOBALS.map((name) => [name, `a browser has no ${name}`]));
+  return build({ input, transform: { inject }, onLog, output: { ...OUTPUT, file } });
+}
+
 function buildWorker(root, dist, to) {
   const shim = (name) => join(dist, 'learn/page/worker/shims', name);
   const alias = {
@@ -58,10 +66,7 @@ function buildWorker(root, dist, to) {
 export async function buildPage(root, dist, to) {
   // The page's script has its own tsconfig.json, because only it may use the DOM.
   const input = join(root, 'src/learn/page/browser/main.ts');
-  const results = await Promise.all([
-    build({ input, onLog, output: { ...OUTPUT, file: join(to, 'course-page.js') } }),
-    buildWorker(root, dist, to),
-  ]);
+  const results = await Promise.all([buildPageScript(input, join(to, 'course-page.js')), buildWorker(root, dist, to)]);
   const moduleIds = results.flatMap(({ output }) => output[0].moduleIds);
   writeFileSync(join(to, 'course-licenses.txt'), bundledLicenses(moduleIds));
   return moduleIds;

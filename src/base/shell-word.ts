@@ -11,7 +11,7 @@ export function shellWord(text: string): string {
   const pieces = [...text].map((character) => {
     if (character === "'" || character === '\\') return `\\${character}`;
     if (printableLine(character) === character) return character;
-    return [...Buffer.from(character)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
+    return [...new TextEncoder().encode(character)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
   });
   return `$'${pieces.join('')}'`;
 }
