@@ -44,6 +44,8 @@ const PROTOCOLS: Readonly<Record<MappedRole['kind'], readonly Protocol[]>> = {
 const ROUTINE = /^(ping|monitorHealth|getServiceStatus|(send)?heartbeat|getEditLogManifest.*|getJournaledEdits)$/i;
 
 export class SimMessages {
+  /** The ZooKeeper server that each ZKFC last sent to. */
+  readonly servers = new Map<string, string>();
   readonly #roles: ReadonlyMap<string, MappedRole>;
   #unread: Sent[] = [];
   #read: readonly SimMessage[] = [];
@@ -55,6 +57,8 @@ export class SimMessages {
       onSend: (sent) => {
         // The probes are not part of the cluster.
         if (sent.from.role === 'arena' || sent.to.role === 'arena') return;
+        const [from, to] = [this.#roles.get(sent.from.role), this.#roles.get(sent.to.role)];
+        if (from?.kind === 'zkfc' && to?.kind === 'zookeeper') this.servers.set(from.id, to.id);
         this.#count++;
         if (this.#unread.push(sent) > 2 * KEPT) this.#unread = this.#unread.slice(-KEPT);
       },

@@ -75,12 +75,14 @@ export interface Answered<T> {
   readonly by: string;
 }
 
+type OnFault = (error: LabError, nameNode: NamedEndpoint) => void;
+
 interface Call {
   readonly method: ClientMethod;
   readonly request: unknown;
   readonly resolve: (answered: Answered<unknown>) => void;
   readonly reject: (error: LabError) => void;
-  readonly onFault: ((error: LabError) => void) | undefined;
+  readonly onFault: OnFault | undefined;
   lastError: LabError | undefined;
   lastAsked: NamedEndpoint | undefined;
 }
@@ -137,7 +139,7 @@ export class FailoverProxyShell {
   call<M extends ClientMethod>(
     method: M,
     request: ClientRequest<M>,
-    onFault?: (error: LabError) => void,
+    onFault?: OnFault,
   ): Promise<Answered<ClientResponse<M>>> {
     if (this.#observers === undefined || !COORDINATED_READS.has(method))
       return this.#callActive(method, request, onFault);
@@ -149,7 +151,7 @@ export class FailoverProxyShell {
   #callActive<M extends ClientMethod>(
     method: M,
     request: ClientRequest<M>,
-    onFault?: (error: LabError) => void,
+    onFault?: OnFault,
   ): Promise<Answered<ClientResponse<M>>> {
     return new Promise((resolve, reject) => {
       const id = this.#rpc.nextCallId();
@@ -219,7 +221,7 @@ export class FailoverProxyShell {
         } else {
           call.lastError = error;
           call.lastAsked = nameNode;
-          call.onFault?.(error);
+          call.onFault?.(error, nameNode);
           const chance = this.#host.random.unit();
           this.#driver.feed({ type: 'failed', call: id, nameNode: index, fault: faultOf(error), chance });
         }

@@ -3,39 +3,58 @@
  * each batch against a listing and then deletes it, so that neither the namespace nor its own memory grows.
  */
 import { FailoverProxyShell, type NamedEndpoint } from '../hdfs-client/failover-proxy-shell.js';
-import { messageOf } from '../base/errors.js';
+import { faultOf } from '../hdfs-client/fault.js';
+import { hasCode, messageOf, type LabError } from '../base/errors.js';
 import { sleep, type Host } from '../host/host.js';
+import type { Pace } from './pace.js';
 import { PATIENT } from './writer.js';
+
+/** `standby` and `rejected` are answers. `refused` is a connection that was refused or broken. */
+export type FailedAttempt = 'standby' | 'rejected' | 'refused' | 'silent';
 
 export interface SteadyWriterOptions {
   readonly user: string;
   /** The writer creates and deletes this directory. */
   readonly directory: string;
-  onAcknowledged(path: string, by: string): void;
+  /** Replaces the constant pause between two writes. */
+  readonly pace?: Pace | undefined;
+  /** `tookMs` counts from the first attempt since the previous acknowledgement. */
+  onAcknowledged(path: string, by: string, tookMs: number): void;
   /** This many acknowledged directories were missing. */
   onLost(count: number): void;
+  /** An attempt to write failed. The writer goes on. */
+  readonly onFailure?: ((nameNode: string, how: FailedAttempt) => void) | undefined;
 }
 
-const PAUSE_MS = 40;
+export const PAUSE_MS = 40;
 const BATCH = 500;
 const CLEANUP_MS = 1000;
+
+function failedAttemptOf(error: LabError): FailedAttempt {
+  if (hasCode(error, 'REMOTE')) return faultOf(error) === 'failover' ? 'standby' : 'rejected';
+  return hasCode(error, 'CONNECT_REFUSED', 'CONNECTION_RESET', 'CONNECTION_CLOSED') ? 'refused' : 'silent';
+}
 
 export function startSteadyWriter(
   host: Host,
   nameNodes: readonly NamedEndpoint[],
-  { user, directory, onAcknowledged, onLost }: SteadyWriterOptions,
+  { user, directory, pace, onAcknowledged, onLost, onFailure }: SteadyWriterOptions,
 ): { stop(): Promise<void> } {
   const client = new FailoverProxyShell(host, nameNodes, { ...PATIENT, user });
-  const remove = (): Promise<unknown> => client.call('delete', { src: directory, recursive: true });
+  const onFault = (error: LabError, { id }: NamedEndpoint): void => onFailure?.(id, failedAttemptOf(error));
+  const remove = (): Promise<unknown> => client.call('delete', { src: directory, recursive: true }, onFault);
   let isStopped = false;
   const write = async (): Promise<void> => {
     let names: string[] = [];
     let lastBy: string | undefined;
+    let issuedMs: number | undefined;
     for (let count = 0; !isStopped; count++) {
+      issuedMs ??= host.clock.nowMs();
       try {
         const src = `${directory}/${count}`;
-        const { by } = await client.call('mkdirs', { src, masked: { perm: 0o755 }, createParent: true });
-        onAcknowledged(src, by);
+        const { by } = await client.call('mkdirs', { src, masked: { perm: 0o755 }, createParent: true }, onFault);
+        onAcknowledged(src, by, host.clock.nowMs() - issuedMs);
+        issuedMs = undefined;
         names.push(String(count));
         if (by !== (lastBy ?? by) || names.length >= BATCH) {
           const found = new Set((await client.list(directory))?.map(({ path }) => path.toString('utf8')));
@@ -47,7 +66,7 @@ export function startSteadyWriter(
       } catch (error) {
         host.log.warn(`The write failed: ${messageOf(error)}`);
       }
-      await sleep(host.clock, PAUSE_MS);
+      await (pace?.next(issuedMs === undefined) ?? sleep(host.clock, PAUSE_MS));
     }
     await remove();
   };

@@ -1,11 +1,15 @@
 /** What a picture of a simulated cluster's hosts needs, as plain data. */
+import { progressOf } from '../../account/progress.js';
 import type { SimMessage } from '../../arena/sim-messages.js';
+import { assert } from '../../base/errors.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { NetworkFault } from '../../base/fault.js';
 import type { ProcessState, RoleStatus } from '../../cluster/status.js';
 import { isCutOff } from '../history/reach.js';
 import { isStale, servingOf, zkfcOf } from '../history/service.js';
 import type { SimTime } from '../scene.js';
+import { failoverPictureOf, type PictureFailover } from './picture-failover.js';
+import { writerOf, type PictureWriter } from './picture-writer.js';
 import type { SimSource } from './source.js';
 
 export interface PictureRole extends Pick<RoleStatus, 'id' | 'kind'> {
@@ -19,6 +23,8 @@ export interface PictureRole extends Pick<RoleStatus, 'id' | 'kind'> {
   /** A ZAB epoch, a writer's epoch, or a JournalNode's promised epoch. */
   readonly epoch?: string | undefined;
   readonly holdsLock: boolean;
+  /** The ZooKeeper server that a ZKFC last sent to. */
+  readonly server?: string | undefined;
 }
 
 export interface PictureLink extends Pick<NetworkFault, 'type' | 'from' | 'to'> {
@@ -41,11 +47,20 @@ export interface Picture {
   readonly breadcrumb?: string | undefined;
   readonly links: readonly PictureLink[];
   readonly messages: readonly SimMessage[];
+  /** Undefined while it is stopped. */
+  readonly writer: PictureWriter | undefined;
+  readonly failover: PictureFailover;
 }
 
 export function pictureOf(source: SimSource): Picture {
-  const { history } = source.scene('Overview');
+  const scene = source.scene('Overview');
+  const { history, nowMs } = scene;
   const { status } = history;
+  const { attempts, servers } = source.traffic;
+  const service = history.services.get(status.nameservice);
+  assert(service !== undefined, 'the simulated nameservice has an account');
+  const serving = servingOf(history, status.nameservice)?.id;
+  const beganMs = progressOf(service.account)?.takeover.beganMs;
   const nameNode = status.lockHolder?.id;
   const lock = nameNode === undefined ? undefined : { zkfc: zkfcOf(history, nameNode)?.id ?? nameNode, nameNode };
   const roleOf = (role: RoleStatus): PictureRole => ({
@@ -58,11 +73,12 @@ export function pictureOf(source: SimSource): Picture {
     epoch:
       role.promisedEpoch ?? role.epoch ?? (role.haState === 'ACTIVE' ? history.notes.get(role.id)?.epoch : undefined),
     holdsLock: role.id === lock?.zkfc,
+    server: servers.get(role.id),
   });
   return {
     time: source.time,
     hosts: status.hosts.map(({ name, roles }) => ({ name, powered: source.hasPower(name), roles: roles.map(roleOf) })),
-    active: servingOf(history, status.nameservice)?.id,
+    active: serving,
     lock,
     breadcrumb: status.breadcrumb,
     links: status.faults.flatMap(({ id, fault }) => {
@@ -71,5 +87,7 @@ export function pictureOf(source: SimSource): Picture {
       return [{ id, type, from, to, oneWay: 'oneWay' in fault && fault.oneWay === true, text: describeFault(fault) }];
     }),
     messages: source.messages,
+    writer: attempts && writerOf(attempts, service, { serving, beganMs, nowMs }),
+    failover: failoverPictureOf(scene, service),
   };
 }

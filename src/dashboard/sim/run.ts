@@ -13,6 +13,8 @@ import type { StampedEvent } from '../../base/events.js';
 import type { Drafted } from '../../cluster/plan/draft.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { resolveParties, resolveRoles } from '../../observe/targets.js';
+import { Pace } from '../../workload/pace.js';
+import { PAUSE_MS } from '../../workload/steady-writer.js';
 import { commandText } from '../commands.js';
 import { withRoles } from '../history/status.js';
 import type { Scene } from '../scene.js';
@@ -20,6 +22,7 @@ import { startLabWriter } from '../sources/lab-writer.js';
 import { SUBJECTS } from '../sources/source.js';
 import type { ViewName } from '../state.js';
 import type { Controls, Outcome } from './context.js';
+import type { Attempts } from './picture-writer.js';
 import { loadCommand, type Loaded } from './program.js';
 import type { SimAction } from './script.js';
 import { withMethods, withTrail, type Trail } from './trail.js';
@@ -34,13 +37,24 @@ export interface SimSetup {
   readonly runCommand?: SimCommand | undefined;
   /** Keep the latest messages between the roles. */
   readonly messages?: boolean | undefined;
+  /** The writer runs from the start. It slows down between actions, because a rewind repeats every write. */
+  readonly isWriting?: boolean | undefined;
   readonly onEvent?: ((event: StampedEvent) => void) | undefined;
+}
+
+export interface Traffic {
+  /** Those of the writer, while it runs. */
+  readonly attempts: Attempts | undefined;
+  /** The ZooKeeper server that each ZKFC last sent to. Empty unless messages are kept. */
+  readonly servers: ReadonlyMap<string, string>;
 }
 
 /** Returns a function that turns true when the slice that begins now has taken long enough. */
 export type Slicer = () => () => boolean;
 
 const SETTLE_MS = 500;
+/** It is shorter than a step of the timeline's writes, which therefore shows no gap. */
+const CALM_PAUSE_MS = 240;
 const KEPT_OUTCOMES = 1000;
 
 export class SimRun {
@@ -53,7 +67,8 @@ export class SimRun {
   #startMs = 0;
   #running = 0;
   #loads = 0;
-  #writer: { lost: number; stop(): Promise<unknown> } | undefined;
+  #writer: { lost: number; attempts: Attempts; stop(): Promise<unknown> } | undefined;
+  #pace: Pace | undefined;
   #error: unknown;
 
   /** Resolves when the cluster is as `halab up` leaves it. Rejects LabError. */
@@ -68,7 +83,7 @@ export class SimRun {
       await openSimArena({ drafted, seed, runCommand, setUp: 'nothing', fencing: { onUnknown } }),
       setup,
     );
-    await run.#boot(drafted.draft.observers ?? 0, slicer);
+    await run.#boot(setup, slicer);
     return run;
   }
 
@@ -136,6 +151,10 @@ export class SimRun {
     return this.#messages?.latest ?? [];
   }
 
+  get traffic(): Traffic {
+    return { attempts: this.#writer?.attempts, servers: this.#messages?.servers ?? new Map() };
+  }
+
   /** Whether `actions` lead through this run's present moment. */
   follows(actions: readonly SimAction[]): boolean {
     const nextMs = actions[this.#performed.length]?.atMs ?? Infinity;
@@ -181,7 +200,7 @@ export class SimRun {
     };
   }
 
-  async #boot(observers: number, slicer: Slicer): Promise<void> {
+  async #boot(setup: SimSetup, slicer: Slicer): Promise<void> {
     const { world } = this.arena;
     let booted: Promise<void> | undefined;
     let isDone = false;
@@ -189,7 +208,7 @@ export class SimRun {
       isDone = true;
     };
     world.at(0, () => {
-      booted = this.#setUp(observers);
+      booted = this.#setUp(setup);
       booted.then(done, done);
     });
     while (!isDone) {
@@ -201,8 +220,9 @@ export class SimRun {
     await world.run({ untilMs: this.#startMs });
   }
 
-  async #setUp(observers: number): Promise<void> {
+  async #setUp({ drafted, isWriting = false }: SimSetup): Promise<void> {
     const { arena } = this;
+    const { observers = 0 } = drafted.draft;
     await arena.lab.setUp('active');
     const haadmin = ['hdfs', 'haadmin', '-ns', arena.map.nameservice];
     const ids = observers === 0 ? [] : this.#nameNodeIds.slice(1).slice(-observers);
@@ -211,6 +231,8 @@ export class SimRun {
       const { exitCode, stderr } = await arena.command(argv, { stdin: 'Y\n' });
       if (exitCode !== 0) throw new LabError('NOT_READY', `${argv.join(' ')} failed: ${stderr.trim()}`);
     }
+    if (isWriting) this.#pace = new Pace(arena.clock, { pauseMs: PAUSE_MS, calmMs: CALM_PAUSE_MS, lanes: 1 });
+    this.#setWriter(isWriting);
     // The slowest JournalNode and ZKFC are still catching up.
     await new Promise<void>((resolve) => arena.world.at(SETTLE_MS, resolve));
     await this.watch.start();
@@ -220,6 +242,7 @@ export class SimRun {
     const wallMs = this.arena.world.wallMs();
     this.watch.add({ kind: 'action', text: commandText(command), targets: [], role: 'lab', wallMs });
     this.#running++;
+    this.#pace?.stir();
     return run({ ...this.controls, onOutput }).finally(() => this.#running--);
   }
 
@@ -247,11 +270,18 @@ export class SimRun {
     }
     const writer = {
       lost: 0,
+      attempts: { failures: {} } as Attempts,
       stop: startLabWriter(this.arena, {
         user: this.arena.lab.user,
         id: String(this.arena.world.wallMs()),
+        pace: this.#pace,
         onWrite: (entry) => {
-          if (this.#writer === writer) this.watch.add(entry);
+          if (entry.kind === 'operation') writer.attempts = { by: entry.operation.by, failures: {} };
+          if (this.#writer === writer) this.watch.add(entry, this.#pace !== undefined);
+        },
+        onFailure: (nameNode, how) => {
+          const { by, failures } = writer.attempts;
+          writer.attempts = { by, failures: { ...failures, [nameNode]: how } };
         },
         onLost: (count) => {
           writer.lost += count;

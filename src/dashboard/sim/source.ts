@@ -12,7 +12,7 @@ import type { Command, Play, ViewName } from '../state.js';
 import { failure, type Outcome } from './context.js';
 import { drillOf, type DrillHeader, type SavedDrill } from './drill.js';
 import { forStorage, loadCommand, prepare, type AddCommands } from './program.js';
-import { SimRun, type SimSetup, type Slicer } from './run.js';
+import { SimRun, type SimSetup, type Slicer, type Traffic } from './run.js';
 import { checkActions, LAST_MS, type SimAction } from './script.js';
 
 export const SPEEDS: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 20, 100, Infinity];
@@ -112,6 +112,10 @@ export class SimSource implements Source {
 
   get messages(): readonly SimMessage[] {
     return this.#shown.messages;
+  }
+
+  get traffic(): Traffic {
+    return this.#shown.traffic;
   }
 
   get time(): SimTime {

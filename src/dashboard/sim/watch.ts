@@ -16,6 +16,7 @@ import { emptyStatus } from '../history/status.js';
 const PROBE_MS = 1000;
 /** A probe costs as much as ten seconds of an idle cluster, so without events there are fewer. */
 const BROKEN_PROBE_MS = 5000;
+const ROUTINE_PROBE_MS = 4000;
 const HEALTHY_PROBE_MS = 30_000;
 /** After a main event or an action, every second is probed for this long. Other events cause one probe. */
 const AFTERMATH_MS = 4000;
@@ -38,6 +39,7 @@ export class SimWatch {
   #logs: readonly LogLine[] = [];
   #newLines: LogLine[] = [];
   #hasNews = false;
+  #routineDueMs = Infinity;
   #eventfulUntilMs = 0;
 
   constructor(arena: SimArena, profile: LabStatus['profile']) {
@@ -68,9 +70,11 @@ export class SimWatch {
     return this.#logs;
   }
 
-  add(entry: Entry): void {
+  /** A routine entry causes a probe only after a few seconds. */
+  add(entry: Entry, isRoutine = false): void {
     const { nowMs } = this.#arena.world;
-    if (entry.kind !== 'event' || !isProgressEvent(entry.event)) this.#hasNews = true;
+    if (isRoutine) this.#routineDueMs = Math.min(this.#routineDueMs, nowMs + ROUTINE_PROBE_MS);
+    else if (entry.kind !== 'event' || !isProgressEvent(entry.event)) this.#hasNews = true;
     if (isMajor(entry) || entry.kind === 'action') this.#eventfulUntilMs = nowMs + AFTERMATH_MS;
     if (isMajor(entry) && this.stops.at(-1) !== nowMs && this.stops.push(nowMs) > KEPT_STOPS) this.stops.shift();
     this.#sinceProbe?.push(entry);
@@ -90,6 +94,7 @@ export class SimWatch {
   async start(): Promise<void> {
     const { world } = this.#arena;
     this.#hasNews = false;
+    this.#routineDueMs = Infinity;
     const since: Entry[] = [];
     this.#sinceProbe = since;
     const state = await this.#arena.observe();
@@ -103,7 +108,8 @@ export class SimWatch {
     const isCounting = roles.some(({ safeModeLeftMs }) => safeModeLeftMs !== undefined);
     const dueMs = world.nowMs + (isCounting ? 0 : isHealthy ? HEALTHY_PROBE_MS : BROKEN_PROBE_MS);
     const tick = (): void => {
-      if (this.#hasNews || world.nowMs < this.#eventfulUntilMs || world.nowMs >= dueMs) void this.start();
+      const isDue = world.nowMs >= Math.min(dueMs, this.#routineDueMs);
+      if (this.#hasNews || world.nowMs < this.#eventfulUntilMs || isDue) void this.start();
       else world.at(PROBE_MS, tick);
     };
     world.at(PROBE_MS, tick);
