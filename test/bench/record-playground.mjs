@@ -1,4 +1,4 @@
-// Records lab/images/playground.webp: the course page in Chromium, just after a failover.
+// Records lab/images/playground.webp: the course page in Chromium, during the failover from a frozen NameNode.
 //   node lab/setup.mjs && node test/bench/record-playground.mjs
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -6,7 +6,7 @@ import { transformSync } from 'rolldown/utils';
 import { listLessons } from '../../dist/learn/format/catalogue.js';
 import { coursePage } from '../../dist/learn/page/page.js';
 
-const SCENE = '#playground?seed=1&do=1500+writer+start&do=9000+kill+active&at=10033';
+const SCENE = '#playground?version=2&seed=1&do=3000+pause+active&at=70500';
 
 // Node 20 cannot import TypeScript, and a data: URL cannot import a package by its name.
 const source = readFileSync(new URL('../browser.ts', import.meta.url), 'utf8');
@@ -17,7 +17,7 @@ const { launch, openHtml } = await import(`data:text/javascript,${encodeURICompo
 const browser = await launch();
 try {
   const html = await coursePage(listLessons(), 'en');
-  const page = await openHtml(browser, html, { viewport: { width: 1200, height: 986 } }, SCENE);
+  const page = await openHtml(browser, html, { viewport: { width: 1600, height: 900 } }, SCENE);
   await page.locator('.playground[aria-busy=false]').waitFor();
   const path = fileURLToPath(new URL('../../lab/images/playground.webp', import.meta.url));
   await page.screenshot({ path, type: 'webp', quality: 80 });

@@ -18,8 +18,9 @@ const withLinks = releases.filter(({ links = {} }) => Object.keys(links).length 
 
 describe.each(withLinks)('links of release $name', ({ links }) => {
   test.each(Object.entries<RecordedLink>(links))('%s', async (_name, { fragment, scene, roles }) => {
-    const { settings, actions, atMs } = sceneOf(fragment);
+    const { settings, isWriting, actions, atMs } = sceneOf(fragment);
     expect(settings).toMatchObject(scene.settings);
+    expect(isWriting).toBe(scene.isWriting === true);
     expect({ actions, atMs }).toEqual({ actions: scene.actions, atMs: scene.atMs });
     // A line that the parser refuses is a query too.
     for (const { command } of actions)

@@ -49,7 +49,6 @@ export interface View {
   /** Absent if they are the same as in the previous view. */
   readonly actions?: readonly SimAction[];
   readonly speeds: readonly number[];
-  readonly isWriting: boolean;
   /** Covers every event of the run so far. */
   readonly digest: string;
   /** The number of inputs that this view reflects. */
@@ -61,6 +60,8 @@ export type Report =
   | { readonly type: 'view'; readonly view: View }
   /** The outcome of a `run` or `failover` input. */
   | { readonly type: 'result'; readonly ok: boolean; readonly text: string }
+  /** A `failover` input found no active NameNode, or no standby. */
+  | { readonly type: 'noFailover' }
   | { readonly type: 'drill'; readonly file: string; readonly text: string }
   /** `refused`: the scene cannot be opened. */
   | { readonly type: 'refused' | 'failed'; readonly message: string };

@@ -1,5 +1,5 @@
 /**
- * A playground scene as a URL fragment: `#playground?version=1&seed=1&do=9000+kill+nn1&at=12000`. Each `do` is a
+ * A playground scene as a URL fragment: `#playground?version=2&seed=1&do=9000+kill+nn1&at=12000`. Each `do` is a
  * virtual time in milliseconds and the words of a command. Teachers keep these links, so the names must stay valid.
  */
 import { isNewerFormat } from '../../base/stored-format.js';
@@ -9,16 +9,18 @@ import { DEFAULT_SETTINGS, SETTING_NAMES, SETTINGS, type SettingName, type Setti
 
 export interface PlaygroundScene {
   readonly settings: Settings;
+  /** The writer runs from the start. Otherwise only an action starts it. */
+  readonly isWriting: boolean;
   readonly actions: readonly SimAction[];
   /** The scene opens paused at this time. Without it, the scene plays from just before its first action. */
   readonly atMs?: number | undefined;
 }
 
-export const DEFAULT_SCENE: PlaygroundScene = { settings: DEFAULT_SETTINGS, actions: [] };
+export const DEFAULT_SCENE: PlaygroundScene = { settings: DEFAULT_SETTINGS, isWriting: true, actions: [] };
 
 const PREFIX = '#playground';
-/** The version of the format. A link without one has version 1. */
-const VERSION = 1;
+/** The version of the format. A link without one has version 1, in which the writer does not run from the start. */
+const VERSION = 2;
 export const LONGEST_FRAGMENT = 16_000;
 
 export class FragmentError extends Error {
@@ -35,11 +37,11 @@ export const excerpt = (text: string): string => (text.length > 60 ? `${text.sli
 
 export const isSceneFragment = (fragment: string): boolean => fragment === PREFIX || fragment.startsWith(`${PREFIX}?`);
 
-export function fragmentOf({ settings, actions, atMs }: PlaygroundScene): string {
+export function fragmentOf({ settings, isWriting, actions, atMs }: PlaygroundScene): string {
   const changed = SETTING_NAMES.filter((name) => name === 'seed' || settings[name] !== DEFAULT_SETTINGS[name]);
   const encoded = (word: string): string => encodeURIComponent(word.replace(/\p{Surrogate}/gu, '\ufffd'));
   const parts = [
-    `version=${VERSION}`,
+    `version=${isWriting ? VERSION : 1}`,
     ...changed.map((name) => `${name}=${settings[name]}`),
     ...actions.map((action) => `do=${[action.atMs, ...action.command.map(encoded)].join('+')}`),
     ...(atMs === undefined ? [] : [`at=${Math.ceil(atMs)}`]),
@@ -69,7 +71,7 @@ function actionOf(text: string, earliestMs: number): SimAction {
   );
 }
 
-function checkVersion(text: string): void {
+function versionOf(text: string): number {
   if (!/^[1-9]\d{0,8}$/.test(text))
     throw new FragmentError(
       `Its version is damaged: expected a number such as ${VERSION}, but found "${excerpt(text)}".`,
@@ -81,13 +83,16 @@ function checkVersion(text: string): void {
         'Open it in a page from a newer release.',
       `它来自更新版本的 halab（格式版本为 ${text}，本页最高支持 ${VERSION}）。请用更新版本生成的页面打开。`,
     );
+  return Number(text);
 }
 
 /** Throws FragmentError. The commands are checked when the simulator opens the scene. */
 export function sceneOf(fragment: string): PlaygroundScene {
+  if (fragment === PREFIX) return DEFAULT_SCENE;
   // The version comes first, because a newer link may have any length and any names.
-  for (const [, version = ''] of fragment.slice(PREFIX.length).matchAll(/(?:^\?|&)version(?:=([^&]*))?(?=&|$)/g))
-    checkVersion(version);
+  let version = 1;
+  for (const [, text = ''] of fragment.slice(PREFIX.length).matchAll(/(?:^\?|&)version(?:=([^&]*))?(?=&|$)/g))
+    version = versionOf(text);
   if (fragment.length > LONGEST_FRAGMENT)
     throw new FragmentError(
       `It has ${fragment.length} characters, and the limit is ${LONGEST_FRAGMENT}.`,
@@ -106,5 +111,5 @@ export function sceneOf(fragment: string): PlaygroundScene {
     } else if (part !== '' && name !== 'version')
       throw new FragmentError(`There is no setting "${excerpt(name)}".`, `没有名为“${excerpt(name)}”的设置。`);
   }
-  return { settings, actions, atMs };
+  return { settings, isWriting: version > 1, actions, atMs };
 }

@@ -14,15 +14,18 @@ test.skipIf(chromium === undefined)(
     await settled(page);
     await shows(page, '.status', /^nn1 is the active NameNode/);
     await shows(page, '[data-id=jn1]', 'epoch 1');
+    await shows(page, '[data-id=client]', 'writing, to nn1');
     await page.click('[name=kill]');
     await shows(page, '.status', /^nn2 is the active NameNode/);
     await shows(page, '.screen', /Failover nn1 → nn2/);
+    await shows(page, '.phases', /^Failover nn1 → nn2.*nn1 went down.*This page's client waited/);
+    await shows(page, '.call.good[data-to=nn2]', 'writes');
     await shows(page, '.locked', 'zkfc2');
     await shows(page, '[data-id=jn1]', 'epoch 2');
     await expect.poll(() => page.locator('.message').count(), POLL).toBeGreaterThan(0);
     await expect
       .poll(() => page.evaluate('location.hash'), POLL)
-      .toMatch(/^#playground\?version=1&seed=1&do=\d+\+kill\+active$/);
+      .toMatch(/^#playground\?version=2&seed=1&do=\d+\+kill\+active$/);
     expect(await consoleOf(page)).toEqual([]);
     const urls = (await page.requests()).map((request) => request.url());
     expect(urls[0]).toMatch(/^file:/);

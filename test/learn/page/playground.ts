@@ -15,7 +15,7 @@ import { consoleOf } from '../../browser.js';
 import { choose, DESKTOP, go, PHONE, POLL, press, settled, shows, textOf } from './browsing.js';
 
 const TALL = { viewport: { ...DESKTOP.viewport, height: 1400 } };
-const PAUSED = '#playground?version=1&seed=1&at=2000';
+const PAUSED = '#playground?version=2&seed=1&at=2000';
 const COMMANDS = [
   'kill active',
   'pause active',
@@ -42,12 +42,13 @@ function seededScene(seed) {
   const commands = [COMMANDS[seed - 1], pick(COMMANDS), COMMANDS.at(-seed), ['heal']];
   const actions = commands.map((command, index) => ({ atMs: 2000 + 4000 * index + random.below(4000), command }));
   const sizes = { zookeepers: pick([1, 3, 5]), nameNodes: pick([2, 3]), dataNodes: random.below(4) };
-  return { settings: { ...DEFAULT_SETTINGS, ...sizes, seed, sessionTimeout: 4000 }, actions, atMs: 20_000 };
+  const settings = { ...DEFAULT_SETTINGS, ...sizes, seed, sessionTimeout: 4000 };
+  return { settings, isWriting: seed % 2 === 1, actions, atMs: 20_000 };
 }
 
-async function inNode({ settings, actions, atMs }) {
+async function inNode({ settings, isWriting, actions, atMs }) {
   const drafted = draftedOf(settings, await clusterTexts());
-  const source = await SimSource.open({ drafted, seed: settings.seed, actions, paused: true });
+  const source = await SimSource.open({ drafted, seed: settings.seed, isWriting, actions, paused: true });
   await source.seek(atMs);
   const outcome = { digest: source.digest(), lock: pictureOf(source).lock?.zkfc ?? null };
   await source.stop();
@@ -96,6 +97,18 @@ export function playgroundTests(show) {
     await shows(page, '.status', /^nn2 is the active NameNode/);
     await shows(page, '.screen', failover);
     expect(await textOf(page, '[data-id=nn1]')).toContain(name === 'failover' ? 'standby' : 'epoch 1');
+  });
+
+  test('the picture fills a projector, and the role that waits shows its timer in both languages', async () => {
+    const projector = { viewport: { width: 1920, height: 1080 } };
+    const page = await open('#playground?version=2&do=2000+pause+active&at=12500', projector);
+    const { y, width, height } = await page.locator('.hosts').boundingBox();
+    expect(y + height).toBeLessThan(1080);
+    expect(width * height).toBeGreaterThan((1920 * 1080) / 2);
+    await shows(page, '.countdown[data-role=zkfc1]', /^Health check: 3\d s leftha.health-monitor.rpc-timeout.ms$/);
+    await page.keyboard.press('l');
+    await shows(page, '.countdown[data-role=zkfc1]', /^健康检查：还剩 3\d s/);
+    await shows(page, '.call[data-to=nn1]', '无应答');
   });
 
   test('ten seeded scenes have the same events in Node and in Chromium', { timeout: 600_000 }, async () => {
@@ -193,7 +206,7 @@ export function playgroundTests(show) {
       await choose(page, ...setting);
     await click(page, '[name=apply]');
     await shows(page, '[data-id=nn3]', 'standby');
-    await hashOf(page).toBe('#playground?version=1&seed=1&nameNodes=3&checkTimeout=2000&dumpTimeout=0');
+    await hashOf(page).toBe('#playground?version=2&seed=1&nameNodes=3&checkTimeout=2000&dumpTimeout=0');
     await click(page, '[name=freeze]', '[name=skip]');
     await shows(page, '.screen', /Failover nn1 → nn[23] +[789](\.\d+)? s/);
     const [download] = await Promise.all([page.waitForEvent('download'), click(page, '[name=drill]')]);
@@ -223,12 +236,17 @@ export function playgroundTests(show) {
     await shows(page, '.status', /^Going to 86000/);
     await click(page, '[name=toggle]');
     expect(await textOf(page, '.actions')).toContain(markup);
+    await go(page, '#playground?do=2000+kill+%1B%5B31m&at=3000');
+    await shows(page, '.actions', "kill $'\\033[31m'");
     expect(await page.evaluate('document.images.length')).toBe(0);
     expect(await consoleOf(page)).toEqual([]);
   });
 
   test('the largest cluster fits a phone, in both languages', async () => {
-    const page = await open('#playground?zookeepers=5&journalNodes=5&nameNodes=5&do=2000+kill+nn1&at=9000', PHONE);
+    const page = await open(
+      '#playground?version=2&zookeepers=5&journalNodes=5&nameNodes=5&do=2000+kill+nn1&at=9000',
+      PHONE,
+    );
     const outside = `[...document.querySelectorAll('.playground :is(svg text, button, input, p, .screen)')]
       .filter((each) => (({ left, right }) => left < 0 || right > innerWidth)(each.getBoundingClientRect()))
       .map((each) => each.textContent)`;

@@ -1,9 +1,12 @@
 /** Playground scenes as URL fragments, and the clusters that their settings describe. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { pictureOf } from '../../../src/dashboard/sim/picture.js';
+import { SimSource } from '../../../src/dashboard/sim/source.js';
 import { clusterTexts } from '../../../src/learn/page/page.js';
 import { DEFAULT_SCENE, FragmentError, fragmentOf, sceneOf } from '../../../src/learn/page/scene-link.js';
 import { DEFAULT_SETTINGS, SETTING_NAMES, SETTINGS } from '../../../src/learn/page/settings.js';
 import { draftedOf } from '../../../src/learn/page/worker/cluster.js';
+import { Playground } from '../../../src/learn/page/worker/playground.js';
 
 test('a link of this release keeps its meaning', () => {
   const timers = 'tickTime=500&sessionTimeout=2000&checkInterval=200&checkTimeout=3000&dumpTimeout=0&fenceTimeout=900';
@@ -22,6 +25,7 @@ test('a link of this release keeps its meaning', () => {
       dumpTimeout: 0,
       fenceTimeout: 900,
     },
+    isWriting: false,
     actions: [{ atMs: 9000, command: ['net', 'delay', 'm1', '*', '200ms'] }],
     atMs: 12000,
   });
@@ -29,22 +33,42 @@ test('a link of this release keeps its meaning', () => {
 });
 
 test('a link is written with its version, and one without a version has version 1', () => {
-  expect(fragmentOf(DEFAULT_SCENE)).toBe('#playground?version=1&seed=1');
+  expect(fragmentOf(DEFAULT_SCENE)).toBe('#playground?version=2&seed=1');
   expect(sceneOf('#playground?version=1&seed=7&do=5+heal')).toEqual(sceneOf('#playground?seed=7&do=5+heal'));
   expect(sceneOf('#playground?do=5+hdfs+version').actions).toEqual([{ atMs: 5, command: ['hdfs', 'version'] }]);
+});
+
+test.each([
+  ['version=1&seed=1&do=3000+kill+active&at=6000', false],
+  ['version=1&seed=1&do=1500+writer+start&do=3000+kill+active&at=6000', false],
+  ['version=2&seed=1&do=3000+kill+active&at=6000', true],
+])('%s opens as its own run, and is shared unchanged', async (query, isWriting) => {
+  const scene = sceneOf(`#playground?${query}`);
+  expect(fragmentOf(scene)).toBe(`#playground?${query}`);
+  const texts = await clusterTexts();
+  const view = await new Promise((resolve, reject) => {
+    const report = ({ view }) => view?.picture.time.atMs === scene.atMs && resolve(view);
+    Playground.open({ type: 'open', scene, texts, size: { width: 80, height: 24 } }, report, reject).catch(reject);
+  });
+  const drafted = draftedOf(scene.settings, texts);
+  const source = await SimSource.open({ drafted, seed: 1, actions: scene.actions, paused: true, isWriting });
+  onTestFinished(() => source.stop());
+  expect(pictureOf(source).writer?.contacts).toEqual(isWriting ? { nn1: 'acknowledged' } : undefined);
+  await source.seek(scene.atMs);
+  expect(view.digest).toBe(source.digest());
 });
 
 const refusalWith = (en: string, zh: string) =>
   expect.objectContaining({ text: { en: expect.stringContaining(en), zh: expect.stringContaining(zh) } });
 
 test.each([
-  'version=2&seed=1',
-  'novelty=1&seed=x&version=2',
-  'version=1&version=2',
-  `version=2&${'do=5+heal&'.repeat(2000)}`,
+  'version=3&seed=1',
+  'novelty=1&seed=x&version=3',
+  'version=1&version=3',
+  `version=3&${'do=5+heal&'.repeat(2000)}`,
 ])('a link of a newer version is refused as newer, whatever else it contains (%#)', (query) => {
   expect(() => sceneOf(`#playground?${query}`)).toThrow(
-    refusalWith('newer release of halab (format version 2; this page reads up to 1)', '格式版本为 2，本页最高支持 1'),
+    refusalWith('newer release of halab (format version 3; this page reads up to 2)', '格式版本为 3，本页最高支持 2'),
   );
 });
 
@@ -52,7 +76,7 @@ test.each(['', '=', '=0', '=-1', '=1.5', '=2x', '=1e3', `=${'9'.repeat(400)}`])(
   'a damaged version is refused as damaged (%#)',
   (value) => {
     expect(() => sceneOf(`#playground?version${value}&seed=1`)).toThrow(
-      refusalWith(`is damaged: expected a number such as 1, but found "${value.slice(1, 61)}`, '版本号已损坏'),
+      refusalWith(`is damaged: expected a number such as 2, but found "${value.slice(1, 61)}`, '版本号已损坏'),
     );
   },
 );

@@ -40,11 +40,12 @@ export class Playground implements Painter {
     report: (report: Report) => void,
     onError: (error: unknown) => void,
   ): Promise<Playground> {
-    const { settings, actions, atMs } = request.scene;
+    const { settings, isWriting, actions, atMs } = request.scene;
     for (const { command } of actions) prepare(command);
     const source = await SimSource.open({
       drafted: draftedOf(settings, request.texts),
       seed: settings.seed,
+      isWriting,
       actions,
       paused: atMs !== undefined || actions.length > 0,
       messages: true,
@@ -85,7 +86,6 @@ export class Playground implements Painter {
       picture: pictureOf(source),
       ...(actions !== this.#reportedActions && { actions }),
       speeds: SPEEDS,
-      isWriting: source.scene('Overview').writer !== undefined,
       digest: source.digest(),
       inputs: this.#inputs,
     };
@@ -118,7 +118,7 @@ export class Playground implements Painter {
       case 'failover': {
         const command = failoverCommand(source.scene('Overview').history, undefined);
         if (typeof command !== 'string') return this.#run(command);
-        return this.#report({ type: 'result', ok: false, text: command });
+        return this.#report({ type: 'noFailover' });
       }
       case 'play':
         return source.play(input.play);

@@ -1,4 +1,7 @@
-/** Where the picture puts things: a column for each host, a row for each kind of role, and the links between roles. */
+/**
+ * Where the picture puts things: a column for each host, a row for each kind of role, and the client outside the hosts.
+ * Lengths are in the picture's own units, which grow with the room that it has.
+ */
 import type { Picture } from '../../../../dashboard/sim/picture.js';
 
 export type PictureHost = Picture['hosts'][number];
@@ -10,110 +13,92 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Box extends Point {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** A quadratic curve from one role to another. */
-export interface Route {
-  readonly from: Point;
-  readonly bend: Point;
-  readonly to: Point;
-}
+export interface Box extends Point, Size {}
 
-export interface Layout {
-  readonly height: number;
+export interface Layout extends Size {
   /** The distance between two hosts. */
   readonly column: number;
-  /** There is no room for the captions of the rows, or for a role's name and state on one line. */
+  /** There is no room beside the hosts, so the client is above them and each role names its kind. */
   readonly isNarrow: boolean;
   readonly hosts: ReadonlyMap<string, Box>;
   /** Also has the client. */
   readonly roles: ReadonlyMap<string, Box>;
-  readonly rows: readonly { readonly kind: Kind; readonly y: number }[];
+  readonly rows: readonly (Point & { readonly kind: Kind })[];
+  readonly nameNodes: readonly string[];
+  /** The height at which the client's lines cross the hosts. */
+  readonly laneY: number;
   readonly links: readonly (readonly [string, string])[];
 }
 
 export const CLIENT = 'client';
 export const HOST_TITLE_HEIGHT = 26;
 
-/** Top to bottom, with the room above each row. Roles that depend on each other are neighbours. */
-const ROWS: readonly (readonly [Kind, number])[] = [
-  ['zookeeper', 22],
-  ['zkfc', 36],
-  ['namenode', 24],
-  ['journalnode', 36],
-  ['datanode', 8],
+/** Top to bottom, with the least room above each row, which a countdown needs, and the row's height. */
+const ROWS: readonly (readonly [Kind, number, number])[] = [
+  ['zookeeper', 44, 46],
+  ['zkfc', 60, 46],
+  ['namenode', 62, 54],
+  ['journalnode', 52, 46],
+  ['datanode', 10, 26],
 ];
-const CAPTION_WIDTH = 128;
-const CLIENT_WIDTH = 76;
+const MARGIN = 9;
+const CAPTION_WIDTH = 122;
+const CLIENT_WIDTH = 118;
+const LEAST_COLUMN = 136;
+/** The narrow picture's least width, and its room for the client and for the client's lines. */
+const NARROW = { width: 350, top: 40, left: 14 };
 
 function linksOf(hosts: readonly PictureHost[]): Layout['links'] {
-  const ids = (kind: Kind, among = hosts): readonly string[] =>
-    among.flatMap(({ roles }) => roles.filter((role) => role.kind === kind).map(({ id }) => id));
   const between = (upper: readonly string[], lower: readonly string[]): Layout['links'] =>
     upper.flatMap((a) => lower.map((b) => [a, b] as const));
-  const servers = ids('zookeeper');
+  const servers = idsOf(hosts, 'zookeeper');
   return [
     ...servers.flatMap((id, index) => between([id], servers.slice(index + 1))),
-    ...between(servers, ids('zkfc')),
-    ...hosts.flatMap((host) => between(ids('zkfc', [host]), ids('namenode', [host]))),
-    ...between(ids('namenode'), ids('journalnode')),
+    ...between(servers, idsOf(hosts, 'zkfc')),
+    ...hosts.flatMap((host) => between(idsOf([host], 'zkfc'), idsOf([host], 'namenode'))),
+    ...between(idsOf(hosts, 'namenode'), idsOf(hosts, 'journalnode')),
   ];
 }
 
-export function layoutOf(hosts: readonly PictureHost[], width: number): Layout {
-  const isNarrow = width - CAPTION_WIDTH - CLIENT_WIDTH < hosts.length * 150;
-  const left = isNarrow ? 0 : CAPTION_WIDTH;
-  const column = (isNarrow ? width : width - CAPTION_WIDTH - CLIENT_WIDTH) / hosts.length;
-  const boxWidth = Math.min(column - (column < 90 ? 10 : 30), 150);
+const idsOf = (hosts: readonly PictureHost[], kind: Kind): readonly string[] =>
+  hosts.flatMap(({ roles }) => roles.filter((role) => role.kind === kind).map(({ id }) => id));
+
+/** `room` is in pixels. */
+export function layoutOf(hosts: readonly PictureHost[], room: Size): Layout {
+  const wide = CLIENT_WIDTH + CAPTION_WIDTH + hosts.length * LEAST_COLUMN;
+  const isNarrow = room.width < 0.85 * wide;
+  const [top, left, right] = isNarrow ? [NARROW.top, NARROW.left, 0] : [1, CLIENT_WIDTH, CAPTION_WIDTH];
+  const used = ROWS.filter(([kind]) => idsOf(hosts, kind).length > 0);
+  const least = used.reduce((sum, [, gap, height]) => sum + gap + height, top + HOST_TITLE_HEIGHT + MARGIN + 1);
+  const scale = Math.min(room.width / (isNarrow ? NARROW.width : wide), room.height / least);
+  const [width, height] = [room.width / scale, room.height / scale];
+  const stretch = 1 + (height - least) / used.reduce((sum, [, gap]) => sum + gap, 0);
+  const column = (width - left - right) / hosts.length;
+  const boxWidth = Math.min(column - (column < 90 ? 10 : isNarrow ? 20 : 32), 168);
   const roles = new Map<string, Box>();
-  const rows: { kind: Kind; y: number }[] = [];
-  let y = HOST_TITLE_HEIGHT;
-  for (const [kind, gap] of ROWS) {
-    const lines = kind === 'datanode' ? 1 : isNarrow && kind !== 'zkfc' && kind !== 'journalnode' ? 3 : 2;
-    const height = 9 + 15 * lines;
-    const placed = hosts.flatMap((host, index) =>
-      host.roles.filter((role) => role.kind === kind).map(({ id }) => [id, left + (index + 0.5) * column] as const),
-    );
-    if (placed.length === 0) continue;
-    for (const [id, x] of placed) roles.set(id, { x: x - boxWidth / 2, y: y + gap, width: boxWidth, height });
-    rows.push({ kind, y: y + gap + height / 2 });
-    y += gap + height;
+  const rows: (Point & { kind: Kind })[] = [];
+  let [y, laneY] = [top + HOST_TITLE_HEIGHT, 0];
+  for (const [kind, gap, rowHeight] of used) {
+    if (kind === 'namenode') laneY = y + gap * stretch - 44;
+    y += gap * stretch;
+    for (const [index, host] of hosts.entries())
+      for (const id of idsOf([host], kind))
+        roles.set(id, { x: left + (index + 0.5) * column - boxWidth / 2, y, width: boxWidth, height: rowHeight });
+    rows.push({ kind, x: width - right + 6, y: y + rowHeight / 2 });
+    y += rowHeight;
   }
-  y += 8;
-  const beside = { x: width - CLIENT_WIDTH + 4, y: (rows.find(({ kind }) => kind === 'namenode')?.y ?? 0) - 20 };
-  const below = { x: width / 2 - 50, y: y + 8, width: 100 };
-  roles.set(CLIENT, { width: CLIENT_WIDTH - 8, height: 39, ...(isNarrow ? below : beside) });
+  const above = { x: 1, y: 1, width: width - 3, height: NARROW.top - 9 };
+  roles.set(CLIENT, isNarrow ? above : { x: 2, y: laneY - 32, width: CLIENT_WIDTH - 20, height: 64 });
+  const gutter = isNarrow ? 2 : 4;
   const boxes = hosts.map(({ name }, index): [string, Box] => [
     name,
-    { x: left + index * column + 2, y: 1, width: column - (isNarrow ? 4 : 8), height: y },
+    { x: left + index * column + gutter, y: top, width: column - 2 * gutter, height: y + MARGIN - top },
   ]);
-  const height = y + (isNarrow ? 50 : 3);
-  return { height, column, isNarrow, hosts: new Map(boxes), roles, rows, links: linksOf(hosts) };
-}
-
-/** Within a row, a route arcs over the roles in between. Otherwise it joins the edges that face each other. */
-export function routeOf({ roles, column }: Layout, fromId: string, toId: string): Route | undefined {
-  const [a, b] = [roles.get(fromId), roles.get(toId)];
-  if (a === undefined || b === undefined) return undefined;
-  const [ax, bx] = [a.x + a.width / 2, b.x + b.width / 2];
-  const straight = (from: Point, to: Point): Route => ({
-    from,
-    to,
-    bend: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 },
-  });
-  if (a.y + a.height <= b.y) return straight({ x: ax, y: a.y + a.height }, { x: bx, y: b.y });
-  if (b.y + b.height <= a.y) return straight({ x: ax, y: a.y }, { x: bx, y: b.y + b.height });
-  const [fromX, toX] = ax < bx ? [a.x + a.width, b.x] : [a.x, b.x + b.width];
-  if (a.y !== b.y || Math.abs(bx - ax) < 1.5 * column)
-    return straight({ x: fromX, y: a.y + a.height / 2 }, { x: toX, y: b.y + b.height / 2 });
-  return { from: { x: ax, y: a.y }, bend: { x: (ax + bx) / 2, y: a.y - 30 }, to: { x: bx, y: b.y } };
-}
-
-export function pointOn({ from, bend, to }: Route, part: number): Point {
-  const mix = (axis: keyof Point): number =>
-    (1 - part) ** 2 * from[axis] + 2 * part * (1 - part) * bend[axis] + part ** 2 * to[axis];
-  return { x: mix('x'), y: mix('y') };
+  const [nameNodes, links] = [idsOf(hosts, 'namenode'), linksOf(hosts)];
+  return { width, height, column, isNarrow, hosts: new Map(boxes), roles, rows, nameNodes, laneY, links };
 }

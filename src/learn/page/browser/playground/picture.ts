@@ -1,27 +1,19 @@
 /** The picture of the hosts. Its parts are buttons behind one tab stop, and the arrow keys move between them. */
-import type { View } from '../../protocol.js';
+import type { Picture } from '../../../../dashboard/sim/picture.js';
+import type { Language } from '../../../types.js';
 import { html, setText, svg } from '../dom.js';
-import { CLIENT, HOST_TITLE_HEIGHT, layoutOf, pointOn, routeOf, type Box, type Layout, type Route } from './layout.js';
+import { ClientLines } from './client-lines.js';
+import { Countdown } from './countdown.js';
+import { setFittedText } from './fitted-text.js';
+import { CLIENT, layoutOf, type Layout, type Size } from './layout.js';
+import { NARRATION_WORDS } from '../../narration-words.js';
 import { clientLook, hostLook, linkLook, roleLook, type Look, type Tool } from './parts.js';
+import { routeOf } from './routes.js';
+import { clientShape, hostShape, KIND_NAMES, linkShape, roleShape, type Shape } from './shapes.js';
 import { Traffic } from './traffic.js';
-import type { PlaygroundWords } from './words.js';
+import { PLAYGROUND_WORDS, type PlaygroundWords } from './words.js';
 
-const KIND_NAMES = {
-  zookeeper: 'ZooKeeper',
-  zkfc: 'ZKFC',
-  namenode: 'NameNode',
-  journalnode: 'JournalNode',
-  datanode: 'DataNode',
-} as const;
-
-const PADLOCK = 'M-6-1h12v9h-12zM-3.5-1v-3a3.5 3.5 0 0 1 7 0v3h-1.6v-3a1.9 1.9 0 0 0-3.8 0v3z';
 const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
-
-interface Shape {
-  readonly kind: 'host' | 'role' | 'link';
-  readonly children: readonly SVGElement[];
-  readonly write?: (look: Look) => void;
-}
 
 interface Part extends Shape {
   readonly element: SVGElement;
@@ -29,43 +21,11 @@ interface Part extends Shape {
   look?: Look;
 }
 
-function hostShape(name: string, box: Box, { isNarrow }: Layout): Shape {
-  const text = svg('text', { x: box.x + box.width / 2, y: box.y + 18 });
-  const children = [
-    svg('rect', { class: 'frame', ...box, rx: 10 }),
-    svg('rect', { class: 'target', ...box, height: HOST_TITLE_HEIGHT, rx: 10 }),
-    text,
-  ];
-  const write = (look: Look): void => setText(text, `${isNarrow ? name : look.name} ${look.state}`.trim());
-  return { kind: 'host', children, write };
-}
-
-function roleShape(box: Box, { isNarrow }: Layout): Shape {
-  const count = Math.round((box.height - 9) / 15);
-  const lines = Array.from({ length: count }, (_, index) =>
-    svg('text', { x: box.x + box.width / 2, y: box.y + 16 + 15 * index, class: index === 0 ? 'name' : '' }),
-  );
-  const at = `translate(${box.x + box.width - 3} ${box.y + 3})`;
-  const lock = svg('g', { class: 'lock', transform: at }, svg('circle', { r: 12 }), svg('path', { d: PADLOCK }));
-  const write = ({ name, state, detail = '' }: Look): void => {
-    const isStacked = isNarrow && count > 1;
-    const texts = !isStacked ? [`${name} ${state}`.trim(), detail] : count === 3 ? [name, state, detail] : [name];
-    for (const [index, line] of lines.entries()) setText(line, texts[index] ?? (state || detail));
-  };
-  return { kind: 'role', children: [svg('rect', { class: 'target', ...box, rx: 8 }), ...lines, lock], write };
-}
-
-function linkShape(route: Route): Shape {
-  const { from, bend, to } = route;
-  const d = `M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`;
-  const { x, y } = pointOn(route, 0.5);
-  const cross = svg('path', { class: 'cross', d: `M${x - 4} ${y - 4}l8 8m0-8-8 8` });
-  return { kind: 'link', children: [svg('path', { class: 'target', d }), svg('path', { class: 'wire', d }), cross] };
-}
-
 export class HostPicture {
   readonly element = html('div', { class: 'picture' });
   readonly #onCommand: (command: readonly string[]) => void;
+  readonly #clientLines = new ClientLines();
+  readonly #countdown = new Countdown();
   readonly #traffic = new Traffic();
   #parts = new Map<string, Part>();
   #drawn: { readonly key: string; readonly layout: Layout } | undefined;
@@ -76,17 +36,22 @@ export class HostPicture {
     this.#onCommand = onCommand;
   }
 
-  show({ picture, isWriting }: View, tool: Tool, width: number, words: PlaygroundWords): void {
+  show(picture: Picture, tool: Tool, room: Size, language: Language): void {
+    // A page that is out of view has nothing to measure.
+    if (room.width === 0 || !this.element.isConnected) return;
     const { hosts } = picture;
-    const key = JSON.stringify([width, words.title, hosts.map(({ roles }) => roles.map(({ id }) => id))]);
-    if (key !== this.#drawn?.key) this.#drawn = { key, layout: this.#draw(layoutOf(hosts, width), words) };
+    const words = PLAYGROUND_WORDS[language];
+    const key = JSON.stringify([room, language, hosts.map(({ roles }) => roles.map(({ id }) => id))]);
+    if (key !== this.#drawn?.key) this.#drawn = { key, layout: this.#draw(layoutOf(hosts, room), words) };
     const { layout } = this.#drawn;
     for (const host of hosts) {
       this.#update(host.name, hostLook(picture, host, words), words);
       for (const role of host.roles) this.#update(role.id, roleLook(picture, role, tool, words), words);
     }
     for (const link of layout.links) this.#update(link.join('-'), linkLook(picture, link, words), words);
-    this.#update(CLIENT, clientLook(isWriting, words), words);
+    this.#update(CLIENT, clientLook(picture, words), words);
+    this.#clientLines.show(picture, layout, words);
+    this.#countdown.show(picture, layout, NARRATION_WORDS[language]);
     this.#traffic.show(picture, layout);
   }
 
@@ -94,15 +59,29 @@ export class HostPicture {
     const hadFocus = this.element.contains(document.activeElement);
     this.#parts = new Map();
     const hosts = [...layout.hosts].map(([name, box]) => this.#add(name, hostShape(name, box, layout)));
-    const roles = [...layout.roles].map(([id, box]) => this.#add(id, roleShape(box, layout)));
-    const links = layout.links.map((link) => this.#add(link.join('-'), linkShape(routeOf(layout, ...link) as Route)));
-    const captions = (layout.isNarrow ? [] : layout.rows).flatMap(({ kind, y }) => [
-      svg('text', { class: 'caption name', y: y - 2 }, KIND_NAMES[kind]),
-      svg('text', { class: 'caption', y: y + 12 }, words.duties[kind]),
+    const roles = [...layout.roles].map(([id, box]) =>
+      this.#add(id, id === CLIENT ? clientShape(box, layout) : roleShape(box, layout)),
+    );
+    const links = layout.links.map((link) => this.#add(link.join('-'), linkShape(routeOf(layout, ...link) ?? [])));
+    const captions = (layout.isNarrow ? [] : layout.rows).flatMap(({ kind, x, y }) => [
+      { x, text: KIND_NAMES[kind], element: svg('text', { class: 'caption name', x, y: y - 2 }) },
+      { x, text: words.duties[kind], element: svg('text', { class: 'caption', x, y: y + 13 }) },
     ]);
+    const layers = [
+      ...captions.map(({ element }) => element),
+      ...hosts,
+      ...links,
+      this.#countdown.line,
+      this.#clientLines.element,
+      ...roles,
+      this.#traffic.element,
+      this.#clientLines.labels,
+      this.#countdown.element,
+    ];
+    const frame = { viewBox: `0 0 ${layout.width} ${layout.height}`, class: layout.isNarrow ? 'narrow' : '' };
     const labels = { role: 'toolbar', 'aria-label': words.picture, 'aria-description': words.pictureKeys };
-    const layers = [...captions, ...hosts, ...links, ...roles, this.#traffic.element];
-    this.element.replaceChildren(svg('svg', { width: '100%', height: layout.height, ...labels }, ...layers));
+    this.element.replaceChildren(svg('svg', { ...frame, ...labels }, ...layers));
+    for (const { element, text, x } of captions) setFittedText(element, text, layout.width - x);
     this.#select(this.#parts.has(this.#current) ? this.#current : CLIENT, hadFocus);
     return layout;
   }

@@ -6,6 +6,10 @@ import type { Input, Report } from '../../protocol.js';
 import { DEFAULT_SCENE, type PlaygroundScene } from '../../scene-link.js';
 import type { Settings } from '../../settings.js';
 import { button, html, keepingFocus, setText } from '../dom.js';
+import type { Size } from './layout.js';
+import { NarrationPanel } from './narration-panel.js';
+import { NARRATION_WORDS } from '../../narration-words.js';
+import { narrationOf } from '../../narration.js';
 import type { Tool } from './parts.js';
 import { HostPicture } from './picture.js';
 import { Session } from './session.js';
@@ -36,11 +40,14 @@ export class Playground {
   readonly element = html('section', { class: 'playground' });
   readonly #texts: ClusterTexts;
   readonly #picture = new HostPicture((command) => this.#act({ type: 'run', command }));
+  readonly #narration = new NarrationPanel();
   readonly #timeBar = new TimeBar((input) => this.#act(input));
   readonly #terminal = new Terminal((input) => this.#act(input));
   readonly #alert = html('p', { class: 'alert', role: 'alert' });
   readonly #status = html('b');
-  readonly #hint = html('span', { class: 'soft' });
+  readonly #hint = html('span', { class: 'soft hint' });
+  /** The latest sentence of the phases, for a screen reader and for a phone, where they are below the first screen. */
+  readonly #now = html('span', { class: 'now' });
   readonly #result = html('p', { class: 'result', role: 'status' });
   readonly #actions = html('ol', { class: 'actions' });
   readonly #settings = html('details', { class: 'card' });
@@ -50,7 +57,7 @@ export class Playground {
   #session: Session | undefined;
   #problem: Phrase | undefined;
   #tool: Tool = 'kill';
-  #width = 0;
+  #room: Size = { width: 0, height: 0 };
   /** The address follows the scene only after the learner has done something. */
   #ownsAddress = false;
   #resumesOnReturn = false;
@@ -87,7 +94,7 @@ export class Playground {
   show(language: Language): void {
     this.#language = language;
     this.#build();
-    this.#width = this.#picture.element.clientWidth;
+    this.#room = this.#measure();
     const request = { type: 'open', scene: this.#scene, texts: this.#texts, size: this.#terminal.fit() } as const;
     if (this.#session === undefined) this.#session = new Session(request, (report) => this.#onReport(report));
     else this.#session.send({ type: 'resize', size: request.size });
@@ -95,10 +102,14 @@ export class Playground {
     this.#draw();
   }
 
+  #measure(): Size {
+    return { width: this.#picture.element.clientWidth, height: this.#picture.element.clientHeight };
+  }
+
   #fit(): void {
-    const width = this.#picture.element.clientWidth;
-    if (width === 0 || width === this.#width) return;
-    this.#width = width;
+    const room = this.#measure();
+    if (room.width === 0 || (room.width === this.#room.width && room.height === this.#room.height)) return;
+    this.#room = room;
     this.#session?.send({ type: 'resize', size: this.#terminal.fit() });
   }
 
@@ -110,15 +121,18 @@ export class Playground {
   }
 
   #restart(settings: Settings): void {
-    this.load({ settings, actions: [] });
+    this.load({ ...DEFAULT_SCENE, settings });
     this.#ownsAddress = true;
     this.#problem = undefined;
     keepingFocus(() => this.show(this.#language));
+    // The settings are below the picture.
+    if (this.element.getBoundingClientRect().top < 0) this.element.scrollIntoView();
   }
 
   #onReport(report: Report): void {
     if (report.type === 'view' && report.view.actions !== undefined) this.#listActions();
     if (report.type === 'result') this.#tell(`${report.ok ? '✓' : '✕'} ${report.text}`, report.ok ? 'good' : 'bad');
+    if (report.type === 'noFailover') this.#tell(`✕ ${this.#words.noFailover}`, 'bad');
     if (report.type === 'failed') this.#problem = (words) => `${words.failed} ${report.message}`;
     if (report.type === 'refused') this.#refuse(report.message);
     if (report.type === 'drill') {
@@ -158,7 +172,11 @@ export class Playground {
     this.#status.className = tone;
     this.element.ariaBusy = String(!session.isCurrent || time?.seekingMs !== undefined || time?.isSkipping === true);
     if (view === undefined) return;
-    this.#picture.show(view, this.#tool, this.#width, words);
+    this.#picture.show(view.picture, this.#tool, this.#room, this.#language);
+    const narration = narrationOf(view.picture, NARRATION_WORDS[this.#language]);
+    const current = narration.steps.find(({ state }) => state === 'current');
+    this.#narration.show(narration, NARRATION_WORDS[this.#language]);
+    setText(this.#now, narration.wait?.sentence ?? narration.result ?? current?.sentence ?? '');
     this.#timeBar.show(view, words);
     this.#terminal.paint(view.rows, session.isCurrent);
     setText(this.#digest, view.digest);
@@ -209,19 +227,22 @@ export class Playground {
     this.element.ariaLabel = words.title;
     this.element.replaceChildren(
       this.#alert,
-      html('p', { class: 'status', role: 'status' }, this.#status, ' ', this.#hint),
-      html(
-        'div',
-        { class: 'side' },
-        card('faults', html('h2', {}, words.faults), html('div', { class: 'buttons' }, ...faults), this.#result),
-        card('scene', html('h2', {}, words.actions), this.#actions, html('div', { class: 'buttons' }, ...keeping)),
-        this.#settings,
-      ),
       html(
         'div',
         { class: 'stage' },
-        card('hosts', this.#picture.element, this.#toolChoice(), this.#timeBar.element),
+        html('p', { class: 'status', role: 'status' }, this.#status, ' ', this.#now, ' ', this.#hint),
+        html('div', { class: 'faults buttons', role: 'group', 'aria-label': words.faults }, ...faults),
+        this.#result,
+        card('hosts', this.#picture.element, this.#toolChoice()),
+        this.#timeBar.element,
+        this.#narration.element,
+        html('div', { class: 'sharing buttons' }, ...keeping),
+      ),
+      html(
+        'div',
+        { class: 'details' },
         html('div', {}, this.#terminal.element, this.#commandForm()),
+        html('div', { class: 'side' }, card('scene', html('h2', {}, words.actions), this.#actions), this.#settings),
       ),
     );
   }

@@ -26,7 +26,7 @@ export class Session {
   get scene(): PlaygroundScene {
     const time = this.view?.picture.time;
     if (time === undefined || time.seekingMs !== undefined) return { ...this.#opened, actions: this.actions };
-    return { settings: this.#opened.settings, actions: this.actions, atMs: time.paused ? time.atMs : undefined };
+    return { ...this.#opened, actions: this.actions, atMs: time.paused ? time.atMs : undefined };
   }
 
   /** Whether the view reflects every input. */

@@ -17,10 +17,13 @@ export function statusOf(picture: Picture | undefined, hasActions: boolean, word
     roles.filter(({ state, stale, process }) => state === 'active' && !stale && /running|paused/.test(process)),
   );
   const active = actives.find(({ id }) => id === picture.active) ?? actives[0];
-  const hint = (text: string): string => notice ?? (isSkipping ? words.hintSkipping : paused ? words.hintPaused : text);
+  const hint = (text: string): string =>
+    notice !== undefined ? words.halted(notice) : isSkipping ? words.hintSkipping : paused ? words.hintPaused : text;
   if (active === undefined) return { tone: 'bad', text: words.noActive, hint: hint(words.hintWait) };
   const { id, process, reachable } = active;
   if (process === 'paused') return { tone: 'bad', text: words.activeFrozen(id), hint: hint(words.hintWait) };
   if (!reachable) return { tone: 'bad', text: words.activeUnreachable(id), hint: hint(words.hintWait) };
+  if (picture.writer?.waitingMs !== undefined)
+    return { tone: 'wait', text: words.active(id), hint: hint(words.hintWait) };
   return { tone: 'good', text: words.active(id), hint: hint(hasActions ? words.hintMore : words.hintKill) };
 }

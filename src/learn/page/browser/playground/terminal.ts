@@ -7,6 +7,8 @@ const ROWS = 26;
 /** The dashboard's narrowest layout. A phone gets a smaller font instead of fewer columns. */
 const LEAST_COLUMNS = 60;
 const FONT_PX = 13;
+/** A wide screen gets a larger font instead of more columns. */
+const MOST_COLUMNS = 132;
 
 const KEY_NAMES: Readonly<Record<string, string>> = {
   ' ': 'space',
@@ -62,8 +64,8 @@ export class Terminal {
     const { style } = this.#screen;
     Object.assign(style, { fontSize: `${FONT_PX}px`, width: '100ch' });
     const fitting = ((this.element.clientWidth - 16) * 100) / this.#screen.offsetWidth;
-    this.#columns = Math.max(Math.floor(fitting), LEAST_COLUMNS);
-    style.fontSize = `${FONT_PX * Math.min(fitting / LEAST_COLUMNS, 1)}px`;
+    this.#columns = Math.min(Math.max(Math.floor(fitting), LEAST_COLUMNS), MOST_COLUMNS);
+    style.fontSize = `${(FONT_PX * fitting) / this.#columns}px`;
     style.width = `${this.#columns}ch`;
     return { width: this.#columns, height: ROWS };
   }

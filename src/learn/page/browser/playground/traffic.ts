@@ -5,7 +5,8 @@
 import type { SimMessage } from '../../../../arena/sim-messages.js';
 import type { Picture } from '../../../../dashboard/sim/picture.js';
 import { prefersStillness, svg } from '../dom.js';
-import { pointOn, routeOf, type Layout, type Point, type Route } from './layout.js';
+import { CLIENT, type Layout, type Point } from './layout.js';
+import { pointOn, routeOf, type Route } from './routes.js';
 
 const FLIGHT_MS = 900;
 /** Above this speed, the drawn messages would be a random sample that only costs time. */
@@ -17,19 +18,26 @@ const RECENT_MS = 5;
 /** How far along its route a message that does not move is drawn. A blocked one gets half as far. */
 const RESTING_PART = 0.6;
 /** Two neighbours in a row have no room for a label between them, so it is drawn this far above. */
-const LIFT = 26;
+const LIFT = 32;
+const FLIGHT_PARTS = Array.from({ length: 25 }, (_, index) => index / 24);
 
 const isNamed = ({ heartbeat, label }: SimMessage): boolean => !heartbeat && label !== 'reply';
-const placeOn = (route: Route, { blocked }: SimMessage, part: number): Point =>
+const placeOn = (route: Route, { blocked }: SimMessage, part: number): ReturnType<typeof pointOn> =>
   pointOn(route, blocked ? part / 2 : part);
 const translation = ({ x, y }: Point): string => `translate(${x}px, ${y}px)`;
+
+/** The client's lines show its replies, and a heartbeat is drawn only along a link. */
+const isShown = ({ from, to, heartbeat, label }: SimMessage, { links }: Layout): boolean =>
+  from === CLIENT || to === CLIENT
+    ? label !== 'reply'
+    : !heartbeat || links.some((link) => link.includes(from) && link.includes(to));
 
 function mark(message: SimMessage, shape: SVGElement, label: SVGElement | false): SVGElement {
   const className = `message${message.heartbeat ? ' heartbeat' : ''}${message.blocked ? ' bad' : ''}`;
   return svg('g', { class: className }, shape, label);
 }
 
-const isBetweenNeighbours = ({ from, bend, to }: Route): boolean => from.y === bend.y && bend.y === to.y;
+const isBetweenNeighbours = (route: Route): boolean => route.every(({ y }) => y === route[0]?.y);
 
 const labelOf = ({ label }: SimMessage, route: Route): SVGElement =>
   svg('text', isBetweenNeighbours(route) ? { y: 4 - LIFT } : { class: 'beside', x: 9, y: 4 }, label);
@@ -44,9 +52,10 @@ export class Traffic {
   readonly #lastStartMs = new Map<string, number>();
   #lastId = Infinity;
 
-  show({ messages, time }: Picture, layout: Layout): void {
+  show({ messages: all, time }: Picture, layout: Layout): void {
     const seenId = this.#lastId;
-    this.#lastId = messages.at(-1)?.id ?? 0;
+    this.#lastId = all.at(-1)?.id ?? 0;
+    const messages = all.filter((message) => isShown(message, layout));
     this.#still.replaceChildren();
     if (time.paused || time.seekingMs !== undefined) this.#moving.replaceChildren();
     if (time.seekingMs !== undefined || document.hidden) return;
@@ -64,10 +73,9 @@ export class Traffic {
       const route = routeOf(layout, message.from, message.to);
       if (route === undefined) continue;
       const at = placeOn(route, message, RESTING_PART);
-      const angle = (Math.atan2(route.to.y - route.from.y, route.to.x - route.from.x) * 180) / Math.PI;
-      const arrow = svg('path', { d: 'M-4-5 6 0-4 5z', transform: `rotate(${angle})` });
+      const arrow = svg('path', { d: 'M-4-5 6 0-4 5z', transform: `rotate(${at.angle})` });
       const labelAt = { x: at.x, y: at.y - (isBetweenNeighbours(route) ? LIFT : 0) };
-      const hasLabel = isNamed(message) && !labels.some((other) => areClose(labelAt, other));
+      const hasLabel = isNamed(message) && message.from !== CLIENT && !labels.some((other) => areClose(labelAt, other));
       if (hasLabel) labels.push(labelAt);
       const element = mark(message, arrow, hasLabel && labelOf(message, route));
       element.style.transform = translation(at);
@@ -84,7 +92,7 @@ export class Traffic {
     const isCrowded = performance.now() - (this.#lastStartMs.get(key) ?? -Infinity) < SPACING_MS;
     if (route === undefined || isCrowded || (isStill && message.heartbeat)) return;
     this.#lastStartMs.set(key, performance.now());
-    const parts = isStill ? [RESTING_PART, RESTING_PART] : [0, 0.25, 0.5, 0.75, 1];
+    const parts = isStill ? [RESTING_PART, RESTING_PART] : FLIGHT_PARTS;
     const transform = parts.map((part) => translation(placeOn(route, message, part)));
     const dot = svg('circle', { r: isNamed(message) ? 5 : 3 });
     const element = this.#moving.appendChild(mark(message, dot, isSlow && isNamed(message) && labelOf(message, route)));

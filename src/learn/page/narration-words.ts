@@ -1,0 +1,414 @@
+/** The sentences that explain a failover. Hadoop's own terms, such as active, epoch and ZKFC, are not translated. */
+import type { Step } from '../../account/steps.js';
+import type { Fault } from '../../base/fault.js';
+import type { PictureCause, PictureTakeover, PictureWait } from '../../dashboard/sim/picture-failover.js';
+import type { FindingId } from '../../readiness/readiness.js';
+import type { Language } from '../types.js';
+
+/** The old and the new active NameNode, and their ZKFCs. */
+export type Names = Readonly<Record<'from' | 'to' | 'fromZkfc' | 'toZkfc', string>>;
+
+type Sentence = (names: Names) => string;
+type State = PictureTakeover['state'];
+
+export interface NarrationWords {
+  readonly overview: string;
+  /** Shown until the first failover. */
+  readonly basics: readonly (readonly [term: string, sentence: string])[];
+  readonly legend: Readonly<Record<'writes' | 'lock' | 'awaiting' | 'used' | 'idle' | 'faulty', string>>;
+  readonly titles: Readonly<Record<State, (pair: string, isGraceful: boolean) => string>>;
+  readonly cause: string;
+  readonly causes: Readonly<Record<Exclude<PictureCause['kind'], 'fault'>, (subject: string) => string>>;
+  readonly faults: Readonly<Record<Fault['type'] | 'isolation', (a: string, b: string) => string>>;
+  readonly steps: Readonly<
+    Record<Step, { readonly name: string; readonly current: Sentence; readonly ended: Sentence }>
+  >;
+  readonly released: Readonly<Record<'expired' | 'closed', Sentence>>;
+  readonly steppedDown: Sentence;
+  fenced(names: Names, method: string): string;
+  readonly waits: Readonly<Record<PictureWait['kind'], (wait: Pick<PictureWait, 'role' | 'target'>) => string>>;
+  /** A wait's short name. */
+  readonly timers: Readonly<Record<PictureWait['kind'], string>>;
+  attempt(number: number, limit: number): string;
+  callout(timer: string, countdown: string): string;
+  left(time: string, isApproximate: boolean): string;
+  elapsed(time: string): string;
+  readonly due: string;
+  readonly results: Readonly<Record<Exclude<State, 'proceeding'>, Sentence>>;
+  readonly setbacks: Readonly<Record<'fencing' | 'promotion', (target: string, count: number) => string>>;
+  waited(time: string): string;
+  frozen(id: string): string;
+  readonly obstacles: Readonly<Partial<Record<FindingId, string>>>;
+  readonly otherObstacle: string;
+  /** For those that are not known yet. */
+  readonly unnamed: Names;
+  readonly all: string;
+  list(items: readonly string[]): string;
+  sentences(items: readonly string[]): string;
+}
+
+const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+
+const ENGLISH: NarrationWords = {
+  overview: 'How the cluster works',
+  basics: [
+    ['NameNodes', 'Only the active one accepts writes. A standby is ready to take over.'],
+    ['JournalNodes', 'A write is acknowledged once a majority of them has stored it.'],
+    ['ZKFCs', 'Each checks the health of its NameNode, and competes for a lock.'],
+    ['ZooKeeper', 'It grants the lock to one ZKFC, which makes its NameNode active.'],
+  ],
+  legend: {
+    writes: 'writes',
+    lock: 'lock',
+    awaiting: 'waiting',
+    used: 'heartbeats',
+    idle: 'idle',
+    faulty: 'cut',
+  },
+  titles: {
+    proceeding: (pair) => `Failing over ${pair}`,
+    attempting: (pair) => `Trying to fail over ${pair}`,
+    stuck: () => 'The failover is stuck',
+    impossible: () => 'The failover cannot complete',
+    possible: () => 'A failover may follow',
+    leaderless: () => 'No failover can proceed now',
+    none: () => 'No failover can happen',
+    withdrawn: () => 'No failover was needed',
+    finished: (pair, isGraceful) => `${isGraceful ? 'Graceful failover' : 'Failover'} ${pair}`,
+  },
+  cause: 'Cause',
+  causes: {
+    down: (id) => `${id} went down.`,
+    aborted: (id) => `${id} aborted.`,
+    paused: (id) => `${id} froze.`,
+    silent: (id) => `${id} stopped answering.`,
+    hostDown: (host) => `Host ${host} lost power.`,
+    request: () => 'An operator requested the failover.',
+    session: () => "The lock's ZooKeeper session ended.",
+    unknown: () => 'It is not known.',
+  },
+  faults: {
+    isolation: (a) => `${a} was cut off from the network.`,
+    cut: (a, b) => `The link from ${a} to ${b} was cut.`,
+    delay: (a, b) => `The link from ${a} to ${b} became slow.`,
+    loss: (a, b) => `The link from ${a} to ${b} lost packets.`,
+    bandwidth: (a, b) => `The bandwidth from ${a} to ${b} was limited.`,
+    refuse: (a, b) => `Connections from ${a} to ${b} were refused.`,
+    halfOpen: (a, b) => `Open connections from ${a} to ${b} went silent.`,
+    unresolved: (a, b) => `DNS lookups of ${b} failed on ${a}.`,
+    slowDisk: (a) => `The disk of ${a} became slow.`,
+    fullDisk: (a) => `The disk of ${a} filled up.`,
+    readOnlyDisk: (a) => `The disk of ${a} became read-only.`,
+    failingSync: (a) => `The disk of ${a} failed to sync.`,
+    unsyncedLost: (a) => `The disk of ${a} was set to lose unsynced data.`,
+    clock: (a) => `The clock of ${a} jumped.`,
+    hold: (a) => `A command held ${a} in a faulty state.`,
+  },
+  steps: {
+    detect: {
+      name: 'Detect',
+      current: ({ fromZkfc }) => `${fromZkfc} has to notice the failure first.`,
+      ended: ({ fromZkfc }) => `${fromZkfc} noticed the failure and gave up the lock.`,
+    },
+    expire: {
+      name: 'Expire',
+      current: ({ fromZkfc }) => `The lock stays with ${fromZkfc} until its session ends.`,
+      ended: ({ fromZkfc }) => `The session of ${fromZkfc} ended and freed the lock.`,
+    },
+    elect: {
+      name: 'Elect',
+      current: () => 'The lock is free for a ZKFC with a healthy NameNode.',
+      ended: ({ toZkfc }) => `${toZkfc} took the lock.`,
+    },
+    fence: {
+      name: 'Fence',
+      current: ({ from }) => `${from} must stop serving first, or two NameNodes could be active.`,
+      ended: ({ from }) => `An attempt was made to fence ${from}.`,
+    },
+    recover: {
+      name: 'Recover',
+      current: ({ to }) => `The JournalNodes must grant ${to} a new epoch.`,
+      ended: ({ to }) => `The JournalNodes granted ${to} a new epoch, and reject older ones.`,
+    },
+    catchUp: {
+      name: 'Catch up',
+      current: ({ to }) => `The edits that ${to} has not read yet are being applied.`,
+      ended: ({ to }) => `${to} applied the remaining edits and became active.`,
+    },
+    serve: {
+      name: 'Serve',
+      current: ({ to }) => `The client has yet to reach ${to}.`,
+      ended: ({ to }) => `${to} acknowledged its first write.`,
+    },
+    demote: {
+      name: 'Demote',
+      current: ({ from, fromZkfc }) => `${fromZkfc} asks ${from} to become standby.`,
+      ended: ({ from, fromZkfc }) => `${from} became standby, as ${fromZkfc} asked.`,
+    },
+    release: {
+      name: 'Release',
+      current: ({ fromZkfc }) => `${fromZkfc} is giving up the lock.`,
+      ended: ({ fromZkfc }) => `${fromZkfc} gave up the lock.`,
+    },
+    leave: {
+      name: 'Leave',
+      current: ({ fromZkfc }) => `${fromZkfc} is leaving the election.`,
+      ended: ({ fromZkfc }) => `${fromZkfc} left the election without a failed health check.`,
+    },
+    announce: {
+      name: 'Announce',
+      current: ({ to }) => `ZooKeeper is recording ${to} as the next active.`,
+      ended: ({ to, toZkfc }) => `${toZkfc} recorded ${to} in ZooKeeper, with no need to fence.`,
+    },
+  },
+  released: {
+    expired: ({ fromZkfc }) => `The session of ${fromZkfc} expired and freed the lock.`,
+    closed: ({ fromZkfc }) => `The session of ${fromZkfc} closed and freed the lock.`,
+  },
+  steppedDown: ({ from, toZkfc }) => `${from} became standby, as ${toZkfc} asked.`,
+  fenced: ({ from, toZkfc }, method) => `${from} did not step down, so ${toZkfc} ran the fencing method ${method}.`,
+  waits: {
+    'health-check': ({ role, target }) => `${role} is waiting for ${target} to answer a health check.`,
+    'thread-dump': ({ role, target }) => `${role} is waiting for a thread dump of ${target}.`,
+    'graceful-fence': ({ role, target }) => `${role} is trying to ask ${target} to become standby.`,
+    'fence-method': ({ role, target }) => `${role} is running a fencing method against ${target}.`,
+    activation: ({ role, target }) => `${role} is waiting for ${target} to become active.`,
+    'rejoin-election': ({ role }) => `${role} is pausing before it rejoins the election.`,
+    'journal-quorum': ({ role }) => `${role} is waiting for a majority of the JournalNodes.`,
+    'leader-contact': ({ role }) => `${role} is waiting to hear from its ZooKeeper leader.`,
+    'safe-mode': ({ role }) => `${role} accepts no writes until it leaves safe mode.`,
+    election: () => 'ZooKeeper must first elect a leader.',
+    session: ({ target }) => `ZooKeeper gets no heartbeats from ${target}, and waits for its session to expire.`,
+    lock: ({ target }) => `${target} still holds the lock.`,
+  },
+  timers: {
+    'health-check': 'Health check',
+    'thread-dump': 'Thread dump',
+    'graceful-fence': 'Graceful fencing',
+    'fence-method': 'Fencing method',
+    activation: 'Promotion',
+    'rejoin-election': 'Pause',
+    'journal-quorum': 'Journal quorum',
+    'leader-contact': 'Leader timeout',
+    'safe-mode': 'Safe mode',
+    election: 'Leader election',
+    session: 'Session timeout',
+    lock: 'Lock',
+  },
+  attempt: (number, limit) => `This is attempt ${number} of ${limit}.`,
+  callout: (timer, countdown) => `${timer}: ${countdown}`,
+  left: (time, isApproximate) => `${isApproximate ? 'about ' : ''}${time} left`,
+  elapsed: (time) => `${time} so far`,
+  due: 'due now',
+  results: {
+    attempting: () => 'A fault may keep it from completing.',
+    stuck: () => 'No attempt has succeeded so far.',
+    impossible: () => 'No attempt can succeed without a repair.',
+    possible: () => 'That depends on an unreliable link or disk.',
+    leaderless: () => 'The lock cannot move until ZooKeeper has a leader.',
+    none: () => 'No NameNode can take over without a repair or a command.',
+    withdrawn: ({ from }) => `The fault ended in time, so ${from} stayed active.`,
+    finished: ({ from, to }) => (from === to ? `${to} became active again.` : `${to} took over.`),
+  },
+  setbacks: {
+    fencing: (target, count) =>
+      `Fencing of ${target} has failed ${times(count)}, and no NameNode is promoted without it.`,
+    promotion: (target, count) => `The promotion of ${target} has failed ${times(count)}.`,
+  },
+  waited: (time) => `This page's client waited ${time}.`,
+  frozen: (id) => `A default Hadoop client stays blocked on ${id}: unlike this page's client, it has no RPC timeout.`,
+  obstacles: {
+    'no-standby': 'No standby is left. Repair one, so that it can take over.',
+    'zookeeper-quorum': 'ZooKeeper has no working majority, so the lock cannot move.',
+    'journal-quorum': 'A majority of the JournalNodes is not available.',
+    'standby-zkfc': "The standby's ZKFC cannot take part in the election.",
+    'active-rejects-writes': 'The active NameNode cannot accept writes.',
+    'manual-failover': 'Automatic failover is off.',
+    fencing: 'No fencing method can succeed.',
+    'no-datanode': 'Too few DataNodes can store blocks.',
+  },
+  otherObstacle: 'The cluster is not ready for a failover. The dashboard below says why.',
+  unnamed: { from: 'the old active', to: 'the standby', fromZkfc: 'its ZKFC', toZkfc: 'another ZKFC' },
+  all: 'all hosts',
+  list: (items) => items.join(', '),
+  sentences: (items) => items.join(' '),
+};
+
+const CHINESE: NarrationWords = {
+  overview: '集群如何工作',
+  basics: [
+    ['NameNode', '只有 active 节点接受写入，standby 节点随时准备接管。'],
+    ['JournalNode', '一次写入要由过半数的 JournalNode 保存后才会被确认。'],
+    ['ZKFC', '每个 ZKFC 检查自己的 NameNode 是否健康，并争夺同一把锁。'],
+    ['ZooKeeper', '它只把锁交给一个 ZKFC，后者把自己的 NameNode 提升为 active。'],
+  ],
+  legend: { writes: '写入', lock: '锁', awaiting: '等待', used: '心跳', idle: '空闲', faulty: '已切断' },
+  titles: {
+    proceeding: (pair) => `正在故障转移 ${pair}`,
+    attempting: (pair) => `正在尝试故障转移 ${pair}`,
+    stuck: () => '故障转移卡住了',
+    impossible: () => '故障转移无法完成',
+    possible: () => '可能发生故障转移',
+    leaderless: () => '暂时无法故障转移',
+    none: () => '无法进行故障转移',
+    withdrawn: () => '无需故障转移',
+    finished: (pair, isGraceful) => `${isGraceful ? '优雅故障转移' : '故障转移'} ${pair}`,
+  },
+  cause: '起因',
+  causes: {
+    down: (id) => `${id} 的进程终止了。`,
+    aborted: (id) => `${id} 异常退出。`,
+    paused: (id) => `${id} 被冻结。`,
+    silent: (id) => `${id} 不再应答。`,
+    hostDown: (host) => `主机 ${host} 断电。`,
+    request: () => '管理员发起了主备切换。',
+    session: () => '持锁的 ZooKeeper 会话结束了。',
+    unknown: () => '原因不明。',
+  },
+  faults: {
+    isolation: (a) => `${a} 的网络被完全切断。`,
+    cut: (a, b) => `${a} 到 ${b} 的链路被切断。`,
+    delay: (a, b) => `${a} 到 ${b} 的链路延迟增大。`,
+    loss: (a, b) => `${a} 到 ${b} 的链路丢包。`,
+    bandwidth: (a, b) => `${a} 到 ${b} 的带宽受限。`,
+    refuse: (a, b) => `${a} 到 ${b} 的连接被拒绝。`,
+    halfOpen: (a, b) => `${a} 到 ${b} 的已有连接失去响应。`,
+    unresolved: (a, b) => `${a} 无法解析 ${b} 的主机名。`,
+    slowDisk: (a) => `${a} 的磁盘变慢。`,
+    fullDisk: (a) => `${a} 的磁盘已满。`,
+    readOnlyDisk: (a) => `${a} 的磁盘变为只读。`,
+    failingSync: (a) => `${a} 刷盘失败。`,
+    unsyncedLost: (a) => `${a} 未刷盘的数据会丢失。`,
+    clock: (a) => `${a} 的时钟发生跳变。`,
+    hold: (a) => `${a} 被命令保持在异常状态。`,
+  },
+  steps: {
+    detect: {
+      name: '发现故障',
+      current: ({ fromZkfc }) => `要等 ${fromZkfc} 发现故障，切换才会开始。`,
+      ended: ({ fromZkfc }) => `${fromZkfc} 察觉异常，放弃了锁。`,
+    },
+    expire: {
+      name: '会话结束',
+      current: ({ fromZkfc }) => `会话结束之前，锁仍归 ${fromZkfc} 所有。`,
+      ended: ({ fromZkfc }) => `${fromZkfc} 的会话结束，锁随之释放。`,
+    },
+    elect: {
+      name: '选举',
+      current: () => '锁已空出，NameNode 健康的 ZKFC 都可以争夺。',
+      ended: ({ toZkfc }) => `${toZkfc} 抢到了锁。`,
+    },
+    fence: {
+      name: '隔离旧主',
+      current: ({ from }) => `必须确保 ${from} 不再提供服务，以免脑裂。`,
+      ended: ({ from }) => `已尝试隔离 ${from}。`,
+    },
+    recover: {
+      name: '恢复日志',
+      current: ({ to }) => `${to} 需要从 JournalNode 取得新的 epoch。`,
+      ended: ({ to }) => `${to} 取得新的 epoch，JournalNode 从此拒绝旧 epoch 的写入。`,
+    },
+    catchUp: {
+      name: '追赶日志',
+      current: ({ to }) => `${to} 正在重放尚未读到的编辑日志。`,
+      ended: ({ to }) => `${to} 重放剩余的编辑日志，成为 active。`,
+    },
+    serve: {
+      name: '恢复服务',
+      current: ({ to }) => `客户端还没有连上 ${to}。`,
+      ended: ({ to }) => `${to} 确认了第一次写入。`,
+    },
+    demote: {
+      name: '降级',
+      current: ({ from, fromZkfc }) => `${fromZkfc} 请 ${from} 退为 standby。`,
+      ended: ({ from, fromZkfc }) => `${from} 应 ${fromZkfc} 的请求退为 standby。`,
+    },
+    release: {
+      name: '释放锁',
+      current: ({ fromZkfc }) => `${fromZkfc} 正在交出锁。`,
+      ended: ({ fromZkfc }) => `${fromZkfc} 主动交出了锁。`,
+    },
+    leave: {
+      name: '退出选举',
+      current: ({ fromZkfc }) => `${fromZkfc} 正在退出选举。`,
+      ended: ({ fromZkfc }) => `健康检查没有失败，但 ${fromZkfc} 退出了选举。`,
+    },
+    announce: {
+      name: '登记',
+      current: ({ to }) => `正在把 ${to} 登记到 ZooKeeper 中。`,
+      ended: ({ to, toZkfc }) => `${toZkfc} 把 ${to} 登记到 ZooKeeper 中，无需隔离。`,
+    },
+  },
+  released: {
+    expired: ({ fromZkfc }) => `${fromZkfc} 的会话超时，锁随之释放。`,
+    closed: ({ fromZkfc }) => `${fromZkfc} 的会话被关闭，锁随之释放。`,
+  },
+  steppedDown: ({ from, toZkfc }) => `${from} 应 ${toZkfc} 的请求退为 standby。`,
+  fenced: ({ from, toZkfc }, method) => `${from} 没有退下，于是 ${toZkfc} 执行了隔离方法 ${method}。`,
+  waits: {
+    'health-check': ({ role, target }) => `${role} 正在等待 ${target} 应答健康检查。`,
+    'thread-dump': ({ role, target }) => `${role} 正在等待 ${target} 的线程转储。`,
+    'graceful-fence': ({ role, target }) => `${role} 正在尝试请 ${target} 退为 standby。`,
+    'fence-method': ({ role, target }) => `${role} 正在对 ${target} 执行隔离方法。`,
+    activation: ({ role, target }) => `${role} 正在等待 ${target} 成为 active。`,
+    'rejoin-election': ({ role }) => `${role} 稍候才会重新参加选举。`,
+    'journal-quorum': ({ role }) => `${role} 正在等待过半数的 JournalNode 应答。`,
+    'leader-contact': ({ role }) => `${role} 正在等待 ZooKeeper leader 的消息。`,
+    'safe-mode': ({ role }) => `${role} 退出安全模式之前不接受写入。`,
+    election: () => 'ZooKeeper 必须先选出 leader。',
+    session: ({ target }) => `ZooKeeper 收不到 ${target} 的心跳，正在等待它的会话超时。`,
+    lock: ({ target }) => `${target} 仍持有锁。`,
+  },
+  timers: {
+    'health-check': '健康检查',
+    'thread-dump': '线程转储',
+    'graceful-fence': '优雅隔离',
+    'fence-method': '隔离方法',
+    activation: '提升',
+    'rejoin-election': '暂缓参选',
+    'journal-quorum': '等待多数派',
+    'leader-contact': '等待 leader',
+    'safe-mode': '安全模式',
+    election: '选举 leader',
+    session: '会话超时',
+    lock: '锁',
+  },
+  attempt: (number, limit) => `这是第 ${number} 次尝试，最多 ${limit} 次。`,
+  callout: (timer, countdown) => `${timer}：${countdown}`,
+  left: (time, isApproximate) => `还剩${isApproximate ? '约' : ''} ${time}`,
+  elapsed: (time) => `已等待 ${time}`,
+  due: '即将到期',
+  results: {
+    attempting: () => '现有的故障可能使它无法完成。',
+    stuck: () => '至今没有一次尝试成功。',
+    impossible: () => '不进行修复，任何尝试都不会成功。',
+    possible: () => '是否发生取决于不稳定的链路或磁盘。',
+    leaderless: () => 'ZooKeeper 选出 leader 之前，锁无法易主。',
+    none: () => '除非修复故障或手动切换，否则没有 NameNode 能够接管。',
+    withdrawn: ({ from }) => `故障及时消除，${from} 仍是 active。`,
+    finished: ({ from, to }) => (from === to ? `${to} 重新成为 active。` : `${to} 已接管。`),
+  },
+  setbacks: {
+    fencing: (target, count) => `隔离 ${target} 已失败 ${count} 次；隔离不成功，就不会提升任何 NameNode。`,
+    promotion: (target, count) => `提升 ${target} 已失败 ${count} 次。`,
+  },
+  waited: (time) => `本页的客户端等待了 ${time}。`,
+  frozen: (id) => `默认配置的 Hadoop 客户端会一直阻塞在 ${id} 上：与本页的客户端不同，它没有 RPC 超时。`,
+  obstacles: {
+    'no-standby': '已经没有可用的 standby，修复之后才有节点可以接管。',
+    'zookeeper-quorum': 'ZooKeeper 没有可用的多数派，锁无法易主。',
+    'journal-quorum': '可用的 JournalNode 没有过半。',
+    'standby-zkfc': '备用节点的 ZKFC 无法参加选举。',
+    'active-rejects-writes': '活动 NameNode 无法接受写入。',
+    'manual-failover': '自动故障转移未启用。',
+    fencing: '没有一种隔离方法能够成功。',
+    'no-datanode': '能保存数据块的 DataNode 不足。',
+  },
+  otherObstacle: '集群尚不具备故障转移的条件，原因见下方的仪表盘。',
+  unnamed: { from: '原活动节点', to: '备用节点', fromZkfc: '它的 ZKFC', toZkfc: '另一个 ZKFC' },
+  all: '所有主机',
+  list: (items) => items.join('、'),
+  sentences: (items) => items.join(''),
+};
+
+export const NARRATION_WORDS: Readonly<Record<Language, NarrationWords>> = { en: ENGLISH, zh: CHINESE };

@@ -1,0 +1,131 @@
+/** Words a failover: its cause, a sentence for each phase, what it waits for, and its result. */
+import { durationText } from '../../base/duration.js';
+import type { PictureCause, PictureStep, PictureTakeover, PictureWait } from '../../dashboard/sim/picture-failover.js';
+import type { Picture } from '../../dashboard/sim/picture.js';
+import type { Names, NarrationWords } from './narration-words.js';
+
+export interface CountdownText {
+  readonly text: string;
+  /** The timer's configuration key, or nothing. */
+  readonly key: string;
+  /** The share of the timeout that has passed. */
+  readonly part: number;
+}
+
+export interface NarratedStep extends Pick<PictureStep, 'step' | 'state' | 'keys'> {
+  readonly name: string;
+  readonly length: string;
+  /** Empty for a phase that has not begun. */
+  readonly sentence: string;
+}
+
+export interface Narration {
+  readonly tone: 'good' | 'wait' | 'bad' | '';
+  readonly title: string;
+  readonly length: string;
+  readonly cause: string | undefined;
+  readonly steps: readonly NarratedStep[];
+  readonly wait: { readonly sentence: string; readonly countdown: CountdownText | undefined } | undefined;
+  readonly result: string | undefined;
+  readonly warnings: readonly string[];
+}
+
+const TONES: Readonly<Record<PictureTakeover['state'], Narration['tone']>> = {
+  proceeding: 'wait',
+  attempting: 'wait',
+  possible: 'wait',
+  stuck: 'bad',
+  impossible: 'bad',
+  leaderless: 'bad',
+  none: 'bad',
+  withdrawn: 'good',
+  finished: 'good',
+};
+
+export function countdownOf({ timer, isApproximate }: PictureWait, words: NarrationWords): CountdownText | undefined {
+  if (timer === undefined) return undefined;
+  const { elapsedMs, timeoutMs, key = '' } = timer;
+  if (timeoutMs === 0) return { text: words.elapsed(durationText(elapsedMs, 0)), key, part: 1 };
+  const seconds = Math.ceil((timeoutMs - elapsedMs) / 1000);
+  const text = seconds > 0 ? words.left(durationText(seconds * 1000, 0), isApproximate) : words.due;
+  return { text, key, part: Math.min(elapsedMs / timeoutMs, 1) };
+}
+
+const waitSentence = (wait: PictureWait, words: NarrationWords): string =>
+  words.sentences([words.waits[wait.kind](wait), ...(wait.attempt ? [words.attempt(...wait.attempt)] : [])]);
+
+function causeText(cause: PictureCause, words: NarrationWords): string {
+  if (cause.kind !== 'fault') return words.causes[cause.kind]('subject' in cause ? cause.subject : '');
+  const { fault } = cause;
+  const named = (parties: readonly string[]): string => (parties.includes('*') ? words.all : words.list(parties));
+  if ('on' in fault) return words.faults[fault.type](named(fault.on), '');
+  const isIsolation = fault.type === 'cut' && fault.to.includes('*') && fault.oneWay !== true;
+  return words.faults[isIsolation ? 'isolation' : fault.type](named(fault.from), named(fault.to));
+}
+
+function stepSentence(
+  { step, state }: PictureStep,
+  takeover: PictureTakeover,
+  names: Names,
+  words: NarrationWords,
+): string {
+  if (state === 'ahead') return '';
+  if (state === 'current') return words.steps[step].current(names);
+  if (step === 'expire' && takeover.release !== undefined) return words.released[takeover.release](names);
+  if (step !== 'fence' || takeover.fencedBy === undefined) return words.steps[step].ended(names);
+  return takeover.fencedBy === 'transitionToStandby'
+    ? words.steppedDown(names)
+    : words.fenced(names, takeover.fencedBy);
+}
+
+function resultOf(
+  { state, setback, waitedMs }: PictureTakeover,
+  names: Names,
+  words: NarrationWords,
+): string | undefined {
+  if (state === 'proceeding') return undefined;
+  if (state === 'stuck' && setback !== undefined) return words.setbacks[setback.step](setback.target, setback.count);
+  const result = words.results[state](names);
+  return waitedMs === undefined ? result : words.sentences([result, words.waited(durationText(waitedMs))]);
+}
+
+export function narrationOf({ failover }: Pick<Picture, 'failover'>, words: NarrationWords): Narration {
+  const { takeover, wait, obstacle, frozenActive } = failover;
+  const isOver = takeover === undefined || TONES[takeover.state] === 'good';
+  // While a failover proceeds, its successor no longer counts as a standby.
+  const isRelevant = obstacle !== undefined && (isOver || takeover.state !== 'proceeding');
+  const present = {
+    wait: wait && { sentence: waitSentence(wait, words), countdown: countdownOf(wait, words) },
+    warnings: [
+      ...(frozenActive === undefined ? [] : [words.frozen(frozenActive)]),
+      ...(isRelevant ? [words.obstacles[obstacle] ?? words.otherObstacle] : []),
+    ],
+  };
+  if (takeover === undefined)
+    return { ...present, tone: '', title: words.overview, length: '', cause: undefined, steps: [], result: undefined };
+  const { state, from, to, fromZkfc, toZkfc, lengthMs } = takeover;
+  const { unnamed } = words;
+  const names = {
+    from: from ?? unnamed.from,
+    to: to ?? unnamed.to,
+    fromZkfc: fromZkfc ?? unnamed.fromZkfc,
+    toZkfc: toZkfc ?? unnamed.toZkfc,
+  };
+  const isGraceful = takeover.causes.some(({ kind }) => kind === 'request');
+  return {
+    ...present,
+    tone: TONES[state],
+    title: words.titles[state](`${from ?? '?'} → ${to ?? '?'}`, isGraceful),
+    length: state === 'withdrawn' ? '' : durationText(lengthMs, isOver ? undefined : 1),
+    cause: words.sentences(takeover.causes.map((cause) => causeText(cause, words))),
+    steps: takeover.steps.map((each) => ({
+      step: each.step,
+      state: each.state,
+      keys: each.keys,
+      name: words.steps[each.step].name,
+      length: each.state === 'ahead' ? '' : durationText(each.lengthMs, each.state === 'current' ? 1 : undefined),
+      sentence: stepSentence(each, takeover, names, words),
+    })),
+    result: resultOf(takeover, names, words),
+  };
+}

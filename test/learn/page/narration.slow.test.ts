@@ -1,0 +1,91 @@
+/** The playground's picture and the dashboard's panel agree, on random clusters under random faults. */
+import { expect, test } from 'vitest';
+import { SeededRandom } from '../../../src/base/prng.js';
+import { pictureOf } from '../../../src/dashboard/sim/picture.js';
+import { plainText } from '../../../src/dashboard/text.js';
+import { failoverPanel } from '../../../src/dashboard/views/failover-panel.js';
+import { NARRATION_WORDS } from '../../../src/learn/page/narration-words.js';
+import { narrationOf } from '../../../src/learn/page/narration.js';
+import { PHASE_WORDS } from '../../../src/report/words.js';
+import { open, wait } from '../../dashboard/sim/session.js';
+import { draftShape, drawShape, seedsOf } from '../../oracle/cases.js';
+
+/** Each of these threatens the active NameNode. */
+const THREATS = [
+  'kill active',
+  'pause active',
+  'net isolate active-host',
+  'haadmin -failover nn1 nn2',
+  'kill active-host --power-loss',
+  'kill active-zkfc',
+  'expire active-zkfc',
+  'kill jn1 jn2 jn3',
+  'pause active --for 2s',
+  'net cut active active-zkfc',
+  'disk full active',
+  'hold no-active',
+];
+const OTHERS = ['kill standby', 'kill zk-leader', 'kill zookeeper', 'net loss m1 * 50%', 'pause standby-zkfc', 'heal'];
+const PAUSES_MS = [5, 15, 300, 1000, 2500, 5000, 12_000];
+
+const HEADINGS = {
+  proceeding: ({ from, to = '?' }) => `Failing over ${from} → ${to}`,
+  attempting: ({ from, to = '?' }) => `Trying to fail over ${from} → ${to}`,
+  stuck: ({ from }) => `Failover from ${from} is stuck`,
+  impossible: ({ from }) => `Failover from ${from} cannot complete`,
+  possible: () => 'A failover may follow',
+  leaderless: () => 'No failover can proceed now',
+  none: () => 'No failover is under way',
+};
+
+/** Returns the kinds of statement that it compared. */
+function compare(source) {
+  const picture = pictureOf(source);
+  const { takeover, wait, frozenActive } = picture.failover;
+  const { title, length, steps, wait: { countdown } = {} } = narrationOf(picture, NARRATION_WORDS.en);
+  const panel = failoverPanel(source.scene('Overview'), 300).map(plainText).join('\n');
+  const context = `${JSON.stringify(source.actions)} at ${source.time.atMs}:\n${panel}`;
+  const heading = HEADINGS[takeover?.state]?.(takeover);
+  if (heading !== undefined) expect(panel, context).toContain(heading);
+  else expect(panel, context).not.toMatch(/so far|▶/);
+  const finished = /Failover (nn\d → nn\d) +([\d.]+ m?s)/.exec(panel);
+  if (finished !== null && takeover.state !== 'withdrawn')
+    expect([title, length], context).toEqual([expect.stringContaining(finished[1]), finished[2]]);
+  const current = steps.find(({ state }) => state === 'current');
+  expect(PHASE_WORDS[current?.step]?.name, context).toBe(/▶ (\D+) \d/.exec(panel)?.[1]);
+  expect(countdown?.text.match(/.* left|due now/)?.[0], context).toBe(
+    /: ((?:about )?\d[\w ]* left|due now)$/m.exec(panel)?.[1],
+  );
+  if (countdown !== undefined) expect(panel, context).toContain(countdown.key);
+  expect(frozenActive, context).toBe(/stays blocked on (nn\d)/.exec(panel)?.[1]);
+  const chinese = narrationOf(picture, NARRATION_WORDS.zh);
+  const sentences = [chinese.title, chinese.cause, chinese.wait?.sentence, chinese.result, ...chinese.warnings];
+  for (const sentence of [...sentences, ...chinese.steps.map((step) => step.sentence)].filter(Boolean))
+    expect(sentence, context).toMatch(/^(?!.*(undefined|[a-z]+ [a-z]+ [a-z]+)).*\p{sc=Han}/u);
+  return [takeover?.state, wait?.kind, ...(takeover?.causes ?? []).map(({ kind }) => kind)];
+}
+
+const seeds = seedsOf(1, THREATS.length);
+
+test('they name the same NameNodes, phase and timer', { timeout: 60_000 * seeds.length }, async () => {
+  const counts = {};
+  for (const seed of seeds) {
+    const random = new SeededRandom(seed);
+    const pick = (items) => items[random.below(items.length)];
+    const source = await open({ drafted: await draftShape(drawShape(seed)), seed, isWriting: true });
+    for (const line of [THREATS[seed % THREATS.length], pick(OTHERS), pick([...THREATS, ...OTHERS])]) {
+      void source.run(line.split(' '));
+      await source.arrived();
+      for (const ms of PAUSES_MS.slice(0, 4 + random.below(4))) {
+        await wait(source, ms);
+        for (const kind of compare(source)) counts[kind] = (counts[kind] ?? 0) + 1;
+      }
+    }
+    await source.stop();
+  }
+  if (process.env.ORACLE_SEEDS) console.info(counts);
+  else
+    expect(Object.keys(counts)).toEqual(
+      expect.arrayContaining(['proceeding', 'none', 'finished', 'health-check', 'session', 'graceful-fence']),
+    );
+});

@@ -1,0 +1,112 @@
+/** What the playground's picture says about a failover, and the lines that it emphasizes. */
+import { expect, test } from 'vitest';
+import { FAULT_TYPES } from '../../../src/base/fault.js';
+import { pictureOf } from '../../../src/dashboard/sim/picture.js';
+import { linkUseOf } from '../../../src/learn/page/link-use.js';
+import { NARRATION_WORDS } from '../../../src/learn/page/narration-words.js';
+import { narrationOf } from '../../../src/learn/page/narration.js';
+import { PHASE_WORDS } from '../../../src/report/words.js';
+import { open, perform, play } from '../../dashboard/sim/session.js';
+import { DEFAULT_SHAPE, draftShape } from '../../oracle/cases.js';
+
+const { en, zh } = NARRATION_WORDS;
+
+async function after(steps, options = {}) {
+  const source = await open({ isWriting: true, messages: true, ...options });
+  await perform(source, steps);
+  return source;
+}
+
+function shown(source) {
+  const picture = pictureOf(source);
+  const narration = narrationOf(picture, en);
+  const passed = narration.steps.filter(({ state }) => state !== 'ahead').map(({ step }) => step);
+  return { ...narration, passed: passed.join(' '), contacts: picture.writer?.contacts };
+}
+
+const usesOf = (source, ...links) => links.map((link) => linkUseOf(pictureOf(source), link.split('-')));
+
+test('a kill: the client is refused until the standby has taken over, and the links follow', async () => {
+  const source = await after([]);
+  expect(shown(source)).toMatchObject({ cause: undefined, warnings: [], contacts: { nn1: 'acknowledged' } });
+  expect(usesOf(source, 'nn1-jn2', 'nn2-jn2')).toEqual(['writes', 'idle']);
+  expect(usesOf(source, 'zk1-zkfc1', 'zk2-zkfc1', 'zk3-zkfc1').sort()).toEqual(['idle', 'idle', 'session']);
+  await perform(source, ['kill active', 600]);
+  expect(shown(source)).toMatchObject({
+    title: 'Failing over nn1 → nn2',
+    cause: 'nn1 went down.',
+    passed: 'detect expire elect fence',
+    contacts: { nn1: 'refused', nn2: 'standby' },
+  });
+  await perform(source, [1000]);
+  expect(shown(source).result).toMatch(/^nn2 took over. This page's client waited 1.0\d s.$/);
+  expect(shown(source).contacts).toEqual({ nn2: 'acknowledged' });
+  expect(shown(source).warnings).toEqual([en.obstacles['no-standby']]);
+  expect(usesOf(source, 'nn1-jn2', 'nn2-jn2', 'zkfc1-nn1')).toEqual(['idle', 'writes', 'idle']);
+});
+
+test('a freeze: a countdown, and a default client stays blocked after the failover', async () => {
+  const source = await after(['pause active', 10_000]);
+  expect(shown(source)).toMatchObject({
+    cause: 'nn1 froze.',
+    passed: 'detect',
+    wait: { countdown: { text: expect.stringMatching(/^3[56] s left$/), key: 'ha.health-monitor.rpc-timeout.ms' } },
+    warnings: [en.frozen('nn1')],
+    contacts: { nn1: 'silent', nn2: 'standby' },
+  });
+  await play(source, 'skip');
+  expect(shown(source).title).toBe('Failover nn1 → nn2');
+  expect(shown(source).steps[0].keys).toEqual(['ha.health-monitor.rpc-timeout.ms', 'dfs.ha.zkfc.nn.http.timeout.ms']);
+  expect(shown(source).warnings).toContain(en.frozen('nn1'));
+});
+
+test("a graceful failover detects and fences nothing, and the writer's pause is not a wait", async () => {
+  const source = await after([3000, 'haadmin -failover nn1 nn2', 1000]);
+  expect(shown(source)).toMatchObject({
+    title: 'Graceful failover nn1 → nn2',
+    passed: 'demote release elect announce recover catchUp serve',
+  });
+  const { waitedMs, lengthMs } = pictureOf(source).failover.takeover;
+  expect(waitedMs).toBeLessThan(lengthMs);
+  expect(lengthMs).toBeLessThan(100);
+});
+
+test.each([
+  [['net isolate m1', 3000], { cause: 'm1 was cut off from the network.', passed: 'expire' }],
+  [['kill m1 --power-loss', 3000], { cause: 'Host m1 lost power.', passed: 'expire' }],
+  [['kill jn1', 'kill jn2', 25_000], { cause: 'jn1 went down. jn2 went down.' }],
+  [['kill zk1 zk2', 8000], { cause: 'zk2 went down.', title: 'No failover can happen' }],
+  [['kill nn2', 'kill nn1', 2000], { title: 'No failover can happen', warnings: [en.obstacles['no-standby']] }],
+  [['pause nn1', 3000, 'resume nn1', 1000], { cause: 'nn1 froze.', title: 'No failover was needed', warnings: [] }],
+  [['kill jn1', 1000, 'start jn1', 1000], { cause: undefined }],
+])('after %j', async (steps, expected) => {
+  expect(shown(await after(steps))).toMatchObject(expected);
+});
+
+test('a failover whose fencing fails is stuck', async () => {
+  const drafted = await draftShape({ ...DEFAULT_SHAPE, settings: { 'dfs.ha.fencing.methods': 'shell(/bin/false)' } });
+  expect(shown(await after(['kill active', 4000], { drafted }))).toMatchObject({
+    title: 'The failover is stuck',
+    result: expect.stringMatching(/^Fencing of nn1 has failed 2 times/),
+  });
+});
+
+/** Every text of `words`, by its path. The compiler checks that the tables have every key of their types. */
+function textsOf(words, path = '') {
+  const names = { from: 'nn1', to: 'nn2', fromZkfc: 'zkfc1', toZkfc: 'zkfc2', role: 'zkfc1', target: 'nn1' };
+  if (typeof words === 'function') return [[path, words(Object.assign(['x'], names), 'y')]];
+  if (typeof words === 'string') return [[path, words]];
+  return Object.entries(words).flatMap(([key, value]) => textsOf(value, `${path}.${key}`));
+}
+
+test('every step, wait and cause has a sentence in both languages', () => {
+  expect(Object.keys(en.steps).sort()).toEqual(Object.keys(PHASE_WORDS).sort());
+  expect(Object.keys(en.faults)).toEqual(expect.arrayContaining([...FAULT_TYPES]));
+  const [english, chinese] = [new Map(textsOf(en)), new Map(textsOf(zh))];
+  expect([...chinese.keys()]).toEqual([...english.keys()]);
+  for (const [path, text] of english) {
+    if (!/^\.(steps\..*\.(current|ended)|causes|faults|waits|results|setbacks|obstacles)/.test(path)) continue;
+    expect(text, path).toMatch(/^(?!.*undefined)[ -~]+\.$/);
+    expect(chinese.get(path), path).toMatch(/^(?!.*(undefined|[a-z]+ [a-z]+ [a-z]+)).*\p{sc=Han}.*。$/u);
+  }
+});
