@@ -31,7 +31,7 @@ export interface NarrationWords {
   readonly timers: Readonly<Record<PictureWait['kind'], string>>;
   attempt(number: number, limit: number): string;
   callout(timer: string, countdown: string): string;
-  left(time: string, isApproximate: boolean): string;
+  readonly left: Readonly<Record<'exactly' | 'about' | 'atMost', (time: string) => string>>;
   elapsed(time: string): string;
   readonly due: string;
   readonly results: Readonly<Record<Exclude<State, 'proceeding'>, Sentence>>;
@@ -197,14 +197,18 @@ const ENGLISH: NarrationWords = {
   },
   attempt: (number, limit) => `This is attempt ${number} of ${limit}.`,
   callout: (timer, countdown) => `${timer}: ${countdown}`,
-  left: (time, isApproximate) => `${isApproximate ? 'about ' : ''}${time} left`,
+  left: {
+    exactly: (time) => `${time} left`,
+    about: (time) => `about ${time} left`,
+    atMost: (time) => `at most ${time} left`,
+  },
   elapsed: (time) => `${time} so far`,
   due: 'due now',
   results: {
     attempting: () => 'A fault may keep it from completing.',
     stuck: () => 'No attempt has succeeded so far.',
     impossible: () => 'No attempt can succeed without a repair.',
-    possible: () => 'That depends on an unreliable link or disk.',
+    possible: () => 'It is not certain that another NameNode will take over.',
     leaderless: () => 'The lock cannot move until ZooKeeper has a leader.',
     none: () => 'No NameNode can take over without a repair or a command.',
     withdrawn: ({ from }) => `The fault ended in time, so ${from} stayed active.`,
@@ -375,14 +379,14 @@ const CHINESE: NarrationWords = {
   },
   attempt: (number, limit) => `这是第 ${number} 次尝试，最多 ${limit} 次。`,
   callout: (timer, countdown) => `${timer}：${countdown}`,
-  left: (time, isApproximate) => `还剩${isApproximate ? '约' : ''} ${time}`,
+  left: { exactly: (time) => `还剩 ${time}`, about: (time) => `还剩约 ${time}`, atMost: (time) => `最多还剩 ${time}` },
   elapsed: (time) => `已等待 ${time}`,
   due: '即将到期',
   results: {
     attempting: () => '现有的故障可能使它无法完成。',
     stuck: () => '至今没有一次尝试成功。',
     impossible: () => '不进行修复，任何尝试都不会成功。',
-    possible: () => '是否发生取决于不稳定的链路或磁盘。',
+    possible: () => '还不能确定是否会有其他 NameNode 接管。',
     leaderless: () => 'ZooKeeper 选出 leader 之前，锁无法易主。',
     none: () => '除非修复故障或手动切换，否则没有 NameNode 能够接管。',
     withdrawn: ({ from }) => `故障及时消除，${from} 仍是 active。`,

@@ -42,12 +42,15 @@ const TONES: Readonly<Record<PictureTakeover['state'], Narration['tone']>> = {
   finished: 'good',
 };
 
-export function countdownOf({ timer, isApproximate }: PictureWait, words: NarrationWords): CountdownText | undefined {
+export function countdownOf(wait: PictureWait, words: NarrationWords): CountdownText | undefined {
+  const { kind, timer, isApproximate } = wait;
   if (timer === undefined) return undefined;
   const { elapsedMs, timeoutMs, key = '' } = timer;
   if (timeoutMs === 0) return { text: words.elapsed(durationText(elapsedMs, 0)), key, part: 1 };
   const seconds = Math.ceil((timeoutMs - elapsedMs) / 1000);
-  const text = seconds > 0 ? words.left(durationText(seconds * 1000, 0), isApproximate) : words.due;
+  // A NameNode gives up sooner if the JournalNodes refuse its connections.
+  const bound = isApproximate ? 'about' : kind === 'journal-quorum' ? 'atMost' : 'exactly';
+  const text = seconds > 0 ? words.left[bound](durationText(seconds * 1000, 0)) : words.due;
   return { text, key, part: Math.min(elapsedMs / timeoutMs, 1) };
 }
 

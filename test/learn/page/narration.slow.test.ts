@@ -43,7 +43,7 @@ function compare(source) {
   const picture = pictureOf(source);
   const { takeover, wait, frozenActive } = picture.failover;
   const { title, length, steps, wait: { countdown } = {} } = narrationOf(picture, NARRATION_WORDS.en);
-  const panel = failoverPanel(source.scene('Overview'), 300).map(plainText).join('\n');
+  const panel = failoverPanel(source.scene('Overview'), 300, 10, []).map(plainText).join('\n');
   const context = `${JSON.stringify(source.actions)} at ${source.time.atMs}:\n${panel}`;
   const heading = HEADINGS[takeover?.state]?.(takeover);
   if (heading !== undefined) expect(panel, context).toContain(heading);
@@ -54,7 +54,7 @@ function compare(source) {
   const current = steps.find(({ state }) => state === 'current');
   expect(PHASE_WORDS[current?.step]?.name, context).toBe(/▶ (\D+) \d/.exec(panel)?.[1]);
   expect(countdown?.text.match(/.* left|due now/)?.[0], context).toBe(
-    /: ((?:about )?\d[\w ]* left|due now)$/m.exec(panel)?.[1],
+    /: ((?:about |at most )?\d[\w ]* left|due now)$/m.exec(panel)?.[1],
   );
   if (countdown !== undefined) expect(panel, context).toContain(countdown.key);
   expect(frozenActive, context).toBe(/stays blocked on (nn\d)/.exec(panel)?.[1]);

@@ -62,7 +62,9 @@ export class HostPicture {
     const roles = [...layout.roles].map(([id, box]) =>
       this.#add(id, id === CLIENT ? clientShape(box, layout) : roleShape(box, layout)),
     );
-    const links = layout.links.map((link) => this.#add(link.join('-'), linkShape(routeOf(layout, ...link) ?? [])));
+    const links = layout.links.map((link) =>
+      this.#add(link.join('-'), linkShape(routeOf(layout, ...link) ?? [], layout)),
+    );
     const captions = (layout.isNarrow ? [] : layout.rows).flatMap(({ kind, x, y }) => [
       { x, text: KIND_NAMES[kind], element: svg('text', { class: 'caption name', x, y: y - 2 }) },
       { x, text: words.duties[kind], element: svg('text', { class: 'caption', x, y: y + 13 }) },

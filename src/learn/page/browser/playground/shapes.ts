@@ -83,9 +83,11 @@ export function clientShape(box: Box, { isNarrow }: Layout): Shape {
   };
 }
 
-export function linkShape(route: Route): Shape {
+export function linkShape(route: Route, { column }: Layout): Shape {
   const d = pathOf(route);
-  const { x, y } = pointOn(route, 0.5);
+  // The cross goes between two hosts, where it cannot seem to cut a link within one.
+  const span = Math.abs(pointOn(route, 1).x - pointOn(route, 0).x);
+  const { x, y } = pointOn(route, Math.min(0.5, column / 2 / span));
   const cross = svg('path', { class: 'cross', d: `M${x - 4} ${y - 4}l8 8m0-8-8 8` });
   return { kind: 'link', children: [svg('path', { class: 'target', d }), svg('path', { class: 'wire', d }), cross] };
 }
