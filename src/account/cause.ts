@@ -71,22 +71,29 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
   );
 }
 
-/** The disturbance that took the journal's majority away. Its text also names the earlier losses. */
+/** The disturbance that took a majority away. Its text also names the earlier `losses`. */
+function lastLoss(
+  losses: readonly Disturbance[],
+  isLost: (some: readonly Disturbance[]) => boolean,
+): Disturbance | undefined {
+  const last = tippingPoint(losses, isLost);
+  if (last === undefined) return undefined;
+  const texts = losses.slice(0, losses.indexOf(last) + 1).map(({ text }) => text);
+  return { ...last, text: [...new Set(texts)].join(' and ') };
+}
+
 function journalBlocker(account: Account, active: Member): Disturbance | undefined {
   const nodes = membersOf(account, 'journalnode');
   const lostBy = (some: readonly Disturbance[]): number =>
     nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node)).length;
   const losses = inForce(account).filter((each) => lostBy([each]) > 0);
-  const last = tippingPoint(losses, (some) => 2 * lostBy(some) >= nodes.length);
-  return (
-    last && {
-      ...last,
-      text: losses
-        .slice(0, losses.indexOf(last) + 1)
-        .map(({ text }) => text)
-        .join(' and '),
-    }
-  );
+  return lastLoss(losses, (some) => 2 * lostBy(some) >= nodes.length);
+}
+
+function ensembleBlocker(account: Account, recent: readonly Disturbance[]): Disturbance | undefined {
+  const servers = membersOf(account, 'zookeeper');
+  const losses = recent.filter((each) => servers.some((from) => servers.some((to) => !reaches([each], from, to))));
+  return lastLoss(losses, (some) => servers.length > 0 && quorumOf(account, some).length === 0);
 }
 
 /** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */
@@ -109,7 +116,7 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
   if (hold !== undefined || of === 'request') return hold && { ...hold, effectMs: atMs };
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
-    tippingPoint(recent, (some) => servers.length > 0 && quorumOf(account, some).length === 0) ??
+    ensembleBlocker(account, recent) ??
     latest(
       (each) =>
         zkfc !== undefined &&

@@ -1,4 +1,4 @@
-/** What happened in a phase. Results keep the names of `PHASES`; captions must also fit a failover without a failure. */
+/** What happened in a phase. Results keep the names of `PHASES`, but captions must also fit a graceful failover. */
 import type { Failover, Phase } from './failover.js';
 
 /**

@@ -93,7 +93,7 @@ test.each([
   ['graceful failover', [killed(0, 'zk3'), event(9, 'zkfc1', 'StandbyRequested')]],
   ['graceful failover', [event(9, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), event(8, 'zkfc1', 'StandbyRequested')]],
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
-  ['zk3 killed', [killed(0, 'zk2'), killed(5, 'zk3'), event(9000, 'zkfc1', 'LockLost')]],
+  ['zk2 killed and zk3 killed', [killed(0, 'zk2'), killed(5, 'zk3'), event(9000, 'zkfc1', 'LockLost')]],
 ])('the cause is "%s" (%#)', (text, entries) => {
   expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
 });

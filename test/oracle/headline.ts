@@ -1,4 +1,4 @@
-/** Reads the dashboard, `status` and `haadmin` as text at random moments of a case, and compares them with the truth. */
+/** Reads the dashboard, `status` and `haadmin` as text at random moments, and compares them with the truth. */
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { statusText } from '../../src/dashboard/status-text.js';
 import { sleep } from '../../src/host/host.js';
@@ -194,7 +194,7 @@ export async function judgeHeadlines(seed, { mutant = {}, inject, shape, host } 
     const isAimed = seed % 2 === 1;
     if (seed % 4 === 1) screen.startWriter();
     await pass(500);
-    let outlook;
+    let outlook = Promise.resolve();
     for (let left = inject ? 1 : dice.pick([1, 2, 2, 3, 4]); left > 0; left--) {
       let random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;
       if (isAimed && dice.chance(0.7)) random = faults.length > 0 && dice.chance(0.4) ? heal : aimAtActive;

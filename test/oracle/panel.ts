@@ -124,7 +124,7 @@ function judgeWait({ truth, arena }, claim, { countdown, holder, awaitsLeader, a
     );
 }
 
-/** Without an unreliable link, a finding or an active that still serves, a doubt would hide a failover that is certain. */
+/** Without an unreliable link, a finding or an active that still serves, a doubt would hide a certain failover. */
 const mayDoubt = ({ arena }, text) =>
   arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') ||
   /not ready|● \w+ ACTIVE/.test(text);

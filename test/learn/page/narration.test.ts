@@ -75,7 +75,7 @@ test.each([
   [['net isolate m1', 3000], { cause: 'm1 was cut off from the network.', passed: 'expire' }],
   [['kill m1 --power-loss', 3000], { cause: 'Host m1 lost power.', passed: 'expire' }],
   [['kill jn1', 'kill jn2', 25_000], { cause: 'jn1 went down. jn2 went down.' }],
-  [['kill zk1 zk2', 8000], { cause: 'zk2 went down.', title: 'No failover can happen' }],
+  [['kill zk1 zk2', 8000], { cause: 'zk1 went down. zk2 went down.', title: 'No failover can happen' }],
   [['kill nn2', 'kill nn1', 2000], { title: 'No failover can happen', warnings: [en.obstacles['no-standby']] }],
   [['pause nn1', 3000, 'resume nn1', 1000], { cause: 'nn1 froze.', title: 'No failover was needed', warnings: [] }],
   [['kill jn1', 1000, 'start jn1', 1000], { cause: undefined }],
