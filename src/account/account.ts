@@ -25,7 +25,7 @@ import {
   withoutGrace,
 } from './phases.js';
 import { processEnded, processRuns, processStalled } from './processes.js';
-import { activeZkfcOf, memberOf, withFacts, type Account } from './state.js';
+import { activeZkfcOf, factsOf, memberOf, withFacts, type Account } from './state.js';
 import { endPhase } from './takeover.js';
 import { bookForActive, checkEnsemble, endTimer, startTimer } from './waits.js';
 
@@ -177,7 +177,9 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       if (event.to === 'SERVICE_HEALTHY') return account;
       const next = withFacts(account, role, { hasFailedCheck: true });
       if (role !== activeZkfcOf(account)) return next;
-      return begin(next, { of: 'health', text: `${active} failed its health check`, atMs });
+      const isKeptSafe = event.to === 'SERVICE_UNHEALTHY' && factsOf(account, active).isKeptSafe === true;
+      const text = `${active} ${isKeptSafe ? 'was put in safe mode' : 'failed its health check'}`;
+      return begin(next, { of: 'health', text, atMs });
     }
     case 'StandbyRequested':
       return role === activeZkfcOf(account) ? standbyRequested(account, atMs) : account;
@@ -213,12 +215,11 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'StepLogged':
       return foldStep(account, event.step, role, atMs);
     case 'SafeModeEntered':
-      return withFacts(account, role, { safeModeMs: atMs });
+      return withFacts(account, role, { safeModeMs: atMs, isKeptSafe: event.reason === 'manual' });
     case 'SafeModeLeft': {
       const fromMs = account.facts.get(role)?.safeModeMs ?? -Infinity;
-      return role === active
-        ? bookForActive(account, { fromMs, toMs: atMs, text: `${role} was in safe mode` })
-        : account;
+      const next = withFacts(account, role, { isKeptSafe: false });
+      return role === active ? bookForActive(next, { fromMs, toMs: atMs, text: `${role} was in safe mode` }) : next;
     }
     default:
       return account;

@@ -49,6 +49,10 @@ export function candidatesOf(account: Account, takeover: Takeover, least: Reach)
 export function reachesJournal(account: Account, nameNode: Member, least: Reach): boolean {
   const disturbances = inForce(account);
   const nodes = membersOf(account, 'journalnode');
+  // A promotion resolves every JournalNode, and in a recovery they resolve each other.
+  const lookups = disturbances.filter(({ fault }) => fault?.fault.type === 'unresolved');
+  const mayNotResolve = (from: Member): boolean => nodes.some((node) => !reaches(lookups, from, node, least));
+  if (least === 'yes' && [nameNode, ...nodes].some(mayNotResolve)) return false;
   const usable = nodes.filter(
     (node) => reaches(disturbances, nameNode, node, least) && canWrite(disturbances, node, least),
   );

@@ -49,7 +49,7 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   const active = memberOf(account, account.active);
   if (active === undefined) return step;
   const threat = threatOf(account);
-  const lostJournal = symptom.of === 'abort' ? journalBlocker(account, active) : undefined;
+  const lostJournal = symptom.of === 'abort' ? journalBlocker(account, active, inForce(account)) : undefined;
   if (lostJournal !== undefined && lostJournal.atMs < (threat?.atMs ?? Infinity)) return lostJournal;
   if (threat !== undefined) return threat;
   const suspect = suspectOf(account, active, symptom);
@@ -82,11 +82,11 @@ function lastLoss(
   return { ...last, text: [...new Set(texts)].join(' and ') };
 }
 
-function journalBlocker(account: Account, active: Member): Disturbance | undefined {
+function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Disturbance | undefined {
   const nodes = membersOf(account, 'journalnode');
   const lostBy = (some: readonly Disturbance[]): number =>
     nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node)).length;
-  const losses = inForce(account).filter((each) => lostBy([each]) > 0);
+  const losses = among.filter((each) => lostBy([each]) > 0);
   return lastLoss(losses, (some) => 2 * lostBy(some) >= nodes.length);
 }
 
@@ -110,6 +110,8 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
   if (of === 'abort')
     return (
       latest((each) => !canWrite([each], active)) ??
+      // A JournalNode that has missed an edit stays out of the quorum until the next roll.
+      journalBlocker(account, active, recent) ??
       latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]))
     );
   const hold = of === 'session' ? undefined : demotingHold(account, active);

@@ -48,6 +48,8 @@ export interface RoleFacts {
   readonly isObserver?: boolean;
   /** When a NameNode last entered safe mode. */
   readonly safeModeMs?: number;
+  /** A NameNode is in a safe mode that an operator has requested. */
+  readonly isKeptSafe?: boolean;
   /** A NameNode has discarded a reply under the hold `lost-reply`. */
   readonly hasLostReply?: boolean;
   /** A health check of a ZKFC has failed since it joined the election. It leaves once its current step is over. */

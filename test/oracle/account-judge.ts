@@ -125,7 +125,8 @@ function partiesOf({ truth, result }, { cause }, stated, untilMs) {
 }
 
 /** What is stated when no fault is known. */
-const SYMPTOM = /graceful failover|(lost|acquired) the lock|session of|health check|left the active state|was promoted/;
+const SYMPTOM =
+  /graceful failover|(lost|acquired) the lock|session of|health check|left the active state|was (promoted|put)/;
 
 function* checkCause(run, failover, stated, spans, isOfFirstStep) {
   const { truth, result } = run;

@@ -49,7 +49,8 @@ export class Truth {
   /** A NameNode becomes active when a quorum has acknowledged the first edit of its segment. */
   onTrace({ type, role, epoch, path, session }) {
     const isUnlock = type === 'EphemeralDeleted' && path.endsWith('ActiveStandbyElectorLock');
-    if (isUnlock && !this.unlocks.some((each) => each.session === session)) this.#add(this.unlocks, { session });
+    if (isUnlock && !this.unlocks.some((each) => each.session === session && each.role === role))
+      this.#add(this.unlocks, { role, session });
     if (type !== 'EditsAcknowledged' || this.#epochs.get(role) === epoch) return;
     this.#epochs.set(role, epoch);
     this.steps++;

@@ -43,6 +43,7 @@ function read(text) {
 /** An operator's action leaves no event, so the panel can name only its direct effect. */
 const EFFECTS = [
   [/^graceful failover$/, /-failover/],
+  [/^\w+ was put in safe mode$/, /-safemode enter/],
   [/^the ZooKeeper session of \w+ was closed$/, /^expire/],
   [/^\w+ (was promoted.*|left the active state)$/, /haadmin/],
 ];
@@ -104,18 +105,19 @@ function judgeWriter({ truth, screen: { acks } }, claim, text, { waited, waiting
 }
 
 function judgeWait({ truth, arena }, claim, { countdown, holder, awaitsLeader, aborted }) {
-  const nowMs = truth.nowMs();
+  const [nowMs, roles] = [truth.nowMs(), truth.roles(arena)];
+  const servers = roles.filter(({ kind }) => kind === 'zookeeper');
   if (countdown) claim('countdown', countdown[0] <= countdown[1] + OVERDUE_MS, 'it is overdue');
   if (holder) {
     const won = truth.logs.findLast(({ text }) => WON.test(text));
-    const isReleased = truth.unlocks.some(({ atMs }) => atMs > won.atMs && atMs < nowMs - OVERDUE_MS);
+    // One server can apply a deletion that was never committed, when it reads its log at a start.
+    const unlocks = truth.unlocks.filter(({ atMs }) => atMs > won.atMs && atMs < nowMs - OVERDUE_MS);
+    const isReleased = 2 * new Set(unlocks.map(({ role }) => role)).size > servers.length;
     claim('lock', won.role === holder && !isReleased, `${won.role} won last${isReleased ? ', and released it' : ''}`);
   }
-  const roles = truth.roles(arena);
   if (aborted) claim('aborted', roles.find(({ id }) => id === aborted).process === 'down', 'it runs');
   // A leader that is cut off or frozen keeps its mode until a timeout, and so do its followers.
   const isUndisturbed = arena.world.faults.length === 0 && roles.every(({ process }) => process !== 'paused');
-  const servers = roles.filter(({ kind }) => kind === 'zookeeper');
   if (awaitsLeader && isUndisturbed)
     claim(
       'election',
