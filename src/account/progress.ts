@@ -7,7 +7,7 @@ import { candidatesOf, hasQuorum, reachesJournal } from './candidates.js';
 import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { inForce, lockSilentSince, quorumOf } from './reach.js';
+import { inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
 import { activeZkfcOf, factsOf, membersOf, type Account } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
@@ -59,7 +59,9 @@ export function progressOf(account: Account): Progress | undefined {
     : candidates.some((each) => reachesJournal(account, each, 'maybe'))
       ? 'maybe'
       : 'no';
-  const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || chance === 'no');
+  const isLost = factsOf(account, takeover.from).isActive !== true || isHalted(inForce(account), takeover.from);
+  const isContested = isLost && candidates.some(({ zkfc }) => !factsOf(account, zkfc).hasLeft);
+  const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || isContested || chance === 'no');
   return { ...at, isUnderWay, mayResume, chance };
 }
 

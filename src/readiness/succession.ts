@@ -66,7 +66,13 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
 function withPurpose(concern: Concern): Concern {
   const { remedy } = concern;
   if (remedy.causes === undefined) return concern;
-  return { ...concern, remedy: { ...remedy, nextStep: remedy.nextStep.replace(/\.$/, ' to regain a standby.') } };
+  const step = remedy.nextStep.replace(/\.$/, ' to regain a standby');
+  // A NameNode that was active when it froze finds its epoch outdated, and aborts.
+  const isFrozen = remedy.causes.some(({ type }) => type === 'paused');
+  const change = isFrozen
+    ? { nextStep: `${step}; restart it if it aborts.`, command: 'heal' }
+    : { nextStep: `${step}.` };
+  return { ...concern, remedy: { ...remedy, ...change } };
 }
 
 const mayWinInVain = ({ id }: RoleState): Concern =>

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { VIEWS } from '../../src/dashboard/state.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 import { SimScreen } from './sim-screen.js';
+import { open, perform, screenOf } from './sim/session.js';
 
 const RUNNING_FAILOVER = /Failing over|so far|▶ [a-z]/;
 
@@ -178,7 +179,7 @@ test('a failover runs if ZooKeeper keeps its leader in spite of packet loss', ()
   onScreen(async ({ arena, act, after }) => {
     await arena.inflict({ type: 'loss', chance: 0.1, ...ENSEMBLE });
     await act('pause', 'nn1');
-    expect(await after(5000)).toContain('Failing over nn1');
+    expect(await after(5000)).toMatch(/Trying to fail over nn1 .* so far[\s\S]*to answer a health check/);
   }));
 
 test('the header and the verdict agree about an active whose replies are lost', () =>
@@ -232,3 +233,18 @@ test('a failover whose fencing fails is stuck', () =>
     },
     { 'dfs.ha.fencing.methods': 'shell(/bin/false)' },
   ));
+
+test.each([
+  [['kill active']],
+  [['pause active']],
+  [['net isolate active-host']],
+  [['kill dn3', 'pause active']],
+  [['pause standby']],
+])('after %j, the next step on screen regains a standby at once', async (faults) => {
+  const source = await open({ profile: 'fast' });
+  await perform(source, ['writer start', 1000, ...faults, 15_000]);
+  const [, command] = /Next: .* {2}:(.*)/.exec(screenOf(source));
+  await perform(source, [command, 15_000]);
+  expect(screenOf(source)).toMatch(/ready: nn\d can take over|at risk: /);
+  expect(screenOf(source)).toMatch(/nn\d +standby/);
+});
