@@ -106,7 +106,7 @@ test("the dashboard shows each of haadmin's rows as soon as it is known, and wha
   await after([...':haadmin -getAllServiceState', 'enter'], 1000, /m1:9000 +active/);
   expect(screen).toMatch(/Running: halab haadmin/);
   await after([], 20_000, /m2:9000 +Failed to connect/);
-  await after(['escape', 'h'], 30_000, /✓ halab heal: Remaining: dn3 is stopped \(run `:start dn3`\)/);
+  await after(['escape', 'h'], 30_000, /heal: Remaining: dn3 is stopped \(run `:start dn3`\)/);
   closed.abort();
   await left;
 });

@@ -5,9 +5,11 @@ import { splitLine } from '../../base/split-line.js';
 import type { HalabCommand } from '../../commands/command.js';
 import { complete } from '../../commands/completion/complete.js';
 import { newProgram } from '../../commands/program.js';
+import { resultLine } from '../commands.js';
 import type { Services } from '../screen.js';
 import type { Command } from '../state.js';
 import { simTimeText } from '../views/sim.js';
+import type { Outcome } from './context.js';
 import { addSimCommands, SELECTION } from './program.js';
 import type { SimSource } from './source.js';
 
@@ -27,6 +29,14 @@ function timeOf(text: string, nowMs: number): number {
   if (/^[+-]/.test(text)) return nowMs + timeOf(text.slice(1), 0) * (text.startsWith('-') ? -1 : 1);
   if (!/^\d+(:\d\d){1,2}(\.\d+)?$/.test(text)) return durationMs(text, 'goto');
   return Math.round(text.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0) * 1000);
+}
+
+/** `heal` acts at once and then waits. In a paused simulation it is acknowledged first, and its result is a notice. */
+async function unlessPaused(source: SimSource, healed: Promise<Outcome>): Promise<Outcome> {
+  const early = await Promise.race([healed, source.arrived()]);
+  if (early !== undefined || !source.time.paused || !source.time.isBusy) return healed;
+  void healed.then(({ output }) => source.announce(`heal: ${resultLine(['heal'], output)}`));
+  return { exitCode: 0, output: 'it finishes as time passes' };
 }
 
 export function simServices(source: SimSource, { save }: SimServicesOptions = {}): Services {
@@ -57,7 +67,7 @@ export function simServices(source: SimSource, { save }: SimServicesOptions = {}
     async run(command, _dir, onOutput): ReturnType<Services['run']> {
       const isAboutSession = SESSION_COMMANDS.includes(command[0] ?? '');
       const ran = isAboutSession ? source.query(command, addSessionCommands) : source.run(command, onOutput);
-      const { exitCode, output } = await ran;
+      const { exitCode, output } = await (command[0] === 'heal' ? unlessPaused(source, ran) : ran);
       return { ok: exitCode === 0, output };
     },
     parse: (line) => wordsOf(line.trimEnd()),

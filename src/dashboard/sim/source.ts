@@ -191,6 +191,12 @@ export class SimSource implements Source {
     return (await loadCommand(command, addCommands))(this.#shown.controls);
   }
 
+  /** Shows a notice until the user's next action. */
+  announce(notice: string): void {
+    this.#notice = notice;
+    this.#report(0);
+  }
+
   toggleWriter(): void {
     void this.run(['writer', this.#shown.hasWriter ? 'stop' : 'start']);
   }
@@ -368,8 +374,7 @@ export class SimSource implements Source {
 
   #halt(notice: string): void {
     this.#isPaused = true;
-    this.#notice = notice;
-    this.#report(0);
+    this.announce(notice);
   }
 
   /** Asks for a frame, unless the last one is less than `spacingMs` old. */

@@ -122,3 +122,14 @@ test.each([
 ])('an invalid list of actions is refused (%#)', (actions, message) => {
   expect(() => checkActions(actions)).toThrow(message);
 });
+
+test('in a paused simulation, heal answers at once and reports its result later', async () => {
+  const source = await open({ profile: 'fast' });
+  const services = simServices(source);
+  expect(await services.run(['heal'])).toEqual({ ok: true, output: 'Nothing to heal.' });
+  expect(await services.run(['heal', 'f9'])).toMatchObject({ ok: false });
+  await perform(source, ['pause active', 10_000]);
+  expect(await services.run(['heal'])).toEqual({ ok: true, output: 'it finishes as time passes' });
+  await wait(source, 10_000);
+  expect(screenOf(source)).toMatch(/ready: nn1 can take over[\s\S]*heal: nn1 exited and was started again/);
+});
