@@ -106,7 +106,11 @@ export async function runScreen(home: Source, services: Services, options: Scree
       state = { ...state, ...changes };
       if (state.message !== shown.message) shown = { message: state.message, sinceMs: clock.nowMs() };
       state = withoutOldMessage(state, clock.nowMs() - shown.sinceMs);
-      state = { ...state, scene: source.scene(state.view), size: painter.size() };
+      const scene = source.scene(state.view);
+      // A simulation's new notice replaces a message, but not an open question.
+      const hasNews = scene.sim?.notice !== undefined && scene.sim.notice !== state.scene.sim?.notice;
+      if (hasNews && state.pending === undefined) state = { ...state, message: undefined };
+      state = { ...state, scene, size: painter.size() };
       frame = renderFrame(state);
       painter.paint(frame);
       timer?.cancel();
