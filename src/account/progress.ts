@@ -54,11 +54,9 @@ export function progressOf(account: Account): Progress | undefined {
   const isTrying = takeover.to !== undefined && takeover.to === holderOf(account) && takeover.to !== takeover.from;
   if (!isTrying && !mayResume && reliable.some(({ id }) => id === takeover.from) && mayStayActive(account, takeover))
     return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
-  const chance = reliable.some((each) => reachesJournal(account, each, 'yes'))
-    ? 'yes'
-    : candidates.some((each) => reachesJournal(account, each, 'maybe'))
-      ? 'maybe'
-      : 'no';
+  // If an election takes long, the ZKFCs give up and abort.
+  const isSafe = account.leaderlessMs === undefined && reliable.some((each) => reachesJournal(account, each, 'yes'));
+  const chance = isSafe ? 'yes' : candidates.some((each) => reachesJournal(account, each, 'maybe')) ? 'maybe' : 'no';
   const isLost = factsOf(account, takeover.from).isActive !== true || isHalted(inForce(account), takeover.from);
   const isContested = isLost && candidates.some(({ zkfc }) => !factsOf(account, zkfc).hasLeft);
   const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || isContested || chance === 'no');

@@ -22,9 +22,9 @@ export const ACCOUNT_MUTANTS = [
   {
     name: 'a late event of the old ZKFC rewrites the phases',
     file: 'account/phases.ts',
-    find: 'lockSilentSince(account) === undefined',
+    find: "lockSilentSince(account) !== undefined || isPast(next.running, 'detect')",
     replace:
-      '(next.running = { ...next.running, phases: [], ' +
+      '!(next.running = { ...next.running, phases: [], ' +
       'ledger: { ...next.running.ledger, beganMs: next.running.beganMs } })',
     settings: { 'ipc.client.connect.timeout': '9000', 'dfs.qjournal.write-txns.timeout.ms': '8000' },
     steps: (active, standby) => [
