@@ -47,7 +47,7 @@ export function findDrill(nameOrFile: string): Drill {
   if (existsSync(file)) return readDrill(file);
   const names = [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile);
   const containing = names.filter((name) => `-${name}-`.includes(`-${nameOrFile}-`)).slice(0, MAX_SUGGESTIONS);
-  const near = containing.length > 0 ? containing.join(' or ') : nearestWord(nameOrFile, names);
+  const near = nearestWord(nameOrFile, names) ?? (containing.join(' or ') || undefined);
   throw new LabError(
     'UNKNOWN_TARGET',
     `unknown drill ${nameOrFile}${near === undefined ? '' : `; did you mean ${near}?`}`,
