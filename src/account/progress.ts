@@ -7,7 +7,7 @@ import { candidatesOf, hasQuorum, reachesJournal } from './candidates.js';
 import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
+import { canWrite, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
 import { activeZkfcOf, factsOf, membersOf, type Account } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
@@ -23,6 +23,9 @@ export interface Progress {
   /** Whether the faults in force let a NameNode take the lock and the journal. Fencing may still fail. */
   readonly chance: Reach;
 }
+
+/** A timer that has run this much longer than its timeout is overdue: delayed packets or a slow disk prolong it. */
+export const OVERDUE_MS = 2000;
 
 export interface Wait {
   /** A role's timer, a ZooKeeper election, the expiry of the lock's session, or a lock that its holder keeps. */
@@ -55,7 +58,9 @@ export function progressOf(account: Account): Progress | undefined {
   if (!isTrying && !mayResume && reliable.some(({ id }) => id === takeover.from) && mayStayActive(account, takeover))
     return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
   // If an election takes long, the ZKFCs give up and abort.
-  const isSafe = account.leaderlessMs === undefined && reliable.some((each) => reachesJournal(account, each, 'yes'));
+  const isSafe =
+    account.leaderlessMs === undefined &&
+    reliable.some((each) => canWrite(inForce(account), each) && reachesJournal(account, each, 'yes'));
   const chance = isSafe ? 'yes' : candidates.some((each) => reachesJournal(account, each, 'maybe')) ? 'maybe' : 'no';
   const isLost = factsOf(account, takeover.from).isActive !== true || isHalted(inForce(account), takeover.from);
   const isContested = isLost && candidates.some(({ zkfc }) => !factsOf(account, zkfc).hasLeft);

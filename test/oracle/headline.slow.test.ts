@@ -10,7 +10,7 @@ import { judgeHeadlines } from './headline.js';
 /** Compound faults in which it is hard to tell whether a failover can proceed. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
-  : [39, 64, 152, 178, 368, 379, 389, 5034, 5092, 5128, 5164, 5218, 5286, 5298, 53376, 53440, 53476];
+  : [39, 64, 152, 178, 368, 379, 389, 5034, 5092, 5128, 5164, 5218, 5286, 5298, 53376, 53440, 53476, 54028, 54321];
 const seeds = [...seedsOf(1, 25), ...HARD_SEEDS];
 
 test('every statement is true', { timeout: 60_000 * seeds.length }, async () => {

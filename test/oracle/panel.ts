@@ -30,6 +30,7 @@ function read(text) {
     waiting: durationAfter('(?:writer|clients) waiting'),
     phases: /^\W*(?:▶ )?[a-z]+(?: up)? [^\n]*›.*/m.exec(text)?.[0].split(' › ') ?? [],
     countdown: new RegExp(`(${DURATION})of (${DURATION})`).exec(text)?.slice(1).map(msOf),
+    isOverdue: text.includes(': overdue'),
     holder: /(\w+) still holds the lock/.exec(text)?.[1],
     awaitsLeader: text.includes('Waiting for ZooKeeper to elect'),
     aborted: /(\w+) aborted and must/.exec(text)?.[1],
@@ -104,10 +105,12 @@ function judgeWriter({ truth, screen: { acks } }, claim, text, { waited, waiting
   claim('waited', isTrue, `it waited ${gaps.at(-1)} ms for the promotion`);
 }
 
-function judgeWait({ truth, arena }, claim, { countdown, holder, awaitsLeader, aborted }) {
+function judgeWait({ truth, arena }, claim, { countdown, isOverdue, holder, awaitsLeader, aborted }) {
   const [nowMs, roles] = [truth.nowMs(), truth.roles(arena)];
   const servers = roles.filter(({ kind }) => kind === 'zookeeper');
-  if (countdown) claim('countdown', countdown[0] <= countdown[1] + OVERDUE_MS, 'it is overdue');
+  // Delayed heartbeats, a trickling reply or a slow commit prolong a timer, and the panel must then admit it.
+  const isProlonged = isOverdue && truth.faults.some(({ fault }) => /loss|delay|bandwidth|slowDisk/.test(fault.type));
+  if (countdown) claim('countdown', countdown[0] <= countdown[1] + OVERDUE_MS || isProlonged, 'it is overdue');
   if (holder) {
     const won = truth.logs.findLast(({ text }) => WON.test(text));
     // One server can apply a deletion that was never committed, when it reads its log at a start.

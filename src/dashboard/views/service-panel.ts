@@ -1,5 +1,5 @@
 /** What the failover panel states about one nameservice: its running or last failover, and what matters now. */
-import { progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
+import { OVERDUE_MS, progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { durationText } from '../../base/duration.js';
 import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { RoleStatus } from '../../cluster/status.js';
@@ -205,10 +205,8 @@ function waitItems({ kind, text, timer, isApproximate }: Wait, nowMs: number, wi
   const seconds = Math.ceil((timer.timeoutMs - elapsedMs) / 1000);
   // A NameNode gives up sooner if the JournalNodes refuse its connections.
   const bound = isApproximate ? 'about ' : kind === 'journal-quorum' ? 'at most ' : '';
-  const left = [
-    span(': '),
-    span(seconds > 0 ? `${bound}${durationText(seconds * 1000, 0)} left` : 'due now', 'strong'),
-  ];
+  const due = elapsedMs > timer.timeoutMs + OVERDUE_MS ? 'overdue' : 'due now';
+  const left = [span(': '), span(seconds > 0 ? `${bound}${durationText(seconds * 1000, 0)} left` : due, 'strong')];
   const figures = [span(` ${elapsed} of ${durationText(timer.timeoutMs)}`), key];
   const barWidth = lineWidth(figures) + 8 > width ? 0 : width < 100 ? 8 : 24;
   return [

@@ -34,6 +34,7 @@ export interface NarrationWords {
   readonly left: Readonly<Record<'exactly' | 'about' | 'atMost', (time: string) => string>>;
   elapsed(time: string): string;
   readonly due: string;
+  readonly overdue: string;
   readonly results: Readonly<Record<Exclude<State, 'proceeding'>, Sentence>>;
   readonly setbacks: Readonly<Record<'fencing' | 'promotion', (target: string, count: number) => string>>;
   waited(time: string): string;
@@ -204,6 +205,7 @@ const ENGLISH: NarrationWords = {
   },
   elapsed: (time) => `${time} so far`,
   due: 'due now',
+  overdue: 'overdue',
   results: {
     attempting: () => 'A fault may keep it from completing.',
     stuck: () => 'No attempt has succeeded so far.',
@@ -382,6 +384,7 @@ const CHINESE: NarrationWords = {
   left: { exactly: (time) => `还剩 ${time}`, about: (time) => `还剩约 ${time}`, atMost: (time) => `最多还剩 ${time}` },
   elapsed: (time) => `已等待 ${time}`,
   due: '即将到期',
+  overdue: '已超过时限',
   results: {
     attempting: () => '现有的故障可能使它无法完成。',
     stuck: () => '至今没有一次尝试成功。',

@@ -1,4 +1,5 @@
 /** Words a failover: its cause, a sentence for each phase, what it waits for, and its result. */
+import { OVERDUE_MS } from '../../account/progress.js';
 import { durationText } from '../../base/duration.js';
 import type { PictureCause, PictureStep, PictureTakeover, PictureWait } from '../../dashboard/sim/picture-failover.js';
 import type { Picture } from '../../dashboard/sim/picture.js';
@@ -50,7 +51,8 @@ export function countdownOf(wait: PictureWait, words: NarrationWords): Countdown
   const seconds = Math.ceil((timeoutMs - elapsedMs) / 1000);
   // A NameNode gives up sooner if the JournalNodes refuse its connections.
   const bound = isApproximate ? 'about' : kind === 'journal-quorum' ? 'atMost' : 'exactly';
-  const text = seconds > 0 ? words.left[bound](durationText(seconds * 1000, 0)) : words.due;
+  const due = elapsedMs > timeoutMs + OVERDUE_MS ? words.overdue : words.due;
+  const text = seconds > 0 ? words.left[bound](durationText(seconds * 1000, 0)) : due;
   return { text, key, part: Math.min(elapsedMs / timeoutMs, 1) };
 }
 

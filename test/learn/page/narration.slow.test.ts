@@ -53,8 +53,8 @@ function compare(source) {
     expect([title, length], context).toEqual([expect.stringContaining(finished[1]), finished[2]]);
   const current = steps.find(({ state }) => state === 'current');
   expect(PHASE_WORDS[current?.step]?.name, context).toBe(/▶ (\D+) \d/.exec(panel)?.[1]);
-  expect(countdown?.text.match(/.* left|due now/)?.[0], context).toBe(
-    /: ((?:about |at most )?\d[\w ]* left|due now)$/m.exec(panel)?.[1],
+  expect(countdown?.text.match(/.* left|due now|overdue/)?.[0], context).toBe(
+    /: ((?:about |at most )?\d[\w ]* left|due now|overdue)$/m.exec(panel)?.[1],
   );
   if (countdown !== undefined) expect(panel, context).toContain(countdown.key);
   expect(frozenActive, context).toBe(/stays blocked on (nn\d)/.exec(panel)?.[1]);
