@@ -17,8 +17,8 @@ function leadersOf(account: Account, least: Reach): readonly Member[] {
   return quorumOf(account).filter(canLead);
 }
 
-export const hasQuorum = (account: Account, least: Reach = 'maybe'): boolean =>
-  votersOf(account).length === 0 || leadersOf(account, least).length > 0;
+export const hasQuorum = (account: Account): boolean =>
+  votersOf(account).length === 0 || leadersOf(account, 'maybe').length > 0;
 
 /** The NameNodes whose promotion is running, or that a ZKFC will try to promote. */
 export function candidatesOf(account: Account, takeover: Takeover, least: Reach): readonly Member[] {
@@ -41,7 +41,8 @@ export function candidatesOf(account: Account, takeover: Takeover, least: Reach)
         leaders.some((server) => reaches(disturbances, zkfc, server, least)))
     );
   };
-  const others = hasQuorum(account, least) ? membersOf(account, 'namenode').filter(canTakeLock) : [];
+  const hasEnsemble = leaders.length > 0 || votersOf(account).length === 0;
+  const others = hasEnsemble ? membersOf(account, 'namenode').filter(canTakeLock) : [];
   return least === 'maybe' && blockingTimer(account) !== undefined ? [...chosen, ...others] : others;
 }
 

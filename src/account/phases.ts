@@ -5,7 +5,7 @@ import { causeOf, threatOf, type Symptom } from './cause.js';
 import type { FencingRun } from './failover.js';
 import { withSpan } from './ledger.js';
 import { lockSilentSince } from './reach.js';
-import { activeZkfcOf, factsOf, withFacts, withRunning, type Account, type Lock } from './state.js';
+import { activeZkfcOf, factsOf, monitoredBy, withFacts, withRunning, type Account, type Lock } from './state.js';
 import { endPhase, isPast, newTakeover, type Cause, type Setback, type Takeover } from './takeover.js';
 import { book } from './waits.js';
 
@@ -112,7 +112,7 @@ function lockReleased(
 }
 
 export function lockCreated(account: Account, zkfc: string, session: bigint | undefined, atMs: number): Account {
-  const to = account.members.find((member) => member.zkfc === zkfc)?.id;
+  const to = monitoredBy(account, zkfc);
   let next = begin(account, { of: 'session', text: `${zkfc} acquired the lock`, atMs });
   // A live lab can deliver the end of the old session after its consequence.
   if (account.lock?.session !== undefined) next = lockReleased(next, account.lock, atMs);
@@ -151,7 +151,7 @@ export function attemptFailed(account: Account, failure: Omit<Setback, 'count'>)
 }
 
 export function activationRequested(account: Account, zkfc: string, atMs: number): Account {
-  const to = account.members.find((member) => member.zkfc === zkfc)?.id;
+  const to = monitoredBy(account, zkfc);
   return withRunning(account, (running) => ({
     ...endPhase(running, 'fence', atMs),
     to,

@@ -8,7 +8,7 @@ import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
 import { canWrite, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
-import { activeZkfcOf, factsOf, membersOf, type Account } from './state.js';
+import { activeZkfcOf, factsOf, membersOf, monitoredBy, type Account } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
@@ -23,9 +23,6 @@ export interface Progress {
   /** Whether the faults in force let a NameNode take the lock and the journal. Fencing may still fail. */
   readonly chance: Reach;
 }
-
-/** A timer that has run this much longer than its timeout is overdue: delayed packets or a slow disk prolong it. */
-export const OVERDUE_MS = 2000;
 
 export interface Wait {
   /** A role's timer, a ZooKeeper election, the expiry of the lock's session, or a lock that its holder keeps. */
@@ -46,7 +43,9 @@ export function progressOf(account: Account): Progress | undefined {
   const threat = account.running === undefined ? threatOf(account) : undefined;
   const takeover = threat === undefined ? account.running : takeoverFrom(account, threat);
   if (takeover === undefined) return undefined;
-  const next = phasesAhead(account, takeover)[0] ?? 'serve';
+  // Without ZKFCs, a failover begins with the promotion.
+  const phases = PHASES.slice(account.isAutomatic ? 0 : PHASES.indexOf('recover'));
+  const next = phases.find((each) => !isPast(takeover, each)) ?? 'serve';
   const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
   const at = { takeover, phase, phaseBeganMs: takeover.ledger.beganMs };
   const candidates = candidatesOf(account, takeover, 'maybe');
@@ -54,7 +53,8 @@ export function progressOf(account: Account): Progress | undefined {
   const reliable = candidatesOf(account, takeover, 'yes');
   // Unreliable links count only while the ensemble has a leader, which shows that they work.
   const mayResume = account.leaderlessMs !== undefined && reliable.length === 0;
-  const isTrying = takeover.to !== undefined && takeover.to === holderOf(account) && takeover.to !== takeover.from;
+  const holder = account.lock && monitoredBy(account, account.lock.zkfc);
+  const isTrying = holder !== undefined && takeover.to === holder && holder !== takeover.from;
   if (!isTrying && !mayResume && reliable.some(({ id }) => id === takeover.from) && mayStayActive(account, takeover))
     return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
   // If an election takes long, the ZKFCs give up and abort.
@@ -71,14 +71,6 @@ export function progressOf(account: Account): Progress | undefined {
 /** The old active is healthy and has not been asked to cede, so its ZKFC may win the lock back. */
 const mayStayActive = (account: Account, { from, graceful }: Takeover): boolean =>
   !graceful && factsOf(account, from).isActive === true && !factsOf(account, activeZkfcOf(account)).hasFailedCheck;
-
-/** Without ZKFCs, a failover begins with the promotion. */
-function phasesAhead({ isAutomatic }: Account, takeover: Takeover): readonly Phase[] {
-  return PHASES.slice(isAutomatic ? 0 : PHASES.indexOf('recover')).filter((each) => !isPast(takeover, each));
-}
-
-const holderOf = (account: Account): string | undefined =>
-  account.members.find(({ zkfc }) => zkfc !== undefined && zkfc === account.lock?.zkfc)?.id;
 
 /** `sessionTimeoutOf` gives the negotiated timeout of the lock's session, which may predate the account. */
 export function waitOf(

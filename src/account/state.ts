@@ -115,6 +115,10 @@ export const votersOf = (account: Account): readonly Member[] =>
     ({ sid }) => sid === undefined || !account.voters?.length || account.voters.includes(sid),
   );
 
+/** The id of a ZKFC's NameNode. */
+export const monitoredBy = ({ members }: Account, zkfc: string): string | undefined =>
+  members.find((member) => member.zkfc === zkfc)?.id;
+
 export const activeZkfcOf = (account: Account): string | undefined => memberOf(account, account.active)?.zkfc;
 
 export const factsOf = ({ facts }: Account, id: string | undefined): RoleFacts => facts.get(id ?? '') ?? {};

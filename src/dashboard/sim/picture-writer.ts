@@ -1,4 +1,4 @@
-/** The dashboard's writer in the picture: whom it reaches, from the outcomes of its own calls. */
+/** The dashboard's writer in the picture: which NameNode it reaches, from the outcomes of its own calls. */
 import type { FailedAttempt } from '../../workload/steady-writer.js';
 import { waitingMs, type Service } from '../history/clients.js';
 

@@ -1,5 +1,6 @@
 /** What the failover panel states about one nameservice: its running or last failover, and what matters now. */
-import { OVERDUE_MS, progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
+import { progressOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
+import { timeLeftOf, type Bound, type TimeLeft } from '../../account/time-left.js';
 import { durationText } from '../../base/duration.js';
 import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { RoleStatus } from '../../cluster/status.js';
@@ -192,7 +193,15 @@ function sessionTimeoutOf({ history, replay }: Scene, session: bigint | undefine
   );
 }
 
-function waitItems({ kind, text, timer, isApproximate }: Wait, nowMs: number, width: number): readonly PanelItem[] {
+const BOUNDS: Readonly<Record<Bound, string>> = { exactly: '', about: 'about ', atMost: 'at most ' };
+
+function leftText(left: TimeLeft): string {
+  if (typeof left === 'string') return left === 'due' ? 'due now' : left;
+  return `${BOUNDS[left.bound]}${durationText(left.leftMs, 0)} left`;
+}
+
+function waitItems(wait: Wait, nowMs: number, width: number): readonly PanelItem[] {
+  const { text, timer, isApproximate } = wait;
   if (timer === undefined) return [textItem('wait', [span(text)], width)];
   const elapsedMs = Math.max(0, nowMs - timer.startedMs);
   const elapsed = secondsText(elapsedMs);
@@ -202,11 +211,7 @@ function waitItems({ kind, text, timer, isApproximate }: Wait, nowMs: number, wi
       textItem('wait', [span(text)], width),
       textItem('timer', [span(isApproximate ? elapsed : `${elapsed}, no timeout`), key], width),
     ];
-  const seconds = Math.ceil((timer.timeoutMs - elapsedMs) / 1000);
-  // A NameNode gives up sooner if the JournalNodes refuse its connections.
-  const bound = isApproximate ? 'about ' : kind === 'journal-quorum' ? 'at most ' : '';
-  const due = elapsedMs > timer.timeoutMs + OVERDUE_MS ? 'overdue' : 'due now';
-  const left = [span(': '), span(seconds > 0 ? `${bound}${durationText(seconds * 1000, 0)} left` : due, 'strong')];
+  const left = [span(': '), span(leftText(timeLeftOf(wait, elapsedMs, timer.timeoutMs)), 'strong')];
   const figures = [span(` ${elapsed} of ${durationText(timer.timeoutMs)}`), key];
   const barWidth = lineWidth(figures) + 8 > width ? 0 : width < 100 ? 8 : 24;
   return [

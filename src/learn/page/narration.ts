@@ -1,5 +1,5 @@
 /** Words a failover: its cause, a sentence for each phase, what it waits for, and its result. */
-import { OVERDUE_MS } from '../../account/progress.js';
+import { timeLeftOf } from '../../account/time-left.js';
 import { durationText } from '../../base/duration.js';
 import type { PictureCause, PictureStep, PictureTakeover, PictureWait } from '../../dashboard/sim/picture-failover.js';
 import type { Picture } from '../../dashboard/sim/picture.js';
@@ -44,15 +44,12 @@ const TONES: Readonly<Record<PictureTakeover['state'], Narration['tone']>> = {
 };
 
 export function countdownOf(wait: PictureWait, words: NarrationWords): CountdownText | undefined {
-  const { kind, timer, isApproximate } = wait;
+  const { timer } = wait;
   if (timer === undefined) return undefined;
   const { elapsedMs, timeoutMs, key = '' } = timer;
   if (timeoutMs === 0) return { text: words.elapsed(durationText(elapsedMs, 0)), key, part: 1 };
-  const seconds = Math.ceil((timeoutMs - elapsedMs) / 1000);
-  // A NameNode gives up sooner if the JournalNodes refuse its connections.
-  const bound = isApproximate ? 'about' : kind === 'journal-quorum' ? 'atMost' : 'exactly';
-  const due = elapsedMs > timeoutMs + OVERDUE_MS ? words.overdue : words.due;
-  const text = seconds > 0 ? words.left[bound](durationText(seconds * 1000, 0)) : due;
+  const left = timeLeftOf(wait, elapsedMs, timeoutMs);
+  const text = typeof left === 'string' ? words[left] : words.left[left.bound](durationText(left.leftMs, 0));
   return { text, key, part: Math.min(elapsedMs / timeoutMs, 1) };
 }
 
