@@ -14,7 +14,7 @@ import { readPidFile } from '../process/pid-file.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
 import { checkDirectory, provideReleases } from './apache/provide.js';
-import { lineOf, PRODUCTS, productOf, releaseOf, releaseText, runtimeFrom } from './apache/release.js';
+import { lineOf, ownLineOf, productOf, releaseOf, releaseText, runtimeFrom } from './apache/release.js';
 import type { Progress } from './runtime.js';
 
 const isApache = (role: PlannedRole): boolean => role.runtime !== undefined;
@@ -107,7 +107,7 @@ function runtimeText(role: PlannedRole): string {
 }
 
 const formatOf = (role: PlannedRole): string =>
-  role.runtime === undefined ? PRODUCTS[productOf(role)].lines[0] : lineOf(role.runtime.version);
+  role.runtime === undefined ? ownLineOf(productOf(role)) : lineOf(role.runtime.version);
 
 function storedData(lab: Lab, role: PlannedRole, { cluster, ensemble }: Described): readonly string[] {
   const zoo = role.kind === 'zookeeper' ? zooFileFor(ensemble, role.host, role.sid) : undefined;

@@ -73,7 +73,7 @@ describe('a directory', () => {
     expect(() => runtimeFrom('hadoop', dir)).toThrow(message);
   });
 
-  test.each(['2.10.2', '3.3', '3.30.1'])('version %s is not supported', (version) => {
+  test.each(['2.9.2', '3.0.3', '3.3', '3.30.1'])('version %s is not supported', (version) => {
     expect(() => runtimeFrom('hadoop', version)).toThrow(`Hadoop ${version} is not supported`);
   });
 });

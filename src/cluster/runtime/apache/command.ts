@@ -51,10 +51,10 @@ export function jvmArguments(lab: Lab, role: PlannedRole): readonly string[] {
     'zookeeper.sasl.client': 'false',
     // Relative, because logback interprets parentheses and percent signs in a path.
     'halab.log': relative(directory, logFile(lab.dir, role.id)),
+    'log4j.configuration': pathToFileURL(join(directory, 'log4j.properties')).href,
     ...(role.kind === 'zookeeper'
       ? { 'logback.configurationFile': join(directory, 'logback.xml') }
       : {
-          'log4j.configuration': pathToFileURL(join(directory, 'log4j.properties')).href,
           'hadoop.home.dir': directory,
           'hadoop.log.dir': stateDir(lab.dir).logsDir,
         }),

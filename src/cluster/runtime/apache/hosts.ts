@@ -12,6 +12,9 @@ import { portOn } from '../../plan/addresses.js';
 import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../../plan/plan.js';
 import { jvmDir } from '../../state/state-dir.js';
 
+/** ZooKeeper's client 3.4.13 and 3.4.14 takes a server's name from a text to which Java 14 and later add this. */
+const UNRESOLVED = '/<unresolved>';
+
 /** The file for -Djdk.net.hosts.file. A reverse lookup returns the first name of the first line with the address. */
 export function jvmHostsText(lab: Lab, role: PlannedRole, faults = readFaults(lab)): string {
   const { plan } = lab;
@@ -21,7 +24,9 @@ export function jvmHostsText(lab: Lab, role: PlannedRole, faults = readFaults(la
     if (isUnresolved(faults, placeOf(role), roles.map(placeOf))) return [];
     const names = [name, name.toLowerCase(), ...aliases].filter((each) => isIP(each) === 0);
     // A ZKFC stores the name that it finds for its NameNode's address, which must be the one in the configuration.
-    return [address, ...new Set([jvmName(host), ...names])].join(' ');
+    const all = [...new Set([jvmName(host), ...names])];
+    const isQuorum = role.kind === 'zkfc' && roles.some(({ kind }) => kind === 'zookeeper');
+    return [address, ...all, ...(isQuorum ? all.map((each) => `${each}${UNRESOLVED}`) : [])].join(' ');
   });
   const table = hostsTable(plan);
   if (!table.has('localhost')) lines.push('127.0.0.1 localhost');

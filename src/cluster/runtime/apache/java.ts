@@ -4,7 +4,7 @@ import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { promisify } from 'node:util';
 import { LabError, messageOf } from '../../../base/errors.js';
-import { releaseText, type Release } from './release.js';
+import { isBefore, releaseText, type Release } from './release.js';
 
 export interface Java {
   /** The executable. */
@@ -77,7 +77,7 @@ const majorOf = (version: string): number => Number.parseInt(version.replace(/^1
 
 /** Throws LabError `UNSUPPORTED` if the release does not run on this Java. */
 export function checkJava(java: Java, release: Release): void {
-  const isOld = release.product === 'hadoop' && /^3\.(3\.|4\.[0-2](?!\d))/.test(release.version);
+  const isOld = release.product === 'hadoop' && isBefore(release.version, '3.4.3');
   if (isOld && majorOf(java.version) >= WITHOUT_SUBJECT)
     throw new LabError('UNSUPPORTED', `${releaseText(release)} does not run on Java ${java.version} (${java.path})`, {
       remedy: `Set JAVA_HOME to a JDK from ${OLDEST} to ${WITHOUT_SUBJECT - 1}, or use Hadoop 3.4.3 or later.`,

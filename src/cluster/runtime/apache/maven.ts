@@ -10,7 +10,7 @@ import { hasCode, LabError, messageOf } from '../../../base/errors.js';
 import { takeLock } from '../../../host/live/lock-file.js';
 import type { Progress } from '../runtime.js';
 import { findOnPath } from './java.js';
-import { directoryOf, PRODUCTS, releaseText, versionIn, type Release } from './release.js';
+import { directoryOf, isBefore, PRODUCTS, releaseText, versionIn, type Release } from './release.js';
 
 const PARTIAL = 'partial-';
 const PROGRESS_MS = 3000;
@@ -109,14 +109,18 @@ async function runMaven(
 }
 
 /** What ZooKeeper's distribution bundles and its POM leaves to the user. Its parent POM has their versions. */
-const ZOOKEEPER_LIBRARIES = [
-  'io.dropwizard.metrics:metrics-core',
-  'org.xerial.snappy:snappy-java',
-  'ch.qos.logback:logback-classic',
-  'org.eclipse.jetty:jetty-server',
-  'org.eclipse.jetty:jetty-servlet',
-  'com.fasterxml.jackson.core:jackson-databind',
-];
+function zooKeeperLibraries(version: string): readonly string[] {
+  // Earlier releases depend on log4j, which Maven then fetches by itself.
+  const hasReload4j = /^3\.(5\.10|6\.4|7\.[12])$/.test(version);
+  return [
+    ...(isBefore(version, '3.6') ? [] : ['io.dropwizard.metrics:metrics-core', 'org.xerial.snappy:snappy-java']),
+    ...(isBefore(version, '3.8') ? [] : ['ch.qos.logback:logback-classic']),
+    ...(hasReload4j ? ['org.slf4j:slf4j-reload4j', 'ch.qos.reload4j:reload4j'] : []),
+    'org.eclipse.jetty:jetty-server',
+    'org.eclipse.jetty:jetty-servlet',
+    'com.fasterxml.jackson.core:jackson-databind',
+  ];
+}
 
 function pomOf({ product, version }: Release): string {
   const dependency = (coordinates: string, more = ''): string => {
@@ -128,7 +132,10 @@ function pomOf({ product, version }: Release): string {
   const dependencies =
     product === 'hadoop'
       ? PRODUCTS.hadoop.artifacts.map((artifact) => dependency(`org.apache.hadoop:${artifact}`, own))
-      : [dependency('org.apache.zookeeper:zookeeper', own), ...ZOOKEEPER_LIBRARIES.map((each) => dependency(each))];
+      : [
+          dependency('org.apache.zookeeper:zookeeper', own),
+          ...zooKeeperLibraries(version).map((each) => dependency(each)),
+        ];
   return `<project xmlns="http://maven.apache.org/POM/4.0.0">
 <modelVersion>4.0.0</modelVersion>
 <groupId>halab</groupId><artifactId>${product}</artifactId><version>1</version><packaging>pom</packaging>

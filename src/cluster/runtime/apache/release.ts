@@ -16,8 +16,9 @@ export interface Release extends ApacheRuntime {
 
 interface ProductFacts {
   readonly name: string;
-  /** The supported minor releases. halab's own roles store their data as the first one does. */
+  /** The supported minor releases, oldest first. */
   readonly lines: readonly [string, ...string[]];
+  /** A full version. halab's own roles store their data as its minor release does. */
   readonly example: string;
   /** The jars that must be there. The first one determines the version. */
   readonly artifacts: readonly [string, ...string[]];
@@ -28,16 +29,16 @@ interface ProductFacts {
 export const PRODUCTS: Readonly<Record<Product, ProductFacts>> = {
   hadoop: {
     name: 'Hadoop',
-    lines: ['3.3', '3.4', '3.5'],
+    lines: ['2.10', '3.1', '3.2', '3.3', '3.4', '3.5'],
     example: '3.3.6',
     artifacts: ['hadoop-hdfs', 'hadoop-common', 'hadoop-hdfs-client'],
     directories: ['common/lib', 'common', 'hdfs/lib', 'hdfs'].map((name) => `share/hadoop/${name}`),
   },
   zookeeper: {
     name: 'ZooKeeper',
-    lines: ['3.8', '3.9'],
+    lines: ['3.5', '3.6', '3.7', '3.8', '3.9'],
     example: '3.8.4',
-    artifacts: ['zookeeper', 'zookeeper-jute', 'logback-classic'],
+    artifacts: ['zookeeper', 'zookeeper-jute'],
     directories: [],
   },
 };
@@ -54,6 +55,17 @@ export const releaseText = ({ product, version }: Release): string => `${PRODUCT
 /** `3.4` for `3.4.3`. */
 export const lineOf = (version: string): string => version.split('.', 2).join('.');
 
+/** Whether `version` is lower than `other`. Both may be minor releases, such as `3.4`. */
+export const isBefore = (version: string, other: string): boolean =>
+  version.localeCompare(other, 'en', { numeric: true }) < 0;
+
+/** The minor release in whose format halab's own roles store their data. */
+export const ownLineOf = (product: Product): string => lineOf(PRODUCTS[product].example);
+
+/** ZooKeeper logs with log4j before 3.8, as Hadoop does. */
+export const usesLogback = ({ product, version }: Pick<Release, 'product' | 'version'>): boolean =>
+  product === 'zookeeper' && !isBefore(version, '3.8');
+
 /** `$XDG_CACHE_HOME/halab/apache`, by default below `~/.cache`. */
 export function cacheDirectory(env: NodeJS.ProcessEnv): string {
   const base = env.XDG_CACHE_HOME ?? '';
@@ -69,8 +81,9 @@ export function runtimeFrom(product: Product, choice: string): ApacheRuntime {
   const runtime = isVersion(choice) ? { version: choice } : { version: versionIn(product, choice), dir: choice };
   if (lines.includes(lineOf(runtime.version)) && /^\d+\.\d+\.\d/.test(runtime.version)) return runtime;
   const where = runtime.dir === undefined ? '' : `${choice}: `;
+  const supported = lines.join(', ').replace(/, (?=[^,]*$)/, ' or ');
   throw new LabError('USAGE', `${where}${name} ${runtime.version} is not supported`, {
-    remedy: `Use a release of ${name} ${lines.join(' or ')} with its full version, such as ${example}.`,
+    remedy: `Use a release of ${name} ${supported} with its full version, such as ${example}.`,
   });
 }
 
@@ -84,15 +97,23 @@ export function versionIn(product: Product, dir: string): string {
   if (statSync(dir, { throwIfNoEntry: false })?.isDirectory() !== true) throw unusable('no such directory');
   const jars = jarsIn(product, dir);
   const [versions = []] = artifacts.map((artifact) => {
-    const found = jars.flatMap((jar) => new RegExp(`^${artifact}-(\\d.*)\\.jar$`).exec(basename(jar))?.[1] ?? []);
+    const found = versionsOf(artifact, jars);
     if (found.length === 0) throw unusable(`there is no ${artifact}-VERSION.jar`);
     return found;
   });
   const [version = '', other] = versions;
   if (other !== undefined) throw unusable(`there are jars of both ${name} ${version} and ${other}`);
   if (product === 'hadoop') for (const jar of jars) refuseConfiguration(jar);
+  // Without a binding the server would run, but log nothing from which the lab could read its events.
+  const bindings = usesLogback({ product, version }) ? ['logback-classic'] : ['slf4j-reload4j', 'slf4j-log4j12'];
+  if (product === 'zookeeper' && bindings.every((binding) => versionsOf(binding, jars).length === 0))
+    throw unusable(`there is no ${bindings.map((binding) => `${binding}-VERSION.jar`).join(' or ')}`);
   return version;
 }
+
+/** The versions of an artifact among `jars`. */
+export const versionsOf = (artifact: string, jars: readonly string[]): readonly string[] =>
+  jars.flatMap((jar) => new RegExp(`^${artifact}-(\\d.*)\\.jar$`).exec(basename(jar))?.[1] ?? []);
 
 /** Hadoop looks for these on the class path, where a jar's copy would replace the lab's. */
 const CONFIGURATION = /^((core|hdfs|hdfs-rbf|hadoop)-site\.xml|hadoop-policy\.xml|hadoop-metrics2.*\.properties)$/;

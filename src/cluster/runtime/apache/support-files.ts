@@ -9,24 +9,31 @@ const ZOOKEEPER_LAYOUT = '%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%
  * The stock layouts, which `halab explain` reads. A tool logs to standard output. A daemon's start script selects the
  * appender `file`, which rotates as host/live/rotation.ts does.
  */
-const LOG4J = `halab.appender=out
+const log4j = (layout: string): string => `halab.appender=out
 log4j.rootLogger=INFO,\${halab.appender}
 log4j.appender.out=org.apache.log4j.ConsoleAppender
 log4j.appender.out.layout=org.apache.log4j.PatternLayout
-log4j.appender.out.layout.ConversionPattern=${HADOOP_LAYOUT}
+log4j.appender.out.layout.ConversionPattern=${layout}
 log4j.appender.file=org.apache.log4j.RollingFileAppender
 log4j.appender.file.File=\${halab.log}
 log4j.appender.file.MaxFileSize=${ROTATION_BYTES}
 log4j.appender.file.MaxBackupIndex=1
 log4j.appender.file.layout=org.apache.log4j.PatternLayout
-log4j.appender.file.layout.ConversionPattern=${HADOOP_LAYOUT}
-log4j.logger.org.apache.hadoop.hdfs.server.namenode.FSNamesystem.audit=WARN
+log4j.appender.file.layout.ConversionPattern=${layout}
+`;
+
+const HADOOP_LOG4J = `${log4j(HADOOP_LAYOUT)}log4j.logger.org.apache.hadoop.hdfs.server.namenode.FSNamesystem.audit=WARN
 log4j.logger.NameNodeMetricsLog=WARN
 log4j.logger.DataNodeMetricsLog=WARN
 log4j.logger.http.requests=WARN
 `;
 
-/** Without the two lines that each of the lab's probes would cause, or logback's report of the unused appender. */
+/** For ZooKeeper before 3.8. It omits the two lines that each of the lab's probes would cause. */
+const ZOOKEEPER_LOG4J = `${log4j(ZOOKEEPER_LAYOUT)}log4j.logger.org.apache.zookeeper.server.NIOServerCnxn=WARN
+log4j.logger.org.apache.zookeeper.server.command=WARN
+`;
+
+/** The same for later releases, without logback's report of the unused appender. */
 const LOGBACK = `<configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
@@ -69,8 +76,8 @@ export function supportFiles(kind: RoleName): Readonly<Record<string, string>> {
   return {
     'java.security': SECURITY,
     ...(kind === 'zookeeper'
-      ? { 'logback.xml': LOGBACK }
-      : { 'log4j.properties': LOG4J, 'hadoop-metrics2.properties': METRICS }),
+      ? { 'logback.xml': LOGBACK, 'log4j.properties': ZOOKEEPER_LOG4J }
+      : { 'log4j.properties': HADOOP_LOG4J, 'hadoop-metrics2.properties': METRICS }),
     ...(app && {
       [`webapps/${app}/WEB-INF/web.xml`]: WEB_XML,
       [`webapps/${app}/index.html`]: INDEX,
