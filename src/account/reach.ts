@@ -44,7 +44,7 @@ export const affectsLink = (disturbance: Disturbance, a: Member, b: Member): boo
 export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, kind }: Member): boolean {
   const fault = inForce?.fault;
   if (fault === undefined) return role === id;
-  if (!('on' in fault) || fault.type === 'clock' || fault.type === 'unsyncedLost') return false;
+  if (!('on' in fault) || ['clock', 'unsyncedLost', 'staleKeytab'].includes(fault.type)) return false;
   if (kind === 'zkfc' || (fault.type === 'hold' && kind !== 'namenode')) return false;
   return fault.on.some((party) => party === id || party === host || party === '*');
 }

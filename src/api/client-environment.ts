@@ -6,9 +6,10 @@ import { assert } from '../base/errors.js';
 import { hostPortText } from '../base/host-port.js';
 import { ownDirectory } from '../cluster/directory/ownership.js';
 import type { Described } from '../cluster/plan/draft.js';
+import { kerberosEnvironment } from '../cluster/plan/kerberos.js';
 import { noProxyVariables } from '../cluster/plan/no-proxy.js';
 import { envOf, hostOf, labSeenBy, nameNodesOfPlan, type Lab, type PlannedRole } from '../cluster/plan/plan.js';
-import { renderClient } from '../cluster/plan/render.js';
+import { credentialsIn, renderClient } from '../cluster/plan/render.js';
 import { commandsDir } from '../cluster/process/environment.js';
 import { clientDir } from '../cluster/state/state-dir.js';
 import type { Endpoints, Environment, NameNodeEndpoint } from './types.js';
@@ -54,9 +55,12 @@ export function clientEnvironment(
   symlinkSync(join(commandsDir, 'halab'), join(bin, 'halab'));
   const { fs, nameNodes, zookeeper } = endpointsOf(lab);
   const active = nameNodes.find(({ id }) => id === activeId);
+  // Those of an enclosing lab would mislead the lab's commands, and a token file is that of a real cluster.
+  const isInherited = (name: string): boolean =>
+    !name.startsWith('HALAB_') && !(lab.plan.kerberos !== undefined && name.startsWith('HADOOP_TOKEN'));
   return {
-    // Those of an enclosing lab would mislead the lab's commands.
-    ...Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith('HALAB_'))),
+    ...Object.fromEntries(Object.entries(env).filter(([name]) => isInherited(name))),
+    ...(lab.plan.kerberos && kerberosEnvironment(credentialsIn(conf), env)),
     ...noProxyVariables(lab.plan, env),
     ...Object.fromEntries(nameNodes.flatMap((nameNode) => Object.entries(variablesOf(nameNode.id, nameNode)))),
     ...(active && { HALAB_ACTIVE: active.id, ...variablesOf('active', active) }),

@@ -2,7 +2,7 @@
 import { LabError } from '../base/errors.js';
 import { nearestWord } from '../base/nearest.js';
 import type { Drill } from '../drill/file/drill.js';
-import { expandDrillSets, findDrill, shippedDrills } from './drills.js';
+import { expandDrillSets, findDrill, allBundledDrills } from './drills.js';
 
 export interface DrillChoice {
   /** Names of bundled drills or sets, or paths of drill files. */
@@ -44,7 +44,7 @@ export function selectDrills({ drills, skip = [], expectFail = [] }: DrillChoice
     });
   const skipped = namedBy('--skip', skip);
   const failing = namedBy('--expect-fail', expectFail);
-  const bundled = shippedDrills();
+  const bundled = allBundledDrills();
   const selected = all
     .filter(({ drill }) => !skipped.includes(drill))
     .map(({ given, drill }) => ({

@@ -57,7 +57,8 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
   signal?.throwIfAborted();
   refuseExistingLab(dir, env, 'A drill');
   const writeFiles = (into: string): string => writeClusterFiles(drill, into);
-  const { endpoints, runtimes, onProgress } = options;
+  const { endpoints, onProgress } = options;
+  const runtimes = drill.kerberos ? { ...options.runtimes, kerberos: true } : options.runtimes;
   const owned = await openPrivateLab({
     ...{ dir, name, env, consent, notice, writeFiles, endpoints, runtimes, onProgress, signal },
   });

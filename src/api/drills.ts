@@ -9,9 +9,15 @@ import { nearestWord } from '../base/nearest.js';
 
 export const drillsDir = join(packageRoot, 'lab', 'drills');
 
-/** Names, sorted. */
-export function shippedDrills(): readonly string[] {
-  return readdirSync(drillsDir)
+const kerberosDir = join(drillsDir, 'kerberos');
+
+/** The names of those that need no Java, sorted. */
+export const shippedDrills = (): readonly string[] => drillsIn(drillsDir);
+export const kerberosDrills = (): readonly string[] => drillsIn(kerberosDir);
+export const allBundledDrills = (): readonly string[] => [...shippedDrills(), ...kerberosDrills()];
+
+function drillsIn(directory: string): readonly string[] {
+  return readdirSync(directory)
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => name.slice(0, -'.yaml'.length))
     .sort();
@@ -31,11 +37,15 @@ const CLIENT_DRILLS: readonly string[] = [
   'late-block-reports',
 ];
 
-/** Replaces the sets `all` and `clients` by the names of their drills, and removes duplicates. */
+const SETS: ReadonlyMap<string, () => readonly string[]> = new Map([
+  ['all', shippedDrills],
+  ['clients', () => CLIENT_DRILLS],
+  ['kerberos', kerberosDrills],
+]);
+
+/** Replaces the sets by the names of their drills, and removes duplicates. */
 export function expandDrillSets(names: readonly string[]): readonly string[] {
-  const expand = (name: string): readonly string[] =>
-    name === 'all' ? shippedDrills() : name === 'clients' ? CLIENT_DRILLS : [name];
-  return [...new Set(names.flatMap(expand))];
+  return [...new Set(names.flatMap((name) => SETS.get(name)?.() ?? name))];
 }
 
 const MAX_SUGGESTIONS = 3;
@@ -43,9 +53,9 @@ const MAX_SUGGESTIONS = 3;
 /** A name of a shipped drill, or a file. Throws LabError `BAD_DRILL`, `UNKNOWN_TARGET`. */
 export function findDrill(nameOrFile: string): Drill {
   if (/[/\\]|\.ya?ml$/.test(nameOrFile)) return readDrill(nameOrFile);
-  const file = join(drillsDir, `${nameOrFile}.yaml`);
-  if (existsSync(file)) return readDrill(file);
-  const names = [...shippedDrills(), 'clients'].filter((name) => name !== nameOrFile);
+  const file = [drillsDir, kerberosDir].map((directory) => join(directory, `${nameOrFile}.yaml`)).find(existsSync);
+  if (file !== undefined) return readDrill(file);
+  const names = [...allBundledDrills(), 'clients', 'kerberos'].filter((name) => name !== nameOrFile);
   const containing = names.filter((name) => `-${name}-`.includes(`-${nameOrFile}-`)).slice(0, MAX_SUGGESTIONS);
   const near = nearestWord(nameOrFile, names) ?? (containing.join(' or ') || undefined);
   throw new LabError(

@@ -118,6 +118,10 @@ export async function stepClock(
   return inject(arena, { type: 'clock', on: await partiesOf(arena, target), byMs }, options);
 }
 
+export async function staleKeytab(arena: Arena, target: Target, options?: FaultOptions): Promise<FaultInForce> {
+  return inject(arena, { type: 'staleKeytab', on: await partiesOf(arena, target) }, options);
+}
+
 /** Resolves when clients can observe the state; for `lost-reply`, when the next write will lose its reply. */
 export async function hold(
   arena: Arena,

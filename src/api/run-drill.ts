@@ -27,10 +27,14 @@ export async function runDrill(nameOrFile: string, options: RunDrillOptions = {}
     recordTo: runs,
     onWarning: notice = () => {},
   } = options;
-  const runtimes = { hadoop: options.hadoop ?? undefined, zookeeper: options.zookeeper ?? undefined };
-  if (sim && (runtimes.hadoop ?? runtimes.zookeeper) !== undefined)
+  const runtimes = {
+    hadoop: options.hadoop ?? undefined,
+    zookeeper: options.zookeeper ?? undefined,
+    kerberos: options.kerberos || undefined,
+  };
+  if (sim && (runtimes.hadoop ?? runtimes.zookeeper ?? runtimes.kerberos) !== undefined)
     throw new LabError('USAGE', "runDrill: the simulator cannot run Apache's daemons.", {
-      remedy: 'Omit sim, or hadoop and zookeeper.',
+      remedy: 'Omit sim, or hadoop, zookeeper and kerberos.',
     });
   const drill = ofNameservice(findDrill(nameOrFile), options.nameservice);
   const seed = options.seed ?? drill.seed ?? 1;
@@ -57,13 +61,15 @@ interface Repeated extends RuntimeOptions {
 }
 
 /** The command that repeats a run. */
-export function repeatLine(nameOrFile: string, { ns, scripts, seed, hadoop, zookeeper }: Repeated = {}): string {
+export function repeatLine(nameOrFile: string, options: Repeated = {}): string {
+  const { ns, scripts, seed, hadoop, zookeeper, kerberos } = options;
   const words = [
     nameOrFile.replace(/^-/, './-'),
     ...(ns === undefined ? [] : ['--ns', ns]),
     ...(scripts === undefined ? [] : ['--scripts', scripts]),
     ...(hadoop === undefined ? [] : ['--hadoop', hadoop]),
     ...(zookeeper === undefined ? [] : ['--zookeeper', zookeeper]),
+    ...(kerberos === true ? ['--kerberos'] : []),
     ...(seed === undefined ? [] : ['--sim', '--seed', String(seed)]),
   ];
   return `halab drill run ${words.map(shellWord).join(' ')}`;

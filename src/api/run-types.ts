@@ -29,7 +29,7 @@ export interface RunDrillOptions extends RuntimeOptions {
   readonly onWarning?: (text: string) => void;
 }
 
-export interface RehearseOptions extends RuntimeOptions {
+export interface RehearseOptions extends Omit<RuntimeOptions, 'kerberos'> {
   /** A configuration directory or a topology file. Default: the default cluster. */
   readonly topology?: string | undefined;
   /** Required for a federated cluster. */

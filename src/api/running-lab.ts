@@ -11,7 +11,7 @@ import { waitForWritable } from '../cluster/writable.js';
 import { waitForReadiness } from '../readiness/wait.js';
 import { checkArguments, type Signature } from './arguments.js';
 import { endpointsOf } from './client-environment.js';
-import { diskFaults, hold, inject, millisecondsOf, namesOf, netFaults, stepClock } from './faults.js';
+import { diskFaults, hold, inject, millisecondsOf, namesOf, netFaults, staleKeytab, stepClock } from './faults.js';
 import type { PrivateLab } from './private-lab.js';
 import { DISK_METHODS, LAB_METHODS, NET_METHODS, type LabMethod } from './signatures.js';
 import type { Environment, FailoverOptions, RunningLab, Target, WaitOptions } from './types.js';
@@ -106,6 +106,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
     start: act('start'),
     restart: act('restart'),
     hold: (state, options) => hold(arena, state, options),
+    staleKeytab: (target, options) => staleKeytab(arena, target, options),
     expire: async (target) => {
       const roles = await arena.resolve(namesOf(target));
       for (const role of roles) await arena.expireSession(role);

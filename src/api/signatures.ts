@@ -52,6 +52,7 @@ export const FUNCTIONS = {
       ...shape,
       ...endpoints,
       ...privateLab,
+      kerberos: flag,
       name: text,
       timeout: duration,
       onProgress: callback,
@@ -63,6 +64,7 @@ export const FUNCTIONS = {
       sim: flag,
       seed: count,
       recordTo: path,
+      kerberos: flag,
       ...stepped,
       onExpectation: callback,
     }),
@@ -129,6 +131,7 @@ export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {
   restart: { target },
   hold: { state: text, options: optionsOf<Api.FaultOptions & { target: unknown }>({ ...timed, target }) },
   expire: { target },
+  staleKeytab: { target, options: faultOptions },
   stepClock: { target, byMs: number, options: faultOptions },
   inject: { fault, options: faultOptions },
   // Every argument is checked against this.

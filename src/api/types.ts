@@ -180,6 +180,8 @@ export interface RunningLab extends AsyncDisposable {
   restart(target: Target): Promise<readonly string[]>;
   /** Hold NameNodes in a state until it is healed. Resolves when clients can observe the state. */
   hold(state: HeldState, options?: FaultOptions & { readonly target?: Target | undefined }): Promise<FaultInForce>;
+  /** With `kerberos`: rotates the daemons' key, and withholds it from these roles' keytabs until the fault ends. */
+  staleKeytab(target: Target, options?: FaultOptions): Promise<FaultInForce>;
   /** Expire the ZooKeeper session of ZKFCs. */
   expire(target: Target): Promise<readonly string[]>;
   readonly net: NetFaults;

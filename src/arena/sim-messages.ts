@@ -40,6 +40,7 @@ const PROTOCOLS: Readonly<Record<MappedRole['kind'], readonly Protocol[]>> = {
   namenode: ['rpc', 'http'],
   zkfc: ['rpc'],
   datanode: ['data', 'rpc', 'http'],
+  kdc: [],
 };
 const ROUTINE = /^(ping|monitorHealth|getServiceStatus|(send)?heartbeat|getEditLogManifest.*|getJournaledEdits)$/i;
 

@@ -2,6 +2,7 @@
  * The roles of a simulated lab: for each planned one the configuration that a lab's process of that role gets, how it
  * is started with it, and where it keeps what it keeps.
  */
+import { assert } from '../base/errors.js';
 import type { MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import type { Draft, Drafted } from '../cluster/plan/draft.js';
@@ -57,6 +58,7 @@ export async function simRole(role: MappedRole, drafted: SimPlan, user: string):
       return start(host, keys ? configure(conf.saying({ properties: Object.entries(keys) })) : this.config);
     },
   });
+  assert(role.kind !== 'kdc', 'the simulator has no KDC');
   // Each kind is loaded on demand, so that a ZooKeeper lesson does not wait for the HDFS code.
   switch (role.kind) {
     case 'zookeeper': {

@@ -13,6 +13,7 @@ export const DAEMON_NAMES: Readonly<Record<MappedRole['kind'], string>> = {
   journalnode: 'JournalNode',
   zookeeper: 'ZooKeeper server',
   datanode: 'DataNode',
+  kdc: 'KDC',
 };
 
 export interface MappedRole {
@@ -66,6 +67,10 @@ export interface ClusterMap extends MappedService {
 export function mappedRoles(map: Pick<ClusterMap, 'hosts'>): readonly MappedRole[] {
   return map.hosts.flatMap((host) => host.roles);
 }
+
+/** A Kerberized DataNode logs an error for each empty connection to its data port, but not for one to its RPC port. */
+export const probedPort = ({ kind, ports }: Pick<MappedRole, 'kind' | 'ports'>, isKerberized: boolean): number =>
+  ports[kind === 'datanode' && isKerberized ? 1 : 0] ?? 0;
 
 /** The role that listens at an address from the configuration. */
 export function roleAt(

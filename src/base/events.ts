@@ -182,7 +182,7 @@ export function isProgressEvent({ type }: { readonly type: string }): boolean {
   return Object.hasOwn(PROGRESS_EVENTS, type);
 }
 
-export type RoleKind = 'zookeeper' | 'journalnode' | 'namenode' | 'zkfc' | 'datanode' | 'client';
+export type RoleKind = 'zookeeper' | 'journalnode' | 'namenode' | 'zkfc' | 'datanode' | 'kdc' | 'client';
 
 /** org.apache.hadoop.ha.HealthMonitor.State */
 export type HealthState =

@@ -3,7 +3,14 @@ import { mappedRoles, type ClusterMap } from './cluster-map.js';
 import { LabError, unreachable } from './errors.js';
 import type { Place } from './fault-policy.js';
 import { describeFault } from './fault-text.js';
-import { HELD_STATES, type Fault, type FaultInForce, type NetworkFault, type Party } from './fault.js';
+import {
+  HELD_STATES,
+  type Fault,
+  type FaultInForce,
+  type KeytabFault,
+  type NetworkFault,
+  type Party,
+} from './fault.js';
 import { obstaclesOn, type Peer } from './reachability.js';
 
 /** A client, of which a lab may have any number. */
@@ -20,6 +27,7 @@ export function checkFault(map: ClusterMap, fault: Fault, forMs?: number, client
   if (wrong !== undefined) throw new LabError('USAGE', `${describeFault(fault)}: ${wrong}`);
   if ('on' in fault) {
     if (fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: missing target`);
+    if (fault.type === 'staleKeytab') checkKeytabFault(map, fault);
   } else if (!touchesAnybody(map, fault, parties.filter(isClient))) {
     if (fault.type === 'unresolved')
       throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no lookup`, {
@@ -38,6 +46,19 @@ export function faultsNamed(faults: readonly FaultInForce[], ids?: readonly stri
   throw new LabError('NOT_FOUND', `fault ${unknown} is not active`, {
     remedy: `Active faults: ${faults.length === 0 ? 'none' : faults.map(({ id }) => id).join(', ')}`,
   });
+}
+
+function checkKeytabFault(map: ClusterMap, fault: KeytabFault): void {
+  const roles = mappedRoles(map);
+  if (!roles.some(({ kind }) => kind === 'kdc'))
+    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: lab ${map.name} does not use Kerberos`, {
+      remedy: 'Start a lab with `halab up --kerberos`.',
+    });
+  const named = roles.filter(({ id, host }) => [id, host, '*'].some((party) => fault.on.includes(party)));
+  if (named.every(({ kind }) => kind === 'kdc' || kind === 'zookeeper'))
+    throw new LabError('USAGE', `${describeFault(fault)}: only HDFS daemons use the key that is rotated`, {
+      remedy: 'Name a NameNode, a ZKFC, a JournalNode, a DataNode, or one of their hosts.',
+    });
 }
 
 function checkParty(map: ClusterMap, party: Party): void {
@@ -79,6 +100,7 @@ function wrongNumber(fault: Fault): string | undefined {
     case 'readOnlyDisk':
     case 'failingSync':
     case 'unsyncedLost':
+    case 'staleKeytab':
       return undefined;
     default:
       return unreachable(fault);

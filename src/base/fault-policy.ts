@@ -196,3 +196,11 @@ export function holdsOn(faults: readonly FaultInForce[], place: Place): readonly
 export function inForceAt(faults: readonly FaultInForce[], wallMs: number): readonly FaultInForce[] {
   return faults.filter(({ untilMs }) => untilMs === undefined || untilMs > wallMs);
 }
+
+/** Since when the keytab at this place has not been updated; Infinity if it is current. */
+export const staleSinceMs = (faults: readonly FaultInForce[], place: Place): number =>
+  Math.min(
+    ...faults.map(({ fault, sinceMs }) =>
+      fault.type === 'staleKeytab' && namedBy(fault.on, place) ? sinceMs : Infinity,
+    ),
+  );

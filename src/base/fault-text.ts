@@ -49,6 +49,8 @@ export function describeFault(fault: Fault): string {
       return `unsynced data lost on kill: ${named(fault.on)}`;
     case 'clock':
       return `clock skew ${fault.byMs >= 0 ? '+' : '−'}${Math.abs(fault.byMs)} ms: ${named(fault.on)}`;
+    case 'staleKeytab':
+      return `stale keytab: ${named(fault.on)}`;
     case 'hold':
       return `hold ${fault.state}: ${named(fault.on)}`;
   }

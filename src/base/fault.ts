@@ -66,7 +66,10 @@ export type HeldState = (typeof HELD_STATES)[number];
 /** The NameNodes in `on` enter a state and stay in it. Other roles ignore this fault. */
 export type HoldFault = { readonly type: 'hold'; readonly state: HeldState } & On;
 
-export type Fault = NetworkFault | DiskFault | ClockFault | HoldFault;
+/** The HDFS daemons' key is rotated, and the keytabs of these roles lack the new key until the fault ends. */
+export type KeytabFault = { readonly type: 'staleKeytab' } & On;
+
+export type Fault = NetworkFault | DiskFault | ClockFault | HoldFault | KeytabFault;
 
 export const FAULT_TYPES = [
   'cut',
@@ -83,6 +86,7 @@ export const FAULT_TYPES = [
   'unsyncedLost',
   'clock',
   'hold',
+  'staleKeytab',
 ] as const satisfies readonly Fault['type'][];
 
 /** One that is in force. Times are the wall clock's, milliseconds since 1970. */

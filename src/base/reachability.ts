@@ -109,6 +109,7 @@ function levelOf(one: FaultInForce, all: Faults, from: Peer, to: Peer, use: Link
     case 'unsyncedLost':
     case 'clock':
     case 'hold':
+    case 'staleKeytab':
       return undefined;
     default:
       return unreachable(one.fault);

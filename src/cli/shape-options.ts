@@ -24,6 +24,7 @@ export function shapeOf(options: ShapeOptions): Shape & FixedEndpoints & Runtime
     httpPorts,
     hadoop: options.hadoop,
     zookeeper: options.zookeeper,
+    kerberos: options.kerberos,
     config: { ...options.define, ...Object.fromEntries(settings.filter(([key]) => !isZoo(key))) },
     zoo: Object.fromEntries(settings.filter(([key]) => isZoo(key))),
   };

@@ -73,8 +73,8 @@ export function openLab(place: LabPlace): Lab {
   }
   try {
     const { startedAt, installation, ...plan } = JSON.parse(text) as StoredLab;
-    refuseNewerFormat(labFile, plan.version, 2);
-    if (![1, 2].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
+    refuseNewerFormat(labFile, plan.version, 3);
+    if (![1, 2, 3].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
     const stored = completed(plan);
     const lab = { dir, plan: inThisInstallation(dir, stored, installation), startedAt, env: place.env };
     // The links that identified an earlier release's installation are about to be replaced.
@@ -108,6 +108,8 @@ export function labExists(place: LabPlace): boolean {
 export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): Promise<OpenedLab> {
   const lab = labExists(place) ? openLab(place) : undefined;
   if (lab !== undefined) checkSameEndpoints(lab, options.endpoints ?? {});
+  if (lab !== undefined && lab.plan.kerberos === undefined && options.runtimes?.kerberos === true)
+    throw (await import('./runtime/choose-kerberos.js')).notKerberized(lab);
   if (lab?.plan.shape === undefined && !changesFiles(options.shape ?? {}))
     return lab === undefined ? make(place, options) : reopen(lab, options);
   const { makeShaped, reopenShaped } = await import('./shaped-lab.js');
@@ -124,7 +126,8 @@ export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): 
 async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Promise<OpenedLab> {
   if (options.topology === undefined) checkStillThere(lab, lab.plan.source);
   const stored = readScriptChoice(lab.dir);
-  const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env };
+  const isKerberized = lab.plan.kerberos !== undefined;
+  const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env, isKerberized };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? lab.plan.source,
     overrides,
@@ -133,7 +136,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   );
   checkNames(drafted);
   const { draft: plain, warnings, runtimes, ...described } = drafted;
-  const draft = await chooseRuntimes(plain, runtimes, options, lab, { lab, described });
+  const draft = await chooseRuntimes(plain, runtimes, options, lab, described, lab);
   const { declared } = lab.plan;
   const plan = await replan(
     { ...draft, ...(shape && { shape }), ...(declared && { declared }) },
@@ -160,7 +163,8 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
 }
 
 async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): Promise<OpenedLab> {
-  const overrides = { name: place.name, profile: options.profile, env: place.env };
+  const isKerberized = options.runtimes?.kerberos === true;
+  const overrides = { name: place.name, profile: options.profile, env: place.env, isKerberized };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? bookTopology(),
     overrides,
@@ -169,7 +173,7 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   );
   checkNames(drafted);
   const { draft: plain, warnings, runtimes, ...described } = drafted;
-  const draft = await chooseRuntimes(plain, runtimes, options, place);
+  const draft = await chooseRuntimes(plain, runtimes, options, place, described);
   const state = stateDir(place.dir);
   checkVacant(
     state.dir,
@@ -195,18 +199,23 @@ async function chooseRuntimes(
   ofTopology: RuntimeChoices | undefined,
   options: LabOptions,
   place: Pick<LabPlace, 'dir' | 'env'>,
-  existing?: { readonly lab: Lab; readonly described: Described },
+  described: Described,
+  existing?: Lab,
 ): Promise<Draft> {
-  const choices = { ...existing?.lab.plan.runtimeOptions };
+  const choices = { ...existing?.plan.runtimeOptions };
   for (const product of ['hadoop', 'zookeeper'] as const) {
     const choice = options.runtimes?.[product];
     if (choice === '') throw new LabError('USAGE', `--${product} needs a version or a directory`);
     if (choice !== undefined) choices[product] = absoluteChoice(choice, process.cwd());
   }
-  if (ofTopology === undefined && Object.keys(choices).length === 0 && existing?.lab.plan.version !== 2) return draft;
+  const isKerberized = options.runtimes?.kerberos === true || existing?.plan.kerberos !== undefined;
+  const isOwn = ofTopology === undefined && Object.keys(choices).length === 0 && (existing?.plan.version ?? 1) === 1;
+  if (isOwn && !isKerberized) return draft;
+  const kerberos = isKerberized ? await import('./runtime/choose-kerberos.js') : undefined;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
-  const chosen = withRuntimes(draft, ofTopology ?? {}, choices);
-  const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, existing.described);
+  const plain = withRuntimes(draft, ofTopology ?? {}, kerberos?.withHadoop(choices, ofTopology ?? {}) ?? choices);
+  const chosen = kerberos?.withKdc(plain, described, existing) ?? plain;
+  const isChanged = existing === undefined || checkRuntimeChanges(existing, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
 }

@@ -53,7 +53,7 @@ export async function startRoles(
   let mustStop = options.restart === true;
   try {
     const out: Started[] = [];
-    for (const kinds of [['zookeeper', 'journalnode'], ['namenode'], ['zkfc', 'datanode']]) {
+    for (const kinds of [['kdc'], ['zookeeper', 'journalnode'], ['namenode'], ['zkfc', 'datanode']]) {
       const wave = roles.filter((role) => kinds.includes(role.kind));
       if (wave.length === 0) continue;
       const launchedMs = Date.now();

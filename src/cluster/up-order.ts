@@ -1,8 +1,9 @@
 /**
- * The order of a start: ZooKeeper and the JournalNodes; on first use, the formatting; then NameNodes, ZKFCs and
- * DataNodes. All processes are launched at once, and those that must begin later load their code and wait at a gate.
+ * The order of a start: the KDC, if there is one; ZooKeeper and the JournalNodes; on first use, the formatting; then
+ * NameNodes, ZKFCs and DataNodes. Those that must begin later are launched early, and wait at a gate.
  */
 import { randomUUID } from 'node:crypto';
+import { existsSync, rmSync } from 'node:fs';
 import { controllerOf, mappedServices } from '../base/cluster-map.js';
 import { hasCode } from '../base/errors.js';
 import { checkFormattable, lateServers, lookWhatIsFormatted, writeMyIds } from './first-use.js';
@@ -10,6 +11,7 @@ import type { Described } from './plan/draft.js';
 import { labSeenBy, mapOfPlan, rolesToRun, type Lab, type PlannedRole } from './plan/plan.js';
 import { configurationOn } from './render-hosts.js';
 import { runtimeOf } from './runtime/select.js';
+import { kerberosFiles } from './state/state-dir.js';
 import type { Launcher } from './up-launcher.js';
 
 /** One nameservice of the lab. */
@@ -38,6 +40,10 @@ export async function startInOrder(launcher: Launcher, described: Described, fir
   });
   writeMyIds(lab, described);
 
+  // A daemon that cannot log in exits.
+  const [kdc] = ofKind(lab, 'kdc');
+  const hasTicket = kdc && inBackground(startKdc(launcher, kdc));
+  if (kdc !== undefined) await launcher.listening(kdc);
   const late = lateServers(lab, described);
   const early = ofKind(lab, 'zookeeper').filter((role) => !late.includes(role));
   launcher.launch([...early, ...ofKind(lab, 'journalnode')]);
@@ -53,7 +59,16 @@ export async function startInOrder(launcher: Launcher, described: Described, fir
       return [election, ...(await startNameNodes(launcher, service, election, firstIsActive))];
     }),
   );
-  await Promise.all([joined, startDataNodes(launcher), ...rest.flat()]);
+  await Promise.all([hasTicket, joined, startDataNodes(launcher), ...rest.flat()]);
+}
+
+/** Resolves when it has written the ticket cache for clients. The one from an earlier start may have expired. */
+async function startKdc(launcher: Launcher, kdc: PlannedRole): Promise<void> {
+  if (launcher.isRunning(kdc)) return;
+  const { ticketCache } = kerberosFiles(launcher.lab.dir);
+  rmSync(ticketCache, { force: true });
+  launcher.launch([kdc]);
+  await launcher.waitFor(`${kdc.id} to issue a ticket`, [kdc], async () => existsSync(ticketCache));
 }
 
 /** One server that serves shows that there is a leader. They are asked in turn, because any of them may be down. */

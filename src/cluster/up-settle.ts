@@ -1,5 +1,5 @@
 /** The end of a start: every role answers and, if requested, one NameNode is active and the others can take over. */
-import { controllerOf, mappedServices } from '../base/cluster-map.js';
+import { controllerOf, mappedServices, probedPort } from '../base/cluster-map.js';
 import { hasCode, messageOf } from '../base/errors.js';
 import { isSettled, rolesOf, type RoleState } from '../observe/cluster-state.js';
 import { accepts } from './plan/addresses.js';
@@ -47,8 +47,9 @@ async function answering(launcher: Launcher, memory: boolean): Promise<LabStatus
   const { plan } = launcher.lab;
   const all = rolesToRun(plan);
   // DataNodes start last, and probing the whole lab meanwhile would only take processor time from them.
-  for (const { id, host, ports } of all.filter(({ kind }) => kind === 'datanode'))
-    if (!(await accepts(hostOf(plan, host).address, ports[0] ?? 0))) throw new Error(`${id} does not answer`);
+  for (const role of all.filter(({ kind }) => kind === 'datanode'))
+    if (!(await accepts(hostOf(plan, role.host).address, probedPort(role, plan.kerberos !== undefined))))
+      throw new Error(`${role.id} does not answer`);
   // A DataNode that has not registered with every NameNode would be missing after the next failover.
   const isRegistered = ({ kind, liveAt }: RoleState): boolean =>
     kind !== 'datanode' || nameNodesOfPlan(plan).every(({ id }) => liveAt?.includes(id) === true);

@@ -70,6 +70,7 @@ export function roleState(role: RoleStatus, host: HostStatus, status: LabStatus)
       return { text: serviceText(role) ?? 'running', style };
     }
     case 'journalnode':
+    case 'kdc':
       return { text: 'running', style: 'plain' };
   }
 }

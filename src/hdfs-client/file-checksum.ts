@@ -76,7 +76,12 @@ async function blockChecksum(
   });
   for (const node of locs) {
     try {
-      const answer = await exchange(host, dataEndpoint(node, options), request, options.socketTimeoutMs);
+      const answer = await exchange(
+        host,
+        { endpoint: dataEndpoint(node, options), token },
+        request,
+        options.socketTimeoutMs,
+      );
       if (answer.checksumResponse !== undefined) return answer.checksumResponse;
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

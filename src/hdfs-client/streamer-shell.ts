@@ -259,7 +259,12 @@ export class StreamerShell {
       targetStorageIds: [to.storageId],
     });
     try {
-      await exchange(this.#host, dataEndpoint(from.node, this.#client), request, 2 * socketTimeoutMs);
+      await exchange(
+        this.#host,
+        { endpoint: dataEndpoint(from.node, this.#client), token },
+        request,
+        2 * socketTimeoutMs,
+      );
       return { type: 'transferred', ok: true };
     } catch (error) {
       if (!(error instanceof LabError) || hasCode(error, 'ASSERTION')) throw error;

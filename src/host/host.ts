@@ -35,6 +35,8 @@ export interface Host {
    * outside a live lab, where the names of a cluster are not known.
    */
   readonly isLocalName?: ((name: string) => boolean) | undefined;
+  /** How this client authenticates to a Kerberized cluster. Absent under simple authentication. */
+  readonly credentials?: Credentials | undefined;
   /** The `hold` faults that name this process. Absent outside a lab. */
   readonly holds?: Holds | undefined;
   /** What this process takes of its machine, in bytes, for who watches it; absent where it is simulated. */
@@ -49,6 +51,26 @@ export interface Host {
    * is the error that led to the exit; its code is published in the RoleStopped event.
    */
   exit(code: number, reason: string, cause?: unknown): void;
+}
+
+export type Credentials = KerberosCredentials | TokenCredentials;
+
+export interface KerberosCredentials {
+  readonly type: 'kerberos';
+  /** Begins a GSSAPI exchange with a service, `hdfs` or `HTTP`. Its first challenge is empty. */
+  gssapi(service: string): SaslClient;
+}
+
+/** A delegation token. */
+export interface TokenCredentials {
+  readonly type: 'token';
+  readonly identifier: Buffer;
+  readonly password: Buffer;
+}
+
+export interface SaslClient {
+  /** The token that answers the server's. It may be empty. Rejects LabError `AUTH_FAILED`. */
+  answer(challenge: Buffer): Promise<Buffer>;
 }
 
 export interface Holds {

@@ -1,6 +1,6 @@
 /** Asks each kind of role, by the interfaces that Apache's own tools use, what it is doing. */
 import { LabError, hasCode, messageOf } from '../base/errors.js';
-import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
+import { probedPort, type ClusterMap, type MappedRole } from '../base/cluster-map.js';
 import type { HaState } from '../base/events.js';
 import { epochOf } from '../base/zxid.js';
 import type { Endpoint, Host } from '../host/host.js';
@@ -37,6 +37,7 @@ export function askRole(asker: Asker, role: MappedRole, timeoutMs: number): Prom
       return askNameNode(asker, role, timeoutMs);
     case 'zkfc':
     case 'datanode':
+    case 'kdc':
       return askWhetherOpen(asker, role, timeoutMs);
   }
 }
@@ -133,7 +134,8 @@ function isUnwell(error: unknown): boolean {
 
 /** Every call that a ZKFC answers changes something: that it accepts connections has to do. */
 function askWhetherOpen({ host }: Asker, role: MappedRole, timeoutMs: number): Promise<Facts> {
-  return checkPort(host, endpointOf(role), timeoutMs);
+  const port = probedPort(role, host.credentials !== undefined);
+  return checkPort(host, { host: role.address, port }, timeoutMs);
 }
 
 export function checkPort(host: Host, endpoint: Endpoint, timeoutMs: number): Promise<Facts> {

@@ -18,7 +18,8 @@ import { nearestWord } from '../base/nearest.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
 import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
 
-const KINDS = Object.keys(DAEMON_NAMES);
+/** The one KDC of a lab has its kind as its id. */
+const KINDS = Object.keys(DAEMON_NAMES).filter((kind) => kind !== 'kdc');
 
 /** Names whose meaning only a look at the cluster tells, and the kind of role that each selects. */
 const MOVING = {

@@ -5,6 +5,7 @@ import { activeConcerns, noActive, twoActives } from './active.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
 import { journalConcerns } from './journal.js';
+import { kerberosConcerns } from './kerberos.js';
 import { advise, unverified as unverifiedOf, type Concern } from './problem.js';
 import type { Readiness, ReadinessFinding, ReadinessVerdict, Unverified } from './readiness.js';
 import { succession } from './succession.js';
@@ -125,6 +126,8 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
   return {
     concerns: [
       ...jmxConcerns(cluster),
+      // A daemon that is started before the KDC exits again, so it comes first.
+      ...kerberosConcerns(cluster),
       ...role,
       ...obstacles,
       ...(hasHa ? modeConcerns(cluster) : []),

@@ -23,6 +23,7 @@ const EFFECTS: Readonly<Record<Exclude<Fault['type'], 'unresolved' | 'hold'>, st
   failingSync: 'fsync fails',
   unsyncedLost: 'unsynced data can be lost',
   clock: 'the clock is wrong',
+  staleKeytab: 'the keytab is stale',
 };
 
 export const processCause = (type: 'down' | 'paused', id: string): RootCause => ({

@@ -32,6 +32,8 @@ export const CONDITIONS: Readonly<Record<FindingId, ObservableRef>> = {
   'no-datanode': 'no-datanodes',
   'datanodes-unregistered': 'datanodes-unregistered',
   'checkpoint-overdue': 'no-checkpoints',
+  'kdc-unavailable': 'kdc-unavailable',
+  'stale-keytab': 'stale-keytab',
 };
 
 export const observedCondition = (ref: ObservableRef, roles?: Values): Condition => conditionIn(OBSERVABLE, ref, roles);

@@ -1,5 +1,5 @@
 /** The problems of a process, a link or a disk, from process states and injected faults. */
-import { diskState, holdsOn, isUnresolved } from '../base/fault-policy.js';
+import { diskState, holdsOn, isUnresolved, staleSinceMs } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
 import type { FaultInForce, HeldState, NetworkFault } from '../base/fault.js';
 import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachability.js';
@@ -59,7 +59,14 @@ function restartOf(cluster: Cluster, role: RoleState): Repair {
   if (lost !== undefined) return repair(lost);
   if (state === 'dead' && reachOf(cluster.faults, CLIENTS, role) === 'no')
     return act(`End the faults and start ${id}.`, 'heal');
-  return repair(processCause('down', id));
+  // A daemon that cannot log in exits again.
+  const kdc = role.kind === 'kdc' ? undefined : cluster.ofKind('kdc')[0];
+  const obstacle = kdc && (processProblem(cluster, kdc) ?? linkProblem(cluster, role, kdc, { isNew: true }));
+  const login = obstacle?.level === 'failed' ? obstacle : keytabProblem(cluster, role);
+  const causes = [...(login?.remedy.causes ?? []), processCause('down', id)];
+  if (login === undefined || (causes.length > 1 && causes.every(({ type }) => type === 'down')))
+    return repairOf('down', causes);
+  return act(`${login.remedy.nextStep} Then start ${id}, which cannot log in before.`, login.remedy.command);
 }
 
 export function processProblem(cluster: Cluster, role: RoleState): Problem | undefined {
@@ -85,7 +92,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
       `${id}: ${detail}.`,
       act(`Check that this machine is allowed to read the state of ${id}.`),
     );
-  const held = holdProblem(cluster, role, 'startup');
+  const held = holdProblem(cluster, role, 'startup') ?? keytabProblem(cluster, role);
   if (held !== undefined) return held;
   const link = linkProblem(cluster, CLIENTS, role, { isNew: true });
   // Roles on its own host may still reach it.
@@ -100,6 +107,13 @@ export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState)
   const applies = (one: readonly FaultInForce[]): boolean =>
     role.kind === 'namenode' && holdsOn(one, placeOf(role)).some((hold) => hold.state === state);
   return byFaults(cluster, applies, role, 'failed', `{} is held in the state ${state}`);
+}
+
+/** Other daemons may still have tickets that it accepts, but a client with a new one cannot use a NameNode. */
+export function keytabProblem(cluster: Cluster, role: RoleState): Problem | undefined {
+  if (role.kind === 'kdc' || role.kind === 'zookeeper') return undefined;
+  const applies = (one: readonly FaultInForce[]): boolean => staleSinceMs(one, placeOf(role)) < Infinity;
+  return byFaults(cluster, applies, role, role.kind === 'namenode' ? 'failed' : 'unknown', '{} has a stale keytab');
 }
 
 /** By default, the caller needs the first port of `to`. */

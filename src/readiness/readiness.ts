@@ -32,6 +32,8 @@ export const FINDING_IDS = [
   'no-datanode',
   'datanodes-unregistered',
   'checkpoint-overdue',
+  'kdc-unavailable',
+  'stale-keytab',
 ] as const;
 
 export type FindingId = (typeof FINDING_IDS)[number];

@@ -138,6 +138,7 @@ const FAMILIES: Readonly<Record<Fault['type'], Band['family']>> = {
   unsyncedLost: 'disk',
   clock: 'clock',
   hold: 'network',
+  staleKeytab: 'network',
 };
 
 function bandsOf(entries: readonly Entry[], { hosts, startedAtMs }: RunResult, durationMs: number): readonly Band[] {

@@ -6,6 +6,7 @@
 import { mappedRoles, type ClusterMap } from '../base/cluster-map.js';
 import { sleep, type Host } from '../host/host.js';
 import { hasCode, messageOf } from '../base/errors.js';
+import { fetchDelegationToken } from '../hdfs-client/delegation-token.js';
 import { FailoverProxyShell, type ClientOptions, type NamedEndpoint } from '../hdfs-client/failover-proxy-shell.js';
 import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode.js';
 import { createRpcClient, type RpcClient } from '../wire/hadoop/rpc/client.js';
@@ -22,6 +23,8 @@ export interface Acknowledged {
 }
 
 export interface WorkloadOptions {
+  /** The failover client presents a delegation token, as the tasks of a job do. */
+  readonly usesToken?: boolean;
   readonly user: string;
   /** Directory that all paths lie in; made by `begin`. */
   readonly directory: string;
@@ -65,7 +68,7 @@ export class Workload {
   readonly #host: Host;
   readonly #nameNodes: readonly NamedEndpoint[];
   readonly #options: WorkloadOptions;
-  readonly #client: FailoverProxyShell;
+  #client: FailoverProxyShell;
   readonly #direct: RpcClient;
   readonly #lanes: Promise<void>[] = [];
   readonly #pace: Pace;
@@ -81,10 +84,7 @@ export class Workload {
     const { calmMs, lanes, pauseMs } = options;
     this.#pace = new Pace(host.clock, { pauseMs, calmMs, lanes });
     this.#askingPace = new Pace(host.clock, { pauseMs, calmMs, lanes: nameNodes.length });
-    this.#client = new FailoverProxyShell(host, options.known ?? nameNodes, {
-      ...(options.client ?? PATIENT),
-      user: options.user,
-    });
+    this.#client = this.#clientOn(host);
     this.#direct = createRpcClient(host, {
       user: options.user,
       connectTimeoutMs: 1000,
@@ -93,8 +93,18 @@ export class Workload {
     });
   }
 
+  #clientOn(host: Host): FailoverProxyShell {
+    const { known = this.#nameNodes, client = PATIENT, user } = this.#options;
+    return new FailoverProxyShell(host, known, { ...client, user });
+  }
+
   /** Resolves with the first acknowledgement: the service is there. */
   async begin(): Promise<void> {
+    if (this.#options.usesToken === true) {
+      const credentials = await fetchDelegationToken(this.#client);
+      this.#client.close();
+      this.#client = this.#clientOn({ ...this.#host, credentials });
+    }
     await this.#client.call('mkdirs', { src: this.#options.directory, masked: PERMISSION, createParent: true });
     for (let lane = 0; lane < this.#options.lanes; lane++) this.#lanes.push(this.#write(lane));
     for (const nameNode of this.#nameNodes) this.#lanes.push(this.#ask(nameNode));

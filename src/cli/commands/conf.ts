@@ -2,7 +2,8 @@
 import { resolve } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
 import { draftPlan } from '../../cluster/plan/draft.js';
-import { renderClient } from '../../cluster/plan/render.js';
+import { kerberosEnvironment } from '../../cluster/plan/kerberos.js';
+import { credentialsIn, renderClient } from '../../cluster/plan/render.js';
 import { labScripts } from '../../cluster/state/script-choice.js';
 import { selectedLab } from '../selected-lab.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
@@ -17,7 +18,14 @@ export async function conf(directory: string, options: PlaceOptions & { json?: b
   } = await draftPlan(lab.plan.source, { profile: lab.plan.profile, scripts: labScripts(lab.dir) });
   const files = renderClient(lab, described, resolve(directory));
   const target = shellWord(resolve(directory));
-  if (options.json === true) printJson({ name: lab.plan.name, files });
-  else
-    print(`${files.join('\n')}\nTo use them with Apache's tools: hdfs --config ${target} haadmin -getAllServiceState`);
+  const env = lab.plan.kerberos && kerberosEnvironment(credentialsIn(resolve(directory)), {});
+  if (options.json === true) return printJson({ name: lab.plan.name, files, env });
+  const exports = Object.entries(env ?? {}).map(([name, value]) => `  export ${name}=${shellWord(value)}`);
+  print(
+    [
+      ...files,
+      ...(env === undefined ? [] : ["To log in to the lab's realm:", ...exports]),
+      `To use them with Apache's tools: hdfs --config ${target} haadmin -getAllServiceState`,
+    ].join('\n'),
+  );
 }

@@ -23,13 +23,13 @@ import { readDrill } from '../../drill/file/read.js';
 import { plainReport } from '../../report/text.js';
 import type { RunResult } from '../../report/result.js';
 import { expectationText, stepText, topologyText } from '../../drill/runner/words.js';
-import { notRunOf, type NotRun } from '../../drill/runner/runnable.js';
+import { notRunOf, refuseKerberos, type NotRun } from '../../drill/runner/runnable.js';
 import { Tally } from '../../drill/tally.js';
 import { runOnExisting } from '../../api/drill-existing.js';
 import { runLive } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
-import { drillsDir, expandDrillSets, findDrill, shippedDrills } from '../../api/drills.js';
+import { allBundledDrills, drillsDir, expandDrillSets, findDrill } from '../../api/drills.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
@@ -44,9 +44,10 @@ interface Json {
 }
 
 export async function listDrills({ json }: Json): Promise<void> {
-  const drills = shippedDrills().map(findDrill);
-  if (json === true) printJson(drills.map(({ name, title, lesson, file }) => ({ name, title, lesson, file })));
-  else print(table([['DRILL', 'TITLE'], ...drills.map(({ name, title }) => [name, title])]));
+  const drills = allBundledDrills().map(findDrill);
+  const row = ({ name, title, kerberos }: Drill): string[] => [name, kerberos ? `Kerberos: ${title}` : title];
+  if (json !== true) print(table([['DRILL', 'TITLE'], ...drills.map(row)]));
+  else printJson(drills.map(({ name, title, lesson, file, kerberos }) => ({ name, title, lesson, file, kerberos })));
 }
 
 export async function showDrill(nameOrFile: string, { json }: Json): Promise<void> {
@@ -58,6 +59,7 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
     printJson({ name, title, lesson, file, profile, topology: topologyText(drill), steps, expectations });
     return;
   }
+  const simulation = drill.kerberos ? '' : `, or simulate it with \`${repeatLine(nameOrFile)} --sim\``;
   print(
     [
       `${drill.name}: ${drill.title}`,
@@ -69,7 +71,7 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
       ...steps.map((text, index) => `${index === 0 ? 'steps     ' : '          '}${index + 1}. ${text}`),
       ...expectations.map((text, index) => `${index === 0 ? 'expected  ' : '          '}${text}`),
       '',
-      `Run it with \`${repeatLine(nameOrFile)}\`, or simulate it with \`${repeatLine(nameOrFile)} --sim\`.`,
+      `Run it with \`${repeatLine(nameOrFile)}\`${simulation}.`,
       drill.file,
     ].join('\n'),
   );
@@ -140,7 +142,7 @@ export interface RunOptions extends PlaceOptions, ScriptOptions, RuntimeOptions,
 export async function runDrillCommand(names: readonly string[], options: RunOptions): Promise<number> {
   if (options.yes === true && options.existing !== true)
     throw new LabError('USAGE', '--yes applies only to an existing lab', { remedy: 'Add --existing, or omit --yes.' });
-  const runtime = (['hadoop', 'zookeeper'] as const).find((name) => options[name] !== undefined);
+  const runtime = (['hadoop', 'zookeeper', 'kerberos'] as const).find((name) => options[name] !== undefined);
   const other = (['sim', 'existing'] as const).find((name) => options[name] === true);
   if (runtime !== undefined && other !== undefined)
     throw new LabError('USAGE', `--${runtime} cannot be used with --${other}`, {
@@ -168,6 +170,7 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
     return liveRuns(chosen, runs, options, names);
   }
   const seed = options.seed === undefined ? undefined : wholeNumber('--seed', options.seed, 0);
+  for (const { drill } of chosen) refuseKerberos(drill, 'the simulator');
   for (const { drill } of chosen) await warnOfEnvFiles(drill);
   if (isOne) return one(chosen[0]!, seed ?? chosen[0]!.drill.seed ?? 1, options);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));

@@ -2,6 +2,8 @@
 import { timeLimitMs } from '../../base/duration.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openOrMakeLab } from '../../cluster/lab.js';
+import { CLIENT_PRINCIPAL } from '../../cluster/plan/kerberos.js';
+import { productOf, releaseText } from '../../cluster/runtime/apache/release.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
@@ -69,9 +71,10 @@ function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string 
     .map(({ address, httpPort }) => `http://${address}:${httpPort}/`);
   const releases = new Set(
     rolesOf(status).flatMap(({ kind, runtime }) =>
-      runtime === undefined ? [] : `${kind === 'zookeeper' ? 'ZooKeeper' : 'Hadoop'} ${runtime.version}`,
+      runtime === undefined ? [] : releaseText({ product: productOf({ kind }), ...runtime }),
     ),
   );
+  const isKerberized = rolesOf(status).some(({ kind }) => kind === 'kdc');
   const hasStandby = rolesOf(status).some(({ haState }) => haState === 'STANDBY');
   const selection = (['dir', 'name'] as const).flatMap((option) => {
     const value = place[option];
@@ -87,6 +90,7 @@ function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string 
     ...safeModeNotes(status).map((note) => `  Safe mode  ${safeModeText(note)}`),
     `  Hosts      ${addresses}`,
     ...(releases.size === 0 ? [] : [`  Apache     ${[...releases].sort().join(', ')}`]),
+    ...(isKerberized ? [`  Kerberos   ${CLIENT_PRINCIPAL}; \`halab conf DIR\` writes its keytab and ticket`] : []),
     ...web.map((url) => `  Web UI     ${url}`),
     `  Directory  ${status.dir}`,
     `  Logs       ${stateDir(status.dir).logsDir}`,

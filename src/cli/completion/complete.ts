@@ -1,6 +1,6 @@
 /** Completes a line for the shells and the live dashboard. It reads files only, and never contacts a process. */
 import { basename, dirname } from 'node:path';
-import { shippedDrills } from '../../api/drills.js';
+import { allBundledDrills } from '../../api/drills.js';
 import { openLiveArena } from '../../arena/live.js';
 import { PLAY_NAMES } from '../../campaign/recipes/plays.js';
 import { openLab } from '../../cluster/lab.js';
@@ -42,7 +42,7 @@ const valuesIn = (selection: Selection): Values => ({
     command === 'dfs' ? DFS_COMMANDS : command === 'dfsadmin' ? Object.keys(DFSADMIN_COMMANDS) : [],
   lab: () => labs(selection),
   run: () => runs(selection),
-  drill: () => candidatesOf(shippedDrills()),
+  drill: () => candidatesOf(allBundledDrills()),
   lesson: () => candidatesOf(COURSE),
   recipe: () => candidatesOf(PLAY_NAMES),
 });

@@ -4,7 +4,7 @@ import { SCRIPT_MODES } from '../../base/user-script.js';
 import { PROFILES } from '../../config/profile.js';
 import type { HalabCommand } from '../../commands/command.js';
 import { addKillActiveCommand, NAMESERVICE } from '../../commands/definitions/kill-active.js';
-import { addRuntimeOptions, addShapeOptions } from './shape.js';
+import { addRuntimeOptions, addShapeOptions, KERBEROS_OPTION } from './shape.js';
 import { property } from '../../commands/values.js';
 
 const RUN = "A run's id or its prefix, a drill's name (its newest run), or latest";
@@ -153,6 +153,7 @@ function addDrillCommands(halab: HalabCommand): void {
     .runs(async () => (await commands()).showDrill);
 
   addRuntimeOptions(drill.command('run'))
+    .option(...KERBEROS_OPTION)
     .summary('Run drills in a temporary lab, your lab or the simulator')
     .description('Run drills, each in a temporary lab that is removed afterwards, on your lab, or in the simulator.')
     .argument('<drills...>', 'Drill names or files, run in order; all: every bundled drill; clients: the client set')

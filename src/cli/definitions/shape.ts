@@ -19,6 +19,8 @@ export function addRuntimeOptions(command: HalabCommand): HalabCommand {
     .option('--zookeeper <version|dir>', "Run Apache ZooKeeper's servers: a version such as 3.8.4, or an installation");
 }
 
+export const KERBEROS_OPTION = ['--kerberos', "Secure the cluster with the lab's own KDC; implies --hadoop"] as const;
+
 /** Those that apply to a simulated cluster too. */
 export function addClusterOptions(command: HalabCommand): HalabCommand {
   return command
@@ -30,7 +32,7 @@ export function addClusterOptions(command: HalabCommand): HalabCommand {
 }
 
 export function addShapeOptions(command: HalabCommand): HalabCommand {
-  return addClusterOptions(addRuntimeOptions(command))
+  return addClusterOptions(addRuntimeOptions(command).option(...KERBEROS_OPTION))
     .option('--address <address>', 'Loopback address of the first host; the others follow it')
     .option('--rpc-ports <ports>', 'RPC ports of the NameNodes on 127.0.0.1, such as 8020,8030', ports)
     .option('--http-ports <ports>', 'HTTP ports of the NameNodes on 127.0.0.1, such as 9870,9871', ports);

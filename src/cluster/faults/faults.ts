@@ -8,6 +8,7 @@ import { inForceAt, linkState } from '../../base/fault-policy.js';
 import type { Fault, FaultInForce } from '../../base/fault.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
 import { keptHosts, releasePorts } from './kept-ports.js';
+import { checkRotatable, rotateKey } from '../kerberos/realm.js';
 import { checkRuntimes } from '../plan/runtime-traits.js';
 import { readPidFile } from '../process/pid-file.js';
 import { mapOfPlan, rolesOfPlan, type Lab } from '../plan/plan.js';
@@ -45,6 +46,8 @@ export async function inflictFaults(
       remedy: 'Start it with `halab up`. A lab always starts without faults.',
     });
   }
+  const rotatesKey = faults.some(({ type }) => type === 'staleKeytab');
+  if (rotatesKey) checkRotatable(lab);
   const sinceMs = Date.now();
   let made: readonly FaultInForce[] = [];
   await changeFaults(lab, (before) => {
@@ -56,6 +59,7 @@ export async function inflictFaults(
     }));
     return { faults: [...before.faults, ...made], lastFault: before.lastFault + made.length };
   });
+  if (rotatesKey) rotateKey(lab, readFaults(lab));
   return made;
 }
 

@@ -20,6 +20,7 @@ import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
 /** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for foreign files. */
 async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
   if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} stores no data on disk`);
+  if (role.kind === 'kdc') throw new LabError('UNSUPPORTED', `disk faults cannot be applied to the keys of ${role.id}`);
   const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };
   const directories =
     role.kind === 'zookeeper'

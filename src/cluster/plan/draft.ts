@@ -74,6 +74,7 @@ export interface DraftOverrides {
   readonly scripts?: ScriptPolicy | undefined;
   /** What `${env.NAME}` and the JVM flags are taken from. Default: this process's environment. */
   readonly env?: NodeJS.ProcessEnv | undefined;
+  readonly isKerberized?: boolean | undefined;
 }
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
@@ -122,7 +123,7 @@ async function describe(
   hadoopDir: string,
   files: EnsembleFiles,
   profile: Profile,
-  { keys: { hadoop = {}, zoo = {} } = {}, scripts, env, defaults }: DraftOverrides,
+  { keys: { hadoop = {}, zoo = {} } = {}, scripts, env, defaults, isKerberized }: DraftOverrides,
 ): Promise<Described> {
   const isFile = isManifest(hadoopDir);
   if (!isFile && statSync(hadoopDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
@@ -136,7 +137,7 @@ async function describe(
   }
   const commandLine = { properties: Object.entries(hadoop) };
   const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
-  const options = { profile, commandLine, inLab: true, scripts, env, defaults };
+  const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized };
   const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
   const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts, env }) : undefined;
   const { conf, copies } = isBook

@@ -22,6 +22,8 @@ export interface ReadOptions {
   readonly scripts?: ScriptPolicy | undefined;
   /** With what a lab sets above them, so that they run there. */
   readonly inLab?: boolean;
+  /** The lab replaces the files' Kerberos settings with its own, instead of ignoring them. */
+  readonly isKerberized?: boolean | undefined;
   /** Also what images of Hadoop write the files from; in a lab always. */
   readonly asImages?: boolean;
   readonly defaults?: ReleaseDefaults | undefined;
@@ -38,7 +40,7 @@ export async function readHadoop(confDir: string, options: ReadOptions): Promise
     asImages,
     defaults: options.defaults,
   });
-  return inLab ? forLab(conf) : conf;
+  return inLab ? forLab(conf, options.isKerberized) : conf;
 }
 
 /** The same of a directory that holds the files itself, or somewhere below it, or several copies of them there. */
@@ -51,7 +53,7 @@ export async function readCluster(
   const written = await Promise.all(dirs.map((each) => readHadoop(each, { ...options, inLab: false, asImages: true })));
   const copies = new Copies(dir, written);
   const conf = copies.merged();
-  return { conf: options.inLab === true ? forLab(conf) : conf, copies };
+  return { conf: options.inLab === true ? forLab(conf, options.isKerberized) : conf, copies };
 }
 
 /** Where a ZooKeeper server runs that stands alone, and so names no host. */

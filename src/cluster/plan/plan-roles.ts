@@ -4,7 +4,7 @@ import { ownFile } from '../../config/ensemble.js';
 import { journalNodesOf, type HadoopCluster, type Nameservice } from '../../config/hadoop/cluster.js';
 import { nameNodeIds, nameserviceIds, sameHost, suffixed } from '../../config/hadoop/nameservice.js';
 import { apartFrom, DATANODE_KEYS, freePort, JOURNALNODE_KEYS } from '../../config/hadoop/one-host.js';
-import type { TopologyHost } from '../../config/topology.js';
+import type { RoleName, TopologyHost } from '../../config/topology.js';
 import type { Described } from './draft.js';
 import type { PlannedRole } from './plan.js';
 
@@ -49,7 +49,7 @@ export function planDataNodes(
 }
 
 export function planRoles(
-  kind: Exclude<PlannedRole['kind'], 'datanode'>,
+  kind: Exclude<RoleName, 'datanode'>,
   host: string,
   source: string,
   described: Described,

@@ -35,8 +35,8 @@ export interface PlannedHost extends Omit<ClusterMap['hosts'][number], 'roles'> 
 }
 
 export interface Plan extends Omit<ClusterMap, 'hosts'> {
-  /** 2 if a role has a `runtime`. */
-  readonly version: 1 | 2;
+  /** 2 if a role has a `runtime`, 3 with `kerberos`. */
+  readonly version: 1 | 2 | 3;
   readonly profile: Profile;
   /** The topology file or directory it was made from. */
   readonly source: string;
@@ -51,6 +51,8 @@ export interface Plan extends Omit<ClusterMap, 'hosts'> {
   readonly shape?: StoredShape;
   /** The values of `--hadoop` and `--zookeeper`, which apply until others are specified. */
   readonly runtimeOptions?: RuntimeChoices;
+  /** Present in a Kerberized lab. `zookeeper`: the ZKFCs also authenticate to ZooKeeper with Kerberos. */
+  readonly kerberos?: { readonly zookeeper: boolean };
   readonly hosts: readonly PlannedHost[];
 }
 

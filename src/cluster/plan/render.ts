@@ -3,7 +3,7 @@
  * `hdfs --config DIR` and zkCli, which know no lab, reach it. `hostSettings` is for a role on a host that shares its
  * address with others.
  */
-import { lstatSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { xmlText } from '../../base/xml-text.js';
@@ -13,8 +13,10 @@ import type { ZooFile } from '../../config/zoo.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { portOn, shifted } from './addresses.js';
 import type { Described } from './draft.js';
+import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
-import { hostHome, hostPath } from '../state/state-dir.js';
+import { labCommand } from '../state/lab-command.js';
+import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
 import { isIP } from 'node:net';
 
 /** Replaces `name:port` and bare names in host positions by what the lab gave them. */
@@ -194,12 +196,15 @@ function isWrittenByConf(directory: string, name: string): boolean {
 /** Writes the site files, zoo.cfg where there are ZooKeepers, log4j.properties and hosts; returns their paths. */
 export function renderClient(lab: Lab, described: Described, directory: string): readonly string[] {
   makeDirectory(directory);
-  const isUsers = (name: string): boolean =>
-    lstatSync(join(directory, name), { throwIfNoEntry: false }) !== undefined && !isWrittenByConf(directory, name);
+  const isUsers = (name: string): boolean => isPresent(join(directory, name)) && !isWrittenByConf(directory, name);
   const first = lab.plan.hosts.find((host) => host.roles.some((role) => role.kind === 'zookeeper'));
   const zoo = first === undefined ? undefined : zooFileFor(described.ensemble, first.name);
+  const isKerberized = lab.plan.kerberos !== undefined;
+  const plain = [...withLabStorage(lab, clientSettings(lab, described)), ...mountTable(described)];
+  const settings = isKerberized ? [...plain.filter(([key]) => !isRealmKey(key)), ...KERBEROS_SETTINGS] : plain;
   const files: [string, string][] = [
-    ...siteFiles(new Map([...withLabStorage(lab, clientSettings(lab, described)), ...mountTable(described)])),
+    ...siteFiles(new Map(settings)),
+    ...(isKerberized ? [[KRB5_CONF, krb5Conf(lab.plan)] as [string, string]] : []),
     ...(first === undefined || zoo === undefined
       ? []
       : [['zoo.cfg', zooText(lab, withLabDirectories(lab, zoo, first), first)] as [string, string]]),
@@ -208,14 +213,45 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   // The user may have a file of this name, for dfs.hosts.
   if (!isUsers('hosts')) files.push(['hosts', hostsText(lab)]);
   const paths = files.map(([name]) => join(directory, name));
-  const users = paths.find((_path, index) => isUsers(files[index]![0]));
+  const copies = isKerberized ? credentialCopies(lab, directory) : [];
+  // A keytab cannot be marked, so the krb5.conf beside it shows who wrote it.
+  const foreign = isWrittenByConf(directory, KRB5_CONF) ? [] : copies.map(([path]) => path).filter(isPresent);
+  const users = paths.find((_path, index) => isUsers(files[index]![0])) ?? foreign[0];
   if (users !== undefined)
     throw new LabError('BAD_PATH', `${users} already exists and was not written by \`halab conf\``, {
       remedy: 'Specify another directory. Existing files are never overwritten.',
     });
   files.forEach(([, text], index) => writeFileSync(paths[index]!, marked(text)));
-  return paths;
+  for (const [path, content] of copies) {
+    rmSync(path, { force: true });
+    writeFileSync(path, content, { mode: 0o600 });
+  }
+  return [...paths, ...copies.map(([path]) => path)];
 }
+
+const KRB5_CONF = 'krb5.conf';
+
+/** Where `renderClient` puts the credentials of a Kerberized lab. */
+export const credentialsIn = (directory: string): ClientCredentials => ({
+  config: join(directory, KRB5_CONF),
+  keytab: join(directory, 'halab.keytab'),
+  ticketCache: join(directory, 'halab.ccache'),
+});
+
+/** Throws LabError `NOT_RUNNING` if the KDC has not issued a ticket yet. */
+function credentialCopies(lab: Lab, directory: string): readonly (readonly [path: string, content: Buffer])[] {
+  const [from, to] = [kerberosFiles(lab.dir), credentialsIn(directory)];
+  if (!isPresent(from.ticketCache))
+    throw new LabError('NOT_RUNNING', `the KDC of lab ${lab.plan.name} has not issued a ticket`, {
+      remedy: `Start the lab with \`${labCommand(lab, 'up')}\`.`,
+    });
+  return [
+    [to.keytab, readFileSync(from.clientKeytab)],
+    [to.ticketCache, readFileSync(from.ticketCache)],
+  ];
+}
+
+const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 
 /** With the directories that the server on this host really uses. */
 function withLabDirectories({ dir }: Lab, zoo: ZooFile, { name }: PlannedHost): ZooFile {

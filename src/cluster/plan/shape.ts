@@ -35,6 +35,8 @@ export interface RuntimeOptions {
   readonly hadoop?: string | undefined;
   /** The same for Apache ZooKeeper. */
   readonly zookeeper?: string | undefined;
+  /** Secure the cluster with Kerberos, in a realm of its own. It runs Apache Hadoop's daemons, by default 3.3.6. */
+  readonly kerberos?: boolean | undefined;
 }
 
 /** What the files of a lab with a shape were written from. */

@@ -8,6 +8,8 @@ import { delimiter, join, sep } from 'node:path';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import type { Surroundings } from '../../config/hadoop/expand.js';
 import { systemPropertiesIn } from '../../config/jvm-flags.js';
+import { isKerberized } from '../state/state-dir.js';
+import { KERBEROS_USER } from './kerberos.js';
 import { jvmFlagsOf, withHadoopEnv } from './hadoop-env.js';
 import { CALL_LOG_PROPERTY, CALL_LOG_VARIABLE } from '../../base/call-log.js';
 
@@ -79,7 +81,9 @@ export function userName(env: NodeJS.ProcessEnv = process.env): string {
 /** Whom a client speaks for, which HADOOP_PROXY_USER may say, and who it is then itself. */
 export function clientUser(): { readonly user: string; readonly realUser?: string } {
   const other = process.env['HADOOP_PROXY_USER'];
-  return other === undefined || other === '' ? { user: userName() } : { user: other, realUser: userName() };
+  // With Kerberos, Hadoop ignores HADOOP_USER_NAME.
+  const own = isKerberized(process.env['HALAB_DIR']) ? KERBEROS_USER : userName();
+  return other === undefined || other === '' ? { user: own } : { user: other, realUser: own };
 }
 
 function systemUser(): string {

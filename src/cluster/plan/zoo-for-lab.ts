@@ -80,7 +80,7 @@ async function forLab(
   const said = [
     ...(fault === undefined ? [] : [`${fault.message}: the lab runs without TLS and authentication`]),
     ...(hadKerberos && logins.length > 0
-      ? [`${file}: ${logins.join(', ')}: ignored, because the lab runs without Kerberos`]
+      ? [`${file}: ${logins.join(', ')}: ignored, because the lab does not use your Kerberos realm`]
       : []),
     ...(isSecure
       ? [`${file}: secureClientPort: lab clients do not use TLS, so port ${securePort} accepts plaintext connections`]

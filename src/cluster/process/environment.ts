@@ -9,10 +9,11 @@ import { installationsOn } from './installations.js';
 import type { Lab } from '../plan/plan.js';
 import { hostSetup, packageRoot } from '../../config/package-root.js';
 import { envOf, hostOf, type PlannedRole } from '../plan/plan.js';
+import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
-import { eventsFile, faultsFile, hostConf, hostRoot, stateDir } from '../state/state-dir.js';
+import { eventsFile, faultsFile, hostConf, hostRoot, kerberosFiles, stateDir } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 
 /**
@@ -73,7 +74,12 @@ function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<
 /** For a shell on a host of the lab, and for its commands: what Hadoop's scripts and ours look at. */
 export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv {
   const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = envOf(lab);
-  const own = { ...hostEnvironment(lab, hostName), ...commandsOn(lab, hostName, rest) };
+  const { config, clientKeytab: keytab, shellCache: ticketCache } = kerberosFiles(lab.dir);
+  const own = {
+    ...hostEnvironment(lab, hostName),
+    ...commandsOn(lab, hostName, rest),
+    ...(lab.plan.kerberos && kerberosEnvironment({ config, keytab, ticketCache }, rest)),
+  };
   return {
     ...rest,
     ...own,

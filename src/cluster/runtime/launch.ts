@@ -76,7 +76,7 @@ export async function stopRoles(
   limitMs = STOP_LIMIT_MS,
 ): Promise<readonly PlannedRole[]> {
   const killed: PlannedRole[] = [];
-  for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper']]) {
+  for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper'], ['kdc']]) {
     await Promise.all(
       roles
         .filter((role) => wave.includes(role.kind))

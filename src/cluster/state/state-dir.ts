@@ -14,6 +14,7 @@
  *   faults/    in-force.json: what is broken on purpose now; every process of the lab watches the directory
  *   runs/      recordings of drills, of a lab that lies outside the state home
  *   drill/     the files of a drill's cluster        .client/  configuration for the clients of a private lab
+ *   .kerberos/ the keys, keytabs and ticket caches of a Kerberized lab
  */
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -38,6 +39,20 @@ const NAMES = {
   runs: 'runs',
   drill: 'drill',
   client: '.client',
+  kerberos: '.kerberos',
+} as const;
+
+const KERBEROS_NAMES = {
+  keys: 'keys.json',
+  config: 'krb5.conf',
+  clientKeytab: 'client.key',
+  /** The KDC keeps it current. */
+  ticketCache: 'client.ccache',
+  /** For the user's programs in the lab shell. */
+  shellCache: 'shell.ccache',
+  /** These two belong to halab's own clients (kerberos/token-process.ts). */
+  tokenScript: 'tokens.sh',
+  serviceTickets: 'service-tickets',
 } as const;
 
 const FILES: readonly string[] = [NAMES.plan, NAMES.scripts, NAMES.hosts, NAMES.lock, NAMES.shell];
@@ -111,6 +126,16 @@ export const ownRunsDir = (dir: string): string => join(dir, NAMES.runs);
 export const scriptsFile = (dir: string): string => join(dir, NAMES.scripts);
 /** The configuration and commands for clients outside the lab (api/client-environment.ts). */
 export const clientDir = (dir: string): string => join(dir, NAMES.client);
+/** The files of a Kerberized lab's realm. */
+export function kerberosFiles(dir: string): Readonly<Record<keyof typeof KERBEROS_NAMES | 'dir', string>> {
+  const realm = join(dir, NAMES.kerberos);
+  const paths = Object.entries(KERBEROS_NAMES).map(([key, name]) => [key, join(realm, name)]);
+  return { dir: realm, ...Object.fromEntries(paths) };
+}
+/** The KDC's keytab is its database. */
+export const keytabFile = (dir: string, id: string): string => join(dir, NAMES.kerberos, `${component(id)}.keytab`);
+/** For a process that knows only the lab's directory. */
+export const isKerberized = (dir: string | undefined): dir is string => !!dir && existsSync(kerberosFiles(dir).keys);
 /** The files of a drill's cluster. */
 export const drillDir = (dir: string): string => join(dir, NAMES.drill);
 /** In `jvmDir`: the settings with which the daemon was last launched (logs/events/translator.ts). */

@@ -1,6 +1,6 @@
-/** `halab net`, `disk`, `clock`, `hold` and `expire`. Each export is the action of one command. */
+/** `halab net`, `disk`, `clock`, `hold`, `stale-keytab` and `expire`. Each export is the action of one command. */
 import { bytesPerSecondOf, chanceOf, offsetMsOf } from '../../api/fault-values.js';
-import { diskFaults, hold as holdState, netFaults, stepClock } from '../../api/faults.js';
+import { diskFaults, hold as holdState, netFaults, staleKeytab, stepClock } from '../../api/faults.js';
 import type { Arena } from '../../arena/arena.js';
 import { durationMs } from '../../base/duration.js';
 import { faultLine } from '../../base/fault-text.js';
@@ -81,6 +81,7 @@ export const step = fault((arena, given, on: string, by: string) => stepClock(ar
 export const hold = fault((arena, given, state: string, target?: string) =>
   holdState(arena, state, { ...given, target }),
 );
+export const keytab = fault((arena, given, targets: string[]) => staleKeytab(arena, targets, given));
 
 export async function expire(context: CommandContext, options: SharedOptions, targets: string[]): Promise<void> {
   const { arena } = await context.open(options);

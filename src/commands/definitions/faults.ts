@@ -80,6 +80,21 @@ export function addFaultCommands(halab: HalabCommand): void {
   );
 
   injects(
+    'keytab',
+    halab
+      .command('stale-keytab')
+      .group('faults')
+      .summary('Rotate the Kerberos key, but not in some keytabs')
+      .description(
+        "In a lab with --kerberos, rotate the HDFS daemons' key and update every keytab but those of the targets. " +
+          'Healing the fault appends the new key to them.',
+      )
+      .argument('<targets...>', TARGETS)
+      .option(...FOR)
+      .example('halab stale-keytab standby', 'Make the standby NameNode reject new tickets'),
+  );
+
+  injects(
     'expire',
     halab
       .command('expire')

@@ -65,10 +65,10 @@ const ROUTER_PORT = 8888;
 type Step = (conf: LoadedConfiguration) => LoadedConfiguration;
 
 /** The same configuration where there is nothing to set. What is wrong in it, whoever makes a cluster of it tells. */
-export const forLab: Step = (conf) =>
+export const forLab = (conf: LoadedConfiguration, isKerberized = false): LoadedConfiguration =>
   after(
     conf,
-    withoutWhatNoLabHas,
+    (given) => withoutWhatNoLabHas(given, isKerberized),
     anywhere,
     ofOneCluster,
     withSuffixedQuorum,
@@ -96,17 +96,21 @@ function after(conf: LoadedConfiguration, ...steps: readonly Step[]): LoadedConf
   return found;
 }
 
-function withoutWhatNoLabHas(conf: LoadedConfiguration): LoadedConfiguration {
+/** The daemons of a Kerberized lab get the lab's own security settings in place of those that are removed here. */
+function withoutWhatNoLabHas(conf: LoadedConfiguration, isKerberized: boolean): LoadedConfiguration {
   const settings = new Map<string, string>();
   const warnings: string[] = [];
-  for (const { key, note, asks, instead } of REFUSED_KEYS) {
+  for (const { key, note, asks, instead, withKerberos } of REFUSED_KEYS) {
     const value = conf.get(key);
     if (value === undefined || !asks(value)) continue;
+    if (isKerberized && withKerberos === 'refused') continue;
     settings.set(key, instead);
-    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab ignores this setting`);
+    if (isKerberized && withKerberos === 'provided') continue;
+    const unless = withKerberos === 'provided' ? ' without --kerberos' : '';
+    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab ignores this setting${unless}`);
   }
   const kerberos = settings.has('hadoop.security.authentication');
-  if (kerberos && conf.getBoolean(AUTHORIZATION)) {
+  if (kerberos && !isKerberized && conf.getBoolean(AUTHORIZATION)) {
     settings.set(AUTHORIZATION, 'false');
     warnings.push(
       `${conf.sourceOf(AUTHORIZATION)}: ${AUTHORIZATION}: users are not authenticated without Kerberos; all users ` +
@@ -118,6 +122,7 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration): LoadedConfiguration {
     const value = conf.get(key) ?? '';
     if (!/(^|,)\s*sasl:/.test(value)) continue;
     settings.set(key, 'world:anyone:rwcda');
+    if (isKerberized) continue;
     warnings.push(
       `${conf.sourceOf(key)}: ${key}: ${value}: no user has such a name without Kerberos; all users are allowed`,
     );

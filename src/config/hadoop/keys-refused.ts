@@ -11,6 +11,8 @@ export interface RefusedKey {
   readonly remedy: string;
   /** What a lab sets, which has to do without (for-lab.ts). */
   readonly instead: string;
+  /** What a Kerberized lab does in place of ignoring it. */
+  readonly withKerberos?: 'provided' | 'refused';
   readonly asks: (value: string) => boolean;
 }
 
@@ -20,6 +22,7 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
     note: 'only simple authentication is supported, not Kerberos',
     remedy: 'set it to simple, in a copy of these files',
     instead: 'simple',
+    withKerberos: 'provided',
     asks: (value) => value.toLowerCase() !== 'simple',
   },
   {
@@ -32,6 +35,7 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   {
     key: 'dfs.encrypt.data.transfer',
     note: 'data transfer is not encrypted',
+    withKerberos: 'refused',
     remedy: 'set it to false, in a copy of these files',
     instead: 'false',
     asks: (value) => value.toLowerCase() === 'true',
@@ -39,6 +43,7 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   {
     key: 'dfs.block.access.token.enable',
     note: 'block access tokens are not supported',
+    withKerberos: 'provided',
     remedy: 'set it to false, in a copy of these files',
     instead: 'false',
     asks: (value) => value.toLowerCase() === 'true',

@@ -31,6 +31,8 @@ export function faultItem(fault: Fault, nameOf: (party: Party) => string): Item 
   switch (fault.type) {
     case 'hold':
       return { hold: { state: fault.state, on } };
+    case 'staleKeytab':
+      return { staleKeytab: on };
     case 'clock':
       return { clock: { on, by: timeWord(fault.byMs) } };
     case 'slowDisk':

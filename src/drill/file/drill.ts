@@ -34,6 +34,8 @@ export interface HdfsWorkload {
    * cluster's own configuration; else the NameNode that it is hard-wired to.
    */
   readonly client: string;
+  /** In a Kerberized lab. Default: a ticket. */
+  readonly credentials?: 'ticket' | 'token';
 }
 
 export interface FilesWorkload {
@@ -66,6 +68,8 @@ export interface Drill {
     readonly unset: readonly string[];
   };
   readonly profile: Profile;
+  /** It needs a Kerberized lab. */
+  readonly kerberos?: true;
   readonly seed: number | undefined;
   /** `settled`: up, one active. `started`: up, whoever is active. `bare`: nothing is formatted, nothing runs. */
   readonly begin: 'settled' | 'started' | 'bare';
@@ -102,13 +106,17 @@ const workload: Shape<DrillWorkload> = turned(
   either(
     object('a mapping with hdfs, files and ensemble', {
       hdfs: may(
-        object('a mapping with lanes, every, client', {
+        object('a mapping with lanes, every, client, credentials', {
           lanes: may(count(1, 64), 'Number of concurrent writes. Default: 2.'),
           every,
           client: may(
             text,
             "Retry policy: patient (retries indefinitely), configured (follows the cluster's configuration), or a " +
               'NameNode such as $active (uses only that NameNode).',
+          ),
+          credentials: may(
+            word('kind of credentials', ['ticket', 'token']),
+            'With Kerberos: authenticate with a ticket, or with a delegation token. Default: ticket.',
           ),
         }),
         'A client that creates directories in HDFS.',
@@ -140,6 +148,7 @@ const workload: Shape<DrillWorkload> = turned(
               lanes: hdfs.lanes ?? DEFAULT_HDFS.lanes,
               everyMs: hdfs.every ?? DEFAULT_HDFS.everyMs,
               client: hdfs.client ?? DEFAULT_HDFS.client,
+              ...(hdfs.credentials && { credentials: hdfs.credentials }),
             },
       files:
         files === undefined
@@ -170,6 +179,7 @@ const drillShape = object('a drill', {
     word('profile', PROFILES),
     "Timer profile: production (Apache's defaults) or fast (short timers). Default: fast.",
   ),
+  kerberos: may(flag, "Run on a Kerberized cluster of Apache's daemons, as with --kerberos. Default: false."),
   seed: may(count(0), 'Random seed for a simulated run.'),
   begin: may(
     word('beginning', ['settled', 'started', 'bare']),
@@ -203,6 +213,7 @@ const whole: Shape<Omit<Drill, 'file'>> = turned(drillShape, (given, place, node
     topology: given.topology ?? { kind: 'named', name: 'book' },
     overrides: { hadoop: given.config?.hadoop ?? [], zoo: given.config?.zoo ?? [], unset: given.config?.unset ?? [] },
     profile: given.profile ?? 'fast',
+    ...(given.kerberos === true && { kerberos: true }),
     seed: given.seed,
     begin: given.begin ?? 'settled',
     workload: given.workload ?? {

@@ -252,6 +252,7 @@ const others = {
   disk: may(disk, 'Inject a disk fault.'),
   clock: may(clock, 'Skew the wall clock.'),
   hold: may(hold, 'Hold NameNodes in a state until the fault is healed, or for the time in `for`.'),
+  staleKeytab: may(targets, "Rotate the daemons' Kerberos key, and withhold it from these roles until it is healed."),
   heal: may(oneOrMore(stepName), 'Heal `all` faults, or those of the named steps.'),
   run: may(run, "Run one of the lab's commands, such as hdfs, haadmin or zkCli.sh."),
   wait: may(time, 'Wait for this duration.'),
@@ -277,7 +278,18 @@ const fields = {
 type Given = ObjectOf<typeof fields>;
 
 /** What can be undone. */
-const LASTING: readonly string[] = ['kill', 'stop', 'pause', 'powerLoss', 'net', 'disk', 'clock', 'hold', 'storm'];
+const LASTING: readonly string[] = [
+  'kill',
+  'stop',
+  'pause',
+  'powerLoss',
+  'net',
+  'disk',
+  'clock',
+  'hold',
+  'staleKeytab',
+  'storm',
+];
 
 export const step: Shape<Step> = turned(
   object('a step', fields, { oneOf: ACTIONS, atMostOne: [['at', 'after']] }),
@@ -317,6 +329,7 @@ function actionOf(given: Given, place: Place, node: unknown): Action {
   if (given.storm !== undefined) return given.storm;
   const fault = network ?? disks ?? clocks ?? given.hold;
   if (fault !== undefined) return { does: 'fault', fault };
+  if (given.staleKeytab !== undefined) return { does: 'fault', fault: { type: 'staleKeytab', on: given.staleKeytab } };
   if (heal !== undefined) {
     if (heal.includes('all') && heal.length > 1)
       refuse(place, node, '"all" cannot be combined with step names', 'Use `heal: all`, or list only step names.');

@@ -17,6 +17,7 @@ export interface NotRun {
 /** Throws LabError `UNSUPPORTED`, which `notRunOf` recognizes. */
 export function checkRunnable(drill: Drill, plan: Plan): void {
   try {
+    if (plan.kerberos === undefined) refuseKerberos(drill, `lab ${plan.name}`);
     for (const { action, line } of drill.steps) {
       const reason = whyRefused(action, drill.steps, plan);
       if (reason === undefined) continue;
@@ -32,6 +33,14 @@ export function checkRunnable(drill: Drill, plan: Plan): void {
     const options = { ...(error.remedy === undefined ? {} : { remedy: error.remedy }), data: { notRun } };
     throw new LabError('UNSUPPORTED', `drill ${drill.name} was not run: ${error.message}`, options);
   }
+}
+
+/** Throws LabError `UNSUPPORTED` if the drill needs Kerberos, which `place` lacks. */
+export function refuseKerberos(drill: Drill, place: string): void {
+  if (drill.kerberos === true)
+    throw new LabError('UNSUPPORTED', `${drill.name} needs Kerberos, and ${place} has none`, {
+      remedy: 'Run the drill on a lab of its own, without --sim or --existing.',
+    });
 }
 
 /** Rethrows any error but that of `checkRunnable`. */

@@ -102,6 +102,7 @@ export class Clients {
         pauseMs: hdfs.everyMs,
         calmMs,
         known,
+        usesToken: hdfs.credentials === 'token',
         ...(hdfs.client === 'patient' ? {} : { client }),
         onOperation: (operation, atMs) => onOperation(HDFS_CLIENT, operation, atMs),
         onFault: (error, atMs) => onTold(HDFS_CLIENT, error, atMs),

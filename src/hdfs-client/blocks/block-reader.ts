@@ -13,6 +13,7 @@ import { BlockOpResponseProto, ClientReadStatusProto, Status } from '../../wire/
 import type { DatanodeInfoProto, ExtendedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
 import type { TokenProto } from '../../wire/hadoop/gen/security.js';
 import { checkStatus } from './exchange.js';
+import { connectToDataNode } from './connect.js';
 import { blockText, dataEndpoint, transferAddress, type DataClientOptions } from './options.js';
 
 export interface BlockRange {
@@ -73,20 +74,16 @@ class BlockReader {
       sendChecksums: verifyChecksum,
       cachingStrategy: {},
     });
-    this.#stream = host.net.connect(
-      dataEndpoint(range.node, options),
-      { timeoutMs: this.#timeoutMs },
-      {
-        onOpen: () => this.#stream.write(request),
-        onData: (chunk) => this.#received(chunk),
-        onClose: (error) =>
-          this.#end(
-            error instanceof LabError
-              ? error
-              : new LabError('CONNECTION_CLOSED', `${transferAddress(range.node)} closed the connection too early`),
-          ),
-      },
-    );
+    this.#stream = connectToDataNode(host, { endpoint: dataEndpoint(range.node, options), token }, this.#timeoutMs, {
+      onOpen: () => this.#stream.write(request),
+      onData: (chunk) => this.#received(chunk),
+      onClose: (error) =>
+        this.#end(
+          error instanceof LabError
+            ? error
+            : new LabError('CONNECTION_CLOSED', `${transferAddress(range.node)} closed the connection too early`),
+        ),
+    });
   }
 
   /** All that is there, as soon as something is; undefined at the end. */

@@ -19,6 +19,7 @@ import {
 import type { ExtendedBlockProto } from '../../wire/hadoop/gen/hdfs.js';
 import type { TokenProto } from '../../wire/hadoop/gen/security.js';
 import { checkStatus } from './exchange.js';
+import { connectToDataNode } from './connect.js';
 import { dataEndpoint, transferAddress, type DataClientOptions, type Target } from './options.js';
 
 export interface PipelineRequest {
@@ -64,21 +65,17 @@ export class Pipeline {
     this.#silenceMs = options.socketTimeoutMs + READ_EXTENSION_MS * request.targets.length;
     this.#heardMs = host.clock.nowMs();
     const endpoint = dataEndpoint(request.targets[0]!.node, options);
-    this.#stream = host.net.connect(
-      endpoint,
-      { timeoutMs: this.#silenceMs },
-      {
-        onOpen: () => this.#stream.write(encodeRequest(request, options.clientName)),
-        onData: (chunk) => this.#received(chunk),
-        onClose: (error) =>
-          this.#break(
-            0,
-            error instanceof LabError
-              ? error
-              : new LabError('CONNECTION_CLOSED', `${endpoint.host}:${endpoint.port} closed the connection`),
-          ),
-      },
-    );
+    this.#stream = connectToDataNode(host, { endpoint, token: request.token }, this.#silenceMs, {
+      onOpen: () => this.#stream.write(encodeRequest(request, options.clientName)),
+      onData: (chunk) => this.#received(chunk),
+      onClose: (error) =>
+        this.#break(
+          0,
+          error instanceof LabError
+            ? error
+            : new LabError('CONNECTION_CLOSED', `${endpoint.host}:${endpoint.port} closed the connection`),
+        ),
+    });
     this.#watch = this.#watchAfter(this.#silenceMs);
   }
 

@@ -104,6 +104,7 @@ const ENGLISH: NarrationWords = {
     unsyncedLost: (a) => `The disk of ${a} was set to lose unsynced data.`,
     clock: (a) => `The clock of ${a} jumped.`,
     hold: (a) => `A command held ${a} in a faulty state.`,
+    staleKeytab: (a) => `The keytab of ${a} became stale.`,
   },
   steps: {
     detect: {
@@ -287,6 +288,7 @@ const CHINESE: NarrationWords = {
     unsyncedLost: (a) => `${a} 未刷盘的数据会丢失。`,
     clock: (a) => `${a} 的时钟发生跳变。`,
     hold: (a) => `${a} 被命令保持在异常状态。`,
+    staleKeytab: (a) => `${a} 的 keytab 已过时。`,
   },
   steps: {
     detect: {

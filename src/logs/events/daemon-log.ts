@@ -31,6 +31,7 @@ const TRANSLATORS: Readonly<Record<MappedRole['kind'], Translator>> = {
   namenode: NAME_NODE,
   zkfc: ZKFC,
   datanode: DATA_NODE,
+  kdc: { loggers: ['Kdc'], start: () => () => [] },
 };
 
 /** The classes that log the start and the end of one of Hadoop's processes. */
@@ -179,7 +180,7 @@ export class DaemonLog {
     const { role, isExcerpt } = this.#options;
     // Any failed call is logged here, with the client's arguments.
     if (record.logger === 'Server' && name !== 'rpc-listening' && name !== 'journal-call-failed') return [];
-    if (this.#process === undefined || name === 'started' || name === 'zk-starting') {
+    if (this.#process === undefined || ['started', 'zk-starting', 'kdc-starting'].includes(name)) {
       const settings = this.#options.settings();
       const translate = this.#translator.start({ ...this.#options, ...settings });
       this.#process = { settings, translate, state: 'starting' };
@@ -193,6 +194,7 @@ export class DaemonLog {
     };
     switch (name) {
       case 'rpc-listening':
+      case 'kdc-listening':
       case 'zk-listening': {
         if (process.state !== 'starting') return [];
         process.state = 'listening';

@@ -12,7 +12,7 @@ export interface Pattern {
   /** What the message shows. A message without a meaning only identifies a daemon or aligns clocks. */
   readonly meaning?: string;
   /** The daemons that log it. The first is assumed if the log gives no other hint. */
-  readonly by: readonly Exclude<RoleKind, 'datanode' | 'client'>[];
+  readonly by: readonly Exclude<RoleKind, 'datanode' | 'kdc' | 'client'>[];
   /** Other programs log it too, so it counts only in a log that is known to come from one of `by`. */
   readonly generic?: true;
   /** It is the text of an exception, which usually belongs to another message. */

@@ -4,6 +4,10 @@ import type { Wordings } from './pattern.js';
 export const ROUTINE_MESSAGES = {
   'rpc-listening': { text: ['IPC Server listener on {count}: starting'] },
 
+  // The KDC of a lab
+  'kdc-starting': { text: ['Starting the KDC of'] },
+  'kdc-listening': { text: ['The KDC listens on'] },
+
   // ZooKeeper servers
   'zk-starting': { text: ['Reading configuration from:'] },
   'zk-listening': { text: ['binding to port'] },

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
 import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
 import { hasLiveJvm, jvmRoles, relayFiles, summarizeLogs } from '../../cluster/runtime/apache/relay-process.js';
+import { updateKeytab } from '../../cluster/kerberos/realm.js';
 import { openLab } from '../../cluster/lab.js';
 import { hostOf, type PlannedRole } from '../../cluster/plan/plan.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';
@@ -38,15 +39,16 @@ async function relay(dir: string): Promise<void> {
       env: process.env,
       applied: (version) => emit({ type: 'FaultsApplied', version }),
     });
-    const followNames = async (): Promise<void> => {
+    const updateFiles = async (): Promise<void> => {
       try {
         updateJvmHosts(lab, role, faults.inForce);
+        if (lab.plan.kerberos !== undefined) updateKeytab(lab, role, faults.inForce);
       } catch (error) {
-        log.warn(`cannot apply the DNS faults: ${messageOf(error)}`);
+        log.warn(`cannot apply the DNS and keytab faults: ${messageOf(error)}`);
       }
     };
-    faults.onChange(followNames);
-    void followNames();
+    faults.onChange(updateFiles);
+    void updateFiles();
     const isPoweredOff = (): boolean => existsSync(powerMarker(faultsFile(dir), host));
     return { address: hostOf(lab.plan, host).address, faults, isPoweredOff };
   };

@@ -30,6 +30,7 @@ const LINES: Readonly<Record<DaemonKind, (hosts: string) => string>> = {
   journalnode: (hosts) => `journal nodes [${hosts}]`,
   zkfc: (hosts) => `ZK Failover Controllers on NN hosts [${hosts}]`,
   zookeeper: (hosts) => `ZooKeeper servers [${hosts}]`,
+  kdc: () => 'the KDC',
 };
 
 const USAGE = {

@@ -54,8 +54,8 @@ export async function fetchdt(words: readonly string[], world: DfsadminWorld): P
     err(USAGE);
     return 1;
   }
-  if (actions.length > 0) {
-    err(`${file}: delegation tokens require Kerberos, which halab does not support`);
+  if (actions.length > 0 || world.host.credentials !== undefined) {
+    err(`${file}: halab has no token files. Use Apache's fetchdt on a lab with --kerberos, after \`halab conf DIR\`.`);
     return 1;
   }
   const admin = new Admin(world);

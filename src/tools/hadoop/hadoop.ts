@@ -46,7 +46,10 @@ const RENAMED = new Map(Object.entries({ fs: 'dfs', dfsgroups: 'groups' }));
 
 const ONLY_HDFS = 'halab provides only HDFS and ZooKeeper, and cannot run jobs';
 const NO_JAVA = "halab uses neither Java nor Hadoop's native libraries";
-const NO_KERBEROS = 'halab does not support Kerberos';
+const NO_KERBEROS = [
+  "halab has none of Hadoop's Kerberos tools",
+  "Run Apache's hadoop on a lab with --kerberos, after `halab conf DIR`.",
+] as const;
 /** Of Hadoop's script, and not of the lab: why, and what to do. */
 const ABSENT = new Map<string, readonly [why: string, remedy: string]>([
   ['archive', [ONLY_HDFS, "Run Apache's hadoop with the configuration that `halab conf DIR` writes."]],
@@ -57,11 +60,11 @@ const ABSENT = new Map<string, readonly [why: string, remedy: string]>([
   ],
   ['distch', [ONLY_HDFS, 'Use `hadoop fs -chown -R` or `hadoop fs -chmod -R`.']],
   ['distcp', [ONLY_HDFS, 'Use `hadoop fs -cp hdfs://FROM/PATH hdfs://TO/PATH` to copy between clusters.']],
-  ['dtutil', ['without Kerberos there are no delegation tokens', 'A lab does not need this command.']],
+  ['dtutil', NO_KERBEROS],
   ['jar', [ONLY_HDFS, "Run Apache's hadoop with the configuration that `halab conf DIR` writes."]],
   ['jnipath', [NO_JAVA, 'A lab does not need this command.']],
-  ['kdiag', [NO_KERBEROS, 'Set HADOOP_USER_NAME to select the user.']],
-  ['kerbname', [NO_KERBEROS, 'Set HADOOP_USER_NAME to select the user.']],
+  ['kdiag', NO_KERBEROS],
+  ['kerbname', NO_KERBEROS],
   ['key', ['halab has no key provider and cannot write encrypted files', "Use Apache's client with a KMS."]],
   ['trace', ['halab does not support tracing', '`halab runs` lists the recorded runs.']],
 ]);

@@ -17,6 +17,7 @@ import { ScriptFault, scriptOptions, shownLevel, toldBy, type DaemonMode } from 
 import { onceOnly } from '../daemon/once-only.js';
 import {
   clientUser,
+  daemonConfiguration,
   hadoopConfiguration,
   hostFor,
   isQuiet,
@@ -227,7 +228,7 @@ async function run(command: string, args: readonly string[], invocation: Invocat
     case 'dfsadmin':
       return dfsadmin(args, roleContext(invocation));
     case 'getconf':
-      return (await import('./getconf.js')).getconf(await hadoopConfiguration(roleContext(invocation)), args, {
+      return (await import('./getconf.js')).getconf(await daemonConfiguration(roleContext(invocation)), args, {
         out: print,
         err: notice,
       });

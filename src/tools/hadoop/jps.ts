@@ -16,6 +16,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   secondarynamenode: 'org.apache.hadoop.hdfs.server.namenode.SecondaryNameNode',
   zkfc: 'org.apache.hadoop.hdfs.tools.DFSZKFailoverController',
   datanode: 'org.apache.hadoop.hdfs.server.datanode.DataNode',
+  kdc: 'halab.Kdc',
 };
 
 const USAGE = `usage: jps [--help]

@@ -7,13 +7,15 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
+import { labCredentials } from '../../cluster/kerberos/token-process.js';
+import { KERBEROS_SETTINGS } from '../../cluster/plan/kerberos.js';
 import { Boundary } from '../../cluster/sandbox/boundary.js';
 import { confinedNet } from '../../cluster/sandbox/confined-net.js';
 import { readHostsFile } from '../../cluster/state/hosts-file.js';
 import { labExec } from '../../cluster/sandbox/lab-exec.js';
 import { hostSetup } from '../../config/package-root.js';
 import { processScripts } from '../../cluster/state/script-choice.js';
-import { logFile, stateDir } from '../../cluster/state/state-dir.js';
+import { isKerberized, logFile, stateDir } from '../../cluster/state/state-dir.js';
 import { clientUser, surroundings, userName } from '../../cluster/plan/surroundings.js';
 import { isProfile, type Profile } from '../../config/profile.js';
 import { createLiveHost, LOG_LEVELS, type LiveHost, type LogLevel } from '../../host/live/index.js';
@@ -174,6 +176,7 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
     ...host,
     net: confinedNet(host.net, boundary, warn),
     exec: labExec(host.exec, processScripts(env, warn), env),
+    credentials: isKerberized(lab) ? labCredentials(lab) : undefined,
   });
 }
 
@@ -193,6 +196,12 @@ export async function hadoopConfiguration(context: RoleContext): Promise<LoadedC
     })),
   );
   return conf;
+}
+
+/** The same with the security settings of a Kerberized lab's daemons, which halab's own code does not read. */
+export async function daemonConfiguration(context: RoleContext): Promise<LoadedConfiguration> {
+  const conf = await hadoopConfiguration(context);
+  return isKerberized(context.env['HALAB_DIR']) ? conf.amended(new Map(KERBEROS_SETTINGS), 'the lab', []) : conf;
 }
 
 /** The NameNode of the configuration that this host is, by its rpc-address. Throws LabError `BAD_CONFIG`. */

@@ -1,7 +1,7 @@
 /** An HTTP/1.1 client over a Host's streams, one connection a request: fetches segments and images, uploads images. */
 import { LabError } from '../../base/errors.js';
 import { endpointText } from '../../base/host-port.js';
-import type { Endpoint, Host, Stream, Timer } from '../../host/host.js';
+import type { Endpoint, Host, KerberosCredentials, Stream, Timer } from '../../host/host.js';
 import { BodyStream, BodyWriter, encodeHead, isStreamed, readBody, writeBody } from './body.js';
 import type { BodySource } from './body.js';
 import { ResponseParser } from './parser.js';
@@ -37,6 +37,27 @@ export interface HttpClientResponse {
  * `HTTP_TIMEOUT`, `HTTP_MALFORMED`, `CONNECTION_CLOSED`, `CONNECTION_RESET`.
  */
 export function httpRequest(host: Host, request: HttpClientRequest): Promise<HttpClientResponse> {
+  const { credentials } = host;
+  return credentials?.type === 'kerberos' ? negotiate(host, credentials, request) : send(host, request);
+}
+
+/** SPNEGO, once the server has asked for it. A streamed body cannot be sent twice; a DataNode takes it with a token. */
+async function negotiate(
+  host: Host,
+  credentials: KerberosCredentials,
+  request: HttpClientRequest,
+): Promise<HttpClientResponse> {
+  const response = await send(host, request);
+  if (response.status !== 401 || (request.body !== undefined && isStreamed(request.body))) return response;
+  response.close();
+  const token = await credentials.gssapi('HTTP').answer(Buffer.alloc(0));
+  return send(host, {
+    ...request,
+    headers: { ...request.headers, Authorization: `Negotiate ${token.toString('base64')}` },
+  });
+}
+
+function send(host: Host, request: HttpClientRequest): Promise<HttpClientResponse> {
   return new Promise((resolve, reject) => {
     new Exchange(host, request, resolve, reject).start();
   });

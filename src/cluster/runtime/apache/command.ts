@@ -2,7 +2,6 @@
 import { delimiter, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { shellWord } from '../../../base/shell-word.js';
-import type { RoleName } from '../../../config/topology.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
 import { jvmDir, logFile, setupLogFile, stateDir } from '../../state/state-dir.js';
 import type { Program } from '../runtime.js';
@@ -10,12 +9,13 @@ import type { Program } from '../runtime.js';
 const HDFS = 'org.apache.hadoop.hdfs';
 
 /** The heap starts small and grows up to `heapMb` only if the data needs it. */
-const DAEMONS: Readonly<Record<RoleName, { readonly main: string; readonly heapMb: number }>> = {
+const DAEMONS: Readonly<Record<PlannedRole['kind'], { readonly main: string; readonly heapMb: number }>> = {
   zookeeper: { main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain', heapMb: 512 },
   journalnode: { main: `${HDFS}.qjournal.server.JournalNode`, heapMb: 256 },
   namenode: { main: `${HDFS}.server.namenode.NameNode`, heapMb: 1024 },
   zkfc: { main: `${HDFS}.tools.DFSZKFailoverController`, heapMb: 128 },
   datanode: { main: `${HDFS}.server.datanode.DataNode`, heapMb: 256 },
+  kdc: { main: 'halab.Kdc', heapMb: 128 },
 };
 
 /** Many JVMs share a few cores, so they trade peak throughput for a quick start and little memory. */
@@ -29,7 +29,7 @@ export const TUNING = [
 ];
 
 /** It needs the release's jars on its class path. A lab replaces the executable with the Java that it has checked. */
-export function jvmProgram(kind: RoleName): Program {
+export function jvmProgram(kind: PlannedRole['kind']): Program {
   // Hadoop 3.3's WebHDFS needs it.
   const opens = kind === 'zookeeper' ? [] : ['--add-opens=java.base/java.lang=ALL-UNNAMED'];
   return {

@@ -19,12 +19,14 @@ import { listed, storageConfigFrom } from '../../../namenode/storage-config.js';
 import { StorageTypeProto } from '../../../wire/hadoop/gen/hdfs.js';
 import { zkfcConfigOn } from '../../plan/election-auth.js';
 import { portOn } from '../../plan/addresses.js';
+import { isRealmKey } from '../../plan/kerberos.js';
 import { envOf, hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { userName } from '../../plan/surroundings.js';
 import { hostPath, jvmDir } from '../../state/state-dir.js';
 import { fencingMethods } from './fencing.js';
 import { isHarmless } from './hadoop-keys.js';
 import { jvmEndpoint, jvmName } from './hosts.js';
+import { hadoopKerberosSettings } from './kerberos-settings.js';
 
 type Entries = readonly (readonly [key: string, value: string])[];
 
@@ -43,6 +45,8 @@ const REPLACED = new RegExp(
 
 export interface HadoopSettings {
   readonly settings: ReadonlyMap<string, string>;
+  /** The same without Kerberos, which halab's own readers of a role's configuration refuse. */
+  readonly plain: ReadonlyMap<string, string>;
   /** Copies of the files that the settings name, by their name in the JVM's directory. */
   readonly files: readonly (readonly [name: string, content: Buffer])[];
   /** The user's keys that the JVM does not get. */
@@ -65,7 +69,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
   }
   const hostLists = role.kind === 'namenode' ? HOST_LISTS.filter((key) => conf.get(key)) : [];
   const directory = jvmDir(lab.dir, role.host, role.id);
-  const settings = new Map([
+  const plain = new Map([
     ...passed,
     ...services.flatMap((each) => serviceAddresses(lab, each)),
     ...clusterAddresses(lab, cluster, service),
@@ -80,7 +84,9 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
     const path = conf.get(key) ?? '';
     return existsSync(path) ? [[key, readInputFile(path)] as const] : [];
   });
-  return { settings, files, dropped };
+  if (lab.plan.kerberos === undefined) return { settings: plain, plain, files, dropped };
+  const settings = new Map([...plain, ...hadoopKerberosSettings(lab, role, conf, plain)]);
+  return { settings, plain, files, dropped: dropped.filter((key) => !settings.has(key) && !isRealmKey(key)) };
 }
 
 const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'];

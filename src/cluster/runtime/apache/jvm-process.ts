@@ -28,6 +28,8 @@ function cleanEnvironment(lab: Lab): Record<string, string> {
 export const jvmEnvironment = (lab: Lab, role: PlannedRole): Record<string, string> => ({
   ...cleanEnvironment(lab),
   ...roleEnvironment(lab, role),
+  // Hadoop would otherwise look for the user's own ticket in /tmp before it logs in with its keytab.
+  ...(lab.plan.kerberos && { KRB5CCNAME: `FILE:${join(jvmDir(lab.dir, role.host, role.id), 'no-ticket')}` }),
 });
 
 /** For a JVM that is not a role, and that `halab down` must still find. */

@@ -23,7 +23,9 @@ export async function fetchRelease(release: Release, env: NodeJS.ProcessEnv, pro
   const maven = findOnPath('mvn', env);
   if (maven === undefined)
     throw new LabError('UNSUPPORTED', `${releaseText(release)} is not cached, and there is no mvn on the PATH`, {
-      remedy: `Install Maven (on Debian: apt install maven), or specify an installation: --${release.product} DIR.`,
+      remedy: `Install Maven (on Debian: apt install maven)${
+        release.product === 'kerby' ? '' : `, or specify an installation: --${release.product} DIR`
+      }.`,
     });
   const cache = dirname(target);
   const lock = await lockCache(cache, progress);
@@ -129,17 +131,18 @@ function pomOf({ product, version }: Release): string {
   };
   const own = `<version>${version}</version>`;
   const parent = dependency('org.apache.zookeeper:parent', `${own}<type>pom</type><scope>import</scope>`);
-  const dependencies =
-    product === 'hadoop'
-      ? PRODUCTS.hadoop.artifacts.map((artifact) => dependency(`org.apache.hadoop:${artifact}`, own))
-      : [
-          dependency('org.apache.zookeeper:zookeeper', own),
-          ...zooKeeperLibraries(version).map((each) => dependency(each)),
-        ];
+  const artifacts = PRODUCTS[product].artifacts.map((name) => dependency(`org.apache.${product}:${name}`, own));
+  const libraries = {
+    hadoop: [],
+    zookeeper: zooKeeperLibraries(version).map((each) => dependency(each)),
+    // Kerby has no logging backend of its own.
+    kerby: [dependency('org.slf4j:slf4j-reload4j', '<version>1.7.36</version>')],
+  };
+  const dependencies = [...artifacts, ...libraries[product]];
   return `<project xmlns="http://maven.apache.org/POM/4.0.0">
 <modelVersion>4.0.0</modelVersion>
 <groupId>halab</groupId><artifactId>${product}</artifactId><version>1</version><packaging>pom</packaging>
-${product === 'hadoop' ? '' : `<dependencyManagement><dependencies>${parent}</dependencies></dependencyManagement>`}
+${product !== 'zookeeper' ? '' : `<dependencyManagement><dependencies>${parent}</dependencies></dependencyManagement>`}
 <dependencies>
 ${dependencies.join('\n')}
 </dependencies>

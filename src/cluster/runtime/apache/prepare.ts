@@ -8,7 +8,7 @@ import { diskError } from '../../../host/live/errors.js';
 import { summarizeInSteps } from '../../../host/live/summary.js';
 import { attachAgent, buildAgent } from './agent.js';
 import { draftPlan, type Described } from '../../plan/draft.js';
-import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import { envOf, rolesOfPlan, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { escapeProperty, siteFiles } from '../../plan/render.js';
 import { environmentOfCopy } from '../../plan/zoo-for-lab.js';
 import { START_SCRIPT } from './jvm-process.js';
@@ -19,6 +19,8 @@ import { ClassArchive } from './class-archive.js';
 import { jvmArguments, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
 import { jvmHostsText } from './hosts.js';
+import { kdcOptions, prepareKerberos } from './kerberos-programs.js';
+import { jvmKerberos, ZOOKEEPER_SASL_SETTINGS } from './kerberos-settings.js';
 import { hadoopLaunchFile, zooLaunchFile } from './launch-settings.js';
 import { summarizedLog } from './log-summary.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf, releaseText, versionIn, type Release } from './release.js';
@@ -31,8 +33,13 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
   const { notice, signal, mayRecord = false } = options;
   const { dir, plan, env } = lab;
   checkDirectory(dir);
-  const java = await provideReleases(lab, roles, options);
+  const java = await provideReleases(
+    lab,
+    [...roles, ...rolesOfPlan(plan).filter(({ kind }) => kind === 'kdc')],
+    options,
+  );
   const agent = await buildAgent(java, cacheDirectory(envOf(lab)));
+  const kerberos = plan.kerberos && (await prepareKerberos(lab, java));
   const described =
     options.described ?? (await draftPlan(plan.source, { profile: plan.profile, scripts: labScripts(dir), env }));
   const classPaths = new Map<string, { release: Release; jars: readonly string[]; archive: ClassArchive }>();
@@ -43,20 +50,24 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
     // The log of an earlier release can be long, and reading it must not count against the start's time limit.
     await summarizeInSteps(summarizedLog(dir, role), signal);
     const key = JSON.stringify(release);
-    const jars = classPaths.get(key)?.jars ?? jarsOf(lab, release);
+    const own = role.kind === 'kdc' && kerberos !== undefined ? [kerberos] : [];
+    const jars = classPaths.get(key)?.jars ?? [...jarsOf(lab, release), ...own];
     const archive = classPaths.get(key)?.archive ?? new ClassArchive(lab, java, jars);
     classPaths.set(key, { release, jars, archive });
     const configuration = await configurationOf(lab, role, described);
     for (const name of configuration.dropped) dropped.add(name);
+    const realm = jvmKerberos(lab, role);
     const jvm = [
       ...jvmArguments(lab, role),
       ...attachAgent(lab, role, agent),
       ...archive.optionsFor(role, mayRecord),
       ...configuration.options,
+      ...realm.options,
     ];
     writeDirectory(jvmDir(dir, role.host, role.id), {
       ...supportFiles(role.kind),
       ...configuration.files,
+      ...realm.files,
       hosts: jvmHostsText(lab, role),
       [START_SCRIPT]: startScript(lab, role, { java: java.path, jars, options: jvm }),
     });
@@ -99,18 +110,20 @@ async function configurationOf(
   role: PlannedRole,
   { cluster, ensemble }: Described,
 ): Promise<{ files: Files; options: readonly string[]; dropped: readonly string[] }> {
+  if (role.kind === 'kdc') return { files: {}, options: kdcOptions(lab, role), dropped: [] };
   if (role.kind !== 'zookeeper') {
-    const { settings, files, dropped } = hadoopSettings(lab, role, cluster);
-    const launch = hadoopLaunchFile(lab, role, settings);
+    const { settings, plain, files, dropped } = hadoopSettings(lab, role, cluster);
+    const launch = hadoopLaunchFile(lab, role, plain);
     return { files: Object.fromEntries([...siteFiles(settings), ...files, launch]), options: [], dropped };
   }
   const zoo = zooFileFor(ensemble, role.host, role.sid);
   assert(zoo !== undefined, `${role.id} has no zoo.cfg`);
   const system = systemProperties(await environmentOfCopy(zoo, labScripts(lab.dir)));
   const { settings, properties, dropped } = zooSettings(lab, role, zoo, system);
+  const lines = [...settings, ...(lab.plan.kerberos?.zookeeper ? ZOOKEEPER_SASL_SETTINGS : [])];
   return {
     files: Object.fromEntries([
-      ['zoo.cfg', [...settings].map(([key, value]) => `${key}=${escapeProperty(value)}\n`).join('')],
+      ['zoo.cfg', lines.map(([key, value]) => `${key}=${escapeProperty(value)}\n`).join('')],
       zooLaunchFile(role, zoo),
     ]),
     options: [...properties].map(([name, value]) => `-D${name}=${value}`),

@@ -8,7 +8,7 @@ import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
 import { namesIn } from '../../state/storage-files.js';
 import { topLevelEntries } from './jar-entries.js';
 
-export type Product = 'hadoop' | 'zookeeper';
+export type Product = 'hadoop' | 'zookeeper' | 'kerby';
 
 export interface Release extends ApacheRuntime {
   readonly product: Product;
@@ -41,10 +41,17 @@ export const PRODUCTS: Readonly<Record<Product, ProductFacts>> = {
     artifacts: ['zookeeper', 'zookeeper-jute'],
     directories: [],
   },
+  kerby: {
+    name: 'Kerby',
+    lines: ['2.1'],
+    example: '2.1.2',
+    artifacts: ['kerb-server', 'kerb-client'],
+    directories: [],
+  },
 };
 
 export const productOf = ({ kind }: Pick<PlannedRole, 'kind'>): Product =>
-  kind === 'zookeeper' ? 'zookeeper' : 'hadoop';
+  kind === 'zookeeper' ? 'zookeeper' : kind === 'kdc' ? 'kerby' : 'hadoop';
 
 /** Undefined for a role of halab's own. */
 export const releaseOf = (role: PlannedRole): Release | undefined =>

@@ -52,8 +52,8 @@ export const apacheRuntime: Runtime = {
     return () => events.read();
   },
   afterStop(lab, role, { pid, isOrderly }): void {
-    // ZooKeeper does not log SIGTERM.
-    if (isOrderly && role.kind === 'zookeeper')
+    // These two do not log SIGTERM.
+    if (isOrderly && (role.kind === 'zookeeper' || role.kind === 'kdc'))
       writeLabEvent(lab, { type: 'RoleStopped', code: 0, reason: 'SIGTERM' }, role.id);
     // The process group may still have a tool that was formatting.
     send(-pid, 'SIGKILL');

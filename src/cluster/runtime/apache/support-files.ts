@@ -1,5 +1,5 @@
 /** The files that a JVM needs besides its configuration, and that Apache ships only in its tarballs. */
-import type { RoleName } from '../../../config/topology.js';
+import type { MappedRole } from '../../../base/cluster-map.js';
 import { ROTATION_BYTES } from '../../../host/live/rotation.js';
 
 const HADOOP_LAYOUT = '%d{ISO8601} %p %c: %m%n';
@@ -68,10 +68,14 @@ const INDEX = `<!doctype html><title>Hadoop</title>
 <a href="stacks">stacks</a> and <a href="logs/">logs</a>.
 `;
 
-const WEB_APPS: Partial<Record<RoleName, string>> = { namenode: 'hdfs', journalnode: 'journal', datanode: 'datanode' };
+const WEB_APPS: Partial<Record<MappedRole['kind'], string>> = {
+  namenode: 'hdfs',
+  journalnode: 'journal',
+  datanode: 'datanode',
+};
 
 /** Contents by path within the JVM's directory. */
-export function supportFiles(kind: RoleName): Readonly<Record<string, string>> {
+export function supportFiles(kind: MappedRole['kind']): Readonly<Record<string, string>> {
   const app = WEB_APPS[kind];
   return {
     'java.security': SECURITY,

@@ -1,6 +1,6 @@
 /**
  * One connection of an RPC client without its I/O: what to send, and what an answer means. Mirrors the wire half of
- * org.apache.hadoop.ipc.Client.Connection, SIMPLE auth only.
+ * org.apache.hadoop.ipc.Client.Connection. client-sasl.ts has its SASL exchange.
  */
 import type { LabError } from '../../../base/errors.js';
 import { IpcConnectionContextProto } from '../gen/ipc-connection-context.js';
@@ -10,6 +10,7 @@ import {
   RpcRequestHeaderProto,
   RpcRequestHeaderProto_OperationProto as Operation,
   RpcResponseHeaderProto,
+  RpcSaslProto,
 } from '../gen/rpc-header.js';
 import { ByteQueue } from '../../byte-queue.js';
 import { BinaryWriter } from '../../protobuf.js';
@@ -43,14 +44,29 @@ function requestHeader(callId: number, retryCount: number, clientId: Buffer, sta
   };
 }
 
-/** Connection header and context: the first bytes of a connection, sent together with the first call. */
-export function encodeOpening(options: {
-  readonly user: string;
+interface ConnectionContext {
+  /** Undefined for the user whom SASL has authenticated. */
+  readonly user: string | undefined;
   readonly realUser?: string | undefined;
   readonly protocol: string;
   readonly clientId: Buffer;
-}): Buffer {
-  const header = Buffer.concat([IPC_MAGIC, Buffer.from([IPC_VERSION, 0, AuthProtocol.NONE])]);
+}
+
+export const encodeHeader = (authProtocol: number): Buffer =>
+  Buffer.concat([IPC_MAGIC, Buffer.from([IPC_VERSION, 0, authProtocol])]);
+
+/** Connection header and context: the first bytes of a connection, sent together with the first call. */
+export const encodeOpening = (context: ConnectionContext): Buffer =>
+  Buffer.concat([encodeHeader(AuthProtocol.NONE), encodeContext(context)]);
+
+export function encodeSasl(message: RpcSaslProto): Buffer {
+  const header = requestHeader(CallId.SASL, INVALID_RETRY_COUNT, Buffer.alloc(0));
+  return finishPacket(
+    writeDelimited(writeDelimited(startPacket(), RpcRequestHeaderProto, header), RpcSaslProto, message),
+  );
+}
+
+export function encodeContext(options: ConnectionContext): Buffer {
   const packet = startPacket();
   writeDelimited(
     packet,
@@ -58,10 +74,10 @@ export function encodeOpening(options: {
     requestHeader(CallId.CONNECTION_CONTEXT, INVALID_RETRY_COUNT, options.clientId),
   );
   writeDelimited(packet, IpcConnectionContextProto, {
-    userInfo: { effectiveUser: options.user, realUser: options.realUser },
+    userInfo: options.user === undefined ? undefined : { effectiveUser: options.user, realUser: options.realUser },
     protocol: options.protocol,
   });
-  return Buffer.concat([header, finishPacket(packet)]);
+  return finishPacket(packet);
 }
 
 /** Keeps a connection alive while an answer takes long; it is not answered. */

@@ -8,8 +8,10 @@ import { LabError, hasCode } from '../../../base/errors.js';
 import type { LabErrorCode } from '../../../base/errors.js';
 import { Alarm } from '../../../host/alarm.js';
 import type { Endpoint, Host, Stream, Timer } from '../../../host/host.js';
-import { encodeOpening, encodePing, ResponseReader } from './client-connection.js';
+import { encodeContext, encodeHeader, encodeOpening, encodePing, ResponseReader } from './client-connection.js';
 import type { ClientOutcome } from './client-connection.js';
+import { ClientSasl } from './client-sasl.js';
+import { AuthProtocol, CallId } from './constants.js';
 import { decodeMessage } from './frame.js';
 import type { AnyMethodSpec } from './spec.js';
 
@@ -59,6 +61,8 @@ export class Connection {
   readonly #reader: ResponseReader;
   #state: 'connecting' | 'open' | 'closed' = 'connecting';
   #stream: Stream | undefined;
+  /** Set until the server has accepted the credentials. Calls wait, but their timeouts run. */
+  #sasl: ClientSasl | undefined;
   #failures = 0;
   #timeouts = 0;
   #retryTimer: Timer | undefined;
@@ -72,7 +76,29 @@ export class Connection {
     this.#owner = owner;
     this.#reader = new ResponseReader(owner.maxResponseLength);
     this.#alarm = new Alarm(owner.host.clock, () => this.#tick());
-    this.#connect();
+    const { credentials } = owner.host;
+    this.#sasl = credentials && new ClientSasl(owner.host, credentials);
+    if (this.#sasl === undefined) this.#connect();
+    else this.#whenAnswered(this.#sasl.prepare(), () => this.#connect());
+  }
+
+  #whenAnswered<T>(step: Promise<T>, next: (result: T) => void): void {
+    step.then(
+      (result) => this.#state !== 'closed' && next(result),
+      (error: unknown) => this.fail(asLabError(error, 'AUTH_FAILED', 'cannot authenticate')),
+    );
+  }
+
+  #authenticate(sasl: ClientSasl, payload: Buffer): void {
+    this.#whenAnswered(sasl.answer(payload), (packet) => {
+      if (packet !== undefined) return this.#stream!.write(packet);
+      this.#sasl = undefined;
+      const { user, realUser, protocol } = this.key;
+      // Naming a user asks to act as a proxy for that user.
+      const context = { user: realUser === undefined ? undefined : user, protocol, clientId: this.#owner.clientId };
+      this.#stream!.write(encodeContext(context));
+      for (const call of this.#calls.values()) this.#stream!.write(call.bytes);
+    });
   }
 
   get #host(): Host {
@@ -120,7 +146,11 @@ export class Connection {
     const now = this.#host.clock.nowMs();
     this.#state = 'open';
     this.#lastReceivedMs = now;
-    this.#stream!.write(encodeOpening({ ...this.key, clientId: this.#owner.clientId }));
+    this.#stream!.write(
+      this.#sasl === undefined
+        ? encodeOpening({ ...this.key, clientId: this.#owner.clientId })
+        : Buffer.concat([encodeHeader(AuthProtocol.SASL), this.#sasl.negotiate()]),
+    );
     for (const call of this.#calls.values()) this.#send(call, now);
     this.#alarm.ringBy(this.#nextDueMs());
   }
@@ -152,7 +182,7 @@ export class Connection {
   #send(call: OutstandingCall, now: number): void {
     call.sentAtMs = now;
     this.#lastActivityMs = now;
-    this.#stream!.write(call.bytes);
+    if (this.#sasl === undefined) this.#stream!.write(call.bytes);
   }
 
   #received(chunk: Buffer): void {
@@ -172,6 +202,8 @@ export class Connection {
         this.fail(outcome.error);
         return;
       }
+      if (this.#sasl !== undefined && outcome.kind === 'response' && outcome.callId === CallId.SASL)
+        this.#authenticate(this.#sasl, outcome.payload);
       const call = this.#calls.get(outcome.callId);
       if (call === undefined) continue; // given up before its answer came
       this.#calls.delete(outcome.callId);
@@ -237,7 +269,7 @@ export class Connection {
       if (this.#state !== 'open') return;
       if (this.#calls.size > 0 && now - this.#lastActivityMs >= this.#owner.pingIntervalMs) {
         this.#lastActivityMs = now;
-        this.#stream!.write(encodePing(this.#owner.clientId));
+        if (this.#sasl === undefined) this.#stream!.write(encodePing(this.#owner.clientId));
       }
     }
     this.#alarm.ringBy(this.#nextDueMs());
@@ -258,7 +290,7 @@ export class Connection {
           data: { timeoutMs: call.timeoutMs },
         },
       );
-      if (this.#lastReceivedMs <= call.sentAtMs) {
+      if (this.#lastReceivedMs <= call.sentAtMs || this.#sasl !== undefined) {
         this.fail(error);
         return;
       }

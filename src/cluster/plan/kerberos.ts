@@ -1,0 +1,101 @@
+/** The names and settings of a lab's own Kerberos realm, which its daemons and its clients share. */
+import { hostPortText } from '../../base/host-port.js';
+import { LabError } from '../../base/errors.js';
+import type { Configuration } from '../../config/hadoop/contract.js';
+import { hostOf, rolesOfPlan, type Plan, type PlannedRole } from './plan.js';
+
+/** `.test` is reserved, so no real realm has this name. */
+export const REALM = 'HALAB.TEST';
+/** In place of a host name, so that a client needs no DNS to name a service. */
+export const INSTANCE = 'lab';
+/** The short name of the daemons and of the client, which is therefore the superuser. */
+export const KERBEROS_USER = 'hdfs';
+
+export const principalOf = (service: string, instance = INSTANCE): string => `${service}/${instance}@${REALM}`;
+
+export const CLIENT_PRINCIPAL = `${KERBEROS_USER}@${REALM}`;
+export const HDFS_PRINCIPAL = principalOf(KERBEROS_USER);
+export const ZOOKEEPER_PRINCIPAL = principalOf('zookeeper');
+
+export const kdcOf = (plan: Plan): PlannedRole | undefined => rolesOfPlan(plan).find(({ kind }) => kind === 'kdc');
+
+/** `nameOf` gives the name by which the reader reaches the KDC's host. Default: its address. */
+export function krb5Conf(plan: Plan, nameOf = (host: Plan['hosts'][number]): string => host.address): string {
+  const kdcs = rolesOfPlan(plan).filter(({ kind }) => kind === 'kdc');
+  const lines = kdcs.map(
+    ({ host, ports: [port = 0] }) => `    kdc = ${hostPortText(nameOf(hostOf(plan, host)), port)}`,
+  );
+  return `[libdefaults]
+  default_realm = ${REALM}
+  default_tkt_enctypes = aes256-cts-hmac-sha1-96
+  default_tgs_enctypes = aes256-cts-hmac-sha1-96
+  ticket_lifetime = 24h
+  udp_preference_limit = 1
+  dns_lookup_kdc = false
+  dns_lookup_realm = false
+  dns_uri_lookup = false
+  dns_canonicalize_hostname = false
+  rdns = false
+  qualify_shortname = ""
+
+[realms]
+  ${REALM} = {
+${lines.join('\n')}
+  }
+`;
+}
+
+/** The user's own principals, keytabs and rules, none of which applies in the lab's realm. */
+export const isRealmKey = (key: string): boolean =>
+  /kerberos\.(principal|internal|keytab)|keytab\.file|auth_to_local/.test(key);
+
+const PROTECTION_KEYS = ['hadoop.rpc.protection', 'dfs.data.transfer.protection'];
+const AUTHENTICATION = 'authentication';
+
+/** What daemons and clients must agree on. */
+export const KERBEROS_SETTINGS: readonly (readonly [key: string, value: string])[] = [
+  ['hadoop.security.authentication', 'kerberos'],
+  ['dfs.block.access.token.enable', 'true'],
+  ...PROTECTION_KEYS.map((key) => [key, AUTHENTICATION] as const),
+  ...['namenode', 'journalnode', 'datanode'].map((kind) => [`dfs.${kind}.kerberos.principal`, HDFS_PRINCIPAL] as const),
+];
+
+/** The files with which a program outside halab logs in. */
+export interface ClientCredentials {
+  readonly config: string;
+  readonly keytab: string;
+  readonly ticketCache: string;
+}
+
+/** Variables that replace the user's own realm, keytabs and tickets with the lab's, for MIT's library and for Java. */
+export function kerberosEnvironment(files: ClientCredentials, env: NodeJS.ProcessEnv): Record<string, string> {
+  // Java ignores KRB5_CONFIG. It splits this variable at spaces outside quotes, and the last definition applies.
+  const quote = files.config.includes('"') ? "'" : '"';
+  const option = `-Djava.security.krb5.conf=${/[\s'"]/.test(files.config) ? quote + files.config + quote : files.config}`;
+  const options = env.JAVA_TOOL_OPTIONS ?? '';
+  return {
+    KRB5_CONFIG: files.config,
+    KRB5CCNAME: `FILE:${files.ticketCache}`,
+    KRB5_KTNAME: `FILE:${files.keytab}`,
+    KRB5_CLIENT_KTNAME: `FILE:${files.keytab}`,
+    JAVA_TOOL_OPTIONS: options.endsWith(option) ? options : `${options} ${option}`.trimStart(),
+    HALAB_PRINCIPAL: CLIENT_PRINCIPAL,
+    HALAB_KEYTAB: files.keytab,
+  };
+}
+
+/** Throws LabError `UNSUPPORTED` if the configuration requires that traffic is signed or encrypted. */
+export function checkProtection(conf: Configuration): void {
+  const refuse = (key: string, instead: string): LabError =>
+    new LabError(
+      'UNSUPPORTED',
+      `${conf.sourceOf(key)}: ${key}: ${conf.get(key)}: halab's clients (hdfs, status, check, drills) authenticate ` +
+        'with Kerberos, but cannot sign or encrypt traffic',
+      { remedy: `Add --set ${key}=${instead}, or set that value in a copy of these files.`, data: { key } },
+    );
+  for (const key of PROTECTION_KEYS) {
+    const levels = conf.getList(key).map((level) => level.toLowerCase());
+    if (levels.length > 0 && !levels.includes(AUTHENTICATION)) throw refuse(key, AUTHENTICATION);
+  }
+  if (conf.getBoolean('dfs.encrypt.data.transfer')) throw refuse('dfs.encrypt.data.transfer', 'false');
+}
