@@ -17,7 +17,7 @@ import { bookTopology } from './plan/default-topology.js';
 import { checkSameEndpoints } from './plan/fixed-endpoints.js';
 import { changesFiles, type FixedEndpoints, type RuntimeOptions, type Shape, type StoredShape } from './plan/shape.js';
 import type { ShapedFiles } from './shaped-lab.js';
-import type { Lab, Plan } from './plan/plan.js';
+import { rolesOfPlan, type Lab, type Plan, type PlannedRole } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
 import { removedProgramWarnings } from './process/removed-program.js';
@@ -73,8 +73,8 @@ export function openLab(place: LabPlace): Lab {
   }
   try {
     const { startedAt, installation, ...plan } = JSON.parse(text) as StoredLab;
-    refuseNewerFormat(labFile, plan.version, 2);
-    if (![1, 2].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
+    refuseNewerFormat(labFile, plan.version, 3);
+    if (![1, 2, 3].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
     const stored = completed(plan);
     const lab = { dir, plan: inThisInstallation(dir, stored, installation), startedAt, env: place.env };
     // The links that identified an earlier release's installation are about to be replaced.
@@ -133,7 +133,8 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   );
   checkNames(drafted);
   const { draft: plain, warnings, runtimes, ...described } = drafted;
-  const draft = await chooseRuntimes(plain, runtimes, options, lab, { lab, described });
+  const told = [...warnings];
+  const draft = await chooseRuntimes(plain, runtimes, options, lab, { lab, described, warn: (it) => told.push(it) });
   const { declared } = lab.plan;
   const plan = await replan(
     { ...draft, ...(shape && { shape }), ...(declared && { declared }) },
@@ -149,7 +150,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
-  const told = [...warnings, ...notFollowed(draft, plan), ...removedProgramWarnings(lab)];
+  told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab));
   if (plan.source !== lab.plan.source) told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
   if (JSON.stringify(plan) !== JSON.stringify(lab.plan)) {
     told.push(...giveJournals(lab, changed, described));
@@ -195,7 +196,7 @@ async function chooseRuntimes(
   ofTopology: RuntimeChoices | undefined,
   options: LabOptions,
   place: Pick<LabPlace, 'dir' | 'env'>,
-  existing?: { readonly lab: Lab; readonly described: Described },
+  existing?: { readonly lab: Lab; readonly described: Described; readonly warn: (text: string) => void },
 ): Promise<Draft> {
   const choices = { ...existing?.lab.plan.runtimeOptions };
   for (const product of ['hadoop', 'zookeeper'] as const) {
@@ -203,9 +204,12 @@ async function chooseRuntimes(
     if (choice === '') throw new LabError('USAGE', `--${product} needs a version or a directory`);
     if (choice !== undefined) choices[product] = absoluteChoice(choice, process.cwd());
   }
-  if (ofTopology === undefined && Object.keys(choices).length === 0 && existing?.lab.plan.version !== 2) return draft;
+  if (ofTopology === undefined && Object.keys(choices).length === 0 && (existing?.lab.plan.version ?? 1) === 1)
+    return draft;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
-  const chosen = withRuntimes(draft, ofTopology ?? {}, choices);
+  const { keepMoves } = await import('./upgrade/remember.js');
+  const asked = withRuntimes(draft, ofTopology ?? {}, choices);
+  const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, existing.described, existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, existing.described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
@@ -255,6 +259,31 @@ export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promi
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
   }
+}
+
+/** The same lab with the releases that its roles have now. Another command may have moved one since it was opened. */
+export function withStoredReleases(lab: Lab): Lab {
+  if (lab.plan.version === 1) return lab;
+  const stored = orElse(() => openLab({ dir: lab.dir, name: undefined }).plan, undefined);
+  return stored?.moves === undefined ? lab : { ...lab, plan: withReleasesOf(stored, lab.plan) };
+}
+
+/** Stores the releases of this lab's roles, and nothing else of it. The caller holds the lab's lock. */
+export function saveReleases(lab: Lab): Lab {
+  const stored = openLab({ dir: lab.dir, name: undefined });
+  saveLab({ ...stored, plan: withReleasesOf(lab.plan, stored.plan) });
+  return lab;
+}
+
+function withReleasesOf(source: Plan, plan: Plan): Plan {
+  const { version, moves, runtimeOptions } = source;
+  const runtimes = new Map(rolesOfPlan(source).map(({ id, runtime }) => [id, runtime]));
+  const updated = (role: PlannedRole): PlannedRole => {
+    const runtime = runtimes.get(role.id);
+    return runtime === undefined ? role : { ...role, runtime };
+  };
+  const hosts = plan.hosts.map((host) => ({ ...host, roles: host.roles.map(updated) }));
+  return { ...plan, version, hosts, ...(moves && { moves }), ...(runtimeOptions && { runtimeOptions }) };
 }
 
 export function saveLab(lab: Lab): void {

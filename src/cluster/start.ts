@@ -8,12 +8,12 @@ import { roleEventReader } from './runtime/events.js';
 import { readFaults } from './faults/faults.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
-import type { Lab } from './lab.js';
+import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
 import { launch, prepareRoles, stopRoles } from './runtime/launch.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
-import type { PlannedRole } from './plan/plan.js';
+import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { traitsOf } from './plan/runtime-traits.js';
 import { createProber } from './probe.js';
 import { waitFor } from './process/ready.js';
@@ -73,8 +73,8 @@ export async function startRoles(
       const answering = wellLaunched.map(async (started) => {
         const { role, ran } = started;
         if (ran) return started;
-        const answers = (): Promise<void> =>
-          untilItAnswers(lab, role, prober, {
+        const answers = (launchedRole = role): Promise<void> =>
+          untilItAnswers(lab, launchedRole, prober, {
             sinceMs,
             limitMs: options.limitMs ?? traitsOf(role).limits.startMs,
           });
@@ -82,7 +82,7 @@ export async function startRoles(
         if (fencer === undefined) return started;
         options.notice?.(`${fencer} fenced ${role.id} while it was starting; starting it again`);
         const again = await underLabLock(lab, { notice: options.notice }, () => launchOne(lab, role, options));
-        await answers();
+        await answers(again.role);
         return again;
       });
       out.push(...(await Promise.all(answering)));
@@ -93,7 +93,9 @@ export async function startRoles(
   }
 }
 
-async function launchOne(lab: Lab, role: PlannedRole, options: StartOptions): Promise<Started> {
+async function launchOne(opened: Lab, planned: PlannedRole, options: StartOptions): Promise<Started> {
+  const lab = withStoredReleases(opened);
+  const role = rolesOfPlan(lab.plan).find(({ id }) => id === planned.id) ?? planned;
   const found = readPidFile(pidFile(lab.dir, role.id));
   if (found.kind === 'alive') return { role, pid: found.pid, ran: true };
   await checkPortsOf(lab.plan, role);

@@ -17,6 +17,22 @@ export interface ApacheRuntime {
   readonly dir?: string;
 }
 
+/** A role's move to another release. It is forgotten when the role goes back. */
+export interface Move {
+  readonly from: ApacheRuntime;
+  /** The txids of the rollback images at that time, by nameservice. They identify the rolling upgrade. */
+  readonly rollbackImages: Readonly<Record<string, readonly number[]>>;
+}
+
+/** What a lab remembers once a role has changed its release (upgrade/). */
+export interface Moves {
+  readonly roles: Readonly<Record<string, Move>>;
+  /** The releases that roles have moved from or to. `up` moves no role between two of them. */
+  readonly releases: Readonly<Record<'hadoop' | 'zookeeper', readonly ApacheRuntime[]>>;
+  /** Each NameNode's storage directories, relative to the lab's. */
+  readonly nameDirs: Readonly<Record<string, readonly string[]>>;
+}
+
 export interface PlannedRole extends Omit<MappedRole, 'address'> {
   /** A ZooKeeper server's own zoo.cfg; where there is none, the lab has written one (zooFileOf). */
   readonly zooFile?: string;
@@ -35,8 +51,8 @@ export interface PlannedHost extends Omit<ClusterMap['hosts'][number], 'roles'> 
 }
 
 export interface Plan extends Omit<ClusterMap, 'hosts'> {
-  /** 2 if a role has a `runtime`. */
-  readonly version: 1 | 2;
+  /** 2 if a role has a `runtime`, and 3 with `moves`. */
+  readonly version: 1 | 2 | 3;
   readonly profile: Profile;
   /** The topology file or directory it was made from. */
   readonly source: string;
@@ -51,6 +67,7 @@ export interface Plan extends Omit<ClusterMap, 'hosts'> {
   readonly shape?: StoredShape;
   /** The values of `--hadoop` and `--zookeeper`, which apply until others are specified. */
   readonly runtimeOptions?: RuntimeChoices;
+  readonly moves?: Moves;
   readonly hosts: readonly PlannedHost[];
 }
 

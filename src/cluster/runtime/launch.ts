@@ -12,6 +12,7 @@ import { readPidFile } from '../process/pid-file.js';
 import { markLog } from '../process/ready.js';
 import { removeRolePids, writeRolePids } from '../process/role-pid-files.js';
 import { pidFile } from '../state/state-dir.js';
+import { startArguments } from '../upgrade/progress.js';
 import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime.js';
 import { byRuntime, runtimeOf } from './select.js';
 
@@ -43,7 +44,7 @@ export function launch(
   nameLog(lab, role);
   rotateLabEvents(lab.dir);
   markLog(lab, role);
-  const started = runtimeOf(role).launch(lab, role, options);
+  const started = runtimeOf(role).launch(lab, role, { ...options, args: options.args ?? startArguments(lab, role) });
   const { pid } = started;
   try {
     writeRolePids(lab, role, pid);

@@ -83,7 +83,7 @@ export interface Prepared {
 export interface LaunchOptions {
   /** The process loads its code and then waits at its gate. */
   readonly gated?: boolean;
-  /** Further arguments. */
+  /** The arguments that the user typed. Default: those that an upgrade in progress needs. */
   readonly args?: readonly string[] | undefined;
   /** Overrides of the role's environment. */
   readonly env?: Readonly<Record<string, string>> | undefined;

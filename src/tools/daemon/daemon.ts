@@ -19,7 +19,8 @@ import { scriptPidFile } from '../../cluster/process/installations.js';
 import { readPidFile, removePidFile, writePidFile, type PidFileState } from '../../cluster/process/pid-file.js';
 import { readScriptPid, removeRolePids } from '../../cluster/process/role-pid-files.js';
 import { writeMyId } from '../../cluster/first-use.js';
-import type { PlannedRole } from '../../cluster/plan/plan.js';
+import { withStoredReleases } from '../../cluster/lab.js';
+import { rolesOfPlan, type PlannedRole } from '../../cluster/plan/plan.js';
 import { lastError } from '../../cluster/process/ready.js';
 import { logFile, pidFile } from '../../cluster/state/state-dir.js';
 import { LineTail } from '../../host/live/line-tail.js';
@@ -227,10 +228,11 @@ async function launchOnce(
 
 async function begin({ kind, place, args, env, logFile: log, pidFile: path }: Daemon): Promise<void> {
   if (place === undefined) return writePidFile(path, spawnOwn(kind, args, { env: { ...process.env, ...env }, log }));
-  const { here, role } = place;
-  const options = runtimeOf(role).acceptOptions(here.lab, role, { args, env });
-  await prepareRoles(here.lab, [role], { notice });
-  launch(here.lab, role, options);
+  const lab = withStoredReleases(place.here.lab);
+  const role = rolesOfPlan(lab.plan).find(({ id }) => id === place.role.id) ?? place.role;
+  const options = runtimeOf(role).acceptOptions(lab, role, { args, env });
+  await prepareRoles(lab, [role], { notice });
+  launch(lab, role, options);
 }
 
 /** `logged`: what it has logged since its launch. */

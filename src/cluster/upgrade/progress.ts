@@ -1,0 +1,44 @@
+/** How far an upgrade has come, from the moves in the plan and the NameNodes' disks. */
+import { join } from 'node:path';
+import { mappedServices, serves } from '../../base/cluster-map.js';
+import { nameNodesOfPlan, type Lab, type Move, type Moves, type PlannedRole } from '../plan/plan.js';
+import { hasOldLayout, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
+
+/** The disks of the NameNodes of one nameservice. */
+export interface ServiceDisks {
+  readonly nameservice: string;
+  readonly disks: readonly NameNodeDisk[];
+}
+
+/** Those of each nameservice that the role serves. A ZooKeeper server takes no part in a rolling upgrade. */
+export function disksFor(lab: Lab, role: PlannedRole, nameDirs: Moves['nameDirs']): readonly ServiceDisks[] {
+  if (role.kind === 'zookeeper') return [];
+  const read = ({ id }: PlannedRole): NameNodeDisk =>
+    readNameNodeDisk(
+      id,
+      (nameDirs[id] ?? []).map((directory) => join(lab.dir, directory)),
+    );
+  return mappedServices(lab.plan)
+    .filter(({ nameservice }) => serves(role, nameservice))
+    .map(({ nameservice }) => ({
+      nameservice,
+      disks: nameNodesOfPlan(lab.plan)
+        .filter((nameNode) => serves(nameNode, nameservice))
+        .map(read),
+    }));
+}
+
+/** Whether the upgrade under which a role was moved is not finalized in this nameservice. */
+export const isUnfinalized = ({ rollbackImages }: Move, { nameservice, disks }: ServiceDisks): boolean =>
+  isStillPrepared(disks, rollbackImages[nameservice] ?? []);
+
+/** A NameNode that missed the finalization still has the old layout, and exits without the option. */
+export function startArguments(lab: Lab, role: PlannedRole): readonly string[] {
+  const { moves } = lab.plan;
+  const move = moves?.roles[role.id];
+  if (moves === undefined || move === undefined || role.kind !== 'namenode') return [];
+  const isUpgrading = disksFor(lab, role, moves.nameDirs).some(
+    (service) => isUnfinalized(move, service) || hasOldLayout(service.disks, role.id),
+  );
+  return isUpgrading ? ['-rollingUpgrade', 'started'] : [];
+}
