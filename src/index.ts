@@ -17,7 +17,7 @@ export type * from './api/types.js';
 export { LabError, type LabErrorCode } from './base/errors.js';
 export type { StampedEvent as LabEvent } from './base/events.js';
 export { HELD_STATES, type Fault, type FaultInForce, type HeldState } from './base/fault.js';
-export type { LabStatus, RoleStatus } from './cluster/status.js';
+export type { LabStatus, RoleStatus, UpgradeStatus } from './cluster/status.js';
 export type { Condition } from './conditions/condition.js';
 export type { CauseName, Claim, Evidence } from './explain/incident.js';
 export type { ExplainedIncident as Incident } from './explain/output/explanation.js';

@@ -1,5 +1,5 @@
 /** The object that `startLab` returns. */
-import { actOn, changedIds, type Verb } from '../arena/actions.js';
+import { actOn, changedIds, restartOn, type Verb } from '../arena/actions.js';
 import { openLiveArena } from '../arena/live.js';
 import { assert, LabError } from '../base/errors.js';
 import { openLab } from '../cluster/lab.js';
@@ -104,7 +104,8 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
     resume: act('resume'),
     terminate: act('stop'),
     start: act('start'),
-    restart: act('restart'),
+    restart: async (target, releases = {}) =>
+      changedIds((await restartOn(arena, namesOf(target), releases, stopped.signal)).affected),
     hold: (state, options) => hold(arena, state, options),
     expire: async (target) => {
       const roles = await arena.resolve(namesOf(target));

@@ -126,7 +126,7 @@ export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {
   resume: { target },
   terminate: { target },
   start: { target },
-  restart: { target },
+  restart: { target, options: optionsOf<Api.RestartOptions>({ hadoop: text, zookeeper: text }) },
   hold: { state: text, options: optionsOf<Api.FaultOptions & { target: unknown }>({ ...timed, target }) },
   expire: { target },
   stepClock: { target, byMs: number, options: faultOptions },

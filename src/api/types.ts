@@ -129,6 +129,12 @@ export interface FailoverOptions extends WaitOptions {
   readonly to?: string | undefined;
 }
 
+export interface RestartOptions {
+  /** A version, or a directory. Another minor release needs a prepared rolling upgrade. */
+  readonly hadoop?: string | undefined;
+  readonly zookeeper?: string | undefined;
+}
+
 export interface CheckOptions {
   /** Wait up to this long for the verdict `ready`. Default: do not wait. */
   readonly wait?: Duration | undefined;
@@ -177,7 +183,8 @@ export interface RunningLab extends AsyncDisposable {
   /** SIGTERM: an orderly stop of these processes, as `halab stop`. */
   terminate(target: Target): Promise<readonly string[]>;
   start(target: Target): Promise<readonly string[]>;
-  restart(target: Target): Promise<readonly string[]>;
+  /** With a release, moves Apache's daemons to it, as `halab restart --hadoop`. */
+  restart(target: Target, options?: RestartOptions): Promise<readonly string[]>;
   /** Hold NameNodes in a state until it is healed. Resolves when clients can observe the state. */
   hold(state: HeldState, options?: FaultOptions & { readonly target?: Target | undefined }): Promise<FaultInForce>;
   /** Expire the ZooKeeper session of ZKFCs. */

@@ -3,7 +3,7 @@ import { untilAborted } from '../base/abort.js';
 import { mappedRoles, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
 import type { Timer } from '../host/host.js';
-import type { Affected, Arena } from './arena.js';
+import type { Affected, Arena, Releases } from './arena.js';
 
 export type Verb = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
@@ -69,6 +69,17 @@ export async function actOn(arena: Arena, verb: Verb | 'powerLoss', targets: rea
   throw new LabError('USAGE', `${targets.join(' ')}: a power loss applies to whole hosts only`, {
     remedy: `Specify hosts: halab kill ${hosts.join(' ')} --power-loss`,
   });
+}
+
+/** Restarts the targets, on other releases if any is specified. */
+export async function restartOn(
+  arena: Arena,
+  targets: readonly string[],
+  { hadoop, zookeeper }: Releases,
+  signal?: AbortSignal,
+): Promise<Performed> {
+  if (hadoop === undefined && zookeeper === undefined) return actOn(arena, 'restart', targets);
+  return { affected: await arena.move(await arena.resolve(targets), { hadoop, zookeeper }, signal), undo: undefined };
 }
 
 /** Undoes an action after `forMs`, or as soon as the signal aborts. */

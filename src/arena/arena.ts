@@ -56,6 +56,14 @@ export interface Affected {
   readonly changed: boolean;
   /** Only a live process has one. */
   readonly pid?: number | undefined;
+  /** The versions, if `move` has changed its release. */
+  readonly moved?: { readonly from: string; readonly to: string };
+}
+
+/** Releases of Apache's daemons, each as a version or a directory. */
+export interface Releases {
+  readonly hadoop?: string | undefined;
+  readonly zookeeper?: string | undefined;
 }
 
 /** The faults that `heal` ended, and the ids of the roles that it resumed and started. */
@@ -90,6 +98,8 @@ export interface Arena {
 
   start(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   restart(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
+  /** Restarts them on other releases. Rejects LabError `UNSUPPORTED` for halab's own roles, `UPGRADE_REFUSED`. */
+  move(roles: readonly MappedRole[], releases: Releases, signal?: AbortSignal): Promise<readonly Affected[]>;
   /** In order: SIGTERM. */
   stop(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   /** SIGKILL, all at once. These three reject LabError `NOT_RUNNING` if none of the roles is running. */

@@ -76,7 +76,8 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
   };
   const start = (restart: boolean) => async (roles: readonly MappedRole[]) => {
     const { startRoles } = await import('../cluster/start.js');
-    const started = await startRoles(whole, planned(roles), { notice, restart });
+    const stop = restart ? (): Promise<unknown> => stopRoles(whole, planned(roles)) : undefined;
+    const started = await startRoles(whole, planned(roles), { notice, stop });
     return started.map(({ role, pid, ran }): Affected => ({ id: role.id, changed: !ran, pid }));
   };
   const signal = (action: ControlAction) => async (roles: readonly MappedRole[]) =>
@@ -106,6 +107,15 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
 
     start: start(false),
     restart: start(true),
+    async move(roles, releases, signal) {
+      const { moveRoles } = await import('../cluster/upgrade/move.js');
+      return (await moveRoles(whole, planned(roles), releases, { notice, signal })).map(({ role, pid, change }) => ({
+        id: role.id,
+        changed: true,
+        pid,
+        ...(change && { moved: { from: change.from.version, to: change.to.version } }),
+      }));
+    },
     stop: (roles) =>
       underLabLock(lab, { notice }, async () => {
         const affected = roles.map(({ id }) => ({ id, changed: readPidFile(pidFile(lab.dir, id)).kind === 'alive' }));

@@ -221,6 +221,12 @@ class Simulated implements SimArena {
     return this.start(roles);
   }
 
+  async move(): Promise<readonly Affected[]> {
+    throw new LabError('UNSUPPORTED', "the simulator runs halab's own roles, which cannot be upgraded", {
+      remedy: 'To rehearse an upgrade, start a lab with `halab up --hadoop 3.3.6`.',
+    });
+  }
+
   stop(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
     return this.#machines.stop(roles);
   }

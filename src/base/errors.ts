@@ -84,6 +84,7 @@ const CODES = {
   UNSUPPORTED_IMAGE: true,
   UNSUPPORTED_LAYOUT: true,
   UNSUPPORTED_OP: true,
+  UPGRADE_REFUSED: true,
   USAGE: true,
   ZOOKEEPER_FAILED: true,
   // org.apache.zookeeper.KeeperException.Code

@@ -1,6 +1,7 @@
 /** A lab on disk: its plan and its place. Making one writes the state directory and starts nothing. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
 import { orElse } from '../base/or-else.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
@@ -152,7 +153,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   await renderHosts(changed, described);
   told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab));
   if (plan.source !== lab.plan.source) told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
-  if (JSON.stringify(plan) !== JSON.stringify(lab.plan)) {
+  if (!isDeepStrictEqual(JSON.parse(JSON.stringify(plan)), lab.plan)) {
     told.push(...giveJournals(lab, changed, described));
     writeHostsFile(changed);
     saveLab(changed);

@@ -12,7 +12,7 @@ import { cutOffText, type RoleReports } from '../observe/lab-facts.js';
 import { createObserver, unseen, type ObserverOptions } from '../observe/observer.js';
 import { clientHost } from './client-host.js';
 import { readFaults } from './faults/faults.js';
-import type { Lab } from './lab.js';
+import { withStoredReleases, type Lab } from './lab.js';
 import { readPidFile } from './process/pid-file.js';
 import { chosenProfile, envOf, labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { pssKb } from './process/processes.js';
@@ -20,6 +20,7 @@ import { followReports } from './role-reports.js';
 import { pidFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 import type { LabStatus, RoleStatus } from './status.js';
+import { upgradesOf } from './upgrade/progress.js';
 
 export interface ProbeOptions {
   /** How long one role may take to answer. */
@@ -125,7 +126,9 @@ function statusOf(
   reports: RoleReports,
   memory: boolean,
 ): LabStatus {
-  const runtimes = new Map(rolesOfPlan(lab.plan).map(({ id, runtime }) => [id, runtime]));
+  const current = withStoredReleases(lab);
+  const upgrades = upgradesOf(current);
+  const runtimes = new Map(rolesOfPlan(current.plan).map(({ id, runtime }) => [id, runtime]));
   const hosts = state.hosts.map((host) => ({
     ...host,
     roles: host.roles.map((seen) => {
@@ -144,6 +147,7 @@ function statusOf(
     ...state,
     pssKb: known.length === 0 ? undefined : known.reduce((sum, kb) => sum + kb, 0),
     faults: faultsOf(lab),
+    ...(upgrades.length > 0 && { upgrades }),
     hosts,
   };
 }

@@ -10,7 +10,7 @@ import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch, prepareRoles, stopRoles } from './runtime/launch.js';
+import { launch, prepareRoles } from './runtime/launch.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
@@ -28,8 +28,8 @@ const SILENT_WAIT_MS = 1000;
 export interface StartOptions {
   readonly limitMs?: number;
   readonly notice?: (text: string) => void;
-  /** Stops them first, so that nobody else starts one in between. */
-  readonly restart?: boolean;
+  /** Stops them first. It runs under the lab's lock, so that no other command starts one in between. */
+  readonly stop?: (() => Promise<unknown>) | undefined;
 }
 
 interface Started {
@@ -50,7 +50,7 @@ export async function startRoles(
 ): Promise<readonly Started[]> {
   const prober = createProber(lab);
   const sinceMs = Date.now();
-  let mustStop = options.restart === true;
+  let { stop } = options;
   try {
     const out: Started[] = [];
     for (const kinds of [['zookeeper', 'journalnode'], ['namenode'], ['zkfc', 'datanode']]) {
@@ -58,8 +58,8 @@ export async function startRoles(
       if (wave.length === 0) continue;
       const launchedMs = Date.now();
       const launched = await underLabLock(lab, { notice: options.notice }, async () => {
-        if (mustStop) await stopRoles(lab, roles);
-        mustStop = false;
+        await stop?.();
+        stop = undefined;
         await releasePorts(
           lab.dir,
           wave.map(({ host }) => host),

@@ -25,6 +25,16 @@ export interface HostStatus {
   readonly roles: readonly RoleStatus[];
 }
 
+/** An upgrade in progress. */
+export interface UpgradeStatus {
+  readonly product: 'hadoop' | 'zookeeper';
+  readonly from: string;
+  readonly to: string;
+  /** The ids of the roles that have the version `to`, and of the others. */
+  readonly moved: readonly string[];
+  readonly remaining: readonly string[];
+}
+
 export interface LabStatus extends ClusterState {
   readonly name: string;
   /** The lab's state directory. */
@@ -38,5 +48,7 @@ export interface LabStatus extends ClusterState {
   readonly pssKb: number | undefined;
   /** What is broken on purpose now. */
   readonly faults: readonly FaultInForce[];
+  /** Absent unless a role has moved to a newer release, and that upgrade is not complete. */
+  readonly upgrades?: readonly UpgradeStatus[];
   readonly hosts: readonly HostStatus[];
 }

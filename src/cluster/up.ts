@@ -6,7 +6,7 @@ import { untilAborted } from '../base/abort.js';
 import { undoStart } from './down.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
-import { saveLab, type Lab } from './lab.js';
+import { saveLab, withStoredReleases, type Lab } from './lab.js';
 import { checkPortsOf } from './plan/addresses.js';
 import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
@@ -22,8 +22,9 @@ export type { UpOptions };
 const LOCK_WAIT_MS = 60_000;
 
 /** Resolves with the lab as it stands. Rejects LabError; then what this call started is stopped. */
-export async function bringUp(lab: Lab, described: Described, options: UpOptions): Promise<LabStatus> {
-  const { release } = await takeLabLock(lab, { waitMs: options.limitMs ?? LOCK_WAIT_MS, notice: options.notice });
+export async function bringUp(opened: Lab, described: Described, options: UpOptions): Promise<LabStatus> {
+  const { release } = await takeLabLock(opened, { waitMs: options.limitMs ?? LOCK_WAIT_MS, notice: options.notice });
+  const lab = withStoredReleases(opened);
   const launcher = new Launcher(lab, options);
   try {
     options.signal?.throwIfAborted();

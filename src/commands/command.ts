@@ -51,6 +51,8 @@ export type ValueKind =
   | 'lesson'
   | 'run'
   | 'recipe'
+  | 'hadoop'
+  | 'zookeeper'
   | 'file'
   | 'directory';
 

@@ -10,6 +10,7 @@ import { ageText } from './protocol/format.js';
 import { bar, heading, sideBySide } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
 import { readinessOf } from './readiness.js';
+import { releaseSummaries } from './releases.js';
 import type { Scene } from './scene.js';
 import { bodyHeight, viewsOf, type DashboardState } from './state.js';
 import { fit, graphemesOf, keyHints, lineWidth, span, spread, textWidth, type Line, type Span } from './text.js';
@@ -78,8 +79,13 @@ function header(scene: Scene, width: number): Line {
   ];
   if (!replay && !watched && startedAt !== undefined && !isStopped(history))
     left.push(span(`  up ${ageText(nowMs, startedAt)}`, 'dim'));
-  while (left.length > 2 && lineWidth([...left, ...right]) > width) left.pop();
-  return spread(left, right, width);
+  // A recording knows only the releases with which its lab began.
+  const style = history.status.upgrades === undefined ? 'dim' : 'wait';
+  const releases = (replay ? [] : releaseSummaries(history.status)).map((text) => span(`  ${text}`, style));
+  const fits = (...more: Line): boolean => lineWidth([...left, ...more, ...right]) <= width;
+  const least = style === 'wait' ? releases.slice(-1) : [];
+  while (left.length > 2 && !fits(...least)) left.pop();
+  return spread([...left, ...releases.filter((each) => fits(each)).slice(0, 1)], right, width);
 }
 
 function tabs({ view, scene }: DashboardState, width: number): Line {

@@ -5,6 +5,7 @@
 import type { LabStatus } from '../cluster/status.js';
 import { serves } from '../base/cluster-map.js';
 import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
+import { upgradeLine } from './releases.js';
 import { roleRows } from './rows.js';
 import { plainText, span, type Line } from './text.js';
 
@@ -23,21 +24,27 @@ export function roleTable(status: LabStatus, width = Infinity): readonly string[
     row.lag,
     row.address,
     row.detail,
+    row.release,
   ]);
-  const full = [['HOST', 'ROLE', 'STATE', 'PID', 'EPOCH', 'ZXID/TXID', 'LAG', 'ADDRESS', 'DETAIL'], ...rows];
+  const heads = ['HOST', 'ROLE', 'STATE', 'PID', 'EPOCH', 'ZXID/TXID', 'LAG', 'ADDRESS', 'DETAIL', 'RELEASE'];
+  const hasReleases = rolesOf(status).some(({ runtime }) => runtime !== undefined);
   // Only a lab has processes on this machine.
-  const table = status.dir === '' ? full.map((row) => row.filter((_, column) => full[0]?.[column] !== 'PID')) : full;
+  const absent = [...(status.dir === '' ? ['PID'] : []), ...(hasReleases ? [] : ['RELEASE'])];
+  const table = [heads, ...rows].map((row) => row.filter((_, column) => !absent.includes(heads[column] ?? '')));
+  const detailAt = table[0]!.indexOf('DETAIL');
   const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  const lineOf = (row: readonly string[], gap: string): string =>
+  const lineOf = (row: readonly string[], gap: string, without?: number): string =>
     row
-      .map((value, column) => value.padEnd(widths[column]!))
+      .flatMap((value, column) => (column === without ? [] : value.padEnd(widths[column]!)))
       .join(gap)
       .trimEnd();
   const gap = table.every((row) => lineOf(row, '  ').length <= width) ? '  ' : ' ';
+  // A column after the details stays aligned only if all of them move.
+  const movesAll = hasReleases && table.some((row) => lineOf(row, gap).length > width);
   return table.flatMap((row, index) => {
-    if (lineOf(row, gap).length <= width) return lineOf(row, gap);
-    const detail = index === 0 ? '' : (row.at(-1) ?? '');
-    return [lineOf(row.slice(0, -1), gap), ...(detail === '' ? [] : [`${' '.repeat(widths[0]! + 3)}${detail}`])];
+    if (!movesAll && lineOf(row, gap).length <= width) return lineOf(row, gap);
+    const detail = index === 0 ? '' : (row[detailAt] ?? '');
+    return [lineOf(row, gap, detailAt), ...(detail === '' ? [] : [`${' '.repeat(widths[0]! + 3)}${detail}`])];
   });
 }
 
@@ -46,6 +53,7 @@ export function statusLines(status: LabStatus): readonly string[] {
   return [
     `lab ${status.name} in ${status.dir}, ${urisText(status)}, profile ${status.profile}`,
     ...activeLines(status).map((line) => plainText(line).trim()),
+    ...(status.upgrades ?? []).map(upgradeLine),
     ...roleTable(status),
   ];
 }

@@ -6,6 +6,7 @@ import { forEach, servicesOf, type RoleState } from '../observe/cluster-state.js
 import { serviceText } from '../observe/data-nodes.js';
 import type { HostStatus, LabStatus, RoleStatus, Unavailable } from '../cluster/status.js';
 import { isCutOff } from './history/reach.js';
+import { releaseOf } from './releases.js';
 import type { Span, Style } from './text.js';
 
 export interface Row {
@@ -20,6 +21,8 @@ export interface Row {
   readonly lag: string;
   readonly address: string;
   readonly detail: string;
+  /** Empty in a lab without Apache's daemons. */
+  readonly release: string;
 }
 
 /** A process that does not answer is called starting for this long. */
@@ -105,6 +108,7 @@ export function roleRows(status: LabStatus): readonly Row[] {
         lag: forEach(role, ({ lag = '' }) => (lag === '0' ? '' : lag)),
         address: role.address === '' ? '' : `${role.address}:${role.port}`,
         detail: forEach(role, detailText),
+        release: releaseOf(status, role),
       };
     }),
   );

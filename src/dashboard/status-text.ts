@@ -6,6 +6,7 @@ import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state
 import type { Readiness } from '../readiness/readiness.js';
 import { readinessLine } from '../readiness/text.js';
 import { roleTable } from './lines.js';
+import { upgradeLine } from './releases.js';
 
 /** A simulated cluster has no `logsDir` and no web UI to open, and its last probe may be older than `nowMs`. */
 export function statusText(
@@ -31,9 +32,11 @@ export function statusText(
   const web = rolesOf(found).flatMap(({ kind, id, address, httpPort }) =>
     kind === 'namenode' && httpPort !== undefined ? [`Web UI  http://${address}:${httpPort}/ (${id})`] : [],
   );
-  const places = [`Failover ${readinessLine(readiness)}`, ...(logsDir ? [...web, `Logs    ${logsDir}`] : [])].join(
-    '\n',
-  );
+  const places = [
+    `Failover ${readinessLine(readiness)}`,
+    ...(found.upgrades ?? []).map(upgradeLine),
+    ...(logsDir ? [...web, `Logs    ${logsDir}`] : []),
+  ].join('\n');
   const faults = found.faults.map((fault) => faultLine(fault, nowMs));
   const broken = faults.length === 0 ? '' : `\n\nFaults in force (halab heal ends them):\n${faults.join('\n')}`;
   return `${head.join('\n')}\n\n${roleTable(found, width).join('\n')}\n\n${places}${broken}`;

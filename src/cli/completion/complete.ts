@@ -5,7 +5,9 @@ import { openLiveArena } from '../../arena/live.js';
 import { PLAY_NAMES } from '../../campaign/recipes/plays.js';
 import { openLab } from '../../cluster/lab.js';
 import { knownLabs, selectLab } from '../../cluster/registry.js';
+import { cacheDirectory } from '../../cluster/runtime/apache/release.js';
 import { runsDir, stateHome, type LabPlace } from '../../cluster/state/state-dir.js';
+import { namesIn } from '../../cluster/state/storage-files.js';
 import { complete, type Completion } from '../../commands/completion/complete.js';
 import { candidatesOf, type Candidate, type Values } from '../../commands/completion/values.js';
 import { COURSE } from '../../learn/format/course.js';
@@ -45,7 +47,12 @@ const valuesIn = (selection: Selection): Values => ({
   drill: () => candidatesOf(shippedDrills()),
   lesson: () => candidatesOf(COURSE),
   recipe: () => candidatesOf(PLAY_NAMES),
+  hadoop: () => cachedVersions('hadoop', selection),
+  zookeeper: () => cachedVersions('zookeeper', selection),
 });
+
+const cachedVersions = (product: string, { env = process.env }: Selection): readonly Candidate[] =>
+  candidatesOf(namesIn(cacheDirectory(env)).flatMap((name) => new RegExp(`^${product}-(.+)`).exec(name)?.[1] ?? []));
 
 const placeIn = (context: Selection): LabPlace => selectLab(context, context.env ?? process.env).place;
 

@@ -92,7 +92,7 @@ export function withChanges(lab: Lab, changes: readonly Change[], nameDirs: Move
 function moveOf(lab: Lab, { role, from, to }: Change, nameDirs: Moves['nameDirs']): Move | undefined {
   const services = disksFor(lab, role, nameDirs);
   const earlier = lab.plan.moves?.roles[role.id];
-  if (earlier !== undefined && isDeepStrictEqual(earlier.from, to)) return undefined;
+  if (earlier !== undefined && compareVersions(to.version, earlier.from.version) <= 0) return undefined;
   if (earlier !== undefined && services.some((service) => isUnfinalized(earlier, service))) return earlier;
   if (compareVersions(to.version, from.version) < 0) return undefined;
   const images = services.map(({ nameservice, disks }) => [nameservice, disks.flatMap((it) => it.rollbackImages)]);

@@ -1,8 +1,10 @@
 /** How far an upgrade has come, from the moves in the plan and the NameNodes' disks. */
 import { join } from 'node:path';
 import { mappedServices, serves } from '../../base/cluster-map.js';
-import { nameNodesOfPlan, type Lab, type Move, type Moves, type PlannedRole } from '../plan/plan.js';
+import { nameNodesOfPlan, rolesOfPlan, type Lab, type Move, type Moves, type PlannedRole } from '../plan/plan.js';
+import type { UpgradeStatus } from '../status.js';
 import { hasOldLayout, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
+import { compareVersions } from './versions.js';
 
 /** The disks of the NameNodes of one nameservice. */
 export interface ServiceDisks {
@@ -41,4 +43,32 @@ export function startArguments(lab: Lab, role: PlannedRole): readonly string[] {
     (service) => isUnfinalized(move, service) || hasOldLayout(service.disks, role.id),
   );
   return isUpgrading ? ['-rollingUpgrade', 'started'] : [];
+}
+
+/** Hadoop's is in progress until it is finalized, and ZooKeeper's while its servers have different releases. */
+export function upgradesOf(lab: Lab): readonly UpgradeStatus[] {
+  const { moves } = lab.plan;
+  if (moves === undefined) return [];
+  return (['hadoop', 'zookeeper'] as const).flatMap((product) => {
+    const roles = rolesOfPlan(lab.plan).flatMap((role) =>
+      role.runtime !== undefined && (role.kind === 'zookeeper') === (product === 'zookeeper')
+        ? [{ role, version: role.runtime.version, move: moves.roles[role.id] }]
+        : [],
+    );
+    const [newest] = roles
+      .slice()
+      .sort((a, b) => compareVersions(b.version, a.version))
+      .flatMap(({ role, version, move }) => {
+        if (move === undefined) return [];
+        const isOpen =
+          product === 'zookeeper'
+            ? roles.some((other) => compareVersions(other.version, version) < 0)
+            : disksFor(lab, role, moves.nameDirs).some((service) => isUnfinalized(move, service));
+        return isOpen ? [{ from: move.from.version, to: version }] : [];
+      });
+    if (newest === undefined) return [];
+    const ids = (isMoved: boolean): readonly string[] =>
+      roles.filter(({ version }) => (version === newest.to) === isMoved).map(({ role }) => role.id);
+    return [{ product, ...newest, moved: ids(true), remaining: ids(false) }];
+  });
 }

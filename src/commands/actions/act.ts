@@ -2,11 +2,12 @@
  * `halab kill|pause|resume|stop|start|restart TARGET…`. With `--for`, kill and pause stay until the time is up, or
  * until Ctrl-C, and then undo what they did.
  */
-import { actOn, changedIds, PAST, undoAfter, type Verb } from '../../arena/actions.js';
+import { actOn, changedIds, PAST, restartOn, undoAfter, type Verb } from '../../arena/actions.js';
+import type { Releases } from '../../arena/arena.js';
 import { durationMs, durationText } from '../../base/duration.js';
 import type { CommandContext, SharedOptions } from '../context.js';
 
-interface ActOptions extends SharedOptions {
+interface ActOptions extends SharedOptions, Releases {
   readonly for?: string;
   /** kill: whole hosts, of which nobody hears any more, and which keep only what was synced. */
   readonly powerLoss?: boolean;
@@ -21,16 +22,23 @@ export const act =
     const starts = verb === 'start' || verb === 'restart';
     if (starts) await reviewScripts();
     const action = options.powerLoss === true ? 'powerLoss' : verb;
-    const { affected, undo } = await actOn(arena, action, targets);
+    const { affected, undo } = await (verb === 'restart'
+      ? restartOn(arena, targets, options)
+      : actOn(arena, action, targets));
     const unchanged = starts ? 'is already running' : 'was not running';
     const already = verb === 'pause' ? 'is already paused' : 'was not paused';
-    const roles = affected.map(({ id, pid, changed, isAlready }) => ({
+    const roles = affected.map(({ id, pid, changed, isAlready, moved }) => ({
       id,
       pid,
       done: changed ? PAST[action] : isAlready === true ? already : unchanged,
+      ...(moved && { moved }),
     }));
     if (options.json === true) printJson({ name: arena.map.name, action: verb, roles });
-    else for (const { id, pid, done } of roles) print(`${id} ${done}${pid === undefined ? '' : ` (pid ${pid})`}`);
+    else
+      for (const { id, pid, done, moved } of roles) {
+        const release = moved === undefined ? '' : ` on ${moved.to}, from ${moved.from}`;
+        print(`${id} ${done}${release}${pid === undefined ? '' : ` (pid ${pid})`}`);
+      }
     if (forMs === undefined || undo === undefined) return;
     await context.untilInterrupted((signal) => {
       notice(`halab: waiting for ${durationText(forMs)}; press Ctrl-C to end the fault sooner`);

@@ -28,7 +28,12 @@ export function addProcessCommands(halab: HalabCommand): void {
     add('start', 'Start processes that are not running')
       .targetHint('To start the whole lab, run `halab up`.')
       .example('halab start nn1', 'Start a killed NameNode again'),
-    add('restart', 'Stop processes and start them again').example('halab restart standby', 'Restart the standby'),
+    add('restart', 'Stop processes and start them again')
+      .option('--hadoop <version|dir>', 'Move HDFS roles to this release, as in a prepared rolling upgrade')
+      .option('--zookeeper <version|dir>', 'Move ZooKeeper servers to this release')
+      .completes({ '--hadoop': ['hadoop', 'directory'], '--zookeeper': ['zookeeper', 'directory'] })
+      .example('halab restart standby', 'Restart the standby')
+      .example('halab restart nn2 --hadoop 3.4.3', 'Upgrade one NameNode'),
   ];
   for (const command of commands) command.jsonOption().labOptions();
 }

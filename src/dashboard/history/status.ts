@@ -98,6 +98,7 @@ const LASTING: readonly string[] = [
   'httpPort',
   'sid',
   'count',
+  'runtime',
   'nameservices',
   'unavailable',
   'dataNode',

@@ -11,11 +11,15 @@ import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
 import { isGone, partnerOf, stateOf } from '../protocol/roles.js';
+import { isReleaseInFlux, releaseOf } from '../releases.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
 
 export const KINDS = Object.keys(DAEMON_NAMES) as readonly RoleStatus['kind'][];
+
+/** From this width, a role's line has room for its figure and its release. */
+const ROOMY_WIDTH = 31;
 
 /** Roles on screen, as cards or as a table. */
 export interface RolesBlock {
@@ -78,23 +82,35 @@ function figureText({ history }: Scene, role: RoleStatus): string {
   return nameNode !== undefined && isGone(nameNode) ? 'NN down' : 'NN silent';
 }
 
-/** Exactly `width` columns: the id, `place`, the state and, if it fits, the figure. A click selects the role. */
+/** A recording knows only the releases with which its lab began. */
+const releaseText = ({ history, replay }: Scene, role: RoleStatus): string =>
+  replay ? '' : releaseOf(history.status, role);
+
+/** Exactly `width` columns: the id, `place`, the state and what fits of the figure and release. A click selects it. */
 export function roleLine(
   scene: Scene,
   role: RoleStatus,
   { isSelected, idWidth, width, place = [] }: { isSelected: boolean; idWidth: number; width: number; place?: Line },
 ): Line {
   const isFaulty = faultsOn(scene, place.length > 0 ? [role.id, role.host] : [role.id]).length > 0;
-  const left = [
+  const start = [
     isSelected ? span('>', 'key') : span(isFaulty ? '▼' : ' ', 'wait'),
     cell(role.id, idWidth, isSelected ? 'selected' : 'strong'),
     span(' '),
     ...place,
-    stateSpan(scene, role),
   ];
+  const release = releaseText(scene, role);
+  // While releases differ, they matter more than a txid or an epoch.
+  const needsRelease = release !== '' && isReleaseInFlux(scene.history.status, role);
+  const state = stateSpan(scene, role);
+  const isTight = needsRelease && lineWidth([...start, state]) + release.length >= width;
+  const left = [...start, isTight ? { ...state, text: state.text.replace('holds lock', 'lock') } : state];
   const room = width - lineWidth(left);
   const isSafe = role.answers && role.safeMode === true;
-  const figure = (isSafe ? safeModeTexts(role) : [figureText(scene, role)]).find(({ length }) => length < room);
+  const figures = isSafe ? safeModeTexts(role) : [figureText(scene, role)];
+  const both = release === '' ? [] : figures.map((text) => `${text} ${release}`.trim());
+  const alone = needsRelease && !isSafe ? [release] : figures;
+  const figure = [...(needsRelease || width >= ROOMY_WIDTH ? both : []), ...alone].find(({ length }) => length < room);
   const right = figure === undefined ? [] : [cell(figure, room, isSafe ? 'wait' : 'dim', 'right')];
   return fitTo([...left, ...right], width).map((part) => ({ ...part, hit: { select: role.id } }));
 }
@@ -107,6 +123,7 @@ export function roleDetails(scene: Scene, id: string | undefined, width: number)
   const fields: Field[] = [
     ['State', stateOf(status, role).text],
     ['Detail', row.detail],
+    ['Release', releaseText(scene, role)],
     ['Health', notes.get(role.id)?.health ?? role.health],
     ...faultsOn(scene, [role.id, role.host]).map((fault): Field => ['Fault', faultLine(fault, scene.nowMs)]),
     ['Epoch', row.epoch],
