@@ -142,6 +142,11 @@ export function arenaContract(opened, drive = (work) => work()) {
       expect(ends).toMatchObject([{ role: 'jn3', how: 'exit' }]);
     });
 
+    test("halab's own roles are not moved to another release, and keep running", async () => {
+      await expect(arena.move([role('jn3')], { hadoop: '3.3.6' })).rejects.toMatchObject({ code: 'UNSUPPORTED' });
+      expect(arena.isRunning('jn3')).toBe(true);
+    });
+
     test('a timed undo starts only what the action killed, and an abort ends the wait', async () => {
       await arena.stop([role('jn3')]);
       const { affected, undo } = await actOn(arena, 'kill', ['zk3', 'jn3']);

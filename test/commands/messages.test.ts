@@ -12,6 +12,12 @@ import { open, perform, run, wait } from '../dashboard/sim/session.js';
 const outputOf = async (source, line) => (await run(source, line)).output;
 const stateOf = (source, id) => rolesOf(source.scene('Overview').history.status).find((role) => role.id === id);
 
+test.each(['nn2 --hadoop 3.4.3', 'zk1 --zookeeper 3.9.7'])('the simulator refuses restart %s', async (words) => {
+  const source = await open();
+  expect(await outputOf(source, `restart ${words}`)).toContain('cannot be upgraded');
+  expect(stateOf(source, words.split(' ')[0])).toMatchObject({ state: 'running', answers: true });
+});
+
 describe('heal', () => {
   test.for([
     ['fast', 'pause nn1', 10_000, 'heal'],

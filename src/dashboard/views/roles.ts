@@ -110,7 +110,9 @@ export function roleLine(
   const figures = isSafe ? safeModeTexts(role) : [figureText(scene, role)];
   const both = release === '' ? [] : figures.map((text) => `${text} ${release}`.trim());
   const alone = needsRelease && !isSafe ? [release] : figures;
-  const figure = [...(needsRelease || width >= ROOMY_WIDTH ? both : []), ...alone].find(({ length }) => length < room);
+  const figure = [...((needsRelease && isSafe) || width >= ROOMY_WIDTH ? both : []), ...alone].find(
+    ({ length }) => length < room,
+  );
   const right = figure === undefined ? [] : [cell(figure, room, isSafe ? 'wait' : 'dim', 'right')];
   return fitTo([...left, ...right], width).map((part) => ({ ...part, hit: { select: role.id } }));
 }
