@@ -18,13 +18,14 @@ import { bookTopology } from './plan/default-topology.js';
 import { checkSameEndpoints } from './plan/fixed-endpoints.js';
 import { changesFiles, type FixedEndpoints, type RuntimeOptions, type Shape, type StoredShape } from './plan/shape.js';
 import type { ShapedFiles } from './shaped-lab.js';
-import { rolesOfPlan, type Lab, type Plan, type PlannedRole } from './plan/plan.js';
+import type { Lab, Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
 import { removedProgramWarnings } from './process/removed-program.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { notFollowed, replan } from './replan.js';
+import { withReleasesOf } from './runtime/upgrade/merge.js';
 import { readScriptChoice, saveScriptChoice } from './state/script-choice.js';
 import { draftWithConsent, type Consent } from './script-review.js';
 import { hostHome, hostRoot, stateDir, type LabPlace } from './state/state-dir.js';
@@ -208,7 +209,7 @@ async function chooseRuntimes(
   if (ofTopology === undefined && Object.keys(choices).length === 0 && (existing?.lab.plan.version ?? 1) === 1)
     return draft;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
-  const { keepMoves } = await import('./upgrade/remember.js');
+  const { keepMoves } = await import('./runtime/upgrade/remember.js');
   const asked = withRuntimes(draft, ofTopology ?? {}, choices);
   const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, existing.described, existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, existing.described);
@@ -274,17 +275,6 @@ export function saveReleases(lab: Lab): Lab {
   const stored = openLab({ dir: lab.dir, name: undefined });
   saveLab({ ...stored, plan: withReleasesOf(lab.plan, stored.plan) });
   return lab;
-}
-
-function withReleasesOf(source: Plan, plan: Plan): Plan {
-  const { version, moves, runtimeOptions } = source;
-  const runtimes = new Map(rolesOfPlan(source).map(({ id, runtime }) => [id, runtime]));
-  const updated = (role: PlannedRole): PlannedRole => {
-    const runtime = runtimes.get(role.id);
-    return runtime === undefined ? role : { ...role, runtime };
-  };
-  const hosts = plan.hosts.map((host) => ({ ...host, roles: host.roles.map(updated) }));
-  return { ...plan, version, hosts, ...(moves && { moves }), ...(runtimeOptions && { runtimeOptions }) };
 }
 
 export function saveLab(lab: Lab): void {

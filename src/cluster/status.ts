@@ -4,9 +4,9 @@
  */
 import type { FaultInForce } from '../base/fault.js';
 import type { ClusterState, ProcessState, RoleState, Unavailable } from '../observe/cluster-state.js';
-import type { ApacheRuntime } from './plan/plan.js';
+import type { ApacheRuntime, UpgradeStatus } from './plan/plan.js';
 
-export type { ProcessState, Unavailable };
+export type { ProcessState, Unavailable, UpgradeStatus };
 
 /** A running process that does not answer is starting, hung or cut off. */
 export interface RoleStatus extends RoleState {
@@ -23,16 +23,6 @@ export interface HostStatus {
   readonly name: string;
   readonly address: string;
   readonly roles: readonly RoleStatus[];
-}
-
-/** An upgrade in progress. */
-export interface UpgradeStatus {
-  readonly product: 'hadoop' | 'zookeeper';
-  readonly from: string;
-  readonly to: string;
-  /** The ids of the roles that have the version `to`, and of the others. */
-  readonly moved: readonly string[];
-  readonly remaining: readonly string[];
 }
 
 export interface LabStatus extends ClusterState {

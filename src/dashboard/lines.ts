@@ -27,7 +27,7 @@ export function roleTable(status: LabStatus, width = Infinity): readonly string[
     row.release,
   ]);
   const heads = ['HOST', 'ROLE', 'STATE', 'PID', 'EPOCH', 'ZXID/TXID', 'LAG', 'ADDRESS', 'DETAIL', 'RELEASE'];
-  const hasReleases = rolesOf(status).some(({ runtime }) => runtime !== undefined);
+  const hasReleases = rows.some((row) => row.at(-1) !== '');
   // Only a lab has processes on this machine.
   const absent = [...(status.dir === '' ? ['PID'] : []), ...(hasReleases ? [] : ['RELEASE'])];
   const table = [heads, ...rows].map((row) => row.filter((_, column) => !absent.includes(heads[column] ?? '')));

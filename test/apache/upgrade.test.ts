@@ -76,7 +76,10 @@ test('from Hadoop 3.3.6 to 3.4.3, and from ZooKeeper 3.8.4 to 3.9.7', { timeout:
   await lab.well('restart', 'jn3', 'nn2', 'zkfc2', '--hadoop', '3.4.3');
   await lab.well('restart', 'zk1', '--zookeeper', '3.9.7');
   await lab.well('down');
-  expect((await lab.on('m2', 'hdfs --daemon start namenode')).err).toContain('old layout version -66');
+  // A typed command gets no option. Like Apache's script, it may return before a slow daemon has failed.
+  await lab.on('m2', 'hdfs --daemon start namenode');
+  await expect.poll(() => readFileSync(logFile(lab.dir, 'nn2'), 'utf8'), WAIT).toContain('old layout version -66');
+  await lab.well('down');
   await lab.well('up', ...OLD);
   expect(await Promise.all(['nn1', 'nn2', 'jn3', 'zk1', 'zk2'].map(running))).toEqual([
     '3.3.6',

@@ -150,8 +150,9 @@ describe('the Runtime interface', () => {
       .filter(({ from, to }) => outside(from) && /^src\/cluster\/runtime\/(apache\/|own\.ts)/.test(to))
       .map(({ from, to }) => `${from} -> ${to.replace('src/cluster/runtime/', '')}`);
     expect(found.sort()).toEqual([
-      // These run no role: they check the machine for Java, and a version for its form.
+      // These run no role: they check the machine for Java and cached releases, and a version for its form.
       'src/cli/commands/doctor.ts -> apache/java.ts',
+      'src/cli/completion/complete.ts -> apache/release.ts',
       'src/predict/release.ts -> apache/release.ts',
       // Outside a lab, there are only halab's roles.
       'src/tools/daemon/daemon.ts -> own.ts',
@@ -171,6 +172,8 @@ describe('the Runtime interface', () => {
       'src/cluster/plan/runtime-traits.ts',
       // It copies the release to the status.
       'src/cluster/probe.ts',
+      // It prints the releases of the status.
+      'src/dashboard/releases.ts',
     ]);
   });
 });

@@ -24,13 +24,23 @@ export interface Move {
   readonly rollbackImages: Readonly<Record<string, readonly number[]>>;
 }
 
-/** What a lab remembers once a role has changed its release (upgrade/). */
+/** What a lab remembers once a role has changed its release (runtime/upgrade/). */
 export interface Moves {
   readonly roles: Readonly<Record<string, Move>>;
   /** The releases that roles have moved from or to. `up` moves no role between two of them. */
   readonly releases: Readonly<Record<'hadoop' | 'zookeeper', readonly ApacheRuntime[]>>;
   /** Each NameNode's storage directories, relative to the lab's. */
   readonly nameDirs: Readonly<Record<string, readonly string[]>>;
+}
+
+/** An upgrade in progress. */
+export interface UpgradeStatus {
+  readonly product: 'hadoop' | 'zookeeper';
+  readonly from: string;
+  readonly to: string;
+  /** The ids of the roles that have the version `to`, and of the others. */
+  readonly moved: readonly string[];
+  readonly remaining: readonly string[];
 }
 
 export interface PlannedRole extends Omit<MappedRole, 'address'> {

@@ -12,9 +12,9 @@ import { readPidFile } from '../process/pid-file.js';
 import { markLog } from '../process/ready.js';
 import { removeRolePids, writeRolePids } from '../process/role-pid-files.js';
 import { pidFile } from '../state/state-dir.js';
-import { startArguments } from '../upgrade/progress.js';
 import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime.js';
 import { byRuntime, runtimeOf } from './select.js';
+import { startArguments } from './upgrade/progress.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
 export async function prepareRoles(

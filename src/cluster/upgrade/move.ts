@@ -2,17 +2,16 @@
 import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import { saveReleases, withStoredReleases } from '../lab.js';
-import type { ApacheRuntime, Lab, Moves, PlannedRole } from '../plan/plan.js';
+import type { Lab, Moves, PlannedRole } from '../plan/plan.js';
 import type { RuntimeOptions } from '../plan/shape.js';
-import { productOf } from '../runtime/apache/release.js';
 import { stopRoles } from '../runtime/launch.js';
 import type { Progress } from '../runtime/runtime.js';
+import { changesOf, fetchFor, readNameDirs, withChanges, type Change } from '../runtime/upgrade/changes.js';
+import { disksFor } from '../runtime/upgrade/progress.js';
+import { refusalOf, type Refusal } from '../runtime/upgrade/rules.js';
 import { startRoles } from '../start.js';
 import { labCommand } from '../state/lab-command.js';
 import { shutDownForUpgrade, untilRegistered } from './data-node.js';
-import { changesOf, fetchFor, readNameDirs, withChanges, type Change } from './install.js';
-import { disksFor } from './progress.js';
-import { refusalOf, type Refusal } from './rules.js';
 
 interface Moved {
   readonly role: PlannedRole;
@@ -97,14 +96,13 @@ function explained(lab: Lab, { to }: Change, { reason, nameservice, nameNode }: 
   ];
 }
 
-/** What the roles are on now, and the commands that return them, where a downgrade is allowed. */
+/** The commands that return the roles to their releases, where a downgrade is allowed. */
 function waysBack(lab: Lab, changes: readonly Change[], nameDirs: Moves['nameDirs']): readonly string[] {
-  const option = ({ role }: Change, { dir, version }: ApacheRuntime): string =>
-    `--${productOf(role)} ${shellWord(dir ?? version)}`;
-  return [...new Set(changes.map((change) => option(change, change.from)))].map((back) => {
-    const group = changes.filter((change) => option(change, change.from) === back);
+  const option = ({ product, from }: Change): string => `--${product} ${shellWord(from.dir ?? from.version)}`;
+  return [...new Set(changes.map(option))].map((back) => {
+    const group = changes.filter((change) => option(change) === back);
     const ids = group.map(({ role }) => role.id);
-    const isAllowed = group.every(({ role, from, to }) => !refusalIn(lab, { role, from: to, to: from }, nameDirs));
+    const isAllowed = group.every((it) => refusalIn(lab, { ...it, from: it.to, to: it.from }, nameDirs) === undefined);
     return isAllowed
       ? `To go back: ${labCommand(lab, `restart ${ids.map(shellWord).join(' ')} ${back}`)}`
       : `${ids.join(', ')} cannot go back, because no rolling upgrade is in progress.`;

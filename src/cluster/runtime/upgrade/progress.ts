@@ -1,10 +1,17 @@
 /** How far an upgrade has come, from the moves in the plan and the NameNodes' disks. */
 import { join } from 'node:path';
-import { mappedServices, serves } from '../../base/cluster-map.js';
-import { nameNodesOfPlan, rolesOfPlan, type Lab, type Move, type Moves, type PlannedRole } from '../plan/plan.js';
-import type { UpgradeStatus } from '../status.js';
+import { mappedServices, serves } from '../../../base/cluster-map.js';
+import { compareVersions } from '../../../config/runtimes.js';
+import {
+  nameNodesOfPlan,
+  rolesOfPlan,
+  type Lab,
+  type Move,
+  type Moves,
+  type PlannedRole,
+  type UpgradeStatus,
+} from '../../plan/plan.js';
 import { hasOldLayout, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
-import { compareVersions } from './versions.js';
 
 /** The disks of the NameNodes of one nameservice. */
 export interface ServiceDisks {

@@ -1,10 +1,10 @@
 /** Carries the moves of a lab into the plan that `up` drafts from its options and files. */
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { hadoopStorage } from '../directory/storage-dirs.js';
-import type { Described, Draft } from '../plan/draft.js';
-import { nameNodesOfPlan, rolesOfPlan, type Lab, type Moves, type PlannedRole } from '../plan/plan.js';
-import { productOf, releaseText } from '../runtime/apache/release.js';
+import { hadoopStorage } from '../../directory/storage-dirs.js';
+import type { Described, Draft } from '../../plan/draft.js';
+import { nameNodesOfPlan, rolesOfPlan, type Lab, type Moves, type PlannedRole } from '../../plan/plan.js';
+import { productOf, releaseText } from '../apache/release.js';
 
 export function nameDirsOf(lab: Lab, { cluster }: Described): Moves['nameDirs'] {
   const directoriesOf = (role: PlannedRole): readonly string[] =>

@@ -1,10 +1,10 @@
 /** Whether a role may move to another release, as Apache's guide to rolling upgrades has it. It does no I/O. */
-import { rolesOfPlan, type Plan } from '../plan/plan.js';
-import { lineOf } from '../runtime/apache/release.js';
-import type { Change } from './install.js';
+import { compareVersions } from '../../../config/runtimes.js';
+import { rolesOfPlan, type Plan } from '../../plan/plan.js';
+import { lineOf } from '../apache/release.js';
+import type { Change } from './changes.js';
 import { isPrepared, lastActive } from './name-directories.js';
 import { isUnfinalized, type ServiceDisks } from './progress.js';
-import { compareVersions } from './versions.js';
 
 export interface Refusal {
   /** `unprepared`: no rollback image. `finalized`: too late to go back. `older`: its data is not from that release. */
