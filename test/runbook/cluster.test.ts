@@ -98,6 +98,29 @@ test.for([
   expect((await after([], { files }))(id).found).toContain(evidence);
 });
 
+test.for([
+  ['[SSD]file://m1/data/dn/,/other', '/data/jn/', '/data/dn', '/data/jn/hdfs-cluster'],
+  // Neither daemon would start with these.
+  ['data/dn', 'file://m1/data/jn', undefined, undefined],
+  ['file:data/dn', 'data/jn', undefined, undefined],
+])('the directories %s and %s are read as the daemons read them', async ([data, edits, DATA_DIR, JOURNAL_DIR]) => {
+  const look = await after([], { files: { 'dfs.datanode.data.dir': data, 'dfs.journalnode.edits.dir': edits } });
+  const values = Object.assign({}, ...RUNBOOK_IDS.map((id) => look(id).values));
+  expect([values.DATA_DIR, values.JOURNAL_DIR]).toEqual([DATA_DIR, JOURNAL_DIR]);
+});
+
+test('white space in a list of JournalNodes hides none of them', async () => {
+  const files = {
+    'dfs.nameservices': 'hdfs-cluster,b',
+    [`${EDITS}.hdfs-cluster`]: 'qjournal://m1:8485; m2; m3:8485/hdfs-cluster',
+    [`${EDITS}.b`]: 'qjournal://x1; m3:8485/b',
+  };
+  const look = await after([], { files });
+  expect(look('rolling-restart').found).toContain('also serve b');
+  const { values } = look('move-journalnode', 'JN_HOST=m2', 'NEW_HOST=m9');
+  expect(values.NEW_SHARED_EDITS).toBe('qjournal://m1:8485;m9:8485;m3:8485/hdfs-cluster');
+});
+
 test('values reach the shell quoted, and wrong ones are refused', async () => {
   const look = await after([]);
   expect(look('hand-over', "BACKUP_DIR=/a b'$(x)").text).toContain("BACKUP_DIR='/a b'\\''$(x)'");

@@ -2,11 +2,13 @@
 import { keySet, nameserviceIds, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { RoleState } from '../../observe/cluster-state.js';
 import type { Fact } from '../vocabulary.js';
-import { type ClusterView, daemonsOf, isDown, isHeld, type Seen, type Settled } from './view.js';
+import { type ClusterView, daemonsOf, isDown, isHeld, quorumJournalOf, type Seen, type Settled } from './view.js';
 
 export interface Verdict {
   readonly result: 'true' | 'false' | 'unknown';
   readonly evidence: string;
+  /** It cannot be seen from outside at all. */
+  readonly needsShell?: true;
 }
 
 interface Question {
@@ -80,8 +82,8 @@ function sharesJournalNodes({ view }: Question): Verdict {
   const own = target.daemons.filter(({ kind }) => kind === 'journalnode').map(({ endpoint }) => endpoint.host);
   const editsOf = (id: string): string => conf.get(keySet(conf, SHARED_EDITS, id)) ?? '';
   const sharing = nameserviceIds(conf).filter((id) => {
-    const [, nodes = '', journal] = /^\s*qjournal:\/\/([^/]+)\/(\S+)/.exec(editsOf(id)) ?? [];
-    return journal !== target.map.journal && nodes.split(';').some((node) => own.includes(node.replace(/:\d+$/, '')));
+    const uri = quorumJournalOf(editsOf(id));
+    return uri?.journal !== target.map.journal && uri?.nodes.some(({ host }) => own.includes(host));
   });
   if (sharing.length > 0) return no(`the JournalNodes also serve ${sharing.join(', ')}`);
   return unknown("the files name no other journal, but the JournalNodes' disks were not read");
@@ -149,7 +151,7 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
   'safe-mode-is-manual': isManual,
   'edits-are-on-journalnodes': ({ values: { SHARED_EDITS: edits } }) => {
     if (edits === undefined) return unknown(`${SHARED_EDITS} is not set ${FROM_FILES}`);
-    return (edits.startsWith('qjournal://') ? yes : no)(`the shared edits are ${edits}`);
+    return (quorumJournalOf(edits) === undefined ? no : yes)(`the shared edits are ${edits}`);
   },
   'three-journalnodes': ({ view }) => {
     const { length } = daemonsOf(view, 'journalnode');
@@ -162,7 +164,7 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
   'zookeeper-answers': zooKeeperAnswers,
 };
 
-export const NEEDS_SHELL = 'it needs a shell on the host';
+const NEEDS_SHELL: Verdict = { ...unknown('it needs a shell on the host'), needsShell: true };
 
 export const decide = (fact: Fact | undefined, question: Question): Verdict =>
-  fact === undefined ? unknown(NEEDS_SHELL) : DECIDERS[fact](question);
+  fact === undefined ? NEEDS_SHELL : DECIDERS[fact](question);

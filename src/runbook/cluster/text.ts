@@ -5,12 +5,11 @@ import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
 import type { Runbook } from '../runbook.js';
 import { runbookText } from '../text.js';
 import { expand } from '../vocabulary.js';
-import { NEEDS_SHELL } from './facts.js';
 import type { Inspection, Precondition } from './inspect.js';
 import type { Settled } from './view.js';
 
 const assigned = (values: Settled): readonly string[] =>
-  Object.entries(values).map(([name, value]) => `${name}=${value === '' ? "''" : shellWord(value)}`);
+  Object.entries(values).map(([name, value]) => `${name}=${shellWord(value)}`);
 
 function assignmentsOf({ values, valuesByHost, unset }: Inspection): readonly string[] {
   return [
@@ -31,10 +30,10 @@ export function inspectionText(runbook: Runbook, inspection: Inspection, style: 
     if (matching.length === 0) return;
     page.gap();
     page.paragraph('', [title, tone]);
-    for (const { step, text, evidence } of matching) {
+    for (const { step, text, evidence, needsShell } of matching) {
       page.paragraph(`${String(step).padStart(2)}. `, result === 'false' ? text : subjectOf(text));
       if (result === 'false') page.paragraph('    ', [`Found: ${evidence}`, 'bad']);
-      else if (evidence !== NEEDS_SHELL) page.paragraph('    ', evidence);
+      else if (needsShell !== true) page.paragraph('    ', evidence);
     }
   };
   const { nameservice, mayProceed, values, hosts } = inspection;

@@ -2,11 +2,23 @@
 import { posix } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
+import type { Configuration } from '../../config/hadoop/contract.js';
+import { configurationOf } from '../../config/hadoop/load.js';
 import { getSuffixed, keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
+import { storageLocations } from '../../datanode/config.js';
+import { journalNodeConfigFrom } from '../../journal/config.js';
 import { storageConfigFrom } from '../../namenode/storage-config.js';
 import { numberedSteps, type Runbook } from '../runbook.js';
 import type { Variable } from '../vocabulary.js';
-import { type ClusterView, daemonsOf, isDown, type Seen, type Settled } from './view.js';
+import {
+  type ClusterView,
+  daemonsOf,
+  isDown,
+  quorumJournalOf,
+  type Seen,
+  type Settled,
+  unlessInvalid,
+} from './view.js';
 
 type Found = Partial<Record<Variable, string | undefined>>;
 
@@ -21,8 +33,24 @@ function written({ conf, target }: ClusterView, key: string, nameNodeId?: string
   return target.properties.has(used) ? conf.get(used)?.trim() : undefined;
 }
 
-const plainPath = (uri: string | undefined): string | undefined =>
-  uri?.trim().replace(/^(\[\w+\])?(file:\/*)?\/?/, '/');
+/** A directory as its daemon reads it. Only this key is passed, because halab may refuse the cluster's others. */
+function directoryOf(
+  view: ClusterView,
+  key: string,
+  read: (conf: Configuration) => string | undefined,
+): string | undefined {
+  const value = written(view, key);
+  return value === undefined ? undefined : unlessInvalid(() => read(configurationOf({ [key]: value })));
+}
+
+/** The shared edits with `newHost` in place of `oldHost`. Undefined if they do not name it. */
+function movedEdits(shared: string | undefined, { JN_HOST: oldHost, NEW_HOST: newHost }: Found): string | undefined {
+  const uri = quorumJournalOf(shared);
+  if (uri === undefined || newHost === undefined || newHost === oldHost) return undefined;
+  if (!uri.nodes.some(({ host }) => host === oldHost)) return undefined;
+  const nodes = uri.nodes.map(({ host, port }) => hostPortText(host === oldHost ? newHost : host, port));
+  return `qjournal://${nodes.join(';')}/${uri.journal}`;
+}
 
 function nameNodeIds(runbook: Runbook, view: ClusterView, given: Settled): Found {
   const needs = (fact: string): boolean => numberedSteps(runbook).some(({ step }) => step.fact === fact);
@@ -61,21 +89,18 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const { conf, target } = view;
   const { nameservice, journal } = target.map;
   const [first] = daemonsOf(view, 'namenode');
-  const journalDir = plainPath(written(view, 'dfs.journalnode.edits.dir'));
+  const journalDir = directoryOf(view, 'dfs.journalnode.edits.dir', (it) => journalNodeConfigFrom(it).editsDir);
   const shared = written(view, SHARED_EDITS, first?.nameNodeId);
   const hosts = { ...journalHosts(runbook, view, given), ...given };
-  const moved = shared?.replace(/(?<=[/;])[^:;/]+(?=[:;/])/g, (host) =>
-    host === hosts.JN_HOST ? (hosts.NEW_HOST ?? host) : host,
-  );
   return defined({
     NAMESERVICE: nameservice,
     ...nameNodeIds(runbook, view, given),
     JOURNAL_DIR: journalDir === undefined || journal === '' ? undefined : posix.join(journalDir, journal),
-    DATA_DIR: plainPath(written(view, 'dfs.datanode.data.dir')?.split(',')[0]),
+    DATA_DIR: directoryOf(view, 'dfs.datanode.data.dir', (it) => storageLocations(it)[0]?.path),
     FENCING_METHODS: getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim(),
     ZK_QUORUM: written(view, 'ha.zookeeper.quorum'),
     SHARED_EDITS: shared,
-    NEW_SHARED_EDITS: moved === shared ? undefined : moved,
+    NEW_SHARED_EDITS: movedEdits(shared, hosts),
     ...hosts,
   });
 }

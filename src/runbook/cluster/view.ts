@@ -1,5 +1,7 @@
 /** What `--cluster` knows of a real cluster: its files, one poll, and the variables that are settled so far. */
+import { hasCode } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
+import { parseQuorumJournal, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { ClusterState, RoleState } from '../../observe/cluster-state.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import type { Daemon, WatchTarget } from '../../observe/watch/target.js';
@@ -61,3 +63,17 @@ export function hostsOf(view: ClusterView, values: Settled): Partial<Record<Host
 /** In the safe mode that only a command ends. */
 export const isHeld = ({ safeModeReason }: RoleState): boolean =>
   safeModeReason === 'manual' || safeModeReason === 'resources';
+
+/** Undefined if `read` refuses the configuration. */
+export function unlessInvalid<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (hasCode(error, 'BAD_CONFIG')) return undefined;
+    throw error;
+  }
+}
+
+/** Undefined if the shared edits are not on JournalNodes. */
+export const quorumJournalOf = (edits = ''): ReturnType<typeof parseQuorumJournal> | undefined =>
+  unlessInvalid(() => parseQuorumJournal(edits, SHARED_EDITS));
