@@ -46,6 +46,7 @@ const APACHE_IN_GATE = [
   'image',
   'journal-differential',
   'journal-exchange',
+  'kerberos',
   'lab',
   'namenode-differential',
   'runtime',

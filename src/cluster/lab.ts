@@ -1,6 +1,7 @@
 /** A lab on disk: its plan and its place. Making one writes the state directory and starts nothing. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
 import { orElse } from '../base/or-else.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
@@ -24,6 +25,7 @@ import { removedProgramWarnings } from './process/removed-program.js';
 import { registerLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { notFollowed, replan } from './replan.js';
+import { withReleasesOf } from './runtime/upgrade/merge.js';
 import { readScriptChoice, saveScriptChoice } from './state/script-choice.js';
 import { draftWithConsent, type Consent } from './script-review.js';
 import { hostHome, hostRoot, stateDir, type LabPlace } from './state/state-dir.js';
@@ -136,7 +138,8 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   );
   checkNames(drafted);
   const { draft: plain, warnings, runtimes, ...described } = drafted;
-  const draft = await chooseRuntimes(plain, runtimes, options, lab, described, lab);
+  const told = [...warnings];
+  const draft = await chooseRuntimes(plain, runtimes, options, lab, described, { lab, warn: (it) => told.push(it) });
   const { declared } = lab.plan;
   const plan = await replan(
     { ...draft, ...(shape && { shape }), ...(declared && { declared }) },
@@ -152,9 +155,9 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
-  const told = [...warnings, ...notFollowed(draft, plan), ...removedProgramWarnings(lab)];
+  told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab));
   if (plan.source !== lab.plan.source) told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
-  if (JSON.stringify(plan) !== JSON.stringify(lab.plan)) {
+  if (!isDeepStrictEqual(JSON.parse(JSON.stringify(plan)), lab.plan)) {
     told.push(...giveJournals(lab, changed, described));
     writeHostsFile(changed);
     saveLab(changed);
@@ -200,22 +203,24 @@ async function chooseRuntimes(
   options: LabOptions,
   place: Pick<LabPlace, 'dir' | 'env'>,
   described: Described,
-  existing?: Lab,
+  existing?: { readonly lab: Lab; readonly warn: (text: string) => void },
 ): Promise<Draft> {
-  const choices = { ...existing?.plan.runtimeOptions };
+  const choices = { ...existing?.lab.plan.runtimeOptions };
   for (const product of ['hadoop', 'zookeeper'] as const) {
     const choice = options.runtimes?.[product];
     if (choice === '') throw new LabError('USAGE', `--${product} needs a version or a directory`);
     if (choice !== undefined) choices[product] = absoluteChoice(choice, process.cwd());
   }
-  const isKerberized = options.runtimes?.kerberos === true || existing?.plan.kerberos !== undefined;
-  const isOwn = ofTopology === undefined && Object.keys(choices).length === 0 && (existing?.plan.version ?? 1) === 1;
-  if (isOwn && !isKerberized) return draft;
-  const kerberos = isKerberized ? await import('./runtime/choose-kerberos.js') : undefined;
+  const isKerberized = options.runtimes?.kerberos === true || existing?.lab.plan.kerberos !== undefined;
+  const isOwn = ofTopology === undefined && Object.keys(choices).length === 0 && !isKerberized;
+  if (isOwn && (existing?.lab.plan.version ?? 1) === 1) return draft;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
-  const plain = withRuntimes(draft, ofTopology ?? {}, kerberos?.withHadoop(choices, ofTopology ?? {}) ?? choices);
-  const chosen = kerberos?.withKdc(plain, described, existing) ?? plain;
-  const isChanged = existing === undefined || checkRuntimeChanges(existing, chosen, described);
+  const { withHadoop, withKdc } = await import('./runtime/choose-kerberos.js');
+  const { keepMoves } = await import('./runtime/upgrade/remember.js');
+  const plain = withRuntimes(draft, ofTopology ?? {}, isKerberized ? withHadoop(choices, ofTopology ?? {}) : choices);
+  const asked = isKerberized ? withKdc(plain, described, existing?.lab) : plain;
+  const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);
+  const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
 }
@@ -264,6 +269,20 @@ export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promi
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
   }
+}
+
+/** The same lab with the releases that its roles have now. Another command may have moved one since it was opened. */
+export function withStoredReleases(lab: Lab): Lab {
+  if (lab.plan.version === 1) return lab;
+  const stored = orElse(() => openLab({ dir: lab.dir, name: undefined }).plan, undefined);
+  return stored?.moves === undefined ? lab : { ...lab, plan: withReleasesOf(stored, lab.plan) };
+}
+
+/** Stores the releases of this lab's roles, and nothing else of it. The caller holds the lab's lock. */
+export function saveReleases(lab: Lab): Lab {
+  const stored = openLab({ dir: lab.dir, name: undefined });
+  saveLab({ ...stored, plan: withReleasesOf(lab.plan, stored.plan) });
+  return lab;
 }
 
 export function saveLab(lab: Lab): void {

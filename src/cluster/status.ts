@@ -4,9 +4,9 @@
  */
 import type { FaultInForce } from '../base/fault.js';
 import type { ClusterState, ProcessState, RoleState, Unavailable } from '../observe/cluster-state.js';
-import type { ApacheRuntime } from './plan/plan.js';
+import type { ApacheRuntime, UpgradeStatus } from './plan/plan.js';
 
-export type { ProcessState, Unavailable };
+export type { ProcessState, Unavailable, UpgradeStatus };
 
 /** A running process that does not answer is starting, hung or cut off. */
 export interface RoleStatus extends RoleState {
@@ -38,5 +38,7 @@ export interface LabStatus extends ClusterState {
   readonly pssKb: number | undefined;
   /** What is broken on purpose now. */
   readonly faults: readonly FaultInForce[];
+  /** Absent unless a role has moved to a newer release, and that upgrade is not complete. */
+  readonly upgrades?: readonly UpgradeStatus[];
   readonly hosts: readonly HostStatus[];
 }

@@ -17,6 +17,7 @@ const LAB_RELEASES = [
   ['hadoop', '3.4.3'],
   ['zookeeper', '3.8.4'],
   ['zookeeper', '3.9.7'],
+  ['kerby', '2.1.2'],
 ] as const;
 
 /** Debian's package for each program that these tests run, and where it may lie besides the PATH. */

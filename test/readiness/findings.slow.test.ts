@@ -153,8 +153,8 @@ function after(steps, shape, work) {
   return inCase(1, prepare, { shape: { ...DEFAULT_SHAPE, ...shape } });
 }
 
-test('every finding has a case', () => {
-  expect([...new Set(CASES.map(([id]) => id))]).toEqual(FINDING_IDS);
+test('every finding has a case, here or in kerberos.test.ts', () => {
+  expect([...new Set(CASES.map(([id]) => id)), 'kdc-unavailable', 'stale-keytab']).toEqual(FINDING_IDS);
 });
 
 test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>

@@ -14,6 +14,7 @@ import { removeRolePids, writeRolePids } from '../process/role-pid-files.js';
 import { pidFile } from '../state/state-dir.js';
 import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime.js';
 import { byRuntime, runtimeOf } from './select.js';
+import { startArguments } from './upgrade/progress.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
 export async function prepareRoles(
@@ -43,7 +44,7 @@ export function launch(
   nameLog(lab, role);
   rotateLabEvents(lab.dir);
   markLog(lab, role);
-  const started = runtimeOf(role).launch(lab, role, options);
+  const started = runtimeOf(role).launch(lab, role, { ...options, args: options.args ?? startArguments(lab, role) });
   const { pid } = started;
   try {
     writeRolePids(lab, role, pid);
