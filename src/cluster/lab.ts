@@ -218,7 +218,7 @@ async function chooseRuntimes(
   const { withHadoop, withKdc } = await import('./runtime/choose-kerberos.js');
   const { keepMoves } = await import('./runtime/upgrade/remember.js');
   const plain = withRuntimes(draft, ofTopology ?? {}, isKerberized ? withHadoop(choices, ofTopology ?? {}) : choices);
-  const asked = isKerberized ? withKdc(plain, described, existing?.lab) : plain;
+  const asked = isKerberized ? withKdc(plain, existing?.lab) : plain;
   const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });

@@ -1,7 +1,7 @@
 /** The KDC and the keytabs of a Kerberized lab. */
 import type { Cluster } from './cluster.js';
 import { CLIENTS, keytabProblem, linkProblem, processProblem } from './infrastructure.js';
-import { concernOf, isUsable, riskOf, unverified, worstOf, type Concern } from './problem.js';
+import { concernOf, isUsable, problemsText, riskOf, unverified, worstOf, type Concern } from './problem.js';
 
 export function kerberosConcerns(cluster: Cluster): readonly Concern[] {
   const [kdc] = cluster.ofKind('kdc');
@@ -13,7 +13,8 @@ export function kerberosConcerns(cluster: Cluster): readonly Concern[] {
   const blocksWrites = cluster.actives.some((active) => keytabProblem(cluster, active) !== undefined);
   const problem = processProblem(cluster, kdc) ?? worstOf(...links);
   // Before it serves, a standby reads the last edits over HTTP, with a separate ticket for each JournalNode.
-  const doubt = unverified('kdc-unavailable', 'unknown', 'whether the standby has the tickets that a failover needs');
+  const summary = `${problemsText(problem ? [problem] : [])}, and a failover may need a new ticket`;
+  const doubt = unverified('kdc-unavailable', 'unknown', summary);
   return [
     ...riskOf('kdc-unavailable', [problem], isUsable(problem) ? {} : { title: 'no KDC' }),
     ...(isUsable(problem) ? [] : [doubt]),

@@ -10,6 +10,7 @@ import type { CommandLine, LoadedConfiguration, ReleaseDefaults } from '../../co
 import { loadConfiguration } from '../../config/hadoop/read.js';
 import { OVERLAYS, type Profile } from '../../config/profile.js';
 import { packageRoot } from '../../config/package-root.js';
+import { checkProtection } from './kerberos.js';
 import { surroundings } from './surroundings.js';
 
 export interface ReadOptions {
@@ -40,7 +41,12 @@ export async function readHadoop(confDir: string, options: ReadOptions): Promise
     asImages,
     defaults: options.defaults,
   });
-  return inLab ? forLab(conf, options.isKerberized) : conf;
+  return inLab ? adjusted(conf, options) : conf;
+}
+
+function adjusted(conf: LoadedConfiguration, { isKerberized = false }: ReadOptions): LoadedConfiguration {
+  if (isKerberized) checkProtection(conf);
+  return forLab(conf, isKerberized);
 }
 
 /** The same of a directory that holds the files itself, or somewhere below it, or several copies of them there. */
@@ -53,7 +59,7 @@ export async function readCluster(
   const written = await Promise.all(dirs.map((each) => readHadoop(each, { ...options, inLab: false, asImages: true })));
   const copies = new Copies(dir, written);
   const conf = copies.merged();
-  return { conf: options.inLab === true ? forLab(conf, options.isKerberized) : conf, copies };
+  return { conf: options.inLab === true ? adjusted(conf, options) : conf, copies };
 }
 
 /** Where a ZooKeeper server runs that stands alone, and so names no host. */

@@ -2,8 +2,8 @@
 import { LabError } from '../../base/errors.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
-import type { Described, Draft } from '../plan/draft.js';
-import { checkProtection, kdcOf } from '../plan/kerberos.js';
+import type { Draft } from '../plan/draft.js';
+import { kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { labCommand } from '../state/lab-command.js';
 import { PRODUCTS } from './apache/release.js';
@@ -17,8 +17,7 @@ export const withHadoop = (choices: RuntimeChoices, ofTopology: RuntimeChoices):
   'hadoop' in ofTopology ? choices : { hadoop: PRODUCTS.hadoop.example, ...choices };
 
 /** The KDC has a host of its own, so that it outlives the loss of any other. Throws LabError `UNSUPPORTED`. */
-export function withKdc(draft: Draft, { cluster }: Described, existing: Lab | undefined): Draft {
-  checkProtection(cluster.conf);
+export function withKdc(draft: Draft, existing: Lab | undefined): Draft {
   const roles = draft.hosts.flatMap((host) => host.roles);
   const own = roles.filter(({ runtime }) => runtime === undefined);
   const zookeeper = existing?.plan.kerberos?.zookeeper ?? !own.some(({ kind }) => kind === 'zookeeper');

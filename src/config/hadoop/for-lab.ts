@@ -100,13 +100,12 @@ function after(conf: LoadedConfiguration, ...steps: readonly Step[]): LoadedConf
 function withoutWhatNoLabHas(conf: LoadedConfiguration, isKerberized: boolean): LoadedConfiguration {
   const settings = new Map<string, string>();
   const warnings: string[] = [];
-  for (const { key, note, asks, instead, withKerberos } of REFUSED_KEYS) {
+  for (const { key, note, asks, instead, comesWithKerberos = false } of REFUSED_KEYS) {
     const value = conf.get(key);
     if (value === undefined || !asks(value)) continue;
-    if (isKerberized && withKerberos === 'refused') continue;
     settings.set(key, instead);
-    if (isKerberized && withKerberos === 'provided') continue;
-    const unless = withKerberos === 'provided' ? ' without --kerberos' : '';
+    if (isKerberized && comesWithKerberos) continue;
+    const unless = comesWithKerberos ? ' without --kerberos' : '';
     warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab ignores this setting${unless}`);
   }
   const kerberos = settings.has('hadoop.security.authentication');

@@ -11,8 +11,8 @@ export interface RefusedKey {
   readonly remedy: string;
   /** What a lab sets, which has to do without (for-lab.ts). */
   readonly instead: string;
-  /** What a Kerberized lab does in place of ignoring it. */
-  readonly withKerberos?: 'provided' | 'refused';
+  /** A Kerberized lab provides it. */
+  readonly comesWithKerberos?: boolean;
   readonly asks: (value: string) => boolean;
 }
 
@@ -22,7 +22,7 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
     note: 'only simple authentication is supported, not Kerberos',
     remedy: 'set it to simple, in a copy of these files',
     instead: 'simple',
-    withKerberos: 'provided',
+    comesWithKerberos: true,
     asks: (value) => value.toLowerCase() !== 'simple',
   },
   {
@@ -35,7 +35,6 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   {
     key: 'dfs.encrypt.data.transfer',
     note: 'data transfer is not encrypted',
-    withKerberos: 'refused',
     remedy: 'set it to false, in a copy of these files',
     instead: 'false',
     asks: (value) => value.toLowerCase() === 'true',
@@ -43,7 +42,7 @@ export const REFUSED_KEYS: readonly RefusedKey[] = [
   {
     key: 'dfs.block.access.token.enable',
     note: 'block access tokens are not supported',
-    withKerberos: 'provided',
+    comesWithKerberos: true,
     remedy: 'set it to false, in a copy of these files',
     instead: 'false',
     asks: (value) => value.toLowerCase() === 'true',
