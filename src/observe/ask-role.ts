@@ -110,7 +110,9 @@ async function askNameNode({ host, rpc }: Asker, role: MappedRole, timeoutMs: nu
   const endpoint = endpointOf(role);
   const options = { timeoutMs, connectTimeoutMs: timeoutMs };
   const [status, health, bean, metrics] = await Promise.all([
-    serviceStatus(rpc, endpoint, options),
+    serviceStatus(rpc, endpoint, options).catch((error: unknown) =>
+      rejectsTicket(error) ? error : Promise.reject(error),
+    ),
     rpc.call(haServiceProtocol, 'monitorHealth', endpoint, {}, options).then(
       () => 'healthy' as const,
       (error: unknown) => (isUnwell(error) ? ('unhealthy' as const) : undefined),
@@ -118,18 +120,34 @@ async function askNameNode({ host, rpc }: Asker, role: MappedRole, timeoutMs: nu
     beanOf(host, role, 'Hadoop:service=NameNode,name=NameNodeInfo', timeoutMs),
     beanOf(host, role, 'Hadoop:service=NameNode,name=FSNamesystem', timeoutMs),
   ]);
+  const facts = {
+    ...nameNodeFacts({ ...metrics, ...bean }),
+    ...(bean === undefined ? {} : { dataNodes: dataNodesIn(bean) }),
+  };
+  if (status instanceof LabError) {
+    // /jmx needs no ticket.
+    const haState = Object.values(HA_STATES).find((state) => state.toLowerCase() === metrics?.['tag.HAState']);
+    if (haState === undefined) throw status;
+    return { haState, ...facts, detail: status.message };
+  }
   return {
     haState: HA_STATES[status.state] ?? 'INITIALIZING',
     ...(health === undefined ? {} : { health }),
-    ...nameNodeFacts({ ...metrics, ...bean }),
-    ...(bean === undefined ? {} : { dataNodes: dataNodesIn(bean) }),
+    ...facts,
     detail: status.readyToBecomeActive === false ? (status.notReadyReason ?? 'not ready to become active') : '',
   };
 }
 
+const rejectsTicket = (error: unknown): error is LabError =>
+  hasCode(error, 'REMOTE') && error.data['className'] === 'javax.security.sasl.SaslException';
+
 /** Its word that it is unwell; not that it tells only its superuser. */
 function isUnwell(error: unknown): boolean {
-  return hasCode(error, 'REMOTE') && !String(error.data['className']).endsWith('.AccessControlException');
+  return (
+    hasCode(error, 'REMOTE') &&
+    !rejectsTicket(error) &&
+    !String(error.data['className']).endsWith('.AccessControlException')
+  );
 }
 
 /** Every call that a ZKFC answers changes something: that it accepts connections has to do. */

@@ -18,6 +18,10 @@ export function kerberosConcerns(cluster: Cluster): readonly Concern[] {
   return [
     ...riskOf('kdc-unavailable', [problem], isUsable(problem) ? {} : { title: 'no KDC' }),
     ...(isUsable(problem) ? [] : [doubt]),
-    ...concernOf('stale-keytab', stale, { level: failsClients ? 'failed' : 'degraded', blocksWrites }),
+    ...concernOf('stale-keytab', stale, {
+      title: 'new tickets are rejected',
+      level: failsClients ? 'failed' : 'degraded',
+      blocksWrites,
+    }),
   ];
 }

@@ -46,6 +46,7 @@ describe('Hadoop 3.4.3 and ZooKeeper 3.9.7', () => {
     await lab.well('stale-keytab', 'active');
     expect([await versions('nn1'), await versions('nn2')]).toEqual([[1, 2], [1]]);
     expect((await mkdir('/stale')).err).toContain('GSS initiate failed');
+    expect((await lab.status()).active).toBe('nn2');
     await follow('stale-keytab');
     expect(await versions('nn2')).toEqual([1, 2]);
     expect(await mkdir('/stale')).toMatchObject({ code: 0 });
