@@ -4,7 +4,8 @@ import { rolesOf } from '../observe/cluster-state.js';
 
 const NAMES = { hadoop: 'Hadoop', zookeeper: 'ZooKeeper', kdc: 'Kerby' } as const;
 
-const nameOf = ({ kind }: RoleStatus): string => NAMES[kind === 'zookeeper' || kind === 'kdc' ? kind : 'hadoop'];
+export const productName = ({ kind }: RoleStatus): string =>
+  NAMES[kind === 'zookeeper' || kind === 'kdc' ? kind : 'hadoop'];
 
 /** `halab` for one of halab's own roles beside Apache's. Empty in a lab without Apache's daemons. */
 export const releaseOf = (status: LabStatus, { runtime }: RoleStatus): string =>
@@ -12,8 +13,10 @@ export const releaseOf = (status: LabStatus, { runtime }: RoleStatus): string =>
 
 /** Whether the daemons of this role's product have different releases, or are being upgraded. */
 export const isReleaseInFlux = (status: LabStatus, role: RoleStatus): boolean =>
-  (status.upgrades ?? []).some(({ product }) => NAMES[product] === nameOf(role)) ||
-  rolesOf(status).some((other) => nameOf(other) === nameOf(role) && other.runtime?.version !== role.runtime?.version);
+  (status.upgrades ?? []).some(({ product }) => NAMES[product] === productName(role)) ||
+  rolesOf(status).some(
+    (other) => productName(other) === productName(role) && other.runtime?.version !== role.runtime?.version,
+  );
 
 export function upgradeLine({ product, from, to, moved, remaining }: UpgradeStatus): string {
   const rest = remaining.length === 0 ? ', not finalized' : '';
@@ -32,7 +35,7 @@ export function releaseSummaries(status: LabStatus): readonly string[] {
       'upgrading',
     ];
   const texts = Object.values(NAMES).flatMap((name) => {
-    const versions = rolesOf(status).flatMap((role) => (nameOf(role) === name && role.runtime?.version) || []);
+    const versions = rolesOf(status).flatMap((role) => (productName(role) === name && role.runtime?.version) || []);
     return versions.length === 0 ? [] : [`${name} ${[...new Set(versions)].sort().join('/')}`];
   });
   const all = texts.join(', ');

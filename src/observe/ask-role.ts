@@ -111,7 +111,7 @@ async function askNameNode({ host, rpc }: Asker, role: MappedRole, timeoutMs: nu
   const options = { timeoutMs, connectTimeoutMs: timeoutMs };
   const [status, health, bean, metrics] = await Promise.all([
     serviceStatus(rpc, endpoint, options).catch((error: unknown) =>
-      rejectsTicket(error) ? error : Promise.reject(error),
+      error instanceof LabError && rejectsTicket(error) ? error : Promise.reject(error),
     ),
     rpc.call(haServiceProtocol, 'monitorHealth', endpoint, {}, options).then(
       () => 'healthy' as const,
@@ -138,7 +138,7 @@ async function askNameNode({ host, rpc }: Asker, role: MappedRole, timeoutMs: nu
   };
 }
 
-const rejectsTicket = (error: unknown): error is LabError =>
+const rejectsTicket = (error: unknown): boolean =>
   hasCode(error, 'REMOTE') && error.data['className'] === 'javax.security.sasl.SaslException';
 
 /** Its word that it is unwell; not that it tells only its superuser. */

@@ -3,7 +3,7 @@ import { timeLimitMs } from '../../base/duration.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openOrMakeLab } from '../../cluster/lab.js';
 import { CLIENT_PRINCIPAL } from '../../cluster/plan/kerberos.js';
-import { productOf, releaseText } from '../../cluster/runtime/apache/release.js';
+import { productName } from '../../dashboard/releases.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
 import type { LabStatus } from '../../cluster/status.js';
@@ -70,9 +70,7 @@ function upText(status: LabStatus, tookMs: number, place: PlaceOptions): string 
     .filter(({ id, httpPort }) => active.includes(id) && httpPort !== undefined)
     .map(({ address, httpPort }) => `http://${address}:${httpPort}/`);
   const releases = new Set(
-    rolesOf(status).flatMap(({ kind, runtime }) =>
-      runtime === undefined ? [] : releaseText({ product: productOf({ kind }), ...runtime }),
-    ),
+    rolesOf(status).flatMap((role) => (role.runtime ? `${productName(role)} ${role.runtime.version}` : [])),
   );
   const isKerberized = rolesOf(status).some(({ kind }) => kind === 'kdc');
   const hasStandby = rolesOf(status).some(({ haState }) => haState === 'STANDBY');

@@ -1,4 +1,4 @@
-/** Builds the programs in lab/kerberos, and configures the KDC and the process that makes tokens for halab's clients. */
+/** Builds and configures the programs in lab/kerberos: the KDC, and the one that makes tokens for halab's clients. */
 import { renameSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { assert } from '../../../base/errors.js';

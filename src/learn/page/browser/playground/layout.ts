@@ -6,7 +6,7 @@ import type { Picture } from '../../../../dashboard/sim/picture.js';
 
 export type PictureHost = Picture['hosts'][number];
 export type PictureRole = PictureHost['roles'][number];
-export type Kind = PictureRole['kind'];
+export type Kind = Exclude<PictureRole['kind'], 'kdc'>;
 
 export interface Point {
   readonly x: number;
