@@ -23,7 +23,7 @@ export async function shutDownForUpgrade(lab: Lab, role: PlannedRole, { notice }
   const [, port] = role.ports;
   if (found.kind !== 'alive' || found.facts.paused || port === undefined) return;
   const options = { user: userName(envOf(lab)), connectRetries: 0, connectRetriesOnTimeouts: 0 };
-  const rpc = createRpcClient(clientHost(lab, 'probe'), options);
+  const rpc = createRpcClient(clientHost(lab, 'probe'), { ...options, connectTimeoutMs: CALL_LIMIT_MS });
   try {
     const to = { host: hostOf(lab.plan, role.host).address, port };
     await rpc.call(clientDatanodeProtocol, 'shutdownDatanode', to, { forUpgrade: true }, { timeoutMs: CALL_LIMIT_MS });

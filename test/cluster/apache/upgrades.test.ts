@@ -166,6 +166,14 @@ test.each([
   expect(upgradesOf(lab.now())).toHaveLength(upgrades);
 });
 
+test('a moved NameNode keeps the option if it missed a finalization by an active of the old release', () => {
+  const lab = labOn();
+  reach(lab, 'prepared');
+  lab.move('nn2', '3.4.3');
+  lab.disk('nn1', { segment: 9 });
+  expect(lab.argumentsOf('nn2')).toEqual(STARTED);
+});
+
 test('a downgrade goes no further back than the release from which the upgrade began', () => {
   const lab = labOn({ hadoop: '3.4.3' });
   reach(lab, 'prepared');

@@ -48,8 +48,10 @@ export function isStillPrepared(disks: readonly NameNodeDisk[], images: readonly
   return isPrepared(disks) && current.some(({ rollbackImages }) => rollbackImages.some((id) => images.includes(id)));
 }
 
-/** Whether this NameNode has not yet applied a finalization that changed the layout. */
-export function hasOldLayout(disks: readonly NameNodeDisk[], id: string): boolean {
-  const [own, newest] = [disks.find((disk) => disk.id === id)?.layout, lastActive(disks)?.layout];
-  return own !== undefined && newest !== undefined && own > newest;
+/** Whether this NameNode has not yet applied the finalization of the upgrade that had these rollback images. */
+export function isBehind(disks: readonly NameNodeDisk[], id: string, images: readonly number[]): boolean {
+  const { layout, rollbackImages = [] } = disks.find((disk) => disk.id === id) ?? {};
+  const newest = lastActive(disks)?.layout;
+  const hasOldLayout = layout !== undefined && newest !== undefined && layout > newest;
+  return hasOldLayout || rollbackImages.some((txid) => images.includes(txid));
 }

@@ -11,7 +11,7 @@ import {
   type PlannedRole,
   type UpgradeStatus,
 } from '../../plan/plan.js';
-import { hasOldLayout, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
+import { isBehind, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
 
 /** The disks of the NameNodes of one nameservice. */
 export interface ServiceDisks {
@@ -47,7 +47,8 @@ export function startArguments(lab: Lab, role: PlannedRole): readonly string[] {
   const move = moves?.roles[role.id];
   if (moves === undefined || move === undefined || role.kind !== 'namenode') return [];
   const isUpgrading = disksFor(lab, role, moves.nameDirs).some(
-    (service) => isUnfinalized(move, service) || hasOldLayout(service.disks, role.id),
+    (service) =>
+      isUnfinalized(move, service) || isBehind(service.disks, role.id, move.rollbackImages[service.nameservice] ?? []),
   );
   return isUpgrading ? ['-rollingUpgrade', 'started'] : [];
 }
