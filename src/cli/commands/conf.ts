@@ -18,7 +18,7 @@ export async function conf(directory: string, options: PlaceOptions & { json?: b
   } = await draftPlan(lab.plan.source, { profile: lab.plan.profile, scripts: labScripts(lab.dir) });
   const files = renderClient(lab, described, resolve(directory));
   const target = shellWord(resolve(directory));
-  const env = lab.plan.kerberos && kerberosEnvironment(credentialsIn(resolve(directory)), {});
+  const env = lab.plan.kerberos && kerberosEnvironment(credentialsIn(resolve(directory)), process.env);
   if (options.json === true) return printJson({ name: lab.plan.name, files, env });
   const exports = Object.entries(env ?? {}).map(([name, value]) => `  export ${name}=${shellWord(value)}`);
   print(

@@ -45,9 +45,9 @@ ${lines.join('\n')}
 `;
 }
 
-/** The user's own principals, keytabs and rules, none of which applies in the lab's realm. */
+/** The user's own principals, keytabs, tickets, tokens and rules, none of which applies in the lab's realm. */
 export const isRealmKey = (key: string): boolean =>
-  /kerberos\.(principal|internal|keytab)|keytab\.file|auth_to_local/.test(key);
+  /kerberos\.(principal|internal|keytab)|keytab\.file|auth_to_local|ticket\.cache|^hadoop\.token/.test(key);
 
 const PROTECTION_KEYS = ['hadoop.rpc.protection', 'dfs.data.transfer.protection'];
 const AUTHENTICATION = 'authentication';
@@ -67,18 +67,33 @@ export interface ClientCredentials {
   readonly ticketCache: string;
 }
 
+/** Java splits a variable of options at spaces outside quotes. */
+const JAVA_OPTION = /\s*(?:"[^"]*"|'[^']*'|\S)+/g;
+const REALM_OPTION = /^\s*["']?-D(java\.security\.(krb5\.|auth\.login\.config)|hadoop\.token)/;
+
+const withoutRealm = (options: string): string =>
+  options.replace(JAVA_OPTION, (option) => (REALM_OPTION.test(option) ? '' : option));
+
 /** Variables that replace the user's own realm, keytabs and tickets with the lab's, for MIT's library and for Java. */
 export function kerberosEnvironment(files: ClientCredentials, env: NodeJS.ProcessEnv): Record<string, string> {
-  // Java ignores KRB5_CONFIG. It splits this variable at spaces outside quotes, and the last definition applies.
-  const quote = files.config.includes('"') ? "'" : '"';
-  const option = `-Djava.security.krb5.conf=${/[\s'"]/.test(files.config) ? quote + files.config + quote : files.config}`;
-  const options = env.JAVA_TOOL_OPTIONS ?? '';
+  // Java ignores KRB5_CONFIG.
+  const config = /[\s'"]/.test(files.config) ? `"${files.config.replaceAll('"', `"'"'"`)}"` : files.config;
+  // HADOOP_OPTS, JDK_JAVA_OPTIONS and the like take precedence over JAVA_TOOL_OPTIONS.
+  const cleaned = Object.entries(env).flatMap(([name, value = '']) =>
+    /_OPT(ION)?S$/.test(name) && withoutRealm(value) !== value ? [[name, withoutRealm(value).trim()]] : [],
+  );
   return {
+    ...Object.fromEntries(cleaned),
+    // With these, Hadoop logs in from a keytab instead of the ticket cache.
+    ...((env.KRB5KEYTAB ?? env.KRB5PRINCIPAL) !== undefined && {
+      KRB5KEYTAB: files.keytab,
+      KRB5PRINCIPAL: CLIENT_PRINCIPAL,
+    }),
     KRB5_CONFIG: files.config,
     KRB5CCNAME: `FILE:${files.ticketCache}`,
     KRB5_KTNAME: `FILE:${files.keytab}`,
     KRB5_CLIENT_KTNAME: `FILE:${files.keytab}`,
-    JAVA_TOOL_OPTIONS: options.endsWith(option) ? options : `${options} ${option}`.trimStart(),
+    JAVA_TOOL_OPTIONS: `${withoutRealm(env.JAVA_TOOL_OPTIONS ?? '')} -Djava.security.krb5.conf=${config}`.trimStart(),
     HALAB_PRINCIPAL: CLIENT_PRINCIPAL,
     HALAB_KEYTAB: files.keytab,
   };

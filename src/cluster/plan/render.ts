@@ -13,7 +13,7 @@ import type { ZooFile } from '../../config/zoo.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { portOn, shifted } from './addresses.js';
 import type { Described } from './draft.js';
-import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, type ClientCredentials } from './kerberos.js';
+import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, REALM, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
 import { labCommand } from '../state/lab-command.js';
 import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
@@ -195,11 +195,12 @@ function isWrittenByConf(directory: string, name: string): boolean {
 
 /** Writes the site files, zoo.cfg where there are ZooKeepers, log4j.properties and hosts; returns their paths. */
 export function renderClient(lab: Lab, described: Described, directory: string): readonly string[] {
+  const isKerberized = lab.plan.kerberos !== undefined;
+  const copies = isKerberized ? credentialCopies(lab, directory) : [];
   makeDirectory(directory);
   const isUsers = (name: string): boolean => isPresent(join(directory, name)) && !isWrittenByConf(directory, name);
   const first = lab.plan.hosts.find((host) => host.roles.some((role) => role.kind === 'zookeeper'));
   const zoo = first === undefined ? undefined : zooFileFor(described.ensemble, first.name);
-  const isKerberized = lab.plan.kerberos !== undefined;
   const plain = [...withLabStorage(lab, clientSettings(lab, described)), ...mountTable(described)];
   const settings = isKerberized ? [...plain.filter(([key]) => !isRealmKey(key)), ...KERBEROS_SETTINGS] : plain;
   const files: [string, string][] = [
@@ -213,10 +214,10 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   // The user may have a file of this name, for dfs.hosts.
   if (!isUsers('hosts')) files.push(['hosts', hostsText(lab)]);
   const paths = files.map(([name]) => join(directory, name));
-  const copies = isKerberized ? credentialCopies(lab, directory) : [];
-  // A keytab cannot be marked, so the krb5.conf beside it shows who wrote it.
-  const foreign = isWrittenByConf(directory, KRB5_CONF) ? [] : copies.map(([path]) => path).filter(isPresent);
-  const users = paths.find((_path, index) => isUsers(files[index]![0])) ?? foreign[0];
+  // A keytab or ticket cache cannot be marked, so its realm and the krb5.conf beside it show who wrote it.
+  const isLabs = (path: string): boolean => isWrittenByConf(directory, KRB5_CONF) && textOf(path).includes(REALM);
+  const foreign = copies.map(([path]) => path).find((path) => isPresent(path) && !isLabs(path));
+  const users = paths.find((_path, index) => isUsers(files[index]![0])) ?? foreign;
   if (users !== undefined)
     throw new LabError('BAD_PATH', `${users} already exists and was not written by \`halab conf\``, {
       remedy: 'Specify another directory. Existing files are never overwritten.',
@@ -238,9 +239,13 @@ export const credentialsIn = (directory: string): ClientCredentials => ({
   ticketCache: join(directory, 'halab.ccache'),
 });
 
-/** Throws LabError `NOT_RUNNING` if the KDC has not issued a ticket yet. */
+/** Throws LabError `NOT_RUNNING` if the KDC has not issued a ticket yet, and `BAD_PATH`. */
 function credentialCopies(lab: Lab, directory: string): readonly (readonly [path: string, content: Buffer])[] {
   const [from, to] = [kerberosFiles(lab.dir), credentialsIn(directory)];
+  if (directory.includes(':'))
+    throw new LabError('BAD_PATH', `${directory}: KRB5_CONFIG cannot name a file whose path contains a colon`, {
+      remedy: 'Specify another directory.',
+    });
   if (!isPresent(from.ticketCache))
     throw new LabError('NOT_RUNNING', `the KDC of lab ${lab.plan.name} has not issued a ticket`, {
       remedy: `Start the lab with \`${labCommand(lab, 'up')}\`.`,
