@@ -1,7 +1,7 @@
 /** Reads the call logs (base/call-log.ts) of a lab's NameNodes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CALL_LOG_NAME } from '../base/call-log.js';
+import { CALL_AUDIT_SUFFIX, CALL_LOG_NAME, isLabCall } from '../base/call-log.js';
 import { stateDir } from '../cluster/state/state-dir.js';
 
 /**
@@ -14,6 +14,17 @@ export function callTimesReader(labDir: string): () => readonly number[] {
   return () =>
     readdirSync(logsDir)
       .filter((name) => name.startsWith(CALL_LOG_NAME))
-      .flatMap((name) => readFileSync(join(logsDir, name), 'utf8').split('\n').slice(0, -1))
-      .map((line) => Number(line) - originMs);
+      .flatMap((name) => {
+        const lines = readFileSync(join(logsDir, name), 'utf8').split('\n').slice(0, -1);
+        return name.endsWith(CALL_AUDIT_SUFFIX) ? lines.flatMap(auditedCallTime) : lines.map(Number);
+      })
+      .map((atMs) => atMs - originMs);
+}
+
+/** Only a call on a path counts, because the others include those of the daemons and of `status`. */
+function auditedCallTime(line: string): readonly number[] {
+  const [time = '', ...fields] = line.split('\t');
+  const fieldOf = (key: string): string | undefined =>
+    fields.find((field) => field.startsWith(`${key}=`))?.slice(key.length + 1);
+  return fieldOf('src')?.startsWith('/') && !isLabCall(fieldOf('callerContext')) ? [Date.parse(time)] : [];
 }

@@ -10,6 +10,8 @@ export const CALL_LOG_VARIABLE = 'HALAB_CALL_LOG';
 export const CALL_LOG_PROPERTY = 'halab.call.log';
 /** The start of the files' names. A line is a time in milliseconds since 1970. */
 export const CALL_LOG_NAME = 'client-calls';
+/** The end of the name of an audit log, which one of Apache's NameNodes writes instead. */
+export const CALL_AUDIT_SUFFIX = '.audit';
 
 const STEP_CONTEXT = 'halab-step';
 

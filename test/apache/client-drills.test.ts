@@ -21,3 +21,17 @@ test("Apache's client survives a period without an active NameNode and a lost re
     { outcome: 'failed', firstFailure: { output: expect.stringContaining('SafeModeException') } },
   ]);
 });
+
+test("the command's calls count on Apache's NameNodes, and the lab's own do not", async () => {
+  const outcomeOf = async (line) => {
+    const options = ['--hadoop', '3.3.6', '--drill', 'kill-active', '--json', '--timeout', '240'];
+    const { out, err } = await run(join(root, 'lab/bin/halab'), ['run', ...options, '--', 'sh', '-c', line]);
+    expect(out, err).not.toBe('');
+    return JSON.parse(out).drills[0];
+  };
+  // The first run also follows a redirect to a DataNode.
+  const upload = 'curl -sSfL -X PUT -d text "$HALAB_ACTIVE_WEBHDFS/webhdfs/v1/file?op=CREATE&user.name=$(id -un)"';
+  const line = `if [ $HALAB_RUN = 1 ]; then ${upload}; else hdfs dfs -mkdir "/$HALAB_RUN"; fi`;
+  expect(await outcomeOf(line)).toMatchObject({ outcome: 'survived' });
+  expect(await outcomeOf('sleep 0.2')).toMatchObject({ outcome: 'inconclusive', callsDuringFault: 0 });
+}, 600_000);

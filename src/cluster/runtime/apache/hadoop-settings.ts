@@ -23,6 +23,7 @@ import { isRealmKey } from '../../plan/kerberos.js';
 import { envOf, hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { userName } from '../../plan/surroundings.js';
 import { hostPath, jvmDir } from '../../state/state-dir.js';
+import { auditsCalls } from './call-audit.js';
 import { fencingMethods } from './fencing.js';
 import { isHarmless } from './hadoop-keys.js';
 import { jvmEndpoint, jvmName } from './hosts.js';
@@ -77,6 +78,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
     ...storage(lab, role, conf, service),
     ...failover(lab, role, conf, service),
     ...hostLists.map((key) => [key, join(directory, key)] as const),
+    ...(auditsCalls(lab, role) ? [['hadoop.caller.context.enabled', 'true'] as const] : []),
     ['hadoop.tmp.dir', join(directory, 'tmp')],
     ['dfs.datanode.shared.file.descriptor.paths', join(directory, 'tmp')],
   ]);
@@ -135,7 +137,8 @@ function listeners(lab: Lab, { kind, host: name, ports, nameNodeId }: PlannedRol
   if (kind === 'datanode')
     return [
       ...at('dfs.datanode.address', 'dfs.datanode.ipc.address', 'dfs.datanode.http.address'),
-      ['dfs.datanode.hostname', jvmName(host)],
+      // WebHDFS redirects to this name, and a client outside the lab cannot resolve the lab's host names.
+      ['dfs.datanode.hostname', host.address],
     ];
   return [
     ...(id === '' ? [] : [['dfs.nameservice.id', id] as const]),

@@ -15,6 +15,7 @@ import { START_SCRIPT } from './jvm-process.js';
 import { labScripts } from '../../state/script-choice.js';
 import { jvmDir } from '../../state/state-dir.js';
 import type { Prepared, PrepareOptions } from '../runtime.js';
+import { callAuditLog4j } from './call-audit.js';
 import { ClassArchive } from './class-archive.js';
 import { jvmArguments, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
@@ -65,7 +66,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
       ...realm.options,
     ];
     writeDirectory(jvmDir(dir, role.host, role.id), {
-      ...supportFiles(role.kind),
+      ...supportFiles(role.kind, callAuditLog4j(lab, role)),
       ...configuration.files,
       ...realm.files,
       hosts: jvmHostsText(lab, role),

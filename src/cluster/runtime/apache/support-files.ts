@@ -74,14 +74,14 @@ const WEB_APPS: Partial<Record<MappedRole['kind'], string>> = {
   datanode: 'datanode',
 };
 
-/** Contents by path within the JVM's directory. */
-export function supportFiles(kind: MappedRole['kind']): Readonly<Record<string, string>> {
+/** Contents by path within the JVM's directory. `logging` is appended to Hadoop's log4j.properties. */
+export function supportFiles(kind: MappedRole['kind'], logging = ''): Readonly<Record<string, string>> {
   const app = WEB_APPS[kind];
   return {
     'java.security': SECURITY,
     ...(kind === 'zookeeper'
       ? { 'logback.xml': LOGBACK, 'log4j.properties': ZOOKEEPER_LOG4J }
-      : { 'log4j.properties': HADOOP_LOG4J, 'hadoop-metrics2.properties': METRICS }),
+      : { 'log4j.properties': HADOOP_LOG4J + logging, 'hadoop-metrics2.properties': METRICS }),
     ...(app && {
       [`webapps/${app}/WEB-INF/web.xml`]: WEB_XML,
       [`webapps/${app}/index.html`]: INDEX,
