@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 
 /** The program's path; undefined where there is no Go. */
-export async function goProgram(name: 'hdfs' | 'zookeeper'): Promise<string | undefined> {
+export async function goProgram(name: 'hdfs' | 'kerberos' | 'zookeeper'): Promise<string | undefined> {
   const hasGo = await run('go', ['version']).then(
     () => true,
     () => false,
