@@ -118,7 +118,7 @@ test('ZooKeeper servers that log in to each other by Kerberos', async () => {
   const found = await draftPlan(dir);
   expect(found.ensemble.shared!.properties.get('quorum.auth.enableSasl')!.value).toBe('false');
   expect(found.draft.hosts.some(({ zooFile }) => zooFile !== undefined)).toBe(false);
-  expect(told(found)).toContain('zoo.cfg: quorum.auth.enableSasl: ignored, because the lab runs without Kerberos');
+  expect(told(found)).toContain('zoo.cfg: quorum.auth.enableSasl: ignored, because the lab does not use your Kerberos realm');
 });
 
 const ZOO = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/zk'];

@@ -19,6 +19,7 @@ const FAULTS = [
   ...['fullDisk', 'readOnlyDisk', 'failingSync', 'unsyncedLost'].map((type) => ({ type, on: ['jn1'] })),
   { type: 'clock', on: ['m1'], byMs: -90_000 },
   { type: 'hold', state: 'safe-mode', on: ['nn1'] },
+  { type: 'staleKeytab', on: ['nn2'] },
 ];
 
 test('every type of fault is read back as it was injected', () => {
