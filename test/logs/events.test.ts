@@ -116,6 +116,17 @@ describe('other releases and roles', () => {
     );
     expect(events.at(-1)).toMatchObject({ epoch: 2n, supporters: [1, 2] });
   });
+
+  test('a server of ZooKeeper 3.5.10 follows, loses its leader, leads and loses its followers', () => {
+    const events = captured('zk2', 'zookeeper-3.5.10');
+    expect(steps(events)).toContain(
+      'LeaderElected FollowingEstablished FollowingEnded LookingStarted LeaderElected LeaderEstablished LeadershipEnded',
+    );
+    const first = (wanted) => events.find(({ type }) => type === wanted);
+    expect(first('FollowingEnded')).toMatchObject({ leader: 3, reason: expect.stringContaining('Exception') });
+    expect(first('LeadershipEnded').reason).toContain('Not sufficient followers synced');
+    expect(events.findLast(({ type }) => type === 'LeaderElected')).toMatchObject({ leader: 2, round: 2n });
+  });
 });
 
 test('a NameNode without the cache monitor becomes active too', () => {

@@ -27,6 +27,8 @@ function start({ role, map, config, isExcerpt }: Daemon): Translate {
       case 'zk-looking':
         round++;
         vote = undefined;
+        leader = undefined;
+        reason = undefined;
         return isExcerpt ? [] : [{ type: 'LookingStarted', round }];
       case 'zk-vote': {
         // A server sends its votes to itself too. One that joins an ensemble adopts the vote of its leader.
@@ -55,6 +57,8 @@ function start({ role, map, config, isExcerpt }: Daemon): Translate {
         reason = undefined;
         return [];
       case 'zk-synchronizing':
+        // ZooKeeper 3.5 does not log its connection to the leader.
+        leader ??= vote?.leader;
         zxid = hexadecimal(values.zxid);
         return [];
       case 'zk-following':

@@ -12,10 +12,13 @@ export const ROUTINE_MESSAGES = {
     text: [
       'Notification: my state:LOOKING; n.sid:{sid}, n.state:{word}, n.leader:{leader}, n.round:0x{round}, ' +
         'n.peerEpoch:0x{hex}, n.zxid:0x{zxid}',
+      // ZooKeeper 3.5
+      '{leader} (n.leader), 0x{zxid} (n.zxid), 0x{round} (n.round), {word} (n.state), {sid} (n.sid), ' +
+        '0x{hex} (n.peerEPoch), LOOKING (my state)',
     ],
   },
   'zk-leading': { text: ['Have quorum of supporters, sids: {sids}; starting up {_}zxid: 0x{zxid}'] },
-  'zk-leading-ended': { text: ['Shutdown called. For the reason {argument}'] },
+  'zk-leading-ended': { text: ['Shutdown called. For the reason {argument}', 'shutdown Leader! reason: {argument}'] },
   'zk-leader-connected': { text: ['Successfully connected to leader, using address: {peer}'] },
   'zk-synchronizing': {
     text: [
@@ -25,7 +28,7 @@ export const ROUTINE_MESSAGES = {
     ],
   },
   'zk-following': { text: ['Learner received UPTODATE message'] },
-  'zk-following-ended': { text: ['Disconnected from leader (with address'] },
+  'zk-following-ended': { text: ['Disconnected from leader (with address', 'Exception: shutdown Follower'] },
 
   // JournalNodes
   'journal-opened': { text: ['Initializing journal in directory'] },
