@@ -64,7 +64,7 @@ export interface SimulateOptions {
 export interface PredictOptions {
   /** Default: all. */
   readonly failures?: readonly FailureName[] | undefined;
-  /** The release whose defaults apply: `3.3`, `3.4`, `3.5`, a full version or an installation. Default: 3.3.6. */
+  /** The release whose defaults apply: `2.10`, `3.1` to `3.5`, a full version or an installation. Default: 3.3.6. */
   readonly hadoop?: string | undefined;
   /** Files and directories, as a number or as text such as `80M`. Default: 0. */
   readonly namespaceSize?: number | string | undefined;

@@ -123,6 +123,12 @@ export const CONFIGURATION = {
       'later-release': { remedies: ['If the cluster runs a later release, specify it with --hadoop {version}.'] },
     },
   },
+  'unit-unsupported': {
+    name: 'Unsupported time unit',
+    consequence: 'A daemon that reads the key as a number fails with a NumberFormatException.',
+    remedies: ['Write a number of seconds, without a unit.'],
+    keys: [],
+  },
   'setting-overridden': {
     name: 'Overridden setting',
     consequence: 'The value in the file is not the effective value.',

@@ -1,8 +1,10 @@
 /** The releases of Hadoop whose defaults a prediction can assume. */
 import { LabError } from '../base/errors.js';
-import { lineOf, versionIn } from '../cluster/runtime/apache/release.js';
+import { isBefore, lineOf, versionIn } from '../cluster/runtime/apache/release.js';
 import { RELEASE_DEFAULTS } from '../config/hadoop/gen/release-defaults.js';
+import { RELEASE_GAPS, type ReleaseGaps } from '../config/hadoop/gen/release-gaps.js';
 import type { ReleaseDefaults } from '../config/hadoop/load.js';
+import { HADOOP_NAMES } from '../config/hadoop/names.js';
 import { isVersion, OWN_RUNTIME } from '../config/runtimes.js';
 
 export interface Release {
@@ -10,16 +12,25 @@ export interface Release {
   readonly version: string;
   /** Undefined for the release that halab's own roles implement. */
   readonly defaults: ReleaseDefaults | undefined;
+  /** What it lacks of that release. Undefined unless it is older. */
+  readonly gaps: ReleaseGaps | undefined;
 }
 
-export const RELEASES: readonly [Release, ...Release[]] = [
-  { version: '3.3.6', defaults: undefined },
-  ...Object.entries(RELEASE_DEFAULTS).map(([version, defaults]) => ({ version, defaults })),
-];
+const OWN: Release = { version: '3.3.6', defaults: undefined, gaps: undefined };
+
+/** Oldest first. */
+export const RELEASES: readonly Release[] = [
+  OWN,
+  ...Object.entries(RELEASE_DEFAULTS).map(([version, defaults]) => ({
+    version,
+    defaults,
+    gaps: RELEASE_GAPS[version],
+  })),
+].sort((a, b) => (isBefore(a.version, b.version) ? -1 : 1));
 
 /** `choice` is a version such as 3.4 or 3.4.1, or an installation, as for `halab up`. Throws LabError `USAGE`. */
 export function releaseOf(choice: string | undefined): Release {
-  if (choice === undefined || choice === OWN_RUNTIME) return RELEASES[0];
+  if (choice === undefined || choice === OWN_RUNTIME) return OWN;
   const version = isVersion(choice) || !choice.includes('/') ? choice : versionIn('hadoop', choice);
   const found = RELEASES.find((release) => isVersion(version) && lineOf(release.version) === lineOf(version));
   if (found !== undefined) return found;
@@ -29,7 +40,8 @@ export function releaseOf(choice: string | undefined): Release {
   });
 }
 
-/** Whether the release declares a key that Hadoop 3.3.6 does not, or gives it another default. */
-export function declares({ defaults }: Release, key: string): boolean {
+/** Whether the release reads a key. `key` has no suffix. */
+export function hasKey({ defaults, gaps }: Release, key: string): boolean {
+  if (HADOOP_NAMES.has(key)) return gaps?.keys.includes(key) !== true;
   return defaults !== undefined && (Object.hasOwn(defaults.core, key) || Object.hasOwn(defaults.hdfs, key));
 }

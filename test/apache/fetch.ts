@@ -13,8 +13,14 @@ import { cacheDirectory, makeArchive } from './jvm.js';
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 const LAB_RELEASES = [
+  ['hadoop', '2.10.2'],
+  ['hadoop', '3.1.4'],
+  ['hadoop', '3.2.4'],
   ['hadoop', '3.3.6'],
   ['hadoop', '3.4.3'],
+  ['zookeeper', '3.5.10'],
+  ['zookeeper', '3.6.4'],
+  ['zookeeper', '3.7.2'],
   ['zookeeper', '3.8.4'],
   ['zookeeper', '3.9.7'],
 ] as const;

@@ -7,11 +7,14 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { directoryOf } from '../../src/cluster/runtime/apache/release.js';
+import { directoryOf, isBefore } from '../../src/cluster/runtime/apache/release.js';
+import { RELEASE_GAPS } from '../../src/config/hadoop/gen/release-gaps.js';
 import { RELEASE_DEFAULTS } from '../../src/config/hadoop/gen/release-defaults.js';
 import { readPropertyFile } from '../../src/config/hadoop/xml.js';
+import { ZOOKEEPER_GAPS } from '../../src/config/zookeeper/release-gaps.js';
 import { DISK } from '../../src/config/input-file.js';
 import { LATER_PROVIDERS } from '../../src/predict/rules/classes.js';
+import { gapsOf, zooKeeperGapsOf } from './release-contents.js';
 
 /** Keys of other file systems, of YARN's ZooKeeper client, of codecs, and families of keys. */
 const IRRELEVANT = /^(fs\.(?!trash)|io\.|hadoop\.zk\.|hadoop\.security\.(crypto|sensitive))|\[/;
@@ -48,8 +51,18 @@ describe.each(Object.keys(RELEASE_DEFAULTS))('Hadoop %s', (version) => {
     expect(RELEASE_DEFAULTS[version]).toEqual(changesOf(version));
   });
 
+  if (isBefore(version, '3.4')) return;
+
   test.skipIf(isMissing)('has the later proxy providers', () => {
     const entries = execFileSync('jar', ['tf', jarOf(version, 'hdfs-client')], { encoding: 'utf8' });
     for (const name of LATER_PROVIDERS) expect(entries).toContain(`${name.replaceAll('.', '/')}.class`);
   });
+});
+
+test.each(Object.keys(RELEASE_GAPS))('Hadoop %s lacks these keys, classes and units of 3.3.6', (version) => {
+  expect(RELEASE_GAPS[version]).toEqual(gapsOf(version));
+});
+
+test.each(Object.keys(ZOOKEEPER_GAPS))('ZooKeeper %s lacks these keys of 3.8.4', (version) => {
+  expect(ZOOKEEPER_GAPS[version]).toEqual(zooKeeperGapsOf(version));
 });

@@ -24,6 +24,9 @@ describe('the release', () => {
 
   test.each([
     [undefined, '3.3.6', true],
+    ['2.10', '2.10.2', true],
+    ['3.1.4', '3.1.4', true],
+    ['3.2', '3.2.4', true],
     ['3.3', '3.3.6', true],
     ['3.4', '3.4.3', false],
     ['3.4.1', '3.4.3', false],
@@ -36,10 +39,10 @@ describe('the release', () => {
     expect(report.notes).toHaveLength(hadoop === '3.4.1' ? 1 : 0);
   });
 
-  test.each(['2.10.2', '3', '3.40', 'latest', ''])('"%s" is refused', async (hadoop) => {
+  test.each(['2.9.2', '3.0.3', '3', '3.40', 'latest', ''])('"%s" is refused', async (hadoop) => {
     await expect(predicted({}, { hadoop })).rejects.toMatchObject({
       code: 'USAGE',
-      remedy: expect.stringContaining('3.3, 3.4 or 3.5'),
+      remedy: expect.stringContaining('2.10, 3.1, 3.2, 3.3, 3.4 or 3.5'),
     });
   });
 
@@ -54,6 +57,44 @@ describe('the release', () => {
     const hadoop = { 'dfs.journalnode.handler.count': '10', 'dfs.client.failover.proxy.provider.ns1': provider };
     expect(idsOf(await predicted({ hadoop }))).toEqual(['unknown-class', 'key-of-later-release']);
     expect(idsOf(await predicted({ hadoop }, { hadoop: '3.4' }))).toEqual([]);
+  });
+});
+
+describe('a release before 3.3', () => {
+  const titlesOf = async (hadoop, release) =>
+    (await predicted({ hadoop }, { hadoop: release })).findings.map(({ title }) => title);
+
+  test('is simulated as 3.3.6, and the report says so', async () => {
+    expect((await predicted({}, { hadoop: '3.1' })).notes.join()).toContain('are not modelled');
+  });
+
+  test.each([
+    ['dfs.ha.nn.not-become-active-in-safemode', '3.2', 'is a key of Hadoop 3.3.6, but 3.2.4 is assumed'],
+    ['dfs.client.failover.resolve-needed.ns1', '3.1', 'is a key of Hadoop 3.3.6, but 3.1.4 is assumed'],
+    ['dfs.journalnode.enable.sync', '2.10', 'is a key of Hadoop 3.1.4, but 2.10.2 is assumed'],
+  ])('ignores %s', async (key, release, text) => {
+    expect(await titlesOf({ [key]: 'false' }, release)).toEqual([`${key} ${text}`]);
+    expect(await titlesOf({ [key]: 'false' }, '3.3')).toEqual([]);
+  });
+
+  test('is not advised to use a name that it lacks', async () => {
+    const hadoop = { 'dfs.namenode.replication.interval': '3' };
+    expect(await titlesOf(hadoop, '2.10')).toEqual([]);
+    expect(await titlesOf(hadoop, '3.1')).toEqual(['1 key has a new name: dfs.namenode.replication.interval']);
+  });
+
+  test('may not accept a unit', async () => {
+    const hadoop = { 'dfs.heartbeat.interval': '3s' };
+    expect(await titlesOf(hadoop, '2.10')).toEqual(['Hadoop 2.10.2 does not accept a unit in dfs.heartbeat.interval']);
+    expect(await titlesOf(hadoop, '3.1')).toEqual([]);
+  });
+
+  test.each([
+    ['dfs.client.failover.proxy.provider.ns1', 'hdfs.server.namenode.ha.RouterObserverReadProxyProvider'],
+    ['hadoop.http.filter.initializers', 'hdfs.web.AuthFilterInitializer'],
+  ])('lacks a later class in %s', async (key, name) => {
+    const className = `org.apache.hadoop.${name}`;
+    expect(await titlesOf({ [key]: className }, '3.2')).toEqual([`${className} is not part of Hadoop 3.2.4`]);
   });
 });
 

@@ -46,10 +46,11 @@ describe('halab predict', () => {
     expect(err).toContain('the prediction is incomplete');
   });
 
-  test('the table comes before the findings', async () => {
+  test('the table comes before the findings, within 100 columns', async () => {
     const { out } = await halab('configs/book', '--failure', 'active-killed', '--runs', '1', '--jobs', '1');
     expect(out).toMatch(/^configs\/book: [^]*^FAILURE .*\n.*killed +1\.0 s [^]*^Findings: /m);
     expect(out.match(/^Findings: /gm)).toHaveLength(1);
+    expect(out.split('\n').filter((line) => line.length > 100)).toEqual([]);
   });
 
   test('text wraps to COLUMNS, and the details of notes need --verbose', async () => {

@@ -6,7 +6,8 @@ import { findingsOf, RULES } from '../../src/predict/findings.js';
 import { readSubject } from '../../src/predict/subject.js';
 import { directoryWith, type Change } from './files.js';
 
-const idsOf = async (dir: string): Promise<string[]> => findingsOf(await readSubject(dir)).map(({ id }) => id);
+const idsOf = async (dir: string, release?: string): Promise<string[]> =>
+  findingsOf(await readSubject(dir, release)).map(({ id }) => id);
 
 const PROVIDER = 'dfs.client.failover.proxy.provider.ns1';
 
@@ -52,6 +53,7 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
     { hadoop: { 'dfs.ha.tail-edits.period.ns1.nn2': '10s' } },
   ],
   'key-of-later-release': [{ hadoop: { 'dfs.journalnode.handler.count': '10' } }],
+  'unit-of-later-release': [{ hadoop: { 'dfs.heartbeat.interval': '3s' } }],
   'fencing-needs-the-host': [
     fencing('sshfence\nshell(/bin/false)'),
     { hadoop: { 'dfs.ha.fencing.methods': 'sshfence' } },
@@ -311,7 +313,8 @@ describe('each rule finds what it is for', () => {
   test.each(Object.entries(CASES).flatMap(([id, changes]) => changes.map((change) => [id, change] as const)))(
     '%s',
     async (id, change) => {
-      expect(await idsOf(directoryWith(change))).toContain(id);
+      const release = id === 'unit-of-later-release' ? '2.10' : undefined;
+      expect(await idsOf(directoryWith(change), release)).toContain(id);
     },
   );
 });

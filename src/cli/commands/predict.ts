@@ -34,7 +34,7 @@ export interface PredictCommandOptions {
   readonly json?: true;
 }
 
-const WIDEST = 110;
+const WIDEST = 100;
 
 const isSimulated = ({ runs, hosts }: Report): boolean => runs > 0 && hosts > 0;
 

@@ -25,7 +25,7 @@ export function addSimulationCommands(halab: HalabCommand): void {
     .option('--findings', 'Print only the configuration findings, without simulating')
     .option('--verbose', 'Also print the location, effect and remedy of notes')
     .option('--failure <name...>', `Simulate only these failures: ${FAILURE_NAMES.join(', ')}`, failures)
-    .option('--hadoop <version>', 'Assume the defaults of this release: 3.3, 3.4 or 3.5 (default: 3.3.6)')
+    .option('--hadoop <version>', 'Assume the defaults of this release: 2.10, or 3.1 to 3.5 (default: 3.3.6)')
     .option('--namespace-size <n>', 'Number of files and directories, such as 80M (default: a small namespace)')
     .option('--edit-rate <n>', 'Edit log transactions per second, such as 5k (default: idle)')
     .option('--runs <n>', "Simulated runs per failure, spread evenly over its timer's phases", String(DEFAULT_RUNS))

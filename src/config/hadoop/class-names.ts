@@ -178,12 +178,13 @@ export interface UnknownClass {
   readonly failsInLab: boolean;
 }
 
-/** Returns every configured class name that Hadoop 3.3.6 does not ship for its key. */
-export function unknownClasses(conf: LoadedConfiguration): readonly UnknownClass[] {
+/** Returns every configured class name that Hadoop 3.3.6 does not ship for its key, or that is `absent`. */
+export function unknownClasses(conf: LoadedConfiguration, absent: readonly string[] = []): readonly UnknownClass[] {
   return [...conf.settings()].flatMap(([key, value]) => {
     const entry = CLASS_KEYS.find((each) => each.key.test(key));
     if (entry === undefined) return [];
-    const { classes, effect } = entry;
+    const { effect } = entry;
+    const classes = entry.classes.filter((name) => !absent.includes(name));
     return parseList(value.trim())
       .filter((className) => !classes.includes(className) && !className.includes('${'))
       .map((className) => {

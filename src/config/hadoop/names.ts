@@ -54,7 +54,7 @@ export const HADOOP_NAMES: ReadonlySet<string> = new Set(
   ].filter((key) => !/[*[]/.test(key)),
 );
 
-const LATER_NAMES = Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs }));
+const OTHER_NAMES = Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs }));
 
 /** The templates, filled in with the number in `key`, or with the part that it has in the same position. */
 function templatesFor(key: string): readonly string[] {
@@ -66,7 +66,7 @@ function templatesFor(key: string): readonly string[] {
 
 /** Whether any supported release has the key. */
 export const isHadoopKey = (key: string): boolean =>
-  HADOOP_NAMES.has(key) || LATER_NAMES.includes(key) || templatesFor(key).includes(key) || !!findHadoopKey(key);
+  HADOOP_NAMES.has(key) || OTHER_NAMES.includes(key) || templatesFor(key).includes(key) || !!findHadoopKey(key);
 
 /** The keys for which `key` may be mistaken. Other file systems copy the keys of those that Hadoop includes. */
 export function namesLike(key: string): readonly string[] {
@@ -74,7 +74,7 @@ export function namesLike(key: string): readonly string[] {
     const [, scheme] = /^fs\.(\w+)\./.exec(name) ?? [];
     return !!scheme && HADOOP_NAMES.has(`fs.AbstractFileSystem.${scheme}.impl`) && !key.includes(`.${scheme}.`);
   };
-  const names = [...HADOOP_NAMES, ...LATER_NAMES, ...STORAGE_TYPE_KEYS, ...templatesFor(key)];
+  const names = [...HADOOP_NAMES, ...OTHER_NAMES, ...STORAGE_TYPE_KEYS, ...templatesFor(key)];
   return names.filter((name) => !isOfOtherScheme(name));
 }
 

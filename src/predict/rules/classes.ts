@@ -9,7 +9,8 @@ export const LATER_PROVIDERS = [
   'RouterObserverReadConfiguredFailoverProxyProvider',
 ].map((name) => `org.apache.hadoop.hdfs.server.namenode.ha.${name}`);
 
-function missingClasses({ conf, release: { defaults } }: Subject): ReturnType<typeof unknownClasses> {
+function missingClasses({ conf, release: { defaults, gaps } }: Subject): ReturnType<typeof unknownClasses> {
+  if (gaps !== undefined) return unknownClasses(conf, gaps.classes);
   const later = defaults === undefined ? [] : [...LATER_PROVIDERS, ...Object.values(defaults).flatMap(Object.values)];
   return unknownClasses(conf).filter(({ className }) => !later.includes(className));
 }

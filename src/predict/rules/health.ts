@@ -197,7 +197,7 @@ export const HEALTH_RULES: readonly Rule[] = [
           detail:
             'Without a timeout, a client waits as long as the connection is open. A host without power does not ' +
             'close its connections, so the client fails over only when TCP times out, after about 15 minutes on ' +
-            'Linux. The default is 0 in Hadoop 3.3, and 120000 since 3.4.',
+            'Linux. The default is 0 up to Hadoop 3.3, and 120000 since 3.4.',
           where: [hadoopWhere(conf, key)],
         },
       ];

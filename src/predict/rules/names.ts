@@ -252,8 +252,8 @@ export const NAME_RULES: readonly Rule[] = [
     id: 'deprecated-key',
     severity: 'note',
     condition: 'deprecated-key',
-    look: ({ conf }) => {
-      const old = [...conf.settings().keys()].filter((key) => conf.writtenAs(key) !== key);
+    look: ({ conf, release: { gaps } }) => {
+      const old = [...conf.settings().keys()].filter((key) => conf.writtenAs(key) !== key && !gaps?.keys.includes(key));
       if (old.length === 0) return [];
       return [
         {

@@ -1,9 +1,9 @@
 /** Rules about settings that do not take effect as they are written. */
 import { judgeKeys } from '../../config/hadoop/misspelt.js';
-import { HADOOP_NAMES } from '../../config/hadoop/names.js';
+import { HADOOP_NAMES, splitKey, suffixesOf } from '../../config/hadoop/names.js';
 import { keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { Rule } from '../finding.js';
-import { declares, RELEASES } from '../release.js';
+import { hasKey, RELEASES } from '../release.js';
 import { hadoopWhere } from '../subject.js';
 
 /** Keys that Hadoop reads without trimming them, and the effect of white space. */
@@ -51,16 +51,30 @@ export const VALUE_RULES: readonly Rule[] = [
     condition: 'setting-ignored/later-release',
     look: ({ conf, release }) =>
       [...conf.settings().keys()].flatMap((key) => {
-        const since = RELEASES.find((each) => declares(each, key));
-        if (since === undefined || !key.startsWith('dfs.') || declares(release, key) || HADOOP_NAMES.has(key))
-          return [];
+        const { name } = splitKey(conf.writtenAs(key), suffixesOf(conf));
+        const since = RELEASES.slice(RELEASES.indexOf(release)).find((each) => hasKey(each, name));
+        // Hadoop 3.4 declares many other keys that earlier releases also read.
+        if (since === undefined || since === release || !(name.startsWith('dfs.') || HADOOP_NAMES.has(name))) return [];
         return [
           {
             title: `${key} is a key of Hadoop ${since.version}, but ${release.version} is assumed`,
+            ...(HADOOP_NAMES.has(name) && { detail: 'The simulated times and the other findings still apply it.' }),
             where: [hadoopWhere(conf, key)],
             values: { version: since.version },
           },
         ];
       }),
+  },
+  {
+    id: 'unit-of-later-release',
+    severity: 'error',
+    condition: 'unit-unsupported',
+    look: ({ conf, release: { version, gaps } }) =>
+      (gaps?.units ?? [])
+        .filter((key) => /^\d+[a-z]+$/i.test(conf.settings().get(key) ?? ''))
+        .map((key) => ({
+          title: `Hadoop ${version} does not accept a unit in ${key}`,
+          where: [hadoopWhere(conf, key)],
+        })),
   },
 ];

@@ -59,12 +59,12 @@ export const lineOf = (version: string): string => version.split('.', 2).join('.
 export const isBefore = (version: string, other: string): boolean =>
   version.localeCompare(other, 'en', { numeric: true }) < 0;
 
+/** The entry of a table by release that has the same minor release as `version`. */
+export const ofLine = <T>(table: Readonly<Record<string, T>>, version: string): T | undefined =>
+  Object.entries(table).find(([each]) => lineOf(each) === lineOf(version))?.[1];
+
 /** The minor release in whose format halab's own roles store their data. */
 export const ownLineOf = (product: Product): string => lineOf(PRODUCTS[product].example);
-
-/** ZooKeeper logs with log4j before 3.8, as Hadoop does. */
-export const usesLogback = ({ product, version }: Pick<Release, 'product' | 'version'>): boolean =>
-  product === 'zookeeper' && !isBefore(version, '3.8');
 
 /** `$XDG_CACHE_HOME/halab/apache`, by default below `~/.cache`. */
 export function cacheDirectory(env: NodeJS.ProcessEnv): string {
@@ -105,7 +105,7 @@ export function versionIn(product: Product, dir: string): string {
   if (other !== undefined) throw unusable(`there are jars of both ${name} ${version} and ${other}`);
   if (product === 'hadoop') for (const jar of jars) refuseConfiguration(jar);
   // Without a binding the server would run, but log nothing from which the lab could read its events.
-  const bindings = usesLogback({ product, version }) ? ['logback-classic'] : ['slf4j-reload4j', 'slf4j-log4j12'];
+  const bindings = isBefore(version, '3.8') ? ['slf4j-reload4j', 'slf4j-log4j12'] : ['logback-classic'];
   if (product === 'zookeeper' && bindings.every((binding) => versionsOf(binding, jars).length === 0))
     throw unusable(`there is no ${bindings.map((binding) => `${binding}-VERSION.jar`).join(' or ')}`);
   return version;

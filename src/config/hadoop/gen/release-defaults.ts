@@ -1,5 +1,112 @@
-/** What later releases change in the defaults of Hadoop 3.3.6. test/apache/release-defaults.test.ts compares the jars. */
+/** What other releases change in the defaults of Hadoop 3.3.6. test/apache/release-defaults.test.ts compares the jars. */
 import type { ReleaseDefaults } from '../load.js';
+
+const HADOOP_2_10: ReleaseDefaults = {
+  core: {
+    "hadoop.common.configuration.version": "0.23.0",
+    "hadoop.registry.rm.enabled": "false",
+    "hadoop.security.secure.random.impl": null,
+    "hadoop.ssl.enabled": "false",
+    "hadoop.ssl.enabled.protocols": "TLSv1,SSLv2Hello,TLSv1.1,TLSv1.2",
+    "ipc.maximum.data.length": "67108864",
+    "ipc.server.listen.queue.size": "128",
+    "s3.blocksize": "67108864",
+    "s3.bytes-per-checksum": "512",
+    "s3.client-write-packet-size": "65536",
+    "s3.replication": "3",
+    "s3.stream-buffer-size": "4096",
+    "s3native.blocksize": "67108864",
+    "s3native.bytes-per-checksum": "512",
+    "s3native.client-write-packet-size": "65536",
+    "s3native.replication": "3",
+    "s3native.stream-buffer-size": "4096",
+  },
+  hdfs: {
+    "dfs.client.deadnode.detection.deadnode.queue.max": "100",
+    "dfs.client.deadnode.detection.suspectnode.queue.max": "1000",
+    "dfs.client.file-block-storage-locations.num-threads": "10",
+    "dfs.client.file-block-storage-locations.timeout.millis": "1000",
+    "dfs.client.use.legacy.blockreader": "false",
+    "dfs.datanode.address": "0.0.0.0:50010",
+    "dfs.datanode.balance.bandwidthPerSec": "10m",
+    "dfs.datanode.balance.max.concurrent.moves": "50",
+    "dfs.datanode.block.id.layout.upgrade.threads": "12",
+    "dfs.datanode.hdfs-blocks-metadata.enabled": "false",
+    "dfs.datanode.http.address": "0.0.0.0:50075",
+    "dfs.datanode.https.address": "0.0.0.0:50475",
+    "dfs.datanode.ipc.address": "0.0.0.0:50020",
+    "dfs.datanode.outliers.report.interval": "1800000",
+    "dfs.http.port": null,
+    "dfs.https.port": null,
+    "dfs.image.transfer.bandwidthPerSec": "0",
+    "dfs.namenode.acls.enabled": "false",
+    "dfs.namenode.fs-limits.max-blocks-per-file": "1048576",
+    "dfs.namenode.http-address": "0.0.0.0:50070",
+    "dfs.namenode.https-address": "0.0.0.0:50470",
+    "dfs.namenode.quota.init-threads": "4",
+    "dfs.namenode.replication.considerLoad": "true",
+    "dfs.namenode.replication.considerLoad.factor": "2.0",
+    "dfs.namenode.replication.interval": "3",
+    "dfs.namenode.replication.pending.timeout-sec": "-1",
+    "dfs.namenode.secondary.http-address": "0.0.0.0:50090",
+    "dfs.namenode.secondary.https-address": "0.0.0.0:50091",
+    "dfs.support.append": "true",
+    "dfs.web.authentication.filter": "org.apache.hadoop.hdfs.web.AuthFilter",
+    "dfs.webhdfs.enabled": "true",
+  },
+};
+
+const HADOOP_3_1: ReleaseDefaults = {
+  core: {
+    "hadoop.security.secure.random.impl": null,
+    "hadoop.ssl.enabled": "false",
+    "hadoop.ssl.enabled.protocols": "TLSv1,SSLv2Hello,TLSv1.1,TLSv1.2",
+    "hadoop.system.tags": "YARN,HDFS,NAMENODE,DATANODE,REQUIRED,SECURITY,KERBEROS,PERFORMANCE,CLIENT\n      ,SERVER,DEBUG,DEPRICATED,COMMON,OPTIONAL",
+    "ipc.maximum.data.length": "67108864",
+    "ipc.server.listen.queue.size": "128",
+  },
+  hdfs: {
+    "dfs.blockreport.initialDelay": "0s",
+    "dfs.client.datanode-restart.timeout": "30s",
+    "dfs.datanode.balance.bandwidthPerSec": "10m",
+    "dfs.datanode.balance.max.concurrent.moves": "50",
+    "dfs.datanode.block.id.layout.upgrade.threads": "12",
+    "dfs.datanode.bp-ready.timeout": "20s",
+    "dfs.datanode.directoryscan.interval": "21600s",
+    "dfs.ha.log-roll.period": "120s",
+    "dfs.ha.tail-edits.period": "60s",
+    "dfs.heartbeat.interval": "3s",
+    "dfs.image.transfer.bandwidthPerSec": "0",
+    "dfs.namenode.acls.enabled": "false",
+    "dfs.namenode.checkpoint.check.period": "60s",
+    "dfs.namenode.checkpoint.period": "3600s",
+    "dfs.namenode.decommission.interval": "30s",
+    "dfs.namenode.quota.init-threads": "4",
+    "dfs.namenode.redundancy.interval.seconds": "3s",
+    "dfs.namenode.storageinfo.defragment.interval.ms": "600000",
+    "dfs.namenode.storageinfo.defragment.ratio": "0.75",
+    "dfs.namenode.storageinfo.defragment.timeout.ms": "4",
+    "dfs.provided.aliasmap.inmemory.dnrpc-address": "0.0.0.0:50200",
+    "dfs.web.authentication.filter": "org.apache.hadoop.hdfs.web.AuthFilter",
+  },
+};
+
+const HADOOP_3_2: ReleaseDefaults = {
+  core: {
+    "hadoop.security.secure.random.impl": null,
+    "hadoop.ssl.enabled.protocols": "TLSv1,SSLv2Hello,TLSv1.1,TLSv1.2",
+    "ipc.maximum.data.length": "67108864",
+    "ipc.server.listen.queue.size": "128",
+  },
+  hdfs: {
+    "dfs.datanode.balance.bandwidthPerSec": "10m",
+    "dfs.datanode.balance.max.concurrent.moves": "50",
+    "dfs.datanode.block.id.layout.upgrade.threads": "12",
+    "dfs.image.transfer.bandwidthPerSec": "0",
+    "dfs.namenode.acls.enabled": "false",
+    "dfs.web.authentication.filter": "org.apache.hadoop.hdfs.web.AuthFilter",
+  },
+};
 
 const HADOOP_3_4: ReleaseDefaults = {
   core: {
@@ -117,4 +224,10 @@ const HADOOP_3_5: ReleaseDefaults = {
   },
 };
 
-export const RELEASE_DEFAULTS: Readonly<Record<string, ReleaseDefaults>> = { '3.4.3': HADOOP_3_4, '3.5.0': HADOOP_3_5 };
+export const RELEASE_DEFAULTS: Readonly<Record<string, ReleaseDefaults>> = {
+  '2.10.2': HADOOP_2_10,
+  '3.1.4': HADOOP_3_1,
+  '3.2.4': HADOOP_3_2,
+  '3.4.3': HADOOP_3_4,
+  '3.5.0': HADOOP_3_5,
+};
