@@ -44,6 +44,7 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   const missing = all.filter((role) => !launcher.isRunning(role));
   const prepared = await prepareRoles(lab, missing, { notice: options.onProgress, signal, described, mayRecord: true });
   for (const { warning } of prepared) if (warning !== undefined) options.notice?.(`warning: ${warning}`);
+  for (const text of prepared.flatMap(({ notices = [] }) => notices)) options.notice?.(text);
   launcher.startClock();
   await releasePorts(lab.dir);
   await Promise.all(missing.map((role) => checkPortsOf(lab.plan, role)));

@@ -13,6 +13,7 @@ import { rolesOfPlan, type ApacheRuntime, type Lab, type PlannedRole } from '../
 import { readPidFile } from '../process/pid-file.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
+import { checkOlderReleases } from './apache/older-limits.js';
 import { checkDirectory, provideReleases } from './apache/provide.js';
 import { lineOf, ownLineOf, productOf, releaseOf, releaseText, runtimeFrom } from './apache/release.js';
 import type { Progress } from './runtime.js';
@@ -47,6 +48,7 @@ export function withRuntimes(draft: Draft, ofTopology: RuntimeChoices, options: 
   const version = resolved.size === 0 ? 1 : 2;
   const chosen: Draft = { ...draft, version, hosts, runtimeOptions: options };
   checkSupported(chosen);
+  checkOlderReleases(chosen);
   return chosen;
 }
 

@@ -77,6 +77,8 @@ export interface PrepareOptions extends Progress {
 
 export interface Prepared {
   readonly warning: string | undefined;
+  /** What the lab does to run an older release, and what that release ignores. */
+  readonly notices?: readonly string[];
   finish(): Promise<void>;
 }
 

@@ -38,6 +38,7 @@ describe('Java', () => {
     const check = (java, version) => () => checkJava({ path: 'java', version: java }, { product: 'hadoop', version });
     expect(check('25', '3.3.6')).toThrow('Hadoop 3.3.6 does not run on Java 25');
     expect(check('23.0.1', '3.4.2')).toThrow('does not run');
+    expect(check('25', '2.10.2')).toThrow('does not run');
     expect(check('21.0.4', '3.3.6')).not.toThrow();
     expect(check('25', '3.4.10')).not.toThrow();
   });
@@ -71,6 +72,18 @@ describe('a directory', () => {
     const dir = hadoopJars(fakeEnvironment().HOME, '3.3.6');
     change(dir);
     expect(() => runtimeFrom('hadoop', dir)).toThrow(message);
+  });
+
+  test.each([
+    ['3.5.10', 'slf4j-reload4j-1.7.36', 'there is no slf4j-reload4j-VERSION.jar or slf4j-log4j12-VERSION.jar'],
+    ['3.6.3', 'slf4j-log4j12-1.7.25', 'there is no slf4j-reload4j'],
+    ['3.8.4', 'logback-classic-1.2.13', 'there is no logback-classic-VERSION.jar'],
+  ])('ZooKeeper %s needs a binding such as %s', (version, binding, message) => {
+    const { HOME } = fakeEnvironment();
+    for (const name of ['zookeeper', 'zookeeper-jute']) put(join(HOME, `lib/${name}-${version}.jar`), jarWith());
+    expect(() => runtimeFrom('zookeeper', HOME)).toThrow(message);
+    put(join(HOME, `lib/${binding}.jar`), jarWith());
+    expect(runtimeFrom('zookeeper', HOME)).toEqual({ version, dir: HOME });
   });
 
   test.each(['2.9.2', '3.0.3', '3.3', '3.30.1'])('version %s is not supported', (version) => {
@@ -108,6 +121,18 @@ describe('Maven', () => {
     const env = fakeEnvironment(`${COPY}; echo '[INFO] x'; echo '[ERROR] Could not find artifact y'; exit 1`);
     await expect(fetchRelease(release, env, {})).rejects.toThrow(/Hadoop 3.3.6: .*Could not find artifact y/);
     expect(readdirSync(cacheDirectory(env))).toEqual([]);
+  });
+
+  test.each([
+    ['3.5.10', ['reload4j']],
+    ['3.6.3', ['metrics-core']],
+    ['3.7.2', ['metrics-core', 'reload4j']],
+    ['3.8.4', ['metrics-core', 'logback-classic']],
+  ])('ZooKeeper %s gets the libraries of its distribution', async (version, libraries) => {
+    const env = fakeEnvironment('cp pom.xml "$HOME"; exit 1');
+    await expect(fetchRelease({ product: 'zookeeper', version }, env, {})).rejects.toThrow('could not fetch');
+    const pom = readFileSync(join(env.HOME, 'pom.xml'), 'utf8');
+    expect(pom.match(/(?<=>)(metrics-core|reload4j|logback-classic)/g)).toEqual(libraries);
   });
 
   test('its absence is reported', async () => {

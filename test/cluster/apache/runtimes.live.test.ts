@@ -13,7 +13,8 @@ import { put, Sandbox } from '../sandbox-fixture.js';
 import { fakeEnvironment, hadoopJars, zooKeeperJars } from './fake-tools.js';
 
 const env = fakeEnvironment();
-for (const version of ['3.3.5', '3.3.6', '3.4.3']) hadoopJars(join(cacheDirectory(env), `hadoop-${version}`), version);
+for (const version of ['2.10.2', '3.3.5', '3.3.6', '3.4.3'])
+  hadoopJars(join(cacheDirectory(env), `hadoop-${version}`), version);
 zooKeeperJars(join(cacheDirectory(env), 'zookeeper-3.8.4'), '3.8.4');
 
 function labWith(lines = '') {
@@ -70,6 +71,19 @@ test("halab's own roles do not open the data of a later release", async () => {
   await expect(lab.open({ hadoop: 'halab' })).rejects.toThrow('does not convert it for halab');
 });
 
+test("halab's own roles do not open the data of an older release", async () => {
+  const lab = labWith();
+  await lab.open({ hadoop: '2.10.2' });
+  lab.storeData();
+  await expect(lab.open({ hadoop: 'halab' })).rejects.toThrow('does not convert it for halab');
+});
+
+test('an older release runs an observer without automatic failover', async () => {
+  const shape = { nameNodes: 3, observers: 1, manualFailover: true };
+  const { lab } = await openOrMakeLab({ ...new Sandbox().place, env }, { runtimes: { hadoop: '2.10.2' }, shape });
+  expect(lab.plan).toMatchObject({ observers: 1, automaticFailover: false });
+});
+
 test('a running role keeps its runtime', async () => {
   const lab = labWith();
   await lab.open({ hadoop: '3.3.6' });
@@ -82,6 +96,9 @@ test.each([
   ['runtimes: 3.3.6', {}, 'line 10: runtimes is not a mapping'],
   ['runtimes: {nn1: }', {}, 'line 10: runtimes: expected a role with a version'],
   ['runtimes: {hadoop: 3.10}', {}, 'Hadoop 3.10 is not supported'],
+  ['runtimes: {nn2: halab}', { hadoop: '3.2.4' }, "whose layout version differs from that of halab's nn2"],
+  ['observers: 1', { hadoop: '3.2.0' }, 'nn2 runs Hadoop 3.2.0, which has no observers'],
+  ['observers: 1', { hadoop: '2.10.2' }, 'whose ZKFC would turn the observer nn2 into a standby'],
   ['datanodes: 50', { hadoop: '3.3.6' }, 'a JVM cannot run 50 DataNodes'],
   ['', { hadoop: '3.5.0' }, 'Hadoop 3.5.0 is not cached'],
   ['', { zookeeper: '' }, '--zookeeper needs a version or a directory'],

@@ -90,6 +90,8 @@ test("a host that is an IP address becomes the lab's address, because a JVM woul
   const ofZoo = zooSettings(lab, role('zk1'), zoo, new Map()).settings;
   expect(ofZoo.get('server.1')).toBe(`${first}:2888:3888:participant`);
   expect(jvmHostsText(lab, role('zkfc1'))).toContain(`${first} ${first}\n${second} ${second}\n`);
+  const older = { ...role('zkfc1'), runtime: { version: '2.10.2' } };
+  expect(jvmHostsText(lab, older)).toContain(`${first} ${first} ${first}/<unresolved>\n`);
   const all = ['nn1', 'jn1', 'dn1', 'zkfc1'].flatMap((id) => [...hadoop(id).settings.values()]);
   expect([...all, ...ofZoo.values(), jvmHostsText(lab, role('nn1'))].join()).not.toMatch(/192\.0\.2\.\d(?!\/)/);
 });

@@ -25,6 +25,7 @@ import { hostPath, jvmDir } from '../../state/state-dir.js';
 import { fencingMethods } from './fencing.js';
 import { isHarmless } from './hadoop-keys.js';
 import { jvmEndpoint, jvmName } from './hosts.js';
+import { settingsFor } from './older-settings.js';
 
 type Entries = readonly (readonly [key: string, value: string])[];
 
@@ -80,7 +81,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
     const path = conf.get(key) ?? '';
     return existsSync(path) ? [[key, readInputFile(path)] as const] : [];
   });
-  return { settings, files, dropped };
+  return { settings: role.runtime ? settingsFor(role.runtime.version, settings) : settings, files, dropped };
 }
 
 const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'];

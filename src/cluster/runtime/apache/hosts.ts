@@ -11,9 +11,23 @@ import { readFaults } from '../../faults/faults.js';
 import { portOn } from '../../plan/addresses.js';
 import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../../plan/plan.js';
 import { jvmDir } from '../../state/state-dir.js';
+import { isBefore, versionsOf } from './release.js';
 
 /** ZooKeeper's client 3.4.13 and 3.4.14 takes a server's name from a text to which Java 14 and later add this. */
 const UNRESOLVED = '/<unresolved>';
+
+const getsAliases = ({ kind, runtime }: PlannedRole): boolean =>
+  kind === 'zkfc' && runtime !== undefined && isBefore(runtime.version, '3.3');
+
+/** Reports that the role's client of ZooKeeper works only because of those names. Undefined if it needs none. */
+export function substitutionNotice(role: PlannedRole, jars: readonly string[]): string | undefined {
+  const client = versionsOf('zookeeper', jars).find((version) => /^3\.4\.1[34]\b/.test(version));
+  if (!getsAliases(role) || client === undefined) return undefined;
+  return (
+    `Hadoop ${role.runtime?.version} keeps its ZooKeeper ${client} client, which cannot resolve a server on this Java; ` +
+    `the lab substitutes the host names that it looks up (HOST${UNRESOLVED})`
+  );
+}
 
 /** The file for -Djdk.net.hosts.file. A reverse lookup returns the first name of the first line with the address. */
 export function jvmHostsText(lab: Lab, role: PlannedRole, faults = readFaults(lab)): string {
@@ -25,7 +39,7 @@ export function jvmHostsText(lab: Lab, role: PlannedRole, faults = readFaults(la
     const names = [name, name.toLowerCase(), ...aliases].filter((each) => isIP(each) === 0);
     // A ZKFC stores the name that it finds for its NameNode's address, which must be the one in the configuration.
     const all = [...new Set([jvmName(host), ...names])];
-    const isQuorum = role.kind === 'zkfc' && roles.some(({ kind }) => kind === 'zookeeper');
+    const isQuorum = getsAliases(role) && roles.some(({ kind }) => kind === 'zookeeper');
     return [address, ...all, ...(isQuorum ? all.map((each) => `${each}${UNRESOLVED}`) : [])].join(' ');
   });
   const table = hostsTable(plan);

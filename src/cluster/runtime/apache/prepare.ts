@@ -18,9 +18,10 @@ import type { Prepared, PrepareOptions } from '../runtime.js';
 import { ClassArchive } from './class-archive.js';
 import { jvmArguments, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
-import { jvmHostsText } from './hosts.js';
+import { jvmHostsText, substitutionNotice } from './hosts.js';
 import { hadoopLaunchFile, zooLaunchFile } from './launch-settings.js';
 import { summarizedLog } from './log-summary.js';
+import { hadoopWarnings, zooKeeperWarnings } from './older-settings.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf, releaseText, versionIn, type Release } from './release.js';
 import { checkDirectory, provideReleases } from './provide.js';
 import { supportFiles } from './support-files.js';
@@ -37,6 +38,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
     options.described ?? (await draftPlan(plan.source, { profile: plan.profile, scripts: labScripts(dir), env }));
   const classPaths = new Map<string, { release: Release; jars: readonly string[]; archive: ClassArchive }>();
   const dropped = new Set<string>();
+  const notices = new Set<string>();
   for (const role of roles) {
     const release = releaseOf(role);
     assert(release !== undefined, `${role.id} is not one of Apache's daemons`);
@@ -46,8 +48,11 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
     const jars = classPaths.get(key)?.jars ?? jarsOf(lab, release);
     const archive = classPaths.get(key)?.archive ?? new ClassArchive(lab, java, jars);
     classPaths.set(key, { release, jars, archive });
-    const configuration = await configurationOf(lab, role, described);
+    const configuration = await configurationOf(lab, role, release, described);
     for (const name of configuration.dropped) dropped.add(name);
+    for (const warning of configuration.warnings) notices.add(`warning: ${warning}`);
+    const substitution = substitutionNotice(role, jars);
+    if (substitution !== undefined) notices.add(substitution);
     const jvm = [
       ...jvmArguments(lab, role),
       ...attachAgent(lab, role, agent),
@@ -64,6 +69,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
   const keys = [...dropped].sort().join(', ');
   return {
     warning: keys === '' ? undefined : `Apache's daemons get only keys that are known to be harmless; dropped: ${keys}`,
+    notices: [...notices],
     async finish(): Promise<void> {
       const outdated = [...classPaths.values()].filter(({ archive }) => archive.isOutdated);
       const names = outdated.map(({ release }) => releaseText(release)).join(' and ');
@@ -97,12 +103,14 @@ type Files = Readonly<Record<string, string | Buffer>>;
 async function configurationOf(
   lab: Lab,
   role: PlannedRole,
+  { version }: Release,
   { cluster, ensemble }: Described,
-): Promise<{ files: Files; options: readonly string[]; dropped: readonly string[] }> {
+): Promise<{ files: Files; options: readonly string[]; dropped: readonly string[]; warnings: readonly string[] }> {
   if (role.kind !== 'zookeeper') {
     const { settings, files, dropped } = hadoopSettings(lab, role, cluster);
     const launch = hadoopLaunchFile(lab, role, settings);
-    return { files: Object.fromEntries([...siteFiles(settings), ...files, launch]), options: [], dropped };
+    const warnings = hadoopWarnings(version, cluster.conf);
+    return { files: Object.fromEntries([...siteFiles(settings), ...files, launch]), options: [], dropped, warnings };
   }
   const zoo = zooFileFor(ensemble, role.host, role.sid);
   assert(zoo !== undefined, `${role.id} has no zoo.cfg`);
@@ -115,6 +123,7 @@ async function configurationOf(
     ]),
     options: [...properties].map(([name, value]) => `-D${name}=${value}`),
     dropped,
+    warnings: zooKeeperWarnings(version, [...settings.keys(), ...properties.keys()]),
   };
 }
 
