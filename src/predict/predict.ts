@@ -94,9 +94,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
       ? [`the defaults of Hadoop ${hadoop} are used for ${options.hadoop}`]
       : []),
     ...(runs > 0 && subject.release.gaps !== undefined
-      ? [
-          `the simulated roles behave as 3.3.6 does: the code of ${hadoop} and its ZooKeeper 3.4 client are not modelled`,
-        ]
+      ? [`the roles are simulated as 3.3.6: the code of ${hadoop} and its ZooKeeper 3.4 client are not modelled`]
       : []),
     ...(runs > 0 && unknownClasses(subject.conf).some(({ failsInLab }) => failsInLab)
       ? ['the configured proxy provider is unknown: application times assume ConfiguredFailoverProxyProvider']

@@ -51,11 +51,10 @@ describe.each(Object.keys(RELEASE_DEFAULTS))('Hadoop %s', (version) => {
     expect(RELEASE_DEFAULTS[version]).toEqual(changesOf(version));
   });
 
-  if (isBefore(version, '3.4')) return;
-
-  test.skipIf(isMissing)('has the later proxy providers', () => {
+  test.skipIf(isMissing)('has the later proxy providers since 3.4', () => {
     const entries = execFileSync('jar', ['tf', jarOf(version, 'hdfs-client')], { encoding: 'utf8' });
-    for (const name of LATER_PROVIDERS) expect(entries).toContain(`${name.replaceAll('.', '/')}.class`);
+    const found = LATER_PROVIDERS.filter((name) => entries.includes(`${name.replaceAll('.', '/')}.class`));
+    expect(found).toEqual(isBefore(version, '3.4') ? [] : LATER_PROVIDERS);
   });
 });
 

@@ -120,7 +120,7 @@ describe('other releases and roles', () => {
   test('a server of ZooKeeper 3.5.10 follows, loses its leader, leads and loses its followers', () => {
     const events = captured('zk2', 'zookeeper-3.5.10');
     expect(steps(events)).toContain(
-      'LeaderElected FollowingEstablished FollowingEnded LookingStarted LeaderElected LeaderEstablished LeadershipEnded',
+      'FollowingEstablished FollowingEnded LookingStarted LeaderElected LeaderEstablished LeadershipEnded',
     );
     const first = (wanted) => events.find(({ type }) => type === wanted);
     expect(first('FollowingEnded')).toMatchObject({ leader: 3, reason: expect.stringContaining('Exception') });

@@ -24,8 +24,8 @@ export function substitutionNotice(role: PlannedRole, jars: readonly string[]): 
   const client = versionsOf('zookeeper', jars).find((version) => /^3\.4\.1[34]\b/.test(version));
   if (!getsAliases(role) || client === undefined) return undefined;
   return (
-    `Hadoop ${role.runtime?.version} keeps its ZooKeeper ${client} client, which cannot resolve a server on this Java; ` +
-    `the lab substitutes the host names that it looks up (HOST${UNRESOLVED})`
+    `Hadoop ${role.runtime?.version} keeps its ZooKeeper ${client} client, which cannot resolve a server on this ` +
+    `Java; the lab substitutes the host names that it looks up (HOST${UNRESOLVED})`
   );
 }
 
