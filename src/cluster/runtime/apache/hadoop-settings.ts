@@ -28,6 +28,7 @@ import { fencingMethods } from './fencing.js';
 import { isHarmless } from './hadoop-keys.js';
 import { jvmEndpoint, jvmName } from './hosts.js';
 import { hadoopKerberosSettings } from './kerberos-settings.js';
+import { settingsFor } from './older-settings.js';
 
 type Entries = readonly (readonly [key: string, value: string])[];
 
@@ -46,7 +47,7 @@ const REPLACED = new RegExp(
 
 export interface HadoopSettings {
   readonly settings: ReadonlyMap<string, string>;
-  /** The same without Kerberos, which halab's own readers of a role's configuration refuse. */
+  /** The same as halab's own code can read it: without Kerberos, and without the spellings of an older release. */
   readonly plain: ReadonlyMap<string, string>;
   /** Copies of the files that the settings name, by their name in the JVM's directory. */
   readonly files: readonly (readonly [name: string, content: Buffer])[];
@@ -86,9 +87,12 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
     const path = conf.get(key) ?? '';
     return existsSync(path) ? [[key, readInputFile(path)] as const] : [];
   });
-  if (lab.plan.kerberos === undefined) return { settings: plain, plain, files, dropped };
-  const settings = new Map([...plain, ...hadoopKerberosSettings(lab, role, conf, plain)]);
-  return { settings, plain, files, dropped: dropped.filter((key) => !settings.has(key) && !isRealmKey(key)) };
+  const secure = lab.plan.kerberos === undefined ? [] : hadoopKerberosSettings(lab, role, conf, plain);
+  const isReplaced = (key: string): boolean =>
+    secure.length > 0 && (isRealmKey(key) || secure.some(([it]) => it === key));
+  const all = new Map([...plain, ...secure]);
+  const settings = role.runtime ? settingsFor(role.runtime.version, all) : all;
+  return { settings, plain, files, dropped: dropped.filter((key) => !isReplaced(key)) };
 }
 
 const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'];
