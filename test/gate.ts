@@ -20,6 +20,7 @@ const LIVE_IN_FULL_ONLY = [
   'cluster/strangers',
   'cluster/zk-server',
   'runbook/generated/released',
+  'runbook/generated/second-half',
   'runbook/without-repair',
   // The gate runs the same behaviour in the simulator.
   'cluster/full-disk',
@@ -56,7 +57,6 @@ const APACHE_IN_GATE = [
   'zkfc-exchange',
   'zoo',
   'zookeeper-disk',
-  'zookeeper-mixed',
 ];
 
 /** By tier: what replaces its settings under `--mode gate`. */

@@ -12,19 +12,9 @@ import { cacheDirectory, makeArchive } from './jvm.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-const LAB_RELEASES = [
-  ['hadoop', '2.10.2'],
-  ['hadoop', '3.1.4'],
-  ['hadoop', '3.2.4'],
-  ['hadoop', '3.3.6'],
-  ['hadoop', '3.4.3'],
-  ['zookeeper', '3.5.10'],
-  ['zookeeper', '3.6.4'],
-  ['zookeeper', '3.7.2'],
-  ['zookeeper', '3.8.4'],
-  ['zookeeper', '3.9.7'],
-  ['kerby', '2.1.2'],
-] as const;
+/** What labs run in the gate, and in the other tests. */
+const GATE_RELEASES = { hadoop: ['3.3.6', '3.4.3'], zookeeper: ['3.8.4', '3.9.7'], kerby: ['2.1.2'] };
+const OTHER_RELEASES = { hadoop: ['2.10.2', '3.1.4', '3.2.4', '3.5.0'], zookeeper: ['3.5.10', '3.6.4', '3.7.2'] };
 
 /** Debian's package for each program that these tests run, and where it may lie besides the PATH. */
 const PROGRAMS: readonly { readonly name: string; readonly from: string; readonly also?: readonly string[] }[] = [
@@ -62,7 +52,7 @@ function checkPrograms(): string {
   return stderr;
 }
 
-export async function setup(): Promise<void> {
+export async function setup({ vitest }): Promise<void> {
   const java = checkPrograms();
   const digest = createHash('sha256')
     .update(readFileSync(join(here, 'pom.xml')))
@@ -77,7 +67,9 @@ export async function setup(): Promise<void> {
   await Promise.all(archives);
   // What labs with --hadoop and --zookeeper run. No test then leaves loopback.
   const notice = (text: string) => process.stderr.write(`${text}\n`);
-  for (const [product, version] of LAB_RELEASES) await fetchRelease({ product, version }, process.env, { notice });
+  const tables = vitest.config.mode === 'gate' ? [GATE_RELEASES] : [GATE_RELEASES, OTHER_RELEASES];
+  for (const [product, versions] of tables.flatMap(Object.entries))
+    for (const version of versions) await fetchRelease({ product, version }, process.env, { notice });
 }
 
 export function fetchJars(profile: string, target: string, digest: string, pom = join(here, 'pom.xml')): void {
