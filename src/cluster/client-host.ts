@@ -3,7 +3,7 @@
  * and everybody, keeps no files of its own and logs nothing.
  */
 import { createLiveHost, type LiveHost } from '../host/live/index.js';
-import { endTokenProcess, labCredentials } from './kerberos/token-process.js';
+import { labCredentials } from './kerberos/token-process.js';
 import { Boundary } from './sandbox/boundary.js';
 import { confinedNet } from './sandbox/confined-net.js';
 import { hostsTable, type Lab } from './plan/plan.js';
@@ -14,7 +14,6 @@ const made = new Map<string, LiveHost>();
 /** After a lab is down: the next one in its directory may have other addresses. */
 export function forgetClientHosts(dir: string): void {
   for (const key of made.keys()) if (key.startsWith(`${dir}\0`)) made.delete(key);
-  endTokenProcess(dir);
 }
 
 /** The same one again for the same lab and id: each lives as long as the process. */

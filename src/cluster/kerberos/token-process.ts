@@ -1,12 +1,16 @@
 /**
  * Kerberos for halab's clients. The JDK makes the tokens, in a child process (lab/kerberos/halab/Tokens.java) that
- * starts with the first request and ends with this process.
+ * starts with the first request, and ends with this process or the lab.
  */
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { LabError } from '../../base/errors.js';
 import type { KerberosCredentials, SaslClient } from '../../host/host.js';
-import { kerberosFiles } from '../state/state-dir.js';
+import { killProcess } from '../process/control.js';
+import { isOfLab, labProcesses } from '../process/strays.js';
+import { isKerberized, kerberosFiles } from '../state/state-dir.js';
+
+const TASK = 'tokens';
 
 interface Request {
   resolve(token: Buffer): void;
@@ -25,22 +29,19 @@ const failed = (reason: string): LabError =>
 
 class TokenProcess implements KerberosCredentials {
   readonly type = 'kerberos';
+  readonly #dir: string;
   readonly #script: string;
   #child: Child | undefined;
   #exchanges = 0;
 
-  constructor(script: string) {
-    this.#script = script;
+  constructor(dir: string) {
+    this.#dir = dir;
+    this.#script = kerberosFiles(dir).tokenScript;
   }
 
   gssapi(service: string): SaslClient {
     const id = ++this.#exchanges;
     return { answer: (challenge) => this.#request(`${id} ${service} ${challenge.toString('base64')}\n`) };
-  }
-
-  end(): void {
-    this.#child?.process.kill('SIGKILL');
-    this.#child = undefined;
   }
 
   #request(line: string): Promise<Buffer> {
@@ -54,8 +55,9 @@ class TokenProcess implements KerberosCredentials {
   }
 
   #start(): Child {
+    const env = { HALAB_DIR: this.#dir, HALAB_TASK: TASK };
     // Detached, because Ctrl-C must leave it to a command that still has to clean up.
-    const process = spawn('/bin/sh', [this.#script], { env: {}, cwd: '/', detached: true });
+    const process = spawn('/bin/sh', [this.#script], { env, cwd: '/', detached: true });
     const child: Child = { process, pending: [] };
     let [output, errors] = ['', ''];
     process.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -91,11 +93,14 @@ const started = new Map<string, TokenProcess>();
 
 /** The credentials of halab's clients in the Kerberized lab in `dir`. All clients of this process share them. */
 export function labCredentials(dir: string): KerberosCredentials {
-  const found = started.get(dir) ?? new TokenProcess(kerberosFiles(dir).tokenScript);
+  const found = started.get(dir) ?? new TokenProcess(dir);
   started.set(dir, found);
   return found;
 }
 
-export function endTokenProcess(dir: string): void {
-  started.get(dir)?.end();
+/** Ends those of all clients of the lab, such as a dashboard that stays open. */
+export async function stopTokenProcesses(dir: string): Promise<void> {
+  if (!isKerberized(dir)) return;
+  const found = [...labProcesses()].filter(([, env]) => isOfLab(env, dir) && env.HALAB_TASK === TASK);
+  await Promise.all(found.map(([pid]) => killProcess(pid)));
 }

@@ -6,7 +6,7 @@ import type { Draft } from '../plan/draft.js';
 import { kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { labCommand } from '../state/lab-command.js';
-import { PRODUCTS } from './apache/release.js';
+import { isBefore, PRODUCTS } from './apache/release.js';
 
 const KDC_ID = 'kdc';
 /** 88 needs root. */
@@ -20,7 +20,12 @@ export const withHadoop = (choices: RuntimeChoices, ofTopology: RuntimeChoices):
 export function withKdc(draft: Draft, existing: Lab | undefined): Draft {
   const roles = draft.hosts.flatMap((host) => host.roles);
   const own = roles.filter(({ runtime }) => runtime === undefined);
-  const zookeeper = existing?.plan.kerberos?.zookeeper ?? !own.some(({ kind }) => kind === 'zookeeper');
+  // The ZooKeeper client of Hadoop before 3.3 cannot be given the server's principal.
+  const hasOldClient = roles.some(
+    ({ kind, runtime }) => kind === 'zkfc' && runtime && isBefore(runtime.version, '3.3'),
+  );
+  const canLogIn = !hasOldClient && !own.some(({ kind }) => kind === 'zookeeper');
+  const zookeeper = existing?.plan.kerberos?.zookeeper ?? canLogIn;
   const unable = own.filter(({ kind }) => zookeeper || kind !== 'zookeeper').map(({ id }) => id);
   if (unable.length > 0)
     throw new LabError('UNSUPPORTED', `halab's own roles do not support Kerberos (${unable.join(', ')})`, {

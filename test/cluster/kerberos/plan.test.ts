@@ -38,6 +38,8 @@ test("ZooKeeper uses Kerberos only if all its servers are Apache's when the lab 
   expect(secured.plan.kerberos).toEqual({ zookeeper: true });
   expect((await made({ ...apache, ofTopology: { zk2: 'halab' } })).plan.kerberos).toEqual({ zookeeper: false });
   expect((await made({ ...apache, existing: await made({}) })).plan.kerberos).toEqual({ zookeeper: false });
+  const older = { options: { zookeeper: '3.8.4', hadoop: '3.2.4' } };
+  expect((await made(older)).plan.kerberos).toEqual({ zookeeper: false });
   // The election's ACL would lock the ZKFCs out.
   await expect(made({ existing: secured })).rejects.toThrow('(zk1, zk2, zk3)');
 });

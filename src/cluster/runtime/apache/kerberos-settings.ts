@@ -83,6 +83,9 @@ export function jvmKerberos(
   const directory = jvmDir(lab.dir, role.host, role.id);
   const files = { 'krb5.conf': krb5Conf(lab.plan, jvmName) };
   const options = [`-Djava.security.krb5.conf=${join(directory, 'krb5.conf')}`];
+  // Hadoop 2 finds the default realm through an internal class of the JDK.
+  if (role.kind !== 'kdc' && role.runtime?.version.startsWith('2.'))
+    options.push('--add-exports=java.security.jgss/sun.security.krb5=ALL-UNNAMED');
   if (!lab.plan.kerberos.zookeeper || (role.kind !== 'zookeeper' && role.kind !== 'zkfc')) return { files, options };
   const keytab = keytabFile(lab.dir, role.id);
   const isServer = role.kind === 'zookeeper';

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { LabError } from '../../../base/errors.js';
 import type { StampedEvent } from '../../../base/events.js';
 import { exitCodeOfChild } from '../../../host/live/exec.js';
+import { stopTokenProcesses } from '../../kerberos/token-process.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
 import { APACHE_TRAITS } from '../../plan/runtime-traits.js';
 import { killProcess, send } from '../../process/control.js';
@@ -64,12 +65,14 @@ export const apacheRuntime: Runtime = {
       ([, env]) => isOfLab(env, lab.dir) && roles.some(({ id }) => id === env.HALAB_ID),
     );
     await Promise.all(tools.map(([pid]) => killProcess(pid)));
-    if (!hasLiveJvm(lab)) await stopRelay(lab.dir);
+    if (!hasLiveJvm(lab)) await apacheRuntime.afterDown?.(lab.dir);
   },
   restoreFaultPath(lab): void {
     if (hasLiveJvm(lab)) ensureRelay(lab);
   },
-  afterDown: stopRelay,
+  async afterDown(dir): Promise<void> {
+    await Promise.all([stopRelay(dir), stopTokenProcesses(dir)]);
+  },
 };
 
 /** `asked` is the directory of `--config`, or a zoo.cfg. Throws LabError `UNSUPPORTED` unless it is the lab's. */

@@ -78,6 +78,11 @@ export class Connection {
     this.#alarm = new Alarm(owner.host.clock, () => this.#tick());
     const { credentials } = owner.host;
     this.#sasl = credentials && new ClientSasl(owner.host, credentials);
+    this.#attempt();
+  }
+
+  /** Each attempt has its own token, because a server rejects one that is five minutes old. */
+  #attempt(): void {
     if (this.#sasl === undefined) this.#connect();
     else this.#whenAnswered(this.#sasl.prepare(), () => this.#connect());
   }
@@ -168,7 +173,7 @@ export class Connection {
     const refusedMs = pauses === undefined ? connectRetryIntervalMs : pauses[tried]! * (0.5 + this.#host.random.unit());
     this.#retryTimer = this.#host.clock.after(timedOut ? 0 : refusedMs, () => {
       this.#owner.retrying(this.key.endpoint, tried, retries, timedOut);
-      this.#connect();
+      this.#attempt();
     });
   }
 
