@@ -13,7 +13,7 @@ export function kerberosConcerns(cluster: Cluster): readonly Concern[] {
   const blocksWrites = cluster.actives.some((active) => keytabProblem(cluster, active) !== undefined);
   const problem = processProblem(cluster, kdc) ?? worstOf(...links);
   // Before it serves, a standby reads the last edits over HTTP, with a separate ticket for each JournalNode.
-  const summary = `${problemsText(problem ? [problem] : [])}, and a failover may need a new ticket`;
+  const summary = `no new tickets (${problemsText(problem ? [problem] : [])})`;
   const doubt = unverified('kdc-unavailable', 'unknown', summary);
   return [
     ...riskOf('kdc-unavailable', [problem], isUsable(problem) ? {} : { title: 'no KDC' }),

@@ -29,7 +29,7 @@ import { runOnExisting } from '../../api/drill-existing.js';
 import { runLive } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
 import { drillTemplate } from '../drill-template.js';
-import { allBundledDrills, drillsDir, expandDrillSets, findDrill } from '../../api/drills.js';
+import { drillsDir, expandDrillSets, findDrill, kerberosDrills, shippedDrills } from '../../api/drills.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
@@ -43,11 +43,10 @@ interface Json {
   readonly json?: boolean;
 }
 
-export async function listDrills({ json }: Json): Promise<void> {
-  const drills = allBundledDrills().map(findDrill);
-  const row = ({ name, title, kerberos }: Drill): string[] => [name, kerberos ? `Kerberos: ${title}` : title];
-  if (json !== true) print(table([['DRILL', 'TITLE'], ...drills.map(row)]));
-  else printJson(drills.map(({ name, title, lesson, file, kerberos }) => ({ name, title, lesson, file, kerberos })));
+export async function listDrills({ json, kerberos }: Json & Pick<RuntimeOptions, 'kerberos'>): Promise<void> {
+  const drills = (kerberos === true ? kerberosDrills() : shippedDrills()).map(findDrill);
+  if (json === true) printJson(drills.map(({ name, title, lesson, file }) => ({ name, title, lesson, file })));
+  else print(table([['DRILL', 'TITLE'], ...drills.map(({ name, title }) => [name, title])]));
 }
 
 export async function showDrill(nameOrFile: string, { json }: Json): Promise<void> {

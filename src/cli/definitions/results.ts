@@ -41,7 +41,7 @@ export function addResultCommands(halab: HalabCommand): void {
     .option('--json', 'With --drill: print the results as JSON')
     .option('--junit <file>', 'With --drill: also write the results as JUnit XML')
     .completes({
-      '--drill': ['drill', { words: ['clients'] }],
+      '--drill': ['drill', { words: ['clients', 'kerberos'] }],
       '--skip': 'drill',
       '--expect-fail': 'drill',
       command: 'file',
@@ -139,6 +139,7 @@ function addDrillCommands(halab: HalabCommand): void {
   drill
     .command('list')
     .description('List the bundled drills')
+    .option('--kerberos', 'List those that need a Kerberized lab instead')
     .jsonOption()
     .example('halab drill list', 'List the drills with their titles')
     .runs(async () => (await commands()).listDrills);
@@ -156,7 +157,10 @@ function addDrillCommands(halab: HalabCommand): void {
     .option(...KERBEROS_OPTION)
     .summary('Run drills in a temporary lab, your lab or the simulator')
     .description('Run drills, each in a temporary lab that is removed afterwards, on your lab, or in the simulator.')
-    .argument('<drills...>', 'Drill names or files, run in order; all: every bundled drill; clients: the client set')
+    .argument(
+      '<drills...>',
+      'Drill names or files, run in order, or a set: all (those that need no Java), clients, kerberos',
+    )
     .option('--sim', 'Run in the simulator, in virtual time')
     .addOption(
       new Option('--existing', 'Run on the running lab, with its own settings, and heal it afterwards').conflicts(
@@ -171,7 +175,7 @@ function addDrillCommands(halab: HalabCommand): void {
     .option('--verbose', 'Also print the steps, passed expectations and lesson')
     .option('--record', 'Record the run (the default for live runs)')
     .option('--no-record', 'Do not record the run')
-    .completes({ drills: ['drill', { words: ['all', 'clients'] }, 'file'] })
+    .completes({ drills: ['drill', { words: ['all', 'clients', 'kerberos'] }, 'file'] })
     .scriptsOption()
     .jsonOption()
     .labOptions({
