@@ -123,6 +123,13 @@ test('a NameNode without the cache monitor becomes active too', () => {
   expect(typesOf(translate('nn1', disabled))).toEqual(['HaStateChanged', 'BecameActive']);
 });
 
+test('a DataNode that was asked to shut down exits with 0, and one that failed keeps its status', () => {
+  const shutDown = line('DataNode', 'SHUTDOWN_MSG: Shutting down DataNode at m1/127.0.0.1');
+  const failed = line('util.ExitUtil', 'Exiting with status 1: Too many failed volumes');
+  expect(translate('dn1', shutDown)).toMatchObject([{ type: 'RoleStopped', code: 0 }]);
+  expect(translate('dn1', failed, shutDown)).toMatchObject([{ type: 'RoleStopped', code: 1 }]);
+});
+
 test('a restarted process knows nothing of its predecessor', () => {
   const text = textOf('healthy-start', 'nn1');
   const changes = translate('nn1', text, text).filter(({ type }) => type === 'HaStateChanged');

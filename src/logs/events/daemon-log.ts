@@ -207,7 +207,9 @@ export class DaemonLog {
         return [...process.translate(logged), ...end(Number(values.status), withoutFrames(reason ?? record.message))];
       }
       case 'shut-down':
-        return process.error?.code === undefined ? [] : end(process.error.code, process.error.text);
+        if (process.error?.code !== undefined) return end(process.error.code, process.error.text);
+        // A DataNode logs every exit status but 0, which it has after `dfsadmin -shutdownDatanode`.
+        return role.kind === 'datanode' && process.state !== 'ended' ? end(0, 'shut down') : [];
       default:
         return process.translate(logged);
     }
