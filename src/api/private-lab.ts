@@ -9,6 +9,7 @@ import { bringDown } from '../cluster/down.js';
 import { openOrMakeLab, type LabOptions, type OpenedLab } from '../cluster/lab.js';
 import { guardLab } from '../cluster/process/guard.js';
 import { strayProcesses } from '../cluster/process/strays.js';
+import { hostRoot } from '../cluster/state/state-dir.js';
 import type { LabStatus } from '../cluster/status.js';
 import { bringUp, type UpOptions } from '../cluster/up.js';
 import { watchRunner } from './runner-watch.js';
@@ -21,6 +22,8 @@ export interface PrivateLabOptions extends LabOptions {
   readonly env?: Environment | undefined;
   /** Writes the configuration into the given directory, and returns the topology to use. */
   readonly writeFiles?: ((into: string) => string) | undefined;
+  /** With `writeFiles`: the hosts whose roots may contain the user's metadata. */
+  readonly hostsWithMetadata?: readonly string[] | undefined;
   /** For warnings. */
   readonly notice?: ((text: string) => void) | undefined;
 }
@@ -57,7 +60,8 @@ export async function openPrivateLab(options: PrivateLabOptions): Promise<Privat
   };
   let opened: OpenedLab;
   try {
-    const topology = writeFiles?.(claimFilesDirectory(dir)) ?? options.topology;
+    const roots = options.hostsWithMetadata?.map((host) => hostRoot(dir, host));
+    const topology = writeFiles?.(claimFilesDirectory(dir, roots)) ?? options.topology;
     opened = await openOrMakeLab({ dir, name, env }, { ...options, topology, isListed: !isTemporary });
   } catch (error) {
     finish();

@@ -12,6 +12,7 @@ import type { Rehearsal } from '../runbook/rehearsal/result.js';
 import { type Plan, planOf } from '../runbook/rehearsal/plan.js';
 import { runRehearsal } from '../runbook/rehearsal/run.js';
 import { readSite } from '../runbook/rehearsal/read-site.js';
+import { Upgrade } from '../runbook/rehearsal/upgrade/upgrade.js';
 import { siteValues, Values } from '../runbook/rehearsal/values.js';
 import { expand } from '../runbook/vocabulary.js';
 import { refuseExistingLab } from './drill-live.js';
@@ -44,6 +45,7 @@ export async function rehearse(
   signal?.throwIfAborted();
   refuseExistingLab(dir, env, 'A rehearsal');
   const { site, source, runtimes: ofTopology } = await readSite(file, { ...options, env });
+  const { upgrade: releases } = site;
   const files = new LabFiles(source, site);
   const known = siteValues(site);
   const filled = (settings: Settings): Settings => {
@@ -59,6 +61,7 @@ export async function rehearse(
     onProgress,
     signal,
     runtimes: { hadoop: options.hadoop ?? ofTopology?.hadoop, zookeeper: options.zookeeper ?? ofTopology?.zookeeper },
+    hostsWithMetadata: releases?.hasMetadata ? site.drafted.draft.hosts.map(({ name }) => name) : [],
     writeFiles: (into) => files.write(into, filled(file.scenario.plan)),
   });
   try {
@@ -70,17 +73,19 @@ export async function rehearse(
     // The start stored the plan of that part.
     saveLab({ ...lab, startedAt: Date.now() });
     const arena = openLiveArena(lab, { polls: true, nameservice: site.service.id });
+    const direction = file.scenario.upgrade;
+    const upgrade = releases && direction && new Upgrade(lab, arena, releases, direction);
     const run = async (): Promise<Rehearsal> => {
       const cast = await castOf(site, arena.lab, arena);
       const values = new Values(site, arena.lab, cast, files);
-      const stage = { lab: arena.lab, whole: lab, site, cast, files, waitLimitMs, values };
+      const stage = { lab: arena.lab, whole: lab, site, cast, files, waitLimitMs, values, upgrade };
       return runRehearsal(file, plan(file, stage), stage, arena, {
         ...options,
         source,
         repeat: repeatLine(file, options),
       });
     };
-    return await untilAborted(run().finally(arena.close), signal);
+    return await untilAborted(run().finally(arena.close), signal).finally(() => upgrade?.data.close());
   } finally {
     await owned.stop();
   }
@@ -88,9 +93,9 @@ export async function rehearse(
 
 function repeatLine(
   { runbook }: RunbookFile,
-  { topology, nameservice: ns, hadoop, zookeeper }: RehearseOptions,
+  { topology, nameservice: ns, hadoop, to, zookeeper }: RehearseOptions,
 ): string {
-  const flags = Object.entries({ ns, hadoop, zookeeper }).flatMap(([name, value]) =>
+  const flags = Object.entries({ ns, hadoop, to, zookeeper }).flatMap(([name, value]) =>
     value ? [`--${name}`, value] : [],
   );
   const words = [runbook.id, '--rehearse', ...(topology === undefined ? [] : [topology]), ...flags];

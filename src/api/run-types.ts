@@ -34,7 +34,9 @@ export interface RehearseOptions extends RuntimeOptions {
   readonly topology?: string | undefined;
   /** Required for a federated cluster. */
   readonly nameservice?: string | undefined;
-  /** Keep the lab's data and logs in this directory. */
+  /** For `rolling-upgrade` and `roll-back-upgrade`: the newer release, as a version or a directory. */
+  readonly to?: string | undefined;
+  /** Keep the lab's data and logs in this directory. For an upgrade, it may contain a copy of your metadata. */
   readonly dir?: string | undefined;
   /** Default: `stub`. */
   readonly scripts?: ScriptMode | undefined;

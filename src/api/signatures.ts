@@ -69,7 +69,13 @@ export const FUNCTIONS = {
   },
   rehearseRunbook: {
     id: text,
-    options: optionsOf<RehearseOptions>({ topology: path, ...stepped, onStepDone: callback, onProgress: callback }),
+    options: optionsOf<RehearseOptions>({
+      topology: path,
+      to: text,
+      ...stepped,
+      onStepDone: callback,
+      onProgress: callback,
+    }),
   },
   simulate: { options: optionsOf<SimulateOptions>({ scenarios: texts, ...seeded, onResult: callback }) },
   predict: {

@@ -23,6 +23,8 @@ export const RUNBOOK_GOALS = {
   'leave-safe-mode': 'take a NameNode out of manual or low-space safe mode',
   'hand-over': 'hand the active role to the standby before maintenance',
   'resync-zookeeper': "rebuild one ZooKeeper server's data from the ensemble",
+  'rolling-upgrade': 'upgrade HDFS to another release, one daemon at a time',
+  'roll-back-upgrade': 'return to the old release, and to the data from before a rolling upgrade',
 } as const;
 
 export type RunbookId = keyof typeof RUNBOOK_GOALS;

@@ -33,6 +33,8 @@ export type RehearsalStep = RunbookStep | Step;
 export interface Scenario {
   /** The kind of server of which the cluster must be able to lose one. The proof then depends on the repaired one. */
   readonly repairs: 'journalnode' | 'zookeeper' | undefined;
+  /** Set if it needs two releases. For `back`, the cause begins with the upgrade up to its irreversible step. */
+  readonly upgrade: 'forward' | 'back' | undefined;
   /** Keys that name every daemon which runs at some time. They decide the lab's hosts and roles. */
   readonly plan: Settings;
   /** Keys with which the lab starts. */
@@ -112,6 +114,7 @@ const ownStep: Shape<RunbookStep> = turned(
       do: must(template, 'What the step does, and why.'),
       on: may(hostGroup, 'Where it runs. Default: any host.'),
       fact: may(word('fact', FACTS), 'What it checks, if that can be observed from outside.'),
+      irreversible: may(yes, 'No runbook can undo it.'),
       if: may(template, 'A line for bash. The commands run only where it succeeds.'),
       run: may(oneOrMore(command), 'The commands.'),
       set: may(settings, 'Keys to set in the configuration of every host.'),
@@ -120,7 +123,8 @@ const ownStep: Shape<RunbookStep> = turned(
     { oneOf: ['run', 'set', 'manual'] },
   ),
   (given): RunbookStep => {
-    const common = { text: given.do, ...placed(given.on ?? 'any'), ...(given.fact && { fact: given.fact }) };
+    const { on = 'any', fact, irreversible } = given;
+    const common = { text: given.do, ...placed(on), ...(fact && { fact }), ...(irreversible && { irreversible }) };
     if (given.set !== undefined) return { ...common, kind: 'configure', settings: given.set };
     if (given.manual !== undefined) return { ...common, kind: 'manual', action: given.manual };
     const commands = given.run?.flat() ?? [];
@@ -178,6 +182,7 @@ function runbookShape(
       object('a rehearsal', {
         about: must(text, 'How the problem is caused, and what is only imitated.'),
         repairs: may(word('kind of server', ['journalnode', 'zookeeper']), 'The kind of server that is repaired.'),
+        upgrade: may(word('direction', ['forward', 'back']), 'It makes an upgrade, or rolls one back.'),
         plan: may(settings, 'Keys that name every daemon which runs at some time.'),
         start: may(settings, 'Keys with which the lab starts.'),
         cause: may(unprinted, 'The steps that cause the problem.'),
@@ -191,7 +196,7 @@ function runbookShape(
     const { title, when, impact, afterwards } = given;
     const limits = { writes: given.limits.writes, promotions: given.limits.promotions };
     const sections = withSafeguards(given, new Map(given.hostChecks));
-    const { about, repairs, plan = {}, start = {}, cause = [], causeOnApache, proof = [] } = given.rehearsal;
+    const { about, repairs, upgrade, plan = {}, start = {}, cause = [], causeOnApache, proof = [] } = given.rehearsal;
     const variables = variablesOf(
       SECTIONS.flatMap((section) => sections[section]),
       given.variables,
@@ -208,7 +213,7 @@ function runbookShape(
         afterwards,
         rehearsal: about.trim(),
       },
-      scenario: { repairs, plan, start, cause, causeOnApache, proof },
+      scenario: { repairs, upgrade, plan, start, cause, causeOnApache, proof },
     };
   });
 }

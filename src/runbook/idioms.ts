@@ -4,7 +4,7 @@ import type { RunbookCommand } from './runbook.js';
 /** A check that prints nothing would look the same to an operator whether it passes or fails. */
 export const confirmed = (check: string): RunbookCommand => ({ command: `${check} && echo OK`, prints: 'OK' });
 
-export const DAEMONS = ['namenode', 'zkfc', 'journalnode', 'zookeeper'] as const;
+export const DAEMONS = ['namenode', 'zkfc', 'journalnode', 'datanode', 'zookeeper'] as const;
 
 export type Daemon = (typeof DAEMONS)[number];
 

@@ -1,5 +1,5 @@
 /** The rules that every runbook follows. One that breaks a rule is not read. */
-import { type Copyable, copyCommand, type Daemon, DAEMONS, isStopped, stopCommand } from './idioms.js';
+import { type Copyable, confirmed, copyCommand, type Daemon, DAEMONS, isStopped, stopCommand } from './idioms.js';
 import { commandsOf, numberedSteps, type Runbook, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
 import { type HostGroup, includesGroup } from './vocabulary.js';
@@ -20,7 +20,13 @@ interface Eraser {
   readonly daemon?: Daemon;
 }
 
+/** It discards acknowledged writes. */
+const ROLLBACK = /-rollingUpgrade rollback\b/;
+const CONSENT = confirmed('test "$DISCARD_WRITES" = yes').command;
+
 const ERASERS: readonly Eraser[] = [
+  { pattern: ROLLBACK, directory: 'NAME_DIRS', daemon: 'namenode' },
+  { pattern: ROLLBACK, directory: 'JOURNAL_DIR', on: 'journalnodes' },
   { pattern: /-bootstrapStandby\b.* -force\b/, directory: 'NAME_DIRS', daemon: 'namenode' },
   { pattern: /-initializeSharedEdits\b/, directory: 'JOURNAL_DIR', on: 'journalnodes', daemon: 'namenode' },
   { pattern: /^manual: replace-journal-disk$/, directory: 'JOURNAL_DIR' },
@@ -59,9 +65,9 @@ function dependsOnHaState({ text, step }: Line): boolean {
 function violationsAt(line: Line, before: readonly Line[], next: Line | undefined, runbook: Runbook): string[] {
   const { text, step } = line;
   const inStep = before.filter(({ number }) => number === line.number).map((each) => each.text);
-  const eraser = ERASERS.find(({ pattern }) => pattern.test(text));
+  const erasers = ERASERS.filter(({ pattern }) => pattern.test(text));
   const stopped = DAEMONS.find((daemon) => text.includes(stopCommand(daemon)));
-  const mustBeStopped = eraser?.daemon ?? MOVED[MOVE_TO_BACKUP.exec(text)?.[1] ?? ''];
+  const mustBeStopped = erasers[0]?.daemon ?? MOVED[MOVE_TO_BACKUP.exec(text)?.[1] ?? ''];
   const isCopied = ({ directory, on = step.on }: Eraser): boolean =>
     before.some((each) => {
       // The configuration is the same everywhere, so one host's copy is enough.
@@ -70,7 +76,9 @@ function violationsAt(line: Line, before: readonly Line[], next: Line | undefine
     });
   const checks: readonly (readonly [isBroken: boolean, rule: string])[] = [
     [FORBIDDEN.test(text), 'has a command that no runbook may have'],
-    [eraser !== undefined && !isCopied(eraser), `erases ${eraser?.directory} without a copy of it`],
+    ...erasers.map((eraser) => [!isCopied(eraser), `erases ${eraser.directory} without a copy of it`] as const),
+    [ROLLBACK.test(text) && !before.some((each) => each.text === CONSENT), 'discards writes without a confirmation'],
+    [/-rollingUpgrade (rollback|finalize)\b/.test(text) && !step.irreversible, 'is not marked as irreversible'],
     [stopped !== undefined && next?.text !== isStopped(stopped).command, `does not verify the stop of the ${stopped}`],
     [
       mustBeStopped !== undefined && !inStep.includes(isStopped(mustBeStopped).command),

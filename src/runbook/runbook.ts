@@ -22,6 +22,8 @@ export type RunbookStep = {
   readonly where: string;
   /** What a precondition checks, if `--cluster` can observe that. */
   readonly fact?: Fact | undefined;
+  /** No runbook can undo this step. */
+  readonly irreversible?: boolean | undefined;
 } & (
   | { readonly kind: 'commands'; readonly commands: readonly RunbookCommand[] }
   /** After the check of the host, the commands run only where `condition`, a line for bash, succeeds. */

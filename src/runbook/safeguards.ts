@@ -69,7 +69,7 @@ function identityChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
 }
 
 function pidFileChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
-  const stops = (['journalnode', 'namenode', 'zkfc'] as const).flatMap((daemon) =>
+  const stops = (['journalnode', 'namenode', 'zkfc', 'datanode'] as const).flatMap((daemon) =>
     groupsWith(steps, (command) => command === stopCommand(daemon)).map((on) => ({ on, daemon })),
   );
   const text =

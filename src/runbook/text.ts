@@ -21,6 +21,7 @@ const INDENT = ' '.repeat(6);
 
 function remarkOn({ prints, fails, wait, checksHost }: RunbookCommand): string | undefined {
   if (checksHost) return `Must print: ${prints}. Otherwise this step is not for this host`;
+  if (wait && fails) return 'Repeat until it fails';
   if (wait) return `Repeat until it ${prints === undefined ? 'succeeds' : `prints: ${prints}`}`;
   if (fails) return 'Must fail';
   return prints === undefined ? undefined : `Must print: ${prints}`;
@@ -95,12 +96,14 @@ export function runbookText(runbook: Runbook, style: TextStyle, filling?: Fillin
   for (const { section, number, step } of numberedSteps(runbook)) {
     if (step === runbook[section][0]) heading(SECTION_TITLES[section]);
     const place = expand(placeText(step, filling?.hosts[step.on]));
-    page.paragraph(`${String(number).padStart(2)}. `, [place, 'strong'], ` ${expand(step.text)}`);
+    const warning = step.irreversible ? ' This step cannot be undone.' : '';
+    page.paragraph(`${String(number).padStart(2)}. `, [place, 'strong'], [warning, 'warn'], ` ${expand(step.text)}`);
     code(linesOf(step, expand));
     page.gap();
   }
   if (runbook.afterwards !== undefined) block('Afterwards', runbook.afterwards);
   block('Rehearsal', runbook.rehearsal);
-  page.line(INDENT, [`halab runbook ${runbook.id} --rehearse /etc/hadoop/conf`, 'accent']);
+  const releases = runbook.variables.some(({ name }) => name === 'OLD_VERSION') ? ' --hadoop 3.3.6 --to 3.4.3' : '';
+  page.line(INDENT, [`halab runbook ${runbook.id} --rehearse /etc/hadoop/conf${releases}`, 'accent']);
   return page.toString();
 }

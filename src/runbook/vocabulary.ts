@@ -16,6 +16,7 @@ export const VARIABLES = {
   THIS_NEW_RPC: 'The new address of the NameNode on the host where you are, such as nn1.example.com:8022',
   THIS_HTTP: 'The HTTP address of the NameNode on the host where you are, as host:port',
   THIS_JN_HTTP: 'The HTTP address of the JournalNode on the host where you are, as host:port',
+  THIS_DN_HTTP: 'The HTTP address of the DataNode on the host where you are, as host:port',
   JN_HOST: 'The host of the affected JournalNode, as the configuration spells it',
   GOOD_JN_HOST: 'The host of a healthy JournalNode, as the configuration spells it',
   NAME_DIR: 'The first working directory of dfs.namenode.name.dir, as a plain path',
@@ -45,6 +46,12 @@ export const VARIABLES = {
   NEW_HTTP: 'The HTTP address of the new NameNode, as host:port',
   KEY: 'The configuration key that you are changing, such as dfs.namenode.checkpoint.txns',
   VALUE: 'Its new value',
+  OLD_VERSION: 'The version of Hadoop before the upgrade, such as 3.3.6',
+  NEW_VERSION: 'The version of Hadoop after the upgrade, such as 3.4.3',
+  ROLLBACK_TXID: "The number in the rollback image's name without its leading zeros, which a precondition prints",
+  DISCARD_WRITES: 'yes, to confirm that everything written since the upgrade was prepared may be discarded',
+  APPENDED_ARE_SAVED:
+    'yes, only if a precondition lists appended files, and you have copies of them outside this cluster',
 } as const;
 
 export type Variable = keyof typeof VARIABLES;
@@ -66,6 +73,7 @@ export const HOST_GROUPS = {
   'zookeeper': "the affected ZooKeeper server's host",
   'other-zookeepers': 'each of the other ZooKeeper hosts',
   'new': 'the new host',
+  'all': 'each host of a JournalNode, NameNode or DataNode',
 } as const;
 
 export type HostGroup = keyof typeof HOST_GROUPS;
@@ -98,6 +106,9 @@ export const FACTS = [
   'journal-has-majority',
   'journal-takes-part',
   'only-one-journal',
+  'only-one-nameservice',
+  'tails-finalized-segments',
+  'no-missing-blocks',
   'zookeeper-serves',
   'zookeeper-answers',
 ] as const;
@@ -105,7 +116,7 @@ export const FACTS = [
 export type Fact = (typeof FACTS)[number];
 
 /** Work that has no portable command. A rehearsal performs its effect on the lab. */
-export const MANUAL_ACTIONS = ['replace-journal-disk', 'free-space'] as const;
+export const MANUAL_ACTIONS = ['replace-journal-disk', 'free-space', 'install-new', 'install-old'] as const;
 
 export type ManualAction = (typeof MANUAL_ACTIONS)[number];
 

@@ -201,7 +201,7 @@ export function nameNodesOf(map: ClusterMap): readonly NamedEndpoint[] {
 }
 
 /** What reading back is given: a client that waits until a settled cluster answers. */
-const READ_BACK: Omit<ClientOptions, 'user'> = {
+export const READ_BACK: Omit<ClientOptions, 'user'> = {
   callTimeoutMs: 10_000,
   connectTimeoutMs: 2000,
   maxFailovers: 30,

@@ -21,7 +21,10 @@ const { values: options, positionals } = parseArgs({
 });
 const [resultsDir, ...named] = positionals;
 const runtimes = Object.keys(RUNTIMES);
-const ids = readdirSync(join(root, 'lab/runbooks')).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
+// The runbooks for upgrades need two releases.
+const ids = readdirSync(join(root, 'lab/runbooks'))
+  .flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])
+  .filter((id) => !id.endsWith('-upgrade'));
 const unknown = named.find((id) => !ids.includes(id));
 if (resultsDir === undefined) usage('Specify a directory for the results.');
 if (unknown !== undefined) usage(`${unknown} is not a runbook.`);

@@ -45,6 +45,7 @@ test.each([
   [['hand-over', '--hadoop', '3.3.6'], '--hadoop applies only to a rehearsal'],
   [['hand-over', '--rehearse', join(root, 'configs/federation')], 'it has several nameservices'],
   [['hand-over', '--rehearse', join(root, 'configs/federation'), '--ns', 'x'], 'unknown nameservice x'],
+  [['rolling-upgrade', '--to', '3.4.3'], '--to applies only to a rehearsal'],
 ])('refuses %j', async (args, message) => {
   const { code, err } = await halab('runbook', ...args);
   expect(err).toContain(message);

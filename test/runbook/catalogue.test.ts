@@ -62,8 +62,8 @@ describe('printed commands', () => {
     ]);
     const programs = calls.map((call) => programOf(call.trim())).filter((program) => program !== '');
     expect([...new Set(programs)].sort().join(' ')).toBe(
-      'awk break cat cp curl cut df dirname du echo exit find getent grep hdfs hostname ln ls mkdir mktemp mv pgrep ' +
-        'printf read rmdir scp sed sleep sort tail test touch tr zkCli.sh zkServer.sh',
+      'awk break cat cp curl cut df dirname du echo exit expr find getent grep hdfs hostname ln ls mkdir mktemp mv ' +
+        'pgrep printf read rmdir scp sed sleep sort tail test touch tr zkCli.sh zkServer.sh',
     );
   });
 
@@ -120,7 +120,7 @@ describe('advice outside the catalogue', () => {
 
   test('has no state-changing command in explain, predict, check and the errors of the roles', () => {
     const advising = /^src\/(conditions|explain|predict|readiness|journal|namenode|datanode|zkfc|zookeeper|wire)\//;
-    // Only a lab's own roles print these, during an upgrade or a rollback, for which there is no runbook.
+    // Only a lab's own roles print these, during `-upgrade` or its rollback, for which there is no runbook.
     const ofUpgrades = /upgrad|roll(ed)? back/i;
     const found = src
       // Its messages are Apache's, word for word.

@@ -84,6 +84,12 @@ test('it leaves unset what only the operator knows, and what a client configurat
   expect(look('hand-over').values.STANDBY_ID).toBe('nn2');
 });
 
+test('it leaves the confirmation of a rollback to the operator', async () => {
+  const { unset, text } = (await after([]))('roll-back-upgrade', 'OLD_VERSION=3.3.6');
+  expect(unset).toContain('DISCARD_WRITES');
+  expect(text).toContain('On the host of nn1 (m1): This step cannot be undone.');
+});
+
 test('a frozen daemon makes a precondition unknown, not false', async () => {
   const { mayProceed, text } = (await after(['pause nn2']))('hand-over');
   expect(mayProceed).toBe(true);
@@ -94,6 +100,8 @@ test.for([
   ['unblock-fencing', { [EDITS]: 'file:///mnt/filer/edits' }, 'the shared edits are file:///mnt/filer/edits'],
   ['rolling-restart', { [EDITS]: 'qjournal://m1:8485/hdfs-cluster' }, 'there are 1'],
   ['rolling-restart', { 'dfs.nameservices': 'hdfs-cluster,b', [`${EDITS}.b`]: 'qjournal://m3/b' }, 'also serve b'],
+  ['rolling-upgrade', { 'dfs.ha.tail-edits.in-progress': 'true' }, 'dfs.ha.tail-edits.in-progress is true'],
+  ['roll-back-upgrade', { 'dfs.nameservices': 'hdfs-cluster,b' }, 'the cluster has hdfs-cluster,b'],
 ])('%s is refused by the files alone: %j', async ([id, files, evidence]) => {
   expect((await after([], { files }))(id).found).toContain(evidence);
 });

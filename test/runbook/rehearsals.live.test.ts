@@ -2,21 +2,22 @@
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/api/rehearse.js';
 import { rehearseRunbook } from '../../src/index.js';
-import { RUNBOOK_IDS, readRunbook } from '../../src/runbook/file.js';
+import { readRunbook } from '../../src/runbook/file.js';
 import { SECTIONS } from '../../src/runbook/runbook.js';
 import { isExtended } from '../extent.js';
-import { LIMIT_MS, topologyFor } from './clusters.js';
+import { LIMIT_MS, REPAIR_IDS, topologyFor } from './clusters.js';
 
 /** The gate also has generated runs. */
 const SAMPLE = ['restore-formatted-namenode'];
 
-test.each(isExtended ? RUNBOOK_IDS : SAMPLE)(
+test.each(isExtended ? REPAIR_IDS : SAMPLE)(
   '%s restores service and loses nothing',
   { timeout: LIMIT_MS },
   async (id) => {
     const { verdict, reason, steps, drill } = await rehearseRunbook(id, { topology: topologyFor(id) });
     expect({ verdict, reason }).toEqual({ verdict: 'passed', reason: undefined });
     expect(drill.client).toMatchObject({ readBack: true, lostCount: 0, outageOpen: false });
+    expect(drill.steps).toHaveLength(steps.length);
     const { runbook } = readRunbook(id);
     for (const section of SECTIONS) {
       const run = steps

@@ -4,6 +4,7 @@ import { RUNBOOK_IDS, readRunbook } from '../../src/runbook/file.js';
 import { violationsOf } from '../../src/runbook/rules.js';
 import { SECTIONS } from '../../src/runbook/runbook.js';
 import { expand, expandCommand, variablesIn } from '../../src/runbook/vocabulary.js';
+import { UPGRADE_IDS } from './clusters.js';
 import { RELEASED } from './generated/released.js';
 
 function without(id, pattern) {
@@ -27,8 +28,17 @@ test.each([
   ['resume-checkpoints', /-getServiceState/, 'does not check the HA state'],
   ['rebuild-standby', /^test "\$THIS_ID"/, 'does not check the host'],
   ['leave-safe-mode', /turned on manually/, 'does not check the host'],
+  ['roll-back-upgrade', /copied \$dir/, 'erases NAME_DIRS without a copy of it'],
+  ['roll-back-upgrade', /journal-X/, 'erases JOURNAL_DIR without a copy of it'],
+  ['roll-back-upgrade', /DISCARD_WRITES/, 'discards writes without a confirmation'],
 ])('%s without %s %s', (id, pattern, rule) => {
   expect(violationsOf(without(id, pattern)).join('\n')).toContain(rule);
+});
+
+test.each(UPGRADE_IDS)('%s must mark its point of no return', (id) => {
+  const { runbook } = readRunbook(id);
+  const repair = runbook.repair.map(({ irreversible: _irreversible, ...step }) => step);
+  expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('is not marked as irreversible')]);
 });
 
 test('a copy on another host does not count', () => {

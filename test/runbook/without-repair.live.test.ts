@@ -1,9 +1,9 @@
 /** Every runbook fails its own final check when the repair is left out. */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/api/rehearse.js';
-import { RUNBOOK_IDS, readRunbook } from '../../src/runbook/file.js';
+import { readRunbook } from '../../src/runbook/file.js';
 import { isExtended } from '../extent.js';
-import { LIMIT_MS, topologyFor } from './clusters.js';
+import { LIMIT_MS, REPAIR_IDS, topologyFor } from './clusters.js';
 
 const CHECK_LIMIT_MS = 3000;
 const SAMPLE = ['repair-corrupt-segment', 'restore-formatted-namenode', 'unblock-fencing'];
@@ -16,7 +16,7 @@ function onlyStarts(step) {
     : { ...step, commands: starts.map(({ command }) => ({ command: `${command}; true` })) };
 }
 
-test.each(isExtended ? RUNBOOK_IDS : SAMPLE)('%s fails without its repair', { timeout: LIMIT_MS }, async (id) => {
+test.each(isExtended ? REPAIR_IDS : SAMPLE)('%s fails without its repair', { timeout: LIMIT_MS }, async (id) => {
   const file = readRunbook(id);
   const runbook = { ...file.runbook, repair: file.runbook.repair.flatMap(onlyStarts) };
   const ofCheck = runbook.check.flatMap((step) => step.commands);

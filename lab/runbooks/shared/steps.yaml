@@ -35,6 +35,7 @@ no-missing-blocks:
   do: >-
     Check that no block is missing. A restarted NameNode stays in safe mode if more are missing than
     dfs.namenode.safemode.threshold-pct allows, by default one in a thousand.
+  fact: no-missing-blocks
   if: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -w active
   run: {command: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -dead', prints: 'Missing blocks: 0'}
 
@@ -48,7 +49,7 @@ zkfc-runs-if-automatic:
   do: Check that the ZKFC runs, if failover is automatic.
   on: namenodes
   fact: zkfc-runs
-  if: |-
+  if: &failover-is-automatic |-
     for suffix in ".$NAMESERVICE" ''; do
       hdfs getconf -confKey "dfs.ha.automatic-failover.enabled$suffix" 2> /dev/null && break
     done | grep -ix true
@@ -361,6 +362,120 @@ standby-has-namespace:
   do: Check that the NameNode has the old block pool again.
   on: standby
   run: grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION"
+
+only-one-nameservice:
+  do: >-
+    Check that the cluster has no other nameservice. In a federation, each one must be prepared, finalized or rolled back
+    together with the DataNodes that they share, which this runbook does not do.
+  fact: only-one-nameservice
+  run: |-
+    for key in dfs.internal.nameservices dfs.nameservices; do
+      hdfs getconf -confKey "$key" 2> /dev/null | grep . && break
+    done | grep -Fx "$NAMESERVICE"
+
+no-upgrade-in-progress:
+  do: Check that no rolling upgrade is in progress.
+  run: hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade query | grep -E 'no rolling upgrade|is finalized'
+
+namenode-runs-old-release:
+  do: Check that the NameNode runs $OLD_VERSION.
+  on: namenodes
+  run: |-
+    curl -fsS "http://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
+      cut -d '"' -f 4 | grep -Fx "$OLD_VERSION"
+
+restart-zkfc-if-automatic:
+  do: Restart the ZKFC, if failover is automatic.
+  on: other-namenodes
+  if: *failover-is-automatic
+  run:
+    - &is-standby hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID" | grep -xE 'standby|observer'
+    - stop: zkfc
+    - hdfs --daemon start zkfc
+
+stop-zkfcs-if-automatic:
+  - do: If failover is automatic, stop the standbys' ZKFCs first, so that no failover begins.
+    on: other-namenodes
+    if: *failover-is-automatic
+    run:
+      - *is-not-active
+      - stop: zkfc
+  - do: If failover is automatic, stop the last ZKFC.
+    on: active
+    if: *failover-is-automatic
+    run: {stop: zkfc}
+
+start-zkfc-if-automatic:
+  do: Start the ZKFC, if failover is automatic.
+  on: namenodes
+  if: *failover-is-automatic
+  run: hdfs --daemon start zkfc
+
+upgrade-namenode:
+  do: >-
+    Restart the NameNode, which must not be active, on the new release. It needs this option at every start until the
+    upgrade is finalized, also from a service manager. Wait for its block reports.
+  on: other-namenodes
+  run:
+    - *is-standby
+    - stop: namenode
+    - *roll-edits
+    - hdfs --daemon start namenode -rollingUpgrade started
+    - *safe-mode-is-off
+    - |-
+      curl -fsS "http://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
+        cut -d '"' -f 4 | grep -Fx "$NEW_VERSION"
+
+# With manual failover, -failover needs a fencing method, which such a cluster may lack.
+fail-over-either-way:
+  - do: If failover is automatic, hand the active role to $STANDBY_ID. This is refused until its ZKFC finds it healthy.
+    if: *failover-is-automatic
+    run: {command: 'hdfs haadmin -ns "$NAMESERVICE" -failover "$ACTIVE_ID" "$STANDBY_ID"', wait: true}
+  - do: If failover is manual, hand the active role to $STANDBY_ID in two steps.
+    if: &failover-is-manual |-
+      for suffix in ".$NAMESERVICE" ''; do
+        hdfs getconf -confKey "dfs.ha.automatic-failover.enabled$suffix" 2> /dev/null && break
+      done | grep -ivx true
+    run:
+      - hdfs haadmin -ns "$NAMESERVICE" -transitionToStandby "$ACTIVE_ID"
+      - hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$STANDBY_ID"
+
+fail-back-either-way:
+  - do: If failover is automatic, hand the active role back to $ACTIVE_ID.
+    if: *failover-is-automatic
+    run: {command: 'hdfs haadmin -ns "$NAMESERVICE" -failover "$STANDBY_ID" "$ACTIVE_ID"', wait: true}
+  - do: If failover is manual, hand the active role back to $ACTIVE_ID in two steps.
+    if: *failover-is-manual
+    run:
+      - hdfs haadmin -ns "$NAMESERVICE" -transitionToStandby "$STANDBY_ID"
+      - hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$ACTIVE_ID"
+
+save-finalized-image:
+  do: >-
+    Save an image on this NameNode, which must not be active, once it has read the finalization. Without one, it cannot
+    restart if a file was truncated during the upgrade, and exits with "Mismatched block IDs or generation stamps".
+  on: other-namenodes
+  run:
+    - *is-standby
+    - {command: 'ls "$NAME_DIR"/current/fsimage_rollback_*', fails: true, wait: true}
+    - hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode enter
+    - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -saveNamespace', prints: Save namespace successful}
+    - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave', prints: Safe mode is OFF}
+
+activate-if-manual:
+  do: If failover is manual, make $ACTIVE_ID active.
+  if: *failover-is-manual
+  run: hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$ACTIVE_ID"
+
+# For rehearsals.
+restart-without-option:
+  do: Restart a standby as usual.
+  on: standby
+  run:
+    - stop: namenode
+    - *roll-edits
+    - hdfs --daemon start namenode
+    - *safe-mode-is-off
 
 # For rehearsals, in which the replicas of the first file can all be on other DataNodes.
 store-block:

@@ -6,6 +6,7 @@ import type { RuntimeOptions } from '../../cluster/plan/shape.js';
 import { TextPage } from '../../report/text-page.js';
 import { RUNBOOK_IDS, readRunbook } from '../../runbook/file.js';
 import type { Rehearsal, RehearsalPart, RehearsedStep } from '../../runbook/rehearsal/result.js';
+import { addUpgradeReport } from '../../runbook/rehearsal/upgrade/text.js';
 import { numberedSteps } from '../../runbook/runbook.js';
 import { runbookText, SECTION_TITLES } from '../../runbook/text.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
@@ -18,6 +19,7 @@ interface RunbookOptions extends RuntimeOptions, ScriptOptions {
   readonly rehearse?: true;
   readonly cluster?: string;
   readonly var?: readonly string[];
+  readonly to?: string;
   readonly ns?: string;
   readonly dir?: string;
   readonly json?: true;
@@ -43,7 +45,9 @@ export async function runbookCommand(
   if (runbook !== undefined && options.rehearse) return rehearseCommand(runbook.id, topology, options);
   if (runbook !== undefined && cluster !== undefined && topology === undefined)
     return (await import('./runbook-cluster.js')).runbookOnCluster(runbook, { ...options, cluster }, style);
-  const flag = (['hadoop', 'zookeeper', 'ns', 'dir', 'scripts'] as const).find((name) => options[name] !== undefined);
+  const flag = (['hadoop', 'to', 'zookeeper', 'ns', 'dir', 'scripts'] as const).find(
+    (name) => options[name] !== undefined,
+  );
   if (flag !== undefined || topology !== undefined)
     throw new LabError('USAGE', `${flag === undefined ? 'a configuration' : `--${flag}`} applies only to a rehearsal`, {
       remedy: 'Add --rehearse, which runs the runbook in a private lab.',
@@ -64,7 +68,7 @@ const indented = (lead: string, text: string): string => lead + text.replaceAll(
 
 async function rehearseCommand(id: string, topology: string | undefined, options: RunbookOptions): Promise<number> {
   const { rehearseRunbook } = await import('../../api/rehearse.js');
-  const { hadoop, zookeeper, dir, ns: nameservice } = options;
+  const { hadoop, to, zookeeper, dir, ns: nameservice } = options;
   let last: RehearsedStep | undefined;
   const onStep = (step: RehearsedStep): void => {
     const { part, number, text, expanded = text } = step;
@@ -83,6 +87,7 @@ async function rehearseCommand(id: string, topology: string | undefined, options
       rehearseRunbook(id, {
         topology,
         hadoop,
+        to,
         zookeeper,
         dir,
         nameservice,
@@ -101,7 +106,9 @@ async function rehearseCommand(id: string, topology: string | undefined, options
   return result.verdict === 'passed' ? Exit.OK : Exit.FAILED;
 }
 
-function resultText({ runbook, verdict, reason = '', steps, drill }: Rehearsal, dir: string | undefined): string {
+function resultText(rehearsal: Rehearsal, dir: string | undefined): string {
+  const { verdict, reason = '', steps, drill, upgrade } = rehearsal;
+  const { runbook } = readRunbook(rehearsal.runbook);
   const page = new TextPage(textStyle());
   const { client, repeat } = drill;
   const failed = steps.find(({ error }) => error !== undefined);
@@ -109,18 +116,21 @@ function resultText({ runbook, verdict, reason = '', steps, drill }: Rehearsal, 
     failed === undefined
       ? `in ${durationText(drill.durationMs)}`
       : `at ${PART_TITLES[failed.part]}${failed.number === undefined ? '' : `, step ${failed.number}`}`;
-  page.line([verdict.toUpperCase(), verdict === 'passed' ? 'good' : 'bad'], ` ${runbook} ${detail}`);
+  page.line([verdict.toUpperCase(), verdict === 'passed' ? 'good' : 'bad'], ` ${runbook.id} ${detail}`);
   if (verdict === 'passed' && client !== undefined) {
-    page.paragraph(
-      '  ',
-      `HDFS serves, and it survived a failover afterwards. All ${client.acknowledged} acknowledged writes were read ` +
-        `back. The longest time without a write was ${durationText(client.longestOutageMs)}, with a small namespace.`,
-    );
+    const writes =
+      upgrade === undefined
+        ? `All ${client.acknowledged} acknowledged writes were read back. The longest time without a write was ` +
+          `${durationText(client.longestOutageMs)}, with a small namespace.`
+        : 'Every acknowledged write that the runbook promises to keep was read back.';
+    page.paragraph('  ', `HDFS serves, and it survived a failover afterwards. ${writes}`);
+    if (upgrade !== undefined) addUpgradeReport(page, upgrade, runbook);
     return page.toString();
   }
   for (const line of reason.split('\n')) page.line('  ', line);
-  const printed = numberedSteps(readRunbook(runbook).runbook).find(({ number }) => number === failed?.number);
+  const printed = numberedSteps(runbook).find(({ number }) => number === failed?.number);
   if (printed !== undefined) page.paragraph('The step says: ', printed.step.text);
+  if (upgrade !== undefined) addUpgradeReport(page, upgrade, runbook);
   if (dir === undefined) page.line(`To keep the logs: ${repeat} --dir DIR`);
   else page.line(`To read the logs: halab logs --dir ${shellWord(dir)}`);
   return page.toString();

@@ -17,21 +17,23 @@ export function addRunbookCommand(halab: HalabCommand): void {
     .argument('[id]', 'Runbook to print (default: list the runbooks)')
     .argument('[topology]', 'With --rehearse: configuration directory or topology file (default: the default cluster)')
     .option('--rehearse', 'Run the runbook in a private lab, and prove that no write is lost')
-    .addOption(clusterOption().conflicts(['rehearse', 'hadoop', 'zookeeper', 'scripts']))
+    .addOption(clusterOption().conflicts(['rehearse', 'hadoop', 'to', 'zookeeper', 'scripts']))
     .option(
       '--var <name=value>',
       'With --cluster: set a variable of the runbook (repeatable)',
       (one, all: readonly string[] = []) => [...all, one],
     );
   addRuntimeOptions(command)
+    .option('--to <version|dir>', 'The newer Hadoop release, to rehearse an upgrade or its rollback')
     .option('--ns <nameservice>', 'Nameservice to use, in a federated cluster')
     .option('--dir <dir>', "Keep the rehearsal's data and logs in this directory")
     .scriptsOption()
     .jsonOption()
-    .completes({ id: { words: Object.keys(RUNBOOK_GOALS) } })
+    .completes({ 'id': { words: Object.keys(RUNBOOK_GOALS) }, '--to': ['hadoop', 'directory'] })
     .example('halab runbook', 'List the runbooks')
     .example('halab runbook rebuild-standby', 'Print one')
     .example('halab runbook rebuild-standby --cluster /etc/hadoop/conf', 'Fill it in, and check its preconditions')
     .example('halab runbook rolling-restart --rehearse /etc/hadoop/conf', 'Rehearse it with your configuration')
+    .example('halab runbook rolling-upgrade --rehearse --hadoop 3.3.6 --to 3.4.3', 'Rehearse an upgrade')
     .runs(async () => (await import('../commands/runbook.js')).runbookCommand);
 }

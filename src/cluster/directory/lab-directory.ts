@@ -99,8 +99,8 @@ export function claimDirectory(dir: string, more: readonly string[], given: read
 }
 
 /** Creates and returns the directory for the lab's own copy of its configuration. Throws LabError `BAD_LAB`. */
-export function claimFilesDirectory(dir: string): string {
-  if (!isLabDirectory(dir)) checkVacant(dir, []);
+export function claimFilesDirectory(dir: string, roots: readonly string[] = []): string {
+  if (!isLabDirectory(dir)) checkVacant(dir, roots);
   claimDirectory(dir, []);
   ownDirectory(dir, drillDir(dir));
   return drillDir(dir);

@@ -4,7 +4,7 @@
  */
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { Arena } from '../../arena/arena.js';
-import { Violations, type Violation } from '../../checks/check.js';
+import { Violations, type Check, type Violation } from '../../checks/check.js';
 import { ha } from '../../checks/ha.js';
 import { qjm } from '../../checks/qjm.js';
 import { rolesLive } from '../../checks/roles.js';
@@ -13,6 +13,8 @@ import type { Story } from './story.js';
 export interface LiveChecks {
   /** What was wiped may promise anew. */
   forget(role: string): void;
+  /** After a rollback, transaction ids are used again. */
+  restartJournal(): void;
   violations(): readonly Violation[];
 }
 
@@ -20,11 +22,13 @@ export function liveChecks(arena: Arena, story: Story, journalNodes?: number): L
   const violations = new Violations();
   const wiped = new Set<string>();
   const nodes = journalNodes ?? mappedRoles(arena.map).filter(({ kind }) => kind === 'journalnode').length;
-  const checks = [
-    ha(violations.report, { fencingWorks: false }),
+  const journal = (): Check =>
     qjm(nodes, new Map(), (check, atMs, message, stateOf) => {
       if (stateOf === undefined || !wiped.has(stateOf)) violations.report(check, atMs, message);
-    }),
+    });
+  const checks: [ha: Check, journal: Check, roles: Check] = [
+    ha(violations.report, { fencingWorks: false }),
+    journal(),
     // A role may end with a reason, which a drill's expectations look at; it never throws.
     rolesLive(() => true, violations.report),
   ];
@@ -35,6 +39,9 @@ export function liveChecks(arena: Arena, story: Story, journalNodes?: number): L
   });
   return {
     forget: (role) => void wiped.add(role),
+    restartJournal(): void {
+      checks[1] = journal();
+    },
     violations: () => violations.list,
   };
 }

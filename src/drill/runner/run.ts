@@ -140,6 +140,7 @@ class DrillRun {
         measuresService: supervisor !== undefined,
         onOperation: recorder.operation,
         onTold: (client, error, wallMs) => this.#story.toldAClient(client, error, wallMs),
+        onDiscard: () => checks?.restartJournal(),
       });
       this.#clients = clients;
       this.#story.hear((happening) => {

@@ -43,6 +43,8 @@ export interface ClientsOptions {
   readonly measuresService?: boolean;
   readonly onOperation: (client: string, operation: OperationFact, wallMs: number) => void;
   readonly onTold: (client: string, error: string, wallMs: number) => void;
+  /** Called by `discard`. */
+  readonly onDiscard?: () => void;
 }
 
 export interface Gap {
@@ -72,6 +74,8 @@ export class Clients {
   readonly #served = new Set<Writer>();
   /** Undefined until the writes have been read back. */
   #lost: readonly string[] | undefined;
+  #isDiscarded = (_write: Acknowledged): boolean => false;
+  readonly #onDiscard: ClientsOptions['onDiscard'];
 
   constructor(arena: Arena, { hdfs, files, ensemble }: DrillWorkload, options: ClientsOptions) {
     this.#arena = arena;
@@ -87,6 +91,7 @@ export class Clients {
       };
     };
     this.#user = user;
+    this.#onDiscard = options.onDiscard;
     this.#measuresService = options.measuresService === true;
     const calmMs = arena.kind === 'sim' ? CALM_MS : undefined;
     if (hdfs !== undefined) {
@@ -136,6 +141,12 @@ export class Clients {
       this.#ensemble?.begin(),
     ]);
     this.#begunMs = this.#arena.clock.wallMs();
+  }
+
+  /** Announces a rollback: the HDFS writes acknowledged between these wall clock times need not be read back. */
+  discard(fromMs: number, toMs: number): void {
+    this.#isDiscarded = ({ ackedAtMs }) => ackedAtMs >= fromMs && ackedAtMs <= toMs;
+    this.#onDiscard?.();
   }
 
   /** Something happens: nobody rests now. */
@@ -234,7 +245,8 @@ export class Clients {
     // Not whoever answers first: an observer answers reads, too, from what it has seen so far.
     const { active } = await this.#arena.observe();
     const nameNodes = nameNodesOf(this.#arena.map).filter(({ id }) => active === undefined || id === active);
-    return missingOf(check, nameNodes, this.#user, this.#directory, this.acknowledged);
+    const promised = this.acknowledged.filter((write) => !this.#isDiscarded(write));
+    return missingOf(check, nameNodes, this.#user, this.#directory, promised);
   }
 
   view(): ClientView | undefined {

@@ -160,6 +160,15 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
   'journal-has-majority': hasMajority,
   'journal-takes-part': onHosts('journalnode', takesPart),
   'only-one-journal': sharesJournalNodes,
+  'only-one-nameservice': ({ view: { conf } }) => {
+    const ids = conf.get('dfs.internal.nameservices')?.trim() || nameserviceIds(conf).join(',');
+    return (ids.includes(',') ? no : yes)(`the cluster has ${ids} ${FROM_FILES}`);
+  },
+  'tails-finalized-segments': ({ view: { conf } }) =>
+    conf.get('dfs.ha.tail-edits.in-progress')?.trim().toLowerCase() === 'true'
+      ? no(`dfs.ha.tail-edits.in-progress is true ${FROM_FILES}`)
+      : unknown(`it is not enabled ${FROM_FILES}, but the NameNodes may have others`),
+  'no-missing-blocks': () => NEEDS_SHELL,
   'zookeeper-serves': onHosts('zookeeper', serves),
   'zookeeper-answers': zooKeeperAnswers,
 };

@@ -38,6 +38,7 @@ export async function castOf(site: Site, lab: Lab, arena: Arena): Promise<Cast> 
     'zookeeper': zookeeper,
     'other-zookeepers': without(zookeepers, zookeeper),
     'new': [site.newHost],
+    'all': [...new Set([...journalnodes, ...namenodes, ...datanodes])],
   };
 }
 

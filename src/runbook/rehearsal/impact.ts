@@ -6,7 +6,8 @@ import type { StampedEvent } from '../../base/events.js';
 import { hostPortText } from '../../base/host-port.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import type { ImpactLimits } from '../runbook.js';
-import { type Stage, type Task, task, unexpected } from './perform.js';
+import type { Stage } from './perform.js';
+import { type Task, task, unexpected } from './task.js';
 
 /** `events` are those of the nameservice during the runbook, and `first` was active before. */
 export function excessOf(

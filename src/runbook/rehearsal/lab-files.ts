@@ -56,7 +56,7 @@ export class LabFiles {
     return into;
   }
 
-  /** Sets keys on every host. A daemon reads them when it next starts, or when it is told to refresh. */
+  /** Sets keys on every host. A daemon reads them when it next starts, or at a refresh command. */
   async change(lab: Lab, settings: Settings): Promise<void> {
     this.#changes = { ...this.#changes, ...settings };
     this.write(lab.plan.source, this.#changes);

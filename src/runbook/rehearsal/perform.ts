@@ -2,15 +2,16 @@
 import type { Arena, CommandResult } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
-import { LabError } from '../../base/errors.js';
+import { assert } from '../../base/errors.js';
 import type { Lab } from '../../cluster/plan/plan.js';
-import type { CallAction } from '../../drill/file/steps.js';
 import { sleep } from '../../host/host.js';
 import type { RunbookCommand, RunbookStep } from '../runbook.js';
 import { expand, expandCommand, isVariable, type ManualAction, variablesIn } from '../vocabulary.js';
 import { type Cast, roleOn } from './cast.js';
 import type { LabFiles } from './lab-files.js';
 import type { Site } from './site.js';
+import { type Task, task, unexpected } from './task.js';
+import type { Upgrade } from './upgrade/upgrade.js';
 import type { Values } from './values.js';
 
 export interface Stage {
@@ -22,6 +23,8 @@ export interface Stage {
   readonly cast: Cast;
   readonly files: LabFiles;
   readonly values: Values;
+  /** Present if the runbook needs two releases. */
+  readonly upgrade?: Upgrade | undefined;
   /** How long a command is repeated. */
   readonly waitLimitMs: (command: RunbookCommand) => number;
 }
@@ -29,9 +32,6 @@ export interface Stage {
 const COMMAND_LIMIT_MS = 300_000;
 const RETRY_MS = { first: 300, most: 3000 };
 const QUOTED_LINES = 4;
-
-/** An error that fails the rehearsal. Any other one makes it broken. */
-export const unexpected = (message: string): LabError => new LabError('UNEXPECTED_RESULT', message);
 
 /** A client prints its error first, and a tool that logs prints it last. */
 function excerpt(output: string): string {
@@ -53,7 +53,9 @@ function mismatch({ exitCode, stdout, stderr }: CommandResult, fails: boolean, p
 }
 
 /** The values are passed in the environment, so bash never parses them. Rejects LabError `UNEXPECTED_RESULT`. */
-async function runOnce(arena: Arena, { values }: Stage, host: string, command: string): Promise<CommandResult> {
+async function runOnce(arena: Arena, stage: Stage, host: string, command: string): Promise<CommandResult> {
+  const { values, upgrade } = stage;
+  await upgrade?.installations.applyToStopped();
   const assignments = variablesIn(command)
     .filter(isVariable)
     .map((name) => `${name}=${values.on(host, name)}`);
@@ -79,29 +81,28 @@ async function runCommand(arena: Arena, stage: Stage, host: string, given: Runbo
   }
 }
 
-const MANUAL: Readonly<Record<ManualAction, { text: string; perform(arena: Arena, id: string): Promise<unknown> }>> = {
-  'replace-journal-disk': {
-    text: 'replace the disk with an empty one',
-    perform: async (arena, id) => Promise.all((await arena.resolve([id])).map((role) => arena.wipe(role))),
+function installTask(which: keyof Upgrade['releases'], { upgrade }: Stage, host: string): Task {
+  assert(upgrade !== undefined, 'a runbook that installs a release has an upgrade as its rehearsal');
+  const release = upgrade.releases[which];
+  return task(`${host}: install Hadoop ${release.version}`, () => upgrade.installations.install(host, release));
+}
+
+const MANUAL: Readonly<Record<ManualAction, (stage: Stage, host: string) => Task>> = {
+  'replace-journal-disk'({ lab }, host): Task {
+    const { id } = roleOn(lab, host, 'journalnode');
+    const wipe = async (arena: Arena): Promise<unknown> =>
+      Promise.all((await arena.resolve([id])).map((role) => arena.wipe(role)));
+    return { ...task(`${host}: replace the disk with an empty one`, wipe), wipes: id };
   },
-  'free-space': {
-    text: 'free space on the volume',
-    async perform(arena, id): Promise<unknown> {
+  'free-space': ({ lab }, host) =>
+    task(`${host}: free space on the volume`, async (arena) => {
+      const { id } = roleOn(lab, host, 'journalnode');
       const own = arena.faults().filter(({ fault }) => ('on' in fault ? fault.on : fault.to).includes(id));
       return arena.heal(own.map((each) => each.id));
-    },
-  },
+    }),
+  'install-new': (stage, host) => installTask('to', stage, host),
+  'install-old': (stage, host) => installTask('from', stage, host),
 };
-
-/** A command, or a step without one, on one host. */
-export interface Task extends CallAction {
-  /** `text` with the values of its variables. */
-  expanded?(): string;
-  /** It is not begun if this is true by then. */
-  isSkipped?(): boolean;
-  /** Resolves with the result in words, if there is one. */
-  perform(arena: Arena): Promise<string | undefined>;
-}
 
 function commandTasks(commands: readonly RunbookCommand[], stage: Stage, host: string): readonly Task[] {
   return commands.map((each) => ({
@@ -139,7 +140,9 @@ function conditionalTasks(
 
 /** One task for each host and command. */
 export function tasksOf(step: RunbookStep, stage: Stage, hosts = stage.cast[step.on]): readonly Task[] {
-  const { lab, whole, files, values } = stage;
+  const { whole, files, values, site } = stage;
+  // The user's own metadata has no blocks in the lab.
+  if (step.fact === 'no-missing-blocks' && site.upgrade?.hasMetadata) return [];
   return hosts.flatMap((host): readonly Task[] => {
     switch (step.kind) {
       case 'commands':
@@ -152,21 +155,8 @@ export function tasksOf(step: RunbookStep, stage: Stage, hosts = stage.cast[step
         const text = `set ${settings.map((pair) => pair.join('=')).join(', ')}`;
         return [task(text, () => files.change(whole, Object.fromEntries(settings)))];
       }
-      default: {
-        const { text, perform } = MANUAL[step.action];
-        const { id } = roleOn(lab, host, 'journalnode');
-        const wipes = step.action === 'replace-journal-disk' ? id : undefined;
-        return [{ ...task(`${host}: ${text}`, (arena) => perform(arena, id)), wipes }];
-      }
+      default:
+        return [MANUAL[step.action](stage, host)];
     }
   });
 }
-
-export const task = (text: string, perform: (arena: Arena) => Promise<unknown>): Task => ({
-  does: 'call',
-  text,
-  async perform(arena): Promise<undefined> {
-    await perform(arena);
-    return undefined;
-  },
-});

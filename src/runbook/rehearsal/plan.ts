@@ -2,13 +2,14 @@
 import type { Step } from '../../drill/file/steps.js';
 import { whyRefused } from '../../drill/runner/runnable.js';
 import type { Clients } from '../../drill/runner/workload.js';
-import type { RehearsalStep, RunbookFile } from '../file.js';
+import { type RehearsalStep, type RunbookFile, readRunbook } from '../file.js';
 import { numberedSteps, type Sections } from '../runbook.js';
 import { roleOn } from './cast.js';
 import { impactTasks } from './impact.js';
-import { type Stage, type Task, tasksOf } from './perform.js';
+import { type Stage, tasksOf } from './perform.js';
 import { proofTasks, setupTasks } from './proof.js';
 import type { RehearsalPart } from './result.js';
+import type { Task } from './task.js';
 
 export interface Entry {
   readonly part: RehearsalPart;
@@ -35,18 +36,35 @@ const workOf = (steps: readonly RehearsalStep[], stage: Stage): readonly (Task |
     'kind' in step ? tasksOf(step, stage) : [forOneStandby(step, stage)],
   );
 
-export const printedEntries = (sections: Sections, stage: Stage): readonly Entry[] =>
-  numberedSteps(sections).flatMap(({ section, number, step }) =>
-    tasksOf(step, stage).map((work) => ({ part: section, number, work })),
-  );
+/** `afterBackup` is the rehearsal's own work before the procedure. */
+const printedEntries = (sections: Sections, stage: Stage, afterBackup: readonly Task[]): readonly Entry[] =>
+  numberedSteps(sections).flatMap(({ section, number, step }) => [
+    ...tasksOf(step, stage).map((work) => ({ part: section, number, work })),
+    ...(step === sections.backup.at(-1) ? entriesOf('cause', afterBackup) : []),
+  ]);
+
+/** What a rollback undoes: the upgrade up to its last point of return. */
+function unfinalizedUpgrade(stage: Stage): readonly (Task | Step)[] {
+  if (stage.upgrade?.direction !== 'back') return [];
+  const { runbook } = readRunbook('rolling-upgrade');
+  const end = runbook.repair.findIndex(({ irreversible }) => irreversible);
+  const sections = { ...runbook, repair: runbook.repair.slice(0, end), check: [] };
+  return printedEntries(sections, stage, stage.upgrade.afterPrepare).map(({ work }) => work);
+}
 
 export function planOf({ runbook, scenario }: RunbookFile, stage: Stage): Plan {
   const isRefused = scenario.cause.some((step) => !('kind' in step) && whyRefused(step.action, [], stage.lab.plan));
   const cause = (isRefused ? scenario.causeOnApache : undefined) ?? scenario.cause;
   const impact = impactTasks(runbook.limits, stage);
+  const { upgrade } = stage;
   return (clients) => [
-    ...entriesOf('cause', [...setupTasks(stage), ...workOf(cause, stage), impact.begin]),
-    ...printedEntries(runbook, stage),
-    ...entriesOf('proof', [impact.check, ...workOf(scenario.proof, stage), ...proofTasks(scenario, stage, clients)]),
+    ...entriesOf('cause', [...setupTasks(stage), ...unfinalizedUpgrade(stage), ...workOf(cause, stage), impact.begin]),
+    ...printedEntries(runbook, stage, upgrade?.afterBackup(clients) ?? []),
+    ...entriesOf('proof', [
+      impact.check,
+      ...(upgrade?.afterCheck(clients) ?? []),
+      ...workOf(scenario.proof, stage),
+      ...proofTasks(scenario, stage, clients),
+    ]),
   ];
 }

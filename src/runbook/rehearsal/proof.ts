@@ -8,7 +8,8 @@ import type { Scenario } from '../file.js';
 import type { RunbookStep } from '../runbook.js';
 import { HOST_GROUPS } from '../vocabulary.js';
 import { roleOn } from './cast.js';
-import { type Stage, type Task, task, tasksOf, unexpected } from './perform.js';
+import { type Stage, tasksOf } from './perform.js';
+import { type Task, task, unexpected } from './task.js';
 
 const WRITE_LIMIT_MS = 180_000;
 const FILE = '"hdfs://$NAMESERVICE/runbook-rehearsal"';
@@ -32,6 +33,7 @@ const BECOME_OBSERVER = anywhere(
 export const setupTasks = (stage: Stage): readonly Task[] => [
   ...tasksOf(BECOME_OBSERVER, stage, stage.cast.observers),
   ...tasksOf(WRITE_FILE, stage),
+  ...(stage.upgrade?.beforePrepare ?? []),
 ];
 
 function checkAllRun({ files }: Stage): Task {
@@ -50,6 +52,14 @@ function dependOnRepaired(kind: NonNullable<Scenario['repairs']>, { cast, lab }:
   );
 }
 
+/** The old active is known to be dead, so the check that it is not active is overridden. */
+async function activateAnother(arena: Arena, stage: Stage, deadHost: string | undefined): Promise<void> {
+  const { namenodes, observers } = stage.cast;
+  const others = namenodes.filter((host) => host !== deadHost && !observers.includes(host));
+  const step = anywhere('hdfs haadmin -ns "$NAMESERVICE" -transitionToActive --forceactive "$THIS_ID"');
+  for (const each of tasksOf(step, stage, others.slice(0, 1))) await each.perform(arena);
+}
+
 export function proofTasks({ repairs }: Scenario, stage: Stage, clients: () => Clients): readonly Task[] {
   const write = async (arena: Arena, except?: string): Promise<void> => {
     if (!(await withTimeout(arena.clock, WRITE_LIMIT_MS, clients().nextWrite('hdfs', except))))
@@ -62,8 +72,11 @@ export function proofTasks({ repairs }: Scenario, stage: Stage, clients: () => C
     task('kill the active NameNode, and check that another one acknowledges a write', async (arena) => {
       const active = await arena.resolve(['active']);
       await arena.kill(active);
+      if (!stage.files.drafted.draft.automaticFailover) await activateAnother(arena, stage, active[0]?.host);
       await write(arena, active[0]?.id);
     }),
     ...tasksOf(anywhere(`hdfs dfs -cat ${FILE}`, CONTENT), stage),
+    // After a rollback, a new block gets the ID of a discarded one.
+    ...(stage.upgrade === undefined ? [] : [...stage.upgrade.afterFailover, ...tasksOf(WRITE_FILE, stage)]),
   ];
 }

@@ -2,6 +2,7 @@
 import type { RunbookId } from '../../base/runbooks.js';
 import type { RunResult } from '../../report/result.js';
 import type { RunbookSection } from '../runbook.js';
+import type { UpgradeReport } from './upgrade/report.js';
 
 /** `cause` and `proof` belong to the rehearsal; the others are the printed runbook. */
 export type RehearsalPart = 'cause' | RunbookSection | 'proof';
@@ -17,6 +18,8 @@ export interface RehearsedStep {
   /** What a command printed, or else how it ended. */
   readonly result?: string | undefined;
   readonly error?: string | undefined;
+  /** Set once it has ended. */
+  readonly tookMs?: number | undefined;
 }
 
 export interface Rehearsal {
@@ -29,6 +32,8 @@ export interface Rehearsal {
   readonly steps: readonly RehearsedStep[];
   /** The run as a drill, with the writer's counts and its longest outage in `client`. */
   readonly drill: RunResult;
+  /** Present for `rolling-upgrade` and `roll-back-upgrade`. */
+  readonly upgrade?: UpgradeReport | undefined;
 }
 
 function reasonOf(drill: RunResult, failed: RehearsedStep | undefined): string | undefined {

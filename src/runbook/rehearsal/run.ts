@@ -13,6 +13,7 @@ import type { RunbookFile } from '../file.js';
 import type { Stage } from './perform.js';
 import type { Entry, Plan } from './plan.js';
 import { type Rehearsal, type RehearsedStep, rehearsalOf } from './result.js';
+import { UpgradeMeasure } from './upgrade/measure.js';
 
 export interface RunOptions {
   readonly source: ClusterSource;
@@ -40,6 +41,9 @@ export async function runRehearsal(
   const done: RehearsedStep[] = [];
   /** Undefined while a step is skipped. */
   let current: RehearsedStep | undefined;
+  let begunMs = 0;
+  const skipped = new Set<number>();
+  const measure = stage.upgrade && new UpgradeMeasure(stage.upgrade, stage.whole, arena.clock);
   const stepOf = ({ work }: Entry): Step =>
     'action' in work
       ? work
@@ -64,6 +68,7 @@ export async function runRehearsal(
   };
   const result = await runDrill(drill, arena, {
     signal,
+    ...(stage.upgrade && { path: stage.upgrade.writerPath }),
     journalNodes: stage.cast.journalnodes.length,
     user: userName(envOf(stage.lab)),
     meta: metaOf(drill, arena.map, { mode: 'live', repeat }),
@@ -79,14 +84,20 @@ export async function runRehearsal(
       const { part = 'proof', number, work } = entries[index] ?? {};
       const own = work === undefined || 'action' in work ? undefined : work;
       current = own?.isSkipped?.() ? undefined : { part, text, number, expanded: own?.expanded?.() };
-      if (current !== undefined) onStep?.(current);
+      if (current === undefined) return void skipped.add(index);
+      begunMs = arena.clock.nowMs();
+      measure?.begun(current);
+      onStep?.(current);
     },
     onStepDone({ error }) {
       if (current === undefined) return;
-      const step = { ...current, error };
+      const step = { ...current, error, tookMs: Math.round(arena.clock.nowMs() - begunMs) };
       done.push(step);
+      measure?.done(step);
       onStepDone?.(step);
     },
   });
-  return rehearsalOf(file.runbook.id, result, done);
+  const steps = result.steps.filter(({ index }) => !skipped.has(index));
+  const rehearsal = rehearsalOf(file.runbook.id, { ...result, steps }, done);
+  return measure === undefined ? rehearsal : { ...rehearsal, upgrade: measure.report(file.runbook, result, clients) };
 }

@@ -5,8 +5,14 @@ import type { Drafted } from '../../cluster/plan/draft.js';
 import type { PlannedRole } from '../../cluster/plan/plan.js';
 import { clusterServices, type Nameservice } from '../../config/hadoop/cluster.js';
 import type { RunbookFile } from '../file.js';
+import type { Releases } from './upgrade/releases.js';
 
 export const AUTOMATIC_FAILOVER = 'dfs.ha.automatic-failover.enabled';
+
+export interface SiteUpgrade extends Releases {
+  /** The lab starts from a copy of the user's name directory. */
+  readonly hasMetadata: boolean;
+}
 
 /** One nameservice of the user's configuration, before the rehearsal changes anything. */
 export class Site {
@@ -14,12 +20,14 @@ export class Site {
   readonly service: Nameservice;
   /** How many of its NameNodes are observers. */
   readonly observers: number;
+  readonly upgrade: SiteUpgrade | undefined;
 
-  constructor(drafted: Drafted, nameservice: string | undefined, observers = 0) {
+  constructor(drafted: Drafted, nameservice: string | undefined, observers = 0, upgrade?: SiteUpgrade) {
     const services = clusterServices(drafted.cluster);
     this.drafted = drafted;
     this.service = services.find(({ id }) => id === nameservice) ?? services[0];
     this.observers = observers;
+    this.upgrade = upgrade;
   }
 
   get isFederated(): boolean {
@@ -69,7 +77,7 @@ export function checkFit({ runbook, scenario }: RunbookFile, site: Site, source:
     refuse(`it has several nameservices (${ids.join(', ')})`, `Select one, as in --ns ${ids[0]}.`);
   if (service.nameNodes.length < 2)
     refuse('it has one NameNode', 'The runbooks are for a nameservice with a standby NameNode and JournalNodes.');
-  if (!service.automaticFailover && scenario.plan[AUTOMATIC_FAILOVER] === undefined)
+  if (!service.automaticFailover && scenario.plan[AUTOMATIC_FAILOVER] === undefined && !scenario.upgrade)
     refuse(
       `${AUTOMATIC_FAILOVER} is not true, and the rehearsal needs ZKFCs`,
       'Rehearse enable-automatic-failover first, or rehearse with a copy of the files in which the key is true.',

@@ -33,6 +33,7 @@ const NOTED_ONCE: readonly Variable[] = [
   'BLOCK_POOL_ID',
   'NAMESPACE_ID',
   'FORMATTED_POOL_ID',
+  'ROLLBACK_TXID',
 ];
 
 function journalUri({ service }: Site, nodes: readonly HostPort[]): string {
@@ -62,6 +63,9 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     NEW_HTTP: `${newHost}:${first?.http.port}`,
     KEY: CHANGED_KEY,
     VALUE: String(conf.getInt(CHANGED_KEY) + 1),
+    ...(site.upgrade && { OLD_VERSION: site.upgrade.from.version, NEW_VERSION: site.upgrade.to.version }),
+    DISCARD_WRITES: 'yes',
+    APPENDED_ARE_SAVED: 'no',
   };
 }
 
@@ -146,6 +150,8 @@ export class Values {
         return at(here('namenode'), here('namenode').httpPort);
       case 'THIS_JN_HTTP':
         return at(here('journalnode'), here('journalnode').httpPort);
+      case 'THIS_DN_HTTP':
+        return at(here('datanode'), here('datanode').httpPort);
       case 'GOOD_JN_HOST':
         return this.#nameOf(this.#goodHost);
       case 'NAME_DIR':
@@ -173,6 +179,10 @@ export class Values {
       case 'OPEN_SEGMENT': {
         const files = readdirSync(join(this.on(cast.active[0] ?? host, 'EDITS_DIR'), 'current')).sort();
         return files.findLast((file) => /^edits_inprogress_\d+$/.test(file)) ?? '';
+      }
+      case 'ROLLBACK_TXID': {
+        const files = readdirSync(join(this.on(cast.active[0] ?? host, 'NAME_DIR'), 'current')).sort();
+        return files.flatMap((file) => /^fsimage_rollback_0*(\d+)$/.exec(file)?.[1] ?? []).at(-1) ?? '';
       }
       case 'CLUSTER_ID':
         return versionField(this.on(cast.datanode[0] ?? host, 'DATA_DIR'), 'clusterID');

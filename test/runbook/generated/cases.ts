@@ -2,7 +2,8 @@
  * The generated runs. For each runbook they have every factor that applies to it, and every pair of factors that matter
  * for the same thing that the runbook does.
  */
-import { RUNBOOK_IDS, readRunbook } from '../../../src/runbook/file.js';
+import { readRunbook } from '../../../src/runbook/file.js';
+import { REPAIR_IDS } from '../clusters.js';
 import { FACTORS, TOPICS } from './factors.js';
 
 /** With more, a failure would be hard to attribute. */
@@ -50,7 +51,14 @@ function casesOf(id) {
 
 const added = (run, wanted) => wanted.filter((factor) => !run.includes(factor)).length;
 
-export const CASES = RUNBOOK_IDS.flatMap(casesOf);
+export const CASES = REPAIR_IDS.flatMap(casesOf);
+
+/** A run of an upgrade takes minutes, so its factors are chosen one by one. */
+export function upgradeCase(id, names, { stops = false } = {}) {
+  const factors = FACTORS.filter(({ name }) => names.includes(name));
+  if (factors.length !== names.length) throw new Error(`unknown factor among ${names.join(', ')}`);
+  return { id, factors, stops, name: `${id}: ${names.join(', ')}` };
+}
 
 /** The first case of a runbook that has all these factors, if possible one that completes. */
 export function caseWith(id, ...names) {

@@ -2,7 +2,8 @@
 import { rmSync } from 'node:fs';
 import { scriptPidFile } from '../../../src/cluster/process/installations.js';
 import { roleOn } from '../../../src/runbook/rehearsal/cast.js';
-import { task, tasksOf } from '../../../src/runbook/rehearsal/perform.js';
+import { tasksOf } from '../../../src/runbook/rehearsal/perform.js';
+import { task } from '../../../src/runbook/rehearsal/task.js';
 import { ActiveNodeInfo } from '../../../src/wire/hadoop/gen/ha-zk-info.js';
 import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
 
@@ -57,7 +58,7 @@ async function withZooKeeper(arena, work) {
 /**
  * A run has at most one factor of each `axis`, and none of the axis that a factor `excludes`. A factor applies to a
  * runbook that has one of its `topics`, or to those in `only`. `stops` is true if the runbook must refuse, or a
- * function of its topics.
+ * function of its topics. One with an empty `only` is for the upgrades in test/apache.
  */
 export const FACTORS = [
   // Shapes
@@ -101,6 +102,9 @@ export const FACTORS = [
       'dfs.namenode.name.dir.restore': 'true',
     },
   },
+
+  { name: 'manual failover', axis: 'failover', only: [], hadoop: { 'dfs.ha.automatic-failover.enabled': 'false' } },
+  { name: 'in-progress tailing', axis: 'settings', only: [], hadoop: { 'dfs.ha.tail-edits.in-progress': 'true' } },
 
   // Latent faults
   {
@@ -253,6 +257,29 @@ export const FACTORS = [
         }),
       ),
     ],
+  },
+  {
+    name: 'a failed upgrade that deleted a file',
+    axis: 'fault',
+    only: [],
+    // The proof reads the deleted file.
+    inject: (stage) => [
+      ...run(stage, 'any', `hdfs dfs -rm -skipTrash "${HDFS}/runbook-rehearsal"`, `hdfs dfs -touchz "${HDFS}/late"`),
+      ...run(stage, 'datanodes', {
+        command: 'grep -rl "written before the problem" "$DATA_DIR/current" | grep /trash/',
+        wait: true,
+      }),
+      ...onRoles('kill', 'namenode', (cast) => cast.standby)(stage),
+      ...onRoles('kill', 'journalnode', (cast) => cast.journalnode)(stage),
+    ],
+    undo: (stage) => run(stage, 'any', { command: `hdfs dfs -ls "${HDFS}/late" 2>&1`, fails: true, prints: 'No such' }),
+  },
+  {
+    name: 'a file appended since prepare',
+    axis: 'fault',
+    only: [],
+    isBeforeInstallation: true,
+    inject: (stage) => run(stage, 'any', `echo more | hdfs dfs -appendToFile - "${HDFS}/runbook-rehearsal"`),
   },
 
   // Mistakes

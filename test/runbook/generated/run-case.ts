@@ -10,13 +10,14 @@ import { rehearse } from '../../../src/api/rehearse.js';
 import { hasCode } from '../../../src/base/errors.js';
 import { readRunbook } from '../../../src/runbook/file.js';
 import { impactTasks } from '../../../src/runbook/rehearsal/impact.js';
-import { task, tasksOf, unexpected } from '../../../src/runbook/rehearsal/perform.js';
+import { tasksOf } from '../../../src/runbook/rehearsal/perform.js';
+import { task, unexpected } from '../../../src/runbook/rehearsal/task.js';
 import { entriesOf, planOf } from '../../../src/runbook/rehearsal/plan.js';
 import { Values } from '../../../src/runbook/rehearsal/values.js';
 import { numberedSteps } from '../../../src/runbook/runbook.js';
 import { site } from '../../predict/files.js';
 import { compareWithInspection, inspectLab } from './outside-view.js';
-import { condition, destroyed, inventory, markDirectories } from './witness.js';
+import { condition, destroyed, inventory, markDirectories, runningReleases } from './witness.js';
 
 const SMALL = join(import.meta.dirname, '../small');
 const ENSEMBLE = { 'server.1': 'm1:2888:3888', 'server.2': 'm2:2888:3888', 'server.3': 'm3:2888:3888' };
@@ -54,7 +55,7 @@ function writeCluster(dir, { id, factors }) {
 function wrongHost({ on }, { cast }) {
   const zookeepers = [...cast['other-zookeepers'], ...cast.zookeeper];
   const peers = /journalnode/.test(on) ? cast.journalnodes : /zookeeper/.test(on) ? zookeepers : cast.namenodes;
-  const isForSome = !['any', 'datanode', 'datanodes', 'other-zookeepers'].includes(on);
+  const isForSome = !['any', 'all', 'datanode', 'datanodes', 'other-zookeepers'].includes(on);
   return isForSome
     ? [...cast.active, ...peers].find((host) => peers.includes(host) && !cast[on].includes(host))
     : undefined;
@@ -106,9 +107,11 @@ class Operator {
   }
 
   /** Resolves with the step at which the runbook refused, or with undefined if it completed. */
-  async follow() {
+  async follow(clients) {
     const before = await condition(this.stage.whole, this.arena);
     for (const { section, number, step } of numberedSteps(this.runbook)) {
+      if (step === this.runbook.repair[0])
+        for (const each of this.stage.upgrade?.afterBackup(clients) ?? []) await each.perform(this.arena);
       const isChanging = section === 'backup' || section === 'repair';
       if (this.slips && isChanging && (await this.slip(step, number))) continue;
       const error = await this.perform(step, number);
@@ -133,6 +136,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   const fault = factors.find(({ inject }) => inject);
   const outcomes = [];
   const disagreements = [];
+  let releases = [];
 
   const plan = (_file, stage) => (clients) => {
     const cast = recast(stage.cast);
@@ -144,15 +148,18 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
           replaced || index > 0 ? undefined : await inspectLab(runbook, believed, arena, cast !== stage.cast);
         const impact = impactTasks(runbook.limits, stage);
         await impact.begin.perform(arena);
-        const refusal = await new Operator(runbook, believed, arena, slips).follow();
+        const refusal = await new Operator(runbook, believed, arena, slips).follow(clients);
         if (refusal === undefined) await impact.check.perform(arena);
+        releases = runningReleases(stage.whole);
         outcomes.push(refusal?.error ?? 'completed');
         if (inspection !== undefined) disagreements.push(...compareWithInspection(inspection, refusal));
       }),
       wipes: runbook.repair.flatMap((step) => tasksOf(step, stage)).find(({ wipes }) => wipes)?.wipes,
     });
     const usual = planOf(file, stage)(clients);
-    const cause = usual.filter(({ part }) => part === 'cause').slice(0, -1);
+    const firstPrinted = usual.findIndex(({ part }) => part !== 'cause');
+    const cause = usual.slice(0, firstPrinted - 1);
+    if (fault?.isBeforeInstallation) cause.length = cause.findIndex(({ work }) => / install Hadoop /.test(work.text));
     const latent = entriesOf('cause', fault?.inject(stage) ?? []);
     const isEarly = fault?.isBeforeCause || (fault?.isBeforeOutage && runbook.limits.writes === 'outage');
     cause.splice(isEarly ? 1 + stage.cast.observers.length : cause.length, 0, ...latent);
@@ -180,5 +187,5 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   if (result.verdict === 'broken') throw new Error(`the case could not be carried out: ${result.reason}`);
   // After a refusal the outage that the runbook is for goes on, so nothing can be read back.
   const isStillDown = outcomes[0] !== 'completed' && outcomes.length > 0 && /not be read back/.test(result.reason);
-  return { violation: isStillDown ? undefined : result.reason, outcomes, disagreements };
+  return { violation: isStillDown ? undefined : result.reason, outcomes, disagreements, releases, result };
 }

@@ -1,8 +1,9 @@
 /** What a generated run knows about its lab without asking the code under test: files, processes and HA states. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { orElse } from '../../../src/base/or-else.js';
+import { strayProcesses } from '../../../src/cluster/process/strays.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
 
 /** Files that no daemon changes, and of which a NameNode purges only old images. */
@@ -48,6 +49,16 @@ export function destroyed(before, now) {
     return basename(path).startsWith('fsimage_') && hasNewer && files.includes('marker');
   };
   return [...before].filter(([key, path]) => !now.has(key) && !isPurged(path)).map(([, path]) => path);
+}
+
+/** The versions of the HDFS jars that the lab's processes have open. */
+export function runningReleases(lab) {
+  const open = strayProcesses(lab.dir).flatMap((pid) =>
+    orElse(() => readdirSync(`/proc/${pid}/fd`), []).map((fd) =>
+      orElse(() => readlinkSync(`/proc/${pid}/fd/${fd}`), ''),
+    ),
+  );
+  return [...new Set(open.flatMap((path) => /hadoop-hdfs-([\d.]+)\.jar$/.exec(path)?.[1] ?? []))];
 }
 
 /** What a runbook that stops at a precondition must leave as it is. */
