@@ -1,0 +1,96 @@
+/** `halab runbook --rehearse --to` as a user runs it: from their own metadata, and with a release that fails. */
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { strayProcesses } from '../../src/cluster/process/strays.js';
+import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
+import { fetchForRoles } from '../../src/cluster/runtime/upgrade/hadoop-releases.js';
+import { imageIdentity } from '../../src/namenode/image/load-image.js';
+import { md5FileText, md5Of } from '../../src/wire/fsimage/container.js';
+import { LabFixture, root } from '../cluster/lab-fixture.js';
+import { LIMIT_MS, topologyFor } from '../runbook/clusters.js';
+
+function fixture() {
+  const at = new LabFixture();
+  onTestFinished(() => at.end());
+  const rehearse = (id, ...args) =>
+    at.halab('runbook', id, '--rehearse', topologyFor(id), '--hadoop', '3.3.6', ...args);
+  return { at, rehearse };
+}
+
+/** An image in which every feature has been used (java/RichMetadata.java). */
+function copyMetadata(current) {
+  const image = join(root, 'test/tools/offline/fsimage');
+  const bytes = readFileSync(image);
+  const { namespaceId, txid } = imageIdentity(bytes);
+  const name = `fsimage_${String(txid).padStart(19, '0')}`;
+  mkdirSync(current, { recursive: true });
+  copyFileSync(image, join(current, name));
+  writeFileSync(join(current, `${name}.md5`), md5FileText(md5Of(bytes), name));
+  writeFileSync(join(current, 'seen_txid'), `${txid}\n`);
+  const pool = 'blockpoolID=BP-1-127.0.0.1-1\nclusterID=CID-own\ncTime=1\n';
+  writeFileSync(
+    join(current, 'VERSION'),
+    `namespaceID=${namespaceId}\n${pool}storageType=NAME_NODE\nlayoutVersion=-66\n`,
+  );
+}
+
+/** Resolves with a name directory that also has files with blocks, as a real cluster's has. */
+async function productionMetadata() {
+  const { at } = fixture();
+  const current = join(at.dir, 'm1/data/name/current');
+  copyMetadata(current);
+  expect(await at.halab('up', topologyFor('rolling-upgrade'), '--profile', 'fast')).toMatchObject({ code: 0 });
+  const write = 'for n in 1 2 3; do echo "$n" | hdfs dfs -put - "/production-$n" || exit; done';
+  const save = 'hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace';
+  expect(await at.on('m1', `${write}; ${save}`)).toMatchObject({ code: 0 });
+  await at.halab('down');
+  return current;
+}
+
+test("an upgrade of the user's metadata reports its steps, its outage and its data", {
+  timeout: LIMIT_MS,
+}, async () => {
+  const { at, rehearse } = fixture();
+  const current = join(at.dir, 'm1/data/name/current');
+  cpSync(await productionMetadata(), current, { recursive: true });
+  const { code, out, err } = await rehearse('rolling-upgrade', '--to', '3.4.3', '--json');
+  expect(out, err).not.toBe('');
+  const { verdict, reason, steps, upgrade } = JSON.parse(out);
+  expect({ code, verdict, reason }).toEqual({ code: 0, verdict: 'passed', reason: undefined });
+  const printed = steps.filter(({ number }) => number !== undefined);
+  expect(upgrade).toMatchObject({
+    from: '3.3.6',
+    to: '3.4.3',
+    lost: 'no',
+    differenceCount: 0,
+    pointOfNoReturn: { step: printed.find(({ text }) => text.endsWith(' finalize')).number, passed: true },
+  });
+  expect(upgrade.stepTimes.map(({ number }) => number)).toEqual([...new Set(printed.map(({ number }) => number))]);
+  expect(upgrade.longestOutage.lengthMs).toBeGreaterThan(0);
+  // The samples alone have 59 paths.
+  expect(upgrade.comparedPaths).toBeGreaterThan(70);
+  const images = readdirSync(current).filter((name) => /^fsimage_\d+$/.test(name));
+  const namesIn = (image) =>
+    ['production-1', 'in-image', 'in-edits'].filter((name) => readFileSync(join(current, image)).includes(name));
+  expect(images.sort().map(namesIn)).toEqual([
+    ['production-1', 'in-image'],
+    ['production-1', 'in-image', 'in-edits'],
+  ]);
+  expect(strayProcesses(at.dir)).toEqual([]);
+});
+
+test("a release that cannot start is a result with the daemon's own error", { timeout: LIMIT_MS }, async () => {
+  const { at, rehearse } = fixture();
+  await fetchForRoles({}, [{ kind: 'namenode' }], [{ version: '3.4.3' }], {});
+  const [jars, incomplete] = [join(cacheDirectory(process.env), 'hadoop-3.4.3'), join(at.home, 'incomplete')];
+  mkdirSync(incomplete);
+  for (const name of readdirSync(jars).filter((each) => !each.startsWith('jetty-server-')))
+    symlinkSync(join(jars, name), join(incomplete, name));
+  const { code, out } = await rehearse('rolling-upgrade', '--to', incomplete);
+  expect(out).toMatch(/^FAILED rolling-upgrade at Procedure, step \d+$/m);
+  expect(out).toMatch(/^jn1 \(Hadoop 3\.4\.3\) exited with this error\n(.+\n)*.*org.eclipse.jetty/m);
+  expect(out).toMatch(/anything was lost is unknown.*ACLs +not compared.*the rehearsal did not reach/s);
+  expect(code).toBe(1);
+  expect(strayProcesses(at.dir)).toEqual([]);
+});
