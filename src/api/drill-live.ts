@@ -71,6 +71,8 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
     const { lab, described } = owned;
     const arena = openLiveArena(lab, { nameservice: labSeenBy(lab).plan.nameservice, polls: true });
     const run = async (): Promise<RunResult> => {
+      // Nothing can be formatted without a login.
+      if (drill.begin === 'bare' && lab.plan.kerberos !== undefined) await arena.start(await arena.resolve(['kdc']));
       const companion = await options.alongside?.(lab, described);
       return runRecorded(drill, arena, options, companion?.finish);
     };

@@ -51,7 +51,7 @@ export function faultsNamed(faults: readonly FaultInForce[], ids?: readonly stri
 function checkKeytabFault(map: ClusterMap, fault: KeytabFault): void {
   const roles = mappedRoles(map);
   if (!roles.some(({ kind }) => kind === 'kdc'))
-    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: lab ${map.name} does not use Kerberos`, {
+    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this cluster does not use Kerberos`, {
       remedy: 'Start a lab with `halab up --kerberos`.',
     });
   const named = roles.filter(({ id, host }) => [id, host, '*'].some((party) => fault.on.includes(party)));

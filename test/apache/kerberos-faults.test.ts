@@ -117,8 +117,10 @@ test.each([
   }
 });
 
-test.each(['delegation-token', 'kdc-down', 'stale-keytab'])('the drill %s passes', async (name) => {
-  const { verdict, error, expectations, violations } = await runDrill(name);
+const DRILLS = ['delegation-token', 'kdc-down', 'stale-keytab', 'formatzk-missing', 'wiped-journalnode'];
+
+test.each(DRILLS)('the drill %s passes', async (name) => {
+  const { verdict, error, expectations, violations } = await runDrill(name, { kerberos: true });
   const failed = expectations.filter(({ held }) => !held);
   expect({ verdict, error, failed, violations }).toEqual({ verdict: 'passed', failed: [], violations: [] });
 });

@@ -1,13 +1,12 @@
 /** `halab runbook --rehearse --to` as a user runs it: from their own metadata, and with a release that fails. */
-import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
 import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
 import { fetchForRoles } from '../../src/cluster/runtime/upgrade/hadoop-releases.js';
-import { imageIdentity } from '../../src/namenode/image/load-image.js';
-import { md5FileText, md5Of } from '../../src/wire/fsimage/container.js';
-import { LabFixture, root } from '../cluster/lab-fixture.js';
+import { LabFixture } from '../cluster/lab-fixture.js';
+import { copyRichMetadata } from '../cluster/rich-metadata.js';
 import { LIMIT_MS, topologyFor } from '../runbook/clusters.js';
 
 function fixture() {
@@ -18,28 +17,11 @@ function fixture() {
   return { at, rehearse };
 }
 
-/** An image in which every feature has been used (java/RichMetadata.java). */
-function copyMetadata(current) {
-  const image = join(root, 'test/tools/offline/fsimage');
-  const bytes = readFileSync(image);
-  const { namespaceId, txid } = imageIdentity(bytes);
-  const name = `fsimage_${String(txid).padStart(19, '0')}`;
-  mkdirSync(current, { recursive: true });
-  copyFileSync(image, join(current, name));
-  writeFileSync(join(current, `${name}.md5`), md5FileText(md5Of(bytes), name));
-  writeFileSync(join(current, 'seen_txid'), `${txid}\n`);
-  const pool = 'blockpoolID=BP-1-127.0.0.1-1\nclusterID=CID-own\ncTime=1\n';
-  writeFileSync(
-    join(current, 'VERSION'),
-    `namespaceID=${namespaceId}\n${pool}storageType=NAME_NODE\nlayoutVersion=-66\n`,
-  );
-}
-
 /** Resolves with a name directory that also has files with blocks, as a real cluster's has. */
 async function productionMetadata() {
   const { at } = fixture();
   const current = join(at.dir, 'm1/data/name/current');
-  copyMetadata(current);
+  copyRichMetadata(current, -66);
   expect(await at.halab('up', topologyFor('rolling-upgrade'), '--profile', 'fast')).toMatchObject({ code: 0 });
   const write = 'for n in 1 2 3; do echo "$n" | hdfs dfs -put - "/production-$n" || exit; done';
   const save = 'hdfs dfsadmin -safemode enter && hdfs dfsadmin -saveNamespace';

@@ -71,7 +71,7 @@ test('the overview lists every command on one line, under a heading', async () =
   const { out } = await halab('--help');
   expect(out.match(/^\w.*:$/gm)).toEqual(['Getting started:', ...Object.values(GROUPS), 'Options:']);
   for (const command of program().commands)
-    expect(out).toContain(`\n  ${command.name().padEnd(11)}  ${command.summary() || command.description()}\n`);
+    expect(out).toContain(`\n  ${command.name().padEnd(12)}  ${command.summary() || command.description()}\n`);
   expect(out).toContain('\n  halab haadmin -getAllServiceState  Ask which NameNode is active\n');
 });
 

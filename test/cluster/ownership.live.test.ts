@@ -116,7 +116,7 @@ describe('an existing lab', () => {
     const box = new Sandbox();
     await make(box);
     const file = join(box.dir, name);
-    put(file, readFileSync(file, 'utf8').replace('"version": 1', `"version": ${name === 'lab.json' ? 3 : 2}`));
+    put(file, readFileSync(file, 'utf8').replace('"version": 1', `"version": ${name === 'lab.json' ? 4 : 2}`));
     const before = filesIn(box.dir);
     for (const action of [make, wipe]) await expect(action(box)).rejects.toMatchObject({ code: 'NEWER_FORMAT' });
     expect(filesIn(box.dir)).toEqual(before);

@@ -13,8 +13,8 @@ import { commandNames } from '../compat/links.mjs';
 import { open, run } from '../dashboard/sim/session.js';
 
 interface Case {
-  /** Arguments with which the command succeeds. */
-  readonly good: string;
+  /** Arguments with which the command succeeds. Absent if it needs Apache's daemons. */
+  readonly good?: string;
   readonly bad: readonly string[];
   /** Command lines that prepare both clusters. */
   readonly before?: readonly string[];
@@ -52,6 +52,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'disk lose-unsynced': { good: 'dn1', bad: ['dn1 --for'] },
   'clock step': { good: 'dn1 +90s', bad: ['dn1 90s', 'dn1'] },
   hold: { good: 'safe-mode nn2', bad: ['asleep', 'safe-mode jn1'] },
+  'stale-keytab': { bad: ['nn1', 'nn9'] },
   heal: { before: ['net cut dn1 dn2', 'pause dn3'], good: '', bad: ['f999', '--wait soon'] },
   kill: { good: 'dn1', bad: ['', 'dn9', 'dn1 --power-loss', 'dn1 --force', '-9 dn1'] },
   pause: { good: 'dn1 --for 100ms', bad: ['dn1 --for soon'] },
@@ -149,7 +150,7 @@ test.each(Object.entries(CASES))('%s', async (name, { good, bad, before = [], sa
     expect([simulated.exitCode, comparable(simulated.output)], line).toEqual([live.exitCode, comparable(live.output)]);
   }
   await expectSameFaults(`bad arguments of ${name}`);
-  for (const line of [`${name} ${good}`, `${name} --json ${good}`]) {
+  for (const line of good === undefined ? [] : [`${name} ${good}`, `${name} --json ${good}`]) {
     for (const step of before) await succeedOnBoth(step);
     const [live, simulated] = await succeedOnBoth(line);
     const [expected, actual] = [comparable(live.output), comparable(simulated.output)];
