@@ -142,8 +142,9 @@ export function arenaContract(opened, drive = (work) => work()) {
       expect(ends).toMatchObject([{ role: 'jn3', how: 'exit' }]);
     });
 
-    test("halab's own roles are not moved to another release, and keep running", async () => {
-      await expect(arena.move([role('jn3')], { hadoop: '3.3.6' })).rejects.toMatchObject({ code: 'UNSUPPORTED' });
+    test('a move to another release is refused without a prepared upgrade, and the role keeps running', async () => {
+      const code = role('jn3').runtime === undefined ? 'UNSUPPORTED' : 'UPGRADE_REFUSED';
+      await expect(arena.move([role('jn3')], { hadoop: '3.4.3' })).rejects.toMatchObject({ code });
       expect(arena.isRunning('jn3')).toBe(true);
     });
 
