@@ -1,10 +1,11 @@
 /** A Kerberized lab under its faults, with Apache's ZooKeeper. The advice of `check` is executed. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { orElse } from '../../src/base/or-else.js';
+import { logFile } from '../../src/cluster/state/state-dir.js';
 import { runDrill } from '../../src/index.js';
 import { root, run } from '../cluster/lab-fixture.js';
 import { TestLab } from './lab.js';
@@ -84,6 +85,23 @@ describe('Hadoop 3.4.3 and ZooKeeper 3.9.7', () => {
     const env = { KRB5_CONFIG: join(lab.conf, 'krb5.conf'), KRB5CCNAME: join(lab.conf, 'halab.ccache') };
     expect((await run('kvno', ['hdfs/lab'], env)).out).toContain('kvno = 3');
   });
+
+  test('the remedy for damaged keys keeps the data, also with a stale keytab and a dead JournalNode', async () => {
+    await lab.well('stale-keytab', 'standby');
+    await lab.well('kill', 'jn3');
+    const keys = join(lab.dir, '.kerberos', 'keys.json');
+    writeFileSync(keys, '{');
+    const { err } = await lab.halab('start', 'jn3');
+    expect(err).toContain(`${keys}: the realm's keys are damaged`);
+    expect(err).toContain(`\`halab down --dir '${lab.dir}'\` and delete this file`);
+    await lab.well('down');
+    rmSync(keys);
+    await lab.well('up');
+    expect([await versions('nn1'), await versions('nn2')]).toEqual([[1], [1]]);
+    expect(await lab.well('hdfs', 'dfs', '-ls', '-C', '/')).toBe('/stale\n/without-kdc\n');
+    await lab.well('kill', 'active');
+    expect(await mkdir('/new-keys')).toMatchObject({ code: 0 });
+  });
 });
 
 test.each(['2.10.2', '3.5.0'])('Hadoop %s fails over and serves a file', async (version) => {
@@ -115,6 +133,38 @@ test.each([
   } finally {
     await lab.end();
   }
+});
+
+describe('while the KDC is down, and before any ticket has expired', () => {
+  async function withoutKdc(settings, body) {
+    const lab = new TestLab();
+    const logOf = (id) => () => readFileSync(logFile(lab.dir, id), 'utf8');
+    try {
+      await lab.well('up', '--kerberos', '--datanodes', '1', ...settings.flatMap((setting) => ['--set', setting]));
+      await lab.well('hdfs', 'dfs', '-mkdir', '/before');
+      await lab.well('kill', 'kdc');
+      await body(lab, logOf);
+    } finally {
+      await lab.end();
+    }
+  }
+
+  test('a standby that has not read edits over HTTP aborts during its promotion', () =>
+    withoutKdc(['dfs.ha.tail-edits.period=3600', 'dfs.journalnode.enable.sync=false'], async (lab, logOf) => {
+      await lab.well('kill', 'nn1');
+      await expect.poll(logOf('nn2'), WAIT).toContain('Error encountered requiring NN shutdown');
+      expect(logOf('nn2')()).toMatch(/Error while authenticating with endpoint: \S+\/getJournal/);
+    }));
+
+  test('a JournalNode that first contacts its peers rejects new connections', () =>
+    withoutKdc(['dfs.journalnode.sync.interval=60000'], async (lab, logOf) => {
+      // Each probe opens a new connection.
+      await expect
+        .poll(() => lab.status().then(logOf('jn1')), WAIT)
+        .toMatch(/Auth failed for localhost.*Failure to initialize security context/);
+      const [before, after] = logOf('jn1')().split('Syncing Journal');
+      expect([before.includes('Auth failed'), after !== undefined]).toEqual([false, true]);
+    }));
 });
 
 const DRILLS = ['delegation-token', 'kdc-down', 'stale-keytab', 'formatzk-missing', 'wiped-journalnode'];
