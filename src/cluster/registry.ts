@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { entriesIn } from './directory/old-lab.js';
-import { isPresent } from './directory/ownership.js';
+import { isPresent } from './state/is-present.js';
 import { placeOf, stateDir, stateHome, type LabPlace } from './state/state-dir.js';
 import { canonical, labProcesses } from './process/strays.js';
 

@@ -18,7 +18,7 @@ import { rolesOfPlan, type Lab } from './plan/plan.js';
 import { hasSettings, type Settings, type Shape, type StoredShape } from './plan/shape.js';
 import { readPidFile } from './process/pid-file.js';
 import { DEFAULT_COUNTS, isDefaultCluster, withShape } from './shape-source.js';
-import { labCommand } from './state/lab-command.js';
+import { labCommand, secondLabOrWipe } from './state/lab-command.js';
 import { drillDir, pidFile, type LabPlace } from './state/state-dir.js';
 
 interface Request {
@@ -66,9 +66,7 @@ export async function reopenShaped<T>(
     (!hasCopy && hasSettings(asked) ? 'without overridden settings' : undefined);
   if (difference !== undefined)
     throw new LabError('OTHER_TOPOLOGY', `The lab in ${dir} was created ${difference}.`, {
-      remedy:
-        'To start a second lab beside it, add --name or --dir.\n' +
-        `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`,
+      remedy: secondLabOrWipe(lab),
     });
   const wanted = hasSettings(asked) ? { ...stored, config: asText(asked.config), zoo: asText(asked.zoo) } : stored;
   const isSame = isDeepStrictEqual([wanted.config, wanted.zoo], [stored.config, stored.zoo]);

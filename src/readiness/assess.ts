@@ -126,7 +126,6 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
   return {
     concerns: [
       ...jmxConcerns(cluster),
-      // A daemon that is started before the KDC exits again, so it comes first.
       ...kerberosConcerns(cluster),
       ...role,
       ...obstacles,

@@ -59,14 +59,21 @@ function restartOf(cluster: Cluster, role: RoleState): Repair {
   if (lost !== undefined) return repair(lost);
   if (state === 'dead' && reachOf(cluster.faults, CLIENTS, role) === 'no')
     return act(`End the faults and start ${id}.`, 'heal');
-  // A daemon that cannot log in exits again.
-  const kdc = role.kind === 'kdc' ? undefined : cluster.ofKind('kdc')[0];
-  const obstacle = kdc && (processProblem(cluster, kdc) ?? linkProblem(cluster, role, kdc, { isNew: true }));
-  const login = obstacle?.level === 'failed' ? obstacle : keytabProblem(cluster, role);
-  const causes = [...(login?.remedy.causes ?? []), processCause('down', id)];
-  if (login === undefined || (causes.length > 1 && causes.every(({ type }) => type === 'down')))
-    return repairOf('down', causes);
-  return act(`${login.remedy.nextStep} Then start ${id}, which cannot log in before.`, login.remedy.command);
+  const down = processCause('down', id);
+  const login = loginProblem(cluster, role)?.remedy;
+  if (login === undefined) return repairOf('down', [down]);
+  const { causes = [], nextStep, command } = login;
+  // One command starts the KDC and then the daemon.
+  if (causes.length > 0 && causes.every(({ type }) => type === 'down')) return repairOf('down', [...causes, down]);
+  return act(`${nextStep} Then start ${id}, which cannot log in until that is done.`, command);
+}
+
+/** Why a daemon of a Kerberized lab would exit again if it were started now. */
+function loginProblem(cluster: Cluster, role: RoleState): Problem | undefined {
+  const [kdc] = cluster.ofKind('kdc');
+  if (kdc === undefined || role.kind === 'kdc') return undefined;
+  const obstacle = processProblem(cluster, kdc) ?? linkProblem(cluster, role, kdc, { isNew: true });
+  return obstacle?.level === 'failed' ? obstacle : keytabProblem(cluster, role);
 }
 
 export function processProblem(cluster: Cluster, role: RoleState): Problem | undefined {

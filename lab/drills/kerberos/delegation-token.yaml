@@ -8,11 +8,11 @@ lesson: |
 kerberos: true
 workload: {hdfs: {credentials: token}}
 steps:
-  - name: blow
+  - name: crash
     at: 2s
     kill: active
 expect:
-  - {event: BecameActive, role: $standby, within: 10s, after: blow}
+  - {event: BecameActive, role: $standby, within: 10s, after: crash}
   - outage: {atMost: 10s}
-  - {log: (auth:TOKEN), role: $standby, within: 15s, after: blow}
+  - {log: (auth:TOKEN), role: $standby, within: 15s, after: crash}
   - failed: {atMost: 0}

@@ -13,7 +13,7 @@ config:
 steps:
   - at: 2s
     kill: kdc
-  - name: blow
+  - name: crash
     kill: active
   - name: restart
     after: {state: {$standby: active}}
@@ -22,7 +22,7 @@ steps:
   - start: kdc
   - start: $active
 expect:
-  - {event: BecameActive, role: $standby, within: 10s, after: blow}
+  - {event: BecameActive, role: $standby, within: 10s, after: crash}
   - failovers: {atLeast: 1, atMost: 1}
   - outage: {atMost: 10s}
   - {state: {cluster: settled}, within: 60s, after: restart}

@@ -11,7 +11,7 @@ steps:
   - name: rotation
     at: 2s
     staleKeytab: standby
-  - name: blow
+  - name: crash
     kill: $active
   - after: {event: BecameActive, role: $standby}
     run: {command: hdfs dfs -mkdir /rejected, exit: 1, stderr: GSS initiate failed}
@@ -19,6 +19,6 @@ steps:
     heal: rotation
   - run: hdfs dfs -mkdir /accepted
 expect:
-  - {event: BecameActive, role: $standby, within: 10s, after: blow}
+  - {event: BecameActive, role: $standby, within: 10s, after: crash}
   - {event: RoleStarted, role: $standby, never: true}
   - {state: {$standby: active}, within: 10s, after: repair}

@@ -7,6 +7,7 @@ import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { entriesIn, ownedByOldLab } from './old-lab.js';
+import { isPresent } from '../state/is-present.js';
 import { ownedFile } from '../state/state-dir.js';
 import { readStateFile, writeStateFile } from '../state/state-file.js';
 
@@ -16,8 +17,6 @@ export const isWithin = (parent: string, path: string): boolean => {
   const way = relative(parent, path);
   return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
 };
-
-export const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 
 /** Whether anything but an empty directory is there. */
 export function isOccupied(path: string): boolean {

@@ -3,11 +3,10 @@
  * the lab, so that tickets survive a restart of the KDC.
  */
 import { randomBytes } from 'node:crypto';
-import { chmodSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { LabError } from '../../base/errors.js';
 import { staleSinceMs } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
-import { diskError } from '../../host/live/errors.js';
 import { encodeKeytab, KEY_BYTES, MAX_KEY_VERSION } from '../../wire/kerberos/keytab.js';
 import { ownDirectory } from '../directory/ownership.js';
 import { CLIENT_PRINCIPAL, HDFS_PRINCIPAL, INSTANCE, principalOf, REALM } from '../plan/kerberos.js';
@@ -15,7 +14,7 @@ import { ZOOKEEPER_PRINCIPAL } from '../plan/kerberos.js';
 import { rolesOfPlan, type Lab, type PlannedRole } from '../plan/plan.js';
 import { labCommand } from '../state/lab-command.js';
 import { kerberosFiles, keytabFile } from '../state/state-dir.js';
-import { readStateFile, writeStateFile } from '../state/state-file.js';
+import { readStateFile, replaceFile, writeStateFile } from '../state/state-file.js';
 
 const VERSION = 1;
 
@@ -53,30 +52,28 @@ function storedKeys(lab: Lab): readonly StoredKey[] {
   const keys = readStateFile(path, VERSION)?.keys;
   if (Array.isArray(keys)) return keys as readonly StoredKey[];
   throw new LabError('BAD_LAB', `${path}: the realm's keys are damaged`, {
-    remedy: `Stop the lab with \`${labCommand(lab, 'down')}\` and delete this file. The next start makes new keys.`,
+    remedy: `Stop the lab with \`${labCommand(lab, 'down')}\` and delete this file. The next start creates new keys.`,
   });
 }
 
 /** Leaves a file alone that is up to date, because its readers take a new modification time for a new key. */
 function writeKeytab(path: string, keys: readonly StoredKey[]): void {
   const bytes = encodeKeytab(keys.map((each) => ({ ...each, key: Buffer.from(each.key, 'base64') })));
-  if (existsSync(path) && readFileSync(path).equals(bytes)) return;
-  const temporary = `${path}.${process.pid}.new`;
-  try {
-    writeFileSync(temporary, bytes, { mode: 0o600 });
-    renameSync(temporary, path);
-  } catch (error) {
-    throw diskError(error, path);
-  }
+  if (!existsSync(path) || !readFileSync(path).equals(bytes)) replaceFile(path, bytes, 0o600);
 }
 
 /** Writes a role's keytab. It lacks the keys that were rotated while a fault keeps it stale. */
-export function updateKeytab(lab: Lab, role: PlannedRole, faults: readonly FaultInForce[]): void {
+export function updateKeytab(
+  lab: Lab,
+  role: PlannedRole,
+  faults: readonly FaultInForce[],
+  all = storedKeys(lab),
+): void {
   const principals = principalsOf(lab, role);
   const staleMs = role.kind === 'kdc' ? Infinity : staleSinceMs(faults, { role: role.id, host: role.host });
   const has = ({ principal, version, createdMs }: StoredKey): boolean =>
     principals.includes(principal) && (version === 1 || createdMs < staleMs);
-  const keys = storedKeys(lab).filter(has);
+  const keys = all.filter(has);
   if (keys.length > 0) writeKeytab(keytabFile(lab.dir, role.id), keys);
 }
 
@@ -89,7 +86,7 @@ function store(lab: Lab, keys: readonly StoredKey[], faults: readonly FaultInFor
     keys.filter(({ principal }) => principal === CLIENT_PRINCIPAL),
   );
   const roles = rolesOfPlan(lab.plan).toSorted((a, b) => Number(a.kind === 'kdc') - Number(b.kind === 'kdc'));
-  for (const role of roles) updateKeytab(lab, role, faults);
+  for (const role of roles) updateKeytab(lab, role, faults, keys);
 }
 
 /** Makes the keys that are missing, and writes every keytab. Throws LabError `BAD_LAB`, `DISK_FULL`. */

@@ -1,7 +1,7 @@
 /** Checks the addresses and ports that the user has fixed, and assigns them to hosts. addresses.ts reserves them. */
 import { isIPv4 } from 'node:net';
 import { LabError } from '../../base/errors.js';
-import { labCommand } from '../state/lab-command.js';
+import { secondLabOrWipe } from '../state/lab-command.js';
 import { nameNodesOfPlan, type Lab, type PlannedHost } from './plan.js';
 import type { FixedEndpoints } from './shape.js';
 
@@ -65,9 +65,7 @@ export function checkSameEndpoints(lab: Lab, { address, rpcPorts = [], httpPorts
     'OTHER_TOPOLOGY',
     `The lab in ${lab.dir} was created with other endpoints: ${endpoints.join(', ')}.`,
     {
-      remedy:
-        'To start a second lab beside it, add --name or --dir.\n' +
-        `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`,
+      remedy: secondLabOrWipe(lab),
     },
   );
 }

@@ -3,7 +3,7 @@
  * `hdfs --config DIR` and zkCli, which know no lab, reach it. `hostSettings` is for a role on a host that shares its
  * address with others.
  */
-import { lstatSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { xmlText } from '../../base/xml-text.js';
@@ -15,6 +15,7 @@ import { portOn, shifted } from './addresses.js';
 import type { Described } from './draft.js';
 import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, REALM, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
+import { isPresent } from '../state/is-present.js';
 import { labCommand } from '../state/lab-command.js';
 import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
 import { isIP } from 'node:net';
@@ -255,8 +256,6 @@ function credentialCopies(lab: Lab, directory: string): readonly (readonly [path
     [to.ticketCache, readFileSync(from.ticketCache)],
   ];
 }
-
-const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 
 /** With the directories that the server on this host really uses. */
 function withLabDirectories({ dir }: Lab, zoo: ZooFile, { name }: PlannedHost): ZooFile {

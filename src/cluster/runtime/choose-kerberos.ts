@@ -5,7 +5,7 @@ import type { RuntimeChoices } from '../../config/runtimes.js';
 import type { Draft } from '../plan/draft.js';
 import { kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
-import { labCommand } from '../state/lab-command.js';
+import { secondLabOrWipe } from '../state/lab-command.js';
 import { isBefore, PRODUCTS } from './apache/release.js';
 
 const KDC_ID = 'kdc';
@@ -49,7 +49,5 @@ export function withKdc(draft: Draft, existing: Lab | undefined): Draft {
 
 export const notKerberized = (lab: Lab): LabError =>
   new LabError('OTHER_TOPOLOGY', `lab ${lab.plan.name} was created without Kerberos, and the lab does not convert it`, {
-    remedy:
-      'To start a second lab beside it, add --name or --dir.\n' +
-      `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`,
+    remedy: secondLabOrWipe(lab),
   });

@@ -11,7 +11,7 @@ import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
 import type { Described, Draft } from '../plan/draft.js';
 import { rolesOfPlan, type ApacheRuntime, type Lab, type PlannedRole } from '../plan/plan.js';
 import { readPidFile } from '../process/pid-file.js';
-import { labCommand } from '../state/lab-command.js';
+import { labCommand, secondLabOrWipe } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
 import { checkOlderReleases } from './apache/older-limits.js';
 import { checkDirectory, provideReleases } from './apache/provide.js';
@@ -89,9 +89,7 @@ export function checkRuntimeChanges(lab: Lab, draft: Draft, described: Described
         'OTHER_TOPOLOGY',
         `${before.id} has data that ${from} wrote, and the lab does not convert it for ${to}`,
         {
-          remedy:
-            'To start a second lab beside it, add --name or --dir.\n' +
-            `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`,
+          remedy: secondLabOrWipe(lab),
         },
       );
     if (readPidFile(pidFile(lab.dir, before.id)).kind === 'alive')

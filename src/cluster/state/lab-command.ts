@@ -12,6 +12,11 @@ interface LabLocation {
 export const labSelection = ({ dir, env = process.env }: LabLocation): string =>
   dirname(dir) === stateHome(env) ? `--name ${shellWord(basename(dir))}` : `--dir ${shellWord(dir)}`;
 
+/** The remedy if an existing lab differs from what was asked for in a way that cannot be changed. */
+export const secondLabOrWipe = (lab: LabLocation): string =>
+  'To start a second lab beside it, add --name or --dir.\n' +
+  `  To delete it and its data first: ${labCommand(lab, 'down --wipe')}`;
+
 /** `halab WORDS`, with `--name` or `--dir` unless the lab is selected by default. */
 export function labCommand({ dir, env = process.env }: LabLocation, words: string): string {
   if (dir === placeOf({}, env).dir) return `halab ${words}`;

@@ -17,11 +17,16 @@ export function readStateFile(path: string, version: number): Fields | undefined
   return fields?.version === version ? fields : undefined;
 }
 
-/** Replaces the file atomically. Throws LabError `DISK_FULL`, `DISK_FAILED`. */
+/** Throws LabError `DISK_FULL`, `DISK_FAILED`. */
 export function writeStateFile(path: string, fields: Fields & { readonly version: number }): void {
+  replaceFile(path, `${JSON.stringify(fields, null, 2)}\n`);
+}
+
+/** Atomic, because a running lab may be reading the file. Throws LabError `DISK_FULL`, `DISK_FAILED`. */
+export function replaceFile(path: string, data: string | Uint8Array, mode = 0o666): void {
   const temporary = `${path}.${process.pid}.new`;
   try {
-    writeFileSync(temporary, `${JSON.stringify(fields, null, 2)}\n`);
+    writeFileSync(temporary, data, { mode });
     renameSync(temporary, path);
   } catch (error) {
     throw diskError(error, path);

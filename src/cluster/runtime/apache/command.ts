@@ -28,6 +28,12 @@ export const TUNING = [
   '-Xlog:disable',
 ];
 
+/** Java takes the encoding of file names from the locale. */
+export const JVM_LOCALE = process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8';
+
+export const propertyOptions = (properties: Readonly<Record<string, string | number>>): readonly string[] =>
+  Object.entries(properties).map(([name, value]) => `-D${name}=${value}`);
+
 /** It needs the release's jars on its class path. A lab replaces the executable with the Java that it has checked. */
 export function jvmProgram(kind: PlannedRole['kind']): Program {
   // Hadoop 3.3's WebHDFS needs it.
@@ -59,7 +65,7 @@ export function jvmArguments(lab: Lab, role: PlannedRole): readonly string[] {
           'hadoop.log.dir': stateDir(lab.dir).logsDir,
         }),
   };
-  return [...jvmProgram(role.kind).flags, ...Object.entries(properties).map(([name, value]) => `-D${name}=${value}`)];
+  return [...jvmProgram(role.kind).flags, ...propertyOptions(properties)];
 }
 
 export interface JvmCommand {

@@ -6,6 +6,7 @@ import { roleEnvironment } from '../../process/environment.js';
 import { spawnDetached } from '../../process/spawn.js';
 import { TASK_MARK } from '../../process/strays.js';
 import type { LaunchOptions, RoleProcess } from '../runtime.js';
+import { JVM_LOCALE } from './command.js';
 
 export const START_SCRIPT = 'start.sh';
 
@@ -19,8 +20,7 @@ function cleanEnvironment(lab: Lab): Record<string, string> {
   const env = envOf(lab);
   return {
     ...Object.fromEntries(INHERITED.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
-    // Java takes the encoding of file names from the locale.
-    LC_ALL: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8',
+    LC_ALL: JVM_LOCALE,
     MALLOC_ARENA_MAX: '2',
   };
 }

@@ -1,26 +1,22 @@
 /** Builds and configures the programs in lab/kerberos: the KDC, and the one that makes tokens for halab's clients. */
-import { renameSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { assert } from '../../../base/errors.js';
 import { shellWord } from '../../../base/shell-word.js';
 import { packageRoot } from '../../../config/package-root.js';
-import { diskError } from '../../../host/live/errors.js';
 import { readFaults } from '../../faults/faults.js';
 import { ensureRealm } from '../../kerberos/realm.js';
 import { CLIENT_PRINCIPAL, INSTANCE, kdcOf, KERBEROS_USER, krb5Conf, REALM } from '../../plan/kerberos.js';
 import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { kerberosFiles, keytabFile } from '../../state/state-dir.js';
-import { TUNING } from './command.js';
+import { replaceFile } from '../../state/state-file.js';
+import { JVM_LOCALE, propertyOptions, TUNING } from './command.js';
 import { buildJar } from './java-build.js';
 import type { Java } from './java.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf } from './release.js';
 
-const asOptions = (properties: Readonly<Record<string, string | number>>): readonly string[] =>
-  Object.entries(properties).map(([name, value]) => `-D${name}=${value}`);
-
 export function kdcOptions({ dir }: Lab, { id, ports: [port = 0] }: PlannedRole): readonly string[] {
   const files = kerberosFiles(dir);
-  return asOptions({
+  return propertyOptions({
     'halab.kdc.realm': REALM,
     'halab.kdc.port': port,
     'halab.kdc.database': keytabFile(dir, id),
@@ -44,7 +40,7 @@ export async function prepareKerberos(lab: Lab, java: Java): Promise<string> {
   });
   ensureRealm(lab, readFaults(lab));
   const files = kerberosFiles(lab.dir);
-  const options = asOptions({
+  const options = propertyOptions({
     'java.net.preferIPv4Stack': 'true',
     'java.security.krb5.conf': files.config,
     // The JDK otherwise asks DNS for the name of the service's host.
@@ -57,18 +53,7 @@ export async function prepareKerberos(lab: Lab, java: Java): Promise<string> {
     'halab.kdc.database': keytabFile(lab.dir, kdc.id),
   });
   const command = [java.path, ...TUNING, '-Xmx32m', ...options, '-cp', jar, 'halab.Tokens'];
-  const locale = process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8';
-  replace(files.tokenScript, `export LC_ALL=${locale}\nexec ${command.map(shellWord).join(' \\\n  ')}\n`);
-  replace(files.config, krb5Conf(lab.plan));
+  replaceFile(files.tokenScript, `export LC_ALL=${JVM_LOCALE}\nexec ${command.map(shellWord).join(' \\\n  ')}\n`);
+  replaceFile(files.config, krb5Conf(lab.plan));
   return jar;
-}
-
-/** A client of a running lab may be reading the file. */
-function replace(path: string, text: string): void {
-  try {
-    writeFileSync(`${path}.new`, text);
-    renameSync(`${path}.new`, path);
-  } catch (error) {
-    throw diskError(error, path);
-  }
 }

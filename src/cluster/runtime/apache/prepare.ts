@@ -17,7 +17,7 @@ import { jvmDir } from '../../state/state-dir.js';
 import type { Prepared, PrepareOptions } from '../runtime.js';
 import { callAuditLog4j } from './call-audit.js';
 import { ClassArchive } from './class-archive.js';
-import { jvmArguments, startScript } from './command.js';
+import { jvmArguments, propertyOptions, startScript } from './command.js';
 import { hadoopSettings } from './hadoop-settings.js';
 import { jvmHostsText, substitutionNotice } from './hosts.js';
 import { kdcOptions, prepareKerberos } from './kerberos-programs.js';
@@ -135,7 +135,7 @@ async function configurationOf(
       ['zoo.cfg', lines.map(([key, value]) => `${key}=${escapeProperty(value)}\n`).join('')],
       zooLaunchFile(role, zoo),
     ]),
-    options: [...properties].map(([name, value]) => `-D${name}=${value}`),
+    options: propertyOptions(Object.fromEntries(properties)),
     dropped,
     warnings: zooKeeperWarnings(version, [...settings.keys(), ...properties.keys()]),
   };

@@ -45,7 +45,7 @@ function requestHeader(callId: number, retryCount: number, clientId: Buffer, sta
 }
 
 interface ConnectionContext {
-  /** Undefined for the user whom SASL has authenticated. */
+  /** Undefined if SASL has authenticated the user. */
   readonly user: string | undefined;
   readonly realUser?: string | undefined;
   readonly protocol: string;
