@@ -86,6 +86,15 @@ describe('Hadoop 3.4.3 and ZooKeeper 3.9.7', () => {
     expect((await run('kvno', ['hdfs/lab'], env)).out).toContain('kvno = 3');
   });
 
+  test('a standby with a stale keytab cannot restart until the advice is followed', async () => {
+    const standby = (await lab.status()).active === 'nn1' ? 'nn2' : 'nn1';
+    await lab.well('stale-keytab', standby);
+    await lab.well('kill', standby);
+    expect((await lab.halab('start', standby)).err).toContain('failure to login');
+    await follow('no-standby');
+    await lab.well('start', standby);
+  });
+
   test('the remedy for damaged keys keeps the data, also with a stale keytab and a dead JournalNode', async () => {
     await lab.well('stale-keytab', 'standby');
     await lab.well('kill', 'jn3');
