@@ -7,7 +7,7 @@ impact: None.
 limits: {writes: continue, promotions: 0}
 hostChecks:
   namenode: |-
-    curl -fsS "http://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo" |
+    curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo" |
       grep -oE 'turned on manually|Resources are low'
 preconditions:
   - do: >-
@@ -16,7 +16,7 @@ preconditions:
     on: namenode
     fact: safe-mode-is-manual
     run: |-
-      curl -fsS "http://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=StartupProgress" |
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=StartupProgress" |
         grep -E '"SafeModePercentComplete" : 1([.]0)?,?$'
   - do: Check that the volumes have more free space than dfs.namenode.resource.du.reserved, by default 100 MB.
     on: namenode

@@ -44,7 +44,7 @@ rehearsal:
       if: echo "$THIS_ID" | grep -vFx "$STANDBY_ID"
       run:
         command: |-
-          curl -fsS "http://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo" |
+          curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo" |
             grep -o 'LastAppliedOrWrittenTxId[^0-9]*[0-9]*' | tr -dc '0-9' |
             awk -v segment="$SEGMENT" '{sub(/.*-/, "", segment); ok = $1 >= segment + 0} END {exit !ok}'
         wait: true

@@ -15,9 +15,7 @@ preconditions:
 backup:
   - use: back-up-namenode
 repair:
-  - do: Stop the JournalNode.
-    on: journalnode
-    run: {stop: journalnode}
+  - {use: stop-journalnode, on: journalnode}
   - use: roll-without-journalnode
   - do: If the old journal is still there, move it away. If the disk is unreadable, go on to the next step.
     on: journalnode

@@ -48,6 +48,20 @@ preconditions:
     run: {confirm: 'test "$DISCARD_WRITES" = yes'}
 backup:
   - use: stop-zkfcs-if-automatic
+  - do: Block writes, if this NameNode runs.
+    on: namenodes
+    if: pgrep -f '[-]Dproc_namenode'
+    run: {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode enter', prints: Safe mode is ON}
+  - do: >-
+      List the appended files again, now that no client can append. Copy any new ones out of the cluster.
+    on: journalnodes
+    if: |-
+      ls "$JOURNAL_DIR/current" | grep -xE 'edits_(inprogress_)?[0-9-]+' |
+        awk -v last="$ROLLBACK_TXID" '{first = $0; sub(/.*_/, "", first)} first + 0 > last + 0' |
+        while read -r file; do
+          hdfs oev -v -i "$JOURNAL_DIR/current/$file" -o /dev/null || echo "OP_APPEND <PATH> unknown: $file is unreadable"
+        done | grep -A 3 OP_APPEND | grep -F '<PATH>'
+    run: {confirm: 'test "$APPENDED_ARE_SAVED" = yes'}
   - use: stop-namenode
   - do: Stop the DataNode, if it runs.
     on: datanodes
@@ -69,7 +83,7 @@ repair:
     run:
       - hdfs --daemon start journalnode
       - command: |-
-          curl -fsS "http://$THIS_JN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
+          curl -fsS "${WEB_SCHEME:-http}://$THIS_JN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
         wait: true
   - do: >-
       Start the NameNode from the rollback image. It discards the later edits, also on the JournalNodes. Use this option
@@ -112,7 +126,7 @@ check:
   - do: Check that the DataNode runs $OLD_VERSION.
     on: datanodes
     run: |-
-      curl -fsS "http://$THIS_DN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
   - use: no-missing-blocks
   - {use: journal-takes-part, on: journalnodes}
   - use: zkfc-runs-if-automatic

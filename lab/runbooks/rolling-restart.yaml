@@ -29,10 +29,10 @@ repair:
 check:
   - do: Check that the running JournalNode has the new value.
     on: journalnodes
-    run: {command: 'curl -fsS "http://$THIS_JN_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
+    run: {command: 'curl -fsS "${WEB_SCHEME:-http}://$THIS_JN_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
   - do: Check that the running NameNode has the new value.
     on: namenodes
-    run: {command: 'curl -fsS "http://$THIS_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
+    run: {command: 'curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
   - use: standby-is-active
   - use: zkfc-runs
 rehearsal:

@@ -30,7 +30,9 @@ preconditions:
       active NameNode.
     on: namenodes
     fact: tails-finalized-segments
-    run: {command: 'curl -fsS "http://$THIS_HTTP/conf?name=dfs.ha.tail-edits.in-progress" | grep -iF ''>true<''', fails: true}
+    run: |-
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/conf" | tr -d ' \n' |
+        awk '/<.configuration>/ && tolower($0) !~ /tail-edits.in-progress<.name><value>true</ {print "OK"; ok = 1} END {exit !ok}'
   - {use: room-for-image, on: namenodes}
   - {use: journal-takes-part, on: journalnodes}
 backup:
@@ -54,6 +56,15 @@ repair:
   - do: Restart the JournalNode on the new release. Go on to the next one only when it has rejoined.
     on: journalnodes
     run:
+      - command: |-
+          txid=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
+            sleep 0.2 && own=$(find "$JOURNAL_DIR/current" -name "edits_*$(printf %019d "$txid")*" 2> /dev/null | wc -l) &&
+            echo "$ALL_NN_HTTP" | tr , '\n' | while read -r address; do
+              curl -fsS -m 10 "${WEB_SCHEME:-http}://$address/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::NameJournalStatus"
+            done | grep -m 1 -o 'Writing segment[^"]*' | tr , '\n' | awk -v txid="$txid" -v own="$own" '
+              {print; sub(/.*Written txid /, ""); if ($1 + 0 >= txid + 0 && !/re-sync/) current++}
+              END {exit current - (own > 0) <= NR / 2}'
+        wait: true
       - stop: journalnode
       - hdfs --daemon start journalnode
       - command: |-
@@ -61,7 +72,7 @@ repair:
             sleep 0.2 && ls "$JOURNAL_DIR/current/edits_inprogress_$(printf %019d "$txid")"
         wait: true
       - &journalnode-is-new |-
-        curl -fsS "http://$THIS_JN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$NEW_VERSION.jar"
+        curl -fsS "${WEB_SCHEME:-http}://$THIS_JN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$NEW_VERSION.jar"
   - do: Install $NEW_VERSION in the same way, unless this host has it already.
     on: namenodes
     manual: install-new
@@ -86,11 +97,11 @@ repair:
       - {command: 'pgrep -f ''[-]Dproc_datanode''; test $? = 1 && echo OK', prints: OK, wait: true}
       - hdfs --daemon start datanode
       - command: |-
-          curl -fsS "http://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
+          curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
             grep -o RUNNING
         wait: true
       - &datanode-is-new |-
-        curl -fsS "http://$THIS_DN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$NEW_VERSION.jar"
+        curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$NEW_VERSION.jar"
   - use: namenode-is-ready
   - use: no-missing-blocks
   - do: >-
@@ -109,7 +120,7 @@ check:
   - do: Check that the NameNode runs $NEW_VERSION.
     on: namenodes
     run: |-
-      curl -fsS "http://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
         cut -d '"' -f 4 | grep -Fx "$NEW_VERSION"
   - do: Check that the DataNode runs $NEW_VERSION, if it runs.
     on: datanodes

@@ -49,6 +49,7 @@ const COPIES: Readonly<Record<Copyable, string>> = {
   JOURNAL_DIR: storageCopy('journal', '$JOURNAL_DIR'),
   NAME_DIRS: [
     `echo "$NAME_DIRS" | tr , '\\n' | (while read -r dir; do`,
+    `  echo "$dir" | grep -q '^/' || exit`,
     `  test ! -e "$dir/current" || { ${newCopy('name')} &&`,
     '    cp -RHp "$dir/current/." "$copy/current" && echo "copied $dir to $copy"; } || exit',
     'done)',

@@ -17,6 +17,8 @@ export const VARIABLES = {
   THIS_HTTP: 'The HTTP address of the NameNode on the host where you are, as host:port',
   THIS_JN_HTTP: 'The HTTP address of the JournalNode on the host where you are, as host:port',
   THIS_DN_HTTP: 'The HTTP address of the DataNode on the host where you are, as host:port',
+  ALL_NN_HTTP: 'The HTTP addresses of all NameNodes, as host:port separated by commas',
+  WEB_SCHEME: 'https if dfs.http.policy is HTTPS_ONLY, and then every HTTP address is the HTTPS one. Default: http',
   JN_HOST: 'The host of the affected JournalNode, as the configuration spells it',
   GOOD_JN_HOST: 'The host of a healthy JournalNode, as the configuration spells it',
   NAME_DIR: 'The first working directory of dfs.namenode.name.dir, as a plain path',
@@ -120,8 +122,11 @@ export const MANUAL_ACTIONS = ['replace-journal-disk', 'free-space', 'install-ne
 
 export type ManualAction = (typeof MANUAL_ACTIONS)[number];
 
-/** `$NAME` or `${NAME}`. `${NAME%:*}` is an address without its port, and `${NAME%/}` has no final slash. */
-const REFERENCE = /\$\{?([A-Z][A-Z_]*)(?:(?<=\{\w+)(%:\*|%\/)?\})?/g;
+/**
+ * `$NAME` or `${NAME}`. `${NAME%:*}` is an address without its port, `${NAME%/}` has no final slash, and `${NAME:-word}`
+ * has a default. HALAB_ROOT, the directory of a lab's host, is not a runbook's variable.
+ */
+const REFERENCE = /\$\{?(?!HALAB_)([A-Z][A-Z_]*)(?:(?<=\{\w+)(?:(%:\*|%\/)|:-\w+)?\})?/g;
 
 /** The names of the upper-case shell variables in a text. */
 export const variablesIn = (text: string): readonly string[] =>

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'rolldown/parseAst';
+import { parse } from 'unbash';
 import { describe, expect, test } from 'vitest';
 import { findDrill, shippedDrills } from '../../src/api/drills.js';
 import { citeRunbook } from '../../src/base/runbooks.js';
@@ -51,19 +52,15 @@ describe('printed commands', () => {
   const unquoted = (command) => command.replace(/'[^']*'|"(\$\([^)]*\)|[^"])*"/g, '""');
 
   test('delete nothing, and call only known programs', () => {
-    const SYNTAX = /^(!|\{|\}|do|done|while|for .*|\w+=\S*|\d.*)(\s+|$)/;
-    const programOf = (call) => (SYNTAX.test(call) ? programOf(call.replace(SYNTAX, '')) : call.split(/\s/)[0]);
-    const calls = commands.flatMap((command) => [
-      ...unquoted(command)
-        .replaceAll('\\\n', '')
-        .replaceAll('2>&1', '')
-        .split(/&&|\|\|?|[;\n()]/),
-      ...[...command.matchAll(/\$\((\w+)/g)].map(([, program]) => program),
-    ]);
-    const programs = calls.map((call) => programOf(call.trim())).filter((program) => program !== '');
-    expect([...new Set(programs)].sort().join(' ')).toBe(
-      'awk break cat cp curl cut df dirname du echo exit expr find getent grep hdfs hostname ln ls mkdir mktemp mv ' +
-        'pgrep printf read rmdir scp sed sleep sort tail test touch tr zkCli.sh zkServer.sh',
+    const programs = new Set();
+    const collect = (_key, node) => {
+      if (node?.type === 'Command' && node.name !== undefined) programs.add(node.name.text);
+      return node;
+    };
+    for (const command of commands) JSON.stringify(parse(command), collect);
+    expect([...programs].sort().join(' ')).toBe(
+      'awk break cat cp curl cut df dirname du echo exit expr find getent grep hdfs head hostname ln ls mkdir mktemp mv ' +
+        'pgrep printf read rmdir scp sed sleep sort tail test touch tr wc zkCli.sh zkServer.sh',
     );
   });
 

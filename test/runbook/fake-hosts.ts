@@ -36,7 +36,7 @@ const STUBS = `
       *'-safemode get') echo Safe mode is OFF ;;
       *-rollEdits) printf 'Successfully rolled edit logs.\\nNew segment starts at txid 7\\n' ;;
       'getconf -confKey dfs.nameservices') cat "$CONF_DIR/nameservices" ;;
-      'getconf -confKey dfs.namenode.name.dir') cat "$CONF_DIR/name-dirs" ;;
+      'getconf -confKey dfs.namenode.name.dir' | getconf*' dfs.namenode.edits.dir') cat "$CONF_DIR/name-dirs" ;;
       'getconf -confKey dfs.namenode.shared.edits.dir') echo "$SHARED_EDITS" ;;
       getconf*) return 255 ;;
     esac

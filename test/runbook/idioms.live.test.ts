@@ -61,13 +61,17 @@ test('a backup of a mistyped directory fails', () => {
 });
 
 test.each([
-  ['file:///name, /edits/', true],
-  ['/name,/disk2/name', false],
-  ['/nam', false],
-])('NAME_DIRS has all of %s: %s', (configured, expected) => {
+  ['/name,/edits', 'file:///name, /edits/', true],
+  ['/a b', 'file://m2/a%20b', true],
+  ['/name', '/name,/disk2/name', false],
+  ['/name', '/nam', false],
+  ['file:///name', 'file:///name', false],
+  ['/backup/name', '/name', false],
+  ['', '/name', false],
+])('NAME_DIRS=%s is %s: %s', (NAME_DIRS, configured, expected) => {
   const hosts = new FakeHosts();
   hosts.write('m2/conf/name-dirs', `${configured}\n`);
-  expect(hosts.follow('rebuild-standby', /NAME_DIRS has every/) === undefined).toBe(expected);
+  expect(hosts.follow('rebuild-standby', /NAME_DIRS has exactly/, { NAME_DIRS }) === undefined).toBe(expected);
 });
 
 test.each([

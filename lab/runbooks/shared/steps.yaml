@@ -37,7 +37,10 @@ no-missing-blocks:
     dfs.namenode.safemode.threshold-pct allows, by default one in a thousand.
   fact: no-missing-blocks
   if: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -w active
-  run: {command: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -dead', prints: 'Missing blocks: 0'}
+  run:
+    confirm: |-
+      hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -dead |
+        awk '/Missing block/ {print; seen = 1; if ($(NF) != "0") missing = 1} END {exit missing || !seen}'
 
 zkfc-runs:
   do: Check that the ZKFC runs.
@@ -124,6 +127,16 @@ restart-journalnode:
   do: Restart the JournalNode, so that it reads the configuration. Go on to the next one only when it has rejoined.
   on: journalnodes
   run:
+    - &others-are-majority
+      command: |-
+        txid=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
+          sleep 0.2 && own=$(find "$JOURNAL_DIR/current" -name "edits_*$(printf %019d "$txid")*" 2> /dev/null | wc -l) &&
+          echo "$ALL_NN_HTTP" | tr , '\n' | while read -r address; do
+            curl -fsS -m 10 "${WEB_SCHEME:-http}://$address/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::NameJournalStatus"
+          done | grep -m 1 -o 'Writing segment[^"]*' | tr , '\n' | awk -v txid="$txid" -v own="$own" '
+            {print; sub(/.*Written txid /, ""); if ($1 + 0 >= txid + 0 && !/re-sync/) current++}
+            END {exit current - (own > 0) <= NR / 2}'
+      wait: true
     - stop: journalnode
     - hdfs --daemon start journalnode
     - *roll
@@ -142,6 +155,13 @@ back-up-configuration:
   do: Copy the configuration.
   on: namenodes
   run: {copy: CONF_DIR}
+
+stop-journalnode:
+  do: Check that the other JournalNodes are a majority that takes edits, and stop this one.
+  on: journalnodes
+  run:
+    - *others-are-majority
+    - stop: journalnode
 
 roll-without-journalnode:
   do: Roll the edit log. This succeeds only if a majority without the stopped JournalNode has every committed edit.
@@ -294,14 +314,20 @@ room-for-image:
         test "$(df -Pk "$NAME_DIR" | awk 'NR == 2 {print $4}')" -gt "$needed"
 
 name-dirs-are-listed:
-  do: Check that NAME_DIRS has every directory of dfs.namenode.name.dir. All are erased, but only the listed ones are copied.
+  do: >-
+    Check that NAME_DIRS has exactly the configured directories, as plain paths. All are erased, but only the listed ones
+    are checked and copied.
   on: standby
   run:
     confirm: |-
-      for suffix in ".$NAMESERVICE.$THIS_ID" ".$NAMESERVICE" ''; do
+      names=$(for suffix in ".$NAMESERVICE.$THIS_ID" ".$NAMESERVICE" ''; do
         hdfs getconf -confKey "dfs.namenode.name.dir$suffix" 2> /dev/null && break
-      done | tr , '\n' | sed -E 's|^[[:space:]]*(file:)?/*||; s|[/[:space:]]*$||' |
-        (while read -r dir; do echo "$NAME_DIRS," | grep -qF "$dir," || exit; done)
+      done) && edits=$(for suffix in ".$NAMESERVICE.$THIS_ID" ".$NAMESERVICE" ''; do
+        hdfs getconf -D "dfs.namenode.name.dir=$names" -confKey "dfs.namenode.edits.dir$suffix" 2> /dev/null && break
+      done) && configured=$(echo "$names,$edits" | tr , '\n' |
+        sed -E 's/^[[:space:]]+|[[:space:]]+$//g; /^(qjournal:|$)/d; /^file:/s/%/\\x/g; s|^file:(//[^/]*)?||; s|/+$||' |
+        while read -r dir; do printf '%s%b\n' "${HALAB_ROOT-}" "$dir"; done | sort -u) &&
+        test "$configured" = "$(echo "$NAME_DIRS" | tr , '\n' | sed -E 's|/+$||' | sort -u)"
 
 standby-has-no-other-namespace:
   - do: Print the block pool of the active NameNode, and set BLOCK_POOL_ID to it.
@@ -314,10 +340,11 @@ standby-has-no-other-namespace:
       formatted and this may be the only copy of your files. See `halab runbook restore-formatted-namenode`.
     on: standby
     run:
-      command: |-
-        echo "$NAME_DIRS" | tr , '\n' | while read -r dir; do grep -s blockpoolID= "$dir/current/VERSION"; done |
-          grep -vFx "blockpoolID=$BLOCK_POOL_ID"
-      fails: true
+      confirm: |-
+        echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          found=$(LC_ALL=C grep -a blockpoolID= "$dir/current/VERSION" 2>&1)
+          echo "$dir" | grep -q '^/' && echo "$found" | grep -xE -e "blockpoolID=$BLOCK_POOL_ID" -e '(.*No such file.*)?' || exit
+        done)
 
 # `-format -clusterId ID` keeps the clusterID, and nameservices share it. Only blockpoolID and namespaceID identify a
 # namespace. A DataNode also creates a pool for a formatted NameNode, so only the blocks show which one has the data.
@@ -381,7 +408,7 @@ namenode-runs-old-release:
   do: Check that the NameNode runs $OLD_VERSION.
   on: namenodes
   run: |-
-    curl -fsS "http://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
+    curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
       cut -d '"' -f 4 | grep -Fx "$OLD_VERSION"
 
 restart-zkfc-if-automatic:
@@ -423,7 +450,7 @@ upgrade-namenode:
     - hdfs --daemon start namenode -rollingUpgrade started
     - *safe-mode-is-off
     - |-
-      curl -fsS "http://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::SoftwareVersion" |
         cut -d '"' -f 4 | grep -Fx "$NEW_VERSION"
 
 # With manual failover, -failover needs a fencing method, which such a cluster may lack.

@@ -24,6 +24,8 @@ type Found = Partial<Record<Variable, string | undefined>>;
 
 const single = <T>(all: readonly T[]): T | undefined => (all.length === 1 ? all[0] : undefined);
 
+const webOf = ({ web }: Seen): string | undefined => web && hostPortText(web.host, web.port);
+
 const defined = (found: Found): Settled =>
   Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
 
@@ -94,6 +96,8 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const hosts = { ...journalHosts(runbook, view, given), ...given };
   return defined({
     NAMESERVICE: nameservice,
+    WEB_SCHEME: target.usesHttps ? 'https' : 'http',
+    ALL_NN_HTTP: daemonsOf(view, 'namenode').map(webOf).join(','),
     ...nameNodeIds(runbook, view, given),
     JOURNAL_DIR: journalDir === undefined || journal === '' ? undefined : posix.join(journalDir, journal),
     DATA_DIR: directoryOf(view, 'dfs.datanode.data.dir', (it) => storageLocations(it)[0]?.path),
@@ -124,7 +128,6 @@ export function hostValues(view: ClusterView, common: Settled): ReadonlyMap<stri
   const byHost = new Map<string, Settled>();
   const add = (host: string, found: Found): unknown =>
     byHost.set(host, { THIS_HOST: host, ...byHost.get(host), ...defined(found) });
-  const webOf = ({ web }: Seen): string | undefined => web && hostPortText(web.host, web.port);
   for (const each of daemonsOf(view, 'namenode'))
     add(each.host, {
       THIS_ID: each.nameNodeId,

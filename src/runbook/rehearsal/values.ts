@@ -61,6 +61,7 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     NEW_ID: firstFree(ids.length + 1, (number) => `nn${number}`, ids),
     NEW_RPC: `${newHost}:${first?.rpc.port}`,
     NEW_HTTP: `${newHost}:${first?.http.port}`,
+    WEB_SCHEME: 'http',
     KEY: CHANGED_KEY,
     VALUE: String(conf.getInt(CHANGED_KEY) + 1),
     ...(site.upgrade && { OLD_VERSION: site.upgrade.from.version, NEW_VERSION: site.upgrade.to.version }),
@@ -148,6 +149,8 @@ export class Values {
         return configured('ha.zookeeper.quorum') || undefined;
       case 'THIS_HTTP':
         return at(here('namenode'), here('namenode').httpPort);
+      case 'ALL_NN_HTTP':
+        return cast.namenodes.map((each) => this.on(each, 'THIS_HTTP')).join(',');
       case 'THIS_JN_HTTP':
         return at(here('journalnode'), here('journalnode').httpPort);
       case 'THIS_DN_HTTP':
