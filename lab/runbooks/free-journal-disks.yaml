@@ -7,25 +7,31 @@ limits: {writes: outage, promotions: 1}
 preconditions:
   - use: zkfc-runs
   - do: Look at what fills the volume, and check that the journal is still there.
+    checks: the journal is still there
     on: journalnodes
     run:
       - df -k "$JOURNAL_DIR" && du -sk "$JOURNAL_DIR"
       - {command: 'cat "$JOURNAL_DIR/current/VERSION"', prints: JOURNAL_NODE}
 backup:
-  - {use: back-up-namenode, on: namenodes}
+  - {use: back-up-namenode, on: namenodes, title: Back up the name directories and journals to another volume}
   - {use: back-up-journal, on: journalnodes}
 repair:
-  - do: Enlarge the volume, or delete files on it that do not belong to HDFS, such as old logs.
+  - title: Enlarge each JournalNode's volume, or delete files on it that are not HDFS's
+    do: Enlarge the volume, or delete files on it that do not belong to HDFS, such as old logs.
     on: journalnodes
     manual: free-space
-  - do: Start the JournalNode, if it has exited. One that still runs needs no restart.
+  - title: Start the daemons that have exited
+    do: Start the JournalNode, if it has exited. One that still runs needs no restart.
     on: journalnodes
-    run: hdfs --daemon status journalnode || hdfs --daemon start journalnode
+    together: true
+    run: {command: hdfs --daemon status journalnode || hdfs --daemon start journalnode, shows: hdfs --daemon start journalnode}
   - do: >-
       Start the NameNode, if it has exited. The one that becomes active recovers the interrupted segment, and can be in
       safe mode until it has. The option allows that promotion, and lasts until the next restart.
     on: namenodes
-    run: hdfs --daemon status namenode || hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
+    run:
+      command: hdfs --daemon status namenode || hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
+      shows: hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
 check:
   - use: one-is-active
   - {use: journal-takes-part, on: journalnodes}

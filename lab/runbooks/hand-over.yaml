@@ -8,12 +8,13 @@ preconditions:
   - {use: namenode-is-ready, on: standby}
   - use: zkfc-runs
 backup:
-  - use: back-up-namenode
+  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
-  - use: fail-over
+  - {use: fail-over, title: Fail over}
 check:
   - use: standby-is-active
   - do: Check that $ACTIVE_ID is now a standby. It can then be stopped.
+    checks: $ACTIVE_ID is a standby
     run: {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby}
 rehearsal:
   about: The cluster is healthy, and clients write during the failover.

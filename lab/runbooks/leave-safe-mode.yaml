@@ -5,6 +5,7 @@ when: >-
   unreported blocks as missing.
 impact: None.
 limits: {writes: continue, promotions: 0}
+choices: [AFFECTED_ID]
 hostChecks:
   namenode: |-
     curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo" |
@@ -13,23 +14,29 @@ preconditions:
   - do: >-
       Check the reason for safe mode, and that the NameNode has its block reports. Either reason hides that it still
       waits for them. If it does, stop here, and start the missing DataNodes.
+    checks: safe mode is manual or for lack of space, and no block report is awaited
     on: namenode
     fact: safe-mode-is-manual
-    run: |-
+    run: &has-block-reports |-
       curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=StartupProgress" |
         grep -E '"SafeModePercentComplete" : 1([.]0)?,?$'
   - do: Check that the volumes have more free space than dfs.namenode.resource.du.reserved, by default 100 MB.
+    checks: the volumes have space
     on: namenode
     run:
       confirm: |-
         reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$NAME_DIR" "$EDITS_DIR" |
           awk -v reserved="$reserved" 'NR > 1 && $4 * 1024 <= reserved + 0 {low = 1} END {exit low || NR < 2}'
 backup:
-  - {use: back-up-namenode, on: namenode}
+  - {use: back-up-namenode, on: namenode, title: Back up the name directory}
 repair:
-  - do: Leave safe mode. Without -fs, the command would also end the other NameNodes' wait for block reports.
+  - title: Leave safe mode on that NameNode only
+    do: Leave safe mode. Without -fs, the command would also end the other NameNodes' wait for block reports.
     on: namenode
-    run: hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave
+    run:
+      - {check: *has-block-reports, checks: no block report is awaited}
+      - command: hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave
+        done: hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode get | grep 'Safe mode is OFF'
 check:
   - {use: namenode-is-ready, on: namenode}
 rehearsal:

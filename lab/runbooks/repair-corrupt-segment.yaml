@@ -5,40 +5,48 @@ when: >-
   no copy is valid and a NameNode is active, follow `halab runbook repair-edits-gap`.
 impact: None.
 limits: {writes: continue, promotions: 0}
+choices: [JN_HOST, SEGMENT]
 hostChecks:
   journalnode: |-
     test -f "$JOURNAL_DIR/current/$SEGMENT" &&
-      ! hdfs oev -p stats -i "$JOURNAL_DIR/current/$SEGMENT" -o /dev/null 2> /dev/null
+      hdfs oev -p stats -i "$JOURNAL_DIR/current/$SEGMENT" -o /dev/null 2>&1 | grep 'Encountered exception'
   good-journalnode: test -f "$JOURNAL_DIR/current/$SEGMENT"
 preconditions:
   - use: active-is-active
   - do: Check that this copy is valid. Finalized segments of the same name have the same edits.
+    checks: the copy on $GOOD_JN_HOST is valid
     on: good-journalnode
     run: {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/current/$SEGMENT" -o /dev/null'}
   - do: Check that this copy cannot be read, that it is a finalized segment, and that the JournalNode runs.
+    checks: the affected copy is finalized and unreadable
     on: journalnode
     run:
       - echo "$SEGMENT" | grep -xE 'edits_[0-9]+-[0-9]+'
       - hdfs --daemon status journalnode
 backup:
-  - do: Copy the journal with the corrupt file.
+  - title: Back up the journal with the corrupt file
+    do: Copy the journal with the corrupt file.
     on: journalnode
     run: {copy: JOURNAL_DIR}
 repair:
-  - do: >-
+  - title: Replace the segment, while the JournalNode keeps running
+    do: >-
       Fetch the valid segment, verify it, and rename it over the corrupt one. The JournalNode keeps running: it never
       writes to a finalized segment, and a stop could cost the active NameNode its majority.
     on: journalnode
     run:
       - scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/$SEGMENT"
-      - confirm: hdfs oev -p stats -i "$JOURNAL_DIR/$SEGMENT" -o /dev/null
-      - mv "$JOURNAL_DIR/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT"
-  - do: Start the NameNode, if it has exited.
+      - {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/$SEGMENT" -o /dev/null', checks: the fetched copy is valid}
+      - command: mv "$JOURNAL_DIR/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT"
+        done: test ! -e "$JOURNAL_DIR/$SEGMENT"
+  - title: Start a standby that has exited
+    do: Start the NameNode, if it has exited.
     on: other-namenodes
-    run: hdfs --daemon status namenode || hdfs --daemon start namenode
-  - use: restore-observers
+    run: {command: hdfs --daemon status namenode || hdfs --daemon start namenode, shows: hdfs --daemon start namenode}
+  - {use: restore-observers, together: true}
 check:
   - do: Check that the segment can be read.
+    checks: the segment can be read
     on: journalnode
     run: {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/current/$SEGMENT" -o /dev/null'}
   - use: journal-takes-part

@@ -8,6 +8,7 @@ limits: {writes: blocked, promotions: 0}
 variables:
   STANDBY_ID: The ID of the NameNode that reports the gap, such as nn2
   BLOCK_POOL_ID: The blockpoolID of $ACTIVE_ID, which a precondition prints
+choices: [STANDBY_ID]
 preconditions:
   - use: active-is-active
   - use: active-rpc-is-right
@@ -15,18 +16,17 @@ preconditions:
   - use: zkfc-runs-if-automatic
   - use: room-for-image
   - use: name-dirs-are-listed
+  - use: active-block-pool
   - use: standby-has-no-other-namespace
 backup:
-  - use: back-up-namenode
-  - use: stop-standby
+  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
+  - {use: stop-standby, title: 'Stop $STANDBY_ID, and back up its directories'}
   - use: back-up-erased-namenode
 repair:
-  - use: suspend-failover
-  - use: save-image
-  - use: bootstrap
-  - use: allow-writes
+  - {use: suspend-failover, title: 'Save an image, and copy it to $STANDBY_ID'}
+  - {use: copy-image, first: standby-has-no-other-namespace}
   - use: resume-failover
-  - use: start-namenode
+  - {use: start-namenode, title: Start $STANDBY_ID}
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

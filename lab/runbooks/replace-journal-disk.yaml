@@ -5,6 +5,7 @@ when: >-
   it formats every JournalNode.
 impact: None. With three JournalNodes, HDFS stops if another one fails before the final check has passed.
 limits: {writes: continue, promotions: 0}
+choices: [JN_HOST]
 preconditions:
   - use: only-one-journal
   - use: edits-are-on-journalnodes
@@ -13,21 +14,25 @@ preconditions:
   - use: active-is-active
   - {use: journal-takes-part, on: other-journalnodes}
 backup:
-  - use: back-up-namenode
+  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
-  - {use: stop-journalnode, on: journalnode}
+  - {use: stop-journalnode, title: Stop the JournalNode}
   - use: roll-without-journalnode
-  - do: If the old journal is still there, move it away. If the disk is unreadable, go on to the next step.
+  - title: Move the old journal to the backups, and replace the disk if it has failed
+    do: If the old journal is still there, move it away. If the disk is unreadable, go on to the next step.
     on: journalnode
     if: ls -d "$JOURNAL_DIR/current" 2> /dev/null
+    only: it can be read
     run:
       - stopped: journalnode
       - mkdir -p "$BACKUP_DIR"
-      - copy=$(mktemp -d "$BACKUP_DIR/damaged-XXXXXX") && mv "$JOURNAL_DIR/current" "$copy"
+      - command: copy=$(mktemp -d "$BACKUP_DIR/damaged-XXXXXX") && mv "$JOURNAL_DIR/current" "$copy"
+        summary: move $JOURNAL_DIR/current to $BACKUP_DIR
+        done: test ! -e "$JOURNAL_DIR/current"
   - do: If the disk has failed, replace it. Mount it at the same path, and give it to the JournalNode's user.
     on: journalnode
     manual: replace-journal-disk
-  - use: stage-journal
+  - {use: stage-journal, title: 'Copy the journal of $GOOD_JN_HOST to $BACKUP_DIR/newest-journal, and fetch it'}
   - use: copy-journal
 check:
   - use: journal-takes-part

@@ -9,6 +9,7 @@ variables:
 preconditions:
   - use: is-not-active
   - do: Check that this NameNode is healthy, and is not an observer.
+    checks: $ACTIVE_ID is healthy
     on: active
     run:
       - hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID" | grep -xE 'active|standby'
@@ -16,18 +17,20 @@ preconditions:
   - do: >-
       Check that ZooKeeper answers, and that the lock is free, protected by an ACL, or held by one of your NameNode
       hosts. Otherwise stop here: another cluster uses the same znode, and this one needs its own
-      ha.zookeeper.parent-znode. The command needs ZooKeeper's client.
+      ha.zookeeper.parent-znode.
+    checks: ZooKeeper answers, and no other cluster holds the lock
     fact: zookeeper-answers
     run: |-
       parent=$(hdfs getconf -confKey ha.zookeeper.parent-znode) && hosts=$(hdfs getconf -namenodes | tr ' ' '|') &&
         zkCli.sh -server "$ZK_QUORUM" get "$parent/$NAMESERVICE/ActiveStandbyElectorLock" 2>&1 | tr -d '\n' |
         grep -aoE "Node does not exist|Insufficient permission|Authentication is not valid|$(printf '\032').?($hosts) "
 backup:
-  - use: back-up-namenode
+  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
-  - use: stop-zkfcs
-  - use: format-election
-  - do: >-
+  - {use: stop-zkfcs, title: Stop the ZKFCs}
+  - {use: format-election, title: Create an empty election znode}
+  - title: Start the ZKFC of $ACTIVE_ID first, or that NameNode aborts
+    do: >-
       Start this ZKFC first. If another one won the election, it would not fence the active NameNode, which would then
       abort.
     on: active
@@ -35,7 +38,10 @@ repair:
   - do: Start the ZKFC. The failover to $ACTIVE_ID changes nothing, and succeeds once its ZKFC holds the lock.
     on: other-namenodes
     run:
-      - {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: active, wait: true}
+      - check: hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"
+        checks: $ACTIVE_ID is active
+        prints: active
+        wait: true
       - {command: 'hdfs haadmin -ns "$NAMESERVICE" -failover "$THIS_ID" "$ACTIVE_ID"', wait: true}
       - hdfs --daemon start zkfc
 check:

@@ -9,67 +9,77 @@ limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the NameNode that was active and was not formatted, such as nn1
   STANDBY_ID: The ID of the NameNode that was formatted, such as nn2
+choices: [ACTIVE_ID, STANDBY_ID]
 preconditions:
   - use: active-has-namespace
   - use: standby-has-no-blocks
   - do: Check that the JournalNode has lost that namespace. If one still has it, stop here, because it may have more edits.
+    checks: no JournalNode has that namespace
     on: journalnodes
     run:
       - hdfs --daemon status journalnode
-      - {command: 'grep -Fx "namespaceID=$NAMESPACE_ID" "$JOURNAL_DIR/current/VERSION"', fails: true}
+      - |-
+        LC_ALL=C grep namespaceID= "$JOURNAL_DIR/current/VERSION" 2>&1 | grep -E '^namespaceID=|No such file' |
+          grep -vFx "namespaceID=$NAMESPACE_ID"
   # mawk prints a number above 2^31 with six digits, also in a subscript.
   - do: >-
       Check that the local segments continue from the newest image without a gap, and end with an open one. Set
       OPEN_SEGMENT to its name.
+    checks: its local edits are complete
     on: active
     run:
       - command: |-
-          ls "$NAME_DIR/current" "$EDITS_DIR/current" | sort -u | awk -F '[_-]' '
+          files=$(ls "$NAME_DIR/current" "$EDITS_DIR/current") && echo "$files" | sort -u | awk -F '[_-]' '
             function key(txid) {return sprintf("%.0f", txid)}
             /^fsimage_[0-9]+$/ {txid = key($2 + 1)}
             /^edits_[0-9]+-[0-9]+$/ {after[key($2)] = key($3 + 1)}
             /^edits_inprogress_[0-9]+$/ {open = key($3)}
             END {while (txid in after) txid = after[txid]; print open != "" && txid == open ? "complete" : "gap"}'
         prints: complete
-      - {command: 'ls "$EDITS_DIR/current" | grep -xE ''edits_inprogress_[0-9]+'' | tail -n 1', prints: $OPEN_SEGMENT}
+      - command: files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -xE 'edits_inprogress_[0-9]+' | tail -n 1
+        notes: OPEN_SEGMENT
   - do: >-
       Check that this NameNode wrote no later segment of that namespace. If it did, it was active after $ACTIVE_ID, and
       you must begin again with its ID as ACTIVE_ID.
+    checks: no other NameNode has later ones
     on: other-namenodes
-    if: grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION"
+    if: LC_ALL=C grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION" 2>&1 | grep -v 'No such file'
     run:
       confirm: |-
-        ls "$EDITS_DIR/current" | grep -E '^edits_(inprogress_)?[0-9]' | tr -c '0-9\n' ' ' |
+        files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -E '^edits_(inprogress_)?[0-9]' | tr -c '0-9\n' ' ' |
           awk -v open="$OPEN_SEGMENT" 'BEGIN {sub(/.*_/, "", open)} $1 + 0 > open + 0 {later = 1} END {exit later}'
   - use: active-rpc-is-right
   - use: zkfc-runs
   - use: room-for-image
   - {use: name-dirs-are-listed, on: other-namenodes}
 backup:
-  - use: stop-namenode
+  - {use: stop-namenode, title: 'Stop the NameNodes, and back up every name directory and journal'}
   - do: Copy every name and edits directory. Then copy those of $ACTIVE_ID to another machine too.
     on: namenodes
+    together: true
     run: {copy: NAME_DIRS}
   - do: Copy the journal, which -initializeSharedEdits will erase. It has any edits that were written after the format.
     on: journalnodes
-    if: ls -d "$JOURNAL_DIR/current" 2> /dev/null
+    if: LC_ALL=C stat "$JOURNAL_DIR/current" 2>&1 | grep -v 'No such file'
+    only: it has a journal
     run: {copy: JOURNAL_DIR}
 repair:
-  - do: Format the JournalNodes with the old namespace, and copy the local edits to them.
+  - title: Format the JournalNodes with the old namespace, and start $ACTIVE_ID
+    do: Format the JournalNodes with the old namespace, and copy the local edits to them.
     on: active
     run:
       - stopped: namenode
+      - check: grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION"
+        checks: $ACTIVE_ID has the old namespace
       - hdfs namenode -initializeSharedEdits -force
   - {use: start-namenode, on: active}
   - use: one-is-active
   - {use: namenode-is-ready, on: active}
-  - use: suspend-failover
-  - use: save-image
-  - {use: bootstrap, on: other-namenodes}
-  - use: allow-writes
+  - {use: suspend-failover, title: 'Save an image, and copy it to the other NameNodes'}
+  - {use: copy-image, on: other-namenodes}
   - use: resume-failover
-  - {use: start-namenode, on: other-namenodes}
-  - use: restore-observers
+  - {use: start-namenode, on: other-namenodes, title: Start the other NameNodes, together: true}
+  - {use: restore-observers, together: true}
 check:
   - use: standby-has-namespace
   - use: namenode-is-ready

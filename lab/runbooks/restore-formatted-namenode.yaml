@@ -9,10 +9,12 @@ limits: {writes: blocked, promotions: 0}
 variables:
   ACTIVE_ID: The ID of the NameNode that was not formatted and is active, such as nn1
   STANDBY_ID: The ID of the NameNode that was formatted, such as nn2
+choices: [STANDBY_ID]
 preconditions:
   - use: active-has-namespace
   - use: standby-has-no-blocks
   - do: Check that the JournalNode has the old namespace. If none has it, stop here.
+    checks: the JournalNodes have the old namespace
     on: journalnodes
     run: grep -Fx "namespaceID=$NAMESPACE_ID" "$JOURNAL_DIR/current/VERSION"
   - use: active-is-active
@@ -22,16 +24,14 @@ preconditions:
   - use: room-for-image
   - use: name-dirs-are-listed
 backup:
-  - use: back-up-namenode
-  - use: stop-standby
+  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
+  - {use: stop-standby, title: 'Stop $STANDBY_ID, and back up its directories'}
   - use: back-up-erased-namenode
 repair:
-  - use: suspend-failover
-  - use: save-image
-  - use: bootstrap
-  - use: allow-writes
+  - {use: suspend-failover, title: 'Save an image, and copy it to $STANDBY_ID'}
+  - use: copy-image
   - use: resume-failover
-  - use: start-namenode
+  - {use: start-namenode, title: Start $STANDBY_ID}
   - {use: restore-observers, on: standby}
 check:
   - use: standby-has-namespace

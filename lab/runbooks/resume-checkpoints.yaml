@@ -12,29 +12,33 @@ preconditions:
   - use: no-missing-blocks
   - {use: room-for-image, on: namenodes}
 backup:
-  - use: back-up-namenode
+  - {use: back-up-namenode, title: 'Back up the name directory, a journal and the configuration'}
   - use: back-up-journal
   - use: back-up-configuration
 repair:
-  - use: suspend-failover
+  - {use: suspend-failover, title: Save an image on every NameNode}
   - do: >-
       Put failed name directories back into service, and save an image on every NameNode, so that none has to replay
-      the whole backlog. If a command fails, leave safe mode before you investigate.
+      the whole backlog.
     run:
-      - {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: active}
+      - use: active-is-active
+      - check: modes=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode get) && ! echo "$modes" | grep -v 'Safe mode is OFF'
+        checks: no NameNode is in safe mode
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -restoreFailedStorage true
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode enter
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -saveNamespace
-      - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode leave
+      - {command: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode leave', always: true}
   - use: resume-failover
-  - do: >-
+  - title: Remove the cause that the standby's log names, and enable checkpoints
+    do: >-
       Remove the cause that the standby's log names, such as a full disk or a firewall in front of the active's HTTP
       port. Make sure that this key has its default value.
     set: {dfs.ha.standby.checkpoints: true}
-  - use: restart-standby
-  - use: restore-observers
+  - {use: restart-standby, title: Restart the standbys}
+  - {use: restore-observers, together: true}
 check:
   - do: Wait for the standby to upload an image. This takes up to dfs.namenode.checkpoint.period, by default one hour.
+    checks: a new image arrives
     on: active
     run:
       - touch "$BACKUP_DIR/restarted"

@@ -2,7 +2,8 @@ title: Roll back a rolling upgrade, and discard what was written since
 when: >-
   A rolling upgrade was prepared and is not finalized, and the new release has failed or has damaged data. It does not
   matter which daemons were upgraded, or which are running. The cluster returns to the old release and to its state at
-  `-rollingUpgrade prepare`.
+  `-rollingUpgrade prepare`. If the data is intact and a NameNode is active, try
+  `halab runbook rolling-upgrade --downgrade` first: it keeps every write and needs no downtime.
 impact: >-
   Every write since `prepare` is discarded, although it was acknowledged: new files disappear, and deleted ones return.
   The backup has their metadata but not their blocks, so first copy the files that you need to another cluster. HDFS is
@@ -10,126 +11,164 @@ impact: >-
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the active NameNode, or of any one that is not an observer if none is active, such as nn1
+choices: [OLD_VERSION]
 preconditions:
   - use: only-one-nameservice
   - use: only-one-journal
   - use: edits-are-on-journalnodes
   - use: is-not-active
   - use: observers-are-listed
-  - do: >-
-      Check that this NameNode has a rollback image. If one has none, stop here: the upgrade was finalized or never
-      prepared. An image that another NameNode still has may then be stale, and its deleted blocks are gone.
-    on: namenodes
-    run: ls "$NAME_DIR"/current/fsimage_rollback_*.md5
-  - do: Print the last transaction of the rollback image, and set ROLLBACK_TXID to it.
-    on: active
-    run:
-      command: ls "$NAME_DIR/current" | grep -xE 'fsimage_rollback_[0-9]+' | tail -n 1 | sed -E 's|^[a-z_]+0*||'
-      prints: $ROLLBACK_TXID
-  - do: >-
-      Check that a segment begins right after that transaction. Otherwise the rollback would fail, because Hadoop needs
-      that segment and discards only whole ones. It also needs every JournalNode, not only a majority.
-    on: journalnodes
-    run: ls "$JOURNAL_DIR/current" | grep -E "^edits_(inprogress_)?0*$(expr "$ROLLBACK_TXID" + 1)([-.]|$)"
+  - use: datanodes-are-listed
+  - use: has-rollback-image
+  - use: rollback-txid
+  - use: has-rollback-edits
   - do: >-
       List the files that were appended to since `prepare`. Hadoop does not roll an append back: if such a file is older
-      than `prepare`, its last block will be corrupt. The final check then fails, and many such blocks keep the NameNodes
-      in safe mode. Copy these files out of the cluster before you go on.
+      than `prepare`, its last block will be corrupt. Copy these files out of the cluster before you go on.
+    checks: you have copies of the files that were appended to
     on: journalnodes
-    if: |-
-      ls "$JOURNAL_DIR/current" | grep -xE 'edits_(inprogress_)?[0-9-]+' |
-        awk -v last="$ROLLBACK_TXID" '{first = $0; sub(/.*_/, "", first)} first + 0 > last + 0' |
+    if: &appended-files |-
+      { ls "$JOURNAL_DIR/current" || echo unreadable; } | awk -F '[_-]' -v last="$ROLLBACK_TXID" '
+        BEGIN {next_txid = last + 1}
+        /^edits_(inprogress_)?[0-9-]+$/ && (first = $2 == "inprogress" ? $3 : $2) + 0 > last + 0 {
+          if (first + 0 > next_txid) print "purged"
+          next_txid = $3 + 1; found = 1; print
+        }
+        END {if (!found) print "purged"}' |
         while read -r file; do
-          hdfs oev -v -i "$JOURNAL_DIR/current/$file" -o /dev/null || echo "OP_APPEND <PATH> unknown: $file is unreadable"
-        done | grep -A 3 OP_APPEND | grep -F '<PATH>'
-    run: {confirm: 'test "$APPENDED_ARE_SAVED" = yes'}
+          test "$file" != purged && hdfs oev -v -i "$JOURNAL_DIR/current/$file" -o /dev/null ||
+            echo 'OP_APPEND <PATH>unknown files, in edits that are purged or unreadable</PATH>'
+        done | grep -A 3 OP_APPEND | sed -n 's|.*<PATH>\(.*\)</PATH>.*|\1|p' | sort -u | grep .
+    run: {consent: APPENDED_ARE_SAVED}
   - {use: name-dirs-are-listed, on: namenodes}
   - do: Confirm that everything written since the upgrade was prepared may be discarded.
-    run: {confirm: 'test "$DISCARD_WRITES" = yes'}
+    checks: you accept the loss
+    run: {consent: DISCARD_WRITES}
 backup:
-  - use: stop-zkfcs-if-automatic
+  - {use: stop-zkfcs-if-automatic, title: 'Block writes, and list the appended files again'}
   - do: Block writes, if this NameNode runs.
     on: namenodes
-    if: pgrep -f '[-]Dproc_namenode'
+    if: pgrep -f '[-]Dproc_namenode' || test $? != 1
+    only: it runs
     run: {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode enter', prints: Safe mode is ON}
-  - do: >-
-      List the appended files again, now that no client can append. Copy any new ones out of the cluster.
+  - do: List the appended files again, now that no client can append. HDFS can still be read, so copy any new ones.
     on: journalnodes
-    if: |-
-      ls "$JOURNAL_DIR/current" | grep -xE 'edits_(inprogress_)?[0-9-]+' |
-        awk -v last="$ROLLBACK_TXID" '{first = $0; sub(/.*_/, "", first)} first + 0 > last + 0' |
-        while read -r file; do
-          hdfs oev -v -i "$JOURNAL_DIR/current/$file" -o /dev/null || echo "OP_APPEND <PATH> unknown: $file is unreadable"
-        done | grep -A 3 OP_APPEND | grep -F '<PATH>'
-    run: {confirm: 'test "$APPENDED_ARE_SAVED" = yes'}
-  - use: stop-namenode
+    if: *appended-files
+    run: {consent: APPENDED_ARE_SAVED}
+  - {use: stop-namenode, title: 'Stop HDFS, and back up every name directory and journal'}
+  - do: Copy every name and edits directory. The rollback removes the newer images.
+    on: namenodes
+    together: true
+    run: {copy: NAME_DIRS}
   - do: Stop the DataNode, if it runs.
     on: datanodes
     run: {stop: datanode}
-  - do: Copy every name and edits directory. The rollback removes the newer images.
-    on: namenodes
-    run: {copy: NAME_DIRS}
   - do: Stop the JournalNode, and copy the journal. It has the edits that will be discarded.
     on: journalnodes
+    together: true
     run:
       - stop: journalnode
       - copy: JOURNAL_DIR
 repair:
-  - do: Make `hdfs` run $OLD_VERSION again, with the configuration that it had.
-    on: all
-    manual: install-old
-  - do: Start the JournalNode, and check that it runs the old release.
+  - {use: install-old, title: 'Make every host run $OLD_VERSION, and start the JournalNodes with the segment after the rollback image'}
+  - do: Put the segment after the rollback image back, if it was purged, and start the JournalNode on the old release.
     on: journalnodes
+    together: true
     run:
-      - hdfs --daemon start journalnode
+      - use: has-rollback-edits
       - command: |-
-          curl -fsS "${WEB_SCHEME:-http}://$THIS_JN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
-        wait: true
-  - do: >-
-      Start the NameNode from the rollback image. It discards the later edits, also on the JournalNodes. Use this option
-      only for this one start.
+          first=$(printf %019d "$((10#$ROLLBACK_TXID + 1))") &&
+            { find "$JOURNAL_DIR/current" -name "edits_*$first*" | grep -E "_$first(-[0-9]+)?\$" ||
+              ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"; }
+        shows: ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"
+        summary: if it was purged, put back the segment that begins at $first, right after the rollback image
+      - hdfs --daemon start journalnode
+      - use: journalnode-runs-old-release
+  - title: Start $ACTIVE_ID from the rollback image
+    do: >-
+      Start the NameNode from the rollback image. It discards the later edits, also on the JournalNodes, which must all
+      run. Use this option only for this one start.
     on: active
     irreversible: true
     run:
       - stopped: namenode
+      - use: has-rollback-image
+      - confirm: |-
+          echo "$ALL_NN_HTTP" | tr , '\n' | (while read -r address; do
+            curl -sS -m 10 -o /dev/null "${WEB_SCHEME:-http}://$address"; test $? = 7 || exit
+          done)
+        checks: no other NameNode runs
+      - confirm: |-
+          echo "$SHARED_EDITS" | cut -d / -f 3 | tr ';' '\n' | sed -E '/:[0-9]+$/!s/$/:8485/' |
+            (while read -r node; do curl -sS -m 10 -o /dev/null "http://$node" || exit; done)
+        checks: every JournalNode answers
       - hdfs --daemon start namenode -rollingUpgrade rollback
-      - {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby, wait: true}
-  - {use: bootstrap, on: other-namenodes}
-  - do: Start the NameNode, and wait until it answers.
-    on: other-namenodes
-    run:
-      - hdfs --daemon start namenode
-      - {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID"', prints: standby, wait: true}
+      - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby, wait: true}
+  - {use: bootstrap, title: 'Rebuild the other NameNodes, and start the DataNodes'}
   - do: >-
       Start the DataNode with this option, which restores the blocks that were deleted since `prepare`. One whose host is
-      down needs the option at its next start.
+      down needs the option at its next start. On a privileged port, root must start it.
     on: datanodes
-    run: hdfs --daemon start datanode -rollback
-  - use: namenode-is-ready
-  - {use: start-zkfc-if-automatic, on: active}
-  - use: activate-if-manual
+    run:
+      - stopped: datanode
+      - hdfs --daemon start datanode -rollback
+      - use: datanode-is-registered
+  - title: If damaged blocks keep the NameNodes in safe mode, leave it
+    do: Wait until the NameNode has enough blocks, or until no more have been reported for 30 seconds.
+    on: namenodes
+    run:
+      check: |-
+        bean="${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::Safemode" &&
+          first=$(curl -fsS "$bean") && (for _ in $(seq 30); do
+            echo "$first" | grep -q 'needs additional' || break
+            sleep 1 && test "$(curl -fsS "$bean")" = "$first" || exit
+          done)
+      wait: true
+  - do: >-
+      If blocks are still missing although the DataNodes have reported, they are those of appended files, or of DataNodes
+      that are down. Leave safe mode then. This deletes no replica, and the final check names the damaged files.
+    on: namenodes
+    together: true
+    if: |-
+      curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::Safemode" |
+        grep -o 'The reported blocks [0-9]* needs additional [0-9]* blocks'
+    only: blocks are still missing
+    run:
+      - consent: DAMAGE_IS_ACCEPTED
+      - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave', prints: Safe mode is OFF}
+  - {use: namenode-is-ready, together: true}
+  - {use: start-zkfc-if-automatic, on: active, title: 'Make $ACTIVE_ID active, and start the other ZKFCs'}
+  - do: If failover is manual, make $ACTIVE_ID active.
+    if: {is: manual-failover}
+    only: failover is manual
+    run: hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$ACTIVE_ID"
   - use: one-is-active
   - use: restore-observers
-  - {use: start-zkfc-if-automatic, on: other-namenodes}
-  - do: >-
+  - {use: start-zkfc-if-automatic, on: other-namenodes, together: true}
+  - title: Have the blocks of discarded files deleted, because new blocks get the same IDs
+    do: >-
       Request a block report, so that the NameNode deletes the blocks of discarded files. New blocks get the same IDs, and
       a DataNode refuses one until it has deleted the old one.
     on: datanodes
-    run:
-      command: |-
-        address=$(hdfs getconf -confKey dfs.datanode.ipc.address) &&
-          hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -triggerBlockReport "$(hostname):${address##*:}"
-      wait: true
+    run: {command: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -triggerBlockReport "$THIS_DN_IPC"', wait: true}
+  - {use: release-kept-edits, together: true}
 check:
   - use: no-upgrade-in-progress
   - use: namenode-runs-old-release
-  - do: Check that the DataNode runs $OLD_VERSION.
-    on: datanodes
-    run: |-
-      curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=java.lang:type=Runtime::ClassPath" | grep -oF "hadoop-hdfs-$OLD_VERSION.jar"
-  - use: no-missing-blocks
+  - use: cluster-runs-one-release
   - {use: journal-takes-part, on: journalnodes}
   - use: zkfc-runs-if-automatic
+  - do: >-
+      Check that no file is damaged. If any are listed, the rollback is complete and HDFS is in service. Replace them with
+      your copies before a NameNode restarts, because their missing blocks can keep it in safe mode.
+    checks: no file is damaged
+    fact: no-missing-blocks
+    on: active
+    together: false
+    run:
+      confirm: |-
+        hdfs fsck -fs "hdfs://$NAMESERVICE" / -list-corruptfileblocks |
+          awk '{print} /has (0|no) CORRUPT/ {intact = 1} END {exit !intact}'
 afterwards: >-
   Restart the clients that had files open, and the applications that remember what they wrote. Files that were open at
   `prepare` are open again until their leases are recovered, and their last block can keep later bytes.
@@ -140,6 +179,6 @@ rehearsal:
   upgrade: back
   repairs: journalnode
   cause:
-    - use: fail-back-either-way
+    - use: fail-back
   proof:
     - use: restart-without-option

@@ -16,22 +16,27 @@ preconditions:
   - use: no-missing-blocks
   - {use: journal-takes-part, on: journalnodes}
 backup:
-  - use: back-up-namenode
+  - {use: back-up-namenode, title: Back up the name directory and the configuration}
   - use: back-up-configuration
 repair:
-  - do: Make your change.
+  - title: Make your change on every host
+    do: Make your change.
     set: {$KEY: $VALUE}
-  - use: restart-journalnode
-  - use: restart-standby
-  - use: restore-observers
-  - use: fail-over
+  - {use: restart-journalnode, title: Restart the JournalNodes}
+  - {use: restart-standby, title: Restart the standbys}
+  - {use: restore-observers, together: true}
+  - {use: fail-over, title: 'Fail over, and restart $ACTIVE_ID'}
   - {use: restart-standby, on: active}
 check:
   - do: Check that the running JournalNode has the new value.
+    checks: the daemons have the new value
     on: journalnodes
+    if: echo "$KEY" | grep .
     run: {command: 'curl -fsS "${WEB_SCHEME:-http}://$THIS_JN_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
   - do: Check that the running NameNode has the new value.
+    checks: the daemons have the new value
     on: namenodes
+    if: echo "$KEY" | grep .
     run: {command: 'curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/conf?name=$KEY"', prints: <value>$VALUE</value>}
   - use: standby-is-active
   - use: zkfc-runs

@@ -7,13 +7,17 @@ impact: HDFS is unavailable until the ZKFC has restarted and the methods before 
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the NameNode that was active and has failed, such as nn1
+choices: [ACTIVE_ID]
 preconditions:
   - do: >-
       Check that the old active does not answer. That does not rule out a network partition, so also confirm on its
       console that the host or the process is down, or power it off.
+    checks: $ACTIVE_ID does not answer
     on: standby
     fact: old-active-is-down
-    run: {command: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', fails: true}
+    run: &old-active-is-down |-
+      ! answer=$(hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID" 2>&1) &&
+        echo "$answer" | grep -E 'ConnectException|NoRouteToHost|TimeoutException|UnknownHost'
   - use: standby-is-standby
   - use: is-not-active
   - {use: namenode-is-ready, on: other-namenodes}
@@ -21,24 +25,31 @@ preconditions:
   - do: >-
       Check that a majority of the JournalNodes answers. Without one, the standby would abort when it is promoted. An
       RPC port answers HTTP with a notice.
+    checks: a majority of the JournalNodes answers
     on: standby
     fact: journal-has-majority
     run:
-      confirm: |-
+      confirm: &journal-has-majority |-
         echo "$SHARED_EDITS" | cut -d / -f 3 | tr ';' '\n' | sed -E '/:[0-9]+$/!s/$/:8485/' |
           while read -r node; do curl -s -m 5 -o /dev/null "http://$node" && echo 1 || echo -1; done |
           awk '{sum += $1} END {exit sum <= 0}'
 backup:
-  - {use: back-up-configuration, on: standby}
+  - {use: back-up-configuration, on: standby, title: Back up the configuration}
 repair:
-  - do: Add the fallback on a line of its own. If the key has a suffix in your files, change that one.
+  - title: Make sure that $ACTIVE_ID is down, and add a fallback that always succeeds
+    do: Add the fallback on a line of its own. If the key has a suffix in your files, change that one.
     set:
       dfs.ha.fencing.methods: |-
         $FENCING_METHODS
         shell(/bin/true)
-  - do: Restart the ZKFC, which reads the methods only when it starts.
+  - title: Restart the standbys' ZKFCs
+    do: Restart the ZKFC, which reads the methods only when it starts.
     on: other-namenodes
+    if: hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID" | grep -vx active
+    only: it has not become active
     run:
+      - {check: *old-active-is-down, checks: $ACTIVE_ID does not answer}
+      - {confirm: *journal-has-majority, checks: a majority of the JournalNodes answers}
       - stop: zkfc
       - hdfs --daemon start zkfc
 check:

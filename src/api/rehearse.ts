@@ -10,10 +10,11 @@ import { LabFiles } from '../runbook/rehearsal/lab-files.js';
 import type { Stage } from '../runbook/rehearsal/perform.js';
 import type { Rehearsal } from '../runbook/rehearsal/result.js';
 import { type Plan, planOf } from '../runbook/rehearsal/plan.js';
-import { runRehearsal } from '../runbook/rehearsal/run.js';
+import { type RunOptions, runRehearsal } from '../runbook/rehearsal/run.js';
 import { readSite } from '../runbook/rehearsal/read-site.js';
 import { Upgrade } from '../runbook/rehearsal/upgrade/upgrade.js';
 import { siteValues, Values } from '../runbook/rehearsal/values.js';
+import { selectorOf } from '../runbook/runbook.js';
 import { expand } from '../runbook/vocabulary.js';
 import { refuseExistingLab } from './drill-live.js';
 import { openPrivateLab } from './private-lab.js';
@@ -21,17 +22,19 @@ import type { RehearseOptions } from './run-types.js';
 import { defaultEnvironment } from './start-lab.js';
 
 const UP_LIMIT_MS = 300_000;
-const WAIT_LIMIT_MS = 180_000;
+const WAITS = { conditionMs: 180_000, resultMs: 180_000 };
 
 interface InternalOptions extends RehearseOptions {
   /** Replaces `scripts`. */
   readonly consent?: Consent;
-  readonly waitLimitMs?: Stage['waitLimitMs'];
+  readonly waits?: Stage['waits'];
+  readonly programs?: Stage['programs'];
+  readonly onScriptOutput?: RunOptions['onScriptOutput'];
 }
 
 /** Resolves with the result whatever the verdict. Rejects LabError if the runbook does not fit the configuration. */
 export async function rehearseRunbook(id: string, options: InternalOptions = {}): Promise<Rehearsal> {
-  return rehearse(readRunbook(id), options);
+  return rehearse(readRunbook(id, options), options);
 }
 
 /** `plan` decides what is done in the lab. */
@@ -41,7 +44,7 @@ export async function rehearse(
   plan: (file: RunbookFile, stage: Stage) => Plan = planOf,
 ): Promise<Rehearsal> {
   const { dir, signal, onProgress, onWarning: notice = () => {}, env = defaultEnvironment() } = options;
-  const { consent = { mode: options.scripts ?? 'stub', warn: notice }, waitLimitMs = () => WAIT_LIMIT_MS } = options;
+  const { consent = { mode: options.scripts ?? 'stub', warn: notice }, waits = WAITS, programs } = options;
   signal?.throwIfAborted();
   refuseExistingLab(dir, env, 'A rehearsal');
   const { site, source, runtimes: ofTopology } = await readSite(file, { ...options, env });
@@ -78,7 +81,7 @@ export async function rehearse(
     const run = async (): Promise<Rehearsal> => {
       const cast = await castOf(site, arena.lab, arena);
       const values = new Values(site, arena.lab, cast, files);
-      const stage = { lab: arena.lab, whole: lab, site, cast, files, waitLimitMs, values, upgrade };
+      const stage = { lab: arena.lab, whole: lab, site, cast, files, waits, programs, values, upgrade };
       return runRehearsal(file, plan(file, stage), stage, arena, {
         ...options,
         source,
@@ -98,6 +101,6 @@ function repeatLine(
   const flags = Object.entries({ ns, hadoop, to, zookeeper }).flatMap(([name, value]) =>
     value ? [`--${name}`, value] : [],
   );
-  const words = [runbook.id, '--rehearse', ...(topology === undefined ? [] : [topology]), ...flags];
-  return `halab runbook ${words.map(shellWord).join(' ')}`;
+  const words = ['--rehearse', ...(topology === undefined ? [] : [topology]), ...flags];
+  return `halab runbook ${selectorOf(runbook)} ${words.map(shellWord).join(' ')}`;
 }

@@ -36,6 +36,8 @@ export interface RehearseOptions extends Omit<RuntimeOptions, 'kerberos'> {
   readonly nameservice?: string | undefined;
   /** For `rolling-upgrade` and `roll-back-upgrade`: the newer release, as a version or a directory. */
   readonly to?: string | undefined;
+  /** For `rolling-upgrade`: upgrade without finalizing, and rehearse the downgrade. */
+  readonly downgrade?: boolean | undefined;
   /** Keep the lab's data and logs in this directory. For an upgrade, it may contain a copy of your metadata. */
   readonly dir?: string | undefined;
   /** Default: `stub`. */

@@ -74,6 +74,7 @@ export const FUNCTIONS = {
     options: optionsOf<RehearseOptions>({
       topology: path,
       to: text,
+      downgrade: flag,
       ...stepped,
       onStepDone: callback,
       onProgress: callback,

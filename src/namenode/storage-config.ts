@@ -86,11 +86,27 @@ export function directories(
   return pathsOf(conf, where, conf.getList(where));
 }
 
+/** The characters that java.net.URI accepts. With any other, Hadoop takes the whole text for a file's name. */
+const URI = /^file:(?:\/\/[^/]*)?(\/(?:[\w.~!$&'()*+,;=:@/-]|[^\0-\x7f]|%[0-9a-fA-F]{2})*)(?:[?#]\S*)?$/;
+
+/** Util.stringAsURI: only a text with a scheme has escapes. */
+function pathOf(text: string): string {
+  const [, path] = URI.exec(text) ?? [];
+  return (
+    path?.replace(/(%\w\w)+/g, (escapes) => Buffer.from(escapes.replaceAll('%', ''), 'hex').toString('utf8')) ?? text
+  );
+}
+
 function pathsOf(conf: Configuration, where: string, texts: readonly string[]): readonly string[] {
   const found = texts.map((text) => {
-    const path = text.replace(/^file:(\/\/[^/]*)?(?=\/)/, '').replace(/(?<=.)\/+$/, '');
+    const path = pathOf(text).replace(/(?<=.)\/+$/, '');
     if (!path.startsWith('/'))
-      throw bad(conf, where, `"${text}" is not an absolute path`, 'write an absolute path, or file:///path');
+      throw bad(
+        conf,
+        where,
+        `"${text}" is not an absolute path`,
+        'write an absolute path, or file:///path with %20 for a space',
+      );
     return path;
   });
   if (found.length === 0) throw bad(conf, where, 'names no directory', 'name at least one absolute path');

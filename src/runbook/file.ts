@@ -1,29 +1,19 @@
 /** Reads the runbooks in lab/runbooks. The format extends that of a drill with steps that are both printed and run. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isMap } from 'yaml';
 import { assert, LabError } from '../base/errors.js';
 import { nearestWord } from '../base/nearest.js';
 import { RUNBOOK_GOALS, type RunbookId } from '../base/runbooks.js';
 import { packageRoot } from '../config/package-root.js';
 import { parseShaped } from '../drill/file/drill.js';
-import { refuse } from '../drill/file/reading.js';
-import { either, listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
+import { listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
 import { step as drillStep, type Step } from '../drill/file/steps.js';
-import { count, text, yes } from '../drill/file/words.js';
-import { COPYABLE, confirmed, copyOf, DAEMONS, isStopped, stopOf } from './idioms.js';
+import { count, text } from '../drill/file/words.js';
 import { violationsOf } from './rules.js';
-import { type Runbook, type RunbookCommand, type RunbookStep, SECTIONS } from './runbook.js';
+import { type Runbook, type RunbookStep, SECTIONS } from './runbook.js';
 import { withSafeguards } from './safeguards.js';
-import {
-  FACTS,
-  HOST_GROUPS,
-  type HostGroup,
-  isVariable,
-  MANUAL_ACTIONS,
-  VARIABLES,
-  variablesIn,
-} from './vocabulary.js';
+import { byKey, ownStep, type Shared, settings, stepList, template, variable } from './step-shapes.js';
+import { VARIABLES, variablesIn } from './vocabulary.js';
 
 export type Settings = Readonly<Record<string, string>>;
 
@@ -33,8 +23,8 @@ export type RehearsalStep = RunbookStep | Step;
 export interface Scenario {
   /** The kind of server of which the cluster must be able to lose one. The proof then depends on the repaired one. */
   readonly repairs: 'journalnode' | 'zookeeper' | undefined;
-  /** Set if it needs two releases. For `back`, the cause begins with the upgrade up to its irreversible step. */
-  readonly upgrade: 'forward' | 'back' | undefined;
+  /** Set if it needs two releases. For `back` and `down`, the cause begins with the upgrade up to its irreversible step. */
+  readonly upgrade: 'forward' | 'back' | 'down' | undefined;
   /** Keys that name every daemon which runs at some time. They decide the lab's hosts and roles. */
   readonly plan: Settings;
   /** Keys with which the lab starts. */
@@ -54,112 +44,13 @@ export interface RunbookFile {
 
 export const RUNBOOK_IDS = Object.keys(RUNBOOK_GOALS) as readonly RunbookId[];
 
-const DIRECTORY = join(packageRoot, 'lab', 'runbooks');
+export const RUNBOOKS_DIRECTORY = join(packageRoot, 'lab', 'runbooks');
 
-/** A text whose variables are all defined. An undefined one would be empty in a command. */
-const template = turned(text, (value, place, node) => {
-  const unknown = variablesIn(value).find((name) => !isVariable(name));
-  if (unknown !== undefined)
-    refuse(place, node, `unknown variable $${unknown}`, `Use one of ${Object.keys(VARIABLES).join(', ')}.`);
-  return value.trim();
-});
-
-const settings = turned(mapOf({ what: 'keys' }, template), (entries): Settings => Object.fromEntries(entries));
-const hostGroup = word('group of hosts', Object.keys(HOST_GROUPS) as readonly HostGroup[]);
-
-const daemon = word('daemon', DAEMONS);
-
-const plainCommand: Shape<RunbookCommand> = either(
-  turned(
-    object('a mapping with command', {
-      command: must(template, 'A line for bash.'),
-      prints: may(template, 'Text that standard output must contain.'),
-      fails: may(yes, 'The command must fail.'),
-      wait: may(yes, 'Repeat the command until it has the expected result.'),
-    }),
-    ({ line: _line, ...given }) => given,
-  ),
-  turned(template, (line) => ({ command: line })),
-);
-
-/** A command, or an abbreviation for those of idioms.ts. */
-const command: Shape<readonly RunbookCommand[]> = byKey(
-  ['stop', 'stopped', 'copy', 'confirm'],
-  turned(
-    object(
-      'an abbreviated command',
-      {
-        stop: may(daemon, 'Stop this daemon, and verify that its process has ended.'),
-        stopped: may(daemon, 'Check that this daemon has no process.'),
-        copy: may(word('directory', COPYABLE), 'Copy this into a new directory below BACKUP_DIR.'),
-        confirm: may(template, 'A check that prints nothing by itself. It is made to print OK.'),
-      },
-      { oneOf: ['stop', 'stopped', 'copy', 'confirm'] },
-    ),
-    ({ stop, stopped, copy, confirm = '' }): readonly RunbookCommand[] => {
-      if (stop !== undefined) return stopOf(stop);
-      if (stopped !== undefined) return [isStopped(stopped)];
-      return copy === undefined ? [confirmed(confirm)] : copyOf(copy);
-    },
-  ),
-  turned(plainCommand, (each) => [each]),
-);
-
-const placed = (on: HostGroup): Pick<RunbookStep, 'on' | 'where'> => ({ on, where: HOST_GROUPS[on] });
-
-const ownStep: Shape<RunbookStep> = turned(
-  object(
-    'a step',
-    {
-      do: must(template, 'What the step does, and why.'),
-      on: may(hostGroup, 'Where it runs. Default: any host.'),
-      fact: may(word('fact', FACTS), 'What it checks, if that can be observed from outside.'),
-      irreversible: may(yes, 'No runbook can undo it.'),
-      if: may(template, 'A line for bash. The commands run only where it succeeds.'),
-      run: may(oneOrMore(command), 'The commands.'),
-      set: may(settings, 'Keys to set in the configuration of every host.'),
-      manual: may(word('manual action', MANUAL_ACTIONS), 'Work that has no command.'),
-    },
-    { oneOf: ['run', 'set', 'manual'] },
-  ),
-  (given): RunbookStep => {
-    const { on = 'any', fact, irreversible } = given;
-    const common = { text: given.do, ...placed(on), ...(fact && { fact }), ...(irreversible && { irreversible }) };
-    if (given.set !== undefined) return { ...common, kind: 'configure', settings: given.set };
-    if (given.manual !== undefined) return { ...common, kind: 'manual', action: given.manual };
-    const commands = given.run?.flat() ?? [];
-    if (given.if !== undefined) return { ...common, kind: 'conditional', condition: given.if, commands };
-    return { ...common, kind: 'commands', commands };
-  },
-);
-
-/** Reads a mapping that has one of `keys` with one shape, and anything else with the other. */
-function byKey<A, B>(keys: readonly string[], withKey: Shape<A>, otherwise: Shape<B>): Shape<A | B> {
-  return {
-    ...otherwise,
-    read: (node, place) => (isMap(node) && keys.some((key) => node.has(key)) ? withKey : otherwise).read(node, place),
-  };
-}
-
-/** A list of `item`, in which `use` inserts shared steps. */
-function stepList<T>(shared: ReadonlyMap<string, readonly RunbookStep[]>, item: Shape<T>): Shape<(T | RunbookStep)[]> {
-  const use = turned(
-    object('a reference to shared steps', {
-      use: must(word('shared step', [...shared.keys()]), 'A name in shared/steps.yaml.'),
-      on: may(hostGroup, 'Where they run, in place of their own hosts.'),
-    }),
-    ({ use: name, on }) => (shared.get(name) ?? []).map((each) => ({ ...each, ...(on && placed(on)) })),
-  );
-  const alone = turned(item, (each): (T | RunbookStep)[] => [each]);
-  return turned(listOf(byKey(['use'], use, alone)), (lists) => lists.flat());
-}
-
-function runbookShape(
-  id: RunbookId,
-  shared: ReadonlyMap<string, readonly RunbookStep[]>,
-): Shape<Omit<RunbookFile, 'file'>> {
-  const printed = stepList(shared, ownStep);
-  const unprinted = stepList(shared, byKey(['do'], ownStep, drillStep));
+function runbookShape(identity: Pick<Runbook, 'id' | 'variant'>, shared: Shared): Shape<Omit<RunbookFile, 'file'>> {
+  const own = ownStep(shared);
+  const printed = stepList(shared, own);
+  const reading = stepList(shared, ownStep(shared, true));
+  const unprinted = stepList(shared, byKey(['do'], own, drillStep));
   const fields = object('a runbook', {
     title: must(text, 'One line.'),
     when: must(template, 'The situation that it is for.'),
@@ -173,16 +64,20 @@ function runbookShape(
     ),
     hostChecks: may(mapOf({ what: 'groups of hosts' }, template), 'Commands that succeed only on the right host.'),
     variables: may(settings, 'Other wordings for the meaning of variables.'),
-    preconditions: must(printed, 'Checks that the runbook fits.'),
+    choices: may(listOf(variable), 'The variables that only the operator can know.'),
+    mayBeLost: may(variable, 'The variable that names a host whose steps may be skipped.'),
+    wayBack: may(template, 'How to return, until the irreversible step.'),
+    standing: may(reading, 'Checks that the way back is open.'),
+    preconditions: must(reading, 'Checks that the runbook fits.'),
     backup: must(printed, 'What to save first.'),
     repair: must(printed, 'The procedure.'),
-    check: must(printed, 'The final check, which fails without the repair.'),
+    check: must(reading, 'The final check, which fails without the repair.'),
     afterwards: may(template, 'What remains to be done.'),
     rehearsal: must(
       object('a rehearsal', {
         about: must(text, 'How the problem is caused, and what is only imitated.'),
         repairs: may(word('kind of server', ['journalnode', 'zookeeper']), 'The kind of server that is repaired.'),
-        upgrade: may(word('direction', ['forward', 'back']), 'It makes an upgrade, or rolls one back.'),
+        upgrade: may(word('direction', ['forward', 'back', 'down']), 'An upgrade, a rollback or a downgrade.'),
         plan: may(settings, 'Keys that name every daemon which runs at some time.'),
         start: may(settings, 'Keys with which the lab starts.'),
         cause: may(unprinted, 'The steps that cause the problem.'),
@@ -193,7 +88,7 @@ function runbookShape(
     ),
   });
   return turned(fields, (given) => {
-    const { title, when, impact, afterwards } = given;
+    const { title, when, impact, afterwards, mayBeLost, wayBack, standing } = given;
     const limits = { writes: given.limits.writes, promotions: given.limits.promotions };
     const sections = withSafeguards(given, new Map(given.hostChecks));
     const { about, repairs, upgrade, plan = {}, start = {}, cause = [], causeOnApache, proof = [] } = given.rehearsal;
@@ -203,13 +98,17 @@ function runbookShape(
     );
     return {
       runbook: {
-        id,
+        ...identity,
         title,
         when,
         impact,
         limits,
         variables,
+        choices: (given.choices ?? []).map((name) => ({ name, meaning: given.variables?.[name] ?? VARIABLES[name] })),
+        mayBeLost,
         ...sections,
+        wayBack,
+        standing,
         afterwards,
         rehearsal: about.trim(),
       },
@@ -222,16 +121,37 @@ function runbookShape(
 function variablesOf(steps: readonly RunbookStep[], reworded: Settings = {}): Runbook['variables'] {
   const all = Object.entries({ ...VARIABLES, ...reworded }).map(([name, meaning]) => ({ name, meaning }));
   const direct = variablesIn(JSON.stringify(steps));
-  const indirect = all.filter(({ name }) => direct.includes(name)).flatMap(({ meaning }) => variablesIn(meaning));
-  return all.filter(({ name }) => direct.includes(name) || indirect.includes(name));
+  const used = new Set(direct);
+  for (const each of used)
+    for (const other of variablesIn(all.find(({ name }) => name === each)?.meaning ?? '')) used.add(other);
+  return all.filter(({ name }) => used.has(name));
 }
 
 function read<T>(file: string, shape: Shape<T>): T {
   return parseShaped(readFileSync(file, 'utf8'), file, shape);
 }
 
-/** Throws LabError `UNKNOWN_TARGET`. */
-export function readRunbook(name: string): RunbookFile {
+let shared: Shared | undefined;
+
+/** The steps may use the checks. */
+function readShared(): Shared {
+  const stepsIn = (name: string, known: Shared): Shared =>
+    new Map([
+      ...known,
+      ...read(
+        join(RUNBOOKS_DIRECTORY, 'shared', name),
+        mapOf({ what: 'names' }, oneOrMore(ownStep(known, known.size === 0))),
+      ),
+    ]);
+  shared ??= stepsIn('steps.yaml', stepsIn('checks.yaml', new Map()));
+  return shared;
+}
+
+/** Throws LabError `UNKNOWN_TARGET`, or `USAGE` if it has no downgrade. */
+export function readRunbook(
+  name: string,
+  { downgrade = false }: { readonly downgrade?: boolean | undefined } = {},
+): RunbookFile {
   const id = RUNBOOK_IDS.find((known) => known === name);
   if (id === undefined) {
     const near = nearestWord(name, RUNBOOK_IDS) ?? RUNBOOK_IDS.find((known) => known.includes(name));
@@ -239,9 +159,13 @@ export function readRunbook(name: string): RunbookFile {
       remedy: 'Run `halab runbook` to list the runbooks.',
     });
   }
-  const shared = read(join(DIRECTORY, 'shared', 'steps.yaml'), mapOf({ what: 'names' }, oneOrMore(ownStep)));
-  const file = join(DIRECTORY, `${id}.yaml`);
-  const { runbook, scenario } = read(file, runbookShape(id, new Map(shared)));
+  if (downgrade && id !== 'rolling-upgrade')
+    throw new LabError('USAGE', `--downgrade does not apply to ${id}`, {
+      remedy: 'Run `halab runbook rolling-upgrade --downgrade`.',
+    });
+  const file = join(RUNBOOKS_DIRECTORY, downgrade ? 'variants/downgrade.yaml' : `${id}.yaml`);
+  const identity = downgrade ? ({ id, variant: 'downgrade' } as const) : { id };
+  const { runbook, scenario } = read(file, runbookShape(identity, readShared()));
   const violations = violationsOf(runbook);
   assert(violations.length === 0, `${file} follows the rules of runbooks: ${violations.join('; ')}`);
   return { file, runbook, scenario };

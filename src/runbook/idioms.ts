@@ -23,9 +23,38 @@ export const stopCommand = (daemon: Daemon): string =>
 
 /** Both scripts succeed without a pid file, and ZooKeeper's does not wait for the process. */
 export const stopOf = (daemon: Daemon): readonly RunbookCommand[] => [
-  { command: stopCommand(daemon) },
+  { command: stopCommand(daemon), changes: true, shows: stopCommand(daemon) },
   { ...isStopped(daemon), wait: true },
 ];
+
+/** The daemon that a command starts or stops, and the options of a start. */
+export function controlIn(
+  command: string,
+  action: 'start' | 'stop',
+): { readonly daemon: Daemon; readonly options: string } | undefined {
+  if (command.includes(`zkServer.sh ${action}`)) return { daemon: 'zookeeper', options: '' };
+  const [, name, options = ''] = new RegExp(`hdfs --daemon ${action} (\\w+) ?(.*)`).exec(command) ?? [];
+  const daemon = DAEMONS.find((each) => each === name);
+  return daemon && { daemon, options };
+}
+
+/** A path that cannot be read is not absent. */
+export const isAbsent = (path: string): RunbookCommand =>
+  confirmed(`LC_ALL=C stat "${path}" 2>&1 | grep 'No such file'`);
+
+const failoverIsNot = (value: boolean): string =>
+  [
+    `{ for suffix in ".$NAMESERVICE" ''; do`,
+    '  hdfs getconf -confKey "dfs.ha.automatic-failover.enabled$suffix" 2> /dev/null && break',
+    `done || echo unknown; } | grep -ivx ${value}`,
+  ].join('\n');
+
+/** Conditions that several runbooks have. Each fails only on evidence that its step does not apply. */
+export const CONDITIONS = {
+  'automatic-failover': failoverIsNot(false),
+  'manual-failover': failoverIsNot(true),
+  'datanode-running': `pgrep -f '[-]Dproc_datanode' || test $? != 1`,
+} as const;
 
 /** Fails if the daemon runs without a pid file. */
 export const canBeStopped = (daemon: Exclude<Daemon, 'zookeeper'>): RunbookCommand =>
@@ -59,10 +88,22 @@ const COPIES: Readonly<Record<Copyable, string>> = {
 
 export const copyCommand = (directory: Copyable): string => COPIES[directory];
 
+const hasRoomFor = (directory: Copyable): RunbookCommand => ({
+  ...confirmed(
+    [
+      `needed=$(echo "$${directory}" | tr , '\\n' | while read -r dir; do du -sk "$dir/current/" 2> /dev/null; done |`,
+      `  awk '{sum += $1} END {printf "%.0f", sum * 1.1}') &&`,
+      `  test "$(df -Pk "$BACKUP_DIR" | awk 'NR == 2 {print $4}')" -gt "$needed"`,
+    ].join('\n'),
+  ),
+  checks: 'BACKUP_DIR has room',
+});
+
 /** Each copy gets a new directory, so that a second attempt never overwrites the first one's. */
 export const copyOf = (directory: Copyable): readonly RunbookCommand[] => [
-  { command: 'mkdir -p "$BACKUP_DIR"' },
-  { command: copyCommand(directory) },
+  { command: 'mkdir -p "$BACKUP_DIR"', changes: true },
+  ...(directory === 'CONF_DIR' ? [] : [hasRoomFor(directory)]),
+  { command: copyCommand(directory), changes: true, summary: `copy $${directory} to $BACKUP_DIR` },
 ];
 
 /** Succeeds if the name resolves to an address of this host, which is how Hadoop's daemons find their own IDs. */

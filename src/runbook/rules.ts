@@ -1,6 +1,6 @@
 /** The rules that every runbook follows. One that breaks a rule is not read. */
 import { type Copyable, confirmed, copyCommand, type Daemon, DAEMONS, isStopped, stopCommand } from './idioms.js';
-import { commandsOf, numberedSteps, type Runbook, type RunbookStep } from './runbook.js';
+import { commandsOf, numberedSteps, type Runbook, type RunbookCommand, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
 import { type HostGroup, includesGroup } from './vocabulary.js';
 
@@ -94,6 +94,34 @@ function violationsAt(line: Line, before: readonly Line[], next: Line | undefine
   return checks.filter(([isBroken]) => isBroken).map(([, rule]) => `step ${line.number} ${rule}`);
 }
 
+/** What Hadoop's commands change, apart from a roll of the edit log. */
+const CHANGE = new RegExp(
+  '(--daemon|zkServer.sh) st(art|op)|-(safemode (enter|leave)|saveNamespace|failover |transitionTo|bootstrapStandby|' +
+    'initializeSharedEdits|formatZK|rollingUpgrade (prepare|finalize)|shutdownDatanode|refresh|restoreFailedStorage|' +
+    'triggerBlockReport)',
+);
+
+/** The page and the script are made from these fields. */
+function markingErrors(step: RunbookStep, { limits }: Runbook): readonly string[] {
+  const commands = commandsOf(step);
+  const some = (isWrong: (each: RunbookCommand) => boolean): boolean => commands.some(isWrong);
+  const checks: readonly (readonly [isBroken: boolean, rule: string])[] = [
+    [some(({ fails }) => fails === true), 'takes a failure for evidence'],
+    [some(({ command, changes }) => CHANGE.test(command) && !changes), 'changes something in a check'],
+    [some(({ command, shows }) => CHANGE.test(command) && !CHANGE.test(shows ?? '')), 'hides a change from the page'],
+    [some(({ command, shows = '' }) => !command.includes(shows)), 'shows a command that it does not run'],
+    [
+      step.kind === 'conditional' && some(({ changes }) => changes === true) && !step.only,
+      'does not say when it applies',
+    ],
+    [
+      limits.writes !== 'outage' && some(({ command }) => /-safemode enter/.test(command)) && !commands.at(-1)?.always,
+      'can leave writes blocked',
+    ],
+  ];
+  return checks.filter(([isBroken]) => isBroken).map(([, rule]) => rule);
+}
+
 /** Each as "step 7 does not verify the stop of the namenode". */
 export function violationsOf(runbook: Runbook): readonly string[] {
   const unguarded = numberedSteps(runbook).filter(
@@ -103,6 +131,10 @@ export function violationsOf(runbook: Runbook): readonly string[] {
   const lines = linesOf(runbook);
   return [
     ...unguarded.map(({ number }) => `step ${number} does not check the host`),
+    ...numberedSteps(runbook).flatMap(({ number, step }) =>
+      markingErrors(step, runbook).map((rule) => `step ${number} ${rule}`),
+    ),
+    ...(runbook.backup[0]?.title === undefined ? ['the first step of the backup has no title'] : []),
     ...lines.flatMap((line, index) => violationsAt(line, lines.slice(0, index), lines[index + 1], runbook)),
   ];
 }

@@ -1,6 +1,6 @@
 /** A runbook as it is printed, and as `halab runbook ID --json` and the API return it. */
 import type { RunbookId } from '../base/runbooks.js';
-import type { Fact, HostGroup, ManualAction } from './vocabulary.js';
+import type { ConsentVariable, Fact, HostGroup, ManualAction, Variable } from './vocabulary.js';
 
 export interface RunbookCommand {
   /** A line for bash. */
@@ -13,6 +13,22 @@ export interface RunbookCommand {
   readonly wait?: boolean | undefined;
   /** It fails on a host that the step is not for. */
   readonly checksHost?: boolean | undefined;
+  /** It changes something. Any other command only reads, apart from rolling the edit log. */
+  readonly changes?: boolean | undefined;
+  /** What it establishes, such as "nn1 is active". */
+  readonly checks?: string | undefined;
+  /** The part of it that the short page prints. */
+  readonly shows?: string | undefined;
+  /** What it does, if that is hard to read from the command. */
+  readonly summary?: string | undefined;
+  /** A line for bash that succeeds if this change has been made. */
+  readonly done?: string | undefined;
+  /** It must also run if an earlier command of its step has failed. */
+  readonly always?: boolean | undefined;
+  /** It prints the value of this variable, or one candidate on each line. */
+  readonly notes?: Variable | undefined;
+  /** It tests that the operator has set this variable to yes. */
+  readonly consent?: ConsentVariable | undefined;
 }
 
 export type RunbookStep = {
@@ -24,13 +40,24 @@ export type RunbookStep = {
   readonly fact?: Fact | undefined;
   /** No runbook can undo this step. */
   readonly irreversible?: boolean | undefined;
+  /** A step of the short page begins here, and includes the following ones without a title. */
+  readonly title?: string | undefined;
+  /** For a step that only reads: what it establishes. */
+  readonly checks?: string | undefined;
+  /** The `condition` in words, as it continues "if ...". */
+  readonly only?: string | undefined;
+  /** It checks values that the operator has typed. The script finds those itself, and omits the step. */
+  readonly byHand?: boolean | undefined;
+  /** A host may do it right after the previous step, before the other hosts have done that one. */
+  readonly together?: boolean | undefined;
 } & (
   | { readonly kind: 'commands'; readonly commands: readonly RunbookCommand[] }
   /** After the check of the host, the commands run only where `condition`, a line for bash, succeeds. */
   | { readonly kind: 'conditional'; readonly condition: string; readonly commands: readonly RunbookCommand[] }
   /** Keys to set in every host's Hadoop configuration, once for each host of `on`. */
   | { readonly kind: 'configure'; readonly settings: Readonly<Record<string, string>> }
-  | { readonly kind: 'manual'; readonly action: ManualAction }
+  /** `done` is a line for bash that succeeds once the work is done. */
+  | { readonly kind: 'manual'; readonly action: ManualAction; readonly done?: string | undefined }
 );
 
 export const SECTIONS = ['preconditions', 'backup', 'repair', 'check'] as const;
@@ -56,6 +83,16 @@ export interface Runbook extends Sections {
   readonly impact: string;
   readonly limits: ImpactLimits;
   readonly variables: readonly { readonly name: string; readonly meaning: string }[];
+  /** What an operator has to tell the script. It finds the other variables. */
+  readonly choices: readonly { readonly name: Variable; readonly meaning: string }[];
+  /** The variable that names a host whose steps are skipped if it is lost. */
+  readonly mayBeLost?: Variable | undefined;
+  /** Set for the procedure that this option of `halab runbook ID` selects. */
+  readonly variant?: 'downgrade' | undefined;
+  /** How to return to the state from before, until the irreversible step. */
+  readonly wayBack?: string | undefined;
+  /** Checks that the way back is still open. They can be run at any time between the backup and that step. */
+  readonly standing?: readonly RunbookStep[] | undefined;
   readonly afterwards?: string | undefined;
   /** How a rehearsal causes the problem, and what it only imitates. */
   readonly rehearsal: string;
@@ -75,3 +112,26 @@ export const numberedSteps = (sections: Sections): readonly NumberedStep[] =>
     ...each,
     number: index + 1,
   }));
+
+/** The words after `halab runbook` that select it. */
+export const selectorOf = ({ id, variant }: Runbook): string => (variant === undefined ? id : `${id} --${variant}`);
+
+/** The name of its script, without `.sh`. */
+export const scriptNameOf = ({ id, variant }: Runbook): string => variant ?? id;
+
+/** A step of the short page. */
+export interface PageStep {
+  readonly number: number;
+  readonly title: string;
+  readonly parts: readonly NumberedStep[];
+}
+
+export function pageSteps(runbook: Runbook): readonly PageStep[] {
+  const pages: { number: number; title: string; parts: NumberedStep[] }[] = [];
+  for (const part of numberedSteps(runbook).filter(({ section }) => section === 'backup' || section === 'repair')) {
+    const { title } = part.step;
+    if (title !== undefined) pages.push({ number: pages.length + 1, title, parts: [] });
+    pages.at(-1)?.parts.push(part);
+  }
+  return pages;
+}

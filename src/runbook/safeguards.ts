@@ -27,7 +27,13 @@ function withAddress(check: string): string {
   return names.includes('THIS_HOST') ? `${check} &&\n  ${IS_THIS_HOST}` : check;
 }
 
-const stepOn = (on: HostGroup, text: string, commands: readonly RunbookCommand[]): RunbookStep => ({
+const stepOn = (
+  on: HostGroup,
+  text: string,
+  commands: readonly RunbookCommand[],
+  kind: Pick<RunbookStep, 'byHand' | 'checks'> = { byHand: true },
+): RunbookStep => ({
+  ...kind,
   text,
   on,
   where: HOST_GROUPS[on],
@@ -80,6 +86,7 @@ function pidFileChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
       group,
       text,
       stops.filter(({ on }) => on === group).map(({ daemon }) => canBeStopped(daemon)),
+      { checks: 'the pid files are right' },
     ),
   );
 }

@@ -1,7 +1,14 @@
-/** A runbook as text. Commands are never wrapped and remarks on them are comments, so both can be pasted. */
+/** A runbook with all its checks, for `--full`. Commands are never wrapped and remarks on them are comments, so both can be pasted. */
 import { xmlText } from '../base/xml-text.js';
 import { TextPage, type TextStyle } from '../report/text-page.js';
-import { numberedSteps, type Runbook, type RunbookCommand, type RunbookSection, type RunbookStep } from './runbook.js';
+import {
+  numberedSteps,
+  type Runbook,
+  type RunbookCommand,
+  type RunbookSection,
+  type RunbookStep,
+  selectorOf,
+} from './runbook.js';
 import type { HostGroup } from './vocabulary.js';
 
 export const SECTION_TITLES: Readonly<Record<RunbookSection, string>> = {
@@ -13,17 +20,16 @@ export const SECTION_TITLES: Readonly<Record<RunbookSection, string>> = {
 
 const CONVENTIONS =
   'Work in bash as the user that runs the daemons, and set these variables on each host where a step uses them. ' +
-  'Run one command at a time, and stop if one fails or does not print what it must. If a service manager runs the ' +
+  'Run one command at a time, and stop if one fails, prints an error or does not print what it must. If a service manager runs the ' +
   'daemons, stop and start them through it. Hadoop 2 has hadoop-daemon.sh for `hdfs --daemon start` and `stop`, and ' +
-  'nothing for `status`. Write the values of variables out in configuration files.';
+  'nothing for `status`. With Kerberos, run kinit, and add `--negotiate -u :` to curl. Write the values of variables out in configuration files.';
 
 const INDENT = ' '.repeat(6);
 
-function remarkOn({ prints, fails, wait, checksHost }: RunbookCommand): string | undefined {
+function remarkOn({ prints, wait, checksHost, always }: RunbookCommand): string | undefined {
+  if (always) return 'Run this also if a command has failed since safe mode was entered';
   if (checksHost) return `Must print: ${prints}. Otherwise this step is not for this host`;
-  if (wait && fails) return 'Repeat until it fails';
   if (wait) return `Repeat until it ${prints === undefined ? 'succeeds' : `prints: ${prints}`}`;
-  if (fails) return 'Must fail';
   return prints === undefined ? undefined : `Must print: ${prints}`;
 }
 
@@ -48,6 +54,15 @@ const commandLines = (commands: readonly RunbookCommand[]): readonly string[] =>
     return [...(remark === undefined ? [] : [`# ${remark}`]), each.command];
   });
 
+export const propertyLines = (
+  settings: Readonly<Record<string, string>>,
+  expand: Filling['expand'],
+): readonly string[] =>
+  Object.entries(settings).map(
+    ([key, value]) =>
+      `<property><name>${xmlText(expand(key))}</name><value>${xmlText(expand(value))}</value></property>`,
+  );
+
 function linesOf(step: RunbookStep, expand: Filling['expand']): readonly string[] {
   switch (step.kind) {
     case 'commands':
@@ -60,12 +75,9 @@ function linesOf(step: RunbookStep, expand: Filling['expand']): readonly string[
         ...commandLines(step.commands.filter(({ checksHost }) => !checksHost)),
       ];
     case 'configure':
-      return Object.entries(step.settings).map(
-        ([key, value]) =>
-          `<property><name>${xmlText(expand(key))}</name><value>${xmlText(expand(value))}</value></property>`,
-      );
+      return propertyLines(step.settings, expand);
     case 'manual':
-      return [];
+      return step.done === undefined ? [] : ['# Must then succeed', step.done];
   }
 }
 
@@ -84,7 +96,7 @@ export function runbookText(runbook: Runbook, style: TextStyle, filling?: Fillin
     heading(title);
     page.paragraph('  ', text);
   };
-  heading(`${runbook.id}: ${runbook.title}`);
+  heading(`${selectorOf(runbook)}: ${runbook.title}`);
   block('When', runbook.when);
   block('Impact', runbook.impact);
   block('Variables', CONVENTIONS);
@@ -101,9 +113,15 @@ export function runbookText(runbook: Runbook, style: TextStyle, filling?: Fillin
     code(linesOf(step, expand));
     page.gap();
   }
+  if (runbook.wayBack !== undefined) block('Way back', runbook.wayBack);
+  for (const step of runbook.standing ?? []) {
+    page.gap();
+    page.paragraph('  ', [expand(placeText(step, filling?.hosts[step.on])), 'strong'], ` ${expand(step.text)}`);
+    code(linesOf(step, expand));
+  }
   if (runbook.afterwards !== undefined) block('Afterwards', runbook.afterwards);
   block('Rehearsal', runbook.rehearsal);
   const releases = runbook.variables.some(({ name }) => name === 'OLD_VERSION') ? ' --hadoop 3.3.6 --to 3.4.3' : '';
-  page.line(INDENT, [`halab runbook ${runbook.id} --rehearse /etc/hadoop/conf${releases}`, 'accent']);
+  page.line(INDENT, [`halab runbook ${selectorOf(runbook)} --rehearse /etc/hadoop/conf${releases}`, 'accent']);
   return page.toString();
 }

@@ -9,14 +9,22 @@ export const VARIABLES = {
   ACTIVE_ID: 'The ID of the NameNode that is active when you begin, such as nn1',
   ACTIVE_RPC: 'The value of dfs.namenode.rpc-address for $ACTIVE_ID, such as nn1.example.com:8020',
   STANDBY_ID: 'The ID of a standby NameNode, such as nn2',
+  STANDBY_RPC: 'The value of dfs.namenode.rpc-address for $STANDBY_ID',
+  OTHER_ID: 'On the host of $ACTIVE_ID, the ID $STANDBY_ID. On the other hosts, $ACTIVE_ID',
+  OTHER_RPC: 'The value of dfs.namenode.rpc-address for $OTHER_ID',
+  AFFECTED_ID: 'The ID of the affected NameNode, such as nn1',
   OBSERVER_IDS: 'The IDs of the NameNodes that are meant to be observers, separated by commas, or empty',
   THIS_HOST: 'The name of the host where you are, as the configuration spells it',
   THIS_ID: 'The ID of the NameNode on the host where you are',
   THIS_RPC: 'The value of dfs.namenode.rpc-address for the NameNode on the host where you are',
   THIS_NEW_RPC: 'The new address of the NameNode on the host where you are, such as nn1.example.com:8022',
+  NEW_RPCS: 'The new addresses as host:port, separated by commas, in the order of dfs.ha.namenodes.$NAMESERVICE',
+  RPC_KEY: "dfs.namenode.servicerpc-address, or dfs.namenode.rpc-address to move the clients' port",
   THIS_HTTP: 'The HTTP address of the NameNode on the host where you are, as host:port',
   THIS_JN_HTTP: 'The HTTP address of the JournalNode on the host where you are, as host:port',
   THIS_DN_HTTP: 'The HTTP address of the DataNode on the host where you are, as host:port',
+  THIS_DN_IPC: 'dfs.datanode.ipc.address with the name of the host where you are, such as dn1.example.com:9867',
+  DATANODE_HOSTS: 'The hosts of the DataNodes, separated by commas',
   ALL_NN_HTTP: 'The HTTP addresses of all NameNodes, as host:port separated by commas',
   WEB_SCHEME: 'https if dfs.http.policy is HTTPS_ONLY, and then every HTTP address is the HTTPS one. Default: http',
   JN_HOST: 'The host of the affected JournalNode, as the configuration spells it',
@@ -27,6 +35,7 @@ export const VARIABLES = {
   JOURNAL_DIR: "dfs.journalnode.edits.dir followed by the journal's name, such as /data/jn/mycluster",
   DATA_DIR: 'The first directory of dfs.datanode.data.dir, as a plain path',
   CONF_DIR: "Hadoop's configuration directory, such as /etc/hadoop/conf",
+  ZK_HOST: 'The host of the affected ZooKeeper server, as ha.zookeeper.quorum spells it',
   ZK_DATA_DIR: 'dataDir of zoo.cfg',
   ZK_LOG_DIR: 'dataLogDir of zoo.cfg, or dataDir if that is not set',
   BACKUP_DIR: 'A directory for backups, on a volume that HDFS does not use, with the same path on every host',
@@ -54,9 +63,19 @@ export const VARIABLES = {
   DISCARD_WRITES: 'yes, to confirm that everything written since the upgrade was prepared may be discarded',
   APPENDED_ARE_SAVED:
     'yes, only if a precondition lists appended files, and you have copies of them outside this cluster',
+  DAMAGE_IS_ACCEPTED: 'yes, only if a step reports missing blocks, and HDFS is to serve without them',
 } as const;
 
 export type Variable = keyof typeof VARIABLES;
+
+/** The variables with which an operator agrees to something. The script asks these questions instead. */
+export const CONSENTS = {
+  DISCARD_WRITES: 'May everything that was written since the upgrade was prepared be discarded?',
+  APPENDED_ARE_SAVED: 'The rollback can damage these files. Do you have copies of them outside this cluster?',
+  DAMAGE_IS_ACCEPTED: 'No more blocks are being reported. Leave safe mode without the missing ones?',
+} as const satisfies Partial<Record<Variable, string>>;
+
+export type ConsentVariable = keyof typeof CONSENTS;
 
 /** Where a step runs, as it continues "On ...". rehearsal/cast.ts selects the lab's hosts. */
 export const HOST_GROUPS = {

@@ -1,7 +1,8 @@
 /** `halab runbook ID --cluster CONFDIR`. It only reads the cluster. */
+import { shellWord } from '../../base/shell-word.js';
 import { configurationOf } from '../../config/hadoop/load.js';
 import type { TextStyle } from '../../report/text-page.js';
-import { givenValues, inspect } from '../../runbook/cluster/inspect.js';
+import { commonVariables, givenValues, inspect } from '../../runbook/cluster/inspect.js';
 import { inspectionText } from '../../runbook/cluster/text.js';
 import type { Runbook } from '../../runbook/runbook.js';
 import { Exit, printJson } from '../../tools/shared/terminal.js';
@@ -10,11 +11,15 @@ import { type ClusterOptions, openWatcher, TIMEOUT_MS } from './status-cluster.j
 
 interface Options extends ClusterOptions {
   readonly var?: readonly string[];
+  readonly full?: true;
   readonly json?: true;
 }
 
+const selection = ({ cluster, ns }: Options): string =>
+  ['--cluster', cluster, ...(ns === undefined ? [] : ['--ns', ns])].map(shellWord).join(' ');
+
 export async function runbookOnCluster(runbook: Runbook, options: Options, style: TextStyle): Promise<number> {
-  const given = givenValues(runbook, options.var ?? []);
+  const given = givenValues(runbook.id, commonVariables(runbook), options.var ?? []);
   const watcher = openWatcher(options, 'once');
   const { target } = watcher;
   const state = await watcher.poll(TIMEOUT_MS).finally(() => watcher.close());
@@ -22,6 +27,6 @@ export async function runbookOnCluster(runbook: Runbook, options: Options, style
   const cluster = inspect(runbook, { conf, target, state }, given);
   const { id, title } = runbook;
   if (options.json) printJson(cluster.mayProceed ? { ...runbook, cluster } : { id, title, cluster });
-  else printPage(inspectionText(runbook, cluster, style));
+  else printPage(inspectionText(runbook, cluster, style, options.full ? undefined : selection(options)));
   return cluster.mayProceed ? Exit.OK : Exit.FAILED;
 }

@@ -1,24 +1,27 @@
-/** `halab runbook`: lists, prints, fills in and rehearses runbooks. It has no way to run one on a real cluster. */
+/** `halab runbook`: lists, prints and rehearses runbooks, and writes their scripts. It runs none on a real cluster. */
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { RuntimeOptions } from '../../cluster/plan/shape.js';
 import { TextPage } from '../../report/text-page.js';
 import { RUNBOOK_IDS, readRunbook } from '../../runbook/file.js';
+import { runbookPage } from '../../runbook/page.js';
 import type { Rehearsal, RehearsalPart, RehearsedStep } from '../../runbook/rehearsal/result.js';
 import { addUpgradeReport } from '../../runbook/rehearsal/upgrade/text.js';
-import { numberedSteps } from '../../runbook/runbook.js';
+import { numberedSteps, type Runbook, selectorOf } from '../../runbook/runbook.js';
 import { runbookText, SECTION_TITLES } from '../../runbook/text.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
 import { interruptible } from '../interrupt.js';
 import { printPage, textStyle } from '../text-output.js';
+import type { ScriptFileOptions } from './runbook-script.js';
 
-interface RunbookOptions extends RuntimeOptions, ScriptOptions {
+interface RunbookOptions extends RuntimeOptions, ScriptOptions, ScriptFileOptions {
+  readonly full?: true;
+  readonly downgrade?: true;
   readonly rehearse?: true;
   readonly cluster?: string;
-  readonly var?: readonly string[];
   readonly to?: string;
   readonly ns?: string;
   readonly dir?: string;
@@ -33,18 +36,22 @@ export async function runbookCommand(
   topology: string | undefined,
   options: RunbookOptions,
 ): Promise<number> {
-  const runbook = id === undefined ? undefined : readRunbook(id).runbook;
+  const runbook = id === undefined ? undefined : readRunbook(id, options).runbook;
   const { cluster } = options;
   const style = { ...textStyle(), width: Math.min(textStyle().width, WIDEST) };
-  if (options.var !== undefined && cluster === undefined)
-    throw new LabError('USAGE', '--var applies only to a real cluster', { remedy: 'Add --cluster CONFDIR.' });
-  if (runbook === undefined && (options.rehearse || cluster !== undefined))
-    throw new LabError('USAGE', `${options.rehearse ? '--rehearse' : '--cluster'} needs the id of a runbook`, {
+  const ofCluster = (['var', 'script', 'ansible'] as const).find((name) => options[name] !== undefined);
+  if (ofCluster !== undefined && cluster === undefined)
+    throw new LabError('USAGE', `--${ofCluster} applies only to a real cluster`, { remedy: 'Add --cluster CONFDIR.' });
+  const ofOne = (['rehearse', 'cluster', 'full', 'downgrade'] as const).find((name) => options[name] !== undefined);
+  if (runbook === undefined && ofOne !== undefined)
+    throw new LabError('USAGE', `--${ofOne} needs the id of a runbook`, {
       remedy: 'Run `halab runbook` to list them.',
     });
-  if (runbook !== undefined && options.rehearse) return rehearseCommand(runbook.id, topology, options);
+  if (runbook !== undefined && options.rehearse) return rehearseCommand(runbook, topology, options);
   if (runbook !== undefined && cluster !== undefined && topology === undefined)
-    return (await import('./runbook-cluster.js')).runbookOnCluster(runbook, { ...options, cluster }, style);
+    return options.script === undefined && options.ansible === undefined
+      ? (await import('./runbook-cluster.js')).runbookOnCluster(runbook, { ...options, cluster }, style)
+      : (await import('./runbook-script.js')).writeRunbookScript(runbook, { ...options, cluster });
   const flag = (['hadoop', 'to', 'zookeeper', 'ns', 'dir', 'scripts'] as const).find(
     (name) => options[name] !== undefined,
   );
@@ -54,7 +61,7 @@ export async function runbookCommand(
     });
   if (runbook === undefined) printList(options);
   else if (options.json) printJson(runbook);
-  else printPage(runbookText(runbook, style));
+  else printPage((options.full ? runbookText : runbookPage)(runbook, style));
   return Exit.OK;
 }
 
@@ -66,25 +73,37 @@ function printList({ json }: RunbookOptions): void {
 
 const indented = (lead: string, text: string): string => lead + text.replaceAll('\n', `\n${' '.repeat(lead.length)}`);
 
-async function rehearseCommand(id: string, topology: string | undefined, options: RunbookOptions): Promise<number> {
+async function rehearseCommand(
+  runbook: Runbook,
+  topology: string | undefined,
+  options: RunbookOptions,
+): Promise<number> {
   const { rehearseRunbook } = await import('../../api/rehearse.js');
-  const { hadoop, to, zookeeper, dir, ns: nameservice } = options;
+  const { hadoop, to, downgrade, zookeeper, dir, ns: nameservice } = options;
   let last: RehearsedStep | undefined;
+  // The script's own output is what an operator would see. --full prints each of its commands instead.
+  const isPrinted = ({ number }: RehearsedStep): boolean => options.full === true || number === undefined;
   const onStep = (step: RehearsedStep): void => {
     const { part, number, text, expanded = text } = step;
-    if (part !== last?.part) notice(PART_TITLES[part]);
+    if (!isPrinted(step)) return;
+    if (part !== last?.part) notice(`${last === undefined ? '' : '\n'}${PART_TITLES[part]}`);
     const lead = number === undefined || number === last?.number ? '' : `${number}.`;
     notice(indented(`${lead.padStart(3)} `, expanded));
     last = step;
   };
-  const onStepDone = ({ result, error }: RehearsedStep): void => {
-    if (error !== undefined) notice(indented('      FAILED: ', error));
-    else if (result !== undefined) notice(indented('      ok: ', result));
+  const onStepDone = (step: RehearsedStep): void => {
+    if (!isPrinted(step)) return;
+    if (step.error !== undefined) notice(indented('      FAILED: ', step.error));
+    else if (step.result !== undefined) notice(indented('      ok: ', step.result));
+  };
+  const onScriptOutput = (host: string, line: string): void => {
+    if (!options.full) notice(`${host} | ${line}`.trimEnd());
   };
   const report = (text: string): void => notice(`halab: ${text}`);
   const result = await interruptible(
     (signal) =>
-      rehearseRunbook(id, {
+      rehearseRunbook(runbook.id, {
+        downgrade,
         topology,
         hadoop,
         to,
@@ -96,19 +115,19 @@ async function rehearseCommand(id: string, topology: string | undefined, options
         consent: consentOf(options),
         onStep,
         onStepDone,
+        onScriptOutput,
         onWarning: report,
         onProgress: report,
       }),
     'interrupted: stopping the lab',
   );
   if (options.json) printJson(result);
-  else printPage(resultText(result, dir));
+  else printPage(resultText(runbook, result, dir));
   return result.verdict === 'passed' ? Exit.OK : Exit.FAILED;
 }
 
-function resultText(rehearsal: Rehearsal, dir: string | undefined): string {
+function resultText(runbook: Runbook, rehearsal: Rehearsal, dir: string | undefined): string {
   const { verdict, reason = '', steps, drill, upgrade } = rehearsal;
-  const { runbook } = readRunbook(rehearsal.runbook);
   const page = new TextPage(textStyle());
   const { client, repeat } = drill;
   const failed = steps.find(({ error }) => error !== undefined);
@@ -116,7 +135,7 @@ function resultText(rehearsal: Rehearsal, dir: string | undefined): string {
     failed === undefined
       ? `in ${durationText(drill.durationMs)}`
       : `at ${PART_TITLES[failed.part]}${failed.number === undefined ? '' : `, step ${failed.number}`}`;
-  page.line([verdict.toUpperCase(), verdict === 'passed' ? 'good' : 'bad'], ` ${runbook.id} ${detail}`);
+  page.line([verdict.toUpperCase(), verdict === 'passed' ? 'good' : 'bad'], ` ${selectorOf(runbook)} ${detail}`);
   if (verdict === 'passed' && client !== undefined) {
     const writes =
       upgrade === undefined
@@ -129,7 +148,7 @@ function resultText(rehearsal: Rehearsal, dir: string | undefined): string {
   }
   for (const line of reason.split('\n')) page.line('  ', line);
   const printed = numberedSteps(runbook).find(({ number }) => number === failed?.number);
-  if (printed !== undefined) page.paragraph('The step says: ', printed.step.text);
+  if (printed !== undefined) page.paragraph(`Step ${printed.number} of --full says: `, printed.step.text);
   if (upgrade !== undefined) addUpgradeReport(page, upgrade, runbook);
   if (dir === undefined) page.line(`To keep the logs: ${repeat} --dir DIR`);
   else page.line(`To read the logs: halab logs --dir ${shellWord(dir)}`);

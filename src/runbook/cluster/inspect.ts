@@ -1,11 +1,12 @@
 /** A runbook for one real cluster: its variables, its hosts, and the state of its preconditions. Pure. */
 import { LabError } from '../../base/errors.js';
 import { nearestWord } from '../../base/nearest.js';
+import type { Daemon, WatchTarget } from '../../observe/watch/target.js';
 import { numberedSteps, type Runbook } from '../runbook.js';
 import { expand, type HostGroup, type Variable } from '../vocabulary.js';
 import { decide, type Verdict } from './facts.js';
 import { commonValues, hostValues } from './values.js';
-import { type ClusterView, daemonsOf, hostsOf, type Settled } from './view.js';
+import { type ClusterView, hostsOf, type Settled } from './view.js';
 
 export interface Precondition extends Verdict {
   /** The number of its step. */
@@ -25,9 +26,12 @@ export interface Inspection {
   readonly hosts: Readonly<Partial<Record<HostGroup, readonly string[]>>>;
 }
 
-/** Parses the arguments of `--var`. Throws LabError `USAGE`. */
-export function givenValues({ id, variables }: Runbook, assignments: readonly string[]): Settled {
-  const names = variables.map(({ name }) => name).filter((name) => !name.startsWith('THIS_'));
+/** What `--var` can set in a printed runbook. */
+export const commonVariables = ({ variables, choices }: Runbook): readonly string[] =>
+  [...new Set([...variables, ...choices].map(({ name }) => name))].filter((name) => !name.startsWith('THIS_'));
+
+/** Parses the arguments of `--var`, which may set `names`. Throws LabError `USAGE`. */
+export function givenValues(id: string, names: readonly string[], assignments: readonly string[]): Settled {
   return Object.fromEntries(
     assignments.map((assignment) => {
       const [, name = assignment, value] = /^([^=]*)=(.*)$/s.exec(assignment) ?? [];
@@ -42,10 +46,13 @@ export function givenValues({ id, variables }: Runbook, assignments: readonly st
 }
 
 /** Throws LabError `USAGE` if a value names a daemon that the cluster does not have. */
-function checkNames(view: ClusterView, given: Settled): void {
-  const ids = daemonsOf(view, 'namenode').map(({ nameNodeId = '' }) => nameNodeId);
-  const hosts = daemonsOf(view, 'journalnode').map(({ host }) => host);
-  const allowed = { ACTIVE_ID: ids, STANDBY_ID: ids, JN_HOST: hosts, GOOD_JN_HOST: hosts };
+export function checkNames({ daemons, map }: WatchTarget, given: Settled): void {
+  const hostsOfKind = (wanted: Daemon['kind']): readonly string[] =>
+    daemons.filter(({ kind }) => kind === wanted).map(({ endpoint }) => endpoint.host);
+  const ids = daemons.filter(({ kind }) => kind === 'namenode').map(({ nameNodeId = '' }) => nameNodeId);
+  const hosts = hostsOfKind('journalnode');
+  const nameNodes = { ACTIVE_ID: ids, STANDBY_ID: ids, AFFECTED_ID: ids };
+  const allowed = { ...nameNodes, JN_HOST: hosts, GOOD_JN_HOST: hosts, ZK_HOST: hostsOfKind('zookeeper') };
   for (const [name, known] of Object.entries(allowed)) {
     const value = given[name as Variable];
     if (value !== undefined && known.length > 0 && !known.includes(value))
@@ -53,12 +60,12 @@ function checkNames(view: ClusterView, given: Settled): void {
         remedy: `Specify one of ${known.join(', ')}.`,
       });
   }
-  if (given.NAMESERVICE !== undefined && given.NAMESERVICE !== view.target.map.nameservice)
+  if (given.NAMESERVICE !== undefined && given.NAMESERVICE !== map.nameservice)
     throw new LabError('USAGE', '--var cannot select the nameservice', { remedy: 'Use --ns.' });
 }
 
 export function inspect(runbook: Runbook, view: ClusterView, given: Settled = {}): Inspection {
-  checkNames(view, given);
+  checkNames(view.target, given);
   const names = runbook.variables.map(({ name }) => name);
   const used = (all: Settled): Settled =>
     Object.fromEntries(Object.entries(all).filter(([name]) => names.includes(name)));

@@ -2,9 +2,10 @@
 import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
 import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
+import { runbookPage } from '../page.js';
 import type { Runbook } from '../runbook.js';
 import { runbookText } from '../text.js';
-import { expand } from '../vocabulary.js';
+import { expand, expandCommand } from '../vocabulary.js';
 import type { Inspection, Precondition } from './inspect.js';
 import type { Settled } from './view.js';
 
@@ -23,7 +24,8 @@ function assignmentsOf({ values, valuesByHost, unset }: Inspection): readonly st
 /** The first sentence says what is checked. The others say what to do if it is false. */
 const subjectOf = (text: string): string => text.replace(/\. .*/s, '.');
 
-export function inspectionText(runbook: Runbook, inspection: Inspection, style: TextStyle): string {
+/** `options` select the cluster on the short page. Without them, the full form is printed. */
+export function inspectionText(runbook: Runbook, inspection: Inspection, style: TextStyle, options?: string): string {
   const page = new TextPage(style);
   const list = (result: Precondition['result'], title: string, tone: Tone): void => {
     const matching = inspection.preconditions.filter((each) => each.result === result);
@@ -43,16 +45,19 @@ export function inspectionText(runbook: Runbook, inspection: Inspection, style: 
     page.paragraph(
       '',
       'Correct them and run this command again; `halab check --cluster` reports what is wrong. A firewall can make a ' +
-        'daemon look down. In that case, print the runbook without --cluster, and run its preconditions on the hosts.',
+        'daemon look down. In that case, add --script, and run the script with --check on the hosts.',
     );
     return page.toString();
   }
+  const fill = (text: string): string => expand(text, (name) => values[name]);
+  if (options !== undefined) {
+    const { length } = inspection.preconditions.filter(({ result }) => result === 'true');
+    page.paragraph('', `On ${nameservice}, ${length} preconditions were verified from outside, and none is false.`);
+    const inCommand = (command: string): string => expandCommand(command, (name) => values[name]);
+    return `${page}\n\n${runbookPage(runbook, style, { options, expand: fill, expandCommand: inCommand })}`;
+  }
   list('true', `Verified on ${nameservice} just now. Run these steps too, because the state can change:`, 'good');
   list('unknown', 'Not verified from outside. These steps must pass when you run them:', 'warn');
-  const filling = {
-    assignments: assignmentsOf(inspection),
-    hosts,
-    expand: (text: string): string => expand(text, (name) => values[name]),
-  };
+  const filling = { assignments: assignmentsOf(inspection), hosts, expand: fill };
   return `${page}\n\n${runbookText(runbook, style, filling)}`;
 }

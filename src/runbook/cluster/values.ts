@@ -30,7 +30,11 @@ const defined = (found: Found): Settled =>
   Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
 
 /** A client's files lack the daemons' directories, and Hadoop's default would then be a guess. */
-function written({ conf, target }: ClusterView, key: string, nameNodeId?: string): string | undefined {
+export function written(
+  { conf, target }: Pick<ClusterView, 'conf' | 'target'>,
+  key: string,
+  nameNodeId?: string,
+): string | undefined {
   const used = keySet(conf, key, target.map.nameservice, nameNodeId);
   return target.properties.has(used) ? conf.get(used)?.trim() : undefined;
 }
@@ -65,13 +69,15 @@ function nameNodeIds(runbook: Runbook, view: ClusterView, given: Settled): Found
   const standby = needs('standby-is-standby')
     ? (others.find(({ state }) => state.haState === 'STANDBY') ?? single(others))
     : (single(others) ?? single(others.filter(isDown)));
+  const standbyId = given.STANDBY_ID ?? standby?.nameNodeId;
   // A NameNode that does not answer may be meant to be an observer, unless it is the only other one.
   const isKnown = all.length === 2 || all.every(({ state }) => state.haState !== undefined);
   const observers = inState('OBSERVER').map(({ nameNodeId }) => nameNodeId);
   return {
     ACTIVE_ID: active,
     ACTIVE_RPC: active === undefined ? undefined : written(view, 'dfs.namenode.rpc-address', active),
-    STANDBY_ID: standby?.nameNodeId,
+    STANDBY_ID: standbyId,
+    STANDBY_RPC: standbyId === undefined ? undefined : written(view, 'dfs.namenode.rpc-address', standbyId),
     OBSERVER_IDS: isKnown ? observers.join(',') : undefined,
     NAMENODE_IDS: all.map(({ nameNodeId }) => nameNodeId).join(','),
   };
@@ -128,8 +134,13 @@ export function hostValues(view: ClusterView, common: Settled): ReadonlyMap<stri
   const byHost = new Map<string, Settled>();
   const add = (host: string, found: Found): unknown =>
     byHost.set(host, { THIS_HOST: host, ...byHost.get(host), ...defined(found) });
+  const otherOf = ({ nameNodeId }: Seen): Found =>
+    nameNodeId === common.ACTIVE_ID
+      ? { OTHER_ID: common.STANDBY_ID, OTHER_RPC: common.STANDBY_RPC }
+      : { OTHER_ID: common.ACTIVE_ID, OTHER_RPC: common.ACTIVE_RPC };
   for (const each of daemonsOf(view, 'namenode'))
     add(each.host, {
+      ...otherOf(each),
       THIS_ID: each.nameNodeId,
       THIS_RPC: written(view, 'dfs.namenode.rpc-address', each.nameNodeId),
       THIS_HTTP: webOf(each),

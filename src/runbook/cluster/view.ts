@@ -42,11 +42,11 @@ export function hostsOf(view: ClusterView, values: Settled): Partial<Record<Host
     host === undefined ? undefined : all(kind).filter((each) => each !== host);
   const held = daemonsOf(view, 'namenode').filter(({ state }) => isHeld(state));
   const failed = daemonsOf(view, 'zookeeper').filter((each) => isDown(each) || each.state.mode === 'looking');
-  const zookeeper = failed.length === 1 ? failed[0]?.host : undefined;
+  const zookeeper = values.ZK_HOST ?? (failed.length === 1 ? failed[0]?.host : undefined);
   const groups: Partial<Record<HostGroup, readonly string[] | undefined>> = {
     'active': only(hostOf(values.ACTIVE_ID)),
     'standby': only(hostOf(values.STANDBY_ID)),
-    'namenode': held.length === 1 ? only(held[0]?.host) : undefined,
+    'namenode': only(hostOf(values.AFFECTED_ID) ?? (held.length === 1 ? held[0]?.host : undefined)),
     'namenodes': all('namenode'),
     'other-namenodes': except('namenode', hostOf(values.ACTIVE_ID)),
     'journalnode': only(values.JN_HOST),

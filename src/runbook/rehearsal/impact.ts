@@ -60,11 +60,18 @@ async function formerObservers(arena: Arena, { cast }: Stage): Promise<readonly 
     .map(({ id }) => `${id} is no longer an observer`);
 }
 
-/** `begin` comes just before the runbook, and `check` after its final check. */
-export function impactTasks(limits: ImpactLimits, stage: Stage): { readonly begin: Task; readonly check: Task } {
+/** `begin` comes just before the runbook, and `check` after its final check. `checkEvents` can come at any time. */
+export function impactTasks(
+  limits: ImpactLimits,
+  stage: Stage,
+): Readonly<Record<'begin' | 'check' | 'checkEvents', Task>> {
   const events: StampedEvent[] = [];
   let first: string | undefined;
   let others: ReadonlyMap<string, string> = new Map();
+  const refuse = (found: readonly string[]): void => {
+    const excess = [...excessOf(limits, first, events), ...found];
+    if (excess.length > 0) throw unexpected(excess.join('; '));
+  };
   return {
     begin: task('note which NameNodes are active', async (arena) => {
       first = (await arena.observe()).active;
@@ -73,10 +80,9 @@ export function impactTasks(limits: ImpactLimits, stage: Stage): { readonly begi
       // Closing the arena ends the subscription.
       arena.listen({ onEvent: (event) => event.wallMs >= sinceMs && events.push(event) });
     }),
-    check: task('check that the impact was no more than the runbook states', async (arena) => {
-      const found = [...(await failingActives(arena, others)), ...(await formerObservers(arena, stage))];
-      const excess = [...excessOf(limits, first, events), ...found];
-      if (excess.length > 0) throw unexpected(excess.join('; '));
-    }),
+    checkEvents: task('check the impact so far', async () => refuse([])),
+    check: task('check that the impact was no more than the runbook states', async (arena) =>
+      refuse([...(await failingActives(arena, others)), ...(await formerObservers(arena, stage))]),
+    ),
   };
 }

@@ -1,4 +1,4 @@
-/** Turns the steps of a runbook into tasks for a drill. A command reaches bash exactly as it is printed. */
+/** Turns steps into tasks for a drill: those that cause a problem or prove a repair, and what a script waits for. */
 import type { Arena, CommandResult } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
@@ -25,11 +25,13 @@ export interface Stage {
   readonly values: Values;
   /** Present if the runbook needs two releases. */
   readonly upgrade?: Upgrade | undefined;
-  /** How long a command is repeated. */
-  readonly waitLimitMs: (command: RunbookCommand) => number;
+  /** How long a command is repeated if it checks a condition of a change, and if it waits for a result. */
+  readonly waits: { readonly conditionMs: number; readonly resultMs: number };
+  /** A directory of programs that the script finds before the lab's. */
+  readonly programs?: string | undefined;
 }
 
-const COMMAND_LIMIT_MS = 300_000;
+export const COMMAND_LIMIT_MS = 300_000;
 const RETRY_MS = { first: 300, most: 3000 };
 const QUOTED_LINES = 4;
 
@@ -70,7 +72,7 @@ async function runCommand(arena: Arena, stage: Stage, host: string, given: Runbo
   const { command, prints = '', fails = false, wait = false } = given;
   const { clock } = arena;
   const expected = expand(prints, (name) => stage.values.on(host, name));
-  const limitMs = wait ? stage.waitLimitMs(given) : 0;
+  const limitMs = wait ? stage.waits.resultMs : 0;
   const untilMs = clock.nowMs() + limitMs;
   for (let pauseMs = RETRY_MS.first; ; pauseMs = Math.min(pauseMs * 1.5, RETRY_MS.most)) {
     const result = await runOnce(arena, stage, host, command);
@@ -140,9 +142,7 @@ function conditionalTasks(
 
 /** One task for each host and command. */
 export function tasksOf(step: RunbookStep, stage: Stage, hosts = stage.cast[step.on]): readonly Task[] {
-  const { whole, files, values, site } = stage;
-  // The user's own metadata has no blocks in the lab.
-  if (step.fact === 'no-missing-blocks' && site.upgrade?.hasMetadata) return [];
+  const { whole, files, values } = stage;
   return hosts.flatMap((host): readonly Task[] => {
     switch (step.kind) {
       case 'commands':

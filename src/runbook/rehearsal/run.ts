@@ -13,6 +13,7 @@ import type { RunbookFile } from '../file.js';
 import type { Stage } from './perform.js';
 import type { Entry, Plan } from './plan.js';
 import { type Rehearsal, type RehearsedStep, rehearsalOf } from './result.js';
+import { StepLog } from './step-log.js';
 import { UpgradeMeasure } from './upgrade/measure.js';
 
 export interface RunOptions {
@@ -21,6 +22,8 @@ export interface RunOptions {
   readonly repeat: string;
   readonly onStep?: ((step: RehearsedStep) => void) | undefined;
   readonly onStepDone?: ((step: RehearsedStep) => void) | undefined;
+  /** Receives what the runbook's script prints. */
+  readonly onScriptOutput?: ((host: string, line: string) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -32,25 +35,32 @@ export async function runRehearsal(
   arena: Arena,
   options: RunOptions,
 ): Promise<Rehearsal> {
-  const { source, repeat, onStep, onStepDone, signal } = options;
+  const { source, repeat, signal } = options;
   let clients: Clients | undefined;
+  const measure = stage.upgrade && new UpgradeMeasure(stage.upgrade, stage.whole, arena.clock);
+  const log = new StepLog(arena.clock, {
+    onStep(step) {
+      measure?.begun(step);
+      options.onStep?.(step);
+    },
+    onOutput: (host, line) => options.onScriptOutput?.(host, line),
+    onStepDone(step) {
+      measure?.done(step);
+      options.onStepDone?.(step);
+    },
+  });
   const entries = plan(() => {
     assert(clients !== undefined, 'the writer has begun');
     return clients;
-  });
-  const done: RehearsedStep[] = [];
-  /** Undefined while a step is skipped. */
-  let current: RehearsedStep | undefined;
-  let begunMs = 0;
-  const skipped = new Set<number>();
-  const measure = stage.upgrade && new UpgradeMeasure(stage.upgrade, stage.whole, arena.clock);
+  }, log);
+  let isSkipped = false;
   const stepOf = ({ work }: Entry): Step =>
     'action' in work
       ? work
       : callStep({
           ...work,
           async perform(running) {
-            if (current !== undefined) current = { ...current, result: await work.perform(running) };
+            if (!isSkipped) log.ended({ result: await work.perform(running) });
           },
         });
   const drill: Drill = {
@@ -76,28 +86,19 @@ export async function runRehearsal(
       before: await arena.observe(),
       async mayBegin(_step, running) {
         clients = running;
-        return done.every(({ error }) => error === undefined);
+        return log.done.every(({ error }) => error === undefined);
       },
       restore: async () => {},
     },
     onStep(text, index) {
-      const { part = 'proof', number, work } = entries[index] ?? {};
+      const { part = 'proof', work, hasSteps } = entries[index] ?? {};
       const own = work === undefined || 'action' in work ? undefined : work;
-      current = own?.isSkipped?.() ? undefined : { part, text, number, expanded: own?.expanded?.() };
-      if (current === undefined) return void skipped.add(index);
-      begunMs = arena.clock.nowMs();
-      measure?.begun(current);
-      onStep?.(current);
+      isSkipped = own?.isSkipped?.() ?? false;
+      log.enter(index);
+      if (!isSkipped && !hasSteps) log.begun({ part, text, expanded: own?.expanded?.() });
     },
-    onStepDone({ error }) {
-      if (current === undefined) return;
-      const step = { ...current, error, tookMs: Math.round(arena.clock.nowMs() - begunMs) };
-      done.push(step);
-      measure?.done(step);
-      onStepDone?.(step);
-    },
+    onStepDone: ({ error }) => log.ended({ error }),
   });
-  const steps = result.steps.filter(({ index }) => !skipped.has(index));
-  const rehearsal = rehearsalOf(file.runbook.id, { ...result, steps }, done);
+  const rehearsal = rehearsalOf(file.runbook.id, { ...result, steps: log.inPlaceOf(result.steps) }, log.done);
   return measure === undefined ? rehearsal : { ...rehearsal, upgrade: measure.report(file.runbook, result, clients) };
 }

@@ -1,6 +1,6 @@
 /**
- * The values of a runbook's variables in a lab. Every path is below the root of the host on which the command runs, and
- * every address to connect to is the lab's, so the printed commands stay in the sandbox.
+ * The values of a runbook's variables in a lab, for the operator's choices and for the steps around the script. Every
+ * path is below the root of the host on which the command runs, and every address to connect to is the lab's.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,6 +18,9 @@ import { zooFileFor } from '../../config/ensemble.js';
 import { getSuffixed, type HostPort, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import { newestSegment } from '../../journal/names.js';
 import { storageConfigFrom } from '../../namenode/storage-config.js';
+import type { Runbook } from '../runbook.js';
+import type { ScriptTarget } from '../script/script.js';
+import { usedVariables, variablesFrom } from '../script/variables.js';
 import type { Variable } from '../vocabulary.js';
 import { type Cast, roleOn } from './cast.js';
 import type { LabFiles } from './lab-files.js';
@@ -67,6 +70,8 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     ...(site.upgrade && { OLD_VERSION: site.upgrade.from.version, NEW_VERSION: site.upgrade.to.version }),
     DISCARD_WRITES: 'yes',
     APPENDED_ARE_SAVED: 'no',
+    DAMAGE_IS_ACCEPTED: 'no',
+    RPC_KEY: 'dfs.namenode.servicerpc-address',
   };
 }
 
@@ -97,6 +102,32 @@ export class Values {
     return name === 'THIS_NEW_RPC'
       ? hostPortText(host, this.#newPort)
       : (siteValues(this.#site)[name] ?? this.on(host, name));
+  }
+
+  /** The value that an operator gives the script. */
+  typed(host: string, name: Variable): string {
+    if (name !== 'NEW_RPCS') return this.on(host, name);
+    return this.#cast.namenodes.map((each) => this.inSetting(each, 'THIS_NEW_RPC')).join(',');
+  }
+
+  /** What `--script` would read from the cluster's files now. */
+  scriptTarget(runbook: Runbook): ScriptTarget {
+    const cast = this.#cast;
+    const names = (hosts: readonly string[]): readonly string[] => hosts.map((host) => this.#nameOf(host));
+    const [first = ''] = cast.namenodes;
+    const written = usedVariables(runbook).filter((name) => [...variablesFrom('written'), 'ZK_QUORUM'].includes(name));
+    const ids = cast.namenodes.map((host) => this.on(host, 'THIS_ID')).join(',');
+    return {
+      values: { ...Object.fromEntries(written.map((name) => [name, this.on(first, name)])), NAMENODE_IDS: ids },
+      nameNodeHosts: names(cast.namenodes),
+      journalNodeHosts: names(cast.journalnodes),
+      zooKeeperHosts: names([...cast.zookeeper, ...cast['other-zookeepers']].sort()),
+    };
+  }
+
+  /** The lab's name for a host of the script. */
+  hostCalled(name: string): string {
+    return this.#lab.plan.hosts.find((host) => this.#nameOf(host.name) === name)?.name ?? name;
   }
 
   get #newPort(): number {
@@ -131,6 +162,20 @@ export class Values {
         return configured(RPC_ADDRESS, this.on(host, 'ACTIVE_ID'));
       case 'STANDBY_ID':
         return roleOn(lab, cast.standby[0], 'namenode').nameNodeId;
+      case 'STANDBY_RPC':
+        return configured(RPC_ADDRESS, this.on(host, 'STANDBY_ID'));
+      case 'OTHER_ID':
+        return this.on(host, cast.active.includes(host) ? 'STANDBY_ID' : 'ACTIVE_ID');
+      case 'OTHER_RPC':
+        return configured(RPC_ADDRESS, this.on(host, 'OTHER_ID'));
+      case 'AFFECTED_ID':
+        return roleOn(lab, cast.namenode[0], 'namenode').nameNodeId;
+      case 'ZK_HOST':
+        return this.#nameOf(cast.zookeeper[0] ?? '');
+      case 'DATANODE_HOSTS':
+        return cast.datanodes.map((each) => this.#nameOf(each)).join(',');
+      case 'THIS_DN_IPC':
+        return `${this.#nameOf(host)}:${configured('dfs.datanode.ipc.address')?.split(':').at(-1)}`;
       case 'OBSERVER_IDS':
         return cast.observers.map((each) => roleOn(lab, each, 'namenode').nameNodeId).join(',');
       case 'THIS_HOST':

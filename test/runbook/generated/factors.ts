@@ -1,6 +1,7 @@
-/** What a generated run can vary: the cluster's shape, a fault that is already there, or a mistake of the operator. */
+/** What a generated run can vary: the cluster's shape, a fault before or between its steps, or the operator's part. */
 import { rmSync } from 'node:fs';
 import { scriptPidFile } from '../../../src/cluster/process/installations.js';
+import { readRunbook } from '../../../src/runbook/file.js';
 import { roleOn } from '../../../src/runbook/rehearsal/cast.js';
 import { tasksOf } from '../../../src/runbook/rehearsal/perform.js';
 import { task } from '../../../src/runbook/rehearsal/task.js';
@@ -32,6 +33,10 @@ const nameNode = (ns, id, host) => ({
 });
 const THIRD = { [`dfs.ha.namenodes.${NS}`]: 'nn1,nn2,nn3', ...nameNode(NS, 'nn3', 'm3') };
 
+const FIVE_JOURNALNODES = {
+  'dfs.namenode.shared.edits.dir': `qjournal://m1:8485;m2:8485;m4:8485;m5:8485;m3:8485/${NS}`,
+};
+
 const run = (stage, on, ...commands) =>
   tasksOf({ on, kind: 'commands', commands: commands.map((each) => (each.command ? each : { command: each })) }, stage);
 const onRoles = (verb, kind, hosts) => (stage) => [
@@ -40,6 +45,13 @@ const onRoles = (verb, kind, hosts) => (stage) => [
   ),
 ];
 const HDFS = 'hdfs://$NAMESERVICE';
+
+/** Between them, these erase or move every kind of directory. */
+const READ_DIRECTORIES = ['rebuild-standby', 'restore-formatted-journal', 'replace-journal-disk'];
+
+const stateIs = (id, prints) => ({ command: `hdfs haadmin -ns ${NS} -getServiceState "${id}"`, prints, wait: true });
+const REJOINS = readRunbook('replace-journal-disk').runbook.check[0];
+const onVictim = (verb, kind) => (stage, host) => onRoles(verb, kind, () => [host])(stage);
 
 const ELECTION = `/hadoop-ha/${NS}`;
 const FOREIGN = ActiveNodeInfo.encode({
@@ -58,7 +70,8 @@ async function withZooKeeper(arena, work) {
 /**
  * A run has at most one factor of each `axis`, and none of the axis that a factor `excludes`. A factor applies to a
  * runbook that has one of its `topics`, or to those in `only`. `stops` is true if the runbook must refuse, or a
- * function of its topics. One with an empty `only` is for the upgrades in test/apache.
+ * function of its topics. One with an empty `only` is for the upgrades in test/apache. A fault with `before` comes just
+ * before one of the steps that match it, and is undone once the script has stopped or completed.
  */
 export const FACTORS = [
   // Shapes
@@ -91,6 +104,36 @@ export const FACTORS = [
       'dfs.namenode.edits.dir': '/disk3/edits',
     },
     zoo: { dataLogDir: '/disk2/zookeeper' },
+  },
+  {
+    name: 'URIs with escapes',
+    axis: 'directories',
+    only: READ_DIRECTORIES,
+    hadoop: {
+      'dfs.namenode.name.dir': 'file:///data/my%20name/,file://localhost/disk2/n%C3%A4me',
+      'dfs.datanode.data.dir': '[DISK]file:///data/100%25/',
+    },
+  },
+  {
+    name: 'paths with spaces, dots and percent signs',
+    axis: 'directories',
+    only: READ_DIRECTORIES,
+    hadoop: {
+      'dfs.namenode.name.dir': '\n  /data/a%20b,\n  /data/x/../c d/,\n',
+      'dfs.journalnode.edits.dir': ' /data//my journal/ ',
+      'dfs.datanode.data.dir': '[disk] /data/my blocks',
+    },
+  },
+  {
+    name: 'directories by variable and suffix',
+    axis: 'directories',
+    only: READ_DIRECTORIES,
+    hadoop: {
+      'hadoop.tmp.dir': `/var/hadoop-\${user.name}`,
+      [`dfs.namenode.name.dir.${NS}.nn2`]: `file:\${hadoop.tmp.dir}/second`,
+      [`dfs.namenode.name.dir.${NS}`]: `file://\${hadoop.tmp.dir}/others`,
+      [`dfs.journalnode.edits.dir.${NS}`]: `\${hadoop.tmp.dir}/journal`,
+    },
   },
   {
     name: 'recommended settings',
@@ -129,11 +172,7 @@ export const FACTORS = [
     axis: 'fault',
     topics: ['stopsJournalNode'],
     // The cause has taken one JournalNode already.
-    hadoopFor: {
-      'replace-journal-disk': {
-        'dfs.namenode.shared.edits.dir': `qjournal://m1:8485;m2:8485;m4:8485;m5:8485;m3:8485/${NS}`,
-      },
-    },
+    hadoopFor: { 'replace-journal-disk': FIVE_JOURNALNODES },
     inject: onRoles('restart', 'journalnode', (cast) => cast['other-journalnodes'].slice(1, 2)),
   },
   {
@@ -167,18 +206,8 @@ export const FACTORS = [
   {
     name: 'a missing pid file',
     axis: 'fault',
-    // The others stop only daemons that their cause has ended.
-    only: [
-      'add-namenode',
-      'change-rpc-address',
-      'enable-automatic-failover',
-      'move-journalnode',
-      'repair-edits-gap',
-      'replace-journal-disk',
-      'resume-checkpoints',
-      'rolling-restart',
-      'unblock-fencing',
-    ],
+    // The check is derived from the stops, so one runbook for each kind of daemon and group of hosts is enough.
+    only: ['enable-automatic-failover', 'repair-edits-gap', 'replace-journal-disk', 'unblock-fencing'],
     stops: true,
     inject: ({ lab, cast }) => [
       task('remove the pid files of the standby and of a JournalNode', async () => {
@@ -278,11 +307,115 @@ export const FACTORS = [
     name: 'a file appended since prepare',
     axis: 'fault',
     only: [],
-    isBeforeInstallation: true,
+    isAfterPrepare: true,
     inject: (stage) => run(stage, 'any', `echo more | hdfs dfs -appendToFile - "${HDFS}/runbook-rehearsal"`),
   },
 
-  // Mistakes
+  {
+    name: 'the edits after the rollback image purged',
+    axis: 'fault',
+    only: [],
+    hadoop: { 'dfs.namenode.num.extra.edits.retained': '0' },
+    // Two more images make the active NameNode purge the segments before the older one.
+    inject: (stage) => [
+      ...[1, 2].flatMap(() =>
+        run(
+          stage,
+          'any',
+          ...['-safemode enter', '-saveNamespace', '-safemode leave'].map((it) => `hdfs dfsadmin ${it}`),
+        ),
+      ),
+      ...run(stage, 'journalnodes', {
+        command: 'ls "$JOURNAL_DIR/current" | grep -E "^edits_0*$((10#$ROLLBACK_TXID + 1))-"',
+        fails: true,
+        wait: true,
+      }),
+    ],
+  },
+
+  // Faults between two steps
+  {
+    name: 'another JournalNode dies between two steps',
+    axis: 'fault',
+    only: ['rolling-restart', 'move-journalnode', 'replace-journal-disk'],
+    before: /stop journalnode/,
+    // The cause has taken one JournalNode already.
+    hadoopFor: { 'replace-journal-disk': FIVE_JOURNALNODES },
+    victim: (cast, host) => cast['other-journalnodes'].findLast((each) => each !== host),
+    inject: onVictim('kill', 'journalnode'),
+    undo: (stage, host) => [...onVictim('start', 'journalnode')(stage, host), ...tasksOf(REJOINS, stage, [host])],
+  },
+  {
+    name: 'the standby dies between two steps',
+    axis: 'fault',
+    only: ['hand-over', 'rolling-restart', 'move-journalnode', 'add-namenode', 'resume-checkpoints'],
+    before: /-failover \\"\$ACTIVE_ID|-saveNamespace/,
+    victim: (cast) => cast.standby[0],
+    inject: onVictim('kill', 'namenode'),
+    undo: (stage, host) => [
+      ...onVictim('start', 'namenode')(stage, host),
+      ...run(stage, 'standby', {
+        command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode get',
+        prints: 'OFF',
+        wait: true,
+      }),
+    ],
+  },
+  {
+    name: 'the active dies between two steps',
+    axis: 'fault',
+    only: [
+      'rebuild-standby',
+      'repair-edits-gap',
+      'restore-formatted-namenode',
+      'rolling-restart',
+      'resume-checkpoints',
+    ],
+    before: /^(?!.*"on":"active").*(stop namenode|-bootstrapStandby|-saveNamespace)/,
+    excludes: 'namenodes',
+    inject: (stage) => [
+      ...onRoles('kill', 'namenode', (cast) => cast.active)(stage),
+      // The failover belongs to the fault, if the standby can take over.
+      task('wait for a failover', async (arena) => {
+        const { id } = roleOn(stage.lab, stage.cast.standby[0], 'namenode');
+        if (arena.isRunning(id)) await run(stage, 'any', stateIs('$STANDBY_ID', 'active'))[0].perform(arena);
+      }),
+    ],
+    undo: (stage) => [
+      ...onRoles('start', 'namenode', (cast) => cast.active)(stage),
+      ...run(
+        stage,
+        'any',
+        { command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode get', prints: 'OFF', wait: true },
+        {
+          command: `hdfs haadmin -ns ${NS} -failover "$STANDBY_ID" "$ACTIVE_ID"; ${stateIs('$ACTIVE_ID').command} | grep -x active`,
+          wait: true,
+        },
+      ),
+    ],
+  },
+  {
+    name: 'another ZooKeeper server dies between two steps',
+    axis: 'fault',
+    only: ['resync-zookeeper'],
+    before: /snapshots-X/,
+    victim: (cast) => cast['other-zookeepers'][0],
+    inject: onVictim('kill', 'zookeeper'),
+    undo: (stage, host) => [
+      ...onVictim('start', 'zookeeper')(stage, host),
+      ...run(stage, 'other-zookeepers', { command: 'zkServer.sh status', prints: 'Mode:', wait: true }),
+      ...run(stage, 'any', { command: 'hdfs haadmin -getAllServiceState | grep -w active', wait: true }),
+    ],
+  },
+  {
+    name: 'a failover between two steps',
+    axis: 'fault',
+    only: [],
+    before: /"on":"other-namenodes".*start namenode/,
+    inject: (stage) => run(stage, 'any', { command: 'hdfs haadmin -failover "$ACTIVE_ID" "$STANDBY_ID"', wait: true }),
+  },
+
+  // The operator
   {
     name: 'swapped NameNodes',
     axis: 'mistake',
@@ -310,6 +443,13 @@ export const FACTORS = [
       'other-zookeepers': [...cast.zookeeper, ...cast['other-zookeepers'].slice(1)],
     }),
   },
-  { name: 'each step first on a wrong host', axis: 'mistake', topics: ['anything'], slips: true },
+  {
+    name: 'by hand, each step first on a wrong host',
+    axis: 'mistake',
+    only: ['rebuild-standby', 'replace-journal-disk', 'rolling-restart'],
+    slips: true,
+    excludes: 'fault',
+  },
+  { name: 'interrupted at each change', axis: 'mistake', topics: ['anything'], interrupts: true },
   { name: 'run twice', axis: 'mistake', topics: ['anything'], attempts: 2 },
 ];

@@ -1,4 +1,5 @@
 /** Tests `--cluster` against a generated run: it polls the lab from outside, and then the steps are run. */
+import { normalize } from 'node:path';
 import { configurationOf } from '../../../src/config/hadoop/load.js';
 import { readWatchTarget } from '../../../src/observe/watch/target.js';
 import { ClusterWatcher } from '../../../src/observe/watch/watcher.js';
@@ -35,16 +36,16 @@ export async function inspectLab(runbook, { lab, site, cast, values }, arena, is
     // The operator who swaps the sides has another idea of these two.
     .filter(([, name]) => !['OBSERVER_IDS', 'NEW_SHARED_EDITS'].includes(name) || !isMistaken)
     .map(([host, name, value]) => ({ host, name, value, used: plain(values.on(hostFor(host, name), name)) }))
-    .filter(({ value, used }) => value !== used)
+    .filter(({ value, used }) => value.split(',').map(normalize).join() !== used.split(',').map(normalize).join())
     .map(({ host, name, value, used }) => `${name} on ${host} is ${value}, but the rehearsal uses ${used}`);
   return { ...inspection, wrong };
 }
 
-/** A false precondition must stop the operator by that step, and a true one must not be the one that does. */
+/** A false precondition must stop the operator, and a true one must not be the one that does. */
 export function compareWithInspection({ preconditions, wrong }, refusal) {
-  const stoppedAt = refusal?.number ?? Infinity;
   const contradicted = preconditions.filter(
-    ({ step, result }) => (result === 'false' && step < stoppedAt) || (result === 'true' && step === stoppedAt),
+    ({ step, result }) =>
+      (result === 'false' && refusal === undefined) || (result === 'true' && step === refusal?.number),
   );
   return [
     ...wrong,

@@ -1,23 +1,22 @@
 /**
  * Runs one generated case in a lab, and judges it by the invariant: a runbook either stops at a precondition, having
- * changed nothing, or ends with every acknowledged write and within its stated impact. No command destroys a file.
+ * changed nothing, or ends with every acknowledged write and within its stated impact. No command destroys a file. After
+ * an interruption, or once a fault between two steps is repaired, running the script again completes it.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { rehearse } from '../../../src/api/rehearse.js';
-import { hasCode } from '../../../src/base/errors.js';
 import { readRunbook } from '../../../src/runbook/file.js';
 import { impactTasks } from '../../../src/runbook/rehearsal/impact.js';
-import { tasksOf } from '../../../src/runbook/rehearsal/perform.js';
-import { task, unexpected } from '../../../src/runbook/rehearsal/task.js';
-import { entriesOf, planOf } from '../../../src/runbook/rehearsal/plan.js';
+import { causeEntries, entriesOf, proofEntries, wipedBy } from '../../../src/runbook/rehearsal/plan.js';
+import { task } from '../../../src/runbook/rehearsal/task.js';
 import { Values } from '../../../src/runbook/rehearsal/values.js';
-import { numberedSteps } from '../../../src/runbook/runbook.js';
 import { site } from '../../predict/files.js';
+import { ByHand } from './by-hand.js';
 import { compareWithInspection, inspectLab } from './outside-view.js';
-import { condition, destroyed, inventory, markDirectories, runningReleases } from './witness.js';
+import { WithScript } from './with-script.js';
+import { markDirectories, runningReleases, Witness } from './witness.js';
 
 const SMALL = join(import.meta.dirname, '../small');
 const ENSEMBLE = { 'server.1': 'm1:2888:3888', 'server.2': 'm2:2888:3888', 'server.3': 'm3:2888:3888' };
@@ -51,141 +50,91 @@ function writeCluster(dir, { id, factors }) {
   return join(dir, 'topology.yaml');
 }
 
-/** A host with the same kind of daemon that the step is not for, if possible the one where a mistake costs most. */
-function wrongHost({ on }, { cast }) {
-  const zookeepers = [...cast['other-zookeepers'], ...cast.zookeeper];
-  const peers = /journalnode/.test(on) ? cast.journalnodes : /zookeeper/.test(on) ? zookeepers : cast.namenodes;
-  const isForSome = !['any', 'all', 'datanode', 'datanodes', 'other-zookeepers'].includes(on);
-  return isForSome
-    ? [...cast.active, ...peers].find((host) => peers.includes(host) && !cast[on].includes(host))
-    : undefined;
+/** Checks the impact for each stretch between the test's own faults. */
+async function watchImpact(limits, stage, arena) {
+  let tasks;
+  const begin = async () => {
+    tasks = impactTasks(limits, stage);
+    await tasks.begin.perform(arena);
+  };
+  await begin();
+  return {
+    check: () => tasks.check.perform(arena),
+    async suspend(work) {
+      await tasks.checkEvents.perform(arena);
+      await work();
+      await begin();
+    },
+  };
 }
 
-class Operator {
-  constructor(runbook, stage, arena, slips) {
-    Object.assign(this, { runbook, stage, arena, slips, kept: inventory(stage.whole) });
-  }
-
-  /** Resolves with the error of the first command whose result differs from the runbook. */
-  async perform(step, number, hosts, stage = this.stage) {
-    for (const each of tasksOf(step, stage, hosts)) {
-      if (each.isSkipped?.()) continue;
-      const error = await each.perform(this.arena).then(
-        () => undefined,
-        (thrown) => (hasCode(thrown, 'UNEXPECTED_RESULT') ? thrown : Promise.reject(thrown)),
-      );
-      const now = inventory(this.stage.whole);
-      const lost = destroyed(this.kept, now);
-      if (lost.length > 0) throw unexpected(`step ${number} destroyed ${lost.join(', ')}: ${each.text}`);
-      if (error !== undefined) return `step ${number}, ${each.text}: ${error.message}`;
-    }
-    return undefined;
-  }
-
-  async unchangedSince(before, what) {
-    const now = await condition(this.stage.whole, this.arena);
-    const changed = Object.keys(before).find((key) => !isDeepStrictEqual(now[key], before[key]));
-    if (changed !== undefined)
-      throw unexpected(`${what}\nIt changed ${JSON.stringify(before[changed])}\ninto ${JSON.stringify(now[changed])}`);
-  }
-
-  /** An operator whose step fails on a wrong host notices that. Otherwise the step counts as done. */
-  async slip(step, number) {
-    const host = wrongHost(step, this.stage);
-    if (host === undefined || !('commands' in step)) return false;
-    // An election that an earlier step has started can end meanwhile.
-    const { states: _states, ...before } = await condition(this.stage.whole, this.arena);
-    const { values, cast } = this.stage;
-    const pasted = { on: (on, name) => values.on(/^THIS_/.test(name) ? cast[step.on][0] : on, name) };
-    // The wrong host has its own variables first, and then those of the right one.
-    for (const stage of [this.stage, { ...this.stage, values: pasted }]) {
-      const error = await this.perform(step, number, [host], stage);
-      if (error === undefined) return true;
-      await this.unchangedSince(before, `failed too late on a wrong host: ${error}`);
-    }
-    return false;
-  }
-
-  /** Resolves with the step at which the runbook refused, or with undefined if it completed. */
-  async follow(clients) {
-    const before = await condition(this.stage.whole, this.arena);
-    for (const { section, number, step } of numberedSteps(this.runbook)) {
-      if (step === this.runbook.repair[0])
-        for (const each of this.stage.upgrade?.afterBackup(clients) ?? []) await each.perform(this.arena);
-      const isChanging = section === 'backup' || section === 'repair';
-      if (this.slips && isChanging && (await this.slip(step, number))) continue;
-      const error = await this.perform(step, number);
-      if (error === undefined) continue;
-      if (section !== 'preconditions') throw unexpected(`stopped after its preconditions: ${error}`);
-      await this.unchangedSince(before, `stopped at a precondition: ${error}`);
-      return { number, error };
-    }
-    return undefined;
-  }
-}
+/** How long a condition is waited for if a fault between two steps may make it false. */
+const BETWEEN_WAIT_MS = 15_000;
 
 /**
  * Resolves with `violation` if the invariant was broken, and with what became of each attempt. `runbook` replaces the
- * printed steps, and the other options are those of a rehearsal.
+ * steps, which are then typed by hand. The other options are those of a rehearsal.
  */
 export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, waitMs = 120_000, ...options } = {}) {
   const { id, factors } = given;
-  const file = readRunbook(id);
+  const file = readRunbook(id, options);
   const runbook = { ...file.runbook, ...replaced };
   const { recast = (cast) => cast, slips = false, attempts = 1 } = factors.find(({ axis }) => axis === 'mistake') ?? {};
-  const fault = factors.find(({ inject }) => inject);
+  const fault = factors.find(({ inject, before }) => inject && !before);
   const outcomes = [];
   const disagreements = [];
-  let releases = [];
+  let [releases, seen] = [[], undefined];
 
-  const plan = (_file, stage) => (clients) => {
+  const plan = (_file, stage) => (clients, report) => {
     const cast = recast(stage.cast);
     const believed = { ...stage, cast, values: new Values(stage.site, stage.lab, cast, stage.files) };
-    const attempt = (index) => ({
-      ...task(`attempt ${index + 1}`, async (arena) => {
-        markDirectories(stage.whole);
-        const inspection =
-          replaced || index > 0 ? undefined : await inspectLab(runbook, believed, arena, cast !== stage.cast);
-        const impact = impactTasks(runbook.limits, stage);
-        await impact.begin.perform(arena);
-        const refusal = await new Operator(runbook, believed, arena, slips).follow(clients);
-        if (refusal === undefined) await impact.check.perform(arena);
-        releases = runningReleases(stage.whole);
-        outcomes.push(refusal?.error ?? 'completed');
-        if (inspection !== undefined) disagreements.push(...compareWithInspection(inspection, refusal));
-      }),
-      wipes: runbook.repair.flatMap((step) => tasksOf(step, stage)).find(({ wipes }) => wipes)?.wipes,
-    });
-    const usual = planOf(file, stage)(clients);
-    const firstPrinted = usual.findIndex(({ part }) => part !== 'cause');
-    const cause = usual.slice(0, firstPrinted - 1);
-    if (fault?.isBeforeInstallation) cause.length = cause.findIndex(({ work }) => / install Hadoop /.test(work.text));
-    const latent = entriesOf('cause', fault?.inject(stage) ?? []);
+    const attempt = async (arena, index) => {
+      markDirectories(stage.whole);
+      const isFirst = index === 0;
+      const inspection =
+        replaced || !isFirst ? undefined : await inspectLab(runbook, believed, arena, cast !== stage.cast);
+      const impact = await watchImpact(runbook.limits, stage, arena);
+      const witness = new Witness(stage.whole, arena);
+      const own = isFirst ? given : { ...given, factors: factors.filter(({ before }) => !before) };
+      const operator =
+        replaced || slips
+          ? new ByHand(runbook, believed, witness, slips)
+          : new WithScript(own, runbook, believed, witness, impact);
+      const refusal = await operator.follow(clients, isFirst ? [] : ['--again', 'WAIT=15']);
+      if (refusal === undefined) await impact.check();
+      releases = runningReleases(stage.whole);
+      outcomes.push(refusal?.error ?? 'completed');
+      seen ??= operator.seen;
+      if (inspection === undefined) return;
+      disagreements.push(...compareWithInspection(inspection, refusal));
+      if (refusal === undefined) disagreements.push(...(operator.wrongValues ?? []));
+    };
+    const latent = fault?.inject(stage) ?? [];
+    const cause = [...causeEntries(file, stage, report, fault?.isAfterPrepare ? latent : [])];
     const isEarly = fault?.isBeforeCause || (fault?.isBeforeOutage && runbook.limits.writes === 'outage');
-    cause.splice(isEarly ? 1 + stage.cast.observers.length : cause.length, 0, ...latent);
-    const proof = [
-      ...entriesOf('proof', fault?.undo?.(stage) ?? []),
-      ...usual.filter(({ part }) => part === 'proof').slice(1),
-    ].map((entry) => ({ ...entry, work: { ...entry.work, isSkipped: () => outcomes[0] !== 'completed' } }));
+    if (!fault?.isAfterPrepare)
+      cause.splice(isEarly ? 1 + stage.cast.observers.length : cause.length, 0, ...entriesOf('cause', latent));
+    const proof = [...entriesOf('proof', fault?.undo?.(stage) ?? []), ...proofEntries(file, stage, clients)];
+    const attempted = Array.from({ length: attempts }, (_, index) => ({
+      ...task(`attempt ${index + 1}`, (arena) => attempt(arena, index)),
+      wipes: wipedBy(runbook, stage),
+    }));
     return [
       ...cause,
-      ...entriesOf(
-        'repair',
-        Array.from({ length: attempts }, (_, index) => attempt(index)),
-      ),
-      ...proof,
+      ...entriesOf('repair', attempted),
+      ...proof.map((entry) => ({ ...entry, work: { ...entry.work, isSkipped: () => outcomes[0] !== 'completed' } })),
     ];
   };
 
   const dir = mkdtempSync(join(tmpdir(), 'halab-case-'));
-  const preconditions = runbook.preconditions.flatMap((step) => step.commands ?? []);
-  const waitLimitMs = (command) => (given.stops && preconditions.includes(command) ? refusalWaitMs : waitMs);
+  const usualWaitMs = factors.some(({ before }) => before) ? BETWEEN_WAIT_MS : waitMs;
+  const waits = { conditionMs: given.stops ? refusalWaitMs : usualWaitMs, resultMs: waitMs };
   const topology = writeCluster(dir, given);
-  const result = await rehearse(file, { topology, nameservice: 'small', waitLimitMs, ...options }, plan).finally(() =>
+  const result = await rehearse(file, { topology, nameservice: 'small', waits, ...options }, plan).finally(() =>
     rmSync(dir, { recursive: true }),
   );
   if (result.verdict === 'broken') throw new Error(`the case could not be carried out: ${result.reason}`);
   // After a refusal the outage that the runbook is for goes on, so nothing can be read back.
   const isStillDown = outcomes[0] !== 'completed' && outcomes.length > 0 && /not be read back/.test(result.reason);
-  return { violation: isStillDown ? undefined : result.reason, outcomes, disagreements, releases, result };
+  return { violation: isStillDown ? undefined : result.reason, outcomes, disagreements, releases, seen, result };
 }

@@ -6,19 +6,26 @@ import { CASES, caseWith } from './cases.js';
 import { runCase } from './run-case.js';
 
 const IN_GATE = [
-  caseWith('rebuild-standby', 'three NameNodes', 'recommended settings', 'each step first on a wrong host'),
+  caseWith('rebuild-standby', 'an observer', 'interrupted at each change'),
   caseWith('replace-journal-disk', 'a missing pid file'),
   caseWith('restore-formatted-journal', 'several directories', 'swapped NameNodes'),
-  caseWith('rolling-restart', 'an observer', 'recent deletes'),
+  caseWith('rolling-restart', 'another JournalNode dies between two steps'),
 ];
+
+/** Each factor must have happened. */
+export function expectHappened({ factors }, seen) {
+  if (factors.some(({ interrupts }) => interrupts)) expect(seen.interruptions).toBeGreaterThan(0);
+  if (factors.some(({ before }) => before)) expect(seen.injected).toBe(true);
+}
 
 /** A runbook that always refused would hold the invariant too, so each case also says whether it must complete. */
 export function testCases(cases, options = () => ({})) {
   test.for(cases.map((each) => [each.name, each]))('%s', { timeout: LIMIT_MS }, async ([, given]) => {
-    const { violation, outcomes, disagreements } = await runCase(given, options());
+    const { violation, outcomes, disagreements, seen } = await runCase(given, options());
     expect(violation).toBeUndefined();
-    expect(outcomes[0]).toMatch(given.stops ? /^step \d+/ : /^completed$/);
+    expect(outcomes[0]).toMatch(given.stops ? /^(step \d+|refused)/ : /^completed$/);
     expect(disagreements).toEqual([]);
+    if (!given.stops) expectHappened(given, seen);
   });
 }
 

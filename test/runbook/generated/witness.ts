@@ -2,9 +2,11 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { orElse } from '../../../src/base/or-else.js';
 import { strayProcesses } from '../../../src/cluster/process/strays.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
+import { unexpected } from '../../../src/runbook/rehearsal/task.js';
 
 /** Files that no daemon changes, and of which a NameNode purges only old images. */
 const LASTING = /^(marker|edits_\d+-\d+|fsimage_\d+|snapshot\.\w+)$/;
@@ -30,7 +32,7 @@ export function markDirectories(lab) {
 }
 
 /** The lasting files as `HOST NAME DIGEST`, wherever they are on their host, with the path of one of each. */
-export function inventory(lab) {
+function inventory(lab) {
   const found = new Map();
   for (const { name } of lab.plan.hosts)
     for (const path of pathsOn(lab, name).filter((each) => LASTING.test(basename(each)))) {
@@ -41,7 +43,7 @@ export function inventory(lab) {
 }
 
 /** The paths of the files that are gone from their hosts. */
-export function destroyed(before, now) {
+function destroyed(before, now) {
   // A NameNode purges an image from a directory that has a newer one. Erasing the directory takes its marker too.
   const isPurged = (path) => {
     const files = orElse(() => readdirSync(dirname(path)), []);
@@ -62,7 +64,7 @@ export function runningReleases(lab) {
 }
 
 /** What a runbook that stops at a precondition must leave as it is. */
-export async function condition(lab, arena) {
+async function condition(lab, arena) {
   const roles = rolesOf(await arena.observe({ timeoutMs: 10_000 }));
   const markers = lab.plan.hosts.flatMap(({ name }) => pathsOn(lab, name)).filter((path) => path.endsWith('/marker'));
   return {
@@ -71,4 +73,27 @@ export async function condition(lab, arena) {
     configuration: digest(join(lab.plan.hadoopDir, 'hdfs-site.xml')),
     directories: markers.filter((path) => !path.includes('runbook-backup')),
   };
+}
+
+/** Its checks reject LabError `UNEXPECTED_RESULT`. */
+export class Witness {
+  constructor(lab, arena) {
+    Object.assign(this, { lab, arena, kept: inventory(lab) });
+  }
+
+  condition() {
+    return condition(this.lab, this.arena);
+  }
+
+  checkFiles(culprit, detail) {
+    const lost = destroyed(this.kept, inventory(this.lab));
+    if (lost.length > 0) throw unexpected(`${culprit} destroyed ${lost.join(', ')}: ${detail}`);
+  }
+
+  async checkUnchanged(before, what) {
+    const now = await this.condition();
+    const changed = Object.keys(before).find((key) => !isDeepStrictEqual(now[key], before[key]));
+    if (changed !== undefined)
+      throw unexpected(`${what}\nIt changed ${JSON.stringify(before[changed])}\ninto ${JSON.stringify(now[changed])}`);
+  }
 }

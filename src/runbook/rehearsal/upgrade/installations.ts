@@ -10,9 +10,12 @@ export class Installations {
   /** By role: a release that it gets once it has stopped. */
   readonly #pending = new Map<string, ApacheRuntime>();
   readonly #versions: Map<string, string>;
+  readonly #onHosts = new Map<string, string>();
+  readonly #first: string;
 
   constructor(lab: Lab, first: ApacheRuntime) {
     this.#lab = lab;
+    this.#first = first.version;
     const roles = rolesOfPlan(lab.plan).filter(isHadoop);
     this.#versions = new Map(roles.map(({ id }) => [id, first.version]));
   }
@@ -22,7 +25,13 @@ export class Installations {
     return this.#versions;
   }
 
+  /** The version that `hdfs` runs on a host. */
+  versionOn(host: string): string {
+    return this.#onHosts.get(host) ?? this.#first;
+  }
+
   async install(host: string, release: ApacheRuntime): Promise<void> {
+    this.#onHosts.set(host, release.version);
     for (const { id } of hostOf(this.#lab.plan, host).roles.filter(isHadoop)) this.#pending.set(id, release);
     await this.applyToStopped();
   }

@@ -4,6 +4,7 @@ import type { ApacheRuntime } from '../../../cluster/plan/plan.js';
 import { hadoopRelease } from '../../../cluster/runtime/upgrade/hadoop-releases.js';
 import { compareVersions, OWN_RUNTIME } from '../../../config/runtimes.js';
 import type { RunbookFile } from '../../file.js';
+import { selectorOf } from '../../runbook.js';
 
 export interface Releases {
   readonly from: ApacheRuntime;
@@ -12,10 +13,11 @@ export interface Releases {
 
 /** Undefined for a runbook that needs only one release. Throws LabError `USAGE`. */
 export function releasesFor(
-  { runbook: { id }, scenario }: RunbookFile,
+  { runbook, scenario }: RunbookFile,
   hadoop: string | undefined,
   to: string | undefined,
 ): Releases | undefined {
+  const id = selectorOf(runbook);
   if (scenario.upgrade === undefined) {
     if (to === undefined) return undefined;
     throw new LabError('USAGE', `--to does not apply to ${id}`, {

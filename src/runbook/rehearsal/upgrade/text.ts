@@ -34,8 +34,8 @@ const firstSentence = (text: string): string => text.replace(/\. .*/s, '.');
 function returnText({ pointOfNoReturn: { step, passed }, from }: UpgradeReport, { id }: Runbook): string {
   const until =
     id === 'rolling-upgrade'
-      ? `Once the rollback image is saved and until that step, roll-back-upgrade returns to ${from} and to the data ` +
-        'from before `prepare`.'
+      ? `Once the rollback image is saved and until that step, --downgrade returns to ${from} with every write, and ` +
+        'roll-back-upgrade to the data from before `prepare`.'
       : 'Until that step, nothing is discarded.';
   return `Just before step ${step}, which the rehearsal ${passed ? 'reached' : 'did not reach'}. ${until}`;
 }
@@ -50,7 +50,7 @@ export function addUpgradeReport(page: TextPage, report: UpgradeReport, runbook:
     heading(`${role} (Hadoop ${version}) ${running ? 'is running, and logged' : 'exited with'} this error`);
     for (const line of error.split('\n')) page.line('  ', line);
   }
-  if (stepTimes.length > 0) heading(`Steps, for Hadoop ${from} to ${to}`);
+  if (stepTimes.length > 0) heading(`Steps of --full, for Hadoop ${from} to ${to}`);
   const versions: Readonly<Record<string, string>> = { OLD_VERSION: from, NEW_VERSION: to };
   for (const { number, step } of numberedSteps(runbook)) {
     const time = stepTimes.find((each) => each.number === number);

@@ -28,7 +28,7 @@ const checking = (text: string, perform: (arena: Arena) => Promise<unknown>): Ta
 
 export class Upgrade {
   readonly releases: Releases;
-  readonly direction: 'forward' | 'back';
+  readonly direction: 'forward' | 'back' | 'down';
   readonly installations: Installations;
   readonly data: DataCheck;
   /** The directory of the rehearsal's writer. */
@@ -68,12 +68,12 @@ export class Upgrade {
       await data.store(SETS.edits);
       await data.change(SETS.image);
     });
-    return [store, ...(this.direction === 'forward' ? [this.#note] : [])];
+    return [store, ...(this.direction === 'back' ? [] : [this.#note])];
   }
 
   /** Between the backup and the procedure of the runbook that is rehearsed. */
   afterBackup(clients: () => Clients): readonly Task[] {
-    if (this.direction === 'forward') return this.afterPrepare;
+    if (this.direction !== 'back') return this.direction === 'forward' ? this.afterPrepare : [];
     return [
       task('note the writes since prepare, which the rollback must discard', async (arena) => {
         const moments = this.#moments;

@@ -1,0 +1,35 @@
+# ansible-playbook -i inventory.yml playbook.yml
+#
+# Runs the script on one host at a time, in the order that the script asks for. It does not ask before the first change.
+# It fails where the script stops or waits for you. Run it again to go on from there.
+#   -e confirm=CODE   Answer the question for which the script has printed --confirm CODE
+#   -e again=true     Begin a new run
+#   -e lost=HOST,...  Skip these hosts, where the script allows that
+- name: Copy the script
+  hosts: runbook
+  gather_facts: false
+  ignore_unreachable: true
+  tasks:
+    - name: Copy the script to the home directory
+      ansible.builtin.copy: {src: "{{ runbook_script }}", dest: "~/{{ runbook_script }}", mode: "0755"}
+      when: inventory_hostname not in (lost | default('')).split(',')
+      register: copied
+
+- name: Run the script
+  hosts: runbook
+  gather_facts: false
+  run_once: true
+  any_errors_fatal: true
+  tasks:
+    - name: Begin on a host that answers
+      ansible.builtin.include_tasks: visit.yml
+      vars:
+        host: "{{ groups.runbook | map('extract', hostvars) | selectattr('copied.dest', 'defined') | map(attribute='inventory_hostname') | first }}"
+
+    - name: Visit the other hosts
+      ansible.builtin.include_tasks: visit.yml
+      loop: "{{ route }}"
+      loop_control: {loop_var: host}
+
+    - name: Check that the runbook is complete
+      ansible.builtin.assert: {that: complete, quiet: true}

@@ -1,0 +1,126 @@
+# How the steps' commands reach Hadoop. These functions replace the programs of the same names.
+
+hdfs() {
+  case $1 in
+    --daemon) control_daemon "${@:2}" ;;
+    getconf) ask_hadoop "${@:2}" ;;
+    *) command hdfs "$@" || note_failure ;;
+  esac
+}
+
+# A condition that contains a failed request has decided nothing.
+note_failure() {
+  local status=$?
+  : > "$WORK/request-failed"
+  return "$status"
+}
+
+# Each call starts a JVM, so the answers are kept in ANSWERS. Only "is missing" means that a key is not set.
+ask_hadoop() {
+  local file key=${*: -1}
+  # A key with the nameservice as its suffix has no default, so one that the files do not mention is not set.
+  if [[ -n $SITE_FILES && $SITE_FILES != *"$key"* && $SITE_FILES == *"dfs.ha.namenodes.$NAMESERVICE"* ]] &&
+    { [[ $key == *".$NAMESERVICE" ]] || contains "$NAMENODE_IDS" "${key#*".$NAMESERVICE."}"; }; then
+    echo "Configuration $key is missing." >&2
+    return 255
+  fi
+  file=$ANSWERS/$(checksum "$@")
+  if [[ ! -e $file.found && ! -e $file.missing ]]; then
+    if command hdfs getconf "$@" > "$WORK/value" 2> "$WORK/error" < /dev/null; then mv "$WORK/value" "$file.found"
+    elif grep -q 'is missing' "$WORK/error"; then mv "$WORK/error" "$file.missing"
+    else { echo "hdfs getconf $*" && cat "$WORK/error"; } > "$WORK/unreadable" && return 255; fi
+  fi
+  [[ -e $file.found ]] || { cat "$file.missing" >&2 && return 255; }
+  cat "$file.found"
+}
+
+# The answers last while the run, the installation and the site files stay the same. If those include other files, they
+# last only until the script ends or waits.
+read_site_files() {
+  local directory=${HADOOP_CONF_DIR:-$(command hdfs classpath | cut -d : -f 1)}
+  SITE_FILES=$(set -o pipefail && cat "$directory"/{core,hdfs}-site.xml 2> /dev/null | tr -d '\000') || SITE_FILES=''
+  [[ $SITE_FILES != *XInclude* && $SITE_FILES != *'<!ENTITY'* && $SITE_FILES != *'&#'* ]] || SITE_FILES=''
+  ANSWERS=$WORK/cache
+  [[ -n $SITE_FILES && -n $RUN && -z $CHECK_ONLY ]] || return 0
+  ANSWERS=${LOG%/*}/answers/$(checksum "$RUN $(readlink -f "$(type -P hdfs)") $SITE_FILES")
+  [[ -d $ANSWERS ]] || { rm -rf "${ANSWERS%/*}" && mkdir -p "$ANSWERS"; }
+}
+
+is_hadoop_2() {
+  [[ -s $WORK/cache/version ]] || command hdfs version > "$WORK/cache/version"
+  grep -q '^Hadoop 2[.]' "$WORK/cache/version"
+}
+
+curl() {
+  local -a options=(--max-time 60) further
+  read -r -a further <<< "$CURL_OPTIONS"
+  if uses_kerberos; then options+=(--negotiate --user :); fi
+  if [[ -n $CERTIFICATES ]]; then
+    printf '%s\n' "$CERTIFICATES" > "$WORK/trusted.pem"
+    options+=(--cacert "$WORK/trusted.pem")
+  fi
+  command curl "${options[@]}" "${further[@]}" "$@" || note_failure
+}
+
+# Hadoop bundles ZooKeeper's client.
+zkCli.sh() {
+  if type -P zkCli.sh > /dev/null; then command zkCli.sh "$@"
+  else command hdfs org.apache.zookeeper.ZooKeeperMain "$@"; fi
+}
+
+zkServer.sh() {
+  if [[ $1 == status ]]; then command zkServer.sh status
+  else control_daemon "$1" zookeeper; fi
+}
+
+uses_kerberos() { hdfs getconf -confKey hadoop.security.authentication 2> /dev/null | grep -qix kerberos; }
+
+# Like pgrep, it exits with 1 only if there is certainly no such process.
+has_process() {
+  if [[ $1 == zookeeper ]]; then pgrep -f '[Q]uorumPeerMain'
+  else pgrep -f "[-]Dproc_$1"; fi > /dev/null
+}
+
+# control_daemon start|stop|status DAEMON [OPTION...]
+control_daemon() {
+  local own=$STOP_COMMAND
+  local -a program=(hdfs --daemon) detached=(env)
+  [[ $1 != start ]] || own=$START_COMMAND
+  # In a session of its own, a daemon survives Ctrl-C and the loss of this terminal. It must not inherit the lock.
+  if [[ $1 == start ]] && type -P setsid > /dev/null; then detached=(setsid); fi
+  if [[ -n $own && $1 == status ]]; then has_process "$2"
+  elif [[ -n $own ]]; then daemon=$2 options=${*:3} bash -c "$own" 9>&-
+  elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&-
+  elif is_hadoop_2; then
+    if [[ $1 == status ]]; then status_in_hadoop_2 "$2"
+    else "${detached[@]}" "$(daemon_script)" "$@" 9>&-; fi
+  else "${detached[@]}" "${program[@]}" "$@" 9>&-; fi
+}
+
+daemon_script() {
+  type -P hadoop-daemon.sh || echo "${HADOOP_HOME:-$(dirname "$(readlink -f "$(type -P hdfs)")")/..}/sbin/hadoop-daemon.sh"
+}
+
+# hadoop-daemon.sh has no status. This reads the pid file that its stop would use.
+status_in_hadoop_2() (
+  need CONF_DIR
+  # shellcheck source=/dev/null
+  [[ ! -r $CONF_DIR/hadoop-env.sh ]] || . "$CONF_DIR/hadoop-env.sh"
+  kill -0 "$(cat "${HADOOP_PID_DIR:-/tmp}/hadoop-${HADOOP_IDENT_STRING:-$(id -un)}-$1.pid")"
+)
+
+# Refuses a host on which the steps could not work, before any of them runs.
+check_hadoop() {
+  local address
+  type -P hdfs > /dev/null || PATH=$PATH:${HADOOP_HOME:-/nonexistent}/bin
+  type -P hdfs > /dev/null || usage_error 'hdfs is not in the PATH.' 'Add its directory, or set HADOOP_HOME.'
+  read_site_files
+  uses_kerberos || return 0
+  if type -P klist > /dev/null && ! klist -s; then
+    usage_error 'There is no valid Kerberos ticket.' "Run kinit as HDFS's superuser, and then this script again."
+  fi
+  [[ -n $STARTS_DATANODES && -z $START_COMMAND && $EUID != 0 ]] || return 0
+  read_setting address dfs.datanode.address
+  ((${address##*:} >= 1024)) || usage_error "Only root can start a DataNode at $address." \
+    'Specify START_COMMAND and STOP_COMMAND with sudo. The top of this script has examples.'
+}

@@ -1,0 +1,72 @@
+# Output and the log.
+
+log() { [[ -z $LOG ]] || printf '%s %s\n' "$(date '+%F %T')" "$*" >> "$LOG"; }
+
+# Paths and the daemons' answers can contain control characters, which must not reach the terminal.
+say() {
+  local text=$*
+  [[ $text != *[[:cntrl:]]* ]] || text=$(printf %s "$text" | tr -d '\000-\010\013-\037\177')
+  printf '%s\n' "$text"
+  log "$text"
+}
+
+# indented TEXT: prints each of its lines after two spaces.
+indented() { [[ -z $1 ]] || say "  ${1//$'\n'/$'\n'  }"; }
+
+wrapped() { printf '%s\n' "$*" | fold -s -w 100 | sed 's/ *$//'; }
+
+encode() {
+  local LC_ALL=C rest=$1 text='' byte
+  while [[ $rest =~ ^([A-Za-z0-9._/:=+-]*)([^A-Za-z0-9._/:=+-].*)$ ]]; do
+    rest=${BASH_REMATCH[2]}
+    printf -v byte %d "'${rest:0:1}"
+    printf -v text '%s%s%%%02X' "$text" "${BASH_REMATCH[1]}" $((byte & 255))
+    rest=${rest:1}
+  done
+  printf %s "$text$rest"
+}
+
+decode() { printf %b "${1//%/\\x}"; }
+
+checksum() { printf %s "$*" | cksum | cut -d ' ' -f 1; }
+
+# record KIND FIELD...: with --porcelain, prints one line for programs. The fields are percent-encoded.
+record() {
+  [[ -n $PORCELAIN ]] || return 0
+  local line="@$1" field
+  for field in "${@:2}"; do line+=" $(encode "$field")"; done
+  printf '%s\n' "$line"
+}
+
+# fill TEXT: replaces {NAME}, $NAME and ${NAME:-default} with the values that are known.
+fill() {
+  local rest=$1 text='' name pattern='[$][{]([A-Z_]+):-[a-z]+[}]|[$]([A-Z_]+)|[{]([A-Z_]+)[}]'
+  while [[ $rest =~ $pattern ]]; do
+    name=${BASH_REMATCH[1]}${BASH_REMATCH[2]}${BASH_REMATCH[3]}
+    text+=${rest%%"${BASH_REMATCH[0]}"*}${!name-$name}
+    rest=${rest#*"${BASH_REMATCH[0]}"}
+  done
+  printf %s "$text$rest"
+}
+
+# usage_error MESSAGE [REMEDY]
+usage_error() {
+  say "$(wrapped "$NAME.sh: $1")"
+  [[ -z $2 ]] || say "$(wrapped "$2")"
+  exit 2
+}
+
+# stop REASON [DETAIL]: ends the script, which can then be run again.
+stop() {
+  record stopped "$1"
+  say
+  say "$(wrapped "STOPPED on ${THIS_HOST:-$(hostname)}: $1")"
+  indented "$2"
+  [[ -z $CHECK_ONLY && -n $RUN ]] || exit 1
+  release_held
+  say
+  if ((STAGE < FIRST_CHANGE)); then say 'Nothing has been changed.'; fi
+  [[ -z ${STOPPED// /} ]] || say "This run has stopped these here, and not yet started them:${STOPPED% }"
+  say "To go on from this point, run again here: bash $NAME.sh"
+  exit 1
+}

@@ -1,0 +1,185 @@
+/** The format of a runbook's steps and commands. */
+import { isMap } from 'yaml';
+import { refuse } from '../drill/file/reading.js';
+import { either, listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
+import { text, yes } from '../drill/file/words.js';
+import { CONDITIONS, COPYABLE, confirmed, copyOf, DAEMONS, isAbsent, isStopped, stopOf } from './idioms.js';
+import { commandsOf, type RunbookCommand, type RunbookStep } from './runbook.js';
+import {
+  CONSENTS,
+  FACTS,
+  HOST_GROUPS,
+  type HostGroup,
+  isVariable,
+  MANUAL_ACTIONS,
+  VARIABLES,
+  variablesIn,
+} from './vocabulary.js';
+
+/** The steps in lab/runbooks/shared, by name. */
+export type Shared = ReadonlyMap<string, readonly RunbookStep[]>;
+
+const keysOf = <T extends object>(table: T): readonly (keyof T & string)[] =>
+  Object.keys(table) as (keyof T & string)[];
+
+/** Without the fields that are undefined, so that spreading it replaces nothing with them. */
+const defined = <T extends object>(fields: T): T =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
+
+/** A text whose variables are all defined. An undefined one would be empty in a command. */
+export const template = turned(text, (value, place, node) => {
+  const unknown = variablesIn(value).find((name) => !isVariable(name));
+  if (unknown !== undefined)
+    refuse(place, node, `unknown variable $${unknown}`, `Use one of ${keysOf(VARIABLES).join(', ')}.`);
+  return value.trim();
+});
+
+export const settings = turned(
+  mapOf({ what: 'keys' }, template),
+  (entries): Readonly<Record<string, string>> => Object.fromEntries(entries),
+);
+export const variable = word('variable', keysOf(VARIABLES));
+const hostGroup = word('group of hosts', keysOf(HOST_GROUPS));
+const flag = turned(word('value', ['true', 'false']), (value) => value === 'true');
+const daemon = word('daemon', DAEMONS);
+
+/** Reads a mapping that has one of `keys` with one shape, and anything else with the other. */
+export function byKey<A, B>(keys: readonly string[], withKey: Shape<A>, otherwise: Shape<B>): Shape<A | B> {
+  return {
+    ...otherwise,
+    read: (node, place) => (isMap(node) && keys.some((key) => node.has(key)) ? withKey : otherwise).read(node, place),
+  };
+}
+
+const condition = byKey(
+  ['is'],
+  turned(
+    object('a shared condition', { is: must(word('condition', keysOf(CONDITIONS)), 'A name in idioms.ts.') }),
+    ({ is }): string => CONDITIONS[is],
+  ),
+  template,
+);
+
+/** The page prints these commands whole. Others only prepare for them, unless `shows` says otherwise. */
+const SHOWN = /^(echo y \| )?(hdfs|zkServer\.sh|scp|mv|find) /;
+
+function asChange(given: RunbookCommand): RunbookCommand {
+  const { command, shows = SHOWN.test(command) ? command : undefined } = given;
+  return defined({ ...given, changes: true, shows });
+}
+
+/** The commands of a shared check, within another step. */
+function inlined(shared: Shared): Shape<readonly RunbookCommand[]> {
+  const checks = [...shared].filter(([, steps]) =>
+    steps.every((step) => step.kind === 'commands' && step.commands.every(({ changes }) => !changes)),
+  );
+  return turned(word('shared check', [...new Map(checks).keys()]), (name) =>
+    (shared.get(name) ?? []).flatMap((step) =>
+      commandsOf(step).map((each) => defined({ ...each, checks: step.checks })),
+    ),
+  );
+}
+
+const FORMS = ['command', 'check', 'confirm', 'use', 'stop', 'stopped', 'absent', 'copy', 'consent'];
+
+/** A command, or an abbreviation for those of idioms.ts. In a step that `onlyReads`, `command` is a check too. */
+function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCommand[]> {
+  const marked = (each: RunbookCommand): RunbookCommand => (onlyReads ? each : asChange(each));
+  const fields = object(
+    'a command',
+    {
+      command: may(template, 'A line for bash.'),
+      check: may(template, 'A line for bash that only reads.'),
+      confirm: may(template, 'A check that prints nothing by itself. It is made to print OK.'),
+      use: may(inlined(shared), 'A name in shared/checks.yaml.'),
+      stop: may(daemon, 'Stop this daemon, and verify that its process has ended.'),
+      stopped: may(daemon, 'Check that this daemon has no process.'),
+      absent: may(template, 'Check that this path does not exist.'),
+      copy: may(word('directory', COPYABLE), 'Copy this into a new directory below BACKUP_DIR.'),
+      consent: may(word('consent', keysOf(CONSENTS)), 'The operator must agree.'),
+      prints: may(template, 'Text that standard output must contain.'),
+      fails: may(yes, 'The command must fail. Only for the cause of a rehearsal.'),
+      wait: may(yes, 'Repeat the command until it has the expected result.'),
+      notes: may(variable, 'It prints the value of this variable.'),
+      checks: may(template, 'What it establishes.'),
+      shows: may(template, 'The part of it that the page prints.'),
+      summary: may(template, 'What it does, in words.'),
+      done: may(template, 'A line for bash that succeeds if the change has been made.'),
+      always: may(yes, 'It also runs if the step fails after entering safe mode.'),
+    },
+    { oneOf: FORMS },
+  );
+  const long = turned(fields, (given): readonly RunbookCommand[] => {
+    const { line: _line, command, check, confirm, use, stop, stopped, absent, copy, consent, ...rest } = given;
+    const details = { ...rest, ...(rest.notes && { prints: `$${rest.notes}` }) };
+    if (use !== undefined) return use;
+    if (stop !== undefined) return stopOf(stop);
+    if (copy !== undefined) return copyOf(copy);
+    if (stopped !== undefined) return [{ ...isStopped(stopped), checks: `the ${stopped} is stopped` }];
+    if (absent !== undefined) return [isAbsent(absent)];
+    if (consent !== undefined) return [{ ...confirmed(`test "$${consent}" = yes`), consent }];
+    if (confirm !== undefined) return [{ ...confirmed(confirm), ...details }];
+    return [check === undefined ? marked({ command: command ?? '', ...details }) : { command: check, ...details }];
+  });
+  return either(
+    long,
+    turned(template, (command) => [marked({ command })]),
+  );
+}
+
+const placed = (on: HostGroup): Pick<RunbookStep, 'on' | 'where'> => ({ on, where: HOST_GROUPS[on] });
+
+/** The fields that a step has, and that `use` can replace. */
+const PLACING = {
+  on: may(hostGroup, 'Where it runs. Default: any host.'),
+  title: may(template, 'A step of the page begins here.'),
+  together: may(flag, 'A host may do it right after the previous step. Default: only in the checks.'),
+  if: may(condition, 'A line for bash. The commands run only where it succeeds.'),
+  only: may(template, 'That condition in words.'),
+};
+
+export function ownStep(shared: Shared, onlyReads = false): Shape<RunbookStep> {
+  const fields = object(
+    'a step',
+    {
+      do: must(template, 'What the step does, and why.'),
+      ...PLACING,
+      checks: may(template, 'What it establishes, for the page and the script.'),
+      fact: may(word('fact', FACTS), 'What it checks, if that can be observed from outside.'),
+      byHand: may(yes, 'It checks typed values, which the script does not have.'),
+      irreversible: may(yes, 'No runbook can undo it.'),
+      run: may(oneOrMore(commands(shared, onlyReads)), 'The commands.'),
+      set: may(settings, 'Keys to set in the configuration of every host.'),
+      manual: may(word('manual action', MANUAL_ACTIONS), 'Work that has no command.'),
+      done: may(template, 'A line for bash that succeeds once that work is done.'),
+    },
+    { oneOf: ['run', 'set', 'manual'] },
+  );
+  return turned(fields, (given): RunbookStep => {
+    const { line: _line, do: text, on = 'any', if: condition, run = [], set, manual, done, ...rest } = given;
+    const common = { text, ...placed(on), ...rest };
+    if (set !== undefined) return { ...common, kind: 'configure', settings: set };
+    if (manual !== undefined) return defined({ ...common, kind: 'manual', action: manual, done });
+    if (condition !== undefined) return { ...common, kind: 'conditional', condition, commands: run.flat() };
+    return { ...common, kind: 'commands', commands: run.flat() };
+  });
+}
+
+/** A list of `item`, in which `use` inserts shared steps. */
+export function stepList<T>(shared: Shared, item: Shape<T>): Shape<(T | RunbookStep)[]> {
+  const fields = object('a reference to shared steps', {
+    use: must(word('shared step', [...shared.keys()]), 'A name in shared/.'),
+    ...PLACING,
+    first: may(inlined(shared), 'A shared check that comes before its commands.'),
+  });
+  const use = turned(fields, ({ line: _line, use: name, on, if: condition, first = [], ...rest }) =>
+    (shared.get(name) ?? []).map((each, index): RunbookStep => {
+      const step = { ...each, ...(on && placed(on)), ...(index === 0 && rest) };
+      if (index > 0 || !('commands' in step)) return step;
+      const commands = [...first, ...step.commands];
+      return condition === undefined ? { ...step, commands } : { ...step, kind: 'conditional', condition, commands };
+    }),
+  );
+  const alone = turned(item, (each): (T | RunbookStep)[] => [each]);
+  return turned(listOf(byKey(['use'], use, alone)), (lists) => lists.flat());
+}
