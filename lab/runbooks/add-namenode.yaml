@@ -22,7 +22,7 @@ preconditions:
       - stopped: namenode
       - confirm: |-
           echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
-            LC_ALL=C stat "$dir/current" 2>&1 | grep 'No such file' || exit
+            echo "$dir" | grep -q '^/' && LC_ALL=C stat "$dir/current" 2>&1 | grep 'No such file' || exit
           done)
 backup:
   - {use: back-up-namenode, title: Back up the name directory and the configuration}

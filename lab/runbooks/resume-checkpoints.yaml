@@ -22,7 +22,7 @@ repair:
       the whole backlog.
     run:
       - use: active-is-active
-      - check: modes=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode get) && ! echo "$modes" | grep -v 'Safe mode is OFF'
+      - check: modes=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode get) && ! echo "$modes" | grep -qv 'Safe mode is OFF'
         checks: no NameNode is in safe mode
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -restoreFailedStorage true
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -safemode enter

@@ -119,7 +119,7 @@ repair:
     run:
       check: |-
         bean="${WEB_SCHEME:-http}://$THIS_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::Safemode" &&
-          first=$(curl -fsS "$bean") && (for _ in $(seq 30); do
+          first=$(curl -fsS "$bean") && echo "$first" | grep '"Safemode"' && (for _ in $(seq 30); do
             echo "$first" | grep -q 'needs additional' || break
             sleep 1 && test "$(curl -fsS "$bean")" = "$first" || exit
           done)

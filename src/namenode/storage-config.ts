@@ -86,27 +86,22 @@ export function directories(
   return pathsOf(conf, where, conf.getList(where));
 }
 
-/** The characters that java.net.URI accepts. With any other, Hadoop takes the whole text for a file's name. */
+/** A file: URI of the characters that java.net.URI accepts. */
 const URI = /^file:(?:\/\/[^/]*)?(\/(?:[\w.~!$&'()*+,;=:@/-]|[^\0-\x7f]|%[0-9a-fA-F]{2})*)(?:[?#]\S*)?$/;
 
-/** Util.stringAsURI: only a text with a scheme has escapes. */
-function pathOf(text: string): string {
-  const [, path] = URI.exec(text) ?? [];
-  return (
-    path?.replace(/(%\w\w)+/g, (escapes) => Buffer.from(escapes.replaceAll('%', ''), 'hex').toString('utf8')) ?? text
-  );
+export const withoutScheme = (text: string): string => text.replace(/^file:(\/\/[^/]*)?(?=\/)/, '');
+
+/** Util.stringAsURI: only a valid URI has escapes. Hadoop takes an invalid one for a relative path, which we do not. */
+export function pathOf(text: string): string {
+  const decode = (escapes: string): string => Buffer.from(escapes.replaceAll('%', ''), 'hex').toString('utf8');
+  return URI.exec(text)?.[1]?.replace(/(%\w\w)+/g, decode) ?? withoutScheme(text);
 }
 
 function pathsOf(conf: Configuration, where: string, texts: readonly string[]): readonly string[] {
   const found = texts.map((text) => {
     const path = pathOf(text).replace(/(?<=.)\/+$/, '');
     if (!path.startsWith('/'))
-      throw bad(
-        conf,
-        where,
-        `"${text}" is not an absolute path`,
-        'write an absolute path, or file:///path with %20 for a space',
-      );
+      throw bad(conf, where, `"${text}" is not an absolute path`, 'write an absolute path, or file:///path');
     return path;
   });
   if (found.length === 0) throw bad(conf, where, 'names no directory', 'name at least one absolute path');

@@ -1,5 +1,5 @@
 /** `halab runbook` without a lab: listing, printing, and what a rehearsal refuses. */
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { RUNBOOK_IDS } from '../../src/runbook/file.js';
@@ -8,6 +8,7 @@ import { directoryWith } from '../predict/files.js';
 import { root } from '../tidy/sources.js';
 import { halab } from '../tools/said.js';
 
+const BOOK = join(root, 'configs/book');
 const NS = 'dfs.namenode.shared.edits.dir';
 
 test('lists every runbook, as a table and as JSON', async () => {
@@ -16,8 +17,8 @@ test('lists every runbook, as a table and as JSON', async () => {
   expect(JSON.parse((await halab('runbook', '--json')).out).map(({ id }) => id)).toEqual(RUNBOOK_IDS);
 });
 
-test('prints the commands of the JSON in their order, and explains each variable', async () => {
-  const { out } = await halab('runbook', 'move-journalnode');
+test('--full prints the commands of the JSON in their order, and explains each variable', async () => {
+  const { out } = await halab('runbook', 'move-journalnode', '--full');
   const runbook = JSON.parse((await halab('runbook', 'move-journalnode', '--json')).out);
   const commands = SECTIONS.flatMap((section) => runbook[section]).flatMap(({ commands: all = [], condition }) => [
     ...all.filter(({ checksHost }) => checksHost),
@@ -33,6 +34,18 @@ test('prints the commands of the JSON in their order, and explains each variable
   for (const [, name] of out.matchAll(/\$([A-Z_]+)/g)) expect(out).toMatch(new RegExp(`^  ${name}  `, 'm'));
 });
 
+test('--script writes a file again, but replaces none that differs', async () => {
+  const dir = directoryWith();
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const file = join(dir, 'a.sh');
+  const write = () => halab('runbook', 'hand-over', '--cluster', dir, '--script', file);
+  expect([(await write()).code, (await write()).code]).toEqual([0, 0]);
+  expect(readFileSync(file, 'utf8')).toMatch(/^#!.*^NAMENODE_HOSTS=m1,m2$/ms);
+  writeFileSync(file, 'edited');
+  expect(await write()).toMatchObject({ code: 2, err: expect.stringContaining('exists, and has other contents') });
+  expect(readFileSync(file, 'utf8')).toBe('edited');
+});
+
 test.each([
   [['rebuild-stanby'], 'unknown runbook rebuild-stanby; did you mean rebuild-standby?'],
   [['fencing'], 'did you mean unblock-fencing?'],
@@ -45,6 +58,13 @@ test.each([
   [['hand-over', '--hadoop', '3.3.6'], '--hadoop applies only to a rehearsal'],
   [['hand-over', '--rehearse', join(root, 'configs/federation')], 'it has several nameservices'],
   [['hand-over', '--rehearse', join(root, 'configs/federation'), '--ns', 'x'], 'unknown nameservice x'],
+  [['hand-over', '--script'], '--script applies only to a real cluster'],
+  [['hand-over', '--downgrade'], '--downgrade does not apply to hand-over'],
+  [['rebuild-standby', '--cluster', BOOK, '--ansible'], 'needs --var STANDBY_ID=...'],
+  [['rebuild-standby', '--cluster', BOOK, '--script', '--var', 'NAME_DIRS=/n'], 'has no variable NAME_DIRS'],
+  [['rebuild-standby', '--cluster', BOOK, '--script', '--var', 'STANDBY_ID=nn7'], 'does not have nn7'],
+  [['rolling-upgrade', '--cluster', BOOK, '--script', '--var', 'DATANODE_HOSTS=a b'], '"a b" is not a plain name'],
+  [['rolling-upgrade', '--cluster', BOOK, '--script', '--var', 'DATANODE_HOSTS='], 'no workers file names them'],
   [['rolling-upgrade', '--to', '3.4.3'], '--to applies only to a rehearsal'],
 ])('refuses %j', async (args, message) => {
   const { code, err } = await halab('runbook', ...args);

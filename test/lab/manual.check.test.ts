@@ -121,10 +121,10 @@ describe('the causes of halab explain', () => {
 });
 
 test.each([
-  ['lab/guide', 22_000, GUIDE],
-  ['src/ARCHITECTURE.md', 2000, ['src/ARCHITECTURE.md']],
-])('%s has at most %i words, as `wc -w` counts them', (_name, limit, pages) => {
-  expect(pages.map(readPage).join('').match(/\S+/g).length).toBeLessThanOrEqual(limit);
+  ['the prose of lab/guide', 22_000, GUIDE.map((page) => readPage(page).replace(/^\|.*/gm, ''))],
+  ['src/ARCHITECTURE.md', 2000, [readPage('src/ARCHITECTURE.md')]],
+])('%s has at most %i words, as `wc -w` counts them', (_name, limit, texts) => {
+  expect(texts.join('').match(/\S+/g).length).toBeLessThanOrEqual(limit);
 });
 
 describe('references', () => {

@@ -6,20 +6,18 @@ import { parse } from 'unbash';
 import { describe, expect, test } from 'vitest';
 import { findDrill, shippedDrills } from '../../src/api/drills.js';
 import { citeRunbook } from '../../src/base/runbooks.js';
-import { RUNBOOK_IDS, readRunbook } from '../../src/runbook/file.js';
+import { RUNBOOK_IDS } from '../../src/runbook/file.js';
 import { commandsOf, SECTIONS } from '../../src/runbook/runbook.js';
 import { inSimulatedCluster } from '../arena/sim-session.js';
 import { root, src } from '../tidy/sources.js';
+import { PROCEDURES } from './scripts.js';
 
-const runbooks = RUNBOOK_IDS.map((id) => readRunbook(id).runbook);
 const commands = [
   ...new Set(
-    runbooks
-      .flatMap((runbook) => SECTIONS.flatMap((section) => runbook[section]))
-      .flatMap((step) => [
-        ...commandsOf(step).map(({ command }) => command),
-        ...(step.kind === 'conditional' ? [step.condition] : []),
-      ]),
+    PROCEDURES.flatMap((runbook) => SECTIONS.flatMap((section) => runbook[section])).flatMap((step) => [
+      ...commandsOf(step).flatMap(({ command, done }) => [command, done ?? []].flat()),
+      ...(step.kind === 'conditional' ? [step.condition] : []),
+    ]),
   ),
 ];
 
@@ -59,13 +57,15 @@ describe('printed commands', () => {
     };
     for (const command of commands) JSON.stringify(parse(command), collect);
     expect([...programs].sort().join(' ')).toBe(
-      'awk break cat cp curl cut df dirname du echo exit expr find getent grep hdfs head hostname ln ls mkdir mktemp mv ' +
-        'pgrep printf read rmdir scp sed sleep sort tail test touch tr wc zkCli.sh zkServer.sh',
+      'awk break cat cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir mktemp mv od ' +
+        'pgrep printf read rmdir scp sed seq sleep sort stat tail test touch tr wc zkCli.sh zkServer.sh',
     );
   });
 
   test('quote their variables, and get every path from one', () => {
-    const withoutPaths = (command) => unquoted(command).replace(/(2> |-o )\/dev\/null|2>&1|-d \/ /g, '');
+    // The last two are paths in ZooKeeper and in HDFS.
+    const allowed = /(2?> |-o )\/dev\/null|2>&1|-d \/ |ls \/zookeeper| \/ -list-corrupt/g;
+    const withoutPaths = (command) => unquoted(command).replace(allowed, '');
     expect(commands.filter((command) => /\$\{?[A-Z]|(^|\s)[/~]|\.\.|>/.test(withoutPaths(command)))).toEqual([]);
     expect(commands.filter((command) => /(^|\s)"[/~]/.test(command))).toEqual([]);
   });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { PLAIN_STYLE } from '../../src/report/text-page.js';
-import { givenValues, inspect } from '../../src/runbook/cluster/inspect.js';
+import { commonVariables, givenValues, inspect } from '../../src/runbook/cluster/inspect.js';
 import { inspectionText } from '../../src/runbook/cluster/text.js';
 import { RUNBOOK_IDS, readRunbook } from '../../src/runbook/file.js';
 import { watcherOf } from '../observe/watched-sim.js';
@@ -31,17 +31,19 @@ async function after(steps, { files, shape } = {}) {
   await inCase(1, work, { shape: { ...DEFAULT_SHAPE, ...shape } });
   return (id, ...assignments) => {
     const { runbook } = readRunbook(id);
-    const inspection = inspect(runbook, view, givenValues(runbook, assignments));
+    const inspection = inspect(runbook, view, givenValues(id, commonVariables(runbook), assignments));
     const falseOnes = inspection.preconditions.filter(({ result }) => result === 'false');
     const text = inspectionText(runbook, inspection, PLAIN_STYLE);
-    return { ...inspection, text, found: falseOnes.map(({ evidence }) => evidence).join(' | ') };
+    const page = inspectionText(runbook, inspection, PLAIN_STYLE, '--cluster conf');
+    return { ...inspection, text, page, found: falseOnes.map(({ evidence }) => evidence).join(' | ') };
   };
 }
 
 test('on a healthy cluster, it refuses only the runbooks for trouble that it can see to be absent', async () => {
   const look = await after([]);
   expect(RUNBOOK_IDS.filter((id) => !look(id).mayProceed)).toEqual(['unblock-fencing', 'leave-safe-mode']);
-  const { values, valuesByHost, unset, text } = look('rebuild-standby');
+  const { values, valuesByHost, unset, text, page } = look('rebuild-standby');
+  expect(page).toMatch(/none is false.*--cluster conf --script.*# On nn2\n.*"hdfs:\/\/m1:9000" -safemode enter/s);
   expect(values).toMatchObject({ ACTIVE_ID: 'nn1', STANDBY_ID: 'nn2', ACTIVE_RPC: 'm1:9000', OBSERVER_IDS: '' });
   expect(valuesByHost.m2).toMatchObject({ THIS_ID: 'nn2', THIS_RPC: 'm2:9000' });
   expect(unset).toEqual(['BACKUP_DIR', 'BLOCK_POOL_ID']);

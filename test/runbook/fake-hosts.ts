@@ -38,7 +38,7 @@ const STUBS = `
       'getconf -confKey dfs.nameservices') cat "$CONF_DIR/nameservices" ;;
       'getconf -confKey dfs.namenode.name.dir' | getconf*' dfs.namenode.edits.dir') cat "$CONF_DIR/name-dirs" ;;
       'getconf -confKey dfs.namenode.shared.edits.dir') echo "$SHARED_EDITS" ;;
-      getconf*) return 255 ;;
+      getconf*) grep -F "<name>$3</name>" "$CONF_DIR/hdfs-site.xml" 2> /dev/null || { echo "$3 is missing" >&2; return 255; } ;;
     esac
   }`;
 
@@ -52,7 +52,7 @@ export class FakeHosts {
   }
 
   /** `path` begins with the name of a host. */
-  write(path: string, text = ''): void {
+  write(path: string, text: string | Buffer = ''): void {
     mkdirSync(dirname(join(this.root, path)), { recursive: true });
     writeFileSync(join(this.root, path), text);
   }
@@ -73,24 +73,24 @@ export class FakeHosts {
       const hosts = GROUPS[step.on];
       if (hosts === undefined) throw new Error(`no hosts for the group ${step.on}`);
       for (const host of hosts) {
-        const values = { ...this.#paths(host), ...given };
-        const env = { PATH: process.env.PATH, ...values };
-        // bash reads ~/.bashrc if its input is a socket, as Node's pipes are.
-        const bash = (command) =>
-          spawnSync('bash', ['--norc', '-c', `${STUBS}\n${this.stubs}\n${command}`], {
-            env,
-            encoding: 'utf8',
-            timeout: 60_000,
-          });
-        if (step.kind === 'conditional' && bash(step.condition).status !== 0) continue;
-        for (const { command, prints = '', fails = false } of step.commands.filter((each) => !each.checksHost)) {
-          const { status, stdout } = bash(command);
-          const expected = expand(prints, (name) => values[name] ?? '');
-          if (fails !== (status !== 0) || !stdout.includes(expected)) return `${host}$ ${command}`;
-        }
+        if (step.kind === 'conditional' && !this.passes(host, { command: step.condition }, given)) continue;
+        const failed = step.commands.find((each) => !each.checksHost && !this.passes(host, each, given));
+        if (failed !== undefined) return `${host}$ ${failed.command}`;
       }
     }
     return undefined;
+  }
+
+  /** Whether the command has the result that its runbook expects. */
+  passes(host: string, { command, prints = '' }, given: Partial<Record<Variable, string>> = {}): boolean {
+    const values = { ...this.#paths(host), ...given };
+    // bash reads ~/.bashrc if its input is a socket, as Node's pipes are.
+    const { status, stdout } = spawnSync('bash', ['--norc', '-c', `${STUBS}\n${this.stubs}\n${command}`], {
+      env: { PATH: process.env.PATH, ...values },
+      encoding: 'utf8',
+      timeout: 60_000,
+    });
+    return status === 0 && stdout.includes(expand(prints, (name) => values[name] ?? 'unset'));
   }
 
   #paths(host: string): Partial<Record<Variable, string>> {

@@ -64,7 +64,7 @@ test.each([
 test('restore-formatted-namenode refuses to erase the old namespace after clients wrote to the new one', () => {
   const hosts = cluster(NEW, OLD, NEW);
   hosts.write(`m3/${blockOf(NEW)}`);
-  expect(hosts.follow(NAMENODE, IDENTIFY, keeping(NEW, OLD))).toMatch(/^m2\$ find .*FORMATTED_POOL_ID/);
+  expect(hosts.follow(NAMENODE, IDENTIFY, keeping(NEW, OLD))).toMatch(/^m2\$ blocks=.*FORMATTED_POOL_ID/);
   const mistyped = { ...keeping(NEW, OLD), FORMATTED_POOL_ID: 'BP-11' };
   expect(hosts.follow(NAMENODE, IDENTIFY, mistyped)).toMatch(/^m2\$ grep .*FORMATTED_POOL_ID/);
 });
@@ -100,7 +100,7 @@ test.each([0, 3_000_000_000, 2 ** 40])('the segments from txid %i are complete o
     const hosts = new FakeHosts();
     for (const directory of ['name', 'edits']) hosts.write(`m1/${directory}/current/VERSION`);
     for (const file of present) hosts.write(`m1/${file.startsWith('edits') ? 'edits' : 'name'}/current/${file}`);
-    return hosts.follow(JOURNAL, /segments continue/) === undefined;
+    return hosts.follow(JOURNAL, /segments continue/, { OPEN_SEGMENT: 'edits_inprogress_' }) === undefined;
   };
   expect(isComplete(files)).toBe(true);
   expect([[], ...files.map((file) => files.filter((each) => each !== file))].filter(isComplete)).toEqual([]);

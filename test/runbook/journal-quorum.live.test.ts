@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { FakeHosts, HOSTS, ROLLED_SEGMENT } from './fake-hosts.js';
 
-const JOURNAL_CHECKS = /serves no other nameservice|has the new segment/;
+const JOURNAL_CHECKS = /serves no other nameservice|^Roll the edit log, and check that this/;
 const VERSION = 'storageType=JOURNAL_NODE\n';
 
 function cluster(): FakeHosts {
@@ -42,7 +42,7 @@ describe.each(['replace-journal-disk', 'move-journalnode', 'rolling-restart'])('
     const hosts = cluster();
     hosts.write('m1/conf/nameservices', 'ns1,ns2\n');
     hosts.write('m1/conf/hdfs-site.xml', '<name>dfs.journalnode.edits.dir.ns2</name>\n');
-    expect(hosts.follow(id, JOURNAL_CHECKS)).toMatch(/^m1\$ hdfs getconf/);
+    expect(hosts.follow(id, JOURNAL_CHECKS)).toMatch(/^m1\$ services=/);
   });
 });
 

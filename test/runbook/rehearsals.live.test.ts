@@ -1,36 +1,33 @@
-/** Every runbook passes in a live lab. */
+/** A rehearsal reports the commands of the JSON. The generated runs have every runbook. */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/api/rehearse.js';
 import { rehearseRunbook } from '../../src/index.js';
 import { readRunbook } from '../../src/runbook/file.js';
 import { SECTIONS } from '../../src/runbook/runbook.js';
 import { isExtended } from '../extent.js';
-import { LIMIT_MS, REPAIR_IDS, topologyFor } from './clusters.js';
+import { LIMIT_MS, topologyFor } from './clusters.js';
 
-/** The gate also has generated runs. */
-const SAMPLE = ['restore-formatted-namenode'];
+const SAMPLE = isExtended ? ['restore-formatted-namenode', 'rolling-restart', 'resync-zookeeper'] : ['hand-over'];
 
-test.each(isExtended ? REPAIR_IDS : SAMPLE)(
-  '%s restores service and loses nothing',
-  { timeout: LIMIT_MS },
-  async (id) => {
-    const { verdict, reason, steps, drill } = await rehearseRunbook(id, { topology: topologyFor(id) });
-    expect({ verdict, reason }).toEqual({ verdict: 'passed', reason: undefined });
-    expect(drill.client).toMatchObject({ readBack: true, lostCount: 0, outageOpen: false });
-    expect(drill.steps).toHaveLength(steps.length);
-    const { runbook } = readRunbook(id);
-    for (const section of SECTIONS) {
-      const run = steps
-        .filter(({ part }) => part === section)
-        .flatMap(({ text }) => /^\S+\$ (.*)/s.exec(text)?.[1] ?? []);
-      const commandsOf = (kind) =>
-        runbook[section].flatMap((step) => (step.kind === kind ? step.commands.map(({ command }) => command) : []));
-      const always = [...commandsOf('commands'), ...runbook[section].flatMap((step) => step.condition ?? [])];
-      expect(always.filter((command) => !run.includes(command))).toEqual([]);
-      expect(run.filter((command) => ![...always, ...commandsOf('conditional')].includes(command))).toEqual([]);
-    }
-  },
-);
+test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }, async (id) => {
+  const { verdict, reason, steps, drill } = await rehearseRunbook(id, { topology: topologyFor(id) });
+  expect({ verdict, reason }).toEqual({ verdict: 'passed', reason: undefined });
+  expect(drill.client).toMatchObject({ readBack: true, lostCount: 0, outageOpen: false });
+  expect(drill.steps).toHaveLength(steps.length);
+  const { runbook } = readRunbook(id);
+  for (const section of SECTIONS) {
+    const run = steps
+      .filter(({ part }) => part === section)
+      .flatMap(({ text }) => /^\S+\$ (.*)/s.exec(text)?.[1] ?? []);
+    const commandsOf = (kind) =>
+      runbook[section].flatMap((step) =>
+        step.kind === kind && !step.byHand ? step.commands.map(({ command }) => command) : [],
+      );
+    const always = [...commandsOf('commands'), ...runbook[section].flatMap((step) => step.condition ?? [])];
+    expect(always.filter((command) => !run.includes(command))).toEqual([]);
+    expect(run.filter((command) => ![...always, ...commandsOf('conditional')].includes(command))).toEqual([]);
+  }
+});
 
 // `predict` cites the runbook for this change, which its own rehearsal does not make.
 test('reset-election applies a first ACL', { timeout: LIMIT_MS }, async () => {

@@ -41,6 +41,21 @@ test.each(UPGRADE_IDS)('%s must mark its point of no return', (id) => {
   expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('is not marked as irreversible')]);
 });
 
+test.each([
+  ['rebuild-standby', { fails: true }, 'takes a failure for evidence'],
+  ['rebuild-standby', { changes: false }, 'changes something in a check'],
+  ['rebuild-standby', { shows: undefined }, 'hides a change from the page'],
+  ['rebuild-standby', { shows: 'hdfs --daemon stop journalnode' }, 'shows a command that it does not run'],
+  ['resume-checkpoints', { always: false }, 'can leave writes blocked'],
+])('%s with %j in each command %s', (id, fields, rule) => {
+  const { runbook } = readRunbook(id);
+  const repair = runbook.repair.map(({ commands, ...step }) => ({
+    ...step,
+    ...(commands && { commands: commands.map((each) => ({ ...each, ...fields })) }),
+  }));
+  expect(violationsOf({ ...runbook, repair }).join('\n')).toContain(rule);
+});
+
 test('a copy on another host does not count', () => {
   const { runbook } = readRunbook('rebuild-standby');
   const backup = runbook.backup.map((step) => ({ ...step, on: 'active' }));
@@ -51,7 +66,7 @@ test.each(['rm -rf "$NAME_DIR"', 'hdfs namenode -format', 'hdfs haadmin -failove
   'no runbook may have %s',
   (command) => {
     const { runbook } = readRunbook('hand-over');
-    const repair = [{ on: 'any', kind: 'commands', commands: [{ command }] }];
+    const repair = [{ on: 'any', kind: 'commands', commands: [{ command, shows: command, changes: true }] }];
     expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('no runbook may have')]);
   },
 );

@@ -13,15 +13,14 @@ function onlyStarts(step) {
   const starts = (step.commands ?? []).filter(({ command }) => /(--daemon|zkServer\.sh) start/.test(command));
   return starts.length === 0
     ? []
-    : { ...step, commands: starts.map(({ command }) => ({ command: `${command}; true` })) };
+    : { ...step, commands: starts.map(({ command }) => ({ command: `${command}; true`, changes: true })) };
 }
 
 test.each(isExtended ? REPAIR_IDS : SAMPLE)('%s fails without its repair', { timeout: LIMIT_MS }, async (id) => {
   const file = readRunbook(id);
   const runbook = { ...file.runbook, repair: file.runbook.repair.flatMap(onlyStarts) };
-  const ofCheck = runbook.check.flatMap((step) => step.commands);
-  const waitLimitMs = (command) => (ofCheck.includes(command) ? CHECK_LIMIT_MS : LIMIT_MS / 4);
-  const { verdict, reason, steps } = await rehearse({ ...file, runbook }, { topology: topologyFor(id), waitLimitMs });
+  const waits = { conditionMs: LIMIT_MS / 4, resultMs: CHECK_LIMIT_MS };
+  const { verdict, reason, steps } = await rehearse({ ...file, runbook }, { topology: topologyFor(id), waits });
   const failed = steps.find(({ error }) => error !== undefined);
   expect({ verdict, part: failed?.part }, reason).toEqual({ verdict: 'failed', part: 'check' });
 });

@@ -55,7 +55,7 @@ on_this_host() {
 # reads file:... as a URI, with escapes. A DataNode reads it as a Path, which has none, after a storage type.
 read_directories() {
   local list item path paths='' uri='^file:(//[^/]*)?(/.*)$'
-  local plain_uri='^([][A-Za-z0-9._~!$&()*+;=:@/?#'\''-]|[^ -~]|%[0-9A-Fa-f][0-9A-Fa-f])*$'
+  local plain_uri='^([A-Za-z0-9._~!$&()*+;=:@/?#'\''-]|[^ -~]|%[0-9A-Fa-f][0-9A-Fa-f])*$'
   read_setting list "${@:2}"
   while IFS= read -r item; do
     path=$item

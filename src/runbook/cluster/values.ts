@@ -36,7 +36,9 @@ export function written(
   nameNodeId?: string,
 ): string | undefined {
   const used = keySet(conf, key, target.map.nameservice, nameNodeId);
-  return target.properties.has(used) ? conf.get(used)?.trim() : undefined;
+  const value = target.properties.has(used) ? conf.get(used)?.trim() : undefined;
+  // It can refer to the daemon's user or environment.
+  return value?.includes('${') ? undefined : value;
 }
 
 /** A directory as its daemon reads it. Only this key is passed, because halab may refuse the cluster's others. */

@@ -37,8 +37,8 @@ export type Outcome =
 interface OperatorOptions {
   /** Variables that the operator specifies although the script could find them. */
   readonly specifies?: readonly Variable[];
-  /** The kinds of question that are answered with no: `consent` or `irreversible`. */
-  readonly declines?: readonly string[] | undefined;
+  /** The operator does not confirm the irreversible step. */
+  readonly declines?: boolean;
 }
 
 const EXIT = { complete: 0, elsewhere: 3, waiting: 4 } as const;
@@ -187,7 +187,7 @@ export class Operator {
         }
         if (kind === 'await') await doWork().then((isNew) => (isNew ? script.answer('') : script.signal('SIGTERM')));
         if (kind === 'ask')
-          await doWork().then(() => script.answer(this.#options.declines?.includes(first) ? 'no' : 'yes'));
+          await doWork().then(() => script.answer(this.#options.declines && first === 'irreversible' ? 'no' : 'yes'));
         timer = watch();
       }
     } catch (error) {

@@ -96,7 +96,7 @@ function scriptEntry(runbook: Runbook, stage: Stage, report: Report, between: re
 /** What a rollback or a downgrade undoes. */
 const unfinalizedUpgrade = (stage: Stage, report: Report, between: readonly Task[]): Task =>
   task('run rolling-upgrade.sh, and decline to finalize', async (arena) => {
-    const operator = new Operator(readRunbook('rolling-upgrade').runbook, stage, { declines: ['irreversible'] });
+    const operator = new Operator(readRunbook('rolling-upgrade').runbook, stage, { declines: true });
     passOn(
       await operator.follow(arena, {
         begun: afterBackup(between, arena),
@@ -105,18 +105,12 @@ const unfinalizedUpgrade = (stage: Stage, report: Report, between: readonly Task
     );
   });
 
-/** `afterPrepare` comes before the first installation, if the cause is an upgrade that is not finalized. */
-export function causeEntries(
-  { scenario }: RunbookFile,
-  stage: Stage,
-  report: Report,
-  afterPrepare: readonly Task[] = [],
-): readonly Entry[] {
+export function causeEntries({ scenario }: RunbookFile, stage: Stage, report: Report): readonly Entry[] {
   const isRefused = scenario.cause.some((step) => !('kind' in step) && whyRefused(step.action, [], stage.lab.plan));
   const cause = (isRefused ? scenario.causeOnApache : undefined) ?? scenario.cause;
   const { upgrade } = stage;
   const isUndone = upgrade !== undefined && upgrade.direction !== 'forward';
-  const upgrading = isUndone ? [unfinalizedUpgrade(stage, report, [...upgrade.afterPrepare, ...afterPrepare])] : [];
+  const upgrading = isUndone ? [unfinalizedUpgrade(stage, report, upgrade.afterPrepare)] : [];
   return entriesOf('cause', [...setupTasks(stage), ...upgrading, ...workOf(cause, stage)]);
 }
 

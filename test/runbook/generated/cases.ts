@@ -53,12 +53,12 @@ const added = (run, wanted) => wanted.filter((factor) => !run.includes(factor)).
 
 export const CASES = REPAIR_IDS.flatMap(casesOf);
 
-/** A case with just these factors. `declines` are the kinds of question that the operator answers with no. */
-export function chosenCase(id, names, { declines, ...expected } = {}) {
+/** A case with just these factors. */
+export function chosenCase(id, names, expected = {}) {
   const factors = FACTORS.filter(({ name }) => names.includes(name));
   if (factors.length !== names.length) throw new Error(`unknown factor among ${names.join(', ')}`);
   const { stops = factors.some((factor) => factor.stops === true) } = expected;
-  return { id, factors, stops, declines, name: `${id}: ${names.join(', ')}` };
+  return { id, factors, stops, name: `${id}: ${names.join(', ')}` };
 }
 
 /** The first case of a runbook that has all these factors, if possible one that completes. */

@@ -288,30 +288,6 @@ export const FACTORS = [
     ],
   },
   {
-    name: 'a failed upgrade that deleted a file',
-    axis: 'fault',
-    only: [],
-    // The proof reads the deleted file.
-    inject: (stage) => [
-      ...run(stage, 'any', `hdfs dfs -rm -skipTrash "${HDFS}/runbook-rehearsal"`, `hdfs dfs -touchz "${HDFS}/late"`),
-      ...run(stage, 'datanodes', {
-        command: 'grep -rl "written before the problem" "$DATA_DIR/current" | grep /trash/',
-        wait: true,
-      }),
-      ...onRoles('kill', 'namenode', (cast) => cast.standby)(stage),
-      ...onRoles('kill', 'journalnode', (cast) => cast.journalnode)(stage),
-    ],
-    undo: (stage) => run(stage, 'any', { command: `hdfs dfs -ls "${HDFS}/late" 2>&1`, fails: true, prints: 'No such' }),
-  },
-  {
-    name: 'a file appended since prepare',
-    axis: 'fault',
-    only: [],
-    isAfterPrepare: true,
-    inject: (stage) => run(stage, 'any', `echo more | hdfs dfs -appendToFile - "${HDFS}/runbook-rehearsal"`),
-  },
-
-  {
     name: 'the edits after the rollback image purged',
     axis: 'fault',
     only: [],
@@ -330,6 +306,31 @@ export const FACTORS = [
         fails: true,
         wait: true,
       }),
+    ],
+  },
+  {
+    name: 'a failed upgrade that deleted a file',
+    axis: 'fault',
+    only: [],
+    // The proof reads the deleted file.
+    inject: (stage) => [
+      ...run(stage, 'any', `hdfs dfs -rm -skipTrash "${HDFS}/runbook-rehearsal"`, `hdfs dfs -touchz "${HDFS}/late"`),
+      ...run(stage, 'datanodes', {
+        command: 'grep -rl "written before the problem" "$DATA_DIR/current" | grep /trash/',
+        wait: true,
+      }),
+      ...onRoles('kill', 'namenode', (cast) => cast.standby)(stage),
+      ...onRoles('kill', 'journalnode', (cast) => cast.journalnode)(stage),
+    ],
+    undo: (stage) => run(stage, 'any', { command: `hdfs dfs -ls "${HDFS}/late" 2>&1`, fails: true, prints: 'No such' }),
+  },
+  {
+    name: 'an upgraded standby and JournalNode down',
+    axis: 'fault',
+    only: [],
+    inject: (stage) => [
+      ...onRoles('kill', 'namenode', (cast) => cast.standby)(stage),
+      ...onRoles('kill', 'journalnode', (cast) => cast.journalnode)(stage),
     ],
   },
 
@@ -364,13 +365,8 @@ export const FACTORS = [
   {
     name: 'the active dies between two steps',
     axis: 'fault',
-    only: [
-      'rebuild-standby',
-      'repair-edits-gap',
-      'restore-formatted-namenode',
-      'rolling-restart',
-      'resume-checkpoints',
-    ],
+    // With a gap in the edits it could not restart, as repair-edits-gap says.
+    only: ['rebuild-standby', 'restore-formatted-namenode', 'rolling-restart', 'resume-checkpoints'],
     before: /^(?!.*"on":"active").*(stop namenode|-bootstrapStandby|-saveNamespace)/,
     excludes: 'namenodes',
     inject: (stage) => [
@@ -433,6 +429,8 @@ export const FACTORS = [
     name: 'swapped servers',
     axis: 'mistake',
     topics: ['hasAffectedServer'],
+    // Any JournalNode may be moved.
+    except: ['move-journalnode'],
     stops: true,
     recast: (cast) => ({
       ...cast,

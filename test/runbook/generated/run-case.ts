@@ -80,7 +80,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   const file = readRunbook(id, options);
   const runbook = { ...file.runbook, ...replaced };
   const { recast = (cast) => cast, slips = false, attempts = 1 } = factors.find(({ axis }) => axis === 'mistake') ?? {};
-  const fault = factors.find(({ inject, before }) => inject && !before);
+  const faults = factors.filter(({ inject, before }) => inject && !before);
   const outcomes = [];
   const disagreements = [];
   let [releases, seen] = [[], undefined];
@@ -109,12 +109,18 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
       disagreements.push(...compareWithInspection(inspection, refusal));
       if (refusal === undefined) disagreements.push(...(operator.wrongValues ?? []));
     };
-    const latent = fault?.inject(stage) ?? [];
-    const cause = [...causeEntries(file, stage, report, fault?.isAfterPrepare ? latent : [])];
-    const isEarly = fault?.isBeforeCause || (fault?.isBeforeOutage && runbook.limits.writes === 'outage');
-    if (!fault?.isAfterPrepare)
-      cause.splice(isEarly ? 1 + stage.cast.observers.length : cause.length, 0, ...entriesOf('cause', latent));
-    const proof = [...entriesOf('proof', fault?.undo?.(stage) ?? []), ...proofEntries(file, stage, clients)];
+    const cause = [...causeEntries(file, stage, report)];
+    const isEarly = faults.some((it) => it.isBeforeCause || (it.isBeforeOutage && runbook.limits.writes === 'outage'));
+    const latent = entriesOf(
+      'cause',
+      faults.flatMap(({ inject }) => inject(stage)),
+    );
+    cause.splice(isEarly ? 1 + stage.cast.observers.length : cause.length, 0, ...latent);
+    const undone = entriesOf(
+      'proof',
+      faults.flatMap(({ undo }) => undo?.(stage) ?? []),
+    );
+    const proof = [...undone, ...proofEntries(file, stage, clients)];
     const attempted = Array.from({ length: attempts }, (_, index) => ({
       ...task(`attempt ${index + 1}`, (arena) => attempt(arena, index)),
       wipes: wipedBy(runbook, stage),

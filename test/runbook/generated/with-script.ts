@@ -39,7 +39,7 @@ export class WithScript {
     const steps = numberedSteps(runbook).filter(
       ({ section, step }) => section !== 'preconditions' && fault?.before.test(JSON.stringify(step)),
     );
-    const options = { specifies: recast ? ['ACTIVE_ID', 'STANDBY_ID'] : [], declines: given.declines };
+    const options = { specifies: recast ? ['ACTIVE_ID', 'STANDBY_ID'] : [] };
     Object.assign(this, { given, stage, witness, impact, interrupts, fault });
     this.faultStep = fault && pick(steps, given.name).number;
     this.operator = new Operator(runbook, stage, options);
