@@ -3,7 +3,17 @@ import { isMap } from 'yaml';
 import { refuse } from '../drill/file/reading.js';
 import { either, listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
 import { text, yes } from '../drill/file/words.js';
-import { CONDITIONS, COPYABLE, confirmed, copyOf, DAEMONS, isAbsent, isStopped, stopOf } from './idioms.js';
+import {
+  CONDITIONS,
+  COPYABLE,
+  confirmed,
+  copyOf,
+  DAEMONS,
+  type Daemon,
+  isAbsent,
+  isStopped,
+  stopOf,
+} from './idioms.js';
 import { commandsOf, type RunbookCommand, type RunbookStep } from './runbook.js';
 import {
   CONSENTS,
@@ -80,6 +90,14 @@ function inlined(shared: Shared): Shape<readonly RunbookCommand[]> {
   );
 }
 
+const DAEMON_NAMES: Readonly<Record<Daemon, string>> = {
+  namenode: 'NameNode',
+  zkfc: 'ZKFC',
+  journalnode: 'JournalNode',
+  datanode: 'DataNode',
+  zookeeper: 'server',
+};
+
 const FORMS = ['command', 'check', 'confirm', 'use', 'stop', 'stopped', 'absent', 'copy', 'consent'];
 
 /** A command, or an abbreviation for those of idioms.ts. In a step that `onlyReads`, `command` is a check too. */
@@ -115,7 +133,7 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
     if (use !== undefined) return use;
     if (stop !== undefined) return stopOf(stop);
     if (copy !== undefined) return copyOf(copy);
-    if (stopped !== undefined) return [{ ...isStopped(stopped), checks: `the ${stopped} is stopped` }];
+    if (stopped !== undefined) return [{ ...isStopped(stopped), checks: `the ${DAEMON_NAMES[stopped]} is stopped` }];
     if (absent !== undefined) return [isAbsent(absent)];
     if (consent !== undefined) return [{ ...confirmed(`test "$${consent}" = yes`), consent }];
     if (confirm !== undefined) return [{ ...confirmed(confirm), ...details }];

@@ -41,7 +41,13 @@ async function play(id, ...args) {
     XDG_CACHE_HOME: CACHE_HOME,
     ANSIBLE_REMOTE_TMP: join(home, 'tmp'),
   };
-  const files = ['-i', join(directory, 'inventory.yml'), join(directory, 'playbook.yml')];
+  const files = [
+    '-e',
+    JSON.stringify({ runbook_directory: home }),
+    '-i',
+    join(directory, 'inventory.yml'),
+    join(directory, 'playbook.yml'),
+  ];
   return run(python, [join(packages, 'bin/ansible-playbook'), ...files], env);
 }
 

@@ -18,8 +18,9 @@ test('rebuild-standby needs a ticket, and completes with one', { timeout: LIMIT_
   rmSync(join(lab.dir, 'm2/data/name'), { recursive: true });
   await lab.write('rebuild-standby', ['--var', 'STANDBY_ID=nn2']);
 
-  const without = await lab.follow('m1', 'bash rebuild-standby.sh', { prefix: 'KRB5CCNAME=/nonexistent ' });
+  const without = await lab.follow('m1', 'bash rebuild-standby.sh');
   expect(without).toMatchObject({ code: 2, out: expect.stringContaining('Run kinit') });
+  await lab.well('m1', 'kinit -kt "$KRB5_CLIENT_KTNAME" hdfs@HALAB.TEST');
   const { code, all } = await lab.follow('m1', 'bash rebuild-standby.sh');
   expect(code, all).toBe(0);
   expect(used()).toEqual(expect.arrayContaining(['haadmin Hadoop 3.3.6', 'dfsadmin Hadoop 3.3.6']));

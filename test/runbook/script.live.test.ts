@@ -54,7 +54,8 @@ test('it checks, asks, refuses a wrong word, leaves safe mode on a failure, and 
   expect(await lab.well('m1', 'hdfs dfsadmin -fs hdfs://m1:8020 -safemode get')).toContain('OFF');
 
   rmSync(join(lab.programs, 'hdfs'));
-  const completed = await lab.follow('m2', script);
+  const restarted = await lab.type('m2', `${script} --again STANDBY_ID=nn2`);
+  const completed = await lab.follow('m2', /unfinished run instead: (.*)/.exec(restarted.out)[1]);
   expect(completed.code, completed.all).toBe(0);
   expect(completed.all).not.toContain('--daemon stop');
   expect(await refusalOf('m2', word.replace(script, ''))).toContain('is complete');

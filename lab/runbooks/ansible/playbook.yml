@@ -10,8 +10,8 @@
   gather_facts: false
   ignore_unreachable: true
   tasks:
-    - name: Copy the script to the home directory
-      ansible.builtin.copy: {src: "{{ runbook_script }}", dest: "~/{{ runbook_script }}", mode: "0755"}
+    - name: Copy the script to each host
+      ansible.builtin.copy: {src: "{{ runbook_script }}", dest: "{{ runbook_directory }}/{{ runbook_script }}", mode: "0755"}
       when: inventory_hostname not in (lost | default('')).split(',')
       register: copied
 

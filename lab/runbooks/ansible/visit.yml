@@ -4,9 +4,8 @@
   block:
     - name: Run the script on {{ host }}
       ansible.builtin.command:
-        chdir: "~"
         argv: >-
-          {{ ['bash', '--login', runbook_script, '--porcelain', '--yes']
+          {{ ['bash', '--login', hostvars[host].copied.dest | default(runbook_script), '--porcelain', '--yes']
              + (['--continue', position] if position is defined else ['--again'] if again | default(false) | bool else [])
              + (['--confirm', confirm | string] if confirm is defined else [])
              + (['LOST_HOSTS=' + lost] if lost is defined else []) }}

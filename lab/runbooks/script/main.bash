@@ -75,10 +75,8 @@ route() {
 }
 
 hand_over() {
-  local hosts
-  hosts=$(route | paste -s -d ' ' -)
   record next "$1" "$(token)"
-  [[ -z $PORCELAIN ]] || echo "@route $hosts"
+  [[ -z $PORCELAIN ]] || echo "@route $(route | paste -s -d ' ' -)"
   say
   if may_skip "$1"; then say "If $1 is lost, run again here with LOST_HOSTS=${LOST_HOSTS:+$LOST_HOSTS,}$1"; fi
   say "Next, on $1:"
@@ -184,7 +182,7 @@ main() {
     exit
   fi
   [[ -n $RUN ]] || RUN=$(date +%Y%m%d-%H%M%S).$$ FROM=$THIS_HOST
-  [[ -z $REPLACED ]] || echo "$REPLACED" >> "$STATE.replaced"
+  [[ -z $REPLACED ]] || cp "$STATE" "$STATE.$REPLACED"
   save_state
   run_stages
 }

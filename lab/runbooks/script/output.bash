@@ -68,5 +68,6 @@ stop() {
   if ((STAGE < FIRST_CHANGE)); then say 'Nothing has been changed.'; fi
   [[ -z ${STOPPED// /} ]] || say "This run has stopped these here, and not yet started them:${STOPPED% }"
   say "To go on from this point, run again here: bash $NAME.sh"
+  say 'To begin again with the preconditions, add --again and your choices.'
   exit 1
 }

@@ -75,22 +75,30 @@ contradicts() {
   return 1
 }
 
+# A run that was replaced can go on as long as the newer one has changed nothing.
+return_to_replaced_run() {
+  local replaced=$STATE.${CONTINUE%%,*}
+  [[ -n $CONTINUE && -e $replaced ]] || return 0
+  is_later ",$FIRST_CHANGE,0" "$(head -n 1 "$STATE")" ||
+    usage_error 'That run has been replaced by a newer one.' 'Run the script without --continue.'
+  [[ -n $CHECK_ONLY ]] || mv "$replaced" "$STATE"
+}
+
 # Chooses between the stored run, the one after --continue, and a new one.
 choose_run() {
   local stored='' progress stopped started argument
-  [[ ! -e $STATE ]] || { read -r stored && read -r progress && IFS= read -r stopped && IFS= read -r started; } < "$STATE"
   [[ -z $CONTINUE ]] || is_valid "$CONTINUE" ||
     usage_error 'The word after --continue is incomplete, or from another script.' 'Copy it again, and use the same script on every host.'
+  return_to_replaced_run
+  [[ ! -e $STATE ]] || { read -r stored && read -r progress && IFS= read -r stopped && IFS= read -r started; } < "$STATE"
   [[ -z $stored || -n $AGAIN$CONTINUE ]] || is_valid "$stored" ||
     usage_error "$STATE is damaged." 'Use the last --continue that was printed, or --again.'
   is_valid "$stored" || stored=''
-  if [[ -n $CONTINUE ]] && grep -qsFx "${CONTINUE%%,*}" "$STATE.replaced"; then
-    usage_error 'That run has been replaced by a newer one.' 'Run the script without --continue.'
-  fi
   # Until something is changed, other choices simply begin another run.
   if [[ -z $CONTINUE ]] && contradicts "$stored" && is_later ",$FIRST_CHANGE,0" "$stored"; then AGAIN=yes; fi
   if [[ -n $stored && (-n $AGAIN || (-n $CONTINUE && ${CONTINUE%%,*} != "${stored%%,*}")) ]]; then
     [[ $progress != *1 ]] || usage_error 'An interrupted run has left a NameNode in safe mode.' "First run: bash $NAME.sh"
+    [[ $progress == '0 '* ]] || say "To return to the unfinished run instead: bash $NAME.sh --continue $stored"
     REPLACED=${stored%%,*} stored=''
   fi
   if [[ -n $stored ]]; then STOPPED=$stopped STARTED=$started; fi
@@ -104,5 +112,4 @@ choose_run() {
     ! contradicts "$CONTINUE" || usage_error "The run $RUN was begun with other choices." 'Omit them, or add --again.'
   fi
   for argument in "${ARGUMENTS[@]}"; do keep "${argument%%=*}" "${argument#*=}"; done
-  [[ -z $CONFIRM ]] || keep CONFIRMED "$CONFIRMED:$CONFIRM:"
 }

@@ -213,26 +213,27 @@ release_held() {
   save_state
 }
 
-# ask KIND QUESTION [EVIDENCE]: an answer counts for the whole run, but only for the same question and evidence.
+# ask KIND QUESTION [EVIDENCE]: a consent counts for the whole run, but only for the same question and evidence.
 ask() {
   local code answer='' remedy
   code=$(checksum "$RUN $2 $3")
   [[ $CONFIRMED != *:"$code":* ]] || return 0
+  [[ $CONFIRM != "$code" ]] || answer=yes
   say
   say "$(wrapped "$2")"
   indented "$3"
   record ask "$1" "$code"
-  if [[ -t 0 || -n $PAUSE ]]; then
+  if [[ -z $answer && (-t 0 || -n $PAUSE) ]]; then
     say 'Type yes to go on:'
     read -r answer
-    log "answer: $answer"
   fi
+  log "answer: $answer"
   if [[ $answer != yes ]]; then
     remedy="--confirm $code"
     [[ $1 != begin ]] || remedy=--yes
     wait_for_operator "To go on, run again here: bash $NAME.sh $remedy"
   fi
-  [[ $1 == begin ]] || keep CONFIRMED "$CONFIRMED:$code:"
+  [[ $1 != consent ]] || keep CONFIRMED "$CONFIRMED:$code:"
   save_state
   forget_host
 }

@@ -37,6 +37,7 @@ export function ansibleFiles(runbook: Runbook, target: ScriptTarget): ReadonlyMa
       hosts: Object.fromEntries(hosts.map((host) => [host, {}])),
       vars: {
         runbook_script: script,
+        runbook_directory: '~',
         ansible_become: true,
         ansible_become_user: runbook.id === 'resync-zookeeper' ? 'zookeeper' : 'hdfs',
       },

@@ -183,6 +183,13 @@ export const FACTORS = [
     inject: onRoles('kill', 'journalnode', (cast) => cast['other-journalnodes'].slice(1, 2)),
   },
   {
+    name: 'the old host is lost',
+    axis: 'fault',
+    only: ['move-journalnode'],
+    lost: 'm3',
+    inject: onRoles('kill', 'journalnode', (cast) => cast.journalnode),
+  },
+  {
     name: 'no majority of JournalNodes',
     axis: 'fault',
     only: ['unblock-fencing'],

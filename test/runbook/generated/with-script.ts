@@ -96,7 +96,9 @@ export class WithScript {
   async follow(clients, args) {
     const before = await this.witness.condition();
     const observer = this.#observer(clients);
-    let outcome = await this.#run(observer, args);
+    const lost = this.given.factors.find((each) => each.lost)?.lost;
+    let outcome = await this.#run(observer, lost ? [...args, `LOST_HOSTS=${lost}`] : args);
+    if (this.operator.found.has(lost)) throw unexpected(`the script asked for ${lost}, which is lost`);
     if (this.seen.injected) {
       this.seen.stoppedByFault = outcome.kind === 'stopped';
       const held = (await this.witness.condition()).roles.find(({ isHeld }) => isHeld);
