@@ -152,7 +152,7 @@ async function reopen(lab: Lab, options: LabOptions, shape = lab.plan.shape): Pr
   const isOld = !hasRecord(lab.dir);
   // Somebody may have removed a part of it.
   await makeDirectories(changed, described, lab.plan.hosts);
-  (await import('./directory/escaped-directories.js')).moveEscapedDirectories(lab, described);
+  (await import('./escaped-directories.js')).moveEscapedDirectories(lab, described);
   if (isOld) registerLab(lab.dir, lab.env);
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);

@@ -23,7 +23,7 @@ export type RehearsalStep = RunbookStep | Step;
 export interface Scenario {
   /** The kind of server of which the cluster must be able to lose one. The proof then depends on the repaired one. */
   readonly repairs: 'journalnode' | 'zookeeper' | undefined;
-  /** Set if it needs two releases. For `back` and `down`, the cause begins with the upgrade up to its irreversible step. */
+  /** Set if it needs two releases. For `back` and `down`, the cause begins with an unfinalized upgrade. */
   readonly upgrade: 'forward' | 'back' | 'down' | undefined;
   /** Keys that name every daemon which runs at some time. They decide the lab's hosts and roles. */
   readonly plan: Settings;

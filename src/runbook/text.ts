@@ -1,4 +1,4 @@
-/** A runbook with all its checks, for `--full`. Commands are never wrapped and remarks on them are comments, so both can be pasted. */
+/** A runbook with all its checks, for `--full`. Commands are not wrapped and remarks are comments, for pasting. */
 import { xmlText } from '../base/xml-text.js';
 import { TextPage, type TextStyle } from '../report/text-page.js';
 import {
@@ -20,9 +20,10 @@ export const SECTION_TITLES: Readonly<Record<RunbookSection, string>> = {
 
 const CONVENTIONS =
   'Work in bash as the user that runs the daemons, and set these variables on each host where a step uses them. ' +
-  'Run one command at a time, and stop if one fails, prints an error or does not print what it must. If a service manager runs the ' +
-  'daemons, stop and start them through it. Hadoop 2 has hadoop-daemon.sh for `hdfs --daemon start` and `stop`, and ' +
-  'nothing for `status`. With Kerberos, run kinit, and add `--negotiate -u :` to curl. Write the values of variables out in configuration files.';
+  'Run one command at a time, and stop if one fails, prints an error or does not print what it must. If a service ' +
+  'manager runs the daemons, stop and start them through it. Hadoop 2 has hadoop-daemon.sh for `hdfs --daemon start` ' +
+  'and `stop`, and nothing for `status`. With Kerberos, run kinit, and add `--negotiate -u :` to curl. Write the ' +
+  'values of variables out in configuration files.';
 
 const INDENT = ' '.repeat(6);
 

@@ -142,8 +142,8 @@ export const MANUAL_ACTIONS = ['replace-journal-disk', 'free-space', 'install-ne
 export type ManualAction = (typeof MANUAL_ACTIONS)[number];
 
 /**
- * `$NAME` or `${NAME}`. `${NAME%:*}` is an address without its port, `${NAME%/}` has no final slash, and `${NAME:-word}`
- * has a default. HALAB_ROOT, the directory of a lab's host, is not a runbook's variable.
+ * `$NAME` or `${NAME}`. `${NAME%:*}` is an address without its port, `${NAME%/}` has no final slash, and
+ * `${NAME:-word}` has a default. HALAB_ROOT, the directory of a lab's host, is not a runbook's variable.
  */
 const REFERENCE = /\$\{?(?!HALAB_)([A-Z][A-Z_]*)(?:(?<=\{\w+)(?:(%:\*|%\/)|:-\w+)?\})?/g;
 

@@ -10,7 +10,7 @@ import { ScriptLab } from '../runbook/script-lab.js';
 import { pythonPackages } from './python.js';
 
 const lab = new ScriptLab();
-let packages;
+let packages = '';
 beforeAll(async () => {
   packages = await pythonPackages('ansible-core==2.19.15');
   await lab.up({}, '--hadoop', '3.3.6');

@@ -97,7 +97,7 @@ describe('the other JournalNodes are a majority', () => {
     [[CURRENT, CURRENT, CURRENT, BEHIND], true, false],
   ])('%j, of which this one is current (%s): %s', (nodes, isCurrent, expected) => {
     const list = nodes.map((each, index) => `10.0.0.${index}:8485 (${each})`).join(', ');
-    const answer = `"[{\\"stream\\":\\"Writing segment beginning at txid 7. \\\\n${list}\\",\\"disabled\\":\\"false\\"}]"`;
+    const answer = JSON.stringify(JSON.stringify([{ stream: `Writing segment beginning at txid 7. \n${list}` }]));
     const files = isCurrent ? { 'journal/ns1/current/edits_inprogress_0000000000000000007': '' } : {};
     expect(passes(/NameJournalStatus/, printing('curl', answer), files)).toBe(expected);
   });

@@ -38,7 +38,8 @@ const STUBS = `
       'getconf -confKey dfs.nameservices') cat "$CONF_DIR/nameservices" ;;
       'getconf -confKey dfs.namenode.name.dir' | getconf*' dfs.namenode.edits.dir') cat "$CONF_DIR/name-dirs" ;;
       'getconf -confKey dfs.namenode.shared.edits.dir') echo "$SHARED_EDITS" ;;
-      getconf*) grep -F "<name>$3</name>" "$CONF_DIR/hdfs-site.xml" 2> /dev/null || { echo "$3 is missing" >&2; return 255; } ;;
+      getconf*) grep -F "<name>$3</name>" "$CONF_DIR/hdfs-site.xml" 2> /dev/null ||
+        { echo "$3 is missing" >&2; return 255; } ;;
     esac
   }`;
 

@@ -47,9 +47,8 @@ export function writeRunbookScript(runbook: Runbook, options: ClusterOptions & S
     const files = ansibleFiles(runbook, target);
     writeFiles(new Map([...files].map(([file, text]) => [join(directory, file), text])));
     print(`Wrote ${[...files.keys()].join(', ')} into ${directory}. Check the user in the inventory, and run:`);
-    print(
-      `  ansible-playbook -i ${['inventory.yml', 'playbook.yml'].map((it) => shellWord(join(directory, it))).join(' ')}`,
-    );
+    const paths = ['inventory.yml', 'playbook.yml'].map((file) => shellWord(join(directory, file)));
+    print(`  ansible-playbook -i ${paths.join(' ')}`);
     return Exit.OK;
   }
   const script = runbookScript(runbook, target);

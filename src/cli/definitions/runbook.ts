@@ -11,8 +11,8 @@ export function addRunbookCommand(halab: HalabCommand): void {
     .group('failover')
     .summary('Print a repair procedure, write it as a script, or rehearse it')
     .description(
-      'List the runbooks or print one. With --cluster, --script writes a bash script that checks and runs each step on ' +
-        'your hosts. --cluster alone fills the page in, and exits with 1 if a precondition is false. A rehearsal ' +
+      'List the runbooks or print one. With --cluster, --script writes a bash script that checks and runs each step ' +
+        'on your hosts. --cluster alone fills the page in, and exits with 1 if a precondition is false. A rehearsal ' +
         'causes the problem in a private lab and runs the script there. halab runs nothing on a real cluster.',
     )
     .argument('[id]', 'Runbook to print (default: list the runbooks)')

@@ -45,8 +45,8 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     `${runbook.title}, for the nameservice ${printableLine(values.NAMESERVICE ?? '')}.`,
     `Written by \`halab runbook ${selectorOf(runbook)} --script\`.`,
     '',
-    'Copy this file to the hosts, and run it on any of them as the user that runs the daemons. It runs the steps that ' +
-      'belong there, each right after its checks, and then says where to go on. It keeps a log in ~/.runbook.',
+    'Copy this file to the hosts, and run it on any of them as the user that runs the daemons. It runs the steps ' +
+      'that belong there, each right after its checks, and then says where to go on. It keeps a log in ~/.runbook.',
     '',
     `  ${[script, ...open.map(({ name }) => `${name}=...`)].join(' ')}`,
     '',

@@ -7,8 +7,8 @@ export type Stage = readonly NumberedStep[];
 const notesOf = ({ step }: NumberedStep): readonly string[] => commandsOf(step).flatMap(({ notes }) => notes ?? []);
 
 /**
- * Preconditions only read, so each host can check all of its own at once. Those that print a value for another host come
- * first, in stages of their own.
+ * Preconditions only read, so each host can check all of its own at once. Those that print a value for another host
+ * come first, in stages of their own.
  */
 function preconditionStages(steps: readonly NumberedStep[]): readonly Stage[] {
   const noting = steps.filter((each) => notesOf(each).length > 0);

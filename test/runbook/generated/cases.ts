@@ -58,7 +58,7 @@ export function chosenCase(id, names, expected = {}) {
   const factors = FACTORS.filter(({ name }) => names.includes(name));
   if (factors.length !== names.length) throw new Error(`unknown factor among ${names.join(', ')}`);
   const { stops = factors.some((factor) => factor.stops === true) } = expected;
-  return { id, factors, stops, name: `${id}: ${names.join(', ')}` };
+  return { id, factors, stops, name: [id, names.join(', ') || []].flat().join(': ') };
 }
 
 /** The first case of a runbook that has all these factors, if possible one that completes. */

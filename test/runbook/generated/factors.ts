@@ -50,6 +50,7 @@ const HDFS = 'hdfs://$NAMESERVICE';
 const READ_DIRECTORIES = ['rebuild-standby', 'restore-formatted-journal', 'replace-journal-disk'];
 
 const stateIs = (id, prints) => ({ command: `hdfs haadmin -ns ${NS} -getServiceState "${id}"`, prints, wait: true });
+const IS_ACTIVE = `${stateIs('$ACTIVE_ID').command} | grep -x active`;
 const REJOINS = readRunbook('replace-journal-disk').runbook.check[0];
 const onVictim = (verb, kind) => (stage, host) => onRoles(verb, kind, () => [host])(stage);
 
@@ -121,7 +122,7 @@ export const FACTORS = [
     hadoop: {
       'dfs.namenode.name.dir': '\n  /data/a%20b,\n  /data/x/../c d/,\n',
       'dfs.journalnode.edits.dir': ' /data//my journal/ ',
-      'dfs.datanode.data.dir': '[disk] /data/my blocks',
+      'dfs.datanode.data.dir': '[disk]/data/my blocks',
     },
   },
   {
@@ -391,7 +392,7 @@ export const FACTORS = [
         'any',
         { command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode get', prints: 'OFF', wait: true },
         {
-          command: `hdfs haadmin -ns ${NS} -failover "$STANDBY_ID" "$ACTIVE_ID"; ${stateIs('$ACTIVE_ID').command} | grep -x active`,
+          command: `hdfs haadmin -ns ${NS} -failover "$STANDBY_ID" "$ACTIVE_ID"; ${IS_ACTIVE}`,
           wait: true,
         },
       ),

@@ -1,7 +1,7 @@
 /**
  * Runs one generated case in a lab, and judges it by the invariant: a runbook either stops at a precondition, having
- * changed nothing, or ends with every acknowledged write and within its stated impact. No command destroys a file. After
- * an interruption, or once a fault between two steps is repaired, running the script again completes it.
+ * changed nothing, or ends with every acknowledged write and within its stated impact. No command destroys a file.
+ * After an interruption, or once a fault between two steps is repaired, running the script again completes it.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -52,18 +52,15 @@ function writeCluster(dir, { id, factors }) {
 
 /** Checks the impact for each stretch between the test's own faults. */
 async function watchImpact(limits, stage, arena) {
-  let tasks;
-  const begin = async () => {
-    tasks = impactTasks(limits, stage);
-    await tasks.begin.perform(arena);
-  };
-  await begin();
+  let tasks = impactTasks(limits, stage);
+  await tasks.begin.perform(arena);
   return {
     check: () => tasks.check.perform(arena),
     async suspend(work) {
       await tasks.checkEvents.perform(arena);
       await work();
-      await begin();
+      tasks = impactTasks(limits, stage);
+      await tasks.begin.perform(arena);
     },
   };
 }
