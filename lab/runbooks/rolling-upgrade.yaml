@@ -3,8 +3,8 @@ when: >-
   A healthy nameservice with JournalNodes is to run a newer release of Hadoop. Leave new features disabled until the end.
   ZooKeeper is not upgraded.
 impact: >-
-  Two graceful failovers, or with manual failover two pairs of -transitionToStandby and -transitionToActive. No other is
-  possible while a single standby restarts or saves its image. A block with one
+  Two graceful failovers, and one more after an unplanned one. With manual failover, each is a -transitionToStandby and a
+  -transitionToActive. No other is possible while a single standby restarts or saves its image. A block with one
   replica is unavailable while its DataNode restarts. Deleted blocks keep their space until the upgrade is finalized.
 limits: {writes: continue, promotions: 2}
 wayBack: >-

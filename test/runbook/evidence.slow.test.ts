@@ -103,14 +103,30 @@ describe('the other JournalNodes are a majority', () => {
   });
 });
 
+const DOWN = 'Failed to connect: Call From m3 to standby.example.com:8020 failed';
+const statesAre = (...states) =>
+  printing(
+    'hdfs',
+    states.map((state, index) => `${['active', 'standby', 'm3'][index]}.example.com:8020  ${state}  `).join('\n'),
+  );
+
 test.each([
-  [['RUNNING', 'RUNNING'], true],
-  [['CONNECTING', 'RUNNING'], false],
-  [['RUNNING', 'RUNNING', 'INIT_FAILED'], false],
-  [['RUNNING'], false],
-])('a DataNode with the actors %j has registered: %s', (states, expected) => {
+  [['active', 'standby'], ['RUNNING', 'RUNNING'], true],
+  [['active', 'standby'], ['CONNECTING', 'RUNNING'], false],
+  [['active', 'standby', 'observer'], ['RUNNING', 'RUNNING', 'INIT_FAILED'], false],
+  [['active', DOWN], ['RUNNING', 'CONNECTING'], true],
+  [[DOWN, DOWN], ['CONNECTING', 'CONNECTING'], false],
+])('with NameNodes %j, a DataNode with the actors %j has registered: %s', (nameNodes, states, expected) => {
   const answer = JSON.stringify(JSON.stringify(states.map((ActorState) => ({ ActorState, LastHeartbeat: '1' }))));
-  expect(passes(/ActorState/, printing('curl', answer))).toBe(expected);
+  expect(passes(/ActorState/, `${statesAre(...nameNodes)}\n${printing('curl', answer)}`)).toBe(expected);
+});
+
+test.each([
+  [['standby', 'active'], true],
+  [['standby', 'standby'], false],
+  [[DOWN, 'standby'], false],
+])('of %j one is active, whatever the hosts are named: %s', (states, expected) => {
+  expect(passes(/^hdfs haadmin \S+ \S+ -getAllServiceState/, statesAre(...states))).toBe(expected);
 });
 
 test.each([

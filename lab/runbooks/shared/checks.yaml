@@ -36,7 +36,9 @@ other-is-ready:
 one-is-active:
   do: Wait until a NameNode is active.
   checks: a NameNode is active
-  run: &one-is-active {command: 'hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -w active', wait: true}
+  run: &one-is-active
+    command: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$'
+    wait: true
 
 standby-is-active:
   do: Check that $STANDBY_ID is now active.
@@ -91,27 +93,27 @@ no-missing-blocks-unless-all-standby:
   checks: no block is missing
   fact: no-missing-blocks
   if: |-
-    { hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState || echo unknown; } | grep -vwE 'standby|observer'
+    { hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState || echo unknown; } | grep -vE ' (standby|observer) *$'
   run: *count-missing-blocks
 
 datanodes-are-listed:
   do: Check that DATANODE_HOSTS has at least as many hosts as there are live DataNodes. A missing one would be skipped.
   checks: no DataNode is left out
-  if: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -w active
+  if: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$'
   run:
     confirm: |-
       live=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -live | sed -n 's/^Live datanodes (\([0-9]*\)).*/\1/p') &&
         echo "live DataNodes: $live" && test "$live" -le "$(echo "$DATANODE_HOSTS" | tr , '\n' | wc -l)"
 
 datanode-is-registered:
-  do: Wait until the DataNode has registered with every NameNode.
+  do: Wait until the DataNode has registered with every NameNode that answers.
   checks: the DataNode has registered
   on: datanodes
   run:
     command: |-
-      curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
-        grep -o 'ActorState[^A-Z]*[A-Z_]*' |
-        awk '{print; if (!/RUNNING/) waiting = 1} END {exit waiting || NR < 2}'
+      wanted=$(hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -cE ' (active|standby|observer) *$') &&
+        curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
+        grep -o 'ActorState[^A-Z]*[A-Z_]*' | awk -v wanted="$wanted" '{print} /RUNNING/ {running++} END {exit running < wanted + 0}'
     wait: true
 
 zkfc-runs:

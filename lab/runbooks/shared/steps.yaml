@@ -244,7 +244,7 @@ upgrade-namenode:
     - use: other-is-ready
     - &step-down
       command: |-
-        if hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep -w active &&
+        if hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$' &&
           ! hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID" | grep -x active; then
           echo another NameNode is active
         elif pgrep -f '[-]Dproc_zkfc'; then
@@ -300,7 +300,7 @@ restart-zkfc-of-standby:
 restart-datanode:
   do: >-
     Restart the DataNode on the release that is now installed, if it runs another one. This kind of shutdown makes its
-    writers wait for it. Go on only when it has registered with every NameNode. On a privileged port, root must start it.
+    writers wait for it. Go on only when it has registered with the NameNodes. On a privileged port, root must start it.
   on: datanodes
   together: true
   if: |-

@@ -5,7 +5,8 @@ when: >-
   upgraded is not restarted, so this also ends an upgrade right after `prepare`. If a layout version has changed, only
   `halab runbook roll-back-upgrade` leads back.
 impact: >-
-  Two graceful failovers, or with manual failover two pairs of -transitionToStandby and -transitionToActive. A block with
+  Two graceful failovers, and one more after an unplanned one. With manual failover, each is a -transitionToStandby and a
+  -transitionToActive. A block with
   one replica is unavailable while its DataNode restarts.
 limits: {writes: continue, promotions: 2}
 variables:

@@ -413,6 +413,8 @@ export const FACTORS = [
   },
   {
     name: 'a failover between two steps',
+    // As the impact says, the script hands the active role back.
+    addsPromotions: 1,
     axis: 'fault',
     only: [],
     before: /"on":"other-namenodes".*start namenode/,

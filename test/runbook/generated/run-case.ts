@@ -78,6 +78,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   const runbook = { ...file.runbook, ...replaced };
   const { recast = (cast) => cast, slips = false, attempts = 1 } = factors.find(({ axis }) => axis === 'mistake') ?? {};
   const faults = factors.filter(({ inject, before }) => inject && !before);
+  const promotions = factors.reduce((sum, { addsPromotions = 0 }) => sum + addsPromotions, runbook.limits.promotions);
   const outcomes = [];
   const disagreements = [];
   let [releases, seen] = [[], undefined];
@@ -90,7 +91,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
       const isFirst = index === 0;
       const inspection =
         replaced || !isFirst ? undefined : await inspectLab(runbook, believed, arena, cast !== stage.cast);
-      const impact = await watchImpact(runbook.limits, stage, arena);
+      const impact = await watchImpact({ ...runbook.limits, promotions }, stage, arena);
       const witness = new Witness(stage.whole, arena);
       const own = isFirst ? given : { ...given, factors: factors.filter(({ before }) => !before) };
       const operator =
