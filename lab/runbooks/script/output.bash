@@ -65,6 +65,7 @@ stop() {
   [[ -z $CHECK_ONLY && -n $RUN ]] || exit 1
   release_held
   say
+  if ((HELD == 1)); then say 'A NameNode may still be in safe mode. The next run leaves it first.'; fi
   if ((STAGE < FIRST_CHANGE)); then say 'Nothing has been changed.'; fi
   [[ -z ${STOPPED// /} ]] || say "This run has stopped these here, and not yet started them:${STOPPED% }"
   say "To go on from this point, run again here: bash $NAME.sh"

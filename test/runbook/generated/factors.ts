@@ -112,7 +112,7 @@ export const FACTORS = [
     only: READ_DIRECTORIES,
     hadoop: {
       'dfs.namenode.name.dir': 'file:///data/my%20name/,file://localhost/disk2/n%C3%A4me',
-      'dfs.datanode.data.dir': '[DISK]file:///data/100%25/',
+      'dfs.datanode.data.dir': '[DISK]file:///data/blocks/',
     },
   },
   {
