@@ -28,11 +28,12 @@ repair:
       would then wait in safe mode for the blocks that were deleted in it.
     run: echo y | hdfs haadmin -ns "$NAMESERVICE" -transitionToStandby --forcemanual "$ACTIVE_ID"
   - {use: stop-namenode, first: is-not-active}
-  - title: Set each NameNode's new address on every host
+  - title: Set each NameNode's new address on every host, in this key or in dfs.namenode.rpc-address
     do: >-
-      Set the new address. If it is the clients' address, set it on the clients too, and use it as THIS_RPC from here on.
+      Set the new address. To move the clients' port, set dfs.namenode.rpc-address instead, on the clients too, and use the
+      new value as THIS_RPC from here on.
     on: namenodes
-    set: {$RPC_KEY.$NAMESERVICE.$THIS_ID: $THIS_NEW_RPC}
+    set: {dfs.namenode.servicerpc-address.$NAMESERVICE.$THIS_ID: $THIS_NEW_RPC}
   - {use: format-election, title: 'Reset the election, and start the NameNodes'}
   - {use: start-namenode, on: namenodes}
   - {use: start-zkfc, on: active}

@@ -7,7 +7,7 @@ export interface RunbookCommand {
   readonly command: string;
   /** Text that its standard output must contain. */
   readonly prints?: string | undefined;
-  /** It must exit with a code other than 0. */
+  /** It must exit with a code other than 0. No printed command does, because a failure is no evidence. */
   readonly fails?: boolean | undefined;
   /** It is repeated until it has the expected result. */
   readonly wait?: boolean | undefined;

@@ -102,7 +102,7 @@ const FORMS = ['command', 'check', 'confirm', 'use', 'stop', 'stopped', 'absent'
 
 /** A command, or an abbreviation for those of idioms.ts. In a step that `onlyReads`, `command` is a check too. */
 function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCommand[]> {
-  const marked = (each: RunbookCommand): RunbookCommand => (onlyReads ? each : asChange(each));
+  const marked = (each: RunbookCommand): RunbookCommand => (onlyReads ? { fails: false, ...each } : asChange(each));
   const fields = object(
     'a command',
     {

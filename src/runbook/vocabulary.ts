@@ -19,7 +19,6 @@ export const VARIABLES = {
   THIS_RPC: 'The value of dfs.namenode.rpc-address for the NameNode on the host where you are',
   THIS_NEW_RPC: 'The new address of the NameNode on the host where you are, such as nn1.example.com:8022',
   NEW_RPCS: 'The new addresses as host:port, separated by commas, in the order of dfs.ha.namenodes.$NAMESERVICE',
-  RPC_KEY: "dfs.namenode.servicerpc-address, or dfs.namenode.rpc-address to move the clients' port",
   THIS_HTTP: 'The HTTP address of the NameNode on the host where you are, as host:port',
   THIS_JN_HTTP: 'The HTTP address of the JournalNode on the host where you are, as host:port',
   THIS_DN_HTTP: 'The HTTP address of the DataNode on the host where you are, as host:port',

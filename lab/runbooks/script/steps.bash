@@ -297,6 +297,8 @@ wants() {
   [[ -n $key ]] || return 0
   ! contains "$NAMENODE_HOSTS" "$THIS_HOST" || id=$(counterpart "$THIS_HOST" "$NAMENODE_HOSTS" "$NAMENODE_IDS")
   [[ $(setting "$key" "$id" | tr -d '[:space:]') != "$(tr -d '[:space:]' <<< "$value")" ]] || return 0
+  # A new RPC address may be in either key.
+  [[ $key != *.servicerpc-address.* || $(setting "${key/servicerpc/rpc}") != "$value" ]] || return 0
   value=$(sed 's/&/\&amp;/g; s/</\&lt;/g' <<< "$value")
   echo "  <property><name>$key</name><value>$value</value></property>"
 }

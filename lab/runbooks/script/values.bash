@@ -212,10 +212,6 @@ find_OLD_VERSION() {
   keep OLD_VERSION "$version"
 }
 
-find_RPC_KEY() {
-  RPC_KEY=dfs.namenode.servicerpc-address
-}
-
 find_KEY() {
   KEY='' VALUE=''
 }

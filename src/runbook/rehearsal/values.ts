@@ -71,7 +71,6 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     DISCARD_WRITES: 'yes',
     APPENDED_ARE_SAVED: 'no',
     DAMAGE_IS_ACCEPTED: 'no',
-    RPC_KEY: 'dfs.namenode.servicerpc-address',
   };
 }
 

@@ -32,7 +32,6 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   NEW_RPC: 'start',
   NEW_HTTP: 'start',
   NEW_RPCS: 'start',
-  RPC_KEY: 'start',
   KEY: 'start',
   VALUE: 'start',
   OLD_VERSION: 'start',
