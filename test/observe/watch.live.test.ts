@@ -302,6 +302,6 @@ test('runbook --cluster exits with 1 and prints no command if a precondition is 
   const { out } = await halab('runbook', 'rebuild-standby', '--cluster', dir, '--json');
   expect(Object.keys(JSON.parse(out))).toEqual(['id', 'title', 'cluster']);
   // Nothing that can be seen from outside contradicts this one.
-  const other = await halab('runbook', 'restore-formatted-journal', '--cluster', dir, '--var', 'ACTIVE_ID=b');
+  const other = await halab('runbook', 'restore-formatted-journal', '--cluster', dir, '--var=ACTIVE_ID=b', '--full');
   expect(other).toMatchObject({ code: 0, out: expect.stringContaining('STANDBY_ID=a') });
 });
