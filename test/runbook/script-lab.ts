@@ -1,4 +1,4 @@
-/** A lab in which a test does what an operator does: it writes the script with the CLI, and runs what it is told to. */
+/** A lab in which a test writes a script with the CLI, and runs the commands that the script prints. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';

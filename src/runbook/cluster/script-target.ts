@@ -1,4 +1,4 @@
-/** What the script of a runbook is told of a real cluster. It comes from the files alone. */
+/** The hosts and values that a script is written with, from the files of a real cluster. */
 import { rootCertificates } from 'node:tls';
 import { LabError } from '../../base/errors.js';
 import { configurationOf } from '../../config/hadoop/load.js';

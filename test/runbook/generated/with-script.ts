@@ -1,4 +1,4 @@
-/** An operator who runs the script, and to whom a fault or an interruption happens on the way. */
+/** Follows the script, with a fault between two steps or with interruptions. */
 import { createHash } from 'node:crypto';
 import { Operator } from '../../../src/runbook/rehearsal/operator.js';
 import { afterBackup } from '../../../src/runbook/rehearsal/plan.js';
@@ -71,12 +71,12 @@ export class WithScript {
         const key = `${last?.number} ${last?.text}`;
         if (!this.interrupts || !text.startsWith('  + ') || this.#interrupted.has(key) || this.#isInterrupting) return;
         this.#interrupted.add(key);
-        const [signal, whom] = pick(INTERRUPTIONS, key);
+        const [signal, receiver] = pick(INTERRUPTIONS, key);
         const timer = setTimeout(() => interrupt(), pick([0, 30, 100, 250], key, 'delay'));
         interrupt = () => {
           clearTimeout(timer);
           interrupt = undefined;
-          this.#isInterrupting = running.signal(signal, whom);
+          this.#isInterrupting = running.signal(signal, receiver);
         };
       },
     };
