@@ -9,7 +9,7 @@ import { LabError, messageOf } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { clientHost } from '../cluster/client-host.js';
 import { control, type ControlAction } from '../cluster/process/control.js';
-import { stopRoles } from '../cluster/runtime/launch.js';
+import { stopRoles } from '../cluster/launch.js';
 import { whyUnsupported } from '../cluster/plan/runtime-traits.js';
 import { hadoopDirOf, OUTSIDE_MARK, shellEnvironment } from '../cluster/process/environment.js';
 import { isRunning } from '../cluster/faults/fault-store.js';

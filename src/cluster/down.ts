@@ -5,7 +5,7 @@ import { release } from './plan/reservation.js';
 import { killProcess, stopProcess } from './process/control.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
-import { stopRoles } from './runtime/launch.js';
+import { stopRoles } from './launch.js';
 import { byRuntime, RUNTIMES } from './runtime/select.js';
 import { openLab, type Lab } from './lab.js';
 import { isLabDirectory, removeLab } from './directory/lab-directory.js';

@@ -34,7 +34,7 @@ import { removedProgramWarnings } from './process/removed-program.js';
 import { registerLab, similarLab } from './registry.js';
 import { renderHosts } from './render-hosts.js';
 import { notFollowed, replan } from './replan.js';
-import { withReleasesOf } from './runtime/upgrade/merge.js';
+import { withReleasesOf } from './plan/releases.js';
 import { readScriptChoice, saveScriptChoice } from './state/script-choice.js';
 import { draftWithConsent, type Consent } from './script-review.js';
 import { hostHome, hostRoot, pidFile, stateDir, type LabPlace } from './state/state-dir.js';
@@ -260,7 +260,7 @@ async function chooseRuntimes(
   if (isOwn && (existing?.lab.plan.version ?? 1) === 1) return draft;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
   const { withHadoop, withKdc } = await import('./runtime/choose-kerberos.js');
-  const { keepMoves } = await import('./runtime/upgrade/remember.js');
+  const { keepMoves } = await import('./upgrade/remember.js');
   const plain = withRuntimes(draft, ofTopology ?? {}, isKerberized ? withHadoop(choices, ofTopology ?? {}) : choices);
   const asked = isKerberized ? withKdc(plain, existing?.lab) : plain;
   const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);

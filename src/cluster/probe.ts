@@ -17,7 +17,7 @@ import { readPidFile } from './process/pid-file.js';
 import { chosenProfile, envOf, labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { pssKb } from './process/processes.js';
 import { followReports } from './role-reports.js';
-import { upgradesOf } from './runtime/upgrade/progress.js';
+import { upgradesOf } from './upgrade/progress.js';
 import { pidFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 import type { LabStatus, RoleStatus } from './status.js';

@@ -10,7 +10,7 @@ import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch, prepareRoles } from './runtime/launch.js';
+import { launch, prepareRoles } from './launch.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';

@@ -8,7 +8,7 @@ import type { GateWord } from './process/gate.js';
 import { guardLab, type Guard } from './process/guard.js';
 import { readPidFile } from './process/pid-file.js';
 import { waitFor } from './process/ready.js';
-import { launch } from './runtime/launch.js';
+import { launch } from './launch.js';
 import type { LaunchOptions, RoleProcess } from './runtime/runtime.js';
 import { pidFile } from './state/state-dir.js';
 

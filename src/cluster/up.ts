@@ -11,7 +11,7 @@ import { checkPortsOf } from './plan/addresses.js';
 import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
-import { prepareRoles } from './runtime/launch.js';
+import { prepareRoles } from './launch.js';
 import type { LabStatus } from './status.js';
 import { Launcher, type UpOptions } from './up-launcher.js';
 import { startInOrder } from './up-order.js';

@@ -1,6 +1,7 @@
 /** The releases of Hadoop whose defaults a prediction can assume. */
 import { LabError } from '../base/errors.js';
-import { isBefore, lineOf, versionIn } from '../cluster/runtime/apache/release.js';
+import { lineOf } from '../cluster/plan/releases.js';
+import { isBefore, versionIn } from '../cluster/runtime/apache/release.js';
 import { RELEASE_DEFAULTS } from '../config/hadoop/gen/release-defaults.js';
 import { RELEASE_GAPS, type ReleaseGaps } from '../config/hadoop/gen/release-gaps.js';
 import type { ReleaseDefaults } from '../config/hadoop/load.js';

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { directoryOf, PRODUCTS } from '../../src/cluster/runtime/apache/release.js';
+import { directoryOf, DISTRIBUTIONS } from '../../src/cluster/runtime/apache/release.js';
 import { CLASS_KEYS } from '../../src/config/hadoop/class-names.js';
 import { HADOOP_NAMES } from '../../src/config/hadoop/names.js';
 import { timeKindOf } from '../../src/config/hadoop/values.js';
@@ -32,7 +32,7 @@ function contentsOf(product, version) {
   if (known.has(product + version)) return known.get(product + version);
   const work = mkdtempSync(join(tmpdir(), 'halab-classes-'));
   try {
-    for (const artifact of PRODUCTS[product].artifacts) {
+    for (const artifact of DISTRIBUTIONS[product].artifacts) {
       const jar = join(directoryOf({ product, version }, process.env), `${artifact}-${version}.jar`);
       execFileSync('jar', ['xf', jar, 'org'], { cwd: work });
     }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
 import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
-import { fetchForRoles } from '../../src/cluster/runtime/upgrade/hadoop-releases.js';
+import { fetchForRoles } from '../../src/cluster/upgrade/releases.js';
 import { LabFixture } from '../cluster/lab-fixture.js';
 import { copyRichMetadata } from '../cluster/rich-metadata.js';
 import { LIMIT_MS, topologyFor } from '../runbook/clusters.js';

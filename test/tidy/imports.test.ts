@@ -1,5 +1,6 @@
 /** Who may import whom: the picture in src/ARCHITECTURE.md. knip-production.test.ts finds cycles among files. */
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { importsOf, srcImports } from './import-graph.js';
 import { folderOf, roles, src } from './sources.js';
@@ -115,7 +116,7 @@ describe('who may import whom', () => {
 
   test('the CLI, the dashboard and drills reach processes and faults only through an Arena', () => {
     const readers = /\/(runtime\/events|process\/(logs|log-lines|pid-file|strays|environment))\.ts$/;
-    const control = /^src\/cluster\/(faults\/|process\/|runtime\/(?!apache)|(power|start)\.ts)/;
+    const control = /^src\/cluster\/(faults\/|process\/|runtime\/(?!apache)|(launch|power|start)\.ts)/;
     // A private lab's guard stops the whole lab when its owner dies.
     const bad = srcImports
       .filter(({ from }) => ['cli', 'dashboard', 'commands', 'api', 'drill', 'learn'].includes(folderOf(from)))
@@ -164,12 +165,20 @@ describe('the Runtime interface', () => {
     ]);
   });
 
+  test('upgrades are in one folder, which knows the runtimes only by the interface', () => {
+    const paths = src.map(({ path }) => path).filter((path) => /^src\/cluster\/.*upgrade/.test(path));
+    expect([...new Set(paths.map(dirname))]).toEqual(['src/cluster/upgrade']);
+    const reached = srcImports.filter(({ from, to }) => paths.includes(from) && !outside(to)).map(({ to }) => to);
+    expect([...new Set(reached)].sort()).toEqual(['src/cluster/runtime/runtime.ts', 'src/cluster/runtime/select.ts']);
+  });
+
   test("nothing outside asks for a role's runtime", () => {
     const asks = /(?<!machine)\.runtime\b|[{,] runtime[,} ]|\b(OWN|APACHE)_TRAITS\b/;
     expect(src.filter(({ path, text }) => outside(path) && asks.test(text)).map(({ path }) => path)).toEqual([
       // It prints the release.
       'src/cli/commands/up.ts',
-      // It is the interface's plain data.
+      // These two are the interface's plain data.
+      'src/cluster/plan/releases.ts',
       'src/cluster/plan/runtime-traits.ts',
       // It copies the release to the status.
       'src/cluster/probe.ts',

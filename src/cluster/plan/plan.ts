@@ -24,7 +24,7 @@ export interface Move {
   readonly rollbackImages: Readonly<Record<string, readonly number[]>>;
 }
 
-/** What a lab remembers once a role has changed its release (runtime/upgrade/). */
+/** What a lab remembers once a role has changed its release (upgrade/). */
 export interface Moves {
   readonly roles: Readonly<Record<string, Move>>;
   /** The releases that roles have moved from or to. `up` moves no role between two of them. */

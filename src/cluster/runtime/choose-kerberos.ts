@@ -6,7 +6,8 @@ import type { Draft } from '../plan/draft.js';
 import { kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { secondLabOrWipe } from '../state/lab-command.js';
-import { isBefore, PRODUCTS } from './apache/release.js';
+import { PRODUCTS } from '../plan/releases.js';
+import { isBefore } from './apache/release.js';
 
 const KDC_ID = 'kdc';
 /** 88 needs root. */

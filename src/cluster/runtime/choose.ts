@@ -15,7 +15,8 @@ import { labCommand, secondLabOrWipe } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
 import { checkOlderReleases } from './apache/older-limits.js';
 import { checkDirectory, provideReleases } from './apache/provide.js';
-import { lineOf, ownLineOf, productOf, releaseOf, releaseText, runtimeFrom } from './apache/release.js';
+import { lineOf, productOf, releaseText } from '../plan/releases.js';
+import { ownLineOf, releaseOf, runtimeFrom } from './apache/release.js';
 import type { Progress } from './runtime.js';
 
 const isApache = (role: PlannedRole): boolean => role.runtime !== undefined;

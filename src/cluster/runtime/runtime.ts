@@ -8,7 +8,8 @@ import type { Host } from '../../host/host.js';
 import type { RoleState } from '../../observe/cluster-state.js';
 import type { ZkfcConfig } from '../../zkfc/config.js';
 import type { Described } from '../plan/draft.js';
-import type { Lab, PlannedRole } from '../plan/plan.js';
+import type { ApacheRuntime, Lab, PlannedRole } from '../plan/plan.js';
+import type { Product } from '../plan/releases.js';
 import type { RuntimeTraits } from '../plan/runtime-traits.js';
 import type { GateWord } from '../process/gate.js';
 
@@ -31,6 +32,8 @@ export interface Runtime extends RuntimeTraits {
    */
   runTool?(lab: Lab, role: PlannedRole, request: ToolRequest): Promise<number>;
   readonly ready: Readiness;
+  /** Absent if it has only one release, so that its roles cannot be upgraded. */
+  readonly releases?: Releases;
   /** Follows the events that the role does not write to its event file. Each call returns the new ones. */
   followLog?(labDir: string, map: ClusterMap, role: MappedRole, sinceMs?: number): () => readonly StampedEvent[];
   /** Called when the role's process has exited after SIGTERM (`isOrderly`) or SIGKILL. */
@@ -53,6 +56,18 @@ export interface Readiness {
   hasJoined(lab: Lab, zkfc: PlannedRole, state: RoleState): boolean;
   /** Whether a ZKFC that has exited may have lost ZooKeeper, so that another start can succeed. */
   mayHaveLostZooKeeper(lab: Lab, zkfc: PlannedRole): boolean;
+}
+
+/** What an upgrade (cluster/upgrade/) needs of a runtime that has several releases. */
+export interface Releases {
+  /** The release that a role of this runtime runs. */
+  of(role: PlannedRole): ApacheRuntime | undefined;
+  /** `choice` is a version or an absolute path. Throws LabError `USAGE`. */
+  resolve(product: Product, choice: string): ApacheRuntime;
+  /** Checks that the releases of these roles can run on this machine, and fetches them. */
+  provide(place: Pick<Lab, 'env'>, roles: readonly PlannedRole[], progress: Progress): Promise<unknown>;
+  /** Whether a DataNode has registered with a NameNode since its launch, and so has opened its storage. */
+  hasRegistered(lab: Lab, dataNode: PlannedRole): boolean;
 }
 
 export interface Program {

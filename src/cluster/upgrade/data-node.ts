@@ -9,8 +9,9 @@ import { traitsOf } from '../plan/runtime-traits.js';
 import { userName } from '../plan/surroundings.js';
 import { goneWithin } from '../process/control.js';
 import { readPidFile } from '../process/pid-file.js';
-import { loggedSinceLaunch, waitFor } from '../process/ready.js';
+import { waitFor } from '../process/ready.js';
 import type { Progress } from '../runtime/runtime.js';
+import { runtimeOf } from '../runtime/select.js';
 import { pidFile } from '../state/state-dir.js';
 
 const CALL_LIMIT_MS = 5000;
@@ -40,7 +41,7 @@ export async function untilRegistered(lab: Lab, role: PlannedRole, { notice }: P
   if (!nameNodesOfPlan(lab.plan).some(({ id }) => isRunning(lab, id))) return;
   const limits = { limitMs: REGISTRATION_LIMIT_MS, pollMs: traitsOf(role).limits.probeMs };
   const hasRegistered = async (): Promise<true | undefined> =>
-    loggedSinceLaunch(lab, role).includes(' successfully registered with NN') || undefined;
+    runtimeOf(role).releases?.hasRegistered(lab, role) || undefined;
   await waitFor(lab, { what: `${role.id} to register`, roles: [role], ...limits }, hasRegistered).catch((error) => {
     if (!hasCode(error, 'NOT_READY')) throw error;
     notice?.(`${role.id} has not yet registered with a NameNode`);

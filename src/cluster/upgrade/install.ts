@@ -5,7 +5,7 @@ import type { RuntimeOptions } from '../plan/shape.js';
 import { underLabLock } from '../process/lab-lock.js';
 import { readPidFile } from '../process/pid-file.js';
 import type { Progress } from '../runtime/runtime.js';
-import { changesOf, fetchFor, readNameDirs, withChanges } from '../runtime/upgrade/changes.js';
+import { changesOf, fetchFor, readNameDirs, withChanges } from './changes.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
 

@@ -6,7 +6,7 @@ import { noNameservice } from '../../base/cluster-map.js';
 import { type ClusterSource, writeClusterFiles } from '../../cluster/cluster-files.js';
 import { bookTopology } from '../../cluster/plan/default-topology.js';
 import { type Drafted, draftPlan } from '../../cluster/plan/draft.js';
-import { fetchForRoles } from '../../cluster/runtime/upgrade/hadoop-releases.js';
+import { fetchForRoles } from '../../cluster/upgrade/releases.js';
 import { hostRoot } from '../../cluster/state/state-dir.js';
 import { OVERLAYS } from '../../config/profile.js';
 import type { RunbookFile } from '../file.js';

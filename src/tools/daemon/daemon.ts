@@ -12,7 +12,7 @@ import { stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
 import { underLabLock } from '../../cluster/process/lab-lock.js';
-import { launch, prepareRoles } from '../../cluster/runtime/launch.js';
+import { launch, prepareRoles } from '../../cluster/launch.js';
 import { spawnOwn } from '../../cluster/runtime/own.js';
 import { runtimeOf } from '../../cluster/runtime/select.js';
 import { scriptPidFile } from '../../cluster/process/installations.js';

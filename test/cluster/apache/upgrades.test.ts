@@ -9,10 +9,10 @@ import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { writePidFile } from '../../../src/cluster/process/pid-file.js';
 import { withRuntimes } from '../../../src/cluster/runtime/choose.js';
 import { pidFile, stateDir } from '../../../src/cluster/state/state-dir.js';
-import { changesOf, withChanges } from '../../../src/cluster/runtime/upgrade/changes.js';
+import { changesOf, withChanges } from '../../../src/cluster/upgrade/changes.js';
 import { checkChanges, moveRoles } from '../../../src/cluster/upgrade/move.js';
-import { startArguments, upgradesOf } from '../../../src/cluster/runtime/upgrade/progress.js';
-import { nameDirsOf } from '../../../src/cluster/runtime/upgrade/remember.js';
+import { startArguments, upgradesOf } from '../../../src/cluster/upgrade/progress.js';
+import { nameDirsOf } from '../../../src/cluster/upgrade/remember.js';
 import { root } from '../lab-fixture.js';
 
 const home = mkdtempSync(join(tmpdir(), 'halab-upgrades-'));

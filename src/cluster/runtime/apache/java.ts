@@ -4,7 +4,8 @@ import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { promisify } from 'node:util';
 import { LabError, messageOf } from '../../../base/errors.js';
-import { isBefore, releaseText, type Release } from './release.js';
+import { releaseText, type Release } from '../../plan/releases.js';
+import { isBefore } from './release.js';
 
 export interface Java {
   /** The executable. */

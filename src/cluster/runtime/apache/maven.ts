@@ -10,7 +10,8 @@ import { hasCode, LabError, messageOf } from '../../../base/errors.js';
 import { takeLock } from '../../../host/live/lock-file.js';
 import type { Progress } from '../runtime.js';
 import { findOnPath } from './java.js';
-import { directoryOf, isBefore, PRODUCTS, releaseText, versionIn, type Release } from './release.js';
+import { releaseText, type Release } from '../../plan/releases.js';
+import { directoryOf, DISTRIBUTIONS, isBefore, versionIn } from './release.js';
 
 const PARTIAL = 'partial-';
 const PROGRESS_MS = 3000;
@@ -131,7 +132,7 @@ function pomOf({ product, version }: Release): string {
   };
   const own = `<version>${version}</version>`;
   const parent = dependency('org.apache.zookeeper:parent', `${own}<type>pom</type><scope>import</scope>`);
-  const artifacts = PRODUCTS[product].artifacts.map((name) => dependency(`org.apache.${product}:${name}`, own));
+  const artifacts = DISTRIBUTIONS[product].artifacts.map((name) => dependency(`org.apache.${product}:${name}`, own));
   const libraries = {
     hadoop: [],
     zookeeper: zooKeeperLibraries(version).map((each) => dependency(each)),

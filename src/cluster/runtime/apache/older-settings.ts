@@ -5,7 +5,8 @@ import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
 import { parseTimeMs, timeKindOf } from '../../../config/hadoop/values.js';
 import { OVERLAYS } from '../../../config/profile.js';
 import { ZOOKEEPER_GAPS } from '../../../config/zookeeper/release-gaps.js';
-import { lineOf, ofLine } from './release.js';
+import { lineOf } from '../../plan/releases.js';
+import { ofLine } from './release.js';
 
 type Settings = ReadonlyMap<string, string>;
 

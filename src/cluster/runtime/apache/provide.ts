@@ -4,7 +4,8 @@ import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import type { Progress } from '../runtime.js';
 import { checkJava, findJava, type Java } from './java.js';
 import { fetchRelease } from './maven.js';
-import { releaseOf, type Release } from './release.js';
+import type { Release } from '../../plan/releases.js';
+import { releaseOf } from './release.js';
 
 /** The releases that these roles run, each once. */
 function releasesOf(roles: readonly PlannedRole[]): readonly Release[] {

@@ -5,62 +5,40 @@ import { basename, isAbsolute, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
 import { compareVersions, isVersion } from '../../../config/runtimes.js';
 import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
+import { lineOf, productOf, PRODUCTS, type Product, type Release } from '../../plan/releases.js';
 import { namesIn } from '../../state/storage-files.js';
 import { topLevelEntries } from './jar-entries.js';
 
-export type Product = 'hadoop' | 'zookeeper' | 'kerby';
-
-export interface Release extends ApacheRuntime {
-  readonly product: Product;
-}
-
-interface ProductFacts {
-  readonly name: string;
+interface Distribution {
   /** The supported minor releases, oldest first. */
   readonly lines: readonly [string, ...string[]];
-  /** A full version. halab's own roles store their data as its minor release does. */
-  readonly example: string;
   /** The jars that must be there. The first one determines the version. */
   readonly artifacts: readonly [string, ...string[]];
   /** Where an installation has its jars. */
   readonly directories: readonly string[];
 }
 
-export const PRODUCTS: Readonly<Record<Product, ProductFacts>> = {
+export const DISTRIBUTIONS: Readonly<Record<Product, Distribution>> = {
   hadoop: {
-    name: 'Hadoop',
     lines: ['2.10', '3.1', '3.2', '3.3', '3.4', '3.5'],
-    example: '3.3.6',
     artifacts: ['hadoop-hdfs', 'hadoop-common', 'hadoop-hdfs-client'],
     directories: ['common/lib', 'common', 'hdfs/lib', 'hdfs'].map((name) => `share/hadoop/${name}`),
   },
   zookeeper: {
-    name: 'ZooKeeper',
     lines: ['3.5', '3.6', '3.7', '3.8', '3.9'],
-    example: '3.8.4',
     artifacts: ['zookeeper', 'zookeeper-jute'],
     directories: [],
   },
   kerby: {
-    name: 'Kerby',
     lines: ['2.1'],
-    example: '2.1.2',
     artifacts: ['kerb-server', 'kerb-client'],
     directories: [],
   },
 };
 
-export const productOf = ({ kind }: Pick<PlannedRole, 'kind'>): Product =>
-  kind === 'zookeeper' ? 'zookeeper' : kind === 'kdc' ? 'kerby' : 'hadoop';
-
 /** Undefined for a role of halab's own. */
 export const releaseOf = (role: PlannedRole): Release | undefined =>
   role.runtime && { product: productOf(role), ...role.runtime };
-
-export const releaseText = ({ product, version }: Release): string => `${PRODUCTS[product].name} ${version}`;
-
-/** `3.4` for `3.4.3`. */
-export const lineOf = (version: string): string => version.split('.', 2).join('.');
 
 /** Whether `version` is lower than `other`. Both may be minor releases, such as `3.4`. */
 export const isBefore = (version: string, other: string): boolean => compareVersions(version, other) < 0;
@@ -83,7 +61,8 @@ export const directoryOf = ({ product, version, dir }: Release, env: NodeJS.Proc
 
 /** `choice` is a version or an absolute path. Throws LabError `USAGE`. */
 export function runtimeFrom(product: Product, choice: string): ApacheRuntime {
-  const { name, lines, example } = PRODUCTS[product];
+  const { name, example } = PRODUCTS[product];
+  const { lines } = DISTRIBUTIONS[product];
   const runtime = isVersion(choice) ? { version: choice } : { version: versionIn(product, choice), dir: choice };
   if (lines.includes(lineOf(runtime.version)) && /^\d+\.\d+\.\d/.test(runtime.version)) return runtime;
   const where = runtime.dir === undefined ? '' : `${choice}: `;
@@ -95,14 +74,14 @@ export function runtimeFrom(product: Product, choice: string): ApacheRuntime {
 
 /** The version of the jars in `dir`. Throws LabError `USAGE` if a daemon cannot run from them. */
 export function versionIn(product: Product, dir: string): string {
-  const { name, example, artifacts } = PRODUCTS[product];
+  const { name, example } = PRODUCTS[product];
   const unusable = (problem: string): LabError =>
     new LabError('USAGE', `${dir}: ${problem}`, {
       remedy: `Specify a ${name} installation, a directory with its jars, or a version such as ${example}.`,
     });
   if (statSync(dir, { throwIfNoEntry: false })?.isDirectory() !== true) throw unusable('no such directory');
   const jars = jarsIn(product, dir);
-  const [versions = []] = artifacts.map((artifact) => {
+  const [versions = []] = DISTRIBUTIONS[product].artifacts.map((artifact) => {
     const found = versionsOf(artifact, jars);
     if (found.length === 0) throw unusable(`there is no ${artifact}-VERSION.jar`);
     return found;
@@ -135,7 +114,7 @@ function refuseConfiguration(jar: string): void {
 /** The class path, in a fixed order. An installation's etc/ and scripts are never read. */
 export function jarsIn(product: Product, dir: string): readonly string[] {
   const paths = new Map<string, string>();
-  for (const directory of [...PRODUCTS[product].directories, 'lib', '.'].map((name) => join(dir, name)))
+  for (const directory of [...DISTRIBUTIONS[product].directories, 'lib', '.'].map((name) => join(dir, name)))
     for (const name of namesIn(directory))
       if (/(?<!-tests|-sources|-javadoc)\.jar$/.test(name) && !paths.has(name)) paths.set(name, join(directory, name));
   // Maven gives Hadoop 3.3 both log4j and its replacement, and SLF4J warns of the second binding at every start.

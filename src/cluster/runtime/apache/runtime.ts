@@ -18,6 +18,7 @@ import { jvmProgram } from './command.js';
 import { ApacheEvents } from './events.js';
 import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
 import { ensureRelay, hasLiveJvm, stopRelay } from './relay-process.js';
+import { runtimeFrom } from './release.js';
 
 export const apacheRuntime: Runtime = {
   ...APACHE_TRAITS,
@@ -47,6 +48,12 @@ export const apacheRuntime: Runtime = {
     hasJoined: (lab, zkfc) => loggedSinceLaunch(lab, zkfc).includes(' to standby state'),
     // Its exit does not show the cause.
     mayHaveLostZooKeeper: () => true,
+  },
+  releases: {
+    of: (role) => role.runtime,
+    resolve: runtimeFrom,
+    provide: async (place, roles, progress) => (await import('./provide.js')).provideReleases(place, roles, progress),
+    hasRegistered: (lab, dataNode) => loggedSinceLaunch(lab, dataNode).includes(' successfully registered with NN'),
   },
   followLog(labDir, map, role, sinceMs): () => readonly StampedEvent[] {
     const events = new ApacheEvents(labDir, map, role, sinceMs);

@@ -1,7 +1,7 @@
 /** The two releases of an upgrade's rehearsal, from `--hadoop` and `--to`. */
 import { LabError } from '../../../base/errors.js';
 import type { ApacheRuntime } from '../../../cluster/plan/plan.js';
-import { hadoopRelease } from '../../../cluster/runtime/upgrade/hadoop-releases.js';
+import { chosenRelease } from '../../../cluster/upgrade/releases.js';
 import { compareVersions, OWN_RUNTIME } from '../../../config/runtimes.js';
 import type { RunbookFile } from '../../file.js';
 import { selectorOf } from '../../runbook.js';
@@ -33,7 +33,7 @@ export function releasesFor(
   const release = (flag: string, choice: string | undefined): ApacheRuntime => {
     if (!choice) throw refusal(`the rehearsal of ${id} needs ${flag}`);
     if (choice === OWN_RUNTIME) throw refusal(`${flag} ${choice}: halab's own roles cannot be upgraded`);
-    return hadoopRelease(choice);
+    return chosenRelease('hadoop', choice);
   };
   const releases = { from: release('--hadoop', hadoop), to: release('--to', to) };
   const [older, newer] = [releases.from.version, releases.to.version];

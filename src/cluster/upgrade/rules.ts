@@ -1,10 +1,11 @@
 /** Whether a role may move to another release, as Apache's guide to rolling upgrades has it. It does no I/O. */
-import { compareVersions } from '../../../config/runtimes.js';
-import { rolesOfPlan, type Plan } from '../../plan/plan.js';
-import { lineOf } from '../apache/release.js';
+import { compareVersions } from '../../config/runtimes.js';
+import { rolesOfPlan, type Plan } from '../plan/plan.js';
+import { lineOf } from '../plan/releases.js';
 import type { Change } from './changes.js';
 import { isPrepared, lastActive } from './name-directories.js';
 import { isUnfinalized, type ServiceDisks } from './progress.js';
+import { currentRelease } from './releases.js';
 
 export interface Refusal {
   /** `unprepared`: no rollback image. `finalized`: too late to go back. `older`: its data is not from that release. */
@@ -38,7 +39,8 @@ function reasonOf(plan: Plan, { role, from, to }: Change, service: ServiceDisks)
 /** The minor release to which an upgrade has taken the namespace. Roles that were left behind may follow. */
 function upgradedLine(plan: Plan, { nameservice, disks }: ServiceDisks): string | undefined {
   const nameNode = rolesOfPlan(plan).find(({ id }) => id === lastActive(disks)?.id);
-  if (nameNode?.runtime === undefined) return undefined;
+  const release = currentRelease(nameNode);
+  if (nameNode === undefined || release === undefined) return undefined;
   const images = plan.moves?.roles[nameNode.id]?.rollbackImages[nameservice] ?? [];
-  return images.length > 0 ? lineOf(nameNode.runtime.version) : undefined;
+  return images.length > 0 ? lineOf(release.version) : undefined;
 }

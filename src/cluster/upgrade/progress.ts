@@ -1,7 +1,7 @@
 /** How far an upgrade has come, from the moves in the plan and the NameNodes' disks. */
 import { join } from 'node:path';
-import { mappedServices, serves } from '../../../base/cluster-map.js';
-import { compareVersions } from '../../../config/runtimes.js';
+import { mappedServices, serves } from '../../base/cluster-map.js';
+import { compareVersions } from '../../config/runtimes.js';
 import {
   nameNodesOfPlan,
   rolesOfPlan,
@@ -10,9 +10,10 @@ import {
   type Moves,
   type PlannedRole,
   type UpgradeStatus,
-} from '../../plan/plan.js';
-import { productOf } from '../apache/release.js';
+} from '../plan/plan.js';
+import { productOf } from '../plan/releases.js';
 import { isBehind, isStillPrepared, readNameNodeDisk, type NameNodeDisk } from './name-directories.js';
+import { currentRelease } from './releases.js';
 
 /** The disks of the NameNodes of one nameservice. */
 export interface ServiceDisks {
@@ -59,11 +60,12 @@ export function upgradesOf(lab: Lab): readonly UpgradeStatus[] {
   const { moves } = lab.plan;
   if (moves === undefined) return [];
   return (['hadoop', 'zookeeper'] as const).flatMap((product) => {
-    const roles = rolesOfPlan(lab.plan).flatMap((role) =>
-      role.runtime !== undefined && productOf(role) === product
-        ? [{ role, version: role.runtime.version, move: moves.roles[role.id] }]
-        : [],
-    );
+    const roles = rolesOfPlan(lab.plan).flatMap((role) => {
+      const version = currentRelease(role)?.version;
+      return version !== undefined && productOf(role) === product
+        ? [{ role, version, move: moves.roles[role.id] }]
+        : [];
+    });
     const [newest] = roles
       .slice()
       .sort((a, b) => compareVersions(b.version, a.version))

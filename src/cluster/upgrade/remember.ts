@@ -1,10 +1,11 @@
 /** Carries the moves of a lab into the plan that `up` drafts from its options and files. */
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { hadoopStorage } from '../../directory/storage-dirs.js';
-import type { Described, Draft } from '../../plan/draft.js';
-import { nameNodesOfPlan, rolesOfPlan, type Lab, type Moves, type PlannedRole } from '../../plan/plan.js';
-import { productOf, releaseText } from '../apache/release.js';
+import { hadoopStorage } from '../directory/storage-dirs.js';
+import type { Described, Draft } from '../plan/draft.js';
+import { nameNodesOfPlan, rolesOfPlan, type Lab, type Moves, type PlannedRole } from '../plan/plan.js';
+import { productOf, releaseText, withRelease } from '../plan/releases.js';
+import { currentRelease } from './releases.js';
 
 export function nameDirsOf(lab: Lab, { cluster }: Described): Moves['nameDirs'] {
   const directoriesOf = (role: PlannedRole): readonly string[] =>
@@ -21,22 +22,24 @@ export function keepMoves(lab: Lab, draft: Draft, described: Described, warn: (t
   const keep = (role: PlannedRole): PlannedRole => {
     const product = productOf(role);
     if (product === 'kerby') return role;
-    const runtime = rolesOfPlan(lab.plan).find(({ id, kind }) => id === role.id && kind === role.kind)?.runtime;
-    if (runtime === undefined || role.runtime === undefined || isDeepStrictEqual(runtime, role.runtime)) return role;
+    const release = currentRelease(rolesOfPlan(lab.plan).find(({ id, kind }) => id === role.id && kind === role.kind));
+    const drafted = currentRelease(role);
+    if (release === undefined || drafted === undefined || isDeepStrictEqual(release, drafted)) return role;
     const known = moves.releases[product];
-    if (![runtime, role.runtime].every((it) => known.some((other) => isDeepStrictEqual(it, other)))) return role;
+    if (![release, drafted].every((it) => known.some((other) => isDeepStrictEqual(it, other)))) return role;
     const option = lab.plan.runtimeOptions?.[product];
     if (option === undefined) delete runtimeOptions[product];
     else runtimeOptions[product] = option;
-    const text = `${releaseText({ product, ...runtime })} instead of ${role.runtime.version}`;
+    const text = `${releaseText({ product, ...release })} instead of ${drafted.version}`;
     kept.set(text, [...(kept.get(text) ?? []), role.id]);
-    return { ...role, runtime };
+    return withRelease(role, release);
   };
   const hosts = draft.hosts.map((host) => ({ ...host, roles: host.roles.map(keep) }));
   for (const [text, ids] of kept)
     warn(`${ids.join(', ')}: keeping ${text}; after an upgrade has begun, only \`halab restart\` moves a role`);
-  const isApache = (id: string): boolean => hosts.some(({ roles }) => roles.some((it) => it.id === id && it.runtime));
-  const roles = Object.fromEntries(Object.entries(moves.roles).filter(([id]) => isApache(id)));
+  const canMove = (id: string): boolean =>
+    hosts.some(({ roles }) => roles.some((it) => it.id === id && currentRelease(it) !== undefined));
+  const roles = Object.fromEntries(Object.entries(moves.roles).filter(([id]) => canMove(id)));
   return {
     ...draft,
     version: 3,

@@ -1,16 +1,16 @@
 /** Changes of release: which ones the options ask for, and the plan that results. */
 import { isDeepStrictEqual } from 'node:util';
-import { LabError } from '../../../base/errors.js';
-import { absoluteChoice, compareVersions, OWN_RUNTIME } from '../../../config/runtimes.js';
-import { draftPlan } from '../../plan/draft.js';
-import type { ApacheRuntime, Lab, Move, Moves, Plan, PlannedRole, UpgradeStatus } from '../../plan/plan.js';
-import { rolesOfPlan } from '../../plan/plan.js';
-import type { RuntimeOptions } from '../../plan/shape.js';
-import { provideReleases } from '../apache/provide.js';
-import { PRODUCTS, productOf, runtimeFrom, type Product } from '../apache/release.js';
-import type { Progress } from '../runtime.js';
-import { labScripts } from '../../state/script-choice.js';
+import { LabError } from '../../base/errors.js';
+import { compareVersions } from '../../config/runtimes.js';
+import { draftPlan } from '../plan/draft.js';
+import type { ApacheRuntime, Lab, Move, Moves, Plan, PlannedRole, UpgradeStatus } from '../plan/plan.js';
+import { rolesOfPlan } from '../plan/plan.js';
+import type { RuntimeOptions } from '../plan/shape.js';
+import { PRODUCTS, productOf, withRelease } from '../plan/releases.js';
+import type { Progress } from '../runtime/runtime.js';
+import { labScripts } from '../state/script-choice.js';
 import { disksFor, isUnfinalized } from './progress.js';
+import { chosenRelease, currentRelease, fetchReleases } from './releases.js';
 import { nameDirsOf } from './remember.js';
 
 export interface Change {
@@ -27,33 +27,26 @@ export function changesOf({ plan }: Lab, ids: readonly string[], choices: Runtim
     const choice = choices[product];
     if (choice === undefined) return [];
     const its = roles.filter((role) => productOf(role) === product);
-    const to = targetOf(product, choice);
+    const to = chosenRelease(product, choice);
     if (its.length === 0)
       throw new LabError('USAGE', `--${product} does not apply to ${ids.join(', ')}`, {
         remedy: 'Use --zookeeper for a ZooKeeper server, and --hadoop for an HDFS role.',
       });
     return its.flatMap((role) => {
-      if (role.runtime === undefined)
+      const from = currentRelease(role);
+      if (from === undefined)
         throw new LabError('UNSUPPORTED', `${role.id} is one of halab's own roles, which cannot be upgraded`, {
           remedy: `To rehearse an upgrade, start another lab with --${product} ${PRODUCTS[product].example}.`,
         });
-      return isDeepStrictEqual(role.runtime, to) ? [] : [{ role, product, from: role.runtime, to }];
+      return isDeepStrictEqual(from, to) ? [] : [{ role, product, from, to }];
     });
   });
 }
 
-function targetOf(product: Product, choice: string): ApacheRuntime {
-  if (choice === '' || choice === OWN_RUNTIME)
-    throw new LabError('USAGE', `--${product} needs a version or a directory of ${PRODUCTS[product].name}`, {
-      remedy: "A role can move only between Apache's releases.",
-    });
-  return runtimeFrom(product, absoluteChoice(choice, process.cwd()));
-}
-
 /** Checks Java and fetches the new releases. */
 export async function fetchFor(lab: Lab, changes: readonly Change[], progress: Progress): Promise<void> {
-  const roles = changes.map(({ role, to }) => ({ ...role, runtime: to }));
-  if (roles.length > 0) await provideReleases(lab, roles, progress);
+  const roles = changes.map(({ role, to }) => withRelease(role, to));
+  await fetchReleases(lab, roles, progress);
 }
 
 /** Rejects LabError if the lab's configuration does not load. */
@@ -75,10 +68,8 @@ export function withChanges(lab: Lab, changes: readonly Change[], nameDirs: Move
     const added = [change.from, change.to].filter((it) => !known.some((other) => isDeepStrictEqual(it, other)));
     releases[change.product] = [...known, ...added];
   }
-  const changed = (role: PlannedRole): PlannedRole => {
-    const runtime = changes.find((change) => change.role.id === role.id)?.to;
-    return runtime === undefined ? role : { ...role, runtime };
-  };
+  const changed = (role: PlannedRole): PlannedRole =>
+    withRelease(role, changes.find((change) => change.role.id === role.id)?.to);
   const hosts = lab.plan.hosts.map((host) => ({ ...host, roles: host.roles.map(changed) }));
   return { ...lab, plan: withCommonReleases({ ...lab.plan, version: 3, hosts, moves: { roles, releases, nameDirs } }) };
 }
@@ -98,10 +89,12 @@ function moveOf(lab: Lab, { role, from, to }: Change, nameDirs: Moves['nameDirs'
 function withCommonReleases(plan: Plan): Plan {
   const runtimeOptions = { ...plan.runtimeOptions };
   for (const product of ['hadoop', 'zookeeper'] as const) {
-    const [first, ...others] = rolesOfPlan(plan).flatMap((role) => (productOf(role) === product && role.runtime) || []);
+    const roles = rolesOfPlan(plan).filter((role) => productOf(role) === product);
+    const releases = roles.flatMap((role) => currentRelease(role) ?? []);
+    const [first, ...others] = releases;
     const isMoved = (plan.moves?.releases[product].length ?? 0) > 0;
-    const isAllApache = rolesOfPlan(plan).every((role) => productOf(role) !== product || role.runtime !== undefined);
-    if (first === undefined || !isMoved || !(isAllApache || product in runtimeOptions)) continue;
+    const canAllMove = releases.length === roles.length;
+    if (first === undefined || !isMoved || !(canAllMove || product in runtimeOptions)) continue;
     if (others.every((other) => isDeepStrictEqual(first, other))) runtimeOptions[product] = first.dir ?? first.version;
   }
   return { ...plan, runtimeOptions };

@@ -1,8 +1,8 @@
 /** What the NameNodes' directories show of a rolling upgrade. It needs no running daemon and no credentials. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { orElse } from '../../../base/or-else.js';
-import { namesIn, versionField } from '../../state/storage-files.js';
+import { orElse } from '../../base/or-else.js';
+import { namesIn, versionField } from '../state/storage-files.js';
 
 export interface NameNodeDisk {
   readonly id: string;

@@ -2,18 +2,18 @@
  * Prepares, launches and stops the roles of a lab, each by its runtime. A role is a detached process with a log and a
  * pid file; whether it serves, process/ready.ts finds out.
  */
-import { LabError } from '../../base/errors.js';
-import { diskError } from '../../host/live/errors.js';
-import type { Lab, PlannedRole } from '../plan/plan.js';
-import { stopProcess } from '../process/control.js';
-import { nameLog } from '../process/installations.js';
-import { readEventFile, rotateLabEvents, writeLabEvent } from '../process/lab-events.js';
-import { readPidFile } from '../process/pid-file.js';
-import { markLog } from '../process/ready.js';
-import { removeRolePids, writeRolePids } from '../process/role-pid-files.js';
-import { pidFile } from '../state/state-dir.js';
-import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime.js';
-import { byRuntime, runtimeOf } from './select.js';
+import { LabError } from '../base/errors.js';
+import { diskError } from '../host/live/errors.js';
+import type { Lab, PlannedRole } from './plan/plan.js';
+import { stopProcess } from './process/control.js';
+import { nameLog } from './process/installations.js';
+import { readEventFile, rotateLabEvents, writeLabEvent } from './process/lab-events.js';
+import { readPidFile } from './process/pid-file.js';
+import { markLog } from './process/ready.js';
+import { removeRolePids, writeRolePids } from './process/role-pid-files.js';
+import { pidFile } from './state/state-dir.js';
+import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime/runtime.js';
+import { byRuntime, runtimeOf } from './runtime/select.js';
 import { startArguments } from './upgrade/progress.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
