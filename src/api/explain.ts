@@ -85,7 +85,7 @@ async function readConfiguration(dir: string): Promise<(all: ExplainedIncident[]
   const { readSubject } = await import('../predict/subject.js');
   const { withConfiguration } = await import('../explain/output/configuration.js');
   const { predict } = await import('./predict.js');
-  const subject = await readSubject(dir);
+  const subject = await readSubject(dir, undefined, process.env);
   return (incidents) =>
     withConfiguration(incidents, subject, (failure, nameservice) =>
       predict(dir, { failures: [failure], nameservice, runs: PREDICTION_RUNS, jobs: 1 }),

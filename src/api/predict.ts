@@ -35,6 +35,7 @@ export async function predict(source: string, options: PredictOptions = {}): Pro
     runs: wholeNumber('runs', runs, 0, 'runs'),
     seed: wholeNumber('seed', seed, 0),
     threads: wholeNumber('jobs', jobs, 1, 'jobs'),
+    env: process.env,
     begin: workerThread,
   });
 }

@@ -15,6 +15,8 @@ export const LIMITS = {
   fileBytes: { name: 'configuration file size', max: 4 * MIB, isBytes: true },
   yamlBytes: { name: 'YAML file size', max: 256 * KIB, isBytes: true },
   zooBytes: { name: 'zoo.cfg size', max: 256 * KIB, isBytes: true },
+  manifestBytes: { name: 'manifests parsed below a directory', max: 16 * MIB, isBytes: true },
+  searchedBytes: { name: 'YAML and JSON searched below a directory', max: 256 * MIB, isBytes: true },
   shardBytes: { name: 'shard result size', max: 500 * MIB, isBytes: true },
   expandedYamlBytes: { name: 'YAML size with aliases expanded', max: 512 * KIB, isBytes: true },
   substitutedBytes: { name: 'text substituted into one value', max: 32 * KIB, isBytes: true },

@@ -13,6 +13,7 @@ import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble
 import { findHadoopDirs, withoutFiles } from '../config/hadoop/copies.js';
 import { loadConfiguration } from '../config/hadoop/read.js';
 import { DISK } from '../config/input-file.js';
+import { zooSource } from '../config/manifests.js';
 import { OVERLAYS, type Profile } from '../config/profile.js';
 import { propertyLine } from '../config/properties.js';
 import { findZooFiles, hasSome, locateTopology, readTopology, topologyYaml } from '../config/topology.js';
@@ -89,11 +90,14 @@ export function topologyPathOf({ topology, file }: ClusterSource): string {
   return isAbsolute(name) ? name : join(dirname(file), name);
 }
 
-const zooTextOf = (file: string): string => withServersBeside(readZooText(file), file);
+function zooTextOf(file: string): string {
+  const files = zooSource(file);
+  return withServersBeside(readZooText(file, files), file, files);
+}
 
 function quorumIn(files: EnsembleFiles, source: string): string {
   return quorumOf(
-    readEnsemble(files, [BOOK_SERVER], source, {}, DISK, (file) => parseZoo(zooTextOf(file), file, DISK)),
+    readEnsemble(files, [BOOK_SERVER], source, {}, DISK, (file) => parseZoo(zooTextOf(file), file, zooSource(file))),
   );
 }
 

@@ -8,10 +8,10 @@ import { LIMITS } from '../base/limits.js';
 import { xmlText } from '../base/xml-text.js';
 import { currentName } from '../config/hadoop/deprecated.js';
 import { entriesOf } from '../config/hadoop/image-env.js';
-import { readSites } from '../config/hadoop/read.js';
+import { readSites } from '../config/hadoop/config-maps.js';
 import { readWorkers } from '../config/hadoop/workers.js';
 import type { Property } from '../config/hadoop/xml.js';
-import { isManifestName } from '../config/manifests.js';
+import { embeddedIn } from '../config/manifests.js';
 import { isZooFileName } from '../config/topology.js';
 import { envFilesIn } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
@@ -25,7 +25,7 @@ const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'];
  * files that cannot be read.
  */
 export function copySite(from: string, to: string, set: Keys, unset: readonly string[]): void {
-  const { core, hdfs, files } = readSites(from, true);
+  const { core, hdfs, files } = readSites(from);
   const removed = new Set([...unset, ...set.map(([key]) => key)].map(currentName));
   const prefixes = unset.filter((key) => key.endsWith('.*')).map((key) => key.slice(0, -1));
   const kept = (properties: readonly Property[]): readonly Property[] =>
@@ -40,8 +40,7 @@ export function copySite(from: string, to: string, set: Keys, unset: readonly st
   if (core.length > 0 || files.includes(join(from, coreFile))) writeFileSync(join(to, coreFile), siteXml(kept(core)));
   writeFileSync(join(to, hdfsFile), siteXml([...kept(hdfs), ...added]));
   const workers = readWorkers(from);
-  if (workers !== undefined && isManifestName(workers.file))
-    writeFileSync(join(to, 'workers'), `${workers.hosts.join('\n')}\n`);
+  if (workers?.isEmbedded === true) writeFileSync(join(to, 'workers'), `${workers.hosts.join('\n')}\n`);
 }
 
 /** Replaces `to`, which may be a read-only copy from before. */
@@ -53,10 +52,11 @@ export function copyFile(from: string, to: string): void {
 /** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files are written separately. */
 function copyOtherFiles(from: string, to: string): void {
   const zooEnvFiles = envFilesIn(from);
+  const manifests = new Set(embeddedIn(from, false).map(({ file }) => file));
   for (const { name } of entriesOf(from)) {
     const file = join(from, name);
-    if (SITE_FILES.includes(name) || isManifestName(name) || isZooFileName(name) || zooEnvFiles.includes(file))
-      continue;
+    if (SITE_FILES.includes(name) || isZooFileName(name) || zooEnvFiles.includes(file)) continue;
+    if (/\.ya?ml$/i.test(name) || manifests.has(file)) continue;
     const stats = statSync(file, { throwIfNoEntry: false });
     if (stats?.isFile() === true && stats.size <= LIMITS.fileBytes.max) copyFile(file, join(to, name));
   }

@@ -6,7 +6,21 @@ export interface Files {
   readonly has: (file: string) => boolean;
   /** Throws LabError `CONFIG_MISSING` or `TOO_LARGE`. */
   read(file: string, options?: InputOptions): Buffer;
+  /** Set for a file that is embedded in another, which messages must name instead. */
+  originOf?(file: string): Origin | undefined;
 }
+
+/** Maps a position in an embedded file to a line of the file that embeds it. All are counted from 1. */
+export type LineMap = (line: number, column?: number) => number;
+
+export interface Origin {
+  readonly file: string;
+  readonly lineOf: LineMap;
+}
+
+export const SAME_LINE: LineMap = (line) => line;
+
+export const originOf = (files: Files, file: string): Origin => files.originOf?.(file) ?? { file, lineOf: SAME_LINE };
 
 export interface InputOptions {
   /** Default: `fileBytes`. */

@@ -1,94 +1,139 @@
-/** Files embedded in Kubernetes manifests, as the entries of a ConfigMap are: `zoo.cfg: |` and the text below it. */
-import { join } from 'node:path';
-import { checkLimit } from '../base/limits.js';
+/** Finds the Kubernetes manifests at a path, and presents the files that they embed as a pod would find them. */
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { LabError } from '../base/errors.js';
+import { checkLimit, LIMITS } from '../base/limits.js';
+import type { Files } from './files.js';
 import { entriesOf } from './hadoop/image-env.js';
-import { readIfRelevant } from './input-file.js';
+import { holdsSites } from './hadoop/read.js';
+import { DISK, readIfRelevant } from './input-file.js';
+import { embeddedFiles, hasObject, namesMentioned, WORKERS_FILES } from './manifest-file.js';
+import type { Content, EmbeddedFile } from './manifest-file.js';
 import { lenientTextIn } from './text-file.js';
 
-export interface Manifest {
-  readonly file: string;
-  readonly text: string;
-}
+/** The names that `kubectl apply` reads in a directory. */
+export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 
-export interface EmbeddedFile {
-  readonly name: string;
-  /** Of its key. */
-  readonly line: number;
-  /** Padded with empty lines, so that the line numbers of a block are those of the manifest. */
-  readonly text: string;
-}
-
-export const isManifestName = (name: string): boolean => /\.ya?ml$/i.test(name);
-
-const OBJECT = /^(- +)?["']?(apiVersion|kind)["']? *:/m;
-
-/** Whether the path is a file of Kubernetes objects, as `helm template` and `kubectl get -o yaml` write it. */
+/** Whether the path is a file of Kubernetes objects, whatever its name. Throws LabError `TOO_LARGE`. */
 export const isManifest = (path: string): boolean =>
-  isManifestName(path) && readIfRelevant(path, (bytes) => OBJECT.test(lenientTextIn(bytes))) !== undefined;
+  readIfRelevant(path, (bytes) => hasObject(lenientTextIn(bytes))) !== undefined;
 
-/** The YAML files in `dir`, or `dir` itself, whose text `isRelevant` accepts. Throws LabError `TOO_LARGE`. */
-export function findManifests(dir: string, isRelevant: (text: string) => boolean): readonly Manifest[] {
-  return [dir, ...entriesOf(dir).map(({ name }) => join(dir, name))].filter(isManifestName).flatMap((file) => {
-    const bytes = readIfRelevant(file, (found) => isRelevant(lenientTextIn(found)));
-    return bytes === undefined ? [] : [{ file, text: lenientTextIn(bytes) }];
+const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** Throws LabError `CONFIG_MISSING` unless the path is a directory or a manifest. */
+export function checkDirectoryOrManifest(path: string): void {
+  if (isDirectory(path) || isManifest(path)) return;
+  const problem = existsSync(path) ? 'not a directory, a .yaml topology or a Kubernetes manifest' : 'no such directory';
+  throw new LabError('CONFIG_MISSING', `${path}: ${problem}`, {
+    remedy: 'Specify a directory with core-site.xml and hdfs-site.xml, a topology file, or a file of ConfigMaps.',
   });
 }
-
-/** The first manifest in `dir` that embeds a file with one of these names, and the text of that file. */
-export function findEmbedded(dir: string, names: readonly string[]): Manifest | undefined {
-  const [found] = findManifests(dir, (text) => embeddedFiles(text, names).length > 0);
-  return found && { file: found.file, text: embeddedFiles(found.text, names)[0]?.text ?? '' };
-}
-
-/** A key, then a block scalar, the opening quote of a string, or plain XML. YAML libraries write all of these. */
-const ENTRY = /^( *)["']?([\w.-]+)["']? *: +(?:&\S+ +)?(?:[|>][-+\d]*(?: +#.*|\s*)$|(["']|(?=<)))/;
 
 /**
- * The embedded files with one of these names. The manifest is scanned rather than parsed: it may be large, and only
- * these entries need to be valid.
+ * The files that are embedded in the manifest `path`, or in the manifests of that directory. Subdirectories are searched
+ * unless the site files are on disk. Templates are left out if hdfs-site.xml has been rendered. Throws LabError
+ * `TOO_LARGE`.
  */
-export function embeddedFiles(manifest: string, names: readonly string[]): readonly EmbeddedFile[] {
-  if (!names.some((name) => manifest.includes(name))) return [];
-  const lines = manifest.split('\n');
-  const found: EmbeddedFile[] = [];
-  for (let at = 0; at < lines.length; at++) {
-    const line = lines[at] ?? '';
-    const [head = '', indent = '', name = '', quote] = ENTRY.exec(line) ?? [];
-    if (!names.includes(name)) continue;
-    let end = at + 1;
-    while (lines[end]?.startsWith(`${indent} `) || lines[end]?.trim() === '') end++;
-    const body = lines.slice(at + 1, end);
-    const flow = [line.slice(head.length), ...body].join('\n');
-    const text = quote === undefined ? `\n${unindented(body)}` : quote === '"' ? unquoted(flow) : folded(flow, quote);
-    // Other programs have settings such as `workers: "4"`.
-    if (!/^\d*$/.test(text.trim())) found.push({ name, line: at + 1, text: '\n'.repeat(at) + text });
-    checkLimit('includes', found.length, `the manifest with ${name}`);
-    at = end - 1;
-  }
-  return found;
-}
-
-function unindented(lines: readonly string[]): string {
-  const indent = Math.max(0, lines.find((line) => line.trim() !== '')?.search(/[^ ]/) ?? 0);
-  return lines.map((line) => `${line.slice(Math.min(indent, Math.max(0, line.search(/[^ ]/))))}\n`).join('');
-}
-
-/** The value of a single-quoted or plain YAML string, given the text after its opening `quote`, if any. */
-function folded(text: string, quote: string): string {
-  const value = quote === '' ? text : text.replace(/''|'[\s\S]*/g, (found) => (found === "''" ? "'" : ''));
-  return value.replace(/\n\s*/g, joined);
-}
-
-/** In a flow scalar, a line break becomes a space, and each empty line after it a line break. */
-const joined = (breaks: string): string => '\n'.repeat(breaks.split('\n').length - 2) || ' ';
-
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '', _: '\u00a0' };
-
-/** The value of a double-quoted YAML string, given the text after its opening quote. */
-function unquoted(text: string): string {
-  return text.replace(/\\(u[\dA-Fa-f]{4}|\n *|.)|\n\s*|"[\s\S]*/g, (whole, escaped: string | undefined) => {
-    if (escaped === undefined) return whole.startsWith('"') ? '' : joined(whole);
-    if (escaped.startsWith('\n')) return '';
-    return escaped.length === 5 ? String.fromCharCode(parseInt(escaped.slice(1), 16)) : (ESCAPES[escaped] ?? escaped);
+export function embeddedIn(path: string, isRecursive = !holdsSites(path)): readonly EmbeddedFile[] {
+  const files = isDirectory(path) ? candidatesIn(path, isRecursive) : [path];
+  const used = { searched: 0, parsed: 0 };
+  const found = files.flatMap((file) => {
+    const bytes = readIfRelevant(file, (read) => {
+      used.searched += read.length;
+      checkLimit('searchedBytes', used.searched, path);
+      return mayEmbed(file, read);
+    });
+    if (bytes === undefined) return [];
+    used.parsed += bytes.length;
+    checkLimit('manifestBytes', used.parsed, path);
+    const embedded = parsed(file, bytes);
+    return isInChart(file, path) ? embedded.map((each) => ({ ...each, isTemplate: true })) : embedded;
   });
+  const rendered = found.filter(({ isTemplate }) => !isTemplate);
+  return rendered.some(({ name }) => name === 'hdfs-site.xml') ? rendered : found;
+}
+
+/** The files with one of these names: those in the directory's own manifests, or else those below it. */
+export function nearest(all: readonly EmbeddedFile[], path: string, names: readonly string[]): readonly EmbeddedFile[] {
+  const named = all.filter(({ name }) => names.includes(name));
+  const own = named.filter(({ file }) => file === join(path, basename(file)));
+  return own.length > 0 ? own : named;
+}
+
+export const findEmbedded = (path: string, names: readonly string[], isRecursive?: boolean): EmbeddedFile | undefined =>
+  nearest(embeddedIn(path, isRecursive), path, names)[0];
+
+/** The disk, on which the embedded file takes the place of its manifest, with its ConfigMap's other entries beside it. */
+export function filesAround(embedded: EmbeddedFile): Files {
+  const { file: manifest } = embedded;
+  const contentAt = (path: string): Content | undefined => {
+    if (path === manifest) return embedded.content();
+    return dirname(path) === dirname(manifest) ? embedded.content().sibling(basename(path)) : undefined;
+  };
+  return {
+    has: (path) => contentAt(path) !== undefined || DISK.has(path),
+    read(path, options) {
+      const bytes = contentAt(path)?.bytes;
+      if (bytes === undefined) return DISK.read(path, options);
+      checkLimit(options?.limit ?? 'fileBytes', bytes.length, `${manifest}: line ${embedded.line}: ${embedded.name}`);
+      return bytes;
+    },
+    originOf(path) {
+      const content = contentAt(path);
+      return content && { file: manifest, lineOf: content.lineOf };
+    },
+  };
+}
+
+/** The source from which to read `file`, which is a zoo.cfg or a manifest that embeds one. */
+export function zooSource(file: string): Files {
+  const embedded = isManifestName(file) || isManifest(file) ? findEmbedded(file, ['zoo.cfg'], false) : undefined;
+  return embedded === undefined ? DISK : filesAround(embedded);
+}
+
+/** Nearest first. Hidden directories, node_modules and links to directories are not entered. */
+function candidatesIn(root: string, isRecursive: boolean): readonly string[] {
+  const directories = [root];
+  const files: string[] = [];
+  for (const directory of directories)
+    for (const entry of entriesOf(directory)) {
+      const path = join(directory, entry.name);
+      if (!entry.isDirectory()) {
+        if (isManifestName(entry.name)) files.push(path);
+      } else if (isRecursive && !/^(\.|node_modules$)/.test(entry.name))
+        checkLimit('directories', directories.push(path), `searching ${root} for manifests`);
+    }
+  return files;
+}
+
+/** JSON and oversized files are usually unrelated data, and need more evidence. */
+function mayEmbed(file: string, bytes: Buffer): boolean {
+  const text = lenientTextIn(bytes);
+  const isOversized = bytes.length > LIMITS.fileBytes.max;
+  if ((isOversized || /\.json$/i.test(file)) && !hasObject(text)) return false;
+  return [...namesMentioned(text)].some((name) => !isOversized || !WORKERS_FILES.includes(name));
+}
+
+/** Whether the file is in the `templates` of a Helm chart at or below `root`. Helm's output has no Chart.yaml. */
+function isInChart(file: string, root: string): boolean {
+  for (let at = dirname(file); at.length > root.length; at = dirname(at))
+    if (basename(at) === 'templates' && existsSync(join(dirname(at), 'Chart.yaml'))) return true;
+  return false;
+}
+
+/** One command looks at the same manifests several times. An entry is valid while the file has the same bytes. */
+const cache = new Map<string, { readonly bytes: Buffer; readonly embedded: readonly EmbeddedFile[] }>();
+let cachedBytes = 0;
+
+function parsed(file: string, bytes: Buffer): readonly EmbeddedFile[] {
+  const known = cache.get(file);
+  if (known?.bytes.equals(bytes) === true) return known.embedded;
+  const embedded = embeddedFiles(lenientTextIn(bytes), file);
+  cachedBytes += bytes.length;
+  if (cachedBytes > LIMITS.manifestBytes.max) {
+    cache.clear();
+    cachedBytes = bytes.length;
+  }
+  cache.set(file, { bytes, embedded });
+  return embedded;
 }

@@ -4,6 +4,7 @@
  * java.util.Properties.load.
  */
 import { LabError } from '../base/errors.js';
+import { SAME_LINE } from './files.js';
 
 export interface JavaProperty {
   readonly key: string;
@@ -26,11 +27,11 @@ export function javaTrim(text: string): string {
 }
 
 /** Throws LabError `BAD_CONFIG` naming file and line at a broken `\u` escape. */
-export function parseJavaProperties(text: string, file: string): JavaProperty[] {
+export function parseJavaProperties(text: string, file: string, lineOf = SAME_LINE): JavaProperty[] {
   const lines = text.split(/\r\n|\n|\r/);
   const out: JavaProperty[] = [];
   for (let at = 0; at < lines.length; at++) {
-    const line = at + 1;
+    const line = lineOf(at + 1);
     let logical = lines[at]!.replace(/^[ \t\f]+/, '');
     if (logical === '' || logical.startsWith('#') || logical.startsWith('!')) continue;
     const parts: string[] = [];

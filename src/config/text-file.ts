@@ -1,8 +1,9 @@
 /** Text files as people save them: in the encoding of their byte order mark, else in the one that they declare. */
 import { LabError } from '../base/errors.js';
+import { SAME_LINE } from './files.js';
 
 /** UTF-8 where nothing else is said. Throws LabError `BAD_CONFIG` naming the line that is in another encoding. */
-export function textIn(bytes: Buffer, file: string): string {
+export function textIn(bytes: Buffer, file: string, lineOf = SAME_LINE): string {
   const declared = /^\s*<\?xml[^>]*\sencoding=["']([^"']+)/.exec(bytes.toString('latin1', 0, 200))?.[1];
   const encoding = markedEncoding(bytes) ?? declared ?? 'utf-8';
   const bad = (line: number, problem: string): LabError =>
@@ -14,14 +15,14 @@ export function textIn(bytes: Buffer, file: string): string {
   try {
     decoder = new TextDecoder(encoding, { fatal: true });
   } catch {
-    throw bad(1, `unknown encoding "${encoding}"`);
+    throw bad(lineOf(1), `unknown encoding "${encoding}"`);
   }
   try {
     return decoder.decode(bytes);
   } catch {
     const lines = bytes.toString('latin1').split('\n');
     const wrong = lines.findIndex((line) => !isIn(decoder, Buffer.from(line, 'latin1')));
-    throw bad(wrong + 1, `there are bytes that are not ${encoding}`);
+    throw bad(lineOf(wrong + 1), `there are bytes that are not ${encoding}`);
   }
 }
 

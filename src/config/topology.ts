@@ -4,17 +4,18 @@
  * are relative to the file.
  */
 import { existsSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { isMap, isScalar, isSeq, stringify, type Node, type Scalar } from 'yaml';
 import { LabError } from '../base/errors.js';
 import { checkLimit, LIMITS } from '../base/limits.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Ensemble, EnsembleFiles } from './ensemble.js';
 import type { Nameservice } from './hadoop/cluster.js';
-import { findHadoopDirs } from './hadoop/copies.js';
+import { findHadoopDirs, findSiteDirs } from './hadoop/copies.js';
 import { entriesOf } from './hadoop/image-env.js';
 import { hostKey } from './hadoop/nameservice.js';
 import { readIfRelevant, readInputFile } from './input-file.js';
+import { holdsSites } from './hadoop/read.js';
 import { findEmbedded, isManifest } from './manifests.js';
 import { PROFILES, isProfile, type Profile } from './profile.js';
 import { absoluteChoice, type RuntimeChoices } from './runtimes.js';
@@ -112,7 +113,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
   /** One file for all; or a mapping of hosts to files. Not said: those that lie beside the topology. */
   const zooFiles = (): EnsembleFiles => {
     const entry = entries.get('zookeeper');
-    if (entry === undefined) return findZooFiles(base);
+    if (entry === undefined) return findZooFiles(base, !relative(base, at(string('hadoop', '.'))).startsWith('..'));
     if (!isMap(entry.value)) return { shared: at(string('zookeeper', 'zoo.cfg')), byHost: {} };
     const byHost: Record<string, string> = {};
     for (const { key, value } of entry.value.items) {
@@ -294,19 +295,20 @@ export function isZooFileName(name: string): boolean {
 
 /**
  * As zooFilesIn; where the Hadoop files lie further down, and these do not lie above them, those nearest to them.
- * Failing that, a manifest that embeds zoo.cfg.
+ * Failing that, a manifest that embeds zoo.cfg. Manifests in subdirectories count only if `dir` is where the Hadoop
+ * files are searched for (`hasHadoop`), and those are not on disk.
  */
-export function findZooFiles(dir: string): EnsembleFiles {
+export function findZooFiles(dir: string, hasHadoop = true): EnsembleFiles {
   const here = zooFilesIn(dir);
   if (hasSome(here)) return here;
-  const [first, second] = findHadoopDirs(dir);
+  const [first, second] = hasHadoop ? findHadoopDirs(dir) : findSiteDirs(dir);
   for (let at = second === undefined ? first : dirname(first!); at !== undefined && at.length > dir.length; ) {
     const found = zooFilesIn(at);
     if (hasSome(found)) return found;
     at = dirname(at);
   }
   for (const at of new Set([dir, first ?? dir])) {
-    const manifest = findEmbedded(at, ['zoo.cfg']);
+    const manifest = findEmbedded(at, ['zoo.cfg'], hasHadoop && !holdsSites(first ?? dir));
     if (manifest !== undefined) return { shared: manifest.file, byHost: {} };
   }
   return here;

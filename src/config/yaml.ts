@@ -70,8 +70,24 @@ function parse(source: string, file: string, invalid: YamlErrorFactory): ParsedY
   return { document, lines };
 }
 
+/**
+ * Composes one document of a larger file, in which it starts at `firstLine`. Its aliases and syntax errors are left to
+ * the caller. Throws LabError `TOO_LARGE` for excessive nesting.
+ */
+export function composeYaml(
+  source: string,
+  file: string,
+  firstLine: number,
+): { readonly document: Document; lineAt(offset: number): number } {
+  const lines = new LineCounter();
+  const composer = new Composer({ uniqueKeys: false });
+  const [document] = composer.compose(tokens(source, file, lines, firstLine), true, source.length);
+  assert(document !== undefined, 'the composer yields a document even for empty input');
+  return { document, lineAt: (offset) => firstLine - 1 + lines.linePos(offset).line };
+}
+
 /** Stops at excessive nesting before the recursive composer sees it. */
-function* tokens(source: string, file: string, lines: LineCounter): Generator<CST.Token> {
+function* tokens(source: string, file: string, lines: LineCounter, firstLine = 1): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   for (const lexeme of new Lexer().lex(source)) {
@@ -82,7 +98,7 @@ function* tokens(source: string, file: string, lines: LineCounter): Generator<CS
     }
     // The stack also holds the document and the current scalar.
     if (parser.stack.length - 2 > LIMITS.nesting.max)
-      throw limitError('nesting', `${file}: line ${lines.linePos(parser.offset).line}`);
+      throw limitError('nesting', `${file}: line ${firstLine - 1 + lines.linePos(parser.offset).line}`);
   }
   yield* parser.end();
 }

@@ -37,6 +37,8 @@ export interface PredictOptions extends PredictListener {
   readonly profile?: Profile | undefined;
   /** The release whose defaults apply. */
   readonly hadoop?: string | undefined;
+  /** Supplies `${env.NAME}` and the JVM flags. */
+  readonly env: NodeJS.ProcessEnv;
   readonly namespaceSize?: number | undefined;
   readonly editRate?: number | undefined;
   /** Of several, the one that fails; default: the first with a second NameNode. */
@@ -56,7 +58,7 @@ export interface PredictOptions extends PredictListener {
 /** Rejects LabError: `USAGE` of the variation, `BAD_CONFIG` without HA, and what readSubject rejects with. */
 export async function predict(options: PredictOptions): Promise<Report> {
   const { source, profile, runs, seed, namespaceSize = 0, editRate = 0 } = options;
-  const subject = await readSubject(source, options.hadoop);
+  const subject = await readSubject(source, options.hadoop, options.env);
   const { version: hadoop, defaults } = subject.release;
   const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixesOf(subject.conf));
   const total = runs * options.failures.length * (variation?.values.length ?? 1);
@@ -69,7 +71,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
   if (nameservice !== undefined && !known.includes(nameservice)) throw noNameservice(nameservice, known.join(', '));
   const refused: LabError[] = [];
   const draftWith = (overrides: KeyOverrides): Promise<Drafted | undefined> =>
-    draftPlan(source, { profile, keys: overrides, defaults }).catch((error: unknown) => {
+    draftPlan(source, { profile, keys: overrides, defaults, env: options.env }).catch((error: unknown) => {
       if (!(error instanceof LabError) || error.code === 'TOO_LARGE') throw error;
       refused.push(error);
       return undefined;

@@ -3,7 +3,6 @@
  * files are read part by part, and a part that is wrong leaves the others to be looked at: what was refused is kept.
  * Findings are about the files as production has them: a lab's profile is left out.
  */
-import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { readCluster } from '../cluster/plan/hadoop-conf.js';
@@ -25,7 +24,7 @@ import {
   type NameNodeAddress,
 } from '../config/hadoop/nameservice.js';
 import { sourceWarnings } from '../config/hadoop/source-warnings.js';
-import { isManifest } from '../config/manifests.js';
+import { checkDirectoryOrManifest, zooSource } from '../config/manifests.js';
 import { findZooFiles, locateTopology, readTopology } from '../config/topology.js';
 import {
   clientOf,
@@ -94,23 +93,26 @@ export interface Subject {
 }
 
 /**
- * `hadoop` selects a release; by default it is the topology's, or 3.3.6. Rejects LabError `USAGE`, `CONFIG_MISSING`,
- * `BAD_TOPOLOGY`, and `BAD_CONFIG` of a Hadoop file that is no XML.
+ * `hadoop` selects a release; by default it is the topology's, or 3.3.6. `environment` supplies `${env.NAME}` and the
+ * JVM flags. Rejects LabError `USAGE`, `CONFIG_MISSING`, `BAD_TOPOLOGY`, and `BAD_CONFIG` of a Hadoop file that is no
+ * XML.
  */
-export async function readSubject(path: string, hadoop?: string): Promise<Subject> {
+export async function readSubject(
+  path: string,
+  hadoop?: string,
+  environment: NodeJS.ProcessEnv = {},
+): Promise<Subject> {
   const located = locateTopology(path);
   const topology = located.kind === 'file' ? readTopology(located.file) : undefined;
   const release = releaseOf(hadoop ?? topology?.runtimes?.['hadoop']);
   const dir = topology?.hadoopDir ?? (located as { dir: string }).dir;
-  if (!isManifest(dir) && statSync(dir, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw new LabError('CONFIG_MISSING', `${dir}: no such directory`, {
-      remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
-    });
+  checkDirectoryOrManifest(dir);
   const unevaluated = new Set<string>();
   const scripts = stubAndReport(unevaluated);
   const { conf: written, copies } = await readCluster(dir, {
     profile: 'production',
     scripts,
+    env: environment,
     defaults: release.defaults,
   });
   const conf = wholeCluster(written);
@@ -140,8 +142,8 @@ export async function readSubject(path: string, hadoop?: string): Promise<Subjec
     ...(files.shared === undefined ? [] : [{ name: undefined, file: files.shared }]),
   ];
   for (const { name, file } of places) {
-    const env = await zooEnvironment(process.env, dirname(file), scripts);
-    const around = { hadKerberos: false, quorum, overlay: {}, scripts };
+    const env = await zooEnvironment(environment, dirname(file), scripts);
+    const around = { hadKerberos: false, quorum, overlay: {}, scripts, env: environment };
     // The draft of the lab reports why a file is refused.
     const inLab = await readForLab({ shared: file, byHost: {} }, around).then(
       (read) => read(file),
@@ -149,7 +151,8 @@ export async function readSubject(path: string, hadoop?: string): Promise<Subjec
     );
     const envInLab = inLab === undefined ? {} : await environmentOfCopy(inLab, scripts);
     const found = attempt(() => {
-      const read = name === undefined ? withOwnName(readZooFile(file), quorum) : readZooFile(file);
+      const asWritten = readZooFile(file, {}, zooSource(file));
+      const read = name === undefined ? withOwnName(asWritten, quorum) : asWritten;
       const { host, sid } = name === undefined ? {} : ownerOf(name, read);
       const configOf = (zooFile: ZooFile, from: NodeJS.ProcessEnv): QuorumPeerConfig | undefined =>
         attemptInto([], () => zooConfigOf(zooFile, sid ?? zooFile.servers[0]?.sid ?? 1, systemProperties(from)).config);

@@ -2,12 +2,12 @@
  * From a topology, or from a directory of files alone, to the plan of a lab, before its hosts have addresses. The
  * user's files are read here, once, and what is read goes on to whoever needs it.
  */
-import { existsSync, statSync } from 'node:fs';
 import { LabError } from '../../base/errors.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import { readEnsemble, type Ensemble, type EnsembleFiles } from '../../config/ensemble.js';
 import type { Files } from '../../config/files.js';
 import { classWarnings } from '../../config/hadoop/class-names.js';
+import { needsSiteFiles } from '../../config/hadoop/config-maps.js';
 import { findHadoopDirs, withoutFiles, type Copies } from '../../config/hadoop/copies.js';
 import { clusterServices, hadoopCluster, type HadoopCluster } from '../../config/hadoop/cluster.js';
 import { THE_LAB } from '../../config/hadoop/for-lab.js';
@@ -17,7 +17,7 @@ import { misspelt } from '../../config/hadoop/misspelt.js';
 import { sourceWarnings } from '../../config/hadoop/source-warnings.js';
 import { whyNobodyTakesOver } from '../../config/hadoop/without-ha.js';
 import { DISK } from '../../config/input-file.js';
-import { isManifest } from '../../config/manifests.js';
+import { checkDirectoryOrManifest } from '../../config/manifests.js';
 import { OVERLAYS, type Profile } from '../../config/profile.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
@@ -125,16 +125,7 @@ async function describe(
   profile: Profile,
   { keys: { hadoop = {}, zoo = {} } = {}, scripts, env, defaults, isKerberized }: DraftOverrides,
 ): Promise<Described> {
-  const isFile = isManifest(hadoopDir);
-  if (!isFile && statSync(hadoopDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
-    throw new LabError(
-      'CONFIG_MISSING',
-      `${hadoopDir}: ${existsSync(hadoopDir) ? 'neither a directory nor a .yaml file' : 'no such directory'}`,
-      {
-        remedy: 'give a topology YAML, or a directory with core-site.xml and hdfs-site.xml',
-      },
-    );
-  }
+  checkDirectoryOrManifest(hadoopDir);
   const commandLine = { properties: Object.entries(hadoop) };
   const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
   const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized };
@@ -148,8 +139,9 @@ async function describe(
   const hadKerberos = conf.sourceOf('hadoop.security.authentication') === THE_LAB;
   const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts, env }));
   const ensemble = readEnsemble(files, cluster.quorum, source, overlay, DISK, read);
+  const isWritten = isBook || needsSiteFiles(conf.dir);
   if (source !== THE_LAB || ensemble.shared?.servers.length === 0 || !hasSome(files))
-    return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten: isBook || isFile };
+    return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten };
   // A guess, where the Hadoop files say nothing: zoo.cfg knows.
   const known = quorumOf(ensemble);
   const warning = `${ensemble.source}: ${QUORUM} is not set; using ${known}`;

@@ -4,10 +4,11 @@
 import { join } from 'node:path';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import type { Ensemble } from '../../config/ensemble.js';
-import { Copies, findHadoopDirs } from '../../config/hadoop/copies.js';
+import type { Copies } from '../../config/hadoop/copies.js';
 import { forLab } from '../../config/hadoop/for-lab.js';
+import type { ImageEnv } from '../../config/hadoop/image-env.js';
 import type { CommandLine, LoadedConfiguration, ReleaseDefaults } from '../../config/hadoop/load.js';
-import { loadConfiguration } from '../../config/hadoop/read.js';
+import { loadConfiguration, readPlainSites } from '../../config/hadoop/read.js';
 import { OVERLAYS, type Profile } from '../../config/profile.js';
 import { packageRoot } from '../../config/package-root.js';
 import { checkProtection } from './kerberos.js';
@@ -33,15 +34,20 @@ export interface ReadOptions {
 /** Rejects LabError `BAD_CONFIG`, `CONFIG_MISSING`. */
 export async function readHadoop(confDir: string, options: ReadOptions): Promise<LoadedConfiguration> {
   const { profile, command, commandLine = {}, env, inLab = false, asImages = inLab } = options;
-  const conf = loadConfiguration(confDir, {
+  const load = {
     around: await surroundings(confDir, command, env, options.scripts),
     overlay: OVERLAYS[profile].hadoop,
     overlaySource: `profile ${profile}`,
     commandLine,
-    asImages,
     defaults: options.defaults,
-  });
+  };
+  const conf = loadConfiguration(confDir, load, asImages ? await readSites(confDir) : undefined);
   return inLab ? adjusted(conf, options) : conf;
+}
+
+/** Loads the YAML parser only if it is needed, because that would slow every role's start. */
+async function readSites(dir: string): Promise<ImageEnv> {
+  return readPlainSites(dir) ?? (await import('../../config/hadoop/config-maps.js')).readConfigMaps(dir);
 }
 
 function adjusted(conf: LoadedConfiguration, { isKerberized = false }: ReadOptions): LoadedConfiguration {
@@ -54,6 +60,7 @@ export async function readCluster(
   dir: string,
   options: ReadOptions,
 ): Promise<{ readonly conf: LoadedConfiguration; readonly copies?: Copies }> {
+  const { Copies, findHadoopDirs } = await import('../../config/hadoop/copies.js');
   const dirs = findHadoopDirs(dir);
   if (dirs.length < 2) return { conf: await readHadoop(dirs[0] ?? dir, { asImages: true, ...options }) };
   const written = await Promise.all(dirs.map((each) => readHadoop(each, { ...options, inLab: false, asImages: true })));

@@ -9,6 +9,7 @@ import { LabError } from '../../base/errors.js';
 import { isWildcard } from '../../base/host-port.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import { ownFile, zooFileFor, type Ensemble, type EnsembleFiles } from '../../config/ensemble.js';
+import { originOf, type Files } from '../../config/files.js';
 import type { HostPort } from '../../config/hadoop/nameservice.js';
 import { DISK } from '../../config/input-file.js';
 import {
@@ -20,7 +21,7 @@ import {
   zooEnvironment,
   type ZooFile,
 } from '../../config/zoo.js';
-import { isManifestName } from '../../config/manifests.js';
+import { zooSource } from '../../config/manifests.js';
 import { parseJavaProperties } from '../../config/properties.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 
@@ -58,9 +59,10 @@ async function forLab(
   file: string,
   { hadKerberos, quorum, overlay, scripts, env = process.env }: Surroundings,
 ): Promise<ZooFile> {
-  const written = readZooText(file);
-  const text = anywhere(withServersBeside(written, file));
-  const zoo = parseZoo(text, file, DISK, overlay);
+  const files = zooSource(file);
+  const written = readZooText(file, files);
+  const text = anywhere(withServersBeside(written, file, files));
+  const zoo = parseZoo(text, file, files, overlay);
   const fault = faultOf(zoo, await zooEnvironment(env, dirname(file), scripts));
   const set = (key: string): boolean => zoo.properties.get(key)?.value.toLowerCase() === 'true';
   const logins = LOGINS.filter(set);
@@ -70,11 +72,11 @@ async function forLab(
     securePort > 0 &&
     (plainPort === undefined || (plainPort !== securePort && quorum.some(({ port }) => port === securePort)));
   if (fault === undefined && !isSecure && !(hadKerberos && logins.length > 0))
-    return text === written && !isManifestName(file) ? zoo : { ...zoo, isWritten: true };
+    return text === written && files === DISK ? zoo : { ...zoo, isWritten: true };
 
   const off = [...logins, ...TLS.filter(set)].map((key) => `${key}=false`);
   const lines = [text.replace(UNWANTED, '#$&'), ...off, ...(isSecure ? [`clientPort=${securePort}`] : []), ''];
-  const plain = parseZoo(lines.join('\n'), file, DISK, overlay);
+  const plain = parseZoo(lines.join('\n'), file, files, overlay);
   const left = faultOf(plain, {});
   if (left !== undefined) throw left;
   const said = [
@@ -109,12 +111,13 @@ export async function serverConfig(ensemble: Ensemble, host: string, sid: number
 }
 
 /** A copy of the directory has the file with the servers beside zoo.cfg, and not where the cluster's hosts have it. */
-export function withServersBeside(text: string, file: string): string {
-  const pointer = parseJavaProperties(text, file).findLast(({ key }) => key === 'dynamicConfigFile')?.value;
+export function withServersBeside(text: string, file: string, files: Files): string {
+  const { lineOf } = originOf(files, file);
+  const pointer = parseJavaProperties(text, file, lineOf).findLast(({ key }) => key === 'dynamicConfigFile')?.value;
   if (pointer === undefined || existsSync(pointer)) return text;
   const beside = join(dirname(file), basename(pointer));
-  if (!existsSync(beside)) return text;
-  return `${text.replace(/^[ \t]*dynamicConfigFile[ \t]*[=: \t]/gm, '#$&')}\n${readZooText(beside)}`;
+  if (!files.has(beside)) return text;
+  return `${text.replace(/^[ \t]*dynamicConfigFile[ \t]*[=: \t]/gm, '#$&')}\n${readZooText(beside, files)}`;
 }
 
 /** Whichever host the file was copied from: addresses to listen on are that host's. */

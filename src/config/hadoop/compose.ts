@@ -1,4 +1,4 @@
-/** Finds the `env_file` entries of a Compose file. Like a manifest, it is scanned rather than parsed. */
+/** Finds the `env_file` entries of a Compose file. It is scanned, so that roles need no YAML parser. */
 
 const ENV_FILE = /^( *)["']?env_file["']?:(.*)$/;
 /** The other keys of the long form, `- path: ./settings`. */

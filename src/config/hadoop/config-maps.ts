@@ -1,37 +1,45 @@
-/**
- * Site files as a cluster on Kubernetes has them: in a manifest, as `hdfs-site.xml: |` of a ConfigMap with the text
- * below it, a few blanks in; or as the variables from which an image writes them. What Helm would write such a manifest
- * from is a template, and no manifest.
- */
-import { dirname } from 'node:path';
-import { DISK } from '../input-file.js';
-import { embeddedFiles, findManifests, type Manifest } from '../manifests.js';
-import { settingsIn, type ImageEnv } from './image-env.js';
+/** The site files of a cluster on Kubernetes: entries of ConfigMaps, or the variables from which an image writes them. */
+import { existsSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
+import { SITE_FILES, UNREAD_FILES } from '../manifest-file.js';
+import { embeddedIn, filesAround, nearest } from '../manifests.js';
+import type { ImageEnv } from './image-env.js';
+import { holdsSites, readPlainSites } from './read.js';
 import { checkOneCluster } from './redefinitions.js';
-import { parseProperties } from './xml.js';
+import { readPropertyFile } from './xml.js';
 
-/** Those that say something. */
-export function manifestsIn(dir: string): readonly Manifest[] {
-  return findManifests(
-    dir,
-    (text) =>
-      embeddedFiles(text, ['core-site.xml', 'hdfs-site.xml']).length > 0 ||
-      /^ *["']?HDFS(-SITE\.XML|_CONF)_/m.test(text),
-  );
+/** The properties of both site files as written, wherever they are, and the files that they come from. */
+export const readSites = (dir: string): ImageEnv => readPlainSites(dir) ?? readConfigMaps(dir);
+
+/**
+ * The directories to read for the manifests at `path`. A directory that has every kind of embedded file is a copy of
+ * the configuration, as one with site files is. If the files are spread out, as Helm leaves them, `path` is read whole.
+ */
+export function findManifestDirs(path: string): readonly string[] {
+  const all = embeddedIn(path).filter(({ name }) => !UNREAD_FILES.includes(name));
+  const sites = all.filter(({ name }) => SITE_FILES.includes(name));
+  if (sites.some(({ file }) => file === path)) return [path];
+  const holders = [...new Set(sites.map(({ file }) => dirname(file)))].sort();
+  const outermost = holders.filter((dir) => !holders.some((other) => dir.startsWith(other + sep)));
+  const kindsIn = (dir?: string): number =>
+    new Set(all.filter(({ file }) => dir === undefined || dirname(file) === dir).map(({ name }) => name)).size;
+  return outermost.every((dir) => kindsIn(dir) === kindsIn()) ? outermost : [path];
 }
 
+/**
+ * Whether a lab writes site files for its roles, so that they do not parse the manifests at each start. The roles keep
+ * reading a directory that has other files for them.
+ */
+export const needsSiteFiles = (dir: string): boolean =>
+  !holdsSites(dir) && !['hadoop-env.sh', 'hadoop-policy.xml'].some((name) => existsSync(join(dir, name)));
+
 /** Throws LabError `BAD_CONFIG` naming the manifest and its line, also if they describe several clusters. */
-export function readConfigMaps(dir: string): ImageEnv {
-  const manifests = manifestsIn(dir);
-  const properties = (site: 'core' | 'hdfs'): ImageEnv['core'] =>
-    manifests.flatMap(({ file, text }) => [
-      ...settingsIn(text, file)[site],
-      ...embeddedFiles(text, [`${site}-site.xml`]).flatMap((embedded) =>
-        // Behind empty lines a declaration would come too late.
-        parseProperties(embedded.text.replace(/^(\s*)<\?xml[^>]*\?>/, '$1'), file, dirname(file), DISK),
-      ),
-    ]);
-  const [core, hdfs] = [properties('core'), properties('hdfs')];
+export function readConfigMaps(path: string): ImageEnv {
+  const all = embeddedIn(path);
+  const used = SITE_FILES.map((name) => nearest(all, path, [name]));
+  const [core = [], hdfs = []] = used.map((embedded) =>
+    embedded.flatMap((each) => each.variables ?? readPropertyFile(filesAround(each), each.file)),
+  );
   checkOneCluster([...core, ...hdfs]);
-  return { files: manifests.map(({ file }) => file), core, hdfs };
+  return { files: [...new Set(used.flat().map(({ file }) => file))], core, hdfs };
 }

@@ -4,16 +4,16 @@
  * says of its own NameNode under Apache's suffixed keys. Of JournalNodes and DataNodes, which have no such keys, `own`
  * tells.
  */
-import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
-import { manifestsIn } from './config-maps.js';
-import { entriesOf, readImageEnv } from './image-env.js';
+import { findManifestDirs } from './config-maps.js';
+import { entriesOf } from './image-env.js';
 import type { LoadedConfiguration } from './load.js';
 import { mergeCopies, unappliedValues, type NameNodeCopy } from './merge-copies.js';
 import { nameNodeIds, nameNodesOf, nameserviceIds, ownNameserviceIds } from './nameservice.js';
 import { DATANODE_KEYS, JOURNALNODE_KEYS } from './one-host.js';
+import { holdsSites } from './read.js';
 
 /** In an installation of Hadoop, below its root: no configuration of a cluster. */
 const NOT_THERE = /^(\.|node_modules$|share$|lib|logs?$|data$|templates?$)/;
@@ -26,18 +26,21 @@ const DEEPEST = 5;
  * there are none, those with Kubernetes' manifests of them.
  */
 export function findHadoopDirs(dir: string): readonly string[] {
-  const sites = (at: string): boolean =>
-    ['core-site.xml', 'hdfs-site.xml'].some((name) => existsSync(join(at, name))) || readImageEnv(at).files.length > 0;
-  const manifests = (at: string): boolean => manifestsIn(at).length > 0;
-  const tries = [[sites, NEAR] as const, [sites, DEEPEST] as const, [manifests, DEEPEST] as const];
-  for (const [holds, depth] of tries) {
+  const sites = findSiteDirs(dir);
+  const found = sites.length > 0 ? sites : findManifestDirs(dir);
+  checkLimit('hosts', found.length, `${dir}: copies of the configuration`);
+  return found;
+}
+
+/** As findHadoopDirs, without the manifests. */
+export function findSiteDirs(dir: string): readonly string[] {
+  for (const depth of [NEAR, DEEPEST]) {
     let searched = 0;
     const counted = (at: string): boolean => {
       checkLimit('directories', ++searched, `searching ${dir} for core-site.xml and hdfs-site.xml`);
-      return holds(at);
+      return holdsSites(at);
     };
     const found = findBelow(dir, counted, depth);
-    checkLimit('hosts', found.length, `${dir}: copies of the configuration`);
     if (found.length > 0) return found;
   }
   return [];

@@ -14,7 +14,7 @@ const ENV_NAMES = /(^|\.)env$|^([\w-]+-)?config$/;
 const COMPOSE_NAMES = /^(docker-)?compose[\w.-]*\.ya?ml$/;
 /** Of a list, of a map, of `export`: quotes may stand around all of it, or around the value. */
 const LINE = /^\s*(?:- +|export +)?["']?(CORE|HDFS)(?:-SITE\.XML_([^=:\s]+)|_CONF_(\w+))["']?(?:=|: +)(.*)$/;
-const MENTION = /(CORE|HDFS)(-SITE\.XML|_CONF)_/;
+export const IMAGE_VARIABLE = /(CORE|HDFS)(-SITE\.XML|_CONF)_/;
 
 export interface ImageEnv {
   /** Those that say something. */
@@ -26,7 +26,7 @@ export interface ImageEnv {
 export function readImageEnv(dir: string): ImageEnv {
   const found = candidatesIn(dir)
     .flatMap((file) => {
-      const bytes = readIfRelevant(file, (found) => MENTION.test(lenientTextIn(found)));
+      const bytes = readIfRelevant(file, (found) => IMAGE_VARIABLE.test(lenientTextIn(found)));
       return bytes === undefined ? [] : [{ file, ...settingsIn(lenientTextIn(bytes), file) }];
     })
     .filter(({ core, hdfs }) => core.length + hdfs.length > 0);
@@ -61,6 +61,12 @@ export function settingsIn(text: string, file: string): Pick<ImageEnv, 'core' | 
     found[site as 'CORE' | 'HDFS'].push({ name, value: bare, final: false, file, line: index + 1 });
   }
   return { core: found.CORE, hdfs: found.HDFS };
+}
+
+/** The site file and the key that a variable with this name sets. */
+export function settingOf(variable: string): { readonly site: 'core' | 'hdfs'; readonly name: string } | undefined {
+  const [, site, plain, coded = ''] = /^(CORE|HDFS)(?:-SITE\.XML_(\S+)|_CONF_(\w+))$/.exec(variable) ?? [];
+  return site === undefined ? undefined : { site: site === 'CORE' ? 'core' : 'hdfs', name: plain ?? decoded(coded) };
 }
 
 /** In their order; none of what is no directory, or is closed to us: nobody asked for that one by its name. */

@@ -51,8 +51,6 @@ export interface LoadOptions {
   /** Name of the overlay in messages. */
   readonly overlaySource?: string;
   readonly commandLine?: CommandLine;
-  /** Where there is neither file, what an image would write them from counts (image-env.ts). */
-  readonly asImages?: boolean;
   /** Another release's defaults. By default, those of Hadoop 3.3.6 apply. */
   readonly defaults?: ReleaseDefaults | undefined;
 }

@@ -1,18 +1,27 @@
-/** Reads a Hadoop configuration directory from the disk. */
+/** Reads a Hadoop configuration directory from the disk. Manifests are read by config-maps.ts. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { DISK } from '../input-file.js';
-import { readConfigMaps } from './config-maps.js';
 import { readImageEnv, type ImageEnv } from './image-env.js';
 import { configurationIn, sitesIn, type LoadedConfiguration, type LoadOptions } from './load.js';
 
-/** Throws LabError `BAD_CONFIG` naming file and line if a file is malformed, `CONFIG_MISSING` if it cannot be read. */
-export function loadConfiguration(dir: string, options: LoadOptions = {}): LoadedConfiguration {
-  return configurationIn(dir, DISK, options, readSites(dir, options.asImages === true));
+/**
+ * `sites` replaces the directory's site files. Throws LabError `BAD_CONFIG` naming file and line if a file is malformed,
+ * `CONFIG_MISSING` if it cannot be read.
+ */
+export function loadConfiguration(dir: string, options: LoadOptions = {}, sites?: ImageEnv): LoadedConfiguration {
+  return configurationIn(dir, DISK, options, sites);
 }
 
-/** The properties of both site files as written, and the files that they come from. `asImages`: see LoadOptions. */
-export function readSites(dir: string, asImages: boolean): ImageEnv {
+/** Whether the directory has a site file, or the variables from which an image writes one. */
+export function holdsSites(dir: string): boolean {
+  const hasFile = ['core-site.xml', 'hdfs-site.xml'].some((name) => existsSync(join(dir, name)));
+  return hasFile || readImageEnv(dir).files.length > 0;
+}
+
+/** The properties of the site files, or else those of an image's variables. Undefined if there are neither. */
+export function readPlainSites(dir: string): ImageEnv | undefined {
   const sites = sitesIn(dir, DISK);
-  if (sites.files.length > 0 || !asImages) return sites;
-  const env = readImageEnv(dir);
-  return env.files.length > 0 ? env : readConfigMaps(dir);
+  const found = sites.files.length > 0 ? sites : readImageEnv(dir);
+  return found.files.length > 0 ? found : undefined;
 }

@@ -1,23 +1,19 @@
 /** Warnings about the parts of manifests and env files that are merged or not read. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { embeddedFiles, findManifests } from '../manifests.js';
+import { orElse } from '../../base/or-else.js';
+import { SITE_FILES, UNREAD_FILES, WORKERS_FILES } from '../manifest-file.js';
+import { embeddedIn, isManifest, nearest } from '../manifests.js';
+import { readSites } from './config-maps.js';
 import type { LoadedConfiguration } from './load.js';
-import { readSites } from './read.js';
 import { placeOf, redefinitionsIn } from './redefinitions.js';
-
-const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'];
-/** Files that the lab reads from a directory, but not from a manifest. */
-const NOT_READ = ['hadoop-env.sh', 'hadoop-policy.xml', 'zookeeper-env.sh', 'java.env'];
-/** Files of which the first that a manifest embeds is read. */
-const READ_ONCE = ['zoo.cfg', 'workers', 'slaves'];
 
 export const sourceWarnings = (conf: LoadedConfiguration): readonly string[] => [...overridden(conf), ...unread(conf)];
 
 /** Values are left out, because some are secrets. */
 function overridden({ dir, files }: LoadedConfiguration): readonly string[] {
   if (SITE_FILES.some((name) => files.includes(join(dir, name)))) return [];
-  const { core, hdfs } = readSites(dir, true);
+  const { core, hdfs } = readSites(dir);
   return [core, hdfs]
     .flatMap(redefinitionsIn)
     .map(({ key, earlier, later }) =>
@@ -28,21 +24,21 @@ function overridden({ dir, files }: LoadedConfiguration): readonly string[] {
 }
 
 function unread({ dir, files }: LoadedConfiguration): readonly string[] {
-  const names = [...SITE_FILES, ...NOT_READ, ...READ_ONCE];
-  const embedded = findManifests(dir, (text) => embeddedFiles(text, names).length > 0).flatMap(({ file, text }) =>
-    embeddedFiles(text, names).map((each) => ({ ...each, file })),
-  );
-  return embedded.flatMap(({ file, name, line, text }) => {
+  const all = embeddedIn(dir);
+  return all.flatMap((embedded) => {
+    const { file, name, line, variables } = embedded;
     const problem = `${file}: the embedded ${name} is not read`;
-    if (existsSync(join(dir, name))) return [];
-    if (NOT_READ.includes(name)) {
-      const then = file === dir ? ' and specify that directory' : '';
-      return [`${problem}; to apply it, save it as ${join(dirname(file), name)}${then}`];
+    if (variables !== undefined || existsSync(join(dir, name))) return [];
+    if (UNREAD_FILES.includes(name)) {
+      const place = isManifest(dir) ? `${join(dirname(dir), name)} and specify that directory` : join(dir, name);
+      return [`${problem}; to apply it, save it as ${place}`];
     }
     if (SITE_FILES.includes(name)) return files.includes(file) ? [] : [`${problem}; using ${files.join(', ')}`];
-    const first = embedded.find((each) => each.name === name);
-    return first === undefined || first.text.trim() === text.trim()
+    const [used = embedded] = nearest(all, dir, WORKERS_FILES.includes(name) ? WORKERS_FILES : [name]);
+    const textOf = (each: typeof embedded): string | undefined =>
+      orElse(() => `${each.content().bytes}`.trim(), undefined);
+    return used === embedded || textOf(used) === textOf(embedded)
       ? []
-      : [`${file}: line ${line}: this ${name} is not read; using the one in ${first.file}: line ${first.line}`];
+      : [`${file}: line ${line}: this ${name} is not read; using the one in ${used.file}: line ${used.line}`];
   });
 }

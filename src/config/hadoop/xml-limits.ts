@@ -1,6 +1,7 @@
 /** Checks an XML text against the input limits in one linear pass, before a parser builds anything from it. */
 import { LabError } from '../../base/errors.js';
 import { checkLimit, limitError, LIMITS } from '../../base/limits.js';
+import { SAME_LINE } from '../files.js';
 
 /** Constructs that may contain `<` and `&` without meaning, with their terminators. */
 const OPAQUE: Readonly<Record<string, string>> = { '<!--': '-->', '<![CDATA[': ']]>', '<?': '?>' };
@@ -16,11 +17,17 @@ const TOKEN = new RegExp(
   'g',
 );
 
+/** The line and column of an offset, counted from 1. */
+export function positionOf(text: string, at: number): [line: number, column: number] {
+  const before = text.slice(0, at);
+  return [before.split('\n').length, at - before.lastIndexOf('\n')];
+}
+
 /** Returns the number of characters that internal entities add. Throws LabError `TOO_LARGE`, `BAD_CONFIG`. */
-export function checkXmlLimits(text: string, file: string): number {
+export function checkXmlLimits(text: string, file: string, lineOf = SAME_LINE): number {
   const entities = new Map<string, string>();
   const nested = new Set<string>();
-  const place = (at: number): string => `${file}: line ${text.slice(0, at).split('\n').length}`;
+  const place = (at: number): string => `${file}: line ${lineOf(...positionOf(text, at))}`;
   const tokens = new RegExp(TOKEN);
   let depth = 0;
   let expansion = 0;

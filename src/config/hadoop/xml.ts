@@ -7,10 +7,10 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { LabError, messageOf } from '../../base/errors.js';
 import { checkLimit, LIMITS } from '../../base/limits.js';
-import type { Files } from '../files.js';
+import { originOf, SAME_LINE, type Files, type LineMap } from '../files.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { textIn } from '../text-file.js';
-import { checkXmlLimits } from './xml-limits.js';
+import { checkXmlLimits, positionOf } from './xml-limits.js';
 import { xmlFault } from './xml-faults.js';
 
 export interface Property {
@@ -74,7 +74,8 @@ export function readPropertyFile(files: Files, file: string, confDir = dirname(f
 
 function readXmlText(files: Files, file: string): string {
   const remedy = 'Specify the directory that contains this file with --config or HADOOP_CONF_DIR.';
-  return textIn(files.read(file, { remedy }), file);
+  const origin = originOf(files, file);
+  return textIn(files.read(file, { remedy }), origin.file, origin.lineOf);
 }
 
 export function parseProperties(text: string, file: string, confDir: string, files: Files): Property[] {
@@ -85,8 +86,10 @@ export function parseProperties(text: string, file: string, confDir: string, fil
 
 function collectFile(text: string, source: Omit<Reading, 'lineOf'>, out: Property[]): void {
   addSize(source.usage, text.length);
-  const { nodes, lineOf } = parseXml(withEntityFiles(text, source), source.file, (size) => addSize(source.usage, size));
-  collect(nodes, { ...source, lineOf }, out);
+  const { file, lineOf: lineMap } = originOf(source.files, source.file);
+  const onExpansion = (size: number): void => addSize(source.usage, size);
+  const { nodes, lineOf } = parseXml(withEntityFiles(text, source), file, onExpansion, lineMap);
+  collect(nodes, { ...source, file, lineOf }, out);
 }
 
 /** Throws LabError `BAD_CONFIG` if it is not well-formed, `TOO_LARGE`. `onExpansion` gets what entities add. */
@@ -94,22 +97,23 @@ export function parseXml(
   text: string,
   file: string,
   onExpansion?: (size: number) => void,
+  lineMap = SAME_LINE,
 ): { readonly nodes: readonly Node[]; lineOf: Reading['lineOf'] } {
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   if (bare.trim() === '') {
-    throw new LabError('BAD_CONFIG', `${file}: line 1: the file is empty`, {
+    throw new LabError('BAD_CONFIG', `${file}: line ${lineMap(1)}: the file is empty`, {
       remedy: 'write at least <configuration></configuration>',
     });
   }
-  const expansion = checkXmlLimits(bare, file);
+  const expansion = checkXmlLimits(bare, file, lineMap);
   onExpansion?.(expansion);
   const verdict = XMLValidator.validate(bare, { allowBooleanAttributes: false });
   if (verdict !== true) {
     const { problem, mend } = saidOf(verdict.err.msg);
-    throw badXml(file, verdict.err.line, problem, bare, mend);
+    throw badXml(file, lineMap(verdict.err.line, verdict.err.col), problem, bare, mend);
   }
   const fault = xmlFault(bare);
-  if (fault !== undefined) throw badXml(file, bare.slice(0, fault.at).split('\n').length, fault.what, bare);
+  if (fault !== undefined) throw badXml(file, lineMap(...positionOf(bare, fault.at)), fault.what, bare);
   const parser = new XMLParser({
     preserveOrder: true,
     ignoreAttributes: false,
@@ -133,7 +137,7 @@ export function parseXml(
     },
   });
   try {
-    return { nodes: parser.parse(bare) as Node[], lineOf: lineCounter(bare) };
+    return { nodes: parser.parse(bare) as Node[], lineOf: lineCounter(bare, lineMap) };
   } catch (error) {
     throw new LabError('BAD_CONFIG', `${file}: unsupported XML: ${messageOf(error)}`, {
       remedy: 'Use plain <property> elements with a <name> and a <value>.',
@@ -168,8 +172,9 @@ function withEntityFiles(text: string, { files, file, confDir, usage }: Omit<Rea
     addInclude(usage);
     const found = placesOf(href!, file, confDir).find(files.has);
     if (found === undefined) {
-      const line = text.slice(0, text.indexOf(declaration)).split('\n').length;
-      throw badXml(file, line, `the entity ${name} refers to ${href}, which does not exist`);
+      const origin = originOf(files, file);
+      const line = origin.lineOf(...positionOf(text, text.indexOf(declaration)));
+      throw badXml(origin.file, line, `the entity ${name} refers to ${href}, which does not exist`);
     }
     const content = readXmlText(files, found);
     whole = whole.replace(declaration, '').replaceAll(`&${name};`, () => {
@@ -181,13 +186,14 @@ function withEntityFiles(text: string, { files, file, confDir, usage }: Omit<Rea
 }
 
 /** Elements are asked for in the order of the file, so that each line end is counted once. */
-function lineCounter(text: string): (node: Node) => number {
+function lineCounter(text: string, lineMap: LineMap): (node: Node) => number {
   let at = 0;
   let line = 1;
+  let lineStart = 0;
   return (node) => {
     const start = (node[METADATA as never] as { startIndex?: number } | undefined)?.startIndex ?? at;
-    for (; at < start; at++) if (text.charCodeAt(at) === 10) line += 1;
-    return line;
+    for (; at < start; at++) if (text.charCodeAt(at) === 10) [line, lineStart] = [line + 1, at + 1];
+    return lineMap(line, at - lineStart + 1);
   };
 }
 

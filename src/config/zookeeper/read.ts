@@ -3,11 +3,9 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { belowRoot } from '../../base/below-root.js';
 import { LabError } from '../../base/errors.js';
-import { checkLimit } from '../../base/limits.js';
+import type { Files } from '../files.js';
 import { DISK, readInputFile } from '../input-file.js';
-import { embeddedFiles, isManifestName } from '../manifests.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
-import { lenientTextIn } from '../text-file.js';
 import type { SystemProperties } from './jvm-flags.js';
 import { configOf, type LoadedZoo } from './load.js';
 import { Settings } from './settings.js';
@@ -18,22 +16,12 @@ import { parseZoo, readText, type Overlay, type ZooFile } from './zoo-file.js';
 const UNABLE_TO_ACCESS_DATADIR = 3;
 
 /** Reads and checks what does not depend on myid. Throws LabError `CONFIG_MISSING`, `BAD_CONFIG`. */
-export function readZooFile(file: string, overlay: Overlay = {}): ZooFile {
-  return parseZoo(readZooText(file), file, DISK, overlay);
+export function readZooFile(file: string, overlay: Overlay = {}, files: Files = DISK): ZooFile {
+  return parseZoo(readZooText(file, files), file, files, overlay);
 }
 
-/** Throws LabError `CONFIG_MISSING`. Of a Kubernetes manifest, returns the embedded zoo.cfg. */
-export function readZooText(file: string): string {
-  if (isManifestName(file)) {
-    const manifest = lenientTextIn(readInputFile(file, { remedy: NO_FILE, exitCode: 2 }));
-    const [embedded] = embeddedFiles(manifest, ['zoo.cfg']);
-    if (embedded !== undefined) {
-      checkLimit('zooBytes', embedded.text.trimStart().length, `${file}: zoo.cfg`);
-      return Buffer.from(embedded.text).toString('latin1');
-    }
-  }
-  return readText(DISK, file, NO_FILE);
-}
+/** Throws LabError `CONFIG_MISSING`. */
+export const readZooText = (file: string, files: Files = DISK): string => readText(files, file, NO_FILE);
 
 /** Its lines by their keys, unchecked: for who looks for one of them, as zkServer.sh does. */
 export function readLines(file: string): ReadonlyMap<string, JavaProperty> {

@@ -4,7 +4,7 @@
  * load.ts' business. Mirrors the first half of QuorumPeerConfig.parse and parseProperties.
  */
 import { checkLimit } from '../../base/limits.js';
-import type { Files } from '../files.js';
+import { originOf, type Files, type Origin } from '../files.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
@@ -46,7 +46,7 @@ export function parseZoo(text: string, file: string, files: Files, overlay: Over
       'Save it as UTF-8 without a byte order mark.',
     );
   const warnings: string[] = [];
-  const properties = collect(text, file, warnings);
+  const properties = collect(text, originOf(files, file), warnings);
   for (const [key, value] of Object.entries(overlay))
     properties.set(key, { key, raw: value, value, line: 0, file: 'profile' });
   readDynamicFile(files, file, properties);
@@ -87,9 +87,9 @@ export function parseZoo(text: string, file: string, files: Files, overlay: Over
   };
 }
 
-function collect(text: string, file: string, warnings: string[]): Map<string, JavaProperty> {
+function collect(text: string, { file, lineOf }: Origin, warnings: string[]): Map<string, JavaProperty> {
   const properties = new Map<string, JavaProperty>();
-  for (const property of parseJavaProperties(text, file)) {
+  for (const property of parseJavaProperties(text, file, lineOf)) {
     if (isHiddenComment(property)) continue;
     const invisible = invisibleIn(property);
     if (invisible !== undefined)

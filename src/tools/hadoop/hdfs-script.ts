@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { hostList, hostsIn } from '../../config/hadoop/workers.js';
+import { hostList, hostsIn } from '../../config/hadoop/host-list.js';
 import { LOG_LEVELS } from '../../host/live/index.js';
 
 export type DaemonMode = 'start' | 'stop' | 'status';
