@@ -1,4 +1,5 @@
 /** Which NameNodes can take over. `least` is the weakest answer of the reachability model that counts. */
+import { kindOf } from '../base/fault-kinds/kinds.js';
 import type { Reach } from '../base/reachability.js';
 import { demotingHold } from './cause.js';
 import { canWrite, heartbeatBlocker, inForce, isHalted, quorumOf, reaches } from './reach.js';
@@ -51,7 +52,7 @@ export function reachesJournal(account: Account, nameNode: Member, least: Reach)
   const disturbances = inForce(account);
   const nodes = membersOf(account, 'journalnode');
   // A promotion resolves every JournalNode, and in a recovery they resolve each other.
-  const lookups = disturbances.filter(({ fault }) => fault?.fault.type === 'unresolved');
+  const lookups = disturbances.filter(({ fault }) => fault !== undefined && kindOf(fault.fault).effect === 'names');
   const mayNotResolve = (from: Member): boolean => nodes.some((node) => !reaches(lookups, from, node, least));
   if (least === 'yes' && [nameNode, ...nodes].some(mayNotResolve)) return false;
   const usable = nodes.filter(

@@ -1,4 +1,5 @@
 /** Records faults and lost processes, each with the step that injected it. */
+import { isolationOf } from '../base/fault-parties.js';
 import { concerned, describeFault } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS, threatOf } from './cause.js';
@@ -55,11 +56,8 @@ interface Kill {
 /** Renames what a live lab shows before it reports a kill: the death itself, and the cut that starts a power loss. */
 export function withKillReported(account: Account, { role, host, injected, text, atMs }: Kill): Account {
   const parts = inForce(account).filter((each) => {
-    const fault = each.fault?.fault;
-    if (fault?.type === 'cut')
-      return (
-        host !== undefined && fault.from.includes(host) && fault.to.includes('*') && atMs - each.atMs < POWER_LAG_MS
-      );
+    const isolation = each.fault && isolationOf(each.fault.fault);
+    if (isolation) return host !== undefined && isolation.parties.includes(host) && atMs - each.atMs < POWER_LAG_MS;
     return each.kind === 'down' && each.role === role && !each.isAbort && atMs - each.atMs < REPORT_LAG_MS;
   });
   const disturbances = account.disturbances.map((each) => (parts.includes(each) ? { ...each, injected, text } : each));

@@ -1,4 +1,6 @@
 /** Which roles can still talk to each other under a set of disturbances. */
+import { kindOf } from '../base/fault-kinds/kinds.js';
+import { involves } from '../base/fault-parties.js';
 import { diskState } from '../base/fault-policy.js';
 import type { FaultInForce } from '../base/fault.js';
 import {
@@ -44,9 +46,7 @@ export const affectsLink = (disturbance: Disturbance, a: Member, b: Member): boo
 export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, kind }: Member): boolean {
   const fault = inForce?.fault;
   if (fault === undefined) return role === id;
-  if (!('on' in fault) || ['clock', 'unsyncedLost', 'staleKeytab'].includes(fault.type)) return false;
-  if (kind === 'zkfc' || (fault.type === 'hold' && kind !== 'namenode')) return false;
-  return fault.on.some((party) => party === id || party === host || party === '*');
+  return kindOf(fault).impairs.includes(kind) && involves(fault, { role: id, host });
 }
 
 /** The ZooKeeper servers that run and reach a majority. */

@@ -11,6 +11,8 @@ import { isClientCommand } from '../base/client-commands.js';
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { assert, LabError } from '../base/errors.js';
 import { checkFault, faultsNamed, dataInUse } from '../base/fault-check.js';
+import { kindOf } from '../base/fault-kinds/kinds.js';
+import { refuseFault, unsupportedIn } from '../base/fault-support.js';
 import { sleep, type Host } from '../host/host.js';
 import { createWorld, type Machine, type World, type WorldOptions } from '../host/sim/index.js';
 import type { ClusterState, ProcessState } from '../observe/cluster-state.js';
@@ -263,8 +265,9 @@ class Simulated implements SimArena {
       options?.forMs,
       [...this.#clients.keys()],
     );
+    refuseFault(fault, unsupportedIn('simulator', fault.type));
     const inForce = this.world.inflict(fault, options);
-    if (fault.type === 'hold') await this.#untilHoldsApplied();
+    if (kindOf(fault).effect === 'hold') await this.#untilHoldsApplied();
     return inForce;
   }
 

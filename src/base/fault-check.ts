@@ -1,16 +1,11 @@
 /** Refuses faults that cannot be applied, in a live lab and in the simulator alike. */
 import { mappedRoles, type ClusterMap } from './cluster-map.js';
-import { LabError, unreachable } from './errors.js';
-import type { Place } from './fault-policy.js';
+import { LabError } from './errors.js';
+import type { Objection } from './fault-kinds/kind.js';
+import { kindOf } from './fault-kinds/kinds.js';
+import { partiesOfFault, type Place } from './fault-parties.js';
 import { describeFault } from './fault-text.js';
-import {
-  HELD_STATES,
-  type Fault,
-  type FaultInForce,
-  type KeytabFault,
-  type NetworkFault,
-  type Party,
-} from './fault.js';
+import type { Fault, FaultInForce, NetworkFault, Party } from './fault.js';
 import { obstaclesOn, type Peer } from './reachability.js';
 
 /** A client, of which a lab may have any number. */
@@ -21,23 +16,29 @@ export function checkFault(map: ClusterMap, fault: Fault, forMs?: number, client
   const isClient = (party: Party): boolean => party.startsWith('client-') || clients.includes(party);
   if (forMs !== undefined && !(forMs > 0))
     throw new LabError('USAGE', `invalid fault duration ${forMs} ms: it must be greater than 0`);
-  const parties = 'on' in fault ? fault.on : [...fault.from, ...fault.to];
+  const parties = partiesOfFault(fault);
   for (const party of parties) if (!isClient(party)) checkParty(map, party);
-  const wrong = wrongNumber(fault);
-  if (wrong !== undefined) throw new LabError('USAGE', `${describeFault(fault)}: ${wrong}`);
-  if ('on' in fault) {
-    if (fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: missing target`);
-    if (fault.type === 'staleKeytab') checkKeytabFault(map, fault);
-  } else if (!touchesAnybody(map, fault, parties.filter(isClient))) {
-    if (fault.type === 'unresolved')
-      throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no lookup`, {
-        remedy: 'Name a host or a role, and with --from a different host. A host always resolves its own name.',
-      });
-    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this would affect no connection`, {
-      remedy: 'Specify two different roles. A fault between hosts does not separate roles on the same host.',
-    });
-  }
+  if ('on' in fault && fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: missing target`);
+  const objection =
+    kindOf(fault).check(fault, map) ??
+    ('on' in fault || touchesAnybody(map, fault, parties.filter(isClient)) ? undefined : withoutEffect(fault));
+  if (objection === undefined) return;
+  const { code, reason, remedy } = objection;
+  throw new LabError(code, `${describeFault(fault)}: ${reason}`, remedy === undefined ? {} : { remedy });
 }
+
+const withoutEffect = (fault: NetworkFault): Objection =>
+  kindOf(fault).effect === 'names'
+    ? {
+        code: 'UNSUPPORTED',
+        reason: 'this would affect no lookup',
+        remedy: 'Name a host or a role, and with --from a different host. A host always resolves its own name.',
+      }
+    : {
+        code: 'UNSUPPORTED',
+        reason: 'this would affect no connection',
+        remedy: 'Specify two different roles. A fault between hosts does not separate roles on the same host.',
+      };
 
 /** The faults that `ids` names, or all. Throws LabError `NOT_FOUND` for an id that is not in force. */
 export function faultsNamed(faults: readonly FaultInForce[], ids?: readonly string[]): readonly FaultInForce[] {
@@ -48,19 +49,6 @@ export function faultsNamed(faults: readonly FaultInForce[], ids?: readonly stri
   });
 }
 
-function checkKeytabFault(map: ClusterMap, fault: KeytabFault): void {
-  const roles = mappedRoles(map);
-  if (!roles.some(({ kind }) => kind === 'kdc'))
-    throw new LabError('UNSUPPORTED', `${describeFault(fault)}: this cluster does not use Kerberos`, {
-      remedy: 'Start a lab with `halab up --kerberos`.',
-    });
-  const named = roles.filter(({ id, host }) => [id, host, '*'].some((party) => fault.on.includes(party)));
-  if (named.every(({ kind }) => kind === 'kdc' || kind === 'zookeeper'))
-    throw new LabError('USAGE', `${describeFault(fault)}: only HDFS daemons use the key that is rotated`, {
-      remedy: 'Name a NameNode, a ZKFC, a JournalNode, a DataNode, or one of their hosts.',
-    });
-}
-
 function checkParty(map: ClusterMap, party: Party): void {
   const roles = mappedRoles(map).map(({ id }) => id);
   const hosts = map.hosts.map(({ name }) => name);
@@ -68,43 +56,6 @@ function checkParty(map: ClusterMap, party: Party): void {
   throw new LabError('UNKNOWN_TARGET', `${party} is neither a role nor a host of lab ${map.name}`, {
     remedy: `Roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; * for all`,
   });
-}
-
-function wrongNumber(fault: Fault): string | undefined {
-  switch (fault.type) {
-    case 'delay':
-    case 'slowDisk': {
-      const { delayMs, jitterMs = 0 } = fault;
-      return delayMs >= 0 && jitterMs >= 0 && delayMs + jitterMs > 0 ? undefined : 'the delay must be greater than 0';
-    }
-    case 'loss':
-      return fault.chance > 0 && fault.chance < 1
-        ? undefined
-        : 'the probability must be between 0 and 1 (use cut to drop everything)';
-    case 'bandwidth':
-      return fault.bytesPerSecond >= 1
-        ? undefined
-        : 'the bandwidth must be greater than 0 (use cut to drop everything)';
-    case 'refuse': {
-      const { port = 1 } = fault;
-      return Number.isInteger(port) && port > 0 && port < 65_536 ? undefined : 'the port must be between 1 and 65535';
-    }
-    case 'clock':
-      return Number.isFinite(fault.byMs) && fault.byMs !== 0 ? undefined : 'the clock offset must not be 0';
-    case 'hold':
-      return HELD_STATES.includes(fault.state) ? undefined : `the state must be one of ${HELD_STATES.join(', ')}`;
-    case 'cut':
-    case 'halfOpen':
-    case 'unresolved':
-    case 'fullDisk':
-    case 'readOnlyDisk':
-    case 'failingSync':
-    case 'unsyncedLost':
-    case 'staleKeytab':
-      return undefined;
-    default:
-      return unreachable(fault);
-  }
 }
 
 function touchesAnybody(map: ClusterMap, fault: NetworkFault, clients: readonly Party[]): boolean {

@@ -4,8 +4,9 @@
  * `cluster`'s affair, reading it `host/live`'s and the relay's.
  */
 import { LabError, messageOf } from './errors.js';
+import { isFaultType } from './fault-kinds/kinds.js';
 import { inForceAt } from './fault-policy.js';
-import { FAULT_TYPES, type FaultInForce } from './fault.js';
+import type { FaultInForce } from './fault.js';
 import { refuseNewerFormat } from './stored-format.js';
 
 /** The `format` field of the file. A file without one has format 1; format 2 added `unresolved` and `hold`. */
@@ -48,7 +49,7 @@ export function parseFaultFile(text: string, path: string): FaultFile {
   if (typeof value?.version !== 'number') throw malformed(path, 'the version is missing');
   const { version, lastFault = 0, faults = [], places = [] } = value;
   if (![faults, places].every(Array.isArray)) throw malformed(path, '"faults" and "places" must be lists');
-  if (!faults.every((entry) => FAULT_TYPES.includes(entry?.fault?.type)))
+  if (!faults.every((entry) => isFaultType(entry?.fault?.type)))
     throw malformed(path, 'it contains a fault of an unknown type');
   return { version, lastFault, faults, places };
 }

@@ -2,32 +2,13 @@
  * What the faults in force mean for one direction of one connection, one disk, one clock. Pure: the live edge, the
  * relay and the simulator ask here, so that the same words mean the same everywhere.
  */
-import type { Fault, FaultInForce, HeldState, Party } from './fault.js';
+import type { DiskState, LinkState } from './fault-kinds/kind.js';
+import { kindOf } from './fault-kinds/kinds.js';
+import { covers, involves, isBetween, type Place } from './fault-parties.js';
+import type { FaultInForce, HeldState } from './fault.js';
 import type { Random } from './prng.js';
 
-/** Somebody on the network. A client or probe outside all hosts has an id of its own and no host. */
-export interface Place {
-  readonly role: string;
-  readonly host: string | undefined;
-}
-
-export interface LinkState {
-  /** Nothing gets through in this direction. */
-  readonly cut: boolean;
-  readonly delayMs: number;
-  readonly jitterMs: number;
-  /** 0..1 */
-  readonly loss: number;
-  readonly bytesPerSecond: number | undefined;
-}
-
-export interface DiskState {
-  readonly failure: 'full' | 'readOnly' | undefined;
-  readonly failingSync: boolean;
-  readonly delayMs: number;
-  readonly jitterMs: number;
-  readonly unsyncedLost: boolean;
-}
+export type { DiskState, LinkState, Place };
 
 export const SOUND_LINK: LinkState = Object.freeze({
   cut: false,
@@ -45,51 +26,16 @@ export const SOUND_DISK: DiskState = Object.freeze({
   unsyncedLost: false,
 });
 
-/** How a list of parties names somebody: by role, by host, as one of all, or not at all. */
-function namedBy(parties: readonly Party[], { role, host }: Place): 'role' | 'host' | 'all' | undefined {
-  if (parties.includes(role)) return 'role';
-  if (host !== undefined && parties.includes(host)) return 'host';
-  return parties.includes('*') ? 'all' : undefined;
-}
-
-/** A fault between hosts does not part what shares a host; one that names a role does. */
-export function covers(from: readonly Party[], to: readonly Party[], a: Place, b: Place): boolean {
-  const first = namedBy(from, a);
-  const second = namedBy(to, b);
-  if (first === undefined || second === undefined || a.role === b.role) return false;
-  return a.host === undefined || a.host !== b.host || first === 'role' || second === 'role';
-}
-
 /** The state of the direction from `a` to `b`. */
 export function linkState(faults: readonly FaultInForce[], a: Place, b: Place): LinkState {
   let state = SOUND_LINK;
   for (const { fault } of faults) {
-    if (!('from' in fault) || fault.type === 'refuse' || fault.type === 'halfOpen' || fault.type === 'unresolved')
-      continue;
-    const there = covers(fault.from, fault.to, a, b);
-    if (!there && (fault.oneWay === true || !covers(fault.from, fault.to, b, a))) continue;
-    state = worse(state, fault);
+    const kind = kindOf(fault);
+    if (kind.effect !== 'link' || !('from' in fault)) continue;
+    const isOneWay = 'oneWay' in fault && fault.oneWay === true;
+    if (isOneWay ? covers(fault.from, fault.to, a, b) : isBetween(fault, a, b)) state = kind.worsenLink(state, fault);
   }
   return state;
-}
-
-type Shaping = Extract<Fault, { type: 'cut' | 'delay' | 'loss' | 'bandwidth' }>;
-
-function worse(state: LinkState, fault: Shaping): LinkState {
-  switch (fault.type) {
-    case 'cut':
-      return { ...state, cut: true };
-    case 'delay':
-      return {
-        ...state,
-        delayMs: state.delayMs + fault.delayMs,
-        jitterMs: state.jitterMs + (fault.jitterMs ?? 0),
-      };
-    case 'loss':
-      return { ...state, loss: 1 - (1 - state.loss) * (1 - fault.chance) };
-    case 'bandwidth':
-      return { ...state, bytesPerSecond: Math.min(state.bytesPerSecond ?? Infinity, fault.bytesPerSecond) };
-  }
 }
 
 /** TCP's first retransmission; each further one waits twice as long. */
@@ -106,30 +52,23 @@ export function latenessMs({ delayMs, jitterMs, loss }: LinkState, random: Rando
 
 /** A connect from `a` to this port of `b` is refused. */
 export function isRefused(faults: readonly FaultInForce[], a: Place, b: Place, port: number): boolean {
-  return faults.some(
-    ({ fault }) =>
-      fault.type === 'refuse' &&
-      (fault.port === undefined || fault.port === port) &&
-      covers(fault.from, fault.to, a, b),
-  );
+  return faults.some(({ fault }) => {
+    const kind = kindOf(fault);
+    return kind.effect === 'refusal' && kind.refuses(fault, a, b, port);
+  });
 }
 
 /** The faults that make silent what is open between these two at this moment, in either direction. */
 export function silencing(faults: readonly FaultInForce[], a: Place, b: Place): readonly FaultInForce[] {
-  return faults.filter(
-    ({ fault }) =>
-      fault.type === 'halfOpen' && (covers(fault.from, fault.to, a, b) || covers(fault.from, fault.to, b, a)),
-  );
+  return faults.filter(({ fault }) => kindOf(fault).effect === 'silence' && isBetween(fault, a, b));
 }
 
 /** Whether `asker` cannot resolve the name of the host that `places` are on. */
 export function isUnresolved(faults: readonly FaultInForce[], asker: Place, places: readonly Place[]): boolean {
-  return faults.some(
-    ({ fault }) =>
-      fault.type === 'unresolved' &&
-      namedBy(fault.from, asker) !== undefined &&
-      places.some((place) => place.host !== asker.host && namedBy(fault.to, place) !== undefined),
-  );
+  return faults.some(({ fault }) => {
+    const kind = kindOf(fault);
+    return kind.effect === 'names' && kind.hides(fault, asker, places);
+  });
 }
 
 /**
@@ -146,28 +85,8 @@ export function inForceSince(
 export function diskState(faults: readonly FaultInForce[], place: Place): DiskState {
   let state = SOUND_DISK;
   for (const { fault } of faults) {
-    if (!('on' in fault) || fault.type === 'clock' || namedBy(fault.on, place) === undefined) continue;
-    switch (fault.type) {
-      case 'slowDisk':
-        state = {
-          ...state,
-          delayMs: state.delayMs + fault.delayMs,
-          jitterMs: state.jitterMs + (fault.jitterMs ?? 0),
-        };
-        break;
-      case 'fullDisk':
-        state = { ...state, failure: 'full' };
-        break;
-      case 'readOnlyDisk':
-        state = { ...state, failure: 'readOnly' };
-        break;
-      case 'failingSync':
-        state = { ...state, failingSync: true };
-        break;
-      case 'unsyncedLost':
-        state = { ...state, unsyncedLost: true };
-        break;
-    }
+    const kind = kindOf(fault);
+    if (kind.effect === 'disk' && involves(fault, place)) state = kind.worsenDisk(state, fault);
   }
   return state;
 }
@@ -175,8 +94,10 @@ export function diskState(faults: readonly FaultInForce[], place: Place): DiskSt
 /** By how much the wall clock of this place is off. */
 export function clockOffsetMs(faults: readonly FaultInForce[], place: Place): number {
   let offset = 0;
-  for (const { fault } of faults)
-    if (fault.type === 'clock' && namedBy(fault.on, place) !== undefined) offset += fault.byMs;
+  for (const { fault } of faults) {
+    const kind = kindOf(fault);
+    if (kind.effect === 'clock' && involves(fault, place)) offset += kind.offsetMs(fault);
+  }
   return offset;
 }
 
@@ -187,9 +108,10 @@ export interface Hold {
 }
 
 export function holdsOn(faults: readonly FaultInForce[], place: Place): readonly Hold[] {
-  return faults.flatMap(({ id, fault }) =>
-    fault.type === 'hold' && namedBy(fault.on, place) !== undefined ? [{ id, state: fault.state }] : [],
-  );
+  return faults.flatMap(({ id, fault }) => {
+    const kind = kindOf(fault);
+    return kind.effect === 'hold' && involves(fault, place) ? [{ id, state: kind.heldState(fault) }] : [];
+  });
 }
 
 /** Those in force at this moment of the wall clock. */
@@ -201,6 +123,6 @@ export function inForceAt(faults: readonly FaultInForce[], wallMs: number): read
 export const staleSinceMs = (faults: readonly FaultInForce[], place: Place): number =>
   Math.min(
     ...faults.map(({ fault, sinceMs }) =>
-      fault.type === 'staleKeytab' && namedBy(fault.on, place) ? sinceMs : Infinity,
+      kindOf(fault).effect === 'keytab' && involves(fault, place) ? sinceMs : Infinity,
     ),
   );

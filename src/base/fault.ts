@@ -1,8 +1,8 @@
 /**
  * The one vocabulary of faults, as data: what the command line, a drill's YAML, the dashboard's keys and the
  * simulator's storms all say. A fault here lasts until it is healed or its time is up; what happens at one moment
- * (kill, wipe, expire) is a verb of the Arena. What faults mean for one connection, one disk, one clock is worked out
- * in fault-policy.ts; who carries that out is the affair of `host/live`, `host/sim` and the relay.
+ * (kill, wipe, expire) is a verb of the Arena. Each kind has a descriptor in fault-kinds/, and fault-policy.ts
+ * combines their effects on one connection, disk or clock. `host/live`, `host/sim` and the relay apply the result.
  *
  * A party is a role's id (`nn1`), a host's name (`m1`: every role on it), or `*` (everybody, clients and probes too).
  * Names whose meaning moves (`active`) are looked up before a fault is made. A fault between hosts never parts two
@@ -57,7 +57,7 @@ export type DiskFault =
   | ({ readonly type: 'unsyncedLost' } & On);
 
 /** The wall clock stands off by so much (a step, there and, when it is healed, back); monotonic time is not touched. */
-export type ClockFault = { readonly type: 'clock'; readonly byMs: number } & On;
+type ClockFault = { readonly type: 'clock'; readonly byMs: number } & On;
 
 /** The states in which a NameNode can be held. lab/guide/faults.md describes what clients see in each. */
 export const HELD_STATES = ['no-active', 'startup', 'safe-mode', 'unresponsive', 'lost-reply'] as const;
@@ -67,27 +67,15 @@ export type HeldState = (typeof HELD_STATES)[number];
 export type HoldFault = { readonly type: 'hold'; readonly state: HeldState } & On;
 
 /** The HDFS daemons' key is rotated, and the keytabs of these roles lack the new key until the fault ends. */
-export type KeytabFault = { readonly type: 'staleKeytab' } & On;
+type KeytabFault = { readonly type: 'staleKeytab' } & On;
 
-export type Fault = NetworkFault | DiskFault | ClockFault | HoldFault | KeytabFault;
+export type ProcessFault = ClockFault | HoldFault | KeytabFault;
 
-export const FAULT_TYPES = [
-  'cut',
-  'delay',
-  'loss',
-  'bandwidth',
-  'refuse',
-  'halfOpen',
-  'unresolved',
-  'slowDisk',
-  'fullDisk',
-  'readOnlyDisk',
-  'failingSync',
-  'unsyncedLost',
-  'clock',
-  'hold',
-  'staleKeytab',
-] as const satisfies readonly Fault['type'][];
+export type Fault = NetworkFault | DiskFault | ProcessFault;
+
+export type FaultType = Fault['type'];
+
+export type FaultOf<T extends FaultType> = Extract<Fault, { type: T }>;
 
 /** One that is in force. Times are the wall clock's, milliseconds since 1970. */
 export interface FaultInForce {
@@ -97,11 +85,4 @@ export interface FaultInForce {
   readonly sinceMs: number;
   /** It ends by itself then. */
   readonly untilMs?: number;
-}
-
-/** Whether this is one of the faults with which a live lab cuts the host's power. */
-export function isOfLostPower(fault: Fault, host: string): boolean {
-  const only = (parties: readonly string[], one: string): boolean => parties.length === 1 && parties[0] === one;
-  if (fault.type === 'unsyncedLost') return only(fault.on, host);
-  return fault.type === 'cut' && only(fault.from, host) && only(fault.to, '*') && fault.oneWay !== true;
 }

@@ -1,12 +1,18 @@
 /**
  * The vocabulary of random faults, shared by a drill's `storm` step and by simulation campaigns. Each of them picks a
- * kind and draws an Injection of that kind from its own distribution.
+ * kind and a victim. The descriptor of a kind of fault draws its values.
  */
-import type { Fault } from './fault.js';
+import { assert } from './errors.js';
+import type { Draws } from './fault-kinds/kind.js';
+import { FAULT_TYPES, kindOf } from './fault-kinds/kinds.js';
+import type { Fault, FaultType } from './fault.js';
 import { describeFault } from './fault-text.js';
 
-/** Campaigns draw by position in this list, so reordering it changes the run of every seed. */
-export const RANDOM_FAULT_KINDS = [
+/** A kind of fault, an action on processes, or a shape of partition. */
+export type RandomFaultKind = FaultType | 'kill' | 'powerLoss' | 'pause' | 'isolate' | 'bridge';
+
+/** Campaigns draw by position, so reordering this list changes the run of every seed. A new kind needs no entry. */
+const FIXED_ORDER: readonly RandomFaultKind[] = [
   'kill',
   'powerLoss',
   'pause',
@@ -25,9 +31,23 @@ export const RANDOM_FAULT_KINDS = [
   'failingSync',
   'unsyncedLost',
   'clock',
-] as const;
+];
 
-export type RandomFaultKind = (typeof RANDOM_FAULT_KINDS)[number];
+export const RANDOM_FAULT_KINDS: readonly RandomFaultKind[] = [
+  ...new Set([...FIXED_ORDER, ...FAULT_TYPES.filter((type) => kindOf({ type }).draws !== 'never')]),
+];
+
+export function drawsOf(type: FaultType): Draws<Fault> {
+  const { draws } = kindOf({ type });
+  assert(draws !== 'never', `random schedules draw ${type}`);
+  return draws;
+}
+
+/** The kind of fault that a runtime must support for this kind to be drawn. Signals need none. */
+export function faultTypeOf(kind: RandomFaultKind): FaultType | undefined {
+  if (kind === 'kill' || kind === 'pause') return undefined;
+  return kind === 'isolate' || kind === 'bridge' || kind === 'powerLoss' ? 'cut' : kind;
+}
 
 /** An Injection is one drawn fault that lasts `forMs`. Fault lists (`sim --faults`) store this shape. */
 export type Injection =

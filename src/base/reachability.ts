@@ -1,7 +1,10 @@
 /** Whether one process can exchange messages with another under the faults in force. Pure. */
-import { unreachable } from './errors.js';
-import { isRefused, isUnresolved, linkState, silencing, SOUND_LINK, type Place } from './fault-policy.js';
-import type { FaultInForce } from './fault.js';
+import type { Call, Level, LinkEffect, LinkState } from './fault-kinds/kind.js';
+import { kindOf } from './fault-kinds/kinds.js';
+import { linkState, type Place } from './fault-policy.js';
+import type { Fault, FaultInForce } from './fault.js';
+
+export type { Level };
 
 type Faults = readonly FaultInForce[];
 
@@ -27,14 +30,11 @@ export interface LinkUse {
   readonly nowMs?: number;
 }
 
-/** `degraded`: it works, with a delay. `unknown`: the evidence does not show whether it works. */
-export type Level = 'degraded' | 'unknown' | 'failed';
-
 /** `maybe` depends on chance, on timing, or on whether a connection is older than a fault. */
 export type Reach = 'yes' | 'maybe' | 'no';
 
 /** An Obstacle is the effect of one fault on a link. */
-export interface Obstacle {
+export interface Obstacle extends Pick<LinkEffect<Fault>, 'phrase' | 'rank'> {
   readonly cause: FaultInForce;
   readonly level: Level;
 }
@@ -56,8 +56,10 @@ export const latencyLevel = (latencyMs: number, timeoutMs: number): Level =>
 /** Replies count too, so a one-way fault in either direction is an obstacle. */
 export function obstaclesOn(faults: Faults, from: Peer, to: Peer, use: LinkUse = {}): Obstacle[] {
   return faults.flatMap((cause) => {
-    const level = levelOf(cause, faults, from, to, use);
-    return level === undefined ? [] : [{ cause, level }];
+    const { link } = kindOf(cause.fault);
+    if (link === 'none') return [];
+    const level = link.level(cause.fault, callUnder(cause, faults, from, to, use));
+    return level === undefined ? [] : [{ cause, level, phrase: link.phrase, rank: link.rank }];
   });
 }
 
@@ -67,7 +69,7 @@ export function reachOf(faults: Faults, from: Peer, to: Peer, use?: LinkUse): Re
 }
 
 /** The losses and the latencies of `all` faults add up. */
-function levelOf(one: FaultInForce, all: Faults, from: Peer, to: Peer, use: LinkUse): Level | undefined {
+function callUnder(one: FaultInForce, all: Faults, from: Peer, to: Peer, use: LinkUse): Call {
   const {
     ports = [],
     timeoutMs = Infinity,
@@ -78,40 +80,24 @@ function levelOf(one: FaultInForce, all: Faults, from: Peer, to: Peer, use: Link
   } = use;
   const [a, b] = [placeOf(from), placeOf(to)];
   const predates = ({ uptimeMs = Infinity }: Peer): boolean => nowMs - uptimeMs < one.sinceMs;
-  const mayBeConnected = !isNew && predates(from) && predates(to);
-  switch (one.fault.type) {
-    case 'cut':
-    case 'loss':
-    case 'delay':
-    case 'bandwidth': {
-      if (linkState([one], a, b) === SOUND_LINK && linkState([one], b, a) === SOUND_LINK) return undefined;
-      if (one.fault.type === 'cut') return 'failed';
-      const both = [linkState(all, a, b), linkState(all, b, a)];
-      if (one.fault.type === 'loss') return both.some(({ loss }) => loss > TOLERATED_LOSS) ? 'unknown' : 'degraded';
-      let roundTripMs = 0;
-      for (const { delayMs, jitterMs, bytesPerSecond = Infinity } of both)
-        roundTripMs += delayMs + jitterMs + (1000 * EXCHANGE_BYTES) / bytesPerSecond;
-      return latencyLevel(roundTripMs, timeoutMs);
-    }
-    case 'refuse':
-      if (!ports.some((port) => isRefused([one], a, b, port))) return undefined;
-      return mayBeConnected ? 'unknown' : 'failed';
-    case 'halfOpen':
-      return mayBeConnected && silencing([one], a, b).length > 0 ? 'unknown' : undefined;
-    case 'unresolved':
-      if (to.host === undefined || !isUnresolved([one], a, neighbours.map(placeOf))) return undefined;
-      if (!predates(from) || (looksUp && isNew)) return 'failed';
-      return looksUp ? 'unknown' : undefined;
-    case 'slowDisk':
-    case 'fullDisk':
-    case 'readOnlyDisk':
-    case 'failingSync':
-    case 'unsyncedLost':
-    case 'clock':
-    case 'hold':
-    case 'staleKeytab':
-      return undefined;
-    default:
-      return unreachable(one.fault);
-  }
+  const both = (): readonly LinkState[] => [linkState(all, a, b), linkState(all, b, a)];
+  return {
+    caller: a,
+    called: b,
+    neighbours: neighbours.map(placeOf),
+    ports,
+    isNew,
+    looksUp,
+    isCallerOlder: predates(from),
+    mayBeConnected: !isNew && predates(from) && predates(to),
+    lossLevel: () => (both().some(({ loss }) => loss > TOLERATED_LOSS) ? 'unknown' : 'degraded'),
+    latencyLevel: () => latencyLevel(roundTripMs(both()), timeoutMs),
+  };
+}
+
+function roundTripMs(directions: readonly LinkState[]): number {
+  let totalMs = 0;
+  for (const { delayMs, jitterMs, bytesPerSecond = Infinity } of directions)
+    totalMs += delayMs + jitterMs + (1000 * EXCHANGE_BYTES) / bytesPerSecond;
+  return totalMs;
 }

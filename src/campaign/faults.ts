@@ -7,7 +7,7 @@ import type { Fault, Party } from '../base/fault.js';
 import type { LabEvent } from '../base/events.js';
 import type { SeededRandom } from '../base/prng.js';
 import type { SimCluster } from '../arena/sim-cluster.js';
-import { RANDOM_FAULT_KINDS, type RandomFaultKind } from '../base/random-fault.js';
+import { drawsOf, RANDOM_FAULT_KINDS, type RandomFaultKind } from '../base/random-fault.js';
 import { carryOut, type Blow, type Strike } from './strikes.js';
 
 export interface FaultPlan {
@@ -109,15 +109,6 @@ export function scheduleFaults(
       }
       case 'pause':
         return [{ type: 'pause', target: victim, forMs }];
-      case 'cut': {
-        // Hosts, or one process alone: then also from what shares its host.
-        const alone = from === undefined && random.below(3) === 0;
-        const here = alone ? victim : home;
-        const there = from ?? (alone && random.below(2) === 0 ? pick(plan.services) : pick(others));
-        const oneWay = random.below(3) === 0;
-        const ends = oneWay && random.below(2) === 0 ? [there, here] : [here, there];
-        return fault({ type: 'cut', from: [ends[0]!], to: [ends[1]!], oneWay });
-      }
       case 'turn':
       case 'isolate': {
         // Sometimes one remains: whom alone the last words reach.
@@ -134,36 +125,10 @@ export function scheduleFaults(
         for (const name of others) halves[random.below(2)]!.push(name);
         return halves.some((half) => half.length === 0) ? [] : cut(halves[0], halves[1]);
       }
-      case 'delay':
-      case 'loss':
-      case 'bandwidth': {
-        const between = { from: [home], to: [pick(others)], oneWay: random.below(2) === 0 };
-        return fault(
-          kind === 'delay'
-            ? { type: kind, ...between, delayMs: 300 * random.unit(), jitterMs: 300 * random.unit() }
-            : kind === 'loss'
-              ? { type: kind, ...between, chance: 0.3 * random.unit() }
-              : { type: kind, ...between, bytesPerSecond: 1000 * (1 + random.below(100)) },
-        );
+      default: {
+        const parties = { anyRole: () => pick(plan.services), otherHost: () => pick(others) };
+        return fault(drawsOf(kind).campaign({ role: victim, host: home, machine, peer: from, ...parties }, random));
       }
-      case 'refuse':
-      case 'unresolved':
-        return fault({ type: kind, from: ['*'], to: [victim] });
-      case 'halfOpen': {
-        const to = random.below(2) === 0 ? pick(plan.services) : pick(others);
-        return fault({ type: kind, from: [victim], to: [to] });
-      }
-      case 'slowDisk':
-        return fault({ type: kind, on: [machine], delayMs: 20 + 400 * random.unit() });
-      case 'fullDisk':
-      case 'readOnlyDisk':
-      case 'failingSync': {
-        // The machine's only disk, or one of several, which one process uses.
-        const on = random.below(2) === 0 ? machine : victim;
-        return fault({ type: kind, on: [on] });
-      }
-      case 'clock':
-        return fault({ type: kind, on: [machine], byMs: Math.round(7_200_000 * (random.unit() - 0.5)) });
     }
   }
 }

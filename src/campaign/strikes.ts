@@ -3,7 +3,9 @@
  * can be repeated with these and no others. Each ends by itself.
  */
 import { LabError } from '../base/errors.js';
-import { FAULT_TYPES, type Fault } from '../base/fault.js';
+import { FAULT_TYPES, isFaultType } from '../base/fault-kinds/kinds.js';
+import { unsupportedIn } from '../base/fault-support.js';
+import type { Fault } from '../base/fault.js';
 import { describeInjection, type Injection } from '../base/random-fault.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import { readYaml } from '../config/yaml.js';
@@ -118,8 +120,8 @@ function wrongWith(entry: unknown): string | undefined {
       return typeof machine === 'string' ? undefined : 'machine is not the name of a host';
     case 'fault': {
       const named = (fault as Partial<Fault> | null | undefined)?.type;
-      return named !== undefined && FAULT_TYPES.includes(named)
-        ? undefined
+      return isFaultType(named)
+        ? unsupportedIn('simulator', named)?.reason
         : `fault.type is not one of ${FAULT_TYPES.join(', ')}`;
     }
     default:

@@ -3,7 +3,8 @@
  * synced is lost. And all that brings a broken lab back: power restored, faults ended, paused roles resumed, dead ones
  * started.
  */
-import { isOfLostPower, type Fault, type FaultInForce } from '../base/fault.js';
+import { isOfLostPower, powerLossFaults } from '../base/fault-parties.js';
+import type { FaultInForce } from '../base/fault.js';
 import { control } from './process/control.js';
 import { healFaults, inflictFaults, readFaults } from './faults/faults.js';
 import { announcePowerLoss, keepPorts, keptHosts, releasePorts } from './faults/kept-ports.js';
@@ -33,10 +34,7 @@ export async function losePower(lab: Lab, hosts: readonly string[]): Promise<rea
 async function cutAndKill(lab: Lab, planned: readonly PlannedHost[]): Promise<readonly FaultInForce[]> {
   const faults = await inflictFaults(
     lab,
-    planned.flatMap(({ name, roles }): Fault[] => [
-      ...(whyUnsupported('unsyncedLost', roles) ? [] : [{ type: 'unsyncedLost', on: [name] } as const]),
-      { type: 'cut', from: [name], to: ['*'] },
-    ]),
+    planned.flatMap(({ name, roles }) => powerLossFaults(name).filter(({ type }) => !whyUnsupported(type, roles))),
   );
   const alive = planned.flatMap(({ roles }) =>
     roles.filter((role) => ['alive', 'paused'].includes(stateOf(lab, role))),

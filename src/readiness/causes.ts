@@ -1,4 +1,7 @@
 /** The root causes that the evidence can show, and the step that repairs each kind. */
+import { kindOf } from '../base/fault-kinds/kinds.js';
+import { isolatedParty } from '../base/fault-parties.js';
+import { sidesOf } from '../base/fault-text.js';
 import type { Fault, FaultInForce, Party } from '../base/fault.js';
 import type { ObservableRef } from './conditions.js';
 import type { Remedy, RootCause } from './readiness.js';
@@ -12,22 +15,6 @@ export interface Repair extends Remedy {
 
 /** A cause that one command removes. storage.ts has the steps for the others. */
 export type RemovableCause = RootCause & { readonly type: Exclude<RootCause['type'], 'storage'> };
-
-const EFFECTS: Readonly<Record<Exclude<Fault['type'], 'unresolved' | 'hold'>, string>> = {
-  cut: 'the link is cut',
-  delay: 'the link is slow',
-  bandwidth: 'the link is slow',
-  loss: 'packets are lost',
-  refuse: 'connections are refused',
-  halfOpen: 'connections are half-open',
-  slowDisk: 'the disk is slow',
-  fullDisk: 'the disk is full',
-  readOnlyDisk: 'the disk is read-only',
-  failingSync: 'fsync fails',
-  unsyncedLost: 'unsynced data can be lost',
-  clock: 'the clock is wrong',
-  staleKeytab: 'the keytab is stale',
-};
 
 export const processCause = (type: 'down' | 'paused', id: string): RemovableCause => ({
   type,
@@ -47,22 +34,11 @@ export const faultCause = ({ id, fault }: FaultInForce): RemovableCause => ({
   summary: faultClause(fault),
 });
 
-/** The host or role that the fault cuts off from everything else, if it is one. */
-export function isolatedBy(fault: Fault): Party | undefined {
-  if (fault.type !== 'cut' || fault.oneWay === true) return undefined;
-  const others = fault.to.includes('*') ? fault.from : fault.from.includes('*') ? fault.to : [];
-  return others.length === 1 && others[0] !== '*' ? others[0] : undefined;
-}
-
 const named = (parties: readonly Party[]): string => (parties.includes('*') ? 'all hosts' : parties.join(', '));
 
 function faultClause(fault: Fault): string {
-  const isolated = isolatedBy(fault);
-  if (isolated !== undefined) return `${isolated} is isolated`;
-  const where = 'on' in fault ? `on ${named(fault.on)}` : `between ${named(fault.from)} and ${named(fault.to)}`;
-  if (fault.type === 'unresolved') return `DNS fails for ${named(fault.to)}`;
-  if (fault.type === 'hold') return `the state ${fault.state} is held ${where}`;
-  return `${EFFECTS[fault.type]} ${where}`;
+  const isolated = isolatedParty(fault);
+  return isolated === undefined ? kindOf(fault).clause(...sidesOf(fault, named), fault) : `${isolated} is isolated`;
 }
 
 export const causeKey = ({ type, target }: RootCause): string => `${type} ${target}`;

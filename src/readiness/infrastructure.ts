@@ -1,21 +1,13 @@
 /** The problems of a process, a link or a disk, from process states and injected faults. */
+import { isolatedParty, isOfLostPower } from '../base/fault-parties.js';
 import { diskState, holdsOn, isUnresolved, staleSinceMs } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
-import { isOfLostPower, type FaultInForce, type HeldState, type NetworkFault } from '../base/fault.js';
+import type { FaultInForce, HeldState } from '../base/fault.js';
 import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachability.js';
 import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
-import {
-  faultCause,
-  hostCause,
-  isolatedBy,
-  processCause,
-  repair,
-  repairOf,
-  type RemovableCause,
-  type Repair,
-} from './causes.js';
+import { faultCause, hostCause, processCause, repair, repairOf, type RemovableCause, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
 import { act, concernOf, limitingOf, problemOf, readLog, showing, waitFor, worstOf, type Problem } from './problem.js';
@@ -28,17 +20,6 @@ export const CLIENTS: Peer = { id: 'clients' };
 /** A process that does not answer counts as starting for this long. */
 const STARTING_MS = 5000;
 
-/** Of two equally bad problems of a link, the earlier one here is reported. */
-const PHRASES: Readonly<Record<NetworkFault['type'], string>> = {
-  cut: 'cannot reach {}',
-  refuse: 'cannot open connections to {}',
-  unresolved: 'cannot resolve the host of {}',
-  halfOpen: 'may have half-open connections to {}',
-  loss: 'may lose packets to {}',
-  delay: 'can reach {} only slowly',
-  bandwidth: 'can reach {} only slowly',
-};
-
 /** The problem that is caused by the faults for which `applies` holds. */
 function byFaults(
   cluster: Cluster,
@@ -50,7 +31,7 @@ function byFaults(
   const faults = cluster.faults.filter((fault) => applies([fault]));
   if (faults.length === 0) return undefined;
   const evidence = faults.map(({ id, fault }) => `Fault ${id} is in force (${describeFault(fault)}).`).join(' ');
-  const causes = faults.map((each) => lostHost(cluster, isolatedBy(each.fault)) ?? faultCause(each));
+  const causes = faults.map((each) => lostHost(cluster, isolatedParty(each.fault)) ?? faultCause(each));
   const type = causes.some((each) => each.type === 'host') ? 'host' : 'fault';
   const transient = faults.every(({ untilMs }) => untilMs !== undefined);
   return problemOf(role, level, phrase, evidence, repairOf(type, causes, transient));
@@ -63,7 +44,9 @@ function lostHost({ roles, faults }: Cluster, host: string | undefined): Removab
   if (own.some(({ powerless }) => powerless)) return hostCause(host, true);
   const isSilent = own.every(isDown);
   const isPowerless = faults.some(({ fault }) => fault.type === 'unsyncedLost' && isOfLostPower(fault, host));
-  return isSilent && faults.some(({ fault }) => isolatedBy(fault) === host) ? hostCause(host, isPowerless) : undefined;
+  return isSilent && faults.some(({ fault }) => isolatedParty(fault) === host)
+    ? hostCause(host, isPowerless)
+    : undefined;
 }
 
 function restartOf(cluster: Cluster, role: RoleState): Repair {
@@ -187,8 +170,9 @@ export function linkProblem(
   if (cluster.faults.length === 0) return undefined;
   const defaults = { nowMs: cluster.nowMs, ports: [to.port], neighbours: rolesBeside(cluster, to) };
   const obstacles = obstaclesOn(cluster.faults, from, to, { ...defaults, ...use });
-  const problems = Object.values(PHRASES).flatMap((phrase) => {
-    const alike = obstacles.filter(({ cause }) => PHRASES[cause.fault.type as NetworkFault['type']] === phrase);
+  const phrases = new Set(obstacles.toSorted((a, b) => a.rank - b.rank).map(({ phrase }) => phrase));
+  const problems = [...phrases].flatMap((phrase) => {
+    const alike = obstacles.filter((each) => each.phrase === phrase);
     return alike.map(({ level }) => {
       const causes = alike.filter((each) => each.level === level).map(({ cause }) => cause);
       return byFaults(cluster, ([fault]) => causes.includes(fault), to, level, `${from.id} ${phrase}`);
@@ -201,7 +185,7 @@ export function linkProblem(
 export function nameProblem(cluster: Cluster, from: Peer, to: Peer): Problem | undefined {
   const places = rolesBeside(cluster, to).map(placeOf);
   const applies = (one: readonly FaultInForce[]): boolean => isUnresolved(one, placeOf(from), places);
-  return byFaults(cluster, applies, to, 'failed', `${from.id} ${PHRASES.unresolved}`);
+  return byFaults(cluster, applies, to, 'failed', `${from.id} cannot resolve the host of {}`);
 }
 
 const rolesBeside = ({ roles }: Cluster, { host }: Peer): readonly Peer[] => roles.filter((role) => role.host === host);

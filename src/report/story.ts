@@ -4,8 +4,10 @@
  */
 import { describeEvent, isDetail, type Weight } from '../base/event-text.js';
 import type { RoleKind } from '../base/events.js';
+import type { FaultKind } from '../base/fault-kinds/kind.js';
+import { kindOf } from '../base/fault-kinds/kinds.js';
 import { concerned, describeFault } from '../base/fault-text.js';
-import type { Fault, FaultInForce } from '../base/fault.js';
+import type { FaultInForce } from '../base/fault.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from './result.js';
 import { clientStory, type ClientStory, type Gap } from './client-strip.js';
@@ -31,7 +33,7 @@ export interface Band {
   readonly text: string;
   readonly fromMs: number;
   readonly toMs: number;
-  readonly family: 'network' | 'disk' | 'clock';
+  readonly family: FaultKind['family'];
   readonly roles: ReadonlySet<string>;
 }
 
@@ -123,24 +125,6 @@ function marksOf(entries: readonly Entry[], startedAtMs: number): ReadonlyMap<st
   return out;
 }
 
-const FAMILIES: Readonly<Record<Fault['type'], Band['family']>> = {
-  cut: 'network',
-  delay: 'network',
-  loss: 'network',
-  bandwidth: 'network',
-  refuse: 'network',
-  halfOpen: 'network',
-  unresolved: 'network',
-  slowDisk: 'disk',
-  fullDisk: 'disk',
-  readOnlyDisk: 'disk',
-  failingSync: 'disk',
-  unsyncedLost: 'disk',
-  clock: 'clock',
-  hold: 'network',
-  staleKeytab: 'network',
-};
-
 function bandsOf(entries: readonly Entry[], { hosts, startedAtMs }: RunResult, durationMs: number): readonly Band[] {
   const open = new Map<string, { fault: FaultInForce; fromMs: number }>();
   const out: Band[] = [];
@@ -153,7 +137,7 @@ function bandsOf(entries: readonly Entry[], { hosts, startedAtMs }: RunResult, d
       text: describeFault(fault.fault),
       fromMs: Math.max(0, fromMs),
       toMs: Math.min(toMs, durationMs),
-      family: FAMILIES[fault.fault.type] ?? 'network',
+      family: kindOf(fault.fault).family,
       roles: new Set(roles),
     });
   };

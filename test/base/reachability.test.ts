@@ -1,6 +1,7 @@
 /** The reachability model, tested against connections and round trips in the simulator's network. */
 import { expect, test } from 'vitest';
-import { FAULT_TYPES, type Fault } from '../../src/base/fault.js';
+import { FAULT_TYPES } from '../../src/base/fault-kinds/kinds.js';
+import type { Fault } from '../../src/base/fault.js';
 import { SeededRandom } from '../../src/base/prng.js';
 import { reachOf, type LinkUse } from '../../src/base/reachability.js';
 import type { Host } from '../../src/host/host.js';

@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findDrill } from '../../src/api/drills.js';
+import { parseStrikes } from '../../src/campaign/strikes.js';
 import { inflictFault } from '../../src/cluster/faults/faults.js';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
-import { checkRunnable, notRunOf } from '../../src/drill/runner/runnable.js';
+import { checkRunnable, checkSimulable, notRunOf } from '../../src/drill/runner/runnable.js';
 import { masters } from '../cluster/lab-fixture.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-runnable-'));
@@ -54,6 +55,17 @@ test.each([
 test('signals, network faults, DNS and power loss are accepted', () => {
   const steps = '{net: {isolate: active}}, {net: {unresolve: jn3}}, {powerLoss: m1}, {storm: {of: [cut]}, for: 5s}';
   expect(reasonFor(steps, /./)).toBeUndefined();
+});
+
+test('a stale keytab, which only a JVM can have, is refused by the other runtimes', () => {
+  expect(reasonFor('{staleKeytab: m3}', /^(nn|zkfc|jn|dn)/)).toBeUndefined();
+  expect(reasonFor('{staleKeytab: nn2}', /none/)).toBe(
+    "line 4: a stale keytab cannot be applied to halab's roles (nn2), because it needs Kerberos",
+  );
+  const refusal = 'a stale keytab cannot be applied to simulated roles';
+  expect(() => checkSimulable(findDrill(join(dir, 'drill.yaml')))).toThrow(`line 4: ${refusal}`);
+  const strike = { atMs: 0, forMs: 1, type: 'fault', fault: { type: 'staleKeytab', on: ['nn1'] } };
+  expect(() => parseStrikes(JSON.stringify([strike]), 'faults.json')).toThrow(refusal);
 });
 
 test('a single fault is refused with the reason', async () => {

@@ -2,6 +2,7 @@
  * Each scenario holds its checks over a range of seeds, there was something to hold them against, and one seed is one
  * run. More seeds are a campaign's business: `halab sim --runs 1000`.
  */
+import { createHash } from 'node:crypto';
 import { afterAll, describe, expect, test } from 'vitest';
 import { contradiction, simOptions, type SimOptions } from '../../src/cli/sim/options.js';
 import type { SeedResult } from '../../src/campaign/campaign.js';
@@ -12,6 +13,19 @@ afterAll(endRuns);
 
 /** One run of each; it is repeated in the end. */
 const REPEATED_SEED = 2;
+/**
+ * A hash of each scenario's event logs over its seeds below, from release 0.5.0. Replace one only for an intended
+ * change of a protocol or a scenario, and note in the changelog that its seeds give other runs.
+ */
+const RUNS_OF_RELEASE = {
+  zk: '1cb688dadfb0',
+  reconfig: '64916940063b',
+  readonly: 'a52c7b6bcebd',
+  qjm: '1193d8d7a345',
+  ha: '886324a0051d',
+  data: '3f78ecc55bd7',
+  recipes: '5b4143f0d4d2',
+};
 const scenarios: ScenarioName[] = [];
 
 /** `leastMeans`: how many events of a type a run has on the average, at least. */
@@ -21,6 +35,8 @@ function holds(scenario: ScenarioName, seeds: number, leastMeans: Readonly<Recor
     const results: SeedResult[] = [];
     for (let seed = 1; seed <= seeds; seed++) results.push(await runSeedOf(dist, { scenario }, seed));
     expect(failures(results)).toEqual([]);
+    const digests = results.map(({ eventLogDigest }) => eventLogDigest).join();
+    expect(createHash('sha256').update(digests).digest('hex').slice(0, 12)).toBe(RUNS_OF_RELEASE[scenario]);
     const mean = (count: (result: SeedResult) => number): number =>
       results.reduce((sum, result) => sum + count(result), 0) / seeds;
     expect(mean(({ faults }) => faults)).toBeGreaterThan(5);

@@ -23,7 +23,7 @@ import { readDrill } from '../../drill/file/read.js';
 import { plainReport } from '../../report/text.js';
 import type { RunResult } from '../../report/result.js';
 import { expectationText, stepText, topologyText } from '../../drill/runner/words.js';
-import { notRunOf, refuseKerberos, type NotRun } from '../../drill/runner/runnable.js';
+import { checkSimulable, notRunOf, type NotRun } from '../../drill/runner/runnable.js';
 import { Tally } from '../../drill/tally.js';
 import { runOnExisting } from '../../api/drill-existing.js';
 import { runLive } from '../../api/drill-live.js';
@@ -169,7 +169,7 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
     return liveRuns(chosen, runs, options, names);
   }
   const seed = options.seed === undefined ? undefined : wholeNumber('--seed', options.seed, 0);
-  for (const { drill } of chosen) refuseKerberos(drill, 'the simulator');
+  for (const { drill } of chosen) checkSimulable(drill);
   for (const { drill } of chosen) await warnOfEnvFiles(drill);
   if (isOne) return one(chosen[0]!, seed ?? chosen[0]!.drill.seed ?? 1, options);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));

@@ -4,6 +4,7 @@
  */
 import { hasCode, LabError } from '../../base/errors.js';
 import { checkFault, CLIENT, faultsNamed } from '../../base/fault-check.js';
+import { kindOf } from '../../base/fault-kinds/kinds.js';
 import { inForceAt, linkState } from '../../base/fault-policy.js';
 import type { Fault, FaultInForce } from '../../base/fault.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
@@ -46,7 +47,7 @@ export async function inflictFaults(
       remedy: 'Start it with `halab up`. A lab always starts without faults.',
     });
   }
-  const rotatesKey = faults.some(({ type }) => type === 'staleKeytab');
+  const rotatesKey = faults.some((fault) => kindOf(fault).effect === 'keytab');
   if (rotatesKey) checkRotatable(lab);
   const sinceMs = Date.now();
   let made: readonly FaultInForce[] = [];

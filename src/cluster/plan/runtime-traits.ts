@@ -1,7 +1,8 @@
 /** The part of a `Runtime` (runtime/runtime.ts) that is plain data, so that drills can read it without a process. */
-import { LabError } from '../../base/errors.js';
-import { describeFault } from '../../base/fault-text.js';
-import type { Fault } from '../../base/fault.js';
+import type { RuntimeName } from '../../base/fault-kinds/kind.js';
+import { involves } from '../../base/fault-parties.js';
+import { processesOf, receives, refuseFault, unsupportedIn, type Unsupported } from '../../base/fault-support.js';
+import type { Fault, FaultType } from '../../base/fault.js';
 import { type Plan, type PlannedRole, rolesOfPlan } from './plan.js';
 
 interface TimeLimits {
@@ -21,8 +22,8 @@ export interface RuntimeTraits {
   /** What messages call its processes. */
   readonly name: string;
   readonly limits: TimeLimits;
-  /** The kinds of fault that its processes cannot receive, and what messages call each. */
-  readonly unsupportedFaults: Readonly<Partial<Record<string, string>>>;
+  /** Its key in the `support` of each kind of fault. */
+  readonly faultSupport: RuntimeName;
   /** `reports`: a role writes its events and traces. `log`: events are translated from its log, which lacks some. */
   readonly eventSource: 'reports' | 'log';
   /** Whether a start takes so long that a drill leaves it out of the times that it checks. */
@@ -30,27 +31,17 @@ export interface RuntimeTraits {
 }
 
 export const OWN_TRAITS: RuntimeTraits = {
-  name: "halab's roles",
+  name: processesOf('halab'),
   limits: { upMs: 60_000, drillUpMs: 120_000, startMs: 30_000, probeMs: 20, connectMs: 10 },
-  unsupportedFaults: {},
+  faultSupport: 'halab',
   eventSource: 'reports',
   startsSlowly: false,
 };
 
 export const APACHE_TRAITS: RuntimeTraits = {
-  name: "Apache's daemons",
+  name: processesOf('apache'),
   limits: { upMs: 180_000, drillUpMs: 300_000, startMs: 90_000, probeMs: 150, connectMs: 50 },
-  // Every other kind passes through the relay or the hosts file.
-  unsupportedFaults: {
-    slowDisk: 'disk faults',
-    fullDisk: 'disk faults',
-    readOnlyDisk: 'disk faults',
-    failingSync: 'disk faults',
-    // What a JVM has written stays in the page cache, synced or not.
-    unsyncedLost: 'the loss of unsynced data',
-    clock: 'clock skew',
-    hold: 'held states',
-  } satisfies Partial<Record<Fault['type'], string>>,
+  faultSupport: 'apache',
   eventSource: 'log',
   startsSlowly: true,
 };
@@ -66,22 +57,17 @@ export const limitOf = (plan: Plan, limit: keyof TimeLimits): number =>
   Math.max(...rolesOfPlan(plan).map((role) => traitsOf(role).limits[limit]));
 
 /** Why this kind of fault cannot be applied to all of these roles, or undefined if it can. */
-export function whyUnsupported(kind: string, roles: readonly Role[]): string | undefined {
-  const affected = roles.filter((role) => kind !== 'hold' || role.kind === 'namenode');
-  const refusing = affected.filter((role) => traitsOf(role).unsupportedFaults[kind] !== undefined);
-  if (refusing[0] === undefined) return undefined;
-  const { name, unsupportedFaults } = traitsOf(refusing[0]);
-  const named = refusing.length > 4 ? `${refusing.length} roles` : refusing.map(({ id }) => id).join(', ');
-  return `${unsupportedFaults[kind]} cannot be applied to ${name} (${named})`;
+export function whyUnsupported(type: FaultType, roles: readonly Role[]): Unsupported | undefined {
+  const runtimeOf = (role: Role): RuntimeName => traitsOf(role).faultSupport;
+  const receivers = roles.filter((role) => receives(role, type));
+  const runtime = receivers.map(runtimeOf).find((each) => unsupportedIn(each, type) !== undefined);
+  if (runtime === undefined) return undefined;
+  const ids = receivers.filter((role) => runtimeOf(role) === runtime).map(({ id }) => id);
+  return unsupportedIn(runtime, type, ids);
 }
 
 /** Throws LabError `UNSUPPORTED`. */
 export function checkRuntimes(plan: Plan, fault: Fault): void {
-  if (!('on' in fault)) return;
-  const roles = rolesOfPlan(plan).filter(({ id, host }) => [id, host, '*'].some((name) => fault.on.includes(name)));
-  const reason = whyUnsupported(fault.type, roles);
-  if (reason === undefined) return;
-  throw new LabError('UNSUPPORTED', `${describeFault(fault)}: ${reason}`, {
-    remedy: "Use halab's own implementation for these roles.",
-  });
+  const roles = rolesOfPlan(plan).filter(({ id, host }) => involves(fault, { role: id, host }));
+  refuseFault(fault, whyUnsupported(fault.type, roles));
 }

@@ -1,6 +1,6 @@
-/** `halab net`, `disk`, `clock`, `hold`, `stale-keytab` and `expire`. Each export is the action of one command. */
+/** `halab net`, `disk`, `clock`, `hold`, `stale-keytab` and `expire`. Each export is one command's action. */
 import { bytesPerSecondOf, chanceOf, offsetMsOf } from '../../api/fault-values.js';
-import { diskFaults, hold as holdState, netFaults, staleKeytab, stepClock } from '../../api/faults.js';
+import { diskFaults, hold as holdState, netFaults, staleKeytab as rotate, stepClock } from '../../api/faults.js';
 import type { Arena } from '../../arena/arena.js';
 import { durationMs } from '../../base/duration.js';
 import { faultLine } from '../../base/fault-text.js';
@@ -57,7 +57,7 @@ export const halfOpen = between('halfOpen');
 export const isolate = around('isolate');
 export const dark = around('dark');
 export const refuse = around('refuse');
-export const unresolve = around('unresolve');
+export const unresolved = around('unresolve');
 export const delay = fault((arena, given, a: string, b: string, time: string) =>
   netFaults(arena).delay(a, b, time, given),
 );
@@ -68,20 +68,20 @@ export const bandwidth = fault((arena, given, a: string, b: string, rate: string
   netFaults(arena).bandwidth(a, b, bytesPerSecondOf(rate), given),
 );
 
-export const slow = fault((arena, given, on: string, time: string) => diskFaults(arena).slow(on, time, given));
-export const full = onDisks('full');
-export const readOnly = onDisks('readOnly');
-export const failSync = onDisks('failSync');
-export const loseUnsynced = onDisks('loseUnsynced');
+export const slowDisk = fault((arena, given, on: string, time: string) => diskFaults(arena).slow(on, time, given));
+export const fullDisk = onDisks('full');
+export const readOnlyDisk = onDisks('readOnly');
+export const failingSync = onDisks('failSync');
+export const unsyncedLost = onDisks('loseUnsynced');
 export const wipe = onData('wipe', 'wipe', 'wiped');
 export const corrupt = onData('corrupt', 'corrupt', 'damaged');
 export const dropSegment = onData('dropSegment', 'drop-segment', 'dropped');
 
-export const step = fault((arena, given, on: string, by: string) => stepClock(arena, on, offsetMsOf(by), given));
+export const clock = fault((arena, given, on: string, by: string) => stepClock(arena, on, offsetMsOf(by), given));
 export const hold = fault((arena, given, state: string, target?: string) =>
   holdState(arena, state, { ...given, target }),
 );
-export const keytab = fault((arena, given, targets: string[]) => staleKeytab(arena, targets, given));
+export const staleKeytab = fault((arena, given, targets: string[]) => rotate(arena, targets, given));
 
 export async function expire(context: CommandContext, options: SharedOptions, targets: string[]): Promise<void> {
   const { arena } = await context.open(options);

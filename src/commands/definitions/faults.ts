@@ -1,5 +1,5 @@
 /** Definitions of the commands that inject and heal faults. command.ts explains the methods. */
-import { HELD_STATES } from '../../base/fault.js';
+import { HELD_STATES, type DiskFault, type FaultType, type NetworkFault, type ProcessFault } from '../../base/fault.js';
 import type { HalabCommand } from '../command.js';
 
 export const TARGETS =
@@ -24,11 +24,22 @@ export const HEAL_WAIT = '30';
 
 type ActionName = keyof typeof import('../actions/faults.js');
 
-function injects(name: ActionName, command: HalabCommand): void {
-  command
-    .jsonOption()
-    .labOptions()
-    .acts(async () => (await import('../actions/faults.js'))[name]);
+/** Commands by the names of their actions. */
+type Commands<Name extends string> = Readonly<Record<Name, HalabCommand>>;
+
+/** Each kind of fault needs a command, and an action with the name of its type. */
+function attachActions(commands: Commands<FaultType | ActionName>): void {
+  for (const name of Object.keys(commands) as (keyof typeof commands)[])
+    commands[name]
+      .jsonOption()
+      .labOptions()
+      .acts(async () => (await import('../actions/faults.js'))[name]);
+}
+
+/** Adds `--for` to each command. */
+function lasting<Name extends string>(commands: Commands<Name>): Commands<Name> {
+  for (const command of Object.values<HalabCommand>(commands)) command.option(...FOR);
+  return commands;
 }
 
 function addParent(halab: HalabCommand, name: string, description: string): HalabCommand {
@@ -42,16 +53,17 @@ function addParent(halab: HalabCommand, name: string, description: string): Hala
 }
 
 export function addFaultCommands(halab: HalabCommand): void {
-  addNetworkCommands(halab);
-  addDiskCommands(halab);
+  attachActions({ ...networkCommands(halab), ...diskCommands(halab), ...processCommands(halab) });
+  addHealCommand(halab);
+}
 
+function processCommands(halab: HalabCommand): Commands<ProcessFault['type'] | 'expire'> {
   const clock = addParent(halab, 'clock', 'Shift the wall clock of roles or hosts').example(
     'halab clock step m1 +90s',
     'Set the clock of a host 90 seconds ahead',
   );
-  injects(
-    'step',
-    clock
+  return {
+    clock: clock
       .command('step')
       .description('Step the wall clock forwards or backwards')
       .argument('<target>', TARGETS)
@@ -59,11 +71,7 @@ export function addFaultCommands(halab: HalabCommand): void {
       .option(...FOR)
       .example('halab clock step m1 +90s', 'Set the clock of a host 90 seconds ahead')
       .example('halab clock step -- nn1 -90s', 'Set the clock of a NameNode 90 seconds back'),
-  );
-
-  injects(
-    'hold',
-    halab
+    hold: halab
       .command('hold')
       .group('faults')
       .summary('Keep NameNodes in a state that clients must handle')
@@ -77,11 +85,7 @@ export function addFaultCommands(halab: HalabCommand): void {
       })
       .note(HOLD_HELP)
       .example('halab hold no-active --for 30s', 'Leave the cluster without an active NameNode for 30 seconds'),
-  );
-
-  injects(
-    'keytab',
-    halab
+    staleKeytab: halab
       .command('stale-keytab')
       .group('faults')
       .summary('Rotate the Kerberos key, but not in some keytabs')
@@ -92,19 +96,17 @@ export function addFaultCommands(halab: HalabCommand): void {
       .argument('<targets...>', TARGETS)
       .option(...FOR)
       .example('halab stale-keytab standby', 'Make the standby NameNode reject new tickets'),
-  );
-
-  injects(
-    'expire',
-    halab
+    expire: halab
       .command('expire')
       .group('faults')
       .description('Expire the ZooKeeper session of ZKFCs')
       .argument('<targets...>', 'ZKFCs (zkfc1, active-zkfc)')
       .completes({ targets: 'zkfc' })
       .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock"),
-  );
+  };
+}
 
+function addHealCommand(halab: HalabCommand): void {
   halab
     .command('heal')
     .group('faults')
@@ -124,7 +126,9 @@ export function addFaultCommands(halab: HalabCommand): void {
     .acts(async () => (await import('../actions/heal.js')).heal);
 }
 
-function addNetworkCommands(halab: HalabCommand): void {
+function networkCommands(
+  halab: HalabCommand,
+): Commands<NetworkFault['type'] | 'isolate' | 'halves' | 'bridge' | 'dark'> {
   const net = addParent(halab, 'net', 'Inject network faults: partitions, latency, packet loss')
     .example('halab net isolate active-host --for 30s', "Disconnect the active NameNode's host for 30 seconds")
     .example('halab net delay active journalnode 200ms', 'Slow down the edit log');
@@ -138,7 +142,7 @@ function addNetworkCommands(halab: HalabCommand): void {
   const around = (name: string, description: string): HalabCommand =>
     net.command(name).description(description).argument('<targets...>', PARTY).completes({ targets: 'party' });
 
-  const commands = {
+  return lasting({
     cut: between('cut', 'Silently drop all traffic between two sides')
       .option(...ONE_WAY)
       .example('halab net cut active journalnode', 'Cut the active NameNode off from the JournalNodes'),
@@ -178,14 +182,13 @@ function addNetworkCommands(halab: HalabCommand): void {
       'halab net half-open active-zkfc zookeeper',
       "Silence a ZKFC's connection to ZooKeeper",
     ),
-    unresolve: around('unresolve', "Make the DNS names of the targets' hosts stop resolving")
+    unresolved: around('unresolve', "Make the DNS names of the targets' hosts stop resolving")
       .option('--from <party>', 'Affect only lookups by these roles or hosts')
       .example('halab net unresolve m3', 'Remove a host from DNS'),
-  };
-  for (const name of Object.keys(commands) as (keyof typeof commands)[]) injects(name, commands[name].option(...FOR));
+  });
 }
 
-function addDiskCommands(halab: HalabCommand): void {
+function diskCommands(halab: HalabCommand): Commands<DiskFault['type'] | 'wipe' | 'corrupt' | 'dropSegment'> {
   const disk = addParent(halab, 'disk', 'Inject disk faults: slow, full, read-only, corrupt')
     .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode')
     .example('halab disk full jn1 jn2 --for 20s', 'Fill the disks of a JournalNode majority for 20 seconds');
@@ -196,22 +199,21 @@ function addDiskCommands(halab: HalabCommand): void {
       .argument('<targets...>', TARGETS)
       .example(`halab disk ${name} jn1`, purpose);
 
-  const lasting = {
-    slow: disk
+  const faults = lasting({
+    slowDisk: disk
       .command('slow')
       .description('Add latency to every write and sync')
       .argument('<target>', TARGETS)
       .argument('<duration>', 'Latency to add, such as 50ms')
       .option(...JITTER)
       .example('halab disk slow jn1 500ms', 'Slow down the disk of a JournalNode'),
-    full: add('full', 'Fail writes with "no space left on device"', 'Fill the disk of a JournalNode'),
-    readOnly: add('readonly', 'Make the file system read-only', 'Make the disk of a JournalNode read-only'),
-    failSync: add('fail-sync', 'Accept writes but fail every sync', 'Make fsync fail on a JournalNode'),
-    loseUnsynced: add('lose-unsynced', 'Discard unsynced data when the process is killed', 'Prepare a power loss'),
-  };
-  for (const name of Object.keys(lasting) as (keyof typeof lasting)[]) injects(name, lasting[name].option(...FOR));
+    fullDisk: add('full', 'Fail writes with "no space left on device"', 'Fill the disk of a JournalNode'),
+    readOnlyDisk: add('readonly', 'Make the file system read-only', 'Make the disk of a JournalNode read-only'),
+    failingSync: add('fail-sync', 'Accept writes but fail every sync', 'Make fsync fail on a JournalNode'),
+    unsyncedLost: add('lose-unsynced', 'Discard unsynced data when the process is killed', 'Prepare a power loss'),
+  });
 
-  injects('wipe', add('wipe', 'Delete the data of stopped roles', 'Replace the disk of a stopped JournalNode'));
+  const wipe = add('wipe', 'Delete the data of stopped roles', 'Replace the disk of a stopped JournalNode');
   disk
     .command('copy')
     .description("Replace a stopped role's data with a copy of another's")
@@ -221,7 +223,8 @@ function addDiskCommands(halab: HalabCommand): void {
     .jsonOption()
     .labOptions()
     .acts(async () => (await import('../actions/copy.js')).copy);
-  injects('corrupt', add('corrupt', "Corrupt a role's newest data file", 'Corrupt the edit log of a JournalNode'));
+  const corrupt = add('corrupt', "Corrupt a role's newest data file", 'Corrupt the edit log of a JournalNode');
   const drop = "Delete a JournalNode's newest finalized segment";
-  injects('dropSegment', add('drop-segment', drop, 'Leave a gap in the edit log of a JournalNode'));
+  const dropSegment = add('drop-segment', drop, 'Leave a gap in the edit log of a JournalNode');
+  return { ...faults, wipe, corrupt, dropSegment };
 }

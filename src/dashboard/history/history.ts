@@ -7,7 +7,7 @@ import { progressOf } from '../../account/progress.js';
 import type { Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
-import { isOfLostPower } from '../../base/fault.js';
+import { isOfLostPower } from '../../base/fault-parties.js';
 import { reachOf } from '../../base/reachability.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';

@@ -11,7 +11,8 @@ import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { roleIn } from '../history/status.js';
 import { isGone, rolesOfKind } from '../protocol/roles.js';
-import { faultItem, timeWord, type Item } from './drill-faults.js';
+import { timeWord } from '../../drill/file/words.js';
+import { faultItem, type Item } from './drill-faults.js';
 import type { Trail, TrailOutcome, TrailStep } from './trail.js';
 
 /** The drill's name, and the top-level keys that describe its cluster, as they are written in a drill file. */

@@ -1,4 +1,5 @@
 /** Network faults as lines that join the cards of the hosts between which they act. */
+import { kindOf } from '../../base/fault-kinds/kinds.js';
 import type { FaultInForce, Party } from '../../base/fault.js';
 import type { HostStatus } from '../../cluster/status.js';
 import { cut } from '../protocol/layout.js';
@@ -29,7 +30,8 @@ export function linksOf(hosts: readonly HostStatus[], faults: readonly FaultInFo
 
 /** The fault is named wherever the line passes from one of its sides to the other. */
 export function linkLine({ inForce: { fault }, ends }: Link, name: string, cardWidth: number): Line {
-  const isOneWay = 'oneWay' in fault ? fault.oneWay : fault.type === 'refuse' || fault.type === 'unresolved';
+  const { link } = kindOf(fault);
+  const isOneWay = 'oneWay' in fault ? fault.oneWay : link !== 'none' && link.isDirected;
   const stops = [...ends];
   return stops.flatMap(([index, side], at): readonly Span[] => {
     const [before, sideBefore] = stops[at - 1] ?? [];

@@ -11,7 +11,7 @@ import {
   type LogClaim,
   type StateClaim,
 } from './claims.js';
-import { clock, disk, hold, net } from './fault-shape.js';
+import { FAULT_STEPS, faultOfStep } from './fault-shape.js';
 import { refuse, type Place } from './reading.js';
 import {
   either,
@@ -248,11 +248,7 @@ const storm: Shape<StormAction> = turned(
 );
 
 const others = {
-  net: may(net, 'Inject a network fault. With `for`, heal it after that time.'),
-  disk: may(disk, 'Inject a disk fault.'),
-  clock: may(clock, 'Skew the wall clock.'),
-  hold: may(hold, 'Hold NameNodes in a state until the fault is healed, or for the time in `for`.'),
-  staleKeytab: may(targets, "Rotate the daemons' Kerberos key, and withhold it from these roles until it is healed."),
+  ...FAULT_STEPS,
   heal: may(oneOrMore(stepName), 'Heal `all` faults, or those of the named steps.'),
   run: may(run, "Run one of the lab's commands, such as hdfs, haadmin or zkCli.sh."),
   wait: may(time, 'Wait for this duration.'),
@@ -278,18 +274,7 @@ const fields = {
 type Given = ObjectOf<typeof fields>;
 
 /** What can be undone. */
-const LASTING: readonly string[] = [
-  'kill',
-  'stop',
-  'pause',
-  'powerLoss',
-  'net',
-  'disk',
-  'clock',
-  'hold',
-  'staleKeytab',
-  'storm',
-];
+const LASTING: readonly string[] = ['kill', 'stop', 'pause', 'powerLoss', ...Object.keys(FAULT_STEPS), 'storm'];
 
 export const step: Shape<Step> = turned(
   object('a step', fields, { oneOf: ACTIONS, atMostOne: [['at', 'after']] }),
@@ -325,11 +310,10 @@ function actionOf(given: Given, place: Place, node: unknown): Action {
     const meant = given[verb];
     if (meant !== undefined) return { does: verb, targets: meant };
   }
-  const { net: network, disk: disks, clock: clocks, heal, run: command, wait } = given;
+  const { heal, run: command, wait } = given;
   if (given.storm !== undefined) return given.storm;
-  const fault = network ?? disks ?? clocks ?? given.hold;
+  const fault = faultOfStep(given);
   if (fault !== undefined) return { does: 'fault', fault };
-  if (given.staleKeytab !== undefined) return { does: 'fault', fault: { type: 'staleKeytab', on: given.staleKeytab } };
   if (heal !== undefined) {
     if (heal.includes('all') && heal.length > 1)
       refuse(place, node, '"all" cannot be combined with step names', 'Use `heal: all`, or list only step names.');

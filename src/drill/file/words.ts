@@ -20,6 +20,10 @@ const timeSchema = { anyOf: [{ type: 'string', pattern: TIME.source }, { const: 
 /** Milliseconds. */
 export const time = scalar('a duration such as 2s or 500ms', timeSchema, milliseconds);
 
+/** The inverse of `time` and `offset`. */
+export const timeWord = (ms: number): string =>
+  Math.abs(ms) < 1000 ? `${Math.round(ms)}ms` : `${Math.round(ms) / 1000}s`;
+
 /** Milliseconds, either way. */
 export const offset = scalar(
   'an offset such as 5m or -5m',

@@ -1,6 +1,10 @@
 /** Refuses a drill, before its lab starts, if a step needs something that the lab's runtimes cannot provide. */
 import { mappedRoles, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
+import { partiesOfFault } from '../../base/fault-parties.js';
+import { unsupportedIn, type Unsupported } from '../../base/fault-support.js';
+import type { FaultType } from '../../base/fault.js';
+import { faultTypeOf } from '../../base/random-fault.js';
 import { whyUnsupported } from '../../cluster/plan/runtime-traits.js';
 import { mapOfPlan, type Plan, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { possibleRoles } from '../../observe/targets.js';
@@ -18,14 +22,7 @@ export interface NotRun {
 export function checkRunnable(drill: Drill, plan: Plan): void {
   try {
     if (plan.kerberos === undefined) refuseKerberos(drill, `lab ${plan.name}`);
-    for (const { action, line } of drill.steps) {
-      const reason = whyRefused(action, drill.steps, plan);
-      if (reason === undefined) continue;
-      const fewer = action.does === 'storm' ? 'List other kinds of fault in `of`, or use' : 'Use';
-      throw new LabError('UNSUPPORTED', `line ${line}: ${reason}`, {
-        remedy: `${fewer} halab's own implementation for these roles.`,
-      });
-    }
+    refuseSteps(drill, (action) => whyRefused(action, drill.steps, plan));
     checkAwaitedEvents(drill, mapOfPlan(plan));
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
@@ -35,8 +32,34 @@ export function checkRunnable(drill: Drill, plan: Plan): void {
   }
 }
 
+/** Throws LabError `UNSUPPORTED` if the drill needs something that the simulator lacks. */
+export function checkSimulable(drill: Drill): void {
+  refuseKerberos(drill, 'the simulator');
+  refuseSteps(drill, (action) =>
+    faultTypesOf(action)
+      .map((type) => unsupportedIn('simulator', type))
+      .find(Boolean),
+  );
+}
+
+function refuseSteps({ steps }: Drill, why: (action: Action) => Unsupported | undefined): void {
+  for (const { action, line } of steps) {
+    const { reason, remedy = '' } = why(action) ?? {};
+    if (reason === undefined) continue;
+    const orElse = `or ${remedy.charAt(0).toLowerCase()}${remedy.slice(1)}`;
+    throw new LabError('UNSUPPORTED', `line ${line}: ${reason}`, {
+      remedy: action.does === 'storm' ? `List other kinds of fault in \`of\`, ${orElse}` : remedy,
+    });
+  }
+}
+
+function faultTypesOf(action: Action): readonly FaultType[] {
+  if (action.does === 'storm') return action.kinds.flatMap((kind) => faultTypeOf(kind) ?? []);
+  return action.does === 'fault' ? [action.fault.type] : [];
+}
+
 /** Throws LabError `UNSUPPORTED` if the drill needs Kerberos, which `place` lacks. */
-export function refuseKerberos(drill: Drill, place: string): void {
+function refuseKerberos(drill: Drill, place: string): void {
   if (drill.kerberos === true)
     throw new LabError('UNSUPPORTED', `${drill.name} needs Kerberos, and ${place} has none`, {
       remedy: 'Run the drill on a lab of its own, without --sim or --existing.',
@@ -50,12 +73,14 @@ export function notRunOf(error: unknown): NotRun {
 }
 
 /** Why the runtimes of the plan cannot perform this action of one of `steps`. */
-export function whyRefused(action: Action, steps: readonly Step[], plan: Plan): string | undefined {
-  if (action.does === 'storm') return action.kinds.map((kind) => whyUnsupported(kind, rolesOfPlan(plan))).find(Boolean);
-  if (action.does !== 'fault' || !('on' in action.fault)) return undefined;
+export function whyRefused(action: Action, steps: readonly Step[], plan: Plan): Unsupported | undefined {
+  if (action.does !== 'fault')
+    return faultTypesOf(action)
+      .map((type) => whyUnsupported(type, rolesOfPlan(plan)))
+      .find(Boolean);
   const { fault } = action;
   const map = mapOfPlan(plan);
-  const targets = fault.type === 'hold' && fault.state === 'no-active' ? ['namenode'] : fault.on;
+  const targets = fault.type === 'hold' && fault.state === 'no-active' ? ['namenode'] : partiesOfFault(fault);
   const ids = targets.flatMap((target) => mayMean(target, steps, map)).map(({ id }) => id);
   const roles = rolesOfPlan(plan).filter(({ id }) => ids.includes(id));
   return whyUnsupported(fault.type, roles);

@@ -17,7 +17,7 @@ import { zkSessions } from '../../checks/zk-sessions.js';
 import type { Drill } from '../file/drill.js';
 import type { RunResult } from '../../report/result.js';
 import { runDrill, type RunDrillOptions } from './run.js';
-import { refuseKerberos } from './runnable.js';
+import { checkSimulable } from './runnable.js';
 import { metaOf } from './words.js';
 
 export interface SimulatedOptions extends Omit<RunDrillOptions, 'meta' | 'violations' | 'user'> {
@@ -34,7 +34,7 @@ const SET_UP = { settled: 'active', started: 'started', bare: 'nothing' } as con
 /** Rejects LabError of the configuration, or what broke the simulator itself. */
 export async function runSimulated(drill: Drill, options: SimulatedOptions): Promise<RunResult> {
   const { drafted, seed, repeat, runCommand, listeners = [], ...rest } = options;
-  refuseKerberos(drill, 'the simulator');
+  checkSimulable(drill);
   const violations = new Violations();
   let arena: SimArena | undefined;
   arena = await openSimArena({

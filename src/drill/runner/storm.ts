@@ -10,12 +10,11 @@ import { hasCode } from '../../base/errors.js';
 import type { Fault, Party } from '../../base/fault.js';
 import { concerned } from '../../base/fault-text.js';
 import type { Random } from '../../base/prng.js';
-import { describeInjection, type Injection, type RandomFaultKind } from '../../base/random-fault.js';
+import { describeInjection, drawsOf, type Injection, type RandomFaultKind } from '../../base/random-fault.js';
 import type { StormAction } from '../file/steps.js';
 import { pause } from './story.js';
 
 const RESTART_AFTER_MS = 700;
-const MAX_CLOCK_STEP_MS = 3_600_000;
 
 export interface StormOptions {
   readonly arena: Arena;
@@ -136,15 +135,13 @@ function draw(kind: RandomFaultKind, map: ClusterMap, forMs: number, random: Ran
   }
 }
 
-type FaultKind = Exclude<RandomFaultKind, 'kill' | 'pause' | 'unsyncedLost' | 'powerLoss'>;
+type DrawnKind = Exclude<RandomFaultKind, 'kill' | 'pause' | 'unsyncedLost' | 'powerLoss'>;
 
-function faultOf(kind: FaultKind, { id, host }: MappedRole, others: readonly string[], random: Random): Fault {
+function faultOf(kind: DrawnKind, { id, host }: MappedRole, others: readonly string[], random: Random): Fault {
   const to = others.length === 0 ? ['*'] : [pick(random, others)];
   const from = [random.below(2) === 0 ? id : host];
   const on = [random.below(2) === 0 ? id : host];
   switch (kind) {
-    case 'cut':
-      return { type: 'cut', from, to, ...(random.below(3) === 0 ? { oneWay: true } : {}) };
     case 'isolate':
       return { type: 'cut', from: [host], to: ['*'] };
     case 'bridge': {
@@ -152,25 +149,7 @@ function faultOf(kind: FaultKind, { id, host }: MappedRole, others: readonly str
       const rest = others.filter((name) => !to.includes(name));
       return { type: 'cut', from: rest.length === 0 ? [host] : rest, to };
     }
-    case 'unresolved':
-      return { type: 'unresolved', from: to, to: [host] };
-    case 'clock':
-      return { type: 'clock', on: [host], byMs: random.below(2 * MAX_CLOCK_STEP_MS) - MAX_CLOCK_STEP_MS };
-    case 'delay':
-      return { type: 'delay', from, to, delayMs: 20 + random.below(280), jitterMs: random.below(200) };
-    case 'loss':
-      return { type: 'loss', from, to, chance: 0.05 + 0.3 * random.unit() };
-    case 'bandwidth':
-      return { type: 'bandwidth', from, to, bytesPerSecond: 2000 + random.below(60_000) };
-    case 'refuse':
-      return { type: 'refuse', from: to, to: [id] };
-    case 'halfOpen':
-      return { type: 'halfOpen', from, to };
-    case 'slowDisk':
-      return { type: 'slowDisk', on, delayMs: 20 + random.below(300) };
-    case 'fullDisk':
-    case 'readOnlyDisk':
-    case 'failingSync':
-      return { type: kind, on };
+    default:
+      return drawsOf(kind).storm({ role: id, host, on, from, to }, random);
   }
 }

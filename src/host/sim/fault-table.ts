@@ -2,6 +2,7 @@
  * What is broken in a simulated world at the moment, in the lab's one vocabulary, and who is told when that changes:
  * links, places, and the streams that a half-open connection makes silent. What a fault means is fault-policy's word.
  */
+import { kindOf } from '../../base/fault-kinds/kinds.js';
 import { isRefused, silencing, type Place } from '../../base/fault-policy.js';
 import type { Fault, FaultInForce } from '../../base/fault.js';
 import type { Kernel } from './kernel.js';
@@ -51,7 +52,7 @@ export class FaultTable {
       sinceMs,
       ...(forMs === undefined ? {} : { untilMs: Math.ceil(sinceMs + forMs) }),
     };
-    if (fault.type === 'halfOpen') this.#silence(entry);
+    if (kindOf(fault).effect === 'silence') this.#silence(entry);
     this.#become([...this.#inForce, entry]);
     this.#parts.onChange({ phase: 'begun', fault: entry });
     if (forMs !== undefined) this.#parts.kernel.schedule(forMs, () => this.heal([entry.id]));

@@ -1,6 +1,7 @@
 /** The sentences that explain a failover. Hadoop's own terms, such as active, epoch and ZKFC, are not translated. */
 import { PHASE_SENTENCES, type PhaseSentences, type Sentence } from '../../account/sentences.js';
-import type { Fault } from '../../base/fault.js';
+import { FAULT_TYPES, kindOf } from '../../base/fault-kinds/kinds.js';
+import type { FaultType } from '../../base/fault.js';
 import type {
   PictureCause,
   PictureProblem,
@@ -9,6 +10,8 @@ import type {
 } from '../../dashboard/sim/picture-failover.js';
 import type { FindingId } from '../../readiness/readiness.js';
 import type { Language } from '../types.js';
+
+type FaultSentence = (a: string, b: string) => string;
 
 type State = PictureTakeover['state'];
 
@@ -26,7 +29,7 @@ export interface NarrationWords extends PhaseSentences {
   unaffected(active: string): string;
   readonly cause: string;
   readonly causes: Readonly<Record<Exclude<PictureCause['kind'], 'fault'>, (subject: string) => string>>;
-  readonly faults: Readonly<Record<Fault['type'] | 'isolation', (a: string, b: string) => string>>;
+  readonly faults: Readonly<Record<FaultType | 'isolation', FaultSentence>>;
   readonly waits: Readonly<Record<PictureWait['kind'], (wait: Pick<PictureWait, 'role' | 'target'>) => string>>;
   /** A wait's short name. */
   readonly timers: Readonly<Record<PictureWait['kind'], string>>;
@@ -48,6 +51,12 @@ export interface NarrationWords extends PhaseSentences {
   list(items: readonly string[]): string;
   sentences(items: readonly string[]): string;
 }
+
+const faultSentences = (language: Language): Record<FaultType, FaultSentence> =>
+  Object.fromEntries(FAULT_TYPES.map((type) => [type, kindOf({ type }).sentence[language]])) as Record<
+    FaultType,
+    FaultSentence
+  >;
 
 const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
@@ -107,21 +116,7 @@ const ENGLISH: NarrationWords = {
   },
   faults: {
     isolation: (a) => `${a} was isolated from the network.`,
-    cut: (a, b) => `The link from ${a} to ${b} was cut.`,
-    delay: (a, b) => `The link from ${a} to ${b} became slow.`,
-    loss: (a, b) => `The link from ${a} to ${b} lost packets.`,
-    bandwidth: (a, b) => `The bandwidth from ${a} to ${b} was limited.`,
-    refuse: (a, b) => `Connections from ${a} to ${b} were refused.`,
-    halfOpen: (a, b) => `Open connections from ${a} to ${b} went silent.`,
-    unresolved: (a, b) => `DNS lookups of ${b} failed on ${a}.`,
-    slowDisk: (a) => `The disk of ${a} became slow.`,
-    fullDisk: (a) => `The disk of ${a} filled up.`,
-    readOnlyDisk: (a) => `The disk of ${a} became read-only.`,
-    failingSync: (a) => `The disk of ${a} failed to sync.`,
-    unsyncedLost: (a) => `The disk of ${a} was set to lose unsynced data.`,
-    clock: (a) => `The clock of ${a} jumped.`,
-    hold: (a) => `A command held ${a} in a faulty state.`,
-    staleKeytab: (a) => `The keytab of ${a} became stale.`,
+    ...faultSentences('en'),
   },
   ...PHASE_SENTENCES,
   waits: {
@@ -248,21 +243,7 @@ const CHINESE: NarrationWords = {
   },
   faults: {
     isolation: (a) => `${a} 被断网。`,
-    cut: (a, b) => `${a} 到 ${b} 的链路被切断。`,
-    delay: (a, b) => `${a} 到 ${b} 的链路延迟增大。`,
-    loss: (a, b) => `${a} 到 ${b} 的链路丢包。`,
-    bandwidth: (a, b) => `${a} 到 ${b} 的带宽受限。`,
-    refuse: (a, b) => `${a} 到 ${b} 的连接被拒绝。`,
-    halfOpen: (a, b) => `${a} 到 ${b} 的已有连接失去响应。`,
-    unresolved: (a, b) => `${a} 无法解析 ${b} 的主机名。`,
-    slowDisk: (a) => `${a} 的磁盘变慢。`,
-    fullDisk: (a) => `${a} 的磁盘已满。`,
-    readOnlyDisk: (a) => `${a} 的磁盘变为只读。`,
-    failingSync: (a) => `${a} 刷盘失败。`,
-    unsyncedLost: (a) => `${a} 未刷盘的数据会丢失。`,
-    clock: (a) => `${a} 的时钟发生跳变。`,
-    hold: (a) => `${a} 被命令保持在异常状态。`,
-    staleKeytab: (a) => `${a} 的 keytab 已过时。`,
+    ...faultSentences('zh'),
   },
   steps: {
     detect: {

@@ -2,6 +2,8 @@
 import { namesOf, phaseSentence, type Names } from '../../account/sentences.js';
 import { timeLeftOf } from '../../account/time-left.js';
 import { durationText } from '../../base/duration.js';
+import { isolationOf } from '../../base/fault-parties.js';
+import { sidesOf } from '../../base/fault-text.js';
 import type {
   PictureCause,
   PictureFailover,
@@ -68,9 +70,9 @@ function causeText(cause: PictureCause, words: NarrationWords): string {
   if (cause.kind !== 'fault') return words.causes[cause.kind]('subject' in cause ? cause.subject : '');
   const { fault } = cause;
   const named = (parties: readonly string[]): string => (parties.includes('*') ? words.all : words.list(parties));
-  if ('on' in fault) return words.faults[fault.type](named(fault.on), '');
-  const isIsolation = fault.type === 'cut' && fault.to.includes('*') && fault.oneWay !== true;
-  return words.faults[isIsolation ? 'isolation' : fault.type](named(fault.from), named(fault.to));
+  const isolation = isolationOf(fault);
+  if (isolation?.isOneWay === false) return words.faults.isolation(named(isolation.parties), '');
+  return words.faults[fault.type](...sidesOf(fault, named));
 }
 
 function titleOf({ state, from, to, causes }: PictureTakeover, words: NarrationWords): string {

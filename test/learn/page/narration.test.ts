@@ -1,6 +1,6 @@
 /** What the playground's picture says about a failover, and the lines that it emphasizes. */
 import { expect, test } from 'vitest';
-import { FAULT_TYPES } from '../../../src/base/fault.js';
+import { FAULT_TYPES } from '../../../src/base/fault-kinds/kinds.js';
 import { pictureOf } from '../../../src/dashboard/sim/picture.js';
 import { linkUseOf } from '../../../src/learn/page/link-use.js';
 import { NARRATION_WORDS } from '../../../src/learn/page/narration-words.js';

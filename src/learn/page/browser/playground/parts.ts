@@ -1,6 +1,6 @@
 /** How each part of the picture looks at a moment, and the command that a click on it runs. */
 import { durationText } from '../../../../base/duration.js';
-import { covers, type Place } from '../../../../base/fault-policy.js';
+import { covers, type Place } from '../../../../base/fault-parties.js';
 import type { Picture } from '../../../../dashboard/sim/picture.js';
 import { linkUseOf } from '../../link-use.js';
 import type { PictureHost, PictureRole } from './layout.js';
