@@ -84,6 +84,8 @@ const WITH_LAB = [
   'HALAB_DIR=lab halab hdfs dfs -ls /',
   'halab conf conf --dir lab --json',
   'halab status --cluster conf --single-poll --timeout 60000 --json',
+  'halab runbook rebuild-standby --cluster conf --json',
+  'halab stale-keytab nn1 --dir lab # fails',
   'halab dash --dir lab --once',
   'halab shell m1 --dir lab -c "exit 7" # fails',
   'halab kill no-such-role --dir lab # fails',

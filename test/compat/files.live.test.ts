@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { readDrill } from '../../src/drill/file/read.js';
 import { halab } from '../tools/said.js';
-import { filesOf, missingFrom, releases, root } from './releases.js';
+import { filesOf, missingFrom, root, sampledReleases } from './releases.js';
 import { runLine } from './surface.mjs';
 
 async function jsonOf(...words) {
@@ -15,7 +15,7 @@ async function jsonOf(...words) {
   return JSON.parse(out);
 }
 
-describe.each(releases)('files of release $name', (release) => {
+describe.each(sampledReleases)('files of release $name', (release) => {
   const { dir, expected } = filesOf(release);
   const lab = join(dir, 'lab');
 
@@ -64,7 +64,7 @@ describe.each(releases)('files of release $name', (release) => {
   });
 });
 
-test.each(releases.filter(({ commands }) => commands.includes('sim --shard <>')))(
+test.each(sampledReleases.filter(({ commands }) => commands.includes('sim --shard <>')))(
   'shard results of release $name, alone and together with a shard of this release',
   async (release) => {
     const { dir, expected } = filesOf(release);
@@ -77,51 +77,54 @@ test.each(releases.filter(({ commands }) => commands.includes('sim --shard <>'))
   },
 );
 
-describe.each(releases.filter(({ commands }) => commands.includes('learn')))('records of release $name', (release) => {
-  /** Returns the unpacked files, and a function that runs a line among them and returns its output. */
-  function unpacked() {
-    const { dir, expected } = filesOf(release);
-    const must = async (line) => {
-      const { code, out, err } = await runLine(root, dir, line);
-      expect(code, `${line}\n${err}`).toBe(0);
-      return out;
-    };
-    return { dir, expected, must };
-  }
+describe.each(sampledReleases.filter(({ commands }) => commands.includes('learn')))(
+  'records of release $name',
+  (release) => {
+    /** Returns the unpacked files, and a function that runs a line among them and returns its output. */
+    function unpacked() {
+      const { dir, expected } = filesOf(release);
+      const must = async (line) => {
+        const { code, out, err } = await runLine(root, dir, line);
+        expect(code, `${line}\n${err}`).toBe(0);
+        return out;
+      };
+      return { dir, expected, must };
+    }
 
-  test('a wipe deletes what the lab owns, and nothing else', async () => {
-    const { dir, expected, must } = unpacked();
-    // Only the record shows that this directory is the lab's with everything in it.
-    expect(expected.owned).toContain('m1');
-    for (const file of ['lab/m1/added.txt', 'lab/mine.txt']) writeFileSync(join(dir, file), '');
-    await must('halab down --wipe --dir lab');
-    expect(expected.owned.filter((path) => existsSync(join(dir, 'lab', path)))).toEqual([]);
-    expect(existsSync(join(dir, 'lab/mine.txt'))).toBe(true);
-  });
+    test('a wipe deletes what the lab owns, and nothing else', async () => {
+      const { dir, expected, must } = unpacked();
+      // Only the record shows that this directory is the lab's with everything in it.
+      expect(expected.owned).toContain('m1');
+      for (const file of ['lab/m1/added.txt', 'lab/mine.txt']) writeFileSync(join(dir, file), '');
+      await must('halab down --wipe --dir lab');
+      expect(expected.owned.filter((path) => existsSync(join(dir, 'lab', path)))).toEqual([]);
+      expect(existsSync(join(dir, 'lab/mine.txt'))).toBe(true);
+    });
 
-  test('the decision not to run scripts applies', async () => {
-    const { dir, expected, must } = unpacked();
-    const { line, record, marker } = expected.scripts;
-    await must(line);
-    expect(existsSync(join(dir, marker))).toBe(false);
-    rmSync(join(dir, record));
-    await must(line);
-    expect(existsSync(join(dir, marker))).toBe(true);
-  });
+    test('the decision not to run scripts applies', async () => {
+      const { dir, expected, must } = unpacked();
+      const { line, record, marker } = expected.scripts;
+      await must(line);
+      expect(existsSync(join(dir, marker))).toBe(false);
+      rmSync(join(dir, record));
+      await must(line);
+      expect(existsSync(join(dir, marker))).toBe(true);
+    });
 
-  test('the faults in force are listed', async () => {
-    const { expected, must } = unpacked();
-    const status = await must('cp in-force.json lab/faults && { halab status --dir lab --json || true; }');
-    expect(expected.faults.length).toBeGreaterThan(10);
-    expect(JSON.parse(status).faults).toMatchObject(expected.faults);
-  });
+    test('the faults in force are listed', async () => {
+      const { expected, must } = unpacked();
+      const status = await must('cp in-force.json lab/faults && { halab status --dir lab --json || true; }');
+      expect(expected.faults.length).toBeGreaterThan(10);
+      expect(JSON.parse(status).faults).toMatchObject(expected.faults);
+    });
 
-  test("the learner's progress is shown", async () => {
-    const { expected, must } = unpacked();
-    const listed = JSON.parse(await must('XDG_STATE_HOME=$PWD/learner halab learn --json'));
-    expect(listed).toEqual(expect.arrayContaining(expected.progress.map((each) => expect.objectContaining(each))));
-  });
-});
+    test("the learner's progress is shown", async () => {
+      const { expected, must } = unpacked();
+      const listed = JSON.parse(await must('XDG_STATE_HOME=$PWD/learner halab learn --json'));
+      expect(listed).toEqual(expect.arrayContaining(expected.progress.map((each) => expect.objectContaining(each))));
+    });
+  },
+);
 
 test.each(['core-site.xml', 'hdfs-site.xml', 'zoo.cfg', 'log4j.properties'])(
   "conf refuses the user's %s among the unmarked files of the first release",

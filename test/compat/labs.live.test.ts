@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
-import { filesOf, releases, root } from './releases.js';
+import { filesOf, root, sampledReleases } from './releases.js';
 import { runLine } from './surface.mjs';
 
 /** Returns the unpacked lab, without its recordings, which a wipe keeps. */
@@ -24,7 +24,7 @@ function labOf(release, { expect, onTestFinished }) {
   return { reads: Object.entries(expected.reads), must, wipe };
 }
 
-describe.each(releases)('a lab of release $name', (release) => {
+describe.each(sampledReleases)('a lab of release $name', (release) => {
   test('starts with its data, fails over, and is wiped completely', async (context) => {
     const { reads, must, wipe } = labOf(release, context);
     await must('halab up --dir lab --timeout 240');

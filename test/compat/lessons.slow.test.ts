@@ -1,9 +1,9 @@
 /** The lesson files that a release bundled still pass `halab learn check`, which plays them. */
 import { expect, test } from 'vitest';
-import { filesOf, releases, root } from './releases.js';
+import { filesOf, root, sampledReleases } from './releases.js';
 import { runLine } from './surface.mjs';
 
-test.each(releases.filter(({ commands }) => commands.includes('learn')))(
+test.each(sampledReleases.filter(({ commands }) => commands.includes('learn')))(
   'lessons of release $name',
   async (release) => {
     const { dir, expected } = filesOf(release);

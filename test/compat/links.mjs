@@ -44,6 +44,8 @@ const COMMANDS = [
   'writer start',
   'check --wait 10 --ns hdfs-cluster',
   'writer stop',
+  'stale-keytab standby --for 1s',
+  'heal --wait 0',
 ].map((line) => line.split(' '));
 
 /** `kill`, `net cut` and so on. */

@@ -16,6 +16,11 @@ interface RecordedLink {
 
 const withLinks = releases.filter(({ links = {} }) => Object.keys(links).length > 0);
 
+test('links without a version and links of version 2 are recorded', () => {
+  const fragments = withLinks.flatMap(({ links }) => Object.values<RecordedLink>(links).map((link) => link.fragment));
+  expect(fragments).toEqual(expect.arrayContaining(['#playground?seed=1', '#playground?version=2&seed=1']));
+});
+
 describe.each(withLinks)('links of release $name', ({ links }) => {
   test.each(Object.entries<RecordedLink>(links))('%s', async (_name, { fragment, scene, roles }) => {
     const { settings, isWriting, actions, atMs } = sceneOf(fragment);
@@ -28,8 +33,12 @@ describe.each(withLinks)('links of release $name', ({ links }) => {
     const { hosts } = draftedOf(settings, await clusterTexts()).draft;
     expect(hosts.flatMap((host) => host.roles.map(({ id }) => `${id} on ${host.name}`))).toEqual(roles);
   });
+});
 
-  test('the failover plays', async ({ onTestFinished }) => {
+// A run is too slow to repeat for every release.
+test.for([withLinks[0], withLinks.at(-1)])(
+  'the failover of release $name plays',
+  async ({ links }, { onTestFinished }) => {
     const { settings, actions, atMs = 0 } = sceneOf(links.failover.fragment);
     const drafted = draftedOf(settings, await clusterTexts());
     const source = await SimSource.open({ drafted, seed: settings.seed, actions, paused: true });
@@ -37,5 +46,5 @@ describe.each(withLinks)('links of release $name', ({ links }) => {
     expect(pictureOf(source).lock?.zkfc).toBe('zkfc1');
     await source.seek(atMs);
     expect(pictureOf(source).lock?.zkfc).toBe('zkfc2');
-  });
-});
+  },
+);

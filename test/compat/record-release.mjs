@@ -3,16 +3,17 @@
  *
  *     node test/compat/record-release.mjs BUILT_CHECKOUT VERSION
  *
- * It writes two files to releases/VERSION. interface.json lists commands, flags, programs, drill keywords, exported
- * types, ids, playground links, and what each line of calls.mjs printed. files.json.gz holds files that the release
- * wrote or shipped, and expected.json, which is what the release itself read from them. Record a release once, and
- * never edit the result.
+ * It writes to releases/VERSION. interface.json lists commands, flags, programs, drill keywords, exported types, ids,
+ * playground links, and what each line of calls.mjs printed. files.json.gz holds files that the release wrote or
+ * shipped, and expected.json, which is what the release itself read from them. Each lab of apache-labs.mjs has an
+ * archive of the same form, and needs Java and Maven. Record a release once, and never edit the result.
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { APACHE_LABS } from './apache-labs.mjs';
 import { pack } from './archive.mjs';
 import { CALLS } from './calls.mjs';
 import { linksOf } from './links.mjs';
@@ -24,6 +25,7 @@ const root = fs.realpathSync(resolve(checkout));
 const target = fileURLToPath(new URL(`releases/${name}`, import.meta.url));
 
 const types = join(root, 'dist/types');
+const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'halab');
 
 /** Only fields that are present in this many runs are recorded: the others depend on timing. */
 const RUNS = 3;
@@ -167,12 +169,23 @@ async function recordPlans(cwd, run, expected) {
   fs.rmSync(join(cwd, 'stand-ins'), { recursive: true });
 }
 
+/** Returns a function that runs a line and returns its output, or throws if the line fails. */
+const strictly = (run) => async (line) => {
+  const { code, out, err } = await run(line);
+  if (code !== 0) throw new Error(`${line}: exit ${code}\n${err}`);
+  return out;
+};
+
+/** Logs describe the machine, so they are emptied. */
+function writeArchive(cwd, archive, expected) {
+  for (const log of fs.readdirSync(join(cwd, 'lab/logs'))) fs.truncateSync(join(cwd, 'lab/logs', log));
+  fs.rmSync(join(cwd, 'state'), { recursive: true, force: true });
+  fs.writeFileSync(join(cwd, 'expected.json'), JSON.stringify(expected));
+  pack(cwd, join(target, `${archive}.json.gz`), { '@WORK@': cwd, '@RELEASE@': root, '@CACHE@': cache });
+}
+
 async function recordFiles(cwd, run, commands) {
-  const must = async (line) => {
-    const { code, out, err } = await run(line);
-    if (code !== 0) throw new Error(`${line}: exit ${code}\n${err}`);
-    return out;
-  };
+  const must = strictly(run);
   const expected = { topologies: {}, drills: {}, recordings: {}, shards: [], reads: {} };
 
   for (const [file, text] of Object.entries(TOPOLOGIES)) fs.writeFileSync(join(cwd, 'configs', file), text);
@@ -205,8 +218,6 @@ async function recordFiles(cwd, run, commands) {
   await must('halab conf conf --dir lab && halab down --dir lab');
   if (fs.existsSync(join(cwd, 'lab/owned.json')))
     expected.owned = JSON.parse(fs.readFileSync(join(cwd, 'lab/owned.json'), 'utf8')).paths;
-  // Logs describe the machine.
-  for (const log of fs.readdirSync(join(cwd, 'lab/logs'))) fs.truncateSync(join(cwd, 'lab/logs', log));
 
   if (commands.includes('drill')) {
     fs.cpSync(join(root, 'lab/drills'), join(cwd, 'drills'), { recursive: true });
@@ -215,7 +226,8 @@ async function recordFiles(cwd, run, commands) {
     // Its first line is the relative path of the release's schema.
     const template = join(cwd, 'drills/template.yaml');
     fs.writeFileSync(template, fs.readFileSync(template, 'utf8').replace(/=.*/, '=schema.json'));
-    for (const file of fs.readdirSync(join(cwd, 'drills'))) {
+    const files = fs.readdirSync(join(cwd, 'drills'), { recursive: true });
+    for (const file of files.filter((path) => path.endsWith('.yaml'))) {
       const { steps, expectations, ...drill } = JSON.parse(await must(`halab drill show drills/${file} --json`));
       const { name, title, lesson, profile } = drill;
       const counts = { steps: steps.length, expectations: expectations.length };
@@ -240,9 +252,7 @@ async function recordFiles(cwd, run, commands) {
       await must(`halab sim --runs 4 --shard ${index}/2 --scenario qjm --json > ${file}`);
     expected.merged = JSON.parse(await must(`halab sim merge ${expected.shards.join(' ')} --json`));
   }
-  fs.rmSync(join(cwd, 'state'), { recursive: true, force: true });
-  fs.writeFileSync(join(cwd, 'expected.json'), JSON.stringify(expected));
-  pack(cwd, join(target, 'files.json.gz'), { '@WORK@': cwd, '@RELEASE@': root });
+  writeArchive(cwd, 'files', expected);
 }
 
 fs.mkdirSync(target, { recursive: true });
@@ -258,6 +268,9 @@ const keywords = fs.existsSync(schema) ? keywordsOf(JSON.parse(fs.readFileSync(s
 const ids = commands.includes('runbook') ? await idsOf((path) => import(join(root, 'dist', path))) : [];
 const links = fs.existsSync(join(root, 'dist/learn/page/scene-link.js')) ? await linksOf(root) : {};
 await inScratch((cwd, run) => recordFiles(cwd, run, commands));
+for (const [archive, { needs, record }] of Object.entries(APACHE_LABS))
+  if (commands.includes(needs))
+    await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run))));
 const typeNames = fs.existsSync(types) ? typeNamesOf(join(types, 'index.d.ts')) : [];
 const calls = await recordCalls();
 const recorded = { commands, programs: programsOf(root), keywords, types: typeNames, ids, links, calls };

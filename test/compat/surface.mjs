@@ -135,8 +135,8 @@ export async function idsOf(load) {
   ];
 }
 
-/** Fields whose keys are data, not names: the counts of events in a simulated run. */
-const MAPS = ['seen'];
+/** Fields whose keys are data, not names: the counts of events in a simulated run, and a runbook's hosts. */
+const MAPS = ['seen', 'valuesByHost'];
 /** Lists that may be empty by chance: a delay is listed only if it lasted 1 ms. types.test.ts covers their items. */
 const CHANCE_LISTS = ['delays'];
 

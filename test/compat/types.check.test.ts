@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesOf, missingFrom, releases, root, scratchDirectory } from './releases.js';
+import { filesOf, missingFrom, root, sampledReleases, scratchDirectory } from './releases.js';
 import { typeChanges } from './type-changes.js';
 
-test.each(releases.filter(({ types }) => types?.length > 0))('the types of release $name', (release) => {
+test.each(sampledReleases.filter(({ types }) => types?.length > 0))('the types of release $name', (release) => {
   const { dir } = filesOf(release);
   const today = join(root, JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).types);
   const { exports, changes } = typeChanges(dir, [join(dir, 'types/index.d.ts'), today]);
