@@ -103,7 +103,9 @@ test('the context selects the lab, and the line overrides it', () => {
 test('a missing, damaged or misnamed lab offers nothing', () => {
   mkdirSync(join(home, 'damaged'));
   writeFileSync(join(home, 'damaged/lab.json'), '{');
-  for (const place of ['--name none', `--dir ${home}/damaged`, '--name ../x'])
+  mkdirSync(join(home, 'no-roles'));
+  writeFileSync(join(home, 'no-roles/lab.json'), '{"version":1,"hosts":[{"name":"m1"}]}');
+  for (const place of ['--name none', `--dir ${home}/damaged`, `--dir ${home}/no-roles`, '--name ../x'])
     expect(offered(`kill ${place} `)).toEqual([]);
 });
 

@@ -11,7 +11,7 @@ const BUNDLED = /^(.*)\/(configs\/[^/]+(?:\/[^/]+)?)$/;
 
 function isInstallation(root: string): boolean {
   const nameIn = (): unknown =>
-    (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { name?: unknown }).name;
+    (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { name?: unknown } | null)?.name;
   return root === packageRoot || orElse(nameIn, undefined) === 'halab';
 }
 

@@ -2,7 +2,6 @@
 import type { Arena } from '../../arena/arena.js';
 import { mappedRoles, mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import { describeFault } from '../../base/fault-text.js';
-import { orElse } from '../../base/or-else.js';
 import { MOVING_TARGETS } from '../../observe/targets.js';
 import type { ValueKind } from '../command.js';
 
@@ -46,9 +45,18 @@ function targets(map: ClusterMap): readonly Candidate[] {
   return [...roles(map), ...hosts(map), ...aliases(map), ...kinds, { word: 'all', description: 'every process' }];
 }
 
+/** Unlike `orElse`, it catches every error: lab.json can be damaged in any way, and Tab must not print a stack. */
+function orNothing<T>(list: () => readonly T[]): readonly T[] {
+  try {
+    return list();
+  } catch {
+    return [];
+  }
+}
+
 /** The ids that `hdfs haadmin` uses for NameNodes. They can differ from the ids of the roles. */
 export function nameNodeIds(values: Values, nameservice: string | undefined): readonly Candidate[] {
-  return orElse(() => mappedRoles(values.cluster().map), [])
+  return orNothing(() => mappedRoles(values.cluster().map))
     .filter((role) => role.kind === 'namenode' && (nameservice === undefined || serves(role, nameservice)))
     .flatMap(({ nameNodeId, host }) => (nameNodeId ? [{ word: nameNodeId, description: `NameNode on ${host}` }] : []));
 }
@@ -66,4 +74,4 @@ const OF_CLUSTER: Partial<Record<ValueKind, (cluster: ReturnType<Values['cluster
 
 /** The shell completes paths. A missing or damaged lab offers nothing, and the command will report the problem. */
 export const valuesOf = (kind: ValueKind, values: Values): readonly Candidate[] =>
-  orElse(() => OF_CLUSTER[kind]?.(values.cluster()) ?? values[kind]?.() ?? [], []);
+  orNothing(() => OF_CLUSTER[kind]?.(values.cluster()) ?? values[kind]?.() ?? []);

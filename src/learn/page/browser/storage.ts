@@ -6,7 +6,7 @@ const visit = new Map<string, string>();
 type Key = 'language' | `completed:${string}`;
 
 export function recall(key: Key): string | undefined {
-  return orElse(() => visit.get(key) ?? localStorage.getItem(PREFIX + key) ?? undefined, undefined);
+  return orElse(() => visit.get(key) ?? globalThis.localStorage?.getItem(PREFIX + key) ?? undefined, undefined);
 }
 
 export function remember(key: Key, value: string): void {
