@@ -41,6 +41,8 @@ const LIVE_IN_FULL_ONLY = [
   'learn/player/terminal',
   // It downloads and compiles clients in four languages.
   'examples/examples',
+  // It downloads the protobuf compiler.
+  'wire/hadoop/generated',
 ];
 
 /** Each role beside Apache's or compared with it, the commands of a failover, and a lab with --hadoop. */
