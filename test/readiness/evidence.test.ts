@@ -1,9 +1,9 @@
 /** Missing evidence never counts as healthy, and is never reported as a defect. */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { FINDING_IDS } from '../../src/readiness/readiness.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
+import { DOCUMENTED_VERDICTS } from './documented.js';
 
 const [map, healthy] = await inCase(
   1,
@@ -60,9 +60,9 @@ test('an unreadable lock is unknown', () => {
   });
 });
 
-test('the manual lists every finding', () => {
-  const page = readFileSync(new URL('../../lab/guide/check.md', import.meta.url), 'utf8');
-  expect(FINDING_IDS.filter((id) => !page.includes(`\`${id}\``))).toEqual([]);
+test("the manual's table has exactly the findings, each with a verdict", () => {
+  expect([...DOCUMENTED_VERDICTS.keys()].sort()).toEqual(FINDING_IDS.toSorted());
+  expect([...DOCUMENTED_VERDICTS].filter(([, verdicts]) => verdicts.length === 0)).toEqual([]);
 });
 
 test.each(['manual', 'resources'])(

@@ -9,6 +9,7 @@ import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { checkFromOutside } from '../observe/watched-sim.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 import { timeToWrite } from '../oracle/takeover.js';
+import { DOCUMENTED_VERDICTS, verdictFor } from './documented.js';
 
 const fencing = (methods) => ({ settings: { 'dfs.ha.fencing.methods': methods } });
 const MANUAL = { settings: { 'dfs.ha.automatic-failover.enabled': 'false' } };
@@ -170,6 +171,8 @@ test('every finding has a case: here, in next/causes, in cluster/lasting or in k
 test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>
   after(steps, shape, async (readiness, context) => {
     expect(readinessLine(readiness, Infinity)).toBe(line);
+    // The manual has one rule for a condition that affects one standby of several.
+    if (shape?.nameNodes === undefined) expect(DOCUMENTED_VERDICTS.get(id)).toContain(verdictFor(id, readiness));
     const { command, transient, evidence, consequence, nextStep } = readiness.findings.find((each) => each.id === id);
     for (const sentence of [evidence, consequence, nextStep]) expect(sentence).toMatch(/^\S.*\.$/);
     const changesState = command !== undefined && !command.startsWith('logs ');

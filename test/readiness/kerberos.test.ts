@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { readinessLine } from '../../src/readiness/text.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
+import { DOCUMENTED_VERDICTS } from './documented.js';
 
 const [plain, healthy] = await inCase(
   1,
@@ -43,6 +44,7 @@ test.each([
   const readiness = assess(changes, ...faults);
   expect(readiness).toMatchObject({ verdict: 'unknown', findings: [{ id: 'kdc-unavailable', command }] });
   expect(readinessLine(readiness, Infinity)).toContain('kdc');
+  expect(DOCUMENTED_VERDICTS.get('kdc-unavailable')).toEqual([readiness.verdict]);
 });
 
 test.each([
@@ -62,6 +64,7 @@ test.each([
 ])('a stale keytab on %s is %s', (id, verdict, blocksWrites) => {
   const findings = [{ id: 'stale-keytab', roles: [id], command: 'heal f1', blocksWrites }];
   expect(assess({}, stale(id))).toMatchObject({ verdict, findings });
+  expect(DOCUMENTED_VERDICTS.get('stale-keytab')).toContain(verdict);
 });
 
 test('the fault is the cause when a NameNode rejects the probe', () => {
