@@ -20,9 +20,44 @@ export function nearestWord(
   return best;
 }
 
+/** The most changes that a misspelt key or id may have. */
+export const MOST_CHANGES = 2;
+
 /** For configuration keys and ids, which resemble each other: at most two changes, and one in a short word. */
 export const nearestSpelling = (word: string, allowed: readonly string[]): string | undefined =>
-  nearestWord(word, allowed, word.length < 6 ? 1 : 2);
+  nearestWord(word, allowed, word.length < 6 ? 1 : MOST_CHANGES);
+
+/**
+ * Indexes a long list of names. The function returns, in their order, the few that can be within two changes of a word:
+ * those of a similar length and with nearly the same letters.
+ */
+export function spellingIndex(names: readonly string[]): (word: string) => readonly string[] {
+  const byLength: { readonly name: string; readonly order: number; readonly letters: number }[][] = [];
+  for (const [order, name] of names.entries())
+    (byLength[name.length] ??= []).push({ name, order, letters: lettersOf(name) });
+  return (word) => {
+    const own = lettersOf(word);
+    // A change adds at most one letter, and removes at most one.
+    return byLength
+      .slice(Math.max(0, word.length - MOST_CHANGES), word.length + MOST_CHANGES + 1)
+      .flatMap((all) => all.filter(({ letters }) => hasFewBits(letters & ~own) && hasFewBits(own & ~letters)))
+      .sort((a, b) => a.order - b.order)
+      .map(({ name }) => name);
+  };
+}
+
+/** One bit for each character that occurs. The two cases of a letter share theirs. */
+function lettersOf(word: string): number {
+  let letters = 0;
+  for (const character of word.toLowerCase()) letters |= 1 << (character.charCodeAt(0) & 31);
+  return letters;
+}
+
+function hasFewBits(bits: number): boolean {
+  let rest = bits;
+  for (let cleared = 0; cleared < MOST_CHANGES; cleared++) rest &= rest - 1;
+  return rest === 0;
+}
 
 /** Letters to add, drop, change or swap with their neighbour; `limit` is as good as more. */
 function editDistance(a: string, b: string, limit: number): number {

@@ -38,6 +38,8 @@ export interface Said extends Pick<Finding, 'title' | 'where'> {
   readonly condition?: ConditionRef;
   /** The values that the condition's texts name. */
   readonly values?: Values;
+  /** The key, without its suffix, whose effective value the remedy changes. The steps that this needs are added. */
+  readonly changes?: string | undefined;
   /** The correction that the reader of the file has worked out for this line. It is printed as the remedy. */
   readonly correction?: string | undefined;
 }

@@ -1,7 +1,7 @@
 /** All that there is to say of a configuration before it is run, worst first, and the user's own settings first. */
-import { isDeepStrictEqual } from 'node:util';
 import { LabError } from '../base/errors.js';
 import { conditionOf, type ConditionRef } from '../conditions/catalogue.js';
+import { stepsToChange } from '../conditions/changes.js';
 import { THE_LAB } from '../config/hadoop/for-lab.js';
 import { SEVERITIES, type Finding, type Rule, type Said } from './finding.js';
 import { CLASS_RULES } from './rules/classes.js';
@@ -40,12 +40,13 @@ export function findingsOf(
 ): readonly Finding[] {
   const refused = [...subject.refused];
   const found: Finding[] = [];
+  const seen = new Set<string>();
   for (const { id, severity, condition, look } of [...RULES, ...moreRules]) {
     try {
       for (const said of look(subject)) {
-        const isRepeated = found.some(
-          (other) => other.id === id && isDeepStrictEqual(other.where, said.where) && other.title === said.title,
-        );
+        const identity = JSON.stringify([id, said.title, said.where]);
+        const isRepeated = seen.has(identity);
+        seen.add(identity);
         if (!isRepeated && isAboutFiles(subject, said))
           found.push({
             id,
@@ -76,10 +77,13 @@ export function findingsOf(
 }
 
 function textsOf(ref: ConditionRef, said: Said): Omit<Finding, 'id' | 'severity' | 'origin'> {
-  const { title, where, detail, values, correction } = said;
-  const condition = conditionOf(said.condition ?? ref, values);
+  const { title, where, detail, values, correction, changes = '' } = said;
+  const general = conditionOf(said.condition ?? ref, values);
+  const steps = stepsToChange(changes);
+  const condition = { ...general, remedies: [...general.remedies, ...steps] };
+  const remedy = (correction === undefined ? condition.remedies : [correction, ...steps]).join(' ');
   const why = [detail, condition.consequence].filter(Boolean).join(' ');
-  return { title, why, where, remedy: correction ?? condition.remedies.join(' '), condition };
+  return { title, why, where, remedy, condition };
 }
 
 /** Rules that find what a lab refuses too, and explain it better. */

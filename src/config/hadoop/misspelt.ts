@@ -1,5 +1,5 @@
 /** Decides whether a key is a misspelling of one of Hadoop's. Hadoop would ignore it and use the default. */
-import { nearestSpelling, nearestWord } from '../../base/nearest.js';
+import { nearestSpelling, nearestWord, spellingIndex } from '../../base/nearest.js';
 import { currentName } from './deprecated.js';
 import { THE_LAB } from './for-lab.js';
 import type { LoadedConfiguration } from './load.js';
@@ -13,6 +13,8 @@ export interface JudgedKey extends SplitKey {
   readonly meant?: string | undefined;
 }
 
+const idKeysNear = spellingIndex(ID_KEYS);
+
 /** `ids` are the suffixes that the cluster defines, if they are known. */
 export function judgeKey(key: string, ids: readonly string[] = []): JudgedKey {
   const split = splitKey(key, ids);
@@ -20,7 +22,7 @@ export function judgeKey(key: string, ids: readonly string[] = []): JudgedKey {
     return { ...split, verdict: ids.includes(split.suffix) && !ID_KEYS.includes(split.name) ? 'ignored-id' : 'known' };
   const owner = splitsOf(key).find(({ name }) => ID_KEYS.includes(name));
   // Some keys extend one that takes an id, such as dfs.namenode.name.dir.restore.
-  const names = namesLike(key).filter((name) => owner === undefined || name.startsWith(`${owner.name}.`));
+  const names = namesLike(key, split.name).filter((name) => owner === undefined || name.startsWith(`${owner.name}.`));
   const near = isHadoopKey(`${split.name}.ms`) ? `${split.name}.ms` : nearestSpelling(split.name, names);
   if (near !== undefined) return { ...split, verdict: 'misspelt', meant: suffixed(currentName(near), split.suffix) };
   if (owner !== undefined) {
@@ -29,16 +31,29 @@ export function judgeKey(key: string, ids: readonly string[] = []): JudgedKey {
   }
   // Without a known id as evidence, two changes are too many: ha.zookeeper.ssl.* is not ha.zookeeper.acl.
   for (const each of splitsOf(key)) {
-    const name = nearestWord(each.name, ID_KEYS, 1);
+    const name = nearestWord(each.name, idKeysNear(each.name), 1);
     if (name !== undefined) return { ...each, verdict: 'misspelt', meant: `${name}.${each.suffix}` };
   }
   return { ...split, verdict: 'unknown' };
 }
 
+type JudgedKeys = readonly (JudgedKey & { readonly key: string })[];
+
+/** Several rules ask about the same configuration, which never changes. */
+const judged = new WeakMap<LoadedConfiguration, JudgedKeys>();
+
 /** Judges every key that the configuration sets. */
-export function judgeKeys(conf: LoadedConfiguration): readonly (JudgedKey & { readonly key: string })[] {
+export function judgeKeys(conf: LoadedConfiguration): JudgedKeys {
   const ids = suffixesOf(conf);
-  return [...conf.settings().keys()].map((key) => ({ key, ...judgeKey(key, ids) }));
+  const keys = judged.get(conf) ?? [...conf.settings().keys()].map((key) => ({ key, ...judgeKey(key, ids) }));
+  judged.set(conf, keys);
+  return keys;
+}
+
+/** The key, without its suffix, whose value changes if `key` is renamed to `meant`. */
+export function changedBy(conf: LoadedConfiguration, key: string, meant: string | undefined): string | undefined {
+  if (meant === undefined || conf.untrimmed(meant)?.trim() === conf.untrimmed(key)?.trim()) return undefined;
+  return splitKey(meant, suffixesOf(conf)).name;
 }
 
 /** A warning for each misspelt key of the configuration. */

@@ -1,4 +1,5 @@
 /** The names of Hadoop's configuration keys, whether or not a lab uses them. */
+import { MOST_CHANGES, spellingIndex } from '../../base/nearest.js';
 import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { DEPRECATED_KEYS } from './deprecated.js';
@@ -54,28 +55,46 @@ export const HADOOP_NAMES: ReadonlySet<string> = new Set(
   ].filter((key) => !/[*[]/.test(key)),
 );
 
-const OTHER_NAMES = Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs }));
+const OTHER_NAMES = new Set(
+  Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs })),
+);
+
+/** The text before and after each template's placeholder, and the placeholder's position among its parts. */
+const TEMPLATE_PARTS = TEMPLATES.map((template) => {
+  const [before = '', placeholder = '', after = ''] = template.split(/(\[\w+\])/);
+  return { before, placeholder, after, index: before.split('.').length - 1 };
+});
 
 /** The templates, filled in with the number in `key`, or with the part that it has in the same position. */
 function templatesFor(key: string): readonly string[] {
   const [parts, port] = [key.split('.'), /\d+/.exec(key)?.[0]];
-  const fill = (part: string, index: number): string =>
-    part.startsWith('[') ? ((part === '[port_number]' ? port : parts[index]) ?? part) : part;
-  return TEMPLATES.map((template) => template.split('.').map(fill).join('.'));
+  return TEMPLATE_PARTS.map(
+    ({ before, placeholder, after, index }) =>
+      before + ((placeholder === '[port_number]' ? port : parts[index]) ?? placeholder) + after,
+  );
 }
+
+const fitsTemplate = (key: string): boolean =>
+  TEMPLATE_PARTS.some(({ before }) => key.startsWith(before)) && templatesFor(key).includes(key);
 
 /** Whether any supported release has the key. */
 export const isHadoopKey = (key: string): boolean =>
-  HADOOP_NAMES.has(key) || OTHER_NAMES.includes(key) || templatesFor(key).includes(key) || !!findHadoopKey(key);
+  HADOOP_NAMES.has(key) || OTHER_NAMES.has(key) || fitsTemplate(key) || !!findHadoopKey(key);
 
-/** The keys for which `key` may be mistaken. Other file systems copy the keys of those that Hadoop includes. */
-export function namesLike(key: string): readonly string[] {
-  const isOfOtherScheme = (name: string): boolean => {
-    const [, scheme] = /^fs\.(\w+)\./.exec(name) ?? [];
+let namesNear: ReturnType<typeof spellingIndex> | undefined;
+
+/**
+ * The keys for which `key`, which is `name` with a suffix, may be mistaken. Other file systems copy the keys of those
+ * that Hadoop includes.
+ */
+export function namesLike(key: string, name: string): readonly string[] {
+  const isOfOtherScheme = (other: string): boolean => {
+    const [, scheme] = /^fs\.(\w+)\./.exec(other) ?? [];
     return !!scheme && HADOOP_NAMES.has(`fs.AbstractFileSystem.${scheme}.impl`) && !key.includes(`.${scheme}.`);
   };
-  const names = [...HADOOP_NAMES, ...OTHER_NAMES, ...STORAGE_TYPE_KEYS, ...templatesFor(key)];
-  return names.filter((name) => !isOfOtherScheme(name));
+  namesNear ??= spellingIndex([...HADOOP_NAMES, ...OTHER_NAMES, ...STORAGE_TYPE_KEYS]);
+  const templates = templatesFor(key).filter(({ length }) => Math.abs(length - name.length) <= MOST_CHANGES);
+  return [...namesNear(name), ...templates].filter((other) => !isOfOtherScheme(other));
 }
 
 export interface SplitKey {

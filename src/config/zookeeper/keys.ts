@@ -3,7 +3,7 @@
  * not know becomes the system property `zookeeper.<key>`, which `-D` sets as well; some properties have another name
  * and come by `-D` alone. What a server does with a key is read in load.ts; src/KEYS.md is made of this table.
  */
-import { nearestSpelling } from '../../base/nearest.js';
+import { nearestSpelling, spellingIndex } from '../../base/nearest.js';
 import { GUIDE_NAMES } from './guide-names.js';
 import { NO_MEANING_KEYS } from './keys-no-meaning.js';
 import { REFUSED_KEYS } from './keys-refused.js';
@@ -36,6 +36,7 @@ const families = ZOOKEEPER_KEYS.filter(({ key }) => key.endsWith('*'));
 
 /** What may stand in zoo.cfg. */
 const fileKeys = ZOOKEEPER_KEYS.flatMap(({ key, where }) => (where === 'property' || key.endsWith('*') ? [] : [key]));
+const fileKeysNear = spellingIndex(fileKeys);
 
 function nameOf({ key, where }: ZooKeeperKey): string {
   return where === 'both' ? `zookeeper.${key}` : key;
@@ -59,7 +60,7 @@ export function findProperty(name: string): ZooKeeperKey | undefined {
 
 /** The key of zoo.cfg that an unknown one was meant to be: at most two letters away, and one in a short word. */
 export function meantFileKey(key: string): string | undefined {
-  return GUIDE_NAMES.get(key) ?? nearestSpelling(key, fileKeys);
+  return GUIDE_NAMES.get(key) ?? nearestSpelling(key, fileKeysNear(key));
 }
 
 /** The same of a system property that begins with `zookeeper.`, by what follows that. */

@@ -3,7 +3,9 @@ import { durationText } from '../../base/duration.js';
 import { nearestSpelling } from '../../base/nearest.js';
 import type { Rule } from '../finding.js';
 import { AUTOMATIC, hadoopWhere, zooWhere } from '../subject.js';
-import { judgeKeys } from '../../config/hadoop/misspelt.js';
+import { currentName } from '../../config/hadoop/deprecated.js';
+import { changedBy, judgeKeys } from '../../config/hadoop/misspelt.js';
+import { splitKey, suffixesOf } from '../../config/hadoop/names.js';
 import { keySet, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { scriptsStartZkfcs } from '../../config/hadoop/start-scripts.js';
 import { visibleKey } from '../../config/zookeeper/invisible.js';
@@ -225,6 +227,7 @@ export const NAME_RULES: readonly Rule[] = [
           title: `no such key: ${key}; did you mean ${meant}?`,
           where: [hadoopWhere(conf, key)],
           values: { meant },
+          changes: changedBy(conf, key, meant),
         })),
   },
   {
@@ -239,6 +242,7 @@ export const NAME_RULES: readonly Rule[] = [
           where: [hadoopWhere(conf, key), hadoopWhere(conf, 'dfs.nameservices')],
           ...(meant !== undefined && { condition: 'setting-ignored/misspelt' }),
           values: { meant, suffix },
+          changes: changedBy(conf, key, meant),
         })),
   },
   {
@@ -257,6 +261,7 @@ export const NAME_RULES: readonly Rule[] = [
             where: [zooWhere(file, key)],
             ...(meant !== undefined && { condition: 'setting-ignored/misspelt' }),
             values: { meant },
+            changes: meant !== undefined && file.properties.get(meant)?.value !== line.value ? meant : undefined,
             correction: misplaced,
           };
         }),
@@ -292,6 +297,7 @@ export const NAME_RULES: readonly Rule[] = [
           return {
             title: found === null ? text : `${found[3]} ${found[4]}`,
             where: found === null ? [] : [{ key: found[3]!, value: undefined, file: found[1], line: Number(found[2]) }],
+            changes: found === null ? undefined : splitKey(currentName(found[3]!), suffixesOf(conf)).name,
             ...(text.includes('<value>') && { condition: 'setting-overridden/several-values' }),
           };
         }),

@@ -1,5 +1,5 @@
 /** Rules about settings that do not take effect as they are written. */
-import { judgeKeys } from '../../config/hadoop/misspelt.js';
+import { changedBy, judgeKeys } from '../../config/hadoop/misspelt.js';
 import { HADOOP_NAMES, splitKey, suffixesOf } from '../../config/hadoop/names.js';
 import { keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { Rule } from '../finding.js';
@@ -27,6 +27,7 @@ export const VALUE_RULES: readonly Rule[] = [
             title: `${key} contains ${conf.untrimmed(key)?.includes('\n') ? 'a line break' : 'white space'}`,
             detail: `Hadoop does not always trim this key. ${effect}`,
             where: [hadoopWhere(conf, key)],
+            changes: name,
           })),
       ),
   },
@@ -43,15 +44,17 @@ export const VALUE_RULES: readonly Rule[] = [
           detail: 'Only some keys can be set for one nameservice or NameNode. This one is read without a suffix.',
           where: [hadoopWhere(conf, key), hadoopWhere(conf, name)],
           values: { meant: name },
+          changes: changedBy(conf, key, name),
         })),
   },
   {
     id: 'key-of-later-release',
     severity: 'note',
     condition: 'setting-ignored/later-release',
-    look: ({ conf, release }) =>
-      [...conf.settings().keys()].flatMap((key) => {
-        const { name } = splitKey(conf.writtenAs(key), suffixesOf(conf));
+    look: ({ conf, release }) => {
+      const ids = suffixesOf(conf);
+      return [...conf.settings().keys()].flatMap((key) => {
+        const { name } = splitKey(conf.writtenAs(key), ids);
         const since = RELEASES.slice(RELEASES.indexOf(release)).find((each) => hasKey(each, name));
         // Hadoop 3.4 declares many other keys that earlier releases also read.
         if (since === undefined || since === release || !(name.startsWith('dfs.') || HADOOP_NAMES.has(name))) return [];
@@ -63,7 +66,8 @@ export const VALUE_RULES: readonly Rule[] = [
             values: { version: since.version },
           },
         ];
-      }),
+      });
+    },
   },
   {
     id: 'unit-of-later-release',

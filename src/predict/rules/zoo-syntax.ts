@@ -20,6 +20,7 @@ export const ZOO_SYNTAX_RULES: readonly Rule[] = [
               detail: 'ZooKeeper reads zoo.cfg as ISO 8859-1, so the character becomes part of the key or value.',
               where: [{ ...zooWhere(file, property.key), key: visibleKey(property) }],
               correction: found.remedy,
+              changes: visibleKey(property),
             },
           ];
         }),
