@@ -28,6 +28,7 @@ const CONTEXTS = (
     ['host', `/(?<name>${NAME})@[A-Z]`],
     ['user', String.raw`(?:\b(?:ugi|[Uu]ser(?:\.?[Nn]ame)?|[Oo]wner|fsOwner) *[=:] ?)['"]?(?<name>${NAME})`],
     ['user', String.raw`\b(?:(?:as|for|by) user|User) ['"]?(?<name>${NAME})`],
+    ['user', String.raw`\bthe user (?=\d)(?<name>${NAME})`],
     ['user', String.raw`${START}(?<name>${NAME})(?:(?:/${NAME})?@(?![\da-f]+\b(?![.-]))| \(auth:)`],
     ['user', String.raw`(?:/home/|/user/|(?:SshFenceByTcpPort|sshfence)\(|compiled by ')(?<name>${NAME})`],
     ['host', String.raw`\w@(?![\da-f]+\b(?![.-]))(?=[a-z])(?<name>${NAME})`],
@@ -54,20 +55,22 @@ const CONTEXTS = (
 
 /** These identify nobody, and the meaning of a message depends on them. */
 const PUBLIC =
-  /^(?:null|nn|zkfc|jn|zk|localhost|_HOST|0\.0\.0\.0|127\.0\.0\.1|((\/usr)?\/bin\/)?(?:true|false)|\/dev\/null|\d+)$/;
+  /^(?:null|nn|zkfc|jn|zk|localhost|_HOST|0\.0\.0\.0|127\.0\.0\.1|((\/usr)?\/bin\/)?(?:true|false)|\/dev\/null)$/;
+/** Where a message marks a name of these kinds, it is one whatever its form: a login can be an employee number. */
+const ANY_FORM: readonly string[] = ['user', 'cluster'];
+/** A shorter name of digits is replaced only where it is marked, because it is also a common quantity. */
+const SHORT_NUMBER = /^\d{1,4}$/;
 /** Names that are also terms of the report are replaced only where the context shows a name. */
 const TERMS =
   /^(?:hdfs|hadoop|ha|root|namenode|journal(?:node)?|zookeeper|active|standby|cluster|(?:nn|jn|zkfc|zk)\d*)$/;
 /** A context can misread one of these as a name. That must not replace the word everywhere. */
 const COMMON_WORDS =
   /^(?:an|and|as|at|by|for|from|in|is|no|not|of|on|or|the|to|was|default|local|name|quorum|time|server|host|user)$/;
-/** Classes, source files, configuration keys and numbers look like host names. */
-const CODE = [
-  /^(?:org|com|javax?|sun|jdk|io|dfs|ha|ipc|fs|hadoop|zookeeper|jute)\./,
-  /\.(?:java|xml|cfg|log|jar|sh)$/,
-  /\.[A-Z]+[a-z]/,
-  /^[\d.T_-]+$|^(?:myid|id|zxid|sid|txid|port)$/,
-];
+/** Classes, source files and configuration keys look like names. */
+const CODE = [/^(?:org|com|javax?|sun|jdk|io|dfs|ha|ipc|fs|hadoop|zookeeper|jute)\./, /\.(?:java|xml|cfg|log|jar|sh)$/];
+const NO_HOST = /\.[A-Z]+[a-z]|^[\d.T_-]+$|^(?:myid|id|zxid|sid|txid|port)$/;
+/** The CPU time in a GC log, and the process id in a lock file, are written like a user. */
+const NO_USER = { after: /^(?:,\d+s?)? [Ss]ys=/, before: /\b(?:nodename|node|process) $/ };
 const DOMAIN_NAME =
   /\.(?:com|net|org|edu|gov|io|cn|de|uk|ru|jp|fr|in|local|localdomain|internal|corp|lan|svc|test|example)$/i;
 
@@ -81,7 +84,11 @@ interface Span {
   readonly alias: () => string;
 }
 
-const isCode = (name: string): boolean => CODE.some((form) => form.test(name)) && !DOMAIN_NAME.test(name);
+const isCode = (name: string, kind: NameKind): boolean =>
+  (CODE.some((form) => form.test(name)) || (!ANY_FORM.includes(kind) && NO_HOST.test(name))) && !DOMAIN_NAME.test(name);
+
+const isPublic = (kind: string, name: string): boolean =>
+  PUBLIC.test(name) || (/^\d+$/.test(name) && !ANY_FORM.includes(kind));
 
 export class Redactor {
   /** By name in lower case. */
@@ -98,7 +105,8 @@ export class Redactor {
     if (
       this.#known.has(name) ||
       COMMON_WORDS.test(name) ||
-      PUBLIC.test(given) ||
+      isPublic(kind, given) ||
+      SHORT_NUMBER.test(name) ||
       TERMS.test(name) ||
       name.length < 2 ||
       isAddress(name)
@@ -130,7 +138,7 @@ export class Redactor {
   }
 
   alias(kind: NameKind | 'path' | 'name', name: string): string {
-    if (PUBLIC.test(name)) return name;
+    if (isPublic(kind, name)) return name;
     if (isIPv6(name)) return `2001:db8::${this.#number('ipv6', name)}`;
     if (isAddress(name)) {
       const number = this.#number('ipv4', name);
@@ -219,9 +227,14 @@ function* namesIn(text: string): Generator<{ kind: NameKind; name: string; start
   for (const { kind, pattern } of CONTEXTS)
     for (const { groups, indices } of text.matchAll(pattern)) {
       const name = groups?.name ?? '';
-      if (kind === 'command' || !isCode(name)) yield { kind, name, start: indices?.groups?.name?.[0] ?? 0 };
+      const [start = 0, end = 0] = indices?.groups?.name ?? [];
+      const isOther = (): boolean =>
+        NO_USER.after.test(text.slice(end, end + 16)) ||
+        NO_USER.before.test(text.slice(Math.max(0, start - 16), start));
+      if (kind === 'user' && /^\d/.test(name) && isOther()) continue;
+      if (kind === 'command' || !isCode(name, kind)) yield { kind, name, start };
     }
   for (const { 0: name, index } of text.matchAll(/(?<![\w.$-])[\w-]+(?:\.[a-z][\w-]*)+/gi))
-    if (DOMAIN_NAME.test(name) || (name.split('.').length > 2 && !isCode(name)))
+    if (DOMAIN_NAME.test(name) || (name.split('.').length > 2 && !isCode(name, 'host')))
       yield { kind: 'host', name, start: index };
 }

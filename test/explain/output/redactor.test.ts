@@ -26,12 +26,24 @@ test.each([
   ['UnknownHostException: Unable to resolve host oak', 'UnknownHostException: Unable to resolve host host-1'],
   ['From 10-7-5-8/10.7.5.8 to 10-7-5-9:8020 or 10-7-5-8.', 'From host-1/198.18.0.1 to host-2:8020 or host-1.'],
   ['2001-470--5: Name or service not known', 'host-1: Name or service not known'],
+  ['user=20417733, access=WRITE; denied to 20417733', 'user=user-1, access=WRITE; denied to user-1'],
+  ['principal: 20417733@ACME.COM', 'principal: user-1@domain-1'],
+  ['ugi=1000 (auth:SIMPLE) waited 1000 ms', 'ugi=user-1 (auth:SIMPLE) waited 1000 ms'],
+  [
+    'User: T40-17 is not allowed; inode="/":77001:5002:drwxr-xr-x',
+    'User: user-1 is not allowed; inode="/":user-2:user-3:name-1',
+  ],
+  ['HDFS denied access to the user 1000', 'HDFS denied access to the user user-1'],
+  ['as user Mark.Long', 'as user user-1'],
+  ['/hadoop-ha/2024 and journal id: 2024', '/hadoop-ha/cluster-1 and journal id: cluster-1'],
+  ['acquired by nodename 31337@oak', 'acquired by nodename 31337@host-1'],
   ['Call From oak.exa…', 'Call From …'],
 ])('%j', (text, expected) => expect(redacted(text)).toBe(expected));
 
 test.each([
   'Trying method 1/2: org.apache.hadoop.ha.ShellCommandFencer(/bin/true)',
   'at org.apache.hadoop.ipc.Client.call(Client.java:1558) on Object@1a2b3c',
+  '[Times: user=0.05 sys=0.00, real=0.05 secs] [Times: user=0,05 sys=0,00]',
   'txns 2-3 on 2026-12-28-04-36',
   'IPC Server handler 1 on default port 9000',
   'Raise ha.health-monitor.rpc-timeout.ms in core-site.xml; 50 MB/s at 12:00:00 in 3.3.6',
