@@ -215,18 +215,33 @@ export const PROCESSES = {
     remedies: ["Compare `hadoop version` on both sides, and the client's Hadoop jars."],
     keys: [],
     variants: {
-      layout: {
+      'layout': {
         remedies: [
           'Compare `hadoop version` and the layoutVersion in current/VERSION on all hosts. Start the release that ' +
             "wrote the data, or back it up and follow Hadoop's upgrade guide. Do not format.",
         ],
       },
+      'upgrade-needed': {
+        remedies: [
+          'If no upgrade is intended, start the release that wrote the data. Do not format.',
+          'Otherwise the start needs one of the two options that the message names. The one for a rolling upgrade ' +
+            "applies only if that was prepared on the old release. For the other, follow Hadoop's upgrade guide.",
+          citeRunbook('rolling-upgrade'),
+        ],
+      },
+      'not-finalized': {
+        remedies: [
+          'The directory named previous holds the state before the last upgrade. Do not delete it, and do not format.',
+          "Start the release that last ran, without the upgrade option, and finalize that upgrade as Hadoop's upgrade " +
+            'guide describes. Rolling it back instead discards every write since.',
+        ],
+      },
+      'standby-behind': {
+        remedies: [
+          'Only one NameNode is started with the upgrade option. While it is active, bootstrap the others from it, as ' +
+            "the section on upgrades in Hadoop's HA guide describes. Do not format.",
+        ],
+      },
     },
-  },
-  'kerberos': {
-    name: 'Kerberos authentication fails',
-    consequence: 'The caller is refused.',
-    remedies: ['Check the clocks, keytabs, principals and reverse DNS of the hosts.'],
-    keys: ['dfs.namenode.kerberos.principal', 'dfs.journalnode.kerberos.principal'],
   },
 } as const satisfies ConditionTable;

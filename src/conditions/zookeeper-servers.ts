@@ -24,6 +24,10 @@ export const ZOOKEEPER_SERVERS = {
         remedies: ['Use the form server.1=host:2888:3888, with distinct ports and no space or comment at its end.'],
         keys: ['server.N'],
       },
+      'dynamic-file': {
+        remedies: ['Keep the server.N, group and weight lines only in the file that dynamicConfigFile names.'],
+        keys: ['dynamicConfigFile', 'server.N'],
+      },
     },
   },
   'zookeeper-storage': {
@@ -33,6 +37,13 @@ export const ZOOKEEPER_SERVERS = {
     keys: ['dataDir', 'dataLogDir'],
     variants: {
       'directory': { remedies: ['Check the mount, owner and mode with `namei -l PATH`.'] },
+      'no-autocreate': {
+        remedies: [
+          'Check the path and its mount first: a server that starts on an empty directory has lost its data. Create ' +
+            'the directory only for a new server.',
+        ],
+        keys: ['dataDir', 'dataLogDir', 'zookeeper.datadir.autocreate'],
+      },
       'swapped': { remedies: ['Check whether dataLogDir was added or swapped after the server had written data.'] },
       'no-snapshot': {
         remedies: [

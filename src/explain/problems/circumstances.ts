@@ -3,8 +3,9 @@ import { DAEMON_NAMES } from '../../base/cluster-map.js';
 import type { Incident } from '../incident.js';
 import type { Log } from '../input/record.js';
 import { MINUTE_MS } from '../observation.js';
-import { CALLS_JOURNAL_NODE } from '../../logs/problems/known-problem.js';
+import { CALLS_JOURNAL_NODE, type KnownProblem } from '../../logs/problems/known-problem.js';
 import { isPrompt } from '../sources/commands.js';
+import { endsService, servesAnother } from './block-pool.js';
 import { type Marked, milestone } from './marks.js';
 import type { Entry } from './problem.js';
 
@@ -13,39 +14,77 @@ const CLIENT_LOGGER = /^(?:RetryInvocationHandler|DFS\w*Client|DataStreamer|DFS(
 const EXIT_RECORDS = 25;
 const EXCERPT_RECORDS = 30;
 
+/** `service`: a DataNode gave up on one NameNode, and serves another. */
+export type Ending = 'start' | 'run' | 'service';
+
 export interface Circumstances {
-  /** The records with which the program gave up shortly afterwards. */
+  /** The records with which the program gave up because of it. */
   readonly exits: readonly Entry[];
-  readonly wasStarting: boolean;
+  /** What these records ended. */
+  readonly ending: Ending | undefined;
 }
 
 const isLaunch = (marked: Marked): boolean =>
   milestone(marked, 'launched') !== undefined || isPrompt(marked.entry.record);
 
-/** Returns a function that describes the record at an index of the log. */
-export function circumstancesIn(log: readonly Marked[]): (index: number) => Circumstances {
-  let launch: Marked | undefined;
-  const launches = log.map((marked) => {
-    if (isLaunch(marked)) launch = marked;
-    else if (milestone(marked, 'serving')) launch = undefined;
-    return launch;
+const statusOf = (marked: Marked): string | undefined => milestone(marked, 'gave-up')?.values.status;
+
+const isExit = (marked: Marked): boolean =>
+  endsService(marked) || (!!milestone(marked, 'start-failed', 'main-failed', 'gave-up') && statusOf(marked) !== '0');
+
+/** One run of the program, as far as the log shows its limits. */
+interface Run {
+  readonly records: Marked[];
+  readonly isLaunched: boolean;
+  /** The index in the log at which it first served. */
+  servedAt: number;
+}
+
+/** Returns a function that describes the record at an index of the log, given the row that it matches. */
+export function circumstancesIn(log: readonly Marked[]): (index: number, row: KnownProblem) => Circumstances {
+  const dataNode = log[0] !== undefined && isDataNode(log[0].entry);
+  // A DataNode opens its ports before it asks a NameNode.
+  const serves = (marked: Marked): boolean => !!milestone(marked, dataNode ? 'registered' : 'serving');
+  let run: Run = { records: [], isLaunched: false, servedAt: Infinity };
+  const runs = log.map((marked, index) => {
+    const previous = log[index - 1];
+    const isReopened = run.servedAt < index && !!milestone(marked, 'data-node-opened');
+    if (isLaunch(marked) || isReopened || (previous !== undefined && statusOf(previous) === '0'))
+      run = { records: [], isLaunched: isLaunch(marked), servedAt: Infinity };
+    if (serves(marked)) run.servedAt = Math.min(run.servedAt, index);
+    run.records.push(marked);
+    return run;
   });
-  return (index) => {
+  const isPartial = new Map<Marked, boolean>();
+  const endsPart = (own: Run, exit: Marked): boolean => {
+    if (!isPartial.has(exit)) isPartial.set(exit, endsService(exit) && servesAnother(own.records, exit));
+    return isPartial.get(exit) === true;
+  };
+  return (index, row) => {
     const at = log[index]?.entry.at ?? Infinity;
+    const own = runs[index] ?? run;
+    // A program that goes on to serve has got past the problem. A harmless one yields to any later reason.
+    const isPast = (each: Marked, offset: number): boolean =>
+      runs[index + offset] !== own ||
+      (each.entry.at ?? 0) > at + MINUTE_MS ||
+      (serves(each) && !dataNode) ||
+      (row.harmless === true && (serves(each) || statesAnother(each, row)));
     const following = log.slice(index, index + EXIT_RECORDS);
-    const end = following.findIndex(
-      (each, offset) => offset > 0 && (isLaunch(each) || (each.entry.at ?? 0) > at + MINUTE_MS),
-    );
-    const exits = following.slice(0, end < 0 ? undefined : end).filter((each) => {
-      const exit = milestone(each, 'start-failed', 'gave-up');
-      return exit !== undefined && exit.values.status !== '0';
-    });
-    return {
-      exits: exits.map(({ entry }) => entry),
-      wasStarting: exits.some((each) => milestone(each, 'start-failed') || launches[index] !== undefined),
-    };
+    const end = following.findIndex((each, offset) => offset > 0 && isPast(each, offset));
+    const exits = following.slice(0, end < 0 ? undefined : end).filter(isExit);
+    const isNew = own.servedAt > index;
+    const failsStart = (exit: Marked): boolean =>
+      !!milestone(exit, 'start-failed') ||
+      (isNew && (own.isLaunched || !!milestone(exit, 'main-failed', 'service-failed')));
+    const ending = exits.every((exit) => endsPart(own, exit)) ? 'service' : exits.some(failsStart) ? 'start' : 'run';
+    return { exits: exits.map(({ entry }) => entry), ending: exits.length === 0 ? undefined : ending };
   };
 }
+
+/** Whether the record states a reason that healthy programs do not log, and does not repeat that of `row`. */
+const statesAnother = ({ known }: Marked, { cause }: KnownProblem): boolean =>
+  known.some(({ row }) => !row.harmless && !row.secondary && !row.client) &&
+  known.every(({ row }) => row.cause !== cause);
 
 const logsAs = ({ loggers }: Log, expression: RegExp): boolean =>
   [...loggers.keys()].some((name) => expression.test(name));

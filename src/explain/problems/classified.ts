@@ -7,6 +7,7 @@ import {
   asSentence,
   type Circumstances,
   circumstancesIn,
+  type Ending,
   isClient,
   isDataNode,
   isDuring,
@@ -22,6 +23,11 @@ import type { Entry, Finding, ProblemInput } from './problem.js';
 const LASTING_MS = 5 * MINUTE_MS;
 const NEAR_LINES = 300;
 const NAMED_SUBJECTS = 5;
+const LEADS: Readonly<Record<Ending, string>> = {
+  start: 'did not start:',
+  run: 'gave up:',
+  service: 'gave up on one NameNode, and serves another:',
+};
 
 interface Sighting extends Circumstances {
   readonly entry: Entry;
@@ -63,14 +69,14 @@ function casesIn(log: readonly Marked[], { isExplained, needsReason, incidents }
     const candidates = known.filter(({ row }) => appliesTo(row, entry));
     const { chosen: found, hasUnknownRoot = false } = chooseRow(candidates, entry.record.message) ?? {};
     if (found === undefined) return [];
-    const sighting = { entry, ...found, index, hasUnknownRoot, ...circumstancesAt(index) };
+    const sighting = { entry, ...found, index, hasUnknownRoot, ...circumstancesAt(index, found.row) };
     const addsNothing = isIncidentCause(found.row.cause) || found.row.harmless || found.row.secondary;
     const isKnown =
       addsNothing &&
       (hasDiagnosis || entry.observations.length === 0) &&
       isExplained(entry) &&
       !needsReason(entry, found.row.cause);
-    return isKnown && entry.command === undefined && !(sighting.wasStarting && !isIncidentCause(found.row.cause))
+    return isKnown && entry.command === undefined && !(sighting.ending === 'start' && !isIncidentCause(found.row.cause))
       ? []
       : sighting;
   });
@@ -109,7 +115,7 @@ function caseOf(all: readonly Sighting[], log: readonly Marked[]): Case | undefi
   const [first, ...others] = counted.toSorted((a, b) => weight(b) - weight(a));
   if (first === undefined) return undefined;
   const last = counted.at(-1)?.index ?? 0;
-  const started = first.wasStarting && log.findLastIndex((marked) => milestone(marked, 'serving')) > last;
+  const started = first.ending === 'start' && log.findLastIndex((marked) => milestone(marked, 'serving')) > last;
   const outcome = started ? ' It started later.' : resolvedAt > last ? ' The problem ended later.' : '';
   return { sightings: [first, ...others], explains: counted.flatMap(({ exits }) => exits), outcome };
 }
@@ -143,11 +149,10 @@ function subjectOf({ entry, row }: Sighting): string {
   return nameOf(entry, row.by ?? (entry.origin === 'other' ? 'client' : undefined));
 }
 
-function statementOf({ entry, row, hit, position, exits, wasStarting, hasUnknownRoot }: Sighting): string {
+function statementOf({ entry, row, hit, position, ending, hasUnknownRoot }: Sighting): string {
   const { message } = entry.record;
   const text = summaryOf(row, hit);
-  const ending = wasStarting ? 'did not start:' : 'gave up:';
-  const lead = entry.command !== undefined || row.client ? 'failed:' : exits.length > 0 ? ending : 'reports that';
+  const lead = entry.command !== undefined || row.client ? 'failed:' : ending ? LEADS[ending] : 'reports that';
   const node = /^its? /.test(text) ? answererAt(message, position) : undefined;
   const source = node === undefined ? '' : `JournalNode ${node} answered that `;
   const doubt = hasUnknownRoot ? ' No rule explains the root exception.' : '';

@@ -2,6 +2,7 @@
 import type { Diagnosis } from '../incident.js';
 import type { MessageName } from '../../logs/messages/patterns.js';
 import { beganAt, MINUTE_MS, named, type Observation } from '../observation.js';
+import { KERBEROS_REASONS } from '../../logs/problems/kerberos.js';
 import { rootOf } from '../../logs/quote.js';
 import { journalAnswers, type JournalReason } from './journal-answers.js';
 import { anywhere, type Condition, either, failing, inTakeover, type Rule, type Scope, where } from './rule.js';
@@ -186,6 +187,16 @@ export function explicitFaults(scope: Scope): readonly Rule<Diagnosis>[] {
       also,
       summary: 'JournalNodes could not use their storage directories.',
     },
+    ...KERBEROS_REASONS.map(
+      ({ condition, stated, text }): Rule<Diagnosis> => ({
+        name: 'kerberos',
+        condition,
+        when: [where(fatal('kerberos-failed'), ({ record }) => stated.test(record.message))],
+        unless,
+        also,
+        summary: `{daemon} reported that Kerberos authentication failed ${text}.`,
+      }),
+    ),
     {
       name: 'kerberos',
       when: [fatal('kerberos-failed', 'servlet-denied')],

@@ -123,7 +123,7 @@ export const CLIENT_PROBLEMS: readonly KnownProblem[] = [
     roots: NETWORK_FAILURE,
     by: 'DataNode',
     harmless: true,
-    until: ['registered'],
+    until: ['registered', 'service-failed'],
     summary: 'it could not connect to the NameNode at {peer}',
     missingLogs: ["that NameNode's log"],
   },

@@ -14,17 +14,19 @@ export const MILESTONES = {
   'start-failed': {
     text: [
       'Failed to start namenode',
-      'Exception in namenode join',
       'Encountered exception loading fsimage',
       'FSNamesystem initialization failed',
       'Failed to start journalnode',
       'Failed to start JournalNode',
       'Unable to start failover controller',
-      'Exception in secureMain',
-      'Initialization failed for Block pool',
-      'exiting abnormally',
     ],
   },
+  /** A failed start, unless the program has served. */
+  'main-failed': { text: ['Exception in namenode join', 'Exception in secureMain', 'exiting abnormally'] },
+  /** A DataNode gives up on one NameNode. */
+  'service-ended': { text: ['Ending block pool service for'] },
+  'service-failed': { text: ['Initialization failed for Block pool'] },
+  'data-node-opened': { text: ['Opened streaming server at'] },
   'gave-up': {
     text: [
       'Exiting with status {status}',
@@ -39,7 +41,6 @@ export const MILESTONES = {
       'Unable to load database on disk',
       'Leaving listener thread for address',
       "As I'm leaving the listener thread",
-      'Ending block pool service for',
     ],
   },
   'serving': {

@@ -1,4 +1,5 @@
 /** Where a NameNode, one of its commands or a ZKFC gives up. */
+import { KERBEROS_REASONS } from './kerberos.js';
 import {
   CALLS_JOURNAL_NODE,
   type KnownProblem,
@@ -175,17 +176,35 @@ export const NAMENODE_PROBLEMS: readonly KnownProblem[] = [
     cause: 'version-mismatch',
     variant: 'layout',
     text: [
-      'File system image contains an old layout version',
       'Unexpected version of storage directory',
       'Layout version on remote node',
       'Unexpected version of the file system log file',
       'Storage directories contain multiple layout versions',
       'is newer than the supported LV',
       'is newer than the namespace state',
-      'the shared log is already being upgraded',
-      'previous fs state should not exist during upgrade',
     ],
     summary: 'the stored data belongs to another Hadoop release or to an unfinished upgrade',
+  },
+  {
+    cause: 'version-mismatch',
+    variant: 'layout',
+    condition: 'version-mismatch/upgrade-needed',
+    text: ['File system image contains an old layout version'],
+    summary: 'its image is from another Hadoop release, and it was started without an upgrade option',
+  },
+  {
+    cause: 'version-mismatch',
+    variant: 'layout',
+    condition: 'version-mismatch/not-finalized',
+    text: ['previous fs state should not exist during upgrade'],
+    summary: 'it cannot begin an upgrade, because the previous upgrade is neither finalized nor rolled back',
+  },
+  {
+    cause: 'version-mismatch',
+    variant: 'layout',
+    condition: 'version-mismatch/standby-behind',
+    text: ['the shared log is already being upgraded'],
+    summary: 'another NameNode has begun an upgrade of the shared edits, and its own directory is not upgraded',
   },
 
   // Images and edits
@@ -306,6 +325,19 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
     summary: 'a host name[ ({host})] did not resolve',
     condition: 'name-resolution/maybe-nameservice',
   },
+  ...KERBEROS_REASONS.map(
+    ({ condition, stated, text }): KnownProblem => ({
+      cause: 'kerberos',
+      variant: condition,
+      condition,
+      text: [...textOf('kerberos-failed'), 'No valid credentials provided', 'Failure unspecified at GSS-API level'],
+      requires: stated,
+      // The reason is in a message around the root, which is then an error of the cipher or the socket.
+      roots: /(?:GSS|Krb\w*|Login|KerberosAuth|GeneralSecurity)Exception|java\.net\./,
+      harmless: true,
+      summary: `Kerberos authentication failed ${text}`,
+    }),
+  ),
   {
     cause: 'kerberos',
     text: [

@@ -19,6 +19,8 @@ const SUFFIXES = [
   ' for qjournal://oak.test',
   ' in a QuorumException',
   ': Connection refused',
+  ' (Mechanism level: Checksum failed)',
+  ' (Mechanism level: Connection refused)',
   ' in IPCLoggerChannelMetrics',
   '. There are 0 datanode(s) running',
   '. There are 17 datanode(s) running and 17 node(s) are excluded',
