@@ -1,5 +1,6 @@
 /** A lab whose configuration is no longer where it was. */
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { bundledPath } from './plan/bundled.js';
 import type { Lab } from './plan/plan.js';
@@ -7,7 +8,8 @@ import { labCommand } from './state/lab-command.js';
 
 /** Whether a lab that was made from `before` may continue with the topology that the user has named. */
 export function mayReplace(before: string, named: string): boolean {
-  return before === named || !existsSync(before) || (bundledPath(before) ?? '') === bundledPath(named);
+  const gainsTopology = named === join(before, 'topology.yaml');
+  return before === named || gainsTopology || !existsSync(before) || (bundledPath(before) ?? '') === bundledPath(named);
 }
 
 /** Throws LabError `CONFIG_MISSING` if the lab's topology is gone. */

@@ -11,6 +11,7 @@ import { LabError } from '../base/errors.js';
 import type { Profile } from '../config/profile.js';
 import { locateTopology, readTopology } from '../config/topology.js';
 import { writeClusterFiles, type ClusterSource } from './cluster-files.js';
+import { hasChanged, recordDigest } from './copy-digest.js';
 import { claimFilesDirectory } from './directory/lab-directory.js';
 import { isWithin } from './directory/ownership.js';
 import { checkStillThere, mayReplace } from './moved-source.js';
@@ -82,7 +83,10 @@ export async function reopenShaped<T>(
   const isSame = isDeepStrictEqual(wanted, stored);
   const runs = rolesOfPlan(plan).some(({ id }) => readPidFile(pidFile(dir, id)).kind === 'alive');
   // The user's own files may have changed, and the bundled ones have not.
-  const isCurrent = isSame && (runs || (isDefaultCluster(pathOf(stored)) && existsSync(plan.source)));
+  const isBundled = isDefaultCluster(pathOf(stored));
+  const isEdited = (): boolean =>
+    plan.shape !== undefined && !isBundled && existsSync(pathOf(stored)) && hasChanged(sourceOf(stored), drillDir(dir));
+  const isCurrent = isSame && (runs ? !isEdited() : isBundled && existsSync(plan.source));
   if (isCurrent && (runs || !isMoved)) return reopen({ ...asIs, shape: plan.shape && stored });
   if (request.topology === undefined) checkStillThere(lab, pathOf(stored));
   if (!changesFiles(wanted) && plan.shape !== undefined)
@@ -189,7 +193,9 @@ async function withFiles<T>(
   cpSync(into, backup, { recursive: true });
   try {
     clear();
-    return await open({ topology: writeClusterFiles(source, into), name, shape, profile: 'production', warnings });
+    const topology = writeClusterFiles(source, into);
+    recordDigest(into);
+    return await open({ topology, name, shape, profile: 'production', warnings });
   } catch (error) {
     clear();
     cpSync(backup, into, { recursive: true });

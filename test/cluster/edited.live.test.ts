@@ -1,8 +1,8 @@
-/** A stopped lab whose files have been edited. No role is started. */
+/** A lab whose files have been edited. No role is started. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
 import { writePidFile } from '../../src/cluster/process/pid-file.js';
 import { pidFile } from '../../src/cluster/state/state-dir.js';
@@ -77,4 +77,42 @@ test.each(['m1', 'm2'])('the NameNode on %s may get any id when HA is enabled', 
   writeFileSync(file, withHa);
   const roles = (await open()).lab.plan.hosts.flatMap((each) => each.roles);
   expect(roles.filter(({ kind }) => kind === 'namenode').map(({ id }) => id)).toEqual(['namenode41', 'namenode77']);
+});
+
+describe.each([
+  ['its files', {}],
+  ['a copy of its files', { config: { 'dfs.ha.tail-edits.period': 2 } }],
+])('a running lab on %s', (_, shape) => {
+  const TOPOLOGY = readFileSync('configs/book/topology.yaml', 'utf8');
+  const write = (name: string, text: string) => writeFileSync(join(conf, name), text);
+  beforeEach(async () => {
+    rmSync(join(conf, 'topology.yaml'));
+    write('workers', 'm1\nm2\nm3\n');
+    const { lab } = await open({ shape });
+    writePidFile(pidFile(lab.dir, 'nn1'), process.pid);
+  });
+
+  test('follows a topology that is added, or refuses it', async () => {
+    write('topology.yaml', TOPOLOGY.replace(/^ +m3: .*$/m, '$&\n  m4: [zkfc]'));
+    await expect(open()).rejects.toThrow('m4');
+    write('topology.yaml', TOPOLOGY.replace(/^ +m3: .*$/m, '$&\n  m4: [datanode]'));
+    expect((await open()).lab.plan.hosts.map(({ name }) => name)).toContain('m4');
+  });
+
+  test('gains a DataNode from the workers file, and refuses to lose one', async () => {
+    write('workers', 'm1\nm2\nm3\nm4\n');
+    expect((await open()).lab.plan.hosts.map(({ name }) => name)).toContain('m4');
+    write('workers', 'm1\nm2\nm3\n');
+    await expect(open()).rejects.toThrow('m4 is missing');
+  });
+
+  test('has a key that is edited, in either place', async () => {
+    const addKey = (file: string, key: string) =>
+      writeFileSync(file, readFileSync(file, 'utf8').replace('</configuration>', site({ [key]: '1' }).slice(15)));
+    addKey(join(conf, 'hdfs-site.xml'), 'in.source');
+    const { conf: used } = (await open()).described.cluster;
+    expect(used.get('in.source')).toBe('1');
+    addKey(join(used.dir, 'hdfs-site.xml'), 'in.use');
+    expect((await open()).described.cluster.conf.get('in.use')).toBe('1');
+  });
 });
