@@ -144,10 +144,12 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
       return processRuns(withStepSeen(account), event.target, atMs);
     case 'RoleLaunched':
       return withStepSeen(account);
-    case 'RoleStarted':
-      return processRuns({ ...account, voters: event.config?.zookeeper?.voters ?? account.voters }, role, atMs);
+    case 'RoleStarted': {
+      const { voters, groups } = event.config?.zookeeper ?? account;
+      return processRuns({ ...account, voters, groups }, role, atMs);
+    }
     case 'EnsembleChanged':
-      return { ...account, voters: event.voters };
+      return { ...account, voters: event.voters, groups: event.groups };
     default:
       return undefined;
   }

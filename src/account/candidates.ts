@@ -1,20 +1,21 @@
 /** Which NameNodes can take over. `least` is the weakest answer of the reachability model that counts. */
 import { kindOf } from '../base/fault-kinds/kinds.js';
+import { isQuorum, weightOf } from '../base/quorum.js';
 import type { Reach } from '../base/reachability.js';
 import { demotingHold } from './cause.js';
 import { canWrite, heartbeatBlocker, inForce, isHalted, quorumOf, reaches } from './reach.js';
-import { factsOf, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
+import { factsOf, formQuorum, memberOf, membersOf, votersOf, type Account, type Member } from './state.js';
 import type { Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
 /** The ZooKeeper servers that could lead. One that cannot log a transaction does not help to move the lock. */
 function leadersOf(account: Account, least: Reach): readonly Member[] {
   const disturbances = inForce(account);
-  const servers = votersOf(account);
-  const writers = servers.filter((server) => canWrite(disturbances, server, least));
+  const writers = votersOf(account).filter((server) => canWrite(disturbances, server, least));
   const canLead = (server: Member): boolean =>
     writers.includes(server) &&
-    2 * writers.filter((peer) => reaches(disturbances, server, peer, least)).length > servers.length;
+    weightOf(account.groups, server.sid) > 0 &&
+    formQuorum(account, (peer) => writers.includes(peer) && reaches(disturbances, server, peer, least));
   return quorumOf(account).filter(canLead);
 }
 
@@ -58,5 +59,5 @@ export function reachesJournal(account: Account, nameNode: Member, least: Reach)
   const usable = nodes.filter(
     (node) => reaches(disturbances, nameNode, node, least) && canWrite(disturbances, node, least),
   );
-  return nodes.length === 0 || 2 * usable.length > nodes.length;
+  return nodes.length === 0 || isQuorum({ voters: nodes }, (node) => usable.includes(node));
 }

@@ -12,7 +12,7 @@ import {
   type LinkUse,
   type Reach,
 } from '../base/reachability.js';
-import { memberOf, membersOf, votersOf, type Account, type Disturbance, type Member } from './state.js';
+import { formQuorum, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
 
 const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
   disturbances.flatMap(({ fault }) => fault ?? []);
@@ -49,13 +49,11 @@ export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, k
   return kindOf(fault).impairs.includes(kind) && involves(fault, { role: id, host });
 }
 
-/** The ZooKeeper servers that run and reach a majority. */
+/** The ZooKeeper servers that run and reach a quorum. */
 export function quorumOf(account: Account, disturbances: readonly Disturbance[] = inForce(account)): readonly Member[] {
-  const voters = votersOf(account);
   return membersOf(account, 'zookeeper').filter(
     (server) =>
-      !isHalted(disturbances, server.id) &&
-      2 * voters.filter((peer) => reaches(disturbances, server, peer)).length > voters.length,
+      !isHalted(disturbances, server.id) && formQuorum(account, (peer) => reaches(disturbances, server, peer)),
   );
 }
 

@@ -2,6 +2,7 @@
 import type { ClusterMap } from '../base/cluster-map.js';
 import { isProgressEvent, type StampedEvent } from '../base/events.js';
 import { rolesOf, type ClusterState } from '../observe/cluster-state.js';
+import { ensembleConfigOf } from '../observe/voting.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
 import { foldEntry, foldObservation, foldWrite } from './account.js';
@@ -33,20 +34,19 @@ export interface RunStart {
   readonly startedAtMs: number;
   /** The state in which the run began. */
   readonly before?: (Pick<ClusterState, 'active' | 'lockHolder'> & Partial<ClusterState>) | undefined;
-  /** The ids of the voting ZooKeeper servers, where `before` does not have them. */
-  readonly voters?: readonly number[];
+  /** ZooKeeper's voters and groups, where `before` does not have them. */
+  readonly ensemble?: Pick<Account, 'voters' | 'groups'> | undefined;
 }
 
 /** Evidence with equal times keeps its order. Of the time before the run, only faults and timers count. */
 export function accountOfRun(
   map: ClusterMap,
-  { startedAtMs, before, voters: known }: RunStart,
+  { startedAtMs, before, ensemble }: RunStart,
   evidence: readonly Evidence[],
 ): RunFailovers {
-  const [voters = known] = rolesOf({ hosts: before?.hosts ?? [] }).flatMap(({ config }) =>
-    config?.zookeeper ? [config.zookeeper.voters] : [],
-  );
-  let account: Account = { ...newAccount(map), voters, settledMs: startedAtMs };
+  const servers = rolesOf({ hosts: before?.hosts ?? [] }).filter(({ kind }) => kind === 'zookeeper');
+  const { voters, groups } = ensembleConfigOf(servers) ?? ensemble ?? {};
+  let account: Account = { ...newAccount(map), voters, groups, settledMs: startedAtMs };
   if (before !== undefined) account = foldObservation(account, before);
   const zkfc = account.isAutomatic ? activeZkfcOf(account) : undefined;
   // A slow probe can miss the lock, which the active's ZKFC holds when a run begins.

@@ -2,6 +2,7 @@
 import { controllerOf, mappedRoles, seenBy, type ClusterMap, type MappedRole } from '../base/cluster-map.js';
 import type { LabEvent } from '../base/events.js';
 import type { FaultInForce, Party } from '../base/fault.js';
+import { isQuorum, type QuorumGroups } from '../base/quorum.js';
 import type { Span } from './ledger.js';
 import type { Cause, Period, Promoted, Takeover } from './takeover.js';
 
@@ -84,7 +85,7 @@ export interface Account {
   /** The ZooKeeper server that became leader last. */
   readonly leader?: string;
   readonly leaderSinceMs?: number;
-  /** Since when a majority of the ZooKeeper servers has been down or looking for a leader. */
+  /** Since when the ZooKeeper servers that run and have a leader have been no quorum. */
   readonly leaderlessMs?: number | undefined;
   /** Those in force and the latest that have ended, oldest first. */
   readonly disturbances: readonly Disturbance[];
@@ -93,6 +94,8 @@ export interface Account {
   readonly timers: readonly RunningTimer[];
   /** The ids of ZooKeeper's voting servers. Until they are known, every server counts. */
   readonly voters?: readonly number[] | undefined;
+  /** Their groups and weights, if they have any. */
+  readonly groups?: QuorumGroups | undefined;
   /** The latest waits, because a failover begins before its first symptom. */
   readonly spans: readonly Span[];
   /** Since the previous failover: the periods in which this one could not proceed until an operator acted. */
@@ -125,6 +128,10 @@ export const votersOf = (account: Account): readonly Member[] =>
   membersOf(account, 'zookeeper').filter(
     ({ sid }) => sid === undefined || !account.voters?.length || account.voters.includes(sid),
   );
+
+/** Whether the ZooKeeper servers for which `counts` holds are a quorum. */
+export const formQuorum = (account: Account, counts: (server: Member) => boolean): boolean =>
+  isQuorum({ voters: votersOf(account), groups: account.groups }, counts);
 
 /** The id of a ZKFC's NameNode. */
 export const monitoredBy = ({ members }: Account, zkfc: string): string | undefined =>

@@ -4,7 +4,16 @@ import type { TimerName } from '../base/events.js';
 import { CONNECT_RETRY_INTERVAL, isInTicks } from '../base/timer-keys.js';
 import { withSpan, type Span } from './ledger.js';
 import { inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
-import { activeZkfcOf, factsOf, votersOf, withFacts, withRunning, type Account, type RunningTimer } from './state.js';
+import {
+  activeZkfcOf,
+  factsOf,
+  formQuorum,
+  votersOf,
+  withFacts,
+  withRunning,
+  type Account,
+  type RunningTimer,
+} from './state.js';
 import { isPast } from './takeover.js';
 
 const KEPT_SPANS = 16;
@@ -93,7 +102,7 @@ export function endTimer(account: Account, ended: RunningTimer, toMs: number, ha
 export function checkEnsemble(account: Account, atMs: number): Account {
   const servers = votersOf(account);
   const lost = servers.filter(({ id }) => factsOf(account, id).isLooking || isHalted(inForce(account), id));
-  const isLeaderless = lost.length > 0 && 2 * lost.length >= servers.length;
+  const isLeaderless = lost.length > 0 && !formQuorum(account, (server) => !lost.includes(server));
   if (isLeaderless) return { ...account, leaderlessMs: account.leaderlessMs ?? atMs };
   const { leaderlessMs: fromMs } = account;
   if (fromMs === undefined) return account;

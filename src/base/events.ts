@@ -4,6 +4,7 @@
  * decimal strings. `TraceEvent`s are per-operation facts that only the simulator's checks read.
  */
 import type { LabErrorCode } from './errors.js';
+import type { QuorumGroups } from './quorum.js';
 import type { RunningConfig } from './running-config.js';
 
 export type HaState = 'INITIALIZING' | 'ACTIVE' | 'STANDBY' | 'OBSERVER' | 'STOPPING';
@@ -37,7 +38,7 @@ export type LabEvent =
   | { type: 'FollowingEstablished'; leader: number; epoch: bigint; zxid: bigint }
   | { type: 'FollowingEnded'; leader: number; reason: string }
   /** The members of the ensemble are others from now on, as this server knows. */
-  | { type: 'EnsembleChanged'; zxid: bigint; voters: readonly number[] }
+  | { type: 'EnsembleChanged'; zxid: bigint; voters: readonly number[]; groups?: QuorumGroups }
   | { type: 'SessionOpened'; session: bigint; timeoutMs: number; client: string }
   /** An expiry has the negotiated `timeoutMs`, and the `tickMs` to which the server rounds the deadline up. */
   | { type: 'SessionExpired' | 'SessionClosed'; session: bigint; timeoutMs?: number; tickMs?: number }

@@ -2,6 +2,7 @@
  * The settings that decide whether a role can take part in a failover. A role reports them when it starts, because its
  * files may change while it runs.
  */
+import type { QuorumGroups } from './quorum.js';
 
 /** A fencing method without its command line, which may contain a password. */
 export type FenceOutline =
@@ -18,6 +19,8 @@ export interface RunningConfig {
     readonly voters: readonly number[];
     /** Groups and weights replace the simple majority. */
     readonly isHierarchical: boolean;
+    /** Absent without groups, and if the role was started by release 0.5.0 or an earlier one. */
+    readonly groups?: QuorumGroups;
     readonly tickMs: number;
   };
   readonly namenode?: {

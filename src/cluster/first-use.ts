@@ -6,9 +6,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
+import { quorumLength } from '../base/quorum.js';
 import { zooFileFor } from '../config/ensemble.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
+import { configuredVoting } from '../config/quorum-peer-config.js';
 import { readZooFile } from '../config/zoo.js';
 import { diskError } from '../host/live/errors.js';
 import { journalNodeConfigFrom } from '../journal/config.js';
@@ -44,21 +46,22 @@ export function writeMyIds(lab: Lab, { ensemble }: Described): void {
 /**
  * ZooKeeper servers that joined others and hold nothing: together they could elect one of themselves, and what the
  * others know would be lost. They begin when there is a leader; the first of them at once, where the others are no
- * majority.
+ * quorum.
  */
 export function lateServers(lab: Lab, { ensemble }: Described): readonly PlannedRole[] {
   const voters = rolesOfPlan(lab.plan).flatMap((role) => {
     if (role.kind !== 'zookeeper') return [];
-    const { servers, groups, dataDir } = zooFileFor(ensemble, role.host, role.sid)!;
-    const votes = groups === undefined && servers.some(({ sid, type }) => sid === role.sid && type === 'participant');
+    const { dataDir, ...zoo } = zooFileFor(ensemble, role.host, role.sid)!;
+    const { voters: configured, groups } = configuredVoting(zoo);
+    const votes = configured.some(({ sid }) => sid === role.sid);
     const history = hostPath(lab.dir, role.host, dataDir, 'version-2');
-    return votes ? [{ role, isEmpty: namesIn(history).length === 0 }] : [];
+    return votes ? [{ role, sid: role.sid, groups, isEmpty: namesIn(history).length === 0 }] : [];
   });
-  const empty = voters.filter(({ isEmpty }) => isEmpty).map(({ role }) => role);
-  const others = voters.length - empty.length;
-  if (others === 0) return [];
-  const needed = Math.floor(voters.length / 2) + 1 - others;
-  return empty.slice(Math.max(0, needed));
+  const emptyLast = voters.toSorted((a, b) => Number(a.isEmpty) - Number(b.isEmpty));
+  const [first] = emptyLast;
+  if (first === undefined || first.isEmpty) return [];
+  const spare = emptyLast.slice(quorumLength({ voters: emptyLast, groups: first.groups }));
+  return spare.filter(({ isEmpty }) => isEmpty).map(({ role }) => role);
 }
 
 /** As writeMyIds, for one server whose file has not been read yet. */

@@ -13,7 +13,13 @@ export const PLACEMENT = {
       'stays down.',
     remedies: ['Run three servers on three hosts. Add one at a time, so that empty servers never form a majority.'],
     keys: ['server.N'],
-    variants: { 'shared-host': { remedies: ['Run each ZooKeeper server on a separate host.'] } },
+    variants: {
+      'shared-host': { remedies: ['Run each ZooKeeper server on a separate host.'] },
+      'weights': {
+        remedies: ['Choose groups and weights with which the servers on the other hosts are a quorum.'],
+        keys: ['group.N', 'weight.N'],
+      },
+    },
   },
   'journal-without-redundancy': {
     name: 'JournalNode quorum that depends on one host',

@@ -8,6 +8,8 @@
  */
 import { LabError } from '../base/errors.js';
 import type { Endpoint } from '../base/endpoint.js';
+import type { Voting } from '../base/quorum.js';
+import type { RunningConfig } from '../base/running-config.js';
 import { listenHost } from './hadoop/nameservice.js';
 import { THROTTLE_DEFAULTS, type Throttles } from './throttle-config.js';
 import type { AdminServerConfig, MetricsConfig } from './zookeeper/web-faces.js';
@@ -41,6 +43,29 @@ export interface VotingGroups {
   readonly groups: ReadonlyMap<number, readonly number[]>;
   /** Votes by server number: of all that are in a group. */
   readonly weights: ReadonlyMap<number, number>;
+}
+
+/** The voters among `servers`, and their groups. */
+export function configuredVoting(config: {
+  readonly servers: readonly QuorumServer[];
+  readonly groups?: VotingGroups | undefined;
+}): Voting<QuorumServer> {
+  const { groups, weights } = config.groups ?? {};
+  return {
+    voters: config.servers.filter(({ type }) => type === 'participant'),
+    groups: groups && [...groups.values()].map((sids) => sids.map((sid) => ({ sid, weight: weights?.get(sid) ?? 1 }))),
+  };
+}
+
+/** What a server reports of its configuration when it starts. */
+export function runningConfigOf(config: QuorumPeerConfig): NonNullable<RunningConfig['zookeeper']> {
+  const { voters, groups } = configuredVoting(config);
+  return {
+    voters: voters.map(({ sid }) => sid),
+    isHierarchical: groups !== undefined,
+    ...(groups && { groups }),
+    tickMs: config.tickTimeMs,
+  };
 }
 
 /** Who clients may be, and how they prove it: config/zookeeper/authentication.ts reads it. */

@@ -35,8 +35,14 @@ function changeBy(event: StampedEvent, { config, corruptedFiles = [] }: Reported
   switch (event.type) {
     case 'RoleStarted':
       return { config: event.config, ...(event.kind === 'zkfc' && { inElection: false }) };
-    case 'EnsembleChanged':
-      return config?.zookeeper && { config: { zookeeper: { ...config.zookeeper, voters: event.voters } } };
+    case 'EnsembleChanged': {
+      if (config?.zookeeper === undefined) return undefined;
+      const { groups: before, ...rest } = config.zookeeper;
+      const { voters, groups } = event;
+      // A role of an earlier release reports that it has groups, but never the groups themselves.
+      const isHierarchical = groups !== undefined || (rest.isHierarchical && before === undefined);
+      return { config: { zookeeper: { ...rest, voters, isHierarchical, ...(groups && { groups }) } } };
+    }
     case 'FollowingEstablished':
       return { epoch: String(event.epoch) };
     case 'WriterEpochEstablished':

@@ -15,8 +15,10 @@ import {
 import { hasCode, LabError } from '../base/errors.js';
 import type { Party } from '../base/fault.js';
 import { nearestWord } from '../base/nearest.js';
+import { dispensable, weightOf } from '../base/quorum.js';
 import { sameHost } from '../config/hadoop/nameservice.js';
 import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
+import { votingOf } from './voting.js';
 
 /** The one KDC of a lab has its kind as its id. */
 const KINDS = Object.keys(DAEMON_NAMES).filter((kind) => kind !== 'kdc');
@@ -192,30 +194,32 @@ export function movingTarget(map: ClusterMap, state: ClusterState, name: MovingT
     case 'zk-follower':
       return idsOf(inMode('follower').slice(0, 1));
     case 'zk:minority':
-    case 'zk:majority': {
-      const voters = all.filter((role) => role.kind === 'zookeeper' && role.mode !== 'observer');
-      // The leader comes last, so that a minority does not make the others elect.
-      const leaderLast = [...voters].sort((a, b) => Number(a.mode === 'leader') - Number(b.mode === 'leader'));
-      return idsOf(partOf(leaderLast, name));
-    }
+    case 'zk:majority':
     case 'jn:minority':
     case 'jn:majority':
       return idsOf(
         partOf(
-          all.filter((role) => role.kind === 'journalnode'),
+          all.filter(({ kind }) => kind === MOVING[name]),
           name,
         ),
       );
   }
 }
 
-/** So many that the others are still a majority, or just so many that they are not. */
+/** As many as the quorum can lose, or one more than that. */
 function partOf(roles: readonly RoleState[], name: Extract<MovingTarget, `${string}:${string}`>): readonly RoleState[] {
-  const minority = Math.floor((roles.length - 1) / 2);
-  if (name.endsWith(':majority')) return roles.slice(0, minority + 1);
-  if (minority < 1)
-    throw nobody(name, `a group of ${roles.length} has no minority: losing any member loses the quorum`);
-  return roles.slice(0, minority);
+  const { voters, groups } = votingOf(roles);
+  // The leader comes last, so that a minority does not make the others elect.
+  const ordered = voters.toSorted(
+    (a, b) =>
+      Number(a.mode === 'leader') - Number(b.mode === 'leader') || weightOf(groups, a.sid) - weightOf(groups, b.sid),
+  );
+  const minority = dispensable({ voters: ordered, groups });
+  if (name.endsWith(':majority'))
+    return [...minority, ...ordered.filter((role) => !minority.includes(role)).slice(0, 1)];
+  if (minority.length === 0)
+    throw nobody(name, `a group of ${voters.length} has no minority: losing any member loses the quorum`);
+  return minority;
 }
 
 function nobody(name: MovingTarget, what: string): LabError {

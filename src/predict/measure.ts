@@ -178,7 +178,7 @@ async function applicationMs({ stage, clock, application, faultAtMs, from, probe
 
 /** If the first successor failed before it acknowledged a write, the phases of both failovers are added. */
 function phasesOf({ stage, evidence, probe, from, faultAtMs }: Seen): Pick<Sample, 'phases' | 'keys'> {
-  const start = { startedAtMs: faultAtMs, before: { active: from, lockHolder: undefined }, voters: stage.voters };
+  const start = { startedAtMs: faultAtMs, before: { active: from, lockHolder: undefined }, ensemble: stage.ensemble };
   const all = [...evidence, ...probe.acknowledged.map(writeEvidence)];
   const { finished, unfinished } = accountOfRun(stage.arena.map, start, all);
   const ended = finished.flatMap((takeover) => takeover.phases);

@@ -6,7 +6,10 @@ import { openSimArena, runInSim, type SimArena } from '../arena/sim.js';
 import { promote } from '../arena/sim-promote.js';
 import { controllerOf, mappedRoles, type MappedRole } from '../base/cluster-map.js';
 import { assert, LabError } from '../base/errors.js';
+import { quorumLength, weightOf, type Voting } from '../base/quorum.js';
+import type { RunningConfig } from '../base/running-config.js';
 import type { Drafted } from '../cluster/plan/draft.js';
+import { runningConfigOf } from '../config/quorum-peer-config.js';
 import { found } from './found.js';
 import type { Timing } from './timing.js';
 
@@ -20,7 +23,7 @@ export interface Stage {
   /** When that ZKFC's first health check succeeded, in virtual time. */
   readonly healthyAtMs: number;
   /** The ids of the voting ZooKeeper servers. */
-  readonly voters: readonly number[];
+  readonly ensemble: RunningConfig['zookeeper'];
   leader(): MappedRole | undefined;
 }
 
@@ -37,13 +40,10 @@ export async function openStage(drafted: Drafted, seed: number, timing: Timing, 
   const roles = drafted.draft.hosts.flatMap((host) => host.roles);
   const servers = roles.filter(({ kind }) => kind === 'zookeeper').sort((a, b) => sidOf(a) - sidOf(b));
   const config = servers[0] && (await drafted.zooConfig(servers[0].host, sidOf(servers[0])));
-  const voters = (config?.servers ?? []).filter(({ type }) => type === 'participant').map(({ sid }) => sid);
+  const ensemble = config && runningConfigOf(config);
+  const voters = servers.filter((server) => ensemble?.voters.includes(sidOf(server)));
   const nameNodes = roles.filter(({ kind }) => kind === 'namenode');
-  const wanted = place(
-    nameNodes,
-    servers.filter((server) => voters.includes(sidOf(server))),
-    timing,
-  );
+  const wanted = place(nameNodes, { voters, groups: ensemble?.groups }, timing);
   const plan = withFirst(drafted, wanted.active);
   const arena = await openSimArena({ drafted: plan, seed, setUp: 'nothing', observable: false });
   const { lab, map, world } = arena;
@@ -63,7 +63,6 @@ export async function openStage(drafted: Drafted, seed: number, timing: Timing, 
     const lastSid = wanted.leader?.sid;
     if (lastSid !== undefined && servers.some((server) => sidOf(server) > lastSid)) {
       await lab.start(mapped.filter((role) => role.kind === 'zookeeper' && sidOf(role) <= lastSid));
-      // With weighted votes these servers may be no quorum. Then the whole ensemble elects.
       await found(arena.clock, ELECTION_LIMIT_MS, () => leader, POLL_MS);
     }
     if (!needsHdfs) {
@@ -74,16 +73,16 @@ export async function openStage(drafted: Drafted, seed: number, timing: Timing, 
     await lab.setUp('active');
     if (zkfc === undefined) await promote(arena, active);
   });
-  return { arena, active, standby, zkfc, healthyAtMs, voters, leader: () => leader };
+  return { arena, active, standby, zkfc, healthyAtMs, ensemble, leader: () => leader };
 }
 
-/** `voters` are in the order of their ids. Among servers with equal data, the highest id of a majority is elected. */
+/** The voters are in the order of their ids. Among servers with equal data, the highest id of a quorum is elected. */
 function place(
   nameNodes: readonly Placed[],
-  voters: readonly Placed[],
+  voting: Voting<Placed>,
   { turn, hitsLeader }: Timing,
 ): { readonly active: Placed; readonly leader: Placed | undefined } {
-  const electable = voters.slice(Math.floor(voters.length / 2));
+  const electable = voting.voters.slice(quorumLength(voting) - 1).filter(({ sid }) => weightOf(voting.groups, sid) > 0);
   const first = turn % nameNodes.length;
   const inTurn = [...nameNodes.slice(first), ...nameNodes.slice(0, first)];
   const leaderOn = ({ host }: Placed): Placed | undefined => electable.findLast((server) => server.host === host);

@@ -7,11 +7,12 @@ import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachabilit
 import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
+import { votingOf } from '../observe/voting.js';
 import { faultCause, hostCause, processCause, repair, repairOf, type RemovableCause, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
-import { act, concernOf, limitingOf, problemOf, readLog, showing, waitFor, worstOf, type Problem } from './problem.js';
-import { majorityOf } from './quorum.js';
+import { act, concernOf, problemOf, readLog, showing, waitFor, worstOf, type Problem } from './problem.js';
+import { quorumProblem } from './quorum.js';
 import { decision } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
 
@@ -86,7 +87,8 @@ export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 
   if (own?.level === 'failed') return own;
   if (role.exit === undefined) return undefined;
   const kind = role.kind === 'namenode' ? 'journalnode' : role.kind === 'zkfc' ? 'zookeeper' : undefined;
-  const problems = (kind === undefined ? [] : cluster.ofKind(kind)).map((member) =>
+  const voting = votingOf(kind === undefined ? [] : cluster.ofKind(kind));
+  const problems = voting.voters.map((member) =>
     worstOf(
       storageProblemOf(cluster, member),
       processProblem(cluster, member),
@@ -94,7 +96,7 @@ export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 
       linkProblem(cluster, role, member, { isNew: true }),
     ),
   );
-  const deciding = limitingOf(problems, majorityOf(problems));
+  const deciding = quorumProblem(voting, problems);
   return deciding?.level === 'failed' ? concernOf('journal-quorum', problems, { deciding })[0] : undefined;
 }
 

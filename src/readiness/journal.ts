@@ -62,7 +62,7 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
     });
     return [...concerns.map((each) => ({ ...each, remedy: isStale ? forStale : repair.remedy })), contents];
   }
-  const margin = { detail: marginText(cluster, nodes, all) };
+  const margin = { detail: marginText(cluster, { voters: nodes }, all) };
   const unread = nodes.filter(({ formatted, inSync }) => formatted === true && inSync === undefined);
   return [
     ...(isUsable(limitingOf(reached, majorityOf(nodes))) || isUsable(limit)
@@ -102,7 +102,7 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
   const additional = problems.filter((_, index) => cluster.active === undefined || own[index] === undefined);
   const usable = nodes.filter((_, index) => isUsable(problems[index]));
   return [
-    ...riskOf('journal-degraded', additional, { detail: marginText(cluster, nodes, problems) }),
+    ...riskOf('journal-degraded', additional, { detail: marginText(cluster, { voters: nodes }, problems) }),
     ...gapConcerns(cluster, standby, usable),
   ];
 }

@@ -1,22 +1,37 @@
-/** What ZooKeeper and the JournalNodes have in common: they need a majority of their members. */
+/** What ZooKeeper and the JournalNodes have in common: they need a quorum of their members. */
+import { isQuorum, quorumLength, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { isUsable, type Problem } from './problem.js';
+import { isUsable, rankOf, type Problem } from './problem.js';
 
-export const majorityOf = (members: readonly unknown[]): number => Math.floor(members.length / 2) + 1;
+/** How many JournalNodes are a quorum. */
+export const majorityOf = (voters: readonly RoleState[]): number => quorumLength({ voters });
 
-/** How many more failures a working quorum survives, if it lacks a member. `problems` has one entry for each. */
+/** The problem that decides whether a quorum works: the worst one in the best quorum. `problems` has one per voter. */
+export function quorumProblem(
+  { voters, groups }: Voting<RoleState>,
+  problems: readonly (Problem | undefined)[],
+): Problem | undefined {
+  const rank = (problem: Problem | undefined): number => (problem === undefined ? -1 : rankOf(problem));
+  const bestFirst = voters
+    .map(({ sid }, index) => ({ sid, problem: problems[index] }))
+    .sort((a, b) => rank(a.problem) - rank(b.problem));
+  return bestFirst[Math.min(quorumLength({ voters: bestFirst, groups }), voters.length) - 1]?.problem;
+}
+
+/** How many more failures a working quorum survives, if it lacks a member. `problems` has one entry per voter. */
 export function marginText(
   { active }: Cluster,
-  members: readonly RoleState[],
+  voting: Voting<RoleState>,
   problems: readonly (Problem | undefined)[],
 ): string {
-  const usable = members.filter((_, index) => isUsable(problems[index]));
-  if (usable.length === members.length) return '';
-  const needed = majorityOf(members);
-  const kind = members[0]?.kind === 'zookeeper' ? 'ZooKeeper servers' : 'JournalNodes';
-  const count = `${usable.length} of ${members.length} ${kind} are known to work, and ${needed} are needed.`;
+  const { voters, groups } = voting;
+  const usable = voters.filter((_, index) => isUsable(problems[index]));
+  if (usable.length === voters.length) return '';
+  const kind = voters[0]?.kind === 'zookeeper' ? 'ZooKeeper servers' : 'JournalNodes';
+  const enough = groups === undefined ? `${quorumLength(voting)} are needed` : 'their weights make a quorum';
+  const count = `${usable.length} of ${voters.length} ${kind} are known to work, and ${enough}.`;
   if (active === undefined) return count;
-  const survives = usable.filter(({ host }) => host !== active.host).length >= needed;
+  const survives = isQuorum(voting, (voter) => usable.includes(voter) && voter.host !== active.host);
   return `${count} The quorum would ${survives ? '' : 'not '}survive the loss of the active's host ${active.host}.`;
 }

@@ -2,8 +2,10 @@
  * Finds the roles that cannot take part with what they have stored: unformatted, of another namespace, copied or
  * damaged. It advises erasing a directory only if nothing that a user wrote is lost by that.
  */
+import { isQuorum } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
+import { votingOf } from '../observe/voting.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { knownCondition, type ObservableRef } from './conditions.js';
@@ -158,10 +160,9 @@ function zooKeeperDefects(cluster: Cluster): readonly Defect[] {
     return stored?.isEmpty === false && isUnreadable.includes(exit?.condition ?? '');
   });
   const intact = servers.filter((server) => !damaged.includes(server));
-  const step =
-    intact.length >= majorityOf(servers)
-      ? wipeStep(cluster, damaged, 'The other servers have its data.', intact)
-      : keepOrDiscard(damaged);
+  const step = isQuorum(votingOf(servers), (server) => intact.includes(server))
+    ? wipeStep(cluster, damaged, 'The other servers have its data.', intact)
+    : keepOrDiscard(damaged);
   const condition = knownCondition(damaged[0]?.exit?.condition) ?? 'zookeeper-storage';
   const describe: Describe = ({ id, exit }) => ['{} has damaged data', `${id} aborted: ${exit?.summary}.`];
   return [...defect(damaged, describe, condition, step), ...electionDefects(cluster)];

@@ -1,6 +1,8 @@
 /** Whether ZooKeeper can move the lock, and whether a ZKFC can use it. */
 import { roleAt } from '../base/cluster-map.js';
+import { weightOf, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
+import { ensembleConfigOf, isLeading, votingOf } from '../observe/voting.js';
 import type { Cluster } from './cluster.js';
 import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
@@ -17,13 +19,13 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
-import { majorityOf, marginText } from './quorum.js';
+import { marginText, quorumProblem } from './quorum.js';
 
 export class Ensemble {
   readonly concerns: readonly Concern[];
   readonly #cluster: Cluster;
   readonly #servers: readonly RoleState[];
-  readonly #voters: readonly RoleState[];
+  readonly #voting: Voting<RoleState>;
   /** The shortest session that a ZKFC can have been given. */
   readonly #timeoutMs: number;
   /** The server that leads, or else the one that is best placed to. */
@@ -33,19 +35,18 @@ export class Ensemble {
     this.#cluster = cluster;
     this.#servers = cluster.ofKind('zookeeper');
     const leadersFirst = this.#servers.toSorted((a, b) => Number(isLeading(b)) - Number(isLeading(a)));
-    const config = leadersFirst.find((server) => server.config)?.config?.zookeeper;
-    this.#voters = this.#servers.filter(({ sid = 0, mode }) =>
-      config?.voters.length ? config.voters.includes(sid) : mode !== 'observer',
-    );
+    const config = ensembleConfigOf(this.#servers);
+    this.#voting = votingOf(this.#servers);
+    const { voters, groups } = this.#voting;
     const sessions = cluster.roles.flatMap((role) => role.config?.zkfc?.sessionTimeoutMs ?? []);
     this.#timeoutMs = Math.min(20 * (config?.tickMs ?? 0), ...sessions);
     [this.#centre] = leadersFirst
-      .filter((server) => this.#voters.includes(server))
+      .filter((server) => voters.includes(server) && (isLeading(server) || weightOf(groups, server.sid) > 0))
       .sort((a, b) => this.#rankAsLeader(a) - this.#rankAsLeader(b));
-    this.concerns = this.#assess(config?.isHierarchical === true);
+    this.concerns = this.#assess(config?.isHierarchical === true && groups === undefined);
   }
 
-  /** The lock can be read only through a leader that has a majority. */
+  /** The lock can be read only through a leader that has a quorum. */
   get hasLeader(): boolean {
     return this.#centre !== undefined && isLeading(this.#centre) && this.concerns.every(isUsable);
   }
@@ -76,18 +77,18 @@ export class Ensemble {
     return worst && { ...worst, level: 'degraded' };
   }
 
-  #assess(isHierarchical: boolean): readonly Concern[] {
+  #assess(hasUnknownGroups: boolean): readonly Concern[] {
     const centre = this.#centre;
     if (centre === undefined) return [unverified('zookeeper-quorum', 'unknown', 'no ZooKeeper server is observed')];
-    const problems = this.#voters.map((server) => this.#memberProblem(server, centre));
-    if (isHierarchical && isLeading(centre) && !problems.every(isUsable))
+    const problems = this.#voting.voters.map((server) => this.#memberProblem(server, centre));
+    if (hasUnknownGroups && isLeading(centre) && !problems.every(isUsable))
       return concernOf('zookeeper-quorum', problems, { level: 'unknown' });
     const deciding = this.#limitUnder(centre);
     if (!isUsable(deciding)) {
       const causes = problems.filter((each) => rankOf(each) >= rankOf(deciding));
       return concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', deciding });
     }
-    return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voters, problems) });
+    return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voting, problems) });
   }
 
   /** A leader that is only slow may keep its place, however good the alternatives are. */
@@ -97,8 +98,8 @@ export class Ensemble {
   }
 
   #limitUnder(leader: RoleState): Problem | undefined {
-    const problems = this.#voters.map((server) => this.#memberProblem(server, leader));
-    return worstOf(limitingOf(problems, majorityOf(problems)), this.#memberProblem(leader, leader));
+    const problems = this.#voting.voters.map((server) => this.#memberProblem(server, leader));
+    return worstOf(quorumProblem(this.#voting, problems), this.#memberProblem(leader, leader));
   }
 
   #memberProblem(server: RoleState, leader: RoleState): Problem | undefined {
@@ -117,8 +118,6 @@ export class Ensemble {
     );
   }
 }
-
-const isLeading = ({ answers, mode }: RoleState): boolean => answers && (mode === 'leader' || mode === 'standalone');
 
 function electionProblem(server: RoleState, leader: RoleState): Problem | undefined {
   if (!server.answers) return undefined;

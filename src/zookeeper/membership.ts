@@ -1,12 +1,11 @@
 /**
- * Who is in the ensemble, and what a quorum of it is: a majority of the voters or, where zoo.cfg has groups, more than
- * half of the votes in more than half of the groups. Its text goes into notifications, NEWLEADER packets and
- * /zookeeper/config. Mirrors org.apache.zookeeper.server.quorum.flexible.QuorumMaj and QuorumHierarchical, and
+ * Who is in the ensemble, and which of them are a quorum. Its text goes into notifications, NEWLEADER packets and
+ * /zookeeper/config. Mirrors org.apache.zookeeper.server.quorum.flexible.QuorumVerifier and
  * QuorumPeer.QuorumServer.toString.
  */
 import { bracketed, hostPortText } from '../base/host-port.js';
-import { isMajority } from '../base/zxid.js';
-import { addressesOf, type QuorumServer, type VotingGroups } from '../config/quorum-peer-config.js';
+import { isQuorum, weightOf, type Voting } from '../base/quorum.js';
+import { addressesOf, configuredVoting, type QuorumServer, type VotingGroups } from '../config/quorum-peer-config.js';
 import { parseDynamicConfig } from '../config/zookeeper/dynamic-config.js';
 
 export class Membership {
@@ -14,6 +13,7 @@ export class Membership {
   readonly version: bigint;
   readonly servers: readonly QuorumServer[];
   readonly voters: readonly number[];
+  readonly voting: Voting<QuorumServer>;
   readonly #voters: ReadonlySet<number>;
   readonly #groups: VotingGroups | undefined;
   #text: string | undefined;
@@ -26,7 +26,8 @@ export class Membership {
     const { servers, groups, version = 0n } = config;
     this.version = version;
     this.servers = [...servers].sort((a, b) => a.sid - b.sid);
-    this.voters = this.servers.filter((server) => server.type === 'participant').map((server) => server.sid);
+    this.voting = configuredVoting({ servers: this.servers, groups });
+    this.voters = this.voting.voters.map((server) => server.sid);
     this.#voters = new Set(this.voters);
     this.#groups = groups;
   }
@@ -54,43 +55,23 @@ export class Membership {
   }
 
   votesOf(sid: number): number {
-    return this.#groups?.weights.get(sid) ?? 1;
+    return weightOf(this.voting.groups, sid);
   }
 
   /** Whether these are a quorum of the voters; others in the set do not count. */
   isQuorum(sids: Iterable<number>): boolean {
-    if (this.#groups !== undefined) return this.#isQuorumOfGroups(this.#groups, new Set(sids));
-    let count = 0;
-    for (const sid of sids) if (this.#voters.has(sid)) count++;
-    return isMajority(count, this.#voters.size);
-  }
-
-  /** Groups without a vote count for nothing. */
-  #isQuorumOfGroups({ groups }: VotingGroups, sids: ReadonlySet<number>): boolean {
-    let [won, all] = [0, 0];
-    for (const members of groups.values()) {
-      let [votes, of] = [0, 0];
-      for (const sid of members) {
-        of += this.votesOf(sid);
-        if (sids.has(sid) && this.#voters.has(sid)) votes += this.votesOf(sid);
-      }
-      if (of !== 0) all++;
-      if (isMajority(votes, of)) won++;
-    }
-    return isMajority(won, all);
+    const present = new Set(sids);
+    return isQuorum(this.voting, ({ sid }) => present.has(sid));
   }
 
   /** The greatest of these values (by sid) that a quorum has reached; undefined if too few voters have one. */
   reachedByQuorum(values: ReadonlyMap<number, bigint>): bigint | undefined {
-    const reached: { readonly sid: number; readonly value: bigint }[] = [];
-    for (const sid of this.voters) {
-      const value = values.get(sid);
-      if (value !== undefined) reached.push({ sid, value });
+    let greatest: bigint | undefined;
+    for (const value of values.values()) {
+      if (greatest !== undefined && value <= greatest) continue;
+      if (isQuorum(this.voting, ({ sid }) => (values.get(sid) ?? value - 1n) >= value)) greatest = value;
     }
-    reached.sort((a, b) => (a.value < b.value ? 1 : a.value > b.value ? -1 : 0));
-    if (this.#groups === undefined) return reached[Math.floor(this.voters.length / 2)]?.value;
-    const sids = reached.map(({ sid }) => sid);
-    return reached.find((_, index) => this.isQuorum(sids.slice(0, index + 1)))?.value;
+    return greatest;
   }
 
   /** `server.1=host:2888:3888:participant` lines, groups, weights, and `version=` in hexadecimal. */

@@ -154,6 +154,14 @@ test('ZooKeeper observers do not count towards the quorum', () => {
   expect(progressOf(after(withVoters([1, 2, 3]), ...kills)).isUnderWay).toBe(false);
 });
 
+test.each(['RoleStarted', 'EnsembleChanged'])('groups and weights from %s decide whether ZooKeeper works', (type) => {
+  const ensemble = { voters: [1, 2, 3], groups: [[3, 1, 1].map((weight, index) => ({ sid: index + 1, weight }))] };
+  const weighted = event(0, 'zk1', type, type === 'RoleStarted' ? { config: { zookeeper: ensemble } } : ensemble);
+  const without = (...ids) => progressOf(after(weighted, ...ids.map((id) => killed(10, id)), killed(20, 'nn1')));
+  expect(without('zk2', 'zk3').isUnderWay).toBe(true);
+  expect(without('zk1').isUnderWay).toBe(false);
+});
+
 const ceded = event(0, 'zkfc1', 'StandbyRequested');
 const unhealthy = event(0, 'zkfc1', 'HealthChanged', { to: 'SERVICE_UNHEALTHY' });
 const fenced = [

@@ -8,13 +8,13 @@ import { endRuns, mutated } from '../sim/compiled.js';
 import { complaintsAbout } from './account-judge.js';
 import { ACCOUNT_MUTANTS } from './account-mutants.js';
 import { runCase } from './account-run.js';
-import { DEFAULT_SHAPE, seedsOf } from './cases.js';
+import { DEFAULT_SHAPE, seedsOf, weightedSeeds } from './cases.js';
 
 /** Unrelated steps and faults beside the cause, very brief service, and a promotion as the run ends. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951, 130197, 130693];
-const seeds = [...seedsOf(1, 40), ...HARD_SEEDS];
+const seeds = [...seedsOf(1, 40), ...HARD_SEEDS, ...weightedSeeds()];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 test('no statement about a failover is false', { timeout: 240_000 + seeds.length * 10_000 }, async () => {

@@ -12,11 +12,20 @@ import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { topologyYaml } from '../../src/config/topology.js';
 import { writeClusterFiles } from '../../src/cluster/cluster-files.js';
 import { sleep } from '../../src/host/host.js';
+import { isExtended } from '../extent.js';
 import { injectRandomFault } from './faults.js';
+import { drawVoting, FIRST_WEIGHTED_SEED, loseServers, votingKeys } from './voting.js';
 
 export function seedsOf(from, to) {
   const [first, last = first] = process.env.ORACLE_SEEDS?.split('-').map(Number) ?? [from, to];
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
+
+/** Seeds with ZooKeeper groups and weights. The gate runs only the `offsets` that a count of servers gets wrong. */
+export function weightedSeeds(...offsets) {
+  if (process.env.ORACLE_SEEDS) return [];
+  const more = isExtended ? Array.from({ length: 30 }, (_, index) => index) : [];
+  return [...new Set([...offsets, ...more])].map((offset) => FIRST_WEIGHTED_SEED + offset);
 }
 
 export function diceOf(seed, stream) {
@@ -75,6 +84,7 @@ export function drawShape(seed) {
       'dfs.ha.fencing.methods': pick(FENCING),
       'dfs.ha.automatic-failover.enabled': String(!chance(0.03)),
     },
+    ...(seed >= FIRST_WEIGHTED_SEED && drawVoting(diceOf(seed, 3))),
   };
 }
 
@@ -90,7 +100,8 @@ export const DEFAULT_SHAPE = {
 };
 
 /** What `openSimArena` and `runSimulated` take. */
-export async function draftShape({ profile, zookeepers, journalNodes, nameNodes, dataNodes, dedicated, settings }) {
+export async function draftShape(shape) {
+  const { profile, zookeepers, journalNodes, nameNodes, dataNodes, dedicated, settings } = shape;
   const offset = dedicated ? Math.max(zookeepers, journalNodes, dataNodes) : 0;
   const hosts = Array.from(
     { length: Math.max(zookeepers, journalNodes, dataNodes, offset + nameNodes) },
@@ -111,7 +122,7 @@ export async function draftShape({ profile, zookeepers, journalNodes, nameNodes,
   const dir = mkdtempSync(join(tmpdir(), 'halab-oracle-'));
   try {
     const topology = { kind: 'counted', zookeepers, journalNodes, nameNodes };
-    const overrides = { hadoop: [...addresses, ...Object.entries(settings)], zoo: [], unset: [] };
+    const overrides = { hadoop: [...addresses, ...Object.entries(settings)], zoo: votingKeys(shape), unset: [] };
     const file = writeClusterFiles({ name: 'oracle', file: 'oracle', profile, topology, overrides }, dir);
     writeFileSync(file, topologyYaml('oracle', hosts));
     return await draftPlan(file);
@@ -142,8 +153,10 @@ export async function inCase(seed, work, { shape = drawShape(seed), ...options }
   };
   const injectFaults = async (count = dice.pick([0, 1, 1, 1, 1, 2, 2, 2, 3])) => {
     const done = [];
-    while (done.length < count) {
-      done.push(await injectRandomFault(arena, dice));
+    const faults = Array(count).fill(() => injectRandomFault(arena, dice));
+    if (shape.groups) faults[0] = () => loseServers(arena, shape, dice);
+    for (const inject of faults) {
+      done.push(await inject());
       const waitMs = dice.below(dice.pick([500, 5000, 20_000, 40_000]));
       done[done.length - 1] += `, wait ${waitMs} ms`;
       await pass(waitMs);

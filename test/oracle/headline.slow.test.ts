@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { sleep } from '../../src/host/host.js';
 import { endRuns, mutated } from '../sim/compiled.js';
-import { DEFAULT_SHAPE, seedsOf } from './cases.js';
+import { DEFAULT_SHAPE, seedsOf, weightedSeeds } from './cases.js';
 import { judgeHeadlines } from './headline.js';
 
 /** Compound faults in which it is hard to tell whether a failover can proceed. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [39, 64, 152, 178, 368, 379, 389, 5034, 5092, 5128, 5164, 5218, 5286, 5298, 53376, 53440, 53476, 54028, 54321];
-const seeds = [...seedsOf(1, 25), ...HARD_SEEDS];
+const seeds = [...seedsOf(1, 25), ...HARD_SEEDS, ...weightedSeeds(24)];
 
 test('every statement is true', { timeout: 60_000 * seeds.length }, async () => {
   const counts = {};

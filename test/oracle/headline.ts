@@ -8,6 +8,7 @@ import { inCase } from './cases.js';
 import { injectAimedFault, injectRandomFault } from './faults.js';
 import { Truth } from './headline-truth.js';
 import { judgeBlockedClient, judgeOutlook, judgePanel } from './panel.js';
+import { loseServers } from './voting.js';
 
 /** Large enough for the cards of every topology. */
 const SIZE = { width: 130, height: 40 };
@@ -185,15 +186,26 @@ export async function judgeHeadlines(seed, { mutant = {}, inject, shape, host } 
     if (!isTrue)
       wrong.push({ kind, report: `ORACLE_SEEDS=${seed} ${kind}: ${why}, after ${faults.join('; ')}\n${text}` });
   };
-  const work = async ({ arena, dice, pass }) => {
+  const work = async ({ arena, shape: drawn, dice, pass }) => {
     const command = (argv) => arena.command(argv, { host });
-    const lab = { arena, pass, screen, truth, faults, claimsIn, command, code: { statusText, ...mutant } };
+    const lab = {
+      arena,
+      shape: drawn,
+      pass,
+      screen,
+      truth,
+      faults,
+      claimsIn,
+      command,
+      code: { statusText, ...mutant },
+    };
     const text = () => screen.text({ size: SIZE });
     truth.nowMs = () => arena.world.wallMs();
     await screen.watch(arena);
     const isAimed = seed % 2 === 1;
     if (seed % 4 === 1) screen.startWriter();
     await pass(500);
+    if (drawn.groups && !inject) faults.push(await loseServers(arena, drawn, dice));
     let outlook = Promise.resolve();
     for (let left = inject ? 1 : dice.pick([1, 2, 2, 3, 4]); left > 0; left--) {
       let random = left === 1 && dice.chance(0.5) ? loseActive : injectRandomFault;

@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { roundsJson, roundsText } from '../../src/drill/kill-active/text.js';
 import { PLAIN_STYLE } from '../../src/report/text-page.js';
 import { dist, endRuns, mutated } from '../sim/compiled.js';
-import { DEFAULT_SHAPE, inCase, seedsOf } from './cases.js';
+import { DEFAULT_SHAPE, inCase, seedsOf, weightedSeeds } from './cases.js';
 import { falseStatements, witnessedKill, witnessOutageMs } from './kill-active.js';
 
 afterAll(endRuns);
@@ -19,7 +19,7 @@ async function expectClean({ arena, hdfs }) {
   expect((await arena.command(['zkCli.sh', 'ls', '/'])).stdout).toMatch(/\[(hadoop-ha, )?zookeeper\]/);
 }
 
-test.each(seedsOf(1, 10))('random faults before the round and at the kill, seed %i', (seed) =>
+test.each([...seedsOf(1, 10), ...weightedSeeds()])('random faults before the round and at the kill, seed %i', (seed) =>
   inCase(seed, async ({ arena, dice, injectFaults }) => {
     const faults = await injectFaults();
     const target = dice.pick(['active', 'active', 'active', 'zkfc', 'host', 'jn', 'zk-leader']);

@@ -1,5 +1,6 @@
 /** Reads the dashboard's failover panel as text, and compares each of its statements with the truth. */
 import { describeFault } from '../../src/base/fault-text.js';
+import { holdsQuorum } from './voting.js';
 
 /** A role reports a step a moment after taking it. */
 const REPORT_MS = 50;
@@ -107,7 +108,7 @@ function judgeWriter({ truth, screen: { acks } }, claim, text, { waited, waiting
   claim('waited', isTrue, `it waited ${gaps.at(-1)} ms for the promotion`);
 }
 
-function judgeWait({ truth, arena }, claim, { countdown, isOverdue, holder, awaitsLeader, aborted }) {
+function judgeWait({ truth, arena, shape }, claim, { countdown, isOverdue, holder, awaitsLeader, aborted }) {
   const [nowMs, roles] = [truth.nowMs(), truth.roles(arena)];
   const servers = roles.filter(({ kind }) => kind === 'zookeeper');
   // Delayed heartbeats, a trickling reply or a slow commit prolong a timer, and the panel must then admit it.
@@ -117,7 +118,10 @@ function judgeWait({ truth, arena }, claim, { countdown, isOverdue, holder, awai
     const won = truth.logs.findLast(({ text }) => WON.test(text));
     // One server can apply a deletion that was never committed, when it reads its log at a start.
     const unlocks = truth.unlocks.filter(({ atMs }) => atMs > won.atMs && atMs < nowMs - OVERDUE_MS);
-    const isReleased = 2 * new Set(unlocks.map(({ role }) => role)).size > servers.length;
+    const isReleased = holdsQuorum(
+      shape,
+      unlocks.map(({ role }) => role),
+    );
     claim('lock', won.role === holder && !isReleased, `${won.role} won last${isReleased ? ', and released it' : ''}`);
   }
   if (aborted) claim('aborted', roles.find(({ id }) => id === aborted).process === 'down', 'it runs');

@@ -7,15 +7,17 @@ import { readinessLine } from '../../src/readiness/text.js';
 import { waitForReadiness } from '../../src/readiness/wait.js';
 import { isExtended } from '../extent.js';
 import { endRuns, mutated } from '../sim/compiled.js';
-import { inCase, seedsOf } from './cases.js';
+import { inCase, seedsOf, weightedSeeds } from './cases.js';
 import { brokePromise, isFalseAlarm, trial } from './readiness-trial.js';
 import { LIMIT_MS } from './takeover.js';
+import { FIRST_WEIGHTED_SEED } from './voting.js';
 
 /** Takeovers that a fence, a stuck ZKFC or an earlier fault prevents, and waits that do not end by themselves. */
 const HARD_SEEDS = [147, 50295, 50578, 50834, 70320, 90791, 90963, 110929];
 
 const trials = [];
 const hardTrials = [];
+const weightedTrials = [];
 const withVerdict = (wanted) => trials.filter(({ verdict }) => verdict === wanted);
 const described = ({ seed, faults, verdict, tookMs }) =>
   `seed ${seed}: ${faults.join('; ')}: ${verdict}, write after ${tookMs} ms`;
@@ -23,6 +25,7 @@ const described = ({ seed, faults, verdict, tookMs }) =>
 beforeAll(async () => {
   for (const seed of seedsOf(1, isExtended ? 250 : 100)) trials.push(await trial(seed, assessReadiness));
   for (const seed of HARD_SEEDS) hardTrials.push(await trial(seed, assessReadiness));
+  for (const seed of weightedSeeds(6, 7)) weightedTrials.push(await trial(seed, assessReadiness));
   const counts = ['ready', 'at-risk', 'not-ready', 'unknown'].map(
     (verdict) => `${withVerdict(verdict).length} ${verdict}`,
   );
@@ -35,7 +38,7 @@ beforeAll(async () => {
 afterAll(endRuns);
 
 test('at-risk is always followed by a takeover, and ready by a prompt one', () => {
-  expect([...trials, ...hardTrials].filter(brokePromise).map(described)).toEqual([]);
+  expect([...trials, ...hardTrials, ...weightedTrials].filter(brokePromise).map(described)).toEqual([]);
 });
 
 test('at most 5 % of not-ready are followed by a prompt takeover', () => {
@@ -45,8 +48,14 @@ test('at most 5 % of not-ready are followed by a prompt takeover', () => {
 
 test('at most 5 % are unknown, and every other verdict occurs in at least a tenth', () => {
   expect(withVerdict('unknown').length).toBeLessThanOrEqual(0.05 * trials.length);
-  for (const verdict of ['ready', 'at-risk', 'not-ready'])
+  // A case with groups always loses a server, so it is never ready.
+  const isWeighted = trials.every(({ seed }) => seed >= FIRST_WEIGHTED_SEED);
+  for (const verdict of [...(isWeighted ? [] : ['ready']), 'at-risk', 'not-ready'])
     expect(withVerdict(verdict).length, verdict).toBeGreaterThanOrEqual(0.1 * trials.length);
+});
+
+test('with groups and weights, no verdict is unknown or a false alarm', () => {
+  expect(weightedTrials.filter((each) => each.verdict === 'unknown' || isFalseAlarm(each)).map(described)).toEqual([]);
 });
 
 test('when the advice is to wait, waiting ends it', { timeout: 3_600_000 }, async () => {

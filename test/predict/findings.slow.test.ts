@@ -82,6 +82,7 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
       hadoop: { 'ha.zookeeper.quorum': 'm1:2181,z3:2181' },
       zoo: { 'server.1': 'm1:2888:3888', 'server.2': 'm1:2889:3889' },
     },
+    { zoo: { 'group.1': '1:2:3', 'weight.1': '3' } },
   ],
   'journal-tolerates-nothing': [
     { hadoop: { 'dfs.namenode.shared.edits.dir': 'qjournal://j1:8485;j2:8485/ns1' } },

@@ -3,10 +3,11 @@ import type { Arena } from '../../arena/arena.js';
 import { controllerOf, type ClusterMap } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
 import { assert, LabError } from '../../base/errors.js';
+import { isQuorum } from '../../base/quorum.js';
 import { rolesOf, type ClusterState, type RoleState } from '../../observe/cluster-state.js';
 import { isDown } from '../../observe/lab-facts.js';
+import { votingOf } from '../../observe/voting.js';
 import { groupFindings } from '../../readiness/groups.js';
-import { majorityOf } from '../../readiness/quorum.js';
 import type { FindingId, Readiness, ReadinessFinding, Remedy } from '../../readiness/readiness.js';
 import { waitForReadiness } from '../../readiness/wait.js';
 import { TARGETS, type KillTarget, type RoundPlan } from './plan.js';
@@ -170,11 +171,12 @@ function lostQuorum(
   { state, readiness: { findings } }: Assessed,
   victims: readonly RoleState[],
 ): readonly Obstacle[] {
-  const members = rolesOf(state).filter((role) => role.kind === kind && role.mode !== 'observer');
+  const voting = votingOf(rolesOf(state).filter((role) => role.kind === kind));
+  const members = voting.voters;
   const killed = members.filter((role) => victims.includes(role));
   const absent = members.filter((role) => !canVote(role, target));
   const left = members.filter((role) => !killed.includes(role) && !absent.includes(role));
-  if (killed.length === 0 || left.length >= majorityOf(members)) return [];
+  if (killed.length === 0 || isQuorum(voting, (role) => left.includes(role))) return [];
   // Without a failover by ZKFCs, ZooKeeper is not needed until the round has restarted its server.
   const needsElection = target === 'host' && !findings.some(({ id }) => id === 'manual-failover');
   if (kind === 'zookeeper' && !needsElection && absent.length === 0) return [];

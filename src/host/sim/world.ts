@@ -270,9 +270,9 @@ export class World {
 
   #record(event: LabEvent, role: string, by: Instance | undefined): void {
     const stamped: StampedEvent = { ...event, wallMs: this.wallMs(), role };
-    // The host only words a fault for people, so it must not change the digest of a seed.
+    // These fields only inform observers, so they must not change the digest of a seed.
     const isSignal = event.type === 'RoleKilled' || event.type === 'RolePaused';
-    this.#digest.text(lineOf(stamped, isSignal ? 'host' : undefined));
+    this.#digest.text(lineOf(stamped, isSignal ? 'host' : event.type === 'EnsembleChanged' ? 'groups' : undefined));
     for (const observer of this.#observers) observer.onEvent?.(stamped, this.#kernel.nowMs, by);
   }
 

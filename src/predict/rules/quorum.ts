@@ -1,6 +1,8 @@
 /** Rules about majorities: how many ZooKeeper servers and JournalNodes there are, and on which hosts. */
 import { isAddress, isWildcard } from '../../base/host-port.js';
+import { isQuorum, type QuorumGroups } from '../../base/quorum.js';
 import { sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
+import { configuredVoting } from '../../config/quorum-peer-config.js';
 import type { Rule, Where } from '../finding.js';
 import { hadoopWhere, zooWhere, type Subject, type ZooServer } from '../subject.js';
 
@@ -11,6 +13,7 @@ const RESOLUTION = 'dfs.namenode.edits.qjournals.resolution-enabled';
 interface Voter {
   readonly name: string;
   readonly host: string;
+  readonly sid?: number;
 }
 
 /** Those of zoo.cfg; where there is none, what ha.zookeeper.quorum names. Observers do not vote. */
@@ -18,9 +21,11 @@ function voters({ servers, quorum }: Subject): readonly Voter[] {
   if (servers.length > 0)
     return servers
       .filter(({ type }) => type === 'participant')
-      .map(({ sid, host }) => ({ name: `server.${sid}`, host }));
+      .map(({ sid, host }) => ({ name: `server.${sid}`, host, sid }));
   return quorum.map(({ host, port }) => ({ name: `${host}:${port}`, host }));
 }
+
+const groupsOf = ({ zoo }: Subject): QuorumGroups | undefined => zoo[0] && configuredVoting(zoo[0].file).groups;
 
 function ensembleWhere({ conf, zoo }: Subject): Where {
   const file = zoo[0]?.file;
@@ -28,16 +33,16 @@ function ensembleWhere({ conf, zoo }: Subject): Where {
   return file === undefined || first === undefined ? hadoopWhere(conf, QUORUM) : zooWhere(file, first);
 }
 
-/** Hosts whose loss leaves no majority, though there are servers enough to lose one. */
+/** Hosts whose loss leaves no quorum, though there are servers enough to lose one. */
 function hostsOfMajority(
   nodes: readonly Voter[],
+  groups?: QuorumGroups,
 ): readonly { readonly host: string; readonly nodes: readonly Voter[] }[] {
   if (nodes.length < 3) return [];
   const names = [...new Set(nodes.map(({ host }) => host.toLowerCase()))];
-  const majority = Math.floor(nodes.length / 2) + 1;
   return names
     .map((host) => ({ host, nodes: nodes.filter((node) => sameHost(node.host, host)) }))
-    .filter((found) => nodes.length - found.nodes.length < majority);
+    .filter((found) => !isQuorum({ voters: nodes, groups }, (node) => !found.nodes.includes(node)));
 }
 
 function nameNodesOn({ services }: Subject, host: string): readonly string[] {
@@ -99,7 +104,7 @@ export const QUORUM_RULES: readonly Rule[] = [
     condition: 'even-quorum',
     look: (subject) => {
       const count = voters(subject).length;
-      if (count < 4 || count % 2 === 1) return [];
+      if (count < 4 || count % 2 === 1 || groupsOf(subject) !== undefined) return [];
       return [
         {
           title: `${count} voting ZooKeeper servers tolerate no more failures than ${count - 1}`,
@@ -114,12 +119,13 @@ export const QUORUM_RULES: readonly Rule[] = [
     severity: 'error',
     condition: 'zookeeper-without-redundancy/shared-host',
     look: (subject) =>
-      hostsOfMajority(voters(subject)).map(({ host, nodes }) => {
+      hostsOfMajority(voters(subject), groupsOf(subject)).map(({ host, nodes }) => {
         const lost = nameNodesOn(subject, host);
         return {
           title: `${host} runs ${nodes.map(({ name }) => name).join(', ')}: losing it loses the ZooKeeper quorum`,
           detail: lost.length > 0 ? `This host also runs ${lost.join(', ')}.` : undefined,
           where: [ensembleWhere(subject)],
+          ...(groupsOf(subject) && { condition: 'zookeeper-without-redundancy/weights' as const }),
         };
       }),
   },

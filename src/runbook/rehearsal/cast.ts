@@ -19,7 +19,8 @@ export async function castOf(site: Site, lab: Lab, arena: Arena): Promise<Cast> 
   const journalnode = journalnodes.filter((_, index) => index === site.affectedJournalNode);
   const datanodes = hostsOf(rolesOfPlan(lab.plan).filter(({ kind }) => kind === 'datanode'));
   const zookeepers = hostsOf(rolesOfPlan(lab.plan).filter(({ kind }) => kind === 'zookeeper'));
-  const zookeeper = zookeepers.slice(0, 1);
+  const { affectedZooKeeper } = site;
+  const zookeeper = affectedZooKeeper === undefined ? zookeepers.slice(0, 1) : hostsOf([affectedZooKeeper]);
   const others = without(namenodes, active);
   return {
     'any': active,

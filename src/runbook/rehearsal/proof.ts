@@ -3,6 +3,7 @@ import type { Arena } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
+import { dispensable, isQuorum } from '../../base/quorum.js';
 import type { Clients } from '../../drill/runner/workload.js';
 import type { Scenario } from '../file.js';
 import type { RunbookStep } from '../runbook.js';
@@ -44,12 +45,17 @@ function checkAllRun({ files }: Stage): Task {
 }
 
 /** Stops as many of the other servers as the quorum can lose. */
-function dependOnRepaired(kind: NonNullable<Scenario['repairs']>, { cast, lab }: Stage): Task {
-  const others = cast[`other-${kind}s`];
-  const ids = others.slice(0, Math.floor(others.length / 2)).map((host) => roleOn(lab, host, kind).id);
-  return task(`stop ${ids.join(', ')}, so that the quorum needs the repaired server`, async (arena) =>
-    arena.stop(await arena.resolve(ids)),
+function dependOnRepaired(kind: NonNullable<Scenario['repairs']>, { cast, lab, site }: Stage): readonly Task[] {
+  const others = cast[`other-${kind}s`].map((host) => roleOn(lab, host, kind).id);
+  const voting = site.voting(kind);
+  const lost = dispensable(
+    voting,
+    others.flatMap((id) => voting.voters.filter((role) => role.id === id)),
   );
+  const ids = lost.map(({ id }) => id);
+  const isNeeded = !isQuorum(voting, (role) => others.includes(role.id) && !lost.includes(role));
+  const text = `stop ${ids.join(', ')}${isNeeded ? ', so that the quorum needs the repaired server' : ''}`;
+  return ids.length === 0 ? [] : [task(text, async (arena) => arena.stop(await arena.resolve(ids)))];
 }
 
 /** The old active is known to be dead, so the check that it is not active is overridden. */
@@ -67,7 +73,7 @@ export function proofTasks({ repairs }: Scenario, stage: Stage, clients: () => C
   };
   return [
     checkAllRun(stage),
-    ...(repairs === undefined ? [] : [dependOnRepaired(repairs, stage)]),
+    ...(repairs === undefined ? [] : dependOnRepaired(repairs, stage)),
     task('check that HDFS acknowledges a write', write),
     task('kill the active NameNode, and check that another one acknowledges a write', async (arena) => {
       const active = await arena.resolve(['active']);

@@ -1,9 +1,12 @@
 /** The user's cluster as a rehearsal sees it, and whether a runbook fits it. */
 import { serves } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
+import { dispensable, type Voting } from '../../base/quorum.js';
 import type { Drafted } from '../../cluster/plan/draft.js';
 import type { PlannedRole } from '../../cluster/plan/plan.js';
+import { zooFileFor } from '../../config/ensemble.js';
 import { clusterServices, type Nameservice } from '../../config/hadoop/cluster.js';
+import { configuredVoting } from '../../config/quorum-peer-config.js';
 import type { RunbookFile } from '../file.js';
 import type { Releases } from './upgrade/releases.js';
 
@@ -38,6 +41,20 @@ export class Site {
   roles(kind?: PlannedRole['kind']): readonly PlannedRole[] {
     const all = this.drafted.draft.hosts.flatMap(({ roles }) => roles);
     return all.filter((role) => serves(role, this.service.id) && (kind === undefined || role.kind === kind));
+  }
+
+  /** The JournalNodes or the ZooKeeper servers that vote. */
+  voting(kind: 'journalnode' | 'zookeeper'): Voting<PlannedRole> {
+    const roles = this.roles(kind);
+    const zoo = kind === 'zookeeper' && roles[0] && zooFileFor(this.drafted.ensemble, roles[0].host, roles[0].sid);
+    if (!zoo || zoo.servers.length === 0) return { voters: roles };
+    const { voters, groups } = configuredVoting(zoo);
+    return { voters: roles.filter((role) => voters.some(({ sid }) => sid === role.sid)), groups };
+  }
+
+  /** The ZooKeeper server that is damaged: the first voter that the quorum can lose. */
+  get affectedZooKeeper(): PlannedRole | undefined {
+    return dispensable(this.voting('zookeeper'))[0];
   }
 
   /** A daemon whose host has another one of its kind. The commands could not tell them apart. */
@@ -91,7 +108,7 @@ export function checkFit({ runbook, scenario }: RunbookFile, site: Site, source:
   if (site.observers > service.nameNodes.length - 2)
     refuse('all NameNodes but one are observers', 'The runbooks are for a nameservice with a standby NameNode.');
   const { repairs } = scenario;
-  const count = repairs === undefined ? Infinity : site.roles(repairs).length;
+  const count = repairs === undefined ? Infinity : site.voting(repairs).voters.length;
   if (count < 3) {
     const name = repairs === 'zookeeper' ? 'ZooKeeper server' : 'JournalNode';
     refuse(
@@ -99,4 +116,9 @@ export function checkFit({ runbook, scenario }: RunbookFile, site: Site, source:
       `The runbook needs at least three ${name}s.`,
     );
   }
+  if (repairs === 'zookeeper' && site.affectedZooKeeper === undefined)
+    refuse(
+      'its groups and weights leave no quorum while any one ZooKeeper server is stopped',
+      'The runbook needs a server that the quorum can lose.',
+    );
 }

@@ -346,8 +346,13 @@ export class EnsemblePeer implements Consensus {
   }
 
   #tellMembers(): void {
-    const { version, voters } = this.#members.active;
-    this.#host.emit({ type: 'EnsembleChanged', zxid: version, voters });
+    const { version, voters, voting } = this.#members.active;
+    this.#host.emit({
+      type: 'EnsembleChanged',
+      zxid: version,
+      voters,
+      ...(voting.groups && { groups: voting.groups }),
+    });
   }
 
   /** We may have another address now. */

@@ -8,6 +8,7 @@ import {
   THREAD_DUMP_TIMEOUT,
 } from '../../../base/timer-keys.js';
 import { configurationOf } from '../../../config/hadoop/load.js';
+import { runningConfigOf as runningZooKeeper } from '../../../config/quorum-peer-config.js';
 import { zooConfigOf, type ZooFile } from '../../../config/zoo.js';
 import type { LaunchSettings } from '../../../logs/events/translator.js';
 import { nameNodeConfigFrom } from '../../../namenode/config.js';
@@ -35,11 +36,7 @@ export function hadoopLaunchFile({ plan }: Lab, role: PlannedRole, settings: Rea
 }
 
 export function zooLaunchFile({ sid = 1 }: PlannedRole, zoo: ZooFile): File {
-  return fileOf(() => {
-    const { servers, groups, tickTimeMs: tickMs } = zooConfigOf(zoo, sid).config;
-    const voters = servers.filter(({ type }) => type === 'participant').map((server) => server.sid);
-    return { config: { zookeeper: { voters, isHierarchical: groups !== undefined, tickMs } } };
-  });
+  return fileOf(() => ({ config: { zookeeper: runningZooKeeper(zooConfigOf(zoo, sid).config) } }));
 }
 
 /** Whether a configuration is valid is for Apache's daemon to decide. Settings that halab cannot read are unknown. */
