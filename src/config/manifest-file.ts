@@ -71,7 +71,7 @@ export function embeddedFiles(text: string, file: string): readonly EmbeddedFile
   for (const source of text.split(BETWEEN_DOCUMENTS)) {
     const names = namesMentioned(source);
     try {
-      if (names.size > 0) found.push(...new ManifestDocument(source, file, line).files());
+      for (const each of names.size > 0 ? new ManifestDocument(source, file, line).files() : []) found.push(each);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       const content = (): never => {
@@ -113,6 +113,8 @@ class ManifestDocument {
   readonly #groups: Group[] = [];
   readonly #variables = { core: [] as Property[], hdfs: [] as Property[] };
   readonly #contents = new Map<Entry, Content>();
+  /** The text of the entries so far. An alias counts each time. */
+  #size = 0;
 
   /** Throws LabError `BAD_CONFIG`, `TOO_LARGE`. */
   constructor(source: string, file: string, firstLine: number) {
@@ -170,6 +172,8 @@ class ManifestDocument {
       const value = this.#visit(pair.value, DATA_FIELDS.includes(name) ? data : undefined, isEncoded);
       if (!isScalar(key) || !isScalar(value) || value.value === null) continue;
       const entry = { key, value, isBase64 } as Entry;
+      this.#size += name.length + textOf(entry.value).length;
+      checkLimit('fileBytes', this.#size, `${this.#file} with its aliases expanded`);
       group.entries.set(name, entry);
       this.#addVariables(name, entry, value !== pair.value);
     }

@@ -106,12 +106,14 @@ function candidatesIn(root: string, isRecursive: boolean): readonly string[] {
   return files;
 }
 
-/** JSON and oversized files are usually unrelated data, and need more evidence. */
+const SNIFFED_BYTES = 64 * 1024;
+
+/** JSON and oversized files are usually unrelated data. They count only if an object is declared near either end. */
 function mayEmbed(file: string, bytes: Buffer): boolean {
-  const text = lenientTextIn(bytes);
   const isOversized = bytes.length > LIMITS.fileBytes.max;
-  if ((isOversized || /\.json$/i.test(file)) && !hasObject(text)) return false;
-  return [...namesMentioned(text)].some((name) => !isOversized || !WORKERS_FILES.includes(name));
+  const ends = [bytes.subarray(0, SNIFFED_BYTES), bytes.subarray(-SNIFFED_BYTES)];
+  if ((isOversized || /\.json$/i.test(file)) && !ends.some((end) => hasObject(lenientTextIn(end)))) return false;
+  return [...namesMentioned(lenientTextIn(bytes))].some((name) => !isOversized || !WORKERS_FILES.includes(name));
 }
 
 /** Whether the file is in the `templates` of a Helm chart at or below `root`. Helm's output has no Chart.yaml. */

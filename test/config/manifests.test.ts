@@ -220,6 +220,12 @@ describe('errors', () => {
     await expect(draftPlan(directoryOf({ 'a/cm.yaml': text }))).rejects.toThrow(RegExp(`cm.yaml: ${message.source}`));
   });
 
+  test('aliases cannot make a manifest larger than the limit', async () => {
+    const variables = Array.from({ length: 100 }, (_, n) => `  HDFS_CONF_k${n}: *text\n`).join('');
+    const text = `kind: ConfigMap\nx: &text ${'x'.repeat(50_000)}\ndata:\n${variables}`;
+    await expect(draftPlan(directoryOf({ 'cm.yaml': text }))).rejects.toThrow('with its aliases expanded: exceeds');
+  });
+
   test('a chart that has not been rendered is called a template', async () => {
     await expect(draftPlan(directoryOf({ 'Chart.yaml': '', 'templates/cm.yaml': TEMPLATE }))).rejects.toMatchObject({
       message: expect.stringContaining('templates/cm.yaml: line'),
