@@ -60,7 +60,7 @@ function supersededProblem(cluster: Cluster, active: RoleState): Problem | undef
   if (newer.length < majorityOf(nodes)) return undefined;
   const evidence = `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one.`;
   const remedy = { ...act(`Restart ${id}.`, `restart ${id}`), condition: 'epoch-fenced' as const };
-  return problemOf(active, 'failed', '{} has an outdated epoch', `${evidence} Its reads can be stale.`, remedy);
+  return problemOf(active, 'failed', '{} {has|have} an outdated epoch', `${evidence} Its reads can be stale.`, remedy);
 }
 
 /** With JournalNodes, only the NameNode that opened the newest segment can still commit an edit. */
@@ -79,7 +79,7 @@ export function twoActives(cluster: Cluster): readonly Concern[] {
   return concernOf(
     'two-actives',
     actives.map((each) =>
-      problemOf(each, 'failed', '{} is active at the same time', `${each.id} reports the state active.`, remedy),
+      problemOf(each, 'failed', '{} {is|are} active at the same time', `${each.id} reports the state active.`, remedy),
     ),
   );
 }
@@ -164,7 +164,7 @@ function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): 
     const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
     const remedy =
       control?.level === 'failed' ? control.remedy : (lostElection(cluster) ?? waitFor('for the election to settle'));
-    const problem = problemOf(active, 'degraded', '{} is active without the lock', evidence, remedy);
+    const problem = problemOf(active, 'degraded', '{} {is|are} active without the lock', evidence, remedy);
     const concerns = concernOf('lock-mismatch', [problem], { condition: 'lock-mismatch' });
     if (lockHolder === undefined || lockHolder.id !== cluster.service.breadcrumb) return concerns;
     // Its outcome also depends on faults that have ended since it began.
@@ -190,7 +190,7 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
           problemOf(
             each,
             'degraded',
-            '{} has a failed name directory',
+            '{} {has|have} a failed name directory',
             `NameDirStatuses of ${each.id} lists ${each.failedDirectories.join(', ')}.`,
             advise('name-directory-failed', `logs ${each.id}`),
           ),

@@ -66,7 +66,7 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
     const live = active.dataNodeCounts?.live ?? needed;
     if (live >= needed || !standbys.some(({ dataNodeCounts }) => (dataNodeCounts?.live ?? 0) >= needed)) return [];
     const evidence = `NumLiveDataNodes is ${live} on ${active.id}.`;
-    const few = problemOf(active, 'failed', '{} has too few live DataNodes', evidence, tooFewLive(live));
+    const few = problemOf(active, 'failed', '{} {has|have} too few live DataNodes', evidence, tooFewLive(live));
     return riskOf('no-datanode', [few], { names: meaning.names });
   }
   const problems = problemsAt(cluster, active);
@@ -107,12 +107,12 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
   const onActive = active === undefined ? '' : ` and ${other.live} on ${active.id}`;
   const evidence = `NumLiveDataNodes is ${own.live} on ${standby.id}${onActive}.`;
   if (own.live < minReplicationOf(standby)) {
-    const few = problemOf(standby, 'failed', '{} has too few live DataNodes', evidence, tooFewLive(own.live));
+    const few = problemOf(standby, 'failed', '{} {has|have} too few live DataNodes', evidence, tooFewLive(own.live));
     return concernOf('no-datanode', [few], noBlocks(standby, other.live < minReplicationOf(active ?? standby)));
   }
   if (own.live >= other.live) return [];
   const remedy = advise('datanodes-unregistered');
-  const fewer = problemOf(standby, 'degraded', '{} has fewer live DataNodes than the active', evidence, remedy);
+  const fewer = problemOf(standby, 'degraded', '{} {has|have} fewer live DataNodes than the active', evidence, remedy);
   return concernOf('datanodes-unregistered', [fewer], { names: { namenode: standby.id } });
 }
 
@@ -127,7 +127,7 @@ function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined 
       : problemOf(
           node,
           'failed',
-          '{} is out of service',
+          '{} {is|are} out of service',
           `${node.id}: ${adminState}.`,
           advise('no-datanodes/out-of-service'),
         ),
@@ -141,7 +141,7 @@ export function contactProblem(cluster: Cluster, node: RoleState, standby: RoleS
   const missing = problemOf(
     node,
     'failed',
-    `{} is not registered with ${standby.id}`,
+    `{} {is|are} not registered with ${standby.id}`,
     evidence,
     registrationOf(cluster, node, standby),
   );

@@ -169,5 +169,5 @@ function addressProblem(cluster: Cluster, zkfc: RoleState, target: RoleState): P
   const remedy = advise('breadcrumb-mismatch');
   // A client's files may lack the service address.
   const level = zkfc.configSource === 'files' ? 'unknown' : 'failed';
-  return problemOf(zkfc, level, "the breadcrumb's address is not the one that {} expects", evidence, remedy);
+  return problemOf(zkfc, level, "the breadcrumb's address is not the one that {} {expects|expect}", evidence, remedy);
 }

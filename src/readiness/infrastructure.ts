@@ -119,7 +119,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     return problemOf(
       role,
       'failed',
-      '{} is paused',
+      '{} {is|are} paused',
       `${id} is stopped by SIGSTOP.`,
       repair(processCause('paused', id)),
     );
@@ -127,7 +127,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     const evidence = cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
     const why = exitText(role);
     const all = [why ?? evidence, startObstacle(cluster, role)?.evidence ?? []].flat().join(' ');
-    return { ...problemOf(role, 'failed', '{} is down', all, restartOf(cluster, role)), why };
+    return { ...problemOf(role, 'failed', '{} {is|are} down', all, restartOf(cluster, role)), why };
   }
   if (role.answers) return undefined;
   if (role.unavailable !== undefined && role.unavailable !== 'slow')
@@ -142,24 +142,30 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
   if (held !== undefined) return held;
   const link = linkProblem(cluster, CLIENTS, role, { isNew: true });
   // Roles on its own host may still reach it.
-  if (link?.level === 'failed') return { ...link, level: 'unknown', phrase: '{} is unreachable' };
+  if (link?.level === 'failed') return { ...link, level: 'unknown', phrase: '{} {is|are} unreachable' };
   const evidence = `${id} did not answer${detail === '' ? '' : ` (${detail})`}.`;
   return (role.uptimeMs ?? Infinity) < STARTING_MS
-    ? problemOf(role, 'failed', '{} is starting', evidence, waitFor(`for ${id} to start`))
-    : problemOf(role, 'unknown', '{} is not responding', evidence, link?.remedy ?? readLog(role));
+    ? problemOf(role, 'failed', '{} {is|are} starting', evidence, waitFor(`for ${id} to start`))
+    : problemOf(role, 'unknown', '{} {is|are} not responding', evidence, link?.remedy ?? readLog(role));
 }
 
 export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState): Problem | undefined {
   const applies = (one: readonly FaultInForce[]): boolean =>
     role.kind === 'namenode' && holdsOn(one, placeOf(role)).some((hold) => hold.state === state);
-  return byFaults(cluster, applies, role, 'failed', `{} is held in the state ${state}`);
+  return byFaults(cluster, applies, role, 'failed', `{} {is|are} held in the state ${state}`);
 }
 
 /** Other daemons may still have tickets that it accepts, but a client with a new one cannot use a NameNode. */
 export function keytabProblem(cluster: Cluster, role: RoleState): Problem | undefined {
   if (role.kind === 'kdc' || role.kind === 'zookeeper') return undefined;
   const applies = (one: readonly FaultInForce[]): boolean => staleSinceMs(one, placeOf(role)) < Infinity;
-  return byFaults(cluster, applies, role, role.kind === 'namenode' ? 'failed' : 'unknown', '{} has a stale keytab');
+  return byFaults(
+    cluster,
+    applies,
+    role,
+    role.kind === 'namenode' ? 'failed' : 'unknown',
+    '{} {has|have} a stale keytab',
+  );
 }
 
 /** By default, the caller needs the first port of `to`. */
@@ -218,7 +224,7 @@ export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number
       (one) => latencyMs(one) > 0,
       role,
       latencyLevel(latencyMs(cluster.faults), timeoutMs),
-      '{} has a slow disk',
+      '{} {has|have} a slow disk',
     ),
   );
 }

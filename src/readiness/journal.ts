@@ -118,7 +118,13 @@ function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
     rpcProblem(node),
     diskProblem(cluster, node, timeoutOf(cluster)),
     node.formatted === false
-      ? problemOf(node, 'failed', '{} is not formatted', `${node.id} has no journal ${cluster.map.journal}.`, remedy)
+      ? problemOf(
+          node,
+          'failed',
+          '{} {is|are} not formatted',
+          `${node.id} has no journal ${cluster.map.journal}.`,
+          remedy,
+        )
       : undefined,
     node.formatted === undefined ? notObserved(node, 'the journal') : undefined,
   );
@@ -143,7 +149,7 @@ function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {
       ? `${node.id} has written no edits since it started.`
       : `The active's NameJournalStatus lists ${node.id} as out of sync.`;
   const remedy = advise('journal-out-of-sync', cluster.dfsadmin('-rollEdits'));
-  return problemOf(node, 'failed', '{} is out of sync until the next roll', evidence, remedy);
+  return problemOf(node, 'failed', '{} {is|are} out of sync until the next roll', evidence, remedy);
 }
 
 /** Follows the finalized segments from the standby's last transaction to the open segment. */
@@ -174,7 +180,7 @@ function gapConcerns(
       const level = standby.config?.namenode?.tailsInProgress ? 'unknown' : 'failed';
       const lost = decision(`only ${active.id} still has these edits, so do not restart it before a repair`);
       const remedy = isWatched ? advise('edits-gap') : { ...lost, condition: 'edits-gap' as const };
-      const gap = problemOf(standby, level, 'edits that {} needs are missing', evidence, remedy);
+      const gap = problemOf(standby, level, 'edits that {} {needs|need} are missing', evidence, remedy);
       return concernOf('edits-gap', [unlisted ? notObserved(unlisted, 'the segments') : gap], {
         names: { namenode: standby.id },
       });

@@ -9,7 +9,10 @@ import type { FindingId, Remedy, RootCause } from './readiness.js';
 /** A Problem is an observed defect of one process, link or disk. */
 export interface Problem {
   readonly level: Level;
-  /** `{}` stands for the roles, so that equal problems share a phrase: `{} is down`, `nn1 cannot reach {}`. */
+  /**
+   * `{}` stands for the roles, so that equal problems share a phrase: `nn1 cannot reach {}`. A verb after it that agrees with
+   * their number has both forms: `{} {is|are} down`.
+   */
   readonly phrase: string;
   readonly role: string;
   readonly evidence: string;
@@ -105,7 +108,7 @@ export function problemsText(problems: readonly Problem[]): string {
   return distinct(problems.map(({ phrase }) => phrase))
     .map((phrase) => {
       const roles = distinct(problems.filter((each) => each.phrase === phrase).map(({ role }) => role));
-      const agreed = roles.length > 1 ? phrase.replace(/^\{\} is/, '{} are').replace(/^\{\} has/, '{} have') : phrase;
+      const agreed = phrase.replace(/(?<=\{\} )\{(\w+)\|(\w+)\}/g, roles.length > 1 ? '$2' : '$1');
       return agreed.replace('{}', () => roles.join(', '));
     })
     .join('; ');

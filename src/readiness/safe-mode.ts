@@ -31,7 +31,7 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
   if (safeMode === undefined) return notObserved(nameNode, 'the safe mode state');
   if (!safeMode) return undefined;
   const because = (evidence: string, remedy: Repair, condition: ObservableRef = 'safe-mode'): Problem =>
-    problemOf(nameNode, 'failed', '{} is in safe mode', evidence, { condition, ...remedy });
+    problemOf(nameNode, 'failed', '{} {is|are} in safe mode', evidence, { condition, ...remedy });
   const held = holdProblem(cluster, nameNode, 'safe-mode');
   if (held !== undefined) return because(held.evidence, held.remedy);
   switch (safeModeReason) {

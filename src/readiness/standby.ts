@@ -99,7 +99,7 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
     ? problemOf(
         nameNode,
         'failed',
-        '{} is in the observer state',
+        '{} {is|are} in the observer state',
         `${evidence} Observers are never elected.`,
         // With automatic failover, the transition asks for a confirmation.
         advise(
@@ -110,7 +110,7 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
     : problemOf(
         nameNode,
         'failed',
-        `{} is ${haState.toLowerCase()}`,
+        `{} {is|are} ${haState.toLowerCase()}`,
         evidence,
         waitFor(`for ${id} to finish its transition`),
       );
@@ -127,7 +127,7 @@ function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefin
     safeModeProblem(cluster, nameNode),
   ];
   const remedy = causes.find((cause) => cause?.level === 'failed')?.remedy ?? readLog(nameNode);
-  return problemOf(nameNode, 'failed', '{} is unhealthy', `monitorHealth fails on ${nameNode.id}.`, remedy);
+  return problemOf(nameNode, 'failed', '{} {is|are} unhealthy', `monitorHealth fails on ${nameNode.id}.`, remedy);
 }
 
 /** What keeps the NameNode's ZKFC from watching it and from acting in the election. */
@@ -142,7 +142,7 @@ export function controllerProblem(
     return problemOf(
       nameNode,
       'failed',
-      '{} has no ZKFC',
+      '{} {has|have} no ZKFC',
       `The topology has no ZKFC on ${nameNode.host}.`,
       act(`Add a ZKFC to ${nameNode.host} in the topology.`),
     );
@@ -150,7 +150,13 @@ export function controllerProblem(
   if (cluster.isWatched) return activityProblem(cluster, zkfc, nameNode, mayJoin);
   const isJoined = zkfc.inElection === true && zkfc.hasSession === true;
   const evidence = `${zkfc.id} has not reported ${zkfc.inElection ? 'a ZooKeeper session' : 'joining the election'}.`;
-  const joining = problemOf(zkfc, 'degraded', '{} is not in the election', evidence, waitFor(`for ${zkfc.id} to join`));
+  const joining = problemOf(
+    zkfc,
+    'degraded',
+    '{} {is|are} not in the election',
+    evidence,
+    waitFor(`for ${zkfc.id} to join`),
+  );
   return worstOf(
     showing(zkfc.state === 'paused' ? 'zkfc-session-lost' : undefined, processProblem(cluster, zkfc)),
     linkProblem(cluster, zkfc, nameNode, {
@@ -180,5 +186,5 @@ function lagProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined 
   const evidence =
     `${id} is ${lag} transactions behind, and last loaded edits ${durationText(sinceEditsMs)} ago. ` +
     `Its roll and tail periods account for ${durationText(normalMs)}.`;
-  return problemOf(nameNode, 'degraded', '{} is lagging', evidence, readLog(nameNode));
+  return problemOf(nameNode, 'degraded', '{} {is|are} lagging', evidence, readLog(nameNode));
 }

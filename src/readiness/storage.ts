@@ -49,10 +49,10 @@ const lacking =
   (owners: string, current: string): Describe =>
   (role) => {
     if (role.stored?.isDamaged)
-      return ['{} has no valid fsimage', `${role.id} has no image that matches its checksum.`];
-    if (namespaceOf(role) === undefined) return ['{} is not formatted', `${role.id} has no VERSION file.`];
+      return ['{} {has|have} no valid fsimage', `${role.id} has no image that matches its checksum.`];
+    if (namespaceOf(role) === undefined) return ['{} {is|are} not formatted', `${role.id} has no VERSION file.`];
     const evidence = `${role.id} has the namespaceID ${namespaceOf(role)}, and ${owners} have ${current}.`;
-    return ['{} has another namespace', evidence];
+    return ['{} {has|have} another namespace', evidence];
   };
 
 function nameNodeCondition(role: RoleState): ObservableRef {
@@ -116,7 +116,7 @@ function erasedDefects(erased: readonly RoleState[]): readonly Defect[] {
   return defect(
     erased,
     ({ id, blockPoolId, stored }) => [
-      '{} has been formatted while running',
+      '{} {has|have} been formatted while running',
       `${id} has the block pool ${blockPoolId} in memory, and ${stored?.blockPoolId} in its directory.`,
     ],
     'namespace-mismatch/namenode',
@@ -136,7 +136,7 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
     ...defect(
       foreign,
       (node) => [
-        '{} has the clusterID of an earlier format',
+        '{} {has|have} the clusterID of an earlier format',
         `${node.id} has the clusterID ${node.stored?.clusterId}, and ${id} has ${clusterId}.`,
       ],
       'datanodes-unregistered/cluster-id',
@@ -144,7 +144,7 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
     ),
     ...defect(
       twins,
-      (node) => ['{} has the id of another DataNode', `${node.id} has the datanodeUuid ${node.stored?.uuid}.`],
+      (node) => ['{} {has|have} the id of another DataNode', `${node.id} has the datanodeUuid ${node.stored?.uuid}.`],
       'datanodes-unregistered/copied',
       spare === undefined
         ? keepOrDiscard(twins)
@@ -164,7 +164,7 @@ function zooKeeperDefects(cluster: Cluster): readonly Defect[] {
     ? wipeStep(cluster, damaged, 'The other servers have its data.', intact)
     : keepOrDiscard(damaged);
   const condition = knownCondition(damaged[0]?.exit?.condition) ?? 'zookeeper-storage';
-  const describe: Describe = ({ id, exit }) => ['{} has damaged data', `${id} aborted: ${exit?.summary}.`];
+  const describe: Describe = ({ id, exit }) => ['{} {has|have} damaged data', `${id} aborted: ${exit?.summary}.`];
   return [...defect(damaged, describe, condition, step), ...electionDefects(cluster)];
 }
 

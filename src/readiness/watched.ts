@@ -29,16 +29,16 @@ export function activityProblem(
   const stalled = `MonitorHealthNumOps of ${nameNode.id} has stopped rising.`;
   if (healthChecks === 'stalled' && zkfc.unavailable === 'slow') {
     const evidence = `${zkfc.id} does not answer on its port. ${stalled}`;
-    return problemOf(zkfc, 'failed', '{} is frozen', evidence, advise('zkfc-session-lost/frozen'));
+    return problemOf(zkfc, 'failed', '{} {is|are} frozen', evidence, advise('zkfc-session-lost/frozen'));
   }
   const process = processProblem(cluster, zkfc);
   if (process !== undefined) return process;
   if (zkfc.inElection === false && mayJoin) {
     const evidence = "wchp lists no session that watches the lock, apart from its holder's.";
-    return problemOf(zkfc, 'failed', '{} is not in the election', evidence, readLog(zkfc));
+    return problemOf(zkfc, 'failed', '{} {is|are} not in the election', evidence, readLog(zkfc));
   }
   if (healthChecks === 'stalled')
-    return problemOf(zkfc, 'unknown', `{} is not checking the health of ${nameNode.id}`, stalled, readLog(zkfc));
+    return problemOf(zkfc, 'unknown', `{} {is|are} not checking the health of ${nameNode.id}`, stalled, readLog(zkfc));
   if (healthChecks === 'sampling') return notSampled(nameNode);
   return healthChecks === undefined ? notObserved(zkfc, 'the health checks') : undefined;
 }

@@ -123,7 +123,13 @@ function electionProblem(server: RoleState, leader: RoleState): Problem | undefi
   if (!server.answers) return undefined;
   const remedy = waitFor('for the leader election');
   if (server.mode === 'looking')
-    return problemOf(server, 'failed', '{} is looking for a leader', `${server.id} is not serving requests.`, remedy);
+    return problemOf(
+      server,
+      'failed',
+      '{} {is|are} looking for a leader',
+      `${server.id} is not serving requests.`,
+      remedy,
+    );
   if (isLeading(leader)) return undefined;
   const evidence = `${server.id} follows a leader that a majority is not known to be able to use.`;
   return problemOf(
