@@ -232,14 +232,14 @@ export const PROCESSES = {
       'not-finalized': {
         remedies: [
           'The directory named previous holds the state before the last upgrade. Do not delete it, and do not format.',
-          "Start the release that last ran, without the upgrade option, and finalize that upgrade as Hadoop's upgrade " +
-            'guide describes. Rolling it back instead discards every write since.',
+          "Start the release that last ran, without the upgrade option, and finalize that upgrade as Hadoop's " +
+            'upgrade guide describes. Rolling it back instead discards every write since.',
         ],
       },
       'standby-behind': {
         remedies: [
-          'Only one NameNode is started with the upgrade option. While it is active, bootstrap the others from it, as ' +
-            "the section on upgrades in Hadoop's HA guide describes. Do not format.",
+          'Only one NameNode is started with the upgrade option. While it is active, bootstrap the others from it, ' +
+            "as the section on upgrades in Hadoop's HA guide describes. Do not format.",
         ],
       },
     },

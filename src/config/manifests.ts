@@ -3,7 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { checkLimit, LIMITS } from '../base/limits.js';
-import type { Files } from './files.js';
+import type { Files, Origin } from './files.js';
 import { entriesOf } from './hadoop/image-env.js';
 import { holdsSites } from './hadoop/read.js';
 import { DISK, readIfRelevant } from './input-file.js';
@@ -30,9 +30,9 @@ export function checkDirectoryOrManifest(path: string): void {
 }
 
 /**
- * The files that are embedded in the manifest `path`, or in the manifests of that directory. Subdirectories are searched
- * unless the site files are on disk. Templates are left out if hdfs-site.xml has been rendered. Throws LabError
- * `TOO_LARGE`.
+ * The files that are embedded in the manifest `path`, or in the manifests of that directory. Subdirectories are
+ * searched unless the site files are on disk. Templates are left out if hdfs-site.xml has been rendered. Throws
+ * LabError `TOO_LARGE`.
  */
 export function embeddedIn(path: string, isRecursive = !holdsSites(path)): readonly EmbeddedFile[] {
   const files = isDirectory(path) ? candidatesIn(path, isRecursive) : [path];
@@ -63,7 +63,7 @@ export function nearest(all: readonly EmbeddedFile[], path: string, names: reado
 export const findEmbedded = (path: string, names: readonly string[], isRecursive?: boolean): EmbeddedFile | undefined =>
   nearest(embeddedIn(path, isRecursive), path, names)[0];
 
-/** The disk, on which the embedded file takes the place of its manifest, with its ConfigMap's other entries beside it. */
+/** The disk, with the embedded file in the place of its manifest, and its ConfigMap's other entries beside it. */
 export function filesAround(embedded: EmbeddedFile): Files {
   const { file: manifest } = embedded;
   const contentAt = (path: string): Content | undefined => {
@@ -72,13 +72,13 @@ export function filesAround(embedded: EmbeddedFile): Files {
   };
   return {
     has: (path) => contentAt(path) !== undefined || DISK.has(path),
-    read(path, options) {
+    read(path, options): Buffer {
       const bytes = contentAt(path)?.bytes;
       if (bytes === undefined) return DISK.read(path, options);
       checkLimit(options?.limit ?? 'fileBytes', bytes.length, `${manifest}: line ${embedded.line}: ${embedded.name}`);
       return bytes;
     },
-    originOf(path) {
+    originOf(path): Origin | undefined {
       const content = contentAt(path);
       return content && { file: manifest, lineOf: content.lineOf };
     },

@@ -10,8 +10,8 @@ import type { FindingId, Remedy, RootCause } from './readiness.js';
 export interface Problem {
   readonly level: Level;
   /**
-   * `{}` stands for the roles, so that equal problems share a phrase: `nn1 cannot reach {}`. A verb after it that agrees with
-   * their number has both forms: `{} {is|are} down`.
+   * `{}` stands for the roles, so that equal problems share a phrase: `nn1 cannot reach {}`. A verb after it that
+   * agrees with their number has both forms: `{} {is|are} down`.
    */
   readonly phrase: string;
   readonly role: string;

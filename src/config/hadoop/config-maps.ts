@@ -1,4 +1,4 @@
-/** The site files of a cluster on Kubernetes: entries of ConfigMaps, or the variables from which an image writes them. */
+/** The site files of a cluster on Kubernetes: ConfigMap entries, or the variables from which an image writes them. */
 import { existsSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { SITE_FILES, UNREAD_FILES } from '../manifest-file.js';

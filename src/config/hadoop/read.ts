@@ -6,8 +6,8 @@ import { readImageEnv, type ImageEnv } from './image-env.js';
 import { configurationIn, sitesIn, type LoadedConfiguration, type LoadOptions } from './load.js';
 
 /**
- * `sites` replaces the directory's site files. Throws LabError `BAD_CONFIG` naming file and line if a file is malformed,
- * `CONFIG_MISSING` if it cannot be read.
+ * `sites` replaces the directory's site files. Throws LabError `BAD_CONFIG` naming file and line if a file is
+ * malformed, `CONFIG_MISSING` if it cannot be read.
  */
 export function loadConfiguration(dir: string, options: LoadOptions = {}, sites?: ImageEnv): LoadedConfiguration {
   return configurationIn(dir, DISK, options, sites);
