@@ -54,6 +54,8 @@ public final class Kdc {
     // The keys are random, so there is no password that pre-authentication would protect.
     config.setBoolean(KdcConfigKey.PREAUTH_REQUIRED, false);
     config.setString(KdcConfigKey.ENCRYPTION_TYPES, ENCRYPTION);
+    // Kerby's minimum would refuse to renew a ticket in its last seconds.
+    config.setLong(KdcConfigKey.MINIMUM_TICKET_LIFETIME, 0L);
     BackendConfig backend = new BackendConfig();
     backend.setString(KdcConfigKey.KDC_IDENTITY_BACKEND, KeytabBackend.class.getName());
     KdcServer server = new KdcServer(config, backend);
@@ -61,6 +63,7 @@ public final class Kdc {
     server.setKdcHost(ADDRESS);
     server.setAllowUdp(false);
     server.setKdcTcpPort(PORT);
+    server.setInnerKdcImpl(new KdcListener(server.getKdcSetting()));
     server.init();
     server.start();
   }
