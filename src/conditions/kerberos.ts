@@ -1,4 +1,4 @@
-/** Conditions of a Kerberized cluster's KDC and keytabs. */
+/** Conditions of a Kerberized cluster's KDC, keytabs and security settings. */
 import type { ConditionTable } from './condition.js';
 
 const CURRENT_KEY = "the current key to the daemon's keytab. It needs no restart.";
@@ -27,5 +27,42 @@ export const KERBEROS = {
     consequence: 'The daemon rejects newly issued tickets (GSS initiate failed), and cannot log in after a restart.',
     remedies: [`Append ${CURRENT_KEY}`],
     keys: ['dfs.namenode.keytab.file', 'dfs.journalnode.keytab.file', 'dfs.datanode.keytab.file'],
+  },
+  'security-refused': {
+    name: 'A daemon refuses its security settings',
+    consequence: 'A daemon that is started with these settings never serves.',
+    remedies: ['Set {key} to the path of the keytab.'],
+    keys: ['dfs.namenode.keytab.file', 'dfs.journalnode.keytab.file', 'dfs.datanode.keytab.file'],
+    variants: {
+      'block-tokens': {
+        remedies: ['Set dfs.block.access.token.enable to true.'],
+        keys: ['dfs.block.access.token.enable'],
+      },
+      'datanode-data': {
+        remedies: ['Set dfs.data.transfer.protection, or use a port below 1024 and start the DataNodes with jsvc.'],
+        keys: ['dfs.data.transfer.protection', 'dfs.datanode.address'],
+      },
+      'datanode-http': {
+        remedies: [
+          'Set dfs.http.policy to HTTPS_ONLY, with a key store in ssl-server.xml, or use a port below 1024 and start ' +
+            'the DataNodes with jsvc.',
+        ],
+        keys: ['dfs.http.policy', 'dfs.datanode.http.address'],
+      },
+      'spnego': {
+        remedies: ['Set dfs.journalnode.kerberos.internal.spnego.principal, usually to HTTP/_HOST@REALM.'],
+        keys: ['dfs.journalnode.kerberos.internal.spnego.principal'],
+      },
+      'choice': { remedies: ['Write one of {choices}, without white space around it.'], keys: [] },
+      'name-rules': {
+        remedies: ['Write each rule as DEFAULT or RULE:[n:format](regex)s/from/to/, without commas or comments.'],
+        keys: ['hadoop.security.auth_to_local'],
+      },
+      'zookeeper': { remedies: ['Set {key}={value} in zoo.cfg.'], keys: [] },
+      'zookeeper-flag': {
+        remedies: ['Set {key}={value} in zoo.cfg, unless the servers are started with -Dzookeeper.{key}.'],
+        keys: [],
+      },
+    },
   },
 } as const satisfies ConditionTable;

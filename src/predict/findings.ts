@@ -10,9 +10,11 @@ import { FENCING_RULES } from './rules/fencing.js';
 import { HEALTH_RULES } from './rules/health.js';
 import { NAME_RULES } from './rules/names.js';
 import { QUORUM_RULES } from './rules/quorum.js';
+import { SECURITY_RULES } from './rules/security.js';
 import { SESSION_RULES } from './rules/session.js';
 import { STANDBY_RULES } from './rules/standby.js';
 import { VALUE_RULES } from './rules/values.js';
+import { ZOO_SECURITY_RULES } from './rules/zoo-security.js';
 import { ZOO_SYNTAX_RULES } from './rules/zoo-syntax.js';
 import { ZOOKEEPER_RULES } from './rules/zookeeper.js';
 import type { Subject } from './subject.js';
@@ -23,6 +25,8 @@ export const RULES: readonly Rule[] = [
   ...VALUE_RULES,
   ...NAME_RULES,
   ...CLASS_RULES,
+  ...SECURITY_RULES,
+  ...ZOO_SECURITY_RULES,
   ...FENCING_RULES,
   ...QUORUM_RULES,
   ...DISK_RULES,

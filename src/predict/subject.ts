@@ -59,6 +59,8 @@ export interface ZooSubject {
   /** Whose it is where a host has several. */
   readonly sid?: number | undefined;
   readonly file: ZooFile;
+  /** The system properties that the env files beside it set. */
+  readonly flags: ReturnType<typeof systemProperties>;
   /** What a server makes of the file. Undefined if it refuses it. */
   readonly config: QuorumPeerConfig | undefined;
   readonly limits: ReturnType<typeof sessionLimits>;
@@ -76,6 +78,8 @@ export interface Subject {
   /** The release whose defaults `conf` has. */
   readonly release: Release;
   readonly conf: LoadedConfiguration;
+  /** The hosts' or roles' own copies of the files, from which `conf` is merged, or else the one set of files. */
+  readonly copies: readonly LoadedConfiguration[];
   readonly roles: Roles;
   /** What is set in place of something in the files (config/hadoop/for-lab.ts). */
   readonly notes: readonly string[];
@@ -158,7 +162,7 @@ export async function readSubject(
         attemptInto([], () => zooConfigOf(zooFile, sid ?? zooFile.servers[0]?.sid ?? 1, systemProperties(from)).config);
       // Key stores and JAAS files are on the cluster's hosts. A lab's copy of the file does without them.
       const config = configOf(read, env) ?? (inLab && configOf(inLab, envInLab));
-      return { host, sid, file: read, config, limits: sessionLimits(read) };
+      return { host, sid, file: read, flags: systemProperties(env), config, limits: sessionLimits(read) };
     });
     if (found !== undefined) zoo.push(found);
   }
@@ -166,6 +170,7 @@ export async function readSubject(
     dir,
     release,
     conf,
+    copies: copies?.all ?? [written],
     roles: resolveRoles(conf, services, refused),
     notes: [
       ...forLab(written).warnings.slice(written.warnings.length),

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { findingsOf, RULES } from '../../src/predict/findings.js';
 import { readSubject } from '../../src/predict/subject.js';
 import { directoryWith, type Change } from './files.js';
+import { REFUSED, secure } from './security-cases.js';
 
 const idsOf = async (dir: string, release?: string): Promise<string[]> =>
   findingsOf(await readSubject(dir, release)).map(({ id }) => id);
@@ -29,6 +30,7 @@ function journalsAt(pattern: string): Change {
 }
 
 const CASES: Readonly<Record<string, readonly Change[]>> = {
+  ...Object.fromEntries(REFUSED.map((each) => [each.id, [secure(each)]])),
   'no-fencing': [{ hadoop: { 'dfs.ha.fencing.methods': null } }, { hadoop: { 'dfs.ha.fencing.methods': '# later' } }],
   'fencing-unreadable': [{ hadoop: { 'dfs.ha.fencing.methods': 'sshfence shell(/bin/true)' } }],
   'fencing-always-fails': [
@@ -402,7 +404,7 @@ describe('what cannot be read is a finding, and the rest is looked at all the sa
   });
 
   test('Kerberos is no fault of a configuration', async () => {
-    expect(await idsOf(directoryWith({ hadoop: { 'hadoop.security.authentication': 'kerberos' } }))).toEqual([]);
+    expect(await idsOf(directoryWith(secure()))).toEqual([]);
   });
 });
 

@@ -91,6 +91,10 @@ export class Copies {
       );
   }
 
+  get all(): readonly LoadedConfiguration[] {
+    return this.#all;
+  }
+
   /** All of them as one. */
   merged(): LoadedConfiguration {
     const merged = mergeCopies(this.#all, this.#nameNodes());
