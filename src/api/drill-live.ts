@@ -10,7 +10,7 @@ import type { FixedEndpoints, RuntimeOptions } from '../cluster/plan/shape.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import type { Consent } from '../cluster/script-review.js';
 import { stateDir } from '../cluster/state/state-dir.js';
-import { writeClusterFiles } from '../cluster/cluster-files.js';
+import { originOf, writeClusterFiles } from '../cluster/cluster-files.js';
 import type { Drill } from '../drill/file/drill.js';
 import { runDrill, type RunDrillOptions } from '../drill/runner/run.js';
 import { checkRunnable } from '../drill/runner/runnable.js';
@@ -61,6 +61,7 @@ export async function runLive(drill: Drill, options: LiveOptions): Promise<RunRe
   const runtimes = drill.kerberos ? { ...options.runtimes, kerberos: true } : options.runtimes;
   const owned = await openPrivateLab({
     ...{ dir, name, env, consent, notice, writeFiles, endpoints, runtimes, onProgress, signal },
+    origin: { ...originOf(drill), drillFile: drill.file },
   });
   try {
     checkRunnable(drill, labSeenBy(owned.lab).plan);

@@ -8,6 +8,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { LabError } from '../base/errors.js';
 import { BOOK_SERVER, quorumOf } from './plan/hadoop-conf.js';
 import { packageRoot } from '../config/package-root.js';
+import type { Origin } from './plan/user-places.js';
 import { withServersBeside } from './plan/zoo-for-lab.js';
 import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble.js';
 import { findHadoopDirs, withoutFiles } from '../config/hadoop/copies.js';
@@ -94,6 +95,11 @@ function zooTextOf(file: string): string {
   const files = zooSource(file);
   return withServersBeside(readZooText(file, files), file, files);
 }
+
+export const originOf = (source: ClusterSource): Origin => ({
+  topology: topologyPathOf(source),
+  overridden: source.overrides.hadoop.map(([key]) => key),
+});
 
 function quorumIn(files: EnsembleFiles, source: string): string {
   return quorumOf(

@@ -25,6 +25,7 @@ import {
   type Shape,
   type StoredShape,
 } from './plan/shape.js';
+import type { Origin } from './plan/user-places.js';
 import type { ShapedFiles } from './shaped-lab.js';
 import { hasSameSettings, rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
@@ -45,6 +46,8 @@ import { labCommand } from './state/lab-command.js';
 export interface LabOptions {
   /** Topology file, or a directory with one or with the configuration files. Absent: the book's. */
   readonly topology?: string | undefined;
+  /** If `topology` is a copy of the user's files, what it was written from. */
+  readonly origin?: Origin | undefined;
   readonly profile?: Profile | undefined;
   /** All hosts on 127.0.0.1, ports shifted: what systems without loopback aliases get by themselves. */
   readonly oneAddress?: boolean | undefined;
@@ -139,8 +142,8 @@ export async function openOrMakeLab(place: LabPlace, options: LabOptions = {}): 
   // This reads the lab's copy of its files before it is replaced.
   const replaces = lab !== undefined && (hasSettings(options.shape ?? {}) || options.reset === true);
   const data = replaces ? await dataInUse(lab) : new Map();
-  const open = async ({ topology, name, shape, profile, warnings }: ShapedFiles): Promise<OpenedLab> => {
-    const fromFiles = { ...options, topology, profile };
+  const open = async ({ topology, name, shape, profile, warnings, origin }: ShapedFiles): Promise<OpenedLab> => {
+    const fromFiles = { ...options, topology, profile, origin };
     const opened = await (lab === undefined
       ? make({ ...place, name: place.name ?? name }, fromFiles, shape)
       : reopen(lab, fromFiles, shape, (changed, described) => checkDataIsKept(data, changed, described)));
@@ -259,10 +262,12 @@ async function chooseRuntimes(
   const isOwn = ofTopology === undefined && Object.keys(choices).length === 0 && !isKerberized;
   if (isOwn && (existing?.lab.plan.version ?? 1) === 1) return draft;
   const { checkRuntimeChanges, provideRuntimes, withRuntimes } = await import('./runtime/choose.js');
-  const { withHadoop, withKdc } = await import('./runtime/choose-kerberos.js');
+  const { withKerberos } = await import('./runtime/choose-kerberos.js');
   const { keepMoves } = await import('./upgrade/remember.js');
-  const plain = withRuntimes(draft, ofTopology ?? {}, isKerberized ? withHadoop(choices, ofTopology ?? {}) : choices);
-  const asked = isKerberized ? withKdc(plain, existing?.lab) : plain;
+  const request = { options: choices, ofTopology: ofTopology ?? {}, conf: described.cluster.conf };
+  const asked = isKerberized
+    ? await withKerberos(draft, { ...request, existing: existing?.lab, origin: options.origin })
+    : withRuntimes(draft, request.ofTopology, choices);
   const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });

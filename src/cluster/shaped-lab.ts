@@ -10,7 +10,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { LabError } from '../base/errors.js';
 import type { Profile } from '../config/profile.js';
 import { locateTopology, readTopology } from '../config/topology.js';
-import { writeClusterFiles, type ClusterSource } from './cluster-files.js';
+import { originOf, writeClusterFiles, type ClusterSource } from './cluster-files.js';
 import { hasChanged, recordDigest } from './copy-digest.js';
 import { claimFilesDirectory } from './directory/lab-directory.js';
 import { isWithin } from './directory/ownership.js';
@@ -18,6 +18,7 @@ import { checkStillThere, mayReplace } from './moved-source.js';
 import { bookTopology } from './plan/default-topology.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
 import { changesFiles, hasSettings, type Settings, type Shape, type StoredShape } from './plan/shape.js';
+import type { Origin } from './plan/user-places.js';
 import { readPidFile } from './process/pid-file.js';
 import { keptProfile } from './replan.js';
 import { DEFAULT_COUNTS, isDefaultCluster, withShape } from './shape-source.js';
@@ -39,6 +40,8 @@ export interface ShapedFiles {
   /** The profile to apply to the files. A copy has its own written into it. */
   readonly profile: Profile | undefined;
   readonly warnings: readonly string[];
+  /** Present if `topology` has just been written. */
+  readonly origin?: Origin;
 }
 
 /** Writes the files of a new lab and calls `make`. Rejects LabError `USAGE`, `BAD_LAB`, or as `make` does. */
@@ -195,7 +198,7 @@ async function withFiles<T>(
     clear();
     const topology = writeClusterFiles(source, into);
     recordDigest(into);
-    return await open({ topology, name, shape, profile: 'production', warnings });
+    return await open({ topology, name, shape, profile: 'production', warnings, origin: originOf(source) });
   } catch (error) {
     clear();
     cpSync(backup, into, { recursive: true });

@@ -11,7 +11,6 @@ import type { CommandLine, LoadedConfiguration, ReleaseDefaults } from '../../co
 import { loadConfiguration, readPlainSites } from '../../config/hadoop/read.js';
 import { OVERLAYS, type Profile } from '../../config/profile.js';
 import { packageRoot } from '../../config/package-root.js';
-import { checkProtection } from './kerberos.js';
 import { surroundings } from './surroundings.js';
 
 export interface ReadOptions {
@@ -51,7 +50,6 @@ async function readSites(dir: string): Promise<ImageEnv> {
 }
 
 function adjusted(conf: LoadedConfiguration, { isKerberized = false }: ReadOptions): LoadedConfiguration {
-  if (isKerberized) checkProtection(conf);
   return forLab(conf, isKerberized);
 }
 

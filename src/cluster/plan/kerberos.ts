@@ -1,7 +1,7 @@
 /** The names and settings of a lab's own Kerberos realm, which its daemons and its clients share. */
 import { hostPortText } from '../../base/host-port.js';
-import { LabError } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
+import { THE_LAB } from '../../config/hadoop/for-lab.js';
 import { hostOf, rolesOfPlan, type Plan, type PlannedRole } from './plan.js';
 
 /** `.test` is reserved, so no real realm has this name. */
@@ -10,6 +10,8 @@ export const REALM = 'HALAB.TEST';
 export const INSTANCE = 'lab';
 /** The short name of the daemons and of the client, which is therefore the superuser. */
 export const KERBEROS_USER = 'hdfs';
+
+export const KDC_ID = 'kdc';
 
 export const principalOf = (service: string, instance = INSTANCE): string => `${service}/${instance}@${REALM}`;
 
@@ -50,6 +52,7 @@ export const isRealmKey = (key: string): boolean =>
   /kerberos\.(principal|internal|keytab)|keytab\.file|auth_to_local|ticket\.cache|^hadoop\.token/.test(key);
 
 const PROTECTION_KEYS = ['hadoop.rpc.protection', 'dfs.data.transfer.protection'];
+const ENCRYPTION_KEY = 'dfs.encrypt.data.transfer';
 const AUTHENTICATION = 'authentication';
 
 /** What daemons and clients must agree on. */
@@ -99,18 +102,21 @@ export function kerberosEnvironment(files: ClientCredentials, env: NodeJS.Proces
   };
 }
 
-/** Throws LabError `UNSUPPORTED` if the configuration requires that traffic is signed or encrypted. */
-export function checkProtection(conf: Configuration): void {
-  const refuse = (key: string, instead: string): LabError =>
-    new LabError(
-      'UNSUPPORTED',
-      `${conf.sourceOf(key)}: ${key}: ${conf.get(key)}: halab's clients (hdfs, status, check, drills) authenticate ` +
-        'with Kerberos, but cannot sign or encrypt traffic',
-      { remedy: `Add --set ${key}=${instead}, or set that value in a copy of these files.`, data: { key } },
-    );
-  for (const key of PROTECTION_KEYS) {
+interface Protection {
+  readonly key: string;
+  readonly value: string | undefined;
+  /** What halab's clients need. */
+  readonly instead: string;
+}
+
+/** The settings that require signed or encrypted traffic. `conf` has the lab's adjustments. */
+export function unsupportedProtection(conf: Configuration): readonly Protection[] {
+  const keys = PROTECTION_KEYS.filter((key) => {
     const levels = conf.getList(key).map((level) => level.toLowerCase());
-    if (levels.length > 0 && !levels.includes(AUTHENTICATION)) throw refuse(key, AUTHENTICATION);
-  }
-  if (conf.getBoolean('dfs.encrypt.data.transfer')) throw refuse('dfs.encrypt.data.transfer', 'false');
+    return levels.length > 0 && !levels.includes(AUTHENTICATION);
+  });
+  const levels = keys.map((key) => ({ key, value: conf.get(key), instead: AUTHENTICATION }));
+  // The lab sets this key only to turn encryption off.
+  const isEncrypted = conf.sourceOf(ENCRYPTION_KEY) === THE_LAB;
+  return isEncrypted ? [...levels, { key: ENCRYPTION_KEY, value: 'true', instead: 'false' }] : levels;
 }

@@ -1,24 +1,39 @@
 /** Adds the KDC to a lab that is Kerberized, and refuses what Kerberos cannot be combined with. */
-import { LabError } from '../../base/errors.js';
+import { hasCode, LabError } from '../../base/errors.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
 import type { Draft } from '../plan/draft.js';
-import { kdcOf } from '../plan/kerberos.js';
+import { KDC_ID, kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { secondLabOrWipe } from '../state/lab-command.js';
 import { PRODUCTS } from '../plan/releases.js';
+import { userPlaces, type Origin } from '../plan/user-places.js';
 import { isBefore } from './apache/release.js';
+import { RUNTIME_CHECKS, withRuntimes } from './choose.js';
+import { nameRefusals, ownRoleRefusals, protectionRefusals, refuseAll } from './kerberos-refusals.js';
 
-const KDC_ID = 'kdc';
 /** 88 needs root. */
 const KDC_PORT = 10_088;
 
 /** `--kerberos` runs Apache's Hadoop, by default in the release that halab's own roles follow. */
-export const withHadoop = (choices: RuntimeChoices, ofTopology: RuntimeChoices): RuntimeChoices =>
+const withHadoop = (choices: RuntimeChoices, ofTopology: RuntimeChoices): RuntimeChoices =>
   'hadoop' in ofTopology ? choices : { hadoop: PRODUCTS.hadoop.example, ...choices };
 
-/** The KDC has a host of its own, so that it outlives the loss of any other. Throws LabError `UNSUPPORTED`. */
-export function withKdc(draft: Draft, existing: Lab | undefined): Draft {
+export interface KerberosRequest {
+  /** `--hadoop` and `--zookeeper`. */
+  readonly options: RuntimeChoices;
+  readonly ofTopology: RuntimeChoices;
+  readonly conf: LoadedConfiguration;
+  readonly existing: Lab | undefined;
+  /** Present if the draft was read from the lab's copy of the user's files. */
+  readonly origin: Origin | undefined;
+}
+
+/** The draft with its runtimes and a KDC. Rejects LabError `UNSUPPORTED` with all refusals, or as `withRuntimes`. */
+export async function withKerberos(plain: Draft, request: KerberosRequest): Promise<Draft> {
+  const { options, ofTopology, conf, existing, origin } = request;
+  const draft = withRuntimes(plain, ofTopology, withHadoop(options, ofTopology), []);
   const roles = draft.hosts.flatMap((host) => host.roles);
   const own = roles.filter(({ runtime }) => runtime === undefined);
   // The ZooKeeper client of Hadoop before 3.3 cannot be given the server's principal.
@@ -27,15 +42,29 @@ export function withKdc(draft: Draft, existing: Lab | undefined): Draft {
   );
   const canLogIn = !hasOldClient && !own.some(({ kind }) => kind === 'zookeeper');
   const zookeeper = existing?.plan.kerberos?.zookeeper ?? canLogIn;
-  const unable = own.filter(({ kind }) => zookeeper || kind !== 'zookeeper').map(({ id }) => id);
-  if (unable.length > 0)
-    throw new LabError('UNSUPPORTED', `halab's own roles do not support Kerberos (${unable.join(', ')})`, {
-      remedy: "Run Apache's daemons for these roles, or start a lab without --kerberos.",
-    });
-  if (roles.some(({ id }) => id === KDC_ID))
-    throw new LabError('UNSUPPORTED', `${draft.source}: a NameNode has the id ${KDC_ID}, which is that of the KDC`, {
-      remedy: 'Rename the NameNode.',
-    });
+  const unable = own.filter(({ kind }) => zookeeper || kind !== 'zookeeper');
+  const places = userPlaces(draft.source, origin);
+  refuseAll([
+    ...(await protectionRefusals(conf, places)),
+    ...ownRoleRefusals(unable, request, places),
+    ...(await nameRefusals(roles, conf, places)),
+    ...RUNTIME_CHECKS.flatMap((check) => refusalOf(() => check({ ...draft, source: places.topology }))),
+  ]);
+  return withKdc(draft, zookeeper, existing);
+}
+
+function refusalOf(check: () => void): readonly LabError[] {
+  try {
+    check();
+    return [];
+  } catch (error) {
+    if (hasCode(error, 'UNSUPPORTED')) return [error];
+    throw error;
+  }
+}
+
+/** The KDC has a host of its own, so that it outlives the loss of any other. */
+function withKdc(draft: Draft, zookeeper: boolean, existing: Lab | undefined): Draft {
   const before = existing && kdcOf(existing.plan);
   const isTaken = (name: string): boolean =>
     draft.hosts.some((host) => [host.name, ...(host.aliases ?? [])].some((each) => sameHost(each, name)));

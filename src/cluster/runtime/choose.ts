@@ -22,11 +22,19 @@ import type { Progress } from './runtime.js';
 const isApache = (role: PlannedRole): boolean => role.runtime !== undefined;
 const rolesOfDraft = ({ hosts }: Draft): readonly PlannedRole[] => hosts.flatMap(({ roles }) => roles);
 
+/** Each throws LabError `UNSUPPORTED` for a draft that its runtimes cannot run. */
+export const RUNTIME_CHECKS: readonly ((draft: Draft) => void)[] = [checkSupported, checkOlderReleases];
+
 /**
  * The draft with a runtime for each role. `options` are `--hadoop` and `--zookeeper`, which replace the topology's
- * entries of those names. Throws LabError `USAGE`, `BAD_TOPOLOGY`, `UNSUPPORTED`.
+ * entries of those names. Throws LabError `USAGE`, `BAD_TOPOLOGY`, and `UNSUPPORTED` from `checks`.
  */
-export function withRuntimes(draft: Draft, ofTopology: RuntimeChoices, options: RuntimeChoices): Draft {
+export function withRuntimes(
+  draft: Draft,
+  ofTopology: RuntimeChoices,
+  options: RuntimeChoices,
+  checks = RUNTIME_CHECKS,
+): Draft {
   const known = [...new Set(['hadoop', ...ROLE_NAMES, ...rolesOfDraft(draft).map(({ id }) => id)])];
   const unknown = Object.keys(ofTopology).find((key) => !known.includes(key));
   if (unknown !== undefined)
@@ -48,8 +56,7 @@ export function withRuntimes(draft: Draft, ofTopology: RuntimeChoices, options: 
   // An earlier release would start its own roles on this data, so it must refuse the plan.
   const version = resolved.size === 0 ? 1 : 2;
   const chosen: Draft = { ...draft, version, hosts, runtimeOptions: options };
-  checkSupported(chosen);
-  checkOlderReleases(chosen);
+  for (const check of checks) check(chosen);
   return chosen;
 }
 

@@ -1,0 +1,44 @@
+/** Where the user wrote a setting. A lab with --set, and a drill's lab, runs from a copy that the user has never seen. */
+import { DISK, readInputFile } from '../../config/input-file.js';
+import { locateTopology, readTopology } from '../../config/topology.js';
+import { readCluster } from './hadoop-conf.js';
+
+/** What a lab's copy of the configuration was written from. */
+export interface Origin {
+  /** The topology file or the configuration directory. */
+  readonly topology: string;
+  /** The Hadoop keys that were written over its values. */
+  readonly overridden: readonly string[];
+  /** The drill that may have set them. */
+  readonly drillFile?: string;
+}
+
+export interface UserPlaces {
+  readonly topology: string;
+  /** `FILE: line N`, or `--set`. */
+  ofKey(key: string): Promise<string>;
+  ofTopologyKey(key: string): string;
+}
+
+/** The place of a key in a YAML file. */
+function placeIn(file: string, key: string): string | undefined {
+  const hasKey = (line: string): boolean => line.replace(/(^|\s)#.*|["']/g, '').includes(`${key}:`);
+  const index = Buffer.from(readInputFile(file)).toString().split('\n').findIndex(hasKey);
+  return index < 0 ? undefined : `${file}: line ${index + 1}`;
+}
+
+/** `source` is what the lab has read, which is the user's own unless there is an `origin`. */
+export function userPlaces(source: string, origin: Origin = { topology: source, overridden: [] }): UserPlaces {
+  const located = locateTopology(origin.topology);
+  const topology = located.kind === 'file' ? located.file : located.dir;
+  return {
+    topology,
+    async ofKey(key) {
+      const { overridden, drillFile } = origin;
+      if (overridden.includes(key)) return (drillFile && DISK.has(drillFile) && placeIn(drillFile, key)) || '--set';
+      const dir = located.kind === 'file' ? readTopology(topology).hadoopDir : topology;
+      return (await readCluster(dir, { profile: 'production' })).conf.sourceOf(key);
+    },
+    ofTopologyKey: (key) => (located.kind === 'file' && placeIn(topology, key)) || topology,
+  };
+}
