@@ -146,6 +146,61 @@ test("MIT's tools read the ticket cache and the keytab, and get tickets from the
   expect(await output(['kvno', 'hdfs/lab'], own)).toBe('hdfs/lab@HALAB.TEST: kvno = 1');
 });
 
+describe('the times of a ticket (RFC 4120, 3.3.3)', () => {
+  const own = { KRB5CCNAME: `FILE:${join(lab.home, 'renewed.ccache')}`, LC_ALL: 'C' };
+
+  /** In seconds. */
+  async function times() {
+    const listing = await output(['klist'], own);
+    const [start, end, renewTill] = listing.match(/\d+\/\d+\/\d+ [\d:]+/g).map((time) => Date.parse(time) / 1000);
+    return { start, end, renewTill };
+  }
+
+  async function login(...options) {
+    await output(['kinit', ...options, '-kt', env.HALAB_KEYTAB, env.HALAB_PRINCIPAL], own);
+    return times();
+  }
+
+  async function renewedAt(seconds) {
+    await eventually('the time to renew', () => Date.now() >= seconds * 1000 || undefined);
+    await output(['kinit', '-R'], own);
+    return times();
+  }
+
+  test('each renewal grants the old lifetime again, and keeps the limit', async () => {
+    const first = await login('-l', '60s', '-r', '1h');
+    const second = await renewedAt(first.start + 1);
+    const third = await renewedAt(second.start + 1);
+    expect(third.end).toBeGreaterThanOrEqual(first.end + 2);
+    for (const { start, end, renewTill } of [second, third])
+      expect([end - start, renewTill]).toEqual([first.end - first.start, first.renewTill]);
+  });
+
+  test('a renewed ticket ends at the limit', async () => {
+    const { start, renewTill } = await login('-l', '60s', '-r', '61s');
+    expect(await renewedAt(start + 3)).toMatchObject({ end: renewTill, renewTill });
+  });
+
+  test('a ticket can be renewed in its last seconds', async () => {
+    const { end } = await login('-l', '6s', '-r', '1h');
+    expect((await renewedAt(end - 3)).end).toBeGreaterThan(end);
+  });
+
+  test('a ticket is renewable only on request, or if the requested lifetime is too long', async () => {
+    expect((await login('-l', '60s')).renewTill).toBeUndefined();
+    await expect(renewedAt(0)).rejects.toThrow("KDC can't fulfill requested option");
+    const { start, end, renewTill } = await login('-l', '30h');
+    expect([end, renewTill].map((time) => Math.round((time - start) / 3600))).toEqual([24, 30]);
+  });
+});
+
+test("the manual's client example writes a file and reads it", async () => {
+  const page = readFileSync(join(root, 'lab/guide/kerberos.md'), 'utf8');
+  writeFileSync(join(lab.home, 'Hello.java'), /```java\n(.*?)```/s.exec(page)[1]);
+  const [, script] = /halab run --kerberos -- sh -c '(.*?)'/s.exec(page);
+  expect((await execa('sh', ['-c', script], { env, extendEnv: false, cwd: lab.home })).stdout).toBe('hdfs\nhello');
+});
+
 describe('without credentials', () => {
   beforeAll(() => output(['sh', '-c', 'echo secret | "$0" dfs -put - /secret', join(root, 'lab/bin/hdfs')]));
 
