@@ -44,7 +44,7 @@ test("a JournalNode's need for an SPNEGO principal depends on the release", asyn
   expect(await refusing({ 'hadoop.http.authentication.type': 'kerberos' })).toEqual([1, 1, 0]);
 });
 
-test('with a copy of the files for each host, a setting is missing only if no copy for that daemon has it', async () => {
+test('with several copies, a setting is missing only if no copy for that daemon has it', async () => {
   const of = (...changes) => {
     const dir = mkdtempSync(join(tmpdir(), 'copies-'));
     for (const [index, hadoop] of changes.entries())

@@ -1,4 +1,4 @@
-/** Where the user wrote a setting. A lab with --set, and a drill's lab, runs from a copy that the user has never seen. */
+/** Where the user wrote a setting. With --set or a drill, a lab runs from a generated copy of the files. */
 import { DISK, readInputFile } from '../../config/input-file.js';
 import { locateTopology, readTopology } from '../../config/topology.js';
 import { readCluster } from './hadoop-conf.js';
@@ -33,7 +33,7 @@ export function userPlaces(source: string, origin: Origin = { topology: source, 
   const topology = located.kind === 'file' ? located.file : located.dir;
   return {
     topology,
-    async ofKey(key) {
+    async ofKey(key): Promise<string> {
       const { overridden, drillFile } = origin;
       if (overridden.includes(key)) return (drillFile && DISK.has(drillFile) && placeIn(drillFile, key)) || '--set';
       const dir = located.kind === 'file' ? readTopology(topology).hadoopDir : topology;

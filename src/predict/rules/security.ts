@@ -1,6 +1,6 @@
 /**
  * Rules about security settings with which Apache's HDFS daemons refuse to start. They report only what the files
- * prove: nothing about keytabs, key stores or jsvc on the cluster's hosts, and nothing about a variable without a value.
+ * prove: nothing about keytabs, key stores or jsvc on the cluster's hosts, or about a variable without a value.
  */
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { suffixed } from '../../config/hadoop/nameservice.js';
@@ -31,10 +31,10 @@ const DAEMONS = {
 type Daemon = keyof typeof DAEMONS;
 
 /** In lower case, and empty if it is not set. */
-const valueOf = (conf: LoadedConfiguration, key: string): string => conf.get(key)?.toLowerCase() ?? '';
+const settingOf = (conf: LoadedConfiguration, key: string): string => conf.get(key)?.toLowerCase() ?? '';
 
 /** False of a variable or a template's placeholder, whose value only the cluster's hosts know. */
-const isKnown = (conf: LoadedConfiguration, key: string): boolean => !/\$[{a-z]|\{\{/.test(valueOf(conf, key));
+const isKnown = (conf: LoadedConfiguration, key: string): boolean => !/\$[{a-z]|\{\{/.test(settingOf(conf, key));
 
 function isDescribed(conf: LoadedConfiguration, daemon: Daemon): boolean {
   const { directory, keytab } = DAEMONS[daemon];
@@ -43,12 +43,12 @@ function isDescribed(conf: LoadedConfiguration, daemon: Daemon): boolean {
   return written.some((key) => [directory, keytab].some((name) => key === name || key.startsWith(`${name}.`)));
 }
 
-/** What `look` finds in every Kerberized copy of the files that has this daemon's settings, and so in the daemon's own. */
+/** What `look` finds in every copy of the files that has this daemon's settings, and so in the daemon's own. */
 function refusedBy(subject: Subject, daemon: Daemon, look: (conf: LoadedConfiguration) => Said[]): Said[] {
   if (daemon === 'JournalNode' && subject.services.every(({ hasSharedDirectory }) => hasSharedDirectory)) return [];
   const [first = [], ...others] = subject.copies
     .filter((conf) => isDescribed(conf, daemon))
-    .map((conf) => (valueOf(conf, AUTHENTICATION) === 'kerberos' ? look(conf) : []));
+    .map((conf) => (settingOf(conf, AUTHENTICATION) === 'kerberos' ? look(conf) : []));
   return first.filter(({ title }) => others.every((found) => found.some((other) => other.title === title)));
 }
 
@@ -58,7 +58,7 @@ const cited = (conf: LoadedConfiguration, ...keys: readonly string[]): Said['whe
 
 /** BlockManager.createBlockTokenSecretManager and DataNode.checkSecureConfig. */
 const withoutBlockTokens = (conf: LoadedConfiguration): Said[] =>
-  valueOf(conf, BLOCK_TOKENS) === 'true' || !isKnown(conf, BLOCK_TOKENS)
+  settingOf(conf, BLOCK_TOKENS) === 'true' || !isKnown(conf, BLOCK_TOKENS)
     ? []
     : [
         {
@@ -85,23 +85,23 @@ function withoutKeytab({ services }: Subject, daemon: Daemon, conf: LoadedConfig
 }
 
 function isPrivileged(conf: LoadedConfiguration, key: string): boolean {
-  const port = Number(/:(\d+)$/.exec(valueOf(conf, key))?.[1]);
+  const port = Number(/:(\d+)$/.exec(settingOf(conf, key))?.[1]);
   return port > 0 && port < 1024;
 }
 
 /** DataNode.checkSecureConfig, assuming that a DataNode with a privileged port is started by jsvc. */
 function withUnprotectedPorts(conf: LoadedConfiguration): Said[] {
   const keys = [DATA_PROTECTION, DATA_ADDRESS, HTTP_POLICY, HTTP_ADDRESS, IGNORE_PORTS];
-  if (valueOf(conf, IGNORE_PORTS) === 'true' || !keys.every((key) => isKnown(conf, key))) return [];
+  if (settingOf(conf, IGNORE_PORTS) === 'true' || !keys.every((key) => isKnown(conf, key))) return [];
   const found: Said[] = [];
   // DataTransferSaslUtil.getSaslPropertiesResolver ignores a custom resolver unless a protection level is set.
-  if (valueOf(conf, DATA_PROTECTION) === '' && !isPrivileged(conf, DATA_ADDRESS))
+  if (settingOf(conf, DATA_PROTECTION) === '' && !isPrivileged(conf, DATA_ADDRESS))
     found.push({
       title: 'secure DataNodes do not start without SASL or a privileged data port',
       ...(conf.get(DATA_RESOLVER) && { detail: `${DATA_RESOLVER} has no effect without ${DATA_PROTECTION}.` }),
       where: cited(conf, DATA_PROTECTION, DATA_ADDRESS),
     });
-  if (['http_only', 'http_and_https'].includes(valueOf(conf, HTTP_POLICY)) && !isPrivileged(conf, HTTP_ADDRESS))
+  if (['http_only', 'http_and_https'].includes(settingOf(conf, HTTP_POLICY)) && !isPrivileged(conf, HTTP_ADDRESS))
     found.push({
       title: 'secure DataNodes do not start without HTTPS_ONLY or a privileged HTTP port',
       where: cited(conf, HTTP_POLICY, HTTP_ADDRESS),
@@ -113,7 +113,7 @@ function withUnprotectedPorts(conf: LoadedConfiguration): Said[] {
 /** HttpServer2.initSpnego. Since 3.3 it depends on the type of authentication, and 3.4 has another default. */
 function withoutSpnegoPrincipal({ release }: Subject, conf: LoadedConfiguration): Said[] {
   const isOlder = release.gaps !== undefined;
-  const asksForSpnego = release.defaults === undefined && valueOf(conf, HTTP_AUTHENTICATION) === 'kerberos';
+  const asksForSpnego = release.defaults === undefined && settingOf(conf, HTTP_AUTHENTICATION) === 'kerberos';
   if (!(isOlder || asksForSpnego) || conf.get(JOURNAL_SPNEGO)) return [];
   return [
     {
@@ -180,9 +180,10 @@ function unreadableNameRules(conf: LoadedConfiguration): Said[] {
   const rules = conf.get(NAME_RULES) ?? '';
   const rest = rules.replace(NAME_RULE, '');
   if (rest === '' || /\$\{|\{\{/.test(rules)) return [];
+  const at = JSON.stringify(rest.trim().split('\n')[0]);
   return [
     {
-      title: `daemons do not start, because ${NAME_RULES} has an invalid rule at ${JSON.stringify(rest.trim().split('\n')[0])}`,
+      title: `daemons do not start, because ${NAME_RULES} has an invalid rule at ${at}`,
       where: [hadoopWhere(conf, NAME_RULES)],
       condition: 'security-refused/name-rules',
     },

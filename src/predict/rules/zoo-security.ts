@@ -10,9 +10,9 @@ const NETTY = 'org.apache.zookeeper.server.NettyServerCnxnFactory';
 const NIO = 'org.apache.zookeeper.server.NIOServerCnxnFactory';
 const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
 
-const valueOf = ({ file }: ZooSubject, key: string): string => file.properties.get(key)?.value ?? '';
-const isOn = (zoo: ZooSubject, key: string): boolean => valueOf(zoo, key).toLowerCase() === 'true';
-const hasSecurePort = (zoo: ZooSubject): boolean => !/^0*$/.test(valueOf(zoo, 'secureClientPort'));
+const settingOf = ({ file }: ZooSubject, key: string): string => file.properties.get(key)?.value ?? '';
+const isOn = (zoo: ZooSubject, key: string): boolean => settingOf(zoo, key).toLowerCase() === 'true';
+const hasSecurePort = (zoo: ZooSubject): boolean => !/^0*$/.test(settingOf(zoo, 'secureClientPort'));
 
 /** `value` is in capitals where the user has to choose it. */
 const needs = ({ file }: ZooSubject, key: string, other: string, value: string): Said => ({
@@ -27,10 +27,10 @@ function contradictions(zoo: ZooSubject): Said[] {
   const lacking = [ENABLED, LEARNER].filter((key) => !isOn(zoo, key));
   return [
     ...(asking === undefined ? [] : lacking.map((key) => needs(zoo, asking, key, 'true'))),
-    ...(valueOf(zoo, 'secureClientPortAddress') !== '' && !hasSecurePort(zoo)
+    ...(settingOf(zoo, 'secureClientPortAddress') !== '' && !hasSecurePort(zoo)
       ? [needs(zoo, 'secureClientPortAddress', 'secureClientPort', 'PORT')]
       : []),
-    ...(hasSecurePort(zoo) && valueOf(zoo, FACTORY) === NIO ? [needs(zoo, 'secureClientPort', FACTORY, NETTY)] : []),
+    ...(hasSecurePort(zoo) && settingOf(zoo, FACTORY) === NIO ? [needs(zoo, 'secureClientPort', FACTORY, NETTY)] : []),
   ];
 }
 
@@ -42,7 +42,7 @@ function omissions(zoo: ZooSubject): Said[] {
   const hasProvider = keys.some((key) => /^(zookeeper\.)?authProvider\./.test(key));
   const needsSasl = isOn(zoo, 'sessionRequireClientSASLAuth');
   const isEnforced = !needsSasl && isOn(zoo, 'enforce.auth.enabled');
-  const enforcesSasl = isEnforced && /(^|,)\s*sasl\s*(,|$)/.test(valueOf(zoo, 'enforce.auth.schemes'));
+  const enforcesSasl = isEnforced && /(^|,)\s*sasl\s*(,|$)/.test(settingOf(zoo, 'enforce.auth.schemes'));
   return [
     ...(hasSecurePort(zoo) && !isSet(FACTORY) ? [needs(zoo, 'secureClientPort', FACTORY, NETTY)] : []),
     ...((needsSasl || enforcesSasl) && !hasProvider
