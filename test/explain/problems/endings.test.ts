@@ -5,7 +5,8 @@ import { explain } from '../../../src/api/explain.js';
 const POOL = (host) => `datanode.DataNode: Block pool BP-1 service to ${host}/192.0.2.1:8020`;
 const registered = (host) => `INFO ${POOL(host)} successfully registered with NN`;
 const rejected = (host) => [
-  `ERROR ${POOL(host).replace('Block', 'Initialization failed for Block')}. Exiting.\njava.io.IOException: Incompatible clusterIDs`,
+  `ERROR ${POOL(host).replace('Block', 'Initialization failed for Block')}. Exiting.\n` +
+    'java.io.IOException: Incompatible clusterIDs',
   `WARN ${POOL(host).replace('Block', 'Ending block pool service for: Block')}`,
 ];
 const OPENED = 'INFO datanode.DataNode: Opened streaming server at /0.0.0.0:9866';
