@@ -146,6 +146,7 @@ export const ACCEPTED: readonly SecurityCase[] = [
     daemon: 'datanode',
     hadoop: { [RULES]: '\n RULE:[2:$1@$0]([nd]n@.*)s/.*/hdfs/\n RULE:[1:$1](A.*)s/@.*//L\n RULE:[1:$1]/L DEFAULT\n' },
   },
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: Hadoop's variables
   { name: 'variables of the hosts', hadoop: { [POLICY]: '${env.SITE_POLICY}', [TOKENS]: '${env.SITE_TOKENS}' } },
   {
     name: "a client's files",
