@@ -2,10 +2,21 @@
  * Damaged directories of one role, as a crash, a disk or a hand leaves them: `halab up` says which file is wrong and
  * what to do, changes nothing of it, and leaves no process. What a crash alone can leave is mended without a word.
  */
-import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  openSync,
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { onTestFinished, afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture, masters } from './lab-fixture.js';
 
@@ -128,7 +139,11 @@ describe('told, with the file and what to do', () => {
     [
       'jn1',
       'a lock that somebody holds',
-      () => writeFileSync(join(jn, 'in_use.lock'), `${process.pid}@here\n`),
+      () => {
+        const fd = openSync(join(jn, 'in_use.lock'), 'w');
+        onTestFinished(() => closeSync(fd));
+        writeFileSync(fd, `${process.pid}@here`);
+      },
       new RegExp(
         `Cannot lock storage /root/journalnode/data/hdfs-cluster\\. The directory is already locked by process ` +
           `${process.pid}\n +Another`,

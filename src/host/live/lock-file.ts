@@ -1,18 +1,20 @@
 /**
- * Lock files that die with their process: the file names the holder by pid and start time, and whoever finds one whose
- * process is gone (or whose pid now belongs to another process) takes it over.
+ * Lock files that behave like a kernel lock, which Node lacks. The file names a process, and the lock is held while
+ * that process has this very file open. A copy of the file or a reused pid therefore holds nothing. Apache's daemons
+ * also write their pid into in_use.lock and keep it open.
  */
-import { unlinkSync } from 'node:fs';
-import { link, readFile, realpath, rename, unlink, writeFile } from 'node:fs/promises';
+import { closeSync, fstatSync, linkSync, openSync, readFileSync, realpathSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { systemCode } from './errors.js';
+import { type FileIdentity, hasFileOpen, identityAt, isSameFile } from './open-files.js';
 import { procStat } from './proc-stat.js';
 
-/** Locks this very process holds: its own pid in a file proves nothing else. */
-const held = new Set<string>();
+/** The locks that this process holds. It also opens the files of others, to read them. */
+const held = new Set<FileIdentity>();
 let counter = 0;
 
 /** Clock ticks after boot when the process started; undefined where there is no /proc, or no such process. */
@@ -39,60 +41,86 @@ export function isAlive(pid: number, startTicks: string | undefined): boolean {
  * LOCKED; other failures as Node's errors.
  */
 export async function takeLock(at: string, shown: string, purpose?: string): Promise<{ release(): Promise<void> }> {
-  const path = join(await realpath(dirname(at)), basename(at));
-  const mine = `${process.pid}@${hostname()} ${processStartTicks(process.pid) ?? ''}\n`;
+  const path = join(realpathSync(dirname(at)), basename(at));
   const own = `${path}.${process.pid}.${++counter}`;
-  await writeFile(own, purpose === undefined ? mine : `${mine}${purpose}\n`);
+  // Releases up to 0.5 read the pid and the start time, and write no third word.
+  const lines = [`${process.pid}@${hostname()} ${processStartTicks(process.pid) ?? '-'} open`, purpose];
+  const fd = openSync(own, 'w');
   try {
-    for (let attempt = 0; attempt < 10; attempt++) {
-      try {
-        // link, unlike open, makes the file appear with its content.
-        await link(own, path);
-        held.add(path);
-        let isReleased = false;
-        return {
-          async release() {
-            if (isReleased) return;
-            isReleased = true;
-            // In one step, or a taker in this process could replace the file as stale and then lose it.
-            held.delete(path);
-            orElse(() => unlinkSync(path), undefined);
-          },
-        };
-      } catch (error) {
-        if (systemCode(error) !== 'EEXIST') throw error;
-      }
-      let found: string;
-      try {
-        found = await readFile(path, 'utf8');
-      } catch (error) {
-        if (systemCode(error) === 'ENOENT') continue;
-        throw error;
-      }
-      const holder = /^(\d+)\S*(?: (\d+))?/.exec(found);
-      const pid = holder === null ? undefined : Number(holder[1]);
-      const taken = pid !== undefined && (pid === process.pid ? held.has(path) : isAlive(pid, holder![2]));
-      if (taken) {
-        const [, itsPurpose] = found.split('\n');
-        throw new LabError('LOCKED', `${shown}: held by process ${pid}`, {
-          remedy: `stop process ${pid} first, or give this one a directory of its own`,
-          data: { path: shown, pid, ...(itsPurpose && { purpose: itsPurpose }) },
-        });
-      }
-      // Stale. Moved away rather than removed, so that of two who find it only one goes on with this very file.
-      const stale = `${own}.stale`;
-      try {
-        await rename(path, stale);
-        if ((await readFile(stale, 'utf8')) === found) await unlink(stale);
-        else await link(stale, path).finally(() => unlink(stale));
-      } catch (error) {
-        if (!['ENOENT', 'EEXIST'].includes(systemCode(error) ?? '')) throw error;
-      }
-    }
-    throw new LabError('LOCKED', `${shown}: other processes keep acquiring the lock`, {
-      remedy: 'start one process at a time on this directory',
-    });
+    writeFileSync(fd, `${lines.join('\n').trimEnd()}\n`);
+    acquire(own, path, shown);
+  } catch (error) {
+    closeSync(fd);
+    throw error;
   } finally {
-    await unlink(own).catch(() => {});
+    rmSync(own, { force: true });
+  }
+  const file = fstatSync(fd, { bigint: true });
+  held.add(file);
+  return {
+    async release(): Promise<void> {
+      if (!held.delete(file)) return;
+      // The directory may have been replaced, and the new one locked.
+      if (isSameFile(file, identityAt(path))) orElse(() => rmSync(path), undefined);
+      closeSync(fd);
+    },
+  };
+}
+
+function acquire(own: string, path: string, shown: string): void {
+  for (let attempt = 0; attempt < 10; attempt++) {
+    try {
+      // link, unlike open, makes the file appear with its content.
+      linkSync(own, path);
+      return;
+    } catch (error) {
+      if (systemCode(error) !== 'EEXIST') throw error;
+    }
+    try {
+      removeUnlessHeld(path, shown, `${own}.stale`);
+    } catch (error) {
+      // Its holder has released it, or another process has taken it over.
+      if (!['ENOENT', 'EEXIST'].includes(systemCode(error) ?? '')) throw error;
+    }
+  }
+  throw new LabError('LOCKED', `${shown}: other processes keep acquiring the lock`, {
+    remedy: 'start one process at a time on this directory',
+  });
+}
+
+function removeUnlessHeld(path: string, shown: string, aside: string): void {
+  // While the file is open here, no new one can get its inode.
+  const fd = openSync(path, 'r');
+  try {
+    const file = fstatSync(fd, { bigint: true });
+    const [first = '', purpose] = readFileSync(fd, 'utf8').split('\n');
+    const pid = holderOf(first, file);
+    if (pid !== undefined)
+      throw new LabError('LOCKED', `${shown}: held by process ${pid}`, {
+        remedy: `stop process ${pid} first, or give this one a directory of its own`,
+        data: { path: shown, pid, ...(purpose && { purpose }) },
+      });
+    if (!isSameFile(file, identityAt(path))) return;
+    // Moved aside rather than removed, so that a process that was second can put back the first one's file.
+    renameSync(path, aside);
+    if (!isSameFile(file, identityAt(aside))) linkSync(aside, path);
+  } finally {
+    rmSync(aside, { force: true });
+    closeSync(fd);
   }
 }
+
+function holderOf(line: string, file: FileIdentity & { readonly uid: bigint }): number | undefined {
+  const [, digits, startTicks, rest] = /^([1-9]\d{0,8})(?!\d)\S*(?: (\d+))?(.*)/.exec(line) ?? [];
+  if (digits === undefined) return undefined;
+  const pid = Number(digits);
+  if (pid === process.pid) return [...held].some((each) => isSameFile(each, file)) ? pid : undefined;
+  const isOpen = hasFileOpen(pid, file);
+  // Releases up to 0.5 close the file, so only their start time identifies them.
+  const isOlder = startTicks !== undefined && rest === '';
+  const isUnknown = isOpen === undefined && (isOwnProcess(pid) || Number(file.uid) !== process.getuid?.());
+  return isOpen === true || ((isOlder || isUnknown) && isAlive(pid, startTicks)) ? pid : undefined;
+}
+
+/** A process of another user cannot have created a file that belongs to this one. */
+const isOwnProcess = (pid: number): boolean => orElse(() => process.kill(pid, 0), false);
