@@ -10,6 +10,9 @@ function _halab_adopt {
     command=\"\$_halab_lab/bin/$name\"
   elif [[ ' /bin /sbin /usr/bin /usr/sbin ' == *" ${1%/*} "* && -x ${HALAB_COMMANDS:-/dev/null}/$name ]]; then
     command=\"\$HALAB_COMMANDS/$name\"
+  elif [[ ' /bin /usr/bin ' == *" ${1%/*} "* && ! -e $1 && (-x /bin/$name || -x /usr/bin/$name) ]]; then
+    # Linux has its programs in both directories. macOS has /bin/bash and /usr/bin/true.
+    command=$name
   elif [[ -f $1 && -x $1 && -r $1 ]] && read -r -n 12 first < "$1" && [[ $first == '#!/bin/sh' ]]; then
     # Dash reads no startup file, so its cd and test would miss the host's files. On Red Hat systems, sh is bash.
     command="bash $1"
@@ -51,16 +54,27 @@ function _halab_keep_path {
   esac
 }
 
+# Adopts the paths in the running script, and sets _halab_trap to the DEBUG trap that it needs.
+function _halab_read_script {
+  local text="${BASH_EXECUTION_STRING-} $0"
+  [[ -n ${BASH_EXECUTION_STRING-} || ! -f $0 || ! -r $0 || $0 -ef $BASH ]] || text=$(< "$0")
+  _halab_adopt_all "$text"
+  _halab_trap=-
+  if [[ -n ${HALAB_REMOTE-} || $text == *[!A-Z_]PATH=* || $text == PATH=* ]]; then
+    set -T
+    _halab_trap='{ _halab_keep_path "$_"; } 2> /dev/null'
+  fi
+}
+
 # The DEBUG trap runs before each command. Its last argument restores $_, and its redirection hides it from `set -x`.
 if [[ $- == *i* ]]; then
   function _halab_typed { _halab_adopt_all "$1" && _halab_keep_path; }
   [[ -n $(trap -p DEBUG) ]] || trap '{ _halab_typed "$BASH_COMMAND" "$_"; } 2> /dev/null' DEBUG
+elif [[ -n ${BASH_EXECUTION_STRING-} ]] || ((BASH_VERSINFO[0] > 4)); then
+  _halab_read_script
+  [[ $_halab_trap == - ]] || trap "$_halab_trap" DEBUG
 else
-  _halab_rest="${BASH_EXECUTION_STRING-} $0"
-  [[ -n ${BASH_EXECUTION_STRING-} || ! -f $0 || ! -r $0 ]] || _halab_rest=$(< "$0")
-  _halab_adopt_all "$_halab_rest"
-  if [[ -n ${HALAB_REMOTE-} || $_halab_rest == *[!A-Z_]PATH=* || $_halab_rest == PATH=* ]]; then
-    set -T
-    trap '{ _halab_keep_path "$_"; } 2> /dev/null' DEBUG
-  fi
+  # Older releases of bash set $0 to the script only after they have read this file.
+  trap '{ [[ ${BASH_SOURCE[0]-} == "$_halab_lab"/host*.bash ]] ||
+    { _halab_read_script; trap "$_halab_trap" DEBUG; }; } 2> /dev/null' DEBUG
 fi

@@ -7,6 +7,7 @@ import { labCredentials } from './kerberos/token-process.js';
 import { Boundary } from './sandbox/boundary.js';
 import { confinedNet } from './sandbox/confined-net.js';
 import { hostsTable, type Lab } from './plan/plan.js';
+import { sharedHosts } from './plan/shared-address.js';
 import { faultsFile } from './state/state-dir.js';
 
 const made = new Map<string, LiveHost>();
@@ -28,7 +29,10 @@ export function clientHost(lab: Lab | undefined, id: string): LiveHost {
       faults: lab && { file: faultsFile(lab.dir), host: undefined },
     });
     if (lab !== undefined) {
-      const boundary = new Boundary({ hosts: () => hostsTable(lab.plan) });
+      const boundary = new Boundary({
+        hosts: () => hostsTable(lab.plan),
+        shared: sharedHosts(lab.dir, () => lab.plan.hosts),
+      });
       const credentials = lab.plan.kerberos && labCredentials(lab.dir);
       host = Object.freeze({ ...host, net: confinedNet(host.net, boundary, () => {}), credentials });
     }

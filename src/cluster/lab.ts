@@ -27,9 +27,10 @@ import {
 } from './plan/shape.js';
 import type { Origin } from './plan/user-places.js';
 import type { ShapedFiles } from './shaped-lab.js';
-import { hasSameSettings, rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
+import { envOf, hasSameSettings, rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
+import { prefersOneAddress, windowsWarnings } from './plan/loopback.js';
 import { readPidFile } from './process/pid-file.js';
 import { removedProgramWarnings } from './process/removed-program.js';
 import { registerLab, similarLab } from './registry.js';
@@ -191,7 +192,7 @@ async function reopen(
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   await renderHosts(changed, described);
-  told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab));
+  told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab), ...windowsWarnings(changed));
   if (plan.source !== lab.plan.source && (shape === undefined) === (lab.plan.shape === undefined))
     told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
   if (!isDeepStrictEqual(JSON.parse(JSON.stringify(plan)), lab.plan)) {
@@ -231,7 +232,11 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   );
   const plan = await allotAddresses({ ...draft, ...(shape && { shape }) }, state.dir, {
     endpoints: options.endpoints,
-    oneAddress: options.oneAddress === true || (place.env ?? process.env)['HALAB_ONE_ADDRESS'] === '1',
+    oneAddress: prefersOneAddress({
+      oneAddress: options.oneAddress,
+      hasAddresses: options.endpoints?.address !== undefined || draft.hosts.some(({ wanted }) => wanted !== undefined),
+      env: envOf(place),
+    }),
   });
   const lab: Lab = { dir: state.dir, plan, startedAt: undefined, env: place.env };
   await makeDirectories(lab, described, []);
@@ -240,7 +245,7 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   writeHostsFile(lab);
   await renderHosts(lab, described);
   saveLab(lab);
-  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
+  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan), ...windowsWarnings(lab)] };
 }
 
 /** Fetches a release that is new to the lab before the plan names it, so that a mistyped version changes nothing. */

@@ -1,20 +1,22 @@
 /**
  * What the lab writes for its hosts in place of the user's files: a zoo.cfg where there is none, and, where hosts share
- * one address, the whole configuration with every host:port replaced. Nothing is written where each host has an address
+ * one address, the whole configuration with every port shifted. Nothing is written where each host has an address
  * of its own and files that do.
  */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ownFile, zooFileFor } from '../config/ensemble.js';
 import { configurationOf, type LoadedConfiguration } from '../config/hadoop/load.js';
+import { nameNodesApart } from '../config/hadoop/one-host.js';
 import { readInputFile } from '../config/input-file.js';
 import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
 import type { Described } from './plan/draft.js';
 import { zooFileOf } from './process/environment.js';
 import { ownDirectory } from './directory/ownership.js';
-import { hostOf, type Lab } from './plan/plan.js';
-import { hostSettings, siteFiles, zooText } from './plan/render.js';
+import { hadoopStorage } from './directory/storage-dirs.js';
+import { hostOf, type Lab, type PlannedHost } from './plan/plan.js';
+import { clientSettings, hostSettings, siteFiles, zooText } from './plan/render.js';
 import { labScripts } from './state/script-choice.js';
 import { hostConf } from './state/state-dir.js';
 import { environmentOfCopy } from './plan/zoo-for-lab.js';
@@ -23,7 +25,7 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
   const { ensemble } = described;
   for (const host of lab.plan.hosts) {
     const files: (readonly [string, string])[] = [];
-    if (host.portShift !== 0) files.push(...siteFiles(hostSettings(lab, host, described)));
+    if (host.portShift !== 0) files.push(...siteFiles(settingsOn(lab, host, described)));
     else if (lab.plan.hasCopies === true) files.push(...siteFiles(described.cluster.conf.settings()));
     const servers = host.roles.filter(({ kind }) => kind === 'zookeeper');
     // A host without one has it for its clients.
@@ -50,5 +52,22 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
 export function configurationOn(lab: Lab, hostName: string, described: Described): LoadedConfiguration {
   const host = hostOf(lab.plan, hostName);
   if (host.portShift === 0) return described.cluster.conf;
-  return configurationOf(Object.fromEntries(hostSettings(lab, host, described)), hostConf(lab.dir, host.name));
+  return configurationOf(Object.fromEntries(settingsOn(lab, host, described)), hostConf(lab.dir, host.name));
+}
+
+/**
+ * Releases up to 0.5 wrote addresses in place of names. NameNodes that shared an address then counted as those of one
+ * host, and got their ids added to their directories. A host that has such a directory keeps it.
+ */
+function settingsOn(lab: Lab, host: PlannedHost, described: Described): ReadonlyMap<string, string> {
+  const settings = hostSettings(lab, host, described);
+  const older = configurationOf(Object.fromEntries(clientSettings(lab, described)), hostConf(lab.dir, host.name));
+  const renames = [...nameNodesApart(older).settings];
+  const hasRenamed = host.roles.some((role) => {
+    if (role.kind !== 'namenode') return false;
+    const usual = hadoopStorage(lab, role, older);
+    const renamed = hadoopStorage(lab, role, older.saying({ properties: renames }));
+    return renamed.some((path) => !usual.includes(path) && existsSync(join(path, 'current')));
+  });
+  return hasRenamed ? new Map([...settings, ...renames]) : settings;
 }

@@ -2,14 +2,12 @@
  * Many DataNodes in one process, for a cluster of a size that one machine has no processes for: each is whole, with
  * directories, ports and an id of its own. They share the process's fate.
  */
+import { extraDataNodePorts } from '../config/hadoop/one-host.js';
 import type { Clock, Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { DataNodeConfig } from './config.js';
 import { startDataNode } from './data-node.js';
 
-/** The first has the configured ports; the others' begin so much above that for data: 10000 by Hadoop's defaults. */
-const OTHERS_ABOVE = 134;
-const PORTS_EACH = 3;
 const BEAT_MS = 200;
 
 /** Long waits end at the nearest beat. To be woken costs more than a heartbeat, here and at the NameNodes. */
@@ -47,7 +45,7 @@ export function directoriesOf(config: DataNodeConfig, count: number): readonly s
 function configOf(config: DataNodeConfig, index: number): DataNodeConfig {
   const dataDirs = config.dataDirs.map(({ path, type }) => ({ path: `${path}/${index + 1}`, type }));
   if (index === 0) return { ...config, dataDirs };
-  const first = config.transfer.port + OTHERS_ABOVE + PORTS_EACH * (index - 1);
+  const [first = 0] = extraDataNodePorts(config.transfer.port, index + 1).slice(-3);
   return {
     ...config,
     dataDirs,

@@ -12,6 +12,7 @@ import { addressAfter, fixedPortsOf } from './fixed-endpoints.js';
 import type { FixedEndpoints } from './shape.js';
 import { hostOf, type Plan, type PlannedHost, type PlannedRole } from './plan.js';
 import { isEphemeral, unreliablePorts } from './port-choice.js';
+import { portOn, shifted } from './port-shift.js';
 import { release, reserve } from './reservation.js';
 
 export type PortVerdict = 'free' | 'in-use' | 'no-address' | 'forbidden';
@@ -207,16 +208,6 @@ function shiftedIn(settings: Readonly<Record<string, string>>, portShift: number
       (_whole, host: string, port: string) => host + shifted(Number(port), portShift),
     );
   return Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, moved(value)]));
-}
-
-/** Where a port of the configuration is on this host. */
-export function portOn({ portShift, fixedPorts }: Pick<PlannedHost, 'portShift' | 'fixedPorts'>, port: number): number {
-  return fixedPorts?.[port] ?? shifted(port, portShift);
-}
-
-/** A port moved by a host's shift, kept below 65536. */
-export function shifted(port: number, shift: number): number {
-  return shift === 0 ? port : 1024 + ((port + shift - 1024) % (65_535 - 1024));
 }
 
 async function firstTaken(

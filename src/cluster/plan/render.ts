@@ -6,12 +6,13 @@
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { hostPortText } from '../../base/host-port.js';
 import { xmlText } from '../../base/xml-text.js';
 import { zooFileFor } from '../../config/ensemble.js';
 import { suffixed } from '../../config/hadoop/nameservice.js';
 import type { ZooFile } from '../../config/zoo.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
-import { portOn, shifted } from './addresses.js';
+import { portOn, shifted } from './port-shift.js';
 import type { Described } from './draft.js';
 import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, REALM, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
@@ -21,7 +22,7 @@ import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
 import { isIP } from 'node:net';
 
 /** Replaces `name:port` and bare names in host positions by what the lab gave them. */
-export function addressing(lab: Lab): (text: string) => string {
+export function addressing(lab: Lab, keepsNames = false): (text: string) => string {
   const byName = new Map(
     lab.plan.hosts.flatMap((host) => [host.name, ...(host.aliases ?? [])].map((name) => [name.toLowerCase(), host])),
   );
@@ -34,7 +35,7 @@ export function addressing(lab: Lab): (text: string) => string {
     text.replace(pattern, (_whole, before: string, name: string, ports: string) => {
       const host = byName.get(name.toLowerCase())!;
       const moved = ports.replace(/\d+/g, (port) => String(portOn(host, Number(port))));
-      return `${before}${host.address}${moved}`;
+      return `${before}${keepsNames ? name : host.address}${moved}`;
     });
 }
 
@@ -45,18 +46,19 @@ const ADDRESS_KEY = new RegExp(
     '|dfs\\.journalnode\\.(rpc|http)-address|fs\\.viewfs\\.mounttable\\..*\\.link)',
 );
 
-/** The user's settings with addresses. */
-function clientSettings(lab: Lab, { cluster }: Described): Map<string, string> {
-  const readdress = addressing(lab);
+/** The user's settings with the lab's ports, and with addresses unless it `keepsNames`. */
+export function clientSettings(lab: Lab, { cluster }: Described, keepsNames = false): Map<string, string> {
+  const readdress = addressing(lab, keepsNames);
   const out = new Map<string, string>();
   for (const [key, value] of cluster.conf.settings()) out.set(key, ADDRESS_KEY.test(key) ? readdress(value) : value);
   for (const { id, nameNodes, journal } of cluster.nameservices) {
     for (const { nameNodeId, rpc, http, serviceRpc, lifelineRpc } of nameNodes) {
       const host = hostOf(lab.plan, rpc.host);
+      const at = keepsNames ? rpc.host : host.address;
       const ports = { rpc: rpc.port, http: http.port, servicerpc: serviceRpc?.port, 'lifeline.rpc': lifelineRpc?.port };
       for (const [name, port] of Object.entries(ports))
         if (port !== undefined)
-          out.set(suffixed(`dfs.namenode.${name}-address`, id, nameNodeId), `${host.address}:${portOn(host, port)}`);
+          out.set(suffixed(`dfs.namenode.${name}-address`, id, nameNodeId), hostPortText(at, portOn(host, port)));
     }
     const provider = `dfs.client.failover.proxy.provider.${id}`;
     // A client needs it under the nameservice's name; without it Hadoop takes the nameservice for a host.
@@ -113,9 +115,9 @@ function mountTable({ cluster: { conf, nameservices } }: Described): readonly (r
     .map(({ id }) => [`${table}./${id}`, `hdfs://${id}/`] as const);
 }
 
-/** For a role on this host: wildcards stay, their ports are the host's own. */
+/** For a role on this host. Wildcards stay, and so do names, by which scripts find the host of a NameNode. */
 export function hostSettings(lab: Lab, host: PlannedHost, described: Described): ReadonlyMap<string, string> {
-  const settings = clientSettings(lab, described);
+  const settings = clientSettings(lab, described, true);
   const local = (key: string, fallback: string): void => {
     settings.set(
       key,

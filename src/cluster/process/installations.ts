@@ -6,7 +6,8 @@
 import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { envOf, hostOf, hostsTable, type Lab, type PlannedRole } from '../plan/plan.js';
+import { envOf, hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../plan/plan.js';
+import { namesOf, portsByName, SHARED_ADDRESS, sharesAddress } from '../plan/shared-address.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 
@@ -90,16 +91,29 @@ function linkTo(target: string, ...links: readonly string[]): void {
   }
 }
 
-/** Redirects go by names too. `localhost` is this host where one of its roles listens, else the machine. */
+/**
+ * Redirects go by names too. `localhost` is this host where one of its roles listens, else the machine. The first line
+ * that matches applies. lab/hosts-bin/nc also reads these lines.
+ */
 function curlSettings(lab: Lab, hostName: string): string {
-  const { address, roles } = hostOf(lab.plan, hostName);
-  const names = hostsTable(lab.plan);
-  const ports = names.has('localhost') ? [] : roles.flatMap((role) => role.ports);
+  const isShared = sharesAddress(lab.plan);
+  const own = hostOf(lab.plan, hostName);
+  const line = (from: string, to: string): string => `connect-to = "${from}:${to}"`;
+  const portLines = (name: string, host: PlannedHost): readonly string[] => {
+    const same = host.roles.flatMap((role) => role.ports.map((port) => [port, port] as const));
+    const ports = isShared ? [...portsByName(lab.dir, host)] : same;
+    return ports.map(([port, actual]) => line(`${name}:${port}`, `${host.address}:${actual}`));
+  };
+  const nameLines = (name: string, host: PlannedHost): readonly string[] => {
+    if (!isShared) return [line(`${name}:`, `${host.address}:`)];
+    // Nothing can listen on port 0.
+    return [...portLines(name, host), ...(name === SHARED_ADDRESS ? [] : [line(`${name}:`, `${host.address}:0`)])];
+  };
   const users = join(homedir(), '.curlrc');
   const lines = [
-    ...[...names].map(([name, at]) => `connect-to = "${name}::${at}:"`),
-    ...['localhost', '127.0.0.1'].flatMap((here) =>
-      ports.map((port) => `connect-to = "${here}:${port}:${address}:${port}"`),
+    ...lab.plan.hosts.flatMap((host) => namesOf(host).flatMap((name) => nameLines(name, host))),
+    ...(hostsTable(lab.plan).has('localhost') && !isShared ? [] : ['localhost', SHARED_ADDRESS]).flatMap((here) =>
+      portLines(here, own),
     ),
     ...(existsSync(users) ? [`config = "${users.replace(/["\\]/g, '\\$&')}"`] : []),
   ];

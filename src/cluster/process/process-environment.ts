@@ -1,7 +1,6 @@
 /** Reads the variables that tie a process to a lab from its environment: from /proc on Linux, elsewhere from `ps`. */
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { MACHINE_PS } from './processes.js';
+import { machinePs } from './processes.js';
 
 const NAMES = [
   'HALAB_DIR',
@@ -44,7 +43,7 @@ function fromProc(pid: number): LabVariables | undefined {
   }
 }
 
-/** `ps e` appends the environment to the command, separated by blanks only. */
+/** `ps e` appends the environment to the command, separated by blanks only. On macOS, `-e` means all. */
 function fromPs(selection: readonly string[]): ReadonlyMap<number, LabVariables> {
   const found = new Map<number, LabVariables>();
   const environmentOf = (line: string, command: string): readonly string[] =>
@@ -64,16 +63,7 @@ function fromPs(selection: readonly string[]): ReadonlyMap<number, LabVariables>
 }
 
 function psLines(flags: string, selection: readonly string[]): ReadonlyMap<number, string> {
-  let output: string;
-  try {
-    output = execFileSync(MACHINE_PS, [flags, '-o', 'pid=,command=', ...selection], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-      maxBuffer: 256 * 2 ** 20,
-    });
-  } catch {
-    return new Map();
-  }
+  const output = machinePs([flags, '-o', 'pid=', '-o', 'command=', ...selection]);
   return new Map([...output.matchAll(/^ *(\d+) (.*)$/gm)].map(([, pid, line = '']) => [Number(pid), line]));
 }
 

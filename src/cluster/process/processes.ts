@@ -3,8 +3,9 @@
  * it is stopped by SIGSTOP, how long it runs, how much memory is its own. Linux from /proc, elsewhere from ps, called
  * in place: a pid file is read where nobody can wait, and most programs of the lab would load execa for nothing else.
  */
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { orElse } from '../../base/or-else.js';
 import { procStat } from '../../host/live/proc-stat.js';
 
 export interface ProcessFacts {
@@ -15,7 +16,10 @@ export interface ProcessFacts {
 }
 
 /** In a lab's shell, `ps` on the PATH is the lab's substitute. */
-export const MACHINE_PS = '/bin/ps';
+const MACHINE_PS = '/bin/ps';
+
+/** In another locale, ps replaces the characters beyond ASCII. */
+const UTF8_LOCALE = existsSync('/usr/share/locale/en_US.UTF-8') ? 'en_US.UTF-8' : 'C.UTF-8';
 
 const onLinux = process.platform === 'linux';
 /** USER_HZ: what /proc counts in, 100 on every Linux that Node runs on. */
@@ -39,16 +43,8 @@ function fromProc(pid: number): ProcessFacts | undefined {
 }
 
 function fromPs(pid: number): ProcessFacts | undefined {
-  let line: string;
-  try {
-    line = execFileSync(MACHINE_PS, ['-o', 'stat=,lstart=', '-p', String(pid)], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-      env: { ...process.env, LC_ALL: 'C', TZ: 'UTC0' },
-    }).trim();
-  } catch {
-    return undefined;
-  }
+  // In FreeBSD's ps, a header extends to the end of its option.
+  const line = machinePs(['-o', 'stat=', '-o', 'lstart=', '-p', String(pid)]).trim();
   const match = /^(\S+)\s+(.+)$/.exec(line);
   if (match === null || match[1]!.startsWith('Z')) return undefined;
   const started = Date.parse(`${match[2]!} UTC`);
@@ -57,6 +53,18 @@ function fromPs(pid: number): ProcessFacts | undefined {
     paused: match[1]!.startsWith('T'),
     uptimeMs: Number.isNaN(started) ? undefined : Math.max(0, Date.now() - started),
   };
+}
+
+/** Each word ends with a NUL. ps prints blanks instead, so there only an option or a path begins a new word. */
+export function commandLineOf(pid: number): string {
+  if (onLinux) return orElse(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'), '');
+  return machinePs(['-ww', '-o', 'command=', '-p', String(pid)]).replace(/ (?=[-/])|\n$/g, '\0');
+}
+
+/** The output of ps. Empty if it selects no process. */
+export function machinePs(args: readonly string[]): string {
+  const env = { ...process.env, LC_ALL: undefined, LC_CTYPE: UTF8_LOCALE, LC_TIME: 'C', LANG: 'C', TZ: 'UTC0' };
+  return spawnSync(MACHINE_PS, args, { encoding: 'utf8', env, maxBuffer: 2 ** 28 }).stdout ?? '';
 }
 
 /**

@@ -1,13 +1,14 @@
 /** Processes that outlive their installation. They load code and run scripts from it on demand, which then fails. */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { orElse } from '../../base/or-else.js';
 import { type Lab, rolesOfPlan } from '../plan/plan.js';
 import { labCommand } from '../state/lab-command.js';
 import { pidFile } from '../state/state-dir.js';
 import { readPidFile } from './pid-file.js';
+import { commandLineOf } from './processes.js';
 
 /** A role's program, or the fencing program of one of Apache's ZKFCs. */
-const PROGRAM = /(?:\0|-Dhalab\.fence=)(\/[^\0]*)\/dist\/bundle\/(?:role|lab-fence)\.js\0/;
+const PROGRAM = /(?:\0|-Dhalab\.fence=)(\/[^\0]*)\/dist\/bundle\/(?:role|lab-fence)\.js[\0 ]/;
 
 /** The start time of a process is known only roughly. */
 const SLACK_MS = 2000;
@@ -17,12 +18,12 @@ interface LostInstallation {
   readonly how: 'removed' | 'replaced';
 }
 
-/** The installations that started a running role, and are gone or were built again since. It needs /proc. */
+/** The installations that started a running role, and are gone or were built again since. */
 export function lostInstallations(lab: Lab): readonly LostInstallation[] {
   const lost = rolesOfPlan(lab.plan).flatMap(({ id }): LostInstallation | [] => {
     const found = readPidFile(pidFile(lab.dir, id));
     if (found.kind !== 'alive') return [];
-    const root = PROGRAM.exec(orElse(() => readFileSync(`/proc/${found.pid}/cmdline`, 'utf8'), ''))?.[1];
+    const root = PROGRAM.exec(commandLineOf(found.pid))?.[1];
     if (root === undefined) return [];
     const program = orElse(() => statSync(`${root}/dist/bundle/role.js`), undefined);
     if (program === undefined) return { root, how: 'removed' };

@@ -1,6 +1,8 @@
 /** Which addresses a process in a lab may connect to or listen on. */
+import type { Endpoint } from '../../base/endpoint.js';
 import { LabError } from '../../base/errors.js';
 import { isAddress, isLoopback, isWildcard } from '../../base/host-port.js';
+import type { SharedHosts } from '../plan/shared-address.js';
 
 export interface BoundaryOptions {
   /** The lab's addresses by lower-case name. It is called again for an unknown host, because hosts can join. */
@@ -9,6 +11,8 @@ export interface BoundaryOptions {
   readonly address?: string | undefined;
   /** The command line that the user typed. */
   readonly typed?: readonly string[];
+  /** Needed where hosts share an address. */
+  readonly shared?: SharedHosts | undefined;
 }
 
 /** A configuration value, with the place to name in an error. */
@@ -39,12 +43,20 @@ export class Boundary {
   readonly #initial: ReadonlyMap<string, string>;
   #addresses: ReadonlySet<string>;
   #hasLeft = false;
+  #allowsAnyHost = false;
 
   constructor(options: BoundaryOptions) {
     this.#options = options;
     this.#typed = typedHosts(options.typed ?? []);
     this.#initial = options.hosts();
     this.#addresses = new Set(this.#initial.values());
+  }
+
+  /** A boundary that only translates the ports of the lab's hosts. */
+  forAnyHost(): Boundary {
+    const open = new Boundary(this.#options);
+    open.#allowsAnyHost = true;
+    return open;
   }
 
   /** Registers values that the process has read from files. They are searched only for a host outside the lab. */
@@ -54,6 +66,7 @@ export class Boundary {
 
   /** The host to connect to in place of `host`, usually the same. Throws LabError `OUTSIDE_LAB`. */
   destination(host: string): string {
+    if (this.#allowsAnyHost) return host;
     const name = host.toLowerCase();
     const inside = this.#inside(host);
     if (inside !== undefined) return inside;
@@ -72,6 +85,17 @@ export class Boundary {
       `${where === undefined ? '' : `${where}: `}${host} is not a host of this lab, so the lab does not connect to it`,
       { remedy: 'To reach it on purpose, type its address on the command line.', data: { host } },
     );
+  }
+
+  /** The endpoint to connect to in place of this one. Throws LabError `OUTSIDE_LAB`. */
+  endpoint(asked: Endpoint): Endpoint {
+    const host = this.destination(asked.host);
+    const port = this.#options.shared?.portOf(asked) ?? asked.port;
+    return host === asked.host && port === asked.port ? asked : { ...asked, host, port };
+  }
+
+  sharedPorts(name: string): ReadonlyMap<number, number> | undefined {
+    return this.#options.shared?.portsOf(name);
   }
 
   /** The address to listen on in place of `host`: the process's own, unless `host` is in the lab or was typed. */

@@ -9,13 +9,13 @@ import type { Boundary } from './boundary.js';
 /** `warn` receives each distinct refusal once, because callers often replace the error with Apache's wording. */
 export function confinedNet(net: Net, boundary: Boundary, warn: (text: string) => void): Net {
   const warned = new Set<string>();
-  const destination = (host: string): string | LabError => {
+  const orRefusal = <T>(find: () => T): T | LabError => {
     try {
-      return boundary.destination(host);
+      return find();
     } catch (error) {
       if (!hasCode(error, 'OUTSIDE_LAB')) throw error;
-      if (!warned.has(host)) warn(`${error.message}. ${error.remedy}`);
-      warned.add(host);
+      if (!warned.has(error.message)) warn(`${error.message}. ${error.remedy}`);
+      warned.add(error.message);
       return error;
     }
   };
@@ -27,16 +27,16 @@ export function confinedNet(net: Net, boundary: Boundary, warn: (text: string) =
       return net.listen({ ...endpoint, host }, accept, options);
     },
     connect(endpoint, options, handler) {
-      const host = destination(endpoint.host);
-      if (typeof host === 'string')
-        return net.connect(host === endpoint.host ? endpoint : { ...endpoint, host }, options, handler);
+      const to = orRefusal(() => boundary.endpoint(endpoint));
+      if (!(to instanceof LabError)) return net.connect(to, options, handler);
       const refused = new LiveStream(new Socket(), endpoint);
       refused.start(handler);
-      refused.fail(host);
+      refused.fail(to);
       return refused;
     },
+    sharedPorts: (name) => boundary.sharedPorts(name),
     async resolve(name) {
-      const host = isAddress(name) ? name : destination(name);
+      const host = isAddress(name) ? name : orRefusal(() => boundary.destination(name));
       if (typeof host === 'string') return net.resolve(host);
       throw new LabError('HOST_UNKNOWN', host.message, { data: host.data, cause: host });
     },

@@ -1,4 +1,5 @@
 /** The child processes of a role or command in a lab, all of which are fence commands, under the script policy. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { modelCommand } from '../../base/trivial-command.js';
@@ -21,7 +22,8 @@ export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv
       }
       const text = command.args.at(-1) ?? command.file;
       const { isTrivial, exitCode, stdout, sleepMs } = modelCommand(text, { ...env, ...command.env } as Variables);
-      if (!isTrivial) return mayRun({ kind: 'fence', command: text }) ? exec.run(command) : { exitCode: 0 };
+      if (!isTrivial)
+        return mayRun({ kind: 'fence', command: text }) ? exec.run(forThisSystem(command)) : { exitCode: 0 };
       for (const line of stdout) command.onStdout(line);
       if (sleepMs > 0) await sleep(Math.min(sleepMs, MAX_TIMER_MS));
       return { exitCode };
@@ -29,4 +31,11 @@ export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv
   };
 }
 
+/** A fence often ends with `|| /bin/true`, which macOS has only in /usr/bin. */
+function forThisSystem(command: Command): Command {
+  if (existsSync('/bin/true')) return command;
+  return { ...command, args: command.args.map((word) => word.replace(/(?<![\w./-])\/bin\/(true|false)\b/g, '/usr$&')) };
+}
+
+type Command = Parameters<Exec['run']>[0];
 type Variables = Readonly<Record<string, string>>;

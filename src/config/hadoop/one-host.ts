@@ -96,6 +96,13 @@ export function groupsBy<T>(all: readonly T[], keyOf: (one: T) => string): reado
   return [...groups.values()];
 }
 
+/** Of several DataNodes in one process, the second begins this far above the first one's data port. */
+const OTHERS_ABOVE = 134;
+
+/** The data, IPC and HTTP port of each DataNode after the first, in a process with `count` of them. */
+export const extraDataNodePorts = (dataPort: number, count: number): readonly number[] =>
+  Array.from({ length: 3 * (count - 1) }, (_, index) => dataPort + OTHERS_ABOVE + index);
+
 /** The first tells them apart. */
 export const DATANODE_KEYS = [
   'dfs.datanode.address',

@@ -62,13 +62,15 @@ export class HostLists {
    * A name also stands for its address, as in Hadoop. One that has none, which Hadoop passes over, still stands for a
    * DataNode that calls itself so.
    */
-  async resolved(net: Pick<Net, 'resolve'>): Promise<HostLists> {
+  async resolved(net: Pick<Net, 'resolve' | 'sharedPorts'>): Promise<HostLists> {
     const withAddresses = async (list: List): Promise<List> => {
-      const found = [...list.values()].map(async (entry): Promise<[string, HostEntry]> => {
+      const found = [...list.values()].map(async (entry): Promise<[string, HostEntry][]> => {
         const [address = entry.host] = await net.resolve(entry.host).catch(() => []);
-        return [hostPortText(address, entry.port), entry];
+        const shared = net.sharedPorts?.(entry.host);
+        const ports = entry.port === 0 ? [...(shared?.values() ?? [0])] : [shared?.get(entry.port) ?? entry.port];
+        return ports.map((port) => [hostPortText(address, port), entry]);
       });
-      return new Map([...(await Promise.all(found)), ...list]);
+      return new Map([...(await Promise.all(found)).flat(), ...list]);
     };
     return new HostLists(await withAddresses(this.#included), await withAddresses(this.#leaving));
   }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { assert } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
 import { hadoopStorage, zooKeeperStorage } from '../../cluster/directory/storage-dirs.js';
-import { portOn } from '../../cluster/plan/addresses.js';
+import { portOn } from '../../cluster/plan/port-shift.js';
 import { quorumOf } from '../../cluster/plan/hadoop-conf.js';
 import { hostOf, type Lab, type PlannedRole } from '../../cluster/plan/plan.js';
 import { hadoopDirOf } from '../../cluster/process/environment.js';

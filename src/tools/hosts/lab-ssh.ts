@@ -21,6 +21,7 @@ import { readFaults } from '../../cluster/faults/faults.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
 import type { Lab } from '../../cluster/lab.js';
 import { writeLabEvent } from '../../cluster/process/lab-events.js';
+import { listensOn, portsByName } from '../../cluster/plan/shared-address.js';
 import { readPidFile } from '../../cluster/process/pid-file.js';
 import { hostsTable, type PlannedHost } from '../../cluster/plan/plan.js';
 import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
@@ -46,7 +47,11 @@ export async function main(argv: readonly string[]): Promise<void> {
 async function ssh(argv: readonly string[]): Promise<number> {
   const { name, command } = wordsOf(argv);
   const here = whereAmI();
-  const host = here && hostCalled(here, name);
+  const kill = /\bfuser -v -k -n tcp (\d+)$/.exec(command);
+  const look = /^nc -z \S+ (\d+)$/.exec(command);
+  const asked = Number((kill ?? look)?.[1]);
+  // Apache's ZKFC knows a host that shares its address only by that address and the port.
+  const host = here && (ownerOf(here.lab, name, asked) ?? hostCalled(here, name));
   if (here !== undefined && host === undefined && process.env['HALAB_SSHFENCE'] !== undefined) {
     notice(`ssh: ${name} is not a host of this lab, so sshfence does not connect to it`);
     return SSH_FAILED;
@@ -62,15 +67,16 @@ async function ssh(argv: readonly string[]): Promise<number> {
     notice(`ssh: connect to host ${name} port 22: Connection timed out`);
     return SSH_FAILED;
   }
-  const kill = /\bfuser -v -k -n tcp (\d+)$/.exec(command);
-  const look = /^nc -z \S+ (\d+)$/.exec(command);
   const fences = kill !== null || look !== null || process.env['HALAB_ID'] !== undefined;
   if (fences && !answers(lab, host)) {
     notice(`ssh: connect to host ${name} port 22: No route to host`);
     return SSH_FAILED;
   }
-  if (kill !== null) return killListener(lab, host, Number(kill[1]));
-  if (look !== null) return (await accepts(host.address, Number(look[1]))) ? 0 : 1;
+  if (kill !== null || look !== null) {
+    const port = host.portShift === 0 ? asked : portsByName(lab.dir, host).get(asked);
+    if (port === undefined) return 1;
+    return kill !== null ? killListener(lab, host, port) : (await accepts(host.address, port)) ? 0 : 1;
+  }
   // Without a command it is a shell, or reads what to do.
   const [shellCall, args = ''] = /^(?:\S*\/)?(?:ba)?sh(?: -s(?: --)?(.*))?$/.exec(command) ?? [];
   const readsInput = (command === '' || shellCall !== undefined) && !process.stdin.isTTY;
@@ -84,6 +90,9 @@ async function ssh(argv: readonly string[]): Promise<number> {
   process.chdir(hostRoot(lab.dir, host.name));
   return shell(host.name, [], { dir: lab.dir, command: line, isRemote: true });
 }
+
+const ownerOf = ({ plan }: Lab, address: string, port: number): PlannedHost | undefined =>
+  plan.hosts.find((host) => host.address === address && listensOn(host, port));
 
 /** `localhost` is the host that somebody is on. */
 export function hostCalled({ lab: { plan }, host: own }: Here, name: string): PlannedHost | undefined {

@@ -4,11 +4,12 @@
  */
 import { existsSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import { labCredentials } from '../../cluster/kerberos/token-process.js';
 import { KERBEROS_SETTINGS } from '../../cluster/plan/kerberos.js';
+import { SHARED_ADDRESS, sharedHosts, storedHosts } from '../../cluster/plan/shared-address.js';
 import { Boundary } from '../../cluster/sandbox/boundary.js';
 import { confinedNet } from '../../cluster/sandbox/confined-net.js';
 import { readHostsFile } from '../../cluster/state/hosts-file.js';
@@ -79,7 +80,7 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
       remedy: 'unset it, or use production or fast',
     });
   const hostsFile = set('HALAB_HOSTS');
-  const boundary = hostsFile === undefined ? undefined : boundaryOf(hostsFile, set('HALAB_ADDRESS'));
+  const boundary = hostsFile === undefined ? undefined : boundaryOf(hostsFile, set('HALAB_ADDRESS'), set('HALAB_HOST'));
   const settings = Object.entries(JSON.parse(set('HALAB_SETTINGS') ?? '{}') as Record<string, string>);
   const name = set('HALAB_HOST');
   const confHost = name === undefined ? undefined : { name, address: set('HALAB_ADDRESS') };
@@ -116,15 +117,18 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
 const boundaries = new Map<string, Boundary>();
 
 /** One for the process, so that it knows every configuration that the process has read. */
-function boundaryOf(hostsFile: string, address: string | undefined): Boundary {
-  const key = `${address} ${hostsFile}`;
+function boundaryOf(hostsFile: string, address: string | undefined, hostName: string | undefined): Boundary {
+  const key = `${address} ${hostName} ${hostsFile}`;
   let hosts: ReadonlyMap<string, string> = new Map();
   // A process can outlive its lab's directory.
   const read = (): ReadonlyMap<string, string> => {
     if (existsSync(hostsFile)) hosts = readHostsFile(hostsFile);
     return hosts;
   };
-  if (!boundaries.has(key)) boundaries.set(key, new Boundary({ hosts: read, address, typed: process.argv.slice(2) }));
+  const dir = dirname(hostsFile);
+  const shared = address === SHARED_ADDRESS ? sharedHosts(dir, storedHosts(dir), hostName) : undefined;
+  if (!boundaries.has(key))
+    boundaries.set(key, new Boundary({ hosts: read, address, typed: process.argv.slice(2), shared }));
   return boundaries.get(key)!;
 }
 
@@ -146,8 +150,14 @@ export async function logDirectory({ confDir, command, env, scripts }: RoleConte
   return (await surroundings(confDir, command, env, scripts)).properties['hadoop.log.dir'] ?? tmpdir();
 }
 
+interface HostOptions {
+  readonly quiet?: boolean;
+  /** Every address comes from the user, so none is refused as outside the lab. */
+  readonly reachesAnyHost?: boolean;
+}
+
 /** The Host a role runs on; its log goes to standard error, which a supervisor points at the role's log file. */
-export function hostFor(context: RoleContext, id: string, options: { quiet?: boolean } = {}): LiveHost {
+export function hostFor(context: RoleContext, id: string, options: HostOptions = {}): LiveHost {
   const level = context.logLevel;
   // A log that can take no more (its disk is full, its reader gone) loses lines, not the role.
   if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => {});
@@ -172,6 +182,8 @@ export function hostFor(context: RoleContext, id: string, options: { quiet?: boo
   const { boundary, env } = context;
   if (boundary === undefined) return host;
   const warn = options.quiet === true ? warnOnce : (text: string) => host.log.warn(text);
+  if (options.reachesAnyHost === true)
+    return Object.freeze<LiveHost>({ ...host, net: confinedNet(host.net, boundary.forAnyHost(), warn) });
   return Object.freeze<LiveHost>({
     ...host,
     net: confinedNet(host.net, boundary, warn),

@@ -100,7 +100,7 @@ async function zkCli(argv: readonly string[], connectionHint: string | undefined
   if (clientFile !== undefined)
     for (const { key, value } of readLines(clientFile).values()) properties.set(key, { value, from: clientFile });
   // Its servers are the lab's, or typed after -server or `connect`.
-  const shell = new ZkShell(hostFor({ ...context, boundary: undefined }, 'zkcli', { quiet: true }), {
+  const shell = new ZkShell(hostFor(context, 'zkcli', { quiet: true, reachesAnyHost: true }), {
     server,
     timeoutMs,
     maxPacketBytes: clientPacketLimit(properties),

@@ -18,7 +18,7 @@ import { journalNodeConfigFrom } from '../../../journal/config.js';
 import { listed, storageConfigFrom } from '../../../namenode/storage-config.js';
 import { StorageTypeProto } from '../../../wire/hadoop/gen/hdfs.js';
 import { zkfcConfigOn } from '../../plan/election-auth.js';
-import { portOn } from '../../plan/addresses.js';
+import { portOn } from '../../plan/port-shift.js';
 import { isRealmKey } from '../../plan/kerberos.js';
 import { envOf, hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { userName } from '../../plan/surroundings.js';

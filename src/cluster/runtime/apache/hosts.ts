@@ -8,7 +8,7 @@ import { isUnresolved, type Place } from '../../../base/fault-policy.js';
 import type { FaultInForce } from '../../../base/fault.js';
 import { sameHost, type HostPort } from '../../../config/hadoop/nameservice.js';
 import { readFaults } from '../../faults/faults.js';
-import { portOn } from '../../plan/addresses.js';
+import { portOn } from '../../plan/port-shift.js';
 import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../../plan/plan.js';
 import { jvmDir } from '../../state/state-dir.js';
 import { isBefore, versionsOf } from './release.js';

@@ -3,7 +3,7 @@ import { LabError } from '../../../base/errors.js';
 import type { SystemProperties } from '../../../config/zookeeper/jvm-flags.js';
 import { findFileKey, findProperty } from '../../../config/zookeeper/keys.js';
 import type { ZooFile } from '../../../config/zoo.js';
-import { shifted } from '../../plan/addresses.js';
+import { shifted } from '../../plan/port-shift.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { hostPath } from '../../state/state-dir.js';
 import { SCALAR } from './hadoop-keys.js';

@@ -2,6 +2,8 @@
  * fuser, lsof, netstat and ss for a lab host. The machine's own program answers, without the processes of other hosts,
  * which listen on the same ports.
  */
+import type { Here } from '../../../cluster/here.js';
+import { portsByName } from '../../../cluster/plan/shared-address.js';
 import { notice, writeErr, writeOut } from '../../shared/terminal.js';
 import type { HostProcess } from './host-processes.js';
 import { runMachineProgram } from './machine.js';
@@ -9,14 +11,35 @@ import { readOptions, signalAll, takeSignal } from './selection.js';
 
 type Command = (args: readonly string[], processes: readonly HostProcess[]) => number;
 
+/** `9000/tcp`, `:9000`, `-iTCP:9000`, `tcp@m1:9000`, and the operand of `fuser -n tcp`. */
+const PORT = /(?<=:)\d+\b|^\d+(?=\/tcp$)/g;
+
+/** Where hosts share an address, replaces the host's configured ports with those on which its roles listen. */
+export function withActualPorts(args: readonly string[], { lab, host }: Here): readonly string[] {
+  if (host.portShift === 0) return args;
+  const ports = portsByName(lab.dir, host);
+  const actual = (port: string): string => String(ports.get(Number(port)) ?? port);
+  const hasBarePorts = args.some((word) => /^(-\w*n|--namespace=)?tcp$/.test(word));
+  return args.map((word) => (hasBarePorts && /^\d+$/.test(word) ? actual(word) : word.replace(PORT, actual)));
+}
+
+/** The fuser of macOS knows no ports. Neither program signals anything here, and both print only pids. */
+function usersOf(operand: string, space: string | undefined): readonly string[] {
+  const [, port, protocol = space] = /^(\d+)(?:\/(tcp|udp))?$/.exec(operand) ?? [];
+  const ofPort = [`-i${protocol}:${port}`, ...(protocol === 'tcp' ? ['-sTCP:LISTEN'] : [])];
+  const { stdout } =
+    process.platform === 'linux'
+      ? runMachineProgram('fuser', [...(space === undefined ? [] : ['-n', space]), operand])
+      : runMachineProgram('lsof', ['-nPt', ...(port && protocol ? ofPort : ['--', operand])]);
+  return stdout.match(/\d+/g) ?? [];
+}
+
 export const fuser: Command = (args, processes) => {
   const { signal = 'KILL', rest } = takeSignal(args);
   const { values, operands } = readOptions(rest, 'k,kill n,namespace= s,silent u,user v,verbose 4,ipv4');
-  const space = values.has('namespace') ? ['-n', values.get('namespace') ?? ''] : [];
   let status = 1;
   for (const operand of operands) {
-    // The machine's fuser only looks. It prints nothing but pids on its standard output.
-    const pids: readonly string[] = runMachineProgram('fuser', [...space, operand]).stdout.match(/\d+/g) ?? [];
+    const pids = usersOf(operand, values.get('namespace'));
     const found = processes.filter(({ pid }) => pids.includes(String(pid)));
     if (found.length === 0) continue;
     status = 0;

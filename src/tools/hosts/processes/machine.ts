@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
-import { MACHINE_PS } from '../../../cluster/process/processes.js';
+import { machinePs } from '../../../cluster/process/processes.js';
 import { machinePath } from '../../../cluster/sandbox/ssh-path.js';
 
 export interface MachineProcess {
@@ -44,12 +44,7 @@ function fromProc(pid: string): readonly MachineProcess[] {
 
 function fromPs(): readonly MachineProcess[] {
   const columns = ['pid', 'ppid', 'uid', 'stat', 'lstart', 'command'].flatMap((name) => ['-o', `${name}=`]);
-  const env = { ...process.env, LC_TIME: 'C', LC_ALL: undefined };
-  const { stdout, pid: own } = spawnSync(MACHINE_PS, ['-Aww', ...columns], {
-    encoding: 'utf8',
-    env,
-    maxBuffer: 2 ** 28,
-  });
+  const stdout = machinePs(['-Aww', ...columns]);
   return [...stdout.matchAll(/^ *(\d+) +(\d+) +(-?\d+) +[^Z ]\S* +(\w+ \w+ +\d+ \S+ \d+) +(.*)$/gm)]
     .map(([, pid, ppid, uid, start = '', command = '']) => ({
       pid: Number(pid),
@@ -59,7 +54,7 @@ function fromPs(): readonly MachineProcess[] {
       name: programOf(command),
       command,
     }))
-    .filter(({ pid }) => pid !== own);
+    .filter(({ ppid, name }) => ppid !== process.pid || name !== 'ps');
 }
 
 export interface MachineOutput {

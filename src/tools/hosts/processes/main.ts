@@ -4,7 +4,7 @@ import { whereAmI } from '../../../cluster/here.js';
 import type { ProcessCommand } from '../../../cluster/sandbox/system-links.js';
 import { Exit, report } from '../../shared/terminal.js';
 import { killall, pgrep, pidof, pkill } from './by-name.js';
-import { fuser, lsof, netstat, ss } from './by-port.js';
+import { fuser, lsof, netstat, ss, withActualPorts } from './by-port.js';
 import { hostProcesses, withoutCallers, type HostProcess } from './host-processes.js';
 import { ps } from './ps.js';
 
@@ -25,7 +25,7 @@ export async function main([name, ...args]: readonly string[]): Promise<void> {
       });
     const processes = hostProcesses(here, process.env);
     process.exitCode = await COMMANDS[command](
-      args,
+      command === 'fuser' || command === 'lsof' || command === 'ss' ? withActualPorts(args, here) : args,
       command === 'ps' ? processes : withoutCallers(processes, process.pid),
     );
   } catch (error) {

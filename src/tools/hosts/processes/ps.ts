@@ -9,17 +9,28 @@ interface Values {
   readonly of: (process: HostProcess) => string;
 }
 
+/** BSD's names for columns of procps. Its `stime` is the CPU time in the kernel. */
+const BSD_KEYS: ReadonlyMap<string, string> = new Map([
+  ['stime', 'start'],
+  ['c', 'cpu'],
+  ['s', 'state'],
+]);
+
 function valuesOf(key: string, processes: readonly HostProcess[]): Values {
   if (/^(args|cmd|command)$/.test(key)) return { header: key === 'cmd' ? 'CMD' : 'COMMAND', of: (it) => it.command };
   if (/^(comm|exe|fname|ucmd|ucomm)$/.test(key)) return { header: 'COMMAND', of: (it) => it.name };
   if (key === 'pid' || key === 'ppid') return { header: key.toUpperCase(), of: (it) => String(it[key]) };
   const pids = [process.pid, ...processes.map(({ pid }) => pid)].join();
-  const [header = '', ...lines] = runMachineProgram('ps', ['-ww', '-o', 'pid', '-o', key, '-p', pids])
+  const own = process.platform === 'linux' ? undefined : BSD_KEYS.get(key);
+  const [header = '', ...lines] = runMachineProgram('ps', ['-ww', '-o', 'pid', '-o', own ?? key, '-p', pids])
     .stdout.split('\n')
     .map((line) => /^ *(\S+) +(.*?) *$/.exec(line) ?? []);
   const cells = new Map(lines.map(([, pid, value]) => [Number(pid), value]));
   // An empty cell would shift the fields that awk counts. BSD's ps lacks some of the columns.
-  return { header: header[2] ?? key.toUpperCase(), of: ({ pid }) => cells.get(pid) || '-' };
+  return {
+    header: (own === undefined ? header[2] : undefined) ?? key.toUpperCase(),
+    of: ({ pid }) => cells.get(pid) || '-',
+  };
 }
 
 export function ps(args: readonly string[], processes: readonly HostProcess[]): number {
