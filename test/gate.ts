@@ -36,6 +36,7 @@ const LIVE_IN_FULL_ONLY = [
   'dashboard/large-cluster',
   'dashboard/sim/terminal',
   'lab/experiments',
+  'lab/readme',
   'learn/live/build-it',
   'learn/page/page',
   'learn/player/terminal',

@@ -22,4 +22,6 @@ jobs:
           node-version: 20
           cache: npm
       - run: sudo env PATH="$PATH" .ci/install
+      # The emulation of macOS needs user namespaces.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm run test:full

@@ -29,3 +29,17 @@ jobs:
       - run: npm test
       - run: npm run lint
       - run: npm run test:checks
+
+  macos:
+    name: macOS
+    runs-on: macos-15
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm test
+      - run: brew install tmux
+      - run: npm run test:readme

@@ -29,6 +29,10 @@ export interface Ran {
   readonly err: string;
 }
 
+/** This process's environment, without what selects a lab or a cluster. */
+export const cleanEnvironment = () =>
+  Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(HALAB|HADOOP)_/.test(name)));
+
 export function run(
   file: string,
   args: readonly string[],
@@ -36,13 +40,10 @@ export function run(
   input = '',
 ): Promise<Ran> {
   return new Promise((resolve) => {
-    const clean = Object.fromEntries(
-      Object.entries(process.env).filter(([name]) => !name.startsWith('HALAB_') && !name.startsWith('HADOOP_')),
-    );
     const child = execFile(
       file,
       args,
-      { env: { ...clean, ...env }, maxBuffer: 16 * 1024 * 1024 },
+      { env: { ...cleanEnvironment(), ...env }, maxBuffer: 16 * 1024 * 1024 },
       (error, out, err) => {
         if (error !== null) failedCommands.push(`==> ${file} ${args.join(' ')} <==\n${(out + err).slice(-4000)}`);
         resolve({ code: error === null ? 0 : typeof error.code === 'number' ? error.code : 128, out, err });

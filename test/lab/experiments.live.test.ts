@@ -9,7 +9,7 @@ import type { DrillResult } from '../../src/index.js';
 import { codeBlocks, readPage } from './pages.js';
 import { commandsOf, createReader } from './reader.js';
 
-const { shell, labDir, json, roles, nameNodes, cleanUp } = createReader();
+const { shell, interrupted, labDir, json, roles, nameNodes, cleanUp } = createReader();
 afterAll(cleanUp);
 
 const LAB = 'book';
@@ -47,6 +47,8 @@ const CLAIMS: Readonly<Record<string, (perform: () => Promise<void>) => Promise<
 };
 
 async function perform(command: string, comment: string): Promise<void> {
+  const seconds = /Ctrl-C after (\d+) s/.exec(comment)?.[1];
+  if (seconds !== undefined) return expect(await interrupted(command, Number(seconds) * 1000), command).toBe(true);
   const { code, out, err } = await shell(command);
   const context = `${command}\n${out}${err}`;
   expect(code, context).toBe(Number(/exits with (\d+)/.exec(comment)?.[1] ?? 0));

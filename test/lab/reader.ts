@@ -2,8 +2,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import type { LabStatus } from '../../src/index.js';
-import { type Ran, run } from '../cluster/lab-fixture.js';
+import { cleanEnvironment, type Ran, run } from '../cluster/lab-fixture.js';
 import { root } from './pages.js';
 
 type Role = LabStatus['hosts'][number]['roles'][number];
@@ -23,7 +24,7 @@ export function createReader() {
   /** Links to the checkout, so that files that the commands write stay out of it. */
   const clone = join(home, 'clone');
   mkdirSync(clone);
-  for (const name of readdirSync(root)) if (name !== 'report.html') symlinkSync(join(root, name), join(clone, name));
+  for (const name of readdirSync(root)) if (!name.endsWith('.html')) symlinkSync(join(root, name), join(clone, name));
 
   /** The `export` lines so far, which every later command needs. */
   const exported: string[] = [];
@@ -31,6 +32,19 @@ export function createReader() {
     const script = ['cd "$0"', ...exported, line].join('\n');
     if (line.startsWith('export ')) exported.push(line);
     return run('bash', ['-c', script, clone], env);
+  }
+
+  /** Presses Ctrl-C after a time, and resolves with whether the command was still running. */
+  async function interrupted(line: string, afterMs: number): Promise<boolean> {
+    const script = ['cd "$0"', ...exported, `exec ${line}`].join('\n');
+    const { timedOut } = await execa('bash', ['-c', script, clone], {
+      env: { ...cleanEnvironment(), ...env },
+      extendEnv: false,
+      timeout: afterMs,
+      killSignal: 'SIGINT',
+      reject: false,
+    });
+    return timedOut;
   }
 
   const labDir = (name: string): string => join(home, 'state/halab', name);
@@ -49,5 +63,5 @@ export function createReader() {
     rmSync(home, { recursive: true, force: true });
   }
 
-  return { clone, env, shell, labDir, json, roles, nameNodes, cleanUp };
+  return { clone, env, shell, interrupted, labDir, json, roles, nameNodes, cleanUp };
 }

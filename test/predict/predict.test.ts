@@ -179,7 +179,9 @@ describe('a report', () => {
       ),
       '+ zkfc-killed: 1 of 3 runs did not end within 300 s\n+ zkfc-killed: 2 of 3 clients did not resume within 2 min',
     ]);
-    expect(narrow.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    // A path is never broken, and its length depends on TMPDIR.
+    const isOneWord = (line) => !/\S +\S/.test(line);
+    expect(narrow.split('\n').filter((line) => line.length > 80 && !isOneWord(line))).toEqual([]);
   });
 
   test('findings alone run nothing', async () => {

@@ -21,6 +21,12 @@ const ENTRY_POINTS = {
   ],
 };
 
+/** Where there is no /proc, these programs supply what a test reads there on Linux. */
+const PROCESS_READERS = /^\/(bin\/ps|usr\/sbin\/lsof)$/;
+/** This module is loaded again for each file, after the function has been replaced. */
+globalThis.unrestrictedSpawnSync ??= childProcess.spawnSync;
+const spawnSync = globalThis.unrestrictedSpawnSync;
+
 const attempts: Error[] = [];
 
 /** Fails for an attempt that has not been reported yet. The code under test may have caught its error. */
@@ -41,6 +47,8 @@ export function forbid(...actions: (keyof typeof ENTRY_POINTS)[]) {
       throw error;
     };
     for (const [owner, ...names] of ENTRY_POINTS[action]) for (const name of names) owner[name] = refuse;
+    if (action === 'start a process' && process.platform !== 'linux')
+      childProcess.spawnSync = (file, ...rest) => (PROCESS_READERS.test(file) ? spawnSync(file, ...rest) : refuse());
   }
   syncBuiltinESMExports();
   afterEach(rejectAttempts);

@@ -70,11 +70,18 @@ test('a lab starts, fails over on request, survives kill-active, shows the new a
 
   const settings = Object.entries(FAILURE_DETECTORS).flatMap(([key, value]) => ['--set', `${key}=${value}`]);
   expect(await halab('up', ['--profile', 'fast', '--datanodes', '1', ...settings])).toContain('is up: nn1 is active');
-  expect(await states()).toEqual(['m1:9000', 'active', 'm2:9000', 'standby']);
+  // Where hosts share 127.0.0.1, as on macOS, their ports are shifted.
+  const [nn1, nn2] = JSON.parse(readFileSync(join(dir, 'lab.json'), 'utf8'))
+    .hosts.slice(0, 2)
+    .map(({ name, portShift }) => `${name}:${9000 + portShift}`);
+  expect(await states()).toEqual([nn1, 'active', nn2, 'standby']);
   await hdfs('dfs -D dfs.replication=1 -put - /file', 'written before both failovers');
 
-  expect(await hdfs('haadmin -failover nn1 nn2')).toMatch(/^Failover to NameNode at m2\/[\d.]+:9000 successful\n$/);
-  expect(await states()).toEqual(['m1:9000', 'standby', 'm2:9000', 'active']);
+  const target = nn2.replace(':', '/[\\d.]+:');
+  expect(await hdfs('haadmin -failover nn1 nn2')).toMatch(
+    new RegExp(`^Failover to NameNode at ${target} successful\n$`),
+  );
+  expect(await states()).toEqual([nn1, 'standby', nn2, 'active']);
 
   const before = strayProcesses(dir);
   const { rounds } = JSON.parse(await halab('kill-active', ['--json']));
@@ -85,7 +92,7 @@ test('a lab starts, fails over on request, survives kill-active, shows the new a
   // Three ZooKeeper servers, three JournalNodes, two NameNodes, two ZKFCs and a DataNode. One process was replaced.
   const after = strayProcesses(dir);
   expect([before.length, after.length, after.filter((pid) => !before.includes(pid)).length]).toEqual([11, 11, 1]);
-  expect(await states()).toEqual(['m1:9000', 'active', 'm2:9000', 'standby']);
+  expect(await states()).toEqual([nn1, 'active', nn2, 'standby']);
   expect(await hdfs('dfs -cat /file')).toBe('written before both failovers');
 
   // The picture is the frame that a terminal shows.
