@@ -54,10 +54,16 @@ const healthy: Machine = {
   unicode: true,
 };
 
+test('one loopback address is no problem, and doctor says where to find the ports', () => {
+  expect(diagnose({ ...healthy, loopback: 'one' }).find(({ check }) => check === 'loopback')).toMatchObject({
+    status: 'ok',
+    message: expect.stringContaining('halab status'),
+  });
+});
+
 test.each<[Partial<Machine>, string, string, string]>([
   [{ node: '20.18.3' }, 'node', 'error', '20.19'],
   [{ node: '22.1.0' }, 'node', 'error', '22.3'],
-  [{ loopback: 'one' }, 'loopback', 'warning', 'halab status'],
   [{ loopback: 'none' }, 'loopback', 'error', 'loopback interface'],
   [{ openFiles: 256 }, 'open-files', 'warning', 'ulimit -n'],
   [{ labs: [{ dir: '/a b', state: 'orphaned' }] }, 'labs', 'warning', "halab down --dir '/a b'"],

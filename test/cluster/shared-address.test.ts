@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { prefersOneAddress, windowsWarnings } from '../../src/cluster/plan/loopback.js';
 import { portOn } from '../../src/cluster/plan/port-shift.js';
 import { sharedHosts } from '../../src/cluster/plan/shared-address.js';
+import { Boundary } from '../../src/cluster/sandbox/boundary.js';
 import { hostConf } from '../../src/cluster/state/state-dir.js';
 import { HostLists } from '../../src/namenode/blocks/host-lists.js';
 
@@ -84,6 +85,23 @@ describe('a name and a port', () => {
   test('stay as they are where each host has an address', () => {
     expect(portOf([hostWith('m1', 0, [9000])], 'm1', 8088)).toBe(8088);
   });
+});
+
+test.each([
+  ['hdfs://localhost:8020', 'localhost', 8020, [], false],
+  ['hdfs://127.0.0.1', '127.0.0.1', 8020, [], false],
+  ['hdfs://localhost:8020', 'localhost', 8020, ['-fs', 'localhost:8020'], true],
+  ['hdfs://127.0.0.1:29000', '127.0.0.1', 29_000, [], true],
+  ['hdfs://127.0.0.1:29000', '127.0.0.1', 41_234, [], true],
+])('with %s in the files, %s:%i and the arguments %j: reached is %s', (value, host, port, typed, isReached) => {
+  const shared = sharedHosts(dir, () => [hostWith('m1', 20_000, [9000])], 'm1');
+  const boundary = new Boundary({ hosts: () => new Map([['m1', '127.0.0.1']]), address: '127.0.0.1', typed, shared });
+  boundary.addConfiguration(() => [{ where: 'core-site.xml: line 3', value }]);
+  if (isReached) expect(boundary.endpoint({ host, port }).port).toBe(port);
+  else
+    expect(() => boundary.endpoint({ host, port })).toThrow(
+      `core-site.xml: line 3: ${host}:${port} is not in this lab`,
+    );
 });
 
 test.each(['m2', 'm2:9866', 'm2:29967'])('excluding %s decommissions only its DataNode', async (line) => {

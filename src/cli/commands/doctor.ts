@@ -6,6 +6,7 @@ import { shellWord } from '../../base/shell-word.js';
 import { hasCode } from '../../base/errors.js';
 import { findJava, findOnPath, type Java } from '../../cluster/runtime/apache/java.js';
 import { checkPort } from '../../cluster/plan/addresses.js';
+import { prefersOneAddress } from '../../cluster/plan/loopback.js';
 import { knownLabs } from '../../cluster/registry.js';
 import { packageRoot } from '../../config/package-root.js';
 import { Exit, print, printJson } from '../../tools/shared/terminal.js';
@@ -21,7 +22,7 @@ interface Finding {
 
 export interface Machine {
   readonly node: string;
-  /** The loopback addresses that a server can listen on. */
+  /** The loopback addresses that a new lab uses. */
   readonly loopback: 'all' | 'one' | 'none';
   /** NaN if unknown. */
   readonly openFiles: number;
@@ -57,9 +58,10 @@ export async function doctor({ json }: { readonly json?: boolean }): Promise<num
 async function inspectMachine(): Promise<Machine> {
   const canListen = async (address: string): Promise<boolean> => (await checkPort(address, 0)) === 'free';
   const limit = spawnSync('/bin/sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).stdout?.trim();
+  const isShared = prefersOneAddress({ hasAddresses: false, env: process.env });
   return {
     node: process.versions.node,
-    loopback: (await canListen('127.64.0.1')) ? 'all' : (await canListen('127.0.0.1')) ? 'one' : 'none',
+    loopback: !isShared && (await canListen('127.64.0.1')) ? 'all' : (await canListen('127.0.0.1')) ? 'one' : 'none',
     openFiles: limit === 'unlimited' ? Infinity : Number.parseInt(limit ?? '', 10),
     labs: knownLabs().map(describeLab),
     term: process.env.TERM ?? '',
@@ -100,12 +102,7 @@ export function diagnose(machine: Machine): readonly Finding[] {
       : problem('node', 'error', unsupported.message, unsupported.remedy),
     {
       all: ok('loopback', 'Each host can have its own loopback address'),
-      one: problem(
-        'loopback',
-        'warning',
-        'Only 127.0.0.1 is available, so hosts share it and use shifted ports',
-        'Look up the ports with `halab status`.',
-      ),
+      one: ok('loopback', 'Hosts share 127.0.0.1 and use shifted ports, which `halab status` shows'),
       none: problem('loopback', 'error', 'Cannot listen on 127.0.0.1', 'Bring the loopback interface up.'),
     }[loopback],
     openFiles >= MIN_OPEN_FILES

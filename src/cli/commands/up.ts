@@ -65,7 +65,10 @@ export function secondsOf(text: string, option = '--timeout'): number {
 }
 
 function upText({ plan }: Lab, status: LabStatus, tookMs: number, place: PlaceOptions): string {
-  const addresses = status.hosts.map((host) => `${host.name} ${host.address}`).join(', ');
+  const isShared = status.hosts.length > 1 && new Set(status.hosts.map(({ address }) => address)).size === 1;
+  const addresses = isShared
+    ? `${status.hosts.map(({ name }) => name).join(', ')} share 127.0.0.1, with shifted ports`
+    : status.hosts.map((host) => `${host.name} ${host.address}`).join(', ');
   const active = servicesOf(status).flatMap((service) => service.active ?? []);
   const who = active.length === 0 ? 'no NameNode is' : `${active.join(' and ')} ${active.length > 1 ? 'are' : 'is'}`;
   const memory = status.pssKb === undefined ? '' : `, ${Math.round(status.pssKb / 1024)} MB`;

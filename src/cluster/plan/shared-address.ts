@@ -47,6 +47,8 @@ export function portsByName(dir: string, host: PlannedHost): ReadonlyMap<number,
 export interface SharedHosts {
   /** As `portsByName`. Undefined unless this is the name of a host that shares its address. */
   portsOf(name: string): ReadonlyMap<number, number> | undefined;
+  /** Whether hosts share the address, and none of them has this port on it. */
+  isForeign(port: number): boolean;
   /** The port to connect to. Throws LabError `OUTSIDE_LAB` for a port that the named host does not have. */
   portOf(endpoint: Endpoint): number;
 }
@@ -61,6 +63,9 @@ export function sharedHosts(dir: string, hosts: () => readonly PlannedHost[], ow
   };
   return {
     portsOf,
+    isForeign: (port) =>
+      hosts().some(({ portShift }) => portShift !== 0) &&
+      !hosts().some((host) => listensOn(host, port) || portsByName(dir, host).get(port) === port),
     portOf({ host: name, port }): number {
       const named = name === SHARED_ADDRESS ? undefined : called(name);
       if (named === undefined) {

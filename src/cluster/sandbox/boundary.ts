@@ -91,6 +91,7 @@ export class Boundary {
   endpoint(asked: Endpoint): Endpoint {
     const host = this.destination(asked.host);
     const port = this.#options.shared?.portOf(asked) ?? asked.port;
+    this.#refuseConfiguredPort(asked.host.toLowerCase(), port);
     return host === asked.host && port === asked.port ? asked : { ...asked, host, port };
   }
 
@@ -104,6 +105,21 @@ export class Boundary {
     return isChosen ? host : (this.#inside(host) ?? this.#options.address ?? '127.0.0.1');
   }
 
+  /** The files may name a server of this machine, which has the same address as the lab's hosts. */
+  #refuseConfiguredPort(name: string, port: number): void {
+    if (!THIS_MACHINE.includes(name) || this.#typed.has(name) || this.#options.shared?.isForeign(port) !== true) return;
+    const where = this.#whereConfigured(name, port);
+    if (where === undefined) return;
+    throw new LabError(
+      'OUTSIDE_LAB',
+      `${where}: ${name}:${port} is not in this lab, so the lab does not connect to it`,
+      {
+        remedy: 'To reach it on purpose, type its address on the command line.',
+        data: { host: name, port },
+      },
+    );
+  }
+
   /** A lab host as the Net of this process can resolve it; undefined for any other host. */
   #inside(host: string): string | undefined {
     const name = host.toLowerCase();
@@ -113,10 +129,15 @@ export class Boundary {
     return this.#addresses.has(name) ? host : now.get(name);
   }
 
-  #whereConfigured(name: string): string | undefined {
+  #whereConfigured(name: string, port?: number): string | undefined {
     const names = THIS_MACHINE.includes(name) ? THIS_MACHINE : [name];
     for (const values of this.#configurations)
-      for (const { where, value } of values()) if (hostsIn(value).some((word) => names.includes(word))) return where;
+      for (const { where, value } of values()) {
+        const words = hostsIn(value);
+        // A value without any port means a default one.
+        const hasPort = port === undefined || words.includes(String(port)) || !/:\d/.test(value);
+        if (hasPort && words.some((word) => names.includes(word))) return where;
+      }
     return undefined;
   }
 }

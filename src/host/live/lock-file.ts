@@ -117,7 +117,7 @@ function holderOf(line: string, file: FileIdentity & { readonly uid: bigint }): 
   if (pid === process.pid) return [...held].some((each) => isSameFile(each, file)) ? pid : undefined;
   const isOpen = hasFileOpen(pid, file);
   // Releases up to 0.5 close the file, so only their start time identifies them.
-  const isOlder = startTicks !== undefined && rest === '';
+  const isOlder = rest === '' && startTicks !== undefined && startTicks === processStartTicks(pid);
   const isUnknown = isOpen === undefined && (isOwnProcess(pid) || Number(file.uid) !== process.getuid?.());
   return isOpen === true || ((isOlder || isUnknown) && isAlive(pid, startTicks)) ? pid : undefined;
 }
