@@ -4,8 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { prefersOneAddress, windowsWarnings } from '../../src/cluster/plan/loopback.js';
 import { portOn } from '../../src/cluster/plan/port-shift.js';
+import { renderClient } from '../../src/cluster/plan/render.js';
+import { configurationOn } from '../../src/cluster/render-hosts.js';
+import { getSuffixed } from '../../src/config/hadoop/nameservice.js';
+import { nameNodesApart } from '../../src/config/hadoop/one-host.js';
+import { readWatchTarget } from '../../src/observe/watch/target.js';
+import { Sandbox } from './sandbox-fixture.js';
 import { sharedHosts } from '../../src/cluster/plan/shared-address.js';
 import { Boundary } from '../../src/cluster/sandbox/boundary.js';
 import { hostConf } from '../../src/cluster/state/state-dir.js';
@@ -114,6 +121,54 @@ test.each(['m2', 'm2:9866', 'm2:29967'])('excluding %s decommissions only its Da
   }));
   const normal = new HostLists().wantedOf(nodes[0]).state;
   expect(nodes.map((node) => lists.wantedOf(node).state !== normal)).toEqual([false, true]);
+});
+
+describe('the files of a lab', () => {
+  async function sharedLab(box = new Sandbox()) {
+    const { draft, ...described } = await draftPlan(box.conf);
+    const hosts = draft.hosts.map((host, index) => {
+      const portShift = 20_000 + 1000 * index;
+      const moved = (role) => ({
+        ...role,
+        ports: role.ports.map((port) => portOn({ portShift }, port)),
+        httpPort: role.httpPort && portOn({ portShift }, role.httpPort),
+      });
+      return { ...host, address: '127.0.0.1', portShift, roles: host.roles.map(moved) };
+    });
+    const lab = { dir: box.dir, plan: { ...draft, hosts } };
+    const nameDirOf = (name, id) => {
+      const conf = configurationOn(lab, name, described);
+      const asRead = conf.saying({ properties: [...nameNodesApart(conf).settings] });
+      return getSuffixed(asRead, 'dfs.namenode.name.dir', 'hdfs-cluster', id);
+    };
+    return { box, lab, described, nameDirOf };
+  }
+
+  test('keep the names of hosts and the directories of NameNodes, and shift each port once', async () => {
+    const box = new Sandbox();
+    box.set('dfs.datanode.ipc.address', 'm1:9867');
+    const { lab, described, nameDirOf } = await sharedLab(box);
+    const conf = configurationOn(lab, 'm1', described);
+    expect(conf.get('dfs.namenode.rpc-address.hdfs-cluster.nn2')).toBe('m2:30000');
+    expect(conf.get('dfs.datanode.ipc.address')).toMatch(/:29867$/);
+    expect(nameDirOf('m2', 'nn2')).toBe(nameDirOf('m1', 'nn1'));
+  });
+
+  test('keep the directory that release 0.5.0 gave the second NameNode', async () => {
+    const { box, nameDirOf } = await sharedLab();
+    mkdirSync(join(box.dir, 'm2/root/hdfs/namenode-nn2/current'), { recursive: true });
+    expect(nameDirOf('m2', 'nn2')).toBe(`${nameDirOf('m1', 'nn1')}-nn2`);
+  });
+
+  test('lead a client of `halab conf` only to ports of the lab', async () => {
+    const { box, lab, described } = await sharedLab();
+    renderClient(lab, described, join(box.home, 'client'));
+    const { daemons } = readWatchTarget(join(box.home, 'client'), {});
+    const roles = lab.plan.hosts.flatMap((host) => host.roles).filter(({ kind }) => kind !== 'datanode');
+    expect(Object.fromEntries(daemons.map(({ id, endpoint, web }) => [id, [endpoint.port, web?.port]]))).toEqual(
+      Object.fromEntries(roles.map(({ id, ports, httpPort }) => [id, [ports[0], httpPort]])),
+    );
+  });
 });
 
 describe('under WSL', () => {

@@ -19,7 +19,9 @@ export const commandsOf = (block: string): { command: string; comment: string }[
 
 export function createReader() {
   const home = mkdtempSync(join(tmpdir(), 'halab-test-'));
-  const env = { XDG_STATE_HOME: join(home, 'state'), TMUX_TMPDIR: home, LC_ALL: 'C.UTF-8' };
+  // The path of a socket has about 100 characters at most, half of which macOS's TMPDIR takes.
+  const sockets = mkdtempSync('/tmp/halab-tmux-');
+  const env = { XDG_STATE_HOME: join(home, 'state'), TMUX_TMPDIR: sockets, LC_ALL: 'C.UTF-8' };
 
   /** Links to the checkout, so that files that the commands write stay out of it. */
   const clone = join(home, 'clone');
@@ -60,7 +62,7 @@ export function createReader() {
 
   async function cleanUp(): Promise<void> {
     await halab('down', '--all');
-    rmSync(home, { recursive: true, force: true });
+    for (const directory of [home, sockets]) rmSync(directory, { recursive: true, force: true });
   }
 
   return { clone, env, shell, interrupted, labDir, json, roles, nameNodes, cleanUp };

@@ -13,8 +13,8 @@ const screen = async () => (await tmux('capture-pane', '-p')).out;
 const readme = readPage('README.md').replace(/^## Walkthrough\n.*?(?=^## )/ms, '');
 const USERS_FILES = '/etc/hadoop/conf';
 
-/** The cluster of the reader is a running lab. A rehearsal starts from files with the names of hosts. */
-const typed = (command) => command.replace(USERS_FILES, command.includes('--rehearse') ? 'configs/book' : 'cluster');
+/** The cluster of the reader is a running lab. Runbooks contact nothing, and need files with the names of hosts. */
+const typed = (command) => command.replace(USERS_FILES, command.includes('runbook') ? 'configs/book' : 'cluster');
 
 const prints = (pattern) => async (command) => {
   const { code, out, err } = await shell(typed(command));

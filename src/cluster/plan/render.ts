@@ -16,6 +16,7 @@ import { portOn, shifted } from './port-shift.js';
 import type { Described } from './draft.js';
 import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, REALM, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
+import { SHARED_ADDRESS, sharesAddress } from './shared-address.js';
 import { isPresent } from '../state/is-present.js';
 import { labCommand } from '../state/lab-command.js';
 import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
@@ -115,13 +116,30 @@ function mountTable({ cluster: { conf, nameservices } }: Described): readonly (r
     .map(({ id }) => [`${table}./${id}`, `hdfs://${id}/`] as const);
 }
 
+function zkfcPorts({ plan }: Lab): readonly (readonly [string, string])[] {
+  return rolesOfPlan(plan).flatMap(({ kind, nameservices: [id = plan.nameservice] = [], nameNodeId, ports }) =>
+    kind === 'zkfc' ? [[`dfs.ha.zkfc.port.${id}.${nameNodeId}`, String(ports[0])] as const] : [],
+  );
+}
+
+/** Where hosts share an address, a client that used the default ports would reach the machine's own daemons. */
+function sharedClientPorts(lab: Lab): readonly (readonly [string, string])[] {
+  if (!sharesAddress(lab.plan)) return [];
+  const journal = rolesOfPlan(lab.plan).find(({ kind }) => kind === 'journalnode');
+  const ofJournal = Object.entries({ rpc: journal?.ports[0], http: journal?.httpPort }).flatMap(([name, port]) =>
+    port === undefined ? [] : [[`dfs.journalnode.${name}-address`, `${SHARED_ADDRESS}:${port}`] as const],
+  );
+  return [...zkfcPorts(lab), ...ofJournal];
+}
+
 /** For a role on this host. Wildcards stay, and so do names, by which scripts find the host of a NameNode. */
 export function hostSettings(lab: Lab, host: PlannedHost, described: Described): ReadonlyMap<string, string> {
   const settings = clientSettings(lab, described, true);
   const local = (key: string, fallback: string): void => {
+    const configured = described.cluster.conf.settings().get(key) ?? fallback;
     settings.set(
       key,
-      (settings.get(key) ?? fallback).replace(/\d+$/, (port) => String(shifted(Number(port), host.portShift))),
+      configured.replace(/\d+$/, (port) => String(shifted(Number(port), host.portShift))),
     );
   };
   local('dfs.journalnode.rpc-address', '0.0.0.0:8485');
@@ -129,8 +147,7 @@ export function hostSettings(lab: Lab, host: PlannedHost, described: Described):
   local('dfs.datanode.address', '0.0.0.0:9866');
   local('dfs.datanode.ipc.address', '0.0.0.0:9867');
   local('dfs.datanode.http.address', '0.0.0.0:9864');
-  for (const { kind, nameservices: [id = lab.plan.nameservice] = [], nameNodeId, ports } of rolesOfPlan(lab.plan))
-    if (kind === 'zkfc') settings.set(`dfs.ha.zkfc.port.${id}.${nameNodeId}`, String(ports[0]));
+  for (const [key, value] of zkfcPorts(lab)) settings.set(key, value);
   settings.set('dfs.ha.zkfc.port', String(shifted(8019, host.portShift)));
   // All addresses are this host's.
   for (const { kind, nameservices, nameNodeId, settings: own } of host.roles)
@@ -204,7 +221,11 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   const isUsers = (name: string): boolean => isPresent(join(directory, name)) && !isWrittenByConf(directory, name);
   const first = lab.plan.hosts.find((host) => host.roles.some((role) => role.kind === 'zookeeper'));
   const zoo = first === undefined ? undefined : zooFileFor(described.ensemble, first.name);
-  const plain = [...withLabStorage(lab, clientSettings(lab, described)), ...mountTable(described)];
+  const plain = [
+    ...withLabStorage(lab, clientSettings(lab, described)),
+    ...sharedClientPorts(lab),
+    ...mountTable(described),
+  ];
   const settings = isKerberized ? [...plain.filter(([key]) => !isRealmKey(key)), ...KERBEROS_SETTINGS] : plain;
   const files: [string, string][] = [
     ...siteFiles(new Map(settings)),

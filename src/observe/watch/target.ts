@@ -18,6 +18,7 @@ import {
   nameserviceIds,
   parseHostPort,
   parseQuorumJournal,
+  sameHost,
   zooKeeperQuorum,
 } from '../../config/hadoop/nameservice.js';
 import { ownNameNodeAddresses } from '../../config/hadoop/per-host.js';
@@ -79,7 +80,11 @@ export function readWatchTarget(dir: string, env: NodeJS.ProcessEnv, wanted?: st
   const daemons = [
     ...servers.map((endpoint, index): Daemon => ({ id: `zk${index + 1}`, kind: 'zookeeper', endpoint })),
     ...nodes.map((endpoint, index): Daemon => {
-      const web = { host: endpoint.host, port: journalWebPort(conf, usesHttps) };
+      // The files have the ports of only one of a host's JournalNodes. The others are taken to keep their distance.
+      const isAlone = nodes.filter(({ host }) => sameHost(host, endpoint.host)).length === 1;
+      const key = 'dfs.journalnode.rpc-address';
+      const offset = isAlone || !conf.settings().has(key) ? 0 : endpoint.port - journalPort(conf, key, 8485);
+      const web = { host: endpoint.host, port: journalWebPort(conf, usesHttps) + offset };
       return { id: `jn${index + 1}`, kind: 'journalnode', endpoint, web };
     }),
     ...nameNodes.map(
@@ -131,6 +136,10 @@ function hadoop2WebPort(conf: LoadedConfiguration, usesHttps: boolean, ns: strin
 
 function journalWebPort(conf: LoadedConfiguration, usesHttps: boolean): number {
   const [key, port] = usesHttps ? ['dfs.journalnode.https-address', 8481] : ['dfs.journalnode.http-address', 8480];
+  return journalPort(conf, key, port);
+}
+
+function journalPort(conf: LoadedConfiguration, key: string, port: number): number {
   return parseHostPort(conf.get(key) ?? '0.0.0.0', port, `${conf.sourceOf(key)}: ${key}`).port;
 }
 
