@@ -25,9 +25,11 @@ function _halab_adopt_all {
   local IFS=$' \t\n;&|()`"\'<>' word name value assigned= options=$-
   [[ $1 == */* ]] || return 0
   set -f
-  set -- $1
+  # Not the positional parameters, which bash 3.2 copies for each call of a function.
+  local -a words=($1)
+  set --
   [[ $options == *f* ]] || set +f
-  for word; do
+  for word in "${words[@]}"; do
     case $assigned$word in
       *=) [[ $word == *[!A-Za-z0-9_=]* ]] || { assigned=$word; continue; } ;;
       [A-Za-z_]*=/*)

@@ -1,8 +1,10 @@
 /** `rehearseRunbook`: a runbook in a private lab that has the user's configuration. */
 import { openLiveArena } from '../arena/live.js';
 import { untilAborted } from '../base/abort.js';
+import { LabError } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
 import { saveLab } from '../cluster/lab.js';
+import { sharesAddress } from '../cluster/plan/shared-address.js';
 import type { Consent } from '../cluster/script-review.js';
 import { type RunbookFile, readRunbook, type Settings } from '../runbook/file.js';
 import { castOf } from '../runbook/rehearsal/cast.js';
@@ -15,6 +17,7 @@ import { readSite } from '../runbook/rehearsal/read-site.js';
 import { Upgrade } from '../runbook/rehearsal/upgrade/upgrade.js';
 import { siteValues, Values } from '../runbook/rehearsal/values.js';
 import { selectorOf } from '../runbook/runbook.js';
+import { usedVariables } from '../runbook/script/variables.js';
 import { expand } from '../runbook/vocabulary.js';
 import { refuseExistingLab } from './drill-live.js';
 import { openPrivateLab } from './private-lab.js';
@@ -35,6 +38,14 @@ interface InternalOptions extends RehearseOptions {
 /** Resolves with the result whatever the verdict. Rejects LabError if the runbook does not fit the configuration. */
 export async function rehearseRunbook(id: string, options: InternalOptions = {}): Promise<Rehearsal> {
   return rehearse(readRunbook(id, options), options);
+}
+
+/** Throws LabError `UNSUPPORTED` if the script keeps a JournalNode's port on its new host. */
+function refuseMovedPort({ runbook }: RunbookFile): void {
+  if (!usedVariables(runbook).includes('NEW_SHARED_EDITS')) return;
+  throw new LabError('UNSUPPORTED', `${runbook.id} keeps the JournalNode's port, but here each host has other ports`, {
+    remedy: 'Rehearse it on Linux or WSL, where hosts need not share 127.0.0.1.',
+  });
 }
 
 /** `plan` decides what is done in the lab. */
@@ -58,7 +69,8 @@ export async function rehearse(
   const owned = await openPrivateLab({
     dir,
     name: source.name,
-    env,
+    // No program on Windows connects to it, so under WSL it has no reason to share an address.
+    env: { HALAB_ONE_ADDRESS: '0', ...env },
     consent,
     notice,
     onProgress,
@@ -69,6 +81,7 @@ export async function rehearse(
   });
   try {
     const { lab } = owned;
+    if (sharesAddress(lab.plan)) refuseMovedPort(file);
     for (const warning of owned.warnings) notice(`warning: ${warning}`);
     await files.change(lab, filled(file.scenario.start));
     const part = { lab: files.presentPart(lab), described: files.drafted };

@@ -29,6 +29,11 @@ test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }
   }
 });
 
+test('a JournalNode cannot be moved between hosts that share an address', async () => {
+  const options = { topology: topologyFor('move-journalnode'), env: { ...process.env, HALAB_ONE_ADDRESS: '1' } };
+  await expect(rehearseRunbook('move-journalnode', options)).rejects.toMatchObject({ code: 'UNSUPPORTED' });
+});
+
 // `predict` cites the runbook for this change, which its own rehearsal does not make.
 test('reset-election applies a first ACL', { timeout: LIMIT_MS }, async () => {
   const file = readRunbook('reset-election');
