@@ -179,7 +179,7 @@ export interface Net {
   connect(endpoint: Endpoint, options: ConnectOptions, handler: StreamHandler): Stream;
   /** Addresses of a name, first choice first; rejects LabError `HOST_UNKNOWN`. */
   resolve(name: string): Promise<readonly string[]>;
-  /** If the named host shares its address with others, so that only ports identify it: its ports, by configured port. */
+  /** For a host that shares its address, so that only ports identify it: its ports, by configured port. */
   sharedPorts?(name: string): ReadonlyMap<number, number> | undefined;
 }
 

@@ -35,8 +35,12 @@ const OPTIONS = {
   xargs: '0EILPnprstx',
 };
 const LINUX_ONLY = 'flock|md5sum|nproc|setsid|sha\\d+sum|shuf|stdbuf|tac|timeout|watch|wget';
-const BASH_4 =
-  /\b(mapfile|readarray|coproc) |\b(declare|local|typeset) -\w*[Agnlu]|\$\{\w+(\[\S+\])?(,|\^|@[A-Za-z]\})|&>>|\|& |;;?&\s|wait -n|\[-\d+\]\}|\bread -\w*[iN]|\bexec \{|\[\[ -v |\bBASHPID\b|\bEPOCH(SECONDS|REALTIME)\b/;
+const BASH_4 = [
+  /\b(mapfile|readarray|coproc) |\b(declare|local|typeset) -\w*[Agnlu]|wait -n|\bread -\w*[iN]/,
+  /\$\{\w+(\[\S+\])?(,|\^|@[A-Za-z]\})|\[-\d+\]\}/,
+  /&>>|\|& |;;?&\s|\bexec \{|\[\[ -v /,
+  /\b(BASHPID|EPOCHSECONDS|EPOCHREALTIME)\b/,
+];
 /** What precedes a command: not a word, as in `hdfs dfs -cp` or in a sentence. */
 const START = String.raw`(?:^|[|;&({'\x60]|\b(?:then|do|else|if)|^\s*-|command:)\s*(?:\w+=\S* )*`;
 
@@ -60,7 +64,9 @@ function problemsIn(text) {
     );
     const program = new RegExp(`${START}(${LINUX_ONLY}) [-\\d"$/]`).exec(code)?.[1];
     const isProbed = text.includes(`type -P ${program} `);
-    return [...options, ...(isProbed ? [] : [program]), BASH_4.exec(code)?.[0]].filter(Boolean);
+    return [...options, ...(isProbed ? [] : [program]), ...BASH_4.map((pattern) => pattern.exec(code)?.[0])].filter(
+      Boolean,
+    );
   });
 }
 

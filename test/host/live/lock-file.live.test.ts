@@ -17,7 +17,8 @@ const HOLDERS = {
 const lockIn = (dir) => join(dir, 'in_use.lock');
 
 function start(code, dir) {
-  const program = `import fs from 'node:fs'; const path = process.argv[1]; ${code} console.log(); process.stdin.resume();`;
+  const program = `import fs from 'node:fs'; const path = process.argv[1];
+    ${code} console.log(); process.stdin.resume();`;
   const child = spawn(process.execPath, ['--input-type=module', '-e', program, lockIn(dir)]);
   onTestFinished(() => void child.kill('SIGKILL'));
   return child;

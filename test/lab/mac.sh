@@ -1,5 +1,5 @@
 #!/bin/bash
-# Run by shared-address.live.test.ts. Prints one line for each observation.
+# Run by mac.live.test.ts. Prints one line for each observation.
 set -u
 work=$(mktemp -d)
 export PATH=$(cd "$(dirname "$0")/../../lab/bin" && pwd):$PATH XDG_STATE_HOME=$work/state HALAB_DIR="$work/实验 lab"

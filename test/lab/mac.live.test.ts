@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, run } from '../cluster/lab-fixture.js';
 
-const SCRIPT = join(root, 'test/platform/shared-address.sh');
+const SCRIPT = join(root, 'test/lab/mac.sh');
 
 test('tools and scripts in the lab shell reach the hosts that they name', async () => {
   const { code, out, err } = await (process.platform === 'linux'
