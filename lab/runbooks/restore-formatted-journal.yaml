@@ -34,7 +34,7 @@ preconditions:
             /^fsimage_[0-9]+$/ {txid = key($2 + 1)}
             /^edits_[0-9]+-[0-9]+$/ {after[key($2)] = key($3 + 1)}
             /^edits_inprogress_[0-9]+$/ {open = key($3)}
-            END {while (txid in after) txid = after[txid]; print open != "" && txid == open ? "complete" : "gap"}'
+            END {while (txid in after) txid = after[txid]; print (open != "" && txid == open ? "complete" : "gap")}'
         prints: complete
       - command: files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -xE 'edits_inprogress_[0-9]+' | tail -n 1
         notes: OPEN_SEGMENT

@@ -1,4 +1,5 @@
 /** Shell code that we ship or print also runs on macOS: in bash 3.2, with the programs and options that it has. */
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -100,4 +101,17 @@ test.each([
   ['declare -A seen', 'declare -A'],
 ])('%s is found', (line, problem) => {
   expect(problemsIn(line)).toEqual([problem]);
+});
+
+test("BSD's awk can parse every awk program", () => {
+  const programs = shellCode().flatMap(({ path, text }) =>
+    [...text.matchAll(/\bawk(?: -[Fv] (?:'[^']*'|\S+))* '([^']+)'/g)].map(([, program]) => ({ path, program })),
+  );
+  expect(programs.length).toBeGreaterThan(20);
+  const awk = process.platform === 'darwin' ? 'awk' : 'original-awk';
+  const errors = programs.flatMap(({ path, program }) => {
+    const { error, stderr } = spawnSync(awk, [program], { input: '', encoding: 'utf8' });
+    return error !== undefined || /syntax error/.test(stderr) ? [`${path}: ${error?.message ?? stderr}`] : [];
+  });
+  expect(errors).toEqual([]);
 });
