@@ -64,7 +64,8 @@ function settingsOn(lab: Lab, host: PlannedHost, described: Described): Readonly
   const older = configurationOf(Object.fromEntries(clientSettings(lab, described)), hostConf(lab.dir, host.name));
   const renames = [...nameNodesApart(older).settings];
   const hasRenamed = host.roles.some((role) => {
-    if (role.kind !== 'namenode') return false;
+    const id = role.nameNodeId || role.nameservices?.[0];
+    if (role.kind !== 'namenode' || !renames.some(([key]) => key.endsWith(`.${id}`))) return false;
     const usual = hadoopStorage(lab, role, older);
     const renamed = hadoopStorage(lab, role, older.saying({ properties: renames }));
     return renamed.some((path) => !usual.includes(path) && existsSync(join(path, 'current')));

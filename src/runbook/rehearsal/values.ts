@@ -10,6 +10,7 @@ import { hadoopStorage, zooKeeperStorage } from '../../cluster/directory/storage
 import { portOn } from '../../cluster/plan/port-shift.js';
 import { quorumOf } from '../../cluster/plan/hadoop-conf.js';
 import { hostOf, type Lab, type PlannedRole } from '../../cluster/plan/plan.js';
+import { addressing } from '../../cluster/plan/render.js';
 import { hadoopDirOf } from '../../cluster/process/environment.js';
 import { configurationOn } from '../../cluster/render-hosts.js';
 import { hostPath } from '../../cluster/state/state-dir.js';
@@ -106,7 +107,12 @@ export class Values {
   /** The value that an operator gives the script. */
   typed(host: string, name: Variable): string {
     if (name !== 'NEW_RPCS') return this.on(host, name);
-    return this.#cast.namenodes.map((each) => this.inSetting(each, 'THIS_NEW_RPC')).join(',');
+    return this.#withLabPorts(this.#cast.namenodes.map((each) => this.inSetting(each, 'THIS_NEW_RPC')).join(','));
+  }
+
+  /** Addresses as the hosts' files have them: with shifted ports where the hosts share an address. */
+  #withLabPorts(addresses: string): string {
+    return addressing(this.#lab, true)(addresses);
   }
 
   /** What `--script` would read from the cluster's files now. */
@@ -185,6 +191,9 @@ export class Values {
         return hostOf(lab.plan, host).roles.find(({ kind }) => kind === 'namenode')?.nameNodeId ?? '';
       case 'THIS_NEW_RPC':
         return at(here('namenode'), portOn(hostOf(lab.plan, host), this.#newPort));
+      case 'NEW_RPC':
+      case 'NEW_HTTP':
+        return this.#withLabPorts(siteValues(this.#site)[name] ?? '');
       case 'THIS_RPC':
         return configured(RPC_ADDRESS, here('namenode').nameNodeId) ?? at(here('namenode'));
       case 'SHARED_EDITS':
