@@ -43,6 +43,12 @@ export function inspectSim(lab: SimLab, subject: InspectionSubject): Inspection 
   return { atMs, epochs, sessions: sessionsOf(lab, leader.view, servers), znodes: { server: leader.id, root } };
 }
 
+/** Undefined if the server is not running. */
+export function hasElectionZnode(lab: SimLab, server: string): boolean | undefined {
+  const peer = running<RunningQuorumPeer>(lab, server);
+  return peer && peer.server.view.tree.node(lab.map.electionZnode) !== undefined;
+}
+
 /** Undefined unless the role has started and is not paused. */
 const running = <Role>(lab: SimLab, id: string): Role | undefined =>
   lab.cluster.running(id)?.state === 'running' ? (lab.cluster.role(id) as Role | undefined) : undefined;

@@ -8,6 +8,7 @@ import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import type { Credentials } from '../observe/election-reader.js';
 import { cutOffText, hasTrouble, RoleReports } from '../observe/lab-facts.js';
 import { createObserver, type Observer } from '../observe/observer.js';
+import { hasElectionZnode } from './sim-inspector.js';
 import type { SimLab } from './sim-lab.js';
 import type { SimMachines } from './sim-machines.js';
 import { simTroubleSources } from './sim-troubles.js';
@@ -30,7 +31,8 @@ export class SimProber {
     const nameNodeId = mappedRoles(map).find(({ kind }) => kind === 'zkfc')?.nameNodeId;
     const credentials = async (): Promise<Credentials> =>
       nameNodeId === undefined ? {} : credentialsOf(conf, files, { nameserviceId: map.nameservice, nameNodeId });
-    this.#observer = createObserver(host, map, { user, credentials });
+    // A further request would change the runs of existing seeds.
+    this.#observer = createObserver(host, map, { user, credentials, hasParent: (id) => hasElectionZnode(lab, id) });
     this.#sources = simTroubleSources(lab);
     lab.world.observe({
       onEvent: (event) => {

@@ -38,6 +38,13 @@ export const KERBEROS = {
         remedies: ['Set dfs.block.access.token.enable to true.'],
         keys: ['dfs.block.access.token.enable'],
       },
+      'datanode': {
+        remedies: [
+          'Set dfs.data.transfer.protection, and dfs.http.policy to HTTPS_ONLY. Alternatively, use ports below 1024 ' +
+            'and start the DataNodes with jsvc.',
+        ],
+        keys: ['dfs.data.transfer.protection', 'dfs.http.policy'],
+      },
       'datanode-data': {
         remedies: ['Set dfs.data.transfer.protection, or use a port below 1024 and start the DataNodes with jsvc.'],
         keys: ['dfs.data.transfer.protection', 'dfs.datanode.address'],

@@ -18,6 +18,9 @@ export type Elected = Pick<
   'lockHolder' | 'breadcrumb' | 'breadcrumbAddress' | 'electionUnreadable' | 'electionMissing'
 >;
 
+/** Whether this server has the election's parent znode, if that is known without a request. */
+export type HasParent = (server: string) => boolean | undefined;
+
 function unreadable(why: string, closed = false): Elected {
   return { lockHolder: undefined, breadcrumb: undefined, electionUnreadable: { why, closed } };
 }
@@ -45,9 +48,11 @@ export class ElectionReader {
   #identity: Credentials | undefined;
   #last: Elected | undefined;
   #isZkfcDown = false;
+  readonly #hasParent: HasParent | undefined;
 
   /** `credentials` are asked for where the nodes turn out to be closed, and never otherwise. */
-  constructor(host: Host, map: ClusterMap, credentials: () => Promise<Credentials>) {
+  constructor(host: Host, map: ClusterMap, credentials: () => Promise<Credentials>, hasParent?: HasParent) {
+    this.#hasParent = hasParent;
     this.#host = host;
     this.#map = map;
     this.#credentials = credentials;
@@ -124,7 +129,8 @@ export class ElectionReader {
     );
     // A ZKFC exits if the parent is missing, so there is no need to ask while all of them run.
     const mayBeMissing = this.#isZkfcDown && lock === undefined && crumb === undefined;
-    const isMissing = mayBeMissing && !(await client.exists(this.#map.electionZnode));
+    const isMissing =
+      mayBeMissing && !(this.#hasParent?.(this.#server ?? '') ?? (await client.exists(this.#map.electionZnode)));
     return {
       ...(isMissing && { electionMissing: true }),
       lockHolder:

@@ -10,7 +10,7 @@ import { createRpcClient } from '../wire/hadoop/rpc/client.js';
 import { askRole, type Asker } from './ask-role.js';
 import type { ClusterState, RoleState } from './cluster-state.js';
 import { withDataNodes, type DataNodeWords } from './data-nodes.js';
-import { ElectionReader, type Credentials } from './election-reader.js';
+import { ElectionReader, type Credentials, type HasParent } from './election-reader.js';
 import { withJournalFacts } from './journal-facts.js';
 import { summaryOf } from './summary.js';
 
@@ -19,6 +19,7 @@ export interface ObserverOptions {
   readonly user: string;
   /** What to say who one is (ha.zookeeper.auth), asked for once others may not read the election's nodes. */
   readonly credentials?: () => Promise<Credentials>;
+  readonly hasParent?: HasParent;
   /** What is told of a role that does not answer; by default the error's message. */
   readonly explain?: (role: MappedRole, error: unknown) => string;
 }
@@ -44,7 +45,7 @@ export function createObserver(host: Host, map: ClusterMap, options: ObserverOpt
   const { user, credentials = async () => ({}), explain = (_role, error) => messageOf(error) } = options;
   const rpc = createRpcClient(host, { user, connectRetries: 0, connectRetriesOnTimeouts: 0 });
   const asker: Asker = { map, host, rpc };
-  const election = new ElectionReader(host, map, credentials);
+  const election = new ElectionReader(host, map, credentials, options.hasParent);
   const see = async (role: MappedRole, timeoutMs: number, words?: Map<string, DataNodeWords>): Promise<RoleState> => {
     try {
       const { dataNodes, ...facts } = await askRole(asker, role, timeoutMs).catch((error: unknown) =>

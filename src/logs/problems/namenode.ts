@@ -325,6 +325,20 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
     summary: 'a host name[ ({host})] did not resolve',
     condition: 'name-resolution/maybe-nameservice',
   },
+  {
+    cause: 'kerberos',
+    variant: 'secure-datanode',
+    condition: 'security-refused/datanode',
+    text: ['Cannot start secure DataNode'],
+    summary: 'a secure DataNode needs either privileged ports, or SASL with HTTPS',
+  },
+  {
+    cause: 'kerberos',
+    variant: 'block-tokens',
+    condition: 'security-refused/block-tokens',
+    text: ['Security is enabled but block access tokens'],
+    summary: 'Kerberos is enabled, but block tokens are not',
+  },
   ...KERBEROS_REASONS.map(
     ({ condition, stated, text }): KnownProblem => ({
       cause: 'kerberos',
@@ -351,7 +365,6 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
       "config doesn't have a keytab",
       "Can't get Kerberos realm",
       'Unable to obtain password from user',
-      'Cannot start secure DataNode',
     ],
     roots: /GSSException|Krb\w*Exception|LoginException|Asn1Exception/,
     harmless: true,

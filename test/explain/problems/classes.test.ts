@@ -393,3 +393,13 @@ test('the manual lists every class', () => {
   const causes = [...KNOWN_PROBLEMS.map(({ cause }) => cause), ...CLASSES.map(([cause]) => cause)];
   expect(causes.filter((cause) => !manual.join().includes(`\`${cause}\``))).toEqual([]);
 });
+
+test.each([
+  ['Cannot start secure DataNode due to incorrect config.', 'HTTPS_ONLY'],
+  ["Security is enabled but block access tokens (via dfs.block.access.token.enable) aren't enabled.", 'to true'],
+])('a DataNode that refuses with "%s" gets the remedy of predict', async (text, remedy) => {
+  const lines = ['1 ERROR datanode.DataNode: Exception in secureMain', `java.lang.RuntimeException: ${text}`];
+  expect(await classified(file(lines))).toMatchObject([
+    { cause: 'kerberos', condition: { id: 'security-refused' }, remedies: [expect.stringContaining(remedy)] },
+  ]);
+});
