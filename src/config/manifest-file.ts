@@ -1,6 +1,6 @@
 /** Reads the configuration files that one Kubernetes manifest embeds, from YAML or JSON. */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Scalar, type YAMLMap } from 'yaml';
-import { LabError } from '../base/errors.js';
+import { hasCode, LabError } from '../base/errors.js';
 import { checkLimit } from '../base/limits.js';
 import type { LineMap } from './files.js';
 import { IMAGE_VARIABLE, settingOf, settingsIn } from './hadoop/image-env.js';
@@ -71,7 +71,7 @@ export function embeddedFiles(text: string, file: string): readonly EmbeddedFile
   for (const source of text.split(BETWEEN_DOCUMENTS)) {
     const names = namesMentioned(source);
     try {
-      for (const each of names.size > 0 ? new ManifestDocument(source, file, line).files() : []) found.push(each);
+      for (const each of names.size > 0 ? filesOf(source, file, line) : []) found.push(each);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       const content = (): never => {
@@ -88,6 +88,34 @@ export function embeddedFiles(text: string, file: string): readonly EmbeddedFile
   }
   // As in an image, a file overrides the variables.
   return [...found.filter(({ variables }) => variables), ...found.filter(({ variables }) => !variables)];
+}
+
+/** A template can have complete files, with actions only in its metadata or around its entries. */
+function filesOf(source: string, file: string, line: number): readonly EmbeddedFile[] {
+  try {
+    return new ManifestDocument(source, file, line).files();
+  } catch (error) {
+    if (!hasCode(error, 'BAD_CONFIG') || !TEMPLATE.test(source)) throw error;
+    const plain = withoutOuterActions(source);
+    const files = TEMPLATE.test(plain) ? [] : new ManifestDocument(plain, file, line).files();
+    if (files.length === 0) throw error;
+    return files.map((each) => ({ ...each, isTemplate: true }));
+  }
+}
+
+/** Empties each line with a template's action that precedes the first file, or that no line of a file follows. */
+function withoutOuterActions(source: string): string {
+  const lines = source.split('\n');
+  const indentOf = (text = ''): number => text.search(/\S/);
+  const first = lines.findIndex((text) => namesMentioned(text).size > 0);
+  const isOuter = (text: string): boolean => indentOf(text) <= indentOf(lines[first]);
+  let precedesContent = false;
+  for (const [index, text] of [...lines.entries()].reverse()) {
+    const isAction = TEMPLATE.test(text) && namesMentioned(text).size === 0;
+    if (isAction && (index < first || (isOuter(text) && !precedesContent))) lines[index] = '';
+    else if (text.trim() !== '') precedesContent = !isOuter(text);
+  }
+  return lines.join('\n');
 }
 
 /** A mapping's entry whose value is a scalar. */

@@ -226,6 +226,17 @@ describe('errors', () => {
     await expect(draftPlan(directoryOf({ 'cm.yaml': text }))).rejects.toThrow('with its aliases expanded: exceeds');
   });
 
+  test('a template whose files are complete is read, unless an action is inside a file', async () => {
+    const text = yaml(ALL).replace(/^data:$/m, 'metadata:\n  labels:\n{{ include "labels" . | indent 4 }}\n$&');
+    const around = `{{- if .Values.on }}\n${text.replace(/^ {2}zoo\.cfg:/m, '{{- if .Values.zk }}\n$&')}{{- end }}\n`;
+    expect(around).toMatch(/include "labels".*Values\.zk/s);
+    expect((await draftPlan(directoryOf({ 'cm.yaml': around }))).draft.nameservice).toBe('ns1');
+    const inside = around.replace(/^ +<property>/m, '{{- if .Values.ha }}\n$&');
+    await expect(draftPlan(directoryOf({ 'cm.yaml': inside }))).rejects.toMatchObject({
+      remedy: expect.stringContaining('unrendered template'),
+    });
+  });
+
   test('a chart that has not been rendered is called a template', async () => {
     await expect(draftPlan(directoryOf({ 'Chart.yaml': '', 'templates/cm.yaml': TEMPLATE }))).rejects.toMatchObject({
       message: expect.stringContaining('templates/cm.yaml: line'),
