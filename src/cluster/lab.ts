@@ -245,7 +245,7 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   writeHostsFile(lab);
   await renderHosts(lab, described);
   saveLab(lab);
-  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan), ...windowsWarnings(lab)] };
+  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
 }
 
 /** Fetches a release that is new to the lab before the plan names it, so that a mistyped version changes nothing. */

@@ -62,7 +62,7 @@ export function configurationOn(lab: Lab, hostName: string, described: Described
 function settingsOn(lab: Lab, host: PlannedHost, described: Described): ReadonlyMap<string, string> {
   const settings = hostSettings(lab, host, described);
   const older = configurationOf(Object.fromEntries(clientSettings(lab, described)), hostConf(lab.dir, host.name));
-  const renames = [...nameNodesApart(older).settings];
+  const renames = [...nameNodesApart(older).settings].filter(([key]) => key.includes('.dir.'));
   const hasRenamed = host.roles.some((role) => {
     const id = role.nameNodeId || role.nameservices?.[0];
     if (role.kind !== 'namenode' || !renames.some(([key]) => key.endsWith(`.${id}`))) return false;

@@ -378,7 +378,7 @@ describe('what is refused', () => {
     await expect(draftPlan(dir)).rejects.toThrow(/contains neither core-site\.xml nor hdfs-site\.xml/);
     await draft();
     await expect(draftPlan(join(dir, 'hdfs-site.xml'))).rejects.toThrow(
-      /hdfs-site\.xml: neither a directory nor a \.yaml file/,
+      /hdfs-site\.xml: not a directory, a \.yaml topology or a Kubernetes manifest/,
     );
   });
 });

@@ -78,14 +78,17 @@ describe('a name and a port', () => {
     expect([9000, 22_282].map((port) => portOf(local('127.0.0.1'), '127.0.0.1', port, 'm2'))).toEqual([29_000, 22_282]);
   });
 
-  test('include the further DataNodes of a process, and the web ports of ZooKeeper', () => {
+  test('include the further DataNodes of a process, the web ports of ZooKeeper, and new addresses', () => {
     const roles = [
       { kind: 'datanode', ports: [29_866, 29_867, 29_864], count: 2 },
       { kind: 'zookeeper', sid: 1, ports: [22_181] },
     ];
     mkdirSync(hostConf(dir, 'm9'), { recursive: true });
     writeFileSync(join(hostConf(dir, 'm9'), 'zoo.cfg'), 'admin.serverPort=28080\n');
+    const address = (value) => `<name>dfs.namenode.servicerpc-address.ns.nn</name>\n<value>${value}</value>`;
+    writeFileSync(join(hostConf(dir, 'm9'), 'hdfs-site.xml'), address('m9:28022') + address('m8:28023'));
     const hosts = [{ ...hostWith('m9', 20_000, []), roles }];
+    expect([8022, 8023].map((port) => portOf(hosts, 'm9', port))).toEqual([28_022, 'OUTSIDE_LAB']);
     expect([10_002, 10_003, 8080].map((port) => portOf(hosts, 'm9', port))).toEqual([30_002, 'OUTSIDE_LAB', 28_080]);
   });
 
@@ -155,9 +158,12 @@ describe('the files of a lab', () => {
   });
 
   test('keep the directory that release 0.5.0 gave the second NameNode', async () => {
-    const { box, nameDirOf } = await sharedLab();
+    const { box, lab, described, nameDirOf } = await sharedLab();
+    const others = () => [...configurationOn(lab, 'm2', described).settings()].filter(([key]) => !key.includes('.dir'));
+    const before = others();
     mkdirSync(join(box.dir, 'm2/root/hdfs/namenode-nn2/current'), { recursive: true });
     expect(nameDirOf('m2', 'nn2')).toBe(`${nameDirOf('m1', 'nn1')}-nn2`);
+    expect(others()).toEqual(before);
   });
 
   test('lead a client of `halab conf` only to ports of the lab', async () => {

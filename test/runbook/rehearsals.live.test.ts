@@ -29,6 +29,12 @@ test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }
   }
 });
 
+test.each(['add-namenode', 'change-rpc-address'])('%s passes where hosts share an address', async (id) => {
+  const env = { ...process.env, HALAB_ONE_ADDRESS: '1' };
+  const { verdict, reason } = await rehearseRunbook(id, { topology: topologyFor(id), env });
+  expect({ verdict, reason }).toEqual({ verdict: 'passed', reason: undefined });
+});
+
 test('a JournalNode cannot be moved between hosts that share an address', async () => {
   const options = { topology: topologyFor('move-journalnode'), env: { ...process.env, HALAB_ONE_ADDRESS: '1' } };
   await expect(rehearseRunbook('move-journalnode', options)).rejects.toMatchObject({ code: 'UNSUPPORTED' });

@@ -22,21 +22,26 @@ export const namesOf = ({ name, aliases = [] }: PlannedHost): readonly string[] 
 export const listensOn = ({ roles }: PlannedHost, port: number): boolean =>
   roles.some(({ ports }) => ports.includes(port));
 
-/** The plan does not list the ports of ZooKeeper's AdminServer and metrics provider. */
-function zooKeeperWebPorts(dir: string, { name, roles }: PlannedHost): readonly number[] {
-  const sids = roles.flatMap(({ kind, sid }) => (kind === 'zookeeper' ? [sid] : []));
-  return sids.flatMap((sid) => {
-    const file = join(hostConf(dir, name), sids.length > 1 ? `zoo${sid}.cfg` : 'zoo.cfg');
-    const text = orElse(() => readFileSync(file, 'utf8'), '');
-    return [...text.matchAll(/^(?:admin\.serverPort|metricsProvider\.httpPort)=(\d+)$/gm)].map(([, it]) => Number(it));
-  });
+/** The plan lists neither ZooKeeper's web ports nor an address that a NameNode has got since the lab started. */
+function portsInFiles(dir: string, host: PlannedHost): readonly number[] {
+  const textOf = (file: string): string => orElse(() => readFileSync(join(hostConf(dir, host.name), file), 'utf8'), '');
+  const sids = host.roles.flatMap(({ kind, sid }) => (kind === 'zookeeper' ? [sid] : []));
+  const zoo = sids.map((sid) => textOf(sids.length > 1 ? `zoo${sid}.cfg` : 'zoo.cfg')).join('\n');
+  const web = [...zoo.matchAll(/^(?:admin\.serverPort|metricsProvider\.httpPort)=(\d+)$/gm)].map(([, port]) => port);
+  const nameNodes = [...textOf('hdfs-site.xml').matchAll(NAMENODE_ADDRESS)].flatMap(([, name = '', port]) =>
+    namesOf(host).includes(name.toLowerCase()) ? [port] : [],
+  );
+  return [...web, ...nameNodes].map(Number);
 }
+
+const NAMENODE_ADDRESS =
+  /<name>dfs\.namenode\.(?:\w*rpc|lifeline\.rpc|http)-address[^<]*<\/name>\s*<value>([^<:]+):(\d+)</g;
 
 /** The port on the shared address for each port that the host's name leads to. */
 export function portsByName(dir: string, host: PlannedHost): ReadonlyMap<number, number> {
   const actual = [
     ...host.roles.flatMap(({ ports, count = 1 }) => [...ports, ...extraDataNodePorts(ports[0] ?? 0, count)]),
-    ...zooKeeperWebPorts(dir, host),
+    ...portsInFiles(dir, host),
   ];
   return new Map([
     ...actual.flatMap((port) => configuredPorts(host, port).map((configured) => [configured, port] as const)),

@@ -1,6 +1,7 @@
 /** Operator follows a runbook's script through a lab as a person would: from host to host, doing what it asks for. */
 import type { Arena } from '../../arena/arena.js';
 import { durationText } from '../../base/duration.js';
+import { sharesAddress } from '../../cluster/plan/shared-address.js';
 import { assert } from '../../base/errors.js';
 import type { Timer } from '../../host/host.js';
 import { commandsOf, type NumberedStep, numberedSteps, type Runbook, scriptNameOf } from '../runbook.js';
@@ -84,6 +85,8 @@ export class Operator {
     this.#options = options;
     this.#host = (used.includes('ZK_HOST') ? cast.zookeeper : cast.standby)[0] ?? '';
     const specified = [...runbook.choices.map(({ name }) => name), 'KEY', 'VALUE', ...(options.specifies ?? [])];
+    // By default, a new NameNode gets the ports of the first.
+    if (sharesAddress(stage.lab.plan)) specified.push('NEW_RPC', 'NEW_HTTP');
     this.#specified = used.filter((name) => specified.includes(name));
   }
 
