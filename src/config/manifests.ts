@@ -87,7 +87,8 @@ export function filesAround(embedded: EmbeddedFile): Files {
 
 /** The source from which to read `file`, which is a zoo.cfg or a manifest that embeds one. */
 export function zooSource(file: string): Files {
-  const embedded = isManifestName(file) || isManifest(file) ? findEmbedded(file, ['zoo.cfg'], false) : undefined;
+  const isEmbedding = isManifestName(file) || (!file.endsWith('.cfg') && isManifest(file));
+  const embedded = isEmbedding ? findEmbedded(file, ['zoo.cfg'], false) : undefined;
   return embedded === undefined ? DISK : filesAround(embedded);
 }
 
