@@ -10,7 +10,7 @@ import { V8_FLAGS } from './v8-flags.js';
 /** Started first, so that none is left running alone at the end of its tier. */
 const LONGEST = [
   'arena/sim-failover',
-  'observe/watched-readiness',
+  'observe/watched-readiness.slow',
   'zookeeper/pipelines',
   'zkfc/failover',
   'oracle/readiness.slow',
