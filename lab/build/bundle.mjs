@@ -12,6 +12,7 @@ import { copyDeclarations } from './declarations.mjs';
 import { keepEarlierChunks } from './earlier-chunks.mjs';
 import { bundledLicenses } from './licenses.mjs';
 import { buildPage } from './page.mjs';
+import { withPlainExports } from './plain-exports.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const dist = process.argv[2] ?? join(root, 'dist');
@@ -56,7 +57,8 @@ const UNREAD = /[\\/](gen|node_modules[\\/]fast-xml-parser)[\\/]/;
 function smallText({ fileName, code, modules }) {
   const unread = Object.entries(modules).filter(([id]) => UNREAD.test(id));
   const isUnread = unread.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
-  const text = isUnread ? minifySync(fileName, code, { mangle: { toplevel: true, keepNames: false } }).code : code;
+  const plain = withPlainExports(code);
+  const text = isUnread ? minifySync(fileName, plain, { mangle: { toplevel: true, keepNames: false } }).code : plain;
   const narrow = text.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return `(function (exports, require, module, __filename, __dirname) { ${narrow}\n})`;
 }

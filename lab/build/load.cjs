@@ -105,6 +105,9 @@ function cacheDirectory() {
   return below.length > 0 && fs.existsSync(join(project, 'package.json')) ? undefined : join(__dirname, 'compiled');
 }
 
+/** The header of V8's cached data, which includes a hash of its current flags. */
+const cacheHeader = () => new Script('').createCachedData().toString('hex', 0, 16);
+
 module.exports = (path) => {
   const cache = cacheDirectory();
   if (cache === undefined) return load(path);
@@ -113,10 +116,13 @@ module.exports = (path) => {
   const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join('').replace(/[^\w=]+/g, '-').slice(0, 200);
   const directory = join(cache, `${process.version}-${process.arch}${flags}`);
   file = join(directory, `${basename(path)}-${fs.statSync(join(__dirname, path)).mtimeMs}`);
+  const header = cacheHeader();
   // In the end, since by then V8 has compiled the functions that such a program calls.
   const save = () => {
     const hasWorked = process.uptime() * 1000 > WORKED_MS && additions < MOST_ADDITIONS;
     if (!isFresh && !hasWorked) return;
+    // The flags are changed while simulation threads run, and the next start would reject what is saved then.
+    if (cacheHeader() !== header) return;
     const all = keptCode();
     if (hasWorked) additions++;
     isFresh = false;

@@ -1,6 +1,6 @@
 /** How the programs of dist/bundle are loaded (lab/build/load.cjs). */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -34,4 +34,17 @@ test('a program that ends by SIGKILL has cached its compiled code', () => {
   const { signal } = spawnSync(process.execPath, [join(bundle, 'killed.js')], { env: { HALAB_COMPILE_CACHE: cache } });
   expect(signal).toBe('SIGKILL');
   expect(readdirSync(cache, { recursive: true })).toContainEqual(expect.stringContaining('killed-program.js'));
+});
+
+test("code is not cached while V8's flags are changed, because the next start would reject it", () => {
+  copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+  writeFileSync(join(bundle, 'tuned.js'), "require('./load.js')('./tuned-program.js');\n");
+  writePart('tuned-program.js', "for (const it of process.argv.slice(2)) require('node:v8').setFlagsFromString(it);");
+  const cache = join(bundle, 'tuned-cache');
+  const run = (...flags) =>
+    execFileSync(process.execPath, [join(bundle, 'tuned.js'), ...flags], { env: { HALAB_COMPILE_CACHE: cache } });
+  run('--always-sparkplug');
+  expect(existsSync(cache)).toBe(false);
+  run('--always-sparkplug', '--no-always-sparkplug');
+  expect(readdirSync(cache, { recursive: true })).toContainEqual(expect.stringContaining('tuned-program.js'));
 });
