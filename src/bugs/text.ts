@@ -1,5 +1,5 @@
 /** The catalogue, one bug, and the outcome of its drill, as text and as JSON. */
-import { PRODUCTS } from '../cluster/plan/releases.js';
+import { releaseText } from '../cluster/plan/releases.js';
 import { expectationText, stepText } from '../drill/runner/words.js';
 import { TextPage, type TextStyle, type Tone } from '../report/text-page.js';
 import type { Bug } from './bug.js';
@@ -9,8 +9,6 @@ import { parseRelease, rangesText, statusOf, type ReleaseRange } from './release
 
 /** The first fixed release of each line. */
 export const fixedInText = ({ releases }: Bug): string => releases.fixed.map(({ first }) => first).join(', ');
-
-const releaseText = ({ product }: Bug, version: string): string => `${PRODUCTS[product].name} ${version}`;
 
 /** What the catalogue knows about one release. */
 export function statusText(bug: Bug, version: string): string {
@@ -48,15 +46,15 @@ export interface BugPageOptions {
 }
 
 export function bugPage(bug: Bug, { style, version, verbose }: BugPageOptions): string {
-  const { id, releases, proof, workaround, drill } = bug;
+  const { id, product, releases, proof, workaround, drill } = bug;
   const page = new TextPage(style);
   page.paragraph([`${id}: `, 'strong'], [bug.title, 'strong']);
   page.gap();
   page.paragraph('', bug.description);
   page.gap();
   if (version !== undefined)
-    addField(page, 'Your release', [`${releaseText(bug, version)}: ${statusText(bug, version)}`]);
-  addField(page, 'Affected', [releaseText(bug, rangesText(releases.affected))]);
+    addField(page, 'Yours', [`${releaseText({ product, version })}: ${statusText(bug, version)}`]);
+  addField(page, 'Affected', [releaseText({ product, version: rangesText(releases.affected) })]);
   addField(page, 'Fixed', [rangesText(releases.fixed) || 'No fix is known']);
   if (bug.foundBy !== undefined) addField(page, 'Found', ['With halab. We know of no report to Apache']);
   addField(page, 'Exposed by', [bug.exposedBy.map(exposureText).join(', and ') || 'Any settings']);
@@ -96,7 +94,8 @@ export function outcomePage(bug: Bug, outcome: BugOutcome, options: OutcomePageO
   const { verdict, evidence, otherFailures } = outcome;
   const page = new TextPage(options.style);
   const [word, tone] = VERDICTS[verdict];
-  const where = `${releaseText(bug, options.release)}${options.workaround ? ' with the workaround' : ''}`;
+  const release = releaseText({ product: bug.product, version: options.release });
+  const where = `${release}${options.workaround ? ' with the workaround' : ''}`;
   page.paragraph([`${word}  `, tone], `${bug.id} on ${where}`);
   for (const text of evidence) page.paragraph('  - ', text);
   if (verdict === 'trigger-missed')

@@ -22,6 +22,8 @@ test.each([
   expect(out.includes('vendors backport fixes')).toBe(status === 'unknown');
   const json = JSON.parse((await halab('bugs', 'hdfs-16689', '--hadoop', version, '--json')).out);
   expect(json).toMatchObject({ id: 'HDFS-16689', release: version, status, fixed: ['3.4.0 and later'] });
+  const page = (await halab('bugs', 'HDFS-16689', '--hadoop', version)).out;
+  expect(page).toMatch(new RegExp(`^Yours {7}Hadoop ${version}: ${status}`, 'm'));
 });
 
 test('describes a bug, with a workaround only if it has a tested one', async () => {
