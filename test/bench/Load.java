@@ -1,3 +1,6 @@
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Paths;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,6 +13,8 @@ import org.apache.zookeeper.ZooKeeper;
  * Load by Apache's own client: CONNECT OPERATION SESSIONS OUTSTANDING WARM-UP SECONDS [COUNT]. Operations: set, create,
  * get and mix, nine reads to a write. For WARM-UP seconds nothing is timed: this JVM is busy compiling itself. COUNT
  * ends it after so many operations. Prints one line of JSON; `all` counts those of the warm-up, too.
+ * With -Dsamples=FILE it also writes two ints for each timed operation: its end in milliseconds after `beginWallMs`,
+ * and its latency in microseconds.
  */
 public final class Load {
   static final byte[] VALUE = new byte[100];
@@ -17,7 +22,9 @@ public final class Load {
   static final int[] FINE = new int[20_000];
   static final int[] COARSE = new int[1_000_000];
   static final int[] BY_SECOND = new int[100_000];
+  static final ByteBuffer SAMPLES = ByteBuffer.allocateDirect(System.getProperty("samples") == null ? 0 : 1 << 26);
   static long begin;
+  static long beginWallMs;
   static long all;
   static long done;
   static long errors;
@@ -38,6 +45,7 @@ public final class Load {
       clients[i].create(root + i, VALUE, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
     begin = System.nanoTime() + warmUp * 1_000_000_000L;
+    beginWallMs = System.currentTimeMillis() + warmUp * 1000;
     long end = begin + seconds * 1_000_000_000L;
     Thread[] threads = new Thread[sessions];
     for (int i = 0; i < sessions; i++) {
@@ -55,6 +63,11 @@ public final class Load {
     }
     for (Thread thread : threads) thread.join();
     report((System.nanoTime() - begin) / 1e9);
+    if (SAMPLES.capacity() > 0) {
+      byte[] written = new byte[SAMPLES.position()];
+      SAMPLES.get(0, written);
+      Files.write(Paths.get(System.getProperty("samples")), written);
+    }
     System.exit(0);
   }
 
@@ -81,6 +94,7 @@ public final class Load {
 
   static void time(long us, long now) {
     done++;
+    if (SAMPLES.hasRemaining()) SAMPLES.putInt((int) ((now - begin) / 1_000_000)).putInt((int) us);
     if (us < FINE.length) FINE[(int) us]++;
     else COARSE[(int) Math.min(us / 20, COARSE.length - 1)]++;
     BY_SECOND[(int) ((now - begin) / 1_000_000_000L)]++;
@@ -89,9 +103,9 @@ public final class Load {
   static void report(double seconds) {
     int slowest = Arrays.stream(BY_SECOND, 0, Math.max(1, (int) seconds)).min().getAsInt();
     String form = "{`all`:%d,`errors`:%d,`seconds`:%.3f,`perSecond`:%.0f,`slowestSecond`:%d,`p50Ms`:%.2f,`p99Ms`:%.2f,"
-        + "`maxMs`:%.1f}%n";
+        + "`maxMs`:%.1f,`beginWallMs`:%d}%n";
     System.out.printf(form.replace('`', '"'), all, errors, seconds, done / seconds, slowest, percentile(0.5),
-        percentile(0.99), percentile(1));
+        percentile(0.99), percentile(1), beginWallMs);
   }
 
   static double percentile(double share) {

@@ -8,6 +8,8 @@
  * given, each with so many requests on their way. `--nodes` creates so many nodes first. Beside the operations a second
  * stands the servers' CPU time for each: on a machine where client and servers share the cores it alone compares.
  * Each round has a new client, and is timed after `--warm-up` seconds: until then the client's JVM is the limit.
+ * `snapshotP99Ms` counts only requests during which a server wrote a snapshot. `syncsPerOp` is the log syncs of all
+ * three servers, by their own count. The last row of a load is the median of the rounds' ratios, ours to Apache's.
  *
  * Two loads are moments, and are timed: `watches:SESSIONS:EACH`, from one multi that sets all nodes until each session
  * has heard of each; `leader-kill`, from SIGKILL until a new session's write is answered, and then until the killed
@@ -23,6 +25,7 @@ import { fileURLToPath } from 'node:url';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { openSession, requests } from './session.mjs';
+import { latencyDuringSnapshots, removeOldSnapshots } from './snapshot-latency.mjs';
 
 const LOADS = [
   'set:6:100',
@@ -72,32 +75,37 @@ const SIDES = {
 function start(side, network) {
   const hosts = [1, 2, 3].map((id) => `127.${network}.0.${id}`);
   const members = hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`);
+  const dataDirs = hosts.map((_, at) => join(directory, side, String(at + 1)));
   const starts = hosts.map((host, at) => {
-    const data = join(directory, side, String(at + 1));
+    const data = dataDirs[at];
     mkdirSync(data, { recursive: true });
     writeFileSync(join(data, 'myid'), String(at + 1));
     const conf = join(data, 'zoo.cfg');
     const lines = [`dataDir=${data}`, `clientPortAddress=${host}`, 'clientPort=2181', 'tickTime=2000', 'initLimit=30'];
-    writeFileSync(
-      conf,
-      [...lines, 'syncLimit=30', 'maxClientCnxns=0', 'admin.enableServer=false', ...members, ''].join('\n'),
-    );
+    lines.push('syncLimit=30', 'maxClientCnxns=0', 'admin.enableServer=false', '4lw.commands.whitelist=srvr,mntr');
+    writeFileSync(conf, [...lines, ...members, ''].join('\n'));
     const [program, args] = SIDES[side](conf);
     return () => spawn(program, args, { stdio: 'ignore' });
   });
-  return { side, hosts, starts, servers: starts.map((begin) => begin()) };
+  return { side, hosts, dataDirs, starts, servers: starts.map((begin) => begin()) };
 }
 
-/** `leader`, `follower`, or undefined while it does not serve. */
-const modeOf = (host) =>
+/** The first group of `pattern` in the answer to a four-letter word, or undefined. */
+const askFor = (host, word, pattern) =>
   new Promise((told) => {
-    const socket = connect(2181, host, () => socket.write('srvr'));
+    const socket = connect(2181, host, () => socket.write(word));
     let text = '';
     socket.on('data', (chunk) => {
       text += chunk;
     });
-    socket.on('error', () => told(undefined)).on('close', () => told(/Mode: (leader|follower)/.exec(text)?.[1]));
+    socket.on('error', () => told(undefined)).on('close', () => told(pattern.exec(text)?.[1]));
   });
+
+/** `leader`, `follower`, or undefined while it does not serve. */
+const modeOf = (host) => askFor(host, 'srvr', /Mode: (leader|follower)/);
+
+const syncsOf = async ({ hosts }) =>
+  sum((await Promise.all(hosts.map((host) => askFor(host, 'mntr', /zk_cnt_fsynctime\t(\d+)/)))).map(Number));
 
 async function up({ hosts, servers }) {
   for (const host of hosts)
@@ -129,8 +137,10 @@ async function rest(cluster) {
 async function load(cluster, text, seconds, count = '') {
   const [operation, sessions = '6', outstanding = '100'] = text.split(':');
   const connectTo = cluster.hosts.map((host) => `${host}:2181`).join(',');
-  const before = cpuUs(cluster);
-  const args = ['-cp', classpath, 'Load', connectTo, operation, sessions, outstanding, values['warm-up'], seconds];
+  const [before, syncsBefore] = [cpuUs(cluster), await syncsOf(cluster)];
+  const samples = join(directory, 'samples');
+  const java = [`-Dsamples=${samples}`, '-cp', classpath];
+  const args = [...java, 'Load', connectTo, operation, sessions, outstanding, values['warm-up'], seconds];
   const client = spawn('java', count === '' ? args : [...args, count], { stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   client.stdout.on('data', (chunk) => {
@@ -139,7 +149,15 @@ async function load(cluster, text, seconds, count = '') {
   await new Promise((ended) => client.once('close', ended));
   const result = JSON.parse(output);
   await rest(cluster);
-  return { ...result, cpuUs: (cpuUs(cluster) - before) / result.all, memoryMb: memoryMb(cluster) };
+  const duringSnapshots = latencyDuringSnapshots(cluster.dataDirs, samples, result.beginWallMs);
+  removeOldSnapshots(cluster.dataDirs);
+  return {
+    ...result,
+    ...duringSnapshots,
+    cpuUs: (cpuUs(cluster) - before) / result.all,
+    syncsPerOp: ((await syncsOf(cluster)) - syncsBefore) / result.all,
+    memoryMb: memoryMb(cluster),
+  };
 }
 
 async function watches(cluster, text) {
@@ -193,7 +211,8 @@ async function leaderKill(cluster) {
 }
 
 const MOMENTS = { watches, 'leader-kill': leaderKill };
-const RATES = ['perSecond', 'cpuUs', 'p50Ms', 'p99Ms', 'maxMs', 'slowestSecond', 'memoryMb'];
+const LATENCIES = ['p50Ms', 'p99Ms', 'snapshotP99Ms', 'maxMs'];
+const RATES = ['perSecond', 'cpuUs', ...LATENCIES, 'slowestSecond', 'snapshots', 'syncsPerOp', 'memoryMb'];
 const row = (load, side, cells) =>
   console.log([load.padEnd(16), side.padEnd(7), ...cells.map((cell) => String(cell).padStart(13))].join(' '));
 
@@ -201,7 +220,10 @@ const clusters = Object.keys(SIDES)
   .filter((side) => values.only === undefined || values.only === side)
   .map((side, at) => start(side, 81 + at));
 const results = [];
-const median = (numbers) => numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
+function median(all) {
+  const numbers = all.filter(Number.isFinite).sort((a, b) => a - b);
+  return Math.round(numbers[Math.floor(numbers.length / 2)] * 100) / 100;
+}
 try {
   for (const cluster of clusters) {
     await up(cluster);
@@ -222,12 +244,16 @@ try {
       }
     if (heading !== columns.join()) row('load', 'side', columns);
     heading = columns.join();
+    const roundsOf = (side) => results.filter((result) => result.load === text && result.side === side);
     for (const { side } of clusters) {
-      const own = results.filter((result) => result.load === text && result.side === side);
-      const medians = columns.map((name) => Math.round(median(own.map((result) => result[name])) * 100) / 100);
+      const own = roundsOf(side);
+      const medians = columns.map((name) => median(own.map((result) => result[name])));
       const errors = sum(own.map((result) => result.errors ?? 0));
       row(text, side, errors > 0 ? [...medians, `${errors} ERRORS`] : medians);
     }
+    const [ours, apache] = ['ours', 'apache'].map(roundsOf);
+    const ratioOf = (name) => median(ours.map((result, round) => result[name] / apache[round][name]));
+    if (clusters.length === 2) row(text, 'ratio', columns.map(ratioOf));
   }
   if (values.json !== undefined) writeFileSync(values.json, JSON.stringify(results, null, 1));
 } finally {

@@ -21,8 +21,8 @@ const VERSION = 2;
 const HEADER_BYTES = 16;
 const SEAL_BYTES = 13;
 
-/** What is serialized at once: a millisecond's work, or a few. */
-const PIECE_BYTES = { plain: 1 << 19, compressed: 1 << 16 };
+/** The bytes serialized in one turn. They stay in the CPU's cache while they are copied, summed and written. */
+const PIECE_BYTES = { plain: 1 << 17, compressed: 1 << 16 };
 /** So often it is synced: a long sync at the end would hold up the log's. */
 const SYNC_EVERY_BYTES = 1 << 23;
 
