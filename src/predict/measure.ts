@@ -158,8 +158,10 @@ async function outcome(seen: Seen): Promise<Sample> {
 }
 
 function servedByAnother({ clock, probe, from, faultAtMs }: Seen): Promise<Acknowledged | undefined> {
-  const look = () => probe.acknowledged.find(({ by, ackedAtMs }) => by !== from && ackedAtMs > faultAtMs);
-  return found(clock, LIMIT_MS, look, POLL_MS);
+  return Promise.race([
+    probe.firstAcknowledged(({ by, ackedAtMs }) => by !== from && ackedAtMs > faultAtMs),
+    sleep(clock, LIMIT_MS).then(() => undefined),
+  ]);
 }
 
 async function applicationMs({ stage, clock, application, faultAtMs, from, probe }: Seen, served: Acknowledged) {

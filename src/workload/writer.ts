@@ -75,7 +75,7 @@ export class Workload {
   /** Of those that ask without failover. */
   readonly #askingPace: Pace;
   #stopped = false;
-  #waiting: { issuedAfterMs: number; resolve: (first: Acknowledged) => void }[] = [];
+  #waiting: { matches: (write: Acknowledged) => boolean; resolve: (first: Acknowledged) => void }[] = [];
 
   constructor(host: Host, nameNodes: readonly NamedEndpoint[], options: WorkloadOptions) {
     this.#host = host;
@@ -123,9 +123,13 @@ export class Workload {
 
   /** The first acknowledgement of a write that was issued after this moment. */
   nextAcknowledged(issuedAfterMs: number): Promise<Acknowledged> {
-    const found = this.acknowledged.find((write) => write.issuedAtMs > issuedAfterMs);
+    return this.firstAcknowledged((write) => write.issuedAtMs > issuedAfterMs);
+  }
+
+  firstAcknowledged(matches: (write: Acknowledged) => boolean): Promise<Acknowledged> {
+    const found = this.acknowledged.find(matches);
     if (found !== undefined) return Promise.resolve(found);
-    return new Promise((resolve) => this.#waiting.push({ issuedAfterMs, resolve }));
+    return new Promise((resolve) => this.#waiting.push({ matches, resolve }));
   }
 
   /** No write is outstanding when it resolves. */
@@ -196,8 +200,8 @@ export class Workload {
 
   #record(write: Acknowledged): void {
     this.acknowledged.push(write);
-    this.#waiting = this.#waiting.filter(({ issuedAfterMs, resolve }) => {
-      if (write.issuedAtMs <= issuedAfterMs) return true;
+    this.#waiting = this.#waiting.filter(({ matches, resolve }) => {
+      if (!matches(write)) return true;
       resolve(write);
       return false;
     });
