@@ -51,8 +51,33 @@ export function putUtf8(buffer: Buffer, value: string, at: number): number {
   return value.length;
 }
 
+/**
+ * Recently decoded ASCII strings by their hash. Paths, method names and user names recur: this saves a native call for
+ * each, and one string serves all the objects that keep it.
+ */
+const recentTexts = new Array<string>(1 << 10).fill('');
+
+/** Decodes the UTF-8 bytes from `start` to `end`, which must be within the buffer. */
+export function getUtf8(buffer: Buffer, start: number, end: number): string {
+  const length = end - start;
+  if (length > SHORT_TEXT) return buffer.toString('utf8', start, end);
+  let hash = 0;
+  let bits = 0;
+  for (let at = start; at < end; at++) {
+    hash = (Math.imul(hash, 31) + buffer[at]!) | 0;
+    bits |= buffer[at]!;
+  }
+  if (bits > 0x7f) return buffer.toString('utf8', start, end);
+  const slot = hash & (recentTexts.length - 1);
+  const recent = recentTexts[slot]!;
+  let same = 0;
+  if (recent.length === length) while (same < length && recent.charCodeAt(same) === buffer[start + same]) same++;
+  if (same === length && same === recent.length) return recent;
+  return (recentTexts[slot] = buffer.toString('latin1', start, end));
+}
+
 /** For who has made room: Buffer's own method looks at value and bounds once more. */
-function putI32(buffer: Buffer, value: number, at: number): void {
+export function putI32(buffer: Buffer, value: number, at: number): void {
   buffer[at] = value >> 24;
   buffer[at + 1] = value >> 16;
   buffer[at + 2] = value >> 8;
@@ -136,8 +161,8 @@ export class ByteWriter {
 
   /** Overwrites four bytes written earlier: for a length that is known only afterwards. */
   patchI32(at: number, value: number): this {
-    if (at + 4 > this.#length) throw new LabError('ASSERTION', 'cannot patch beyond the written bytes');
-    this.#buffer.writeInt32BE(value | 0, at);
+    if (at < 0 || at + 4 > this.#length) throw new LabError('ASSERTION', 'cannot patch beyond the written bytes');
+    putI32(this.#buffer, value, at);
     return this;
   }
 
@@ -232,16 +257,9 @@ export class ByteReader {
     return Buffer.from(this.view(count));
   }
 
-  /** `likely`: what it probably is. If so, no other string is made. */
-  utf8(count: number, likely?: string): string {
+  utf8(count: number): string {
     const at = this.#advance(count);
-    if (likely?.length === count) {
-      let same = 0;
-      while (same < count && likely.charCodeAt(same) === this.#buffer[at + same] && this.#buffer[at + same]! < 0x80)
-        same++;
-      if (same === count) return likely;
-    }
-    return this.#buffer.toString('utf8', at, at + count);
+    return getUtf8(this.#buffer, at, at + count);
   }
 
   skip(count: number): void {

@@ -4,7 +4,7 @@
  * other into memory that is allocated for hundreds of them. The reader never allocates by a length that bytes claim.
  */
 
-import { putUtf8 } from '../base/bytes.js';
+import { getUtf8, putUtf8 } from '../base/bytes.js';
 
 const SLAB_BYTES = 32 * 1024;
 const MOST_SLAB_BYTES = 1 << 20;
@@ -303,7 +303,7 @@ export class BinaryReader {
 
   string(): string {
     const start = this.#pass(this.uint32());
-    return this.#bytes.toString('utf8', start, this.pos);
+    return getUtf8(this.#bytes, start, this.pos);
   }
 
   /** A copy. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ByteReader, ByteWriter } from '../../src/base/bytes.js';
+import { ByteReader, ByteWriter, getUtf8 } from '../../src/base/bytes.js';
 import { LabError } from '../../src/base/errors.js';
 
 test('what is written reads back', () => {
@@ -50,4 +50,14 @@ test('a length can be filled in afterwards', () => {
   writer.patchI32(0, writer.length - 4);
   expect(writer.take()).toEqual(Buffer.from([0, 0, 0, 3, 0x61, 0x62, 0x63]));
   expect(writer.length).toBe(0);
+});
+
+test('text decodes as in Node, whatever was decoded before', () => {
+  // "Aa" and "BB" have the same hash, and so have "" and any number of zero bytes.
+  const piece = fc.constantFrom('Aa', 'BB', '\0', '\xc3\xa9', '\xff', 'x'.repeat(40));
+  const bytes = fc.array(piece, { maxLength: 3 }).map((pieces) => Buffer.from(`<${pieces.join('')}>`, 'latin1'));
+  fc.assert(
+    fc.property(bytes, (it) => getUtf8(it, 1, it.length - 1) === it.toString('utf8', 1, it.length - 1)),
+    { numRuns: 1000 },
+  );
 });

@@ -32,6 +32,8 @@ const before = (a: Scheduled, b: Scheduled): boolean => a.atMs < b.atMs || (a.at
 
 export class EventQueue {
   readonly #heap: Scheduled[] = [];
+  /** The `atMs` of each item of the heap, so that a comparison does not load the items. */
+  readonly #times: number[] = [];
   #now: Scheduled[] = [];
   #nowHead = 0;
   #order = 0;
@@ -40,15 +42,19 @@ export class EventQueue {
   push(atMs: number, run: () => void, owner: Owner | undefined): Scheduled {
     const item = new Scheduled(atMs, this.#order++, run, owner);
     const heap = this.#heap;
+    const times = this.#times;
     let at = heap.length;
     heap.push(item);
+    times.push(atMs);
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      if (!before(item, heap[parent]!)) break;
+      if (times[parent]! <= atMs) break;
       heap[at] = heap[parent]!;
+      times[at] = times[parent]!;
       at = parent;
     }
     heap[at] = item;
+    times[at] = atMs;
     return item;
   }
 
@@ -84,17 +90,24 @@ export class EventQueue {
 
   #drop(): void {
     const heap = this.#heap;
-    const last = heap.pop()!;
-    if (heap.length === 0) return;
+    const times = this.#times;
+    const last = heap.length - 1;
     let at = 0;
-    for (;;) {
-      let child = 2 * at + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && before(heap[child + 1]!, heap[child]!)) child++;
-      if (!before(heap[child]!, last)) break;
+    for (let child = 1; child < last; child = 2 * at + 1) {
+      if (child + 1 < last && this.#precedes(child + 1, child)) child++;
+      if (!this.#precedes(child, last)) break;
       heap[at] = heap[child]!;
+      times[at] = times[child]!;
       at = child;
     }
-    heap[at] = last;
+    heap[at] = heap[last]!;
+    times[at] = times[last]!;
+    heap.pop();
+    times.pop();
+  }
+
+  #precedes(a: number, b: number): boolean {
+    const gapMs = this.#times[a]! - this.#times[b]!;
+    return gapMs < 0 || (!(gapMs > 0) && this.#heap[a]!.order < this.#heap[b]!.order);
   }
 }

@@ -20,12 +20,12 @@ export function writeUstring(w: ByteWriter, value: string | null): void {
 }
 
 /**
- * A null ustring reads as the empty one: no message gives the two different meanings that matter here. `likely`: as in
- * ByteReader.utf8. Throws LabError MALFORMED.
+ * A null ustring reads as the empty one: no message gives the two different meanings that matter here. Throws
+ * LabError MALFORMED.
  */
-export function readUstring(r: ByteReader, likely?: string): string {
+export function readUstring(r: ByteReader): string {
   const length = readLength(r, 'ustring');
-  return length === -1 ? '' : r.utf8(length, likely);
+  return length === -1 ? '' : r.utf8(length);
 }
 
 /** A path that must be there. Throws LabError MALFORMED, also for null. */

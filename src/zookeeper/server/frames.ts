@@ -2,6 +2,7 @@
  * Cuts a byte stream into jute packets: int length, then that many bytes. A length that is negative or above the limit
  * is refused as soon as it is seen; nothing is set aside for bytes that have not come.
  */
+import { getI32 } from '../../base/bytes.js';
 import { LabError } from '../../base/errors.js';
 
 export class FrameReader {
@@ -36,7 +37,7 @@ export class FrameReader {
   next(): Buffer | undefined {
     if (this.#size < 4) return undefined;
     if (this.#chunks[0]!.length - this.#at < 4) this.#join();
-    const length = this.#chunks[0]!.readInt32BE(this.#at);
+    const length = getI32(this.#chunks[0]!, this.#at);
     if (length < 0 || length > this.#limit) {
       throw new LabError(
         'MALFORMED',

@@ -7,6 +7,7 @@
  * Record := adler32 of the transaction, long; length int, transaction; "B"
  */
 import { adler32 } from '../../base/adler32.js';
+import { putI32 } from '../../base/bytes.js';
 import { LabError } from '../../base/errors.js';
 import { zxidText } from '../../base/zxid.js';
 import { piecesOf } from '../../host/files.js';
@@ -43,9 +44,9 @@ export function encodeTxns(txns: readonly Txn[], { first }: { readonly first: bo
     at = FILE_HEADER_BYTES;
   }
   for (const { bytes } of txns) {
-    file.writeInt32BE(0, at);
-    file.writeUInt32BE(adler32(bytes), at + 4);
-    file.writeInt32BE(bytes.length, at + 8);
+    putI32(file, 0, at);
+    putI32(file, adler32(bytes), at + 4);
+    putI32(file, bytes.length, at + 8);
     file.set(bytes, at + RECORD_HEADER_BYTES);
     at += RECORD_HEADER_BYTES + bytes.length;
     file[at++] = RECORD_END;

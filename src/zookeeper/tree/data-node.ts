@@ -2,7 +2,7 @@
  * One node of the tree: a view of its row and record in the NodeTable, made when somebody asks, and good until the node
  * is deleted. Mirrors org.apache.zookeeper.server.DataNode.
  */
-import { getI32, getI64, putI64 } from '../../base/bytes.js';
+import { getI32, getI64, getUtf8, putI32, putI64 } from '../../base/bytes.js';
 import type { ByteWriter } from '../../base/bytes.js';
 import { PERSISTED, STAT_BYTES, putStatPersisted } from '../../wire/zookeeper/data/stat.js';
 import type { Stat, StatPersisted } from '../../wire/zookeeper/data/stat.js';
@@ -43,7 +43,7 @@ export class DataNode {
     const nameAt = table.pathEnd(this.row) - table.pathStart(this.row) + 1;
     return table
       .childrenOf(this.row)
-      .map((row) => table.bytesOf(row).toString('utf8', table.pathStart(row) + nameAt, table.pathEnd(row)));
+      .map((row) => getUtf8(table.bytesOf(row), table.pathStart(row) + nameAt, table.pathEnd(row)));
   }
 
   /** Itself and all below it, parents before their children. */
@@ -101,7 +101,7 @@ export class DataNode {
   }
 
   set version(version: number) {
-    this.#bytes().writeInt32BE(version, this.#tail() + PERSISTED.version);
+    putI32(this.#bytes(), version, this.#tail() + PERSISTED.version);
   }
 
   get cversion(): number {
@@ -109,7 +109,7 @@ export class DataNode {
   }
 
   set cversion(cversion: number) {
-    this.#bytes().writeInt32BE(cversion, this.#tail() + PERSISTED.cversion);
+    putI32(this.#bytes(), cversion, this.#tail() + PERSISTED.cversion);
   }
 
   set aversion(aversion: number) {

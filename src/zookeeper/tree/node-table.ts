@@ -5,7 +5,7 @@
  *
  * Record := path ustring, data buffer, acl long, StatPersisted
  */
-import { getI32, putUtf8 } from '../../base/bytes.js';
+import { getI32, putI32, putUtf8 } from '../../base/bytes.js';
 import { STAT_BYTES } from '../../wire/zookeeper/data/stat.js';
 import { NONE, PathIndex, hashOf } from './path-index.js';
 import { Column, Rows, type Ring } from './rows.js';
@@ -107,7 +107,7 @@ export class NodeTable {
     const size = 8 + pathBytes + (data?.length ?? 0) + RECORD_TAIL_BYTES;
     const slab = this.#slabFor(size);
     const start = this.#reserve(slab, size);
-    slab.bytes.writeInt32BE(pathBytes, start);
+    putI32(slab.bytes, pathBytes, start);
     putUtf8(slab.bytes, path, start + 4);
     putData(slab.bytes, start + 4 + pathBytes, data);
     const hash = hashOf(slab.bytes, start + 4, start + 4 + pathBytes, this.#seed);
@@ -246,6 +246,6 @@ export class NodeTable {
 }
 
 function putData(bytes: Buffer, at: number, data: Buffer | null): void {
-  bytes.writeInt32BE(data === null ? -1 : data.length, at);
+  putI32(bytes, data === null ? -1 : data.length, at);
   if (data !== null) bytes.set(data, at + 4);
 }

@@ -130,14 +130,8 @@ export function writePermissionStatus(writer: ByteWriter, status: PermissionStat
   writer.u16(status.mode);
 }
 
-/** Mostly those of the next edit, too: one string then serves all these inodes. */
-let lastUser = '';
-let lastGroup = '';
-
 export function readPermissionStatus(reader: ByteReader): PermissionStatus {
-  lastUser = reader.utf8(readVLong(reader), lastUser);
-  lastGroup = reader.utf8(readVLong(reader), lastGroup);
-  return { user: lastUser, group: lastGroup, mode: reader.u16() };
+  return { user: readText(reader), group: readText(reader), mode: reader.u16() };
 }
 
 /** Who called, for the retry cache: 16 bytes and the call's number; empty and -2 for calls that nobody retries. */

@@ -52,7 +52,7 @@ export function writeAcl(w: ByteWriter, acl: Acl): void {
 
 /** Throws LabError MALFORMED. */
 export function readAcl(r: ByteReader): Acl {
-  return { perms: r.i32(), id: { scheme: readUstring(r, ANYONE.scheme), id: readUstring(r, ANYONE.id) } };
+  return { perms: r.i32(), id: { scheme: readUstring(r), id: readUstring(r) } };
 }
 
 export function writeAcls(w: ByteWriter, acls: readonly Acl[]): void {

@@ -6,7 +6,7 @@
  *         dataLength int, numChildren int, pzxid long
  * StatPersisted := the same without dataLength and numChildren
  */
-import { putI64 } from '../../../base/bytes.js';
+import { putI32, putI64 } from '../../../base/bytes.js';
 import type { ByteReader, ByteWriter } from '../../../base/bytes.js';
 
 export interface StatPersisted {
@@ -76,9 +76,9 @@ export function putStatPersisted(bytes: Buffer, s: StatPersisted, at: number): v
   putI64(bytes, s.mzxid, at + PERSISTED.mzxid);
   putI64(bytes, s.ctime, at + PERSISTED.ctime);
   putI64(bytes, s.mtime, at + PERSISTED.mtime);
-  bytes.writeInt32BE(s.version, at + PERSISTED.version);
-  bytes.writeInt32BE(s.cversion, at + PERSISTED.cversion);
-  bytes.writeInt32BE(s.aversion, at + PERSISTED.aversion);
+  putI32(bytes, s.version, at + PERSISTED.version);
+  putI32(bytes, s.cversion, at + PERSISTED.cversion);
+  putI32(bytes, s.aversion, at + PERSISTED.aversion);
   putI64(bytes, s.ephemeralOwner, at + PERSISTED.ephemeralOwner);
   putI64(bytes, s.pzxid, at + PERSISTED.pzxid);
 }

@@ -6,7 +6,7 @@
  *
  * Memory grows only with bytes that have arrived; any length beyond the limit ends the stream with MALFORMED.
  */
-import { ByteReader } from '../../../base/bytes.js';
+import { ByteReader, getI32 } from '../../../base/bytes.js';
 import { LabError } from '../../../base/errors.js';
 import { readPacket } from './packet.js';
 import type { QuorumPacket } from './packet.js';
@@ -31,7 +31,7 @@ export class PacketStream {
   readonly #limit: number;
   readonly #sink: PacketSink;
   /** What has arrived and is not taken yet: from `at` to `end`. */
-  readonly #window: { bytes: Buffer; at: number; end: number } = { bytes: Buffer.alloc(0), at: 0, end: 0 };
+  readonly #window: { bytes: Buffer; at: number; end: number } = { bytes: NOTHING, at: 0, end: 0 };
   #snapshot: SnapshotCutter | undefined;
   #stopped = false;
 
@@ -52,7 +52,7 @@ export class PacketStream {
     while (!this.#stopped && (this.#snapshot === undefined ? this.#nextPacket() : this.#moreSnapshot()));
     const w = this.#window;
     if (this.#snapshot === undefined && w.at === w.end) {
-      w.bytes = Buffer.alloc(0);
+      w.bytes = NOTHING;
       w.at = w.end = 0;
     }
   }
@@ -87,29 +87,32 @@ export class PacketStream {
   #packetSize(): number | undefined {
     const w = this.#window;
     let at = w.at + 12;
-    const length = (what: string): number | undefined => {
-      if (at + 4 > w.end) return undefined;
-      const value = w.bytes.readInt32BE(at);
-      if (value < -1 || value > this.#limit) {
-        throw new LabError(
-          'MALFORMED',
-          `malformed quorum packet: ${what} of length ${value} (limit ${this.#limit}, jute.maxbuffer)`,
-        );
-      }
-      at += 4;
-      return Math.max(value, 0);
-    };
-    const data = length('data');
+    const data = this.#lengthAt(at, 'data');
     if (data === undefined) return undefined;
-    at += data;
-    const ids = length('authinfo');
+    at += 4 + data;
+    const ids = this.#lengthAt(at, 'authinfo');
     if (ids === undefined) return undefined;
+    at += 4;
     for (let i = 0; i < 2 * ids; i++) {
-      const text = length('an authentication id');
+      const text = this.#lengthAt(at, 'an authentication id');
       if (text === undefined) return undefined;
-      at += text;
+      at += 4 + text;
     }
     return at <= w.end ? at - w.at : undefined;
+  }
+
+  /** Returns 0 for a null field, and undefined if the length has not arrived. */
+  #lengthAt(at: number, what: string): number | undefined {
+    const w = this.#window;
+    if (at + 4 > w.end) return undefined;
+    const value = getI32(w.bytes, at);
+    if (value < -1 || value > this.#limit) {
+      throw new LabError(
+        'MALFORMED',
+        `malformed quorum packet: ${what} of length ${value} (limit ${this.#limit}, jute.maxbuffer)`,
+      );
+    }
+    return Math.max(value, 0);
   }
 
   #moreSnapshot(): boolean {

@@ -6,7 +6,7 @@
  * QuorumPacket := type int, zxid long, data buffer, authinfo vector<Id>
  * Id           := scheme ustring, id ustring
  */
-import { ByteWriter, putI64 } from '../../../base/bytes.js';
+import { ByteWriter, putI32, putI64 } from '../../../base/bytes.js';
 import type { ByteReader } from '../../../base/bytes.js';
 import { LabError } from '../../../base/errors.js';
 import { readUstring, viewBuffer, writeBuffer, writeUstring } from '../../jute/jute.js';
@@ -68,12 +68,12 @@ function plainSize({ data }: QuorumPacket): number {
 }
 
 function writePlain(bytes: Buffer, at: number, { type, zxid, data }: QuorumPacket): number {
-  bytes.writeInt32BE(type, at);
+  putI32(bytes, type, at);
   putI64(bytes, zxid, at + 4);
-  bytes.writeInt32BE(data === null ? -1 : data.length, at + 12);
+  putI32(bytes, data === null ? -1 : data.length, at + 12);
   if (data !== null) bytes.set(data, at + 16);
   const end = at + 16 + (data === null ? 0 : data.length);
-  bytes.writeInt32BE(-1, end);
+  putI32(bytes, -1, end);
   return end + 4;
 }
 
@@ -87,6 +87,6 @@ export function readPacket(r: ByteReader): QuorumPacket {
   if (count < 0 || count * 8 > r.remaining)
     throw new LabError('MALFORMED', `malformed packet: ${count} authentication ids in ${r.remaining} bytes`);
   const authinfo: AuthId[] = [];
-  for (let i = 0; i < count; i++) authinfo.push({ scheme: readUstring(r, 'ip'), id: readUstring(r) });
+  for (let i = 0; i < count; i++) authinfo.push({ scheme: readUstring(r), id: readUstring(r) });
   return { type, zxid, data, authinfo };
 }
