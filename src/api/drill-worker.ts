@@ -1,5 +1,5 @@
 /** A worker thread of simulated drills: runs the seeds it is given, one at a time. */
-import { parentPort } from 'node:worker_threads';
+import { serveJobs } from '../campaign/serve-jobs.js';
 import { draftPlan, type Drafted } from '../cluster/plan/draft.js';
 import type { Drill } from '../drill/file/drill.js';
 import { readDrill } from '../drill/file/read.js';
@@ -16,11 +16,7 @@ export interface DrillJob {
 /** What was read last: it is the same for all seeds of a drill. */
 let known: { readonly topology: string; readonly drill: Drill; readonly drafted: Drafted } | undefined;
 
-parentPort?.on('message', ({ file, topology, seed, repeat }: DrillJob) => {
-  const run = async () => {
-    if (known?.topology !== topology) known = { topology, drill: readDrill(file), drafted: await draftPlan(topology) };
-    return runSimulated(known.drill, { drafted: known.drafted, seed, repeat, runCommand: simCommand });
-  };
-  // A rejection ends the thread, and whoever waits for it hears of it.
-  void run().then((result) => parentPort!.postMessage(result));
+serveJobs(async ({ file, topology, seed, repeat }: DrillJob) => {
+  if (known?.topology !== topology) known = { topology, drill: readDrill(file), drafted: await draftPlan(topology) };
+  return runSimulated(known.drill, { drafted: known.drafted, seed, repeat, runCommand: simCommand });
 });

@@ -16,7 +16,6 @@ export async function simulate(options: SimulateOptions = {}): Promise<Summary> 
     firstSeed,
     lastSeed: firstSeed + wholeNumber('runs', runs, 1, 'runs') - 1,
     jobs: wholeNumber('jobs', jobs, 1, 'jobs'),
-    isolated: true,
     onResult: (result) => {
       tally.add(result);
       onResult?.(result);

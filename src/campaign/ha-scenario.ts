@@ -47,8 +47,18 @@ const AGREE_ATTEMPTS = 5;
 /** Leases run out, DataNodes are waited for and missed, blocks are copied. */
 const DATA_LIMIT_MS = 120_000;
 
-export const haScenario: Scenario = { name: 'ha', stormMs: 20_000, prepare: (run) => prepared(run, false) };
-export const dataScenario: Scenario = { name: 'data', stormMs: 20_000, prepare: (run) => prepared(run, true) };
+export const haScenario: Scenario = {
+  name: 'ha',
+  stormMs: 20_000,
+  runsHdfs: true,
+  prepare: (run) => prepared(run, false),
+};
+export const dataScenario: Scenario = {
+  name: 'data',
+  stormMs: 20_000,
+  runsHdfs: true,
+  prepare: (run) => prepared(run, true),
+};
 
 function prepared(run: Run, isAboutData: boolean): Staged {
   const { world, cluster, random, report } = run;

@@ -1,5 +1,5 @@
 /** A campaign: many seeds of one or more scenarios, on as many threads as wanted. */
-import { runOnThreads, simThread, type Runner } from './sim-thread.js';
+import { runGroupsOnThreads, simThread, type Runner } from './sim-thread.js';
 import { runSeed } from './campaign.js';
 import type { SeedOptions, SeedResult } from './campaign.js';
 import type { ScenarioName } from './scenario.js';
@@ -19,10 +19,8 @@ export interface CampaignOptions extends SeedOptions {
   readonly firstSeed: number;
   readonly lastSeed: number;
   readonly shard?: Shard | undefined;
-  /** Threads. With 1, all runs in this one. */
+  /** Worker threads. With 1, the seeds run in order. */
   readonly jobs: number;
-  /** Use a worker thread even for one job, because this thread runs other code too. */
-  readonly isolated?: boolean;
   readonly onResult: (result: TimedResult) => void;
 }
 
@@ -50,19 +48,22 @@ export async function runTimed(scenario: ScenarioName, seed: number, options: Se
 
 /** Results come in the order in which runs end. Rejects with what a worker died of. */
 export function runCampaign(options: CampaignOptions): Promise<void> {
-  return runJobs(jobsOf(options), options.jobs, options.onResult, options.isolated);
+  const { scenarios, jobs } = options;
+  const withHdfs = scenarios.filter((name) => SCENARIOS[name].runsHdfs);
+  const groups = jobs <= 1 ? [scenarios] : [scenarios.filter((name) => !withHdfs.includes(name)), withHdfs];
+  return runJobs(
+    groups.map((group) => jobsOf({ ...options, scenarios: group })),
+    jobs,
+    options.onResult,
+  );
 }
 
-/** The same for runs that somebody else has thought out. */
-export async function runJobs<J extends Job>(
-  jobs: Iterable<J>,
+/** The same for runs that somebody else has thought out. `groups`: see runGroupsOnThreads. */
+export function runJobs<J extends Job>(
+  groups: readonly Iterable<J>[],
   threads: number,
   onResult: (result: TimedResult, job: J) => void,
-  isolated = false,
 ): Promise<void> {
-  const begin = (): Runner<J, TimedResult> =>
-    threads <= 1 && !isolated
-      ? { run: (job) => runTimed(job.scenario, job.seed, job.options), end: () => {} }
-      : simThread(new URL('./worker.js', import.meta.url));
-  await runOnThreads(jobs, Math.max(1, threads), begin, onResult);
+  const begin = (): Runner<J, TimedResult> => simThread(new URL('./worker.js', import.meta.url));
+  return runGroupsOnThreads(groups, Math.max(1, threads), begin, onResult);
 }

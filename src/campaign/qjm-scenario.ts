@@ -141,6 +141,7 @@ async function writer(host: Host, options: WriterOptions): Promise<void> {
 
 export const qjmScenario: Scenario = {
   name: 'qjm',
+  runsHdfs: true,
   stormMs: 18_000,
 
   prepare(run): Staged {

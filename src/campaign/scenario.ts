@@ -21,6 +21,8 @@ export interface Run {
 export interface Scenario {
   readonly name: ScenarioName;
   readonly stormMs: number;
+  /** Whether it runs roles of HDFS. A campaign gives these scenarios threads of their own. */
+  readonly runsHdfs?: true;
   /** Adds machines and services; nothing runs yet. */
   prepare(run: Run): Staged;
 }

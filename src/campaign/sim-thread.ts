@@ -7,14 +7,25 @@ import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { LabError } from '../base/errors.js';
 
+/**
+ * Node 20 has only one optimizing compiler, which takes a third of a campaign's CPU time by default. With less inlining
+ * it can afford to compile more functions. Each pair is a flag and its default.
+ */
+const NODE_20_FLAGS = [
+  ['--interrupt-budget=100000', '--interrupt-budget=67584'],
+  ['--max-inlined-bytecode-size=120', '--max-inlined-bytecode-size=460'],
+  ['--max-inlined-bytecode-size-cumulative=400', '--max-inlined-bytecode-size-cumulative=920'],
+] as const;
+
 const FLAGS = [
   ['--always-sparkplug', '--no-always-sparkplug'],
   // Megabytes: what lives on after a collection is as little as with a small one.
   ['--min-semi-space-size=16', '--min-semi-space-size=0'],
   // Most errors are answers that somebody expects.
   ['--stack-trace-limit=4', '--stack-trace-limit=10'],
-  // Optimizing what is only lukewarm costs more than it saves. Later releases of V8 do not have this flag.
-  ...(process.version.startsWith('v20.') ? [['--interrupt-budget=1000000', '--interrupt-budget=67584'] as const] : []),
+  // Megabytes. Until the code is loaded and compiled, a full collection finds almost nothing.
+  ['--initial-old-space-size=128', '--initial-old-space-size=0'],
+  ...(process.version.startsWith('v20.') ? NODE_20_FLAGS : []),
 ] as const;
 
 let threads = 0;
@@ -45,11 +56,15 @@ export interface Runner<Job, Result> {
   end(): unknown;
 }
 
-/** A thread that runs `program`, which answers each job with one message. `run` rejects if the thread dies. */
+/** A thread that runs `program`, which calls `serveJobs`. `run` rejects if the thread dies. */
 export function simThread<Job, Result>(program: URL): Runner<Job, Result> {
   const worker = startSimThread(program);
   let current: { resolve(result: Result): void; reject(error: unknown): void } | undefined;
-  worker.on('message', (result: Result) => current?.resolve(result));
+  const exited = new Promise((resolve) => worker.once('exit', resolve));
+  worker.on('message', (result: Result) => {
+    current?.resolve(result);
+    current = undefined;
+  });
   worker.on('error', (error) => current?.reject(error));
   worker.on('exit', (code) => current?.reject(new LabError('EXEC_FAILED', `a thread exited with code ${code}`)));
   return {
@@ -58,26 +73,51 @@ export function simThread<Job, Result>(program: URL): Runner<Job, Result> {
         current = { resolve, reject };
         worker.postMessage(job);
       }),
-    end: () => worker.terminate(),
+    end() {
+      // A thread that exits by itself saves its compiled code for the next start.
+      if (current === undefined) worker.postMessage(null);
+      else void worker.terminate();
+      return exited;
+    },
   };
 }
 
 /** Shares the jobs among at most `threads` runners. Results arrive as jobs end, and the first failure ends all. */
-export async function runOnThreads<Job, Result>(
+export function runOnThreads<Job, Result>(
   jobs: Iterable<Job>,
   threads: number,
   begin: () => Runner<Job, Result>,
   onResult: (result: Result, job: Job) => void,
 ): Promise<void> {
-  const queue = (function* (): Generator<Job> {
+  return runGroupsOnThreads([jobs], threads, begin, onResult);
+}
+
+/**
+ * The same for groups of jobs that run different code. Each thread compiles what it runs, so it stays with one group
+ * until that is empty.
+ */
+export async function runGroupsOnThreads<Job, Result>(
+  groups: readonly Iterable<Job>[],
+  threads: number,
+  begin: () => Runner<Job, Result>,
+  onResult: (result: Result, job: Job) => void,
+): Promise<void> {
+  const queues = groups.map(function* (jobs): Generator<Job> {
     yield* jobs;
-  })();
+  });
   const runners: Runner<Job, Result>[] = [];
   const work = async (_: unknown, index: number): Promise<void> => {
-    for (const job of queue) {
-      runners[index] ??= begin();
-      onResult(await runners[index].run(job), job);
-    }
+    const first = index % queues.length;
+    for (const queue of [...queues.slice(first), ...queues.slice(0, first)])
+      for (const job of queue) {
+        runners[index] ??= begin();
+        onResult(await runners[index].run(job), job);
+      }
   };
-  await Promise.all(Array.from({ length: threads }, work)).finally(() => Promise.all(runners.map((it) => it.end())));
+  try {
+    await Promise.all(Array.from({ length: threads }, work));
+  } finally {
+    for (const queue of queues) queue.return(undefined);
+    await Promise.all(runners.map((it) => it.end()));
+  }
 }

@@ -3,6 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import type { SeedOptions } from './campaign.js';
 import { reportRejection, runTimed } from './many.js';
 import type { ScenarioName } from './scenario.js';
+import { serveJobs } from './serve-jobs.js';
 
 export interface Job {
   readonly scenario: ScenarioName;
@@ -11,6 +12,4 @@ export interface Job {
 }
 
 if (parentPort !== null) process.on('unhandledRejection', reportRejection);
-parentPort?.on('message', ({ scenario, seed, options }: Job) => {
-  void runTimed(scenario, seed, options).then((result) => parentPort!.postMessage(result));
-});
+serveJobs(({ scenario, seed, options }: Job) => runTimed(scenario, seed, options));

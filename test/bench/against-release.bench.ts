@@ -1,6 +1,7 @@
 /**
- * This checkout against another built one, in alternating rounds: the time and memory (PSS) of `halab up`, the size of
- * the course page, and the page's time to an active NameNode. It fails if a median is more than a tenth worse.
+ * This checkout against another built one, in alternating rounds: the time and memory (PSS) of `halab up`, the times of
+ * `halab sim` and `halab predict`, the size of the course page, and the page's time to an active NameNode. It fails if
+ * a median is more than a tenth worse, or if one of 100 seeds of a scenario has other events.
  *
  *   OTHER=CHECKOUT ROUNDS=9 npx vitest run --config test/bench/vitest.config.ts against-release
  */
@@ -14,6 +15,8 @@ import { DESKTOP } from '../learn/page/browsing.js';
 
 const { OTHER, ROUNDS = '9' } = process.env;
 const MAX_RATIO = 1.1;
+const ROOT = join(import.meta.dirname, '../..');
+if (OTHER === undefined) throw new Error('Set OTHER to the directory of another built checkout.');
 
 async function up(halab) {
   const home = mkdtempSync(join(tmpdir(), 'halab-bench-'));
@@ -27,6 +30,23 @@ async function up(halab) {
     await run('down', '--wipe');
     rmSync(home, { recursive: true });
   }
+}
+
+/** The wall time, and the CPU time of all threads. */
+async function timed(halab, ...args) {
+  const { stderr } = await execa('bash', ['-c', 'TIMEFORMAT="%R %U %S"; time "$@"', 'bash', halab, ...args]);
+  const [wallMs, userMs, systemMs] = stderr
+    .split('\n')
+    .at(-1)
+    .split(' ')
+    .map((seconds) => 1000 * seconds);
+  return { wallMs, cpuMs: userMs + systemMs };
+}
+
+async function seedResults(root) {
+  const { stdout } = await execa(join(root, 'lab/bin/halab'), ['sim', '--seeds', '1..100', '--json'], { lines: true });
+  const results = stdout.map((line) => ({ ...JSON.parse(line), tookMs: undefined }));
+  return Object.fromEntries(results.map((result) => [`${result.scenario} ${result.seed}`, result]));
 }
 
 async function openCourse(halab, browser) {
@@ -43,8 +63,7 @@ async function openCourse(halab, browser) {
 
 /** The medians of each figure, for this checkout and the other. The first round fills caches and is not counted. */
 async function compare(measure) {
-  if (OTHER === undefined) throw new Error('Set OTHER to the directory of another built checkout.');
-  const sides = [join(import.meta.dirname, '../..'), OTHER].map((root) => ({ root, results: [] }));
+  const sides = [ROOT, OTHER].map((root) => ({ root, results: [] }));
   for (let round = 0; round <= Number(ROUNDS); round++)
     for (const { root, results } of sides) results.push(await measure(join(root, 'lab/bin/halab')));
   const rows = Object.keys(sides[0].results[0]).map((figure) => {
@@ -59,6 +78,18 @@ const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length
 
 test('halab up is at most a tenth slower or larger', async () => {
   expect(await compare(up)).toEqual([]);
+});
+
+test('halab sim is at most a tenth slower', async () => {
+  expect(await compare((halab) => timed(halab, 'sim'))).toEqual([]);
+});
+
+test('halab predict is at most a tenth slower', async () => {
+  expect(await compare((halab) => timed(halab, 'predict', join(ROOT, 'configs/book')))).toEqual([]);
+});
+
+test('seeds give the same events', async () => {
+  expect(await seedResults(ROOT)).toEqual(await seedResults(OTHER));
 });
 
 test('the course page is at most a tenth slower or larger', async () => {

@@ -23,7 +23,7 @@ export async function systematicCommand(options: SimOptions, seed: number): Prom
       notice(`halab sim: ${scenario}, seed ${seed}: there is no leader when the faults begin; try another seed`);
       complete = false;
     }
-    await runJobs(trials, options.jobs, (result, trial) => {
+    await runJobs([trials], options.jobs, (result, trial) => {
       tally.add(result);
       if (options.json) print(JSON.stringify({ ...result, trial: trial.text }));
       else if (result.verdict === 'violated') {
