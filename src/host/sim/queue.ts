@@ -107,7 +107,7 @@ export class EventQueue {
   }
 
   #precedes(a: number, b: number): boolean {
-    const gapMs = this.#times[a]! - this.#times[b]!;
-    return gapMs < 0 || (!(gapMs > 0) && this.#heap[a]!.order < this.#heap[b]!.order);
+    const times = this.#times;
+    return times[a] === times[b] ? this.#heap[a]!.order < this.#heap[b]!.order : times[a]! < times[b]!;
   }
 }
