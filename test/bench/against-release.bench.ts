@@ -61,14 +61,18 @@ async function openCourse(halab, browser) {
   return { pageKb: Buffer.byteLength(html) / 1000, pageMs };
 }
 
-/** The medians of each figure, for this checkout and the other. The first round fills caches and is not counted. */
+/**
+ * The medians of each figure, for this checkout and the other, and the median of the rounds' ratios, which does not
+ * drift with the machine's speed. The first round fills caches and is not counted.
+ */
 async function compare(measure) {
   const sides = [ROOT, OTHER].map((root) => ({ root, results: [] }));
   for (let round = 0; round <= Number(ROUNDS); round++)
     for (const { root, results } of sides) results.push(await measure(join(root, 'lab/bin/halab')));
   const rows = Object.keys(sides[0].results[0]).map((figure) => {
-    const [ours, other] = sides.map(({ results }) => median(results.slice(1).map((result) => result[figure])));
-    return { figure, ours: Math.round(ours), other: Math.round(other), ratio: Number((ours / other).toFixed(3)) };
+    const [ours, other] = sides.map(({ results }) => results.slice(1).map((result) => result[figure]));
+    const ratio = Number(median(ours.map((value, round) => value / other[round])).toFixed(3));
+    return { figure, ours: Math.round(median(ours)), other: Math.round(median(other)), ratio };
   });
   console.table(rows);
   return rows.filter(({ ratio }) => !(ratio <= MAX_RATIO));
