@@ -18,24 +18,24 @@ test('a drill has the actions up to the present, expects what was seen, and repo
   const source = await open({ profile: 'fast' });
   expect(() => source.drill({ name: 'd' })).toThrow('There is no action to save yet.');
   await perform(source, [3000, 'kill nn9', 'kill active', 2000, 'net unresolve m3 --from nn1', 'kill zk-leader', 1500]);
-  await perform(source, ['start zk3', 'writer start', 1500, 'kill jn1']);
+  await perform(source, ['start zk3', 'writer start', 'hdfs dfs -ls $HOME', 1500, 'kill jn1']);
   await play(source, 'back');
   const { text, notes } = source.drill({ name: 'd', profile: 'fast' });
-  expect(notes).toEqual([expect.stringMatching(/cannot express the fault .*m3/), expect.stringMatching(/writer/)]);
+  expect(notes).toEqual([expect.stringMatching(/cannot express the command .*HOME/), expect.stringMatching(/writer/)]);
   for (const note of notes) expect(text).toContain(`# ${note}`);
   const { steps, expectations } = parseDrill(text, 'd.yaml');
   expect(steps).toMatchObject([
     { when: { atMs: 2000 }, action: { does: 'kill', targets: ['nn1'] } },
     {
       when: { claim: { event: 'BecameActive', role: 'nn2' } },
-      action: { does: 'kill', targets: ['zk-leader'] },
-      as: 'zk3',
+      action: { does: 'fault', fault: { type: 'unresolved', from: ['nn1'], to: ['m3'] } },
     },
+    { action: { does: 'kill', targets: ['zk-leader'] }, as: 'zk3' },
     { when: { plusMs: 1501 }, action: { does: 'start', targets: ['$zk3'] } },
   ]);
   expect(expectations).toMatchObject([
     { claim: { event: 'BecameActive', role: 'nn2' }, after: 'step-1', timing: { holds: 'within' } },
-    { claim: { event: 'BecameActive' }, after: 'step-3', timing: { holds: 'never' } },
+    { claim: { event: 'BecameActive' }, after: 'step-4', timing: { holds: 'never' } },
     {
       claim: {
         states: [
