@@ -10,7 +10,7 @@ export const runSeeds = (
   onResult: (result: RunResult, job: DrillJob) => void,
 ): Promise<void> =>
   runOnThreads(
-    jobs,
+    [jobs],
     threads,
     () => simThread<DrillJob, RunResult>(new URL('./drill-worker.js', import.meta.url)),
     onResult,

@@ -70,9 +70,11 @@ export function getUtf8(buffer: Buffer, start: number, end: number): string {
   if (bits > 0x7f) return buffer.toString('utf8', start, end);
   const slot = hash & (recentTexts.length - 1);
   const recent = recentTexts[slot]!;
-  let same = 0;
-  if (recent.length === length) while (same < length && recent.charCodeAt(same) === buffer[start + same]) same++;
-  if (same === length && same === recent.length) return recent;
+  if (recent.length === length) {
+    let same = 0;
+    while (same < length && recent.charCodeAt(same) === buffer[start + same]) same++;
+    if (same === length) return recent;
+  }
   return (recentTexts[slot] = buffer.toString('latin1', start, end));
 }
 

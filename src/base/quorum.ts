@@ -20,12 +20,8 @@ export interface Voting<V extends Voter> {
 
 /** Whether the voters for which `counts` holds are a quorum. */
 export function isQuorum<V extends Voter>({ voters, groups }: Voting<V>, counts: (voter: V) => boolean): boolean {
-  if (groups === undefined) {
-    let count = 0;
-    for (const voter of voters) if (counts(voter)) count++;
-    return isMajority(count, voters.length);
-  }
   const present = voters.filter(counts);
+  if (groups === undefined) return isMajority(present.length, voters.length);
   const weigh = (members: QuorumGroups[number]): number => members.reduce((sum, { weight }) => sum + weight, 0);
   const voting = groups.filter((group) => weigh(group) !== 0);
   const won = voting.filter((group) =>

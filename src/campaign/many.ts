@@ -1,5 +1,5 @@
 /** A campaign: many seeds of one or more scenarios, on as many threads as wanted. */
-import { runGroupsOnThreads, simThread, type Runner } from './sim-thread.js';
+import { runOnThreads, simThread, type Runner } from './sim-thread.js';
 import { runSeed } from './campaign.js';
 import type { SeedOptions, SeedResult } from './campaign.js';
 import type { ScenarioName } from './scenario.js';
@@ -58,12 +58,12 @@ export function runCampaign(options: CampaignOptions): Promise<void> {
   );
 }
 
-/** The same for runs that somebody else has thought out. `groups`: see runGroupsOnThreads. */
+/** The same for runs that somebody else has thought out. `groups`: see runOnThreads. */
 export function runJobs<J extends Job>(
   groups: readonly Iterable<J>[],
   threads: number,
   onResult: (result: TimedResult, job: J) => void,
 ): Promise<void> {
   const begin = (): Runner<J, TimedResult> => simThread(new URL('./worker.js', import.meta.url));
-  return runGroupsOnThreads(groups, Math.max(1, threads), begin, onResult);
+  return runOnThreads(groups, Math.max(1, threads), begin, onResult);
 }

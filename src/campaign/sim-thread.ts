@@ -82,21 +82,11 @@ export function simThread<Job, Result>(program: URL): Runner<Job, Result> {
   };
 }
 
-/** Shares the jobs among at most `threads` runners. Results arrive as jobs end, and the first failure ends all. */
-export function runOnThreads<Job, Result>(
-  jobs: Iterable<Job>,
-  threads: number,
-  begin: () => Runner<Job, Result>,
-  onResult: (result: Result, job: Job) => void,
-): Promise<void> {
-  return runGroupsOnThreads([jobs], threads, begin, onResult);
-}
-
 /**
- * The same for groups of jobs that run different code. Each thread compiles what it runs, so it stays with one group
- * until that is empty.
+ * Shares the jobs among at most `threads` runners. Results arrive as jobs end, and the first failure ends all. The jobs
+ * of a group run the same code. Each thread compiles what it runs, so it stays with one group until that is empty.
  */
-export async function runGroupsOnThreads<Job, Result>(
+export async function runOnThreads<Job, Result>(
   groups: readonly Iterable<Job>[],
   threads: number,
   begin: () => Runner<Job, Result>,

@@ -163,7 +163,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
   };
 
   const predicted: Predicted[] = [];
-  await runOnThreads(jobs, options.threads, options.begin, (answer, job) => {
+  await runOnThreads([jobs], options.threads, options.begin, (answer, job) => {
     answers.set(job, answer);
     options.onProgress?.(answers.size, jobs.length);
     if (drafted === undefined || variation !== undefined) return;

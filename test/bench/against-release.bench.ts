@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { SCENARIOS } from '../../src/campaign/scenarios.js';
 import { launch, openHtml } from '../browser.js';
 import { DESKTOP } from '../learn/page/browsing.js';
 
@@ -93,7 +94,9 @@ test('halab predict is at most a tenth slower', async () => {
 });
 
 test('seeds give the same events', async () => {
-  expect(await seedResults(ROOT)).toEqual(await seedResults(OTHER));
+  const ours = await seedResults(ROOT);
+  expect(Object.keys(ours)).toHaveLength(100 * Object.keys(SCENARIOS).length);
+  expect(ours).toEqual(await seedResults(OTHER));
 });
 
 test('the course page is at most a tenth slower or larger', async () => {

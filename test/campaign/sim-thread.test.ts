@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runGroupsOnThreads } from '../../src/campaign/sim-thread.js';
+import { runOnThreads, simThread } from '../../src/campaign/sim-thread.js';
 
 /** The jobs that each thread ran. Every job takes the same time, and `fails` rejects. */
 async function shares(groups, threads) {
@@ -13,7 +13,7 @@ async function shares(groups, threads) {
     };
     return { run, end: () => {} };
   };
-  const error = await runGroupsOnThreads(groups, threads, begin, () => {}).catch(({ message }) => message);
+  const error = await runOnThreads(groups, threads, begin, () => {}).catch(({ message }) => message);
   await new Promise(setImmediate);
   return { all: all.map((own) => own.join('')), error };
 }
@@ -31,4 +31,19 @@ test('a failure also ends the other group', async () => {
   const { all, error } = await shares([['fails'], 'X'.repeat(100)], 2);
   expect(error).toBe('gone');
   expect(all[1].length).toBeLessThan(10);
+});
+
+test('an idle thread runs its exit handlers, which save its compiled code', async () => {
+  const program = `
+    import { parentPort } from 'node:worker_threads';
+    parentPort.on('message', (job) => {
+      if (job === null) return parentPort.close();
+      process.on('exit', () => job.fill(1));
+      parentPort.postMessage('done');
+    });`;
+  const thread = simThread(new URL(`data:text/javascript,${encodeURIComponent(program)}`));
+  const exited = new Uint8Array(new SharedArrayBuffer(1));
+  await thread.run(exited);
+  await thread.end();
+  expect(exited[0]).toBe(1);
 });

@@ -75,7 +75,7 @@ describe('runs', () => {
     const measure: Measurer['run'] = async ({ seed }) => ({ sample: sample(seed) });
     const jobs = [1, 2, 3, 4, 5].map(job);
     await runOnThreads(
-      jobs,
+      [jobs],
       2,
       () => ({ run: measure, end: () => ended++ }),
       (_answer, { seed }) => seen.push(seed),
@@ -88,7 +88,7 @@ describe('runs', () => {
     const measure: Measurer['run'] = async () => Promise.reject(new Error('gone'));
     await expect(
       runOnThreads(
-        [job(1)],
+        [[job(1)]],
         1,
         () => ({ run: measure, end: () => {} }),
         () => {},
