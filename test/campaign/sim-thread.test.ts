@@ -35,12 +35,8 @@ test('a failure also ends the other group', async () => {
 
 test('an idle thread runs its exit handlers, which save its compiled code', async () => {
   const program = `
-    import { parentPort } from 'node:worker_threads';
-    parentPort.on('message', (job) => {
-      if (job === null) return parentPort.close();
-      process.on('exit', () => job.fill(1));
-      parentPort.postMessage('done');
-    });`;
+    import { serveJobs } from '${new URL('../../dist/campaign/serve-jobs.js', import.meta.url)}';
+    serveJobs(async (job) => void process.on('exit', () => job.fill(1)));`;
   const thread = simThread(new URL(`data:text/javascript,${encodeURIComponent(program)}`));
   const exited = new Uint8Array(new SharedArrayBuffer(1));
   await thread.run(exited);

@@ -1,7 +1,11 @@
 /** The results of a campaign's shards, added up; and what is missing, told. */
-import { expect, test } from 'vitest';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { seedsOf, type TimedResult } from '../../src/campaign/many.js';
 import { mergeShards, Tally } from '../../src/campaign/summary.js';
+import { halab } from '../tools/said.js';
 
 const result = (seed: number, more: Partial<TimedResult> = {}): TimedResult => ({
   scenario: 'ha',
@@ -39,6 +43,15 @@ test('all shards: nothing is missing', () => {
   const merged = mergeShards([file(0, [3, 6, 9]), file(1, [1, 4, 7, 10]), file(2, [2, 5, 8])]);
   expect(merged).toMatchObject({ runs: 10, virtualMs: 10_000, missingShards: [], missingRuns: 0, violated: [] });
   expect(merged.slowest.map(({ seed }) => seed)).toEqual([10, 9, 8, 7, 6]);
+});
+
+test('the list of the slowest runs wraps between words', async () => {
+  vi.stubEnv('COLUMNS', '40');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const path = join(mkdtempSync(join(tmpdir(), 'halab-sim-')), 'shard0');
+  writeFileSync(path, file(0, [3, 6, 9]).text);
+  const { out } = await halab('sim', 'merge', path);
+  expect(out).toContain('\nslowest: ha 9 (9 ms), ha 6 (6 ms), ha 3\n         (3 ms)\n');
 });
 
 test('a missing shard, and a shard that was killed in the middle of a line', () => {

@@ -6,7 +6,9 @@ import { shrinkSeed, type ShrinkLimits } from '../../campaign/shrink.js';
 import { describeBlow, formatStrikes } from '../../campaign/strikes.js';
 import type { Summary } from '../../campaign/summary.js';
 import { writeFileSync } from 'node:fs';
+import { TextPage } from '../../report/text-page.js';
 import { print } from '../../tools/shared/terminal.js';
+import { printPage, textStyle } from '../text-output.js';
 
 const MOST_SHOWN = 5;
 
@@ -35,9 +37,10 @@ export function tellSummary({ runs, violated, virtualMs, tookMs, slowest }: Summ
       `${(took / 1000).toFixed(1)} s${hadMs === undefined ? ' of thread time' : ''}: ` +
       `${Math.round(virtualMs / Math.max(1, took))} times real time`,
   );
-  const [first] = slowest;
-  if (runs > 1 && first !== undefined)
-    print(`slowest: ${slowest.map(({ scenario, seed, tookMs: ms }) => `${scenario} ${seed} (${ms} ms)`).join(', ')}`);
+  if (runs <= 1) return;
+  const page = new TextPage(textStyle());
+  page.paragraph('slowest: ', slowest.map((run) => `${run.scenario} ${run.seed} (${run.tookMs} ms)`).join(', '));
+  printPage(page.toString());
 }
 
 /** Looks for the shortest list of faults that still breaks the promise, writes it to a file, and says how to use it. */
