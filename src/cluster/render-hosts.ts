@@ -3,7 +3,7 @@
  * one address, the whole configuration with every port shifted. Nothing is written where each host has an address
  * of its own and files that do.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ownFile, zooFileFor } from '../config/ensemble.js';
 import { configurationOf, type LoadedConfiguration } from '../config/hadoop/load.js';
@@ -20,6 +20,7 @@ import { clientSettings, hostSettings, siteFiles, zooText } from './plan/render.
 import { labScripts } from './state/script-choice.js';
 import { hostConf } from './state/state-dir.js';
 import { environmentOfCopy } from './plan/zoo-for-lab.js';
+import { replaceFile } from './state/state-file.js';
 
 export async function renderHosts(lab: Lab, described: Described): Promise<void> {
   const { ensemble } = described;
@@ -44,7 +45,7 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
     const directory = hostConf(lab.dir, host.name);
     if (files.length === 0) continue;
     ownDirectory(lab.dir, directory);
-    for (const [name, text] of files) writeFileSync(join(directory, name), text);
+    for (const [name, text] of files) replaceFile(join(directory, name), text);
   }
 }
 

@@ -14,8 +14,21 @@ import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
-import { eventsFile, faultsFile, hostConf, hostRoot, kerberosFiles, stateDir } from '../state/state-dir.js';
+import {
+  CONF_KINDS,
+  confCopyDir,
+  eventsFile,
+  faultsFile,
+  hostConf,
+  hostHome,
+  hostRoot,
+  kerberosFiles,
+  stateDir,
+  type ConfKind,
+  type ConfPlace,
+} from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
+import { refreshCopies, type Followed } from '../state/conf-copies.js';
 
 /**
  * Added to a host's environment, it makes a client command an outside client: it uses that host's files, but its
@@ -63,11 +76,7 @@ export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, str
 /** What a line finds there, typed into a shell or run to fence. */
 function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<string, string> {
   return {
-    ...installationsOn(lab, hostName, {
-      bin: commandsDir,
-      hadoopConf: hadoopDirOf(lab, hostName),
-      zookeeperConf: dirname(zooFileOf(lab, hostName)),
-    }),
+    ...installationsOn(lab, hostName, commandsDir),
     PATH: [...new Set([commandsDir, ...pathBetweenHosts(env).split(delimiter)])].join(delimiter),
     HOSTNAME: hostName,
     ...noProxyVariables(lab.plan, env),
@@ -81,9 +90,15 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
   const { HALAB_REMOTE: remote, ...onHost } = hostEnvironment(lab, hostName);
   const { PATH = '', ...commands } = commandsOn(lab, hostName, rest);
   const links = systemLinksDir(lab, PATH);
+  const home = hostHome(lab.dir, hostOf(lab.plan, hostName).name);
+  refreshConfiguration(lab, hostName);
   const own = {
     ...onHost,
     ...commands,
+    HADOOP_CONF_DIR: confCopyDir(confPlace(lab, hostName, 'hadoop')),
+    ZOOCFGDIR: confCopyDir(confPlace(lab, hostName, 'zookeeper')),
+    HADOOP_LOG_DIR: join(home, 'hadoop', 'logs'),
+    ZOO_LOG_DIR: join(home, 'zookeeper', 'logs'),
     PATH: PATH.split(delimiter).toSpliced(1, 0, links).join(delimiter),
     HALAB_COMMANDS: links,
     HALAB_SCRIPTS: hostScriptsDir,
@@ -128,6 +143,23 @@ export function zooFileOf(lab: Lab, hostName: string, sid?: number): string {
   const users = server?.zooFile ?? zooFile;
   if (portShift === 0 && users !== undefined) return users;
   return join(hostConf(lab.dir, name), servers.length > 1 ? `zoo${server!.sid}.cfg` : 'zoo.cfg');
+}
+
+export function confPlace({ dir, plan }: Lab, hostName: string, kind: ConfKind): ConfPlace {
+  return { dir, host: hostOf(plan, hostName).name, kind };
+}
+
+/** The originals of the files in one of a host's configuration directories. */
+export function followedOn(lab: Lab, hostName: string, kind: ConfKind): Followed {
+  const [zooFile, dir] = [zooFileOf(lab, hostName), hadoopDirOf(lab, hostName)];
+  if (kind === 'zookeeper') return { dirs: [dirname(zooFile)], names: [basename(zooFile)] };
+  // The lab writes only the site files.
+  return { dirs: dir === lab.plan.hadoopDir ? [dir] : [dir, lab.plan.hadoopDir], names: [] };
+}
+
+/** Creates or updates the copies in both of a host's configuration directories. */
+export function refreshConfiguration(lab: Lab, hostName: string): void {
+  for (const kind of CONF_KINDS) refreshCopies(confPlace(lab, hostName, kind), followedOn(lab, hostName, kind));
 }
 
 export { hostsCommandsDir, pathBetweenHosts };

@@ -1,6 +1,6 @@
 /**
  * What pages and scripts call by its whole path, in a shell on a lab's host: `$HADOOP_HOME/bin/hdfs`,
- * `sbin/start-dfs.sh`, `etc/hadoop`, `$ZOOKEEPER_HOME/bin/zkCli.sh`. Links to what the lab has in their place. And the
+ * `sbin/start-dfs.sh`, `$ZOOKEEPER_HOME/bin/zkCli.sh`. Links to what the lab has in their place. And the
  * names of the hosts, for curl: no other program of the machine knows them.
  */
 import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -13,20 +13,12 @@ import { userName } from '../plan/surroundings.js';
 
 const ZOOKEEPER_PID_FILE = 'zookeeper_server.pid';
 
-export interface Installed {
-  readonly bin: string;
-  readonly hadoopConf: string;
-  readonly zookeeperConf: string;
-}
-
 /** Makes them, and tells the variables that name them. */
-export function installationsOn(lab: Lab, hostName: string, { bin, hadoopConf, zookeeperConf }: Installed) {
+export function installationsOn(lab: Lab, hostName: string, bin: string) {
   const home = hostHome(lab.dir, hostOf(lab.plan, hostName).name);
   const hadoop = join(home, 'hadoop');
   const zookeeper = join(home, 'zookeeper');
   linkTo(bin, join(hadoop, 'bin'), join(hadoop, 'sbin'), join(zookeeper, 'bin'));
-  linkTo(hadoopConf, join(hadoop, 'etc', 'hadoop'));
-  linkTo(zookeeperConf, join(zookeeper, 'conf'));
   for (const logs of [join(hadoop, 'logs'), join(zookeeper, 'logs')]) mkdirSync(logs, { recursive: true });
   const curlFile = join(home, '.curlrc');
   const curlText = curlSettings(lab, hostName);

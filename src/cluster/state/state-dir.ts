@@ -8,6 +8,7 @@
  *   conf/      m1/zoo.cfg … where the user's own files do not do: no zoo.cfg, or hosts that share an address
  *   homes/     m1/hadoop, m1/zookeeper: what `halab shell` calls $HADOOP_HOME and $ZOOKEEPER_HOME
  *              m1/.commands-*: the links at the front of a shell's PATH, for all hosts
+ *              m1/.conf: the records of what the lab has copied into the host's configuration directories
  *              m1/jvm/nn1: the configuration and start script of a role that is one of Apache's daemons
  *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …
  *              nn1.log.1 and nn1.ndjson.1 are rotated files; nn1.ndjson.summary has the older events that matter
@@ -101,6 +102,20 @@ export function stateDir(dir: string): StateDir {
 export const hostConf = (dir: string, host: string): string => join(dir, NAMES.conf, component(host));
 /** Where a shell on the host finds its installations (installations.ts). */
 export const hostHome = (dir: string, host: string): string => join(dir, NAMES.homes, component(host));
+export const CONF_KINDS = ['hadoop', 'zookeeper'] as const;
+export type ConfKind = (typeof CONF_KINDS)[number];
+/** One of the two configuration directories of a host of the lab in `dir`. */
+export interface ConfPlace {
+  readonly dir: string;
+  readonly host: string;
+  readonly kind: ConfKind;
+}
+/** HADOOP_CONF_DIR or ZOOCFGDIR in a shell on the host (conf-copies.ts). */
+export const confCopyDir = ({ dir, host, kind }: ConfPlace): string =>
+  join(hostHome(dir, host), kind, kind === 'hadoop' ? 'etc/hadoop' : 'conf');
+/** What the lab has copied into that directory. */
+export const confRecordFile = ({ dir, host, kind }: ConfPlace): string =>
+  join(hostHome(dir, host), '.conf', `${kind}.json`);
 /** What the JVM of a role starts from (runtime/apache/prepare.ts). */
 export const jvmDir = (dir: string, host: string, id: string): string =>
   join(hostHome(dir, host), 'jvm', component(id));

@@ -12,6 +12,7 @@ import { findHadoopDirs } from '../../config/hadoop/copies.js';
 import { SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { Settings } from '../file.js';
 import type { Site } from './site.js';
+import { refreshConfiguration } from '../../cluster/process/environment.js';
 
 const MOST_DATANODES = 3;
 
@@ -62,6 +63,7 @@ export class LabFiles {
     this.write(lab.plan.source, this.#changes);
     this.#drafted = await draftPlan(lab.plan.source, { scripts: labScripts(lab.dir), env: lab.env });
     await renderHosts(lab, this.#drafted);
+    for (const { name } of lab.plan.hosts) refreshConfiguration(lab, name);
     const running = rolesOfPlan(lab.plan).filter(({ id }) => isRunning(lab, id));
     for (const [runtime, roles] of byRuntime(running)) await runtime.updateFiles?.(lab, roles, this.#drafted);
   }
