@@ -1,44 +1,66 @@
 #!/bin/bash -p
 # Runs in place of each system program on a lab host, through the links in $HALAB_COMMANDS, and so also for sh, env and
 # xargs. It replaces the paths among the arguments, and then becomes the program. With -p, bash reads no BASH_ENV.
-_halab_name=${0##*/}
-[[ $_halab_name != sh ]] || exec bash "$@"
-
-_halab_words=("$@")
-if [[ -n ${HALAB_ROOT-} && -n ${HALAB_SCRIPTS-} ]]; then
-  . "$HALAB_SCRIPTS/host-machine.bash"
-  ! _halab_manages "$_halab_name" "$@" || _halab_refuse "$_halab_name" "$@" || exit
-  if [[ " $*" == *[\ =]/* || -n ${HALAB_REMOTE-} ]]; then
-    . "$HALAB_SCRIPTS/host-paths.bash"
-    _halab_arguments "$_halab_name" "$@"
-  fi
-fi
-
-# Over ssh, a relative path, `..` or a link could still lead to the user's files.
-if [[ -n ${HALAB_REMOTE-} ]] && ! _halab_only_reads "$_halab_name"; then
-  _halab_lab=$(cd "$HALAB_DIR" && pwd -P)
-  for _halab_word in "${_halab_words[@]}"; do
-    # Any other word, even an option, is checked as a relative path: `find -delete` works on the current directory.
-    case $_halab_word in
-      /*) _halab_place=$_halab_word ;;
-      -[!-]*/?* | *=/*) _halab_place=/${_halab_word#*/} ;;
-      *) _halab_place=./${_halab_word#*=} ;;
-    esac
-    [[ $_halab_place != /dev/* ]] || continue
-    # A pattern that begins with a slash was left as it is, and names no directory.
-    while [[ ! -d $_halab_place && $_halab_place == */* ]]; do _halab_place=${_halab_place%/*}; done
-    [[ -n $_halab_place && $(cd "$_halab_place" && pwd -P)/ != "$_halab_lab"/* ]] || continue
-    echo "$_halab_name: refused, because $_halab_word is on this machine and not on $HALAB_HOST" >&2
-    exit 1
-  done
-fi
+_halab_name=${0##*/} _halab_words=("$@") _halab_file= _halab_cwd=
 
 _halab_rest=$PATH:
-while [[ -n $_halab_rest ]]; do
+while [[ -n $_halab_rest && -z $_halab_file ]]; do
   _halab_file=${_halab_rest%%:*}/$_halab_name _halab_rest=${_halab_rest#*:}
   # The PATH may also have the links of another lab or installation.
-  [[ $_halab_file == */.commands-*/* || ! -f $_halab_file || ! -x $_halab_file ]] ||
-    exec -a "$_halab_name" "$_halab_file" "${_halab_words[@]}"
+  [[ $_halab_file != */.commands-*/* && -f $_halab_file && -x $_halab_file ]] || _halab_file=
 done
-echo "$_halab_name: command not found" >&2
-exit 127
+
+function _halab_exec {
+  [[ -n $_halab_file ]] || { echo "$_halab_name: command not found" >&2; exit 127; }
+  [[ -z $_halab_cwd ]] || { [[ -d $_halab_cwd ]] || command -p mkdir -p "$_halab_cwd"; cd "$_halab_cwd" || exit; }
+  exec -a "$_halab_name" "$_halab_file" "$@"
+}
+function _halab_run { (_halab_exec "$@"); }
+
+# The lab's scp and rsync resolve their paths themselves.
+[[ -n ${HALAB_ROOT-} && -n ${HALAB_SCRIPTS-} && $_halab_file != */hosts-bin/* ]] || _halab_exec "$@"
+
+. "$HALAB_SCRIPTS/host/machine.bash"
+! _halab_manages "$_halab_name" "$@" || _halab_refuse "$_halab_name" "$@" || exit
+. "$HALAB_SCRIPTS/host/paths.bash"
+case $_halab_name in
+  kill) _halab_may_kill "$@" && _halab_exec "$@"; exit ;;
+  sh)
+    . "$HALAB_SCRIPTS/host/scripts.bash"
+    _halab_script_call "$@"
+    exec "${_halab_words[@]}"
+    ;;
+esac
+
+. "$HALAB_SCRIPTS/host/arguments.bash"
+_halab_classify "$@"
+! _halab_changes || . "$HALAB_SCRIPTS/host/parents.bash"
+if ! _halab_read_table; then
+  ! _halab_changes || _halab_stop "the lab in $HALAB_DIR is gone or damaged" 'Leave this shell, and open a new one.'
+  _halab_exec "$@"
+fi
+. "$HALAB_SCRIPTS/host/logs.bash"
+_halab_link_logs
+
+# The working directory may be the machine's although its name is the host's.
+! _halab_changes || _halab_remote=${HALAB_REMOTE-}
+_halab_locate . follow
+[[ -z $_halab_moved ]] || _halab_cwd=$_halab_at
+
+_halab_words=()
+case $_halab_name in
+  find) _halab_find_arguments "$@" ;;
+  tar | bsdtar) . "$HALAB_SCRIPTS/host/tar.bash"; _halab_tar_arguments "$@" ;;
+  *) _halab_arguments "$@" ;;
+esac
+
+if _halab_changes; then
+  _halab_place_new
+  _halab_check_removal
+  case $_halab_name in
+    cp | install | ln | mv | rsync | scp) . "$HALAB_SCRIPTS/host/copies.bash"; _halab_copy ;;
+    tar | bsdtar) ;;
+    *) _halab_check_parents ;;
+  esac
+elif [[ $_halab_name == tail && " $* " == *' -F '* ]]; then _halab_follow_logs; fi
+_halab_exec "${_halab_words[@]}"

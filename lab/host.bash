@@ -5,8 +5,7 @@ _halab_lab=${BASH_SOURCE[0]%/*}
 for _halab_name in "$_halab_lab/hosts-bin" "${HALAB_COMMANDS:-$_halab_lab/bin}" "$_halab_lab/bin"; do
   [[ :$PATH: == *:"$_halab_name":* ]] || PATH=$_halab_name:$PATH
 done
-. "$_halab_lab/host-paths.bash"
-. "$_halab_lab/host-machine.bash"
+for _halab_name in paths machine scripts; do . "$_halab_lab/host/$_halab_name.bash"; done
 
 # A profile may select a real installation, whose stop-dfs.sh would stop a real cluster. Bash runs the RETURN trap after
 # each `source`.
@@ -38,10 +37,15 @@ for _halab_name in /etc/init.d/{firewalld,iptables,network,networking,ntp,ntpd,s
 done
 eval "$_halab_rest"
 
+# Runs cd or pushd.
 function _halab_builtin {
-  local -a _halab_words
-  _halab_arguments "$@"
-  builtin "$1" ${_halab_words[@]+"${_halab_words[@]}"}
+  local -a _halab_words=("$@") _halab_found
+  local _halab_word=${_halab_words[$# - 1]}
+  if [[ $# -gt 1 && $_halab_word == [!+-]* ]] && _halab_read_table; then
+    _halab_path list "$_halab_word"
+    _halab_words[$# - 1]=${_halab_found[0]}
+  fi
+  builtin "${_halab_words[@]}"
 }
 # The user's own function stays.
 for _halab_name in cd pushd; do
@@ -51,11 +55,12 @@ done
 # Runs `test` or `[` with the operands of its file tests replaced. `[[` is syntax, and cannot be wrapped.
 function _halab_test {
   local -a _halab_words=() _halab_found
-  local _halab_before= _halab_side
+  local _halab_before=
   while (($# > 0)); do
     _halab_found=("$1")
     case $_halab_before:$1:${2-} in
-      -[bcdefghkprsuwxGLNOS]:/* | -nt:/* | -ot:/* | -ef:/* | *:/*:-nt | *:/*:-ot | *:/*:-ef) _halab_path test "$1" ;;
+      *::* | *:]: | *:=:* | *:==:* | *:!=:*) ;;
+      -[bcdefghkprsuwxGLNOS]:* | -nt:* | -ot:* | -ef:* | *:-nt | *:-ot | *:-ef) ! _halab_read_table || _halab_path read "$1" ;;
     esac
     _halab_words+=("${_halab_found[0]}") _halab_before=$1
     shift
@@ -65,7 +70,33 @@ function _halab_test {
 function test { _halab_test test "$@"; }
 function [ { _halab_test [ "$@"; }
 
+function bash {
+  local -a _halab_words
+  _halab_script_call ${1+"$@"}
+  command "${_halab_words[@]}"
+}
+[[ -z ${HALAB_REMOTE-} ]] || function kill { _halab_may_kill ${1+"$@"} && builtin kill ${1+"$@"}; }
+
+# A pattern must not match the machine's storage. Without a match it reaches the program, which applies it to the host.
+function _halab_hide_storage {
+  local each patterns=
+  for each in "${_halab_storage[@]}"; do
+    [[ ! -e $each ]] || patterns+=":$each/*:$each/*/*:$each/*/*/*"
+    # Over ssh, the same applies to the directories above it, unless the lab itself is there.
+    while each=${each%/*} && [[ -n ${HALAB_REMOTE-} && $HALAB_DIR != "$each"/* ]]; do patterns+=":$each/*"; done
+  done
+  # Setting the variable also turns on dotglob.
+  [[ -z $patterns ]] || { GLOBIGNORE=${patterns#:}; shopt -u dotglob; }
+}
+if _halab_read_table; then _halab_hide_storage; fi
+
 _halab_yarn='mapred mr-jobhistory-daemon.sh yarn yarn-daemon.sh yarn-daemons.sh'
+# The machine's yarn may be Node's package manager, or belong to a real cluster.
+function yarn {
+  case ${1-} in --daemon | --workers | application | jar | *manager | rmadmin) ;; *) false ;; esac ||
+    [[ -n ${HALAB_REMOTE-} ]] || ! type -P yarn > /dev/null || { command yarn ${1+"$@"}; return; }
+  command_not_found_handle yarn ${1+"$@"}
+}
 # `source /etc/profile`, with which half of these lines begin, may have set the PATH anew.
 function command_not_found_handle {
   if [[ " $_halab_yarn " == *" $1 "* ]]; then
@@ -90,5 +121,5 @@ if ((BASH_VERSINFO[0] < 4)); then
   done
 fi
 
-. "$_halab_lab/host-calls.bash"
+. "$_halab_lab/host/calls.bash"
 unset _halab_name _halab_place _halab_rest

@@ -27,6 +27,7 @@ const PROGRAMS = {
   hadoop: 'tools/hadoop/hadoop.js',
   hdfs: 'tools/hadoop/hdfs.js',
   jps: 'tools/hadoop/jps.js',
+  'lab-docker': 'tools/hosts/lab-docker.js',
   'lab-fence': 'tools/hosts/lab-fence.js',
   'lab-ps': 'tools/hosts/processes/main.js',
   'lab-scp': 'tools/hosts/lab-scp.js',

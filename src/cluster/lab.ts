@@ -12,6 +12,7 @@ import { allotAddresses } from './plan/addresses.js';
 import { installationOf, inThisInstallation } from './plan/bundled.js';
 import type { Described, Draft } from './plan/draft.js';
 import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
+import type { PathTable } from './paths/table.js';
 import { checkNames } from './plan/names.js';
 import { hasRecord, ownedPaths } from './directory/ownership.js';
 import { isPresent } from './state/is-present.js';
@@ -76,6 +77,7 @@ export interface LabOptions {
 export interface OpenedLab {
   readonly lab: Lab;
   readonly described: Described;
+  readonly paths: PathTable;
   readonly made: boolean;
   readonly warnings: readonly string[];
 }
@@ -191,7 +193,7 @@ async function reopen(
   if (isOld) registerLab(lab.dir, lab.env);
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
-  await renderHosts(changed, described);
+  const paths = await renderHosts(changed, described);
   told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab), ...windowsWarnings(changed));
   if (plan.source !== lab.plan.source && (shape === undefined) === (lab.plan.shape === undefined))
     told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
@@ -200,7 +202,7 @@ async function reopen(
     writeHostsFile(changed);
     saveLab(changed);
   }
-  return { lab: changed, described, made: false, warnings: told };
+  return { lab: changed, described, paths, made: false, warnings: told };
 }
 
 /** The roles read their configuration once, when they start. */
@@ -243,9 +245,9 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   if (options.isListed !== false) registerLab(lab.dir, lab.env);
   if (choice !== undefined) saveScriptChoice(lab.dir, choice);
   writeHostsFile(lab);
-  await renderHosts(lab, described);
+  const paths = await renderHosts(lab, described);
   saveLab(lab);
-  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
+  return { lab, described, paths, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
 }
 
 /** Fetches a release that is new to the lab before the plan names it, so that a mistyped version changes nothing. */

@@ -11,6 +11,8 @@ import { nameNodesApart } from '../config/hadoop/one-host.js';
 import { readInputFile } from '../config/input-file.js';
 import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
+import { writePathTables } from './paths/table-file.js';
+import { pathTable, type PathTable } from './paths/table.js';
 import type { Described } from './plan/draft.js';
 import { zooFileOf } from './process/environment.js';
 import { ownDirectory } from './directory/ownership.js';
@@ -22,7 +24,8 @@ import { hostConf } from './state/state-dir.js';
 import { environmentOfCopy } from './plan/zoo-for-lab.js';
 import { replaceFile } from './state/state-file.js';
 
-export async function renderHosts(lab: Lab, described: Described): Promise<void> {
+/** Also writes the table of the hosts' paths, and resolves with it. */
+export async function renderHosts(lab: Lab, described: Described): Promise<PathTable> {
   const { ensemble } = described;
   for (const host of lab.plan.hosts) {
     const files: (readonly [string, string])[] = [];
@@ -47,6 +50,9 @@ export async function renderHosts(lab: Lab, described: Described): Promise<void>
     ownDirectory(lab.dir, directory);
     for (const [name, text] of files) replaceFile(join(directory, name), text);
   }
+  const paths = await pathTable(lab, [described]);
+  writePathTables(lab, paths);
+  return paths;
 }
 
 /** The configuration as a role on this host reads it, without reading it again. */

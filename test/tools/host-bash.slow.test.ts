@@ -3,10 +3,11 @@
  * call, and every path is below a temporary directory or absent from the machine.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
+import { writePathTables } from '../../src/cluster/paths/table-file.js';
 import { hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../../src/cluster/sandbox/system-links.js';
 import { hostSetup } from '../../src/config/package-root.js';
 
@@ -15,11 +16,11 @@ const [mocks, labDir, calls, work, machine] = ['mocks', 'a lab [1]', 'calls', 'w
   join(dir, it),
 );
 const root = join(labDir, 'm1');
-const installed = join(labDir, 'hadoop');
+const installed = join(labDir, 'homes/m1/hadoop');
 const DATA = '/halab-test-data';
 const VERSION = `${DATA}/current/VERSION`;
 const MOCKED = `systemctl service chkconfig firewall-cmd iptables ufw setenforce hostnamectl timedatectl reboot ntpdate
-  ifconfig ip sysctl date sudo su yum`;
+  ifconfig ip sysctl date sudo su yum kubectl yarn`;
 
 function write(path, text, mode = 0o644) {
   mkdirSync(dirname(path), { recursive: true });
@@ -28,10 +29,19 @@ function write(path, text, mode = 0o644) {
 
 for (const name of MOCKED.split(/\s+/)) write(join(mocks, name), `#!/bin/sh\necho "${name} $*" >> "$CALLS"\n`, 0o755);
 write(join(installed, 'pids/hadoop-alice-namenode.pid'), '4242\n');
-const links = systemLinksDir({ dir: labDir, plan: { hosts: [{ name: 'm1' }] } }, '/usr/bin:/bin');
+const lab = { dir: labDir, plan: { hosts: ['m1', 'm2'].map((name) => ({ name, roles: [] })) } };
+const links = systemLinksDir(lab, '/usr/bin:/bin');
+/** A directory of the machine with one of the user's files, and a storage directory that both sides have. */
+const parent = join(dir, 'parent');
+const storage = join(parent, 'nn');
+writePathTables(lab, { storage: [DATA, storage, '/halab-test-opt/hadoop/data'], aliases: [], shared: [dir] });
 
 beforeEach(() => {
-  for (const path of [calls, root, work, machine]) rmSync(path, { recursive: true, force: true });
+  for (const path of [calls, root, work, machine, parent]) rmSync(path, { recursive: true, force: true });
+  write(join(parent, 'notes'), 'mine\n');
+  write(join(storage, 'current/VERSION'), 'real\n');
+  for (const name of ['VERSION', 'edits']) write(join(root, storage, 'current', name), 'host\n');
+  write(join(root, '/halab-test-opt/hadoop/data/file'), '');
   write(join(root, VERSION), `dir=${DATA}\n`);
   write(join(installed, 'etc/hadoop/hdfs-site.xml'), 'site\n');
   write(join(work, 'guard.sh'), `#!/bin/bash\nset -eu\n[ -f ${VERSION} ] && echo kept\n`, 0o755);
@@ -115,23 +125,131 @@ describe('a backup, a deletion and a restore see the same files', () => {
   });
 });
 
-test("a path that both sides have is the host's, apart from the directories around the user", () => {
-  write(join(root, machine, 'own'), 'host\n');
-  write(join(root, work, 'data/file'), '');
-  expect(typed(`cat ${machine}/own; rm -r ${machine}; touch ${work}/new ${dir}/new`).stdout).toBe('host\n');
-  expect([machine, join(root, machine), join(work, 'new'), join(dir, 'new')].map(existsSync)).toEqual([
-    true,
-    false,
-    true,
-    true,
-  ]);
+describe('the machine has a storage directory too', () => {
+  function run(line, variables) {
+    const result = typed(line, { P: parent, S: storage, ...variables });
+    expect(readdirSync(storage, { recursive: true })).toEqual(['current', 'current/VERSION']);
+    expect(readFileSync(join(storage, 'current/VERSION'), 'utf8')).toBe('real\n');
+    expect(readFileSync(join(parent, 'notes'), 'utf8')).toBe('mine\n');
+    return result;
+  }
+  const onHost = (name) => join(root, storage, 'current', name);
+  const locallyAndOverSsh = (lines) => lines.flatMap((line) => ['', 'm1'].map((remote) => [line, remote]));
+
+  test.for(
+    locallyAndOverSsh([
+      'rm -r $S',
+      'rm $S/current/*',
+      'rm -r $P/n[n]',
+      'rm -r $P/./nn//current/../current/',
+      'cd $P; rm -r nn',
+      'cd $P; cd nn; rm -r *',
+      'builtin cd $S; find . -type f -delete',
+      'builtin cd $S/current; rm edits',
+      'ln -s $S link; rm -r link/current',
+      'command -p ln -s $P link; rm -r link/nn',
+      'command -p ln -s $S/current link; rm link/../current/edits',
+      'find $S -type f -exec rm {} +',
+    ]),
+  )("deletes the host's files: %s %s", ([line, HALAB_REMOTE]) => {
+    expect(run(line, { HALAB_REMOTE })).toEqual(QUIET);
+    expect(existsSync(onHost('edits'))).toBe(false);
+  });
+
+  test.for(
+    locallyAndOverSsh([
+      'cp -a $S $S.bak; rm -r $S; mv $S.bak $S',
+      'cd $P; mv nn old; [ ! -e nn ]; [ -d old ]; cp -R old nn',
+      'mkdir /halab-test-b; mv $S /halab-test-b; cp -a /halab-test-b/nn $P',
+      'mkdir /halab-test-b; mv $S /halab-test-b; mv -t $P /halab-test-b/*',
+      'tar czf $P/b.tgz -C $P nn; rm -r $S; tar -xzf $P/b.tgz -C $P',
+      'cd $P; tar cf b.tar nn; rm -r nn; cat b.tar | tar xf -',
+      'tar cf $P/b.tar $S 2> /dev/null; rm -r $S; tar xf $P/b.tar -C /',
+    ]),
+  )('a backup stays on the host and is restored: %s %s', ([line, HALAB_REMOTE]) => {
+    expect(run(`set -eu; ${line}`, { HALAB_REMOTE })).toEqual(QUIET);
+    expect(readFileSync(onHost('edits'), 'utf8')).toBe('host\n');
+    expect(readdirSync(parent)).toEqual(['nn', 'notes']);
+  });
+
+  test.for([
+    'rm -rf $P',
+    'rm -rf $S/../../parent',
+    'mv $P $P.old',
+    'chmod -R 0 $P',
+    'find $P -name VERSION -delete',
+    'cd $P; find -name VERSION -delete',
+    'ln -s $P link; rm -rf link/',
+    'mkdir -p a/nn/new; cp -R a/. $P',
+    'mkdir -p parent/nn/new; cp -R parent $P/..',
+    'mkdir -p nn/new; touch other; tar cf a.tar nn other; tar xf a.tar -C $P',
+    'tar cf a.tar --remove-files -C $P .',
+    'tar cf $S/a.tar --remove-files $P/notes',
+  ])('refused: %s', (line) =>
+    expect(run(line)).toMatchObject({ status: 1, stderr: expect.stringContaining('refused, because') }),
+  );
+
+  test.for([
+    'mkdir -p $P/results && echo x > $P/results/run && cat $P/results/run',
+    'echo x > $P/a && mv $P/a $P/b && cat < $P/b',
+    'echo x > a && cp a $P && cat < $P/a',
+    'echo x > a && tar cf a.tar a && tar xf a.tar -C $P && cat < $P/a',
+    'mkdir -p $P/hadoop/logs && echo x | tee $P/hadoop/logs/a > /dev/null && cat < $P/hadoop/logs/a',
+    'cd $P && echo nn | grep nn | tr -s nn x | sort -t / && find . -name nn -type f',
+  ])("other files are the machine's: %s", (line) => expect(run(line)).toEqual({ ...QUIET, stdout: 'x\n' }));
+
+  test("mv gives the host a copy of the user's file, and says so", () => {
+    expect(run('mv $P/notes $S/current')).toEqual({
+      ...QUIET,
+      stderr: `mv: the lab got a copy; your original is kept as ${parent}/notes\n`,
+    });
+    expect(readFileSync(onHost('notes'), 'utf8')).toBe('mine\n');
+  });
+
+  test('a script that moves the storage to the machine and back works twice', () => {
+    expect(run('set -e; for n in 1 2; do touch $S/current/$n; mv $S away; mv away $S; done').status).toBe(0);
+    expect(readdirSync(onHost(''))).toEqual(['1', '2', 'VERSION', 'edits']);
+    expect(existsSync(join(work, 'away.kept-2/current/2'))).toBe(true);
+  });
+
+  test.for([
+    'rm -r $S; rm $S/../notes',
+    'rm $S/missing/../../notes',
+    'rm $S/current/VERSION/../../../notes',
+    'rm -r $S; cd $S/.. && rm notes',
+  ])('a path through a missing directory fails: %s', (line) => expect(run(line).status).toBe(1));
+
+  test('without its table, a shell changes nothing', () => {
+    expect(run('rm -r $S', { HALAB_HOST: 'm9' }).stderr).toContain('gone or damaged');
+  });
 });
 
-test("no program changes the lab's installation, which links to the user's files", () => {
-  typed(
-    'for change in "rm -f" "sed -i -e d" "cp /dev/null"; do $change /halab-test/hadoop/etc/hadoop/hdfs-site.xml; done',
-  );
-  expect(readFileSync(join(installed, 'etc/hadoop/hdfs-site.xml'), 'utf8')).toBe('site\n');
+test.for([
+  ['/halab-test/hadoop/etc/hadoop', ''],
+  ['/halab-test/hadoop/etc/hadoop', 'm1'],
+  ['$HALAB_DIR/homes/m2/hadoop/etc/hadoop', 'm1'],
+])("%s is the host's configuration directory %s", ([path, HALAB_REMOTE]) => {
+  expect(typed(`sed -i -e s/site/new/ "${path}/hdfs-site.xml"`, { HALAB_REMOTE })).toEqual(QUIET);
+  expect(readFileSync(join(installed, 'etc/hadoop/hdfs-site.xml'), 'utf8')).toBe('new\n');
+});
+
+test('an installation that contains storage has both', () => {
+  const { stdout, stderr } = typed('cd /halab-test-opt/hadoop; ls data; cat etc/hadoop/*.xml; sbin/start-yarn.sh');
+  expect([stdout, stderr]).toEqual(['file\nsite\n', expect.stringContaining('no YARN')]);
+});
+
+test.for([
+  'kubectl delete pod m1',
+  'kubectl -n get exec m1 -- true',
+  'echo m1 | xargs kubectl drain',
+  'sudo kubectl rollout restart sts/nn',
+  'kubectl some-plugin',
+])('refused: %s', (line) => {
+  expect(typed(line)).toMatchObject({ calls: '', stderr: expect.stringContaining('would act on a real cluster') });
+});
+
+test.for(['yarn --daemon stop nodemanager', '/halab-test/hadoop/bin/yarn node'])('there is no YARN: %s', (line) => {
+  expect(typed(line)).toMatchObject({ status: 1, calls: '', stderr: expect.stringContaining('no YARN') });
 });
 
 test.for([
@@ -151,8 +269,8 @@ test.for([
 ])("over ssh, the machine's files can be read but not changed: %s", (line) => {
   const { stdout } = typed(`${line.replaceAll('MACHINE', machine)}; cat "${machine}/own"`, { HALAB_REMOTE: 'm1' });
   expect(readFileSync(join(machine, 'own'), 'utf8')).toBe('machine\n');
-  // dd has created the host's own file.
-  expect(stdout).toBe(line.startsWith('dd') ? '' : 'machine\n');
+  // These have created the host's own file, which is empty.
+  expect(stdout).toBe(/^dd|-[oCt]MACHINE/.test(line) ? '' : 'machine\n');
 });
 
 test('an interactive shell covers full paths and a changed PATH, and keeps $_', () => {
@@ -187,13 +305,19 @@ test.for([
   "sudo bash -c 'true;systemctl stop firewalld'",
   "su - root -c 'setenforce 0'",
 ])('refused: %s', (line) => {
-  const stderr = expect.stringContaining('refused, because m1 is this machine');
+  const stderr = expect.stringContaining('refused, because it would act on your own machine, not on m1');
   expect(typed(line)).toEqual({ status: 1, stdout: '', stderr, calls: '' });
 });
 
-test.for(['date +%s', 'date -Iseconds', 'ifconfig eth0', 'ip addr', 'sysctl vm.swappiness'])('passed on: %s', (line) =>
-  expect(typed(line)).toMatchObject({ status: 0, calls: `${line}\n` }),
-);
+test.for([
+  'date +%s',
+  'date -Iseconds',
+  'ifconfig eth0',
+  'ip addr',
+  'sysctl vm.swappiness',
+  'kubectl -n hdfs get pods',
+  'yarn test',
+])('passed on: %s', (line) => expect(typed(line)).toMatchObject({ status: 0, calls: `${line}\n` }));
 
 test("sudo and su never call the machine's own", () => {
   expect(typed('sudo yum install iptables; su -c "yum list"').calls).toBe('yum install iptables\nyum list\n');

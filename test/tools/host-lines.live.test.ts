@@ -2,6 +2,7 @@
  * Lines as pages on HDFS HA print them, typed on a lab's host: ssh to the next one, whole paths of installations that
  * are not there, metadata copied by scp, logs and files where Hadoop has them.
  */
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { LabFixture, root, run } from '../cluster/lab-fixture.js';
@@ -76,4 +77,75 @@ test('a line that a program runs, with no shell around it, is on the host, too',
 test("a command after -- meets the shell's functions too", async () => {
   await lab.on('m1', 'mkdir -p "$HALAB_ROOT/halab-test-direct"');
   expect(await lab.halab('shell', 'm1', '--', 'test', '-d', '/halab-test-direct')).toMatchObject({ code: 0 });
+});
+
+const pidOf = (id) => readFileSync(join(lab.dir, 'pids', `${id}.pid`), 'utf8').split('\n')[0];
+const stateOf = async (host) =>
+  (await lab.status()).hosts.find(({ name }) => name === host).roles.map((it) => it.state);
+
+test("paths that the caller has expanded are the remote host's, and its pids are not", async () => {
+  await lab.on('m1', 'halab start jn1 jn2');
+  const lines = [
+    `ssh m2 "cat '$HADOOP_PID_DIR'/*journalnode.pid"`,
+    `ssh m2 "cat < '$HADOOP_HOME'/pids/*journalnode.pid"`,
+    'ssh m2 pgrep -F /var/run/hadoop-hdfs-journalnode.pid',
+    `scp "m2:$HADOOP_PID_DIR/*journalnode.pid" ${lab.home}/pid && cat ${lab.home}/pid`,
+  ];
+  expect(await lab.on('m1', lines.join('; '))).toEqual({ code: 0, out: `${pidOf('jn2')}\n`.repeat(4), err: '' });
+  const signals = `ssh m2 'kill -0 ${pidOf('jn1')} || echo ${pidOf('jn1')} | xargs kill -0 || kill -0 ${pidOf('jn2')}'`;
+  const { code, err } = await lab.on('m1', signals);
+  expect([code, err.match(/No such process on m2: it is jn1/g).length]).toEqual([0, 2]);
+});
+
+test('logs are regular files, also after a rotation', async () => {
+  await lab.on('m1', 'halab start jn1');
+  const search = async (word) => (await lab.on('m1', `cd "$HADOOP_LOG_DIR" && grep -rl ${word} .`)).out;
+  expect(await search('INFO')).toMatch(/^\.\/hadoop-\S+-journalnode-m1\.log\n$/);
+  const log = join(lab.dir, 'logs/jn1.log');
+  renameSync(log, `${log}.1`);
+  writeFileSync(log, 'rotated\n');
+  expect(await search('rotated')).toContain('journalnode-m1.log');
+});
+
+test('scp copies to a new name, and ssh runs that copy', async () => {
+  writeFileSync(join(lab.home, 'a.sh'), '#!/bin/sh\nhostname\n');
+  const copy = join(lab.home, 'b.sh');
+  const calls = `${copy}; sh ${copy}; bash /halab-test/hadoop/bin/hdfs getconf -namenodes`;
+  expect((await lab.on('m1', `scp ${lab.home}/a.sh m2:${copy} && ssh m2 '${calls}'`)).out).toBe('m2\nm2\nm1 m2\n');
+  expect(existsSync(copy)).toBe(false);
+});
+
+test("every usual way to push a file reaches the host's configuration directory", async () => {
+  const ways = [
+    'scp FILE "m2:$HADOOP_CONF_DIR"',
+    "scp FILE 'm2:$HADOOP_HOME/etc/hadoop/FILE'",
+    'scp FILE m2:/etc/hadoop/conf',
+    'ssh m2 mkdir -p /halab-test/hadoop-3.3.6/etc/hadoop && rsync -av -e ssh FILE m2:/halab-test/hadoop-3.3.6/etc/hadoop',
+    'mkdir -p etc/hadoop && cp FILE etc/hadoop && scp -r etc m2:/halab-test/hadoop',
+    'ssh m2 tee /halab-test/hadoop/etc/hadoop/FILE < FILE',
+    `scp FILE "m2:${join(root, 'configs/book')}"`,
+  ];
+  const lines = ways.map((way, at) => `touch FILE && ${way}`.replaceAll('FILE', `pushed-${at}`));
+  expect(await lab.on('m1', [`cd ${lab.home}`, ...lines].join(' && '))).toEqual({ code: 0, out: '', err: '' });
+  const pushed = async (host) => (await lab.on(host, 'ls "$HADOOP_CONF_DIR"')).out.match(/pushed-\d/g);
+  expect([await pushed('m1'), await pushed('m2')]).toEqual([null, ways.map((_, at) => `pushed-${at}`)]);
+});
+
+test("docker acts on the lab's host, and passes on only other containers", async () => {
+  const mocks = join(lab.home, 'mocks');
+  mkdirSync(mocks);
+  writeFileSync(join(mocks, 'docker'), '#!/bin/sh\necho "machine: $*"\n', { mode: 0o755 });
+  const env = { PATH: `${mocks}:${process.env.PATH}` };
+  const typed = async (line) =>
+    (await run(join(root, 'lab/bin/halab'), ['shell', '--dir', lab.dir, '-c', line], env)).out;
+  expect(await typed('docker start m3; docker exec -e A=b m3 sh -c "hostname; echo \\$A"')).toBe('m3\nm3\nb\n');
+  expect(new Set(await stateOf('m3'))).toEqual(new Set(['running']));
+  expect(await typed('sudo docker kill m3; docker rm m3; docker stop db')).toBe('m3\nmachine: stop db\n');
+  expect(new Set(await stateOf('m3'))).toEqual(new Set(['dead']));
+});
+
+test('a shell that has no table, as in a lab that an earlier release started, derives it', async () => {
+  await lab.on('m1', 'true');
+  rmSync(join(lab.dir, 'homes/m1/paths.bash'));
+  expect((await lab.on('m1', 'realpath -m /root/hdfs/namenode')).out).toBe(`${lab.dir}/m1/root/hdfs/namenode\n`);
 });

@@ -82,6 +82,7 @@ test.for([
   ['-aux', [11, 12, 13, 20], 'user pid %cpu %mem vsz rss tty stat stime time args'],
   ['axww', [11, 12, 13, 20], 'pid tty stat time args'],
   ['-f', [20], 'user pid ppid c stime tty time args'],
+  ['-Lf -p 11', [11], 'user pid ppid pid c nlwp stime tty time args'],
   ['11', [11], 'pid tty stat time args'],
   ['-p11,12 -o pid,etime', [11, 12], 'pid etime'],
   ['-C java -o pid= -o args:200= --sort=-rss', [11, 12, 13], 'pid args'],
@@ -94,4 +95,4 @@ test.for([
 });
 
 test('ps refuses an option that it does not know', () =>
-  expect(() => psRequest(['-eL'])).toThrow('-L is not supported'));
+  expect(() => psRequest(['-eZ'])).toThrow('-Z is not supported'));

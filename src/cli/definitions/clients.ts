@@ -38,6 +38,7 @@ export function addClientCommands(halab: HalabCommand): void {
     .argument('[host]', 'Host to use (default: the first)')
     .argument('[command...]', 'Command to run instead of an interactive shell, after --')
     .option('-c, --command <line>', 'Command line to run instead of an interactive shell')
+    .addOption(new Option('--paths', "Print which directories are the host's, and exit").conflicts('command'))
     .option('--topology <topology>', 'For a new lab: topology file or configuration directory')
     .addOption(
       new Option('--profile <profile>', "For a new or stopped lab: Apache's timers, or short ones").choices(PROFILES),

@@ -50,16 +50,19 @@ export function scriptPidFile(lab: Lab, role: PlannedRole): string {
 }
 
 /** The role's log by the name under which pages look for it, `logs/hadoop-root-namenode-m1.log` of its host. */
-export function nameLog(lab: Lab, role: PlannedRole): void {
-  const { id, kind, host } = role;
+export function hostLogFile(lab: Lab, role: PlannedRole): string {
+  const { kind, host } = role;
   const who = identOf(lab, role);
   const home = hostHome(lab.dir, host);
-  const link =
-    kind === 'zookeeper'
-      ? join(home, 'zookeeper', 'logs', `zookeeper-${who}-server-${host}.out`)
-      : join(home, 'hadoop', 'logs', `hadoop-${who}-${kind}-${host}.log`);
+  return kind === 'zookeeper'
+    ? join(home, 'zookeeper', 'logs', `zookeeper-${who}-server-${host}.out`)
+    : join(home, 'hadoop', 'logs', `hadoop-${who}-${kind}-${host}.log`);
+}
+
+/** The log may not exist yet. Once it does, lab/host/logs.bash makes this a hard link. */
+export function nameLog(lab: Lab, role: PlannedRole): void {
   try {
-    linkTo(logFile(lab.dir, id), link);
+    linkTo(logFile(lab.dir, role.id), hostLogFile(lab, role));
   } catch {
     // It is but a name: a disk that is full is told by who needs it.
   }

@@ -17,6 +17,10 @@ export const hostScriptsDir = join(packageRoot, 'lab');
 export const PROCESS_COMMANDS = ['fuser', 'killall', 'lsof', 'netstat', 'pgrep', 'pidof', 'pkill', 'ps', 'ss'] as const;
 export type ProcessCommand = (typeof PROCESS_COMMANDS)[number];
 
+/** These get a link wherever they are installed. */
+const WRAPPED = ['kubectl', 'rsync', 'scp'];
+const SUBSTITUTED = [...PROCESS_COMMANDS, 'docker', 'docker-compose', 'podman', 'su', 'sudo'];
+
 const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 
 /** The arguments of these are not their files, and may be paths in HDFS or ZooKeeper. */
@@ -26,7 +30,7 @@ const NOT_WRAPPED = [
   // They run code.
   /^((ba|c|da|fi|k|tc|z)sh|go|java.*|mvn|node.*|np[mx]|perl.*|pip.*|py.*|ruby.*)$/,
   // They treat a path as text.
-  /^(basename|dirname|echo|expr|false|kill|printf|pwd|true)$/,
+  /^(basename|dirname|echo|expr|false|printf|pwd|true)$/,
 ];
 
 /** lab/host-program.bash also recognizes the directory by this. */
@@ -41,8 +45,8 @@ function linksFor(directories: readonly string[]): ReadonlyMap<string, string> {
     .flatMap(namesIn)
     .filter((name) => !own.has(name) && !NOT_WRAPPED.some((pattern) => pattern.test(name)));
   return new Map([
-    ...[...programs, 'rsync', 'scp'].map((name) => [name, join(hostScriptsDir, 'host-program.bash')] as const),
-    ...[...PROCESS_COMMANDS, 'su', 'sudo'].map((name) => [name, join(hostScriptsDir, 'hosts-bin', name)] as const),
+    ...[...programs, ...WRAPPED].map((name) => [name, join(hostScriptsDir, 'host-program.bash')] as const),
+    ...SUBSTITUTED.map((name) => [name, join(hostScriptsDir, 'hosts-bin', name)] as const),
   ]);
 }
 
@@ -54,7 +58,8 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     statSync(directory, { throwIfNoEntry: false })?.mtimeMs,
   ]);
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
-  const commands = join(home, PREFIX + createHash('sha256').update(versions.join()).digest('hex').slice(0, 8));
+  const digest = createHash('sha256').update([versions, WRAPPED, SUBSTITUTED, NOT_WRAPPED].join()).digest('hex');
+  const commands = join(home, PREFIX + digest.slice(0, 8));
   if (existsSync(commands)) return commands;
   let draft: string | undefined;
   try {

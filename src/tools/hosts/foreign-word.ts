@@ -1,7 +1,7 @@
 /**
  * What a line may call on another host of the lab. That host is this machine, but `ssh m2 reboot` or a script that
  * stops the firewall of every host means another. So a line may call the lab's commands, and programs that affect only
- * their output and the files that they are given, which lab/host-paths.bash keeps on the host.
+ * their output and the files that they are given, which lab/host/paths.bash keeps on the host.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -11,12 +11,15 @@ import { commandsDir, hostsCommandsDir } from '../../cluster/process/environment
 
 const KNOWN = new Set(
   `. : [ break cd continue declare echo exit export false kill local printf pwd read return set shift source test true
-  type unset wait yarn yarn-daemon.sh mapred mr-jobhistory-daemon.sh
+  type unset wait
   awk basename cat cksum cmp cut date df diff dirname du egrep expr fgrep file free grep head id less ls md5sum more nl
   od readlink realpath seq sha1sum sha256sum sleep stat tail top tr tree uname uptime wc which whoami zcat
-  bzip2 chmod cp cpio dd find gunzip gzip install ln mkdir mv pax rm rmdir sed shred sort tar tee touch truncate uniq
+  bzip2 chmod cp cpio curl dd find gunzip gzip install ln mkdir mktemp mv pax rm rmdir sed shred sort tar tee touch truncate uniq
   unlink unzip xz zip`.split(/\s+/),
 );
+
+/** lab/host.bash answers for these. */
+const YARN = ['mapred', 'mr-jobhistory-daemon.sh', 'yarn', 'yarn-daemon.sh', 'yarn-daemons.sh'];
 
 /** Programs that run their first operand, with the options that take a value and the operands before the command. */
 const LAUNCHERS: Readonly<Record<string, { readonly withValue?: RegExp; readonly skips?: number }>> = {
@@ -43,10 +46,18 @@ function nodesOf(text: string): readonly SyntaxNode[] {
   return nodes;
 }
 
+/** Finds a script's file on the host. */
+type Locate = (path: string) => string;
+
 class Checker {
-  readonly #installed = readdirSync(commandsDir).filter((name) => name !== 'halab');
+  readonly #installed = [...readdirSync(commandsDir).filter((name) => name !== 'halab'), ...YARN];
   readonly #substitutes = readdirSync(hostsCommandsDir);
   readonly #functions = new Set<string>();
+  readonly #locate: Locate;
+
+  constructor(locate: Locate) {
+    this.#locate = locate;
+  }
 
   text(text: string, depth: number): string | undefined {
     if (depth > MAX_DEPTH) return 'scripts that are nested so deeply';
@@ -71,7 +82,7 @@ class Checker {
     return this.#call([...assignments, name.value, ...words], depth, true);
   }
 
-  /** Only in a direct call does bash replace a program that is named by its path (lab/host-calls.bash). */
+  /** Only in a direct call does bash replace a program that is named by its path (lab/host/calls.bash). */
   #call([name, ...args]: readonly string[], depth: number, isDirect: boolean): string | undefined {
     if (name === undefined || this.#functions.has(name)) return undefined;
     if (/^\w+=/.test(name)) return name.startsWith('PATH=') ? name : this.#call(args, depth, isDirect);
@@ -88,7 +99,8 @@ class Checker {
       const at = args.findIndex((word) => /^-\w*c$/.test(word));
       const script = args.find((word) => !word.startsWith('-'));
       if (at >= 0) return this.text(args[at + 1] ?? '', depth + 1);
-      return script === undefined || program === 'su' ? name : this.#script(script, depth);
+      if (script === undefined || program === 'su') return name;
+      return this.#installed.includes(basename(script)) ? undefined : this.#script(script, depth);
     }
     if (program === 'date' && args.some((word) => /^(-\w*s|--set)/.test(word))) return name;
     const exec = program === 'find' ? args.findIndex((word) => /^-(exec|ok)/.test(word)) : -1;
@@ -99,12 +111,12 @@ class Checker {
   }
 
   #script(path: string, depth: number, start = /^/): string | undefined {
-    const text = path.startsWith('/') ? orElse(() => readFileSync(path, 'utf8'), undefined) : undefined;
+    const text = path.startsWith('/') ? orElse(() => readFileSync(this.#locate(path), 'utf8'), undefined) : undefined;
     return text !== undefined && start.test(text) ? this.text(text, depth + 1) : path;
   }
 }
 
 /** The first command or redirection that is not allowed, also in the shell scripts that the line calls. */
-export function foreignWord(line: string): string | undefined {
-  return new Checker().text(line, 0);
+export function foreignWord(line: string, locate: Locate = (path) => path): string | undefined {
+  return new Checker(locate).text(line, 0);
 }

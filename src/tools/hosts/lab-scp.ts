@@ -1,14 +1,27 @@
 /**
- * What `scp` and `rsync` do between the hosts of a lab: each has its own root below the lab's directory, and pages copy
- * a NameNode's metadata to the other one. A copy with any other host is left to the machine's own.
+ * What `scp` and `rsync` do between the hosts of a lab. Every file that they write is resolved on the receiving host,
+ * so neither a parent directory nor a link leads a copy elsewhere. A copy with any other host is left to the machine's
+ * own program.
  */
-import { cpSync, existsSync, mkdirSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
-import { whereAmI } from '../../cluster/here.js';
-import { hostRoot } from '../../cluster/state/state-dir.js';
+import { orElse } from '../../base/or-else.js';
+import { whereAmI, type Here } from '../../cluster/here.js';
+import { resolvePaths, type PathContext } from '../../cluster/paths/resolve.js';
+import { shellEnvironment } from '../../cluster/process/environment.js';
 import { hostCalled, realCommand } from './lab-ssh.js';
 import { notice, report } from '../shared/terminal.js';
+
+type Program = 'rsync' | 'scp';
+
+const WITH_VALUE: Readonly<Record<Program, RegExp>> = {
+  scp: /^-[346BCOpqrTv]*[cDFiJloPSX]$/,
+  rsync: /^(-[a-zA-Z]*[ef]|--(bwlimit|chmod|chown|(ex|in)clude(-from)?|filter|rsh|rsync-path|timeout))$/,
+};
+
+/** Options of rsync that would change which files it copies or deletes. */
+const IGNORED = /^--(del|exclude|include|filter|remove-|files-from|relative)/;
 
 /** Called with the name of the command in front. */
 export async function main([name, ...argv]: readonly string[]): Promise<void> {
@@ -21,43 +34,87 @@ export async function main([name, ...argv]: readonly string[]): Promise<void> {
   }
 }
 
-async function copy(command: 'rsync' | 'scp', argv: readonly string[]): Promise<number> {
-  const words = argv.filter((word, at) => !word.startsWith('-') && !/^-[cDFiJloPSX]$/.test(argv[at - 1] ?? ''));
+interface Place {
+  readonly context: PathContext;
+  readonly path: string;
+  readonly word: string;
+}
+
+const REMOTE = /^(?:[^@/:]*@)?([^/:]+):(.*)$/s;
+
+/** Undefined for a host that is none of the lab's. */
+function placeOf(here: Here, word: string): Place | undefined {
+  const [, name, path = ''] = REMOTE.exec(word) ?? [];
+  const { env } = process;
+  const own = { dir: here.lab.dir, host: here.host.name, isRemote: !!env['HALAB_REMOTE'], env };
+  if (name === undefined) return { context: own, path: word, word };
+  const host = hostCalled(here, name);
+  if (host === undefined) return undefined;
+  // This also creates the host's installation.
+  const variables = shellEnvironment(here.lab, host.name);
+  const expanded = path.replace(/\$\{?(\w+)\}?/g, (whole, variable: string) => variables[variable] ?? whole);
+  const context = { ...own, host: host.name, isRemote: true };
+  return { context, path: resolve(homedir(), expanded.replace(/^~(\/|$)/, '')), word };
+}
+
+async function copy(command: Program, argv: readonly string[]): Promise<number> {
+  const words = argv.filter((word, at) => !word.startsWith('-') && !WITH_VALUE[command].test(argv[at - 1] ?? ''));
   const here = whereAmI();
-  /** Undefined for a host that is none of the lab's. */
-  const placeOf = (word: string): string | undefined => {
-    const [, name, path = ''] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(word) ?? [];
-    if (name === undefined) return resolve(word);
-    const host = here && hostCalled(here, name);
-    if (here === undefined || host === undefined) return undefined;
-    // A path below this host's root, as from $PWD, means the same place on the other host.
-    const ownRoot = `${hostRoot(here.lab.dir, here.host.name)}/`;
-    const onHost = path.startsWith(ownRoot) ? path.slice(ownRoot.length - 1) : path.replace(/^~\//, '');
-    return join(hostRoot(here.lab.dir, host.name), resolve(homedir(), onHost));
-  };
-  const places = words.map(placeOf);
-  const between = words.some((word, at) => word.includes(':') && places[at] !== undefined);
-  const outside = words.flatMap((word, at) => (places[at] === undefined ? [word.replace(/^[^:]*@|:.*$/gs, '')] : []));
-  if (!between || outside.length > 0) return realCommand(command, argv, outside);
-  const to = places.at(-1)!;
-  const from = words.slice(0, -1);
-  // The directories that a page has made on each host are not there before a role needs them.
-  const into = from.length > 1 || words.at(-1)!.endsWith('/') || basename(places[0]!) !== basename(to);
+  const places = words.map((word) => here && placeOf(here, word));
+  const outside = words.flatMap((word, at) => (places[at] === undefined ? (REMOTE.exec(word)?.[1] ?? []) : []));
+  if (!words.some((word) => REMOTE.test(word)) || outside.length > 0) return realCommand(command, argv, outside);
+  if (command === 'rsync' && argv.some((option) => /^(-\w*n\w*|--dry-run)$/.test(option))) return 0;
+  for (const option of argv) if (IGNORED.test(option)) notice(`${command}: ${option} is ignored between a lab's hosts`);
+  const to = places.pop()!;
+  const sources = places.flatMap((place) => sourcesAt(place!, command));
+  const [stored = ''] = resolvePaths(to.context, 'store', [to.path]).flat();
+  // A host also has the machine's directories, such as /tmp.
+  const isDirectoryThere = isDirectory(stored) || (!existsSync(stored) && isDirectory(listed(to)));
+  const into = sources.length > 1 || to.word.endsWith('/') || isDirectoryThere;
+  const recurses = argv.some((option) => /^(-\w*[ra]|--archive|--recursive)/.test(option));
   let code = 0;
-  for (const [at, word] of from.entries()) {
-    const source = places[at]!;
-    if (!existsSync(source) || (isDirectory(source) && !argv.some((option) => /^-\w*[ra]/.test(option)))) {
+  for (const { source, name } of sources) {
+    if (!existsSync(source) || (isDirectory(source) && !recurses)) {
       notice(`${command}: ${source}: ${existsSync(source) ? 'not a regular file' : 'No such file or directory'}`);
       code = 1;
-      continue;
-    }
-    // To rsync, `dir/` is what is in it.
-    const isContent = command === 'rsync' && word.endsWith('/');
-    const target = !isContent && (into || isDirectory(to)) ? join(to, basename(source)) : to;
-    mkdirSync(dirname(target), { recursive: true });
-    cpSync(source, target, { recursive: true, preserveTimestamps: true });
+    } else copyTree(source, to, into || (command === 'rsync' && isDirectory(source)) ? name : '');
   }
   return code;
+}
+
+const listed = ({ context, path }: Place): string => resolvePaths(context, 'list', [path])[0]?.[0] ?? path;
+
+/** The files that a source means, each with the name that it gets in a directory. */
+function sourcesAt({ context, path, word }: Place, command: Program): readonly { source: string; name: string }[] {
+  // To rsync, `dir/` is what is in it.
+  const isContent = word.endsWith('/.') || (command === 'rsync' && word.endsWith('/'));
+  return resolvePaths(context, 'list', [path])
+    .flat()
+    .map((source) => ({ source, name: isContent ? '' : basename(/[*?[]/.test(basename(path)) ? source : path) }));
+}
+
+/** A file or directory and everything in it, as relative paths. Like scp, it follows links. */
+function entriesOf(path: string, above: readonly string[] = []): readonly string[] {
+  const stats = orElse(() => statSync(path), undefined);
+  if (stats?.isDirectory() !== true) return stats?.isFile() ? [''] : [];
+  const real = realpathSync(path);
+  if (above.includes(real)) return [];
+  const inside = (name: string): readonly string[] =>
+    entriesOf(join(path, name), [...above, real]).map((entry) => join(name, entry));
+  return ['', ...readdirSync(path).flatMap(inside)];
+}
+
+function copyTree(source: string, to: Place, name: string): void {
+  const entries = entriesOf(source);
+  const paths = entries.map((entry) => [to.path, name, entry].filter(Boolean).join('/'));
+  for (const [at, [target]] of resolvePaths(to.context, 'store', paths).entries()) {
+    const from = join(source, entries[at]!);
+    // The directories that a page has made on each host are not there before a role needs them.
+    mkdirSync(isDirectory(from) ? target : dirname(target), { recursive: true });
+    // Scripts also copy to their own host.
+    if (isDirectory(from) || (existsSync(target) && realpathSync(target) === realpathSync(from))) continue;
+    cpSync(from, target, { dereference: true, preserveTimestamps: true });
+  }
 }
 
 function isDirectory(path: string): boolean {

@@ -6,8 +6,8 @@
  * done to the lab's own processes. To a fencing method a host whose roles were all killed or paused is one that does
  * not answer; who types may go there and start them. One that a fault keeps from here lets ssh wait for its time-out.
  */
-import { readFileSync } from 'node:fs';
-import { delimiter } from 'node:path';
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.js';
 import { holdsOn, isUnresolved, type Place } from '../../base/fault-policy.js';
@@ -26,9 +26,9 @@ import { readPidFile } from '../../cluster/process/pid-file.js';
 import { hostsTable, type PlannedHost } from '../../cluster/plan/plan.js';
 import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
 import { decide } from '../../cluster/script-review.js';
-import { hostRoot, pidFile } from '../../cluster/state/state-dir.js';
+import { pidFile } from '../../cluster/state/state-dir.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
-import { shell } from './shell.js';
+import { lineOrInput, runOnHost } from './remote-line.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, print, report } from '../shared/terminal.js';
 
@@ -77,18 +77,7 @@ async function ssh(argv: readonly string[]): Promise<number> {
     if (port === undefined) return 1;
     return kill !== null ? killListener(lab, host, port) : (await accepts(host.address, port)) ? 0 : 1;
   }
-  // Without a command it is a shell, or reads what to do.
-  const [shellCall, args = ''] = /^(?:\S*\/)?(?:ba)?sh(?: -s(?: --)?(.*))?$/.exec(command) ?? [];
-  const readsInput = (command === '' || shellCall !== undefined) && !process.stdin.isTTY;
-  const line = readsInput ? `${args && `set --${args}\n`}${readFileSync(0, 'utf8')}` : command;
-  if (line === '') return shell(host.name, [], { dir: lab.dir });
-  const foreign = (await import('./foreign-word.js')).foreignWord(line);
-  if (foreign !== undefined) {
-    notice(`ssh: refusing to run ${foreign}, because ${host.name} is this machine`);
-    return NO_SUCH_COMMAND;
-  }
-  process.chdir(hostRoot(lab.dir, host.name));
-  return shell(host.name, [], { dir: lab.dir, command: line, isRemote: true });
+  return runOnHost('ssh', here, host, lineOrInput(command));
 }
 
 const ownerOf = ({ plan }: Lab, address: string, port: number): PlannedHost | undefined =>
@@ -172,7 +161,7 @@ async function mayLeave(dir: string, command: string, hosts: readonly string[]):
 
 /** Of this machine, for what is none of the lab's. `outside`: the hosts that it would reach. */
 export async function realCommand(
-  name: 'rsync' | 'scp' | 'ssh',
+  name: string,
   argv: readonly string[],
   outside: readonly string[] = [],
 ): Promise<number> {
@@ -190,7 +179,10 @@ export async function realCommand(
   }
   const path = machinePath(process.env).join(delimiter);
   const { execa } = await import('execa');
-  const ended = await execa(name, argv, { env: { PATH: path }, stdio: 'inherit', reject: false });
+  // In a lab's shell, the wrapper applies the host's table to the local paths of a copy.
+  const wrapper = join(process.env['HALAB_COMMANDS'] ?? '/dev/null', name);
+  const file = (name === 'scp' || name === 'rsync') && existsSync(wrapper) ? wrapper : name;
+  const ended = await execa(file, argv, { env: { PATH: path }, stdio: 'inherit', reject: false });
   if (ended.exitCode === undefined && ended.signal === undefined) {
     notice(`${name}: ${messageOf(ended.cause)}`);
     return ended.code === 'ENOENT' ? NO_SUCH_COMMAND : SSH_FAILED;

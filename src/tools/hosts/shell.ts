@@ -14,16 +14,19 @@ import type { Profile } from '../../config/profile.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
-import { notice } from '../shared/terminal.js';
+import { notice, print } from '../shared/terminal.js';
+import { machineDataWarning, pathsText } from './path-report.js';
 
 export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly command?: string;
   readonly topology?: string;
   readonly profile?: Profile;
   readonly oneAddress?: boolean;
+  /** Prints the host's table of paths instead. */
+  readonly paths?: boolean;
   /** If the first word names no host, it begins the command. */
   readonly isHostOptional?: boolean;
-  /** The command comes by ssh, so it changes no file outside the host (lab/host-paths.bash). */
+  /** The command comes by ssh, so it changes no file outside the host (lab/host/paths.bash). */
   readonly isRemote?: boolean;
 }
 
@@ -33,7 +36,10 @@ export async function shell(
   rest: readonly string[],
   options: ShellOptions,
 ): Promise<number> {
-  const { lab, made, warnings } = await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
+  const { lab, made, warnings, paths } = await openOrMakeLab(placeOf(options), {
+    ...options,
+    consent: consentOf(options),
+  });
   // Whoever types several lines need not read them before each.
   if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
   const isCommand =
@@ -41,7 +47,15 @@ export async function shell(
   const hostName = isCommand ? undefined : first;
   const command = isCommand ? [first, ...rest] : rest;
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
-  const env = { ...shellEnvironment(lab, host.name), ...(options.isRemote && { HALAB_REMOTE: host.name }) };
+  if (options.paths) print(pathsText(lab.dir, host.name, paths));
+  const warning = options.isRemote ? undefined : machineDataWarning(paths);
+  if (warning !== undefined) notice(`halab: warning: ${warning}`);
+  if (options.paths) return 0;
+  const env = {
+    ...shellEnvironment(lab, host.name),
+    HALAB_CLIENT_STEP: '',
+    ...(options.isRemote && { HALAB_REMOTE: host.name }),
+  };
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
   if (command.length > 0) {
     const [name = '', ...args] = command;

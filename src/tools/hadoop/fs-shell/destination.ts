@@ -24,7 +24,7 @@ export class Destination {
   }
 
   static async local(words: string[], { items }: Shell): Promise<Destination> {
-    return new Destination(await items.local(words.length < 2 ? '.' : words.pop()!));
+    return new Destination(await items.local(words.length < 2 ? '.' : words.pop()!, 'write'));
   }
 
   get item(): Item {

@@ -47,7 +47,7 @@ export interface FileSystem {
   /** Where its trash is, if that is not `/user/NAME`. */
   readonly homeDirectory?: string;
   /** A disk: the file that a typed path means. In a lab's shell, it may be the host's. */
-  locate?(path: string): string;
+  locate?(path: string, access: 'read' | 'write'): string;
   call<M extends ClientMethod>(method: M, request: ClientRequest<M>): Promise<ClientResponse<M>>;
   /** What files hold. */
   data(): Promise<FileData>;

@@ -93,10 +93,10 @@ export class Items {
   }
 
   /** A file of this machine, be it there or not. */
-  async local(word: string): Promise<Item> {
+  async local(word: string, access: 'read' | 'write' = 'read'): Promise<Item> {
     const disk = await this.#fileSystems.local();
     const path = fromUri(word);
-    return this.literal(disk.locate?.(path) ?? path, disk);
+    return this.literal(disk.locate?.(path, access) ?? path, disk);
   }
 
   /**

@@ -8,7 +8,7 @@ import type { Sink } from '../../../hdfs-client/file-data.js';
 export const commands: Commands = {
   async getmerge(words, shell) {
     const given = options(words, { least: 2, flags: ['nl', 'skip-empty-file'] });
-    const target = await shell.items.local(words.pop()!);
+    const target = await shell.items.local(words.pop()!, 'write');
     if (isDirectory(target.status)) throw new PathFault(target.shown, IS_DIRECTORY);
     const sources: Item[] = [];
     let missing = false;

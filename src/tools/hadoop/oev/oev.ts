@@ -45,7 +45,7 @@ export function oev(argv: readonly string[], console: Console): number {
     out(help);
     return FAILED;
   }
-  const [input, output] = [onHost(values.get('i')!), values.get('o')!];
+  const [input, output] = [onHost(values.get('i')!), onHost(values.get('o')!, 'write')];
   const processor = values.get('p') ?? 'xml';
   if (values.has('v')) out(`input  [${input}]\noutput [${output}]\n`);
   const xmlInput = input.toLowerCase().endsWith('.xml');

@@ -75,7 +75,7 @@ export async function oiv(argv: readonly string[], { out, err }: Console, host: 
   }
   const processor = values.get('p') ?? 'Web';
   const process = PROCESSORS[processor.toUpperCase()];
-  const outputFile = values.get('o') ?? '-';
+  const outputFile = onHost(values.get('o') ?? '-', 'write');
   if (/^reversexml$/i.test(processor)) return reverse(onHost(values.get('i')!), outputFile, err);
   const web = /^web$/i.test(processor);
   if (process === undefined && !web) {

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
+import { onHost } from '../../shared/on-host.js';
 import { processFacts } from '../../../cluster/process/processes.js';
 import { notice, print } from '../../shared/terminal.js';
 import type { HostProcess } from './host-processes.js';
@@ -20,12 +21,12 @@ function matching(processes: readonly HostProcess[], { values, operands }: Optio
   const pattern = patternOf(operands[0] ?? '.*', { ignoreCase, isWhole: values.has('exact') });
   const given = (name: string, test: (value: string) => boolean): boolean =>
     !values.has(name) || test(values.get(name) ?? '');
-  const pidIn = (file: string): number => orElse(() => Number.parseInt(readFileSync(file, 'utf8'), 10), 0);
+  const pidInFile = orElse(() => Number.parseInt(readFileSync(onHost(values.get('pidfile') ?? ''), 'utf8'), 10), 0);
   const matches = (each: HostProcess): boolean =>
     pattern.test(values.has('full') ? each.command : each.name) &&
     ['euid', 'uid'].every((name) => given(name, (users) => isOfUsers(each, users))) &&
     given('parent', (parents) => listOf(parents).includes(String(each.ppid))) &&
-    given('pidfile', (file) => pidIn(file) === each.pid);
+    given('pidfile', () => pidInFile === each.pid);
   const found = processes.filter((each) => matches(each) !== values.has('inverse'));
   const byAge = found.toSorted((a, b) => a.started - b.started);
   return values.has('newest') ? byAge.slice(-1) : values.has('oldest') ? byAge.slice(0, 1) : found;

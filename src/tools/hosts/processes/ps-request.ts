@@ -11,6 +11,8 @@ export interface Column {
 
 export interface PsRequest {
   readonly selects: (process: HostProcess) => boolean;
+  /** The pids that are given as such. */
+  readonly pids: readonly number[];
   readonly columns: readonly Column[];
   readonly hasHeader: boolean;
   /** A column's key, after `-` for descending order. */
@@ -21,6 +23,9 @@ const FORMATS = {
   plain: 'pid tty=TTY time comm=CMD',
   bsd: 'pid tty=TTY stat time args=COMMAND',
   full: 'user=UID pid ppid c stime tty=TTY time args=CMD',
+  // One line for each process, which is that of its main thread.
+  threads: 'pid pid=LWP tty=TTY time comm=CMD',
+  fullThreads: 'user=UID pid ppid pid=LWP c nlwp stime tty=TTY time args=CMD',
   long: 'f s uid pid ppid c pri ni addr sz wchan tty=TTY time comm=CMD',
   longFull: 'f s user=UID pid ppid c pri ni addr sz wchan stime tty=TTY time args=CMD',
   user: 'user pid %cpu %mem vsz rss tty=TTY stat stime=START time args=COMMAND',
@@ -41,9 +46,11 @@ const by =
     listOf(value).includes(String(each[field]));
 const byUser: Selector = (value) => (each) => isOfUsers(each, value);
 
+const PID_OPTIONS = ['-p', 'p', '-q', 'q', '--pid'];
+
 /** Options that take a value and select by it. One without a dash has the BSD style. */
 const SELECTORS: Readonly<Record<string, Selector>> = {
-  ...Object.fromEntries(['-p', 'p', '-q', 'q', '--pid'].map((option) => [option, by('pid')])),
+  ...Object.fromEntries(PID_OPTIONS.map((option) => [option, by('pid')])),
   ...Object.fromEntries(['-u', '-U', 'U', '--user', '--User'].map((option) => [option, byUser])),
   '--ppid': by('ppid'),
   '-C': by('name'),
@@ -56,7 +63,7 @@ const WITH_VALUE = [...Object.keys(SELECTORS), ...COLUMN_OPTIONS, ...SORT_OPTION
 const WITHOUT_EFFECT = ['-w', 'w', 'f', '-H', '--forest', 'e', '-a', 'a'];
 const ALL = ['-e', '-A', '-x', 'x'];
 const NO_HEADER = ['h', '-h', '--no-headers', '--no-header', '--no-heading'];
-const FLAGS = [...WITHOUT_EFFECT, ...ALL, ...NO_HEADER, '-f', '-F', '-l', 'u'];
+const FLAGS = [...WITHOUT_EFFECT, ...ALL, ...NO_HEADER, '-f', '-F', '-l', '-L', 'u'];
 
 function* optionsOf(args: readonly string[]): Generator<readonly [option: string, value: string]> {
   const words = [...args];
@@ -83,6 +90,7 @@ function* optionsOf(args: readonly string[]): Generator<readonly [option: string
 }
 
 function formatOf(has: (...options: readonly string[]) => boolean, isBsd: boolean): string {
+  if (has('-L')) return has('-f', '-F') ? FORMATS.fullThreads : FORMATS.threads;
   if (has('-l')) return has('-f', '-F') ? FORMATS.longFull : FORMATS.long;
   return has('-f', '-F') ? FORMATS.full : has('u') ? FORMATS.user : isBsd ? FORMATS.bsd : FORMATS.plain;
 }
@@ -102,6 +110,7 @@ export function psRequest(args: readonly string[]): PsRequest {
   return {
     // Without a selection, ps lists the processes of a terminal, which a daemon has not.
     selects: (each) => has(...ALL) || (tests.length === 0 ? !each.isRole : tests.some((test) => test(each))),
+    pids: valuesOf(PID_OPTIONS).flatMap(listOf).map(Number),
     columns,
     hasHeader: !has(...NO_HEADER) && columns.some(({ header }) => header !== ''),
     sortBy: listOf(valuesOf(SORT_OPTIONS).join())[0],

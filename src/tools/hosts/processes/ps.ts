@@ -1,7 +1,7 @@
 /** ps for a lab host, with the columns of procps on every system. The machine's ps supplies all but the names. */
 import { print } from '../../shared/terminal.js';
 import type { HostProcess } from './host-processes.js';
-import { runMachineProgram } from './machine.js';
+import { machineProcesses, runMachineProgram } from './machine.js';
 import { psRequest } from './ps-request.js';
 
 interface Values {
@@ -34,8 +34,11 @@ function valuesOf(key: string, processes: readonly HostProcess[]): Values {
 }
 
 export function ps(args: readonly string[], processes: readonly HostProcess[]): number {
-  const { selects, columns, hasHeader, sortBy } = psRequest(args);
-  const selected = processes.filter(selects);
+  const { selects, pids, columns, hasHeader, sortBy } = psRequest(args);
+  // A drill's `on: client` step is outside the hosts, and may ask about the user's own program. It cannot search for it.
+  const asked = process.env.HALAB_CLIENT_STEP ? pids.filter((pid) => !processes.some((each) => each.pid === pid)) : [];
+  const outside = asked.flatMap((pid) => machineProcesses().filter((each) => each.pid === pid));
+  const selected = [...processes.filter(selects), ...outside.map((each) => ({ ...each, isRole: false }))];
   const known = new Map<string, Values>();
   const column = (key: string): Values => {
     const values = known.get(key) ?? valuesOf(key, selected);

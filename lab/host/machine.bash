@@ -4,7 +4,20 @@ _halab_managers='chkconfig chronyc firewall-cmd halt hostnamectl hwclock ifdown 
   iptables iptables-restore kexec launchctl localectl loginctl netplan nft nmcli ntpdate poweroff rc-service rc-update
   reboot service setenforce shutdown swapoff swapon systemctl tc telinit timedatectl ufw update-rc.d'
 # These are refused only with the arguments that change something.
-_halab_tools='date ifconfig ip route sysctl'
+_halab_tools='date ifconfig ip kubectl route sysctl'
+
+# Succeeds if kubectl only reads with these arguments. After an unknown option, its value counts as the command.
+function _halab_kubectl_reads {
+  while [[ ${1-} == -* ]]; do
+    case $1 in -n | -s | --cluster | --context | --kubeconfig | --namespace | --server | --user) (($# < 2)) || shift ;; esac
+    shift
+  done
+  case ${1-}:${2-} in
+    :* | api-* | cluster-info:* | completion:* | describe:* | diff:* | events:* | explain:* | get:* | help:* | logs:*) ;;
+    top:* | version:* | wait:* | auth:can-i | config:current-* | config:get-* | config:view | rollout:history | rollout:status) ;;
+    *) return 1 ;;
+  esac
+}
 
 # Succeeds if this command line would manage the machine.
 function _halab_manages {
@@ -14,6 +27,7 @@ function _halab_manages {
     'date '*'--set'* | 'date -s'* | 'date '*' -s'*) return 0 ;;
     'hostname '[!-\ ]* | 'ifconfig '[!-]*' '?*) return 0 ;;
     'sysctl '*=* | 'sysctl -p'* | 'sysctl '*--system* | 'sysctl '*--load*) return 0 ;;
+    'kubectl '*) shift; ! _halab_kubectl_reads ${1+"$@"}; return ;;
     'ip '* | 'route '*)
       case " $* " in *' add '* | *' change '* | *' del'* | *' flush '* | *' replace '* | *' set '*) return 0 ;; esac
       ;;
@@ -22,14 +36,27 @@ function _halab_manages {
 }
 
 function _halab_refuse {
-  local IFS=' ' advice='A lab needs no such change. `halab help --all` lists the faults that it can simulate'
+  local IFS=' ' victim='your own machine'
+  local advice='A lab needs no such change. `halab help --all` lists the faults that it can simulate'
   case " ${1##*/} ${*:2} " in
+    ' kubectl '*) advice='Use `ssh HOST COMMAND` or `halab kill HOST` instead' victim='a real cluster' ;;
     *' halt '* | *' init '* | *' poweroff '* | *' reboot '* | *' shutdown '*)
       advice="To simulate it, run: halab kill $HALAB_HOST --power-loss" ;;
     *stop*[nN]etwork* | *restart*[nN]etwork* | *network*stop* | *' ifdown '* | *' down '*)
       advice="To simulate it, run: halab net isolate $HALAB_HOST" ;;
     *hadoop* | *hdfs* | *zookeeper*) advice='Use `hdfs --daemon` or `zkServer.sh` instead' ;;
   esac
-  echo "${1##*/}: refused, because $HALAB_HOST is this machine. $advice" >&2
+  printf '%s\n' "${1##*/}: refused, because it would act on $victim, not on $HALAB_HOST." "  $advice" >&2
   return 1
+}
+
+# Over ssh, fails if an argument of kill is the pid of another host's role, which this host would not have.
+function _halab_may_kill {
+  local IFS=' ' role pid
+  [[ -n ${HALAB_REMOTE-} ]] && _halab_read_table || return 0
+  for role in ${_halab_other_roles[@]+"${_halab_other_roles[@]}"}; do
+    { read -r pid < "$HALAB_DIR/pids/$role.pid"; } 2> /dev/null && [[ " $* " == *" $pid "* ]] || continue
+    echo "kill: ($pid) - No such process on $HALAB_HOST: it is $role, on another host" >&2
+    return 1
+  done
 }

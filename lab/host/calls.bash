@@ -5,14 +5,22 @@
 function _halab_adopt {
   local name=${1##*/} first= command
   [[ $1 != *[!A-Za-z0-9_.+@/-]* && -n $name ]] || return 0
-  if [[ -f $_halab_lab/bin/$name ]]; then
-    [[ $1 == /*bin/"$name" && ($name == jps || ! -e $1) ]] || return 0
+  if [[ -f $_halab_lab/bin/$name && ($1 == [!/]*bin/"$name" || $1 == bin/"$name") ]]; then
+    # What a relative path names is known only when it is called.
+    command="local file=$1; [[ -e \$file && -z \${HALAB_REMOTE-} ]] || file=\$_halab_lab/bin/$name; command \"\$file\""
+  elif [[ -f $_halab_lab/bin/$name ]]; then
+    [[ $1 == /*bin/"$name" && ($name == jps || ! -e $1 || -n ${HALAB_REMOTE-}) ]] || return 0
     command=\"\$_halab_lab/bin/$name\"
+  elif [[ $1 == /*bin/* && " $_halab_yarn " == *" $name "* && ! -e $1 ]]; then command="command_not_found_handle $name"
+  elif [[ $1 == /*bin/* && ' docker docker-compose kubectl podman ' == *" $name "* || $1 == /bin/bash ]]; then command=$name
   elif [[ ' /bin /sbin /usr/bin /usr/sbin ' == *" ${1%/*} "* && -x ${HALAB_COMMANDS:-/dev/null}/$name ]]; then
     command=\"\$HALAB_COMMANDS/$name\"
   elif [[ ' /bin /usr/bin ' == *" ${1%/*} "* && ! -e $1 && (-x /bin/$name || -x /usr/bin/$name) ]]; then
     # Linux has its programs in both directories. macOS has /bin/bash and /usr/bin/true.
     command=$name
+  elif [[ -n ${HALAB_REMOTE-} && $1 == /* && -f $HALAB_ROOT$1 ]]; then
+    # A script that was copied to this host.
+    command="bash $1"
   elif [[ -f $1 && -x $1 && -r $1 ]] && read -r -n 12 first < "$1" && [[ $first == '#!/bin/sh' ]]; then
     # Dash reads no startup file, so its cd and test would miss the host's files. On Red Hat systems, sh is bash.
     command="bash $1"

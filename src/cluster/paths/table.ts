@@ -1,0 +1,124 @@
+/** The directories that belong to a lab's hosts. They follow from the plan and its files, not from what exists. */
+import { homedir, tmpdir } from 'node:os';
+import { basename, dirname, join, resolve } from 'node:path';
+import { orElse } from '../../base/or-else.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
+import { findZooFiles, locateTopology, readTopology } from '../../config/topology.js';
+import { isWithin } from '../directory/ownership.js';
+import { bookTopology } from '../plan/default-topology.js';
+import type { Described } from '../plan/draft.js';
+import { withHadoopEnv } from '../plan/hadoop-env.js';
+import { envOf, rolesOfPlan, type Lab } from '../plan/plan.js';
+
+/** Another name of a directory or file in a host's home. It applies over ssh, and wherever the machine lacks it. */
+export interface Alias {
+  readonly path: string;
+  readonly kind: 'configuration' | 'logs' | 'pid files';
+  /** Relative to the host's home. */
+  readonly target: string;
+}
+
+export interface PathTable {
+  /** Those of all roles, because scripts run the same command on every host. None contains another. */
+  readonly storage: readonly string[];
+  readonly aliases: readonly Alias[];
+  /** The user's home and the temporary directories. They and their parents are never a host's. */
+  readonly shared: readonly string[];
+}
+
+export const HOME_DIRECTORIES = {
+  HADOOP_CONF_DIR: { kind: 'configuration', target: 'hadoop/etc/hadoop' },
+  ZOOCFGDIR: { kind: 'configuration', target: 'zookeeper/conf' },
+  HADOOP_LOG_DIR: { kind: 'logs', target: 'hadoop/logs' },
+  ZOO_LOG_DIR: { kind: 'logs', target: 'zookeeper/logs' },
+  HADOOP_PID_DIR: { kind: 'pid files', target: 'hadoop/pids' },
+} as const;
+
+const DEFAULTED_KEYS = ['dfs.namenode.name.dir', 'dfs.datanode.data.dir', 'dfs.journalnode.edits.dir'];
+const STORAGE_KEY =
+  /^dfs\.(journalnode\.edits|datanode\.data|namenode\.(name|edits|checkpoint(\.edits)?))\.dir($|\.(?!(perm|restore|minimum)$))/;
+
+/** What the daemons create in a storage directory, apart from a journal. */
+const STORAGE_ENTRIES = ['current', 'previous', 'in_use.lock', 'version-2', 'myid'];
+
+/** A NameNode reads `file:` as a URI, with escapes. A DataNode does not. */
+function directoriesOf(conf: LoadedConfiguration, key: string): readonly string[] {
+  return orElse(() => conf.getList(key), []).flatMap((item) => {
+    const [, scheme, path = ''] = /^(?:\[\w*\])?\s*(?:(\w+):(?:\/\/[^/]*)?)?(.*)$/s.exec(item) ?? [];
+    if (scheme !== undefined && scheme !== 'file') return [];
+    return resolve('/', scheme && key.includes('namenode') ? orElse(() => decodeURIComponent(path), path) : path);
+  });
+}
+
+function storageIn(lab: Lab, { cluster, ensemble, copies }: Described, shared: readonly string[]): readonly string[] {
+  const ofRoles = rolesOfPlan(lab.plan).flatMap(({ settings }) =>
+    settings === undefined ? [] : cluster.conf.saying({ properties: Object.entries(settings) }),
+  );
+  const ofHadoop = [cluster.conf, ...(copies?.all ?? []), ...ofRoles].flatMap((conf) => {
+    const keys = [...DEFAULTED_KEYS, ...conf.settings().keys()].filter((key) => STORAGE_KEY.test(key));
+    return keys.flatMap((key) => directoriesOf(conf, key));
+  });
+  const ofZooKeeper = [ensemble.shared ?? [], ...ensemble.own.map(({ zoo }) => zoo)]
+    .flat()
+    .flatMap(({ dataDir, properties }) => [dataDir, properties.get('dataLogDir')?.value ?? dataDir])
+    .map((path) => resolve('/', path));
+  const isShared = (path: string): boolean => shared.some((each) => isWithin(path, each));
+  // Tutorials leave the storage at its default below this directory, and delete that to start over.
+  const temporary = directoriesOf(cluster.conf, 'hadoop.tmp.dir').filter(
+    (path) => !isShared(path) && ofHadoop.some((each) => isWithin(path, each)),
+  );
+  const entries = [...STORAGE_ENTRIES, ...cluster.nameservices.map(({ journal }) => journal.name).filter(Boolean)];
+  return [...ofHadoop, ...ofZooKeeper, ...temporary].flatMap((path) =>
+    isShared(path) ? entries.map((name) => join(path, name)) : path,
+  );
+}
+
+/** With --set, the plan names the lab's copy instead. */
+function usersFiles({ plan }: Lab): { readonly hadoopDir: string; readonly zooFiles: readonly string[] } {
+  const planned = { hadoopDir: plan.hadoopDir, zooFiles: plan.hosts.flatMap(({ zooFile }) => zooFile ?? []) };
+  if (plan.shape === undefined) return planned;
+  const { topology = bookTopology() } = plan.shape;
+  return orElse(() => {
+    const located = locateTopology(topology);
+    const { hadoopDir, zooFiles } =
+      located.kind === 'file'
+        ? readTopology(located.file)
+        : { hadoopDir: located.dir, zooFiles: findZooFiles(located.dir) };
+    return { hadoopDir, zooFiles: [zooFiles.shared ?? [], Object.values(zooFiles.byHost)].flat() };
+  }, planned);
+}
+
+async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: ReturnType<typeof usersFiles>): Promise<readonly Alias[]> {
+  const { HADOOP_CONF_DIR: hadoop, ZOOCFGDIR: zookeeper } = HOME_DIRECTORIES;
+  const { HOME, USER } = envOf(lab);
+  // The caller may be in a lab shell, whose variables must not change the table.
+  const env: NodeJS.ProcessEnv = await withHadoopEnv(hadoopDir, { HOME, USER, HADOOP_HOME: lab.dir }).catch(() => ({}));
+  return [
+    ...[...new Set(zooFiles)].map((path) => ({ ...zookeeper, path, target: join(zookeeper.target, basename(path)) })),
+    ...[...new Set([hadoopDir, '/etc/hadoop/conf'])].map((path) => ({ ...hadoop, path })),
+    ...(['HADOOP_LOG_DIR', 'HADOOP_PID_DIR'] as const).flatMap((name) =>
+      env[name]?.startsWith('/') ? { ...HOME_DIRECTORIES[name], path: resolve(env[name]) } : [],
+    ),
+  ];
+}
+
+/** `described` has the lab's configuration, and that of each host which has its own. */
+export async function pathTable(lab: Lab, described: readonly Described[]): Promise<PathTable> {
+  const { HOME, TMPDIR } = envOf(lab);
+  const shared = [...new Set([HOME || homedir(), TMPDIR || tmpdir(), '/tmp'].map((path) => resolve(path)))];
+  const files = usersFiles(lab);
+  const isOutside = (path: string): boolean => !isWithin(lab.dir, path);
+  const all = [...new Set(described.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir])))];
+  return {
+    storage: all.filter((path) => isOutside(path) && !parentsOf(path).some((parent) => all.includes(parent))).sort(),
+    aliases: (await aliasesOf(lab, files)).filter(
+      ({ path }) => isOutside(path) && !shared.some((each) => isWithin(path, each)),
+    ),
+    shared,
+  };
+}
+
+/** From the top down, without the root. */
+export function parentsOf(path: string): readonly string[] {
+  return dirname(path) === '/' ? [] : [...parentsOf(dirname(path)), dirname(path)];
+}

@@ -1,0 +1,52 @@
+/** `docker` on a lab host. A container with a lab host's name may be the user's real cluster, so the host is used. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { shellWord } from '../../base/shell-word.js';
+import { whereAmI, type Here } from '../../cluster/here.js';
+import { rolesToRun, type PlannedHost } from '../../cluster/plan/plan.js';
+import { commandsDir } from '../../cluster/process/environment.js';
+import { notice, print, report } from '../shared/terminal.js';
+import { dockerRequest, type HostAction } from './docker-request.js';
+import { hostCalled, realCommand } from './lab-ssh.js';
+import { lineOrInput, runOnHost } from './remote-line.js';
+
+/** lab/hosts-bin calls this with the program's name in front. */
+export async function main([program = 'docker', ...argv]: readonly string[]): Promise<void> {
+  process.exitCode = await docker(program, argv).catch((error: unknown) => report(error, program));
+}
+
+async function docker(program: string, argv: readonly string[]): Promise<number> {
+  const here = whereAmI();
+  if (here === undefined) return realCommand(program, argv);
+  const hostOf = (name: string): PlannedHost | undefined =>
+    /^(localhost|[\d.]*)$/.test(name) ? undefined : hostCalled(here, name);
+  const request = dockerRequest(program, argv, (name) => hostOf(name) !== undefined);
+  const refuse = (reason: string): number => {
+    notice(`${program}: refused, because ${reason}`);
+    notice("  exec, stop, kill, start, restart, pause and unpause take a lab host's name.");
+    return 1;
+  };
+  switch (request.type) {
+    case 'machine':
+      return process.env.HALAB_REMOTE ? refuse('it could affect your own machine') : realCommand(program, argv);
+    case 'refused':
+      return refuse(request.reason);
+    case 'exec': {
+      const line = lineOrInput(request.words.map(shellWord).join(' '));
+      return runOnHost(program, here, hostOf(request.host) ?? here.host, line && request.prefix + line);
+    }
+    case 'act': {
+      const code = act(here, request.action, request.hosts.map(hostOf));
+      if (code === 0) for (const name of request.hosts) print(name);
+      return code;
+    }
+  }
+}
+
+/** It names the roles, because a host may be called like one of them, as in `docker stop nn1`. */
+function act({ lab }: Here, action: HostAction, hosts: readonly (PlannedHost | undefined)[]): number {
+  const ids = rolesToRun(lab.plan).flatMap(({ id, host }) => (hosts.some((each) => each?.name === host) ? id : []));
+  if (ids.length === 0) return 0;
+  const words = [join(commandsDir, 'halab'), action, '--dir', lab.dir, ...ids];
+  return spawnSync(process.execPath, words, { stdio: ['inherit', 'ignore', 'inherit'] }).status ?? 1;
+}

@@ -1,0 +1,37 @@
+/** `halab shell --paths`, and the warning for a machine that has data where the hosts have theirs. */
+import { existsSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { orElse } from '../../base/or-else.js';
+import { printableLine } from '../../base/printable.js';
+import { table } from '../../base/table.js';
+import { isOccupied } from '../../cluster/directory/ownership.js';
+import { HOME_DIRECTORIES, parentsOf, type PathTable } from '../../cluster/paths/table.js';
+import { hostHome, hostPath } from '../../cluster/state/state-dir.js';
+
+export function pathsText(dir: string, host: string, { storage, aliases }: PathTable): string {
+  const inRoot = (path: string, kind: string): string[] => [path, kind, relative(dir, hostPath(dir, host, path))];
+  const inHome = (target: string): string => relative(dir, join(hostHome(dir, host), target));
+  const parents = new Set(storage.flatMap((path) => parentsOf(path).find((parent) => !existsSync(parent)) ?? []));
+  const rows = [
+    ...[...parents, ...storage].sort().map((path) => inRoot(path, parents.has(path) ? 'parent' : 'storage')),
+    ...Object.entries(HOME_DIRECTORIES).map(([name, { kind, target }]) => [`$${name}`, kind, inHome(target)]),
+    ...aliases.map(({ path, kind, target }) => [path, existsSync(path) ? 'over ssh only' : kind, inHome(target)]),
+  ];
+  return [
+    table([[`PATH ON ${host}`, 'KIND', 'STORED IN THE LAB AS'], ...rows]),
+    '',
+    `The lab is in ${printableLine(dir)}.`,
+    "Your other files are the machine's. Over ssh, every change is the host's.",
+  ].join('\n');
+}
+
+export function machineDataWarning({ storage }: PathTable): string | undefined {
+  const [first, ...others] = storage.filter((path) => orElse(() => isOccupied(`${path}/`), false));
+  if (first === undefined) return undefined;
+  const more = others.length === 0 ? '' : `\n  and in ${others.map(printableLine).join(', ')}`;
+  return (
+    `this machine has its own data in ${printableLine(first)}${more}.\n` +
+    '  Redirections (>) and interpreters such as Python would reach it.\n' +
+    '  Put $HALAB_ROOT before the paths that they use.'
+  );
+}

@@ -1,0 +1,49 @@
+/** Runs a command line that `ssh` or `docker exec` sends to a host of the lab. */
+import { readFileSync } from 'node:fs';
+import type { Here } from '../../cluster/here.js';
+import { resolvePaths } from '../../cluster/paths/resolve.js';
+import type { PlannedHost } from '../../cluster/plan/plan.js';
+import { hostHome, hostRoot } from '../../cluster/state/state-dir.js';
+import { notice } from '../shared/terminal.js';
+import { shell } from './shell.js';
+
+const REFUSED = 127;
+
+/** The caller has expanded variables such as `$HADOOP_HOME`, which on a cluster are the same on every host. */
+function withPathsOf(host: string, { lab: { dir }, host: caller }: Here, line: string): string {
+  const replace = (text: string, place: typeof hostRoot, before: RegExp): string =>
+    text
+      .split(place(dir, caller.name))
+      .reduce((head, tail) => head + place(dir, before.test(tail) ? host : caller.name) + tail);
+  return replace(replace(line, hostHome, /^\/(hadoop|zookeeper)/), hostRoot, /^(?![\w.-])/);
+}
+
+function refusal(word: string, host: string): string {
+  return word.startsWith('> ')
+    ? `refusing to run ${word}, because it would write to your own machine\n  Use \`| tee FILE\`, which writes to ${host}.`
+    : `refusing to run ${word}, because it could affect your own machine\n` +
+        `  To run it anyway, use \`halab shell ${host} -c COMMAND\`.`;
+}
+
+/** A shell without a command reads the standard input. If that is a terminal, the result is empty. */
+export function lineOrInput(command: string): string {
+  const [shellCall, args = ''] = /^(?:\S*\/)?(?:ba)?sh(?: -s(?: --)?(.*))?$/.exec(command) ?? [];
+  if (command !== '' && shellCall === undefined) return command;
+  return process.stdin.isTTY ? '' : `${args && `set --${args}\n`}${readFileSync(0, 'utf8')}\n`;
+}
+
+/** Resolves with its exit code. An empty line opens an interactive shell. */
+export async function runOnHost(program: string, here: Here, { name }: PlannedHost, line: string): Promise<number> {
+  const { dir } = here.lab;
+  if (line === '') return shell(name, [], { dir });
+  const command = withPathsOf(name, here, line);
+  const context = { dir, host: name, isRemote: true, env: process.env };
+  const locate = (path: string): string => resolvePaths(context, 'read', [path])[0]?.[0] ?? path;
+  const foreign = (await import('./foreign-word.js')).foreignWord(command, locate);
+  if (foreign !== undefined) {
+    notice(`${program}: ${refusal(foreign, name)}`);
+    return REFUSED;
+  }
+  process.chdir(hostRoot(dir, name));
+  return shell(name, [], { dir, command, isRemote: true });
+}

@@ -1,0 +1,57 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { pathTable } from '../../src/cluster/paths/table.js';
+import { draftPlan } from '../../src/cluster/plan/draft.js';
+import { packageRoot } from '../../src/config/package-root.js';
+import { machineDataWarning, pathsText } from '../../src/tools/hosts/path-report.js';
+
+const dir = mkdtempSync(join(tmpdir(), 'halab-table-'));
+const conf = join(dir, 'conf');
+cpSync(join(packageRoot, 'configs/book'), conf, { recursive: true });
+writeFileSync(join(conf, 'hadoop-env.sh'), 'export HADOOP_LOG_DIR=/halab-test/log/$USER\r\n');
+afterAll(() => rmSync(dir, { recursive: true }));
+
+async function tableOf(hadoop, zoo) {
+  const drafted = await draftPlan(conf, { keys: { hadoop, zoo } });
+  return pathTable({ dir: '/lab', plan: drafted.draft, env: { HOME: '/home/alice', USER: 'alice' } }, [drafted]);
+}
+
+test.for([
+  [{ 'dfs.namenode.name.dir': 'file:///a%20b/nn/,\n /c//nn' }, {}, ['/a b/nn', '/c/nn']],
+  [{ 'dfs.datanode.data.dir': '[SSD]file:/a%20b,[DISK]/c', 'dfs.datanode.data.dir.perm': '700' }, {}, ['/a%20b', '/c']],
+  [{ 'dfs.namenode.edits.dir.hdfs-cluster.nn2': '/edits' }, {}, ['/edits']],
+  [{ 'hadoop.tmp.dir': '/opt/data', 'dfs.namenode.name.dir': '/opt/data/name' }, {}, ['/opt/data']],
+  [{ 'hadoop.tmp.dir': '/home/alice', 'dfs.namenode.name.dir': '/home/alice/name' }, {}, ['/home/alice/name']],
+  [{}, { dataDir: '/zk', dataLogDir: '/zk-log' }, ['/zk', '/zk-log']],
+])('storage of %j %j', async ([hadoop, zoo, expected]) => {
+  expect((await tableOf(hadoop, zoo)).storage.filter((path) => !path.startsWith('/root/'))).toEqual(expected);
+});
+
+test("in /tmp itself, only the daemon's own entries are storage", async () => {
+  const { storage } = await tableOf({}, { dataDir: '/tmp' });
+  expect([storage.includes('/tmp'), storage.includes('/tmp/version-2')]).toEqual([false, true]);
+});
+
+test('--paths lists a parent only if the machine lacks it', async () => {
+  const text = pathsText('/lab', 'm2', await tableOf({ 'dfs.namenode.name.dir': `${dir}/a/b/nn` }));
+  const rows = text.split('\n').map((line) => line.split(/ {2,}/));
+  expect(rows.filter(([path]) => path.startsWith(dir) || path.startsWith('/halab-test'))).toEqual([
+    [`${dir}/a`, 'parent', `m2${dir}/a`],
+    [`${dir}/a/b/nn`, 'storage', `m2${dir}/a/b/nn`],
+    [`${conf}/zoo.cfg`, 'over ssh only', 'homes/m2/zookeeper/conf/zoo.cfg'],
+    [conf, 'over ssh only', 'homes/m2/hadoop/etc/hadoop'],
+    ['/halab-test/log/alice', 'logs', 'homes/m2/hadoop/logs'],
+  ]);
+});
+
+test('the warning needs data, also behind a link', () => {
+  const [disk, link] = [join(dir, 'disk'), join(dir, 'link')];
+  mkdirSync(disk);
+  symlinkSync(disk, link);
+  const table = { storage: [join(dir, 'missing'), link] };
+  expect(machineDataWarning(table)).toBeUndefined();
+  writeFileSync(join(disk, 'VERSION'), '');
+  expect(machineDataWarning(table)).toContain(`data in ${link}.`);
+});
