@@ -23,6 +23,7 @@ import { envFilesIn, parseZoo, readZooText } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import { countedHosts, countedKeys, type Counted } from './counted.js';
 import { copyFile, copySite, type Keys } from './site-copy.js';
+import { ORIGIN_FILE } from './state/state-dir.js';
 
 export type ClusterTopology =
   /** `book`, `fast`, or a path: from the drill's file where it is relative. */
@@ -65,6 +66,7 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
   const hadoopKeys = [...quorum, ...counted.hadoop, ...Object.entries(hadoop), ...drill.overrides.hadoop];
   const copies = dirs.map((dir) => (dirs.length === 1 ? into : join(into, relative(hadoopDir, dir))));
   for (const [index, dir] of dirs.entries()) copySite(dir, copies[index]!, hadoopKeys, drill.overrides.unset);
+  writeFileSync(join(into, ORIGIN_FILE), resolve(base));
 
   const zooKeys = [...counted.zoo, ...Object.entries(zoo), ...drill.overrides.zoo];
   if (files.shared !== undefined) copyZoo(files.shared, into, zooKeys, topology.kind === 'counted');

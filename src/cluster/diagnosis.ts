@@ -9,6 +9,10 @@ import { hadoopDirOf } from './process/environment.js';
 import { lostInstallations } from './process/removed-program.js';
 import type { TroubleSources } from './role-troubles.js';
 import type { LabStatus } from './status.js';
+import type { DifferingHost } from '../observe/cluster-state.js';
+import { readOwnHadoop } from './host-conf/describe-host.js';
+import { differingHosts } from './host-conf/differences.js';
+import { withStoredSettings } from './lab.js';
 
 /** A caller that polls sees an edited file or a removed installation after this long. */
 const REREAD_MS = 5000;
@@ -25,13 +29,17 @@ export function createDiagnosis(lab: Lab): (status: LabStatus) => Promise<LabSta
         byDirectory.set(directory, await readHadoop(directory, options).catch(() => undefined));
   };
   let lost: ReturnType<typeof lostInstallations> = [];
+  let differing: readonly DifferingHost[] = [];
+  const ofHosts = new Map<string, LoadedConfiguration | undefined>();
   let readMs = -Infinity;
   let sources: TroubleSources | undefined;
   return async (probed) => {
     if (Date.now() - readMs >= REREAD_MS) {
       readMs = Date.now();
       byDirectory.clear();
+      ofHosts.clear();
       lost = lostInstallations(lab);
+      differing = await differingHosts(withStoredSettings(lab));
     }
     const hosts = probed.hosts.map(({ name }) => name);
     await readFiles(hosts.slice(0, 1));
@@ -42,6 +50,7 @@ export function createDiagnosis(lab: Lab): (status: LabStatus) => Promise<LabSta
       ...probed,
       ...(clientProblems.length > 0 && { clientProblems }),
       ...(lost.length > 0 && { lostInstallations: lost }),
+      ...(differing.length > 0 && { differingHosts: differing }),
     };
     if (!hasTrouble(status)) return status;
     const [{ withTroubles }, { troubleSources }] = await Promise.all([
@@ -49,7 +58,8 @@ export function createDiagnosis(lab: Lab): (status: LabStatus) => Promise<LabSta
       import('./trouble-sources.js'),
     ]);
     await readFiles(hosts);
-    sources ??= troubleSources(lab, configurationOn);
+    for (const { host } of differing) if (!ofHosts.has(host)) ofHosts.set(host, await readOwnHadoop(lab, host));
+    sources ??= troubleSources(lab, (host) => ofHosts.get(host) ?? configurationOn(host));
     return withTroubles(status, sources);
   };
 }

@@ -11,12 +11,10 @@ import { zooFileFor } from '../config/ensemble.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { configuredVoting } from '../config/quorum-peer-config.js';
-import { readZooFile } from '../config/zoo.js';
 import { diskError } from '../host/live/errors.js';
 import { journalNodeConfigFrom } from '../journal/config.js';
 import { nameNodeConfigFrom } from '../namenode/config.js';
-import type { Described } from './plan/draft.js';
-import { zooFileOf } from './process/environment.js';
+import { readZooOf, type DescribedFor } from './host-conf/describe-host.js';
 import type { Lab } from './lab.js';
 import { envOf, hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { hostPath } from './state/state-dir.js';
@@ -29,12 +27,12 @@ import { namesIn, versionField } from './state/storage-files.js';
  * told that they are new, as zkServer-initialize.sh does: with db.autocreate=false, one whose disk is lost later has no
  * vote.
  */
-export function writeMyIds(lab: Lab, { ensemble }: Described): void {
+export function writeMyIds(lab: Lab, describedFor: DescribedFor): void {
   const servers = rolesOfPlan(lab.plan)
     .filter(({ kind }) => kind === 'zookeeper')
     .map((role) => ({
       role,
-      dataDir: hostPath(lab.dir, role.host, zooFileFor(ensemble, role.host, role.sid)!.dataDir),
+      dataDir: hostPath(lab.dir, role.host, zooFileFor(describedFor(role).ensemble, role.host, role.sid)!.dataDir),
     }));
   const areNew = servers.every(({ dataDir }) => !existsSync(join(dataDir, 'myid')));
   for (const { role, dataDir } of servers) {
@@ -48,10 +46,10 @@ export function writeMyIds(lab: Lab, { ensemble }: Described): void {
  * others know would be lost. They begin when there is a leader; the first of them at once, where the others are no
  * quorum.
  */
-export function lateServers(lab: Lab, { ensemble }: Described): readonly PlannedRole[] {
+export function lateServers(lab: Lab, describedFor: DescribedFor): readonly PlannedRole[] {
   const voters = rolesOfPlan(lab.plan).flatMap((role) => {
     if (role.kind !== 'zookeeper') return [];
-    const { dataDir, ...zoo } = zooFileFor(ensemble, role.host, role.sid)!;
+    const { dataDir, ...zoo } = zooFileFor(describedFor(role).ensemble, role.host, role.sid)!;
     const { voters: configured, groups } = configuredVoting(zoo);
     const votes = configured.some(({ sid }) => sid === role.sid);
     const history = hostPath(lab.dir, role.host, dataDir, 'version-2');
@@ -66,7 +64,7 @@ export function lateServers(lab: Lab, { ensemble }: Described): readonly Planned
 
 /** As writeMyIds, for one server whose file has not been read yet. */
 export function writeMyId(lab: Lab, role: PlannedRole): void {
-  writeNumber(role, hostPath(lab.dir, role.host, readZooFile(zooFileOf(lab, role.host, role.sid)).dataDir));
+  writeNumber(role, hostPath(lab.dir, role.host, readZooOf(lab, role).dataDir));
 }
 
 function writeNumber(role: PlannedRole, dataDir: string): void {
@@ -91,11 +89,12 @@ export interface Formatted {
   readonly clusterId: string | undefined;
 }
 
-export function lookWhatIsFormatted(lab: Lab, { cluster: { conf } }: Described): Formatted {
+export function lookWhatIsFormatted(lab: Lab, describedFor: DescribedFor): Formatted {
+  const confOf = (role: PlannedRole): LoadedConfiguration => describedFor(role).cluster.conf;
   const all = rolesOfPlan(lab.plan);
   const nameNodes = all
     .filter((role) => role.kind === 'namenode')
-    .map((role) => ({ role, images: imageDirectories(lab, role, conf) }));
+    .map((role) => ({ role, images: imageDirectories(lab, role, confOf(role)) }));
   const isFormatted = ({ images }: { images: readonly string[] }): boolean =>
     images.some((dir) =>
       // A crash may have left the directory of before under one of the other names: a start mends that.
@@ -107,7 +106,9 @@ export function lookWhatIsFormatted(lab: Lab, { cluster: { conf } }: Described):
   return {
     nameNodes: nameNodes.filter(isFormatted).map(({ role }) => role),
     bare: bare.map(({ role }) => role),
-    journalNodes: all.filter((role) => role.kind === 'journalnode' && existsSync(journalDirectory(lab, role, conf))),
+    journalNodes: all.filter(
+      (role) => role.kind === 'journalnode' && existsSync(journalDirectory(lab, role, confOf(role))),
+    ),
     bareDirectories: bare.map(({ images }) => images[0]!),
     clusterId: nameNodes
       .filter(isFormatted)

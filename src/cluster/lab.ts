@@ -28,6 +28,7 @@ import {
 import type { Origin } from './plan/user-places.js';
 import type { ShapedFiles } from './shaped-lab.js';
 import { envOf, hasSameSettings, rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
+import { describeHosts } from './host-conf/describe-host.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
 import { prefersOneAddress, windowsWarnings } from './plan/loopback.js';
@@ -273,7 +274,10 @@ async function chooseRuntimes(
   const asked = isKerberized
     ? await withKerberos(draft, { ...request, existing: existing?.lab, origin: options.origin })
     : withRuntimes(draft, request.ofTopology, choices);
-  const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);
+  const chosen =
+    existing?.lab.plan.moves === undefined
+      ? asked
+      : keepMoves(existing.lab, asked, await describeHosts(existing.lab, described), existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
@@ -315,11 +319,13 @@ export async function reread(lab: Lab): Promise<Lab> {
  * Obtains a decision about scripts that were added to the lab's files since it was last opened. A configuration that
  * does not load is left to the role that reads it.
  */
-export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promise<void> {
+export async function reviewScripts(lab: Lab, consent: Consent): Promise<void> {
+  const { dir, plan } = lab;
   const stored = readScriptChoice(dir);
   try {
     const { choice } = await draftWithConsent(plan.source, { profile: plan.profile }, stored, consent);
     if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
+    await (await import('./host-scripts.js')).reviewHostScripts(lab, consent);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
   }

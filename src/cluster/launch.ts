@@ -2,6 +2,7 @@
  * Prepares, launches and stops the roles of a lab, each by its runtime. A role is a detached process with a log and a
  * pid file; whether it serves, process/ready.ts finds out.
  */
+import { existsSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
 import { diskError } from '../host/live/errors.js';
 import type { Lab, PlannedRole } from './plan/plan.js';
@@ -11,10 +12,11 @@ import { readEventFile, rotateLabEvents, writeLabEvent } from './process/lab-eve
 import { readPidFile } from './process/pid-file.js';
 import { markLog } from './process/ready.js';
 import { removeRolePids, writeRolePids } from './process/role-pid-files.js';
-import { pidFile } from './state/state-dir.js';
+import { ownSettingsFile, pidFile } from './state/state-dir.js';
 import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime/runtime.js';
 import { byRuntime, runtimeOf } from './runtime/select.js';
 import { startArguments } from './upgrade/progress.js';
+import { prepareHostFiles } from './host-conf/before-start.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
 export async function prepareRoles(
@@ -22,7 +24,19 @@ export async function prepareRoles(
   roles: readonly PlannedRole[],
   options: PrepareOptions,
 ): Promise<readonly Prepared[]> {
+  await prepareHostFiles(lab, roles, options.described);
   return Promise.all(byRuntime(roles).flatMap(([runtime, its]) => runtime.prepare?.(lab, its, options) ?? []));
+}
+
+/** `up` reports the keys that a runtime drops from the lab's files. A host's own files arrive later. */
+export function warnOfOwnKeys(
+  lab: Lab,
+  role: PlannedRole,
+  prepared: Prepared | undefined,
+  notice?: (text: string) => void,
+): void {
+  if (prepared?.warning !== undefined && existsSync(ownSettingsFile(lab.dir, role.host, role.id)))
+    notice?.(`warning: ${prepared.warning}`);
 }
 
 /** Starts a prepared role. Throws LabError `ALREADY_RUNNING` (with `data.pid`), `LAUNCH_FAILED`, `DISK_FULL`. */

@@ -10,7 +10,7 @@ import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch, prepareRoles } from './launch.js';
+import { launch, prepareRoles, warnOfOwnKeys } from './launch.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
@@ -100,7 +100,8 @@ async function launchOne(opened: Lab, planned: PlannedRole, options: StartOption
   if (found.kind === 'alive') return { role, pid: found.pid, ran: true };
   await checkPortsOf(lab.plan, role);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
-  await prepareRoles(lab, [role], options);
+  const [prepared] = await prepareRoles(lab, [role], options);
+  warnOfOwnKeys(lab, role, prepared, options.notice);
   return { role, pid: launch(lab, role, {}, options.notice).pid, ran: false };
 }
 

@@ -3,12 +3,11 @@ import { readFileSync } from 'node:fs';
 import type { StampedEvent } from '../base/events.js';
 import { orElse } from '../base/or-else.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
-import { readZooFile } from '../config/zoo.js';
 import type { Complaint } from '../logs/problems/last-words.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { hadoopStorage, zooKeeperStorage } from './directory/storage-dirs.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
-import { zooFileOf } from './process/environment.js';
+import { readZooOf } from './host-conf/describe-host.js';
 import { followEventsOfType, type EventReader } from './process/lab-events.js';
 import { LogTail } from './process/logs.js';
 import type { TroubleSources } from './role-troubles.js';
@@ -37,7 +36,7 @@ export function troubleSources(
     const conf = role && configurationOn(role.host);
     if (role === undefined || conf === undefined) return undefined;
     if (known.get(id)?.conf !== conf) {
-      const zoo = role.kind === 'zookeeper' ? readZooFile(zooFileOf(lab, role.host, role.sid)) : undefined;
+      const zoo = role.kind === 'zookeeper' ? readZooOf(lab, role) : undefined;
       known.set(id, { conf, directories: zoo ? zooKeeperStorage(lab, role, zoo) : hadoopStorage(lab, role, conf) });
     }
     return known.get(id)?.directories;

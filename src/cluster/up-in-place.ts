@@ -40,6 +40,10 @@ export async function upInPlace(place: LabPlace, options: InPlaceOptions): Promi
     turn ??= await takeTurn(opened.lab);
     for (const warning of opened.warnings) notice(`warning: ${warning}`);
     try {
+      if (options.reset === true)
+        await (await import('./reset-hosts.js')).resetHosts(opened.lab, opened.described, notice);
+      else if (!opened.made && options.consent !== undefined)
+        await (await import('./host-scripts.js')).reviewHostScripts(opened.lab, options.consent);
       const status = await start(opened);
       return { lab: openLab(place), status };
     } catch (error) {

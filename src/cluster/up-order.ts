@@ -13,6 +13,7 @@ import { configurationOn } from './render-hosts.js';
 import { runtimeOf } from './runtime/select.js';
 import { kerberosFiles } from './state/state-dir.js';
 import type { Launcher } from './up-launcher.js';
+import { describeHosts, type DescribedFor } from './host-conf/describe-host.js';
 
 /** One nameservice of the lab. */
 interface Service {
@@ -32,19 +33,20 @@ function inBackground<T>(step: Promise<T>): Promise<T> {
 /** Resolves when every gate is open. `firstIsActive`: the first NameNode of each nameservice wins the election. */
 export async function startInOrder(launcher: Launcher, described: Described, firstIsActive: boolean): Promise<void> {
   const { lab } = launcher;
+  const describedFor = await describeHosts(lab, described);
   const services = mappedServices(lab.plan).map(({ nameservice }): Service => {
     const view = labSeenBy(lab, nameservice);
-    const found = lookWhatIsFormatted(view, described);
+    const found = lookWhatIsFormatted(view, describedFor);
     checkFormattable(view, found);
     return { view, found };
   });
-  writeMyIds(lab, described);
+  writeMyIds(lab, describedFor);
 
   // A daemon that cannot log in exits.
   const [kdc] = ofKind(lab, 'kdc');
   const hasTicket = kdc && inBackground(startKdc(launcher, kdc));
   if (kdc !== undefined) await launcher.listening(kdc);
-  const late = lateServers(lab, described);
+  const late = lateServers(lab, describedFor);
   const early = ofKind(lab, 'zookeeper').filter((role) => !late.includes(role));
   launcher.launch([...early, ...ofKind(lab, 'journalnode')]);
   launcher.launch(late, { gated: true });
@@ -55,7 +57,7 @@ export async function startInOrder(launcher: Launcher, described: Described, fir
   launcher.launch(ofKind(lab, 'namenode', 'zkfc', 'datanode'), { gated: true, env });
   const rest = await Promise.all(
     services.map(async (service) => {
-      const election = inBackground(formatElection(launcher, service.view, described));
+      const election = inBackground(formatElection(launcher, service.view, describedFor));
       return [election, ...(await startNameNodes(launcher, service, election, firstIsActive))];
     }),
   );
@@ -81,13 +83,13 @@ async function leader(launcher: Launcher, servers: readonly PlannedRole[]): Prom
   });
 }
 
-async function formatElection(launcher: Launcher, view: Lab, described: Described): Promise<void> {
+async function formatElection(launcher: Launcher, view: Lab, describedFor: DescribedFor): Promise<void> {
   const [zkfc] = ofKind(view, 'zkfc');
   if (!view.plan.automaticFailover || zkfc === undefined) return;
   await leader(launcher, ofKind(view, 'zookeeper'));
   const { formatElection: format } = await import('./format-election.js');
   if (launcher.signal.aborted) return;
-  const formatting = format(view, zkfc, configurationOn(launcher.lab, zkfc.host, described), launcher.signal);
+  const formatting = format(view, zkfc, configurationOn(launcher.lab, zkfc.host, describedFor(zkfc)), launcher.signal);
   launcher.zooKeeperClients.push(formatting);
   await formatting;
 }

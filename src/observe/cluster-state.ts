@@ -178,6 +178,19 @@ export interface ServiceState {
   readonly electionUnreadable?: { readonly why: string; readonly closed: boolean };
 }
 
+/** A host of a live lab whose own files, or whose running daemons, differ from the lab's configuration. */
+export interface DifferingHost {
+  readonly host: string;
+  /** The keys of the site files and of zoo.cfg that it changes, adds or removes. */
+  readonly keys: readonly string[];
+  /** Its own files that are not compared by key, such as hadoop-env.sh or a malformed site file. */
+  readonly files: readonly string[];
+  /** The running roles that have read its own files. */
+  readonly usedBy: readonly string[];
+  /** Why a daemon would be refused at its next start. */
+  readonly error?: string;
+}
+
 export interface ClusterState extends ServiceState {
   /** The observer's wall clock, milliseconds since 1970. */
   readonly observedAtMs: number;
@@ -189,6 +202,8 @@ export interface ClusterState extends ServiceState {
   readonly clientProblems?: readonly (Required<LoggedTrouble> & { readonly nameservice: string })[];
   /** In a live lab: the installations that started a running role, and have been removed or replaced since. */
   readonly lostInstallations?: readonly { readonly root: string; readonly how: 'removed' | 'replaced' }[];
+  /** In a live lab: the hosts that have their own configuration. */
+  readonly differingHosts?: readonly DifferingHost[];
   /** Federation: the nameservices besides the first. */
   readonly others?: readonly ServiceState[];
   readonly hosts: readonly {

@@ -120,7 +120,7 @@ test.each(PLACES)('making, wiping and removing a lab changes nothing outside it:
     const opened = await openOrMakeLab(box.place, { topology: box.conf }).catch(refused);
     if (opened !== undefined) {
       const { lab, described } = opened;
-      writeMyIds(lab, described);
+      writeMyIds(lab, () => described);
       for (const host of lab.plan.hosts) shellEnvironment(lab, host.name);
       for (const role of rolesOfPlan(lab.plan)) nameLog(lab, role);
       expect(box.outside()).toEqual(before);

@@ -22,7 +22,11 @@ export function addLabCommands(halab: HalabCommand): void {
     )
     .addOption(new Option('--wait <for>', 'What to wait for').choices(['active', 'started']).default('active'))
     .addOption(new Option('--profile <profile>', "Apache's timers, or short ones").choices(PROFILES))
-    .addOption(new Option('--reset', 'Remove the --set values of earlier starts').conflicts('foreground'))
+    .addOption(
+      new Option('--reset', "Remove the --set values of earlier starts, and the hosts' own files").conflicts(
+        'foreground',
+      ),
+    )
     .option('--timeout <seconds>', "Time limit for starting (default: 60; with Apache's daemons, 180)")
     .option('--one-address', 'Put all hosts on 127.0.0.1, with different ports')
     .option('--foreground', 'Keep running, and stop the lab when standard input closes or the parent process exits')

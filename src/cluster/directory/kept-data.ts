@@ -11,7 +11,7 @@ import { storageOf } from './storage-dirs.js';
 /** The storage directories that hold data, by the id of their role. */
 export type DataInUse = ReadonlyMap<string, readonly string[]>;
 
-const hasData = (directory: string): boolean =>
+export const hasData = (directory: string): boolean =>
   ['current', 'version-2'].some((name) => existsSync(join(directory, name)));
 
 /** Empty if the lab's present files cannot be read, which new settings may be about to repair. */

@@ -4,10 +4,9 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { dataInUse, pairsToCopy } from '../../base/fault-check.js';
-import { readZooFile } from '../../config/zoo.js';
 import { diskError } from '../../host/live/errors.js';
 import { newestSegment, noSegments } from '../../journal/names.js';
-import { hadoopDirOf, zooFileOf } from '../process/environment.js';
+import { hadoopDirOf } from '../process/environment.js';
 import { readHadoop } from '../plan/hadoop-conf.js';
 import { isOccupied, isOwned } from '../directory/ownership.js';
 import { writeLabEvent } from '../process/lab-events.js';
@@ -16,6 +15,7 @@ import type { Lab, PlannedRole } from '../plan/plan.js';
 import { labScripts } from '../state/script-choice.js';
 import { pidFile } from '../state/state-dir.js';
 import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
+import { readOwnHadoop, readZooOf } from '../host-conf/describe-host.js';
 
 const LOCK_FILE = 'in_use.lock';
 
@@ -24,10 +24,11 @@ async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly stri
   if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} stores no data on disk`);
   if (role.kind === 'kdc') throw new LabError('UNSUPPORTED', `disk faults cannot be applied to the keys of ${role.id}`);
   const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };
+  const own = await readOwnHadoop(lab, role.host, options.scripts);
   const directories =
     role.kind === 'zookeeper'
-      ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid))).map((at) => join(at, 'version-2'))
-      : hadoopStorage(lab, role, await readHadoop(hadoopDirOf(lab, role.host), options));
+      ? zooKeeperStorage(lab, role, readZooOf(lab, role)).map((at) => join(at, 'version-2'))
+      : hadoopStorage(lab, role, own ?? (await readHadoop(hadoopDirOf(lab, role.host), options)));
   const foreign = directories.find((directory) => isOccupied(directory) && !isOwned(lab.dir, directory));
   if (foreign !== undefined)
     throw new LabError('BAD_LAB', `${foreign} was not created by the lab, or links to a place outside it`, {

@@ -3,11 +3,11 @@
  * leader's `dump` has their expiry times, and each server's `connections` has their clients.
  */
 import { LabError } from '../../base/errors.js';
-import { readZooFile, zooConfigOf } from '../../config/zoo.js';
+import { zooConfigOf } from '../../config/zoo.js';
 import type { Host } from '../../host/host.js';
 import { httpGet } from '../../wire/http/client.js';
 import { hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
-import { zooFileOf } from '../process/environment.js';
+import { readZooOf } from '../host-conf/describe-host.js';
 import type { OpenSession } from './inspection.js';
 
 const MAX_SESSIONS = 200;
@@ -85,7 +85,7 @@ export class SessionReader {
 
   async #command<Answer>(server: PlannedRole, name: string): Promise<Answer> {
     if (!this.#admins.has(server.id)) {
-      const zoo = readZooFile(zooFileOf(this.#lab, server.host, server.sid));
+      const zoo = readZooOf(this.#lab, server);
       const { admin } = zooConfigOf(zoo, server.sid ?? 0).config;
       this.#admins.set(server.id, admin && { port: admin.endpoint.port, commandUrl: admin.commandUrl });
     }

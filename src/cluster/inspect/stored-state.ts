@@ -8,17 +8,17 @@ import { mappedServices, serves } from '../../base/cluster-map.js';
 import { assert } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
-import { readZooFile } from '../../config/zoo.js';
 import type { Host } from '../../host/host.js';
 import { readBean } from '../../observe/jmx.js';
 import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
 import { readHadoop } from '../plan/hadoop-conf.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../plan/plan.js';
-import { hadoopDirOf, zooFileOf } from '../process/environment.js';
+import { hadoopDirOf } from '../process/environment.js';
 import { labScripts } from '../state/script-choice.js';
 import { namesIn } from '../state/storage-files.js';
 import type { Checkpoint, StoredEpochs, StoredJournal } from './inspection.js';
 import { segmentsAmong, wholeNumber } from './stored-values.js';
+import { readOwnHadoop, readZooOf } from '../host-conf/describe-host.js';
 
 export class StoredState {
   readonly #lab: Lab;
@@ -91,16 +91,19 @@ export class StoredState {
     const directories =
       this.#directories.get(role.id) ??
       (role.kind === 'zookeeper'
-        ? zooKeeperStorage(lab, role, readZooFile(zooFileOf(lab, role.host, role.sid)))
-        : hadoopStorage(lab, role, await this.#configuration(hadoopDirOf(lab, role.host))));
+        ? zooKeeperStorage(lab, role, readZooOf(lab, role))
+        : hadoopStorage(lab, role, await this.#configuration(role.host)));
     this.#directories.set(role.id, directories);
     const directory = directories[index];
     assert(directory !== undefined, `${role.id} has a storage directory`);
     return directory;
   }
 
-  #configuration(directory: string): Promise<LoadedConfiguration> {
+  async #configuration(host: string): Promise<LoadedConfiguration> {
     const { plan, env, dir } = this.#lab;
+    const own = await readOwnHadoop(this.#lab, host, labScripts(dir));
+    if (own !== undefined) return own;
+    const directory = hadoopDirOf(this.#lab, host);
     const configuration =
       this.#configurations.get(directory) ??
       readHadoop(directory, { profile: plan.profile, inLab: true, env, scripts: labScripts(dir) });

@@ -22,11 +22,18 @@ import { OVERLAYS, type Profile } from '../../config/profile.js';
 import type { QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
 import { FILL_IN, TEMPLATE } from '../../config/template.js';
-import { deriveTopology, findZooFiles, hasSome, locateTopology, readTopology } from '../../config/topology.js';
+import {
+  deriveTopology,
+  findZooFiles,
+  hasSome,
+  locateTopology,
+  readTopology,
+  type Topology,
+} from '../../config/topology.js';
 import { dataNodeHosts } from './data-node-hosts.js';
 import { unserved } from './draft-checks.js';
 import { draftOf } from './draft-values.js';
-import { BOOK_SERVER, quorumOf, readBookOn, readCluster } from './hadoop-conf.js';
+import { BOOK_SERVER, quorumOf, readBookOn, readCluster, type ReadOptions } from './hadoop-conf.js';
 import { withSameHosts } from './same-hosts.js';
 import { readForLab, serverConfig } from './zoo-for-lab.js';
 import type { Plan, PlannedHost } from './plan.js';
@@ -64,7 +71,7 @@ export interface KeyOverrides {
   readonly zoo?: Readonly<Record<string, string>>;
 }
 
-export interface DraftOverrides {
+export interface DraftOverrides extends Pick<ReadOptions, 'edits' | 'envDir'> {
   readonly name?: string | undefined;
   readonly profile?: Profile | undefined;
   readonly keys?: KeyOverrides | undefined;
@@ -79,11 +86,7 @@ export interface DraftOverrides {
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
 export async function draftPlan(path: string, overrides: DraftOverrides = {}): Promise<Drafted> {
-  const located = locateTopology(path);
-  const given = located.kind === 'file' ? readTopology(located.file) : undefined;
-  const profile = overrides.profile ?? given?.profile ?? 'production';
-  const hadoopDir = given?.hadoopDir ?? (located as { dir: string }).dir;
-  const files = given?.zooFiles ?? findZooFiles(hadoopDir);
+  const { given, profile, hadoopDir, files } = locateFiles(path, overrides);
   const described = await describe(hadoopDir, files, profile, overrides);
   const { cluster, ensemble } = described;
   const derived = given === undefined ? dataNodeHosts(cluster) : undefined;
@@ -117,18 +120,35 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
   };
 }
 
+/** The configuration alone, without planning a lab for it. Rejects LabError. */
+export async function describeFiles(path: string, overrides: DraftOverrides): Promise<Described> {
+  const { profile, hadoopDir, files } = locateFiles(path, overrides);
+  return describe(hadoopDir, files, profile, overrides);
+}
+
+function locateFiles(
+  path: string,
+  overrides: DraftOverrides,
+): { given: Topology | undefined; profile: Profile; hadoopDir: string; files: EnsembleFiles } {
+  const located = locateTopology(path);
+  const given = located.kind === 'file' ? readTopology(located.file) : undefined;
+  const profile = overrides.profile ?? given?.profile ?? 'production';
+  const hadoopDir = given?.hadoopDir ?? (located as { dir: string }).dir;
+  return { given, profile, hadoopDir, files: given?.zooFiles ?? findZooFiles(hadoopDir) };
+}
+
 const QUORUM = 'ha.zookeeper.quorum';
 
 async function describe(
   hadoopDir: string,
   files: EnsembleFiles,
   profile: Profile,
-  { keys: { hadoop = {}, zoo = {} } = {}, scripts, env, defaults, isKerberized }: DraftOverrides,
+  { keys: { hadoop = {}, zoo = {} } = {}, scripts, env, defaults, isKerberized, edits, envDir }: DraftOverrides,
 ): Promise<Described> {
   checkDirectoryOrManifest(hadoopDir);
   const commandLine = { properties: Object.entries(hadoop) };
   const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
-  const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized };
+  const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized, edits, envDir };
   const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
   const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts, env }) : undefined;
   const { conf, copies } = isBook

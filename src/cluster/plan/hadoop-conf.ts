@@ -7,7 +7,7 @@ import type { Ensemble } from '../../config/ensemble.js';
 import type { Copies } from '../../config/hadoop/copies.js';
 import { forLab } from '../../config/hadoop/for-lab.js';
 import type { ImageEnv } from '../../config/hadoop/image-env.js';
-import type { CommandLine, LoadedConfiguration, ReleaseDefaults } from '../../config/hadoop/load.js';
+import type { CommandLine, Edits, LoadedConfiguration, ReleaseDefaults } from '../../config/hadoop/load.js';
 import { loadConfiguration, readPlainSites } from '../../config/hadoop/read.js';
 import { OVERLAYS, type Profile } from '../../config/profile.js';
 import { packageRoot } from '../../config/package-root.js';
@@ -28,15 +28,20 @@ export interface ReadOptions {
   /** Also what images of Hadoop write the files from; in a lab always. */
   readonly asImages?: boolean;
   readonly defaults?: ReleaseDefaults | undefined;
+  /** What the own files of a lab's host change. */
+  readonly edits?: Edits | undefined;
+  /** The directory whose hadoop-env.sh applies, if it is another one. */
+  readonly envDir?: string | undefined;
 }
 
 /** Rejects LabError `BAD_CONFIG`, `CONFIG_MISSING`. */
 export async function readHadoop(confDir: string, options: ReadOptions): Promise<LoadedConfiguration> {
   const { profile, command, commandLine = {}, env, inLab = false, asImages = inLab } = options;
   const load = {
-    around: await surroundings(confDir, command, env, options.scripts),
+    around: await surroundings(options.envDir ?? confDir, command, env, options.scripts),
     overlay: OVERLAYS[profile].hadoop,
     overlaySource: `profile ${profile}`,
+    edits: options.edits,
     commandLine,
     defaults: options.defaults,
   };

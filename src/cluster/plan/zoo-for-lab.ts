@@ -95,8 +95,12 @@ async function forLab(
  * What zookeeper-env.sh and java.env beside the user's zoo.cfg say to a server that reads the lab's copy: all of it, or
  * nothing where some of it asks for what the copy does without.
  */
-export async function environmentOfCopy(zoo: ZooFile, scripts?: ScriptPolicy): Promise<NodeJS.ProcessEnv> {
-  const env = await zooEnvironment({}, dirname(zoo.file), scripts);
+export async function environmentOfCopy(
+  zoo: ZooFile,
+  scripts?: ScriptPolicy,
+  envDir = dirname(zoo.file),
+): Promise<NodeJS.ProcessEnv> {
+  const env = await zooEnvironment({}, envDir, scripts);
   const said = systemProperties(env);
   const asks = LOGINS.some((key) => said.get(`zookeeper.${key}`)?.value.toLowerCase() === 'true');
   return asks || faultOf(zoo, env) !== undefined ? {} : env;
@@ -121,7 +125,7 @@ export function withServersBeside(text: string, file: string, files: Files): str
 }
 
 /** Whichever host the file was copied from: addresses to listen on are that host's. */
-function anywhere(text: string): string {
+export function anywhere(text: string): string {
   return text
     .replace(/^([ \t]*(?:clientPortAddress|admin\.serverAddress|metricsProvider\.httpHost)[ \t]*=)(.*)$/gm, wild)
     .replace(/^([ \t]*server\.\d+[ \t]*=[^;\n]*;)([^;\n]*)(:\d+[ \t]*)$/gm, wild);

@@ -116,6 +116,9 @@ export const confCopyDir = ({ dir, host, kind }: ConfPlace): string =>
 /** What the lab has copied into that directory. */
 export const confRecordFile = ({ dir, host, kind }: ConfPlace): string =>
   join(hostHome(dir, host), '.conf', `${kind}.json`);
+/** Present if the role has read its host's own settings (host-conf/in-use.ts). */
+export const ownSettingsFile = (dir: string, host: string, id: string): string =>
+  join(hostHome(dir, host), '.conf', `role-${component(id)}.json`);
 /** What the JVM of a role starts from (runtime/apache/prepare.ts). */
 export const jvmDir = (dir: string, host: string, id: string): string =>
   join(hostHome(dir, host), 'jvm', component(id));
@@ -156,6 +159,8 @@ export const keytabFile = (dir: string, id: string): string => join(dir, NAMES.k
 export const isKerberized = (dir: string | undefined): dir is string => !!dir && existsSync(kerberosFiles(dir).keys);
 /** The files of a drill's cluster. */
 export const drillDir = (dir: string): string => join(dir, NAMES.drill);
+/** In `drillDir`: the path of the topology that its files were written from. */
+export const ORIGIN_FILE = '.origin';
 /** In `jvmDir`: the settings with which the daemon was last launched (logs/events/translator.ts). */
 export const LAUNCH_SETTINGS = 'launch-settings.json';
 export const shellFile = (dir: string): string => join(dir, NAMES.shell);

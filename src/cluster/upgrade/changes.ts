@@ -12,6 +12,7 @@ import { labScripts } from '../state/script-choice.js';
 import { disksFor, isUnfinalized } from './progress.js';
 import { chosenRelease, currentRelease, fetchReleases } from './releases.js';
 import { nameDirsOf } from './remember.js';
+import { describeHosts } from '../host-conf/describe-host.js';
 
 export interface Change {
   readonly role: PlannedRole;
@@ -52,7 +53,8 @@ export async function fetchFor(lab: Lab, changes: readonly Change[], progress: P
 /** Rejects LabError if the lab's configuration does not load. */
 export async function readNameDirs(lab: Lab): Promise<Moves['nameDirs']> {
   const { dir, plan, env } = lab;
-  return nameDirsOf(lab, await draftPlan(plan.source, { profile: plan.profile, scripts: labScripts(dir), env }));
+  const described = await draftPlan(plan.source, { profile: plan.profile, scripts: labScripts(dir), env });
+  return nameDirsOf(lab, await describeHosts(lab, described));
 }
 
 /** The lab after these changes. It is not saved. */

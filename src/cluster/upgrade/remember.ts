@@ -2,19 +2,20 @@
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { hadoopStorage } from '../directory/storage-dirs.js';
-import type { Described, Draft } from '../plan/draft.js';
+import type { DescribedFor } from '../host-conf/describe-host.js';
+import type { Draft } from '../plan/draft.js';
 import { nameNodesOfPlan, rolesOfPlan, type Lab, type Moves, type PlannedRole } from '../plan/plan.js';
 import { productOf, releaseText, withRelease } from '../plan/releases.js';
 import { currentRelease } from './releases.js';
 
-export function nameDirsOf(lab: Lab, { cluster }: Described): Moves['nameDirs'] {
+export function nameDirsOf(lab: Lab, describedFor: DescribedFor): Moves['nameDirs'] {
   const directoriesOf = (role: PlannedRole): readonly string[] =>
-    hadoopStorage(lab, role, cluster.conf).map((directory) => relative(lab.dir, directory));
+    hadoopStorage(lab, role, describedFor(role).cluster.conf).map((directory) => relative(lab.dir, directory));
   return Object.fromEntries(nameNodesOfPlan(lab.plan).map((role) => [role.id, directoriesOf(role)]));
 }
 
 /** A role keeps its release if both that and the one in the draft took part in a move. */
-export function keepMoves(lab: Lab, draft: Draft, described: Described, warn: (text: string) => void): Draft {
+export function keepMoves(lab: Lab, draft: Draft, describedFor: DescribedFor, warn: (text: string) => void): Draft {
   const { moves } = lab.plan;
   if (moves === undefined) return draft;
   const runtimeOptions = { ...draft.runtimeOptions };
@@ -45,6 +46,6 @@ export function keepMoves(lab: Lab, draft: Draft, described: Described, warn: (t
     version: 3,
     hosts,
     runtimeOptions,
-    moves: { ...moves, roles, nameDirs: nameDirsOf(lab, described) },
+    moves: { ...moves, roles, nameDirs: nameDirsOf(lab, describedFor) },
   };
 }

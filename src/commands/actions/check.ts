@@ -11,6 +11,7 @@ import { addKnownBugs } from '../../bugs/review-text.js';
 import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
 import { Exit } from '../../tools/shared/exit.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
+import { differingHostLines } from '../../readiness/differing-hosts.js';
 
 export interface CheckOptions extends SharedOptions {
   readonly prometheus?: boolean;
@@ -40,7 +41,7 @@ export interface Checked extends ReadinessSource {
 }
 
 /** Known bugs are reported beside the verdict, and are no part of it. */
-type CheckResult = Readiness & { readonly knownBugs?: readonly ReleaseBugs[] };
+type CheckResult = Readiness & Pick<ClusterState, 'differingHosts'> & { readonly knownBugs?: readonly ReleaseBugs[] };
 
 export function check(context: CommandContext, options: CheckOptions): Promise<number> {
   return runCheck(context, options, async () => {
@@ -76,7 +77,8 @@ export async function runCheck(
     const wait = { limitMs, onChange, pollMs };
     const withBugs = async (result: Readiness): Promise<CheckResult> =>
       checked.knownBugs && options.prometheus !== true ? { ...result, knownBugs: await checked.knownBugs() } : result;
-    const readiness = await waitForReadiness({ map, clock, observe }, wait).then(withBugs).finally(checked.close);
+    const assessed = await waitForReadiness({ map, clock, observe }, wait).then(withBugs).finally(checked.close);
+    const readiness = { ...assessed, ...(state?.differingHosts && { differingHosts: state.differingHosts }) };
     if (options.json === true) context.printJson(readiness);
     else if (options.prometheus === true && state !== undefined)
       context.print(prometheusText(map.name, state, readiness));
@@ -128,6 +130,9 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
     addCommand(command);
     field('  Remedy', remedies);
   }
+  page.gap();
+  for (const text of differingHostLines('Differs'.padEnd(INDENT), readiness.differingHosts)) page.line(text);
+  for (const { error } of readiness.differingHosts ?? []) if (error !== undefined) field('  Error', [error]);
   page.gap();
   const gaps = unverified.filter(({ decisive }) => isFull || decisive);
   if (gaps.length > 0) page.line(['Not verified', 'strong']);

@@ -43,6 +43,14 @@ export interface CommandLine {
   readonly jt?: string;
 }
 
+/** A change to one key. Without a value, it removes the key. */
+export interface Edit extends Omit<Setting, 'value'> {
+  readonly value: string | undefined;
+}
+
+/** By the keys' current names. */
+export type Edits = ReadonlyMap<string, Edit>;
+
 export interface LoadOptions {
   /** What `${...}` may see besides the keys. */
   readonly around?: Surroundings;
@@ -50,6 +58,8 @@ export interface LoadOptions {
   readonly overlay?: Readonly<Record<string, string>>;
   /** Name of the overlay in messages. */
   readonly overlaySource?: string;
+  /** Applied after the overlay: what the own files of a lab's host change. */
+  readonly edits?: Edits | undefined;
   readonly commandLine?: CommandLine;
   /** Another release's defaults. By default, those of Hadoop 3.3.6 apply. */
   readonly defaults?: ReleaseDefaults | undefined;
@@ -165,6 +175,9 @@ export function configurationIn(
   const source = options.overlaySource ?? 'overlay';
   for (const [writtenAs, value] of Object.entries(options.overlay ?? {}))
     settings.set(currentName(writtenAs), { value, source, writtenAs });
+  for (const [name, { value, ...edit }] of options.edits ?? [])
+    if (value === undefined) settings.delete(name);
+    else settings.set(name, { ...edit, value });
 
   for (const file of options.commandLine?.files ?? []) if (from.has(file)) apply(readPropertyFile(from, file, dir));
   say(settings, options.commandLine ?? {});

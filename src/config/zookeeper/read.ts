@@ -34,7 +34,7 @@ export interface ZooOptions {
   /** Prefix under which the directories of the file lie: a lab's host has a root of its own. */
   readonly root?: string;
   /** Lines over those of the file: a lab's profile. */
-  readonly overlay?: Readonly<Record<string, string>>;
+  readonly overlay?: Overlay;
   /** What `-D` says. */
   readonly properties?: SystemProperties;
 }

@@ -12,8 +12,8 @@ import { invisibleIn, isHiddenComment, visibleKey } from './invisible.js';
 import { askWhetherMeant, findFileKey, meantFileKey, misplacedPropertyRemedy } from './keys.js';
 import { bad, badFile, boolean, hasComment, integer, long, placeOf, portNumber } from './values.js';
 
-/** Lines that override those of the file. */
-export type Overlay = Readonly<Record<string, string>>;
+/** Lines that override those of the file. Undefined removes one. */
+export type Overlay = Readonly<Record<string, string | JavaProperty | undefined>>;
 
 export interface ZooFile {
   readonly file: string;
@@ -48,7 +48,8 @@ export function parseZoo(text: string, file: string, files: Files, overlay: Over
   const warnings: string[] = [];
   const properties = collect(text, originOf(files, file), warnings);
   for (const [key, value] of Object.entries(overlay))
-    properties.set(key, { key, raw: value, value, line: 0, file: 'profile' });
+    if (value === undefined) properties.delete(key);
+    else properties.set(key, typeof value === 'string' ? { key, raw: value, value, line: 0, file: 'profile' } : value);
   readDynamicFile(files, file, properties);
   checkLimit('hosts', [...properties.keys()].filter((key) => key.startsWith('server.')).length, `${file}: server.N`);
   for (const property of properties.values()) checkKey(property, warnings);

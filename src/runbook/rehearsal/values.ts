@@ -11,9 +11,9 @@ import { portOn } from '../../cluster/plan/port-shift.js';
 import { quorumOf } from '../../cluster/plan/hadoop-conf.js';
 import { hostOf, type Lab, type PlannedRole } from '../../cluster/plan/plan.js';
 import { addressing } from '../../cluster/plan/render.js';
-import { hadoopDirOf } from '../../cluster/process/environment.js';
+import { confPlace } from '../../cluster/process/environment.js';
 import { configurationOn } from '../../cluster/render-hosts.js';
-import { hostPath } from '../../cluster/state/state-dir.js';
+import { confCopyDir, hostPath } from '../../cluster/state/state-dir.js';
 import { versionField } from '../../cluster/state/storage-files.js';
 import { zooFileFor } from '../../config/ensemble.js';
 import { getSuffixed, type HostPort, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
@@ -221,7 +221,7 @@ export class Values {
       case 'DATA_DIR':
         return storage('datanode');
       case 'CONF_DIR':
-        return hadoopDirOf(lab, host);
+        return confCopyDir(confPlace(lab, host, 'hadoop'));
       case 'ZK_DATA_DIR':
         return zooStorage()[0];
       case 'ZK_LOG_DIR':

@@ -12,7 +12,7 @@ import { stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
 import { underLabLock } from '../../cluster/process/lab-lock.js';
-import { launch, prepareRoles } from '../../cluster/launch.js';
+import { launch, warnOfOwnKeys } from '../../cluster/launch.js';
 import { spawnOwn } from '../../cluster/runtime/own.js';
 import { runtimeOf } from '../../cluster/runtime/select.js';
 import { scriptPidFile } from '../../cluster/process/installations.js';
@@ -27,6 +27,8 @@ import { LineTail } from '../../host/live/line-tail.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
+import { prepareHostFiles } from '../../cluster/host-conf/before-start.js';
+import { isCopyDir } from '../shared/host-files.js';
 
 const STOP_TIMEOUT_S = 5;
 
@@ -73,7 +75,8 @@ export function daemonOf(
       const [, key, value] = /^(?:-D)?(dfs\.[^=]+)=(.+)$/.exec(word) ?? [];
       return key === undefined ? [] : ([[key, value!]] as const);
     });
-    const confDir = told['HADOOP_CONF_DIR'] ?? env['HADOOP_CONF_DIR'];
+    const asked = told['HADOOP_CONF_DIR'] ?? env['HADOOP_CONF_DIR'];
+    const confDir = isCopyDir(env, 'hadoop', asked) ? undefined : asked;
     const role =
       kind === 'secondarynamenode' ? undefined : roleHere(here, kind, { properties: new Map(said), confDir });
     if (role === undefined) return undefined;
@@ -88,7 +91,7 @@ export function daemonOf(
       logFile: logFile(here.lab.dir, role.id),
       place: { here, role },
       args,
-      env: isCopy ? others : told,
+      env: isCopy || confDir === undefined ? others : told,
       stopSeconds,
     };
   }
@@ -217,6 +220,8 @@ async function launchOnce(
     await releasePorts(here.lab.dir, [role.host]);
     try {
       await checkPortsOf(here.lab.plan, role);
+      // A refusal is this daemon's result, so that a script goes on to the other hosts.
+      await prepareHostFiles(here.lab, [role]);
     } catch (error) {
       return refuse(...notes, `ERROR: ${String(error)}`);
     }
@@ -231,7 +236,8 @@ async function begin({ kind, place, args, env, logFile: log, pidFile: path }: Da
   const lab = withStoredReleases(place.here.lab);
   const role = rolesOfPlan(lab.plan).find(({ id }) => id === place.role.id) ?? place.role;
   const options = runtimeOf(role).acceptOptions(lab, role, { args, env });
-  await prepareRoles(lab, [role], { notice });
+  const prepared = await runtimeOf(role).prepare?.(lab, [role], { notice });
+  warnOfOwnKeys(lab, role, prepared, notice);
   launch(lab, role, options);
 }
 

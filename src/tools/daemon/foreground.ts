@@ -8,6 +8,7 @@ import { refuseForeground } from './runtime-tool.js';
 import { alreadyRunning, daemonOf, locked, type DaemonKind } from './daemon.js';
 import type { Invocation } from '../shared/role-context.js';
 import { runRole } from './run-role.js';
+import { prepareHostFiles } from '../../cluster/host-conf/before-start.js';
 
 /** Resolves never: the process lives until it is stopped. Rejects what keeps it from starting. */
 export async function foreground(kind: DaemonKind, args: readonly string[], invocation: Invocation): Promise<number> {
@@ -22,6 +23,7 @@ export async function foreground(kind: DaemonKind, args: readonly string[], invo
     await locked(found, async () => {
       const obstacle = alreadyRunning(found);
       if (obstacle !== undefined) throw new LabError('ALREADY_RUNNING', obstacle);
+      await prepareHostFiles(place.here.lab, [place.role]);
       await releasePorts(place.here.lab.dir, [place.role.host]);
       writeRolePids(place.here.lab, place.role, process.pid);
     });

@@ -29,6 +29,7 @@ import {
   type RoleContext,
 } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
+import { filesOnHost, zooOnHost } from '../shared/host-files.js';
 
 /** A stop that takes longer has met something that no longer answers: the disk is safe by design, so leave. */
 const STOP_LIMIT_MS = 5000;
@@ -54,14 +55,15 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
       import('../../config/profile.js'),
     ]);
     const path = file ?? zooFileFromEnv(context.env);
+    const ofHost = await zooOnHost(context.env, path);
     const env = await zooEnvironment(
       context.env,
-      confDir ?? context.env['ZOOCFGDIR'] ?? dirname(path),
+      ofHost.envDir ?? confDir ?? context.env['ZOOCFGDIR'] ?? dirname(path),
       context.scripts,
     );
     const options = {
       ...(context.root === undefined ? {} : { root: context.root }),
-      overlay: OVERLAYS[context.profile].zoo,
+      overlay: { ...OVERLAYS[context.profile].zoo, ...ofHost.overlay },
       properties: systemProperties(env),
     };
     const { config: loaded, warnings } = sayingSo(() => loadZooConfig(path, options));
@@ -69,7 +71,7 @@ const STARTERS: Readonly<Record<string, (context: RoleContext, args: readonly st
     context.boundary?.addConfiguration(() => loaded.servers.map(({ host: value }) => ({ where: path, value })));
     const config = confinedTo(context.address, loaded);
     const host = hostFor(context, context.id ?? `zk${loaded.sid}`);
-    host.log.info(`Reading configuration from: ${path}`);
+    host.log.info(`Reading configuration from: ${ofHost.shownAs}`);
     warn(host, warnings);
     const start = async (): Promise<RunningRole> => {
       await convertLevelLog(host, config, async (store) => {
@@ -217,7 +219,8 @@ async function daemonConfiguration(context: RoleContext): Promise<LoadedConfigur
   // Not at the top: a server of ZooKeeper reads no XML.
   const { withServicePolicy } = await import('../../config/hadoop/service-policy.js');
   const isInLab = context.env['HALAB_DIR'] !== undefined;
-  return withServicePolicy(await hadoopConfiguration(context), DISK, isInLab ? userName() : undefined);
+  const files = await filesOnHost(context.env, context.confDir);
+  return withServicePolicy(await hadoopConfiguration(context), files, isInLab ? userName() : undefined);
 }
 
 /** What a role cannot do it does not pretend to do. */

@@ -6,6 +6,7 @@ import { runtimeOf } from '../../cluster/runtime/select.js';
 import type { Invocation } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
 import { daemonOf, type DaemonKind } from './daemon.js';
+import { isCopyDir } from '../shared/host-files.js';
 
 /** The options after which the program exits instead of serving. */
 const ONCE =
@@ -24,7 +25,7 @@ export function refuseForeground(role: PlannedRole): void {
 export async function runRuntimeTool(
   kind: DaemonKind,
   args: readonly string[],
-  { env = process.env, commandLine, confDir }: Invocation,
+  { env = process.env, commandLine, confDir: asked }: Invocation,
 ): Promise<number | undefined> {
   const here = whereAmI(env);
   if (here?.host.roles.some((role) => role.kind === kind && runtimeOf(role).runTool) !== true) return undefined;
@@ -32,5 +33,6 @@ export async function runRuntimeTool(
   const role = daemonOf(kind, properties, here, env)?.place?.role;
   if (role === undefined) return undefined;
   if (kind === 'datanode' || !ONCE.test(args[0] ?? '')) refuseForeground(role);
+  const confDir = isCopyDir(env, 'hadoop', asked) ? undefined : asked;
   return runtimeOf(role).runTool?.(here.lab, role, { args: [...properties, ...args], confDir, notice });
 }

@@ -18,6 +18,7 @@ import { ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
 import { hadoopConfiguration, localNames, roleContext } from '../shared/role-context.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
+import { OUTSIDE_MARK } from '../../cluster/process/environment.js';
 
 /** Daemons of one kind, with their hosts. */
 interface Step {
@@ -61,7 +62,9 @@ export async function dfsScript(what: 'start' | 'stop', argv: readonly string[])
     const known = await daemonEnvironment(here, env, told);
     const daemonHere: DaemonHere = (kind, on) => daemonOf(kind, words[kind], on, known, told)!;
     const { confDir } = options;
-    const conf = await hadoopConfiguration(roleContext(confDir === undefined ? { env } : { env, confDir }));
+    // This host's own files may be invalid, which must not affect the other hosts.
+    const ofLab = { env: { ...env, ...OUTSIDE_MARK } };
+    const conf = await hadoopConfiguration(roleContext(confDir === undefined ? ofLab : { ...ofLab, confDir }));
     const steps = here === undefined ? await stepsHere(daemonHere, conf) : stepsInLab(daemonHere, here, conf);
     return forAllHosts(what, here, steps);
   });

@@ -8,6 +8,7 @@ import { asScript, hdfs } from './hdfs.js';
 import { ScriptFault, scriptOptions } from './hdfs-script.js';
 import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
+import { hostFiles } from '../shared/host-files.js';
 
 const USAGE = `Usage: hadoop [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]
 
@@ -90,11 +91,10 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
     const invocation = { env, command, commandLine, ...(confDir === undefined ? {} : { confDir }) };
     return daemonLog(args, await clientWorld(invocation, 'client-daemonlog'));
   }
-  if (command === 'conftest')
-    return (await import('./conf-test.js')).confTest(
-      genericOptions(words).argv,
-      confDir ?? roleContext({ env }).confDir,
-    );
+  if (command === 'conftest') {
+    const { dir, own } = await hostFiles(env, 'hadoop', confDir ?? roleContext({ env }).confDir);
+    return (await import('./conf-test.js')).confTest(genericOptions(words).argv, own?.dir ?? dir);
+  }
   const hasMoved = MOVED.includes(command);
   if (!hasMoved && !CURRENT.includes(command))
     throw new ScriptFault(`ERROR: ${command} is not COMMAND nor fully qualified CLASSNAME.`);

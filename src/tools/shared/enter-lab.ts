@@ -3,9 +3,12 @@
  * `isClient`, outside all hosts with that host's files. On a lab's host, the configuration is the lab's where none is
  * named, as Hadoop's script falls back on its installation's.
  */
+import { refreshHostFiles } from './host-files.js';
+
 export async function enterLab(env: NodeJS.ProcessEnv = process.env, { isClient = false } = {}): Promise<void> {
   const has = (name: string): boolean => (env[name] ?? '') !== '';
   const onHost = has('HALAB_HOST');
+  await refreshHostFiles(env);
   if (!has('HALAB_DIR') || (onHost && has('HADOOP_CONF_DIR'))) return;
   const [{ openLab }, { hostEnvironment, OUTSIDE_MARK }] = await Promise.all([
     import('../../cluster/lab.js'),

@@ -24,6 +24,7 @@ import { standardErrorLog } from '../../host/live/sink.js';
 import type { CommandLine, LoadedConfiguration } from '../../config/hadoop/load.js';
 import type { NameNodeAddress } from '../../config/hadoop/nameservice.js';
 import { notice } from './terminal.js';
+import { hadoopOnHost } from './host-files.js';
 
 /** What a command line and an environment say of where and how a command runs. */
 export interface Invocation {
@@ -200,7 +201,8 @@ function forScripts(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 
 export async function hadoopConfiguration(context: RoleContext): Promise<LoadedConfiguration> {
   const { readHadoop } = await import('../../cluster/plan/hadoop-conf.js');
-  const conf = await readHadoop(context.confDir, { ...context, inLab: context.env['HALAB_DIR'] !== undefined });
+  const { dir, ...ofHost } = await hadoopOnHost(context.env, context.confDir, context.scripts);
+  const conf = await readHadoop(dir, { ...context, ...ofHost, inLab: context.env['HALAB_DIR'] !== undefined });
   context.boundary?.addConfiguration(() =>
     [...conf.settings().keys()].map((key) => ({
       where: `${conf.sourceOf(key)}: ${key}`,

@@ -24,6 +24,7 @@ import { notice, print, report } from '../shared/terminal.js';
 import { COMMANDS, SHELL_COMMANDS } from './zk-cli/commands.js';
 import { ZkShell } from './zk-cli/shell.js';
 import { childOf } from './zk-cli/subtree.js';
+import { zooEnvDir } from '../shared/host-files.js';
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 const UNUSABLE_FILE = 2;
@@ -92,7 +93,8 @@ async function zkCli(argv: readonly string[], connectionHint: string | undefined
     return UNUSABLE_FILE;
   }
   const timeoutMs = Number(options.timeout);
-  const confDir = process.env['ZOOCFGDIR'];
+  const asked = process.env['ZOOCFGDIR'];
+  const confDir = asked === undefined ? undefined : await zooEnvDir(process.env, asked);
   const context = roleContext();
   const env = confDir === undefined ? process.env : await zooEnvironment(process.env, confDir, context.scripts);
   const properties = new Map(systemProperties(env, 'client'));

@@ -19,6 +19,10 @@ import { roleContext } from '../shared/role-context.js';
 import { runRole, zooFileFromEnv } from '../daemon/run-role.js';
 import { Exit, notice, print, report } from '../shared/terminal.js';
 import { tellStatus } from './zk-server-status.js';
+import { prepareHostFiles } from '../../cluster/host-conf/before-start.js';
+import { reviewHostScripts } from '../../cluster/host-scripts.js';
+import { followedZooFile, hostFiles } from '../shared/host-files.js';
+import { consentOf } from '../shared/script-consent.js';
 
 const VERBS = ['start', 'start-foreground', 'stop', 'restart', 'status', 'print-cmd', 'version'] as const;
 type Verb = (typeof VERBS)[number];
@@ -59,7 +63,9 @@ async function zkServer(argv: string[]): Promise<number> {
   }
   const [verb = '', file] = argv;
   await whereAmIWith('zookeeper');
-  const place = await placeOf(file, confDir);
+  // The server applies its host's own files. This script must be able to stop it when they are invalid.
+  const followed = confDir === undefined ? undefined : (await hostFiles(process.env, 'zookeeper', confDir)).dir;
+  const place = await placeOf(file, confDir, followed);
   greet(place);
   if (!isVerb(verb)) {
     notice(`Usage: zkServer.sh [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}`);
@@ -110,17 +116,18 @@ async function run(verb: Verb, place: Place): Promise<number> {
 }
 
 /** A bare name lies in ZOOCFGDIR; a path is one. */
-async function placeOf(file: string | undefined, given: string | undefined): Promise<Place> {
+async function placeOf(file: string | undefined, given: string | undefined, envDir = given): Promise<Place> {
   const { scripts } = roleContext();
-  const env = given === undefined ? process.env : await zooEnvironment(process.env, given, scripts);
+  const env = envDir === undefined ? process.env : await zooEnvironment(process.env, envDir, scripts);
   const isPath = file !== undefined && (isAbsolute(file) || file.includes('/') || given === undefined);
   const config = isPath
     ? file
     : zooFileFromEnv({ ...env, ZOOCFGDIR: given, ...(file === undefined ? {} : { ZOOCFG: file }) });
-  const confDir = given ?? dirname(resolve(config));
+  const followed = await followedZooFile(process.env, config);
+  const confDir = envDir ?? dirname(followed.file);
   return {
-    config,
-    file: resolve(config),
+    config: followed.shownAs,
+    file: followed.file,
     confDir,
     env: given === undefined ? await zooEnvironment(process.env, confDir, scripts) : env,
   };
@@ -177,6 +184,7 @@ function zooDaemon({ file, confDir, env }: Place, dataDir: string): Daemon {
 }
 
 async function begin(daemon: Daemon): Promise<number> {
+  if (daemon.place !== undefined) await reviewHostScripts(daemon.place.here.lab, consentOf());
   process.stdout.write('Starting zookeeper ... ');
   const before = scriptPid(daemon);
   if (before.kind === 'alive') {
@@ -219,6 +227,7 @@ async function foreground(daemon: Daemon): Promise<number> {
         throw new LabError('ALREADY_RUNNING', `already running as process ${pid}.`, {
           remedy: 'zkServer.sh stop',
         });
+      await prepareHostFiles(place.here.lab, [place.role]);
       writeMyId(place.here.lab, place.role);
       writeRolePids(place.here.lab, place.role, process.pid);
     });

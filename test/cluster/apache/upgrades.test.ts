@@ -28,7 +28,7 @@ function labOn(runtimes = { hadoop: '3.3.6', zookeeper: '3.8.4' }, drafted = boo
   saveLab({ dir, plan: { ...draft, hosts }, startedAt: undefined });
   const opened = openLab({ dir, name: undefined });
   const now = () => withStoredReleases(opened);
-  const nameDirs = nameDirsOf(opened, drafted);
+  const nameDirs = nameDirsOf(opened, () => drafted);
   const role = (id) => rolesOfPlan(now().plan).find((each) => each.id === id);
   const choice = (id, version) => ({ [role(id).kind === 'zookeeper' ? 'zookeeper' : 'hadoop']: version });
   return {

@@ -32,6 +32,9 @@ import { cacheDirectory, directoryOf, jarsIn, releaseOf, versionIn } from './rel
 import { checkDirectory, provideReleases } from './provide.js';
 import { supportFiles } from './support-files.js';
 import { zooSettings } from './zoo-settings.js';
+import { describeHosts } from '../../host-conf/describe-host.js';
+import { ownFilesAt } from '../../host-conf/own-files.js';
+import { confPlace } from '../../process/environment.js';
 
 /** For roles that are Apache's and do not run. Rejects LabError of Java, Maven or the configuration. */
 export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], options: PrepareOptions): Promise<Prepared> {
@@ -47,6 +50,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
   const kerberos = plan.kerberos && (await prepareKerberos(lab, java));
   const described =
     options.described ?? (await draftPlan(plan.source, { profile: plan.profile, scripts: labScripts(dir), env }));
+  const describedFor = await describeHosts(lab, described);
   const classPaths = new Map<string, { release: Release; jars: readonly string[]; archive: ClassArchive }>();
   const dropped = new Set<string>();
   const notices = new Set<string>();
@@ -60,7 +64,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
     const jars = classPaths.get(key)?.jars ?? [...jarsOf(lab, release), ...own];
     const archive = classPaths.get(key)?.archive ?? new ClassArchive(lab, java, jars);
     classPaths.set(key, { release, jars, archive });
-    const configuration = await configurationOf(lab, role, release, described);
+    const configuration = await configurationOf(lab, role, release, describedFor(role));
     for (const name of configuration.dropped) dropped.add(name);
     const realm = jvmKerberos(lab, role);
     for (const warning of configuration.warnings) notices.add(`warning: ${warning}`);
@@ -77,7 +81,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
       ...supportFiles(role.kind, callAuditLog4j(lab, role)),
       ...configuration.files,
       ...realm.files,
-      'java.security': nameCacheSettings(described.cluster.conf),
+      'java.security': nameCacheSettings(describedFor(role).cluster.conf),
       hosts: jvmHostsText(lab, role),
       [START_SCRIPT]: startScript(lab, role, { java: java.path, jars, options: jvm }),
     });
@@ -97,9 +101,10 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
 }
 
 /** Replaces the site files of running DataNodes, which read them again on `dfsadmin -refreshNamenodes`. */
-export function updateSiteFiles(lab: Lab, roles: readonly PlannedRole[], { cluster }: Described): void {
+export async function updateSiteFiles(lab: Lab, roles: readonly PlannedRole[], described: Described): Promise<void> {
+  const describedFor = await describeHosts(lab, described);
   for (const role of roles.filter(({ kind }) => kind === 'datanode'))
-    for (const [name, text] of siteFiles(hadoopSettings(lab, role, cluster).settings))
+    for (const [name, text] of siteFiles(hadoopSettings(lab, role, describedFor(role).cluster).settings))
       writeFileSync(join(jvmDir(lab.dir, role.host, role.id), name), text);
 }
 
@@ -132,7 +137,8 @@ async function configurationOf(
   }
   const zoo = zooFileFor(ensemble, role.host, role.sid);
   assert(zoo !== undefined, `${role.id} has no zoo.cfg`);
-  const system = systemProperties(await environmentOfCopy(zoo, labScripts(lab.dir)));
+  const envDir = ownFilesAt(confPlace(lab, role.host, 'zookeeper'))?.envDir;
+  const system = systemProperties(await environmentOfCopy(zoo, labScripts(lab.dir), envDir));
   const { settings, properties, dropped } = zooSettings(lab, role, zoo, system);
   const lines = [...settings, ...(lab.plan.kerberos?.zookeeper ? ZOOKEEPER_SASL_SETTINGS : [])];
   return {

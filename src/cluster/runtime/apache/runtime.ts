@@ -19,6 +19,7 @@ import { ApacheEvents } from './events.js';
 import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
 import { ensureRelay, hasLiveJvm, stopRelay } from './relay-process.js';
 import { runtimeFrom } from './release.js';
+import { prepareHostFiles } from '../../host-conf/before-start.js';
 
 export const apacheRuntime: Runtime = {
   ...APACHE_TRAITS,
@@ -35,8 +36,10 @@ export const apacheRuntime: Runtime = {
   async runTool(lab, role, { args, confDir, notice }): Promise<number> {
     refuseOtherConfiguration(lab, role, confDir);
     const script = startScriptOf(lab, role);
-    if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script))
+    if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script)) {
+      await prepareHostFiles(lab, [role]);
       await apacheRuntime.prepare?.(lab, [role], { notice });
+    }
     const { execa } = await import('execa');
     const options = { env: jvmEnvironment(lab, role), extendEnv: false, stdio: 'inherit', reject: false } as const;
     return exitCodeOfChild(await execa('/bin/sh', [script, ...args], options));

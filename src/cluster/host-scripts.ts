@@ -1,0 +1,27 @@
+/** Obtains a decision about the scripts in the hosts' own files, as script-review.ts does for the user's. */
+import type { ScriptPolicy, UserScript } from '../base/user-script.js';
+import { zooEnvironment } from '../config/zoo.js';
+import { readOwnHadoop, unlessInvalid } from './host-conf/describe-host.js';
+import { ownFilesAt } from './host-conf/own-files.js';
+import { envOf, type Lab } from './plan/plan.js';
+import { confPlace } from './process/environment.js';
+import { decide, scriptsIn, type Consent } from './script-review.js';
+import { readScriptChoice, saveScriptChoice, scriptKey } from './state/script-choice.js';
+
+export async function reviewHostScripts(lab: Lab, consent: Consent): Promise<void> {
+  const found = new Map<string, UserScript>();
+  const collect: ScriptPolicy = (script) => {
+    found.set(scriptKey(script), script);
+    return false;
+  };
+  for (const { name } of lab.plan.hosts) {
+    const conf = await readOwnHadoop(lab, name, collect);
+    for (const script of conf === undefined ? [] : scriptsIn(conf, lab.env)) collect(script);
+    const envDir = ownFilesAt(confPlace(lab, name, 'zookeeper'))?.envDir;
+    if (envDir !== undefined) await zooEnvironment(envOf(lab), envDir, collect).catch(unlessInvalid);
+  }
+  if (found.size === 0) return;
+  const stored = readScriptChoice(lab.dir);
+  const choice = await decide(stored, [...found.values()], { ...consent, repeats: false });
+  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
+}
