@@ -63,7 +63,8 @@ function survey(place: ConfPlace, { followed, digests }: CopyRecord): readonly S
       return content === undefined ? [] : [{ path: join(dir, name), content }];
     });
     const path = join(copies, name);
-    const found = digestOf(contentOf(path)) ?? orElse(() => lstatSync(path) && 'unreadable', undefined);
+    const found =
+      digestOf(contentOf(path)) ?? orElse(() => lstatSync(path, { throwIfNoEntry: false }) && 'unreadable', undefined);
     if (found === digestOf(original?.content)) return { name, original, state: 'current' };
     const isLabs = found === digests[name] && linkBefore(place, name) === undefined;
     return { name, original, state: isLabs ? 'outdated' : 'own' };

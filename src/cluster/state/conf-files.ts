@@ -1,5 +1,5 @@
 /** Selects the configuration files of a directory, which may also be a large repository or a home directory. */
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { LIMITS } from '../../base/limits.js';
 import { orElse } from '../../base/or-else.js';
@@ -25,7 +25,8 @@ const MOST_OTHER_BYTES = 64 * 1024;
 const INCLUDE = /(?:\bhref\s*=|\bSYSTEM)\s*(["'])([^"':]+)\1/g;
 
 /** Undefined for anything but a readable file within the size limit. */
-export const contentOf = (path: string): Buffer | undefined => orElse(() => readInputFile(path), undefined);
+export const contentOf = (path: string): Buffer | undefined =>
+  existsSync(path) ? orElse(() => readInputFile(path), undefined) : undefined;
 
 /** Paths relative to `dir`, which need not exist. A subdirectory contributes only what the site files include. */
 export function confNamesIn(dir: string, kind: ConfKind): readonly string[] {

@@ -19,6 +19,9 @@ const SITE = 'hdfs-site.xml';
 const set = { 'dfs.replication': '2' };
 const failing = (xml: string) => withKey(xml, FENCING, 'shell(false)');
 const fromWindows = (text: string) => `\ufeff${text.replaceAll('\n', '\r\n')}`;
+/** Changes that the plan does not depend on, as long as no nameservice lists nn3. */
+const harmless = (xml: string) =>
+  withKey(withKey(xml, 'dfs.replication', '1'), 'dfs.namenode.rpc-address.hdfs-cluster.nn3', 'm3:9000');
 const lineOf = (text: string, part: string) => text.slice(0, text.indexOf(part)).split('\n').length;
 
 describe.each([{}, { set }, { oneAddress: true }, { oneAddress: true, set }])('in a lab with %j', (options) => {
@@ -102,9 +105,7 @@ describe.each([false, true])('a change of the plan is refused (one address: %s)'
     ['ha.zookeeper.quorum', 'm1:2181,elsewhere.test:2181'],
   ])('%s=%s', async (key, value) => {
     const { on, push, prepare } = await labOnDisk({ oneAddress });
-    push(SITE, (xml) =>
-      withKey(withKey(xml, 'dfs.replication', '1'), key, value).replace(/<property>\s+/g, '<property>'),
-    );
+    push(SITE, (xml) => withKey(harmless(xml), key, value).replace(/<property>\s+/g, '<property>'));
     const error = await prepare('zkfc2').catch((thrown) => thrown);
     expect(error.message).toContain(`${on(SITE)}: line ${lineOf(read(on(SITE)), key)}: ${key}`);
     expect(error.remedy).toContain('up --reset');
