@@ -14,7 +14,7 @@ import { underLabLock } from './process/lab-lock.js';
 import { resetCopies } from './state/conf-copies.js';
 import { CONF_KINDS } from './state/state-dir.js';
 
-/** Stops the roles that run with their host's own settings; the caller starts them. Rejects LabError `OTHER_TOPOLOGY`. */
+/** Stops the roles that run with their host's own settings, for `up` to start. Rejects LabError `OTHER_TOPOLOGY`. */
 export function resetHosts(lab: Lab, described: Described, notice: (text: string) => void): Promise<void> {
   return underLabLock(lab, { notice }, async () => {
     await checkDataIsFound(lab, described);

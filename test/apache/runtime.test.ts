@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { logFile } from '../../src/cluster/state/state-dir.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
+import { stuckFailover } from '../cluster/host-conf/stuck-failover.js';
 import { TestLab } from './lab.js';
 
 const lab = new TestLab();
@@ -27,6 +28,9 @@ test('it starts, stores a file, fails over, and stops without a process left', a
   await expect.poll(() => readFileSync(logFile(lab.dir, 'zkfc1'), 'utf8')).toContain('to standby state');
   await lab.well('hdfs', 'haadmin', '-failover', 'nn2', 'nn1');
   expect(await lab.on('m3', 'hdfs dfs -cat /file')).toMatchObject({ code: 0, out: 'kept\n' });
+
+  // This shares the lab, because the gate has no time for another one.
+  await stuckFailover(lab);
 
   await lab.well('down');
   expect(lab.processes()).toEqual([]);

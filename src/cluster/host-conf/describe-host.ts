@@ -21,7 +21,7 @@ export function unlessInvalid(error: unknown): undefined {
   if (!(error instanceof LabError) || hasCode(error, 'NEWER_FORMAT')) throw error;
 }
 
-/** Resolves with `described` itself if the host has no valid files of its own. Ports are unshifted, as they are there. */
+/** Resolves with `described` itself if the host has no valid files of its own. Its ports are unshifted. */
 export async function describeHost(lab: Lab, host: string, described: Described): Promise<Described> {
   let found = described;
   for (const kind of CONF_KINDS) {

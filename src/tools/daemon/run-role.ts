@@ -219,8 +219,11 @@ async function daemonConfiguration(context: RoleContext): Promise<LoadedConfigur
   // Not at the top: a server of ZooKeeper reads no XML.
   const { withServicePolicy } = await import('../../config/hadoop/service-policy.js');
   const isInLab = context.env['HALAB_DIR'] !== undefined;
-  const files = await filesOnHost(context.env, context.confDir);
-  return withServicePolicy(await hadoopConfiguration(context), files, isInLab ? userName() : undefined);
+  const conf = await hadoopConfiguration(context);
+  const files = conf.getBoolean('hadoop.security.authorization')
+    ? await filesOnHost(context.env, context.confDir)
+    : DISK;
+  return withServicePolicy(conf, files, isInLab ? userName() : undefined);
 }
 
 /** What a role cannot do it does not pretend to do. */
