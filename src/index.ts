@@ -20,6 +20,7 @@ export { HELD_STATES, type Fault, type FaultInForce, type HeldState } from './ba
 export type { LabStatus, RoleStatus, UpgradeStatus } from './cluster/status.js';
 export type { ExposedBug, ReleaseBugs } from './bugs/release-bugs.js';
 export type { Condition } from './conditions/condition.js';
+export type { KillActiveResult } from './drill/kill-active/result.js';
 export type { BugMatch, CauseName, Claim, Evidence } from './explain/incident.js';
 export type { ExplainedIncident as Incident } from './explain/output/explanation.js';
 export type { Problem } from './explain/problems/problem.js';

@@ -12,7 +12,7 @@ import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-ac
 import { openRecording } from '../recorder/recording.js';
 
 export interface KillActiveOptions
-  extends Pick<RoundsOptions, 'target' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
+  extends Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
   /** Required in a federated lab. */
   readonly ns: string | undefined;
   readonly onRecording: (id: string) => void;
@@ -25,13 +25,18 @@ export function killActiveIn(lab: Lab, options: KillActiveOptions): Promise<Roun
 }
 
 async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOptions): Promise<Rounds> {
-  const { target, say } = options;
+  const { target, command, say } = options;
   const { nameservice, source } = labSeenBy(lab, ns).plan;
-  const arena = openLiveArena(lab, { nameservice, polls: true });
+  const arena = openLiveArena(lab, { nameservice, polls: true, watchesSignals: command !== undefined });
   const others = mappedServices(lab.plan)
     .filter((each) => each.nameservice !== nameservice)
     .map((each) => openLiveArena(lab, { nameservice: each.nameservice }));
-  const flags = [target !== 'active' && `--target ${target}`, ns !== undefined && `--ns ${shellWord(ns)}`];
+  const flags = [
+    target !== 'active' && `--target ${target}`,
+    command && `--with ${shellWord(command.line)}`,
+    command && command.on !== 'active' && `--on ${shellWord(command.on)}`,
+    ns !== undefined && `--ns ${shellWord(ns)}`,
+  ];
   return runKillRounds(arena, {
     ...options,
     profile: chosenProfile(lab.plan),

@@ -63,9 +63,13 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
   }: WaitOptions = {}): Promise<string> =>
     waitForWritable(labSeenBy(lab, nameservice), millisecondsOf(timeout, 'timeout'), orStopped(other));
 
+  /** A round restarts roles even after an abort, so `stop` waits for it. */
+  let rounds: Promise<unknown> | undefined;
+
   const stop = async (): Promise<void> => {
     signal?.removeEventListener('abort', stopOnAbort);
     stopped.abort(new LabError('CLOSED', `The lab in ${lab.dir} has been stopped.`));
+    if (rounds !== undefined) await rounds;
     await owned.stop();
   };
   // A failure shows when the owner calls `stop`.
@@ -86,6 +90,12 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
         signal: orStopped(options.signal),
       });
       return waitForActive(options);
+    },
+    killActive: (options = {}) => {
+      const given = { ...options, signal: orStopped(options.signal) };
+      const result = import('./lab-kill-active.js').then(({ killActive }) => killActive(lab, given));
+      rounds = Promise.allSettled([rounds, result]);
+      return result;
     },
     status: () => arena.observe({ memory: true }),
     check: ({ wait = 0, nameservice, signal: other } = {}) => {

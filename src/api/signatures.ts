@@ -127,6 +127,16 @@ export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {
   failover: {
     options: { ...failoverOptions, ...anyOf("a NameNode's id, or an object of options", text, failoverOptions) },
   },
+  killActive: {
+    options: optionsOf<Api.KillActiveOptions>({
+      ...waiting,
+      target: text,
+      with: text,
+      on: text,
+      rounds: count,
+      onProgress: callback,
+    }),
+  },
   status: {},
   check: { options: optionsOf<Api.CheckOptions>({ wait: duration, nameservice: text, signal }) },
   events: { options: optionsOf<Api.EventOptions>({ since: number, signal }) },

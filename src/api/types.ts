@@ -4,6 +4,7 @@ import type { Fault, FaultInForce, HeldState } from '../base/fault.js';
 import type { ScriptMode } from '../base/user-script.js';
 import type { FixedEndpoints, RuntimeOptions, Settings, Shape } from '../cluster/plan/shape.js';
 import type { LabStatus } from '../cluster/status.js';
+import type { KillActiveResult, KillTarget } from '../drill/kill-active/result.js';
 import type { Readiness } from '../readiness/readiness.js';
 import type { Profile } from '../config/profile.js';
 
@@ -134,6 +135,24 @@ export interface FailoverOptions extends WaitOptions {
   readonly to?: string | undefined;
 }
 
+export interface KillActiveOptions {
+  /** What halab kills. Default: `active`. */
+  readonly target?: KillTarget | undefined;
+  /** A line for bash that runs in place of halab's kill, in this process's working directory. */
+  readonly with?: string | undefined;
+  /** Where it runs: a host, an alias or `client`. Default: the active's host. */
+  readonly on?: string | undefined;
+  /** Default: 1. */
+  readonly rounds?: number | undefined;
+  /** For becoming ready, for the command, and for a failover. Default: two minutes each. */
+  readonly timeout?: Duration | undefined;
+  /** Required in a federated lab. */
+  readonly nameservice?: string | undefined;
+  /** After an abort, the lab is restored before the call rejects. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((text: string) => void) | undefined;
+}
+
 export interface RestartOptions {
   /** A version, or a directory. Another minor release needs a prepared rolling upgrade. */
   readonly hadoop?: string | undefined;
@@ -172,6 +191,8 @@ export interface RunningLab extends AsyncDisposable {
    * Given only an id, it makes that NameNode active unless it already is.
    */
   failover(options?: FailoverOptions | string): Promise<string>;
+  /** Times a failover under load and restores the lab, as `halab kill-active`. Resolves whatever the verdict. */
+  killActive(options?: KillActiveOptions): Promise<KillActiveResult>;
   status(): Promise<LabStatus>;
   /** Whether HDFS would come back if the active NameNode died now, as `halab check`. Resolves whatever the verdict. */
   check(options?: CheckOptions): Promise<Readiness>;

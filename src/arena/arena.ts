@@ -18,6 +18,21 @@ export interface CommandResult {
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
+  /** Of a live command with a `signal`: whether processes that it started still run. Roles do not count. */
+  readonly hasBackgroundProcesses?: () => boolean;
+}
+
+/** The simulator ignores `env`, `isOutside` and `signal`. */
+export interface CommandOptions {
+  readonly host?: string;
+  readonly stdin?: string;
+  readonly onOutput?: OnOutput | undefined;
+  /** Further environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Without `host`: any program is an outside client. */
+  readonly isOutside?: boolean;
+  /** Aborting kills the command and its background processes, also after it has exited. */
+  readonly signal?: AbortSignal;
 }
 
 /** Receives the pieces of a running command's standard output and standard error. */
@@ -140,10 +155,7 @@ export interface Arena {
    * command (base/client-commands.ts) is an outside client with the first host's configuration, and any other command
    * runs on the first host.
    */
-  command(
-    argv: readonly string[],
-    options?: { readonly host?: string; readonly stdin?: string; readonly onOutput?: OnOutput | undefined },
-  ): Promise<CommandResult>;
+  command(argv: readonly string[], options?: CommandOptions): Promise<CommandResult>;
   /** From now on; returns how to stop. */
   listen(listener: ArenaListener): () => void;
   close(): Promise<void>;

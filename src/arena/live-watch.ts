@@ -15,6 +15,7 @@ import { rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
 import { pidFile } from '../cluster/state/state-dir.js';
 import type { Clock } from '../host/host.js';
 import type { ArenaListener, RoleEnded } from './arena.js';
+import { processState, SIGNAL_POLL_MS, SignalWatch } from './signal-watch.js';
 
 const POLL_MS = 25;
 /** Their last word is heard sooner, where they have one. */
@@ -52,9 +53,10 @@ export class LiveWatch {
   readonly #processes = new Map<string, Process>();
   /** When the last fencing of each NameNode ended, wall clock; Infinity while one goes on. */
   readonly #fencedMs = new Map<string, number>();
+  readonly #signals: SignalWatch | undefined;
 
   /** `concerns`: false of an event that is another nameservice's. */
-  constructor(lab: Lab, clock: Clock, concerns: (event: StampedEvent) => boolean) {
+  constructor(lab: Lab, clock: Clock, concerns: (event: StampedEvent) => boolean, watchesSignals = false) {
     this.#lab = lab;
     this.#clock = clock;
     this.#concerns = concerns;
@@ -69,6 +71,10 @@ export class LiveWatch {
       }),
       clock.every(PROCESSES_POLL_MS, () => this.#lookAtProcesses()),
     ];
+    if (watchesSignals) {
+      this.#signals = this.#watchSignals();
+      polls.push(clock.every(SIGNAL_POLL_MS, () => this.#signals?.poll()));
+    }
     this.#abort.signal.addEventListener('abort', () => {
       for (const poll of polls) poll.cancel();
     });
@@ -101,6 +107,7 @@ export class LiveWatch {
     for await (const event of tailEvents(this.#lab.dir, options)) {
       if (this.#abort.signal.aborted) return;
       if (!this.#concerns(event)) continue;
+      this.#signals?.before(event);
       this.#tell(({ onEvent }) => onEvent?.(event), event.wallMs);
       if (event.type === 'FencingStarted') {
         // Who has crashed is fenced a moment later, and has crashed all the same.
@@ -111,6 +118,23 @@ export class LiveWatch {
       const end = this.#endIn(event);
       if (end !== undefined) this.#ended(end);
     }
+  }
+
+  #watchSignals(): SignalWatch {
+    const roles = rolesOfPlan(this.#lab.plan).map(({ id }) => id);
+    return new SignalWatch(roles, {
+      clock: this.#clock,
+      stateOf: processState,
+      pidOf: (id) => {
+        const found = readPidFile(pidFile(this.#lab.dir, id));
+        return found.kind === 'alive' ? found.pid : undefined;
+      },
+      onEvent: (event) => {
+        this.#tell(({ onEvent }) => onEvent?.(event));
+        if (event.type === 'RoleGone')
+          this.#ended({ role: event.target, how: 'kill', code: 128 + 9, reason: 'killed' });
+      },
+    });
   }
 
   #endIn(event: StampedEvent): RoleEnded | undefined {
@@ -144,6 +168,7 @@ export class LiveWatch {
     const known = this.#processes.get(id);
     if (known?.pid === pid) return;
     if (known !== undefined && known.told !== true) {
+      if (this.#signals?.willReportEndOf(known.pid)) return;
       // A user's fence script kills without a word.
       known.wasFenced ??= this.#clock.wallMs() <= (this.#fencedMs.get(id) ?? -Infinity) + FENCED_MS;
       if (known.missed++ < LAST_WORD_LOOKS) return;

@@ -40,6 +40,8 @@ interface LiveArenaOptions {
   readonly nameservice?: string | undefined;
   /** Keeps the connections of `observe` open until `close`. Without it, only a listener needs `close`. */
   readonly polls?: boolean;
+  /** Listeners also receive events for signals that halab did not send. This polls every process. */
+  readonly watchesSignals?: boolean;
   /** Receives the reason for a long wait. */
   readonly notice?: (text: string) => void;
 }
@@ -48,7 +50,10 @@ interface LiveArenaOptions {
  * Touches nothing, and loads the protocol clients only for the verbs that need them, so that a signal is sent at once.
  * Throws LabError `USAGE` for an unknown nameservice.
  */
-export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {} }: LiveArenaOptions = {}): LiveArena {
+export function openLiveArena(
+  whole: Lab,
+  { nameservice, polls, watchesSignals, notice = () => {} }: LiveArenaOptions = {},
+): LiveArena {
   const lab = nameservice === undefined ? whole : labSeenBy(whole, nameservice);
   const map = mapOfPlan(lab.plan);
   const firstHost = lab.plan.hosts[0]!.name;
@@ -167,12 +172,15 @@ export function openLiveArena(whole: Lab, { nameservice, polls, notice = () => {
       return (await import('../cluster/faults/role-data.js')).copyRole(whole, source!, target!);
     },
 
-    command(argv, { host, stdin = '', onOutput } = {}): ReturnType<Arena['command']> {
-      const outside = host === undefined && isClientCommand(argv) ? OUTSIDE_MARK : {};
-      return run(argv, { ...shellEnvironment(lab, host ?? firstHost), ...outside, ...TASK_MARK }, stdin, onOutput);
+    async command(argv, options = {}): ReturnType<Arena['command']> {
+      const { host, stdin = '', onOutput, isOutside = isClientCommand(argv), signal } = options;
+      const outside = host === undefined && isOutside ? OUTSIDE_MARK : {};
+      const env = { ...shellEnvironment(lab, host ?? firstHost), ...options.env, ...outside, ...TASK_MARK };
+      if (signal === undefined) return run(argv, env, stdin, onOutput);
+      return (await import('./abortable-command.js')).runAbortable(argv, env, { ...options, signal });
     },
     listen(listener) {
-      watch ??= new LiveWatch(lab, own.clock, concernsOnly(whole, map));
+      watch ??= new LiveWatch(lab, own.clock, concernsOnly(whole, map), watchesSignals);
       const leave = watch.add(listener);
       return () => {
         leave();

@@ -30,7 +30,9 @@ export interface Cluster {
   statusText(status: LabStatus, readiness: Readiness): Promise<string>;
   /** Called before roles are started, which may run the user's scripts. */
   reviewScripts(): Promise<unknown>;
-  killActive(options: Pick<RoundsOptions, 'target' | 'rounds' | 'limitMs' | 'onInterrupted'>): Promise<Rounds>;
+  killActive(
+    options: Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'onInterrupted'>,
+  ): Promise<Rounds>;
   close(): Promise<void>;
 }
 

@@ -10,6 +10,7 @@ const HARMLESS_COMMANDS: readonly RegExp[] = [
 ];
 
 export function mayDestroyData({ action }: Step): boolean {
-  if (action.does === 'run') return !HARMLESS_COMMANDS.some((pattern) => pattern.test(action.argv.join(' ')));
+  if (action.does === 'run')
+    return action.shell === true || !HARMLESS_COMMANDS.some((pattern) => pattern.test(action.argv.join(' ')));
   return action.does === 'wipe' || action.does === 'corrupt' || action.does === 'dropSegment';
 }

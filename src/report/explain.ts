@@ -14,6 +14,8 @@ export interface ExplainFacts extends RunEvents, RunFailovers {
   readonly client: ClientView | undefined;
 }
 
+export const NO_FAILOVER_NEEDED = 'No failover was needed, and writes continued.';
+
 export function explain(facts: ExplainFacts): readonly string[] {
   const { finished, unfinished, map } = facts;
   return [
@@ -51,7 +53,7 @@ function withoutFailover({ finished, events, client }: ExplainFacts): readonly s
   if (first !== undefined)
     return [`Fencing of ${first.target} failed ${timesText(failures.length)} (${first.reason}).`];
   if (client?.hdfs === undefined || client.outageOpen === true || client.longestOutageMs > CALM_MS) return [];
-  return ['No failover was needed, and writes continued.'];
+  return [NO_FAILOVER_NEEDED];
 }
 
 function ended({ ends, map }: ExplainFacts): readonly string[] {

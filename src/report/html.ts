@@ -8,6 +8,7 @@ import { xmlText } from '../base/xml-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
+import { commandFacts } from './command.js';
 import { eventsSection } from './html-events.js';
 import { timelineSection } from './html-timeline.js';
 import { PAGE_SCRIPT } from './page-script.js';
@@ -27,6 +28,7 @@ export function htmlReport(
     figures(result),
     result.error === undefined || state === 'running' ? '' : `<p class="error">${xmlText(result.error)}</p>`,
     ...[...remarks(result), ...notes].map((note) => `<p class="note">${xmlText(note)}</p>`),
+    testedCommand(result),
     timelineSection(result, entries),
     explanation(result),
     lesson(result),
@@ -114,6 +116,16 @@ function lesson({ lesson: text }: RunResult): string {
   const paragraphs = text.split(/\n\s*\n/).filter((each) => each.trim() !== '');
   if (paragraphs.length === 0) return '';
   return `<div class="lesson">${paragraphs.map((each) => `<p>${xmlText(each.trim())}</p>`).join('')}</div>`;
+}
+
+function testedCommand({ command, steps: [first], verdict }: RunResult): string {
+  if (command === undefined) return '';
+  return [
+    '<h2>Your command</h2>',
+    ...(verdict === 'failed' && first?.error ? [`<p class="error">Failed: ${xmlText(first.error)}</p>`] : []),
+    ...commandFacts(command).map(([name, text]) => `<p><strong>${name}:</strong> ${xmlText(text)}</p>`),
+    `<pre><code>${xmlText(`$ ${command.line}\n${command.output}`.trimEnd())}</code></pre>`,
+  ].join('\n');
 }
 
 function explanation({ explanation: sentences }: RunResult): string {

@@ -1,6 +1,7 @@
 /** A run as Markdown: for an issue, a pull request's summary, a wiki. */
 import { durationText } from '../base/duration.js';
 import { printableLine } from '../base/printable.js';
+import { commandFacts } from './command.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PHASES } from '../account/failover.js';
@@ -34,6 +35,7 @@ export function markdown(result: RunResult, notes: readonly string[] = [], state
     head(result, verdictWord(result, state)),
     result.error === undefined || state === 'running' ? '' : `> ${inline(result.error)}`,
     ...notes.map((note) => `> Note: ${inline(note)}`),
+    ...(result.command ? commandFacts(result.command) : []).map(([name, text]) => `**${name}:** ${inline(text)}`),
     result.lesson.trim().split(/\r?\n/).map(inline).join('\n'),
     result.explanation.length === 0 ? '' : result.explanation.map((sentence) => `- ${inline(sentence)}`).join('\n'),
     client(result),

@@ -4,6 +4,7 @@
  */
 import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
+import type { RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
 
 export interface ExpectationResult {
@@ -77,6 +78,25 @@ export interface SafeModePeriod {
   readonly toMs?: number;
 }
 
+/** The command of `kill-active --with`, and what happened until halab began to restore the lab. */
+export interface TestedCommand {
+  readonly line: string;
+  /** The host on which it ran, or `client`. */
+  readonly host: string;
+  /** Null if halab killed it. */
+  readonly exitCode: number | null;
+  readonly timedOut: boolean;
+  readonly durationMs: number;
+  /** The end of its standard output and standard error. */
+  readonly output: string;
+  /** Each NameNode's state before the command: `active`, `standby` or `observer`. */
+  readonly before: Readonly<Record<string, string>>;
+  /** In the order of time, including what the command did not cause. */
+  readonly effects: readonly RoleEffect[];
+  /** Descriptions of the faults that were injected, as with `halab net`. */
+  readonly faults: readonly string[];
+}
+
 export interface RunResult extends RunMeta {
   /** As its recording is called; of one that is not recorded: drill and seed. */
   readonly id: string;
@@ -94,6 +114,7 @@ export interface RunResult extends RunMeta {
   readonly notChecked?: readonly NotChecked[];
   /** If a storm drew faults: the text of a drill file that lists them. */
   readonly replay?: string;
+  readonly command?: TestedCommand;
   readonly failovers: readonly Failover[];
   readonly client: ClientView | undefined;
   /** Absent from older recordings. */

@@ -1,5 +1,6 @@
 /** A run as text for a terminal: the verdict and the outage, what failed, a bar per phase, then the details. */
 import { durationText } from '../base/duration.js';
+import { commandFacts } from './command.js';
 import { addPhaseBars } from './phase-bars.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
@@ -30,6 +31,7 @@ export interface ReportOptions {
 
 const TONES: Readonly<Record<string, Tone>> = { passed: 'good', failed: 'bad' };
 const SHOWN_LOST = 10;
+const SHOWN_OUTPUT = { lines: 5, characters: 400 };
 
 export function addHeadline(page: TextPage, verdict: string, figure: string | undefined, title: string): void {
   const lead = [`${verdict.toUpperCase()}  `, TONES[verdict] ?? 'warn'] as const;
@@ -49,6 +51,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   addFailures(page, result);
   for (const { of, text, reason } of result.notChecked ?? [])
     if (of === 'expectation') page.paragraph(['  not checked  ', 'warn'], `${text}: ${reason}`);
+  addCommand(page, result, verbose);
   for (const [index, failover] of failovers.entries())
     addPhaseBars(page, failover, failovers.length === 1 ? 'Failover' : `Failover ${index + 1}:`);
   if (explanation.length > 0 && (verbose || !brief || result.verdict !== 'passed')) {
@@ -64,6 +67,16 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
       options.show ? `${options.show} --drill FILE` : 'listed as a drill by --json, in "replay"',
     );
   return page.toString();
+}
+
+function addCommand(page: TextPage, { command, verdict }: RunResult, verbose: boolean): void {
+  if (command === undefined) return;
+  page.gap();
+  for (const [name, text] of commandFacts(command)) page.paragraph(name.padEnd(11), text);
+  const { output } = command;
+  if (output === '' || (verdict === 'passed' && !verbose)) return;
+  const end = output.split('\n').slice(-SHOWN_OUTPUT.lines).join('\n').slice(-SHOWN_OUTPUT.characters);
+  page.paragraph('Output     ', verbose || end === output ? output : `...\n${end}`);
 }
 
 function addFailures(

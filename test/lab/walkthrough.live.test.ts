@@ -28,13 +28,13 @@ const failsOverTo =
   };
 
 const killsTheActiveOf =
-  (lab: string): Check =>
+  (lab: string, options = ''): Check =>
   async (perform) => {
     const before = await nameNodes(lab);
     await perform();
     expect(await nameNodes(lab)).toEqual(afterFailover(before, 'STANDBY'));
     const { verdict, failovers, client, repeat } = await json<DrillResult>('show', 'latest');
-    expect(repeat).toBe(lab === 'book' ? 'halab kill-active' : `halab kill-active --name ${lab}`);
+    expect(repeat).toBe(lab === 'book' ? 'halab kill-active' : `halab kill-active ${options} --name ${lab}`);
     expect({ verdict, lost: client?.lost }).toEqual({ verdict: 'passed', lost: [] });
     expect(failovers).toMatchObject([{ to: `nn${before.indexOf('STANDBY') + 1}` }]);
     expect(failovers[0].times.phases.fence).toBeGreaterThan(0);
@@ -121,7 +121,10 @@ const CHECKS: Readonly<Record<string, Check>> = {
     await perform();
     expect((await nameNodes('mine')).sort()).toEqual(['ACTIVE', 'STANDBY']);
   },
-  'halab kill-active --name mine': killsTheActiveOf('mine'),
+  'halab kill-active --name mine --with lab/examples/kill-namenode.sh': killsTheActiveOf(
+    'mine',
+    '--with lab/examples/kill-namenode.sh',
+  ),
   'halab down --name mine --wipe': async (perform) => {
     await perform();
     expect(strayProcesses(labDir('mine'))).toEqual([]);

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { shellWord } from '../../src/base/shell-word.js';
 import { processFacts } from '../../src/cluster/process/processes.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { root } from '../cluster/lab-fixture.js';
@@ -55,26 +56,46 @@ export async function expectSubstitutes(lab, host) {
   ).toEqual([...substitutes, ...substitutes, ...substitutes]);
 }
 
-/** Runs the way, first without its signal. It must kill the active and none of `bystanders`, and cause a failover. */
+/**
+ * Runs the way without its signal, and then under `kill-active --with`. It must kill the active and none of
+ * `bystanders`, and cause a failover.
+ */
 export async function expectFailoverBy(lab, name, bystanders) {
   expect((await lab.halab('check', '--wait', '120')).code).toBeLessThan(2);
   const status = await lab.status();
   const { id, pid } = rolesOf(status).find((role) => role.id === status.active);
   const host = status.hosts.find(({ roles }) => roles.some((role) => role.id === id)).name;
   const others = [...(await pidsOf(lab)).filter((each) => each !== pid), ...bystanders];
-  const run = (commands) => {
+  const script = join(lab.home, 'script.sh');
+  const write = (commands) => {
     const text = WAYS[name](commands);
-    const script = join(lab.home, 'script.sh');
     writeFileSync(script, `${text.startsWith('#!') ? '' : '#!/bin/sh\n'}${text}\n`, { mode: 0o755 });
-    // With env, the kernel runs the script, as it does for cron or CI.
-    return lab.halab('shell', text.includes('ssh ') ? 'm3' : host, '--', 'env', script, host);
   };
+  const isRemote = WAYS[name](KILL).includes('ssh ');
 
   await expectSubstitutes(lab, host);
-  expect((await run(LOOK)).out.trim()).toBe(String(pid));
-  expect(await run(KILL)).toMatchObject({ code: 0 });
+  write(LOOK);
+  // With env, the kernel runs the script, as it does for cron or CI.
+  expect((await lab.halab('shell', isRemote ? 'm3' : host, '--', 'env', script, host)).out.trim()).toBe(String(pid));
+  write(KILL);
+  const line = `env ${shellWord(script)} "$HALAB_ACTIVE_HOST"`;
+  const { code, out, err } = await lab.halab(
+    'kill-active',
+    '--json',
+    '--with',
+    line,
+    ...(isRemote ? ['--on', 'm3'] : []),
+  );
+  expect(code, err).toBe(0);
 
-  await expect.poll(async () => (await lab.status()).active, { timeout: 120_000 }).toBe(id === 'nn1' ? 'nn2' : 'nn1');
+  const to = id === 'nn1' ? 'nn2' : 'nn1';
+  const command = {
+    exitCode: 0,
+    host: isRemote ? 'm3' : host,
+    effects: [{ role: id, effect: 'killed', by: 'command' }],
+  };
+  expect(JSON.parse(out).rounds).toMatchObject([{ passed: true, killed: [id], to, missing: [], command }]);
   expect([pid, ...others].filter((each) => processFacts(each) === undefined)).toEqual([pid]);
-  expect((await lab.halab('start', id)).code).toBe(0);
+  const after = await lab.status();
+  expect([after.active, rolesOf(after).find((role) => role.id === id).haState]).toEqual([to, 'STANDBY']);
 }

@@ -1,4 +1,5 @@
 /** `halab show RUN`: a recorded run as text, or as a report. */
+import { durationText } from '../../base/duration.js';
 import { narrowed } from '../../base/event-json.js';
 import { LabError } from '../../base/errors.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
@@ -13,6 +14,8 @@ import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson } from '../../tools/shared/terminal.js';
 import { printPage, textStyle, writeOutput } from '../text-output.js';
+
+const DAY_MS = 86_400_000;
 
 interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;
@@ -53,4 +56,15 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   else if (files.length === 0)
     printPage(plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state, show: command }));
   if (files.length > 0 || options.entries === true) for (const note of notes) notice(`note: ${note}`);
+  if (names.length === 0 && options.json !== true && options.entries !== true) notice(ageNote(first));
+}
+
+/** The latest run is easily mistaken for the result of whatever the user did last. */
+function ageNote({ recordedAtMs }: Recorded): string {
+  const ageMs = Math.max(0, Date.now() - recordedAtMs);
+  const age = ageMs < 2 * DAY_MS ? durationText(ageMs, 0) : `${Math.floor(ageMs / DAY_MS)} days`;
+  return (
+    `note: this run was recorded ${age} ago, and shows nothing later.\n` +
+    '      To record your own script, use `halab kill-active --with COMMAND`.'
+  );
 }

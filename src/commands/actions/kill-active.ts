@@ -2,7 +2,8 @@
 import { timeLimitMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
-import type { KillTarget } from '../../drill/kill-active/plan.js';
+import { killCommandOf } from '../../drill/kill-active/command-plan.js';
+import type { KillTarget } from '../../drill/kill-active/result.js';
 import type { Rounds } from '../../drill/kill-active/rounds.js';
 import { roundsJson, roundsText } from '../../drill/kill-active/text.js';
 import { Exit } from '../../tools/shared/exit.js';
@@ -10,6 +11,8 @@ import type { CommandContext, SharedOptions } from '../context.js';
 
 export interface KillOptions extends SharedOptions {
   readonly target: KillTarget;
+  readonly with?: string;
+  readonly on?: string;
   readonly rounds: string;
   readonly timeout: string;
   /** Of several nameservices, the one whose takeover is measured. */
@@ -25,12 +28,17 @@ export async function killActive(context: CommandContext, options: KillOptions):
     throw new LabError('USAGE', `--rounds ${options.rounds}: expected a whole number of at least 1`);
   checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
   const limitMs = timeLimitMs(options.timeout, '--timeout', 's');
+  const command = killCommandOf(options, (name) => `--${name}`);
   const cluster = await context.open(options, { nameservice: ns });
+  if (command !== undefined && cluster.arena.kind === 'sim')
+    throw new LabError('USAGE', '--with needs a live lab, because a simulation has no shell', {
+      remedy: 'Start a lab with `halab up`, and run `halab kill-active --with` there.',
+    });
   const print = (outcome: Rounds): void => {
     if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome) });
     else context.printPage(roundsText(outcome, context.style(), verbose));
   };
-  const outcome = await cluster.killActive({ target, rounds, limitMs, onInterrupted: print });
+  const outcome = await cluster.killActive({ target, command, rounds, limitMs, onInterrupted: print });
   print(outcome);
   if (outcome.error !== undefined) throw outcome.error;
   return outcome.passed ? Exit.OK : Exit.FAILED;

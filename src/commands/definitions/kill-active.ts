@@ -18,13 +18,16 @@ export function addKillActiveCommand(halab: HalabCommand): void {
         .choices(['active', 'zkfc', 'zk-leader', 'jn', 'host'])
         .default('active'),
     )
+    .option('--with <command>', 'Run your own script or bash line in place of the kill')
+    .option('--on <host>', 'Where --with runs: a host, an alias or client (default: active)')
     .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
-    .option('--timeout <seconds>', 'Time limit for becoming ready, and for a failover', '120')
+    .option('--timeout <seconds>', 'Time limit for becoming ready, for --with, and for a failover', '120')
     .option('--ns <nameservice>', NAMESERVICE)
     .jsonOption()
     .labOptions()
     .example('halab kill-active', 'Time one failover')
     .example('halab kill-active --target zkfc --rounds 3', "Kill the active NameNode's ZKFC, three times")
+    .example('halab kill-active --with ./kill.sh', 'Test your own script')
     .acts(async () => (await import('../actions/kill-active.js')).killActive);
 }

@@ -15,6 +15,7 @@ import { refuse, type Place } from './reading.js';
 import {
   either,
   listOf,
+  mapOf,
   may,
   must,
   object,
@@ -56,6 +57,10 @@ export interface RunAction {
   readonly stderr: Pattern | undefined;
   /** The next step does not wait for its end. */
   readonly background: boolean;
+  /** `argv` is a line for bash, in which the drill's variables are not substituted. */
+  readonly shell?: boolean;
+  readonly env?: readonly (readonly [name: string, value: string])[];
+  readonly timeoutMs?: number;
 }
 
 /** A step that a program adds, such as a runbook's command. It rejects LabError `UNEXPECTED_RESULT` to fail the run. */
@@ -165,6 +170,9 @@ const commandFields = object('a mapping with command', {
   stdout: may(pattern, 'Text that standard output must contain.'),
   stderr: may(pattern, 'Text that standard error must contain.'),
   background: may(flag, 'Start the next step without waiting for the command to exit.'),
+  shell: may(flag, "Run the command as a line of the host's bash. The drill's variables are substituted only in env."),
+  env: may(mapOf({ what: 'a name' }, text), 'Further environment variables. Variables are substituted in the values.'),
+  timeout: may(time, 'Fail the step after this time, and kill the command with the processes that it started.'),
 });
 
 const run: Shape<RunAction> = turned(
@@ -172,15 +180,18 @@ const run: Shape<RunAction> = turned(
     commandFields,
     turned(oneOrMore(text), (command): ValueOf<typeof commandFields> => ({ command, line: 0 })),
   ),
-  ({ command, on, stdin, exit, stdout, stderr, background }): RunAction => ({
+  ({ command, on, stdin, exit, stdout, stderr, background, shell, env, timeout }): RunAction => ({
     does: 'run',
-    argv: command.length === 1 ? wordsOf(command[0]!) : command,
+    argv: command.length === 1 && !shell ? wordsOf(command[0]!) : command,
     host: on,
     stdin,
     exit: exit ?? [0],
     stdout,
     stderr,
     background: background ?? false,
+    ...(shell && { shell }),
+    ...(env && { env }),
+    ...(timeout !== undefined && { timeoutMs: timeout }),
   }),
 );
 

@@ -4,6 +4,7 @@ import { shellWord } from '../../base/shell-word.js';
 import type { Profile } from '../../config/profile.js';
 import { rolesOf, type ClusterState } from '../../observe/cluster-state.js';
 import { parseDrill, type Drill } from '../file/drill.js';
+import type { KillTarget } from './result.js';
 
 export const TARGETS = {
   active: { what: 'the active NameNode', alias: 'active', failsOver: true },
@@ -11,9 +12,7 @@ export const TARGETS = {
   'zk-leader': { what: 'the ZooKeeper leader', alias: 'zk-leader', failsOver: false },
   jn: { what: 'a JournalNode', alias: undefined, failsOver: false },
   host: { what: "all roles on the active NameNode's host", alias: 'active-host', failsOver: true },
-} as const;
-
-export type KillTarget = keyof typeof TARGETS;
+} as const satisfies Record<KillTarget, unknown>;
 
 export interface RoundPlan {
   readonly target: KillTarget;
@@ -21,6 +20,8 @@ export interface RoundPlan {
   readonly active: string;
   /** The roles to kill. One that is already down is not among them, so that it is not started afterwards. */
   readonly victims: readonly string[];
+  /** The standby that is most likely to take over. */
+  readonly standby: string | undefined;
   /** With manual failover: the standby to promote. */
   readonly promote: string | undefined;
 }

@@ -10,7 +10,8 @@ import { votingOf } from '../../observe/voting.js';
 import { groupFindings } from '../../readiness/groups.js';
 import type { FindingId, Readiness, ReadinessFinding, Remedy } from '../../readiness/readiness.js';
 import { waitForReadiness } from '../../readiness/wait.js';
-import { TARGETS, type KillTarget, type RoundPlan } from './plan.js';
+import { TARGETS, type RoundPlan } from './plan.js';
+import type { KillTarget } from './result.js';
 
 export interface WaitOptions {
   readonly limitMs: number;
@@ -84,6 +85,7 @@ export async function planRound(arena: Arena, options: PlanOptions, chance: numb
     before: state,
     active: state.active,
     victims: victimsOf(map, state, target, chance).map(({ id }) => id),
+    standby: standbyOf(assessed)?.id,
     promote: TARGETS[target].failsOver && !map.automaticFailover ? standbyOf(assessed)?.id : undefined,
   };
 }

@@ -27,12 +27,16 @@ const hasJoined = ({ answers, mode, haState }: RoleState): boolean =>
   answers && mode !== 'looking' && haState !== 'INITIALIZING';
 
 /** Starts those of the roles that are down, and waits until all have joined. Rejects LabError. */
-export async function restart(arena: Arena, ids: readonly string[]): Promise<void> {
+export async function restart(
+  arena: Arena,
+  ids: readonly string[],
+  isStable: (roles: readonly RoleState[]) => boolean = () => true,
+): Promise<void> {
   let starts = 0;
   await pollRoles(arena, ids, 'the cluster', RESTORE_LIMIT_MS, async (roles) => {
     const down = roles.filter(isDown).map(({ id }) => id);
     if (down.length > 0 && starts++ < MAX_STARTS) await arena.start(await arena.resolve(down));
-    return roles.every(hasJoined);
+    return roles.every(hasJoined) && isStable(roles);
   });
 }
 

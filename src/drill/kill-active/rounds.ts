@@ -1,5 +1,4 @@
 /** The rounds of `halab kill-active` and their verdict, on a live or a simulated cluster that is already running. */
-import type { Failover, FailoverTimes } from '../../account/failover.js';
 import type { Arena } from '../../arena/arena.js';
 import { untilAborted } from '../../base/abort.js';
 import { mappedRoles } from '../../base/cluster-map.js';
@@ -9,49 +8,25 @@ import { withoutHa } from '../../config/hadoop/without-ha.js';
 import type { Recording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { ClientView, RunResult } from '../../report/result.js';
+import type { Drill } from '../file/drill.js';
 import { runDrill } from '../runner/run.js';
 import { pause } from '../runner/story.js';
 import { metaOf } from '../runner/words.js';
-import { killDrill, TARGETS, type KillTarget, type RoundPlan } from './plan.js';
+import { commandAction, commandDrill, hostFor, type KillCommand } from './command-plan.js';
+import { CommandSupervisor } from './command-supervisor.js';
+import { killDrill, TARGETS, type RoundPlan } from './plan.js';
 import { planRound, type PlanOptions } from './precondition.js';
 import { removeWrites } from './restore.js';
-import { RoundSupervisor, type SupervisorOptions } from './supervisor.js';
+import type { RoundResult } from './result.js';
+import { RoundSupervisor, type KillSupervisor, type SupervisorOptions } from './supervisor.js';
 
 export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
   readonly rounds: number;
+  /** Runs in place of the kill. `target` is then `active`. */
+  readonly command?: KillCommand | undefined;
   /** After an abort, receives the rounds that were complete, if there are any. */
   readonly onInterrupted?: (completed: Rounds) => void;
   readonly openRecording?: (meta: RunMeta) => Promise<Recording | undefined>;
-}
-
-export interface RoundResult {
-  readonly fault: KillTarget;
-  readonly killed: readonly string[];
-  readonly from: string;
-  /** The NameNode that took over, or else `from`. */
-  readonly to: string;
-  readonly failedOver: boolean;
-  /** The longest time without an acknowledged HDFS write. With `outageOpen`, a lower bound. */
-  readonly outageMs: number;
-  /** The longest time in which ZooKeeper acknowledged no write to a client of its own. */
-  readonly zooKeeperOutageMs: number;
-  readonly times: FailoverTimes | undefined;
-  /** By HDFS and ZooKeeper together. */
-  readonly acknowledged: number;
-  /** Descriptions of the acknowledged writes that were not found. */
-  readonly missing: readonly string[];
-  /** Descriptions of the invariant violations. */
-  readonly conflicts: readonly string[];
-  readonly passed: boolean;
-  readonly outageOpen: boolean;
-  readonly zooKeeperOutageOpen: boolean;
-  readonly hdfsAcknowledged: number;
-  readonly readBack: boolean;
-  /** Whether the round ran haadmin to promote the standby. */
-  readonly manual: boolean;
-  /** Present if a role is one of Apache's daemons. */
-  readonly notChecked?: RunResult['notChecked'];
-  readonly unknownPhases?: Failover['unknownPhases'];
 }
 
 export interface Round {
@@ -116,11 +91,20 @@ export async function runKillRounds(arena: Arena, options: RoundsOptions): Promi
 const remedyOf = ({ commandLine }: RoundsOptions): string =>
   `See \`${commandLine('check')}\` and \`${commandLine('logs')}\`.`;
 
+async function prepare(arena: Arena, plan: RoundPlan, options: RoundsOptions): Promise<[Drill, KillSupervisor]> {
+  const { limitMs, profile } = options;
+  const ordinary = killDrill(arena.map, plan, limitMs, profile);
+  if (options.command === undefined) return [ordinary, new RoundSupervisor(arena, plan, options)];
+  const command = { ...options.command, on: await hostFor(arena, options.command.on) };
+  const supervisor = new CommandSupervisor(arena, plan, command, { ...options, remedy: remedyOf(options) });
+  const run = commandAction(arena.map, plan, command, limitMs);
+  return [commandDrill(ordinary, run, () => supervisor.undo()), supervisor];
+}
+
 async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, options: RoundsOptions): Promise<Round> {
-  const { limitMs, profile, source, repeat, user, say } = options;
+  const { source, repeat, user, say } = options;
   const plan = await makePlan();
-  const drill = killDrill(arena.map, plan, limitMs, profile);
-  const supervisor = new RoundSupervisor(arena, plan, options);
+  const [drill, supervisor] = await prepare(arena, plan, options);
   const path = `/halab-kill-active-${arena.clock.wallMs().toString(36)}`;
   let recording: Recording | undefined;
   let refusal: unknown;
@@ -140,15 +124,11 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
       if (active !== plan.active) throw new LabError('NOT_READY', `${active} became active during the first writes`);
       recording = await options.openRecording?.(meta);
     },
-    onStepDone({ error }) {
-      supervisor.hasFailedStep ||= error !== undefined;
-    },
     record(entry) {
       recording?.append(entry);
-      if (entry.kind === 'action') {
-        if (supervisor.killed.length === 0) supervisor.killed = entry.targets;
-        say(entry.text);
-      } else if (entry.kind === 'event' && entry.event.type === 'FencingFailed' && !hasFencingFailed) {
+      supervisor.note(entry);
+      if (entry.kind === 'action') say(entry.text);
+      else if (entry.kind === 'event' && entry.event.type === 'FencingFailed' && !hasFencingFailed) {
         hasFencingFailed = true;
         say(`${entry.role} could not fence ${entry.event.target}`);
       }
@@ -157,17 +137,16 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
   const interrupted = outcome.verdict === 'broken' && options.signal?.aborted === true;
   const run = { ...outcome, id: recording?.id ?? outcome.id, ...(interrupted && { interrupted }) };
   const { client } = run;
-  const { killed } = supervisor;
   // Reading the znode back removes it.
   const ensemble = client?.readBack === true ? undefined : drill.workload.ensemble;
   await removeWrites(arena, { ...drill.workload, ensemble }, { path, user, say });
   await recording?.finish(run);
   await recording?.close();
-  if (killed.length === 0 || client === undefined)
+  if (!supervisor.hasBegun || client === undefined)
     throw refusal ?? new LabError('NOT_READY', `nothing was killed: ${run.error}`, { remedy: remedyOf(options) });
   return {
     run: { ...run, client },
-    result: resultOf(run, client, plan, killed),
+    result: resultOf(run, client, plan, supervisor),
     warnings: (plan.before.clientProblems ?? []).map(
       ({ nameservice, summary }) =>
         `clients with these files cannot connect to ${nameservice}: ${summary}. This test's writer does not use them.`,
@@ -176,11 +155,11 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
   };
 }
 
-function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, killed: readonly string[]): RoundResult {
+function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, supervisor: KillSupervisor): RoundResult {
   const failover = run.failovers.at(-1);
   return {
     fault: plan.target,
-    killed,
+    killed: supervisor.killed,
     from: plan.active,
     to: failover?.to ?? plan.active,
     failedOver: failover !== undefined && failover.to !== plan.active,
@@ -195,18 +174,20 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, killed: r
     zooKeeperOutageOpen: client.ensembleOutageOpen === true,
     hdfsAcknowledged: client.hdfs?.acknowledged ?? 0,
     readBack: client.readBack === true,
-    manual: plan.promote !== undefined,
+    manual: supervisor.hasPromoted,
     ...(run.notChecked && { notChecked: run.notChecked }),
     ...(failover?.unknownPhases && { unknownPhases: failover.unknownPhases }),
+    ...(run.command && { command: run.command }),
   };
 }
 
-function errorOf(run: RunResult, { resumed }: RoundSupervisor, options: RoundsOptions): LabError | undefined {
+function errorOf(run: RunResult, supervisor: KillSupervisor, options: RoundsOptions): LabError | undefined {
   const { target, limitMs } = options;
+  if (run.error === undefined && supervisor.error !== undefined) return supervisor.error;
   const broken = run.error ?? run.steps.find(({ error }) => error !== undefined)?.error;
   if (broken !== undefined) return new LabError('NOT_READY', broken, { remedy: remedyOf(options) });
   const which = TARGETS[target].failsOver ? 'no other NameNode' : 'no NameNode';
-  if (!resumed)
+  if (!supervisor.resumed)
     return new LabError('NO_TAKEOVER', `${which} acknowledged a write within ${durationText(limitMs)}`, {
       remedy: remedyOf(options),
     });

@@ -4,6 +4,7 @@ import { untilAborted, withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
+import type { Entry } from '../../recorder/entry.js';
 import type { Step } from '../file/steps.js';
 import type { Supervisor } from '../runner/run.js';
 import { pause } from '../runner/story.js';
@@ -12,11 +13,11 @@ import { TARGETS, type RoundPlan } from './plan.js';
 import { waitOut, type WaitOptions } from './precondition.js';
 import { rejoinQuorum, restart, RESTORE_LIMIT_MS } from './restore.js';
 
-const WARM_UP_MS = 300;
+export const WARM_UP_MS = 300;
 /** Without a failover, the effects are watched for longer than a ZooKeeper election takes. */
 const WATCH_MS = 4000;
 /** The restart must not compete with the new active's first writes. */
-const SERVE_MS = 300;
+export const SERVE_MS = 300;
 
 export interface SupervisorOptions extends WaitOptions {
   /** The HDFS superuser. */
@@ -25,11 +26,25 @@ export interface SupervisorOptions extends WaitOptions {
   readonly others?: readonly Arena[];
 }
 
-export class RoundSupervisor implements Supervisor {
+/** What a round needs from its supervisor, whether halab or a user's command injects the fault. */
+export interface KillSupervisor extends Supervisor {
+  /** Whether the kill was attempted. */
+  readonly hasBegun: boolean;
+  readonly killed: readonly string[];
+  readonly resumed: boolean;
+  /** Whether halab promoted the standby. */
+  readonly hasPromoted: boolean;
+  /** Why a user's command failed the round. */
+  readonly error?: LabError | undefined;
+  /** Receives every entry of the run. */
+  note(entry: Entry): void;
+}
+
+export class RoundSupervisor implements KillSupervisor {
   readonly before: ClusterState;
   killed: readonly string[] = [];
   /** Set when the promotion command has failed, so that no write can be expected. */
-  hasFailedStep = false;
+  #hasFailedStep = false;
   /** Whether a write issued after the kill was acknowledged before the restart; after a failover, by the new active. */
   resumed = false;
   readonly #arena: Arena;
@@ -43,13 +58,26 @@ export class RoundSupervisor implements Supervisor {
     this.before = plan.before;
   }
 
+  get hasBegun(): boolean {
+    return this.killed.length > 0;
+  }
+
+  get hasPromoted(): boolean {
+    return this.#plan.promote !== undefined;
+  }
+
+  note(entry: Entry): void {
+    if (entry.kind === 'action' && !this.hasBegun) this.killed = entry.targets;
+    this.#hasFailedStep ||= entry.kind === 'step' && entry.phase === 'failed';
+  }
+
   async mayBegin({ action }: Step, clients: Clients): Promise<boolean> {
     switch (action.does) {
       case 'kill':
         await this.#pause(WARM_UP_MS);
         return true;
       case 'start':
-        this.resumed = !this.hasFailedStep && (await this.#waitForService(clients));
+        this.resumed = !this.#hasFailedStep && (await this.#waitForService(clients));
         if (this.resumed) await this.#pause(SERVE_MS);
         return this.resumed;
       case 'wait':
@@ -73,34 +101,43 @@ export class RoundSupervisor implements Supervisor {
 
   async restore(): Promise<void> {
     if (this.killed.length === 0) return;
-    const { say, user, others = [] } = this.#options;
-    if (!this.resumed) say(`start ${this.killed.join(', ')}`);
+    if (!this.resumed) this.#options.say(`start ${this.killed.join(', ')}`);
     await restart(this.#arena, this.killed);
-    const { obstacles } = await waitOut(
-      this.#arena,
-      ({ readiness }) => readiness.findings.filter(({ blocksWrites }) => blocksWrites),
-      { limitMs: RESTORE_LIMIT_MS, say },
-    );
-    const [obstacle] = obstacles;
-    if (obstacle !== undefined)
-      return say(`warning: HDFS does not accept writes: ${obstacle.summary}. ${obstacle.nextStep}`);
-    for (const arena of [this.#arena, ...others])
-      await rejoinQuorum(arena, this.killed, user).catch((error: unknown) =>
-        say(`warning: ${arena.map.nameservice}: ${messageOf(error)}`),
-      );
+    await resumeService(this.#arena, this.killed, this.#options);
   }
 
   async #pause(ms: number): Promise<void> {
-    await this.#interruptible(pause(this.#arena, ms));
+    await interruptible(pause(this.#arena, ms), this.#options.signal);
   }
 
   #wait<T>(work: Promise<T>, limitMs: number): Promise<T | undefined> {
-    return withTimeout(this.#arena.clock, limitMs, this.#interruptible(work));
+    return withTimeout(this.#arena.clock, limitMs, interruptible(work, this.#options.signal));
   }
+}
 
-  #interruptible<T>(work: Promise<T>): Promise<T> {
-    return untilAborted(work, this.#options.signal).catch((cause: unknown) => {
-      throw new LabError('NOT_READY', 'the round was interrupted', { cause });
-    });
-  }
+export function interruptible<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  return untilAborted(work, signal).catch((cause: unknown) => {
+    throw new LabError('NOT_READY', 'the round was interrupted', { cause });
+  });
+}
+
+/** Waits until HDFS accepts writes, and returns the JournalNodes among `restarted` to their quorums, or else warns. */
+export async function resumeService(
+  own: Arena,
+  restarted: readonly string[],
+  options: SupervisorOptions,
+): Promise<void> {
+  const { say, user, others = [] } = options;
+  const { obstacles } = await waitOut(
+    own,
+    ({ readiness }) => readiness.findings.filter(({ blocksWrites }) => blocksWrites),
+    { limitMs: RESTORE_LIMIT_MS, say },
+  );
+  const [obstacle] = obstacles;
+  if (obstacle !== undefined)
+    return say(`warning: HDFS does not accept writes: ${obstacle.summary}. ${obstacle.nextStep}`);
+  for (const arena of [own, ...others])
+    await rejoinQuorum(arena, restarted, user).catch((error: unknown) =>
+      say(`warning: ${arena.map.nameservice}: ${messageOf(error)}`),
+    );
 }

@@ -1,11 +1,13 @@
 /** The result of `halab kill-active` as text and as JSON. */
 import { durationText } from '../../base/duration.js';
 import { table } from '../../base/table.js';
+import { effectText } from '../../report/command.js';
 import { isUninterrupted, lostCount, notCheckedItems, outageText, STILL_OPEN } from '../../report/outcome.js';
 import { addPhaseBars } from '../../report/phase-bars.js';
 import { TextPage, type TextStyle } from '../../report/text-page.js';
 import { addHeadline, plainReport } from '../../report/text.js';
 import { handoverText, plural } from '../../report/words.js';
+import type { RoundsSummary, Spread } from './result.js';
 import type { Round, Rounds } from './rounds.js';
 
 export function roundsText(outcome: Rounds, style: TextStyle, verbose: boolean): string {
@@ -48,6 +50,8 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
     run.id,
   ]);
   page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
+  for (const [index, { run }] of rounds.entries())
+    if (run.command !== undefined) page.paragraph(`Round ${index + 1}: `, `the command ${effectText(run.command)}`);
   for (const { text, reason } of notCheckedItems(middle.run, true))
     page.paragraph('not checked: ', `${text} (${reason})`);
   const detailed = rounds.filter(({ result }) => verbose || !result.passed);
@@ -55,7 +59,7 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
 }
 
 /** The statistics leave out open outages, whose length is unknown. */
-export function roundsJson({ rounds, error }: Rounds): object {
+export function roundsJson({ rounds, error }: Rounds): RoundsSummary {
   const results = rounds.map(({ result }) => result);
   const passed = results.filter((result) => result.passed).length;
   return {
@@ -69,7 +73,7 @@ export function roundsJson({ rounds, error }: Rounds): object {
   };
 }
 
-function spread(values: readonly number[]): { median: number; least: number; most: number } | null {
+function spread(values: readonly number[]): Spread | null {
   const sorted = values.toSorted((a, b) => a - b);
   const median = sorted[sorted.length >> 1];
   return median === undefined ? null : { median, least: sorted[0] ?? median, most: sorted.at(-1) ?? median };

@@ -20,6 +20,7 @@ import { probeWrite, type WriteProbe } from '../../hdfs-client/write-probe.js';
 import type { Step } from '../file/steps.js';
 import { nameNodesOf, writableTogether } from '../../workload/writer.js';
 import { abortableArena } from './abortable-arena.js';
+import type { EndedCommand } from './command.js';
 import { compareServers, SERVERS_AGREE } from './compare-servers.js';
 import { Expectations } from './expectations.js';
 import { RunAccount } from './failovers.js';
@@ -41,9 +42,14 @@ export interface Supervisor {
   /** The state in which the run begins. The runner does not wait for the cluster to settle. */
   readonly before: ClusterState;
   /** Awaited before each step. False fails the run, and a rejection breaks it. */
-  mayBegin(step: Step, clients: Clients): Promise<boolean>;
+  mayBegin(step: Step, clients: Clients): Promise<boolean | 'skip'>;
   /** Undoes the steps. Called after the writers have stopped and before their writes are read back. */
   restore(): Promise<void>;
+  /** Aborting kills the commands that have a timeout, with their background processes. */
+  readonly commandSignal?: AbortSignal;
+  onCommandEnded?(ended: EndedCommand): void;
+  /** Completes the result before its verdict is recorded. */
+  conclude?(result: RunResult): RunResult;
 }
 
 export interface RunDrillOptions {
@@ -101,6 +107,7 @@ class DrillRun {
   readonly #violations: Violation[] = [];
   readonly #notChecked: NotChecked[] = [];
   readonly #lookEveryMs: number;
+  readonly #commands = new AbortController();
   #clients: Clients | undefined;
   #error: string | undefined;
   #hasRunAllSteps = false;
@@ -159,6 +166,7 @@ class DrillRun {
     } catch (error) {
       this.#error = messageOf(error);
     }
+    this.#commands.abort();
     await clients?.confirm();
     // The wall clock has whole milliseconds.
     const runMs = this.#story.nowMs + 1;
@@ -191,7 +199,8 @@ class DrillRun {
       checks: checks?.violations(),
       endedMs,
     });
-    const told = { ...result, safeMode: safeModePeriods(before, this.#story), explanation };
+    const explained = { ...result, safeMode: safeModePeriods(before, this.#story), explanation };
+    const told = supervisor?.conclude?.(explained) ?? explained;
     recorder.verdict(told);
     await clients?.close().catch(() => {});
     this.#story.close();
@@ -200,6 +209,7 @@ class DrillRun {
 
   /** Releases what an aborted run holds. The clients may never finish closing, because their timers are gone. */
   abandon(): void {
+    this.#commands.abort();
     this.#story.close();
     this.#clients?.close().catch(() => {});
   }
@@ -234,6 +244,8 @@ class DrillRun {
       onAction,
       onWipe: forget,
       onStrike: (text, met) => this.#account.injected(text, met),
+      commandSignal: this.#options.supervisor?.commandSignal ?? this.#commands.signal,
+      onCommandEnded: (ended) => this.#options.supervisor?.onCommandEnded?.(ended),
     });
   }
 

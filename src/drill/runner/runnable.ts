@@ -37,6 +37,11 @@ export function checkRunnable(drill: Drill, plan: Plan): void {
 export function checkSimulable(drill: Drill): void {
   refuseKerberos(drill, 'the simulator');
   refuseSteps(drill, (action) =>
+    action.does === 'run' && action.shell
+      ? { reason: 'the simulator has no shell', remedy: 'Run the drill without --sim.' }
+      : undefined,
+  );
+  refuseSteps(drill, (action) =>
     faultTypesOf(action)
       .map((type) => unsupportedIn('simulator', type))
       .find(Boolean),

@@ -1,5 +1,4 @@
 /** Carries a drill's steps out, one after the other, over an Arena. */
-import { OUTSIDE } from '../../base/client-commands.js';
 import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
 import type { MappedRole } from '../../base/cluster-map.js';
@@ -11,6 +10,7 @@ import { SeededRandom } from '../../base/prng.js';
 import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js';
 import type { PlannedFault, StormAction } from '../file/storm.js';
 import type { StepResult } from '../../report/result.js';
+import { runCommand, type EndedCommand } from './command.js';
 import { lookFor, matcherOf } from './finder.js';
 import type { SlowStarts } from './slow-starts.js';
 import type { Names } from './names.js';
@@ -39,6 +39,9 @@ export interface StepsOptions {
    * storm each strike, with whom it meets, both ends of a link.
    */
   readonly onStrike: (text: string, met?: readonly Party[]) => void;
+  /** Kills what is left of the commands that have a timeout. */
+  readonly commandSignal: AbortSignal;
+  readonly onCommandEnded: (ended: EndedCommand) => void;
 }
 
 /** Queries and file operations are never the cause of a failover, even if one follows at once. */
@@ -58,25 +61,30 @@ export class Steps {
   readonly #faults = new Map<string, readonly string[]>();
   /** What is undone later, and what runs beside the steps. */
   readonly #later: Promise<void>[] = [];
+  readonly #commands: AbortController[] = [];
   /** What has happened since the step before began. */
   #recent: Happening[] = [];
 
   constructor(all: readonly Step[], options: StepsOptions) {
     this.#all = all;
     this.#options = options;
+    options.commandSignal.addEventListener('abort', () => {
+      for (const command of this.#commands) command.abort();
+    });
   }
 
   /**
    * Resolves when all steps are done and what was to be undone is, or with false as soon as `mayBegin` declines a step.
    * Rejects with what the drill could not do.
    */
-  async run(mayBegin?: (step: Step) => Promise<boolean>): Promise<boolean> {
+  async run(mayBegin?: (step: Step) => Promise<boolean | 'skip'>): Promise<boolean> {
     const { story } = this.#options;
     const unhear = story.hear((happening) => this.#recent.push(happening));
     try {
       for (const [index, step] of this.#all.entries()) {
-        if (mayBegin !== undefined && !(await mayBegin(step))) return false;
-        await this.#step(index, step);
+        const decision = mayBegin === undefined || (await mayBegin(step));
+        if (decision === false) return false;
+        if (decision !== 'skip') await this.#step(index, step);
       }
       await Promise.all(this.#later);
       return true;
@@ -208,7 +216,8 @@ export class Steps {
       case 'storm':
         return this.#storm(action, forMs!);
       case 'run':
-        if (!CLIENT_COMMAND.test(action.argv.join(' '))) strikes();
+        // A script can do much before it acts, so its failover is timed from the first effect.
+        if (!action.shell && !CLIENT_COMMAND.test(action.argv.join(' '))) strikes();
         onAction(actionText(action, names.expand), []);
         if (!action.background) return this.#run(action, step.name);
         this.#beside(
@@ -307,18 +316,17 @@ export class Steps {
   }
 
   /** Rejects LabError `UNEXPECTED_RESULT` if it ends otherwise than the drill says. */
-  async #run({ argv, host, stdin, exit, stdout, stderr }: RunAction, step: string | undefined): Promise<void> {
-    const { arena, names } = this.#options;
-    const words = names.words(argv);
-    const isOutside = host === OUTSIDE && !arena.map.hosts.some(({ name }) => name === host);
-    const on = host ?? arena.map.hosts[0]!.name;
-    const result = await arena.command(words, {
-      ...(isOutside ? {} : { host: host === undefined ? on : ((await names.hosts([on]))[0] ?? on) }),
-      ...(stdin === undefined ? {} : { stdin }),
-    });
+  async #run(action: RunAction, step: string | undefined): Promise<void> {
+    const { exit, stdout, stderr, timeoutMs = 0 } = action;
+    const kill = new AbortController();
+    this.#commands.push(kill);
+    if (this.#options.commandSignal.aborted) kill.abort();
+    const result = await runCommand(action, this.#options, kill);
+    this.#options.onCommandEnded(result);
     this.#options.story.printed(step, `${result.stdout}\n${result.stderr}`.trim());
     const wrong: string[] = [];
-    if (!exit.includes(result.exitCode))
+    if (result.timedOut) wrong.push(`did not exit within ${durationText(timeoutMs)}`);
+    else if (!exit.includes(result.exitCode))
       wrong.push(`exited with code ${result.exitCode} (expected ${exit.join(' or ')})`);
     if (stdout?.matches(result.stdout) === false) wrong.push(`did not print "${stdout.written}"`);
     if (stderr?.matches(result.stderr) === false) wrong.push(`did not print "${stderr.written}" to stderr`);
@@ -326,7 +334,7 @@ export class Steps {
     const said = [result.stdout, result.stderr].map((text) => text.trim()).filter((text) => text !== '');
     throw new LabError(
       'UNEXPECTED_RESULT',
-      `${words.join(' ')} ${wrong.join(' and ')}: ${said.join(' / ').slice(0, 500)}`,
+      `${result.text} ${wrong.join(' and ')}: ${said.join(' / ').slice(0, 500)}`,
       {
         remedy:
           'Check the logs of the roles. If this result is correct, update `exit`, `stdout` or `stderr` in the drill.',

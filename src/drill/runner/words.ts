@@ -3,6 +3,7 @@ import { durationText } from '../../base/duration.js';
 import type { ClusterMap } from '../../base/cluster-map.js';
 import type { Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
+import { printableLine } from '../../base/printable.js';
 import type { EventClaim, LogClaim, StateClaim, WantedState } from '../file/claims.js';
 import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
@@ -21,13 +22,13 @@ function expandFault(fault: Fault, expand: Expand): Fault {
   return { ...fault, from: fault.from.flatMap(expand), to: fault.to.flatMap(expand) };
 }
 
-function commandText({ argv, host }: RunAction, expand: Expand): string {
+function commandText({ argv, host, shell }: RunAction, expand: Expand): string {
   const first = (name: string): string => expand(name)[0] ?? name;
   const embedded = (written: string, name: string): string => {
     const role = first(`$${name}`);
     return role.startsWith('$') ? written : role;
   };
-  const words = argv.map((word) => first(word).replace(/\$\{([^}]*)\}/g, embedded));
+  const words = shell ? argv.map(printableLine) : argv.map((word) => first(word).replace(/\$\{([^}]*)\}/g, embedded));
   return `run ${words.join(' ')}${host === undefined ? '' : ` on ${first(host)}`}`;
 }
 

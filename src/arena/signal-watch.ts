@@ -1,0 +1,130 @@
+/** SignalWatch supplies the events for signals that halab did not send, such as a script's `kill -9` or `kill -STOP`. */
+import type { StampedEvent } from '../base/events.js';
+import { orElse } from '../base/or-else.js';
+import { processFacts } from '../cluster/process/processes.js';
+import type { Clock } from '../host/host.js';
+import { procStat } from '../host/live/proc-stat.js';
+
+export const SIGNAL_POLL_MS = 10;
+/** A change is held back for this many polls, because its own event may not have been read yet. */
+const HELD_POLLS = 30;
+/** Without /proc, only `ps` shows a paused process, and it is too slow for every poll. */
+const PS_EVERY_POLLS = 50;
+
+const EVENTS = { gone: 'RoleGone', paused: 'RolePaused', running: 'RoleResumed' } as const;
+type State = keyof typeof EVENTS;
+
+const REPORTED: Partial<Record<StampedEvent['type'], State>> = {
+  RoleStopped: 'gone',
+  RoleKilled: 'gone',
+  RolePaused: 'paused',
+  RoleResumed: 'running',
+};
+
+export interface SignalWatchOptions {
+  readonly clock: Pick<Clock, 'wallMs'>;
+  readonly pidOf: (role: string) => number | undefined;
+  /** Undefined if the process exists, and this poll does not show whether it is paused. Poll 0 always shows it. */
+  readonly stateOf: (pid: number, poll: number) => State | undefined;
+  readonly onEvent: (event: StampedEvent) => void;
+}
+
+interface Watched {
+  readonly pid: number;
+  seen: State;
+  seenAtMs: number;
+  /** The state according to the events, including those that are held back. */
+  reported: State;
+}
+
+interface Change {
+  readonly target: string;
+  readonly pid: number;
+  readonly state: State;
+  /** The last poll before the change, so that the event precedes its consequences. */
+  readonly wallMs: number;
+  readonly duePoll: number;
+}
+
+export class SignalWatch {
+  readonly #options: SignalWatchOptions;
+  readonly #watched = new Map<string, Watched>();
+  readonly #held = new Set<Change>();
+  #polls = 0;
+
+  constructor(roles: readonly string[], options: SignalWatchOptions) {
+    this.#options = options;
+    for (const role of roles) this.#watch(role);
+  }
+
+  poll(): void {
+    this.#polls++;
+    this.#compare();
+    this.#release(({ duePoll }) => duePoll <= this.#polls);
+  }
+
+  /** Call this before an event of the lab is delivered. */
+  before(event: StampedEvent): void {
+    const { type } = event;
+    const state = REPORTED[type];
+    if (state !== undefined) this.#reported('target' in event ? event.target : event.role, state);
+    if (type !== 'HaStateChanged' && type !== 'RoleLaunched' && type !== 'RoleStarted') return;
+    // The checks must learn of a process's end before they learn of its successor.
+    this.#compare();
+    this.#release(({ wallMs }) => wallMs <= event.wallMs);
+    if (type === 'RoleStarted') this.#watch(event.role);
+  }
+
+  willReportEndOf(pid: number): boolean {
+    return [...this.#held].some((change) => change.pid === pid && change.state === 'gone');
+  }
+
+  #watch(role: string): void {
+    const { clock, pidOf, stateOf } = this.#options;
+    const pid = pidOf(role);
+    if (pid === undefined) return;
+    const seen = stateOf(pid, 0) ?? 'running';
+    this.#watched.set(role, { pid, seen, seenAtMs: clock.wallMs(), reported: seen });
+  }
+
+  #compare(): void {
+    const nowMs = this.#options.clock.wallMs();
+    for (const [target, watched] of this.#watched) {
+      const { pid, seen, seenAtMs, reported } = watched;
+      if (reported === 'gone') continue;
+      const state = this.#options.stateOf(pid, this.#polls) ?? seen;
+      if (state !== seen && state !== reported) {
+        this.#held.add({ target, pid, state, wallMs: seenAtMs, duePoll: this.#polls + HELD_POLLS });
+        watched.reported = state;
+      }
+      watched.seen = state;
+      watched.seenAtMs = nowMs;
+    }
+  }
+
+  #reported(role: string, state: State): void {
+    const held = [...this.#held].find((change) => change.target === role && change.state === state);
+    const watched = this.#watched.get(role);
+    if (held !== undefined) this.#held.delete(held);
+    else if (watched !== undefined) watched.reported = state;
+  }
+
+  #release(isDue: (change: Change) => boolean): void {
+    for (const change of [...this.#held].filter(isDue)) {
+      const { target, pid, state, wallMs } = change;
+      this.#held.delete(change);
+      this.#options.onEvent({ type: EVENTS[state], target, pid, role: 'lab', wallMs });
+    }
+  }
+}
+
+/** `stateOf` for the processes of this machine. */
+export function processState(pid: number, poll: number): State | undefined {
+  if (process.platform === 'linux') {
+    const letter = procStat(pid)?.state ?? 'X';
+    return letter === 'Z' || letter === 'X' ? 'gone' : letter === 'T' ? 'paused' : 'running';
+  }
+  if (poll % PS_EVERY_POLLS !== 0) return orElse(() => process.kill(pid, 0), false) ? undefined : 'gone';
+  const facts = processFacts(pid);
+  return facts === undefined ? 'gone' : facts.paused ? 'paused' : 'running';
+}

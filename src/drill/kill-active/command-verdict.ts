@@ -1,0 +1,53 @@
+/** Why a round of `halab kill-active --with` failed. Pure. */
+import { durationText } from '../../base/duration.js';
+import { LabError } from '../../base/errors.js';
+import { effectText } from '../../report/command.js';
+import type { TestedCommand } from '../../report/result.js';
+import type { Outlook } from './command-outlook.js';
+
+export interface RoundEnd {
+  readonly command: TestedCommand;
+  readonly active: string;
+  /** The last outlook, unless another NameNode took over and service resumed. */
+  readonly outcome: Outlook | 'resumed';
+  readonly limitMs: number;
+}
+
+/** By bash's exit code. */
+const REMEDIES: Readonly<Record<number, string>> = {
+  126: 'A file is not executable. Use chmod +x, or run it as `bash FILE`.',
+  127: 'A program was not found. Write a script in this directory as ./NAME.',
+  137: 'It received SIGKILL. Check whether its pattern matches the script itself.',
+};
+
+/** `remedy` applies where the cluster may be at fault, and not the command. */
+export function commandError({ command, active, outcome, limitMs }: RoundEnd, remedy: string): LabError | undefined {
+  const { exitCode, timedOut, effects } = command;
+  const limit = durationText(limitMs);
+  if (timedOut)
+    return new LabError('UNEXPECTED_RESULT', `the command did not exit within ${limit}, so its processes were killed`, {
+      remedy: 'If it needs more time, raise --timeout.',
+    });
+  if (exitCode !== null && exitCode !== 0)
+    return new LabError('UNEXPECTED_RESULT', `the command exited with code ${exitCode}`, {
+      remedy: REMEDIES[exitCode] ?? 'Try it in `halab shell`.',
+    });
+  const failure = (what: string, next: string): LabError =>
+    new LabError('NO_TAKEOVER', `${what}: the command ${effectText(command)}`, { remedy: next });
+  switch (outcome) {
+    case 'resumed':
+      return undefined;
+    case 'undisturbed':
+      return effects.some(({ role }) => role === active)
+        ? failure(`${active} returned before another NameNode took over`, 'Wait for the failover in the script.')
+        : failure(`${active} stayed active`, 'A script finds the active in HALAB_ACTIVE and HALAB_ACTIVE_HOST.');
+    case 'no-successor':
+      return failure('no other NameNode was left to take over', 'Leave a standby running.');
+    case 'unfenced':
+      return failure(`failover is manual, and ${active} was not fenced`, 'Run `hdfs haadmin -failover` in the script.');
+    case 'vacant':
+      return failure('failover is manual, and the standby could not be promoted', remedy);
+    case 'open':
+      return failure(`no other NameNode acknowledged a write within ${limit}`, remedy);
+  }
+}

@@ -1,0 +1,62 @@
+/** The result of `kill-active` as plain data, for `--json` and the API. */
+import type { Failover, FailoverTimes } from '../../account/failover.js';
+import type { RunResult, TestedCommand } from '../../report/result.js';
+
+export type KillTarget = 'active' | 'zkfc' | 'zk-leader' | 'jn' | 'host';
+
+export interface RoundResult {
+  readonly fault: KillTarget;
+  readonly killed: readonly string[];
+  readonly from: string;
+  /** The NameNode that took over, or else `from`. */
+  readonly to: string;
+  readonly failedOver: boolean;
+  /** The longest time without an acknowledged HDFS write. With `outageOpen`, a lower bound. */
+  readonly outageMs: number;
+  /** The longest time in which ZooKeeper acknowledged no write to a client of its own. */
+  readonly zooKeeperOutageMs: number;
+  readonly times: FailoverTimes | undefined;
+  /** By HDFS and ZooKeeper together. */
+  readonly acknowledged: number;
+  /** Descriptions of the acknowledged writes that were not found. */
+  readonly missing: readonly string[];
+  /** Descriptions of the invariant violations. */
+  readonly conflicts: readonly string[];
+  readonly passed: boolean;
+  readonly outageOpen: boolean;
+  readonly zooKeeperOutageOpen: boolean;
+  readonly hdfsAcknowledged: number;
+  readonly readBack: boolean;
+  /** Whether the round ran haadmin to promote the standby. */
+  readonly manual: boolean;
+  /** Present if a role is one of Apache's daemons. */
+  readonly notChecked?: RunResult['notChecked'];
+  readonly unknownPhases?: Failover['unknownPhases'];
+  /** Present if a user's command replaced the kill. */
+  readonly command?: TestedCommand;
+}
+
+export interface Spread {
+  readonly median: number;
+  readonly least: number;
+  readonly most: number;
+}
+
+export interface RoundsSummary {
+  /** Numbers of rounds. */
+  readonly passed: number;
+  readonly failed: number;
+  /** Null if every outage was still open. */
+  readonly outageMs: Spread | null;
+  readonly zooKeeperOutageMs: Spread | null;
+  readonly rounds: readonly RoundResult[];
+  /** Why the last round failed, or why the next one could not begin. */
+  readonly error: string | undefined;
+  readonly warnings?: readonly string[];
+}
+
+export interface KillActiveResult extends RoundsSummary {
+  /** The lab's name. */
+  readonly name: string;
+  readonly target: KillTarget;
+}
