@@ -15,6 +15,8 @@ export interface RoleEffect {
 export interface EffectEvidence {
   readonly map: ClusterMap;
   readonly events: readonly StampedEvent[];
+  /** When roles logged a request to shut down. RoleStopped can come much later, after a fence has begun. */
+  readonly shutdowns: readonly { readonly role: string; readonly wallMs: number }[];
   readonly startedAtMs: number;
   /** When the last process of the command ended, by the wall clock. */
   readonly commandEndedAtMs: number;
@@ -22,6 +24,8 @@ export interface EffectEvidence {
 
 /** A process can take this long to react to a signal. */
 export const SIGNAL_LAG_MS = 1000;
+/** Between two possible senders, the one that ended longer ago than this is ruled out. */
+const USUAL_LAG_MS = 100;
 /** RoleGone has the time of the last poll that found the process, which can be this much too early. */
 const POLL_LEAD_MS = 50;
 
@@ -35,23 +39,30 @@ interface Fence {
 }
 
 export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
-  const { map, startedAtMs, commandEndedAtMs } = evidence;
+  const { map, shutdowns, startedAtMs, commandEndedAtMs } = evidence;
   const events = evidence.events.filter(({ wallMs }) => wallMs >= startedAtMs).sort((a, b) => a.wallMs - b.wallMs);
   const roles = new Map(mappedRoles(map).map((role) => [role.id, role]));
-  const fences = fencesOf(events);
+  const fences = fencesOf(events).map((fence) => ({
+    ...fence,
+    // A ZKFC knows its target by the id in the configuration.
+    target:
+      mappedRoles(map).find(({ kind, nameNodeId }) => kind === 'namenode' && nameNodeId === fence.target)?.id ??
+      fence.target,
+  }));
   const byTime = (wallMs: number): RoleEffect['by'] =>
     wallMs <= commandEndedAtMs + SIGNAL_LAG_MS ? 'command' : 'unknown';
 
   /** A signal does not name its sender. A fencing method can reach every role on its target's host. */
   const sender = (role: string, wallMs: number, leadMs = 0): RoleEffect['by'] => {
+    const isDuringCommand = wallMs <= commandEndedAtMs + USUAL_LAG_MS;
     const isFenced = fences.some(
       ({ target, beganMs, methodsMs, endedMs }) =>
         roles.get(target)?.host === roles.get(role)?.host &&
         wallMs >= Math.max(beganMs, methodsMs - leadMs) &&
-        wallMs <= endedMs + SIGNAL_LAG_MS,
+        wallMs <= endedMs + (isDuringCommand ? USUAL_LAG_MS : SIGNAL_LAG_MS),
     );
     if (!isFenced) return byTime(wallMs);
-    return wallMs <= commandEndedAtMs ? 'unknown' : 'fencing';
+    return isDuringCommand ? 'unknown' : 'fencing';
   };
 
   const demoter = (role: string, wallMs: number): RoleEffect['by'] => {
@@ -70,8 +81,11 @@ export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
         const by = sender(role, wallMs, POLL_LEAD_MS);
         return { effect: by !== 'unknown' && reportsEveryExit(map, role) ? 'killed' : 'exited', by };
       }
-      case 'RoleStopped':
-        return event.code === 0 ? { effect: 'stopped', by: sender(role, wallMs) } : { effect: 'aborted', by: 'itself' };
+      case 'RoleStopped': {
+        if (event.code !== 0) return { effect: 'aborted', by: 'itself' };
+        const request = shutdowns.findLast((each) => each.role === role && each.wallMs <= wallMs);
+        return { effect: 'stopped', by: sender(role, request?.wallMs ?? wallMs) };
+      }
       case 'RolePaused':
         return { effect: 'paused', by: sender(role, wallMs, POLL_LEAD_MS) };
       case 'RoleResumed':

@@ -10,7 +10,8 @@ type Effects = Pick<TestedCommand, 'effects' | 'faults' | 'before'>;
 function listed({ effects, before }: Effects, cause: RoleEffect['by']): readonly string[] {
   const own = effects.filter(({ by }) => by === cause);
   const name = (each: RoleEffect): string =>
-    Object.hasOwn(before, each.role) && effects.find(({ role }) => role === each.role) === each
+    (each.effect === 'demoted' ? before[each.role] === 'active' : Object.hasOwn(before, each.role)) &&
+    effects.find(({ role }) => role === each.role) === each
       ? `${each.role} (${before[each.role]})`
       : each.role;
   return [...new Set(own.map(({ effect }) => effect))].map((effect) => {

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { effectsOf } from '../../src/account/effects.js';
 
 const roles = [
-  { id: 'nn1', kind: 'namenode', host: 'm1', nameNodeId: 'nn1' },
-  { id: 'zkfc1', kind: 'zkfc', host: 'm1', nameNodeId: 'nn1' },
+  { id: 'nn1', kind: 'namenode', host: 'm1', nameNodeId: 'first' },
+  { id: 'zkfc1', kind: 'zkfc', host: 'm1', nameNodeId: 'first' },
   { id: 'zk1', kind: 'zookeeper', host: 'm1', runtime: 'apache' },
 ];
 const map = { hosts: [{ name: 'm1', roles }] };
@@ -14,16 +14,22 @@ const fence = [
   about('FencingStarted', 200),
   about('FencingAttempted', 600, { method: 'transitionToStandby', succeeded: false }),
   about('ActiveFenced', 700),
-];
+].map((event) => ({ ...event, target: 'first' }));
 
 test.each([
   ['before the fence', [...fence, about('RoleGone', 190)], 900, 'killed by command'],
   ['before its methods', [...fence, about('RoleGone', 300)], 900, 'killed by command'],
   ['in a method, with the time of the poll before', [...fence, about('RoleGone', 595)], 100, 'killed by fencing'],
   ['in a method, while the command runs', [...fence, about('RoleGone', 650)], 900, 'exited by unknown'],
+  ['after the fence, while the command runs', [...fence, about('RoleGone', 880)], 900, 'killed by command'],
   ['long after the command', [about('RoleGone', 5000)], 100, 'exited by unknown'],
   ["Apache's ZooKeeper", [about('RoleGone', 50, { target: 'zk1' })], 100, 'exited by command'],
-  ['a shutdown', [own('RoleStopped', { code: 0 })], 100, 'stopped by command'],
+  [
+    'a shutdown that ends in a method',
+    [...fence, own('RoleStopped', { code: 0, wallMs: 650 })],
+    100,
+    'stopped by command',
+  ],
   ['an abort', [own('RoleStopped', { code: 1 })], 100, 'aborted by itself'],
   [
     'a demotion after a failed health check',
@@ -32,6 +38,12 @@ test.each([
     'demoted by unknown',
   ],
 ])('%s', (_, events, commandEndedAtMs, expected) => {
-  const effects = effectsOf({ map, events, startedAtMs: 0, commandEndedAtMs });
+  const effects = effectsOf({
+    map,
+    events,
+    shutdowns: [{ role: 'nn1', wallMs: 40 }],
+    startedAtMs: 0,
+    commandEndedAtMs,
+  });
   expect(effects.map(({ effect, by }) => `${effect} by ${by}`)).toEqual([expected]);
 });

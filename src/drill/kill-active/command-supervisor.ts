@@ -1,6 +1,6 @@
 /** CommandSupervisor controls a round in which a user's command replaces the kill, and collects what it did. */
 import { effectsOf, SIGNAL_LAG_MS, type RoleEffect } from '../../account/effects.js';
-import type { Arena } from '../../arena/arena.js';
+import type { Arena, LogLine } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
 import type { LabError } from '../../base/errors.js';
@@ -31,6 +31,8 @@ import {
 /** Each probe takes processor time from the failover that is being measured. */
 const PROBE_EVERY_MS = 500;
 const KEPT_OUTPUT = 8192;
+/** What halab's roles log on SIGTERM. No event marks that moment. */
+const SHUTDOWN_REQUEST = 'stopping: SIG';
 
 export class CommandSupervisor implements KillSupervisor {
   readonly before: ClusterState;
@@ -44,6 +46,8 @@ export class CommandSupervisor implements KillSupervisor {
   readonly #options: SupervisorOptions & { readonly remedy: string };
   readonly #baselines: Baseline[] = [];
   readonly #events: StampedEvent[] = [];
+  readonly #shutdowns: LogLine[] = [];
+  #stopListening: (() => void) | undefined;
   readonly #faults: string[] = [];
   /** Wall clock times. `ended` includes the command's background processes. */
   readonly #atMs = { began: Infinity, exited: Infinity, ended: Infinity, undone: Infinity };
@@ -117,6 +121,11 @@ export class CommandSupervisor implements KillSupervisor {
     for (const arena of others) this.#baselines.push(new Baseline(arena, await arena.observe()));
     await this.#pause(WARM_UP_MS);
     signal?.addEventListener('abort', this.#killCommand);
+    this.#stopListening = this.#arena.listen({
+      onLog: (line) => {
+        if (line.text.includes(SHUTDOWN_REQUEST)) this.#shutdowns.push(line);
+      },
+    });
     this.#takeover = clients.nextWrite('hdfs', this.#plan.active);
     this.#atMs.began = this.#arena.clock.wallMs();
     return true;
@@ -177,6 +186,7 @@ export class CommandSupervisor implements KillSupervisor {
 
   async restore(): Promise<void> {
     if (!this.hasBegun) return;
+    this.#stopListening?.();
     await this.undo();
     const touched = this.#effects(0).map(({ role }) => role);
     const wasInSync = rolesOf(this.before).flatMap(({ id, inSync }) => (inSync ? id : []));
@@ -221,7 +231,7 @@ export class CommandSupervisor implements KillSupervisor {
   #effects(startedAtMs: number): readonly RoleEffect[] {
     const { ended: commandEndedAtMs, undone } = this.#atMs;
     const events = this.#events.filter(({ wallMs }) => wallMs < undone);
-    const seen = effectsOf({ map: this.#arena.map, events, startedAtMs, commandEndedAtMs });
+    const seen = effectsOf({ map: this.#arena.map, events, shutdowns: this.#shutdowns, startedAtMs, commandEndedAtMs });
     // The round receives no events from other nameservices.
     const unseen = this.#down.filter((id) => !seen.some(({ role }) => role === id));
     const atMs = Math.round(undone - startedAtMs);

@@ -42,7 +42,7 @@ export function commandError({ command, active, outcome, limitMs }: RoundEnd, re
         ? failure(`${active} returned before another NameNode took over`, 'Wait for the failover in the script.')
         : failure(`${active} stayed active`, 'A script finds the active in HALAB_ACTIVE and HALAB_ACTIVE_HOST.');
     case 'no-successor':
-      return failure('no other NameNode was left to take over', 'Leave a standby running.');
+      return failure('no other NameNode was left to take over', remedy);
     case 'unfenced':
       return failure(`failover is manual, and ${active} was not fenced`, 'Run `hdfs haadmin -failover` in the script.');
     case 'vacant':
