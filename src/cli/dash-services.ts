@@ -16,12 +16,13 @@ import { verdictWord } from '../report/outcome.js';
 import { readRecorded } from '../report/recorded.js';
 import { embedding } from '../tools/shared/embedding.js';
 import type { Dispatch } from '../commands/command.js';
+import { runLabShell, suspendJob } from './dash-jobs.js';
 
 const POLL_MS = 200;
 const LISTED_RUNS = 10;
 /** They need the terminal or the whole process, or never end. */
 const NEEDS_SHELL =
-  /^(dash|start-here|shell|relay|logs|learn|run|sim)( |$)|^(up|recipe|explain) (.* )?(--foreground|--client|-)( |=|$)/;
+  /^(dash|start-here|relay|logs|learn|run|sim)( |$)|^(up|recipe|explain) (.* )?(--foreground|--client|-)( |=|$)/;
 
 const withoutProgram = (line: string): string => line.replace(/^\s*(halab\s+)?/, '');
 
@@ -31,7 +32,7 @@ export const runningDrills = (runs: string): readonly RunFile[] =>
 
 /** Commands run in this process. `signal` interrupts them as Ctrl-C would. */
 export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSignal): Services {
-  const halab: Services['run'] = async (command, dir, onOutput) => {
+  const execute: Services['run'] = async (command, dir, onOutput) => {
     const [first, ...rest] = command;
     // Of `shell`, only the form `shell HOST -- hdfs ...` gets here.
     if (dir !== undefined && (first === 'hdfs' || first === 'haadmin' || first === 'shell')) {
@@ -45,6 +46,11 @@ export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSign
     await embedding.run(own, dispatch, command);
     return { ok: own.exitCode === 0, output: own.output.trimEnd() };
   };
+  const unfinished = new Set<Command>();
+  const halab: Services['run'] = (command, dir, onOutput) => {
+    unfinished.add(command);
+    return execute(command, dir, onOutput).finally(() => unfinished.delete(command));
+  };
   const watch = ({ id, lab = '' }: RunFile): Awaited<ReturnType<Services['open']>> => {
     const ended = async (): Promise<ReplaySource> => {
       while (runningDrills(runs).some((run) => run.id === id)) await sleep(POLL_MS, undefined, { signal });
@@ -55,16 +61,19 @@ export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSign
     return { source: new LiveSource(openLab({ dir: lab, name: undefined }), [runs]), next: ended() };
   };
   return {
+    jobs: { shell: runLabShell, suspend: suspendJob, running: () => [...unfinished] },
     run: halab,
     parse(line): Command {
       const words = splitLine(withoutProgram(line).trimEnd());
       const isOneCommand = words[0] === 'shell' && words[2] === '--' && words[3] === 'hdfs';
+      if (!isOneCommand && words[0] === 'shell')
+        throw new LabError('USAGE', 'Only shell HOST -- hdfs ... runs here. In a live lab, ! opens a shell.');
       if (!isOneCommand && NEEDS_SHELL.test(words.join(' ')))
         throw new LabError('USAGE', `Run halab ${words[0]} in a shell.`);
       return words;
     },
     async complete(line, dir): Promise<readonly string[]> {
-      const { ok, output } = await halab(['__complete', 'fish', ...splitLine(withoutProgram(line))], dir);
+      const { ok, output } = await execute(['__complete', 'fish', ...splitLine(withoutProgram(line))], dir);
       const [, ...candidates] = ok ? output.split('\n') : [];
       return candidates.map((candidate) => candidate.replace(/\t.*/, ''));
     },

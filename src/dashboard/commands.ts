@@ -9,6 +9,10 @@ import type { Command } from './state.js';
 
 export const commandText = (command: Command): string => ['halab', ...command.map(shellWord)].join(' ');
 
+/** A readiness finding can advise `logs ROLE`, which the Logs view replaces. */
+export const logRoleOf = ({ status }: History, line: string): string | undefined =>
+  roleIn(status, /^(?:halab +)?logs +(\S+)$/.exec(line)?.[1])?.id;
+
 export interface FaultChoice {
   readonly title: string;
   readonly command: Command;

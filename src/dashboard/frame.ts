@@ -6,14 +6,15 @@ import { claimantsOf, isServing, isStale, isStopped } from './history/service.js
 import { roleIn } from './history/status.js';
 import { hintsOf } from './keys.js';
 import { hasSidePane, isList, listOf, selectedRole, type List } from './list.js';
+import { shownStep } from './next-step.js';
 import { ageText } from './protocol/format.js';
-import { bar, heading, sideBySide } from './protocol/layout.js';
+import { bar, heading, indented, INDENT, rule, sideBySide } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
 import { readinessOf } from './readiness.js';
 import { releaseSummaries } from './releases.js';
-import type { Scene } from './scene.js';
+import { wasSuspended, type Scene } from './scene.js';
 import { bodyHeight, viewsOf, type DashboardState } from './state.js';
-import { fit, graphemesOf, keyHints, lineWidth, span, spread, textWidth, type Line, type Span } from './text.js';
+import { fit, graphemesOf, keyHints, lineWidth, span, spread, textWidth, wrap, type Line, type Span } from './text.js';
 import { recentEvents } from './views/events.js';
 import { overview } from './views/overview.js';
 import { verdictLine } from './views/readiness.js';
@@ -66,8 +67,9 @@ function writeRate(scene: Scene): number {
 function header(scene: Scene, width: number): Line {
   const { history, nowMs, replay, watched, writer } = scene;
   const { name, profile, startedAt } = history.status;
+  const isMeasured = !wasSuspended(scene, nowMs - 1000 - history.writes.stepMs, nowMs);
   const load = [
-    ...(writer || replay?.client ? [span(`  ${writeRate(scene)} writes/s`)] : []),
+    ...((writer && isMeasured) || replay?.client ? [span(`  ${writeRate(scene)} writes/s`)] : []),
     ...(writer ? [span(`  ${writer.lost} lost`, writer.lost > 0 ? 'bad' : 'plain')] : []),
   ];
   const right = [...actives(scene, width - lineWidth(load)), ...load];
@@ -137,6 +139,7 @@ function statusLine(state: DashboardState, list: List | undefined): Line {
     filter === '' ? '' : `filter: ${filter}`,
     view === 'Logs' ? `level: ${logFilter.level}  role: ${logFilter.role ?? 'all'}` : '',
     view === 'Logs' && !state.page ? (state.cursor === undefined ? 'following' : 'End follows again') : '',
+    view === 'Logs' && state.wrapsLogs ? 'wrapped' : '',
     view === 'Overview' && state.showsAllEvents ? 'showing all events' : '',
     view === 'Overview' && state.eventScroll > 0 ? `${state.eventScroll} events back` : '',
     scene.watched && view === 'Overview' ? `Reading ${scene.watched.endpoints.length} endpoints; 6 lists them` : '',
@@ -164,10 +167,22 @@ function position({ replay, nowMs }: Scene, width: number): Line {
 
 function footer(state: DashboardState, list: List | undefined): Line {
   const { prompt, message, scene, size } = state;
-  if (prompt === undefined)
-    return keyHints(hintsOf(state, roleIn(scene.history.status, selectedRole(state, list))), size.width);
+  if (prompt === undefined) {
+    const role = roleIn(scene.history.status, selectedRole(state, list));
+    return keyHints(hintsOf(state, role, shownStep(state)?.command !== undefined), size.width);
+  }
   const keys = prompt.kind === ':' ? 'Enter runs, Tab completes, ↑ recalls' : 'Enter keeps the filter';
   return [message ?? span(`${keys}, Esc cancels`, 'dim')];
+}
+
+/** An open question is never cut. It takes the status line, and as many lines above it as it needs. */
+function statusLines(state: DashboardState, list: List | undefined): readonly Line[] {
+  const { pending, message, size } = state;
+  if (pending === undefined || message === undefined) return [statusLine(state, list)];
+  const question = wrap([message], size.width);
+  if (pending.advice === undefined) return question.length > 1 ? question : [statusLine(state, list)];
+  const advice = wrap([span(pending.advice)], size.width - INDENT).map(indented);
+  return [rule([span('Next step', 'strong')], [span('Esc cancels', 'dim')], size.width), ...advice, ...question];
 }
 
 /** Exactly `height` lines of exactly `width` columns. */
@@ -175,12 +190,13 @@ export function renderFrame(state: DashboardState): readonly Line[] {
   const { width, height } = state.size;
   const list = isList(state) ? listOf(state) : undefined;
   const body = list === undefined ? overview(state).lines : listLines(state, list);
+  const status = statusLines(state, list).slice(-1 - bodyHeight(state.size));
   return [
     header(state.scene, width),
     verdictLine(state.scene, width),
     tabs(state, width),
-    ...Array.from({ length: bodyHeight(state.size) }, (_, row) => body[row] ?? []),
-    statusLine(state, list),
+    ...Array.from({ length: bodyHeight(state.size) + 1 - status.length }, (_, row) => body[row] ?? []),
+    ...status,
     footer(state, list),
   ]
     .slice(0, height)

@@ -24,8 +24,10 @@ export const BINDINGS = {
   fault: { keys: ['f'], label: 'f', scope: 'live', footer: 'fault', help: 'Choose a fault for it' },
   failover: { keys: ['F'], label: 'F', scope: 'live', footer: 'failover', help: 'Fail over gracefully' },
   heal: { keys: ['h'], label: 'h', scope: 'live', footer: 'heal', help: 'End all faults and start dead roles' },
+  next: { keys: ['n'], label: 'n', scope: 'live', footer: 'next', help: 'Run the Next step' },
   writer: { keys: ['w'], label: 'w', scope: 'live', footer: 'load', help: 'Start or stop a background writer' },
   command: { keys: [':'], label: ':', scope: 'live', footer: 'cmd', help: 'Run a halab command; Tab completes it' },
+  shell: { keys: ['!'], label: '!', scope: 'live', footer: 'shell', help: "Open a shell on the selected role's host" },
   toggle: { keys: ['space'], label: 'space', scope: 'replay', footer: 'pause', help: 'Pause or continue' },
   seek: { keys: ['left', 'right'], label: '← →', scope: 'replay', footer: 'step', help: 'Step between events' },
   speed: { keys: ['+', '-'], label: '+ -', scope: 'replay', footer: 'speed', help: 'Play faster or slower' },
@@ -57,6 +59,7 @@ export const BINDINGS = {
   },
   level: { keys: ['l'], label: 'l', scope: 'Logs', footer: 'level', help: 'Change the lowest level shown' },
   source: { keys: ['s'], label: 's', scope: 'Logs', footer: 'role', help: 'Show one role after another, or all' },
+  wrap: { keys: ['W'], label: 'W', scope: 'Logs', footer: 'wrap', help: 'Wrap long lines, or cut them' },
   log: { keys: ['l'], label: 'l', scope: 'all', footer: 'log', help: "Open the selected role's log" },
   readiness: { keys: ['c'], label: 'c', scope: 'all', help: 'Show the whole failover panel and all findings' },
   move: { keys: ['up', 'down', 'home', 'end'], label: '↑ ↓ Home End', scope: 'all', help: 'Select a role or a row' },
@@ -78,6 +81,7 @@ export const BINDINGS = {
   filter: { keys: ['/'], label: '/', scope: 'all', footer: 'filter', help: 'Filter the events or the list' },
   back: { keys: ['escape'], label: 'Esc', scope: 'all', footer: 'back', help: 'Go back; from the overview, quit' },
   help: { keys: ['?'], label: '?', scope: 'all', help: 'Show this list' },
+  suspend: { keys: ['C-z'], label: 'Ctrl-Z', scope: 'all', help: 'Suspend the dashboard; fg continues it' },
   quit: { keys: ['q', 'C-c'], label: 'q', scope: 'all', footer: 'quit', help: 'Quit; the lab keeps running' },
 } as const satisfies Record<string, Binding>;
 
@@ -88,7 +92,7 @@ export const scopesOf = (scene: Scene): readonly string[] =>
   scene.sim === undefined ? ['all', modeOf(scene)] : ['all', 'live', 'replay', 'sim'];
 
 export function inScope(binding: Binding, { scene, view, page, canQuit }: DashboardState): boolean {
-  if (binding === BINDINGS.quit) return canQuit;
+  if (binding === BINDINGS.quit || binding === BINDINGS.suspend) return canQuit;
   return scopesOf(scene).includes(binding.scope) || (binding.scope === view && page === undefined);
 }
 
@@ -101,13 +105,15 @@ export function actionOf(key: string, state: DashboardState): Action | undefined
 }
 
 /** The keys for the footer, the most useful first. `role` is the selected one. */
-export function hintsOf(state: DashboardState, role: RoleStatus | undefined): readonly KeyHint[] {
+export function hintsOf(state: DashboardState, role: RoleStatus | undefined, canRunNext: boolean): readonly KeyHint[] {
   const onRole: Action[] =
     role === undefined ? [] : ['kill', role.state === 'paused' ? 'resume' : 'pause', 'restart', 'fault'];
   const log: Action[] = role === undefined || state.scene.watched ? [] : ['log'];
   const time: Action[] = state.scene.sim === undefined ? ['toggle', 'seek', 'speed', 'jump'] : [];
-  const onCluster: Action[] = [...onRole, 'failover', 'heal', 'writer', 'command', ...time];
-  let actions: Action[] = ['enter', 'level', 'source', 'filter', 'back', ...log, ...onCluster];
+  const shell: Action[] = role === undefined || state.scene.sim ? [] : ['shell'];
+  const commands: Action[] = canRunNext ? ['next', 'command', 'writer'] : ['writer', 'command'];
+  const onCluster: Action[] = [...onRole, 'failover', 'heal', ...commands, ...shell, ...time];
+  let actions: Action[] = ['enter', 'level', 'source', 'wrap', 'filter', 'back', ...log, ...onCluster];
   if (state.page !== undefined) actions = [state.page.kind === 'faults' ? 'enter' : 'scroll', 'back'];
   else if (state.view === 'Overview') actions = [...onCluster, ...log, 'enter', 'allEvents', 'filter'];
   return hintsFor([...actions, 'quit'], state);

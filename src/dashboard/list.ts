@@ -43,16 +43,30 @@ export function listOf(state: DashboardState): List {
     ...row,
     id: row.id ?? `#${index}`,
   }));
-  const rows = page !== undefined || filter === '' ? all : all.filter(({ line }) => matches(plainText(line), filter));
+  const found = page !== undefined || filter === '' ? all : all.filter(({ line }) => matches(plainText(line), filter));
+  const rows = state.wrapsLogs ? found.flatMap((row) => wrappedRows(row, state.size.width - 1)) : found;
   const height = bodyHeight(state.size);
   const lastTop = Math.max(rows.length - height, 0);
   const selectable = [...rows.keys()].filter((index) => !rows[index]?.id.startsWith('#'));
   const isText = selectable.length === 0;
   const stops = isText ? [...rows.keys()].slice(0, lastTop + 1) : withScrollStops(selectable, rows.length, height);
   const fallback = view === 'Logs' && page === undefined ? stops.at(-1) : (selectable[0] ?? stops[0]);
-  const at = stops.find((index) => rows[index]?.id === cursor) ?? fallback ?? -1;
+  const stopOf = (id: string | undefined): number | undefined => stops.find((index) => rows[index]?.id === id);
+  const at = stopOf(cursor) ?? stopOf(cursor && unwrappedId(cursor)) ?? fallback ?? -1;
   return { rows, at, stops, isText, first: Math.max(0, Math.min(isText ? at : at - Math.floor(height / 2), lastTop)) };
 }
+
+/** Each part of a wrapped row is a row, so that one that is taller than the screen can be scrolled through. */
+function wrappedRows(row: List['rows'][number], width: number): List['rows'] {
+  return (
+    row.wrapped?.(width).map((line, part) => ({ ...row, line, id: part === 0 ? row.id : `${row.id}\n${part}` })) ?? [
+      row,
+    ]
+  );
+}
+
+/** The id of the view's row of which this row is a part. */
+export const unwrappedId = (id: string): string => id.replace(/\n\d+$/, '');
 
 /** The cursor skips headings and notes, unless that would keep some of them off the screen. */
 function withScrollStops(selectable: readonly number[], count: number, height: number): readonly number[] {
@@ -141,6 +155,6 @@ function pageRows(state: DashboardState, page: Page): readonly ViewRow[] {
         lines: [...failoverPage(scene, size.width - 1), ...readinessPage(scene, size.width - 1)],
       });
     case 'help':
-      return helpPage(scene, size.width - 1);
+      return helpPage(state, size.width - 1);
   }
 }

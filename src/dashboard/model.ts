@@ -1,23 +1,25 @@
 /** The dashboard as a pure state machine: keys and clicks in, a new state and effects as data out. */
 import { rolesOf, servicesOf } from '../observe/cluster-state.js';
-import { commandText, failoverCommand, faultsFor } from './commands.js';
+import { failoverCommand, faultsFor } from './commands.js';
 import { servingOf } from './history/service.js';
+import { roleIn } from './history/status.js';
 import { actionOf, BINDINGS, inScope, type Action } from './keys.js';
-import { isList, listOf, selectedRole } from './list.js';
+import { isList, listOf, selectedRole, unwrappedId } from './list.js';
+import { confirmNextStep, offerNextStep } from './next-step.js';
 import { onCompleted, onPromptKey } from './prompt.js';
 import {
+  ask,
   bodyHeight,
+  refuse,
   step,
   viewsOf,
   withLogOf,
   withView,
-  type Command,
   type DashboardState,
   type Input,
   type Page,
   type Step,
 } from './state.js';
-import { span } from './text.js';
 import { catalogId } from './views/drills.js';
 import { overview } from './views/overview.js';
 
@@ -26,14 +28,6 @@ const LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 
 const after = <T>(all: readonly T[], current: T, by = 1): T | undefined =>
   all[(all.indexOf(current) + by + all.length) % all.length];
-
-const refuse = (state: DashboardState, text: string): Step => step(state, { message: span(text, 'strong') });
-
-const ask = (state: DashboardState, key: string, command: Command): Step =>
-  step(state, {
-    pending: { key, command },
-    message: span(`Press ${key === 'enter' ? 'Enter' : key} again to run: ${commandText(command)}`, 'strong'),
-  });
 
 /** Removes a message that has been shown for `shownMs`, and with it the question that it asks. */
 export const withoutOldMessage = (state: DashboardState, shownMs: number): DashboardState =>
@@ -50,11 +44,14 @@ export function update(before: DashboardState, input: Input): Step {
     return step(state, isList(state) ? { cursor: hit.select } : { role: hit.select });
   }
   const { key } = input;
-  if (state.prompt !== undefined) return onPromptKey(state, state.prompt, key);
-  if (before.pending?.key === key) return step(state, {}, { type: 'run', command: before.pending.command });
+  const action = actionOf(key, state);
+  if (state.prompt !== undefined && action !== 'suspend') return onPromptKey(state, state.prompt, key);
+  if (before.pending?.key === key) {
+    const { command } = before.pending;
+    return action === 'next' ? confirmNextStep(state, command) : step(state, {}, { type: 'run', command });
+  }
   if ((before.pending ?? before.output) !== undefined && key === 'escape') return step(state, {});
   if (key === 'wheelup' || key === 'wheeldown') return scrolled(state, key === 'wheelup' ? -3 : 3);
-  const action = actionOf(key, state);
   if (action === undefined) return step(state, {});
   if (inScope(BINDINGS[action], state)) return perform(state, action, key);
   if (BINDINGS[action].scope !== 'live') return step(state, {});
@@ -82,6 +79,17 @@ function perform(state: DashboardState, action: Action, key: string): Step {
     }
     case 'heal':
       return step(state, {}, { type: 'run', command: ['heal'] });
+    case 'next':
+      return offerNextStep(state, key);
+    case 'shell': {
+      if (state.scene.sim) return refuse(state, 'A simulation has no shell. Type :shell HOST -- hdfs ... instead.');
+      const host = roleIn(history.status, selectedRole(state))?.host;
+      return host === undefined ? refuse(state, 'Select a role first.') : step(state, {}, { type: 'shell', host });
+    }
+    case 'suspend':
+      return step(state, {}, { type: 'suspend' });
+    case 'wrap':
+      return step(state, { wrapsLogs: !state.wrapsLogs });
     case 'writer':
       return step(state, {}, { type: 'toggleWriter' });
     case 'command':
@@ -202,5 +210,5 @@ function entered(state: DashboardState): Step {
   if (page !== undefined || row === undefined) return wentBack(state);
   const item = state.view === 'Drills' ? state.catalog.find((each) => catalogId(each) === row.id) : undefined;
   if (item !== undefined) return step(state, {}, { type: 'open', item });
-  return opened(state, { kind: 'details', id: row.id, lines: row.details?.() ?? [row.line] });
+  return opened(state, { kind: 'details', id: unwrappedId(row.id), lines: row.details?.() ?? [row.line] });
 }

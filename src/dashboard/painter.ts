@@ -20,7 +20,8 @@ export async function openPainter(
   const createProgram: (options: object) => BlessedProgram = createRequire(import.meta.url)('blessed/lib/program.js');
   // blessed only decodes input here. It misreads current terminfo files, so it is kept away from them.
   const program = createProgram({ tput: false, terminal: 'xterm' });
-  const { stdout } = process;
+  const { stdin, stdout } = process;
+  let isReleased = false;
   let shown: readonly string[] = [];
   program.on('keypress', (character: string | undefined, key: { full?: string; name?: string } | undefined) => {
     // A carriage return is reported twice, as `enter` and as `return`.
@@ -36,7 +37,9 @@ export async function openPainter(
     shown = [];
     listener.onResize();
   };
-  const restore = (): void => void stdout.write(LEAVE);
+  const restore = (): void => {
+    if (!isReleased) stdout.write(LEAVE);
+  };
   stdout.on('resize', onResize).write(ENTER);
   process.on('exit', restore);
   return {
@@ -46,6 +49,19 @@ export async function openPainter(
       const changes = rows.map((text, row) => (text === shown[row] ? '' : `${CSI}${row + 1}H${text}`)).join('');
       shown = rows;
       if (changes !== '') stdout.write(changes);
+    },
+    release() {
+      restore();
+      isReleased = true;
+      stdin.setRawMode(false).pause();
+      return () => {
+        stdin.setRawMode(true).resume();
+        isReleased = false;
+        shown = [];
+        stdout.write(`${CSI}0m${ENTER}`);
+        // Node reads the size only on this signal, which the terminal has meanwhile sent to another job.
+        process.kill(process.pid, 'SIGWINCH');
+      };
     },
     close() {
       stdout.off('resize', onResize);

@@ -1,5 +1,5 @@
 /** Line editing for the command line and the filter. */
-import { roleIn } from './history/status.js';
+import { logRoleOf } from './commands.js';
 import { step, withLogOf, type DashboardState, type Step } from './state.js';
 import { graphemesOf, span } from './text.js';
 
@@ -39,9 +39,8 @@ export function onPromptKey(state: DashboardState, { kind, text }: Prompt, key: 
 function entered(state: DashboardState, line: string): Step {
   if (line === '') return step(state, { prompt: undefined });
   const commandHistory = [...state.commandHistory.filter((each) => each !== line), line];
-  // A readiness finding can advise `logs ROLE`, which the Logs view replaces.
-  const role = roleIn(state.scene.history.status, /^(?:halab +)?logs +(\S+)$/.exec(line)?.[1]);
-  if (role !== undefined) return step(withLogOf(state, role.id), { prompt: undefined, commandHistory });
+  const role = logRoleOf(state.scene.history, line);
+  if (role !== undefined) return step(withLogOf(state, role), { prompt: undefined, commandHistory });
   return step(
     state,
     { prompt: undefined, commandHistory },

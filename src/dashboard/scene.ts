@@ -68,6 +68,12 @@ export interface Watched {
   readonly pollMs: number;
 }
 
+/** A period in which the dashboard's process was stopped, and so neither wrote nor polled. */
+export interface Suspension {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 export interface Scene {
   readonly history: History;
   /** The wall clock, or the position in a recording. */
@@ -81,7 +87,11 @@ export interface Scene {
   /** Undefined for a recording. */
   readonly inspection?: Inspection | undefined;
   readonly logs: readonly LogLine[];
+  readonly suspensions?: readonly Suspension[];
 }
+
+export const wasSuspended = ({ suspensions = [] }: Scene, fromMs: number, toMs: number): boolean =>
+  suspensions.some((each) => each.fromMs < toMs && each.toMs > fromMs);
 
 /** An entry of the Drills view. */
 export interface CatalogItem {

@@ -34,12 +34,25 @@ export interface Painter {
   size(): Size;
   /** Writes the rows that have changed. */
   paint(lines: readonly Line[]): void;
+  /** Leaves the terminal to another program. Returns how to take it again. */
+  release?(): () => void;
   /** Gives the terminal back as it was. */
   close(): void;
 }
 
+/** Job control, which only a terminal has. */
+export interface Jobs {
+  /** Resolves with the exit code of an interactive shell on that host of the lab in `dir`. */
+  shell(host: string, dir: string): Promise<number>;
+  /** Stops this process. Resolves when it is in the foreground again, or `signal` has aborted. */
+  suspend(signal: AbortSignal): Promise<void>;
+  /** The commands and drills that are running in real time, and would be stopped with this process. */
+  running(): readonly Command[];
+}
+
 /** What the dashboard needs from the CLI. */
 export interface Services {
+  readonly jobs?: Jobs;
   /** Runs `halab` on the lab in `dir`. `onOutput` receives the output of Apache's commands while they run. */
   run(
     command: Command,
@@ -82,6 +95,8 @@ export async function runScreen(home: Source, services: Services, options: Scree
   let frame: readonly Line[] = [];
   let timer: RealTimer | undefined;
   let isOpen = true;
+  /** Set while a shell or a suspension is under way. No key is handled, and no frame is painted. */
+  let absence: Promise<void> | undefined;
   let shown: { readonly message: Span | undefined; readonly sinceMs: number } = { message: undefined, sinceMs: 0 };
   let leave: (error?: unknown) => void = () => {};
   const left = new Promise<void>((resolve, reject) => {
@@ -112,8 +127,10 @@ export async function runScreen(home: Source, services: Services, options: Scree
       const hasNews = scene.sim?.notice !== undefined && scene.sim.notice !== state.scene.sim?.notice;
       if (hasNews && state.pending === undefined) state = { ...state, message: undefined, output: undefined };
       state = { ...state, scene, size: painter.size() };
-      frame = renderFrame(state);
-      painter.paint(frame);
+      if (absence === undefined) {
+        frame = renderFrame(state);
+        painter.paint(frame);
+      }
       timer?.cancel();
       timer = clock.after(tickMs(state.scene), () => show({}));
     } catch (error) {
@@ -128,9 +145,9 @@ export async function runScreen(home: Source, services: Services, options: Scree
   }
 
   function feed(input: Input): void {
-    if (!isOpen) return;
+    if (!isOpen || absence !== undefined) return;
     const { state: next, effects } = update(state, input);
-    const fail = (error: unknown): void => show({ message: span(messageOf(error), 'bad') });
+    const fail = (error: unknown): void => show({ message: span(messageOf(error), 'bad'), pending: undefined });
     if (next.view === 'Drills' && state.view !== 'Drills')
       services.catalog().then((catalog) => show({ catalog }), fail);
     state = next;
@@ -143,7 +160,7 @@ export async function runScreen(home: Source, services: Services, options: Scree
     source = next;
     if (next !== home) next.start(() => show({}));
     const fresh = initialState(next.scene('Overview'), state.size);
-    state = { ...fresh, canQuit, catalog: state.catalog, isVisiting: next !== home };
+    state = { ...fresh, canQuit, catalog: state.catalog, running: state.running, isVisiting: next !== home };
     show({});
   }
 
@@ -174,14 +191,60 @@ export async function runScreen(home: Source, services: Services, options: Scree
       });
     };
     const running = services.run(command, source.dir, isTyped ? onOutput : undefined);
-    const { ok, output } = await running.finally(() => delay?.cancel());
+    state = { ...state, running: [...state.running, command] };
+    const { ok, output } = await running.finally(() => {
+      delay?.cancel();
+      state = { ...state, running: state.running.filter((each) => each !== command) };
+    });
     present(ok, output);
+  }
+
+  async function withoutTerminal<T>(work: () => Promise<T>): Promise<T> {
+    const reclaim = painter.release?.();
+    try {
+      return await work();
+    } finally {
+      if (isOpen) reclaim?.();
+    }
+  }
+
+  /** `work` resolves with the message to show on return. */
+  function awayUntil(work: Promise<Span | undefined>): void {
+    absence = work
+      .catch((error: unknown) => span(messageOf(error), 'bad'))
+      .then((message) => {
+        absence = undefined;
+        show({ message });
+      });
+  }
+
+  async function shell(jobs: Jobs, host: string, dir: string): Promise<Span> {
+    const exitCode = await withoutTerminal(() => jobs.shell(host, dir));
+    return span(`The shell on ${host} exited${exitCode === 0 ? '' : ` with code ${exitCode}`}.`);
+  }
+
+  async function suspend(jobs: Jobs): Promise<Span | undefined> {
+    // Its timeouts would expire, and a drill would measure an outage.
+    const [command] = jobs.running();
+    if (command !== undefined) return span(`Cannot suspend while a command runs: ${commandText(command)}`, 'strong');
+    showLasting(span('Suspending…'));
+    const resumes = await Promise.all([...new Set([home, source])].map((each) => each.suspend?.()));
+    try {
+      if (isOpen) await withoutTerminal(() => jobs.suspend(signal));
+    } finally {
+      for (const resume of resumes) resume?.();
+    }
+    return undefined;
   }
 
   async function perform(effect: Effect): Promise<void> {
     switch (effect.type) {
       case 'quit':
         return canQuit ? leave() : undefined;
+      case 'shell':
+        return services.jobs && source.dir ? awayUntil(shell(services.jobs, effect.host, source.dir)) : undefined;
+      case 'suspend':
+        return services.jobs && awayUntil(suspend(services.jobs));
       case 'toggleWriter':
         return source.toggleWriter?.();
       case 'play':
@@ -215,6 +278,7 @@ export async function runScreen(home: Source, services: Services, options: Scree
     await left;
   } finally {
     timer?.cancel();
+    await absence;
     painter.close();
     if (source !== home) await source.stop();
   }

@@ -1,8 +1,9 @@
 /** The dashboard's state, its inputs and its effects. */
 import type { LogLevel } from '../cluster/process/logs.js';
+import { commandText } from './commands.js';
 import { rolesOfKind } from './protocol/roles.js';
 import type { CatalogItem, Scene } from './scene.js';
-import type { Hit, Line, Span } from './text.js';
+import { span, type Hit, type Line, type Span } from './text.js';
 
 const CLUSTER_VIEWS = ['Overview', 'ZooKeeper', 'Journal', 'ZKFC', 'Znodes'] as const;
 export const VIEWS = [...CLUSTER_VIEWS, 'Logs', 'Drills'] as const;
@@ -46,11 +47,16 @@ export interface DashboardState {
   /** Lines scrolled back in the event list. */
   readonly eventScroll: number;
   readonly logFilter: { readonly role: string | undefined; readonly level: LogLevel };
+  readonly wrapsLogs: boolean;
   readonly prompt?: { readonly kind: ':' | '/'; readonly text: string } | undefined;
   /** The command lines entered so far, oldest first. */
   readonly commandHistory: readonly string[];
-  /** A destructive command that waits for `key` to be pressed again. */
-  readonly pending?: { readonly key: string; readonly command: Command } | undefined;
+  /** A destructive command that waits for `key` to be pressed again. A Next step also has its `advice`. */
+  readonly pending?:
+    | { readonly key: string; readonly command: Command; readonly advice?: string | undefined }
+    | undefined;
+  /** The commands that have not ended yet. */
+  readonly running: readonly Command[];
   readonly message?: Span | undefined;
   /** The lines of a command's output that are shown below the events. Esc dismisses it even if it has none. */
   readonly output?: readonly string[] | undefined;
@@ -68,7 +74,8 @@ export type Input =
   | { readonly type: 'completed'; readonly candidates: readonly string[] };
 
 export type Effect =
-  | { readonly type: 'quit' | 'toggleWriter' | 'leaveVisit' }
+  | { readonly type: 'quit' | 'toggleWriter' | 'leaveVisit' | 'suspend' }
+  | { readonly type: 'shell'; readonly host: string }
   | { readonly type: 'run'; readonly command: Command }
   | { readonly type: 'runLine' | 'complete'; readonly line: string }
   | { readonly type: 'open'; readonly item: CatalogItem }
@@ -90,7 +97,9 @@ export function initialState(scene: Scene, size: Size): DashboardState {
     showsAllEvents: false,
     eventScroll: 0,
     logFilter: { role: undefined, level: 'info' },
+    wrapsLogs: false,
     commandHistory: [],
+    running: [],
     catalog: [],
     isVisiting: false,
     canQuit: true,
@@ -115,3 +124,11 @@ export const step = (state: DashboardState, changes: Partial<DashboardState>, ..
   state: { ...state, ...changes },
   effects,
 });
+
+export const refuse = (state: DashboardState, text: string): Step => step(state, { message: span(text, 'strong') });
+
+export const ask = (state: DashboardState, key: string, command: Command, advice?: string): Step =>
+  step(state, {
+    pending: { key, command, advice },
+    message: span(`Press ${key === 'enter' ? 'Enter' : key} again to run: ${commandText(command)}`, 'strong'),
+  });

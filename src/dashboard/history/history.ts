@@ -148,6 +148,14 @@ export function withoutWriter(history: History): History {
   return { ...history, services: new Map(services) };
 }
 
+/** Forgets a failover that is under way, because its end will not be observed in time. */
+export function withoutRunningFailover(history: History): History {
+  const services = withAccounts(history, (account, name) =>
+    progressOf(account) === undefined ? account : newAccount(history.map, name),
+  );
+  return { ...history, services };
+}
+
 function tracked(history: History, entry: Entry | undefined, atMs: number): History {
   return {
     ...history,

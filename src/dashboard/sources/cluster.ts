@@ -5,14 +5,15 @@ import { readTree } from '../../cluster/inspect/znode-tree.js';
 import { electionPaths } from '../../observe/election-reader.js';
 import type { ClusterWatcher, EndpointStatus, WatchedStatus } from '../../observe/watch/watcher.js';
 import type { Entry } from '../../recorder/entry.js';
-import { foldEntries, foldProbe, newHistory, type History } from '../history/history.js';
+import { foldEntries, foldProbe, newHistory, withoutRunningFailover, type History } from '../history/history.js';
 import { emptyStatus } from '../history/status.js';
-import type { Scene } from '../scene.js';
+import type { Scene, Suspension } from '../scene.js';
 import type { ViewName } from '../state.js';
 import { Transitions } from './cluster-transitions.js';
 import type { Source } from './source.js';
 
 const MAX_TIMEOUT_MS = 5000;
+const CLOSE_MS = 500;
 const NOT_READ = { problem: 'not read from a real cluster' };
 
 export class ClusterSource implements Source {
@@ -29,6 +30,8 @@ export class ClusterSource implements Source {
   #polling: Promise<unknown> | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
+  #suspensions: readonly Suspension[] = [];
+  #onChange: (() => void) | undefined;
 
   constructor(watcher: ClusterWatcher, pollMs: number) {
     const { map, dir } = watcher.target;
@@ -44,6 +47,7 @@ export class ClusterSource implements Source {
   }
 
   start(onChange: () => void): void {
+    this.#onChange = onChange;
     const round = async (): Promise<void> => {
       this.#polling = this.poll();
       await this.#polling;
@@ -79,7 +83,27 @@ export class ClusterSource implements Source {
   scene(view: ViewName): Scene {
     this.#view = view;
     const watched = { endpoints: this.#endpoints, pollMs: this.#pollMs };
-    return { history: this.#history, nowMs: Date.now(), watched, inspection: this.#inspection, logs: [] };
+    return {
+      history: this.#history,
+      nowMs: Date.now(),
+      watched,
+      inspection: this.#inspection,
+      logs: [],
+      suspensions: this.#suspensions,
+    };
+  }
+
+  async suspend(): Promise<() => void> {
+    await this.#polling;
+    clearTimeout(this.#timer);
+    // The session would expire. The next poll opens another.
+    await this.#watcher.withSession(CLOSE_MS, (_, client) => client.close()).catch(() => {});
+    const fromMs = Date.now();
+    return () => {
+      this.#suspensions = [...this.#suspensions, { fromMs, toMs: Date.now() }];
+      this.#history = withoutRunningFailover(this.#history);
+      if (this.#onChange !== undefined) this.start(this.#onChange);
+    };
   }
 
   async stop(): Promise<void> {

@@ -13,7 +13,7 @@ import { drillViewOf, type DrillView } from '../drill-view.js';
 import { foldEntries, foldProbe, newHistory, withoutWriter, type History } from '../history/history.js';
 import { withNewLines } from '../history/logs.js';
 import { emptyStatus, roleIn } from '../history/status.js';
-import type { Scene } from '../scene.js';
+import type { Scene, Suspension } from '../scene.js';
 import type { ViewName } from '../state.js';
 import { LabEntries } from './lab-entries.js';
 import { ProcessWatch } from './process-watch.js';
@@ -32,7 +32,7 @@ export class LiveSource implements Source {
   /** The directories that a writer could not delete. The list is complete once `stop` has resolved. */
   readonly leftBehind: string[] = [];
   readonly #lab: Lab;
-  readonly #arena: LiveArena;
+  #arena: LiveArena;
   readonly #runsDirs: readonly string[];
   readonly #blank: History;
   readonly #stopping = new AbortController();
@@ -52,6 +52,8 @@ export class LiveSource implements Source {
   #inspecting: Promise<void> | undefined;
   #writer: { lost: number; readonly stop: Promise<StopWriter> } | undefined;
   #writersStopped: Promise<unknown> = Promise.resolve();
+  #isSuspended = false;
+  #suspensions: readonly Suspension[] = [];
   #onChange = (): void => {};
   #unwatch = (): void => {};
   #probeTimer: NodeJS.Timeout | undefined;
@@ -90,7 +92,7 @@ export class LiveSource implements Source {
       // A failed probe leaves the screen to the events until the next one.
       this.#probing = this.probe().catch(() => {});
       await this.#probing;
-      if (this.#isStopped) return;
+      if (this.#isStopped || this.#isSuspended) return;
       this.#inspect();
       onChange();
       this.#probeTimer = setTimeout(round, PROBE_MS);
@@ -150,6 +152,7 @@ export class LiveSource implements Source {
       writer: this.#writer && { lost: this.#writer.lost },
       inspection: this.#inspections.get(view) ?? { atMs: 0 },
       logs: this.#logs,
+      suspensions: this.#suspensions,
     };
   }
 
@@ -167,7 +170,7 @@ export class LiveSource implements Source {
         user: userName(),
         id: `${process.pid}-${Date.now()}`,
         onWrite: (entry) => {
-          if (this.#writer === writer) this.#writes.push(entry);
+          if (this.#writer === writer && !this.#isSuspended) this.#writes.push(entry);
         },
         onLost: (count) => {
           writer.lost += count;
@@ -178,17 +181,39 @@ export class LiveSource implements Source {
     this.#writer = writer;
   }
 
+  /** The writer is kept, so that it still checks its earlier writes after a failover in the meantime. */
+  async suspend(): Promise<() => void> {
+    const fromMs = Date.now();
+    this.#isSuspended = true;
+    this.#read();
+    this.#history = withoutWriter(this.#history);
+    await this.#disconnect();
+    this.#arena = openLiveArena(this.#lab, { polls: true });
+    this.#inspector = undefined;
+    return () => {
+      this.#isSuspended = false;
+      this.#suspensions = [...this.#suspensions, { fromMs, toMs: Date.now() }];
+      this.#read();
+      if (!this.#isStopped) this.start(this.#onChange);
+    };
+  }
+
   async stop(): Promise<void> {
     this.#stopping.abort();
+    if (this.#writer !== undefined) this.toggleWriter();
+    await Promise.all([this.#disconnect(), this.#writersStopped]);
+  }
+
+  /** Stops polling, and closes the ZooKeeper sessions. */
+  async #disconnect(): Promise<void> {
     this.#unwatch();
     clearInterval(this.#processTimer);
     clearTimeout(this.#probeTimer);
     clearTimeout(this.#readTimer);
-    if (this.#writer !== undefined) this.toggleWriter();
+    this.#readTimer = undefined;
     // A probe that is under way could otherwise open a connection after the close.
     await Promise.all([this.#probing, this.#inspecting]);
     this.#processes.close();
-    await this.#writersStopped;
     await Promise.all([this.#arena.close(), this.#inspector?.then((each) => each.close())]);
   }
 
@@ -218,7 +243,7 @@ export class LiveSource implements Source {
 
   #inspect(): void {
     const view = this.#view;
-    if (!(view in SUBJECTS) || this.#inspecting !== undefined) return;
+    if (!(view in SUBJECTS) || this.#inspecting !== undefined || this.#isSuspended) return;
     this.#inspector ??= import('../../cluster/inspect/inspector.js').then((it) => it.openInspector(this.#lab));
     this.#inspecting = this.#inspector.then(async (inspector) => {
       this.#inspections.set(view, await inspector.inspect(SUBJECTS[view as keyof typeof SUBJECTS]));

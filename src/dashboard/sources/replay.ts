@@ -101,6 +101,13 @@ export class ReplaySource implements Source {
     if (this.#atMs < this.#toMs) this.#playingSinceMs = Date.now();
   }
 
+  async suspend(): Promise<() => void> {
+    this.#advance();
+    if (this.#playingSinceMs === undefined) return () => {};
+    this.#playingSinceMs = undefined;
+    return () => this.start();
+  }
+
   async stop(): Promise<void> {}
 
   play(play: Play): void {

@@ -14,5 +14,7 @@ export interface Source {
   scene(view: ViewName): Scene;
   play?(play: Play): void;
   toggleWriter?(): void;
+  /** Ends whatever would time out, or count the time, while the process is stopped. Resolves with how to resume. */
+  suspend?(): Promise<() => void>;
   stop(): Promise<void>;
 }

@@ -11,7 +11,7 @@ import { modeOf, type Scene } from '../scene.js';
 import { lastFailoverOf, subjectOf, type Subject } from '../subject.js';
 import { lineWidth, plainText, span, type Line, type Span } from '../text.js';
 import { faultLines } from './fault-names.js';
-import { fitItems, GAP, spaced, textItem, type PanelItem } from './panel-items.js';
+import { fitItems, GAP, spaced, textItem, type NextStep, type PanelItem } from './panel-items.js';
 import { PROBLEM, servicePanel, type ServicePanel } from './service-panel.js';
 
 const NOT_RUNNING = 'The lab is not running. Start it with halab up.';
@@ -121,6 +121,12 @@ function panelOf(scene: Scene, parts: readonly Part[], width: number, drawn: rea
     ...(drill === undefined ? [] : [{ topic: 'drill', forms: [drillLines(drill, width, 1)] } as const]),
   ];
   return { ...panel, items };
+}
+
+/** The steps that the panel prints, from the top. */
+export function panelSteps(scene: Scene, width: number): readonly NextStep[] {
+  const room = width - INDENT;
+  return panelOf(scene, partsOf(scene, subjectOf, room), room, []).items.flatMap(({ step }) => step ?? []);
 }
 
 /** What an empty panel suggests. */

@@ -1,8 +1,7 @@
 /** The help page: the keys that work on this source, and the signs of the timeline. */
 import { BINDINGS, scopesOf, type Binding, type Scope } from '../keys.js';
 import { heading, sections } from '../protocol/layout.js';
-import type { Scene } from '../scene.js';
-import { viewsOf } from '../state.js';
+import { viewsOf, type DashboardState } from '../state.js';
 import { cell, span } from '../text.js';
 import { LEGEND } from './timeline.js';
 import type { ViewRow } from './view.js';
@@ -16,10 +15,11 @@ const TITLES: Readonly<Record<Scope, string>> = {
   Logs: 'In the logs',
 };
 
-export function helpPage(scene: Scene, width: number): readonly ViewRow[] {
+export function helpPage({ scene, canQuit }: DashboardState, width: number): readonly ViewRow[] {
   const scopes: readonly string[] = [...scopesOf(scene), ...viewsOf(scene)];
   const bindings = Object.values<Binding>(BINDINGS)
     .filter(({ scope }) => scopes.includes(scope))
+    .filter((binding) => !(binding === BINDINGS.shell && scene.sim) && (binding !== BINDINGS.suspend || canQuit))
     // In a recording or a simulation, the arrows step between events. A watched cluster has no logs.
     .filter((binding) => binding !== (scene.replay || scene.sim ? BINDINGS.column : scene.watched && BINDINGS.log));
   const groups = Object.entries(TITLES)

@@ -1,9 +1,9 @@
 /** The Logs view: one role's log, or all logs merged in time order. */
 import type { LogLevel, LogLine } from '../../cluster/process/logs.js';
 import { clockText } from '../protocol/format.js';
-import { note } from '../protocol/layout.js';
+import { indented, INDENT, note } from '../protocol/layout.js';
 import type { ViewInput } from '../protocol/view-input.js';
-import { cell, span, wrap, type Line, type Style } from '../text.js';
+import { cell, lineWidth, span, wrap, type Line, type Style } from '../text.js';
 import type { ViewRow } from './view.js';
 
 export interface LogFilter {
@@ -34,17 +34,40 @@ export function logsView({ logs, width, inspection }: ViewInput, filter: LogFilt
     const repeat = repeats.get(stamp) ?? 0;
     repeats.set(stamp, repeat + 1);
     const time = `${clockText(wallMs).slice(0, width < 70 ? 8 : 12)} `;
+    const prefix = [
+      span(continued ? ' '.repeat(time.length) : time, 'dim'),
+      cell(role, roleWidth, continued ? 'dim' : 'mark'),
+      continued ? cell('│', 6, 'dim') : cell(level.toUpperCase(), 6, level === 'info' ? 'dim' : STYLES[level]),
+    ];
     return {
       id: `${stamp} ${repeat}`,
-      line: [
-        span(continued ? ' '.repeat(time.length) : time, 'dim'),
-        cell(role, roleWidth, continued ? 'dim' : 'mark'),
-        continued ? cell('│', 6, 'dim') : cell(level.toUpperCase(), 6, level === 'info' ? 'dim' : STYLES[level]),
-        span(text, STYLES[level]),
-      ],
+      line: [...prefix, span(text, STYLES[level])],
+      wrapped: (columns: number) => wrappedRow(prefix, line, columns),
       details: () => recordOf(lines, line, width),
     };
   });
+}
+
+/** A message that would get fewer columns beside its prefix goes below it. */
+const LEAST_MESSAGE_WIDTH = 30;
+
+/** Every frame needs the height of thousands of lines. */
+const wrappedMessages = new WeakMap<LogLine, { readonly width: number; readonly lines: readonly Line[] }>();
+
+function wrappedMessage(line: LogLine, width: number): readonly Line[] {
+  const known = wrappedMessages.get(line);
+  if (known?.width === width) return known.lines;
+  const lines = wrap([span(line.text, STYLES[line.level])], width);
+  wrappedMessages.set(line, { width, lines });
+  return lines;
+}
+
+function wrappedRow(prefix: Line, line: LogLine, width: number): readonly Line[] {
+  const indent = lineWidth(prefix);
+  if (width - indent < LEAST_MESSAGE_WIDTH) return [prefix, ...wrappedMessage(line, width - INDENT).map(indented)];
+  const [first = [], ...rest] = wrappedMessage(line, width - indent);
+  const margin = span(' '.repeat(indent));
+  return [[...prefix, ...first], ...rest.map((part) => [margin, ...part])];
 }
 
 /** The whole record that `selected` is part of, wrapped. */

@@ -1,4 +1,5 @@
 /** Fits statements into a fixed number of rows: whole, in a shorter form, or not at all. */
+import type { Remedy } from '../../readiness/readiness.js';
 import { cut } from '../protocol/layout.js';
 import { lineWidth, span, wrap, type Line, type Span } from '../text.js';
 
@@ -24,8 +25,12 @@ const PRIORITY = [
 
 export type Topic = (typeof PRIORITY)[number];
 
+export type NextStep = Pick<Remedy, 'nextStep' | 'command'>;
+
 export interface PanelItem {
   readonly topic: Topic;
+  /** The step that the item prints. */
+  readonly step?: NextStep | undefined;
   /** The full form, and then ever shorter ones. */
   readonly forms: readonly (readonly Line[])[];
   /** The first that fits replaces the full form. */

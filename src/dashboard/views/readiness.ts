@@ -6,7 +6,7 @@ import { detailPage, rule } from '../protocol/layout.js';
 import { readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
 import { lineWidth, plainText, span, spread, wrap, type Line, type Style } from '../text.js';
-import { textItem, type PanelItem, type Topic } from './panel-items.js';
+import { textItem, type NextStep, type PanelItem, type Topic } from './panel-items.js';
 
 export const isManual = ({ id }: ReadinessFinding): boolean => id === 'manual-failover';
 
@@ -39,7 +39,7 @@ export function isInVerdict(scene: Scene, { summary }: FindingGroup, width: numb
 }
 
 /** A command is shown as it is typed in the dashboard, which runs it on the lab that it shows. */
-function nextStepOf(scene: Scene, { nextStep, command }: Pick<FindingGroup, 'nextStep' | 'command'>): Line | undefined {
+function nextStepOf(scene: Scene, { nextStep, command }: NextStep): Line | undefined {
   const mode = modeOf(scene);
   if (mode === 'replay') return undefined;
   return [
@@ -59,10 +59,11 @@ export function findingItem(topic: Topic, group: FindingGroup, width: number): P
 export function nextStepItems(scene: Scene, group: FindingGroup | undefined, width: number): readonly PanelItem[] {
   const { next } = readinessOf(scene);
   // A step that has no command yields to the one that `check` prints, if that has one.
-  const step = group && nextStepOf(scene, group.command === undefined && next?.command !== undefined ? next : group);
+  const chosen = group && (group.command === undefined && next?.command !== undefined ? next : group);
+  const step = chosen && nextStepOf(scene, chosen);
   if (step === undefined) return [];
   const label = span('Next: ', 'strong');
-  return [textItem('next', [label, ...step], width, [label, ...step.slice(-1)])];
+  return [{ ...textItem('next', [label, ...step], width, [label, ...step.slice(-1)]), step: chosen }];
 }
 
 export function readinessPage(scene: Scene, width: number): readonly Line[] {

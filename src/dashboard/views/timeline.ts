@@ -7,7 +7,7 @@ import { isStopped } from '../history/service.js';
 import { clockText } from '../protocol/format.js';
 import { INDENT, rule } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
-import type { Scene } from '../scene.js';
+import { wasSuspended, type Scene } from '../scene.js';
 import { cell, lineWidth, plainText, span, textWidth, type Line, type Span } from '../text.js';
 
 /** In the order of precedence within one column, so that a gap shorter than a column is not lost. */
@@ -27,6 +27,7 @@ const AXIS = span('─', 'dim');
 const IN_FORCE = span('━', 'wait');
 const FAULT = span('▼', 'wait');
 const REPAIR = span('▲', 'good');
+const SUSPENDED = span('?', 'dim');
 const PRECEDENCE = Object.keys(LOOK) as readonly LaneState[];
 const TICK = '┴';
 const TICK_COLUMNS = 20;
@@ -41,6 +42,7 @@ const MARKS: readonly Entry[] = [
 const ENTRIES: readonly Entry[] = [
   ...[LOOK.leading, LOOK.following, LOOK.down, LOOK.paused, LOOK.stale, LOOK.cutOff, LOOK.observer, LOOK.starting],
   ...MARKS,
+  [SUSPENDED, 'suspended'],
 ];
 const entryLine = ([sign, meaning]: Entry): Line => [sign, span(` ${meaning}`, 'dim')];
 
@@ -70,12 +72,8 @@ function signsOf(changes: readonly LaneChange[], stepMs: number, first: number, 
 }
 
 /** At most `room` lanes: the NameNodes, the load, and then the other roles. */
-export function timeline(
-  { history, nowMs, replay, watched, drill, writer }: Scene,
-  width: number,
-  room: number,
-  axisLabel: string,
-): Timeline {
+export function timeline(scene: Scene, width: number, room: number, axisLabel: string): Timeline {
+  const { history, nowMs, replay, watched, drill, writer } = scene;
   const { status, lanes, marks } = history;
   const all = rolesOfKind(status, 'namenode');
   const urgent = servicesByUrgency(history).flatMap((name) => rolesOfKind(status, 'namenode', name));
@@ -103,7 +101,13 @@ export function timeline(
     }
     return line;
   };
-  const roleLane = ({ id }: RoleStatus): Line => lane(id, signsOf(lanes.get(id) ?? [], stepMs, first, columns.length));
+  const observed = (signs: readonly Span[]): readonly Span[] =>
+    signs.map((sign, at) => (wasSuspended(scene, (first + at) * stepMs, (first + at + 1) * stepMs) ? SUSPENDED : sign));
+  const roleLane = ({ id }: RoleStatus): Line => {
+    const signs = signsOf(lanes.get(id) ?? [], stepMs, first, columns.length);
+    // A lab's roles record their own events meanwhile.
+    return lane(id, watched ? observed(signs) : signs);
+  };
   const hasWrites = writer !== undefined || history.isRecording;
   const counted = hasWrites ? history.writes : history.edits;
   // The current bucket is still filling, and would look like a drop in the load.
@@ -111,7 +115,7 @@ export function timeline(
     .filter((at) => (at + 1) * stepMs <= nowMs - (nowMs % counted.stepMs))
     .map((at) => countIn(counted, at * stepMs, (at + 1) * stepMs));
   const most = Math.max(0, ...counts);
-  const load = counts.map((count) => span(' ▁▂▃▄▅▆▇'.charAt(Math.ceil((count / most) * 7)), 'mark'));
+  const load = observed(counts.map((count) => span(' ▁▂▃▄▅▆▇'.charAt(Math.ceil((count / most) * 7)), 'mark')));
   const idle = span(
     watched || drill || hasWrites || isStopped(history) ? 'none seen' : 'none; w starts a writer',
     'dim',
@@ -119,7 +123,9 @@ export function timeline(
   const isFromLogs = replay?.incident !== undefined;
   const drawn = [
     ...nameNodes.map(roleLane),
-    ...(isFromLogs ? [] : [lane(hasWrites ? 'writes' : 'edits', most > 0 ? load : [idle])]),
+    ...(isFromLogs
+      ? []
+      : [lane(hasWrites ? 'writes' : 'edits', most > 0 || (hasWrites && load.includes(SUSPENDED)) ? load : [idle])]),
     ...others.map(roleLane),
   ].slice(0, Math.max(room, 0));
   const faults = isFromLogs || watched ? [] : columns.map((at) => faultSign(marks, at * stepMs, (at + 1) * stepMs));

@@ -3,6 +3,8 @@ import type { Line } from '../text.js';
 
 export interface ViewRow {
   readonly line: Line;
+  /** The whole line within `width` columns, if the row can be wrapped. */
+  readonly wrapped?: (width: number) => readonly Line[];
   /** Makes the row selectable. It is unique within the view and stable between frames. */
   readonly id?: string;
   /** The role that keys such as `k` act on while this row is selected. */
