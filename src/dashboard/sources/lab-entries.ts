@@ -4,18 +4,21 @@ import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { orElse } from '../../base/or-else.js';
+import { readFaultFile } from '../../cluster/faults/fault-store.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
+import { firstHealMs } from './heal-time.js';
 
 /** The lab's directory may be removed or damaged while it is read. */
 export class LabEntries {
   readonly #arena: LiveArena;
   readonly #events: EventFiles;
   #faults: readonly FaultInForce[] = [];
+  #faultsVersion = 0;
 
   /** With `skipsBacklog`, the first read does not wait until long event files have been summarized. */
   constructor(arena: LiveArena, skipsBacklog = false) {
@@ -55,11 +58,14 @@ export class LabEntries {
     const events = orElse(() => this.#events.read(), []);
     const before = this.#faults;
     this.#faults = orElse(() => this.#arena.faults(), before);
+    const begun = this.#faults.filter(({ id }) => !before.some((other) => other.id === id));
+    const healedMs = Math.min(firstHealMs(events, this.#faultsVersion, begun), Date.now());
+    if (this.#faults.length > 0) this.#faultsVersion = orElse(() => readFaultFile(this.#arena.lab).version, Infinity);
     const changes = (phase: 'begun' | 'ended', some: typeof before, others: typeof before): Entry[] =>
       some
         .filter(({ id }) => !others.some((other) => other.id === id))
         .map((fault) => {
-          const wallMs = phase === 'begun' ? fault.sinceMs : Math.min(fault.untilMs ?? Infinity, Date.now());
+          const wallMs = phase === 'begun' ? fault.sinceMs : Math.min(fault.untilMs ?? Infinity, healedMs);
           return { kind: 'fault', phase, fault, wallMs, role: 'lab' };
         });
     return [
