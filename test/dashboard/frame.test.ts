@@ -58,7 +58,7 @@ test('no key changes a watched cluster, in any view', () => {
   const effects = [...'1234567'].flatMap((view) =>
     keys.flatMap((key) => effectsOf(watched, `${view} ${key} ${key} enter`)),
   );
-  expect(new Set(effects.map(({ type }) => type))).toEqual(new Set(['quit']));
+  expect(new Set(effects.map(({ type }) => type))).toEqual(new Set(['quit', 'suspend']));
 });
 
 const stateAfter = (scene, keys) =>

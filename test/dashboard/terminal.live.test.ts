@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { EventFiles } from '../../src/cluster/runtime/events.js';
 import { BINDINGS } from '../../src/dashboard/keys.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
 import { openRecording } from '../../src/recorder/recording.js';
@@ -111,6 +112,7 @@ const LIVE = {
     '6',
     /following/,
   ],
+  wrap: ['W', /\n {20,}\S[\s\S]*following +wrapped/, 'W', /following +↑/],
   source: ['s', /help\n((.\S* +zk1 .*)?\n){3}[\s\S]*role: zk1/],
   level: ['l', /^(?![\s\S]* INFO )[\s\S]*level: warn/, '1', /┌ m1/],
   log: ['l', /level: warn +role: jn2/, 'l l', /jn2 +INFO/, 'escape', />jn2/],
@@ -118,13 +120,24 @@ const LIVE = {
   resume: ['r', /jn2 +epoch[\s\S]*✓ halab resume jn2/],
   fault: ['f', /Faults for jn2/, 'down enter', /▼ isolated \d+ s[\s\S]*✓ halab net isolate jn2/],
   heal: ['h', /jn2 +epoch[\s\S]*✓ halab heal/],
+  next: [
+    'k k',
+    /:start jn2[\s\S]*✓ halab kill/,
+    'n',
+    /again to run: halab start jn2/,
+    'n',
+    /jn2 +epoch[\s\S]*✓ halab start jn2/,
+  ],
   command: [': stat tab', /:status/, 'enter', /HOST +ROLE/, '1', /┌ m1/],
   writer: ['w', /[1-9]\d* writes\/s/],
   active: ['a', />nn\d +● ACTIVE/],
   kill: ['k', /Press k again to run: halab kill nn\d/, 'k', / 0 lost[\s\S]*writer waited [\s\S]*cause: nn\d killed/],
   restart: ['R R', /nn\d +standby[\s\S]*health check passed.*\n✓ halab restart/],
   failover: ['F F', /writer waited[\s\S]*cause: graceful failover[\s\S]*✓ halab haadmin/],
+  // No shell could continue this dashboard, so the system does not stop it.
+  suspend: ['C-z', /\? suspended/],
   quit: ['C-c', /^exit code 0/, () => open(), 'q', /^exit code 0/],
+  shell: [() => open([`HOME=${lab.home}`]), 'end !', /@m3 .*\][$#]/, 'C-d', />zk3[\s\S]*The shell on m3 exited\./],
 };
 
 const REPLAY = {
@@ -157,6 +170,54 @@ test('the keys of a live lab', async () => {
   await perform(Object.values(LIVE).flat());
 }, 600_000);
 
+test('under npm, the dashboard survives Ctrl-Z, and signals and resizing in a lab shell', async () => {
+  const type = (line) => tmux.run('send-keys', '-l', `${line}\r`);
+  const modes = () => tmux.run('display', '-p', '#{alternate_on}#{mouse_any_flag}#{cursor_flag}');
+  const frame = (width, height) =>
+    new RegExp(`^halab.*\\n.*\\n.{${width - 4}}help\\n(.*\\n){${height - 4}}.*q quit\\n$`);
+  // tmux may pass a new size to the terminal only after a delay.
+  const resize = async (width, height) => {
+    await tmux.resize(width, height);
+    await type(`until [ "$(stty size)" = '${height} ${width}' ]; do :; done; echo resized to ${width}`);
+    await shows(new RegExp(`^resized to ${width}$`, 'm'));
+  };
+  await settled();
+  await tmux.open(
+    ['bash', '--norc'],
+    [`XDG_STATE_HOME=${lab.home}`, `HOME=${lab.home}`, `ROOT=${root}`, `LAB=${lab.dir}`, 'PS1=outer> '],
+  );
+  await type('npm start --ignore-scripts --no-update-notifier --prefix "$ROOT" -- --dir "$LAB"');
+  await shows(/[1-9]\d* writes\/s.*\nReadiness +ready/);
+  await type(':net delay jn3 zk3 1ms');
+  await shows(/fault f\d+[\s\S]*✓ halab net delay/);
+  const events = new EventFiles(lab.dir);
+  events.read();
+  await perform(['C-z', /Stopped[\s\S]*outer>\s*$/]);
+  // Otherwise the expiry of the dashboard's own session would be listed as a main event.
+  await expect.poll(() => events.read().map(({ type }) => type), { timeout: 5000 }).toContain('SessionClosed');
+  expect(await modes()).toBe('001\n');
+  expect((await lab.halab('heal', '--wait', '0')).code).toBe(0);
+  const { active } = await lab.status();
+  expect((await lab.halab('kill-active')).code).toBe(0);
+  await resize(100, 30);
+  await type('fg');
+  await perform([frame(100, 30), /[1-9]\d* writes\/s +0 lost[\s\S]*cause: nn\d killed[\s\S]*writes .*\?/]);
+  expect(await tmux.screen()).toContain(`Failover ${active} →`);
+  expect(await tmux.screen()).not.toContain('writer wait');
+  // The fault ended before the failover, and so is not among the latest events.
+  expect(await tmux.screen()).not.toContain('ended:');
+  expect(await modes()).toBe('110\n');
+
+  await perform(['home !', /@m1 .*\][$#]/]);
+  await type(`clear; sh -c 'echo on $HALAB_HOST; exec cat'`);
+  await perform([/^on m1/, 'C-z', /Stopped.*\n.*@m1/, 'C-c', /\^C\n.*@m1/]);
+  await resize(80, 24);
+  // A shell that is killed cannot give the terminal back.
+  await type('kill -9 %1 $$');
+  await perform([frame(80, 24), /exited with code 137/, 'q', /is still running[\s\S]*outer>/]);
+  expect(await modes()).toBe('001\n');
+}, 300_000);
+
 test('the keys of a recording, which the Drills view opens', async () => {
   await open();
   await perform(['7', />\d+-\d+-kill-active/, 'enter', /^replay/, ...Object.values(REPLAY).flat(), 'escape', /^halab/]);
@@ -168,6 +229,8 @@ test('typed commands run at once in the dashboard, and quitting undoes a timed f
   await open();
   await type('pause jn3 --for 1h');
   await shows(/jn3 +░ paused/);
+  await press('C-z');
+  await shows('Cannot suspend while a command runs: halab pause jn3');
   // This command's output and exit code are not those of the one that is still waiting.
   await type('kill nn9');
   await shows(/unknown target nn9/);
