@@ -8,7 +8,7 @@ import { isOfStorage } from './groups.js';
 import { journalConcerns } from './journal.js';
 import { kerberosConcerns } from './kerberos.js';
 import { labFileConcerns } from './lab-files.js';
-import { nextOf, withDependents } from './next.js';
+import { invalidFilesStep, nextOf, withDependents } from './next.js';
 import { advise, unverified as unverifiedOf, type Concern } from './problem.js';
 import type { Readiness, ReadinessFinding, ReadinessVerdict, Remedy, Unverified } from './readiness.js';
 import { storageConcerns } from './storage.js';
@@ -104,7 +104,8 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     severity === 'not-ready' ? 2 : Number(blocksWrites);
   findings.sort((a, b) => urgency(b) - urgency(a));
   unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
-  const next = nextOf(state.faults ?? [], [...findings, ...(state.isWatched ? [] : doubts)]);
+  const usual = nextOf(state.faults ?? [], [...findings, ...(state.isWatched ? [] : doubts)]);
+  const next = usual?.command === undefined ? usual : (invalidFilesStep(state) ?? usual);
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
 }
 

@@ -1,5 +1,7 @@
 /** Chooses the one step to take now. test/readiness/next follows it until the cluster is ready. */
 import type { FaultInForce } from '../base/fault.js';
+import type { ClusterState } from '../observe/cluster-state.js';
+import { isDown } from '../observe/lab-facts.js';
 import { faultCause, processCause, repairOf } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { startObstacle } from './infrastructure.js';
@@ -23,6 +25,16 @@ export function withDependents(cluster: Cluster, concern: Concern): Concern {
   if (dependents.length === 0) return concern;
   const { nextStep, command } = repairOf('down', [...causes, ...dependents.map(({ id }) => processCause('down', id))]);
   return { ...concern, remedy: { ...concern.remedy, nextStep, command } };
+}
+
+/** A role that is down cannot be started while its host's own files are invalid, so they are repaired first. */
+export function invalidFilesStep({ differingHosts = [], hosts }: ClusterState): Remedy | undefined {
+  const blocked = differingHosts.find(
+    ({ host, error }) => error !== undefined && hosts.some(({ name, roles }) => name === host && roles.some(isDown)),
+  );
+  if (blocked === undefined) return undefined;
+  const nextStep = `Correct ${blocked.host}'s own files, or discard all hosts' own files and the --set values.`;
+  return { nextStep, command: 'up --reset', transient: false };
 }
 
 const repairs = ({ command }: Remedy): boolean => command !== undefined && !command.startsWith('logs ');

@@ -23,8 +23,7 @@ const open = (options = {}) => openOrMakeLab(place, options);
 const labFile = () => join(place.dir, 'lab.json');
 const fast = (root) => join(root, 'configs/fast/topology.yaml');
 const addressesOf = ({ plan }) => plan.hosts.map(({ address }) => address);
-const linkCommands = (lab, root) =>
-  installationsOn(lab, 'm1', { bin: join(root, 'lab/bin'), hadoopConf: root, zookeeperConf: root });
+const linkCommands = (lab, root) => installationsOn(lab, 'm1', join(root, 'lab/bin'));
 
 async function makeInOldInstallation(options = {}) {
   writeFileSync(join(old, 'package.json'), '{"name":"halab"}');

@@ -53,7 +53,7 @@ async function withRemedy<T>({ lab, own }: Request, apply: () => Promise<T>): Pr
     const { code, message, remedy = [], data } = error;
     // An error about a missing key cites the file that needs it, which may be the user's.
     const where = message.includes(own.dir) ? '' : `with ${join(own.dir, own.names.join(', '))}: `;
-    const reset = `To discard all hosts' own files: ${labCommand(lab, 'up --reset')}`;
+    const reset = `To discard all hosts' own files and the --set values: ${labCommand(lab, 'up --reset')}`;
     throw new LabError(code, where + message, { remedy: [remedy, reset].flat().join('\n  '), data, cause: error });
   }
 }
