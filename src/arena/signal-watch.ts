@@ -1,4 +1,4 @@
-/** SignalWatch supplies the events for signals that halab did not send, such as a script's `kill -9` or `kill -STOP`. */
+/** SignalWatch supplies events for signals that halab did not send, such as a script's `kill -9` or `kill -STOP`. */
 import type { StampedEvent } from '../base/events.js';
 import { orElse } from '../base/or-else.js';
 import { processFacts } from '../cluster/process/processes.js';

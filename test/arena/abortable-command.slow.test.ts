@@ -11,7 +11,7 @@ const SLEEPER = `/bin/sh -c 'echo $$; exec /bin/sleep 60'`;
 
 async function start(line) {
   const kill = new AbortController();
-  let result;
+  let result: ReturnType<typeof runAbortable>;
   const pid = await new Promise((resolve) => {
     result = runAbortable(['bash', '-c', line], env, {
       signal: kill.signal,

@@ -5,11 +5,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { processFacts } from '../../src/cluster/process/processes.js';
+import type { RunningLab } from '../../src/index.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture, masters, root } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
-let api;
+let api: RunningLab;
 beforeAll(async () => {
   api = await lab.start({ topology: masters });
 });
