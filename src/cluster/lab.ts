@@ -12,6 +12,7 @@ import { allotAddresses } from './plan/addresses.js';
 import { installationOf, inThisInstallation } from './plan/bundled.js';
 import type { Described, Draft } from './plan/draft.js';
 import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
+import type { PathTable } from './paths/table.js';
 import { checkNames } from './plan/names.js';
 import { hasRecord, ownedPaths } from './directory/ownership.js';
 import { isPresent } from './state/is-present.js';
@@ -28,6 +29,7 @@ import {
 import type { Origin } from './plan/user-places.js';
 import type { ShapedFiles } from './shaped-lab.js';
 import { envOf, hasSameSettings, rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
+import { describeHosts } from './host-conf/describe-host.js';
 import { giveJournals } from './join-journal.js';
 import { checkStillThere } from './moved-source.js';
 import { prefersOneAddress, windowsWarnings } from './plan/loopback.js';
@@ -76,6 +78,7 @@ export interface LabOptions {
 export interface OpenedLab {
   readonly lab: Lab;
   readonly described: Described;
+  readonly paths: PathTable;
   readonly made: boolean;
   readonly warnings: readonly string[];
 }
@@ -191,7 +194,7 @@ async function reopen(
   if (isOld) registerLab(lab.dir, lab.env);
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
-  await renderHosts(changed, described);
+  const paths = await renderHosts(changed, described);
   told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab), ...windowsWarnings(changed));
   if (plan.source !== lab.plan.source && (shape === undefined) === (lab.plan.shape === undefined))
     told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
@@ -200,7 +203,7 @@ async function reopen(
     writeHostsFile(changed);
     saveLab(changed);
   }
-  return { lab: changed, described, made: false, warnings: told };
+  return { lab: changed, described, paths, made: false, warnings: told };
 }
 
 /** The roles read their configuration once, when they start. */
@@ -243,9 +246,9 @@ async function make(place: LabPlace, options: LabOptions, shape?: StoredShape): 
   if (options.isListed !== false) registerLab(lab.dir, lab.env);
   if (choice !== undefined) saveScriptChoice(lab.dir, choice);
   writeHostsFile(lab);
-  await renderHosts(lab, described);
+  const paths = await renderHosts(lab, described);
   saveLab(lab);
-  return { lab, described, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
+  return { lab, described, paths, made: true, warnings: [...warnings, ...notFollowed(draft, plan)] };
 }
 
 /** Fetches a release that is new to the lab before the plan names it, so that a mistyped version changes nothing. */
@@ -273,7 +276,10 @@ async function chooseRuntimes(
   const asked = isKerberized
     ? await withKerberos(draft, { ...request, existing: existing?.lab, origin: options.origin })
     : withRuntimes(draft, request.ofTopology, choices);
-  const chosen = existing === undefined ? asked : keepMoves(existing.lab, asked, described, existing.warn);
+  const chosen =
+    existing?.lab.plan.moves === undefined
+      ? asked
+      : keepMoves(existing.lab, asked, await describeHosts(existing.lab, described), existing.warn);
   const isChanged = existing === undefined || checkRuntimeChanges(existing.lab, chosen, described);
   if (isChanged) await provideRuntimes(place, chosen, { notice: options.onProgress, signal: options.signal });
   return chosen;
@@ -315,11 +321,13 @@ export async function reread(lab: Lab): Promise<Lab> {
  * Obtains a decision about scripts that were added to the lab's files since it was last opened. A configuration that
  * does not load is left to the role that reads it.
  */
-export async function reviewScripts({ dir, plan }: Lab, consent: Consent): Promise<void> {
+export async function reviewScripts(lab: Lab, consent: Consent): Promise<void> {
+  const { dir, plan } = lab;
   const stored = readScriptChoice(dir);
   try {
     const { choice } = await draftWithConsent(plan.source, { profile: plan.profile }, stored, consent);
     if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
+    await (await import('./host-scripts.js')).reviewHostScripts(lab, consent);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
   }
