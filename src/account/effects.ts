@@ -66,7 +66,9 @@ export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
   };
 
   const demoter = (role: string, wallMs: number): RoleEffect['by'] => {
-    if (fences.some(({ target, beganMs }) => target === role && beganMs <= wallMs)) return 'fencing';
+    const fence = fences.findLast(({ target, beganMs }) => target === role && beganMs <= wallMs);
+    // A request that failed may or may not have been carried out.
+    if (fence !== undefined) return fence.methodsMs === Infinity ? 'fencing' : 'unknown';
     const zkfc = controllerOf(map, role)?.id;
     const hadReason = events.some((event) => event.role === zkfc && event.wallMs <= wallMs && promptsDemotion(event));
     return hadReason ? 'unknown' : byTime(wallMs);

@@ -30,6 +30,12 @@ test.each([
     100,
     'stopped by command',
   ],
+  [
+    'a demotion although the request to become standby failed',
+    [...fence, own('HaStateChanged', { from: 'ACTIVE', to: 'STANDBY', wallMs: 300 })],
+    900,
+    'demoted by unknown',
+  ],
   ['an abort', [own('RoleStopped', { code: 1 })], 100, 'aborted by itself'],
   [
     'a demotion after a failed health check',
