@@ -17,7 +17,8 @@ function wrapped(texts, width = 80) {
 test.each([40, 79, 80])('no character is lost at %i columns, and control characters stay text', (width) => {
   const text = `${words(20)} /${'日本語a👍🏽e\u0301'.repeat(15)}`;
   const keys = wrapped([`${text} \u001b[2J`], width);
-  expect(keys.text.replace(/[\s>]/g, '')).toContain(text.replaceAll(' ', ''));
+  const [list] = keys.text.split('Details');
+  expect(list.replace(/[\s>]/g, '')).toContain(text.replaceAll(' ', ''));
   expect(keys.text).not.toContain('\u001b');
   keys.press('W');
   expect(keys.rows[3]).toMatch(/w0 .*…$/);
