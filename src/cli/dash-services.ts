@@ -16,7 +16,7 @@ import { verdictWord } from '../report/outcome.js';
 import { readRecorded } from '../report/recorded.js';
 import { embedding } from '../tools/shared/embedding.js';
 import type { Dispatch } from '../commands/command.js';
-import { runLabShell, suspendJob } from './dash-jobs.js';
+import { runLabShell, suspendJob } from '../tools/hosts/job-control.js';
 
 const POLL_MS = 200;
 const LISTED_RUNS = 10;

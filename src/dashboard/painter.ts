@@ -59,8 +59,6 @@ export async function openPainter(
         isReleased = false;
         shown = [];
         stdout.write(`${CSI}0m${ENTER}`);
-        // Node reads the size only on this signal, which the terminal has meanwhile sent to another job.
-        process.kill(process.pid, 'SIGWINCH');
       };
     },
     close() {

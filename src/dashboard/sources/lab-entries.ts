@@ -4,7 +4,6 @@ import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { orElse } from '../../base/or-else.js';
-import { readFaultFile } from '../../cluster/faults/fault-store.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
@@ -18,7 +17,8 @@ export class LabEntries {
   readonly #arena: LiveArena;
   readonly #events: EventFiles;
   #faults: readonly FaultInForce[] = [];
-  #faultsVersion = 0;
+  /** The latest report of a role about the fault file. */
+  #applied = { version: 0, wallMs: 0 };
 
   /** With `skipsBacklog`, the first read does not wait until long event files have been summarized. */
   constructor(arena: LiveArena, skipsBacklog = false) {
@@ -59,8 +59,9 @@ export class LabEntries {
     const before = this.#faults;
     this.#faults = orElse(() => this.#arena.faults(), before);
     const begun = this.#faults.filter(({ id }) => !before.some((other) => other.id === id));
-    const healedMs = Math.min(firstHealMs(events, this.#faultsVersion, begun), Date.now());
-    if (this.#faults.length > 0) this.#faultsVersion = orElse(() => readFaultFile(this.#arena.lab).version, Infinity);
+    const healedMs = Math.min(firstHealMs(events, this.#applied.version, begun), Date.now());
+    for (const event of events)
+      if (event.type === 'FaultsApplied' && event.wallMs >= this.#applied.wallMs) this.#applied = event;
     const changes = (phase: 'begun' | 'ended', some: typeof before, others: typeof before): Entry[] =>
       some
         .filter(({ id }) => !others.some((other) => other.id === id))
