@@ -27,7 +27,6 @@ const LIVE_IN_FULL_ONLY = [
   'runbook/script',
   'runbook/without-repair',
   // The gate runs the same behaviour in the simulator.
-  'cli/kill-active-with',
   'cluster/full-disk',
   'cluster/holds',
   'cluster/hostile',

@@ -11,7 +11,7 @@ import { clientHost } from '../cluster/client-host.js';
 import { control, type ControlAction } from '../cluster/process/control.js';
 import { stopRoles } from '../cluster/launch.js';
 import { whyUnsupported } from '../cluster/plan/runtime-traits.js';
-import { hadoopDirOf, OUTSIDE_MARK, shellEnvironment } from '../cluster/process/environment.js';
+import { CLIENT_STEP_MARK, hadoopDirOf, OUTSIDE_MARK, shellEnvironment } from '../cluster/process/environment.js';
 import { isRunning } from '../cluster/faults/fault-store.js';
 import { inflictFault, readFaults } from '../cluster/faults/faults.js';
 import { underLabLock } from '../cluster/process/lab-lock.js';
@@ -175,7 +175,8 @@ export function openLiveArena(
     async command(argv, options = {}): ReturnType<Arena['command']> {
       const { host, stdin = '', onOutput, isOutside = isClientCommand(argv), signal } = options;
       const outside = host === undefined && isOutside ? OUTSIDE_MARK : {};
-      const env = { ...shellEnvironment(lab, host ?? firstHost), ...options.env, ...outside, ...TASK_MARK };
+      const step = host === undefined ? CLIENT_STEP_MARK : {};
+      const env = { ...shellEnvironment(lab, host ?? firstHost), ...options.env, ...outside, ...step, ...TASK_MARK };
       if (signal === undefined) return run(argv, env, stdin, onOutput);
       return (await import('./abortable-command.js')).runAbortable(argv, env, { ...options, signal });
     },

@@ -11,8 +11,8 @@ import { nameNodesApart } from '../config/hadoop/one-host.js';
 import { readInputFile } from '../config/input-file.js';
 import { lenientTextIn } from '../config/text-file.js';
 import { envFilesIn } from '../config/zoo.js';
-import { writePathTables } from './paths/table-file.js';
-import { pathTable, type PathTable } from './paths/table.js';
+import { refreshPathTables } from './paths/table-file.js';
+import type { PathTable } from './paths/table.js';
 import type { Described } from './plan/draft.js';
 import { zooFileOf } from './process/environment.js';
 import { ownDirectory } from './directory/ownership.js';
@@ -50,9 +50,7 @@ export async function renderHosts(lab: Lab, described: Described): Promise<PathT
     ownDirectory(lab.dir, directory);
     for (const [name, text] of files) replaceFile(join(directory, name), text);
   }
-  const paths = await pathTable(lab, [described]);
-  writePathTables(lab, paths);
-  return paths;
+  return refreshPathTables(lab, described);
 }
 
 /** The configuration as a role on this host reads it, without reading it again. */

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { pathTable } from '../../src/cluster/paths/table.js';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { packageRoot } from '../../src/config/package-root.js';
-import { machineDataWarning, pathsText } from '../../src/tools/hosts/path-report.js';
+import { machineDataWarning, pathsText } from '../../src/cluster/paths/report.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-table-'));
 const conf = join(dir, 'conf');
@@ -15,7 +15,7 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 async function tableOf(hadoop, zoo) {
   const drafted = await draftPlan(conf, { keys: { hadoop, zoo } });
-  return pathTable({ dir: '/lab', plan: drafted.draft, env: { HOME: '/home/alice', USER: 'alice' } }, [drafted]);
+  return pathTable({ dir: '/lab', plan: drafted.draft, env: { HOME: '/home/alice', USER: 'alice' } }, drafted);
 }
 
 test.for([

@@ -22,7 +22,7 @@ export default {
     'test/apache/incidents/{record.ts,random.mjs}',
     'test/bugs/{prove,record-logs,sources}.mjs',
     'test/cluster/count-reads.mjs',
-    'test/compat/record-release.mjs',
+    'test/compat/record-*.mjs',
     'test/explain/truth/measure.mjs',
   ],
   project: ['src/**/*.ts!', '!src/**/gen/**!', '{.ci,lab,test}/**/*.{ts,mjs}'],

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 
 const oneOf = fc.constantFrom;
 
-/** $S is the name directory, $P its parent, and $W the working directory, in which `link` and `up` lead to those two. */
+/** $S is the name directory, $P its parent, and $W the working directory. $W/link and $W/up lead to $S and $P. */
 const STORAGE = oneOf('$S', '$S/', '$P/./nn', '$P/n[n]', '$S/current/..', '$W/link/', '$W/up/nn', '$REL/nn');
 const STORED = fc.tuple(STORAGE, oneOf('current', 'current/VERSION', 'current/*', '*')).map((parts) => parts.join('/'));
 const PARENT = oneOf('$P', '$P/', '$P/*', '$P/..', '$S/..', '$W/up/', '$REL');

@@ -5,6 +5,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { openLiveArena } from '../../src/arena/live.js';
+import { openLab } from '../../src/cluster/lab.js';
 import { LabFixture, root, run } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
@@ -120,7 +122,7 @@ test("every usual way to push a file reaches the host's configuration directory"
     'scp FILE "m2:$HADOOP_CONF_DIR"',
     "scp FILE 'm2:$HADOOP_HOME/etc/hadoop/FILE'",
     'scp FILE m2:/etc/hadoop/conf',
-    'ssh m2 mkdir -p /halab-test/hadoop-3.3.6/etc/hadoop && rsync -av -e ssh FILE m2:/halab-test/hadoop-3.3.6/etc/hadoop',
+    'ssh m2 mkdir -p /halab-test/hadoop-3/etc/hadoop && rsync -av -e ssh FILE m2:/halab-test/hadoop-3/etc/hadoop',
     'mkdir -p etc/hadoop && cp FILE etc/hadoop && scp -r etc m2:/halab-test/hadoop',
     'ssh m2 tee /halab-test/hadoop/etc/hadoop/FILE < FILE',
     `scp FILE "m2:${join(root, 'configs/book')}"`,
@@ -140,8 +142,20 @@ test("docker acts on the lab's host, and passes on only other containers", async
     (await run(join(root, 'lab/bin/halab'), ['shell', '--dir', lab.dir, '-c', line], env)).out;
   expect(await typed('docker start m3; docker exec -e A=b m3 sh -c "hostname; echo \\$A"')).toBe('m3\nm3\nb\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['running']));
+  expect(await typed('docker stop m3')).toBe('m3\n');
+  expect(new Set(await stateOf('m3'))).toEqual(new Set(['stopped']));
+  expect(await typed('docker restart m3')).toBe('m3\n');
   expect(await typed('sudo docker kill m3; docker rm m3; docker stop db')).toBe('m3\nmachine: stop db\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['dead']));
+});
+
+test("a drill's client step sees the user's program by its pid, and a host does not", async () => {
+  await lab.on('m1', 'true');
+  const arena = openLiveArena(openLab({ dir: lab.dir }));
+  const lists = async (words, host) =>
+    (await arena.command(['ps', '-o', 'pid=', ...words], { host })).stdout.split(/\s+/).includes(`${process.pid}`);
+  const byPid = ['-p', `${process.pid}`];
+  expect([await lists(byPid), await lists(byPid, 'm1'), await lists(['-e'])]).toEqual([true, false, false]);
 });
 
 test('a shell that has no table, as in a lab that an earlier release started, derives it', async () => {

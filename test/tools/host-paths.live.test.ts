@@ -92,6 +92,8 @@ test.for(Array.from({ length: last - first + 1 }, (_, at) => first + at))(
       ...machine,
     });
     expect(entry.status, entry.stderr).toBe(0);
+    if (!process.env.HALAB_UNDER_TEST)
+      expect(entry.stderr.includes(`own data in ${machine.S}`)).toBe(drawn.machineHas.startsWith('data'));
     const inside = Object.fromEntries(entry.stdout.split('\0').map((line) => line.split(/=(.*)/s)));
     for (const host of drawn.hostsHaveData ? ['m1', 'm2'] : [])
       write(join(lab, host, machine.S, 'current/VERSION'), host);

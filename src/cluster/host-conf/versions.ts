@@ -13,7 +13,7 @@ import { hadoopDirOf, zooFileOf } from '../process/environment.js';
 import { drillDir, ORIGIN_FILE } from '../state/state-dir.js';
 
 /** What the lab runs from and, if that is a copy, what it was written from. The latter may be gone. */
-function sourcesOf({ dir, plan }: Lab): readonly { readonly hadoopDir: string; readonly zooFiles: string[] }[] {
+export function sourcesOf({ dir, plan }: Lab): readonly { readonly hadoopDir: string; readonly zooFiles: string[] }[] {
   const ofDrill = (): string[] => orElse(() => [readFileSync(join(drillDir(dir), ORIGIN_FILE), 'utf8')], []);
   const origins = plan.shape ? [plan.shape.topology ?? bookTopology()] : ofDrill();
   return [plan.source, ...origins].flatMap((path) =>

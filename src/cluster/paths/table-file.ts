@@ -1,13 +1,14 @@
-/** Writes each host's table of paths as the variables that lab/host/paths.bash reads. It is derived, not stored state. */
+/** Writes each host's table of paths as the variables that lab/host/paths.bash reads. */
 import { mkdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
+import type { Described } from '../plan/draft.js';
 import { rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
 import { hostLogFile } from '../process/installations.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { replaceFile } from '../state/state-file.js';
-import { parentsOf, type PathTable } from './table.js';
+import { parentsOf, pathTable, type PathTable } from './table.js';
 
 function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: PathTable): string {
   const home = hostHome(lab.dir, host.name);
@@ -28,6 +29,12 @@ function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: Pa
       `_halab_${name}=${typeof value === 'string' ? shellWord(value) : `(${value.map(shellWord).join(' ')})`}\n`,
   );
   return lines.join('');
+}
+
+export async function refreshPathTables(lab: Lab, described: Described): Promise<PathTable> {
+  const table = await pathTable(lab, described);
+  writePathTables(lab, table);
+  return table;
 }
 
 /** Throws LabError `DISK_FULL`, `DISK_FAILED`. */

@@ -3,9 +3,9 @@ import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
-import { findZooFiles, locateTopology, readTopology } from '../../config/topology.js';
 import { isWithin } from '../directory/ownership.js';
-import { bookTopology } from '../plan/default-topology.js';
+import { describeHost } from '../host-conf/describe-host.js';
+import { sourcesOf } from '../host-conf/versions.js';
 import type { Described } from '../plan/draft.js';
 import { withHadoopEnv } from '../plan/hadoop-env.js';
 import { envOf, rolesOfPlan, type Lab } from '../plan/plan.js';
@@ -34,9 +34,13 @@ export const HOME_DIRECTORIES = {
   HADOOP_PID_DIR: { kind: 'pid files', target: 'hadoop/pids' },
 } as const;
 
+type Source = ReturnType<typeof sourcesOf>[number];
+
 const DEFAULTED_KEYS = ['dfs.namenode.name.dir', 'dfs.datanode.data.dir', 'dfs.journalnode.edits.dir'];
-const STORAGE_KEY =
-  /^dfs\.(journalnode\.edits|datanode\.data|namenode\.(name|edits|checkpoint(\.edits)?))\.dir($|\.(?!(perm|restore|minimum)$))/;
+const STORAGE_KEY = new RegExp(
+  '^dfs\\.(journalnode\\.edits|datanode\\.data|namenode\\.(name|edits|checkpoint(\\.edits)?))\\.dir' +
+    '($|\\.(?!(perm|restore|minimum)$))',
+);
 
 /** What the daemons create in a storage directory, apart from a journal. */
 const STORAGE_ENTRIES = ['current', 'previous', 'in_use.lock', 'version-2', 'myid'];
@@ -73,22 +77,7 @@ function storageIn(lab: Lab, { cluster, ensemble, copies }: Described, shared: r
   );
 }
 
-/** With --set, the plan names the lab's copy instead. */
-function usersFiles({ plan }: Lab): { readonly hadoopDir: string; readonly zooFiles: readonly string[] } {
-  const planned = { hadoopDir: plan.hadoopDir, zooFiles: plan.hosts.flatMap(({ zooFile }) => zooFile ?? []) };
-  if (plan.shape === undefined) return planned;
-  const { topology = bookTopology() } = plan.shape;
-  return orElse(() => {
-    const located = locateTopology(topology);
-    const { hadoopDir, zooFiles } =
-      located.kind === 'file'
-        ? readTopology(located.file)
-        : { hadoopDir: located.dir, zooFiles: findZooFiles(located.dir) };
-    return { hadoopDir, zooFiles: [zooFiles.shared ?? [], Object.values(zooFiles.byHost)].flat() };
-  }, planned);
-}
-
-async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: ReturnType<typeof usersFiles>): Promise<readonly Alias[]> {
+async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: Source): Promise<readonly Alias[]> {
   const { HADOOP_CONF_DIR: hadoop, ZOOCFGDIR: zookeeper } = HOME_DIRECTORIES;
   const { HOME, USER } = envOf(lab);
   // The caller may be in a lab shell, whose variables must not change the table.
@@ -102,11 +91,13 @@ async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: ReturnType<typeof us
   ];
 }
 
-/** `described` has the lab's configuration, and that of each host which has its own. */
-export async function pathTable(lab: Lab, described: readonly Described[]): Promise<PathTable> {
+/** It includes the storage that a host's own files name. */
+export async function pathTable(lab: Lab, labs: Described): Promise<PathTable> {
+  const ofHosts = await Promise.all(lab.plan.hosts.map(({ name }) => describeHost(lab, name, labs)));
+  const described = [...new Set([labs, ...ofHosts])];
   const { HOME, TMPDIR } = envOf(lab);
   const shared = [...new Set([HOME || homedir(), TMPDIR || tmpdir(), '/tmp'].map((path) => resolve(path)))];
-  const files = usersFiles(lab);
+  const files = sourcesOf(lab).at(-1) ?? { hadoopDir: lab.plan.hadoopDir, zooFiles: [] };
   const isOutside = (path: string): boolean => !isWithin(lab.dir, path);
   const all = [...new Set(described.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir])))];
   return {

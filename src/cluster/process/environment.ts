@@ -36,6 +36,9 @@ import { refreshCopies, type Followed } from '../state/conf-copies.js';
  */
 export const OUTSIDE_MARK = { HALAB_OUTSIDE: '1' } as const;
 
+/** A drill's step that runs on no host. Its `ps -p` also finds the user's own programs. */
+export const CLIENT_STEP_MARK = { HALAB_CLIENT_STEP: '1' } as const;
+
 /** For everything that runs on a host of a lab. */
 export function hostEnvironment(lab: Lab, hostName: string): Record<string, string> {
   const host = hostOf(lab.plan, hostName);
@@ -109,6 +112,7 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
     ...rest,
     ...own,
     HALAB_REMOTE: remote,
+    HALAB_CLIENT_STEP: '',
     HALAB_RESTORE: restoreCommand(own),
     BASH_ENV: hostSetup,
     // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.

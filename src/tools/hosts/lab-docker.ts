@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
+import { stopRoles } from '../../cluster/launch.js';
+import { underLabLock } from '../../cluster/process/lab-lock.js';
 import { rolesToRun, type PlannedHost } from '../../cluster/plan/plan.js';
 import { commandsDir } from '../../cluster/process/environment.js';
 import { notice, print, report } from '../shared/terminal.js';
@@ -36,7 +38,7 @@ async function docker(program: string, argv: readonly string[]): Promise<number>
       return runOnHost(program, here, hostOf(request.host) ?? here.host, line && request.prefix + line);
     }
     case 'act': {
-      const code = act(here, request.action, request.hosts.map(hostOf));
+      const code = await act(here, request.action, request.hosts.map(hostOf));
       if (code === 0) for (const name of request.hosts) print(name);
       return code;
     }
@@ -44,9 +46,13 @@ async function docker(program: string, argv: readonly string[]): Promise<number>
 }
 
 /** It names the roles, because a host may be called like one of them, as in `docker stop nn1`. */
-function act({ lab }: Here, action: HostAction, hosts: readonly (PlannedHost | undefined)[]): number {
-  const ids = rolesToRun(lab.plan).flatMap(({ id, host }) => (hosts.some((each) => each?.name === host) ? id : []));
-  if (ids.length === 0) return 0;
-  const words = [join(commandsDir, 'halab'), action, '--dir', lab.dir, ...ids];
+async function act({ lab }: Here, action: HostAction, hosts: readonly (PlannedHost | undefined)[]): Promise<number> {
+  const roles = rolesToRun(lab.plan).filter(({ host }) => hosts.some((each) => each?.name === host));
+  // A container's processes end together. `halab stop` would let the ZKFC hand over first.
+  if (action === 'stop' || action === 'restart')
+    await underLabLock(lab, { notice }, () => Promise.all(roles.map((role) => stopRoles(lab, [role]))));
+  if (action === 'stop' || roles.length === 0) return 0;
+  const ids = roles.map(({ id }) => id);
+  const words = [join(commandsDir, 'halab'), action === 'restart' ? 'start' : action, '--dir', lab.dir, ...ids];
   return spawnSync(process.execPath, words, { stdio: ['inherit', 'ignore', 'inherit'] }).status ?? 1;
 }

@@ -20,7 +20,8 @@ function withPathsOf(host: string, { lab: { dir }, host: caller }: Here, line: s
 
 function refusal(word: string, host: string): string {
   return word.startsWith('> ')
-    ? `refusing to run ${word}, because it would write to your own machine\n  Use \`| tee FILE\`, which writes to ${host}.`
+    ? `refusing to run ${word}, because it would write to your own machine\n` +
+        `  Use \`| tee FILE\`, which writes to ${host}.`
     : `refusing to run ${word}, because it could affect your own machine\n` +
         `  To run it anyway, use \`halab shell ${host} -c COMMAND\`.`;
 }

@@ -15,7 +15,7 @@ import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
-import { machineDataWarning, pathsText } from './path-report.js';
+import { machineDataWarning, pathsText } from '../../cluster/paths/report.js';
 
 export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly command?: string;
@@ -51,11 +51,7 @@ export async function shell(
   const warning = options.isRemote ? undefined : machineDataWarning(paths);
   if (warning !== undefined) notice(`halab: warning: ${warning}`);
   if (options.paths) return 0;
-  const env = {
-    ...shellEnvironment(lab, host.name),
-    HALAB_CLIENT_STEP: '',
-    ...(options.isRemote && { HALAB_REMOTE: host.name }),
-  };
+  const env = { ...shellEnvironment(lab, host.name), ...(options.isRemote && { HALAB_REMOTE: host.name }) };
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
   if (command.length > 0) {
     const [name = '', ...args] = command;

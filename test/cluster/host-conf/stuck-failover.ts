@@ -15,7 +15,9 @@ export async function push(lab: LabFixture, host: string, name: string, text: st
   const file = join(lab.home, name);
   writeFileSync(file, text);
   const directory = name.startsWith('zoo') ? '$ZOOCFGDIR' : '$HADOOP_CONF_DIR';
-  expect(await lab.halab('shell', host, '-c', `cp ${shellWord(file)} "${directory}"`)).toMatchObject({ code: 0 });
+  expect(await lab.halab('shell', 'm1', '-c', `scp ${shellWord(file)} "${host}:${directory}"`)).toMatchObject({
+    code: 0,
+  });
 }
 
 /** For a running default cluster with nn1 active. It ends with a reset, after which the cluster is ready again. */
@@ -32,7 +34,7 @@ export async function stuckFailover(lab: LabFixture) {
   });
 
   const restart = 'hdfs --daemon stop zkfc && hdfs --config "$HADOOP_CONF_DIR" --daemon start zkfc';
-  expect(await lab.on('m2', restart)).toMatchObject({ code: 0 });
+  expect(await lab.on('m1', `ssh m2 ${shellWord(restart)}`)).toMatchObject({ code: 0 });
   await expect.poll(async () => (await check()).findings.map(({ id }) => id), soon).toEqual(['fencing']);
   const differs = `m2: ${FENCING} (used by zkfc2)\n`;
   const { code, out } = await lab.halab('check');

@@ -1,4 +1,8 @@
-/** Builds the Java agent in lab/agent, which confines a JVM to its lab and subjects it to the network faults. */
+/**
+ * Builds the Java agent in lab/agent, which confines a JVM to its lab and subjects it to the network faults.
+ * A relay without the agent would accept every connection, so no connect could time out. Network namespaces would need
+ * Linux, and clients that enter them.
+ */
 import { join } from 'node:path';
 import { packageRoot } from '../../../config/package-root.js';
 import { RELAYED_ADDRESS } from '../../../host/live/jvm-relay.js';

@@ -35,7 +35,7 @@ function valuesOf(key: string, processes: readonly HostProcess[]): Values {
 
 export function ps(args: readonly string[], processes: readonly HostProcess[]): number {
   const { selects, pids, columns, hasHeader, sortBy } = psRequest(args);
-  // A drill's `on: client` step is outside the hosts, and may ask about the user's own program. It cannot search for it.
+  // A drill's `on: client` step is outside the hosts, and may ask about the user's own program by its pid.
   const asked = process.env.HALAB_CLIENT_STEP ? pids.filter((pid) => !processes.some((each) => each.pid === pid)) : [];
   const outside = asked.flatMap((pid) => machineProcesses().filter((each) => each.pid === pid));
   const selected = [...processes.filter(selects), ...outside.map((each) => ({ ...each, isRole: false }))];

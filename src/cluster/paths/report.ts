@@ -4,9 +4,9 @@ import { join, relative } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { table } from '../../base/table.js';
-import { isOccupied } from '../../cluster/directory/ownership.js';
-import { HOME_DIRECTORIES, parentsOf, type PathTable } from '../../cluster/paths/table.js';
-import { hostHome, hostPath } from '../../cluster/state/state-dir.js';
+import { isOccupied } from '../directory/ownership.js';
+import { HOME_DIRECTORIES, parentsOf, type PathTable } from './table.js';
+import { hostHome, hostPath } from '../state/state-dir.js';
 
 export function pathsText(dir: string, host: string, { storage, aliases }: PathTable): string {
   const inRoot = (path: string, kind: string): string[] => [path, kind, relative(dir, hostPath(dir, host, path))];
