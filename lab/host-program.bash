@@ -22,6 +22,8 @@ function _halab_run { (_halab_exec "$@"); }
 
 . "$HALAB_SCRIPTS/host/machine.bash"
 ! _halab_manages "$_halab_name" "$@" || _halab_refuse "$_halab_name" "$@" || exit
+# These open no file, and scripts call them often.
+case $_halab_name in id | seq | sleep | tr | uname | whoami) _halab_exec "$@" ;; esac
 . "$HALAB_SCRIPTS/host/paths.bash"
 case $_halab_name in
   kill) _halab_may_kill "$@" && _halab_exec "$@"; exit ;;

@@ -7,7 +7,7 @@ function _halab_classify {
   _halab_access=write
   case $_halab_name in
     '[' | *awk | *grep | *sum | cat | cmp | cut | date | df | diff | file | head | jq | less | more | nc | od | paste | \
-      readlink | realpath | sleep | stat | strings | tail | test | tr | tree | wc | which | zcat) _halab_access=read ;;
+      readlink | realpath | stat | strings | tail | test | tree | wc | which | zcat) _halab_access=read ;;
     du | ls) _halab_access=list ;;
     ln | mv | rm | rmdir | unlink) _halab_access=unlink ;;
     mkdir) _halab_access=mkdir ;;
@@ -115,7 +115,7 @@ function _halab_arguments {
   for word; do
     is_text=1
     case $_halab_name:$before in
-      *grep:-[ABCm] | *awk:-[Fv] | sort:-t | install:-[gmo] | tr:*) ;;
+      *grep:-[ABCm] | *awk:-[Fv] | sort:-t | install:-[gmo]) ;;
       *)
         case $text:$before:$word in
           given:-e:* | given:-[!i-]*e:* | given:*:-e?* | given:*:--regexp=* | given:*:--expression=*) ;;

@@ -36,7 +36,7 @@ function _halab_installed {
     _halab_other=$_halab_home/$product$rest part=${rest#/} part=${part%%/*}
     case $1:$product:$part in
       # /data/hadoop looks the same, so a test for the directory itself does not find the installation.
-      list:?*:) whole=$_halab_other ;;
+      list:?*:) [[ $2 != /* || ${path##*/} == *.[A-Za-z]* ]] || whole=$_halab_other ;;
       read:?*:?* | list:?*:?*)
         [[ ' bin conf etc logs sbin ' == *" $part "* ]] && _halab_find "$_halab_other" && return
         ;;
@@ -50,11 +50,11 @@ function _halab_installed {
   [[ -n $whole ]]
 }
 
-# _halab_other_name ACCESS
+# _halab_other_name ACCESS PATH
 function _halab_other_name {
   if [[ $1 != store ]] && _halab_pid_file; then return; fi
   [[ $_halab_side != machine ]] && ! _halab_in_storage "$_halab_as" || return 1
   # What a shell has created on the host stays visible.
   [[ $1 == store || ! -e $HALAB_ROOT$_halab_as ]] || return 1
-  _halab_configured "$1" || { [[ $_halab_as == *hadoop* || $_halab_as == *zookeeper* ]] && _halab_installed "$1"; }
+  _halab_configured "$1" || { [[ $_halab_as == *hadoop* || $_halab_as == *zookeeper* ]] && _halab_installed "$@"; }
 }

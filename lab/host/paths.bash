@@ -141,7 +141,7 @@ function _halab_resolve {
   _halab_locate "$2" ''
   # As after `cd /opt/hadoop`, if that directory has the host's storage.
   [[ $2 == /* || $_halab_side != lab || $_halab_at != "$HALAB_ROOT"/* ]] || _halab_as=${_halab_at#"$HALAB_ROOT"}
-  if [[ $_halab_as != "$HALAB_DIR"/* ]] && _halab_other_name "$1"; then
+  if [[ $_halab_as != "$HALAB_DIR"/* ]] && _halab_other_name "$@"; then
     _halab_locate "$_halab_other" ''
     _halab_moved=1
   fi

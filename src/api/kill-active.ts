@@ -9,11 +9,7 @@ import { labCommand } from '../cluster/state/lab-command.js';
 import { runsDir } from '../cluster/state/state-dir.js';
 import { inTurn } from '../cluster/take-turns.js';
 import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
-import { unlessInvalid } from '../cluster/host-conf/describe-host.js';
-import { machineDataWarning } from '../cluster/paths/report.js';
-import { refreshPathTables } from '../cluster/paths/table-file.js';
-import { describeFiles } from '../cluster/plan/draft.js';
-import { labScripts } from '../cluster/state/script-choice.js';
+import { entryWarning } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
 
 export interface KillActiveOptions
@@ -29,19 +25,11 @@ export function killActiveIn(lab: Lab, options: KillActiveOptions): Promise<Roun
   return inTurn(lab, 'kill-active', { notice, signal }, (current) => runRounds(current, options));
 }
 
-/** As on entering a lab shell. If the user's files no longer load, the hosts keep their last table of paths. */
-async function enterHosts(lab: Lab, say: (text: string) => void): Promise<void> {
-  const { dir, plan, env } = lab;
-  const overrides = { profile: plan.profile, scripts: labScripts(dir), env, isKerberized: plan.kerberos !== undefined };
-  const described = await describeFiles(plan.source, overrides).catch(unlessInvalid);
-  const warning = described && machineDataWarning(await refreshPathTables(lab, described));
-  if (warning !== undefined) say(`warning: ${warning}`);
-}
-
 async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOptions): Promise<Rounds> {
   const { target, command, say } = options;
   const { nameservice, source } = labSeenBy(lab, ns).plan;
-  if (command !== undefined) await enterHosts(lab, say);
+  const warning = command && (await entryWarning(lab));
+  if (warning !== undefined) say(`warning: ${warning}`);
   const arena = openLiveArena(lab, { nameservice, polls: true, watchesSignals: command !== undefined });
   const others = mappedServices(lab.plan)
     .filter((each) => each.nameservice !== nameservice)

@@ -93,6 +93,7 @@ test.for([
   `H="/halab-test/hadoop"; [[ $(type -t $H/bin/hdfs "\${H}/sbin/stop-dfs.sh" | uniq -c) == *"2 function" ]]`,
   'PATH=/usr/bin:/bin; [[ $(type -P pkill) == "$HALAB_COMMANDS/pkill" && $(type -t jps) == function ]]',
   'set -euf; shopt -s failglob; mkdir /halab-test-new && cd /halab-test-new && [ . -ef "$HALAB_ROOT/halab-test-new" ]',
+  '! ls /halab-test/hadoop-3.tar.gz 2>&- && ! ls hadoop 2>&- && ! cd zookeeper-build 2>&- && ! cd hadoop-build 2>&-',
   '[[ $(rm /halab-test-missing 2>&1) == rm:* ]]',
 ])('succeeds: %s', (line) => expect(typed(line)).toEqual(QUIET));
 

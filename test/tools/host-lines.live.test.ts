@@ -4,10 +4,10 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openLiveArena } from '../../src/arena/live.js';
 import { openLab } from '../../src/cluster/lab.js';
-import { LabFixture, root, run } from '../cluster/lab-fixture.js';
+import { copyMasters, LabFixture, root, run } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
 afterAll(() => lab.end());
@@ -117,6 +117,17 @@ test('scp copies to a new name, and ssh runs that copy', async () => {
   expect(existsSync(copy)).toBe(false);
 });
 
+test('scp puts a source into a missing directory only if that is its parent', async () => {
+  const copies = [
+    'mkdir -p /halab-test-a/hadoop && touch /halab-test-a/hadoop/f',
+    'scp -r /halab-test-a/hadoop m2:/halab-test-a/hadoop && scp -r /halab-test-a/hadoop m3:/halab-test-a',
+    'scp /halab-test-a/hadoop/f m2:/halab-test-a/hadoop-env.sh',
+  ];
+  expect((await lab.on('m1', copies.join(' && '))).code).toBe(0);
+  const files = async (host) => (await lab.on(host, 'cd /halab-test-a && find . -type f | LC_ALL=C sort')).out;
+  expect([await files('m2'), await files('m3')]).toEqual(['./hadoop-env.sh\n./hadoop/f\n', './hadoop/f\n']);
+});
+
 test("every usual way to push a file reaches the host's configuration directory", async () => {
   const ways = [
     'scp FILE "m2:$HADOOP_CONF_DIR"',
@@ -162,4 +173,17 @@ test('a shell that has no table, as in a lab that an earlier release started, de
   await lab.on('m1', 'true');
   rmSync(join(lab.dir, 'homes/m1/paths.bash'));
   expect((await lab.on('m1', 'realpath -m /root/hdfs/namenode')).out).toBe(`${lab.dir}/m1/root/hdfs/namenode\n`);
+});
+
+test("the default lab's shell does not stand in for a named lab at whose paths the machine has data", async () => {
+  const [conf, data] = [join(lab.home, 'conf'), join(lab.home, 'zookeeper')];
+  copyMasters(conf);
+  writeFileSync(join(conf, 'zoo.cfg'), `\ndataLogDir=${data}\n`, { flag: 'a' });
+  const halab = (...args) => run(join(root, 'lab/bin/halab'), args, { XDG_STATE_HOME: join(lab.home, 'state') });
+  onTestFinished(() => halab('down', '--name', 'mine'));
+  expect((await halab('shell', '--name', 'mine', '--topology', conf, '-c', 'halab start jn1')).code).toBe(0);
+  expect(await halab('shell', '-c', 'true')).toMatchObject({ code: 0, err: expect.stringContaining('--name mine') });
+  mkdirSync(join(data, 'version-2'), { recursive: true });
+  expect([(await halab('shell', '-c', `rm -r ${data}`)).code, existsSync(data)]).toEqual([2, true]);
+  expect((await halab('shell', '--name', 'mine', '--paths')).out).toMatch(new RegExp(`^${data} +storage`, 'm'));
 });

@@ -5,6 +5,11 @@ import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { table } from '../../base/table.js';
 import { isOccupied } from '../directory/ownership.js';
+import { unlessInvalid } from '../host-conf/describe-host.js';
+import { describeFiles } from '../plan/draft.js';
+import type { Lab } from '../plan/plan.js';
+import { labScripts } from '../state/script-choice.js';
+import { refreshPathTables } from './table-file.js';
 import { HOME_DIRECTORIES, parentsOf, type PathTable } from './table.js';
 import { hostHome, hostPath } from '../state/state-dir.js';
 
@@ -34,4 +39,12 @@ export function machineDataWarning({ storage }: PathTable): string | undefined {
     '  Redirections (>) and interpreters such as Python would reach it.\n' +
     '  Put $HALAB_ROOT before the paths that they use.'
   );
+}
+
+/** The same for a lab whose files have not been read. It also refreshes the hosts' tables, if those files load. */
+export async function entryWarning(lab: Lab): Promise<string | undefined> {
+  const { dir, plan, env } = lab;
+  const overrides = { profile: plan.profile, scripts: labScripts(dir), env, isKerberized: plan.kerberos !== undefined };
+  const described = await describeFiles(plan.source, overrides).catch(unlessInvalid);
+  return described && machineDataWarning(await refreshPathTables(lab, described));
 }

@@ -8,7 +8,7 @@ import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
-import { resolvePaths, type PathContext } from '../../cluster/paths/resolve.js';
+import { resolvePaths, type Access, type PathContext } from '../../cluster/paths/resolve.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
 import { hostCalled, realCommand } from './lab-ssh.js';
 import { notice, report } from '../shared/terminal.js';
@@ -67,10 +67,7 @@ async function copy(command: Program, argv: readonly string[]): Promise<number> 
   for (const option of argv) if (IGNORED.test(option)) notice(`${command}: ${option} is ignored between a lab's hosts`);
   const to = places.pop()!;
   const sources = places.flatMap((place) => sourcesAt(place!, command));
-  const [stored = ''] = resolvePaths(to.context, 'store', [to.path]).flat();
-  // A host also has the machine's directories, such as /tmp.
-  const isDirectoryThere = isDirectory(stored) || (!existsSync(stored) && isDirectory(listed(to)));
-  const into = sources.length > 1 || to.word.endsWith('/') || isDirectoryThere;
+  const into = sources.length > 1 || to.word.endsWith('/') || isDirectoryAt(to, resolve(places[0]?.path ?? ''));
   const recurses = argv.some((option) => /^(-\w*[ra]|--archive|--recursive)/.test(option));
   let code = 0;
   for (const { source, name } of sources) {
@@ -82,7 +79,13 @@ async function copy(command: Program, argv: readonly string[]): Promise<number> 
   return code;
 }
 
-const listed = ({ context, path }: Place): string => resolvePaths(context, 'list', [path])[0]?.[0] ?? path;
+/** A host also has the machine's directories, an installation, and the directory that the source is in. */
+function isDirectoryAt({ context, path }: Place, source: string): boolean {
+  const find = (access: Access): string => resolvePaths(context, access, [path])[0]?.[0] ?? path;
+  const stored = find('store');
+  if (existsSync(stored) || basename(source) === basename(path)) return isDirectory(stored);
+  return dirname(source) === path || isDirectory(find('list'));
+}
 
 /** The files that a source means, each with the name that it gets in a directory. */
 function sourcesAt({ context, path, word }: Place, command: Program): readonly { source: string; name: string }[] {
