@@ -94,6 +94,7 @@ describe('an existing lab', () => {
     put(join(box.home, 'disk/hdfs/datanode/block'));
     put(join(box.home, 'other/m1/file'));
     symlinkSync(join(box.home, 'disk'), join(box.dir, 'm1/root'));
+    rmSync(join(box.dir, 'homes'), { recursive: true });
     symlinkSync(join(box.home, 'other'), join(box.dir, 'homes'));
     const before = box.outside();
     const dataNode = rolesOfPlan(lab.plan).find(({ id }) => id === 'dn1');

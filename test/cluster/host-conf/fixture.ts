@@ -39,7 +39,8 @@ export async function labOnDisk({ oneAddress = false, set = undefined, prepare =
     const roles = host.roles.map((role) => ({ ...role, ports: role.ports.map((port) => shifted(port, portShift)) }));
     return { ...host, roles, portShift, address: oneAddress ? '127.0.0.1' : `127.73.0.${index + 1}` };
   });
-  const lab = { dir, plan: { ...described.draft, hosts }, startedAt: undefined, env: { PATH: process.env.PATH } };
+  // Without a PATH, a shell's environment needs no link for each of the system's programs.
+  const lab = { dir, plan: { ...described.draft, hosts }, startedAt: undefined, env: { PATH: '' } };
   write(stateDir(dir).hostsFile, hosts.map(({ address, name }) => `${address}\t${name}\n`).join(''));
   saveLab(lab);
   await renderHosts(lab, described);
