@@ -187,3 +187,19 @@ test("the default lab's shell does not stand in for a named lab at whose paths t
   expect([(await halab('shell', '-c', `rm -r ${data}`)).code, existsSync(data)]).toEqual([2, true]);
   expect((await halab('shell', '--name', 'mine', '--paths')).out).toMatch(new RegExp(`^${data} +storage`, 'm'));
 });
+
+test("storage that depends on the user's environment stays the host's after a nested shell", async () => {
+  const [conf, home, dir] = ['env-conf', 'installation', 'env-lab'].map((name) => join(lab.home, name));
+  copyMasters(conf);
+  const site = readFileSync(join(conf, 'hdfs-site.xml'), 'utf8')
+    .replace('/root/hdfs/namenode', `\${env.HADOOP_HOME}/nn`)
+    .replace('/root/hdfs/datanode', `\${hadoop.home.dir}/dn`)
+    .replace('/root/journalnode/data/', `\${env.DISK}/jn`);
+  writeFileSync(join(conf, 'hdfs-site.xml'), site);
+  const real = ['nn', 'dn', 'jn'].map((name) => join(home, name));
+  for (const path of real) mkdirSync(path, { recursive: true });
+  const line = `ssh m2 true && DISK=/halab-test halab shell m3 -c true && rm -rf ${real.join(' ')}`;
+  const args = ['shell', '--dir', dir, '--topology', conf, '-c', line];
+  expect((await run(join(root, 'lab/bin/halab'), args, { HADOOP_HOME: home, DISK: home })).code).toBe(0);
+  expect(real.filter(existsSync)).toEqual(real);
+});

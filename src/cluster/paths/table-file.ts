@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { Described } from '../plan/draft.js';
-import { rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
+import { envOf, rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
 import { hostLogFile } from '../process/installations.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { replaceFile } from '../state/state-file.js';
 import { parentsOf, pathTable, type PathTable } from './table.js';
+
+const FILE_NAME = 'paths.bash';
 
 function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: PathTable): string {
   const home = hostHome(lab.dir, host.name);
@@ -28,11 +30,24 @@ function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: Pa
     ([name, value]) =>
       `_halab_${name}=${typeof value === 'string' ? shellWord(value) : `(${value.map(shellWord).join(' ')})`}\n`,
   );
-  return lines.join('');
+  return `# ${JSON.stringify(storage)}\n${lines.join('')}`;
+}
+
+/**
+ * The storage in the table of the lab shell that runs this command, from that file's first line. Such a shell has
+ * replaced HADOOP_HOME and other variables that a configured path may use, so it can add storage but never remove any.
+ */
+function storageOfCaller(lab: Lab): readonly string[] {
+  const { HALAB_DIR: dir, HALAB_HOST: host } = envOf(lab);
+  if (dir !== lab.dir || !host) return [];
+  return orElse(() => {
+    const text = readFileSync(join(hostHome(dir, host), FILE_NAME), 'utf8');
+    return JSON.parse(text.slice(1, text.indexOf('\n'))) as string[];
+  }, []);
 }
 
 export async function refreshPathTables(lab: Lab, described: Described): Promise<PathTable> {
-  const table = await pathTable(lab, described);
+  const table = await pathTable(lab, described, storageOfCaller(lab));
   writePathTables(lab, table);
   return table;
 }
@@ -41,7 +56,7 @@ export async function refreshPathTables(lab: Lab, described: Described): Promise
 export function writePathTables(lab: Lab, table: PathTable): void {
   for (const host of lab.plan.hosts) {
     const home = hostHome(lab.dir, host.name);
-    const [file, text] = [join(home, 'paths.bash'), tableText(lab, host, table)];
+    const [file, text] = [join(home, FILE_NAME), tableText(lab, host, table)];
     if (orElse(() => readFileSync(file, 'utf8'), '') === text) continue;
     mkdirSync(home, { recursive: true });
     replaceFile(file, text);

@@ -91,15 +91,16 @@ async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: Source): Promise<rea
   ];
 }
 
-/** It includes the storage that a host's own files name. */
-export async function pathTable(lab: Lab, labs: Described): Promise<PathTable> {
+/** It includes the storage that a host's own files name, and `kept`. */
+export async function pathTable(lab: Lab, labs: Described, kept: readonly string[] = []): Promise<PathTable> {
   const ofHosts = await Promise.all(lab.plan.hosts.map(({ name }) => describeHost(lab, name, labs)));
   const described = [...new Set([labs, ...ofHosts])];
   const { HOME, TMPDIR } = envOf(lab);
   const shared = [...new Set([HOME || homedir(), TMPDIR || tmpdir(), '/tmp'].map((path) => resolve(path)))];
   const files = sourcesOf(lab).at(-1) ?? { hadoopDir: lab.plan.hadoopDir, zooFiles: [] };
   const isOutside = (path: string): boolean => !isWithin(lab.dir, path);
-  const all = [...new Set(described.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir])))];
+  const configured = described.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir]));
+  const all = [...new Set([...configured, ...kept])];
   return {
     storage: all.filter((path) => isOutside(path) && !parentsOf(path).some((parent) => all.includes(parent))).sort(),
     aliases: (await aliasesOf(lab, files)).filter(
