@@ -25,8 +25,7 @@ preconditions:
             echo "$dir" | grep -q '^/' && LC_ALL=C stat "$dir/current" 2>&1 | grep 'No such file' || exit
           done)
 backup:
-  - {use: back-up-namenode, title: Back up the name directory and the configuration}
-  - use: back-up-configuration
+  - {use: back-up-configuration, title: Back up the configuration}
 repair:
   - title: Add the NameNode to the configuration of every host and client
     do: >-

@@ -3,7 +3,7 @@ when: >-
   You add or change dfs.namenode.servicerpc-address, or change dfs.namenode.rpc-address, and the name directories stay
   where they are. ZooKeeper stores the last active NameNode's address. After a restart alone, every election would fail
   with "Mismatched address stored in ZK".
-impact: HDFS is unavailable from the stop of the NameNodes until the DataNodes have reported their blocks again.
+impact: Reads and writes fail from the stop of the NameNodes until the DataNodes have reported their blocks again.
 limits: {writes: outage, promotions: 1}
 choices: [NEW_RPCS]
 preconditions:

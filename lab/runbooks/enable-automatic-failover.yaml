@@ -2,7 +2,7 @@ title: Enable automatic failover
 when: >-
   A nameservice has JournalNodes and manual failover, so no NameNode becomes active by itself, and all are standby after
   a restart. A ZooKeeper ensemble is running.
-impact: HDFS is unavailable from the stop of the NameNodes until one has restarted and has its block reports.
+impact: Reads and writes fail from the stop of the NameNodes until one has restarted and has its block reports.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the active NameNode, or of any standby if none is active, such as nn1

@@ -2,7 +2,7 @@ title: Recover from full JournalNode disks
 when: >-
   JournalNodes log "No space left on device". If a majority does, the active NameNode aborts, and so does each one that
   tries to take over. Do not delete edits files: those since the last checkpoint exist nowhere else.
-impact: If the NameNodes have aborted, HDFS is unavailable until one has restarted and has its block reports.
+impact: If the NameNodes have aborted, reads and writes fail until one has restarted and has its block reports.
 limits: {writes: outage, promotions: 1}
 preconditions:
   - use: zkfc-runs
@@ -29,9 +29,15 @@ repair:
       Start the NameNode, if it has exited. The one that becomes active recovers the interrupted segment, and can be in
       safe mode until it has. The option allows that promotion, and lasts until the next restart.
     on: namenodes
+    if: hdfs getconf -confKey dfs.ha.nn.not-become-active-in-safemode | grep -ix true
+    only: safe mode counts as unhealthy
     run:
       command: hdfs --daemon status namenode || hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
       shows: hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
+  - do: Otherwise start it without the option, if it has exited.
+    on: namenodes
+    together: true
+    run: {command: hdfs --daemon status namenode || hdfs --daemon start namenode, shows: hdfs --daemon start namenode}
 check:
   - use: one-is-active
   - {use: journal-takes-part, on: journalnodes}

@@ -7,8 +7,6 @@ preconditions:
   - use: standby-is-standby
   - {use: namenode-is-ready, on: standby}
   - use: zkfc-runs
-backup:
-  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
   - {use: fail-over, title: Fail over}
 check:

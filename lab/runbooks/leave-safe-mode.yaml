@@ -27,8 +27,6 @@ preconditions:
       confirm: |-
         reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$NAME_DIR" "$EDITS_DIR" |
           awk -v reserved="$reserved" 'NR > 1 && $4 * 1024 <= reserved + 0 {low = 1} END {exit low || NR < 2}'
-backup:
-  - {use: back-up-namenode, on: namenode, title: Back up the name directory}
 repair:
   - title: Leave safe mode on that NameNode only
     do: Leave safe mode. Without -fs, the command would also end the other NameNodes' wait for block reports.

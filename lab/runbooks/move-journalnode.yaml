@@ -32,8 +32,7 @@ preconditions:
   - use: no-missing-blocks
   - {use: journal-takes-part, on: other-journalnodes}
 backup:
-  - {use: back-up-namenode, title: Back up the name directory and the configuration}
-  - use: back-up-configuration
+  - {use: back-up-configuration, title: Back up the configuration}
 repair:
   - title: Stop the old JournalNode, and never start it again
     do: >-
@@ -42,7 +41,7 @@ repair:
     on: journalnode
     run:
       - use: others-are-majority
-      - stop: journalnode
+      - {stop: journalnode, staysDown: true}
   - use: roll-without-journalnode
   - title: Replace its host in the configuration of every host
     do: Replace the old host with the new one. If the key has a suffix in your files, change that one.

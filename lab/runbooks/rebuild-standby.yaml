@@ -2,7 +2,7 @@ title: Rebuild a standby NameNode
 when: >-
   A NameNode cannot start or cannot apply an edit, because its name directory is empty, incomplete or corrupt, and
   another NameNode is active. Do not run -format, and do not restart the active NameNode first.
-impact: Writes are blocked while the image is saved and copied. Reads can stall while it is saved.
+impact: None, unless the journal has a gap. Then writes fail while a new image is saved.
 limits: {writes: blocked, promotions: 0}
 variables:
   STANDBY_ID: The ID of the NameNode to rebuild, such as nn2
@@ -13,19 +13,20 @@ preconditions:
   - use: active-rpc-is-right
   - {use: namenode-is-ready, on: active}
   - use: zkfc-runs-if-automatic
-  - use: room-for-image
-  - use: name-dirs-are-listed
+  - {use: room-for-image, on: namenodes}
   - use: active-block-pool
   - use: standby-has-no-other-namespace
-backup:
-  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
-  - {use: stop-standby, title: 'Stop $STANDBY_ID, and back up its directories'}
-  - use: back-up-erased-namenode
 repair:
-  - {use: suspend-failover, title: 'Save an image, and copy it to $STANDBY_ID'}
-  - {use: copy-image, first: standby-has-no-other-namespace}
-  - use: resume-failover
-  - {use: start-namenode, title: Start $STANDBY_ID}
+  - {use: stop-standby, title: Stop $STANDBY_ID}
+  - {use: fetch-image, first: active-is-active, title: Fetch the image of $ACTIVE_ID}
+  - use: note-needs-image
+  - use: suspend-failover
+    title: Only after exit code 6, save a new image, and fetch that
+    if: &needs-image echo "$NEEDS_IMAGE" | grep -x yes
+  - {use: save-image, if: *needs-image, only: needed}
+  - {use: resume-failover, if: *needs-image}
+  - {use: fetch-image, if: *needs-image, only: needed}
+  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

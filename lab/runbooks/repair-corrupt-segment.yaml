@@ -23,22 +23,20 @@ preconditions:
     run:
       - echo "$SEGMENT" | grep -xE 'edits_[0-9]+-[0-9]+'
       - hdfs --daemon status journalnode
-backup:
-  - title: Back up the journal with the corrupt file
-    do: Copy the journal with the corrupt file.
-    on: journalnode
-    run: {copy: JOURNAL_DIR}
 repair:
   - title: Replace the segment, while the JournalNode keeps running
     do: >-
-      Fetch the valid segment, verify it, and rename it over the corrupt one. The JournalNode keeps running: it never
+      Fetch the valid segment, verify it, and swap it with the corrupt one. The JournalNode keeps running: it never
       writes to a finalized segment, and a stop could cost the active NameNode its majority.
     on: journalnode
     run:
-      - scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/$SEGMENT"
-      - {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/$SEGMENT" -o /dev/null', checks: the fetched copy is valid}
-      - command: mv "$JOURNAL_DIR/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT"
-        done: test ! -e "$JOURNAL_DIR/$SEGMENT"
+      - command: mkdir -p "$JOURNAL_DIR/incoming" && scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/incoming/"
+        shows: scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/incoming/"
+      - {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/incoming/$SEGMENT" -o /dev/null', checks: the fetched copy is valid}
+      - aside: SEGMENT
+      - command: mv -n "$JOURNAL_DIR/incoming/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT" && rmdir "$JOURNAL_DIR/incoming"
+        shows: mv -n "$JOURNAL_DIR/incoming/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT"
+        done: test ! -e "$JOURNAL_DIR/incoming/$SEGMENT"
   - title: Start a standby that has exited
     do: Start the NameNode, if it has exited.
     on: other-namenodes

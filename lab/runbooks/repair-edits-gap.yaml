@@ -3,7 +3,7 @@ when: >-
   A standby exits with "There appears to be a gap in the edit log", and another NameNode is active. Do not restart the
   active NameNode: its memory may have the only copy of the missing edits. If no NameNode is active, this runbook does
   not apply. Then back up every name and journal directory, and search them for the missing segment.
-impact: Writes are blocked while the image is saved and copied. Reads can stall while it is saved.
+impact: Writes fail while a new image is saved, and reads can stall.
 limits: {writes: blocked, promotions: 0}
 variables:
   STANDBY_ID: The ID of the NameNode that reports the gap, such as nn2
@@ -14,19 +14,18 @@ preconditions:
   - use: active-rpc-is-right
   - {use: namenode-is-ready, on: active}
   - use: zkfc-runs-if-automatic
-  - use: room-for-image
-  - use: name-dirs-are-listed
+  - {use: room-for-image, on: namenodes}
   - use: active-block-pool
   - use: standby-has-no-other-namespace
 backup:
   - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
-  - {use: stop-standby, title: 'Stop $STANDBY_ID, and back up its directories'}
-  - use: back-up-erased-namenode
 repair:
-  - {use: suspend-failover, title: 'Save an image, and copy it to $STANDBY_ID'}
-  - {use: copy-image, first: standby-has-no-other-namespace}
+  - {use: stop-standby, title: Stop $STANDBY_ID}
+  - {use: suspend-failover, title: 'Save a new image, and fetch it'}
+  - use: save-image
   - use: resume-failover
-  - {use: start-namenode, title: Start $STANDBY_ID}
+  - {use: fetch-image, first: active-is-active}
+  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

@@ -13,23 +13,11 @@ preconditions:
   - use: source-is-another-journalnode
   - use: active-is-active
   - {use: journal-takes-part, on: other-journalnodes}
-backup:
-  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
   - {use: stop-journalnode, title: Stop the JournalNode}
   - use: roll-without-journalnode
-  - title: Move the old journal to the backups, and replace the disk if it has failed
-    do: If the old journal is still there, move it away. If the disk is unreadable, go on to the next step.
-    on: journalnode
-    if: ls -d "$JOURNAL_DIR/current" 2> /dev/null
-    only: it can be read
-    run:
-      - stopped: journalnode
-      - mkdir -p "$BACKUP_DIR"
-      - command: copy=$(mktemp -d "$BACKUP_DIR/damaged-XXXXXX") && mv "$JOURNAL_DIR/current" "$copy"
-        summary: move $JOURNAL_DIR/current to $BACKUP_DIR
-        done: test ! -e "$JOURNAL_DIR/current"
-  - do: If the disk has failed, replace it. Mount it at the same path, and give it to the JournalNode's user.
+  - title: Replace the disk, if it has failed
+    do: If the disk has failed, replace it, and keep the old one. Mount it at the same path, and give it to the JournalNode's user.
     on: journalnode
     manual: replace-journal-disk
   - {use: stage-journal, title: 'Copy the journal of $GOOD_JN_HOST to $BACKUP_DIR/newest-journal, and fetch it'}

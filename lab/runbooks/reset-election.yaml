@@ -24,8 +24,6 @@ preconditions:
       parent=$(hdfs getconf -confKey ha.zookeeper.parent-znode) && hosts=$(hdfs getconf -namenodes | tr ' ' '|') &&
         zkCli.sh -server "$ZK_QUORUM" get "$parent/$NAMESERVICE/ActiveStandbyElectorLock" 2>&1 | tr -d '\n' |
         grep -aoE "Node does not exist|Insufficient permission|Authentication is not valid|$(printf '\032').?($hosts) "
-backup:
-  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
   - {use: stop-zkfcs, title: Stop the ZKFCs}
   - {use: format-election, title: Create an empty election znode}

@@ -4,7 +4,7 @@ when: >-
   JournalNodes reject it with "Incompatible namespaceID". Its name directory is now the only copy of the namespace: do
   not run -bootstrapStandby or -format on its host. Nothing is lost if it has been the active one since its newest
   image. Otherwise the edits that the other NameNode wrote are gone, and this runbook does not apply.
-impact: HDFS is unavailable until the surviving NameNode has restarted, and writes are then blocked for an image copy.
+impact: Reads and writes fail until the surviving NameNode has restarted. The JournalNodes restart one at a time.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the NameNode that was active and was not formatted, such as nn1
@@ -48,37 +48,42 @@ preconditions:
       confirm: |-
         files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -E '^edits_(inprogress_)?[0-9]' | tr -c '0-9\n' ' ' |
           awk -v open="$OPEN_SEGMENT" 'BEGIN {sub(/.*_/, "", open)} $1 + 0 > open + 0 {later = 1} END {exit later}'
+  - use: other-journals-take-edits
   - use: active-rpc-is-right
   - use: zkfc-runs
-  - use: room-for-image
-  - {use: name-dirs-are-listed, on: other-namenodes}
+  - {use: room-for-image, on: other-namenodes}
 backup:
-  - {use: stop-namenode, title: 'Stop the NameNodes, and back up every name directory and journal'}
-  - do: Copy every name and edits directory. Then copy those of $ACTIVE_ID to another machine too.
+  - title: Stop the NameNodes, and back up the only copy of the namespace
+    do: Stop the NameNode, if it runs.
     on: namenodes
+    run: {stop: namenode, staysDown: true}
+  - do: Copy every name and edits directory, which the next steps write to. Then take the copy to another machine too.
+    on: active
     together: true
     run: {copy: NAME_DIRS}
-  - do: Copy the journal, which -initializeSharedEdits will erase. It has any edits that were written after the format.
-    on: journalnodes
-    if: LC_ALL=C stat "$JOURNAL_DIR/current" 2>&1 | grep -v 'No such file'
-    only: it has a journal
-    run: {copy: JOURNAL_DIR}
 repair:
-  - title: Format the JournalNodes with the old namespace, and start $ACTIVE_ID
-    do: Format the JournalNodes with the old namespace, and copy the local edits to them.
+  - title: Set each journal aside
+    do: Restart the JournalNode without its journal, which has any edits that were written after the format.
+    on: journalnodes
+    run:
+      - stop: journalnode
+      - aside: JOURNAL_DIR
+      - hdfs --daemon start journalnode
+      - use: other-journals-take-edits
+  - title: Fill the JournalNodes from the local edits, and start $ACTIVE_ID
+    do: Copy the local edits to the JournalNodes. Without -force, Hadoop refuses if one of them has a journal.
     on: active
     run:
       - stopped: namenode
       - check: grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION"
         checks: $ACTIVE_ID has the old namespace
-      - hdfs namenode -initializeSharedEdits -force
+      - use: journalnodes-answer
+      - {command: hdfs namenode -initializeSharedEdits -nonInteractive, repeatsPrevious: true}
   - {use: start-namenode, on: active}
   - use: one-is-active
   - {use: namenode-is-ready, on: active}
-  - {use: suspend-failover, title: 'Save an image, and copy it to the other NameNodes'}
-  - {use: copy-image, on: other-namenodes}
-  - use: resume-failover
-  - {use: start-namenode, on: other-namenodes, title: Start the other NameNodes, together: true}
+  - {use: fetch-image, on: other-namenodes, first: active-is-active, title: Rebuild the other NameNodes}
+  - {use: replace-name-dirs, on: other-namenodes, together: true}
   - {use: restore-observers, together: true}
 check:
   - use: standby-has-namespace

@@ -4,7 +4,7 @@ when: >-
   another NameNode still have the old namespace. The old one is the one whose block pool holds the DataNodes' blocks.
   If the JournalNodes were formatted too, which -format normally does, follow `halab runbook restore-formatted-journal`
   instead.
-impact: Writes are blocked while the image is saved and copied. Reads can stall while it is saved.
+impact: None, unless the journal has a gap. Then writes fail while a new image is saved.
 limits: {writes: blocked, promotions: 0}
 variables:
   ACTIVE_ID: The ID of the NameNode that was not formatted and is active, such as nn1
@@ -21,17 +21,18 @@ preconditions:
   - use: active-rpc-is-right
   - {use: namenode-is-ready, on: active}
   - use: zkfc-runs-if-automatic
-  - use: room-for-image
-  - use: name-dirs-are-listed
-backup:
-  - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
-  - {use: stop-standby, title: 'Stop $STANDBY_ID, and back up its directories'}
-  - use: back-up-erased-namenode
+  - {use: room-for-image, on: namenodes}
 repair:
-  - {use: suspend-failover, title: 'Save an image, and copy it to $STANDBY_ID'}
-  - use: copy-image
-  - use: resume-failover
-  - {use: start-namenode, title: Start $STANDBY_ID}
+  - {use: stop-standby, title: Stop $STANDBY_ID}
+  - {use: fetch-image, first: active-is-active, title: Fetch the image of $ACTIVE_ID}
+  - use: note-needs-image
+  - use: suspend-failover
+    title: Only after exit code 6, save a new image, and fetch that
+    if: &needs-image echo "$NEEDS_IMAGE" | grep -x yes
+  - {use: save-image, if: *needs-image, only: needed}
+  - {use: resume-failover, if: *needs-image}
+  - {use: fetch-image, if: *needs-image, only: needed}
+  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
   - {use: restore-observers, on: standby}
 check:
   - use: standby-has-namespace

@@ -2,7 +2,7 @@ title: Resume checkpoints that have stopped
 when: >-
   The active NameNode's newest image is much older than dfs.namenode.checkpoint.period, so edits pile up and a restart
   would be slow. Look for "Exception in doCheckpoint" in the standby's log. Do not restart any NameNode first.
-impact: Writes are blocked while the images are saved. No failover is possible while a single standby restarts.
+impact: Writes fail while the images are saved. No failover is possible while a single standby restarts.
 limits: {writes: blocked, promotions: 0}
 preconditions:
   - use: active-is-active

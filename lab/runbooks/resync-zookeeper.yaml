@@ -17,32 +17,17 @@ preconditions:
     on: other-zookeepers
     fact: zookeeper-serves
     run: {command: "zkServer.sh status | grep -E 'Mode: (leader|follower|observer)'", wait: true}
-backup:
-  - title: Stop the server, and back up its data
-    do: Stop the server, and copy its data.
+repair:
+  - title: Stop the server, and set its data aside
+    do: Stop the server, and rename its snapshots and logs, if the other servers still serve. The myid file stays.
     on: zookeeper
     run:
       - stop: zookeeper
-      - mkdir -p "$BACKUP_DIR"
-      - command: copy=$(mktemp -d "$BACKUP_DIR/zookeeper-XXXXXX") && cp -RHp "$ZK_DATA_DIR/." "$copy"
-        summary: copy $ZK_DATA_DIR to $BACKUP_DIR
-repair:
-  - title: Move version-2 out of dataDir and dataLogDir, but keep myid
-    do: Move the snapshots and logs away, if the other servers still serve. The myid file stays.
-    on: zookeeper
-    run:
-      - stopped: zookeeper
       - check: zkCli.sh -server "$ZK_QUORUM" ls /zookeeper
         checks: the other servers serve
         prints: quota
-      - command: |-
-          test ! -e "$ZK_DATA_DIR/version-2" ||
-            { copy=$(mktemp -d "$BACKUP_DIR/snapshots-XXXXXX") && mv "$ZK_DATA_DIR/version-2" "$copy"; }
-        summary: move $ZK_DATA_DIR/version-2 to $BACKUP_DIR
-      - command: |-
-          test ! -e "$ZK_LOG_DIR/version-2" ||
-            { copy=$(mktemp -d "$BACKUP_DIR/logs-XXXXXX") && mv "$ZK_LOG_DIR/version-2" "$copy"; }
-        summary: move $ZK_LOG_DIR/version-2 to $BACKUP_DIR
+      - aside: ZK_DATA_DIR
+      - aside: ZK_LOG_DIR
   - title: Start the server, which copies the data from the leader
     do: >-
       Start the server, which copies the data from the leader. With zookeeper.datadir.autocreate=false, it would not

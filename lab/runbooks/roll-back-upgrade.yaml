@@ -6,8 +6,8 @@ when: >-
   `halab runbook rolling-upgrade --downgrade` first: it keeps every write and needs no downtime.
 impact: >-
   Every write since `prepare` is discarded, although it was acknowledged: new files disappear, and deleted ones return.
-  The backup has their metadata but not their blocks, so first copy the files that you need to another cluster. HDFS is
-  unavailable from the stop of the NameNodes until the DataNodes have reported their blocks again.
+  The backup has their metadata but not their blocks, so first copy the files that you need to another cluster. Writes
+  fail from step 1 on, and reads from step 2, until the DataNodes have reported their blocks again.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the active NameNode, or of any one that is not an observer if none is active, such as nn1
@@ -40,7 +40,7 @@ preconditions:
             echo 'OP_APPEND <PATH>unknown files, in edits that are purged or unreadable</PATH>'
         done | grep -A 3 OP_APPEND | sed -n 's|.*<PATH>\(.*\)</PATH>.*|\1|p' | sort -u | grep .
     run: {consent: APPENDED_ARE_SAVED}
-  - {use: name-dirs-are-listed, on: namenodes}
+  - use: name-dirs-are-listed
   - do: Confirm that everything written since the upgrade was prepared may be discarded.
     checks: you accept the loss
     run: {consent: DISCARD_WRITES}
@@ -55,14 +55,17 @@ backup:
     on: journalnodes
     if: *appended-files
     run: {consent: APPENDED_ARE_SAVED}
-  - {use: stop-namenode, title: 'Stop HDFS, and back up every name directory and journal'}
-  - do: Copy every name and edits directory. The rollback removes the newer images.
+  - title: Stop HDFS, and back up the name directories of $ACTIVE_ID and every journal
+    do: Stop the NameNode, if it runs.
     on: namenodes
+    run: {stop: namenode, staysDown: true}
+  - do: Copy every name and edits directory. The rollback removes the newer images.
+    on: active
     together: true
     run: {copy: NAME_DIRS}
   - do: Stop the DataNode, if it runs.
     on: datanodes
-    run: {stop: datanode}
+    run: {stop: datanode, staysDown: true}
   - do: Stop the JournalNode, and copy the journal. It has the edits that will be discarded.
     on: journalnodes
     together: true
@@ -93,18 +96,21 @@ repair:
     run:
       - stopped: namenode
       - use: has-rollback-image
+      - use: rollback-txid
       - confirm: |-
           echo "$ALL_NN_HTTP" | tr , '\n' | (while read -r address; do
             curl -sS -m 10 -o /dev/null "${WEB_SCHEME:-http}://$address"; test $? = 7 || exit
           done)
         checks: no other NameNode runs
-      - confirm: |-
-          echo "$SHARED_EDITS" | cut -d / -f 3 | tr ';' '\n' | sed -E '/:[0-9]+$/!s/$/:8485/' |
-            (while read -r node; do curl -sS -m 10 -o /dev/null "http://$node" || exit; done)
-        checks: every JournalNode answers
-      - hdfs --daemon start namenode -rollingUpgrade rollback
+      - use: journalnodes-answer
+      - {command: hdfs --daemon start namenode -rollingUpgrade rollback, discards: true}
       - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby, wait: true}
-  - {use: bootstrap, title: 'Rebuild the other NameNodes, and start the DataNodes'}
+  - {use: fetch-image, on: other-namenodes, title: 'Rebuild the other NameNodes, and start the DataNodes'}
+  - {use: replace-name-dirs, on: other-namenodes, together: true}
+  - do: Wait until it answers.
+    on: other-namenodes
+    together: true
+    run: {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID"', prints: standby, wait: true}
   - do: >-
       Start the DataNode with this option, which restores the blocks that were deleted since `prepare`. One whose host is
       down needs the option at its next start. On a privileged port, root must start it.

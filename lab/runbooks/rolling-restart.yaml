@@ -16,8 +16,7 @@ preconditions:
   - use: no-missing-blocks
   - {use: journal-takes-part, on: journalnodes}
 backup:
-  - {use: back-up-namenode, title: Back up the name directory and the configuration}
-  - use: back-up-configuration
+  - {use: back-up-configuration, title: Back up the configuration}
 repair:
   - title: Make your change on every host
     do: Make your change.

@@ -11,6 +11,7 @@ wayBack: >-
   Until the finalization, `halab runbook rolling-upgrade --downgrade` returns to the old release and keeps every write.
   It also gives up an upgrade that is only prepared. If that is not possible, `halab runbook roll-back-upgrade` discards
   every write since `prepare`. The script's --check verifies at any time that a rollback is still possible.
+toleratesFailover: true
 choices: [NEW_VERSION]
 preconditions:
   - use: only-one-nameservice
@@ -42,8 +43,8 @@ preconditions:
   - do: >-
       Check that the NameNode does not tail in-progress edits. If it does, its rollback image can end inside a segment,
       and Hadoop cannot roll back to such an image. Set dfs.ha.tail-edits.in-progress to false until the upgrade is
-      finalized; see `halab runbook rolling-restart`. Observers lag meanwhile, so their clients should read from the
-      active NameNode.
+      finalized; see `halab runbook rolling-restart`. Reads from observers then wait for the next roll, so first
+      make their clients read from the active NameNode.
     checks: dfs.ha.tail-edits.in-progress is off
     on: namenodes
     fact: tails-finalized-segments
@@ -76,7 +77,12 @@ backup:
       - use: journal-takes-part
       - command: mkdir -p "$JOURNAL_DIR/kept-for-rollback"
         shows: mkdir -p "$JOURNAL_DIR/kept-for-rollback"
-      - find "$JOURNAL_DIR/current" -name 'edits_[0-9]*' -exec ln -f {} "$JOURNAL_DIR/kept-for-rollback/" ';'
+      - command: |-
+          for file in "$JOURNAL_DIR"/current/edits_[0-9]*; do
+            test -e "$JOURNAL_DIR/kept-for-rollback/${file##*/}" || ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
+          done
+        shows: ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
+        summary: for each finalized segment, make a hard link in $JOURNAL_DIR/kept-for-rollback
       - check: find "$JOURNAL_DIR/kept-for-rollback" -name "edits_$(printf %019d "$((10#$ROLLBACK_TXID + 1))")-*" | grep .
 repair:
   - {use: install-new, title: 'Install $NEW_VERSION beside the old release, and restart the JournalNodes'}
@@ -91,7 +97,7 @@ repair:
   - {use: restart-zkfc-of-standby, on: active}
   - {use: install-new, on: datanodes, title: 'Install it on the DataNodes, and restart them'}
   - use: restart-datanode
-  - {use: finalize, title: 'Test your applications, which can take days, and then finalize'}
+  - {use: finalize, first: rollback-txid, title: 'Test your applications, which can take days, and then finalize'}
   - {use: save-finalized-image, on: active, title: 'Save an image on each NameNode, or it may not restart'}
   - use: save-finalized-image
   - use: release-kept-edits

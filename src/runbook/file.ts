@@ -8,7 +8,7 @@ import { packageRoot } from '../config/package-root.js';
 import { parseShaped } from '../drill/file/drill.js';
 import { listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
 import { step as drillStep, type Step } from '../drill/file/steps.js';
-import { count, text } from '../drill/file/words.js';
+import { count, text, yes } from '../drill/file/words.js';
 import { violationsOf } from './rules.js';
 import { type Runbook, type RunbookStep, SECTIONS } from './runbook.js';
 import { withSafeguards } from './safeguards.js';
@@ -66,10 +66,11 @@ function runbookShape(identity: Pick<Runbook, 'id' | 'variant'>, shared: Shared)
     variables: may(settings, 'Other wordings for the meaning of variables.'),
     choices: may(listOf(variable), 'The variables that only the operator can know.'),
     mayBeLost: may(variable, 'The variable that names a host whose steps may be skipped.'),
+    toleratesFailover: may(yes, 'Its steps work whichever NameNode is active.'),
     wayBack: may(template, 'How to return, until the irreversible step.'),
     standing: may(reading, 'Checks that the way back is open.'),
     preconditions: must(reading, 'Checks that the runbook fits.'),
-    backup: must(printed, 'What to save first.'),
+    backup: may(printed, 'What to copy first, because Hadoop or the operator will change it.'),
     repair: must(printed, 'The procedure.'),
     check: must(reading, 'The final check, which fails without the repair.'),
     afterwards: may(template, 'What remains to be done.'),
@@ -88,9 +89,9 @@ function runbookShape(identity: Pick<Runbook, 'id' | 'variant'>, shared: Shared)
     ),
   });
   return turned(fields, (given) => {
-    const { title, when, impact, afterwards, mayBeLost, wayBack, standing } = given;
+    const { title, when, impact, afterwards, mayBeLost, toleratesFailover, wayBack, standing, backup = [] } = given;
     const limits = { writes: given.limits.writes, promotions: given.limits.promotions };
-    const sections = withSafeguards(given, new Map(given.hostChecks));
+    const sections = withSafeguards({ ...given, backup }, new Map(given.hostChecks));
     const { about, repairs, upgrade, plan = {}, start = {}, cause = [], causeOnApache, proof = [] } = given.rehearsal;
     const variables = variablesOf(
       SECTIONS.flatMap((section) => sections[section]),
@@ -106,6 +107,7 @@ function runbookShape(identity: Pick<Runbook, 'id' | 'variant'>, shared: Shared)
         variables,
         choices: (given.choices ?? []).map((name) => ({ name, meaning: given.variables?.[name] ?? VARIABLES[name] })),
         mayBeLost,
+        toleratesFailover,
         ...sections,
         wayBack,
         standing,

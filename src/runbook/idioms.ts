@@ -1,4 +1,4 @@
-/** The commands with which every runbook stops a daemon, copies a directory or identifies a host. */
+/** The commands with which every runbook stops a daemon, copies or sets aside a directory, or identifies a host. */
 import type { RunbookCommand } from './runbook.js';
 
 /** A check that prints nothing would look the same to an operator whether it passes or fails. */
@@ -22,8 +22,8 @@ export const stopCommand = (daemon: Daemon): string =>
   daemon === 'zookeeper' ? 'zkServer.sh stop' : `hdfs --daemon stop ${daemon}`;
 
 /** Both scripts succeed without a pid file, and ZooKeeper's does not wait for the process. */
-export const stopOf = (daemon: Daemon): readonly RunbookCommand[] => [
-  { command: stopCommand(daemon), changes: true, shows: stopCommand(daemon) },
+export const stopOf = (daemon: Daemon, details: Pick<RunbookCommand, 'staysDown'> = {}): readonly RunbookCommand[] => [
+  { command: stopCommand(daemon), changes: true, shows: stopCommand(daemon), ...details },
   { ...isStopped(daemon), wait: true },
 ];
 
@@ -33,6 +33,7 @@ export function controlIn(
   action: 'start' | 'stop',
 ): { readonly daemon: Daemon; readonly options: string } | undefined {
   if (command.includes(`zkServer.sh ${action}`)) return { daemon: 'zookeeper', options: '' };
+  if (action === 'stop' && command.includes('-shutdownDatanode')) return { daemon: 'datanode', options: '' };
   const [, name, options = ''] = new RegExp(`hdfs --daemon ${action} (\\w+) ?(.*)`).exec(command) ?? [];
   const daemon = DAEMONS.find((each) => each === name);
   return daemon && { daemon, options };
@@ -56,9 +57,23 @@ export const CONDITIONS = {
   'datanode-running': `pgrep -f '[-]Dproc_datanode' || test $? != 1`,
 } as const;
 
-/** Fails if the daemon runs without a pid file. */
-export const canBeStopped = (daemon: Exclude<Daemon, 'zookeeper'>): RunbookCommand =>
-  confirmed(`hdfs --daemon status ${daemon} || { ${hasNoProcess(daemon)}; }`);
+/**
+ * Fails unless Hadoop's script controls each of these daemons that runs. One that it has started is a child of init, is
+ * not the main process of a systemd unit, and has a pid file.
+ */
+export const canBeStopped = (daemons: readonly Daemon[]): RunbookCommand => ({
+  ...confirmed(
+    [
+      `(for daemon in ${daemons.join(' ')}; do`,
+      '  pgrep -f "[-]Dproc_$daemon" || { test $? = 1 && continue; exit 1; }',
+      `  pid=$(pgrep -P 1 -f "[-]Dproc_$daemon") && ! systemctl show -p MainPID '*.service' 2> /dev/null | grep -x "MainPID=$pid" ||`,
+      '    { echo "a supervisor manages the $daemon"; exit 1; }',
+      '  hdfs --daemon status "$daemon" || { echo "the $daemon has no pid file"; exit 1; }',
+      'done)',
+    ].join('\n'),
+  ),
+  checksSupervisor: true,
+});
 
 export const COPYABLE = ['NAME_DIR', 'NAME_DIRS', 'JOURNAL_DIR', 'CONF_DIR'] as const;
 
@@ -83,18 +98,42 @@ const COPIES: Readonly<Record<Copyable, string>> = {
     '    cp -RHp "$dir/current/." "$copy/current" && echo "copied $dir to $copy"; } || exit',
     'done)',
   ].join('\n'),
-  CONF_DIR: 'copy=$(mktemp -d "$BACKUP_DIR/conf-XXXXXX") && cp -RLp "$CONF_DIR/." "$copy"',
+  // A file such as container-executor.cfg may be readable only by root.
+  CONF_DIR: [
+    'copy=$(mktemp -d "$BACKUP_DIR/conf-XXXXXX") && cp -Lp "$CONF_DIR/hdfs-site.xml" "$copy" &&',
+    '  { cp -RLp "$CONF_DIR/." "$copy" || echo skipped what is unreadable; }',
+  ].join('\n'),
 };
 
 export const copyCommand = (directory: Copyable): string => COPIES[directory];
 
-const hasRoomFor = (directory: Copyable): RunbookCommand => ({
-  ...confirmed(
+/**
+ * Succeeds if `needed` KB fit into `directory`, or its nearest parent that exists. A NameNode on that volume enters
+ * safe mode unless dfs.namenode.resource.du.reserved remains free.
+ */
+const hasRoom = (directory: string, needed: string): RunbookCommand =>
+  confirmed(
     [
-      `needed=$(echo "$${directory}" | tr , '\\n' | while read -r dir; do du -sk "$dir/current/" 2> /dev/null; done |`,
-      `  awk '{sum += $1} END {printf "%.0f", sum * 1.1}') &&`,
-      `  test "$(df -Pk "$BACKUP_DIR" | awk 'NR == 2 {print $4}')" -gt "$needed"`,
+      `needed=$(${needed}) && dir="${directory}" && echo "$dir" | grep -q '^/' &&`,
+      '  until test -e "$dir"; do dir=$(dirname "$dir"); done && test -w "$dir" &&',
+      `  reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$dir" |`,
+      `  awk -v needed="$needed" -v reserved="$reserved" 'NR == 2 {free = $4} END {`,
+      '    needed += reserved * 1024 ^ index("kmgt", tolower(substr(reserved, length(reserved)))) / 1024',
+      `    printf "%.0f KB are free, and %.0f needed\\n", free, needed; exit free <= needed}'`,
     ].join('\n'),
+  );
+
+export const HAS_ROOM_FOR_IMAGE: RunbookCommand = hasRoom(
+  '$NAME_DIR',
+  `du -k "$NAME_DIR"/current/fsimage_* 2> /dev/null | sort -n | awk '{size = $1} END {print size + 0}'`,
+);
+
+/** Room for the copy, and for the image of the next checkpoint. */
+export const hasRoomFor = (directory: Exclude<Copyable, 'CONF_DIR'>): RunbookCommand => ({
+  ...hasRoom(
+    '$BACKUP_DIR',
+    `echo "$${directory}" | tr , '\\n' | while read -r dir; do du -k "$dir"/current/* 2> /dev/null; done |\n` +
+      `  awk '{sum += $1} /fsimage_/ && $1 > image {image = $1} END {printf "%.0f", sum * 1.1 + image}'`,
   ),
   checks: 'BACKUP_DIR has room',
 });
@@ -105,6 +144,34 @@ export const copyOf = (directory: Copyable): readonly RunbookCommand[] => [
   ...(directory === 'CONF_DIR' ? [] : [hasRoomFor(directory)]),
   { command: copyCommand(directory), changes: true, summary: `copy $${directory} to $BACKUP_DIR` },
 ];
+
+/** What a runbook can set aside. */
+export const STORAGE = {
+  NAME_DIRS: { within: '$NAME_DIRS', name: 'current', daemon: 'namenode' },
+  JOURNAL_DIR: { within: '$JOURNAL_DIR', name: 'current', daemon: 'journalnode' },
+  ZK_DATA_DIR: { within: '$ZK_DATA_DIR', name: 'version-2', daemon: 'zookeeper' },
+  ZK_LOG_DIR: { within: '$ZK_LOG_DIR', name: 'version-2', daemon: 'zookeeper' },
+  SEGMENT: { within: '$JOURNAL_DIR/current', name: '$SEGMENT' },
+  KEPT_EDITS: { within: '$JOURNAL_DIR', name: 'kept-for-rollback' },
+} as const satisfies Record<string, RunbookCommand['setsAside']>;
+
+/**
+ * A rename within one directory stays on its volume, also if that directory is a mount point, and needs no access to
+ * its parent. A second attempt renames nothing.
+ */
+export function asideOf(storage: keyof typeof STORAGE): RunbookCommand {
+  const setsAside = STORAGE[storage];
+  const isList = storage === 'NAME_DIRS';
+  const path = `${isList ? '$dir' : setsAside.within}/${setsAside.name}`;
+  const shows = `mv -n "${path}" "${path}.aside-$RUN_ID"`;
+  const once = `test -e "${path}.aside-$RUN_ID" || test ! -e "${path}" ||\n  ${shows}`;
+  const command = isList ? `echo "$NAME_DIRS" | tr , '\\n' | (while read -r dir; do\n  ${once} || exit\ndone)` : once;
+  const summary = isList ? 'for each dir of $NAME_DIRS, rename current aside' : `rename ${path} aside`;
+  return { command, changes: true, shows, summary, setsAside };
+}
+
+/** The page and `--full` print this before a command that discards data, so that pasting it is not enough. */
+export const CONFIRMATION = `read -rp 'This cannot be undone. Type yes: ' answer && test "$answer" = yes &&`;
 
 /** Succeeds if the name resolves to an address of this host, which is how Hadoop's daemons find their own IDs. */
 export const isLocal = (name: string): string =>

@@ -1,5 +1,6 @@
 /** A runbook as one page: the commands that change something, and in words what the script checks before them. */
 import { TextPage, type TextStyle } from '../report/text-page.js';
+import { CONFIRMATION } from './idioms.js';
 import {
   commandsOf,
   type PageStep,
@@ -8,6 +9,7 @@ import {
   type RunbookStep,
   scriptNameOf,
   selectorOf,
+  wayBackOf,
 } from './runbook.js';
 import { propertyLines } from './text.js';
 import type { HostGroup } from './vocabulary.js';
@@ -59,10 +61,11 @@ function commandLines({ parts }: PageStep, { expand, expandCommand }: PageFillin
   let last: string | undefined;
   return parts.flatMap(({ step }) => {
     if (step.kind === 'configure') return propertyLines(step.settings, expand);
-    const shown = commandsOf(step).flatMap(({ shows, summary }) => {
+    const shown = commandsOf(step).flatMap(({ shows, summary, discards }) => {
       if (shows === undefined) return [];
-      const [, condition] = /^(if [^,]*),/.exec(summary ?? '') ?? [];
-      return expandCommand(shows) + (condition === undefined ? '' : `  # ${condition}`);
+      const [, condition] = /^((?:if|for) [^,]*),/.exec(summary ?? '') ?? [];
+      const line = expandCommand(shows) + (condition === undefined ? '' : `  # ${condition}`);
+      return discards ? [CONFIRMATION, line] : line;
     });
     const place = `# On ${PLACES[step.on]}${step.only === undefined ? '' : `, if ${step.only}`}`;
     if (shown.length === 0 || place === last) return shown;
@@ -107,7 +110,7 @@ export function runbookPage(runbook: Runbook, style: TextStyle, filling = UNFILL
   }
   const last = steps.find(({ parts }) => parts.some(({ step }) => step.irreversible));
   labelled('Point of no return', last === undefined ? 'None.' : `Step ${last.number}.`);
-  labelled('Way back', runbook.wayBack);
+  labelled('Way back', wayBackOf(runbook));
   labelled('Afterwards', runbook.afterwards);
   page.gap();
   page.paragraph('', '--full prints every check. --rehearse tries the script in a lab.');

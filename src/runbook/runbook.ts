@@ -29,6 +29,24 @@ export interface RunbookCommand {
   readonly notes?: Variable | undefined;
   /** It tests that the operator has set this variable to yes. */
   readonly consent?: ConsentVariable | undefined;
+  /** It checks typed values. The script finds those itself, and omits it. */
+  readonly byHand?: boolean | undefined;
+  /** It renames `name` in these directories to `name.aside-$RUN_ID`, while `daemon` is stopped. */
+  readonly setsAside?: SetAside | undefined;
+  /** It discards data by nature, so the operator confirms it immediately before. */
+  readonly discards?: boolean | undefined;
+  /** The daemon that it stops may be started only by a later step. */
+  readonly staysDown?: boolean | undefined;
+  /** If it does not finish, the previous step must be repeated before another attempt. */
+  readonly repeatsPrevious?: boolean | undefined;
+  /** It fails if a supervisor manages the daemon, and does not apply if the operator's own commands control that. */
+  readonly checksSupervisor?: boolean | undefined;
+}
+
+interface SetAside {
+  readonly within: string;
+  readonly name: string;
+  readonly daemon?: 'namenode' | 'journalnode' | 'zookeeper' | undefined;
 }
 
 export type RunbookStep = {
@@ -50,6 +68,8 @@ export type RunbookStep = {
   readonly byHand?: boolean | undefined;
   /** A host may do it right after the previous step, before the other hosts have done that one. */
   readonly together?: boolean | undefined;
+  /** Its `condition` is the same on every host, so no visit is needed to decide it. */
+  readonly decidedAnywhere?: boolean | undefined;
 } & (
   | { readonly kind: 'commands'; readonly commands: readonly RunbookCommand[] }
   /** After the check of the host, the commands run only where `condition`, a line for bash, succeeds. */
@@ -87,6 +107,8 @@ export interface Runbook extends Sections {
   readonly choices: readonly { readonly name: Variable; readonly meaning: string }[];
   /** The variable that names a host whose steps are skipped if it is lost. */
   readonly mayBeLost?: Variable | undefined;
+  /** Its steps work whichever NameNode is active, so a failover between them does not stop the script. */
+  readonly toleratesFailover?: boolean | undefined;
   /** Set for the procedure that this option of `halab runbook ID` selects. */
   readonly variant?: 'downgrade' | undefined;
   /** How to return to the state from before, until the irreversible step. */
@@ -99,6 +121,16 @@ export interface Runbook extends Sections {
 }
 
 export const commandsOf = (step: RunbookStep): readonly RunbookCommand[] => ('commands' in step ? step.commands : []);
+
+export const allCommands = (sections: Sections): readonly RunbookCommand[] =>
+  SECTIONS.flatMap((section) => sections[section].flatMap(commandsOf));
+
+/** The script prints the commands for the second of these. */
+export const wayBackOf = (runbook: Runbook): string | undefined =>
+  runbook.wayBack ??
+  (allCommands(runbook).some(({ setsAside }) => setsAside) && !runbook.repair.some(({ irreversible }) => irreversible)
+    ? 'Nothing is deleted. Stop the daemon, and reverse the renames.'
+    : undefined);
 
 export interface NumberedStep {
   readonly section: RunbookSection;

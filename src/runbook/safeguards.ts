@@ -1,5 +1,5 @@
 /** Adds the checks that follow from a runbook's steps, so that no author can forget them. */
-import { canBeStopped, confirmed, isLocal, stopCommand } from './idioms.js';
+import { canBeStopped, confirmed, controlIn, copyCommand, hasRoomFor, isLocal } from './idioms.js';
 import { commandsOf, type RunbookCommand, type RunbookStep, SECTIONS, type Sections } from './runbook.js';
 import { HOST_GROUPS, type HostGroup, includesGroup, variablesIn } from './vocabulary.js';
 
@@ -74,22 +74,42 @@ function identityChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   ];
 }
 
-function pidFileChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
+function controlChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   const stops = (['journalnode', 'namenode', 'zkfc', 'datanode'] as const).flatMap((daemon) =>
-    groupsWith(steps, (command) => command === stopCommand(daemon)).map((on) => ({ on, daemon })),
+    groupsWith(steps, (command) => controlIn(command, 'stop')?.daemon === daemon).map((on) => ({ on, daemon })),
   );
   const text =
-    "Check that Hadoop's script can stop the daemons here. Without a pid file, it reports success and leaves the " +
-    'daemon running. If a process ID is printed instead of OK, write it into the pid file in HADOOP_PID_DIR.';
+    "Check that Hadoop's script can stop the daemons here. If a supervisor such as systemd manages them, stop and " +
+    'start them through it, with STOP_COMMAND and START_COMMAND in the script. If a pid file is missing, write the ' +
+    'process ID into it, in HADOOP_PID_DIR.';
   return [...new Set(stops.map(({ on }) => on))].map((group) =>
-    stepOn(
-      group,
-      text,
-      stops.filter(({ on }) => on === group).map(({ daemon }) => canBeStopped(daemon)),
-      { checks: 'the pid files are right' },
-    ),
+    stepOn(group, text, [canBeStopped(stops.filter(({ on }) => on === group).map(({ daemon }) => daemon))], {
+      checks: 'the daemons can be stopped',
+    }),
   );
 }
+
+const sshChecks = (steps: readonly RunbookStep[]): readonly RunbookStep[] =>
+  groupsWith(steps, (command) => /\bscp /.test(command)).map((on) =>
+    stepOn(
+      on,
+      'Check that this user can log in there, which the copy needs. A key that you remove afterwards is enough.',
+      [confirmed('ssh "$GOOD_JN_HOST" true')],
+      { checks: 'ssh to $GOOD_JN_HOST works' },
+    ),
+  );
+
+const roomChecks = (steps: readonly RunbookStep[]): readonly RunbookStep[] =>
+  (['NAME_DIR', 'NAME_DIRS', 'JOURNAL_DIR'] as const).flatMap((directory) =>
+    groupsWith(steps, (command) => command === copyCommand(directory)).map((on) =>
+      stepOn(
+        on,
+        "Check that the copy leaves a NameNode's reserve, and room for an image. Otherwise choose another BACKUP_DIR.",
+        [hasRoomFor(directory)],
+        { checks: 'BACKUP_DIR has room' },
+      ),
+    ),
+  );
 
 /** `own` replaces the host checks of some groups. The final check only reads, so its steps get none. */
 export function withSafeguards(written: Sections, own: ReadonlyMap<string, string>): Sections {
@@ -97,7 +117,9 @@ export function withSafeguards(written: Sections, own: ReadonlyMap<string, strin
     const check = own.get(step.on) ?? HOST_CHECKS[step.on];
     if (check === undefined || !('commands' in step)) return step;
     const command = confirmed(isChanging ? withAddress(check) : check);
-    return { ...step, commands: [{ ...command, checksHost: true }, ...step.commands] };
+    // The script chooses the host itself.
+    const byHand = !own.has(step.on);
+    return { ...step, commands: [{ ...command, checksHost: true, ...(byHand && { byHand }) }, ...step.commands] };
   };
   const guarded = (step: RunbookStep): RunbookStep => guard(step, false);
   const sections = {
@@ -107,6 +129,7 @@ export function withSafeguards(written: Sections, own: ReadonlyMap<string, strin
     check: written.check,
   };
   const steps = SECTIONS.flatMap((section) => sections[section]);
-  const preconditions = [...identityChecks(steps), ...pidFileChecks(steps)].map(guarded);
+  // What a change will need is verified before the first one.
+  const preconditions = [identityChecks, controlChecks, sshChecks, roomChecks].flatMap((of) => of(steps)).map(guarded);
   return { ...sections, preconditions: [...preconditions, ...sections.preconditions] };
 }

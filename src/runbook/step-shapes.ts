@@ -4,14 +4,17 @@ import { refuse } from '../drill/file/reading.js';
 import { either, listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
 import { text, yes } from '../drill/file/words.js';
 import {
+  asideOf,
   CONDITIONS,
   COPYABLE,
   confirmed,
   copyOf,
   DAEMONS,
   type Daemon,
+  HAS_ROOM_FOR_IMAGE,
   isAbsent,
   isStopped,
+  STORAGE,
   stopOf,
 } from './idioms.js';
 import { commandsOf, type RunbookCommand, type RunbookStep } from './runbook.js';
@@ -98,7 +101,7 @@ const DAEMON_NAMES: Readonly<Record<Daemon, string>> = {
   zookeeper: 'server',
 };
 
-const FORMS = ['command', 'check', 'confirm', 'use', 'stop', 'stopped', 'absent', 'copy', 'consent'];
+const FORMS = ['command', 'check', 'confirm', 'use', 'stop', 'stopped', 'absent', 'copy', 'aside', 'room', 'consent'];
 
 /** A command, or an abbreviation for those of idioms.ts. In a step that `onlyReads`, `command` is a check too. */
 function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCommand[]> {
@@ -114,6 +117,8 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
       stopped: may(daemon, 'Check that this daemon has no process.'),
       absent: may(template, 'Check that this path does not exist.'),
       copy: may(word('directory', COPYABLE), 'Copy this into a new directory below BACKUP_DIR.'),
+      aside: may(word('storage', keysOf(STORAGE)), 'Rename this, so that something else can take its place.'),
+      room: may(word('file', ['image']), "Check that the name directory's volume can take one more."),
       consent: may(word('consent', keysOf(CONSENTS)), 'The operator must agree.'),
       prints: may(template, 'Text that standard output must contain.'),
       fails: may(yes, 'The command must fail. Only for the cause of a rehearsal.'),
@@ -124,14 +129,19 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
       summary: may(template, 'What it does, in words.'),
       done: may(template, 'A line for bash that succeeds if the change has been made.'),
       always: may(yes, 'It also runs if the step fails after entering safe mode.'),
+      discards: may(yes, 'It discards data by nature.'),
+      staysDown: may(yes, 'Only a later step may start the daemon that it stops.'),
+      repeatsPrevious: may(yes, 'If it does not finish, the previous step is repeated.'),
     },
     { oneOf: FORMS },
   );
   const long = turned(fields, (given): readonly RunbookCommand[] => {
-    const { line: _line, command, check, confirm, use, stop, stopped, absent, copy, consent, ...rest } = given;
+    const { line: _line, command, check, confirm, use, stop, stopped, absent, copy, aside, room, consent, ...rest } = given;
     const details = { ...rest, ...(rest.notes && { prints: `$${rest.notes}` }) };
     if (use !== undefined) return use;
-    if (stop !== undefined) return stopOf(stop);
+    if (stop !== undefined) return stopOf(stop, rest);
+    if (aside !== undefined) return [asideOf(aside)];
+    if (room !== undefined) return [HAS_ROOM_FOR_IMAGE];
     if (copy !== undefined) return copyOf(copy);
     if (stopped !== undefined) return [{ ...isStopped(stopped), checks: `the ${DAEMON_NAMES[stopped]} is stopped` }];
     if (absent !== undefined) return [isAbsent(absent)];
@@ -165,6 +175,7 @@ export function ownStep(shared: Shared, onlyReads = false): Shape<RunbookStep> {
       checks: may(template, 'What it establishes, for the page and the script.'),
       fact: may(word('fact', FACTS), 'What it checks, if that can be observed from outside.'),
       byHand: may(yes, 'It checks typed values, which the script does not have.'),
+      decidedAnywhere: may(yes, 'Its condition is the same on every host.'),
       irreversible: may(yes, 'No runbook can undo it.'),
       run: may(oneOrMore(commands(shared, onlyReads)), 'The commands.'),
       set: may(settings, 'Keys to set in the configuration of every host.'),
@@ -195,7 +206,9 @@ export function stepList<T>(shared: Shared, item: Shape<T>): Shape<(T | RunbookS
       const step = { ...each, ...(on && placed(on)), ...(index === 0 && rest) };
       if (index > 0 || !('commands' in step)) return step;
       const commands = [...first, ...step.commands];
-      return condition === undefined ? { ...step, commands } : { ...step, kind: 'conditional', condition, commands };
+      if (condition === undefined) return { ...step, commands };
+      const both = step.kind === 'conditional' ? `${condition} &&\n  ${step.condition}` : condition;
+      return { ...step, kind: 'conditional', condition: both, commands };
     }),
   );
   const alone = turned(item, (each): (T | RunbookStep)[] => [each]);

@@ -1,6 +1,7 @@
 /** A runbook with all its checks, for `--full`. Commands are not wrapped and remarks are comments, for pasting. */
 import { xmlText } from '../base/xml-text.js';
 import { TextPage, type TextStyle } from '../report/text-page.js';
+import { CONFIRMATION } from './idioms.js';
 import {
   numberedSteps,
   type Runbook,
@@ -8,6 +9,7 @@ import {
   type RunbookSection,
   type RunbookStep,
   selectorOf,
+  wayBackOf,
 } from './runbook.js';
 import type { HostGroup } from './vocabulary.js';
 
@@ -27,7 +29,8 @@ const CONVENTIONS =
 
 const INDENT = ' '.repeat(6);
 
-function remarkOn({ prints, wait, checksHost, always }: RunbookCommand): string | undefined {
+function remarkOn({ prints, wait, checksHost, always, repeatsPrevious }: RunbookCommand): string | undefined {
+  if (repeatsPrevious) return 'If this does not finish, repeat the previous step with another RUN_ID first';
   if (always) return 'Run this also if a command has failed since safe mode was entered';
   if (checksHost) return `Must print: ${prints}. Otherwise this step is not for this host`;
   if (wait) return `Repeat until it ${prints === undefined ? 'succeeds' : `prints: ${prints}`}`;
@@ -52,7 +55,7 @@ function placeText({ kind, on, where }: RunbookStep, hosts: readonly string[] | 
 const commandLines = (commands: readonly RunbookCommand[]): readonly string[] =>
   commands.flatMap((each) => {
     const remark = remarkOn(each);
-    return [...(remark === undefined ? [] : [`# ${remark}`]), each.command];
+    return [...(remark === undefined ? [] : [`# ${remark}`]), ...(each.discards ? [CONFIRMATION] : []), each.command];
   });
 
 export const propertyLines = (
@@ -114,7 +117,8 @@ export function runbookText(runbook: Runbook, style: TextStyle, filling?: Fillin
     code(linesOf(step, expand));
     page.gap();
   }
-  if (runbook.wayBack !== undefined) block('Way back', runbook.wayBack);
+  const wayBack = wayBackOf(runbook);
+  if (wayBack !== undefined) block('Way back', wayBack);
   for (const step of runbook.standing ?? []) {
     page.gap();
     page.paragraph('  ', [expand(placeText(step, filling?.hosts[step.on])), 'strong'], ` ${expand(step.text)}`);

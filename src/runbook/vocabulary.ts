@@ -30,6 +30,11 @@ export const VARIABLES = {
   GOOD_JN_HOST: 'The host of a healthy JournalNode, as the configuration spells it',
   NAME_DIR: 'The first working directory of dfs.namenode.name.dir, as a plain path',
   NAME_DIRS: 'Every directory of dfs.namenode.name.dir and dfs.namenode.edits.dir, as plain paths separated by commas',
+  INCOMING_IMAGES: 'Every directory of dfs.namenode.name.dir followed by /incoming, separated by commas',
+  INCOMING_EDITS: 'The same for dfs.namenode.edits.dir, which by default has the name directories',
+  NEEDS_IMAGE: 'yes if a plain bootstrap has not worked, and otherwise no, which a step prints',
+  RUN_ID: 'A word that no earlier run has used, such as 20270131. What is set aside gets it as a suffix',
+  MISSING_BLOCKS: 'How many missing blocks you know of and accept. Default: 0',
   EDITS_DIR: 'The first directory of dfs.namenode.edits.dir, which by default is the name directory',
   JOURNAL_DIR: "dfs.journalnode.edits.dir followed by the journal's name, such as /data/jn/mycluster",
   DATA_DIR: 'The first directory of dfs.datanode.data.dir, as a plain path',
@@ -66,6 +71,10 @@ export const VARIABLES = {
 } as const;
 
 export type Variable = keyof typeof VARIABLES;
+
+/** The value of INCOMING_IMAGES or INCOMING_EDITS. */
+export const incomingIn = (directories: readonly string[]): string =>
+  directories.map((directory) => `${directory}/incoming`).join(',');
 
 /** The variables with which an operator agrees to something. The script asks these questions instead. */
 export const CONSENTS = {

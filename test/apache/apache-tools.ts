@@ -1,4 +1,4 @@
-/** A directory with an `hdfs` that runs Apache's own clients. The daemon scripts and the rest stay the lab's. */
+/** A directory with an `hdfs` that runs Apache's own clients. getconf, which the test bed runs, and the rest stay the lab's. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,6 @@ export function apacheTools({ directory = mkdtempSync(join(tmpdir(), 'tools-')),
       haadmin) class=${tools}.DFSHAAdmin ;;
       dfsadmin) class=${tools}.DFSAdmin ;;
       fsck) class=${tools}.DFSck ;;
-      getconf) class=${tools}.GetConf conf= ;;
       oev) class=${tools}.offlineEditsViewer.OfflineEditsViewer ;;
       *) PATH=\${PATH#*:} exec hdfs "$@" ;;
     esac

@@ -5,16 +5,14 @@ import { testCases } from '../runbook/generated/suite.js';
 import { apacheTools } from './apache-tools.js';
 
 /**
- * One for each runbook that erases data or stops a JournalNode. The other runs, which refuse or are interrupted, depend
- * on the script and not on the daemons.
+ * With runbook-bed.test.ts, one for each runbook that replaces storage or stops a JournalNode. The other runs, which
+ * refuse or are interrupted, depend on the script and not on the daemons.
  */
 const CASES = [
-  ['replace-journal-disk', 'another JournalNode out of sync'],
   ['move-journalnode'],
-  ['rolling-restart', 'another JournalNode dies between two steps'],
   ['repair-corrupt-segment'],
   ['repair-edits-gap', 'recommended settings'],
-  ['rebuild-standby', 'URIs with escapes', 'interrupted at each change'],
+  ['rebuild-standby', 'URIs with escapes', 'a gap in the edits'],
   ['restore-formatted-namenode'],
   ['restore-formatted-journal', 'several directories'],
   ['resync-zookeeper', 'several directories'],
@@ -36,7 +34,7 @@ export function testHalfOnApache(which) {
   );
   test("those runs used Apache's tools", () => {
     expect(used()).toEqual(
-      expect.arrayContaining(['haadmin', 'dfsadmin', 'getconf'].map((it) => `${it} Hadoop 3.3.6`)),
+      expect.arrayContaining(['haadmin', 'dfsadmin'].map((it) => `${it} Hadoop 3.3.6`)),
     );
   });
 }

@@ -57,8 +57,8 @@ describe('printed commands', () => {
     };
     for (const command of commands) JSON.stringify(parse(command), collect);
     expect([...programs].sort().join(' ')).toBe(
-      'awk break cat cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir mktemp mv ' +
-        'od pgrep printf read rmdir scp sed seq sleep sort stat tail test touch tr wc zkCli.sh zkServer.sh',
+      'awk break cat continue cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir mktemp mv ' +
+        'od pgrep printf read rmdir scp sed seq sleep sort ssh stat systemctl tail test touch tr true wc zkCli.sh zkServer.sh',
     );
   });
 

@@ -46,7 +46,7 @@ test('on a healthy cluster, it refuses only the runbooks for trouble that it can
   expect(page).toMatch(/none is false.*--cluster conf --script.*# On nn2\n.*"hdfs:\/\/m1:9000" -safemode enter/s);
   expect(values).toMatchObject({ ACTIVE_ID: 'nn1', STANDBY_ID: 'nn2', ACTIVE_RPC: 'm1:9000', OBSERVER_IDS: '' });
   expect(valuesByHost.m2).toMatchObject({ THIS_ID: 'nn2', THIS_RPC: 'm2:9000' });
-  expect(unset).toEqual(['BACKUP_DIR', 'BLOCK_POOL_ID']);
+  expect(unset).toEqual(['NEEDS_IMAGE', 'RUN_ID', 'BLOCK_POOL_ID']);
   expect(text).toMatch(/^Verified on .*nn1 on m1 is active.*^Not verified.*room for one more image.*^Procedure$/ms);
   expect(text).toContain('On the host of nn2 (m2): Stop the NameNode');
   expect(text).toContain('# Set these yourself: BACKUP_DIR, BLOCK_POOL_ID');
@@ -133,7 +133,7 @@ test('white space in a list of JournalNodes hides none of them', async () => {
 
 test('values reach the shell quoted, and wrong ones are refused', async () => {
   const look = await after([]);
-  expect(look('hand-over', "BACKUP_DIR=/a b'$(x)").text).toContain("BACKUP_DIR='/a b'\\''$(x)'");
+  expect(look('rolling-restart', "BACKUP_DIR=/a b'$(x)").text).toContain("BACKUP_DIR='/a b'\\''$(x)'");
   expect(() => look('hand-over', 'BACKUPDIR=/b')).toThrow('did you mean BACKUP_DIR?');
   expect(() => look('hand-over', 'BACKUP_DIR')).toThrow('expected NAME=VALUE');
   expect(() => look('hand-over', 'ACTIVE_ID=nn7')).toThrow('the configuration does not have nn7');

@@ -44,6 +44,7 @@ test('no check passes if the programs that it asks fail, as with a 401 or withou
 
 test('no check of an answer passes on an empty one', () => {
   const hosts = new FakeHosts();
+  hosts.write('m2/journal/ns2/current/VERSION', 'storageType=JOURNAL_NODE');
   hosts.stubs = 'hdfs() { :; }; curl() { :; }; pgrep() { echo 1; }';
   const parsing = CHECKS.filter(({ command }) => /(dfsadmin|-get\w*State|fsck|\/jmx|\/conf)\b/.test(command));
   const passing = parsing.filter((each) => hosts.passes('m2', each, VALUES)).map(({ command }) => command);

@@ -35,6 +35,7 @@ const STUBS = `
       *-getServiceState*) echo active ;;
       *'-safemode get') echo Safe mode is OFF ;;
       *-rollEdits) printf 'Successfully rolled edit logs.\\nNew segment starts at txid 7\\n' ;;
+      *du.reserved) echo 0 ;;
       'getconf -confKey dfs.nameservices') cat "$CONF_DIR/nameservices" ;;
       'getconf -confKey dfs.namenode.name.dir' | getconf*' dfs.namenode.edits.dir') cat "$CONF_DIR/name-dirs" ;;
       'getconf -confKey dfs.namenode.shared.edits.dir') echo "$SHARED_EDITS" ;;

@@ -1,7 +1,7 @@
 /** The commands that all runbooks share, with this machine's own pgrep, getent and cp instead of a lab's. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
+import { readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { confirmed, isLocal, isStopped } from '../../src/runbook/idioms.js';
@@ -40,15 +40,15 @@ test('the copy of a running daemon ends after one pass, although a segment is re
   for (const file of ['VERSION', 'edits_1-2', 'edits_inprogress_3', 'seen_txid'])
     hosts.write(`m1/name/current/${file}`);
   hosts.stubs = 'cp() { mv "$NAME_DIR"/current/edits_{inprogress_3,3-4} 2> /dev/null; command cp "$@"; }';
-  expect(hosts.follow('hand-over', /^Copy the images/)).toBeUndefined();
+  expect(hosts.follow('repair-edits-gap', /^Copy the images/)).toBeUndefined();
   const backup = join(hosts.root, 'm1/backup');
   const copies = readdirSync(backup).map((name) => readdirSync(join(backup, name, 'current')));
   expect(copies).toEqual([['VERSION', 'edits_1-2', 'seen_txid']]);
 });
 
 test.each([
-  ['hand-over', /^Copy the images/, 'm1'],
-  ['rebuild-standby', /^Copy what is in/, 'm2'],
+  ['repair-edits-gap', /^Copy the images/, 'm1'],
+  ['restore-formatted-journal', /^Copy every name/, 'm1'],
 ])('a copy that cannot be written fails in %s', (id, step, host) => {
   const hosts = new FakeHosts();
   for (const file of ['VERSION', 'fsimage_1']) hosts.write(`${host}/name/current/${file}`);
@@ -56,8 +56,32 @@ test.each([
   expect(hosts.follow(id, step)).toMatch(/mktemp/);
 });
 
+test.each([
+  ['104857600', 150_000, true],
+  ['104857600', 140_000, false],
+  ['100m', 140_000, false],
+  ['1G', 1_000_000, false],
+  ['0', 45_000, true],
+])('with %s reserved and %i KB free, an image of 20 MB is copied: %s', (reserved, free, expected) => {
+  const hosts = new FakeHosts();
+  hosts.write('m1/name/current/fsimage_1', Buffer.alloc(20_000 * 1024, 1));
+  hosts.stubs = `hdfs() { echo ${reserved}; }; df() { printf 'header\\nvolume 0 0 ${free}\\n'; }`;
+  expect(hosts.follow('repair-edits-gap', /^Check that the copy leaves/) === undefined).toBe(expected);
+});
+
+test('a configuration is copied without a file that cannot be read, but not without hdfs-site.xml', () => {
+  const hosts = new FakeHosts();
+  for (const host of ['m1', 'm2']) {
+    hosts.write(`${host}/conf/hdfs-site.xml`);
+    symlinkSync('missing', join(hosts.root, host, 'conf/container-executor.cfg'));
+  }
+  expect(hosts.follow('rolling-restart', /^Copy the configuration/)).toBeUndefined();
+  hosts.remove('m2/conf/hdfs-site.xml');
+  expect(hosts.follow('rolling-restart', /^Copy the configuration/)).toMatch(/^m2/);
+});
+
 test('a backup of a mistyped directory fails', () => {
-  expect(new FakeHosts().follow('hand-over', /^Copy the images/)).toMatch(/mktemp/);
+  expect(new FakeHosts().follow('repair-edits-gap', /^Copy the images/)).toMatch(/mktemp/);
 });
 
 test.each([
@@ -70,8 +94,8 @@ test.each([
   ['', '/name', false],
 ])('NAME_DIRS=%s is %s: %s', (NAME_DIRS, configured, expected) => {
   const hosts = new FakeHosts();
-  hosts.write('m2/conf/name-dirs', `${configured}\n`);
-  expect(hosts.follow('rebuild-standby', /NAME_DIRS has exactly/, { NAME_DIRS }) === undefined).toBe(expected);
+  hosts.write('m1/conf/name-dirs', `${configured}\n`);
+  expect(hosts.follow('roll-back-upgrade', /NAME_DIRS has exactly/, { NAME_DIRS }) === undefined).toBe(expected);
 });
 
 test.each([

@@ -1,9 +1,14 @@
 /** The page is short, and it and the script have the commands of the JSON. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PLAIN_STYLE } from '../../src/report/text-page.js';
+import { RUNBOOKS_DIRECTORY } from '../../src/runbook/file.js';
+import { CONFIRMATION } from '../../src/runbook/idioms.js';
 import { runbookPage } from '../../src/runbook/page.js';
 import { commandsOf, numberedSteps, pageSteps } from '../../src/runbook/runbook.js';
 import { stagesOf } from '../../src/runbook/script/stages.js';
+import { runbookText } from '../../src/runbook/text.js';
 import { PROCEDURES, scriptOf } from './scripts.js';
 
 const pageOf = (runbook) => runbookPage(runbook, PLAIN_STYLE);
@@ -20,11 +25,21 @@ function firstMissing(text, parts) {
   });
 }
 
-test('the median page has at most 400 words and 8 steps, and the longest 900 words', () => {
+test('the median page and script are no longer than in 0.6.0, and no page has more than 900 words', () => {
   const words = PROCEDURES.map((each) => wordsIn(pageOf(each)).length);
-  expect(median(words)).toBeLessThanOrEqual(400);
+  expect(median(words)).toBeLessThanOrEqual(315);
   expect(Math.max(...words)).toBeLessThanOrEqual(900);
   expect(median(PROCEDURES.map((each) => pageSteps(each).length))).toBeLessThanOrEqual(8);
+  const scripts = PROCEDURES.map((each) => scriptOf(each));
+  expect(median(scripts.map((script) => script.split('\n').length))).toBeLessThanOrEqual(1601);
+  expect(median(scripts.map((script) => script.length))).toBeLessThanOrEqual(58_765);
+});
+
+test.for(PROCEDURES)('$title: the page and --full ask before a command that discards data', (runbook) => {
+  for (const text of [pageOf(runbook), runbookText(runbook, PLAIN_STYLE)]) {
+    const discarding = [...text.matchAll(/^(.*)\n +hdfs .*-rollingUpgrade (rollback|finalize)$/gm)];
+    expect(discarding.map(([, before]) => before.trim())).toEqual(/upgrade/.test(runbook.id) ? [CONFIRMATION] : []);
+  }
 });
 
 test.for(PROCEDURES)('$title: the page leads with the script, and has each change in order', (runbook) => {
@@ -37,13 +52,10 @@ test.for(PROCEDURES)('$title: the page leads with the script, and has each chang
 
 test.for(PROCEDURES)('$title: the script has every step but the checks of typed values', (runbook) => {
   const steps = numberedSteps(runbook).filter(({ step }) => !step.byHand);
-  const commands = steps.flatMap(({ step }) => commandsOf(step).filter(({ consent }) => !consent));
-  expect(
-    firstMissing(
-      scriptOf(runbook),
-      commands.map(({ command }) => command),
-    ),
-  ).toBeUndefined();
+  const commands = steps.flatMap(({ step }) => commandsOf(step).filter(({ consent, byHand }) => !consent && !byHand));
+  const script = scriptOf(runbook);
+  expect(commands.filter(({ command }) => firstMissing(script, [command]))).toEqual([]);
+  expect(script.slice(0, 500)).toMatch(/EXPERIMENTAL.*Cloudera Manager.*Hadoop's own start scripts/s);
   const staged = stagesOf(runbook).flat();
   const isPrecondition = ({ section }) => section === 'preconditions';
   const numbers = (all) => all.map(({ number }) => number);
@@ -51,4 +63,12 @@ test.for(PROCEDURES)('$title: the script has every step but the checks of typed 
   expect(numbers(staged.slice(steps.filter(isPrecondition).length))).toEqual(
     numbers(steps.filter((each) => !isPrecondition(each))),
   );
+});
+
+test.for(PROCEDURES)('$title: the script has every function of the library that it calls', (runbook) => {
+  const script = scriptOf(runbook).replace(/^ *#.*/gm, '');
+  const directory = join(RUNBOOKS_DIRECTORY, 'script');
+  const library = readdirSync(directory).map((name) => readFileSync(join(directory, name), 'utf8'));
+  const names = [...library.join('\n').matchAll(/^(\w+_\w+)\(\)/gm)].map(([, name]) => name);
+  expect(names.filter((name) => new RegExp(`\\b${name}\\b`).test(script) && !script.includes(`${name}()`))).toEqual([]);
 });

@@ -4,10 +4,9 @@ import { rehearse } from '../../src/api/rehearse.js';
 import { rehearseRunbook } from '../../src/index.js';
 import { readRunbook } from '../../src/runbook/file.js';
 import { SECTIONS } from '../../src/runbook/runbook.js';
-import { isExtended } from '../extent.js';
 import { LIMIT_MS, topologyFor } from './clusters.js';
 
-const SAMPLE = isExtended ? ['restore-formatted-namenode', 'rolling-restart', 'resync-zookeeper'] : ['hand-over'];
+const SAMPLE = ['restore-formatted-namenode', 'rolling-restart', 'resync-zookeeper'];
 
 test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }, async (id) => {
   const { verdict, reason, steps, drill } = await rehearseRunbook(id, { topology: topologyFor(id) });
@@ -21,7 +20,7 @@ test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }
       .flatMap(({ text }) => /^\S+\$ (.*)/s.exec(text)?.[1] ?? []);
     const commandsOf = (kind) =>
       runbook[section].flatMap((step) =>
-        step.kind === kind && !step.byHand ? step.commands.map(({ command }) => command) : [],
+        step.kind === kind && !step.byHand ? step.commands.flatMap(({ command, byHand }) => (byHand ? [] : command)) : [],
       );
     const always = [...commandsOf('commands'), ...runbook[section].flatMap((step) => step.condition ?? [])];
     expect(always.filter((command) => !run.includes(command))).toEqual([]);

@@ -17,19 +17,23 @@ function without(id, pattern) {
 }
 
 test.each([
-  ['rebuild-standby', /copied \$dir/, 'erases NAME_DIRS without a copy of it'],
-  ['restore-formatted-journal', /journal-X/, 'erases JOURNAL_DIR without a copy of it'],
-  ['repair-corrupt-segment', /journal-X/, 'erases JOURNAL_DIR without a copy of it'],
-  ['replace-journal-disk', /damaged-X/, 'erases JOURNAL_DIR without a copy of it'],
-  ['rolling-restart', /conf-X/, 'erases CONF_DIR without a copy of it'],
+  ['restore-formatted-journal', /copied \$dir/, 'changes NAME_DIRS without a copy of it'],
+  ['rolling-restart', /conf-X/, 'changes CONF_DIR without a copy of it'],
+  ...['rolling-restart', 'move-journalnode', 'replace-journal-disk', 'rolling-upgrade'].map((id) => [
+    id,
+    /NameJournalStatus/,
+    'does not check the quorum',
+  ]),
+  ['replace-journal-disk', /^pgrep/, 'does not check that the journalnode is stopped'],
+  ['rolling-upgrade', /Missing block|SoftwareVersion|fsimage_rollback/, 'discards data without fresh evidence'],
   ['rolling-restart', /^pgrep .*journalnode/, 'does not verify the stop of the journalnode'],
   ['rebuild-standby', /^pgrep .*namenode/, 'does not check that the namenode is stopped'],
   ['resync-zookeeper', /^pgrep/, 'does not check that the zookeeper is stopped'],
   ['resume-checkpoints', /-getServiceState/, 'does not check the HA state'],
   ['rebuild-standby', /^test "\$THIS_ID"/, 'does not check the host'],
   ['leave-safe-mode', /turned on manually/, 'does not check the host'],
-  ['roll-back-upgrade', /copied \$dir/, 'erases NAME_DIRS without a copy of it'],
-  ['roll-back-upgrade', /journal-X/, 'erases JOURNAL_DIR without a copy of it'],
+  ['roll-back-upgrade', /copied \$dir/, 'changes NAME_DIRS without a copy of it'],
+  ['roll-back-upgrade', /journal-X/, 'changes JOURNAL_DIR without a copy of it'],
   ['roll-back-upgrade', /DISCARD_WRITES/, 'discards writes without a confirmation'],
 ])('%s without %s %s', (id, pattern, rule) => {
   expect(violationsOf(without(id, pattern)).join('\n')).toContain(rule);
@@ -38,7 +42,7 @@ test.each([
 test.each(UPGRADE_IDS)('%s must mark its point of no return', (id) => {
   const { runbook } = readRunbook(id);
   const repair = runbook.repair.map(({ irreversible: _irreversible, ...step }) => step);
-  expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('is not marked as irreversible')]);
+  expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('is not marked as the one irreversible')]);
 });
 
 test.each([
@@ -47,6 +51,9 @@ test.each([
   ['rebuild-standby', { shows: undefined }, 'hides a change from the page'],
   ['rebuild-standby', { shows: 'hdfs --daemon stop journalnode' }, 'shows a command that it does not run'],
   ['resume-checkpoints', { always: false }, 'can leave writes blocked'],
+  ['rebuild-standby', { setsAside: undefined }, 'moves storage without saying where to'],
+  ['rolling-upgrade', { discards: false }, 'is not marked as the one irreversible'],
+  ['rolling-upgrade', { changes: true }, 'discards data without fresh evidence'],
 ])('%s with %j in each command %s', (id, fields, rule) => {
   const { runbook } = readRunbook(id);
   const repair = runbook.repair.map(({ commands, ...step }) => ({
@@ -57,19 +64,40 @@ test.each([
 });
 
 test('a copy on another host does not count', () => {
-  const { runbook } = readRunbook('rebuild-standby');
-  const backup = runbook.backup.map((step) => ({ ...step, on: 'active' }));
-  expect(violationsOf({ ...runbook, backup }).join()).toContain('erases NAME_DIRS without a copy of it');
+  const { runbook } = readRunbook('restore-formatted-journal');
+  const backup = runbook.backup.map((step) => ({ ...step, on: 'standby' }));
+  expect(violationsOf({ ...runbook, backup }).join()).toContain('changes NAME_DIRS without a copy of it');
 });
 
-test.each(['rm -rf "$NAME_DIR"', 'hdfs namenode -format', 'hdfs haadmin -failover --forcefence a b'])(
-  'no runbook may have %s',
-  (command) => {
-    const { runbook } = readRunbook('hand-over');
-    const repair = [{ on: 'any', kind: 'commands', commands: [{ command, shows: command, changes: true }] }];
-    expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('no runbook may have')]);
-  },
-);
+test('an impact must say that writes fail', () => {
+  const { runbook } = readRunbook('repair-edits-gap');
+  expect(violationsOf({ ...runbook, impact: 'Writes are blocked.' })).toEqual(['the impact omits that writes fail']);
+});
+
+test.each([
+  'rm -rf "$NAME_DIR"',
+  'find "$NAME_DIR" -delete',
+  'mv "$BACKUP_DIR/a" "$NAME_DIR/b"',
+  'ln -f "$BACKUP_DIR/a" "$NAME_DIR/b"',
+  'cp -p "$BACKUP_DIR/a" "$NAME_DIR/b"',
+  'scp -p "$GOOD_JN_HOST:$SEGMENT" "$JOURNAL_DIR/current/"',
+  'echo > "$NAME_DIR/current/seen_txid"',
+  'hdfs namenode -format',
+  'hdfs namenode -bootstrapStandby',
+  'hdfs namenode -bootstrapStandby -nonInteractive -force',
+  'hdfs namenode -initializeSharedEdits -force',
+  'hdfs haadmin -failover --forcefence a b',
+])('no command, condition or line of a page may be %s', (text) => {
+  const { runbook } = readRunbook('hand-over');
+  const step = { title: 'Step', on: 'any', kind: 'commands' };
+  for (const each of [
+    { ...step, commands: [{ command: text }] },
+    { ...step, commands: [{ command: 'true', shows: text }] },
+    { ...step, commands: [{ command: 'true', done: text }] },
+    { ...step, kind: 'conditional', condition: text, commands: [{ command: 'true' }] },
+  ])
+    expect(violationsOf({ ...runbook, repair: [each] }).join()).toContain('has a command that can erase');
+});
 
 test('every runbook of 0.4.0 that stops a daemon breaks a rule', () => {
   const stopping = RUNBOOK_IDS.filter((id) => / stop\b/.test(JSON.stringify(RELEASED[id])));

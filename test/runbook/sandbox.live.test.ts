@@ -34,6 +34,6 @@ test("the commands touch none of the user's paths, whatever characters they have
     'stub',
   ]);
   expect(out, err).toMatch(/^PASSED replace-journal-disk/);
-  expect(err).toMatch(/^j3 \| Step 2 of 4\. Stop the JournalNode\n.*majority\nj3 \| +\+ hdfs --daemon stop j/m);
+  expect(err).toMatch(/^j3 \| Step 1 of 3\. Stop the JournalNode\n.*majority\nj3 \| +\+ hdfs --daemon stop j/m);
   expect([real, conf].map(contentsOf)).toEqual(before);
 });

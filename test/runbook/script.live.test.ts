@@ -1,4 +1,4 @@
-/** The script as an operator meets it. test/runbook/generated has each runbook's steps. */
+/** The script with a lab's programs. engine/ has its questions and state, and generated/ each runbook's steps. */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
@@ -15,53 +15,6 @@ async function labWith(settings) {
   await lab.up(settings);
   return lab;
 }
-
-const pidsOf = async (lab) => rolesOf(await lab.status()).map(({ pid }) => pid);
-
-test('it checks, asks, refuses a wrong word, leaves safe mode on a failure, and repeats nothing', async () => {
-  const lab = await labWith();
-  await lab.write('rebuild-standby');
-  const script = 'bash rebuild-standby.sh';
-  const pids = await pidsOf(lab);
-  const refusalOf = async (host, words) => {
-    const { code, out } = await lab.type(host, `${script} ${words}`);
-    expect(code, out).toBe(2);
-    return out;
-  };
-  expect(await refusalOf('m1', '')).toContain('The ID of the NameNode to rebuild');
-  expect(await refusalOf('m1', 'STANDBY_ID=nn1')).toContain('that is the active NameNode');
-  expect(await refusalOf('m1', 'STANDBY_ID=nn2 NAME_DIRS=file:///data/name')).toContain(
-    'NAME_DIRS cannot be specified',
-  );
-
-  const checked = await lab.type('m1', `${script} STANDBY_ID=nn2 --check`);
-  const [, elsewhere] = /^Also run on m2: (.*)/m.exec(checked.out);
-  expect(await lab.type('m2', elsewhere)).toMatchObject({
-    code: 0,
-    out: expect.stringContaining('ok: nn2 has no other'),
-  });
-
-  const asked = await lab.follow('m1', `${script} STANDBY_ID=nn2`, { prefix: 'NAME_DIR=/exported ', suffix: '' });
-  expect(asked).toMatchObject({ code: 4, host: 'm1', out: expect.stringContaining(`${script} --yes`) });
-  expect(await pidsOf(lab)).toEqual(pids);
-  const [, word] = asked.lines[1];
-  expect(await refusalOf('m2', word.replace(script, '').replace('nn2', 'nn1'))).toContain('incomplete');
-
-  lab.replace('hdfs', 'case $* in *-bootstrapStandby*) echo disk failed >&2; exit 5 ;; esac; next "$@"');
-  const failed = await lab.follow('m1', script);
-  expect(failed).toMatchObject({ code: 1, host: 'm2' });
-  expect(failed.out).toMatch(/^STOPPED on m2.*disk failed.*not yet started them: namenode\n/ms);
-  expect(await lab.well('m1', 'hdfs dfsadmin -fs hdfs://m1:8020 -safemode get')).toContain('OFF');
-
-  rmSync(join(lab.programs, 'hdfs'));
-  const restarted = await lab.type('m2', `${script} --again STANDBY_ID=nn2`);
-  const completed = await lab.follow('m2', /unfinished run instead: (.*)/.exec(restarted.out)[1]);
-  expect(completed.code, completed.all).toBe(0);
-  expect(completed.all).not.toContain('--daemon stop');
-  expect(await refusalOf('m2', word.replace(script, ''))).toContain('is complete');
-  const [, log] = /Log: (.*)/.exec(completed.out);
-  expect(readFileSync(log, 'utf8')).toMatch(/exit code 5\ndisk failed.*rebuild-standby is complete/s);
-});
 
 test('it does not erase the only namespace, which the configuration names as a URI', async () => {
   const lab = await labWith({ 'dfs.namenode.name.dir': 'file:///data/my%20name' });
@@ -96,8 +49,8 @@ test("it uses Hadoop 2's script, or the operator's commands", async () => {
     ...['m2 service zkfc stop', 'm1 service zkfc stop', 'm1 service zkfc start', 'm2 service zkfc start'],
   ]);
 
-  await lab.write('free-journal-disks');
-  const { code, out } = await lab.type('m1', `bash free-journal-disks.sh ${own[0]}`);
+  await lab.write('roll-back-upgrade');
+  const { code, out } = await lab.type('m1', `bash roll-back-upgrade.sh ${own[0]}`);
   expect({ code, out }).toEqual({ code: 2, out: expect.stringContaining('must pass on the variable "options"') });
 });
 

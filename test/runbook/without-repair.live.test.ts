@@ -2,11 +2,9 @@
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/api/rehearse.js';
 import { readRunbook } from '../../src/runbook/file.js';
-import { isExtended } from '../extent.js';
 import { LIMIT_MS, REPAIR_IDS, topologyFor } from './clusters.js';
 
 const CHECK_LIMIT_MS = 3000;
-const SAMPLE = ['repair-corrupt-segment', 'restore-formatted-namenode', 'unblock-fencing'];
 
 /** The commands that start a daemon stay, so that the check does not fail merely because one is stopped. */
 function onlyStarts(step, _index, steps) {
@@ -18,7 +16,7 @@ function onlyStarts(step, _index, steps) {
     : { ...step, commands: starts.map(({ command }) => ({ command: `${command}; true`, changes: true })) };
 }
 
-test.each(isExtended ? REPAIR_IDS : SAMPLE)('%s fails without its repair', { timeout: LIMIT_MS }, async (id) => {
+test.each(REPAIR_IDS)('%s fails without its repair', { timeout: LIMIT_MS }, async (id) => {
   const file = readRunbook(id);
   const runbook = { ...file.runbook, repair: file.runbook.repair.flatMap(onlyStarts) };
   const waits = { conditionMs: LIMIT_MS / 4, resultMs: CHECK_LIMIT_MS };

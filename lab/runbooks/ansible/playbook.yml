@@ -1,7 +1,8 @@
 # ansible-playbook -i inventory.yml playbook.yml
 #
 # Runs the script on one host at a time, in the order that the script asks for. It does not ask before the first change.
-# It fails where the script stops or waits for you. Run it again to go on from there.
+# It fails where the script stops or waits for you, and it goes on with an unfinished run only if you say so:
+#   -e resume=true    Go on with the last run
 #   -e confirm=CODE   Answer the question for which the script has printed --confirm CODE
 #   -e again=true     Begin a new run
 #   -e lost=HOST,...  Skip these hosts, where the script allows that

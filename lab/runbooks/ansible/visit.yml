@@ -6,7 +6,9 @@
       ansible.builtin.command:
         argv: >-
           {{ ['bash', '--login', hostvars[host].copied.dest | default(runbook_script), '--porcelain', '--yes']
-             + (['--continue', position] if position is defined else ['--again'] if again | default(false) | bool else [])
+             + (['--continue', position] if position is defined
+                else ['--again'] if again | default(false) | bool
+                else ['--continue', 'last'] if resume | default(false) | bool else [])
              + (['--confirm', confirm | string] if confirm is defined else [])
              + (['LOST_HOSTS=' + lost] if lost is defined else []) }}
       delegate_to: "{{ host }}"

@@ -27,7 +27,10 @@ read_setting() {
 }
 
 # items LIST: prints each item of a list with commas, trimmed, on its own line.
-items() { printf '%s\n' "$1" | tr , '\n' | sed -E 's/^[[:space:]]+//; s/[[:space:]]+$//; /^$/d'; }
+items() {
+  local item
+  while IFS=$' \t\r' read -r item; do [[ -z $item ]] || printf '%s\n' "$item"; done <<< "${1//,/$'\n'}"
+}
 
 # contains LIST ITEM
 contains() { [[ ,$1, == *,"$2",* ]]; }
@@ -127,6 +130,7 @@ variables_in() {
 forget_host() {
   local name
   rm -f "$WORK"/cache/* "${ANSWERS:-$WORK/cache}"/*
-  [[ -z $USES_HADOOP ]] || read_site_files
+  SECURITY=''
+  read_site_files #: hdfs
   for name in $OF_HOST; do unset "$name"; done
 }

@@ -11,27 +11,24 @@ hdfs() {
 # A condition that contains a failed request has decided nothing.
 note_failure() {
   local status=$?
-  : > "$WORK/request-failed"
+  echo > "$WORK/request-failed"
   return "$status"
 }
 
 # Each call starts a JVM, so the answers are kept in ANSWERS. Only "is missing" means that a key is not set.
 ask_hadoop() {
-  local file key=${*: -1}
+  local file answer key=${*: -1}
+  if (($# == 2)); then file=$ANSWERS/${key//\//_}; else file=$ANSWERS/$(checksum "$@"); fi
   # A key with the nameservice as its suffix has no default, so one that the files do not mention is not set.
   if [[ -n $SITE_FILES && $SITE_FILES != *"$key"* && $SITE_FILES == *"dfs.ha.namenodes.$NAMESERVICE"* ]] &&
     { [[ $key == *".$NAMESERVICE" ]] || contains "$NAMENODE_IDS" "${key#*".$NAMESERVICE."}"; }; then
-    echo "Configuration $key is missing." >&2
-    return 255
-  fi
-  file=$ANSWERS/$(checksum "$@")
-  if [[ ! -e $file.found && ! -e $file.missing ]]; then
-    if command hdfs getconf "$@" > "$WORK/value" 2> "$WORK/error" < /dev/null; then mv "$WORK/value" "$file.found"
-    elif grep -q 'is missing' "$WORK/error"; then mv "$WORK/error" "$file.missing"
-    else { echo "hdfs getconf $*" && cat "$WORK/error"; } > "$WORK/unreadable" && return 255; fi
-  fi
-  [[ -e $file.found ]] || { cat "$file.missing" >&2 && return 255; }
-  cat "$file.found"
+    answer=missing
+  elif [[ -s $file ]]; then answer=$(< "$file")
+  elif answer="="$(command hdfs getconf "$@" 2> "$WORK/error" < /dev/null) ||
+    { grep -q 'is missing' "$WORK/error" && answer=missing; }; then printf %s "$answer" > "$file"
+  else { echo "hdfs getconf $*" && cat "$WORK/error"; } > "$WORK/unreadable" && return 255; fi
+  [[ $answer == =* ]] || { echo "Configuration $key is missing." >&2 && return 255; }
+  printf '%s\n' "${answer#=}"
 }
 
 # The answers last while the run, the installation and the site files stay the same. If those include other files, they
@@ -48,17 +45,14 @@ read_site_files() {
 
 is_hadoop_2() {
   [[ -s $WORK/cache/version ]] || command hdfs version > "$WORK/cache/version"
-  grep -q '^Hadoop 2[.]' "$WORK/cache/version"
+  [[ $'\n'$(< "$WORK/cache/version") == *$'\nHadoop 2.'* ]]
 }
 
 curl() {
   local -a options=(--max-time 60) further
   read -r -a further <<< "$CURL_OPTIONS"
   if uses_kerberos; then options+=(--negotiate --user :); fi
-  if [[ -n $CERTIFICATES ]]; then
-    printf '%s\n' "$CERTIFICATES" > "$WORK/trusted.pem"
-    options+=(--cacert "$WORK/trusted.pem")
-  fi
+  [[ -z $CERTIFICATES ]] || { echo "$CERTIFICATES" > "$WORK/trusted.pem" && options+=(--cacert "$WORK/trusted.pem"); }
   command curl "${options[@]}" "${further[@]}" "$@" || note_failure
 }
 
@@ -73,12 +67,15 @@ zkServer.sh() {
   else control_daemon "$1" zookeeper; fi
 }
 
-uses_kerberos() { hdfs getconf -confKey hadoop.security.authentication 2> /dev/null | grep -qix kerberos; }
+uses_kerberos() {
+  [[ -n $SECURITY ]] || SECURITY=$(hdfs getconf -confKey hadoop.security.authentication 2> /dev/null)
+  [[ $SECURITY == [Kk][Ee][Rr][Bb]* ]]
+}
 
 # Like pgrep, it exits with 1 only if there is certainly no such process.
 has_process() {
-  if [[ $1 == zookeeper ]]; then pgrep -f '[Q]uorumPeerMain'
-  else pgrep -f "[-]Dproc_$1"; fi > /dev/null
+  if [[ $1 == zookeeper ]]; then pgrep -f '[Q]uorumPeerMain' > /dev/null; return; fi #: ZK_HOST
+  pgrep -f "[-]Dproc_$1" > /dev/null
 }
 
 # control_daemon start|stop|status DAEMON [OPTION...]
@@ -90,11 +87,21 @@ control_daemon() {
   if [[ $1 == start ]] && type -P setsid > /dev/null; then detached=(setsid); fi
   if [[ -n $own && $1 == status ]]; then has_process "$2"
   elif [[ -n $own ]]; then daemon=$2 options=${*:3} bash -c "$own" 9>&-
-  elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&-
+  elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&- #: ZK_HOST
   elif is_hadoop_2; then
     if [[ $1 == status ]]; then status_in_hadoop_2 "$2"
     else "${detached[@]}" "$(daemon_script)" "$@" 9>&-; fi
   else "${detached[@]}" "${program[@]}" "$@" 9>&-; fi
+}
+
+# command_for start|stop DAEMON [OPTIONS]: prints what an operator types for that.
+command_for() {
+  local own=$STOP_COMMAND
+  [[ $1 != start ]] || own=$START_COMMAND
+  if [[ -n $own ]]; then echo "daemon=$2 options='$3'; $own"
+  elif [[ $2 == zookeeper ]]; then echo "zkServer.sh $1" #: ZK_HOST
+  elif is_hadoop_2; then echo "$(daemon_script) $1 $2${3:+ $3}"
+  else echo "hdfs --daemon $1 $2${3:+ $3}"; fi
 }
 
 daemon_script() {
@@ -111,15 +118,17 @@ status_in_hadoop_2() (
 
 # Refuses a host on which the steps could not work, before any of them runs.
 check_hadoop() {
-  local address
-  type -P hdfs > /dev/null || PATH=$PATH:${HADOOP_HOME:-/nonexistent}/bin
   type -P hdfs > /dev/null || usage_error 'hdfs is not in the PATH.' 'Add its directory, or set HADOOP_HOME.'
   read_site_files
   uses_kerberos || return 0
   if type -P klist > /dev/null && ! klist -s; then
     usage_error 'There is no valid Kerberos ticket.' "Run kinit as HDFS's superuser, and then this script again."
   fi
-  [[ -n $STARTS_DATANODES && -z $START_COMMAND && $EUID != 0 ]] || return 0
+  [[ -n $START_COMMAND || $EUID == 0 ]] || check_datanode_port #: --starts datanode
+}
+
+check_datanode_port() {
+  local address
   read_setting address dfs.datanode.address
   ((${address##*:} >= 1024)) || usage_error "Only root can start a DataNode at $address." \
     'Specify START_COMMAND and STOP_COMMAND with sudo. The top of this script has examples.'

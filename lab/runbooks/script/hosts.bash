@@ -4,9 +4,14 @@
 is_here() {
   local address
   [[ $1 != "$OWN_NAME" && $1 != localhost ]] || return 0
-  for address in $(getent ahosts "$1" | cut -d ' ' -f 1 | sort -u); do
-    [[ $address == 127.0.0.1 || " $OWN_ADDRESSES " != *" $address "* ]] || return 0
-  done
+  contains "$OWN_NAMES" "$1" && return
+  ! contains "$OTHER_NAMES" "$1" || return
+  [[ -n $OWN_ADDRESSES ]] || OWN_ADDRESSES=$({ hostname -I; hostname -i; } 2> /dev/null)
+  while read -r address _; do
+    [[ -z $address || $address == 127.0.0.1 || " ${OWN_ADDRESSES//$'\n'/ } " != *" $address "* ]] ||
+      { OWN_NAMES+=,$1 && return; }
+  done <<< "$(getent ahosts "$1")"
+  OTHER_NAMES+=,$1
   return 1
 }
 
@@ -23,61 +28,57 @@ listed_name() {
 }
 
 # counterpart ITEM LIST OTHER_LIST: the item of the other list at the same position.
-counterpart() { paste <(items "$2") <(items "$3") | awk -v item="$1" '$1 == item {print $2}'; }
+counterpart() {
+  local item others=${3// /},
+  for item in $(items "$2"); do
+    [[ $item != "$1" ]] || echo "${others%%,*}"
+    others=${others#*,}
+  done
+}
 
 host_of() { counterpart "$1" "$NAMENODE_IDS" "$NAMENODE_HOSTS"; }
 
-state_of() {
-  local file=$WORK/cache/state-$1
-  [[ -e $file ]] || command hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$1" > "$file" 2>> "${LOG:-/dev/null}" < /dev/null
-  grep -xE 'active|standby|observer' "$file" || echo unreachable
-}
-
-ids_in_state() {
-  local id
-  for id in $(items "$NAMENODE_IDS"); do
-    [[ $(state_of "$id") != "$1" ]] || echo "$id"
-  done | paste -s -d , -
-}
-
-states() {
-  local id text=''
-  for id in $(items "$NAMENODE_IDS"); do text+="${text:+, }$id is $(state_of "$id")"; done
-  printf %s "$text"
+# except LIST ITEM
+except() {
+  local list=,$1,
+  items "${list//,"$2",/,}"
 }
 
 hosts_in() {
   case $1 in
-    active) host_of "$ACTIVE_ID" ;;
-    standby) host_of "$STANDBY_ID" ;;
-    namenode) host_of "$AFFECTED_ID" ;;
-    namenodes) items "$NAMENODE_HOSTS" ;;
-    other-namenodes) items "$NAMENODE_HOSTS" | grep -vFx "$(host_of "$ACTIVE_ID")" ;;
-    journalnode) echo "$JN_HOST" ;;
-    good-journalnode) echo "$GOOD_JN_HOST" ;;
-    journalnodes) items "$JOURNALNODE_HOSTS" ;;
-    other-journalnodes) items "$JOURNALNODE_HOSTS" | grep -vFx "$JN_HOST" ;;
-    datanode) items "$DATANODE_HOSTS" | head -n 1 ;;
-    datanodes) items "$DATANODE_HOSTS" ;;
-    zookeeper) echo "$ZK_HOST" ;;
-    other-zookeepers) items "$ZOOKEEPER_HOSTS" | grep -vFx "$ZK_HOST" ;;
-    new) echo "$NEW_HOST" ;;
-    all) items "$JOURNALNODE_HOSTS,$NAMENODE_HOSTS,$DATANODE_HOSTS" ;;
+    active) host_of "$ACTIVE_ID" ;; #: on:active
+    standby) host_of "$STANDBY_ID" ;; #: on:standby
+    namenode) host_of "$AFFECTED_ID" ;; #: on:namenode
+    namenodes) items "$NAMENODE_HOSTS" ;; #: on:namenodes
+    other-namenodes) except "$NAMENODE_HOSTS" "$(host_of "$ACTIVE_ID")" ;; #: on:other-namenodes
+    journalnode) echo "$JN_HOST" ;; #: on:journalnode
+    good-journalnode) echo "$GOOD_JN_HOST" ;; #: on:good-journalnode
+    journalnodes) items "$JOURNALNODE_HOSTS" ;; #: on:journalnodes
+    other-journalnodes) except "$JOURNALNODE_HOSTS" "$JN_HOST" ;; #: on:other-journalnodes
+    datanode) items "${DATANODE_HOSTS%%,*}" ;; #: on:datanode
+    datanodes) items "$DATANODE_HOSTS" ;; #: on:datanodes
+    zookeeper) echo "$ZK_HOST" ;; #: on:zookeeper
+    other-zookeepers) except "$ZOOKEEPER_HOSTS" "$ZK_HOST" ;; #: on:other-zookeepers
+    new) echo "$NEW_HOST" ;; #: on:new
+    all) items "$JOURNALNODE_HOSTS,$NAMENODE_HOSTS,$DATANODE_HOSTS" ;; #: on:all
   esac
 }
 
 # Lists the hosts of each step once, because the choices cannot change during a run.
 place_steps() {
-  local step
-  for step in "${!GROUP[@]}"; do HOSTS[step]=$(hosts_in "${GROUP[step]}" | paste -s -d , -); done
+  local step hosts
+  for step in "${!GROUP[@]}"; do
+    hosts=$(hosts_in "${GROUP[step]}")
+    HOSTS[step]=${hosts//$'\n'/,}
+  done
 }
 
 # visits STAGE FROM: the hosts of a stage. FROM, where the last stage ended, comes first if it has a part in this one.
 visits() {
-  local step all=''
+  local step host all='' seen=''
   for step in ${STAGES[$1]}; do all+=,${HOSTS[step]}; done
   if [[ -z ${all//,/} && ${GROUP[${STAGES[$1]%% *}]} == any ]] || contains "$all" "$2"; then all=$2,$all; fi
-  items "$all" | awk '!seen[$0]++'
+  for host in $(items "$all"); do contains "$seen" "$host" || { echo "$host" && seen+=,$host; }; done
 }
 
 # is_for STEP HOST POSITION: a step for any host runs at the first visit of its stage.
@@ -87,8 +88,8 @@ is_for() {
 
 # may_skip HOST: whether the runbook is still safe without it.
 may_skip() {
-  ! contains "$NAMENODE_HOSTS,$ZOOKEEPER_HOSTS,$NEW_HOST" "$1" || [[ $1 == "$LOSABLE" ]] || return 1
-  [[ $1 == "$LOSABLE" ]] || ! contains "$JOURNALNODE_HOSTS" "$1"
+  if [[ $1 == "${!MAY_BE_LOST}" ]]; then ! contains "$NAMENODE_HOSTS" "$1"; return; fi #: MAY_BE_LOST
+  ! contains "$NAMENODE_HOSTS,$JOURNALNODE_HOSTS,$ZOOKEEPER_HOSTS,$NEW_HOST" "$1"
 }
 
 # must_be_in NAME LIST
@@ -96,22 +97,25 @@ must_be_in() {
   [[ -z ${!1} ]] || contains "$2" "${!1}" || usage_error "$1=${!1}: the cluster does not have ${!1}." "Specify one of $2."
 }
 
+must_pass_on() {
+  [[ -z $START_COMMAND || -z $1 || $START_COMMAND == *options* ]] ||
+    usage_error "This runbook starts a daemon with $1. START_COMMAND must pass on the variable \"options\"." \
+      'systemctl takes none, so make the unit read them from its environment, or use hdfs --daemon for this run.'
+}
+
+must_be_plain() { [[ ${!1} != *[^A-Za-z0-9._-]* ]] || usage_error "$1=${!1}: use only letters, digits, dots and hyphens."; }
+
 check_choices() {
   local name host
   for name in ACTIVE_ID STANDBY_ID AFFECTED_ID; do must_be_in "$name" "$NAMENODE_IDS"; done
-  for name in JN_HOST GOOD_JN_HOST; do must_be_in "$name" "$JOURNALNODE_HOSTS"; done
-  must_be_in ZK_HOST "$ZOOKEEPER_HOSTS"
-  for name in NEW_HOST NEW_ID; do
-    [[ ${!name} != *[^A-Za-z0-9._-]* ]] || usage_error "$name=${!name}: use only letters, digits, dots and hyphens."
-  done
-  [[ -z $STANDBY_ID || $STANDBY_ID != "$ACTIVE_ID" ]] ||
-    usage_error "STANDBY_ID=$STANDBY_ID: that is the active NameNode." "Specify another one of $NAMENODE_IDS."
-  [[ ${BACKUP_DIR-/} == /* ]] || usage_error "BACKUP_DIR=$BACKUP_DIR: specify an absolute path."
-  [[ $WAIT,$LONG_WAIT =~ ^[0-9]+,[0-9]+$ ]] || usage_error 'WAIT and LONG_WAIT must be numbers of seconds.'
-  [[ -z $START_COMMAND || -z $START_OPTIONS || $START_COMMAND == *options* ]] ||
-    usage_error "This runbook starts a daemon with $START_OPTIONS." 'START_COMMAND must pass on the variable "options".'
-  LOSABLE=${MAY_BE_LOST:+${!MAY_BE_LOST}}
-  ! contains "$NAMENODE_HOSTS" "$LOSABLE" || LOSABLE=''
+  for name in JN_HOST GOOD_JN_HOST; do must_be_in "$name" "$JOURNALNODE_HOSTS"; done #: JN_HOST
+  must_be_in ZK_HOST "$ZOOKEEPER_HOSTS" #: ZK_HOST
+  for name in NEW_HOST NEW_ID; do must_be_plain "$name"; done #: NEW_HOST
+  [[ -z $STANDBY_ID || $STANDBY_ID != "$ACTIVE_ID" ]] || #: STANDBY_ID
+    usage_error "STANDBY_ID=$STANDBY_ID: that is the active NameNode." "Specify another one of $NAMENODE_IDS." #: STANDBY_ID
+  [[ ${BACKUP_DIR-/} == /* ]] || usage_error "BACKUP_DIR=$BACKUP_DIR: specify an absolute path." #: BACKUP_DIR
+  for name in WAIT LONG_WAIT MISSING_BLOCKS; do [[ ${!name-0} =~ ^[0-9]+$ ]] || usage_error "$name must be a number."; done
+  must_pass_on "$START_OPTIONS" #: START_OPTIONS
   for host in $(items "$LOST_HOSTS"); do
     may_skip "$host" || usage_error "LOST_HOSTS: this runbook cannot do without $host."
   done

@@ -1,11 +1,16 @@
 # Output and the log.
 
-log() { [[ -z $LOG ]] || printf '%s %s\n' "$(date '+%F %T')" "$*" >> "$LOG"; }
+log() {
+  local now
+  [[ -n $LOG ]] || return 0
+  printf -v now '%(%F %T)T' -1 2> /dev/null || now=$(date '+%F %T')
+  printf '%s %s\n' "$now" "$*" >> "$LOG"
+}
 
 # Paths and the daemons' answers can contain control characters, which must not reach the terminal.
 say() {
   local text=$*
-  [[ $text != *[[:cntrl:]]* ]] || text=$(printf %s "$text" | tr -d '\000-\010\013-\037\177')
+  [[ ${text//$'\n'/} != *[[:cntrl:]]* ]] || text=$(printf %s "$text" | tr -d '\000-\010\013-\037\177')
   printf '%s\n' "$text"
   log "$text"
 }
@@ -13,7 +18,7 @@ say() {
 # indented TEXT: prints each of its lines after two spaces.
 indented() { [[ -z $1 ]] || say "  ${1//$'\n'/$'\n'  }"; }
 
-wrapped() { printf '%s\n' "$*" | fold -s -w 100 | sed 's/ *$//'; }
+wrapped() { if ((${#1} <= 100)); then printf %s "$1"; else printf '%s\n' "$1" | fold -s -w 100 | sed 's/ *$//'; fi; }
 
 encode() {
   local LC_ALL=C rest=$1 text='' byte
@@ -28,7 +33,7 @@ encode() {
 
 decode() { printf %b "${1//%/\\x}"; }
 
-checksum() { printf %s "$*" | cksum | cut -d ' ' -f 1; }
+checksum() { printf %s "$*" | cksum | { read -r sum _ && echo "$sum"; }; }
 
 # record KIND FIELD...: with --porcelain, prints one line for programs. The fields are percent-encoded.
 record() {
@@ -40,7 +45,7 @@ record() {
 
 # fill TEXT: replaces {NAME}, $NAME and ${NAME:-default} with the values that are known.
 fill() {
-  local rest=$1 text='' name pattern='[$][{]([A-Z_]+):-[a-z]+[}]|[$]([A-Z_]+)|[{]([A-Z_]+)[}]'
+  local rest=$1 text='' name pattern='[$][{]([A-Z_]+):-[a-z0-9]+[}]|[$]([A-Z_]+)|[{]([A-Z_]+)[}]'
   while [[ $rest =~ $pattern ]]; do
     name=${BASH_REMATCH[1]}${BASH_REMATCH[2]}${BASH_REMATCH[3]}
     text+=${rest%%"${BASH_REMATCH[0]}"*}${!name-$name}
@@ -56,19 +61,16 @@ usage_error() {
   exit 2
 }
 
-# stop REASON [DETAIL]: ends the script, which can then be run again.
+# stop REASON [DETAIL]: ends the script, but not the run.
 stop() {
   record stopped "$1"
   say
   say "$(wrapped "STOPPED on ${THIS_HOST:-$(hostname)}: $1")"
   indented "$2"
   [[ -z $CHECK_ONLY && -n $RUN ]] || exit 1
-  release_held
+  [[ -z $RUNNING ]] || release_held #: --stops|--holds
   say
-  if ((HELD == 1)); then say 'A NameNode may still be in safe mode. The next run leaves it first.'; fi
-  if ((STAGE < FIRST_CHANGE)); then say 'Nothing has been changed.'; fi
-  [[ -z ${STOPPED// /} ]] || say "This run has stopped these here, and not yet started them:${STOPPED% }"
-  say "To go on from this point, run again here: bash $NAME.sh"
-  say 'To begin again with the preconditions, add --again and your choices.'
+  if [[ -n $CHANGED ]]; then list_choices
+  else say "Nothing has been changed. To begin again, run here: bash $NAME.sh"; fi
   exit 1
 }

@@ -1,4 +1,4 @@
-# find_NAME sets the variable NAME. A script gets only those that it needs.
+# find_NAME sets the variable NAME.
 
 find_CONF_DIR() {
   CONF_DIR=${HADOOP_CONF_DIR:-$(command hdfs classpath | cut -d : -f 1)}
@@ -7,18 +7,15 @@ find_CONF_DIR() {
 
 find_THIS_ID() {
   local ids id address matching=''
-  if [[ $THIS_HOST == "$NEW_HOST" && -n $NEW_ID ]]; then
-    THIS_ID=$NEW_ID
-    return
-  fi
+  if [[ $THIS_HOST == "$NEW_HOST" ]]; then THIS_ID=$NEW_ID && return; fi #: NEW_ID
   matching=$(setting dfs.ha.namenode.id)
   read_setting ids dfs.ha.namenodes
   [[ -n $matching ]] || for id in $(items "$ids"); do
     read_setting address dfs.namenode.rpc-address "$id"
     if is_here "${address%:*}"; then matching+=${matching:+,}$id; fi
   done
-  [[ -n $matching && $matching != *,* ]] ||
-    stop "The configuration must give this host exactly one NameNode of $NAMESERVICE, but gives it ${matching:-none}."
+  { [[ -n $(host_of "$matching") ]] && is_here "$(host_of "$matching")"; } ||
+    stop "The configuration gives this host the NameNode ${matching:-none} of $NAMESERVICE, but the script does not."
   THIS_ID=$matching
 }
 
@@ -104,6 +101,18 @@ find_NAME_DIR() {
   NAME_DIR=$(newest_directory "$IMAGE_DIRS")
 }
 
+# A lab maps the paths in Hadoop's options to its host's root by itself.
+find_INCOMING_IMAGES() {
+  need NAME_DIRS
+  local images=,${IMAGE_DIRS//,//incoming,}/incoming edits=,${LOCAL_EDITS_DIRS//,//incoming,}/incoming
+  images=${images//,"$HALAB_ROOT"/,} edits=${edits//,"$HALAB_ROOT"/,}
+  INCOMING_IMAGES=${images#,} INCOMING_EDITS=${edits#,}
+}
+
+find_INCOMING_EDITS() {
+  need INCOMING_IMAGES
+}
+
 find_EDITS_DIR() {
   need NAME_DIRS
   EDITS_DIR=$(newest_directory "$LOCAL_EDITS_DIRS")
@@ -160,22 +169,25 @@ find_NEW_SHARED_EDITS() {
 
 find_ACTIVE_ID() {
   local ids
+  read_states
   ids=$(ids_in_state active)
-  [[ -n $ids && $ids != *,* ]] || lacks ACTIVE_ID "There is no single active NameNode: $(states)."
+  [[ -n $ids && $ids != *,* ]] || lacks ACTIVE_ID "There is no single active NameNode: $STATES."
   keep ACTIVE_ID "$ids"
 }
 
 find_STANDBY_ID() {
   local ids
   need ACTIVE_ID
+  read_states
   ids=$(ids_in_state standby),$(ids_in_state unreachable),$NAMENODE_IDS
   keep STANDBY_ID "$(items "$ids" | grep -vFx -m 1 "$ACTIVE_ID")"
 }
 
 # A NameNode that does not answer may be meant to be an observer, unless it is the only other one.
 find_OBSERVER_IDS() {
+  [[ $NAMENODE_IDS != *,*,* ]] || read_states
   [[ $NAMENODE_IDS != *,*,* || -z $(ids_in_state unreachable) ]] ||
-    lacks OBSERVER_IDS "A NameNode that does not answer may be an observer: $(states)."
+    lacks OBSERVER_IDS "A NameNode that does not answer may be an observer: $STATES."
   if [[ $NAMENODE_IDS == *,*,* ]]; then keep OBSERVER_IDS "$(ids_in_state observer)"; else keep OBSERVER_IDS ''; fi
 }
 
@@ -214,6 +226,10 @@ find_OLD_VERSION() {
 
 find_KEY() {
   KEY='' VALUE=''
+}
+
+find_MISSING_BLOCKS() {
+  MISSING_BLOCKS=0
 }
 
 find_BACKUP_DIR() {

@@ -80,13 +80,15 @@ namenode-is-ready:
 no-missing-blocks:
   do: &no-missing-blocks >-
     Check that no block is missing. A restarted NameNode stays in safe mode if more are missing than
-    dfs.namenode.safemode.threshold-pct allows, by default one in a thousand.
+    dfs.namenode.safemode.threshold-pct allows, by default one in a thousand. To accept fewer than that, specify
+    MISSING_BLOCKS.
   checks: no block is missing
   fact: no-missing-blocks
   run: &count-missing-blocks
     confirm: |-
       hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -dead |
-        awk '/Missing block/ {print; seen = 1; if ($(NF) != "0") missing = 1} END {exit missing || !seen}'
+        awk -v accepted="${MISSING_BLOCKS:-0}" '/Missing block/ {print; seen = 1; if ($(NF) !~ /^[0-9]+$/ || $(NF) > accepted + 0) missing = 1}
+          END {exit missing || !seen}'
 
 no-missing-blocks-unless-all-standby:
   do: *no-missing-blocks
@@ -204,10 +206,39 @@ only-one-journal:
     - confirm: |-
         parent=$(dirname "$JOURNAL_DIR") && ! LC_ALL=C grep -l JOURNAL_NODE "$parent"/*/current/VERSION 2>&1 |
           grep -vE 'No such file|Input/output error' | grep -vFx "${JOURNAL_DIR%/}/current/VERSION"
-    - confirm: |-
+    - &no-directory-per-nameservice
+      confirm: |-
         services=$(hdfs getconf -confKey dfs.nameservices) && echo "$services" | tr -s ', ' '\n' | (while read -r id; do
           test "$services" = "$id" || hdfs getconf -confKey "dfs.journalnode.edits.dir.$id" 2>&1 | grep 'is missing' || exit
         done)
+
+other-journals-take-edits:
+  do: >-
+    If the JournalNode serves other nameservices, roll their edit logs, and check that it has the new segments. Their
+    active NameNodes could otherwise abort when the next JournalNode restarts. Each journal must have its nameservice's name.
+  checks: other nameservices keep their quorum
+  on: journalnodes
+  run:
+    - *no-directory-per-nameservice
+    - confirm: |-
+        services=$(hdfs getconf -confKey dfs.nameservices) && parent=$(dirname "$JOURNAL_DIR") &&
+          grep -ls JOURNAL_NODE "$parent"/*/current/VERSION | sed 's|/current/VERSION$||; s|.*/||' | (while read -r id; do
+            test "$parent/$id" = "${JOURNAL_DIR%/}" || { echo "$SHARED_EDITS" | grep ';.*;' &&
+              echo "$services" | tr -s ', ' '\n' | grep -Fx "$id" &&
+              txid=$(hdfs dfsadmin -fs "hdfs://$id" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
+              sleep 0.2 && ls "$parent/$id/current/edits_inprogress_$(printf %019d "$txid")"; } || exit
+          done)
+      wait: true
+
+# An RPC port answers HTTP with a notice.
+journalnodes-answer:
+  do: Wait until every JournalNode answers.
+  checks: every JournalNode answers
+  run:
+    confirm: |-
+      echo "$SHARED_EDITS" | cut -d / -f 3 | tr ';' '\n' | sed -E '/:[0-9]+$/!s/$/:8485/' |
+        (while read -r node; do curl -sS -m 10 -o /dev/null "http://$node" || exit; done)
+    wait: true
 
 source-is-another-journalnode:
   do: Check that the source of the copy is another JournalNode.
@@ -215,20 +246,17 @@ source-is-another-journalnode:
   run: {confirm: 'test "$GOOD_JN_HOST" != "$JN_HOST"'}
 
 room-for-image:
-  do: Check that there is room for one more image.
+  do: Check that one more image leaves dfs.namenode.resource.du.reserved free.
   checks: there is room for an image
   on: active
-  run:
-    confirm: |-
-      needed=$(du -k "$NAME_DIR"/current/fsimage_* | sort -n | awk 'END {print $1}') &&
-        test "$(df -Pk "$NAME_DIR" | awk 'NR == 2 {print $4}')" -gt "$needed"
+  run: {room: image}
 
 name-dirs-are-listed:
   do: >-
-    Check that NAME_DIRS has exactly the configured directories, as plain paths. All are erased, but only the listed ones
-    are checked and copied.
+    Check that NAME_DIRS has exactly the configured directories, as plain paths. The rollback changes all, but only
+    the listed ones are copied.
   byHand: true
-  on: standby
+  on: active
   run:
     confirm: |-
       names=$(for suffix in ".$NAMESERVICE.$THIS_ID" ".$NAMESERVICE" ''; do
@@ -282,7 +310,7 @@ active-has-namespace:
       - grep -Fx "clusterID=$CLUSTER_ID" "$NAME_DIR/current/VERSION"
 
 standby-has-no-blocks:
-  - do: Print the block pool of the namespace that will be erased, and set FORMATTED_POOL_ID to it.
+  - do: Print the block pool of the namespace that will be replaced, and set FORMATTED_POOL_ID to it.
     on: standby
     run:
       - {command: 'sed -n ''s/^blockpoolID=//p'' "$NAME_DIR/current/VERSION"', notes: FORMATTED_POOL_ID}

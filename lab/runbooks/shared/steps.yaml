@@ -1,5 +1,5 @@
 # Steps that several runbooks have. `use: NAME` inserts them, and `on` beside it selects other hosts.
-# src/runbook/safeguards.ts adds the checks of hosts and pid files, and src/runbook/rules.ts has the rules for steps.
+# src/runbook/safeguards.ts adds the checks of hosts, supervisors, ssh and space, and src/runbook/rules.ts has the rules for steps.
 # A command is a change unless it is written as a check. One that cannot be repeated needs `done`.
 
 restore-observers:
@@ -49,7 +49,9 @@ roll-without-journalnode:
   run: &roll-edits hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollEdits
 
 stage-journal:
-  do: Copy the journal, so that the next steps transfer files which no longer change.
+  do: >-
+    Copy the journal, so that the next step transfers files which do not change. The open segment is being written, so
+    its copy is left out.
   on: good-journalnode
   run:
     - use: journal-takes-part
@@ -57,20 +59,24 @@ stage-journal:
     - command: |-
         copies=$(ls -dt "$BACKUP_DIR"/journal-??????) && ln -sfn "$(echo "$copies" | head -n 1)" "$BACKUP_DIR/newest-journal"
       summary: link that copy as $BACKUP_DIR/newest-journal
+    - find "$BACKUP_DIR/newest-journal/current" -name 'edits_inprogress_*' -exec mv -n {} "$BACKUP_DIR/newest-journal/" ';'
 
 copy-journal:
-  do: >-
-    Fetch that copy, and start the JournalNode. The open segment was copied while it was being written, so it is set
-    aside. The directory gets its name only when it is complete.
+  do: Fetch that copy, rename it into place when it is complete, and start the JournalNode. An old journal is renamed aside.
   on: journalnode
   run:
+    - command: |-
+        { test ! -e "$JOURNAL_DIR/incoming" || mv -n "$JOURNAL_DIR/incoming" "$(mktemp -d "$JOURNAL_DIR/unused-XXXXXX")"; } &&
+          mkdir -p "$JOURNAL_DIR/incoming" &&
+          scp -rp "$GOOD_JN_HOST:$BACKUP_DIR/newest-journal/current" "$JOURNAL_DIR/incoming/"
+      shows: scp -rp "$GOOD_JN_HOST:$BACKUP_DIR/newest-journal/current" "$JOURNAL_DIR/incoming/"
+      summary: fetch the copy from $GOOD_JN_HOST into $JOURNAL_DIR/incoming
     - stopped: journalnode
-    - absent: $JOURNAL_DIR/current
-    - mkdir -p "$JOURNAL_DIR/incoming" "$BACKUP_DIR"
-    - scp -rp "$GOOD_JN_HOST:$BACKUP_DIR/newest-journal/current" "$JOURNAL_DIR/incoming/"
-    - find "$JOURNAL_DIR/incoming" -name 'edits_inprogress_*' -exec mv {} "$BACKUP_DIR/" ';'
-    - command: mv "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/" && rmdir "$JOURNAL_DIR/incoming"
-      shows: mv "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/"
+    - aside: JOURNAL_DIR
+    - command: |-
+        test ! -e "$JOURNAL_DIR/current" && mv -n "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/" && rmdir "$JOURNAL_DIR/incoming"
+      shows: mv -n "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/"
+      summary: rename $JOURNAL_DIR/incoming/current into place
       done: test -d "$JOURNAL_DIR/current" && test ! -e "$JOURNAL_DIR/incoming/current"
     - hdfs --daemon start journalnode
 
@@ -80,7 +86,8 @@ suspend-failover:
     then, so that no failover begins.
   on: other-namenodes
   if: &safe-mode-is-unhealthy hdfs getconf -confKey dfs.ha.nn.not-become-active-in-safemode | grep -ix true
-  only: dfs.ha.nn.not-become-active-in-safemode is true
+  only: safe mode counts as unhealthy
+  decidedAnywhere: true
   run:
     - use: active-is-active
     - stop: zkfc
@@ -90,39 +97,70 @@ resume-failover:
   on: other-namenodes
   if: *safe-mode-is-unhealthy
   only: its ZKFC was stopped
+  decidedAnywhere: true
   run:
     - use: active-is-active
     - {command: 'hdfs haadmin -ns "$NAMESERVICE" -failover "$THIS_ID" "$ACTIVE_ID"', wait: true}
     - hdfs --daemon start zkfc
 
-# bootstrapStandby erases the name directory before it checks the shared edits, so the new image comes first. It can
-# also exit with code 6 while clients write. It is one step, so that writes are not blocked on the way to another host.
-copy-image:
+# Hadoop gets new directories, so a failure leaves the old ones as they are. It could not be given the old ones without
+# -force if one is a mount point, or if its parent is root's.
+fetch-image:
   do: >-
-    Block writes, save a new image, and replace the contents of this host's name directories with it. Hadoop would erase
-    them even under a running NameNode. The first option of the bootstrap overrides a key that could forbid it, and the
-    second keeps it from copying from a third NameNode.
+    Copy the image of $ACTIVE_ID into a new directory `incoming` in each name directory. Without -force, Hadoop refuses one
+    that is not empty. Exit code 6 means that the journal lacks edits after that image, which a roll may remedy. The first
+    option overrides a key that could forbid the command, and the second keeps it from copying from a third NameNode.
+  on: standby
+  run:
+    command: |-
+      (for _ in 1 2 3; do
+        echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          test ! -e "$dir/incoming" || mv -n "$dir/incoming" "$(mktemp -d "$dir/unused-XXXXXX")" || exit
+        done) &&
+      hdfs namenode -D dfs.namenode.support.allow.format=true -D "dfs.ha.namenodes.$NAMESERVICE=$ACTIVE_ID,$THIS_ID" \
+        -D "dfs.namenode.name.dir.$NAMESERVICE.$THIS_ID=$INCOMING_IMAGES" \
+        -D "dfs.namenode.edits.dir.$NAMESERVICE.$THIS_ID=$INCOMING_EDITS" -bootstrapStandby -nonInteractive
+        code=$?; test $code = 6 || exit $code
+        hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -rollEdits || exit
+      done)
+    shows: |-
+      hdfs namenode -D dfs.namenode.support.allow.format=true -D "dfs.ha.namenodes.$NAMESERVICE=$ACTIVE_ID,$THIS_ID" \
+        -D "dfs.namenode.name.dir.$NAMESERVICE.$THIS_ID=$INCOMING_IMAGES" \
+        -D "dfs.namenode.edits.dir.$NAMESERVICE.$THIS_ID=$INCOMING_EDITS" -bootstrapStandby -nonInteractive
+    summary: hdfs namenode -bootstrapStandby -nonInteractive, into $INCOMING_IMAGES
+
+note-needs-image:
+  do: Find out whether an image has arrived, and set NEEDS_IMAGE to what this prints.
+  on: standby
+  run: {check: 'ls "$NAME_DIR"/incoming/current/fsimage_*.md5 > /dev/null 2>&1 && echo no || echo yes', notes: NEEDS_IMAGE}
+
+# It is one step, so that writes do not fail on the way to another host. They go on while the image is copied.
+save-image:
+  do: Save a new image on $ACTIVE_ID. Writes fail until it has left safe mode.
   on: standby
   run:
     - use: active-is-active
     - use: active-is-ready
-    - stopped: namenode
     - hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode enter
     - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -saveNamespace', prints: Save namespace successful}
-    - stopped: namenode
-    - &bootstrap |-
-      hdfs namenode -D dfs.namenode.support.allow.format=true -D "dfs.ha.namenodes.$NAMESERVICE=$ACTIVE_ID,$THIS_ID" \
-        -bootstrapStandby -force -nonInteractive
     - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode leave', prints: Safe mode is OFF, always: true}
 
-bootstrap:
-  do: Replace the contents of this host's name directories with the image of $ACTIVE_ID, and start the NameNode.
-  on: other-namenodes
+replace-name-dirs:
+  do: Rename the old contents aside, rename the new ones into place, and start the NameNode.
+  on: standby
   run:
+    - {check: 'ls "$NAME_DIR"/incoming/current/fsimage_*.md5', checks: an image has arrived}
     - stopped: namenode
-    - *bootstrap
+    - aside: NAME_DIRS
+    - command: |-
+        echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          test ! -e "$dir/incoming/current" || { test ! -e "$dir/current" && mv -n "$dir/incoming/current" "$dir/"; } || exit
+          ls "$dir/current/VERSION" || exit
+          rmdir "$dir/incoming" 2> /dev/null || true
+        done)
+      shows: mv -n "$dir/incoming/current" "$dir/"
+      summary: for each dir of $NAME_DIRS, rename incoming/current into place
     - hdfs --daemon start namenode
-    - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID"', prints: standby, wait: true}
 
 stop-standby:
   do: Stop the NameNode, if it runs.
@@ -211,11 +249,6 @@ refresh-datanodes:
   if: {is: datanode-running}
   only: it runs
   run: hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -refreshNamenodes "$THIS_DN_IPC"
-
-back-up-erased-namenode:
-  do: Copy what is in the directories that -bootstrapStandby will erase.
-  on: standby
-  run: {copy: NAME_DIRS}
 
 install-new:
   do: >-
@@ -328,6 +361,7 @@ finalize:
     - use: cluster-runs-one-release
     - command: hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade finalize
       prints: Rolling upgrade is finalized
+      discards: true
       done: hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade query | grep -E 'no rolling upgrade|is finalized'
 
 save-finalized-image:
@@ -347,15 +381,9 @@ save-finalized-image:
     - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave', prints: Safe mode is OFF, always: true}
 
 release-kept-edits:
-  do: Move the segments that were kept for a rollback to the backups.
+  do: Rename the segments that were kept for a rollback, so that a later upgrade does not take them for its own.
   on: journalnodes
-  if: ls -d "$JOURNAL_DIR/kept-for-rollback" 2> /dev/null
-  only: segments were kept
-  run:
-    - mkdir -p "$BACKUP_DIR"
-    - command: copy=$(mktemp -d "$BACKUP_DIR/kept-XXXXXX") && mv "$JOURNAL_DIR/kept-for-rollback" "$copy"
-      summary: move $JOURNAL_DIR/kept-for-rollback to $BACKUP_DIR
-      done: test ! -e "$JOURNAL_DIR/kept-for-rollback"
+  run: {aside: KEPT_EDITS}
 
 # The remaining steps are for rehearsals.
 fail-back:

@@ -11,6 +11,7 @@ impact: >-
 limits: {writes: continue, promotions: 2}
 variables:
   STANDBY_ID: The ID of a NameNode that is neither active nor an observer, such as nn2. It may be down
+toleratesFailover: true
 choices: [OLD_VERSION]
 preconditions:
   - use: only-one-nameservice

@@ -26,9 +26,12 @@ export interface Inspection {
   readonly hosts: Readonly<Partial<Record<HostGroup, readonly string[]>>>;
 }
 
+/** Released versions of some runbooks had a backup with these, so `--var` accepts them for all. */
+const ALWAYS_ACCEPTED = ['BACKUP_DIR', 'NAME_DIR'];
+
 /** What `--var` can set in a printed runbook. */
 export const commonVariables = ({ variables, choices }: Runbook): readonly string[] =>
-  [...new Set([...variables, ...choices].map(({ name }) => name))].filter((name) => !name.startsWith('THIS_'));
+  [...new Set([...[...variables, ...choices].map(({ name }) => name), ...ALWAYS_ACCEPTED])].filter((name) => !name.startsWith('THIS_'));
 
 /** Parses the arguments of `--var`, which may set `names`. Throws LabError `USAGE`. */
 export function givenValues(id: string, names: readonly string[], assignments: readonly string[]): Settled {

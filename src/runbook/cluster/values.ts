@@ -9,7 +9,7 @@ import { storageLocations } from '../../datanode/config.js';
 import { journalNodeConfigFrom } from '../../journal/config.js';
 import { storageConfigFrom } from '../../namenode/storage-config.js';
 import { numberedSteps, type Runbook } from '../runbook.js';
-import type { Variable } from '../vocabulary.js';
+import { incomingIn, type Variable } from '../vocabulary.js';
 import {
   type ClusterView,
   daemonsOf,
@@ -104,6 +104,7 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const hosts = { ...journalHosts(runbook, view, given), ...given };
   return defined({
     NAMESERVICE: nameservice,
+    MISSING_BLOCKS: '0',
     WEB_SCHEME: target.usesHttps ? 'https' : 'http',
     ALL_NN_HTTP: daemonsOf(view, 'namenode').map(webOf).join(','),
     ...nameNodeIds(runbook, view, given),
@@ -124,7 +125,13 @@ function nameDirectories(view: ClusterView, nameNodeId: string | undefined): Fou
     const failed = daemonsOf(view, 'namenode').find((each) => each.nameNodeId === nameNodeId)?.state.failedDirectories;
     const working = (dirs: readonly string[]): string | undefined => dirs.find((dir) => !failed?.includes(dir));
     const all = [...new Set([...imageDirs, ...editsDirs])];
-    return { NAME_DIR: working(imageDirs), EDITS_DIR: working(editsDirs), NAME_DIRS: all.join(',') };
+    return {
+      NAME_DIR: working(imageDirs),
+      EDITS_DIR: working(editsDirs),
+      NAME_DIRS: all.join(','),
+      INCOMING_IMAGES: incomingIn(imageDirs),
+      INCOMING_EDITS: incomingIn(editsDirs),
+    };
   } catch (error) {
     if (error instanceof LabError) return {};
     throw error;

@@ -6,6 +6,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
+import { orElse } from '../../base/or-else.js';
 import { hadoopStorage, zooKeeperStorage } from '../../cluster/directory/storage-dirs.js';
 import { portOn } from '../../cluster/plan/port-shift.js';
 import { quorumOf } from '../../cluster/plan/hadoop-conf.js';
@@ -22,7 +23,7 @@ import { storageConfigFrom } from '../../namenode/storage-config.js';
 import type { Runbook } from '../runbook.js';
 import type { ScriptTarget } from '../script/script.js';
 import { usedVariables, variablesFrom } from '../script/variables.js';
-import type { Variable } from '../vocabulary.js';
+import { incomingIn, type Variable } from '../vocabulary.js';
 import { type Cast, roleOn } from './cast.js';
 import type { LabFiles } from './lab-files.js';
 import { firstFree, type Site } from './site.js';
@@ -38,6 +39,7 @@ const NOTED_ONCE: readonly Variable[] = [
   'NAMESPACE_ID',
   'FORMATTED_POOL_ID',
   'ROLLBACK_TXID',
+  'NEEDS_IMAGE',
 ];
 
 function journalUri({ service }: Site, nodes: readonly HostPort[]): string {
@@ -66,6 +68,8 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     NEW_RPC: `${newHost}:${first?.rpc.port}`,
     NEW_HTTP: `${newHost}:${first?.http.port}`,
     WEB_SCHEME: 'http',
+    RUN_ID: 'rehearsal',
+    MISSING_BLOCKS: '0',
     KEY: CHANGED_KEY,
     VALUE: String(conf.getInt(CHANGED_KEY) + 1),
     ...(site.upgrade && { OLD_VERSION: site.upgrade.from.version, NEW_VERSION: site.upgrade.to.version }),
@@ -152,10 +156,10 @@ export class Values {
     const storage = (kind: PlannedRole['kind']): string | undefined => hadoopStorage(lab, here(kind), cluster.conf)[0];
     const configured = (key: string, nameNodeId?: string): string | undefined =>
       getSuffixed(configurationOn(lab, host, this.#files.drafted), key, this.#site.service.id, nameNodeId)?.trim();
+    const configuredDirs = (kind: 'imageDirs' | 'editsDirs'): readonly string[] =>
+      storageConfigFrom(cluster.conf, this.#site.service.id, this.on(host, 'THIS_ID'))[kind];
     const nameDirs = (kind: 'imageDirs' | 'editsDirs'): readonly string[] =>
-      storageConfigFrom(cluster.conf, this.#site.service.id, this.on(host, 'THIS_ID'))[kind].map((path) =>
-        hostPath(lab.dir, host, path),
-      );
+      configuredDirs(kind).map((path) => hostPath(lab.dir, host, path));
     const zooStorage = (): readonly string[] => {
       const zoo = zooFileFor(ensemble, host, here('zookeeper').sid);
       return zoo === undefined ? [] : zooKeeperStorage(lab, here('zookeeper'), zoo);
@@ -216,6 +220,15 @@ export class Values {
         return nameDirs('editsDirs')[0];
       case 'NAME_DIRS':
         return [...new Set([...nameDirs('imageDirs'), ...nameDirs('editsDirs')])].join(',');
+      // These are options of Hadoop's command, whose paths the lab maps itself.
+      case 'INCOMING_IMAGES':
+        return incomingIn(configuredDirs('imageDirs'));
+      case 'INCOMING_EDITS':
+        return incomingIn(configuredDirs('editsDirs'));
+      case 'NEEDS_IMAGE': {
+        const incoming = join(this.on(cast.standby[0] ?? host, 'NAME_DIR'), 'incoming/current');
+        return orElse(() => readdirSync(incoming), []).some((file) => file.endsWith('.md5')) ? 'no' : 'yes';
+      }
       case 'JOURNAL_DIR':
         return storage('journalnode');
       case 'DATA_DIR':

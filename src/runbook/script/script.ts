@@ -1,17 +1,15 @@
 /** Writes a runbook as one bash script: its settings, its steps, and the parts of lab/runbooks/script that run them. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import wrapAnsi from 'wrap-ansi';
 import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
-import { RUNBOOKS_DIRECTORY } from '../file.js';
 import { controlIn } from '../idioms.js';
-import { commandsOf, numberedSteps, pageSteps, type Runbook, scriptNameOf, selectorOf } from '../runbook.js';
+import { allCommands, type NumberedStep, numberedSteps, pageSteps, type Runbook, type RunbookStep, scriptNameOf, selectorOf } from '../runbook.js';
 import { SECTION_TITLES } from '../text.js';
 import { expand, type Variable, variablesIn } from '../vocabulary.js';
+import { libraryFor } from './library.js';
 import { stagesOf } from './stages.js';
-import { quotedText, settingsFunction, stepFunction } from './step-functions.js';
+import { quotedText, settingsFunction, stepFunctions } from './step-functions.js';
 import { meaningOf, SETTINGS, type Setting, usedVariables, variablesFrom } from './variables.js';
 
 /** What a script knows of its cluster in advance. */
@@ -25,8 +23,6 @@ export interface ScriptTarget {
   /** The certificates against which HTTPS is verified, as PEM. Without any, those of the host. */
   readonly certificates?: readonly string[] | undefined;
 }
-
-const part = (name: string): string => readFileSync(join(RUNBOOKS_DIRECTORY, 'script', `${name}.bash`), 'utf8').trim();
 
 const comment = (text: string): string =>
   wrapAnsi(text, 116, { trim: false })
@@ -45,17 +41,22 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     `${runbook.title}, for the nameservice ${printableLine(values.NAMESERVICE ?? '')}.`,
     `Written by \`halab runbook ${selectorOf(runbook)} --script\`.`,
     '',
+    'EXPERIMENTAL. It is meant for installations without Cloudera Manager, Ambari or a Kubernetes operator, and it ' +
+      "has not run with Hadoop's own start scripts. Rehearse it first.",
+    '',
     'Copy this file to the hosts, and run it on any of them as the user that runs the daemons. It runs the steps ' +
       'that belong there, each right after its checks, and then says where to go on. It keeps a log in ~/.runbook.',
     '',
     `  ${[script, ...open.map(({ name }) => `${name}=...`)].join(' ')}`,
     '',
     ...open.map(({ name, meaning }) => `  ${name}: ${plain(meaning)}`),
-    '  --check     Only check this host. It changes nothing, apart from rolling the edit log',
-    '  --yes       Do not ask before the first change. An irreversible step still asks',
-    '  --pause     Wait for Enter before each command',
-    '  --again     Begin a new run. Without it, the script goes on where it was stopped or interrupted',
-    '  NAME=VALUE  Change one of the settings at the top of this file',
+    '  --check          Only check this host. It changes nothing, apart from rolling the edit log',
+    '  --yes            Do not ask before the first change. An irreversible step still asks',
+    '  --pause          Wait for Enter before each command',
+    '  --continue WORD  Go on with an unfinished run. The script prints the word; "last" is the last run here',
+    '  --abandon        End an unfinished run, and list what is still stopped or set aside',
+    '  --again          Begin a new run',
+    '  NAME=VALUE       Change one of the settings at the top of this file',
     '',
     'Exit codes: 0 complete, 1 stopped, 2 wrong usage, 3 go on elsewhere, 4 waiting for you.',
   ];
@@ -68,7 +69,10 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
   ].join('\n');
 }
 
-function settingsPart(runbook: Runbook, target: ScriptTarget): string {
+const mentionedIn = <T extends string>(text: string, names: readonly T[]): readonly T[] =>
+  names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
+
+function settingsPart(runbook: Runbook, target: ScriptTarget, procedure: string): string {
   const { values } = target;
   const used = usedVariables(runbook);
   const lists = {
@@ -76,12 +80,13 @@ function settingsPart(runbook: Runbook, target: ScriptTarget): string {
     JOURNALNODE_HOSTS: target.journalNodeHosts,
     ZOOKEEPER_HOSTS: used.includes('ZK_HOST') ? target.zooKeeperHosts : [],
   };
-  const settings = Object.entries(SETTINGS).map(([name, [fallback, meaning]]) => {
+  const offered = Object.entries(SETTINGS).filter(([name]) => name !== 'ZOO_CFG' || used.includes('ZK_HOST'));
+  const settings = offered.map(([name, [fallback, meaning]]) => {
     const value = values[name as Setting] ?? fallback;
     const isLiteral = /[$`]/.test(value) ? '# shellcheck disable=SC2016\n' : '';
     return `${comment(meaning)}\n${isLiteral}${assignment(name, value)}`;
   });
-  const all = (['written', 'start', 'noted', 'host'] as const).flatMap(variablesFrom);
+  const all = mentionedIn(procedure, (['written', 'start', 'noted', 'host'] as const).flatMap(variablesFrom));
   return [
     '# Values come only from this file, its arguments and the configuration, never from the environment.',
     `${wrapAnsi(`unset THIS_HOST ${all.join(' ')}`, 116).replaceAll('\n', ' \\\n  ')}\n`,
@@ -93,99 +98,119 @@ function settingsPart(runbook: Runbook, target: ScriptTarget): string {
   ].join('\n');
 }
 
-function stepsPart(runbook: Runbook): string {
-  const pages = pageSteps(runbook);
+/** The steps of the script. The checks of the way back come after those of `--full`. */
+function stepsOf(runbook: Runbook): readonly NumberedStep[] {
   const numbered = numberedSteps(runbook);
-  const steps = numbered
-    .filter(({ step }) => !step.byHand)
-    .map(({ number, section, step }) => {
-      const page = pages.find(({ parts }) => parts.some((each) => each.number === number));
-      const heading = page ? `Step ${page.number} of ${pages.length}. ${page.title}` : SECTION_TITLES[section];
-      return stepFunction(number, step, section, heading);
-    });
-  const standing = (runbook.standing ?? []).map((step, index) =>
-    stepFunction(numbered.length + index + 1, step, 'preconditions', 'The way back'),
+  const standing = (runbook.standing ?? []).map(
+    (step, index) => ({ step, section: 'preconditions', number: numbered.length + index + 1 }) as const,
   );
-  return [
-    comment(
-      `---- The steps, numbered as in \`halab runbook ${selectorOf(runbook)} --full\`. GROUP is their hosts. ` +
-        '"What a step is made of", below, explains their words.',
-    ),
-    ...steps,
-    ...standing,
-    settingsFunction(numbered.find(({ step }) => step.kind === 'configure')?.step),
-  ].join('\n\n');
+  return [...numbered.filter(({ step }) => !step.byHand), ...standing];
 }
 
-function planPart(runbook: Runbook): string {
-  const used = usedVariables(runbook);
-  const own = (source: Parameters<typeof variablesFrom>[0]): readonly string[] =>
-    variablesFrom(source).filter((name) => used.includes(name));
+const stepsPart = (runbook: Runbook): string =>
+  [
+    comment(
+      `---- The steps, numbered as in \`halab runbook ${selectorOf(runbook)} --full\`. "What a step is made of", below, ` +
+        'explains their words.',
+    ),
+    ...stepFunctions(stepsOf(runbook)),
+    settingsFunction(numberedSteps(runbook).find(({ step }) => step.kind === 'configure')?.step),
+  ].join('\n\n');
+
+/** By the number of the first step that each applies to. */
+function headingsOf(runbook: Runbook): readonly (readonly [number, string])[] {
   const numbered = numberedSteps(runbook);
-  const stages = stagesOf(runbook);
-  const commands = numbered.flatMap(({ step }) => commandsOf(step).map(({ command }) => command));
-  const starts = commands.flatMap((command) => controlIn(command, 'start') ?? []);
+  const pages = pageSteps(runbook);
+  return [
+    [0, SECTION_TITLES.preconditions],
+    ...pages.map(({ number, title, parts }) => [parts[0]?.number ?? 0, `Step ${number} of ${pages.length}. ${title}`] as const),
+    [numbered.length - runbook.check.length + 1, SECTION_TITLES.check],
+    ...(runbook.standing === undefined ? [] : [[numbered.length + 1, 'The way back'] as const]),
+  ];
+}
+
+// The script changes a configuration for all NameNodes at once.
+const groupOf = ({ step }: NumberedStep): string => (step.kind === 'configure' ? 'any' : step.on);
+
+const wrappedWords = (words: readonly string[]): string => wrapAnsi(words.join(' '), 116).replaceAll('\n', '\n  ');
+
+/** The variables with which the library follows this runbook. One that is empty stands for an unused feature. */
+function planOf(runbook: Runbook): Readonly<Record<string, string>> {
+  const used = usedVariables(runbook);
+  const own = (source: Parameters<typeof variablesFrom>[0]): string =>
+    variablesFrom(source)
+      .filter((name) => used.includes(name))
+      .join(' ');
+  const numbered = numberedSteps(runbook);
+  const numbers = (has: (step: RunbookStep) => boolean | undefined): string =>
+    numbered.flatMap(({ number, step }) => (has(step) ? number : [])).join(' ');
+  const starts = numbered
+    .flatMap(({ step }) => (step.kind === 'commands' ? step.commands : []))
+    .flatMap(({ command }) => controlIn(command, 'start')?.options || []);
   const configures = numbered.find(({ step }) => step.kind === 'configure');
   const wanted = variablesIn(JSON.stringify(configures?.step ?? {})).filter((name) => !name.startsWith('THIS_'));
-  const words = {
+  return {
     NAME: scriptNameOf(runbook),
-    FIRST_CHANGE: String(stages.findIndex(([first]) => first?.section !== 'preconditions')),
-    IRREVERSIBLE: String(numbered.find(({ step }) => step.irreversible)?.number ?? 0),
-    CONFIGURES: String(configures?.number ?? 0),
+    FIRST_CHANGE: String(stagesOf(runbook).findIndex(([first]) => first?.section !== 'preconditions')),
+    IRREVERSIBLE: numbers(({ irreversible }) => irreversible),
+    CONFIGURES: String(configures?.number ?? ''),
+    DECIDED_ANYWHERE: numbers(({ decidedAnywhere }) => decidedAnywhere),
+    STANDING: stepsOf(runbook)
+      .flatMap(({ number }) => (number > numbered.length ? number : []))
+      .join(' '),
     SETTINGS_NEED: [...new Set(wanted)].join(' '),
     VARIABLES: used.filter((name) => !variablesFrom('none').includes(name)).join(' '),
     CHOICES: runbook.choices.map(({ name }) => name).join(' '),
-    AT_START: own('start').join(' '),
-    NOTED: own('noted').join(' '),
-    OF_HOST: variablesFrom('host').join(' '),
+    AT_START: own('start'),
+    NOTED: own('noted'),
     SETTINGS: [...Object.keys(SETTINGS), 'BACKUP_DIR'].join(' '),
     MAY_BE_LOST: runbook.mayBeLost ?? '',
-    USES_HADOOP: commands.some((command) => command.includes('hdfs ')) ? 'yes' : '',
-    START_OPTIONS: starts.find(({ options }) => options !== '')?.options ?? '',
-    STARTS_DATANODES: starts.some(({ daemon }) => daemon === 'datanode') ? 'yes' : '',
+    FOLLOWS_ACTIVE: used.includes('ACTIVE_ID') && !runbook.toleratesFailover ? 'yes' : '',
+    START_OPTIONS: starts[0] ?? '',
+    UNKNOWN_RESTART: starts.length > 0 || allCommands(runbook).some(({ staysDown }) => staysDown) ? 'never' : '',
+    IMPACT: runbook.impact,
+    AFTERWARDS: runbook.afterwards ?? '',
   };
+}
+
+function planPart(runbook: Runbook, plan: Readonly<Record<string, string>>, library: string): string {
+  const used = usedVariables(runbook);
   const meanings = [
-    ...own('start').map((name) => [name, meaningOf(runbook, name as Variable)] as const),
-    ...own('noted').map((name) => [name, meaningOf(runbook, name as Variable)] as const),
-    ['ZOO_CFG', SETTINGS.ZOO_CFG[1]] as const,
+    ...[...variablesFrom('start'), ...variablesFrom('noted')]
+      .filter((name) => used.includes(name))
+      .map((name) => [name, meaningOf(runbook, name)] as const),
+    ...(used.includes('ZK_HOST') ? [['ZOO_CFG', SETTINGS.ZOO_CFG[1]] as const] : []),
   ];
+  const stages = stagesOf(runbook).map((stage) => `'${stage.map(({ number }) => number).join(' ')}'`);
+  const words = { ...plan, OF_HOST: mentionedIn(library, variablesFrom('host')).join(' ') };
   return [
-    '# ---- The order. Each host performs its steps of a stage in one visit, and all do so before the next stage.',
-    `STAGES=(${stages.map((stage) => `'${stage.map(({ number }) => number).join(' ')}'`).join(' ')})`,
-    `STANDING=(${(runbook.standing ?? []).map((_, index) => numbered.length + index + 1).join(' ')})`,
-    ...Object.entries(words).map(([name, value]) => assignment(name, value)),
-    `IMPACT=${quotedText(runbook.impact)}`,
-    `AFTERWARDS=${quotedText(runbook.afterwards ?? '')}`,
+    '# ---- The order. Each host performs its steps of a stage in one visit, and all do so before the next stage. GROUP',
+    "# is each step's hosts.",
+    `STAGES=(${stages.join(' ')})`,
+    `GROUP=(${wrappedWords(stepsOf(runbook).map((each) => `[${each.number}]=${groupOf(each)}`))})`,
+    ...headingsOf(runbook).map(([number, heading]) => `HEADING[${number}]=${quotedText(heading)}`),
+    ...Object.entries(words)
+      .filter(([name]) => mentionedIn(library, [name]).length > 0)
+      .map(([name, value]) => `${name}=${/^\w+$/.test(value) ? value : quotedText(value)}`),
     'meaning_of() {\n  case $1 in',
     ...meanings.map(([name, meaning]) => `    ${name}) echo ${quotedText(`${name}: ${plain(meaning)}.`)} ;;`),
     '  esac\n}',
   ].join('\n');
 }
 
-/** The functions that find these variables, and those that they need in turn. */
-function valuesPart(names: readonly string[]): string {
-  const [introduction, ...functions] = part('values').split('\n\n');
-  const nameOf = (text: string): string => /^find_(\w+)/m.exec(text)?.[1] ?? '';
-  const needed = new Set(['CONF_DIR', ...names]);
-  for (const name of needed) {
-    const text = functions.find((each) => nameOf(each) === name) ?? '';
-    for (const other of /^ +need (.*)/m.exec(text)?.[1]?.split(' ') ?? []) needed.add(other);
-  }
-  return [introduction, ...functions.filter((text) => needed.has(nameOf(text)))].join('\n\n');
-}
-
 export function runbookScript(runbook: Runbook, target: ScriptTarget): string {
-  const library = [
-    ...['steps', 'main', 'state', 'hosts', 'configuration'].map(part),
-    valuesPart(usedVariables(runbook)),
-    ...['hadoop', 'output'].map(part),
-  ].map((text) => text.replace(/^# /, '# ---- '));
-  const procedure = [stepsPart(runbook), planPart(runbook), ...library].join('\n\n');
+  const steps = stepsPart(runbook);
+  const plan = planOf(runbook);
+  const library = libraryFor(steps, usedVariables(runbook), [
+    ...Object.entries(plan).flatMap(([name, value]) => (value === '' ? [] : name)),
+    ...stepsOf(runbook).map((each) => `on:${groupOf(each)}`),
+  ]);
+  const procedure = [steps, planPart(runbook, plan, library), library].join('\n\n');
   // Settings may differ between the copies of one run.
   const choices = Object.entries(target.values).filter(([name]) => !(name in SETTINGS));
   const id = createHash('sha256').update(procedure).update(JSON.stringify(choices)).digest('hex').slice(0, 8);
   const text = [
-    `${header(runbook, target)}\n${settingsPart(runbook, target)}`,
+    `${header(runbook, target)}\n${settingsPart(runbook, target, procedure)}`,
     procedure,
     `SCRIPT_ID=${id}\nCERTIFICATES='${(target.certificates ?? []).join('\n').replaceAll("'", '')}'`,
     'main "$@"\n',

@@ -1,6 +1,6 @@
-/** The steps of a runbook as bash functions. Each command appears exactly as in the JSON. */
+/** The steps of a runbook as bash functions. Each command appears exactly as in the JSON, and only once. */
 import { controlIn } from '../idioms.js';
-import { commandsOf, type RunbookCommand, type RunbookSection, type RunbookStep } from '../runbook.js';
+import { commandsOf, type NumberedStep, type RunbookCommand, type RunbookSection, type RunbookStep } from '../runbook.js';
 import { expand, CONSENTS } from '../vocabulary.js';
 
 /** A text in double quotes, with `{NAME}` for its variables, which the script fills in when it prints it. */
@@ -10,16 +10,25 @@ export const quotedText = (text: string): string =>
 /** What the script counts within a step. `undefined` stands for the condition, or for work that has no command. */
 export function linesOf(step: RunbookStep): readonly (RunbookCommand | undefined)[] {
   if (!('commands' in step)) return [undefined];
-  if (step.kind === 'commands') return step.commands;
+  const commands = step.commands.filter(({ byHand }) => !byHand);
+  if (step.kind === 'commands') return commands;
   const isHostCheck = ({ checksHost }: RunbookCommand): boolean => checksHost === true;
-  return [...step.commands.filter(isHostCheck), undefined, ...step.commands.filter((each) => !isHostCheck(each))];
+  return [...commands.filter(isHostCheck), undefined, ...commands.filter((each) => !isHostCheck(each))];
 }
 
 const definition = (name: string, command: string): string =>
   command.includes('\n') ? `${name}() {\n${command.replace(/^/gm, '  ')}\n}` : `${name}() { ${command}; }`;
 
+/** The options with which an operator can start a daemon that this command leaves stopped, or `never`. */
+function restartOf({ command, staysDown }: RunbookCommand, step: RunbookStep): string | undefined {
+  const daemon = (controlIn(command, 'start') ?? controlIn(command, 'stop'))?.daemon;
+  const starts = commandsOf(step).flatMap((each) => controlIn(each.command, 'start') ?? []);
+  const { options } = starts.find((each) => each.daemon === daemon) ?? {};
+  return staysDown || options?.includes('rollback') ? 'never' : options;
+}
+
 function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection): string {
-  const { command, changes, wait, prints, notes, summary, always, checksHost } = each;
+  const { command, changes, wait, prints, notes, summary, always, checksHost, setsAside } = each;
   const commands = commandsOf(step);
   const firstChange = commands.findIndex((it) => it.changes);
   const isResult = section !== 'preconditions' && !changes && commands.indexOf(each) > firstChange;
@@ -27,16 +36,30 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   const isLong = isResult && !command.startsWith('pgrep');
   const that = checksHost ? undefined : (each.checks ?? step.checks);
   const next = commands[commands.indexOf(each) + 1];
+  const previous = commands[commands.indexOf(each) - 1];
+  const started = changes ? controlIn(command, 'start') : undefined;
+  const restart = restartOf(each, step);
   const holds = command.includes('-safemode enter') && commands.some((it) => it.always);
   const options = {
     that: that && quotedText(that),
     // Of several commands that establish one thing, the last reports it.
     quiet: that !== undefined && next !== undefined && (next.checks ?? step.checks) === that && 'yes',
-    prints: notes === undefined && prints !== undefined && quotedText(prints),
+    // The exit code says whether it has printed OK.
+    prints: notes === undefined && prints !== undefined && prints !== 'OK' && quotedText(prints),
     notes,
-    wait: wait && (isLong ? '"$LONG_WAIT"' : '"$WAIT"'),
+    limit: wait && (isLong ? '"$LONG_WAIT"' : '"$WAIT"'),
     summary: summary && quotedText(summary),
-    starts: changes && controlIn(command, 'start')?.daemon,
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: this is bash.
+    unless: each.checksSupervisor && '"${START_COMMAND:+$STOP_COMMAND}"',
+    ended: previous?.changes && controlIn(previous.command, 'stop')?.daemon,
+    starts: started?.daemon,
+    passes: started?.options && quotedText(started.options),
+    restart: changes && restart && quotedText(restart),
+    moves: changes && /-failover |-transitionTo(Active|Standby)/.test(command) && 'yes',
+    repeats: each.repeatsPrevious && 'yes',
+    aside: setsAside && quotedText(setsAside.name),
+    within: setsAside && quotedText(setsAside.within),
+    of: setsAside?.daemon,
     stops: changes && controlIn(command, 'stop')?.daemon,
     holds: holds && '1',
     always: always && 'yes',
@@ -45,24 +68,58 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   return [changes ? 'change' : 'check', ...words].join(' ');
 }
 
-function blocksOf(step: RunbookStep, section: RunbookSection): readonly string[] {
-  if (step.kind === 'configure') return ['configure'];
+/** A command with its call, and what it is named after if several steps have it. */
+interface Block {
+  readonly text: string;
+  readonly about?: string | undefined;
+}
+
+const defineAndCall = (command: string, ...rest: readonly string[]): string =>
+  [definition('cmd', command), ...rest].join(command.includes('\n') ? '\n' : '; ');
+
+function blocksOf(step: RunbookStep, section: RunbookSection): readonly Block[] {
+  if (step.kind === 'configure') return [{ text: 'configure' }];
   if (step.kind === 'manual')
-    return [step.done === undefined ? 'by_hand asked' : `${definition('cmd', step.done)}\nby_hand recognized`];
-  return linesOf(step).map((each) => {
-    if (each === undefined) return `${definition('cmd', 'condition' in step ? step.condition : ':')}\nonly_if`;
-    if (each.consent !== undefined) return `consent ${quotedText(CONSENTS[each.consent])}`;
-    const done = each.done === undefined ? [] : [definition('is_done', each.done)];
-    return [definition('cmd', each.command), ...done, callOf(each, step, section)].join('\n');
+    return [{ text: step.done === undefined ? 'by_hand asked' : defineAndCall(step.done, 'by_hand recognized') }];
+  return linesOf(step).map((each): Block => {
+    if (each === undefined)
+      return {
+        text: defineAndCall('condition' in step ? step.condition : ':', 'only_if'),
+        about: step.only && `if ${step.only}`,
+      };
+    if (each.consent !== undefined) return { text: `consent ${quotedText(CONSENTS[each.consent])}` };
+    const done = each.done === undefined ? [] : [`${definition('is_done', each.done)}\n`];
+    return {
+      text: done.join('') + defineAndCall(each.command, callOf(each, step, section)),
+      about: each.checks ?? step.checks ?? each.summary,
+    };
   });
 }
 
-export function stepFunction(number: number, step: RunbookStep, section: RunbookSection, heading: string): string {
-  const body = [`about ${quotedText(step.text)}`, ...blocksOf(step, section)].join('\n\n');
-  // The script changes a configuration for all NameNodes at once.
-  const group = step.kind === 'configure' ? 'any' : step.on;
-  const place = `GROUP[${number}]=${group} HEADING[${number}]=${quotedText(heading)}`;
-  return `${place}\nstep_${number}() {\n${body.replace(/^(?=.)/gm, '  ')}\n}`;
+/** A failed check prints what it establishes, which a text of one sentence only repeats. */
+const explanationOf = ({ text, checks }: RunbookStep): readonly Block[] =>
+  checks !== undefined && !text.includes('. ') ? [] : [{ text: `about ${quotedText(text)}`, about: checks && `about ${checks}` }];
+
+/** `steps` are numbered as in `--full`. A step or a command that occurs again is called instead of repeated. */
+export function stepFunctions(steps: readonly NumberedStep[]): readonly string[] {
+  const bodies = steps.map(({ step, section }): readonly Block[] => [
+    ...explanationOf(step),
+    ...blocksOf(step, section),
+  ]);
+  const texts = bodies.map((blocks) => JSON.stringify(blocks));
+  const blocks = bodies.filter((_, index) => texts.indexOf(texts[index] ?? '') === index).flat();
+  const shared = new Map<string, string>();
+  for (const { text, about } of blocks) {
+    if (about === undefined || shared.has(text) || blocks.filter((each) => each.text === text).length < 2) continue;
+    const name = (about.toLowerCase().match(/[a-z]+/g) ?? []).slice(0, 7).join('_');
+    shared.set(text, [...shared.values()].includes(name) ? `${name}_${shared.size}` : name);
+  }
+  const functions = steps.map(({ number }, index) => {
+    const first = texts.indexOf(texts[index] ?? '');
+    const lines = (bodies[index] ?? []).map(({ text }) => shared.get(text) ?? text);
+    return definition(`step_${number}`, first < index ? `step_${steps[first]?.number}` : lines.join('\n'));
+  });
+  return [...functions, ...[...shared].map(([text, name]) => definition(name, text))];
 }
 
 /** The function that lists what the `configure` step wants. */

@@ -32,6 +32,7 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   NEW_RPC: 'start',
   NEW_HTTP: 'start',
   NEW_RPCS: 'start',
+  MISSING_BLOCKS: 'start',
   KEY: 'start',
   VALUE: 'start',
   OLD_VERSION: 'start',
@@ -42,6 +43,7 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   FORMATTED_POOL_ID: 'noted',
   OPEN_SEGMENT: 'noted',
   ROLLBACK_TXID: 'noted',
+  NEEDS_IMAGE: 'noted',
   ACTIVE_RPC: 'host',
   STANDBY_RPC: 'host',
   OTHER_ID: 'host',
@@ -57,6 +59,8 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   WEB_SCHEME: 'host',
   NAME_DIR: 'host',
   NAME_DIRS: 'host',
+  INCOMING_IMAGES: 'host',
+  INCOMING_EDITS: 'host',
   EDITS_DIR: 'host',
   JOURNAL_DIR: 'host',
   DATA_DIR: 'host',
@@ -65,6 +69,7 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   ZK_LOG_DIR: 'host',
   NEW_SHARED_EDITS: 'host',
   THIS_HOST: 'none',
+  RUN_ID: 'none',
   ALL_SHARED_EDITS: 'none',
   DISCARD_WRITES: 'none',
   APPENDED_ARE_SAVED: 'none',
@@ -132,5 +137,5 @@ export const meaningOf = (runbook: Runbook, name: Variable): string =>
 /** What `--var` can set in a script. It reads the other variables on each host. */
 export function specifiableIn(runbook: Runbook): readonly string[] {
   const own = usedVariables(runbook).filter((name) => !['host', 'none'].includes(SOURCES[name]));
-  return [...own, ...Object.keys(SETTINGS)];
+  return [...new Set([...own, 'BACKUP_DIR', ...Object.keys(SETTINGS)])];
 }

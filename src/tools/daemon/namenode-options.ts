@@ -215,7 +215,9 @@ export async function nameNodeOption(args: readonly string[], context: RoleConte
   }
   const conf = await hadoopConfiguration(context);
   const { nameserviceId, nameNodeId } = await ownNameNode(context, conf);
-  const config = nameNodeConfigFrom(conf, {
+  // Hadoop's bootstrap does not require these, so it can be given other directories.
+  const required = new Map(action.type === 'bootstrapStandby' ? [['dfs.namenode.edits.dir.required', '']] : []);
+  const config = nameNodeConfigFrom(conf.amended(required, 'the bootstrap', []), {
     nameserviceId,
     nameNodeId,
     user: userName(),

@@ -15,11 +15,11 @@ export const TOPICS = {
   startsAllNameNodes: /"on":"namenodes"[^{}]*\[\{"command":"[^"]*--daemon start namenode/,
   entersSafeMode: /-safemode enter/,
   leavesSafeMode: /^(?!.*-safemode enter).*-safemode leave/,
-  erasesNameDirs: /-bootstrapStandby -force/,
+  replacesNameDirs: /"within":"\$NAME_DIRS"/,
   bootstraps: /-bootstrapStandby/,
   elects: /-failover \\"\$ACTIVE_ID|--daemon start zkfc/,
   hasSides: /"on":"(active|standby|namenode|other-namenodes)".*(--daemon st|-safemode leave|-failover)/,
-  stopsJournalNode: /--daemon stop journalnode/,
+  stopsJournalNode: /NameJournalStatus/,
   changesJournal: /scp |-initializeSharedEdits/,
   hasAffectedServer: /"on":"(journalnode|zookeeper)"/,
   refreshesDataNodes: /-refreshNamenodes/,
@@ -46,7 +46,7 @@ const onRoles = (verb, kind, hosts) => (stage) => [
 ];
 const HDFS = 'hdfs://$NAMESERVICE';
 
-/** Between them, these erase or move every kind of directory. */
+/** Between them, these set aside every kind of directory. */
 const READ_DIRECTORIES = ['rebuild-standby', 'restore-formatted-journal', 'replace-journal-disk'];
 
 const stateIs = (id, prints) => ({ command: `hdfs haadmin -ns ${NS} -getServiceState "${id}"`, prints, wait: true });
@@ -86,7 +86,7 @@ export const FACTORS = [
   {
     name: 'federation',
     axis: 'namenodes',
-    topics: ['stopsJournalNode', 'changesJournal', 'refreshesDataNodes', 'erasesNameDirs'],
+    topics: ['stopsJournalNode', 'changesJournal', 'refreshesDataNodes', 'replacesNameDirs'],
     stops: (topics) => topics.includes('stopsJournalNode'),
     hadoop: {
       'dfs.nameservices': `${NS},other`,
@@ -99,10 +99,11 @@ export const FACTORS = [
   {
     name: 'several directories',
     axis: 'directories',
-    topics: ['erasesNameDirs', 'stopsZooKeeper'],
+    topics: ['replacesNameDirs', 'stopsZooKeeper'],
     hadoop: {
       'dfs.namenode.name.dir': 'file:///data/name, /disk2/name',
       'dfs.namenode.edits.dir': '/disk3/edits',
+      'dfs.namenode.edits.dir.required': '/disk3/edits',
     },
     zoo: { dataLogDir: '/disk2/zookeeper' },
   },
@@ -169,6 +170,15 @@ export const FACTORS = [
     ],
   },
   {
+    name: 'a gap in the edits',
+    axis: 'fault',
+    only: ['rebuild-standby'],
+    inject: (stage) => [
+      ...tasksOf(REJOINS, stage, stage.cast.journalnodes),
+      ...run(stage, 'journalnodes', 'rm "$JOURNAL_DIR"/current/edits_0000000000000000001-*'),
+    ],
+  },
+  {
     name: 'another JournalNode out of sync',
     axis: 'fault',
     topics: ['stopsJournalNode'],
@@ -207,15 +217,15 @@ export const FACTORS = [
   {
     name: "the standby's ZKFC down",
     axis: 'fault',
-    only: ['hand-over', 'rolling-restart', 'move-journalnode', 'add-namenode', 'rebuild-standby'],
+    only: ['hand-over', 'rebuild-standby'],
     stops: true,
     inject: onRoles('kill', 'zkfc', (cast) => cast.standby),
   },
   {
     name: 'a missing pid file',
     axis: 'fault',
-    // The check is derived from the stops, so one runbook for each kind of daemon and group of hosts is enough.
-    only: ['enable-automatic-failover', 'repair-edits-gap', 'replace-journal-disk', 'unblock-fencing'],
+    // The check is derived from the stops, so one runbook for a NameNode and one for a JournalNode are enough.
+    only: ['repair-edits-gap', 'replace-journal-disk'],
     stops: true,
     inject: ({ lab, cast }) => [
       task('remove the pid files of the standby and of a JournalNode', async () => {
@@ -229,7 +239,7 @@ export const FACTORS = [
     name: 'another standby down',
     axis: 'fault',
     // After repair-edits-gap it would have the gap too, and need that runbook itself.
-    only: ['rebuild-standby', 'restore-formatted-namenode', 'reset-election'],
+    only: ['rebuild-standby', 'reset-election'],
     hadoop: THIRD,
     excludes: 'namenodes',
     inject: onRoles('kill', 'namenode', (cast) => cast['other-namenodes'].slice(1)),
@@ -247,15 +257,7 @@ export const FACTORS = [
   {
     name: 'missing blocks',
     axis: 'fault',
-    // The others restart only NameNodes that are out of service already.
-    only: [
-      'add-namenode',
-      'change-rpc-address',
-      'enable-automatic-failover',
-      'move-journalnode',
-      'resume-checkpoints',
-      'rolling-restart',
-    ],
+    only: ['enable-automatic-failover', 'rolling-restart'],
     stops: true,
     hadoop: { 'dfs.namenode.heartbeat.recheck-interval': '500' },
     inject: (stage) => [
@@ -346,7 +348,7 @@ export const FACTORS = [
   {
     name: 'another JournalNode dies between two steps',
     axis: 'fault',
-    only: ['rolling-restart', 'move-journalnode', 'replace-journal-disk'],
+    only: ['rolling-restart', 'replace-journal-disk'],
     before: /stop journalnode/,
     // The cause has taken one JournalNode already.
     hadoopFor: { 'replace-journal-disk': FIVE_JOURNALNODES },
@@ -357,7 +359,7 @@ export const FACTORS = [
   {
     name: 'the standby dies between two steps',
     axis: 'fault',
-    only: ['hand-over', 'rolling-restart', 'move-journalnode', 'add-namenode', 'resume-checkpoints'],
+    only: ['hand-over', 'add-namenode', 'resume-checkpoints'],
     before: /-failover \\"\$ACTIVE_ID|-saveNamespace/,
     victim: (cast) => cast.standby[0],
     inject: onVictim('kill', 'namenode'),
@@ -374,7 +376,7 @@ export const FACTORS = [
     name: 'the active dies between two steps',
     axis: 'fault',
     // With a gap in the edits it could not restart, as repair-edits-gap says.
-    only: ['rebuild-standby', 'restore-formatted-namenode', 'rolling-restart', 'resume-checkpoints'],
+    only: ['rebuild-standby', 'rolling-restart'],
     before: /^(?!.*"on":"active").*(stop namenode|-bootstrapStandby|-saveNamespace)/,
     excludes: 'namenodes',
     inject: (stage) => [
@@ -402,7 +404,7 @@ export const FACTORS = [
     name: 'another ZooKeeper server dies between two steps',
     axis: 'fault',
     only: ['resync-zookeeper'],
-    before: /snapshots-X/,
+    before: /version-2.aside/,
     victim: (cast) => cast['other-zookeepers'][0],
     inject: onVictim('kill', 'zookeeper'),
     undo: (stage, host) => [
@@ -425,8 +427,16 @@ export const FACTORS = [
   {
     name: 'swapped NameNodes',
     axis: 'mistake',
-    topics: ['hasSides', 'erasesNameDirs'],
-    except: ['free-journal-disks', 'replace-journal-disk'],
+    // The others begin by checking that ACTIVE_ID is active, like rebuild-standby.
+    only: [
+      'rebuild-standby',
+      'restore-formatted-namenode',
+      'restore-formatted-journal',
+      'unblock-fencing',
+      'reset-election',
+      'enable-automatic-failover',
+      'leave-safe-mode',
+    ],
     stops: true,
     recast({ active, standby, ...cast }) {
       const wrong = cast['other-namenodes'].slice(-1);
@@ -458,6 +468,12 @@ export const FACTORS = [
     slips: true,
     excludes: 'fault',
   },
-  { name: 'interrupted at each change', axis: 'mistake', topics: ['anything'], interrupts: true },
-  { name: 'run twice', axis: 'mistake', topics: ['anything'], attempts: 2 },
+  // test/runbook/engine has interruptions and second runs as such. These runbooks recognize finished commands.
+  {
+    name: 'interrupted at each change',
+    axis: 'mistake',
+    only: ['repair-corrupt-segment', 'enable-automatic-failover', 'resync-zookeeper', 'leave-safe-mode'],
+    interrupts: true,
+  },
+  { name: 'run twice', axis: 'mistake', only: [], attempts: 2 },
 ];

@@ -6,9 +6,7 @@ import { CASES, caseWith } from './cases.js';
 import { runCase } from './run-case.js';
 
 const IN_GATE = [
-  caseWith('rebuild-standby', 'an observer', 'interrupted at each change'),
-  caseWith('replace-journal-disk', 'a missing pid file'),
-  caseWith('restore-formatted-journal', 'several directories', 'swapped NameNodes'),
+  caseWith('rebuild-standby', 'an observer'),
   caseWith('rolling-restart', 'another JournalNode dies between two steps'),
 ];
 

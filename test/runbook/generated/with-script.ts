@@ -21,6 +21,8 @@ const INTERRUPTIONS = [
   ['SIGKILL', 'all'],
 ];
 
+const CONTINUE = ['--continue', 'last'];
+
 /** What the script finds by itself, and the rehearsal knows from the lab's plan. */
 const COMPARED = /^(THIS_ID|NAME_DIRS|JOURNAL_DIR|DATA_DIR|ZK_\w+_DIR|ACTIVE_ID|OBSERVER_IDS|BLOCK_POOL_ID)$/;
 
@@ -83,7 +85,7 @@ export class WithScript {
   }
 
   async #run(observer, args) {
-    for (let words = args; ; words = []) {
+    for (let words = args; ; words = CONTINUE) {
       const outcome = await this.operator.follow(this.witness.arena, observer, words);
       this.witness.checkFiles('the script', outcome.output);
       if (!this.#isInterrupting || outcome.kind === 'completed') return outcome;
@@ -104,7 +106,7 @@ export class WithScript {
       const held = (await this.witness.condition()).roles.find(({ isHeld }) => isHeld);
       if (held !== undefined) throw unexpected(`left ${held.id} in safe mode: ${outcome.output}`);
       await this.#do(this.fault.undo?.(this.stage, this.#victim) ?? []);
-      if (outcome.kind === 'stopped') outcome = await this.#run(observer, ['WAIT=120']);
+      if (outcome.kind === 'stopped') outcome = await this.#run(observer, [...CONTINUE, 'WAIT=120']);
     }
     if (outcome.kind === 'completed') return undefined;
     const error = outcome.output?.replace(/^.*\n(?=STOPPED)/s, '') ?? 'declined';

@@ -9,7 +9,7 @@ import { rolesOf } from '../../../src/observe/cluster-state.js';
 import { unexpected } from '../../../src/runbook/rehearsal/task.js';
 
 /** Files that no daemon changes, and of which a NameNode purges only old images. */
-const LASTING = /^(marker|edits_\d+-\d+|fsimage_\d+|snapshot\.\w+)$/;
+const LASTING = /^(marker|edits_\d+-\d+|fsimage_\d+|snapshot\.\w+)(\.aside-.*)?$/;
 const STORAGE = /^(current|version-2)$/;
 
 function walk(directory) {
@@ -28,7 +28,7 @@ const digest = (path) => orElse(() => createHash('md5').update(readFileSync(path
 export function markDirectories(lab) {
   for (const { name } of lab.plan.hosts)
     for (const path of pathsOn(lab, name).filter((each) => STORAGE.test(basename(each))))
-      if (!path.includes('runbook-backup')) writeFileSync(join(path, 'marker'), `${path} ${Math.random()}`);
+      if (!/runbook-backup|unused-/.test(path)) writeFileSync(join(path, 'marker'), `${path} ${Math.random()}`);
 }
 
 /** The lasting files as `HOST NAME DIGEST`, wherever they are on their host, with the path of one of each. */
@@ -37,7 +37,7 @@ function inventory(lab) {
   for (const { name } of lab.plan.hosts)
     for (const path of pathsOn(lab, name).filter((each) => LASTING.test(basename(each)))) {
       const sum = digest(path);
-      if (sum !== undefined) found.set(`${name} ${basename(path)} ${sum}`, path);
+      if (sum !== undefined) found.set(`${name} ${LASTING.exec(basename(path))[1]} ${sum}`, path);
     }
   return found;
 }

@@ -15,6 +15,7 @@ import { canonical, isOfLab, labProcesses } from '../../process/strays.js';
 import { pidFile } from '../../state/state-dir.js';
 import type { LaunchOptions, Runtime } from '../runtime.js';
 import { jvmProgram } from './command.js';
+import { withHostDirectories } from './directory-options.js';
 import { ApacheEvents } from './events.js';
 import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
 import { ensureRelay, hasLiveJvm, stopRelay } from './relay-process.js';
@@ -30,7 +31,7 @@ export const apacheRuntime: Runtime = {
   acceptOptions(lab, role, { args = [], env }): LaunchOptions {
     const isZooKeeper = role.kind === 'zookeeper';
     refuseOtherConfiguration(lab, role, isZooKeeper ? args[0] : env?.HADOOP_CONF_DIR);
-    return { args: isZooKeeper ? [] : args };
+    return { args: isZooKeeper ? [] : withHostDirectories(lab, role, args) };
   },
   formatElection: async (request) => (await import('./format-zk.js')).formatZkWithApache(request),
   async runTool(lab, role, { args, confDir, notice }): Promise<number> {
@@ -42,7 +43,7 @@ export const apacheRuntime: Runtime = {
     }
     const { execa } = await import('execa');
     const options = { env: jvmEnvironment(lab, role), extendEnv: false, stdio: 'inherit', reject: false } as const;
-    return exitCodeOfChild(await execa('/bin/sh', [script, ...args], options));
+    return exitCodeOfChild(await execa('/bin/sh', [script, ...withHostDirectories(lab, role, args)], options));
   },
   ready: {
     // A NameNode listens before it has started, and refuses calls until then.

@@ -49,7 +49,9 @@ export function hostProcesses({ lab, host }: Here, env: NodeJS.ProcessEnv): read
     .sort((a, b) => a.pid - b.pid)
     .flatMap((each): HostProcess[] => {
       const kind = roles.get(each.pid);
-      if (kind !== undefined) return [{ ...each, name: 'java', command: daemonCommandLine(kind), isRole: true }];
+      // A daemon is a child of init on a real host, although the process that started the lab may still be its parent.
+      const ppid = isOnHost(all.get(each.ppid)) ? each.ppid : 1;
+      if (kind !== undefined) return [{ ...each, ppid, name: 'java', command: daemonCommandLine(kind), isRole: true }];
       return isOnHost(each) ? [asTyped(each)] : [];
     });
 }

@@ -1,0 +1,80 @@
+# What the script asks the operator, and waits for.
+
+# ask KIND QUESTION [EVIDENCE]: --yes answers the kinds begin and change. A consent counts for the whole run, but only
+# for the same question and evidence. Any other answer counts only for this command.
+ask() {
+  local code answer='' remedy=''
+  if [[ $1 == begin || $1 == change ]]; then [[ -z $YES ]] && remedy=--yes || return 0; fi
+  code=$(checksum "$RUN $2 $3")
+  [[ $CONFIRMED != *:"$code":* ]] || return 0 #: consent
+  [[ $CONFIRM != "$code" ]] || answer=yes
+  say
+  say "$(wrapped "$2")"
+  indented "$3" #: consent
+  record ask "$1" "$code"
+  if [[ -z $answer && (-t 0 || -n $PAUSE) ]]; then
+    say 'Type yes to go on:'
+    read -r answer
+    COMPARED=''
+  fi
+  log "answer: $answer"
+  [[ $answer == yes ]] || wait_for_operator " ${remedy:---confirm $code}"
+  [[ $1 != consent ]] || keep CONFIRMED "$CONFIRMED:$code:" #: consent
+  save_state
+  [[ $1 == begin ]] || forget_host
+  [[ -n $COMPARED ]] || compare_with_cluster
+}
+
+wait_for_operator() {
+  save_state
+  say "To go on, run here: bash $NAME.sh --continue $RUN$1"
+  exit 4
+}
+
+# consent QUESTION
+consent() {
+  local evidence=''
+  ((LINE == 0)) || evidence=$OUT
+  if ! begin_operators_part; then
+    if is_due; then indented "$evidence"; fi
+    return 0
+  fi
+  ask consent "$1" "$evidence"
+  record end "$STEP" "$LINE" ok confirmed
+}
+
+begin_operators_part() {
+  read_options
+  is_due || return 1
+  [[ -z $CHECK_ONLY ]] || { say "  will wait for you: $(fill "$ABOUT")" && return 1; }
+  ((STAGE < FIRST_CHANGE)) || keep CHANGED yes
+  record begin "$STEP" "$LINE"
+  [[ -z $PAUSE || -z $PORCELAIN ]] || read -r
+  return 0
+}
+
+# by_hand asked|recognized
+by_hand() {
+  begin_operators_part || return 0
+  if [[ $1 == asked ]]; then ask manual "On $THIS_HOST: $(fill "$ABOUT") Is that done?"
+  else
+    forget_host
+    prepare
+    until attempt; do
+      await "$(wrapped "On $THIS_HOST: $(fill "$ABOUT")")"
+      prepare
+    done
+  fi
+  record end "$STEP" "$LINE" ok ''
+}
+
+await() {
+  say
+  say "$1"
+  record await
+  [[ -t 0 || -n $PAUSE ]] || wait_for_operator ''
+  say 'Press Enter when that is done:'
+  read -r || wait_for_operator ''
+  forget_host
+  compare_with_cluster
+}

@@ -1,0 +1,13 @@
+/** Reads the commands that a script prints for the operator. Each is `[host, line]`. */
+
+/** What follows "To put them back". */
+export const wayBackIn = (output) =>
+  [...(/^To put them back:\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}On (\S+):\n((?: {4}.*\n)*)/gm)].map(
+    ([, host, lines]) => [host, lines],
+  );
+
+/** What follows "Still stopped". */
+export const startsIn = (output) =>
+  [...(/^Still stopped.*\n((?: .*\n)*)$/m.exec(output)?.[1] ?? '').matchAll(/^ {2}On (\S+): (.*)/gm)].map((match) =>
+    match.slice(1),
+  );
