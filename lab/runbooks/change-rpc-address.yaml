@@ -3,7 +3,7 @@ when: >-
   You add or change dfs.namenode.servicerpc-address, or change dfs.namenode.rpc-address, and the name directories stay
   where they are. ZooKeeper stores the last active NameNode's address. After a restart alone, every election would fail
   with "Mismatched address stored in ZK".
-impact: Reads and writes fail from the stop of the NameNodes until the DataNodes have reported their blocks again.
+impact: Reads and writes fail from the stop of the NameNodes until the DataNodes have reported their blocks.
 limits: {writes: outage, promotions: 1}
 choices: [NEW_RPCS]
 preconditions:
@@ -18,9 +18,7 @@ preconditions:
     on: namenodes
     run: {confirm: 'curl -s -m 5 "http://$THIS_NEW_RPC"; test $? = 7'}
 backup:
-  - {use: back-up-namenode, title: 'Back up the name directory, a journal and the configuration'}
-  - use: back-up-journal
-  - use: back-up-configuration
+  - {use: back-up-configuration, title: Back up the configuration}
 repair:
   - {use: stop-zkfcs, title: 'Stop the ZKFCs, and then the NameNodes', first: no-missing-blocks}
   - do: >-
@@ -28,7 +26,7 @@ repair:
       would then wait in safe mode for the blocks that were deleted in it.
     run: echo y | hdfs haadmin -ns "$NAMESERVICE" -transitionToStandby --forcemanual "$ACTIVE_ID"
   - {use: stop-namenode, first: is-not-active}
-  - title: Set each NameNode's new address on every host, in this key or in dfs.namenode.rpc-address
+  - title: Set each new address on every host, in this key or dfs.namenode.rpc-address
     do: >-
       Set the new address. To move the clients' port, set dfs.namenode.rpc-address instead, on the clients too, and use the
       new value as THIS_RPC from here on.

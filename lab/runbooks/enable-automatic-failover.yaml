@@ -29,9 +29,7 @@ preconditions:
       parent=$(hdfs getconf -confKey ha.zookeeper.parent-znode) &&
         zkCli.sh -server "$ZK_QUORUM" ls "$parent/$NAMESERVICE" 2>&1 | grep -a 'Node does not exist'
 backup:
-  - {use: back-up-namenode, title: 'Back up the name directory, a journal and the configuration'}
-  - use: back-up-journal
-  - use: back-up-configuration
+  - {use: back-up-configuration, title: Back up the configuration}
 repair:
   - title: Create the election znode
     do: Create the election znode, which nothing uses yet.

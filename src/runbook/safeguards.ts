@@ -82,10 +82,9 @@ function controlChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
     "Check that Hadoop's script can stop the daemons here. If a supervisor such as systemd manages them, stop and " +
     'start them through it, with STOP_COMMAND and START_COMMAND in the script. If a pid file is missing, write the ' +
     'process ID into it, in HADOOP_PID_DIR.';
-  return [...new Set(stops.map(({ on }) => on))].map((group) =>
-    stepOn(group, text, [canBeStopped(stops.filter(({ on }) => on === group).map(({ daemon }) => daemon))], {
-      checks: 'the daemons can be stopped',
-    }),
+  const check = canBeStopped([...new Set(stops.map(({ daemon }) => daemon))]);
+  return merged(stops.map(({ on }) => on)).map((on) =>
+    stepOn(on, text, [check], { checks: 'the daemons can be stopped' }),
   );
 }
 

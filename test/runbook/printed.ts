@@ -8,6 +8,6 @@ export const wayBackIn = (output) =>
 
 /** What follows "Still stopped". */
 export const startsIn = (output) =>
-  [...(/^Still stopped.*\n((?: .*\n)*)$/m.exec(output)?.[1] ?? '').matchAll(/^ {2}On (\S+): (.*)/gm)].map((match) =>
+  [...(/^Still stopped.*\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}On (\S+): (.*)/gm)].map((match) =>
     match.slice(1),
   );

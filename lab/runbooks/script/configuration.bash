@@ -39,19 +39,15 @@ contains() { [[ ,$1, == *,"$2",* ]]; }
 on_this_host() {
   local path='' name
   local -a names
-  if [[ -z $HALAB_ROOT ]]; then
-    printf '%s\n' "$1" | sed -E 's|/+|/|g; s|(.)/$|\1|'
-    return
-  fi
   IFS=/ read -r -a names <<< "$1"
   for name in "${names[@]}"; do
     case $name in
       '' | .) ;;
-      ..) path=${path%/*} ;;
+      ..) [[ -n $HALAB_ROOT ]] && path=${path%/*} || path+=/.. ;;
       *) path+=/$name ;;
     esac
   done
-  printf '%s\n' "$HALAB_ROOT$path"
+  printf '%s\n' "$HALAB_ROOT${path:-/}"
 }
 
 # read_directories VARIABLE KEY [NAMENODE_ID]: sets it to the key's local directories, separated by commas. A NameNode
@@ -68,7 +64,7 @@ read_directories() {
       [[ ! $path =~ $uri ]] || path=${BASH_REMATCH[2]}
     elif [[ $path =~ $plain_uri && $path =~ $uri ]]; then
       path=${BASH_REMATCH[2]%%[?#]*}
-      path=$(decode "$path")
+      printf -v path %b "${path//%/\\x}"
     fi
     [[ $path == /* && $path != *[,$'\n']* ]] ||
       stop "$2 has \"$item\", which this script cannot resolve. Write it as an absolute path without commas."
@@ -116,14 +112,6 @@ need() {
 lacks() {
   record lacks "$1"
   usage_error "$2${2:+ }Specify $1=..." "$(meaning_of "$1")"
-}
-
-# variables_in TEXT: prints the runbook's variables that it mentions.
-variables_in() {
-  local name
-  for name in $VARIABLES; do
-    [[ ! $1 =~ [\$\{]$name([^A-Z_]|$) ]] || echo "$name"
-  done
 }
 
 # The operator may have changed the configuration or the release while the script waited.

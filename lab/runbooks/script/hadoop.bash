@@ -52,7 +52,7 @@ curl() {
   local -a options=(--max-time 60) further
   read -r -a further <<< "$CURL_OPTIONS"
   if uses_kerberos; then options+=(--negotiate --user :); fi
-  [[ -z $CERTIFICATES ]] || { echo "$CERTIFICATES" > "$WORK/trusted.pem" && options+=(--cacert "$WORK/trusted.pem"); }
+  echo "$CERTIFICATES" > "$WORK/trusted.pem" && options+=(--cacert "$WORK/trusted.pem") #: CERTIFICATES
   command curl "${options[@]}" "${further[@]}" "$@" || note_failure
 }
 
@@ -81,17 +81,16 @@ has_process() {
 # control_daemon start|stop|status DAEMON [OPTION...]
 control_daemon() {
   local own=$STOP_COMMAND
-  local -a program=(hdfs --daemon) detached=(env)
+  local -a detached=(env)
   [[ $1 != start ]] || own=$START_COMMAND
   # In a session of its own, a daemon survives Ctrl-C and the loss of this terminal. It must not inherit the lock.
   if [[ $1 == start ]] && type -P setsid > /dev/null; then detached=(setsid); fi
-  if [[ -n $own && $1 == status ]]; then has_process "$2"
+  # hadoop-daemon.sh has no status.
+  if [[ $1 == status ]] && { [[ -n $own ]] || is_hadoop_2; }; then has_process "$2"
   elif [[ -n $own ]]; then daemon=$2 options=${*:3} bash -c "$own" 9>&-
   elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&- #: ZK_HOST
-  elif is_hadoop_2; then
-    if [[ $1 == status ]]; then status_in_hadoop_2 "$2"
-    else "${detached[@]}" "$(daemon_script)" "$@" 9>&-; fi
-  else "${detached[@]}" "${program[@]}" "$@" 9>&-; fi
+  elif is_hadoop_2; then "${detached[@]}" "$(daemon_script)" "$@" 9>&-
+  else "${detached[@]}" hdfs --daemon "$@" 9>&-; fi
 }
 
 # command_for start|stop DAEMON [OPTIONS]: prints what an operator types for that.
@@ -107,14 +106,6 @@ command_for() {
 daemon_script() {
   type -P hadoop-daemon.sh || echo "${HADOOP_HOME:-$(dirname "$(readlink -f "$(type -P hdfs)")")/..}/sbin/hadoop-daemon.sh"
 }
-
-# hadoop-daemon.sh has no status. This reads the pid file that its stop would use.
-status_in_hadoop_2() (
-  need CONF_DIR
-  # shellcheck source=/dev/null
-  [[ ! -r $CONF_DIR/hadoop-env.sh ]] || . "$CONF_DIR/hadoop-env.sh"
-  kill -0 "$(cat "${HADOOP_PID_DIR:-/tmp}/hadoop-${HADOOP_IDENT_STRING:-$(id -un)}-$1.pid")"
-)
 
 # Refuses a host on which the steps could not work, before any of them runs.
 check_hadoop() {

@@ -3,8 +3,7 @@
 # is_here NAME: whether it is a name or an address of this host. Every host has 127.0.0.1.
 is_here() {
   local address
-  [[ $1 != "$OWN_NAME" && $1 != localhost ]] || return 0
-  contains "$OWN_NAMES" "$1" && return
+  contains "$OWN_NAME,localhost$OWN_NAMES" "$1" && return
   ! contains "$OTHER_NAMES" "$1" || return
   [[ -n $OWN_ADDRESSES ]] || OWN_ADDRESSES=$({ hostname -I; hostname -i; } 2> /dev/null)
   while read -r address _; do
@@ -40,7 +39,7 @@ host_of() { counterpart "$1" "$NAMENODE_IDS" "$NAMENODE_HOSTS"; }
 
 # except LIST ITEM
 except() {
-  local list=,$1,
+  local list=,${1//[[:space:]]/},
   items "${list//,"$2",/,}"
 }
 
@@ -66,10 +65,11 @@ hosts_in() {
 
 # Lists the hosts of each step once, because the choices cannot change during a run.
 place_steps() {
-  local step hosts
+  local step list seen=' '
   for step in "${!GROUP[@]}"; do
-    hosts=$(hosts_in "${GROUP[step]}")
-    HOSTS[step]=${hosts//$'\n'/,}
+    list=in_${GROUP[step]//-/_}
+    [[ $seen == *" $list "* ]] || local "$list=$(hosts_in "${GROUP[step]}")" seen="$seen$list "
+    HOSTS[step]=${!list//$'\n'/,}
   done
 }
 
@@ -125,7 +125,6 @@ check_choices() {
 check_cluster() {
   local ids
   read_setting ids dfs.ha.namenodes
-  [[ $(items "$ids" | grep -vFx "$NEW_ID" | sort) == "$(items "$NAMENODE_IDS" | grep -vFx "$NEW_ID" | sort)" ]] ||
-    usage_error "This script is for the NameNodes $NAMENODE_IDS of $NAMESERVICE, but this host's configuration has $ids." \
-      'Write it again from the present configuration.'
+  [[ $(except "$ids" "$NEW_ID" | sort) == "$(except "$NAMENODE_IDS" "$NEW_ID" | sort)" ]] ||
+    usage_error "This script is for the NameNodes $NAMENODE_IDS, but this host has $ids." 'Write it again from these files.'
 }

@@ -24,8 +24,8 @@ read_arguments() {
     esac
     shift
   done
-  [[ -z $AGAIN || -z $CONTINUE ]] || usage_error '--again and --continue exclude each other.'
-  [[ -z $ABANDON || -z $AGAIN$CHECK_ONLY ]] || usage_error '--abandon excludes --again and --check.'
+  [[ -z $AGAIN || -z $CONTINUE$ABANDON ]] || usage_error '--again excludes --continue and --abandon.'
+  [[ -z $ABANDON || -z $CHECK_ONLY ]] || usage_error '--check excludes --abandon.'
 }
 
 # However the script ends, its last lines say what the run has left behind. Exit code 3 goes on elsewhere.
@@ -40,12 +40,12 @@ main() {
   local name
   WORDS=("$@") ARGUMENTS=() OVERRIDES=() HOSTS=()
   for name in CHECK_ONLY AGAIN ABANDON YES PAUSE PORCELAIN CONTINUE CONFIRM LOG SHOWN MODE RUN RESTART SITE_FILES \
-    ANSWERS CONFIRMED_LAST RUNNING INTERRUPTED COMPARED REPEAT STATUS STATES STORAGE SECURITY OWN_ADDRESSES OWN_NAMES \
+    ANSWERS LAST_OK RUNNING INTERRUPTED COMPARED REPEAT STATUS STATES STORAGE SECURITY OWN_ADDRESSES OWN_NAMES \
     OTHER_NAMES; do printf -v "$name" %s ''; done
   STARTED=' ' OUT=''
   REMEMBERED='OWNER GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE'
-  OPTIONS='that quiet prints limit notes unless ended summary starts stops restart passes holds always moves repeats'
-  OPTIONS+=' aside of within'
+  OPTIONS='that towards prints limit notes unless ended summary starts stops restart passes holds always moves repeats'
+  OPTIONS+=' aside of within' #: --aside
   load_word 2,,0,0,0
   read_arguments "$@"
   WORK=$(mktemp -d) && mkdir "$WORK/cache" || exit 1

@@ -1,4 +1,4 @@
-# What a run remembers of the cluster. It goes on only while the cluster agrees, and lists what it has left behind.
+# What a run remembers of the cluster, and what it has left behind.
 
 # without LINES PREFIX: prints the lines that do not begin with it.
 without() {

@@ -47,7 +47,6 @@ remember_storage() {
   save_state
 }
 
-# Sets STATES, such as "nn1 is active, nn2 is unreachable".
 read_states() {
   local id
   [[ -z $STATES ]] || return 0

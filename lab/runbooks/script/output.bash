@@ -21,17 +21,16 @@ indented() { [[ -z $1 ]] || say "  ${1//$'\n'/$'\n'  }"; }
 wrapped() { if ((${#1} <= 100)); then printf %s "$1"; else printf '%s\n' "$1" | fold -s -w 100 | sed 's/ *$//'; fi; }
 
 encode() {
-  local LC_ALL=C rest=$1 text='' byte
+  local LC_ALL=C rest=$1 byte
+  ENCODED=''
   while [[ $rest =~ ^([A-Za-z0-9._/:=+-]*)([^A-Za-z0-9._/:=+-].*)$ ]]; do
     rest=${BASH_REMATCH[2]}
     printf -v byte %d "'${rest:0:1}"
-    printf -v text '%s%s%%%02X' "$text" "${BASH_REMATCH[1]}" $((byte & 255))
+    printf -v ENCODED '%s%s%%%02X' "$ENCODED" "${BASH_REMATCH[1]}" $((byte & 255))
     rest=${rest:1}
   done
-  printf %s "$text$rest"
+  ENCODED+=$rest
 }
-
-decode() { printf %b "${1//%/\\x}"; }
 
 checksum() { printf %s "$*" | cksum | { read -r sum _ && echo "$sum"; }; }
 
@@ -39,7 +38,7 @@ checksum() { printf %s "$*" | cksum | { read -r sum _ && echo "$sum"; }; }
 record() {
   [[ -n $PORCELAIN ]] || return 0
   local line="@$1" field
-  for field in "${@:2}"; do line+=" $(encode "$field")"; done
+  for field in "${@:2}"; do encode "$field" && line+=" $ENCODED"; done
   printf '%s\n' "$line"
 }
 

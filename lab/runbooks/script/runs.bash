@@ -4,36 +4,29 @@ begin_run() {
   RUN=$(date -u +%Y%m%d-%H%M%S).$$ FROM=$THIS_HOST STATUS=here
   keep OWNER "${SUDO_USER:-$(id -un)}@$THIS_HOST"
   save_state
-  echo "$RUN" > "$RUNS/last-$SCRIPT_ID"
+  echo "$RUN" > "$LAST"
 }
 
 show_run() {
-  local began minutes age='at an unknown time' step next
+  local began minutes age='at an unknown time' step
   if began=$(date -u -d "${RUN:0:8} ${RUN:9:2}:${RUN:11:2}:${RUN:13:2}" +%s 2> /dev/null); then
     minutes=$((($(date +%s) - began) / 60))
     age="$((minutes / 1440)) d $((minutes / 60 % 24)) h $((minutes % 60)) min ago"
   fi
   say "The run $RUN of $NAME is unfinished. ${OWNER:-An unknown user} began it $age."
-  if [[ $WRITER == 0.6.0 ]]; then say "  Its script is from halab 0.6.0, and can erase data. $LOG has its changes."
-  elif [[ ${WRITER:-$SCRIPT_ID} != "$SCRIPT_ID" ]]; then say "  It belongs to another script. $LOG has its changes."
+  if [[ $WRITER == 0.6.0 ]]; then say "  Do not continue it: the scripts of halab 0.6.0 can erase data. See $LOG"
+  elif [[ $WRITER != "$SCRIPT_ID" ]]; then say "  It belongs to another script. See $LOG"
   else
-    next=$(heading "${STAGES[STAGE]%% *}")
-    for step in "${HEADING[@]}"; do [[ $step != "$next" ]] && say "  done: $(fill "$step")" || break; done
-    say "  next: $(fill "$next")"
+    find_heading "${STAGES[STAGE]%% *}"
+    for step in "${HEADING[@]}"; do [[ $step != "$TITLE" ]] && say "  done: $(fill "$step")" || break; done
+    say "  next: $(fill "$TITLE")"
   fi
   [[ $STATUS != on:* ]] || say "  It went on to ${STATUS#on:}, where it may have got further or completed."
 }
 
 list_choices() {
-  [[ ${WRITER:-$SCRIPT_ID} != "$SCRIPT_ID" ]] || say "To go on with it:  bash $NAME.sh --continue $RUN"
+  [[ $WRITER != "$SCRIPT_ID" ]] || say "To go on with it:  bash $NAME.sh --continue $RUN"
   say "To end it:         bash $NAME.sh --abandon"
-}
-
-# end_run FILE STATUS
-end_run() {
-  STATUS=$2
-  if [[ $WRITER == 0.6.0 ]]; then mv -n "$1" "$1.$RUN" || exit 1; else save_state; fi
-  say "It is now $2. Nothing has been undone."
 }
 
 # A host takes part in one run at a time. This runs in a subshell, and fails if the run in this file is in the way.
@@ -41,19 +34,15 @@ settle_other_run() {
   load_state "$1"
   [[ $STATUS == here && -n $CHANGED ]] || return 0
   show_run
-  if [[ -n $ABANDON ]]; then end_run "$1" abandoned
+  if [[ -n $ABANDON ]]; then STATUS=abandoned && say 'It is now abandoned.'
   elif [[ -z $AGAIN ]]; then list_choices
-  else
-    end_run "$1" replaced
-    [[ $WRITER != "$SCRIPT_ID" ]] || say "To return to the unfinished run instead: bash $NAME.sh --continue $RUN"
-  fi
+  else STATUS=replaced && list_choices; fi
   list_leftovers
-  : > "$WORK/settled"
-  [[ -n $ABANDON$AGAIN ]] || exit 4
+  [[ $STATUS != here ]] || exit 4
+  if [[ $WRITER == 0.6.0 ]]; then mv -n "$1" "$1.$RUN"; else save_state; fi
 }
 
-# Whether the word after --continue is further on than the state that has been loaded.
-is_further() {
+word_is_further() {
   local -a word
   IFS=, read -r -a word <<< "$CONTINUE"
   ((word[2] != ROUND ? word[2] > ROUND : word[3] != STAGE ? word[3] > STAGE : word[4] > VISITED))
@@ -61,10 +50,9 @@ is_further() {
 
 # Loads the run that --continue names, or else the last one of this script.
 load_run() {
-  local last='' own=$CONTINUE file
-  [[ ! -e $RUNS/last-$SCRIPT_ID ]] || read -r last < "$RUNS/last-$SCRIPT_ID"
+  local own=$CONTINUE file
   case $CONTINUE in
-    '' | last) [[ -n $AGAIN ]] && own='' || own=$last ;;
+    '' | last) own='' && [[ -z $AGAIN && -e $LAST ]] && read -r own < "$LAST" ;;
     *,*) own=${CONTINUE#*,} own=${own%%,*} ;;
   esac
   if [[ $CONTINUE == *,* ]]; then [[ $(signature "${CONTINUE%,*}") == "${CONTINUE##*,}" ]]
@@ -74,16 +62,13 @@ load_run() {
   for file in "$RUNS"/[0-9]* "${LOG%.log}"-????????.state; do
     [[ ! -e $file || $file == "$RUNS/$own" || -n $CHECK_ONLY ]] || (settle_other_run "$file") || exit
   done
-  [[ -z $own || $own == "$last" || ! -f $RUNS/$last ]] || (load_state "$RUNS/$last" && [[ -z $CHANGED ]]) || last=changed
   [[ ! -f $RUNS/$own ]] || load_state "$RUNS/$own"
-  [[ ${WRITER:-$SCRIPT_ID} == "$SCRIPT_ID" ]] || usage_error "The run $RUN belongs to another script."
-  [[ $STATUS != replaced || $last != changed ]] || STATUS=abandoned
-  if [[ $CONTINUE == *,* && $STATUS != complete && $STATUS != abandoned ]] && { [[ -z $RUN ]] || is_further; }; then
-    load_word "${CONTINUE%,*}"
-  fi
+  [[ $WRITER == "$SCRIPT_ID" ]] || usage_error "The run $RUN belongs to another script."
+  [[ $STATUS == complete || $STATUS == abandoned ]] && ENDED=yes || ENDED=''
+  if [[ $CONTINUE == *,* && -z $ENDED ]] && { [[ -z $RUN ]] || word_is_further; }; then load_word "${CONTINUE%,*}"; fi
 }
 
-# Begins a new run, with what the operator specified for the one that has been loaded if a list of names is given.
+# start_anew NAMES: begins a new run with these values of the present one.
 start_anew() {
   local name
   local -a given=()
@@ -98,10 +83,10 @@ choose_run() {
   [[ -z $CONFIRM || -n $CONTINUE$AGAIN ]] || CONTINUE=last
   load_run
   if [[ -n $ABANDON ]]; then
-    if [[ -n $RUN && $STATUS != complete && $STATUS != abandoned ]]; then show_run && end_run '' abandoned
-    elif [[ ! -e $WORK/settled ]]; then say "This host knows no unfinished run of $NAME."; fi
+    if [[ -n $RUN && -z $ENDED ]]; then show_run && STATUS=abandoned && save_state && say 'It is now abandoned.'
+    else CHANGED='' && say "This host now has no unfinished run of $NAME."; fi
     exit 0
-  elif [[ $STATUS == complete || $STATUS == abandoned ]]; then
+  elif [[ -n $ENDED ]]; then
     [[ -n $CONTINUE || ($STATUS == complete && -z $CHECK_ONLY) ]] || start_anew ''
     usage_error "The run $RUN is $STATUS." 'To begin another one, run the script with --again.'
   elif [[ -n $RUN && -z $CONTINUE ]]; then
@@ -117,7 +102,7 @@ choose_run() {
     fi
   fi
   [[ -z $(contradiction) ]] || usage_error "The run $RUN was begun with another $(contradiction)." 'Omit that, or use --again.'
-  [[ -z $RUN || -n $CHECK_ONLY ]] || echo "$RUN" > "$RUNS/last-$SCRIPT_ID"
+  [[ -z $RUN || -n $CHECK_ONLY ]] || echo "$RUN" > "$LAST"
   for argument in "${ARGUMENTS[@]}"; do
     name=${argument%%=*}
     keep "$name" "${argument#*=}"

@@ -1,16 +1,11 @@
 # The way through the stages.
 
-# heading STEP: a heading applies up to the next one.
-heading() {
-  local step=$1
-  while ((step > 0)) && [[ -z ${HEADING[step]} ]]; do step=$((step - 1)); done
-  printf %s "${HEADING[step]}"
-}
+# find_heading STEP: sets TITLE. A heading applies up to the next one.
+find_heading() { TITLE=${HEADING[$1]} && [[ -n $TITLE ]] || find_heading $(($1 - 1)); }
 
 show_heading() {
-  [[ $(heading "$STEP") != "$SHOWN" ]] || return 0
-  SHOWN=$(heading "$STEP")
-  say $'\n'"$(wrapped "$(fill "$SHOWN")")"
+  find_heading "$STEP"
+  [[ $TITLE == "$SHOWN" ]] || { SHOWN=$TITLE && say $'\n'"$(wrapped "$(fill "$TITLE")")"; }
 }
 
 perform() {
@@ -27,7 +22,7 @@ perform() {
 # The step's checks run before the question, and again after it. An earlier invocation's answer does not count.
 confirm_discarding() {
   run_step "$STEP" guards
-  ask irreversible "This step cannot be undone: $(fill "$(heading "$STEP")" | sed 's/^[^.]*[.] //')."
+  ask irreversible "This step cannot be undone: $(fill "${TITLE#*. }")."
 }
 
 is_open() { (($1 >= AT)) && is_for "$1" "$THIS_HOST" "$VISITED"; }
@@ -63,15 +58,15 @@ route() {
 }
 
 hand_over() {
-  local word
-  STATUS=on:$1 word=$(signed_word)
+  STATUS=on:$1
   save_state
-  record next "$1" "$word"
+  WORD+=,$(signature "$WORD")
+  record next "$1" "$WORD"
   [[ -z $PORCELAIN ]] || echo "@route$(route)"
   say
   if may_skip "$1"; then say "If $1 is lost, add --continue $RUN LOST_HOSTS=${LOST_HOSTS:+$LOST_HOSTS,}$1 here."; fi #: DATANODE_HOSTS|MAY_BE_LOST
   say "Next, on $1:"
-  say "  bash $NAME.sh --continue $word"
+  say "  bash $NAME.sh --continue $WORD"
   exit 3
 }
 

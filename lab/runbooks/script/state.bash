@@ -1,6 +1,5 @@
-# The state of a run. It travels from host to host as the word after --continue, and each host stores the latest that it
-# has seen, together with its progress within a step. A host therefore never repeats a step for an old word. The word
-# and each stored line begin with the version of their format, which is 2.
+# The state of a run, in format 2. It travels as the word after --continue. Each host stores the latest that it has
+# seen, with its progress within a step, and so never repeats a step for an old word.
 
 # keep NAME VALUE: sets a variable for the rest of the run, on every host.
 keep() {
@@ -10,24 +9,21 @@ keep() {
     [[ $entry == "$1"=* ]] || others+=("$entry")
   done
   KEPT=("${others[@]}")
-  [[ -z $2 && " $REMEMBERED " == *" $1 "* ]] || KEPT+=("$1=$(encode "$2")")
+  [[ -z $2 && " $REMEMBERED " == *" $1 "* ]] || { encode "$2" && KEPT+=("$1=$ENCODED"); }
   printf -v "$1" %s "$2"
 }
 
-word() { (IFS=, && echo "2,$RUN,$ROUND,$STAGE,$VISITED,$(encode "$FROM")${KEPT[*]:+,}${KEPT[*]}"); }
-
 signature() { checksum "$SCRIPT_ID $NAMENODE_HOSTS $JOURNALNODE_HOSTS $ZOOKEEPER_HOSTS $1"; }
 
-signed_word() { echo "$(word),$(signature "$(word)")"; }
-
 load_word() {
-  local entry
+  local entry value
   local -a fields
   IFS=, read -r -a fields <<< "$1"
-  RUN=${fields[1]} ROUND=${fields[2]} STAGE=${fields[3]} VISITED=${fields[4]} FROM=$(decode "${fields[5]}") KEPT=()
+  RUN=${fields[1]} ROUND=${fields[2]} STAGE=${fields[3]} VISITED=${fields[4]} FROM=${fields[5]} KEPT=()
   for entry in $REMEMBERED; do printf -v "$entry" %s ''; done
   for entry in "${fields[@]:6}"; do
-    [[ " $VARIABLES $SETTINGS $REMEMBERED " != *" ${entry%%=*} "* ]] || keep "${entry%%=*}" "$(decode "${entry#*=}")"
+    printf -v value %b "${entry//%/\\x}"
+    [[ " $VARIABLES $SETTINGS $REMEMBERED " != *" ${entry%%=*} "* ]] || keep "${entry%%=*}" "${value#*=}"
   done
   reset_progress 0
 }
@@ -39,14 +35,16 @@ reset_progress() { AT=$1 FINISHED=0 BEGUN=0 HELD=0 BUSY=''; }
 
 # A run has one file on each host. A line is appended at each change, and the last complete one counts.
 save_state() {
+  local IFS=,
+  WORD=2,$RUN,$ROUND,$STAGE,$VISITED,$FROM,${KEPT[*]}
   [[ -n $CHECK_ONLY ]] ||
-    printf '\n%s|.' "2|${WRITER:-$SCRIPT_ID}|$STATUS|$AT $FINISHED $BEGUN $HELD $BUSY|$STARTED|$STORAGE|$(word)" >> "$RUNS/$RUN" ||
+    printf '\n%s|.' "2|$WRITER|$STATUS|$AT $FINISHED $BEGUN $HELD $BUSY|$STARTED|$STORAGE|$WORD" >> "$RUNS/$RUN" ||
     usage_error "$RUNS/$RUN cannot be written."
 }
 
 load_state() {
   local line last='' progress word
-  if [[ $1 == *.state ]]; then load_first_format "$1"; return; fi
+  [[ $1 != *.state ]] || { load_first_format "$1"; return; }
   while IFS= read -r line || [[ -n $line ]]; do [[ $line != *'|.' ]] || last=$line; done < "$1"
   [[ $last == 2\|* ]] || usage_error "$1 is damaged, or from a newer release of halab." 'Read the log, and move that file away.'
   IFS='|' read -r _ WRITER STATUS progress STARTED STORAGE word _ <<< "$last"
@@ -66,7 +64,8 @@ load_first_format() {
 open_files() {
   local directory
   directory=$(on_this_host "$HOME/.runbook")
-  RUNS=$directory/$NAME-$(encode "${NAMESERVICE//\//_}") WRITER=''
+  RUNS=$directory/$NAME-${NAMESERVICE//\//_} WRITER=$SCRIPT_ID
+  LAST=$RUNS/last-$SCRIPT_ID
   { [[ -d $RUNS ]] || mkdir -p "$RUNS"; } && : >> "$directory/$NAME.log" ||
     usage_error "$directory cannot be written." 'Set HOME to a directory of this user.'
   LOG=$directory/$NAME.log

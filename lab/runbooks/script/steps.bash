@@ -1,10 +1,10 @@
 # What a step is made of. Each of its commands is defined as `cmd`, and then passed to one of these:
 #   check     It only reads, and must succeed.
-#   only_if   The rest of the step runs only where it succeeds.
+#   only_if   The rest of the step runs only where it succeeds. #: only_if
 #   change    It changes something. `is_done`, if defined, recognizes its result after an interruption.
-#   consent   The operator must agree to what the last command printed.
-#   by_hand   The operator does the work. Either `cmd` recognizes that it is done, or the script asks.
-#   configure The operator changes the configuration.
+#   consent   The operator must agree to what the last command printed. #: consent
+#   by_hand   The operator does the work. Either `cmd` recognizes that it is done, or the script asks. #: by_hand
+#   configure The operator changes the configuration. #: configure
 #
 # MODE selects the commands: run, guards (those before the first change), probe (is_done), decide (only_if), or
 # release (those that end safe mode, or start what the step has stopped).
@@ -24,16 +24,16 @@ read_options() {
   LINE=$((LINE + 1))
   for option in $OPTIONS; do printf -v "$option" %s ''; done
   while (($# > 0)); do printf -v "${1#--}" %s "$2" && shift 2; done
+  that=${that:-$towards}
   [[ -z $starts$stops ]] || HOW=$restart #: --restart
   if [[ -n $CHECK_ONLY ]] && ((limit > WAIT)); then limit=$WAIT; fi
 }
 
 is_due() { [[ -z $HALT && ($MODE == run || $MODE == guards) ]] && ((LINE > FINISHED)); }
 
-# text_of FUNCTION: its body.
-text_of() {
+command_text() {
   local text
-  text=$(declare -f "$1")
+  text=$(declare -f cmd)
   text=${text#*$'\n'*$'\n'    }
   text=${text%$'\n'*}
   printf %s "${text//$'\n'    /$'\n'}"
@@ -41,8 +41,10 @@ text_of() {
 
 # Finds the variables of a command.
 prepare() {
-  local name
-  for name in $(variables_in "$(declare -f cmd is_done) $prints"); do
+  local name text
+  text="$(declare -f cmd is_done) $prints"
+  for name in $VARIABLES; do
+    [[ $text =~ [\$\{]$name([^A-Z_]|$) ]] || continue
     ! is_not_noted_yet || continue #: --notes
     need "$name"
   done
@@ -59,7 +61,7 @@ is_not_noted_yet() {
 begin() {
   record begin "$STEP" "$LINE"
   [[ -n $PAUSE && $MODE != release ]] || return 0
-  [[ -n $PORCELAIN ]] || say "  Press Enter to run: $(fill "$(text_of cmd)")"
+  [[ -n $PORCELAIN ]] || say "  Press Enter to run: $(fill "$(command_text)")"
   read -r || stop 'The input has ended.'
 }
 
@@ -83,12 +85,13 @@ attempt() {
   status=$?
   read_file OUT "$WORK/out"
   read_file ERR "$WORK/err"
-  log "\$ $(fill "$(text_of cmd)")"$'\n'"exit code $status${OUT:+$'\n'}$OUT${ERR:+$'\n'}$ERR"
+  log "\$ $(fill "$(command_text)")"$'\n'"exit code $status${OUT:+$'\n'}$OUT${ERR:+$'\n'}$ERR"
   stop_if_unreadable
   PROBLEM="It exited with code $status."
   ((status == 0)) || return 1
-  PROBLEM="It did not print \"$(fill "$prints")\"."
-  [[ $OUT == *"$(fill "$prints")"* ]]
+  [[ $prints != *'{'* ]] || prints=$(fill "$prints")
+  PROBLEM="It did not print \"$prints\"."
+  [[ $OUT == *"$prints"* ]]
 }
 
 has_effect() {
@@ -97,7 +100,7 @@ has_effect() {
   [[ -n $starts ]] && has_process "$starts"
 }
 
-# Waiting does not help if a daemon that this run has started has exited. The next run then starts it again.
+# Waiting does not help if a daemon that this run has started has exited. --continue starts it again.
 has_lost_daemon() {
   local daemon
   for daemon in $STARTED; do
@@ -127,7 +130,8 @@ succeeds() {
 
 passed() {
   [[ -n $PORCELAIN ]] || return 0
-  if ((${#OUT} <= 400)); then record end "$STEP" "$LINE" ok "$OUT"; else record end "$STEP" "$LINE" ok "$(excerpt "$OUT")"; fi
+  ((${#OUT} <= 400)) || OUT=$(excerpt "$OUT")
+  record end "$STEP" "$LINE" ok "$OUT"
 }
 
 # failed REASON
@@ -136,7 +140,7 @@ failed() {
   output=$PROBLEM$'\n'$(excerpt "$OUT"$'\n'"$ERR")
   record end "$STEP" "$LINE" failed "$output"
   if [[ -z $CHECK_ONLY ]]; then
-    stop "$1" "$(wrapped "$(fill "$ABOUT")")${ABOUT:+$'\n'}\$ $(fill "${summary:-$(text_of cmd | head -n 1)}")"$'\n'"$output"
+    stop "$1" "$(wrapped "$(fill "$ABOUT")")${ABOUT:+$'\n'}\$ $(fill "${summary:-$(command_text | head -n 1)}")"$'\n'"$output"
   fi
   say "  FAILED: $(fill "${that:-$ABOUT}")"
   indented "  ${output//$'\n'/$'\n'  }"
@@ -171,8 +175,7 @@ check() {
     { [[ -z $notes ]] || take_note; } && #: --notes
     passed; then
     [[ -z $ended ]] || BUSY='' #: --ended
-    [[ -z $that || -n $quiet || $that == "$CONFIRMED_LAST" ]] || say "  ok: $(fill "$that")"
-    [[ -z $that || -n $quiet ]] || CONFIRMED_LAST=$that
+    [[ -z $that || -n $towards || $that == "$LAST_OK" ]] || { LAST_OK=$that && say "  ok: $(fill "$that")"; }
   elif [[ -n $ended && -z $CHECK_ONLY ]]; then has_not_ended #: --ended
   elif [[ -n $that ]]; then failed "This could not be confirmed: $(fill "$that")."
   else failed 'A check has failed.'; fi
@@ -192,14 +195,14 @@ only_if() {
 change() {
   read_options "$@"
   if [[ $MODE == guards && $HALT != skipped ]] && ((LINE > FINISHED)); then
-    [[ $HALT == failed ]] || { HALT='' && prepare && say "  will run: $(fill "${summary:-$(text_of cmd)}")"; HALT=listing; }
+    [[ $HALT == failed ]] || { HALT='' && prepare && say "  will run: $(fill "${summary:-$(command_text)}")"; HALT=listing; }
   elif [[ $MODE == probe ]] && ((LINE == BEGUN)); then
     if prepare && has_effect; then finish_change; else REPEAT=$repeats; fi
   elif is_due || { [[ $MODE == release ]] && { [[ -n $always ]] || is_down "$THIS_HOST" "$starts"; }; }; then
     prepare
     begin
     begin_change
-    say "  + $(fill "${summary:-$(text_of cmd)}")"
+    say "  + $(fill "${summary:-$(command_text)}")"
     succeeds || failed 'A command has failed.'
     finish_change
     passed
@@ -211,7 +214,7 @@ change() {
 begin_change() {
   must_pass_on "$passes" #: --passes
   [[ -z $starts ]] || RESTART="$STEP $starts $FINISHED"
-  BEGUN=$LINE HELD=${holds:-$HELD} BUSY=$starts$stops STORAGE='' CONFIRMED_LAST=''
+  BEGUN=$LINE HELD=${holds:-$HELD} BUSY=$starts$stops STORAGE='' LAST_OK=''
   keep CHANGED yes
   [[ -z $BUSY ]] || { [[ -n $starts ]] && is_down "$THIS_HOST" "$BUSY"; } || mark_down "$BUSY" "$HOW"
   [[ -z $aside ]] || remember_aside "$of" "$(fill "$aside")" "$(fill "$within")" #: --aside

@@ -185,10 +185,10 @@ find_STANDBY_ID() {
 
 # A NameNode that does not answer may be meant to be an observer, unless it is the only other one.
 find_OBSERVER_IDS() {
-  [[ $NAMENODE_IDS != *,*,* ]] || read_states
-  [[ $NAMENODE_IDS != *,*,* || -z $(ids_in_state unreachable) ]] ||
-    lacks OBSERVER_IDS "A NameNode that does not answer may be an observer: $STATES."
-  if [[ $NAMENODE_IDS == *,*,* ]]; then keep OBSERVER_IDS "$(ids_in_state observer)"; else keep OBSERVER_IDS ''; fi
+  [[ $NAMENODE_IDS == *,*,* ]] || { keep OBSERVER_IDS '' && return; }
+  read_states
+  [[ $STATES != *' unreachable'* ]] || lacks OBSERVER_IDS "A NameNode that does not answer may be an observer: $STATES."
+  keep OBSERVER_IDS "$(ids_in_state observer)"
 }
 
 find_GOOD_JN_HOST() {

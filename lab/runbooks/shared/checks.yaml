@@ -196,9 +196,8 @@ others-are-majority:
 # The steps that stop, copy and roll handle one journal. Another nameservice can lose its quorum during them.
 only-one-journal:
   do: >-
-    Check that the JournalNode serves no other nameservice, unless its host is lost. The first command looks for other
-    journals beside this one, and the second for journal directories that are configured per nameservice. This runbook
-    handles one journal, and could make another nameservice's active NameNode abort.
+    Check that the JournalNode serves no other nameservice, beside this journal or in a directory of its own. Its stop
+    could make that one's active NameNode abort. Skip a host that is lost.
   checks: the JournalNodes serve one nameservice
   on: journalnodes
   fact: only-one-journal

@@ -175,9 +175,11 @@ function planOf(runbook: Runbook): Readonly<Record<string, string>> {
 
 function planPart(runbook: Runbook, plan: Readonly<Record<string, string>>, library: string): string {
   const used = usedVariables(runbook);
+  const isChoice = (name: string): boolean => runbook.choices.some((each) => each.name === name);
+  // These are for the values that the script may have to ask for.
   const meanings = [
     ...[...variablesFrom('start'), ...variablesFrom('noted')]
-      .filter((name) => used.includes(name))
+      .filter((name) => used.includes(name) && (isChoice(name) || !library.includes(`find_${name}(`) || library.includes(`lacks ${name} `)))
       .map((name) => [name, meaningOf(runbook, name)] as const),
     ...(used.includes('ZK_HOST') ? [['ZOO_CFG', SETTINGS.ZOO_CFG[1]] as const] : []),
   ];
@@ -191,7 +193,7 @@ function planPart(runbook: Runbook, plan: Readonly<Record<string, string>>, libr
     ...headingsOf(runbook).map(([number, heading]) => `HEADING[${number}]=${quotedText(heading)}`),
     ...Object.entries(words)
       .filter(([name]) => mentionedIn(library, [name]).length > 0)
-      .map(([name, value]) => `${name}=${/^\w+$/.test(value) ? value : quotedText(value)}`),
+      .map(([name, value]) => `${name}=${/^[\w-]+$/.test(value) ? value : quotedText(value)}`),
     'meaning_of() {\n  case $1 in',
     ...meanings.map(([name, meaning]) => `    ${name}) echo ${quotedText(`${name}: ${plain(meaning)}.`)} ;;`),
     '  esac\n}',
@@ -204,6 +206,7 @@ export function runbookScript(runbook: Runbook, target: ScriptTarget): string {
   const library = libraryFor(steps, usedVariables(runbook), [
     ...Object.entries(plan).flatMap(([name, value]) => (value === '' ? [] : name)),
     ...stepsOf(runbook).map((each) => `on:${groupOf(each)}`),
+    ...(target.certificates?.length ? ['CERTIFICATES'] : []),
   ]);
   const procedure = [steps, planPart(runbook, plan, library), library].join('\n\n');
   // Settings may differ between the copies of one run.

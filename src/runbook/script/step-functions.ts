@@ -41,9 +41,8 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   const restart = restartOf(each, step);
   const holds = command.includes('-safemode enter') && commands.some((it) => it.always);
   const options = {
-    that: that && quotedText(that),
     // Of several commands that establish one thing, the last reports it.
-    quiet: that !== undefined && next !== undefined && (next.checks ?? step.checks) === that && 'yes',
+    [next !== undefined && (next.checks ?? step.checks) === that ? 'towards' : 'that']: that && quotedText(that),
     // The exit code says whether it has printed OK.
     prints: notes === undefined && prints !== undefined && prints !== 'OK' && quotedText(prints),
     notes,
@@ -96,9 +95,13 @@ function blocksOf(step: RunbookStep, section: RunbookSection): readonly Block[] 
   });
 }
 
-/** A failed check prints what it establishes, which a text of one sentence only repeats. */
-const explanationOf = ({ text, checks }: RunbookStep): readonly Block[] =>
-  checks !== undefined && !text.includes('. ') ? [] : [{ text: `about ${quotedText(text)}`, about: checks && `about ${checks}` }];
+/** A failure prints the command or what it establishes, which a text of one sentence only repeats. */
+function explanationOf(step: RunbookStep): readonly Block[] {
+  const isNamed = ({ checks = step.checks, changes, wait }: RunbookCommand): boolean =>
+    checks !== undefined || (changes === true && !wait);
+  const isEvident = 'commands' in step && !step.text.includes('. ') && linesOf(step).every((each) => each && isNamed(each));
+  return isEvident ? [] : [{ text: `about ${quotedText(step.text)}` }];
+}
 
 /** `steps` are numbered as in `--full`. A step or a command that occurs again is called instead of repeated. */
 export function stepFunctions(steps: readonly NumberedStep[]): readonly string[] {

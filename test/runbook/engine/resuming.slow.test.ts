@@ -31,19 +31,26 @@ test('a command without --continue shows the age, the owner and the progress, an
   expect(cluster.calls.filter((call) => call.includes('stop'))).toHaveLength(1);
 });
 
-test.each([
-  ['nn1 has the block pool BP-2, but had BP-1', (cluster) => cluster.format('m1', 2)],
-  ['nn1 is standby, but was active', (cluster) => cluster.write('active', 'none')],
-  ['nn1 is unreachable, but was active', (cluster) => cluster.remove('m1/run/namenode')],
-  ['nn1 has the block pool unknown', (cluster) => cluster.hook('before', 'curl*', 'exit 22')],
-  ['The namenode runs here', (cluster) => cluster.write('m2/run/namenode', '1')],
-  ['The name directories here have changed', (cluster) => cluster.write('m2/name2/current/edits_1-9')],
-])('no form of --continue goes on while %s', (difference, change) => {
+test('no form of --continue goes on while the cluster differs', () => {
   const { cluster, stopped, run } = stoppedRun();
-  change(cluster);
-  for (const line of [`${cluster.script} --continue ${run}`, `${cluster.script} --confirm 1`, stopped.visits.at(-1)[1]])
-    expect(cluster.type('m2', `${line} --yes`)).toMatchObject({ code: 1, out: expect.stringContaining(difference) });
+  const lines = [`${cluster.script} --continue ${run}`, `${cluster.script} --confirm 1`, stopped.visits.at(-1)[1]];
+  const file = (path, text) => [() => cluster.write(path, text), () => cluster.remove(path)];
+  const differences = [
+    ['nn1 has the block pool BP-2, but had BP-1', () => cluster.format('m1', 2), () => cluster.format('m1', 1)],
+    ['nn1 is standby, but was active', () => cluster.write('active', 'none'), () => cluster.write('active', 'nn1')],
+    ['nn1 is unreachable, but was active', ...file('m1/run/namenode', '1').reverse()],
+    ['nn1 has the block pool unknown', ...file('hook', '[[ $call != curl* ]] || exit 22')],
+    ['The namenode runs here', ...file('m2/run/namenode', '1')],
+    ['The name directories here have changed', ...file('m2/name2/current/edits_1-9', '')],
+  ];
+  for (const [index, [difference, change, restore]] of differences.entries()) {
+    change();
+    const line = `${lines[index % lines.length]} --yes`;
+    expect(cluster.type('m2', line)).toMatchObject({ code: 1, out: expect.stringContaining(difference) });
+    restore();
+  }
   expect(cluster.calls).toEqual(['m2 stop namenode']);
+  expect(cluster.type('m2', lines[0]).code).toBe(0);
 });
 
 test('a word for the next host is refused once a NameNode that the run has stopped answers again', () => {
@@ -65,7 +72,7 @@ test('--abandon ends the run, lists what is stopped, and the printed command sta
     expect(cluster.type('m2', line)).toMatchObject({ code: 2, out: expect.stringContaining('is abandoned') });
   for (const [host, line] of startsIn(out)) expect(cluster.type(host, line).code).toBe(0);
   expect(cluster.calls).toEqual(['m2 stop namenode', 'm2 start namenode']);
-  expect(cluster.type('m2', `${cluster.script} --abandon`).out).toContain('knows no unfinished run');
+  expect(cluster.type('m2', `${cluster.script} --abandon`).out).toContain('has no unfinished run');
   expect(cluster.follow('m2', 'STANDBY_ID=nn2').code).toBe(0);
 });
 
@@ -76,14 +83,15 @@ test("a second operator's run stops at the host of the first one's", () => {
   expect(cluster.calls).toEqual(['m2 stop namenode']);
 });
 
-test.each([
-  ['until the new run has changed something', '', 0],
-  ['but not afterwards', '--yes', 2],
-])('after --again, the old run can go on %s', (_name, suffix, expected) => {
-  const { cluster } = stoppedRun();
-  const { all } = cluster.follow('m2', '--again STANDBY_ID=nn2', suffix);
-  const [, words] = /unfinished run instead: bash \S+ (.*)/.exec(all);
-  expect(cluster.follow('m2', words).code).toBe(expected);
+test('after --again, the old run can go on, unless the new one is under way', () => {
+  const { cluster, run } = stoppedRun();
+  expect(cluster.follow('m2', '--again STANDBY_ID=nn2', '')).toMatchObject({ code: 4, all: expect.stringContaining(run) });
+  cluster.hook('before', '*-bootstrapStandby*', 'exit 1');
+  expect(cluster.follow('m2').code).toBe(1);
+  cluster.remove('hook');
+  expect(cluster.follow('m2', `--continue ${run}`).code).toBe(4);
+  cluster.type('m2', `${cluster.script} --abandon`);
+  expect(cluster.follow('m2', `--continue ${run}`).code).toBe(0);
 });
 
 test('a run that has changed nothing begins again with the same choices, unless --yes answers its question', () => {

@@ -50,10 +50,11 @@ test.each(Object.keys(PROBLEMS))('%s completes although each change is interrupt
   const { code, out, interruptions } = complete(cluster, 'm2', words);
   expect(code, out).toBe(0);
   expect(interruptions).toBeGreaterThan(3);
-  expect([...new Set(withoutFiles(cluster.calls))]).toEqual([...new Set(withoutFiles(undisturbed.calls))]);
+  expect(new Set(withoutFiles(cluster.calls))).toEqual(new Set(withoutFiles(undisturbed.calls)));
   const restarts = (calls) => calls.filter((call) => / st(art|op) (namenode|zkfc)/.test(call));
   expect(restarts(cluster.calls)).toEqual(restarts(undisturbed.calls));
   expect(cluster.read('safemode')).toBe('OFF');
+  cluster.remove('hook');
   for (const [host, lines] of wayBackIn(out)) expect(cluster.type(host, lines).code).toBe(0);
   for (const dir of NAME_DIRS) expect(cluster.read(`m2/${dir}/current/fsimage_0`)).toBe('m2');
   if (id === 'restore-formatted-journal') expect(cluster.read('m3/journal/ns1/current/VERSION')).toBe(versionOf(2).trim());
@@ -147,7 +148,7 @@ test("rolling-restart waits for the operator's change, also without KEY", () => 
 
 test.each([
   ['replace-journal-disk', 'JN_HOST=m3', 'ssh to m1 works', (cluster) => cluster.hook('before', 'ssh*', 'exit 255')],
-  ['resume-checkpoints', '', 'there is room for an image', (cluster) => cluster.write('free', '102400')],
+  ['rebuild-standby', 'STANDBY_ID=nn2', 'there is room for an image', (cluster) => cluster.write('free', '102400')],
   [
     'free-journal-disks',
     '',
