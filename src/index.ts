@@ -18,6 +18,7 @@ export { LabError, type LabErrorCode } from './base/errors.js';
 export type { StampedEvent as LabEvent } from './base/events.js';
 export { HELD_STATES, type Fault, type FaultInForce, type HeldState } from './base/fault.js';
 export type { LabStatus, RoleStatus, UpgradeStatus } from './cluster/status.js';
+export type { WorkaroundCost } from './bugs/cost.js';
 export type { ExposedBug, ReleaseBugs } from './bugs/release-bugs.js';
 export type { Condition } from './conditions/condition.js';
 export type { KillActiveResult } from './drill/kill-active/result.js';

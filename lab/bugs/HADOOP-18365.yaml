@@ -24,9 +24,14 @@ signature:
     within: 10m
     unless: 'STARTUP_MSG: Starting'
 workaround:
-  text: Set ipc.client.connect.timeout to 5000 on the NameNodes. The first write after a quiet period then waits 5 s.
+  text: Set ipc.client.connect.timeout to 5000 on the NameNodes.
   config:
     hadoop: {ipc.client.connect.timeout: 5000}
+  cost:
+    verified: After JournalNodes have moved, the first write after a quiet period still waits 5 s.
+    expect:
+      - {output: written, never: true, for: 4500ms, after: write}
+    unverified: The NameNodes' other RPC connections also time out after 5 s, instead of 20 s.
 proof: {affected: 3.3.4, fixed: 3.3.5}
 drill:
   profile: production

@@ -27,6 +27,11 @@ workaround:
   topology: pods/fixed-addresses.yaml
   config:
     hadoop: {dfs.namenode.shared.edits.dir: 'qjournal://192.0.2.1:8485;192.0.2.2:8485;192.0.2.3:8485/hdfs-cluster'}
+  cost:
+    # SaslRpcClient replaces _HOST with the name that it finds for the address. A lab's principals have no _HOST.
+    unverified: >
+      With Kerberos and _HOST in dfs.journalnode.kerberos.principal, each address may need a reverse DNS entry with the
+      host name in that JournalNode's principal.
 proof: {affected: 3.5.0}
 drill:
   profile: production

@@ -22,9 +22,34 @@ signature:
   - {by: namenode, text: Selected loggers with, optional: true}
   - {by: namenode, text: Cannot start writing at txid}
 workaround:
-  text: Set dfs.ha.tail-edits.in-progress to false. Observers then lag by a whole edit log segment.
+  text: >
+    Set dfs.ha.tail-edits.in-progress to false. If you have observers, first move clients off observer reads, to
+    ConfiguredFailoverProxyProvider.
   config:
-    hadoop: {dfs.ha.tail-edits.in-progress: false}
+    # Observer reads need the second key.
+    hadoop: {dfs.ha.tail-edits.in-progress: false, dfs.namenode.state.context.enabled: true}
+  cost:
+    verified: After a write, reads from observers wait until the next edit log roll, by default every two minutes.
+    before:
+      delay:
+        - run: {command: hdfs haadmin -transitionToObserver --forcemanual $standby, stdin: "y\n"}
+        - run: hdfs dfs -mkdir /new
+        - {name: read-active, run: hdfs dfs -ls -d /new}
+        - name: read-observer
+          run:
+            command: >-
+              hdfs dfs -D
+              dfs.client.failover.proxy.provider.hdfs-cluster=org.apache.hadoop.hdfs.server.namenode.ha.ObserverReadProxyProvider
+              -ls -d /new
+            background: true
+        - {wait: 10s}
+        - run: hdfs dfsadmin -rollEdits
+        - {wait: 4s}
+        - run: {command: hdfs haadmin -transitionToStandby --forcemanual $standby, stdin: "y\n"}
+    expect:
+      - {output: drwx, within: 10s, after: read-active}
+      - {output: drwx, never: true, for: 10s, after: read-observer}
+      - {output: drwx, within: 30s, after: read-observer}
 proof: {affected: 3.3.6, fixed: 3.4.0}
 drill:
   profile: production
@@ -40,7 +65,7 @@ drill:
   heal: false
   steps:
     # jn1 falls behind, and answers the standby before jn2 does.
-    - {at: 2s, net: {delay: {from: $standby, to: jn2, by: 1s}}}
+    - {name: delay, at: 2s, net: {delay: {from: $standby, to: jn2, by: 1s}}}
     - {name: lag, net: {cut: {from: $active, to: jn1}}}
     - {wait: 4s}
     - {name: crash, kill: $active}

@@ -25,7 +25,17 @@ workaround:
   text: Restart that standby once it has saved an image.
   before:
     observe:
-      - {after: {log: Checkpoint finished successfully, role: $standby, limit: 60s}, restart: $standby}
+      - {after: {log: Checkpoint finished successfully, role: $standby, limit: 60s}, stop: $standby}
+      - name: failover
+        after: {event: HealthChanged, where: {to: SERVICE_NOT_RESPONDING}}
+        run: {command: hdfs haadmin -failover $active $standby, exit: [0, 255]}
+      - {name: write, run: {command: [sh, -c, hdfs dfs -mkdir /during && echo written], exit: [0, 1]}}
+      - {start: $standby}
+  cost:
+    verified: Writes continue, but with two NameNodes no failover is possible until the standby is back.
+    expect:
+      - {output: Cannot be failover target, within: 10s, after: failover}
+      - {output: written, within: 10s, after: write}
 proof: {affected: 3.3.5, fixed: 3.3.6}
 drill:
   profile: production

@@ -33,6 +33,19 @@ workaround:
       - run: [bash, -c, 'hdfs dfs -cat /appended > "$HALAB_ROOT/copy"']
     fsck:
       - run: [bash, -c, 'hdfs dfs -put -f - /appended < "$HALAB_ROOT/copy"']
+  cost:
+    verified: >
+      The copies keep the data that was appended during the upgrade. They are new files, so you must restore their
+      owner and permissions.
+    before:
+      prepare:
+        - run: [bash, -c, hdfs dfs -chown app /appended && hdfs dfs -chmod 600 /appended]
+      fsck:
+        - {name: read, run: hdfs dfs -cat /appended}
+        - {name: list, run: hdfs dfs -ls /appended}
+    expect:
+      - {output: beforeduring, within: 15s, after: read}
+      - {output: '/-rw-r--r-- +1 (?!app )/', within: 15s, after: list}
 proof: {affected: 3.5.0}
 drill:
   profile: production

@@ -33,6 +33,10 @@ workaround:
   before:
     crash:
       - run: hdfs dfsadmin -safemode leave
+  cost:
+    unverified: >
+      None is known, unless the NameNode still waits for block reports. It would then treat the unreported blocks as
+      missing, so the runbook checks this first.
 proof: {affected: 3.4.3, fixed: 3.5.0}
 drill:
   profile: production

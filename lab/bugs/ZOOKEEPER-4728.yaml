@@ -23,7 +23,15 @@ signature:
 workaround:
   text: Once its name resolves, restart a server that has logged "Unresolved address".
   before:
-    write: [{restart: zk3}]
+    write:
+      - {stop: zk3}
+      - {name: during, run: zkCli.sh create /during}
+      - {start: zk3}
+  cost:
+    verified: The ensemble has one server fewer during the restart. Writes continue if the others are a majority.
+    expect:
+      - {output: Created /during, within: 10s, after: during}
+    unverified: That server's clients must reconnect.
 proof: {affected: 3.8.3, fixed: 3.8.4}
 drill:
   profile: production

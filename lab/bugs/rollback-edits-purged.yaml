@@ -34,6 +34,19 @@ workaround:
     dfs.namenode.max.extra.edits.segments.retained above what the cluster writes until the finalization.
   config:
     hadoop: {dfs.namenode.num.extra.edits.retained: 100000000, dfs.namenode.max.extra.edits.segments.retained: 100000}
+  cost:
+    verified: >
+      Checkpoints purge no edits, so the disks of the JournalNodes and NameNodes fill until you restore both settings.
+    # Three checkpoints have followed the first segment.
+    before:
+      stop:
+        - name: journal
+          run: {command: [bash, -c, 'ls "$HALAB_ROOT/root/journalnode/data/hdfs-cluster/current"'], on: jn1}
+        - name: local
+          run: {command: [bash, -c, 'ls "$HALAB_ROOT/root/hdfs/namenode/current"'], on: $active}
+    expect:
+      - {output: edits_0000000000000000001-, within: 10s, after: journal}
+      - {output: edits_0000000000000000001-, within: 10s, after: local}
 proof: {affected: 3.5.0}
 drill:
   profile: production
@@ -57,7 +70,7 @@ drill:
     - name: query
       after: {log: Checkpoint finished successfully, role: $standby, limit: 60s}
       run: hdfs dfsadmin -rollingUpgrade query
-    - stop: $standby
+    - {name: stop, stop: $standby}
     - stop: $active
     - name: rollback
       run: {command: hdfs --daemon start namenode -rollingUpgrade rollback, on: $active, exit: [0, 1]}

@@ -28,9 +28,33 @@ signature:
 workaround:
   text: >
     Set dfs.ha.tail-edits.in-progress to false on the NameNodes before you prepare the upgrade.
-    `halab runbook rolling-upgrade` checks this.
+    `halab runbook rolling-upgrade` checks this. If you have observers, first move clients off observer reads, to
+    ConfiguredFailoverProxyProvider.
   config:
-    hadoop: {dfs.ha.tail-edits.in-progress: false}
+    # Observer reads need the second key.
+    hadoop: {dfs.ha.tail-edits.in-progress: false, dfs.namenode.state.context.enabled: true}
+  cost:
+    verified: After a write, reads from observers wait until the next edit log roll, by default every two minutes.
+    before:
+      pause:
+        - run: {command: hdfs haadmin -transitionToObserver --forcemanual $standby, stdin: "y\n"}
+        - run: hdfs dfs -mkdir /new
+        - {name: read-active, run: hdfs dfs -ls -d /new}
+        - name: read-observer
+          run:
+            command: >-
+              hdfs dfs -D
+              dfs.client.failover.proxy.provider.hdfs-cluster=org.apache.hadoop.hdfs.server.namenode.ha.ObserverReadProxyProvider
+              -ls -d /new
+            background: true
+        - {wait: 10s}
+        - run: hdfs dfsadmin -rollEdits
+        - {wait: 4s}
+        - run: {command: hdfs haadmin -transitionToStandby --forcemanual $standby, stdin: "y\n"}
+    expect:
+      - {output: drwx, within: 10s, after: read-active}
+      - {output: drwx, never: true, for: 10s, after: read-observer}
+      - {output: drwx, within: 30s, after: read-observer}
 proof: {affected: 3.5.0}
 drill:
   profile: production
@@ -44,7 +68,7 @@ drill:
   heal: false
   steps:
     # The pause only rules out that the standby tails in the instant between two segments.
-    - pause: $standby
+    - {name: pause, pause: $standby}
     - run: hdfs dfsadmin -rollingUpgrade prepare
     - resume: $standby
     - name: query

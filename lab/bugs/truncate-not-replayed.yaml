@@ -27,13 +27,34 @@ signature:
     unless: Starting services required for
 workaround:
   text: >
-    After the finalization, save a new image on every NameNode before any of them restarts, as
-    `halab runbook rolling-upgrade` does.
+    After the finalization, save a new image on every NameNode before any of them restarts. Do so while each is a
+    standby, with dfsadmin -fs, as `halab runbook rolling-upgrade` does.
   before:
     restart:
-      - run: hdfs dfsadmin -safemode enter
-      - run: hdfs dfsadmin -saveNamespace
-      - run: hdfs dfsadmin -safemode leave
+      - name: save
+        run:
+          shell: true
+          env: {ID: $standby}
+          command: |
+            set -e
+            fs=hdfs://$(hdfs getconf -confKey "dfs.namenode.rpc-address.hdfs-cluster.$ID")
+            hdfs dfsadmin -fs "$fs" -safemode enter
+            hdfs dfsadmin -fs "$fs" -saveNamespace
+            hdfs dfs -mkdir /during && echo written
+            hdfs dfsadmin -fs "$fs" -safemode leave
+  cost:
+    verified: >
+      saveNamespace needs safe mode. Writes continue while only a standby is in it. Without -fs, the active enters it
+      too, and writes fail.
+    before:
+      restart:
+        - run: hdfs dfsadmin -safemode enter
+        - {name: write, run: {command: hdfs dfs -mkdir /refused, exit: [0, 1]}}
+        - run: hdfs dfsadmin -safemode leave
+    expect:
+      - {output: written, within: 30s, after: save}
+      - {output: Name node is in safe mode, within: 10s, after: write}
+    unverified: The active must fail over first, and clients wait meanwhile.
 proof: {affected: 3.5.0}
 drill:
   profile: production

@@ -2,6 +2,7 @@
 import { LabError } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
 import type { Bug } from '../bugs/bug.js';
+import type { WorkaroundCost } from '../bugs/cost.js';
 import { outcomeOf, type BugOutcome } from '../bugs/outcome.js';
 import { PRODUCTS } from '../cluster/plan/releases.js';
 import type { RuntimeOptions } from '../cluster/plan/shape.js';
@@ -21,6 +22,8 @@ export interface BugRun extends BugOutcome {
   /** The version of the bug's product that ran. */
   readonly release: string;
   readonly workaround: boolean;
+  /** Null unless the workaround was applied. */
+  readonly workaroundCost: WorkaroundCost | null;
   readonly run: RunResult;
 }
 
@@ -33,13 +36,14 @@ export async function reproduceBug(bug: Bug, options: ReproduceOptions): Promise
     throw new LabError('USAGE', `${id} is a bug of Apache ${PRODUCTS[product].name}, not of halab's own roles`, {
       remedy: `Omit --${product}, or specify a version or an installation.`,
     });
-  const drill = workaround ? bug.workaround?.drill : bug.drill;
-  if (drill === undefined)
+  const applied = workaround ? bug.workaround : undefined;
+  if (workaround && applied === undefined)
     throw new LabError('USAGE', `${id} has no tested workaround`, { remedy: 'Omit --workaround.' });
+  const { drill, purposes } = applied ?? bug;
   const { version: release } = runtimeFrom(product, absoluteChoice(choice, process.cwd()));
   const runtimes = { hadoop: options.runtimes?.hadoop, zookeeper: options.runtimes?.zookeeper, [product]: choice };
   const flags = Object.entries(runtimes).flatMap(([name, value]) => (value ? [`--${name}`, value] : []));
   const words = [id, '--reproduce', ...flags, ...(workaround ? ['--workaround'] : [])];
   const run = await runLive(drill, { ...options, runtimes, repeat: `halab bugs ${words.map(shellWord).join(' ')}` });
-  return { id, release, workaround, ...outcomeOf(bug, run), run };
+  return { id, release, workaround, workaroundCost: applied?.cost ?? null, ...outcomeOf({ purposes }, run), run };
 }

@@ -4,6 +4,7 @@ import { conditionOf } from '../conditions/catalogue.js';
 import type { Condition } from '../conditions/condition.js';
 import { compareVersions } from '../config/runtimes.js';
 import type { Bug } from './bug.js';
+import { costTexts } from './cost.js';
 
 /** The first release after `version` that has the fix. Without a version, the one after all affected releases. */
 export function fixAfter({ releases: { affected, fixed } }: Bug, version: string | undefined): string | null {
@@ -22,8 +23,9 @@ export function conditionOfBug(bug: Bug, fixedIn: string | null): Condition {
   const { id, product, description, workaround } = bug;
   const values = { bug: id, effect: description, release: `${PRODUCTS[product].name} ${fixedIn}` };
   const general = conditionOf(fixedIn === null ? 'known-bug' : 'known-bug/fixed', values);
-  const remedies = workaround === undefined ? general.remedies : [workaround.text, ...general.remedies];
-  return { ...general, remedies };
+  if (workaround === undefined) return general;
+  // The cost is part of the same remedy, so that no report can print the workaround without it.
+  return { ...general, remedies: [[workaround.text, ...costTexts(workaround.cost)].join(' '), ...general.remedies] };
 }
 
 /** Removes the commit and the build date that ZooKeeper, and a JournalNode's bean, append to the version. */

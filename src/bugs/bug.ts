@@ -1,5 +1,6 @@
 /** A known bug of Apache Hadoop or ZooKeeper, as its file in lab/bugs describes it. */
 import type { Drill } from '../drill/file/drill.js';
+import type { WorkaroundCost } from './cost.js';
 import type { Exposure } from './exposure.js';
 import type { Releases } from './releases.js';
 import type { Signature } from './signature.js';
@@ -9,15 +10,21 @@ export type BugProduct = (typeof BUG_PRODUCTS)[number];
 
 /**
  * What an expectation of a bug's drill shows if it passes. `trigger`: the run reached the situation in which the bug
- * occurs. `symptom`: it occurred. `healthy`: the cluster behaved correctly.
+ * occurs. `symptom`: it occurred. `healthy`: the cluster behaved correctly. `cost`: the workaround has the
+ * cost that it states.
  */
 export const PURPOSES = ['trigger', 'symptom', 'healthy'] as const;
-export type Purpose = (typeof PURPOSES)[number];
+export type Purpose = (typeof PURPOSES)[number] | 'cost';
 
 export interface Workaround {
   readonly text: string;
-  /** The bug's drill with the workaround applied. */
+  readonly cost: WorkaroundCost;
+  /** Whether it has steps of its own, which can be a repair after the bug has occurred. */
+  readonly hasSteps: boolean;
+  /** The bug's drill with the workaround applied, and with the steps and expectations that show its cost. */
   readonly drill: Drill;
+  /** The purpose of each of that drill's expectations. */
+  readonly purposes: readonly Purpose[];
 }
 
 export interface Bug {

@@ -1,11 +1,11 @@
 /** The format of a file in lab/bugs. CONTRIBUTING.md explains how to add one. */
 import { DRILL_FIELDS, drillOf, parseShaped, type Drill } from '../drill/file/drill.js';
-import { expectations } from '../drill/file/expect.js';
+import { expectations, type Expectation } from '../drill/file/expect.js';
 import { refuse, refuseWord, type Place } from '../drill/file/reading.js';
 import { listOf, mapOf, may, must, object, turned, word, type ObjectOf, type ValueOf } from '../drill/file/shape.js';
 import { steps } from '../drill/file/steps.js';
 import { text } from '../drill/file/words.js';
-import { BUG_PRODUCTS, PURPOSES, type Bug } from './bug.js';
+import { BUG_PRODUCTS, PURPOSES, type Bug, type Purpose } from './bug.js';
 import { exposure } from './exposure.js';
 import { releases, statusOf } from './releases.js';
 import { signature } from './signature.js';
@@ -14,11 +14,32 @@ const { $schema, version, drill, title, lesson, expect, ...EXPERIMENT_FIELDS } =
 
 type Experiment = ObjectOf<typeof EXPERIMENT_FIELDS>;
 
+const insertedSteps = mapOf({ what: "the drill's steps" }, steps);
+
+const costShape = turned(
+  object('a mapping with verified, unverified or both', {
+    verified: may(text, 'The cost that the drill shows.'),
+    before: may(insertedSteps, "Steps that exercise the affected feature. They follow the workaround's own."),
+    expect: may(expectations, 'These pass if the workaround has the verified cost.'),
+    unverified: may(text, 'The cost that no drill shows, or that none is known.'),
+  }),
+  (given, place, node) => {
+    if (!given.verified && (given.before ?? given.expect) !== undefined)
+      refuse(place, node, 'before and expect require verified', 'Add `verified` with the cost that they show.');
+    if (given.verified && given.expect === undefined)
+      refuse(place, node, 'verified requires expect', 'Add expectations that show the cost, or use `unverified`.');
+    if (!given.verified && !given.unverified)
+      refuse(place, node, 'the cost is not stated', 'Add `verified`, `unverified` or both.');
+    return given;
+  },
+);
+
 const workaroundShape = object('a workaround', {
   text: must(text, 'What to do.'),
+  cost: must(costShape, 'The harm that it does.'),
   topology: DRILL_FIELDS.topology,
   config: DRILL_FIELDS.config,
-  before: may(mapOf({ what: "the drill's steps" }, steps), 'Steps to insert before a named step.'),
+  before: may(insertedSteps, 'Steps to insert before a named step.'),
 });
 
 const bugShape = object('a bug', {
@@ -44,25 +65,35 @@ const bugShape = object('a bug', {
   healthy: must(expectations, 'These pass on a fixed release, and with the workaround.'),
 });
 
+const oneLine = (lines: string): string => lines.trim().replace(/\s*\n/g, ' ');
+
 /** Throws LabError `BAD_DRILL` with the file, line and key of each mistake. */
 export function parseBug(source: string, file: string): Bug {
   const shape = turned(bugShape, (given, place, node): Bug => {
     const { id, product, foundBy, exposedBy = [], workaround } = given;
-    const description = given.description.trim().replace(/\s*\n/g, ' ');
+    const description = oneLine(given.description);
     const named = { drill: id, title: given.title, lesson: description };
     const expect = PURPOSES.flatMap((purpose) => given[purpose]);
-    const drillFrom = (parts: Experiment): Drill => ({ file, ...drillOf({ ...parts, ...named, expect }, place, node) });
+    const purposes = PURPOSES.flatMap((purpose) => given[purpose].map(() => purpose));
+    const { verified, unverified, expect: ofCost = [] } = workaround?.cost ?? {};
+    const drillFrom = (parts: Experiment, added: readonly Expectation[] = []): Drill => ({
+      file,
+      ...drillOf({ ...parts, ...named, expect: [...expect, ...added] }, place, node),
+    });
     checkProof(given, place, node);
     return {
       ...{ id, product, title: given.title, description, foundBy },
       ...{ releases: given.releases, exposedBy, signature: given.signature ?? [] },
       workaround: workaround && {
-        text: workaround.text.trim().replace(/\s*\n/g, ' '),
-        drill: drillFrom(withWorkaround(given.drill, workaround, place)),
+        text: oneLine(workaround.text),
+        cost: { verified: verified ? oneLine(verified) : null, unverified: unverified ? oneLine(unverified) : null },
+        hasSteps: workaround.before !== undefined,
+        drill: drillFrom(withWorkaround(given.drill, workaround, place), ofCost),
+        purposes: [...purposes, ...ofCost.map((): Purpose => 'cost')],
       },
       proof: { affected: given.proof.affected, fixed: given.proof.fixed },
       drill: drillFrom(given.drill),
-      purposes: PURPOSES.flatMap((purpose) => given[purpose].map(() => purpose)),
+      purposes,
     };
   });
   return parseShaped(source, file, shape);
@@ -79,9 +110,9 @@ function checkProof(given: ValueOf<typeof bugShape>, place: Place, node: unknown
 function withWorkaround(experiment: Experiment, change: ValueOf<typeof workaroundShape>, place: Place): Experiment {
   if ((change.topology ?? change.config ?? change.before) === undefined)
     refuse(place, undefined, 'the workaround does not change the drill', 'Add topology, config or before.');
-  const before = new Map(change.before);
+  const before = [...(change.before ?? []), ...(change.cost.before ?? [])];
   const names = experiment.steps.flatMap(({ name }) => name ?? []);
-  for (const name of before.keys())
+  for (const [name] of before)
     if (!names.includes(name))
       refuseWord({ ...place, line: change.line }, undefined, { kind: 'step', word: name }, names);
   const [own, added] = [experiment.config, change.config];
@@ -94,6 +125,9 @@ function withWorkaround(experiment: Experiment, change: ValueOf<typeof workaroun
       zoo: [...new Map([...(own?.zoo ?? []), ...(added?.zoo ?? [])])],
       unset: [...(own?.unset ?? []), ...(added?.unset ?? [])],
     },
-    steps: experiment.steps.flatMap((step) => [...(before.get(step.name ?? '') ?? []), step]),
+    steps: experiment.steps.flatMap((step) => [
+      ...before.flatMap(([name, inserted]) => (name === step.name ? inserted : [])),
+      step,
+    ]),
   };
 }

@@ -9,6 +9,8 @@ export interface BugOutcome {
   readonly evidence: readonly string[];
   /** If the bug was not reproduced: whatever else went wrong. A fix or a workaround is proven only if it is empty. */
   readonly otherFailures: readonly string[];
+  /** If the bug was not reproduced: what was observed of the workaround's cost. */
+  readonly costEvidence: readonly string[];
 }
 
 type Observed = Pick<ExpectationResult, 'text' | 'held' | 'detail'> & { readonly isUnchecked?: true };
@@ -16,24 +18,29 @@ type Observed = Pick<ExpectationResult, 'text' | 'held' | 'detail'> & { readonly
 const textsOf = (observed: readonly Observed[]): readonly string[] =>
   observed.map(({ text, detail }) => `${text}: ${detail}`);
 
+const NO_FINDINGS = { otherFailures: [], costEvidence: [] };
+
 export function outcomeOf({ purposes }: Pick<Bug, 'purposes'>, run: RunResult): BugOutcome {
   const stepErrors = new Set([run.error, ...run.steps.map(({ error }) => error)].flatMap((error) => error ?? []));
-  if (stepErrors.size > 0) return { verdict: 'trigger-missed', evidence: [...stepErrors], otherFailures: [] };
+  if (stepErrors.size > 0) return { verdict: 'trigger-missed', evidence: [...stepErrors], ...NO_FINDINGS };
   const observed = inDrillOrder(run);
   const of = (purpose: Purpose): readonly Observed[] => observed.filter((_, index) => purposes[index] === purpose);
   const failed = (purpose: Purpose): readonly string[] => textsOf(of(purpose).filter(({ held }) => !held));
+  const passed = (purpose: Purpose): readonly string[] => textsOf(of(purpose).filter(({ held }) => held));
   const missed = [...failed('trigger'), ...textsOf(of('symptom').filter(({ isUnchecked }) => isUnchecked))];
-  if (missed.length > 0) return { verdict: 'trigger-missed', evidence: missed, otherFailures: [] };
+  if (missed.length > 0) return { verdict: 'trigger-missed', evidence: missed, ...NO_FINDINGS };
   if (failed('symptom').length === 0)
-    return { verdict: 'reproduced', evidence: textsOf(of('symptom')), otherFailures: [] };
+    return { verdict: 'reproduced', evidence: textsOf(of('symptom')), ...NO_FINDINGS };
   return {
     verdict: 'not-reproduced',
-    evidence: [...failed('symptom'), ...textsOf(of('healthy').filter(({ held }) => held))],
+    evidence: [...failed('symptom'), ...passed('healthy')],
     otherFailures: [
       ...failed('healthy'),
+      ...failed('cost').map((text) => `the cost is not as stated: ${text}`),
       ...run.violations.map(({ message }) => message),
       ...(run.client?.lost.slice(0, 1) ?? []),
     ],
+    costEvidence: passed('cost'),
   };
 }
 

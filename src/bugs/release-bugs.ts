@@ -1,5 +1,6 @@
 /** The known bugs of a release, as plain data: the JSON of `predict` and `check` has it. */
 import type { Condition } from '../conditions/condition.js';
+import type { WorkaroundCost } from './cost.js';
 
 export interface ExposedBug {
   readonly id: string;
@@ -10,6 +11,8 @@ export interface ExposedBug {
   readonly exposedBy: readonly string[];
   readonly nameservices: readonly string[];
   readonly condition: Condition;
+  /** Null if the bug has no tested workaround. */
+  readonly workaroundCost: WorkaroundCost | null;
 }
 
 /** ReleaseBugs is what the catalogue says of one release. The catalogue is not complete, so no bugs prove nothing. */

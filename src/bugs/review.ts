@@ -75,5 +75,6 @@ function exposedBug(bug: Bug, release: string, sites: readonly Site[]): ExposedB
     exposedBy: bug.exposedBy.map(exposureText),
     nameservices: [...new Set(sites.map(({ nameservice }) => nameservice))],
     condition: conditionOfBug(bug, fixedIn),
+    workaroundCost: bug.workaround?.cost ?? null,
   };
 }

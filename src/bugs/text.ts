@@ -3,6 +3,7 @@ import { releaseText } from '../cluster/plan/releases.js';
 import { expectationText, stepText } from '../drill/runner/words.js';
 import { TextPage, type TextStyle, type Tone } from '../report/text-page.js';
 import type { Bug } from './bug.js';
+import { costTexts, type WorkaroundCost } from './cost.js';
 import { exposureText } from './exposure.js';
 import type { BugOutcome } from './outcome.js';
 import { parseRelease, rangesText, statusOf, type ReleaseRange } from './releases.js';
@@ -28,6 +29,7 @@ export function bugJson(bug: Bug, version?: string): object {
     evidence: releases.evidence,
     exposedBy: bug.exposedBy.map(exposureText),
     workaround: bug.workaround?.text ?? null,
+    workaroundCost: bug.workaround?.cost ?? null,
     proof: { affected: proof.affected, fixed: proof.fixed ?? null },
     file: bug.drill.file,
     ...(version !== undefined && { release: version, status: statusOf(bug, version) }),
@@ -36,6 +38,10 @@ export function bugJson(bug: Bug, version?: string): object {
 
 function addField(page: TextPage, name: string, values: readonly string[]): void {
   for (const [index, value] of values.entries()) page.paragraph((index === 0 ? name : '').padEnd(12), value);
+}
+
+function addCost(page: TextPage, { verified, unverified }: WorkaroundCost): void {
+  addField(page, 'Cost', [...(verified ? [verified] : []), ...(unverified ? [`Unverified: ${unverified}`] : [])]);
 }
 
 export interface BugPageOptions {
@@ -59,6 +65,7 @@ export function bugPage(bug: Bug, { style, version, verbose }: BugPageOptions): 
   if (bug.foundBy !== undefined) addField(page, 'Found', ['With halab. We know of no report to Apache']);
   addField(page, 'Exposed by', [bug.exposedBy.map(exposureText).join(', and ') || 'Any settings']);
   addField(page, 'Workaround', [workaround?.text ?? 'None has been tested']);
+  if (workaround !== undefined) addCost(page, workaround.cost);
   const controls = [...(proof.fixed ? [`on ${proof.fixed}`] : []), ...(workaround ? ['with the workaround'] : [])];
   const absent = controls.length === 0 ? '' : `, but not ${controls.join(' or ')}`;
   addField(page, 'Proof', [`The drill reproduces it on ${proof.affected}${absent}`]);
@@ -91,16 +98,21 @@ export interface OutcomePageOptions {
 }
 
 export function outcomePage(bug: Bug, outcome: BugOutcome, options: OutcomePageOptions): string {
-  const { verdict, evidence, otherFailures } = outcome;
+  const { verdict, evidence, otherFailures, costEvidence } = outcome;
   const page = new TextPage(options.style);
   const [word, tone] = VERDICTS[verdict];
   const release = releaseText({ product: bug.product, version: options.release });
   const where = `${release}${options.workaround ? ' with the workaround' : ''}`;
   page.paragraph([`${word}  `, tone], `${bug.id} on ${where}`);
   for (const text of evidence) page.paragraph('  - ', text);
+  const cost = options.workaround ? bug.workaround?.cost : undefined;
+  const [first, second] = cost === undefined ? [] : costTexts(cost);
+  if (first !== undefined) page.paragraph('', first);
+  for (const text of costEvidence) page.paragraph('  - ', text);
+  if (second !== undefined) page.paragraph('', second);
   if (verdict === 'trigger-missed')
     page.paragraph('', 'The run shows neither the bug nor its absence. Repeat it while the machine is idle.');
-  if (otherFailures.length > 0) page.paragraph('', 'But the cluster did not behave correctly:');
+  if (otherFailures.length > 0) page.paragraph('', 'But other checks failed:');
   for (const text of otherFailures) page.paragraph('  - ', text);
   page.line(`Details: halab show ${options.runId}`);
   return page.toString();

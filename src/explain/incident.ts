@@ -1,4 +1,5 @@
 /** The result of analyzing a cluster's logs. Plain JSON data: `halab explain --json` prints it. */
+import type { WorkaroundCost } from '../bugs/cost.js';
 import type { Phase } from '../account/failover.js';
 import type { Condition } from '../conditions/condition.js';
 import type { CauseName } from '../logs/problems/causes.js';
@@ -104,6 +105,8 @@ export interface BugMatch {
   readonly version: string | null;
   /** Null if no later release is known to have a fix. */
   readonly fixedIn: string | null;
+  /** Null if the bug has no tested workaround. */
+  readonly workaroundCost: WorkaroundCost | null;
 }
 
 /** One claim about an incident. */

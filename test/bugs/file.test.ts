@@ -5,6 +5,8 @@ import { bugIds, knownBugs } from '../../src/bugs/catalogue.js';
 import { statusOf } from '../../src/bugs/releases.js';
 import { SAMPLE_RELEASES, sampleBug } from './sample.js';
 
+const cost = { unverified: 'None is known.' };
+
 test.each([
   ['3.2.4', 'affected'],
   ['3.3.0', 'affected'],
@@ -25,7 +27,9 @@ test.each([
 
 test("a workaround's keys replace the drill's, and its steps precede the named one", () => {
   const config = { hadoop: { 'dfs.replication': 2 } };
-  const { drill, workaround } = sampleBug({ workaround: { text: 't', config, before: { crash: [{ stop: 'jn1' }] } } });
+  const { drill, workaround } = sampleBug({
+    workaround: { text: 't', cost, config, before: { crash: [{ stop: 'jn1' }] } },
+  });
   const actions = ({ steps }) => steps.map(({ action }) => action.does);
   expect(actions(drill)).toEqual(['wait', 'kill']);
   expect(actions(workaround.drill)).toEqual(['wait', 'stop', 'kill']);
@@ -41,8 +45,11 @@ test.each([
   [{ proof: { affected: '3.4.0', fixed: '3.4.0' } }, '3.4.0 is not an affected release'],
   [{ proof: { affected: '3.3.6' } }, 'proof.fixed must be one of the fixed releases'],
   [{ proof: { affected: '3.3.6', fixed: '3.2.3' } }, 'proof.fixed must be one of the fixed releases'],
-  [{ workaround: { text: 't', before: { crush: [{ stop: 'jn1' }] } } }, 'unknown step crush; did you mean crash?'],
-  [{ workaround: { text: 't' } }, 'the workaround does not change the drill'],
+  [
+    { workaround: { text: 't', cost, before: { crush: [{ stop: 'jn1' }] } } },
+    'unknown step crush; did you mean crash?',
+  ],
+  [{ workaround: { text: 't', cost } }, 'the workaround does not change the drill'],
   [{ symptom: [{ log: 'x', within: '1s', after: 'crush' }] }, 'unknown step crush'],
   [{ symptom: undefined }, 'symptom is missing'],
 ])('%j is refused', (keys, message) => {

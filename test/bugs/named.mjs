@@ -20,10 +20,10 @@ export const nameOf = ({ id, signature }) =>
   `${signature.some(({ ambiguous }) => ambiguous) ? 'resembles' : 'identified'} ${id}`;
 
 /** What is wrong with the names in the logs of one of a bug's runs. They are also read without their versions. */
-export async function wrongNames(explain, logs, { id, signature, drill, workaround }, kind) {
+export async function wrongNames(explain, logs, { id, signature, workaround }, kind) {
   const isExpected = kind === 'affected' && signature.length > 0;
   // A workaround with steps of its own can be a repair after the bug has occurred.
-  const isAllowed = isExpected || (kind === 'workaround' && workaround.drill.steps.length > drill.steps.length);
+  const isAllowed = isExpected || (kind === 'workaround' && workaround.hasSteps);
   const wrong = [];
   for (const [own, given] of [
     [nameOf({ id, signature }), logs],

@@ -22,7 +22,7 @@ const bug = sampleBug({
   },
   exposedBy: [{ key: TAILING, is: true }],
   signature: [{ by: 'namenode', text: 'The sample has failed' }],
-  workaround: { text: 'Avoid it.', config: { hadoop: { [TAILING]: false } } },
+  workaround: { text: 'Avoid it.', cost: { unverified: 'None.' }, config: { hadoop: { [TAILING]: false } } },
 });
 
 const site = (values: Record<string, string> = { [TAILING]: 'true' }, nameservice = 'a') => ({
@@ -79,7 +79,7 @@ test('a bug takes one line, and its advice needs --verbose', () => {
     expect.stringContaining('`halab bugs ID`'),
   ]);
   expect(textOf([hadoop('3.3.6')], true)).toMatch(
-    /is true\n +What happens\.\n +Fix: Avoid it\. Upgrade .* Hadoop 3\.4\.0/,
+    /is true\n +What happens\.\n +Fix: Avoid it\. Unverified cost: None\. Upgrade .*\sHadoop\s+3\.4\.0/,
   );
   expect(textOf([hadoop(null)])).toContain('no daemon reported its release');
 });

@@ -29,4 +29,11 @@ const SAMPLE = {
 
 export const SAMPLE_RELEASES = SAMPLE.releases;
 
+/** A valid workaround, whose cost has both parts. */
+export const SAMPLE_WORKAROUND = {
+  text: 'Avoid it.',
+  config: { hadoop: { 'dfs.replication': 2 } },
+  cost: { verified: 'Reads wait.', expect: [{ log: 'cost', within: '1s' }], unverified: 'Disks fill.' },
+};
+
 export const sampleBug = (keys = {}) => parseBug(stringify({ ...SAMPLE, ...keys }), 'HDFS-1.yaml');

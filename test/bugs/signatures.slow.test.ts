@@ -38,6 +38,11 @@ describe.each(bugs)('$id', (bug) => {
     expect(await bugsIn(true)).toEqual(await bugsIn(false));
   });
 
+  test('is reported with the cost of its workaround', async () => {
+    const { problems } = await explain(logsOf('affected'), { redact: true });
+    expect(problems.find(({ knownBug }) => knownBug)?.knownBug?.workaroundCost).toEqual(workaround?.cost ?? null);
+  });
+
   test('has a signature of one kind of daemon, which ends with the failure', () => {
     expect(new Set(signature.map(({ by }) => by)).size).toBe(1);
     expect(signature.at(-1)?.optional).toBeUndefined();

@@ -34,6 +34,11 @@ test('describes a bug, with a workaround only if it has a tested one', async () 
   expect((await halab('bugs', 'mkdirs-not-synced')).out).toMatch(/No fix is known.*Workaround +None has been tested/s);
 });
 
+test.each(['HDFS-16689', 'rollback-inside-segment'])('the workaround of %s warns about observers', async (id) => {
+  const text = (await halab('bugs', id)).out.replace(/\s+/g, ' ');
+  expect(text).toMatch(/first move clients off observer reads.* Cost .*observers wait until the next edit log roll/);
+});
+
 test.each([
   ['16689', 'did you mean HDFS-16689?'],
   ['--reproduce', '--reproduce needs the id of a bug'],

@@ -8,7 +8,7 @@ import { Redactor } from './redactor.js';
 const VOCABULARY = new Set(
   `trigger obstacle consequences part name variant candidates phase key keys kind id daemon daemons
     reference from to message failure meaning consequence remedies verdict cause obstacles
-    title match doubt product fixedIn`.split(/\s+/),
+    title match doubt product fixedIn verified unverified`.split(/\s+/),
 );
 /** Fields that have only text from the input. The others can have some among halab's own words. */
 const QUOTED = new Set(['text', 'value', 'exception', 'argument', 'method']);

@@ -60,6 +60,7 @@ function matchOf(bug: Bug, version: string | undefined, isWhole: boolean): BugMa
     product,
     version: version ?? null,
     fixedIn,
+    workaroundCost: bug.workaround?.cost ?? null,
   };
 }
 

@@ -135,6 +135,7 @@ describe('a failed promotion', () => {
       const text = print(await explained('3.3.6')).replaceAll('\\', '');
       expect(text).toContain('Hadoop 3.3.6 has the known bug HDFS-16689');
       expect(text).toContain('Restart the NameNode');
+      expect(text).toMatch(/Cost:\s+After\s+a\s+write,\s+reads\s+from\s+observers\s+wait/);
       expect(text).not.toContain('Fix the error');
     },
   );
