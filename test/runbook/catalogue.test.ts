@@ -26,6 +26,20 @@ test('the catalogue and lab/runbooks have the same ids', () => {
   expect(files.sort()).toEqual([...RUNBOOK_IDS].sort());
 });
 
+// The generated runs show for some runbooks that each of these checks stops them.
+test.each([
+  ['no-missing-blocks', 'add-namenode change-rpc-address move-journalnode resume-checkpoints rolling-restart'],
+  ['zkfc-runs', 'add-namenode hand-over move-journalnode rebuild-standby rolling-restart'],
+  [
+    'active-is-active',
+    'add-namenode change-rpc-address hand-over move-journalnode rebuild-standby repair-corrupt-segment repair-edits-gap ' +
+      'resume-checkpoints rolling-restart',
+  ],
+])('%s is a precondition of %s', (fact, ids) => {
+  const having = PROCEDURES.filter(({ preconditions }) => preconditions.some((step) => step.fact === fact));
+  expect(having.map(({ id }) => id)).toEqual(expect.arrayContaining(ids.split(' ')));
+});
+
 test('a citation is a sentence with the command that prints the runbook', () => {
   expect(citeRunbook('add-namenode')).toBe('To add a NameNode to a nameservice, follow `halab runbook add-namenode`.');
   expect(citeRunbook('add-namenode', 'If so')).toBe(

@@ -63,7 +63,7 @@ hosts_in() {
   esac
 }
 
-# Lists the hosts of each step once, because the choices cannot change during a run.
+# The hosts of a step cannot change during a run.
 place_steps() {
   local step list seen=' '
   for step in "${!GROUP[@]}"; do
@@ -86,7 +86,7 @@ is_for() {
   if [[ ${GROUP[$1]} == any ]]; then (($3 == 0)); else contains "${HOSTS[$1]}" "$2"; fi
 }
 
-# may_skip HOST: whether the runbook is still safe without it.
+# Whether the runbook is safe without this host.
 may_skip() {
   if [[ $1 == "${!MAY_BE_LOST}" ]]; then ! contains "$NAMENODE_HOSTS" "$1"; return; fi #: MAY_BE_LOST
   ! contains "$NAMENODE_HOSTS,$JOURNALNODE_HOSTS,$ZOOKEEPER_HOSTS,$NEW_HOST" "$1"

@@ -2,16 +2,15 @@
 
 # look_at ID: sets HA_STATE and POOL. JMX has both, and needs no JVM. Without it, the block pool is unknown.
 look_at() {
-  local bean answer state='"State" *: *"(active|standby|observer)"' pool='"(BP-[^"]+)"'
+  local bean answer state=$'["\n](active|standby|observer)["\n]' pool='"(BP-[^"]+)"'
   need ALL_NN_HTTP
   bean="$WEB_SCHEME://$(counterpart "$1" "$NAMENODE_IDS" "$ALL_NN_HTTP")/jmx?get=Hadoop:service=NameNode,name=NameNode"
-  answer=$(curl -fsS -m 10 "${bean}Status::State" "${bean}Info::BlockPoolId" 2>> "$LOG" < /dev/null)
-  POOL='' HA_STATE=unreachable
-  [[ ! $answer =~ $pool ]] || POOL=${BASH_REMATCH[1]}
-  if [[ $answer =~ $state ]] || {
-    answer=$(command hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$1" 2>> "$LOG" < /dev/null)
-    state=$'\n(active|standby|observer)\n' && [[ $'\n'$answer$'\n' =~ $state ]]
-  }; then HA_STATE=${BASH_REMATCH[1]}; fi
+  answer=$(curl -fsS -m 10 --connect-timeout 3 "${bean}Status::State" "${bean}Info::BlockPoolId" 2>> "$LOG")
+  # A host that is down would also delay haadmin.
+  [[ $? =~ ^(7|28)$ && -n $POOLS && $1 != "$WAS_ACTIVE" || $answer == *'"State"'* ]] ||
+    answer+=$'\n'$(command hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$1" 2>> "$LOG" < /dev/null)$'\n'
+  [[ $answer =~ $pool ]] && POOL=${BASH_REMATCH[1]} || POOL=''
+  [[ $answer =~ $state ]] && HA_STATE=${BASH_REMATCH[1]} || HA_STATE=unreachable
 }
 
 # POOLS has ID+BLOCK_POOL on each line, and WAS_ACTIVE is the active NameNode. What is unknown is learned here. A run

@@ -57,8 +57,7 @@ load_run() {
   esac
   if [[ $CONTINUE == *,* ]]; then [[ $(signature "${CONTINUE%,*}") == "${CONTINUE##*,}" ]]
   else [[ -z $CONTINUE || ($own =~ ^[0-9.-]+$ && -f $RUNS/$own) ]]; fi ||
-    usage_error 'The word after --continue is incomplete, from another script, or names no run of this host.' \
-      'Copy it again, and use the same script on every host.'
+    usage_error 'The word after --continue is incomplete or unknown.' 'Copy it again, and use one script on every host.'
   for file in "$RUNS"/[0-9]* "${LOG%.log}"-????????.state; do
     [[ ! -e $file || $file == "$RUNS/$own" || -n $CHECK_ONLY ]] || (settle_other_run "$file") || exit
   done

@@ -72,6 +72,6 @@ open_files() {
   [[ -z $CHECK_ONLY ]] && type -P flock > /dev/null || return 0
   exec 9> "$directory/lock"
   flock -n 9 && return
-  say 'Waiting for another runbook on this host, or for a command that an interrupted one has started.'
+  say 'Waiting for another runbook here, or for a command of an interrupted one.'
   flock -w 60 9 || usage_error "It still holds $directory/lock." 'Run this script again when it has ended.'
 }

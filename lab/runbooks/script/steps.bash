@@ -39,7 +39,7 @@ command_text() {
   printf %s "${text//$'\n'    /$'\n'}"
 }
 
-# Finds the variables of a command.
+# Finds the variables of `cmd`.
 prepare() {
   local name text
   text="$(declare -f cmd is_done) $prints"
@@ -197,7 +197,8 @@ change() {
   if [[ $MODE == guards && $HALT != skipped ]] && ((LINE > FINISHED)); then
     [[ $HALT == failed ]] || { HALT='' && prepare && say "  will run: $(fill "${summary:-$(command_text)}")"; HALT=listing; }
   elif [[ $MODE == probe ]] && ((LINE == BEGUN)); then
-    if prepare && has_effect; then finish_change; else REPEAT=$repeats; fi
+    if prepare && has_effect; then finish_change; fi
+    REPEAT=$repeats #: --repeats
   elif is_due || { [[ $MODE == release ]] && { [[ -n $always ]] || is_down "$THIS_HOST" "$starts"; }; }; then
     prepare
     begin

@@ -77,9 +77,7 @@ find_THIS_DN_HTTP() {
   read_address THIS_DN_HTTP "$THIS_HOST" "dfs.datanode.$WEB_SCHEME.address"
 }
 
-find_THIS_DN_IPC() {
-  read_address THIS_DN_IPC "$THIS_HOST" dfs.datanode.ipc.address
-}
+find_THIS_DN_IPC() { read_address THIS_DN_IPC "$THIS_HOST" dfs.datanode.ipc.address; }
 
 # The default of dfs.namenode.edits.dir refers to the name directories of this NameNode, whatever their key's suffix.
 find_NAME_DIRS() {
@@ -109,9 +107,7 @@ find_INCOMING_IMAGES() {
   INCOMING_IMAGES=${images#,} INCOMING_EDITS=${edits#,}
 }
 
-find_INCOMING_EDITS() {
-  need INCOMING_IMAGES
-}
+find_INCOMING_EDITS() { need INCOMING_IMAGES; }
 
 find_EDITS_DIR() {
   need NAME_DIRS
@@ -152,9 +148,7 @@ find_ZK_DATA_DIR() {
   done
 }
 
-find_ZK_LOG_DIR() {
-  need ZK_DATA_DIR
-}
+find_ZK_LOG_DIR() { need ZK_DATA_DIR; }
 
 find_THIS_NEW_RPC() {
   need THIS_ID NEW_RPCS
@@ -191,9 +185,7 @@ find_OBSERVER_IDS() {
   keep OBSERVER_IDS "$(ids_in_state observer)"
 }
 
-find_GOOD_JN_HOST() {
-  keep GOOD_JN_HOST "$(items "$JOURNALNODE_HOSTS" | grep -vFx -m 1 "$JN_HOST")"
-}
+find_GOOD_JN_HOST() { keep GOOD_JN_HOST "$(items "$JOURNALNODE_HOSTS" | grep -vFx -m 1 "$JN_HOST")"; }
 
 find_FENCING_METHODS() {
   local methods
@@ -224,14 +216,8 @@ find_OLD_VERSION() {
   keep OLD_VERSION "$version"
 }
 
-find_KEY() {
-  KEY='' VALUE=''
-}
+find_KEY() { KEY='' VALUE=''; }
 
-find_MISSING_BLOCKS() {
-  MISSING_BLOCKS=0
-}
+find_MISSING_BLOCKS() { MISSING_BLOCKS=0; }
 
-find_BACKUP_DIR() {
-  keep BACKUP_DIR "$HOME/runbook-backup"
-}
+find_BACKUP_DIR() { keep BACKUP_DIR "$HOME/runbook-backup"; }

@@ -110,8 +110,7 @@ function stepsOf(runbook: Runbook): readonly NumberedStep[] {
 const stepsPart = (runbook: Runbook): string =>
   [
     comment(
-      `---- The steps, numbered as in \`halab runbook ${selectorOf(runbook)} --full\`. "What a step is made of", below, ` +
-        'explains their words.',
+      `---- The steps, numbered as in \`halab runbook ${selectorOf(runbook)} --full\`. Their words are explained below.`,
     ),
     ...stepFunctions(stepsOf(runbook)),
     settingsFunction(numberedSteps(runbook).find(({ step }) => step.kind === 'configure')?.step),
