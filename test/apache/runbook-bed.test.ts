@@ -2,7 +2,7 @@
  * The runbook scripts on ordinary hosts, which have nothing of halab: Apache's daemons under an hdfs user, sshd, sudo,
  * separate volumes and supervisors. The hosts are namespaces (see bed/), so these tests need root.
  */
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { isExtended } from '../extent.js';
 import { Cluster, NAME_DIRECTORIES } from './bed/cluster.js';
 import type { Host } from './bed/host.js';
@@ -16,23 +16,24 @@ const extendedTest = test.for(isExtended ? [[]] : []);
 const JOURNAL = '/data/journal/bed/current';
 
 let workstation: Workstation;
-let cluster: Cluster;
+let cluster: Cluster | undefined;
 let operator: Operator;
 
-beforeAll(async () => {
+// The tests share one bed. A failed run can leave any damage, so the test after it gets a new one.
+beforeEach(async ({ onTestFailed }) => {
+  onTestFailed(async () => {
+    const hosts = cluster?.hosts ?? [];
+    cluster = undefined;
+    for (const host of hosts) console.error(`The logs of ${host.name}:\n${await host.logTails()}`);
+  });
+  if (cluster !== undefined) return await operator.forgetRuns();
+  await workstation?.end();
   workstation = await Workstation.start();
   cluster = await Cluster.create(workstation);
   operator = new Operator(workstation, cluster.hosts);
 });
 
 afterAll(() => workstation?.end());
-
-beforeEach(async ({ onTestFailed }) => {
-  onTestFailed(async () => {
-    for (const host of cluster.hosts) console.error(`The logs of ${host.name}:\n${await host.logTails()}`);
-  });
-  await operator.forgetRuns();
-});
 
 const expectExit = ({ code, transcript }: Outcome, expected: number) => expect(code, transcript).toBe(expected);
 
@@ -83,6 +84,8 @@ extendedTest('replace-journal-disk copies a journal to a new disk with no failed
   await cluster.reset();
   const [first, second, affected] = cluster.hosts;
   await operator.distribute('replace-journal-disk');
+  // A JournalNode that has just been started joins the quorum only at a roll.
+  await first.run('hdfs', 'hdfs dfsadmin -rollEdits');
   await cluster.writer.expectNoFailedWrite(async () => {
     await affected.kill('journalnode');
     await affected.run('hdfs', 'rm -r /data/journal/bed && hdfs --daemon start journalnode');
@@ -143,9 +146,13 @@ extendedTest(
 
 extendedTest('rolling-restart under a watchdog leaves every ZKFC running, and automatic failover working', async () => {
   await cluster.reset(WATCHDOG);
+  const { standby } = await cluster.roles();
+  const before = await standby.pidsOf('namenode');
   await operator.distribute('rolling-restart');
   const { code, transcript } = await operator.follow(cluster.hosts[0], 'bash rolling-restart.sh');
   expect(code, transcript).toBeOneOf([0, 1]);
+  // A run that stops before it has met the watchdog shows nothing.
+  expect(await standby.pidsOf('namenode'), transcript).not.toEqual(before);
   for (const host of cluster.nameNodes) expect(await host.pidsOf('zkfc'), transcript).toHaveLength(1);
   await cluster.expectAutomaticFailover();
 });

@@ -1,6 +1,6 @@
 /** A host of the bed, which is reached only over ssh. boot-host.bash describes its files. */
 import { existsSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { Ran } from '../../cluster/lab-fixture.js';
 import { cacheDirectory } from '../jvm.js';
 import { hadoopHome, javaHome } from './installation.js';
@@ -17,7 +17,8 @@ const LAYOUT = [
   { name: 'm3.bed.test', hostname: 'm3.bed.test', nameNodeId: undefined, daemons: ['journalnode', 'datanode'] },
 ] as const;
 
-const PROGRAMS = ['/usr/bin/tini', '/usr/bin/sudo', '/usr/bin/supervisord', '/usr/bin/pgrep', '/usr/sbin/sshd'];
+/** Ansible needs setfacl to become a user other than root. */
+const PROGRAMS = ['bin/pgrep', 'bin/setfacl', 'bin/sudo', 'bin/supervisord', 'bin/tini', 'sbin/sshd'];
 
 export class Host {
   readonly name: string;
@@ -57,19 +58,21 @@ export class Host {
     if ((await this.pidsOf(daemon)).length === 0) await this.run('hdfs', `hdfs --daemon start ${daemon}`);
   }
 
+  /** Waits for a server. Unlike `expect.poll`, it also works in a hook. */
   async listensOn(port: number): Promise<void> {
-    const sockets = () => this.run('root', `ss -Hltn 'sport = ${port}'`);
-    await expect.poll(sockets, { interval: 250, message: `${this.name}:${port}` }).toContain('LISTEN');
+    const listens = async () =>
+      expect(await this.run('root', `ss -Hltn 'sport = ${port}'`), `${this.name}:${port}`).toContain('LISTEN');
+    await vi.waitFor(listens, { interval: 250, timeout: 120_000 });
   }
 
   /** The last lines of each log. */
   logTails(): Promise<string> {
-    return this.run('root', 'find /var/log -type f -size +0 -exec tail -v -n 15 {} + | cut -c 1-300');
+    return this.run('root', 'find /var/log -name "*.log" -exec tail -v -n 15 {} + | cut -c 1-300');
   }
 }
 
 export async function bootHosts(workstation: Workstation): Promise<Host[]> {
-  const missing = PROGRAMS.filter((path) => !existsSync(path));
+  const missing = PROGRAMS.map((name) => `/usr/${name}`).filter((path) => !existsSync(path));
   if (missing.length > 0) throw new Error(`The test bed needs ${missing.join(', ')}. Run .ci/install.`);
   const shared = [hadoopHome(workstation), await javaHome(workstation), cacheDirectory];
   for (const { name, hostname } of LAYOUT)
