@@ -54,7 +54,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** Brings the cluster to a healthy state under this supervisor, with every daemon that an earlier test has stopped. */
+  /** Starts every daemon that is stopped, switches on this supervisor, and waits until the cluster is healthy. */
   async reset(supervisor?: Supervisor): Promise<void> {
     await onEach(this.hosts, switchOffSupervisors);
     await onEach(this.hosts, async (host) => {
