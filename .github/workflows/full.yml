@@ -24,4 +24,5 @@ jobs:
       - run: sudo env PATH="$PATH" .ci/install
       # The emulation of macOS needs user namespaces.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm run test:full
+      # The test bed of the runbooks needs root.
+      - run: sudo env PATH="$PATH" npm run test:full

@@ -1,14 +1,5 @@
 /** The rules that every runbook follows. One that breaks a rule is not read. */
-import {
-  asideOf,
-  type Copyable,
-  confirmed,
-  copyCommand,
-  DAEMONS,
-  isStopped,
-  STORAGE,
-  stopCommand,
-} from './idioms.js';
+import { asideOf, type Copyable, confirmed, copyCommand, DAEMONS, isStopped, STORAGE, stopCommand } from './idioms.js';
 import { commandsOf, numberedSteps, type Runbook, type RunbookCommand, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
 import { type HostGroup, includesGroup } from './vocabulary.js';
@@ -70,11 +61,13 @@ const textsOf = ({ command, shows, done, step }: Line): readonly string[] =>
 /** A runbook renames and never erases. */
 function storageErrors(line: Line, before: readonly Line[], inStep: readonly Line[]): readonly string[] {
   const { command, step, setsAside } = line;
-  const daemon = setsAside?.daemon ?? (/-initializeSharedEdits|-rollingUpgrade rollback/.test(command) ? 'namenode' : undefined);
+  const daemon =
+    setsAside?.daemon ?? (/-initializeSharedEdits|-rollingUpgrade rollback/.test(command) ? 'namenode' : undefined);
   const isCopied = (directory: Copyable, on: HostGroup): boolean =>
     before.some(
       // The configuration is the same everywhere, so one host's copy is enough.
-      (each) => each.command === copyCommand(directory) && (directory === 'CONF_DIR' || includesGroup(each.step.on, on)),
+      (each) =>
+        each.command === copyCommand(directory) && (directory === 'CONF_DIR' || includesGroup(each.step.on, on)),
     );
   return broken([
     [textsOf(line).some((text) => ERASING.some((pattern) => pattern.test(text))), 'has a command that can erase'],
@@ -106,7 +99,10 @@ function discardingErrors(line: Line, before: readonly Line[], inStep: readonly 
       inStep.some(({ changes }) => changes) || inStep.every(({ checksHost }) => checksHost),
       'discards data without fresh evidence',
     ],
-    [ROLLBACK.test(line.command) && !before.some(({ command }) => command === CONSENT), 'discards writes without a confirmation'],
+    [
+      ROLLBACK.test(line.command) && !before.some(({ command }) => command === CONSENT),
+      'discards writes without a confirmation',
+    ],
   ]);
 }
 
@@ -117,7 +113,12 @@ function dependsOnHaState({ command, step }: Line): boolean {
 }
 
 /** A stop is verified. Unless HDFS is down anyway, it must not take the service with it. */
-function serviceErrors(line: Line, inStep: readonly Line[], next: Line | undefined, { limits }: Runbook): readonly string[] {
+function serviceErrors(
+  line: Line,
+  inStep: readonly Line[],
+  next: Line | undefined,
+  { limits }: Runbook,
+): readonly string[] {
   const stopped = DAEMONS.find((daemon) => line.command.includes(stopCommand(daemon)));
   const isServing = limits.writes !== 'outage';
   return broken([
@@ -177,7 +178,10 @@ export function violationsOf(runbook: Runbook): readonly string[] {
     ),
     ...broken([
       [(runbook.backup[0] ?? runbook.repair[0])?.title === undefined, 'the first change has no title'],
-      [runbook.limits.writes !== 'continue' && !/writes fail/i.test(runbook.impact), 'the impact omits that writes fail'],
+      [
+        runbook.limits.writes !== 'continue' && !/writes fail/i.test(runbook.impact),
+        'the impact omits that writes fail',
+      ],
     ]),
     ...lines.flatMap((line, index) => {
       const before = lines.slice(0, index);

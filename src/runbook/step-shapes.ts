@@ -136,7 +136,21 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
     { oneOf: FORMS },
   );
   const long = turned(fields, (given): readonly RunbookCommand[] => {
-    const { line: _line, command, check, confirm, use, stop, stopped, absent, copy, aside, room, consent, ...rest } = given;
+    const {
+      line: _line,
+      command,
+      check,
+      confirm,
+      use,
+      stop,
+      stopped,
+      absent,
+      copy,
+      aside,
+      room,
+      consent,
+      ...rest
+    } = given;
     const details = { ...rest, ...(rest.notes && { prints: `$${rest.notes}` }) };
     if (use !== undefined) return use;
     if (stop !== undefined) return stopOf(stop, rest);

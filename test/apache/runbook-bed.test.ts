@@ -121,6 +121,12 @@ extendedTest('rolling-restart by Ansible restarts every daemon with no failed wr
   const before = await cluster.pids();
   await cluster.writer.expectNoFailedWrite(async () => expectExit(await operator.play('rolling-restart'), 0));
   await expectAllRestarted(before);
+
+  // The playbook does not begin a second run, and with resume=true it finds that the first is complete.
+  const after = await cluster.pids();
+  expectExit(await operator.play('rolling-restart'), 2);
+  expect((await operator.play('rolling-restart', '-e', 'resume=true')).transcript).toContain('is complete.');
+  expect(await cluster.pids()).toEqual(after);
 });
 
 extendedTest(

@@ -33,8 +33,6 @@ export function testHalfOnApache(which) {
     () => ({ hadoop: '3.3.6', zookeeper: '3.8.4', programs, refusalWaitMs: 10_000 }),
   );
   test("those runs used Apache's tools", () => {
-    expect(used()).toEqual(
-      expect.arrayContaining(['haadmin', 'dfsadmin'].map((it) => `${it} Hadoop 3.3.6`)),
-    );
+    expect(used()).toEqual(expect.arrayContaining(['haadmin', 'dfsadmin'].map((it) => `${it} Hadoop 3.3.6`)));
   });
 }

@@ -20,7 +20,9 @@ test.each(SAMPLE)('%s restores service and loses nothing', { timeout: LIMIT_MS }
       .flatMap(({ text }) => /^\S+\$ (.*)/s.exec(text)?.[1] ?? []);
     const commandsOf = (kind) =>
       runbook[section].flatMap((step) =>
-        step.kind === kind && !step.byHand ? step.commands.flatMap(({ command, byHand }) => (byHand ? [] : command)) : [],
+        step.kind === kind && !step.byHand
+          ? step.commands.flatMap(({ command, byHand }) => (byHand ? [] : command))
+          : [],
       );
     const always = [...commandsOf('commands'), ...runbook[section].flatMap((step) => step.condition ?? [])];
     expect(always.filter((command) => !run.includes(command))).toEqual([]);

@@ -42,7 +42,9 @@ test.each([
 test.each(UPGRADE_IDS)('%s must mark its point of no return', (id) => {
   const { runbook } = readRunbook(id);
   const repair = runbook.repair.map(({ irreversible: _irreversible, ...step }) => step);
-  expect(violationsOf({ ...runbook, repair })).toEqual([expect.stringContaining('is not marked as the one irreversible')]);
+  expect(violationsOf({ ...runbook, repair })).toEqual([
+    expect.stringContaining('is not marked as the one irreversible'),
+  ]);
 });
 
 test.each([

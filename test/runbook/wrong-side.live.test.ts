@@ -53,7 +53,9 @@ const format = (lab, options = '') =>
 async function expectData(lab) {
   await isActive(lab, 'nn1');
   await lab.halab('restart', 'datanode');
-  await expect.poll(async () => (await lab.on('m1', 'hdfs dfs -test -d /late && hdfs dfs -cat /file')).out).toBe('precious\n');
+  await expect
+    .poll(async () => (await lab.on('m1', 'hdfs dfs -test -d /late && hdfs dfs -cat /file')).out)
+    .toBe('precious\n');
 }
 
 test('three runbooks rebuild the only NameNode that has the namespace', async () => {

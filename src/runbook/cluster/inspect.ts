@@ -31,7 +31,9 @@ const ALWAYS_ACCEPTED = ['BACKUP_DIR', 'NAME_DIR'];
 
 /** What `--var` can set in a printed runbook. */
 export const commonVariables = ({ variables, choices }: Runbook): readonly string[] =>
-  [...new Set([...[...variables, ...choices].map(({ name }) => name), ...ALWAYS_ACCEPTED])].filter((name) => !name.startsWith('THIS_'));
+  [...new Set([...[...variables, ...choices].map(({ name }) => name), ...ALWAYS_ACCEPTED])].filter(
+    (name) => !name.startsWith('THIS_'),
+  );
 
 /** Parses the arguments of `--var`, which may set `names`. Throws LabError `USAGE`. */
 export function givenValues(id: string, names: readonly string[], assignments: readonly string[]): Settled {

@@ -33,7 +33,9 @@ function readPart(name: string, has: (word: string) => boolean): Part {
 
 /** Without comments and the prose in strings. */
 const codeOf = (text: string): string =>
-  text.replace(/^ *#.*|(?<=\babout )"(\\.|[^"])*"/gm, '').replace(/(--that|--summary|say|stop|usage_error) ("[^"$]*"|'[^']*')/g, '$1');
+  text
+    .replace(/^ *#.*|(?<=\babout )"(\\.|[^"])*"/gm, '')
+    .replace(/(--that|--summary|say|stop|usage_error) ("[^"$]*"|'[^']*')/g, '$1');
 
 /** The words that may be calls. `need NAME` calls find_NAME. */
 function callsIn(text: string): readonly string[] {

@@ -4,7 +4,16 @@ import wrapAnsi from 'wrap-ansi';
 import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
 import { controlIn } from '../idioms.js';
-import { allCommands, type NumberedStep, numberedSteps, pageSteps, type Runbook, type RunbookStep, scriptNameOf, selectorOf } from '../runbook.js';
+import {
+  allCommands,
+  type NumberedStep,
+  numberedSteps,
+  pageSteps,
+  type Runbook,
+  type RunbookStep,
+  scriptNameOf,
+  selectorOf,
+} from '../runbook.js';
 import { SECTION_TITLES } from '../text.js';
 import { expand, type Variable, variablesIn } from '../vocabulary.js';
 import { libraryFor } from './library.js';
@@ -122,7 +131,9 @@ function headingsOf(runbook: Runbook): readonly (readonly [number, string])[] {
   const pages = pageSteps(runbook);
   return [
     [0, SECTION_TITLES.preconditions],
-    ...pages.map(({ number, title, parts }) => [parts[0]?.number ?? 0, `Step ${number} of ${pages.length}. ${title}`] as const),
+    ...pages.map(
+      ({ number, title, parts }) => [parts[0]?.number ?? 0, `Step ${number} of ${pages.length}. ${title}`] as const,
+    ),
     [numbered.length - runbook.check.length + 1, SECTION_TITLES.check],
     ...(runbook.standing === undefined ? [] : [[numbered.length + 1, 'The way back'] as const]),
   ];
@@ -178,7 +189,11 @@ function planPart(runbook: Runbook, plan: Readonly<Record<string, string>>, libr
   // These are for the values that the script may have to ask for.
   const meanings = [
     ...[...variablesFrom('start'), ...variablesFrom('noted')]
-      .filter((name) => used.includes(name) && (isChoice(name) || !library.includes(`find_${name}(`) || library.includes(`lacks ${name} `)))
+      .filter(
+        (name) =>
+          used.includes(name) &&
+          (isChoice(name) || !library.includes(`find_${name}(`) || library.includes(`lacks ${name} `)),
+      )
       .map((name) => [name, meaningOf(runbook, name)] as const),
     ...(used.includes('ZK_HOST') ? [['ZOO_CFG', SETTINGS.ZOO_CFG[1]] as const] : []),
   ];

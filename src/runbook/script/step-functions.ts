@@ -1,6 +1,12 @@
 /** The steps of a runbook as bash functions. Each command appears exactly as in the JSON, and only once. */
 import { controlIn } from '../idioms.js';
-import { commandsOf, type NumberedStep, type RunbookCommand, type RunbookSection, type RunbookStep } from '../runbook.js';
+import {
+  commandsOf,
+  type NumberedStep,
+  type RunbookCommand,
+  type RunbookSection,
+  type RunbookStep,
+} from '../runbook.js';
 import { expand, CONSENTS } from '../vocabulary.js';
 
 /** A text in double quotes, with `{NAME}` for its variables, which the script fills in when it prints it. */
@@ -99,7 +105,8 @@ function blocksOf(step: RunbookStep, section: RunbookSection): readonly Block[] 
 function explanationOf(step: RunbookStep): readonly Block[] {
   const isNamed = ({ checks = step.checks, changes, wait }: RunbookCommand): boolean =>
     checks !== undefined || (changes === true && !wait);
-  const isEvident = 'commands' in step && !step.text.includes('. ') && linesOf(step).every((each) => each && isNamed(each));
+  const isEvident =
+    'commands' in step && !step.text.includes('. ') && linesOf(step).every((each) => each && isNamed(each));
   return isEvident ? [] : [{ text: `about ${quotedText(step.text)}` }];
 }
 

@@ -62,7 +62,7 @@ export class Operator {
   }
 
   /** Writes the playbook, and runs it unchanged. Ansible logs in as admin, and becomes hdfs with sudo. */
-  async play(id: string): Promise<Outcome> {
+  async play(id: string, ...options: string[]): Promise<Outcome> {
     const directory = join(WORK, id);
     await this.#halab(id, '--ansible', directory);
     const packages = await pythonPackages('ansible-core==2.19.15');
@@ -70,7 +70,7 @@ export class Operator {
     const program = ['python3', join(packages, 'bin/ansible-playbook'), '--user', 'admin'];
     const files = ['-i', join(directory, 'inventory.yml'), join(directory, 'playbook.yml')];
     const env = { PYTHONPATH: packages, ANSIBLE_SSH_ARGS: `-F "${bedFile('ssh_config')}"` };
-    const { code, out, err } = await this.#workstation.run([...program, ...files], env);
+    const { code, out, err } = await this.#workstation.run([...program, ...options, ...files], env);
     return { code, transcript: out + err };
   }
 

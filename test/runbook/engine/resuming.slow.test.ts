@@ -85,7 +85,10 @@ test("a second operator's run stops at the host of the first one's", () => {
 
 test('after --again, the old run can go on, unless the new one is under way', () => {
   const { cluster, run } = stoppedRun();
-  expect(cluster.follow('m2', '--again STANDBY_ID=nn2', '')).toMatchObject({ code: 4, all: expect.stringContaining(run) });
+  expect(cluster.follow('m2', '--again STANDBY_ID=nn2', '')).toMatchObject({
+    code: 4,
+    all: expect.stringContaining(run),
+  });
   cluster.hook('before', '*-bootstrapStandby*', 'exit 1');
   expect(cluster.follow('m2').code).toBe(1);
   cluster.remove('hook');
@@ -132,7 +135,7 @@ describe('stored state', () => {
     expect(cluster.follow('m2', '--continue last').code).toBe(0);
   });
 
-  test("another script shows and abandons the run, but does not continue it", () => {
+  test('another script shows and abandons the run, but does not continue it', () => {
     const { cluster, run } = stoppedRun();
     const other = new StubCluster('rebuild-standby', { STANDBY_ID: 'nn2' });
     renameSync(join(other.root, 'rebuild-standby.sh'), join(cluster.root, 'rebuild-standby.sh'));

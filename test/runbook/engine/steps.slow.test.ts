@@ -41,24 +41,28 @@ const INTERRUPT = `
     [[ -e $seen ]] || { : > "$seen"; kill -$([[ $when == before ]] && echo INT || echo KILL) -- "-$SCRIPT"; exit 1; } ;;
   esac`;
 
-test.each(Object.keys(PROBLEMS))('%s completes although each change is interrupted, and keeps the old contents', (id) => {
-  const [words, cause] = PROBLEMS[id];
-  const [cluster, undisturbed] = [new StubCluster(id), new StubCluster(id)];
-  for (const each of [cluster, undisturbed]) cause(each);
-  expect(complete(undisturbed, 'm2', words)).toMatchObject({ code: 0, interruptions: 0 });
-  cluster.write('hook', INTERRUPT);
-  const { code, out, interruptions } = complete(cluster, 'm2', words);
-  expect(code, out).toBe(0);
-  expect(interruptions).toBeGreaterThan(3);
-  expect(new Set(withoutFiles(cluster.calls))).toEqual(new Set(withoutFiles(undisturbed.calls)));
-  const restarts = (calls) => calls.filter((call) => / st(art|op) (namenode|zkfc)/.test(call));
-  expect(restarts(cluster.calls)).toEqual(restarts(undisturbed.calls));
-  expect(cluster.read('safemode')).toBe('OFF');
-  cluster.remove('hook');
-  for (const [host, lines] of wayBackIn(out)) expect(cluster.type(host, lines).code).toBe(0);
-  for (const dir of NAME_DIRS) expect(cluster.read(`m2/${dir}/current/fsimage_0`)).toBe('m2');
-  if (id === 'restore-formatted-journal') expect(cluster.read('m3/journal/ns1/current/VERSION')).toBe(versionOf(2).trim());
-});
+test.each(Object.keys(PROBLEMS))(
+  '%s completes although each change is interrupted, and keeps the old contents',
+  (id) => {
+    const [words, cause] = PROBLEMS[id];
+    const [cluster, undisturbed] = [new StubCluster(id), new StubCluster(id)];
+    for (const each of [cluster, undisturbed]) cause(each);
+    expect(complete(undisturbed, 'm2', words)).toMatchObject({ code: 0, interruptions: 0 });
+    cluster.write('hook', INTERRUPT);
+    const { code, out, interruptions } = complete(cluster, 'm2', words);
+    expect(code, out).toBe(0);
+    expect(interruptions).toBeGreaterThan(3);
+    expect(new Set(withoutFiles(cluster.calls))).toEqual(new Set(withoutFiles(undisturbed.calls)));
+    const restarts = (calls) => calls.filter((call) => / st(art|op) (namenode|zkfc)/.test(call));
+    expect(restarts(cluster.calls)).toEqual(restarts(undisturbed.calls));
+    expect(cluster.read('safemode')).toBe('OFF');
+    cluster.remove('hook');
+    for (const [host, lines] of wayBackIn(out)) expect(cluster.type(host, lines).code).toBe(0);
+    for (const dir of NAME_DIRS) expect(cluster.read(`m2/${dir}/current/fsimage_0`)).toBe('m2');
+    if (id === 'restore-formatted-journal')
+      expect(cluster.read('m3/journal/ns1/current/VERSION')).toBe(versionOf(2).trim());
+  },
+);
 
 test('rebuild-standby visits two other hosts at most, and enters safe mode only after a gap', () => {
   const cluster = new StubCluster('rebuild-standby');
@@ -109,7 +113,10 @@ test('--check stores no run, names the other hosts, and fails with the precondit
 test('an irreversible step reads its evidence afresh, and needs --confirm in each invocation', () => {
   const { runbook } = readRunbook('rolling-upgrade', { downgrade: true });
   const repair = runbook.repair.filter(({ irreversible }) => irreversible);
-  const cluster = new StubCluster({ ...runbook, preconditions: [], backup: [], repair, check: [] }, { OLD_VERSION: '3' });
+  const cluster = new StubCluster(
+    { ...runbook, preconditions: [], backup: [], repair, check: [] },
+    { OLD_VERSION: '3' },
+  );
   const asked = cluster.follow('m1');
   expect(asked, asked.all).toMatchObject({ code: 4, out: expect.stringContaining('cannot be undone') });
   const confirm = `--confirm ${codeIn(asked.out)}`;
@@ -158,16 +165,34 @@ test.each([
       cluster.write('free', '104000');
     },
   ],
-  ['rolling-restart', '', 'the daemons can be stopped.*a supervisor manages', (cluster) => cluster.write('m3/run/journalnode', '77')],
-  ['rolling-restart', '', 'the daemons can be stopped.*a supervisor manages', (cluster) => cluster.hook('after', 'systemctl*', 'echo MainPID=4242')],
-  ['rolling-restart', '', 'the daemons can be stopped.*no pid file', (cluster) => cluster.hook('before', "*'status namenode'", 'exit 1')],
+  [
+    'rolling-restart',
+    '',
+    'the daemons can be stopped.*a supervisor manages',
+    (cluster) => cluster.write('m3/run/journalnode', '77'),
+  ],
+  [
+    'rolling-restart',
+    '',
+    'the daemons can be stopped.*a supervisor manages',
+    (cluster) => cluster.hook('after', 'systemctl*', 'echo MainPID=4242'),
+  ],
+  [
+    'rolling-restart',
+    '',
+    'the daemons can be stopped.*no pid file',
+    (cluster) => cluster.hook('before', "*'status namenode'", 'exit 1'),
+  ],
   ['rolling-restart', '', 'no block is missing', (cluster) => cluster.write('missing', '1')],
   ['rolling-restart', 'MISSING_BLOCKS=1', 'no block is missing', (cluster) => cluster.write('missing', '2')],
 ])('%s %s finds out before the first change whether %s', (id, words, check, change) => {
   const cluster = new StubCluster(id);
   change(cluster);
   const { code, out } = cluster.follow('m1', words);
-  expect({ code, out }).toEqual({ code: 1, out: expect.stringMatching(new RegExp(`confirmed: ${check}.*Nothing has been`, 's')) });
+  expect({ code, out }).toEqual({
+    code: 1,
+    out: expect.stringMatching(new RegExp(`confirmed: ${check}.*Nothing has been`, 's')),
+  });
   expect(cluster.calls).toEqual([]);
   expect(['m1', 'm2', 'm3'].filter((host) => cluster.has(`${host}/runbook-backup`))).toEqual([]);
 });
@@ -210,5 +235,9 @@ test('a daemon that only the runbook may start gets no command', () => {
   cluster.hook('before', '*-initializeSharedEdits*', 'exit 1');
   const { out } = cluster.follow('m1', words);
   expect(startsIn(out).map(([, line]) => line)).toEqual(Array(2).fill('the namenode must not be started by hand.'));
-  expect(wayBackIn(out).map(([host]) => host).sort()).toEqual(['m1', 'm2', 'm3']);
+  expect(
+    wayBackIn(out)
+      .map(([host]) => host)
+      .sort(),
+  ).toEqual(['m1', 'm2', 'm3']);
 });

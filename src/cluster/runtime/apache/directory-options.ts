@@ -12,6 +12,12 @@ export function withHostDirectories(lab: Lab, role: PlannedRole, args: readonly 
     item.startsWith('qjournal:') ? item : pathToFileURL(hostPath(lab.dir, role.host, pathOf(item))).href;
   return args.map((arg) => {
     const [, key, value] = NAME_DIRECTORIES.exec(arg) ?? [];
-    return value === undefined ? arg : `${key}${value.trim().split(/\s*,\s*/).map(onHost).join(',')}`;
+    return value === undefined
+      ? arg
+      : `${key}${value
+          .trim()
+          .split(/\s*,\s*/)
+          .map(onHost)
+          .join(',')}`;
   });
 }
