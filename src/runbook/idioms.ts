@@ -66,7 +66,8 @@ export const canBeStopped = (daemons: readonly Daemon[]): RunbookCommand => ({
     [
       `(for daemon in ${daemons.join(' ')}; do`,
       '  pgrep -f "[-]Dproc_$daemon" || { test $? = 1 && continue; exit 1; }',
-      `  pid=$(pgrep -P 1 -f "[-]Dproc_$daemon") && ! systemctl show -p MainPID '*.service' 2> /dev/null | grep -x "MainPID=$pid" ||`,
+      '  pid=$(pgrep -P 1 -f "[-]Dproc_$daemon") &&',
+      `    ! systemctl show -p MainPID '*.service' 2> /dev/null | grep -x "MainPID=$pid" ||`,
       '    { echo "a supervisor manages the $daemon"; exit 1; }',
       '  hdfs --daemon status "$daemon" || { echo "the $daemon has no pid file"; exit 1; }',
       'done)',

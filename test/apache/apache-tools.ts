@@ -1,4 +1,4 @@
-/** A directory with an `hdfs` that runs Apache's own clients. getconf, which the test bed runs, and the rest stay the lab's. */
+/** A directory with an `hdfs` that runs Apache's own clients. getconf and the daemon scripts stay the lab's. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

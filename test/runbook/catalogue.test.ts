@@ -32,8 +32,8 @@ test.each([
   ['zkfc-runs', 'add-namenode hand-over move-journalnode rebuild-standby rolling-restart'],
   [
     'active-is-active',
-    'add-namenode change-rpc-address hand-over move-journalnode rebuild-standby repair-corrupt-segment repair-edits-gap ' +
-      'resume-checkpoints rolling-restart',
+    'add-namenode change-rpc-address hand-over move-journalnode rebuild-standby repair-corrupt-segment ' +
+      'repair-edits-gap resume-checkpoints rolling-restart',
   ],
 ])('%s is a precondition of %s', (fact, ids) => {
   const having = PROCEDURES.filter(({ preconditions }) => preconditions.some((step) => step.fact === fact));
@@ -71,8 +71,9 @@ describe('printed commands', () => {
     };
     for (const command of commands) JSON.stringify(parse(command), collect);
     expect([...programs].sort().join(' ')).toBe(
-      'awk break cat continue cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir mktemp mv ' +
-        'od pgrep printf read rmdir scp sed seq sleep sort ssh stat systemctl tail test touch tr true wc zkCli.sh zkServer.sh',
+      'awk break cat continue cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir ' +
+        'mktemp mv od pgrep printf read rmdir scp sed seq sleep sort ssh stat systemctl tail test touch tr true wc ' +
+        'zkCli.sh zkServer.sh',
     );
   });
 

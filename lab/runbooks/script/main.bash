@@ -41,7 +41,7 @@ main() {
   WORDS=("$@") ARGUMENTS=() OVERRIDES=() HOSTS=()
   for name in CHECK_ONLY AGAIN ABANDON YES PAUSE PORCELAIN CONTINUE CONFIRM LOG SHOWN MODE RUN RESTART SITE_FILES \
     ANSWERS LAST_OK RUNNING INTERRUPTED COMPARED REPEAT STATUS STATES STORAGE SECURITY OWN_ADDRESSES OWN_NAMES \
-    OTHER_NAMES; do printf -v "$name" %s ''; done
+    OTHER_NAMES; do eval "$name="; done
   STARTED=' ' OUT=''
   REMEMBERED='OWNER GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE'
   OPTIONS='that towards prints limit notes unless ended summary starts stops restart passes holds always moves repeats'

@@ -10,7 +10,7 @@ keep() {
   done
   KEPT=("${others[@]}")
   [[ -z $2 && " $REMEMBERED " == *" $1 "* ]] || { encode "$2" && KEPT+=("$1=$ENCODED"); }
-  printf -v "$1" %s "$2"
+  eval "$1=\$2"
 }
 
 signature() { checksum "$SCRIPT_ID $NAMENODE_HOSTS $JOURNALNODE_HOSTS $ZOOKEEPER_HOSTS $1"; }
@@ -20,7 +20,7 @@ load_word() {
   local -a fields
   IFS=, read -r -a fields <<< "$1"
   RUN=${fields[1]} ROUND=${fields[2]} STAGE=${fields[3]} VISITED=${fields[4]} FROM=${fields[5]} KEPT=()
-  for entry in $REMEMBERED; do printf -v "$entry" %s ''; done
+  for entry in $REMEMBERED; do eval "$entry="; done
   for entry in "${fields[@]:6}"; do
     printf -v value %b "${entry//%/\\x}"
     [[ " $VARIABLES $SETTINGS $REMEMBERED " != *" ${entry%%=*} "* ]] || keep "${entry%%=*}" "${value#*=}"

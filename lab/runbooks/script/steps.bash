@@ -22,8 +22,8 @@ run_step() {
 # Sets a variable for each --NAME VALUE of a command.
 read_options() {
   LINE=$((LINE + 1))
-  for option in $OPTIONS; do printf -v "$option" %s ''; done
-  while (($# > 0)); do printf -v "${1#--}" %s "$2" && shift 2; done
+  for option in $OPTIONS; do eval "$option="; done
+  while (($# > 0)); do eval "${1#--}=\$2" && shift 2; done
   that=${that:-$towards}
   [[ -z $starts$stops ]] || HOW=$restart #: --restart
   if [[ -n $CHECK_ONLY ]] && ((limit > WAIT)); then limit=$WAIT; fi
@@ -75,7 +75,8 @@ excerpt() {
 read_file() {
   local part all=''
   while IFS= read -r -d '' part || [[ -n $part ]]; do all+=$part; done < "$2"
-  printf -v "$1" %s "${all%$'\n'}"
+  all=${all%$'\n'}
+  eval "$1=\$all"
 }
 
 attempt() {

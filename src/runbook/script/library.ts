@@ -1,6 +1,6 @@
 /**
- * Selects from lab/runbooks/script what one runbook's script uses. A line that ends with `#: WORD|WORD` is included only
- * if the runbook has one of those words, and a function only if something that is included calls it.
+ * Selects from lab/runbooks/script what one runbook's script uses. A line that ends with `#: WORD|WORD` is included
+ * only if the runbook has one of those words, and a function only if something that is included calls it.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

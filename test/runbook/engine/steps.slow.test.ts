@@ -34,7 +34,7 @@ function complete(cluster, host, words) {
   return { ...result, interruptions };
 }
 
-/** The first time that a host reaches a change, it gets Ctrl-C before it. The first time it ends, the script is killed. */
+/** On each host, each change gets Ctrl-C before its first attempt, and SIGKILL after it first ends. */
 const INTERRUPT = `
   case $call in *' start '* | *' stop '* | *' -failover '* | *mode\\ [el]* | *' -save'* | *-nonInteractive | mv* | scp*)
     seen=$CLUSTER/seen-$when-$(echo "$HOST $call" | sed 's/unused-.*//; s/aside-.*//' | cksum)
