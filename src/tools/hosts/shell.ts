@@ -4,9 +4,9 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { LabError, messageOf } from '../../base/errors.js';
+import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
-import { openOrMakeLab, type Lab } from '../../cluster/lab.js';
+import { openLab, openOrMakeLab, type Lab, type OpenedLab } from '../../cluster/lab.js';
 import { hostOf } from '../../cluster/plan/plan.js';
 import { placeOf, shellFile } from '../../cluster/state/state-dir.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
@@ -36,10 +36,7 @@ export async function shell(
   rest: readonly string[],
   options: ShellOptions,
 ): Promise<number> {
-  const { lab, made, warnings, paths } = await openOrMakeLab(placeOf(options), {
-    ...options,
-    consent: consentOf(options),
-  });
+  const { lab, made, warnings, paths } = await openFor(options);
   // Whoever types several lines need not read them before each.
   if (made) for (const warning of warnings) notice(`halab: warning: ${warning}`);
   const isCommand =
@@ -47,8 +44,8 @@ export async function shell(
   const hostName = isCommand ? undefined : first;
   const command = isCommand ? [first, ...rest] : rest;
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
-  if (options.paths) print(pathsText(lab.dir, host.name, paths));
-  const warning = options.isRemote ? undefined : machineDataWarning(paths);
+  if (options.paths && paths) print(pathsText(lab.dir, host.name, paths));
+  const warning = options.isRemote ? undefined : paths && machineDataWarning(paths);
   if (warning !== undefined) notice(`halab: warning: ${warning}`);
   if (options.paths) return 0;
   const env = { ...shellEnvironment(lab, host.name), ...(options.isRemote && { HALAB_REMOTE: host.name }) };
@@ -65,6 +62,18 @@ export async function shell(
         'zkServer.sh start, hdfs --daemon start journalnode, hdfs namenode -format, …',
     );
   return runIn('bash', ['--rcfile', rcFile(lab), '-i'], env);
+}
+
+/** ssh also reaches a lab whose files list other hosts, such as a rehearsal's before it adds one. */
+async function openFor(
+  options: ShellOptions,
+): Promise<Pick<OpenedLab, 'lab' | 'made' | 'warnings'> & Partial<OpenedLab>> {
+  try {
+    return await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
+  } catch (error) {
+    if (!options.isRemote || !hasCode(error, 'OTHER_TOPOLOGY')) throw error;
+    return { lab: openLab(placeOf(options)), made: false, warnings: [] };
+  }
 }
 
 /** Whether lab/host.bash replaces this command with a function. */
