@@ -224,7 +224,9 @@ other-journals-take-edits:
           grep -ls JOURNAL_NODE "$parent"/*/current/VERSION | sed 's|/current/VERSION$||; s|.*/||' | (while read -r id; do
             test "$parent/$id" = "${JOURNAL_DIR%/}" || { echo "$SHARED_EDITS" | grep ';.*;' &&
               echo "$services" | tr -s ', ' '\n' | grep -Fx "$id" &&
-              txid=$(hdfs dfsadmin -fs "hdfs://$id" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
+              provider=org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider &&
+              txid=$(hdfs dfsadmin -D "dfs.client.failover.proxy.provider.$id=$provider" -fs "hdfs://$id" -rollEdits |
+                awk '/txid/ {print $6}') && test -n "$txid" &&
               sleep 0.2 && ls "$parent/$id/current/edits_inprogress_$(printf %019d "$txid")"; } || exit
           done)
       wait: true
