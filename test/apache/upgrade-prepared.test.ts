@@ -27,7 +27,7 @@ async function confirming(lab, script) {
     const ran = await lab.follow(host, line);
     if (ran.code !== 4) return { ...ran, questions };
     questions.push(ran.out);
-    [host, line] = [ran.host, /run again here: (.* --confirm \d+)/.exec(ran.out)[1]];
+    [host, line] = [ran.host, /run here: (.* --confirm \d+)/.exec(ran.out)[1]];
   }
 }
 
@@ -73,14 +73,14 @@ test('a rollback lists a late append too, names the damaged files, and ends with
   const first = await lab.follow('m1', 'bash roll-back-upgrade.sh');
   expect(first).toMatchObject({ code: 4, out: expect.stringMatching(/copies of them.*\n {2}\/a\nTo go on/s) });
   // The list was made while clients could write.
-  await lab.type(first.host, /run again here: (.*)/.exec(first.out)[1]);
+  await lab.type(first.host, /run here: (.*)/.exec(first.out)[1]);
   await append('/b');
-  const { code, out, questions } = await confirming(lab, 'bash roll-back-upgrade.sh');
+  const { code, out, questions } = await confirming(lab, 'bash roll-back-upgrade.sh --continue last');
   expect(questions.join()).toMatch(/ {2}\/a\n {2}\/b\n.*cannot be undone.*Leave safe mode without/s);
   expect({ code, out }).toEqual({ code: 1, out: expect.stringMatching(/HDFS is in service.*\/a\n.*\/b\n/s) });
   expect(await lab.well('m1', 'echo new | hdfs dfs -put - /after && hdfs dfs -cat /kept /after')).toBe('old\nnew\n');
 
   await lab.well('m1', 'for name in a b; do echo copy | hdfs dfs -put -f - "/$name" || exit; done');
-  const last = await confirming(lab, 'bash roll-back-upgrade.sh');
+  const last = await confirming(lab, 'bash roll-back-upgrade.sh --continue last');
   expect(last.code, last.out).toBe(0);
 });
