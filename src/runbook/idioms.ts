@@ -117,10 +117,10 @@ const hasRoom = (directory: string, needed: string): RunbookCommand =>
     [
       `needed=$(${needed}) && dir="${directory}" && echo "$dir" | grep -q '^/' &&`,
       '  until test -e "$dir"; do dir=$(dirname "$dir"); done && test -w "$dir" &&',
-      `  reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$dir" |`,
-      `  awk -v needed="$needed" -v reserved="$reserved" 'NR == 2 {free = $4} END {`,
-      '    needed += reserved * 1024 ^ index("kmgt", tolower(substr(reserved, length(reserved)))) / 1024',
-      `    printf "%.0f KB are free, and %.0f needed\\n", free, needed; exit free <= needed}'`,
+      '  reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved |',
+      `    awk '{unit = index("kmgt", tolower(substr($1, length($1)))); printf "%.0f", $1 * 1024 ^ unit / 1024}') &&`,
+      `  test -n "$reserved" && free=$(df -Pk "$dir" | awk 'NR == 2 {print $4}') &&`,
+      '  echo "$free KB are free, and $((needed + reserved)) needed" && test "$free" -gt "$((needed + reserved))"',
     ].join('\n'),
   );
 

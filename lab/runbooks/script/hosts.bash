@@ -28,10 +28,10 @@ listed_name() {
 
 # counterpart ITEM LIST OTHER_LIST: the item of the other list at the same position.
 counterpart() {
-  local item others=${3// /},
+  local item rest=${3// /},
   for item in $(items "$2"); do
-    [[ $item != "$1" ]] || echo "${others%%,*}"
-    others=${others#*,}
+    [[ $item != "$1" ]] || echo "${rest%%,*}"
+    rest=${rest#*,}
   done
 }
 

@@ -43,7 +43,7 @@ main() {
     ANSWERS LAST_OK RUNNING INTERRUPTED COMPARED REPEAT STATUS STATES STORAGE SECURITY OWN_ADDRESSES OWN_NAMES \
     OTHER_NAMES; do eval "$name="; done
   STARTED=' ' OUT=''
-  REMEMBERED='OWNER GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE'
+  REMEMBERED='OWNER BEGAN GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE'
   OPTIONS='that towards prints limit notes unless ended summary starts stops restart passes holds always moves repeats'
   OPTIONS+=' aside of within' #: --aside
   load_word 2,,0,0,0

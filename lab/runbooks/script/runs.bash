@@ -2,23 +2,22 @@
 
 begin_run() {
   RUN=$(date -u +%Y%m%d-%H%M%S).$$ FROM=$THIS_HOST STATUS=here
+  keep BEGAN "$(date +%s)"
   keep OWNER "${SUDO_USER:-$(id -un)}@$THIS_HOST"
   save_state
   echo "$RUN" > "$LAST"
 }
 
 show_run() {
-  local began minutes age='at an unknown time' step
-  if began=$(date -u -d "${RUN:0:8} ${RUN:9:2}:${RUN:11:2}:${RUN:13:2}" +%s 2> /dev/null); then
-    minutes=$((($(date +%s) - began) / 60))
-    age="$((minutes / 1440)) d $((minutes / 60 % 24)) h $((minutes % 60)) min ago"
-  fi
+  local step age minutes=$((($(date +%s) - ${BEGAN:-0}) / 60))
+  age="$((minutes / 1440)) d $((minutes / 60 % 24)) h $((minutes % 60)) min ago"
+  [[ -n $BEGAN ]] || age="at ${RUN%.*}"
   say "The run $RUN of $NAME is unfinished. ${OWNER:-An unknown user} began it $age."
   if [[ $WRITER == 0.6.0 ]]; then say "  Do not continue it: the scripts of halab 0.6.0 can erase data. See $LOG"
   elif [[ $WRITER != "$SCRIPT_ID" ]]; then say "  It belongs to another script. See $LOG"
   else
     find_heading "${STAGES[STAGE]%% *}"
-    for step in "${HEADING[@]}"; do [[ $step != "$TITLE" ]] && say "  done: $(fill "$step")" || break; done
+    for step in "${HEADING[@]}"; do [[ $step != "$TITLE" ]] || break; say "  done: $(fill "$step")"; done
     say "  next: $(fill "$TITLE")"
   fi
   [[ $STATUS != on:* ]] || say "  It went on to ${STATUS#on:}, where it may have got further or completed."

@@ -1,7 +1,7 @@
 # The way through the stages.
 
 # find_heading STEP: sets TITLE. A heading applies up to the next one.
-find_heading() { TITLE=${HEADING[$1]} && [[ -n $TITLE ]] || find_heading $(($1 - 1)); }
+find_heading() { TITLE=${HEADING[$1]}; [[ -n $TITLE ]] || find_heading $(($1 - 1)); }
 
 show_heading() {
   find_heading "$STEP"

@@ -66,7 +66,7 @@ open_files() {
   directory=$(on_this_host "$HOME/.runbook")
   RUNS=$directory/$NAME-${NAMESERVICE//\//_} WRITER=$SCRIPT_ID
   LAST=$RUNS/last-$SCRIPT_ID
-  { [[ -d $RUNS ]] || mkdir -p "$RUNS"; } && : >> "$directory/$NAME.log" ||
+  { mkdir -p "$RUNS" && : >> "$directory/$NAME.log"; } ||
     usage_error "$directory cannot be written." 'Set HOME to a directory of this user.'
   LOG=$directory/$NAME.log
   [[ -z $CHECK_ONLY ]] && type -P flock > /dev/null || return 0

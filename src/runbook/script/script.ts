@@ -60,8 +60,8 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     '#!/usr/bin/env bash',
     comment(text.join('\n')),
     '',
-    '# Functions are called, and variables are read, by computed names.',
-    '# shellcheck disable=SC2317,SC2034',
+    '# Functions are called, and variables are set and read, by name.',
+    '# shellcheck disable=SC2317,SC2034,SC2153,SC2154',
   ].join('\n');
 }
 

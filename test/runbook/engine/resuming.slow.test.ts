@@ -117,7 +117,7 @@ describe('stored state', () => {
     const [file] = cluster.list('m2/.runbook');
     const before = cluster.read(`m2/.runbook/${file}`);
     const shown = cluster.follow('m2', 'STANDBY_ID=nn2');
-    expect(shown).toMatchObject({ code: 4, out: expect.stringMatching(/began it \d+ d.*halab 0.6.0/s) });
+    expect(shown).toMatchObject({ code: 4, out: expect.stringMatching(/began it at 20270101-014014.*halab 0.6.0/s) });
     expect(cluster.read(`m2/.runbook/${file}`)).toBe(before);
     const abandoned = cluster.type('m2', `${cluster.script} --abandon`);
     expect(startsIn(abandoned.out)).toEqual([['m2', 'hdfs --daemon start namenode']]);
