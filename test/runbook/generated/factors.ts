@@ -10,7 +10,6 @@ import { ZooKeeperClient } from '../../../src/zookeeper/client/client.js';
 
 /** What a runbook does, as a pattern for its backup and its procedure. A factor matters only for some of these. */
 export const TOPICS = {
-  anything: /./,
   startsNameNode: /--daemon start namenode/,
   startsAllNameNodes: /"on":"namenodes"[^{}]*\[\{"command":"[^"]*--daemon start namenode/,
   entersSafeMode: /-safemode enter/,
