@@ -47,9 +47,9 @@ test('on a healthy cluster, it refuses only the runbooks for trouble that it can
   expect(values).toMatchObject({ ACTIVE_ID: 'nn1', STANDBY_ID: 'nn2', ACTIVE_RPC: 'm1:9000', OBSERVER_IDS: '' });
   expect(valuesByHost.m2).toMatchObject({ THIS_ID: 'nn2', THIS_RPC: 'm2:9000' });
   expect(unset).toEqual(['NEEDS_IMAGE', 'RUN_ID', 'BLOCK_POOL_ID']);
-  expect(text).toMatch(/^Verified on .*nn1 on m1 is active.*^Not verified.*room for one more image.*^Procedure$/ms);
+  expect(text).toMatch(/^Verified on .*nn1 on m1 is active.*^Not verified.*one more image leaves.*^Procedure$/ms);
   expect(text).toContain('On the host of nn2 (m2): Stop the NameNode');
-  expect(text).toContain('# Set these yourself: BACKUP_DIR, BLOCK_POOL_ID');
+  expect(text).toContain('# Set these yourself: NEEDS_IMAGE, RUN_ID, BLOCK_POOL_ID');
 });
 
 test.for([
