@@ -16,8 +16,9 @@ preconditions:
   - {use: room-for-image, on: namenodes}
   - use: active-block-pool
   - use: standby-has-no-other-namespace
-repair:
+backup:
   - {use: stop-standby, title: Stop $STANDBY_ID}
+repair:
   - {use: fetch-image, first: active-is-active, title: Fetch the image of $ACTIVE_ID}
   - use: note-needs-image
   - use: suspend-failover

@@ -22,8 +22,9 @@ preconditions:
   - {use: namenode-is-ready, on: active}
   - use: zkfc-runs-if-automatic
   - {use: room-for-image, on: namenodes}
-repair:
+backup:
   - {use: stop-standby, title: Stop $STANDBY_ID}
+repair:
   - {use: fetch-image, first: active-is-active, title: Fetch the image of $ACTIVE_ID}
   - use: note-needs-image
   - use: suspend-failover
