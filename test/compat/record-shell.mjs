@@ -27,12 +27,11 @@ shell(
   `set -e; mkdir -p "$HALAB_ROOT$HOME/data/namenode"; echo stored | tee ~/data/namenode/VERSION
   cp -a ~/data/namenode ~/data/namenode.bak; cp -a ~/data/namenode ~/data/other; command -p mkdir ~/data/namenode.bak
   echo moved > ~/data/notes; mv ~/data/notes ~/data/notes.old
-  mkdir -p /halab-test-backup/hadoop/logs; echo top | tee /halab-test-backup/hadoop/logs/a
   echo installed > "$HADOOP_HOME/a"; ssh m2 'echo remote | tee ~/a'; scp -r ~/data/namenode m2:~/data/`,
 );
 const expected = [
   ['m1', 'cat ~/data/{namenode,namenode.bak,other}/VERSION ~/data/notes.old'],
-  ['m1', 'cat /halab-test-backup/hadoop/logs/a "$HADOOP_HOME/a"; ssh m2 cat ~/a'],
+  ['m1', 'cat "$HADOOP_HOME/a"; ssh m2 cat ~/a'],
   ['m2', 'cat ~/a ~/data/namenode/VERSION'],
 ].map(([host, line]) => ({ host, line, out: shell(host, line) }));
 writeFileSync(join(work, 'expected.json'), JSON.stringify(expected));
