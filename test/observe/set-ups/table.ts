@@ -1,0 +1,64 @@
+/**
+ * The table of `check --cluster`: faults by set-ups, and how a cell is judged. table.slow.test.ts fills it in the
+ * simulator, and test/bench/set-ups.bench.ts on Apache's daemons. nn1 is active when a fault begins.
+ */
+const cut = (from, to) => ({ type: 'cut', from: from.split(' '), to: to.split(' ') });
+const [ZK, JN] = ['zk1 zk2 zk3', 'jn1 jn2 jn3'];
+
+/** How long a fault has lasted when the check begins. One directory is created in that time. */
+export const AGE_MS = 30_000;
+
+/** A step is a fault, a verb with roles, or a dfsadmin option for nn2. `named` must match the verdict's reasons. */
+export const ROWS = [
+  { name: 'Healthy', steps: [] },
+  { name: 'zkfc2 cut from ZooKeeper', steps: [cut('zkfc2', ZK)], named: /zkfc2 is not in the election/ },
+  { name: 'zkfc2 cut from nn2', steps: [cut('zkfc2', 'nn2')], named: /zkfc2 is not checking the health of nn2/ },
+  { name: 'zkfc2 cut from nn1', steps: [cut('zkfc2', 'nn1')], named: /zkfc2 cannot (reach|fence) nn1/ },
+  { name: 'zkfc1 cut from ZooKeeper', steps: [cut('zkfc1', ZK)], named: /zkfc1 is not in the election/ },
+  { name: 'zkfc1 cut from nn1', steps: [cut('zkfc1', 'nn1')], named: /zkfc1 is not checking the health of nn1/ },
+  { name: 'nn2 cut from the JournalNodes', steps: [cut('nn2', JN)], named: /nn2 .*JournalNodes/ },
+  { name: 'The same, for 5 min', steps: [cut('nn2', JN)], ageMs: 300_000, named: /nn2 .*JournalNodes/ },
+  { name: 'nn1 cut from jn3', steps: [cut('nn1', 'jn3')], named: /jn3/ },
+  { name: 'nn2 cut from all DataNodes', steps: [cut('nn2', 'dn1 dn2 dn3')], named: /nn2 .*DataNodes/ },
+  { name: 'nn2 cut from one DataNode', steps: [cut('nn2', 'dn3')], named: /nn2 .*DataNodes/ },
+  { name: 'nn2 cut from clients and all else', steps: [cut('nn2', '*')], named: /nn2 is not responding/ },
+  {
+    name: 'ZooKeeper servers cut from each other',
+    steps: [cut('zk1', 'zk2 zk3'), cut('zk2', 'zk3')],
+    named: /looking for a leader/,
+  },
+  { name: 'zkfc2 killed', steps: ['kill zkfc2'], named: /zkfc2 is down/ },
+  { name: 'zkfc2 frozen', steps: ['pause zkfc2'], named: /zkfc2 is frozen/ },
+  { name: 'Two JournalNodes killed', steps: ['kill jn2 jn3'], named: /jn2, jn3 are down/ },
+  { name: 'nn2 in safe mode', steps: ['-safemode enter'], named: /nn2 is in safe mode/ },
+];
+
+/** What a client needs to find the active NameNode, and its web addresses. */
+const CLIENT_KEY = /^(fs\.defaultFS|dfs\.(nameservices|ha\.namenodes|client\.|namenode\.(rpc|http)-address))/;
+
+/**
+ * `files` derives the checker's settings from the cluster's, and `zoo` is a zoo.cfg beside them. It names a closed
+ * port, so that the checker's connection is refused as it is without an AdminServer, and one cluster serves four
+ * columns. `follower` is the address of a server that followed before the fault.
+ */
+export const COLUMNS = [
+  { name: 'Defaults' },
+  { name: 'No AdminServer', zoo: 'admin.serverPort=8081\n' },
+  {
+    name: "Client's files",
+    files: (all) => Object.fromEntries(Object.entries(all).filter(([key]) => CLIENT_KEY.test(key))),
+  },
+  { name: 'Kerberos and ACL', isSecure: true },
+  { name: 'One ZooKeeper address', files: (all, follower) => ({ ...all, 'ha.zookeeper.quorum': follower }) },
+];
+
+/** `line` is the first line of the output. `works`: a file was read and written after the active was killed. */
+export function judge(row, line, works) {
+  const [reasons, unseen] = line.split(/[;,:] (?:links? )?not seen: /);
+  const isReady = /^ready/i.test(line);
+  return {
+    isNamed: !isReady && row.named?.test(reasons) === true,
+    isFalseReady: isReady && unseen === undefined && !works,
+    isFalseAlarm: row.named === undefined ? !isReady : /^not ready/i.test(line) && works,
+  };
+}
