@@ -3,20 +3,34 @@ import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
 import { rolesOf } from '../observe/cluster-state.js';
 import { SAMPLING_LIMIT_MS } from '../observe/watch/health-checks.js';
 import { userName } from '../cluster/plan/surroundings.js';
-import { readWatchTarget } from '../observe/watch/target.js';
+import { discover, type Start } from '../observe/watch/discovery.js';
+import { readWatchTarget, type WatchTarget } from '../observe/watch/target.js';
 import { ClusterWatcher, type WatchedStatus } from '../observe/watch/watcher.js';
 import { sleep } from '../host/host.js';
 import { createLiveHost } from '../host/live/index.js';
+import { assessReadiness } from '../readiness/assess.js';
+import { nextReadLimitMs } from '../readiness/tailing.js';
+import { qualifyingLinks } from '../readiness/text.js';
+import { labAt } from './watched-lab.js';
 
 export const CLUSTER_POLL_MS = 1500;
 
 /** Reads the configuration in `dir` and connects to nothing yet. Throws as `readWatchTarget` does. */
 export function watchCluster(dir: string, env: NodeJS.ProcessEnv, nameservice?: string): ClusterWatcher {
-  const target = readWatchTarget(dir, env, nameservice);
-  return new ClusterWatcher(target, createLiveHost({ id: 'watcher', env }), userName(env));
+  return watchTarget(readWatchTarget(dir, env, nameservice), env);
 }
 
-/** Polls until the ZKFCs' health checks have been sampled, or their counters have shown nothing for too long. */
+export const watchTarget = (target: WatchTarget, env: NodeJS.ProcessEnv): ClusterWatcher =>
+  new ClusterWatcher(target, createLiveHost({ id: 'watcher', env }), userName(env));
+
+/** Asks the NameNodes for the addresses that `start` lacks. Rejects as `discover` does. */
+export async function discoverCluster(start: Start, timeoutMs: number): Promise<ClusterWatcher> {
+  const { env } = start;
+  const host = createLiveHost({ id: 'watcher', env });
+  return watchTarget(await discover(start, { host, user: userName(env), timeoutMs, labAt }), env);
+}
+
+/** Polls until the health checks have been sampled and no heartbeat is in doubt, or until that has taken too long. */
 export async function sampleCluster(
   watcher: ClusterWatcher,
   timeoutMs: number,
@@ -34,9 +48,35 @@ export async function sampleCluster(
   return status;
 }
 
+/** Polls on until each standby's next read from the JournalNodes, unless the verdict does not depend on it. */
+export async function awaitTailing(
+  watcher: ClusterWatcher,
+  timeoutMs: number,
+  sampled: WatchedStatus,
+  onWait: (limitMs: number) => void,
+): Promise<WatchedStatus> {
+  const { clock, target } = watcher;
+  const limitMs = Math.max(
+    ...rolesOf(sampled)
+      .filter(({ tailing }) => tailing)
+      .map(nextReadLimitMs),
+  );
+  const deadlineMs = clock.nowMs() + limitMs;
+  const isUnseen = (status: WatchedStatus): boolean =>
+    qualifyingLinks(assessReadiness(target.map, status)).some(({ id }) => id === 'journal-quorum');
+  let status = sampled;
+  if (isUnseen(status)) onWait(limitMs);
+  while (isUnseen(status) && clock.nowMs() < deadlineMs) {
+    await sleep(clock, CLUSTER_POLL_MS);
+    status = await sampleCluster(watcher, timeoutMs, () => {});
+  }
+  return status;
+}
+
 function needsSample(map: ClusterMap, status: WatchedStatus): boolean {
   const roles = rolesOf(status);
-  return roles.some(({ id, healthChecks }) => {
+  return roles.some(({ id, healthChecks, missedHeartbeats }) => {
+    if (missedHeartbeats !== undefined && missedHeartbeats.late > missedHeartbeats.silent) return true;
     const zkfc = roles.find((role) => role.id === controllerOf(map, id)?.id);
     if (zkfc === undefined || zkfc.state === 'dead') return false;
     // Cached counters may still rise after the ZKFC has frozen.

@@ -118,7 +118,7 @@ export const ZOOKEEPER_SERVERS = {
       'metrics during a failover.',
     remedies: [
       "Add 4lw.commands.whitelist=srvr,ruok,mntr,stat,conf. To see the standby's ZKFC in the election, " +
-        '`halab check --cluster` also needs wchs and wchp.',
+        '`halab check --cluster` needs the AdminServer, or also wchs and wchp.',
     ],
     keys: ['4lw.commands.whitelist'],
   },
@@ -128,8 +128,8 @@ export const ZOOKEEPER_SERVERS = {
       'Any ZooKeeper client can read, delete or overwrite the lock and the breadcrumb of the active NameNode.',
     remedies: [
       'Set {key} and ha.zookeeper.auth (digest:user:password, best as @file).',
-      'Keep world:anyone:r in the ACL if you use `halab check --cluster`: it sends no credentials, and its verdict ' +
-        'stays unknown if it cannot read the election.',
+      'Keep world:anyone:r in the ACL if you use `halab check --cluster`: it sends no credentials, and otherwise ' +
+        'cannot verify the breadcrumb.',
       citeRunbook('reset-election', 'Then'),
     ],
     keys: ELECTION_ACCESS,

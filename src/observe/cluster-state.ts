@@ -54,6 +54,13 @@ export interface StoredData {
   readonly isEmpty?: boolean;
 }
 
+export interface JournalBehind {
+  readonly address: string;
+  readonly txns: number;
+  /** It has acknowledged nothing since it fell behind. */
+  readonly isStalled: boolean;
+}
+
 export interface RoleState {
   readonly id: string;
   readonly kind: MappedRole['kind'];
@@ -137,6 +144,22 @@ export interface RoleState {
   readonly configSource?: 'daemon' | 'files' | 'mixed' | 'conflict';
   /** ZooKeeper server: the sessions on it that watch the lock. */
   readonly lockWatchers?: readonly string[];
+  /** The client's address of each of those sessions, or '' where it is not known. */
+  readonly lockWatcherHosts?: readonly string[];
+  /** ZooKeeper server: it has too many watches to list. */
+  readonly hasManyWatches?: boolean;
+  /** NameNode: the number of addresses in its ha.zookeeper.quorum. */
+  readonly quorumAddresses?: number;
+  /** NameNode: how many of its live DataNodes have missed two heartbeats, and how many of those are stale. */
+  readonly missedHeartbeats?: { readonly late: number; readonly silent: number } | undefined;
+  /** Standby NameNode: the times since the polls saw it load edits and list segments, and how long a listing took. */
+  readonly tailing?: Readonly<Record<'sinceLoadMs' | 'sinceListingMs' | 'listingMs', number | undefined>>;
+  /** Active NameNode: the JournalNodes that have not acknowledged edits that were committed before the last poll. */
+  readonly journalsBehind?: readonly JournalBehind[];
+  /** JournalNode: its entry in that list. */
+  readonly behind?: JournalBehind;
+  /** JournalNode: the time since the polls saw it serve a reader. */
+  readonly sinceReadMs?: number | undefined;
 
   // A lab knows the rest (lab-facts.ts). For a watched cluster, some of it is inferred.
   readonly state?: ProcessState;
@@ -176,6 +199,8 @@ export interface ServiceState {
   readonly resolvedHosts?: Readonly<Record<string, readonly string[]>>;
   /** Why lock and breadcrumb, which may well be there, cannot be read; `closed`: their ACLs are against it. */
   readonly electionUnreadable?: { readonly why: string; readonly closed: boolean };
+  /** In a watched cluster whose ACL hides the lock's data: whether the lock exists. */
+  readonly isLockHeld?: boolean;
 }
 
 /** A host of a live lab whose own files, or whose running daemons, differ from the lab's configuration. */

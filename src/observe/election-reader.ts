@@ -36,6 +36,9 @@ export function electionPaths(parent: string): readonly string[] {
   return [`${parent}/ActiveStandbyElectorLock`, `${parent}/ActiveBreadCrumb`];
 }
 
+/** A session id as ZooKeeper prints it. */
+export const sessionText = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
+
 export class ElectionReader {
   readonly #host: Host;
   readonly #map: ClusterMap;
@@ -136,7 +139,7 @@ export class ElectionReader {
       lockHolder:
         lock?.data == null
           ? undefined
-          : { id: this.#roleOf(lock.data), session: `0x${BigInt.asUintN(64, lock.stat.ephemeralOwner).toString(16)}` },
+          : { id: this.#roleOf(lock.data), session: sessionText(lock.stat.ephemeralOwner) },
       breadcrumb: crumb?.data == null ? undefined : this.#roleOf(crumb.data),
       breadcrumbAddress: crumb?.data == null ? undefined : addressIn(crumb.data),
     };

@@ -41,6 +41,25 @@ function safeModeFacts(tip: string): Partial<RoleState> {
   return { safeMode: true, safeModeReason, ...(seconds !== undefined && { safeModeLeftMs: Number(seconds) * 1000 }) };
 }
 
+export interface JournalLag {
+  readonly address: string;
+  readonly written: number;
+  /** At least so many committed transactions follow `written`. */
+  readonly txns: number;
+}
+
+/** The JournalNodes that the active reports as behind, apart from those that it has dropped from the segment. */
+export function journalLags({ NameJournalStatus }: Bean): readonly JournalLag[] {
+  const reports = String(NameJournalStatus).matchAll(
+    /(?:\\n|, )(\S+) \(Written txid (\d+) \((?:(\d+) txns\/\d+ms behind\)|never written)\)/g,
+  );
+  return [...reports].map(([, address = '', written, txns = 1]) => ({
+    address,
+    written: Number(written),
+    txns: Number(txns),
+  }));
+}
+
 /** The quorum's stream reads `Writing segment beginning at txid 7. ADDRESS (Written txid 9), ADDRESS (...)`. */
 function writerFacts(journals: unknown): Partial<RoleState> {
   const streams = (Array.isArray(journals) ? (journals as readonly (Bean | null)[]) : []).flatMap((journal) => {

@@ -17,7 +17,6 @@ import {
   problemsText,
   riskOf,
   unverified,
-  waitFor,
   worstOf,
   type Concern,
   type Problem,
@@ -26,7 +25,7 @@ import { majorityOf } from './quorum.js';
 import type { Remedy } from './readiness.js';
 import { safeModeProblem } from './safe-mode.js';
 import { absenceOf, controllerProblem, isUnreported } from './standby.js';
-import { rpcProblem } from './watched.js';
+import { rpcProblem, waitForElection } from './watched.js';
 import type { Ensemble } from './zookeeper.js';
 
 export function activeConcerns(
@@ -114,7 +113,7 @@ export function noActive(
   const isManual = obstacle === undefined && ensemble === undefined && successor !== undefined;
   const remedyOf = (): Remedy => {
     if (obstacle !== undefined) return obstacle.remedy;
-    if (!isManual) return waitFor('for the failover');
+    if (!isManual) return waitForElection(cluster, successor, 'for the failover');
     if (cluster.isWatched) return advise('no-active/manual');
     // haadmin refuses if it cannot ask another NameNode. Here each of those is known to have exited.
     const force = nameNodes.every(({ answers }) => answers) ? '' : ' --forceactive';
@@ -156,14 +155,18 @@ function lostElection(cluster: Cluster): Repair | undefined {
 
 function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): readonly Concern[] {
   if (!ensemble.hasLeader) return [];
-  const { lockHolder, electionUnreadable } = cluster.service;
-  if (electionUnreadable !== undefined)
+  const { lockHolder, electionUnreadable, isLockHeld } = cluster.service;
+  // A ZKFC leaves the election if its NameNode is active without the lock, so a hidden lock is the active's.
+  const isHidden = cluster.isWatched && electionUnreadable?.closed === true;
+  if (electionUnreadable !== undefined && !isHidden)
     return [unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`)];
   const control = controllerProblem(cluster, active, ensemble, true);
-  if (lockHolder?.id !== active.id) {
+  if (isHidden ? isLockHeld === false : lockHolder?.id !== active.id) {
     const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
     const remedy =
-      control?.level === 'failed' ? control.remedy : (lostElection(cluster) ?? waitFor('for the election to settle'));
+      control?.level === 'failed'
+        ? control.remedy
+        : (lostElection(cluster) ?? waitForElection(cluster, active, 'for the election to settle'));
     const problem = problemOf(active, 'degraded', '{} {is|are} active without the lock', evidence, remedy);
     const concerns = concernOf('lock-mismatch', [problem], { condition: 'lock-mismatch' });
     if (lockHolder === undefined || lockHolder.id !== cluster.service.breadcrumb) return concerns;

@@ -13,6 +13,7 @@ import { advise, unverified as unverifiedOf, type Concern } from './problem.js';
 import type { Readiness, ReadinessFinding, ReadinessVerdict, Remedy, Unverified } from './readiness.js';
 import { storageConcerns } from './storage.js';
 import { succession } from './succession.js';
+import { unseenLinks } from './unseen-links.js';
 import { blindSpots, jmxConcerns } from './watched.js';
 import { Ensemble } from './zookeeper.js';
 
@@ -66,6 +67,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     const service = assessService(cluster);
     const concerns = [...labFileConcerns(state, name), ...service.concerns].map((it) => withDependents(cluster, it));
     successors.push(...service.successors.map(({ id }) => id));
+    unverified.push(...unseenLinks(cluster, service.successors));
     const unique = new Map(concerns.map((each) => [`${each.level} ${each.summary} ${isOfStorage(each)}`, each]));
     for (const {
       id,

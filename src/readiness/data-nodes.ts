@@ -63,11 +63,9 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const standbys = cluster.ofKind('namenode').filter(({ haState }) => haState === 'STANDBY');
   const meaning = { title: `too few DataNodes for ${active.id}`, names: { namenode: active.id } };
   if (cluster.isWatched) {
-    const live = active.dataNodeCounts?.live ?? needed;
-    if (live >= needed || !standbys.some(({ dataNodeCounts }) => (dataNodeCounts?.live ?? 0) >= needed)) return [];
-    const evidence = `NumLiveDataNodes is ${live} on ${active.id}.`;
-    const few = problemOf(active, 'failed', '{} {has|have} too few live DataNodes', evidence, tooFewLive(live));
-    return riskOf('no-datanode', [few], { names: meaning.names });
+    if (active.dataNodeCounts === undefined || heardBy(active, 'silent') >= needed) return [];
+    if (!standbys.some((each) => heardBy(each, 'late') >= needed)) return [];
+    return riskOf('no-datanode', [tooFew(active, countText(active))], { names: meaning.names });
   }
   const problems = problemsAt(cluster, active);
   const deciding = limitingOf(problems, needed);
@@ -94,9 +92,33 @@ function cannotStoreNow(cluster: Cluster, standby: RoleState): boolean {
   return limitingOf(problemsAt(cluster, active), minReplicationOf(active ?? standby))?.level === 'failed';
 }
 
-const tooFewLive = (live: number): Repair => advise(live === 0 ? 'no-datanodes/none-live' : 'no-datanodes');
+/** The live DataNodes of a watched NameNode, without those whose heartbeats are late or have stopped. */
+export const heardBy = ({ dataNodeCounts, missedHeartbeats }: RoleState, without: 'late' | 'silent'): number =>
+  (dataNodeCounts?.live ?? 0) - (missedHeartbeats?.[without] ?? 0);
 
-const minReplicationOf = ({ config }: RoleState): number => config?.namenode?.minReplication ?? 1;
+function countText({ id, dataNodeCounts, missedHeartbeats }: RoleState): string {
+  const stale = missedHeartbeats?.silent
+    ? `, but the last contact with ${missedHeartbeats.silent} of them is stale`
+    : '';
+  return `NumLiveDataNodes is ${dataNodeCounts?.live} on ${id}${stale}.`;
+}
+
+const checkHeartbeats = ({ id }: RoleState): Repair => act(`Check that the DataNodes are running and can reach ${id}.`);
+
+function tooFew(nameNode: RoleState, evidence: string): Problem {
+  if (nameNode.missedHeartbeats?.silent)
+    return problemOf(
+      nameNode,
+      'failed',
+      '{} {gets|get} heartbeats from too few DataNodes',
+      evidence,
+      checkHeartbeats(nameNode),
+    );
+  const remedy = advise(nameNode.dataNodeCounts?.live === 0 ? 'no-datanodes/none-live' : 'no-datanodes');
+  return problemOf(nameNode, 'failed', '{} {has|have} too few live DataNodes', evidence, remedy);
+}
+
+export const minReplicationOf = ({ config }: RoleState): number => config?.namenode?.minReplication ?? 1;
 
 /** Of a watched cluster, only the number of DataNodes at each NameNode is known. */
 function countConcerns({ active }: Cluster, standby: RoleState): readonly Concern[] {
@@ -104,15 +126,17 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
   if (own === undefined || other === undefined)
     return concernOf('no-datanode', [notObserved(own && active ? active : standby, 'the DataNodes')]);
   if (own.live + own.dead + other.live + other.dead === 0) return [NONE_OBSERVED];
-  const onActive = active === undefined ? '' : ` and ${other.live} on ${active.id}`;
-  const evidence = `NumLiveDataNodes is ${own.live} on ${standby.id}${onActive}.`;
-  if (own.live < minReplicationOf(standby)) {
-    const few = problemOf(standby, 'failed', '{} {has|have} too few live DataNodes', evidence, tooFewLive(own.live));
-    return concernOf('no-datanode', [few], noBlocks(standby, other.live < minReplicationOf(active ?? standby)));
-  }
-  if (own.live >= other.live) return [];
-  const remedy = advise('datanodes-unregistered');
-  const fewer = problemOf(standby, 'degraded', '{} {has|have} fewer live DataNodes than the active', evidence, remedy);
+  const evidence = [standby, ...(active ? [active] : [])].map(countText).join(' ');
+  const lacks = (each: RoleState): boolean => heardBy(each, 'silent') < minReplicationOf(each);
+  if (lacks(standby))
+    return concernOf('no-datanode', [tooFew(standby, evidence)], noBlocks(standby, lacks(active ?? standby)));
+  // A DataNode that has died becomes stale at the two NameNodes a moment apart.
+  if (heardBy(standby, 'silent') >= heardBy(active ?? standby, 'late')) return [];
+  const [phrase, remedy] =
+    own.live < other.live
+      ? ['{} {has|have} fewer live DataNodes than the active', advise('datanodes-unregistered')]
+      : ['{} {gets|get} heartbeats from fewer DataNodes than the active', checkHeartbeats(standby)];
+  const fewer = problemOf(standby, 'degraded', phrase, evidence, remedy);
   return concernOf('datanodes-unregistered', [fewer], { names: { namenode: standby.id } });
 }
 

@@ -33,6 +33,8 @@ const SSH_TIMEOUT_MS = 1000;
 
 export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleState): readonly Concern[] {
   const config = zkfc.config?.zkfc;
+  // A ZKFC does not start without a method. unseen-links.ts reports that it is not known.
+  if (config === undefined && cluster.isWatched) return [];
   if (config === undefined) return concernOf('fencing', [notObserved(zkfc, 'the fencing methods')]);
   const standby = cluster.ofKind('namenode').find((each) => cluster.zkfcOf(each) === zkfc);
   const names = { zkfc: zkfc.id, standby: standby?.id, host: target.host };

@@ -27,7 +27,10 @@ import { rpcProblem } from './watched.js';
 /** The problems of the JournalNodes themselves, and those of the active's use of them. */
 export function journalConcerns(cluster: Cluster): readonly Concern[] {
   const nodes = cluster.ofKind('journalnode');
-  if (nodes.length === 0) return [unverified('journal-quorum', 'unknown', 'the shared edits are not on JournalNodes')];
+  const none = cluster.isWatched
+    ? 'no JournalNode is known from dfs.namenode.shared.edits.dir'
+    : 'the shared edits are not on JournalNodes';
+  if (nodes.length === 0) return [unverified('journal-quorum', 'unknown', none)];
   const { active } = cluster;
   const own = nodes.map((node) => nodeProblem(cluster, node));
   const limit = limitingOf(own, majorityOf(nodes));
@@ -138,8 +141,19 @@ function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem |
       worstOf(
         nodeProblem(cluster, node),
         linkProblem(cluster, nameNode, node, { timeoutMs, ports: cluster.portsOf(node) }),
+        nameNode === cluster.active ? lagProblem(nameNode, node) : undefined,
       ),
     );
+}
+
+function lagProblem(active: RoleState, node: RoleState): Problem | undefined {
+  if (node.behind === undefined) return undefined;
+  const { txns, isStalled } = node.behind;
+  const evidence = `NameJournalStatus shows it ${txns} transaction${txns === 1 ? '' : 's'} behind, and not catching up.`;
+  const remedy = act(`Check the network between ${active.id} and ${node.id}, and the disk of ${node.id}.`);
+  return isStalled
+    ? problemOf(node, 'failed', `{} {is|are} not acknowledging the edits of ${active.id}`, evidence, remedy)
+    : problemOf(node, 'degraded', `{} {is|are} behind ${active.id}`, evidence, remedy);
 }
 
 function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {

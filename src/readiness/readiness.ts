@@ -87,6 +87,9 @@ export interface Unverified {
   readonly summary: string;
   /** The verdict depends on it, and is `unknown` unless a finding makes it `not-ready`. */
   readonly decisive: boolean;
+  /** Of a real cluster: a link that the failover needs, such as `zkfc2 to ZooKeeper`, and what would reveal it. */
+  readonly link?: string;
+  readonly reveal?: string;
 }
 
 export interface Readiness {

@@ -24,6 +24,7 @@ import {
 } from './problem.js';
 import { safeModeProblem } from './safe-mode.js';
 import { storageProblemOf } from './storage.js';
+import { normalLoadIntervalMs, tailingProblem } from './tailing.js';
 import { activityProblem, notSampled, rpcProblem } from './watched.js';
 import type { Ensemble } from './zookeeper.js';
 
@@ -36,9 +37,6 @@ export interface Candidate {
   /** After a failure here it stays active without serving. */
   readonly service: readonly Concern[];
 }
-
-/** Allowance for the roll and the reading themselves. */
-const TAILING_SLACK_MS = 5000;
 
 /** `ensemble` is undefined with manual failover. */
 export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
@@ -57,6 +55,8 @@ export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ens
     linkProblem(cluster, CLIENTS, nameNode, { isNew: true }),
     rpcProblem(nameNode),
   );
+  const lag = lagProblem(cluster, nameNode);
+  const tailing = tailingProblem(cluster, nameNode);
   const names = { standby: id, namenode: id, zkfc: zkfc?.id };
   const orSlow = (problem: Problem | undefined): ObservableRef | undefined =>
     problem?.level === 'degraded' ? 'slow-takeover' : undefined;
@@ -71,7 +71,8 @@ export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ens
       ...(zkfc?.answers && target !== undefined && target !== nameNode ? fencingConcerns(cluster, zkfc, target) : []),
       ...recoveryConcerns(cluster, nameNode),
       ...concernOf('standby-storage', [disk], { names, condition: orSlow(disk) ?? 'name-directory-failed' }),
-      ...riskOf('standby-lag', [lagProblem(cluster, nameNode)], { names }),
+      ...concernOf('journal-quorum', [tailing], { names }),
+      ...riskOf('standby-lag', [tailing?.level === 'failed' ? undefined : lag], { names }),
     ],
     service: [
       ...concernOf('standby-safe-mode', [safeModeProblem(cluster, nameNode)], { names }),
@@ -120,6 +121,8 @@ function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefin
   const held = holdProblem(cluster, nameNode, 'no-active');
   if (held !== undefined || nameNode.health === 'healthy') return held;
   if (nameNode.healthChecks === 'sampling') return notSampled(nameNode);
+  // The problem of its ZKFC says why the health is unknown.
+  if (nameNode.healthChecks === 'stalled' && cluster.map.automaticFailover) return undefined;
   if (nameNode.health === undefined) return notObserved(nameNode, 'the health');
   const causes = [
     diskProblem(cluster, nameNode, Infinity),
@@ -176,12 +179,9 @@ export const isUnreported = (zkfc: RoleState | undefined): boolean =>
 
 function lagProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
   const { id, sinceEditsMs = 0, lag = '0' } = nameNode;
-  const config = nameNode.config?.namenode;
   // The one transaction that opens a segment is always unread.
-  if (config === undefined || cluster.active === undefined || BigInt(lag) <= 1n) return undefined;
-  // At each pass a standby asks one peer for a roll, and it reads the segment at the following pass.
-  const passes = cluster.ofKind('namenode').length;
-  const normalMs = Math.max(0, config.rollPeriodMs) + passes * config.tailPeriodMs + TAILING_SLACK_MS;
+  if (cluster.active === undefined || BigInt(lag) <= 1n) return undefined;
+  const normalMs = normalLoadIntervalMs(cluster, nameNode);
   if (sinceEditsMs <= normalMs) return undefined;
   const evidence =
     `${id} is ${lag} transactions behind, and last loaded edits ${durationText(sinceEditsMs)} ago. ` +

@@ -1,6 +1,6 @@
 /** A readiness verdict in one line. */
 import { groupFindings } from './groups.js';
-import type { Readiness } from './readiness.js';
+import type { Readiness, Unverified } from './readiness.js';
 
 /** `not ready: no standby (nn2 is down)`. Further reasons are added as long as the line fits in `width`. */
 export function readinessLine({ verdict, findings, unverified, successors }: Readiness, width = 68): string {
@@ -18,9 +18,23 @@ export function readinessLine({ verdict, findings, unverified, successors }: Rea
   return lineOf(count);
 }
 
-/** The same for a real cluster, of which more is unverified than of a lab. */
+/** The links that qualify the verdict. They add nothing to one that is already `not-ready` or `unknown`. */
+export function qualifyingLinks({ verdict, unverified }: Readiness): readonly Unverified[] {
+  const isDecided = verdict === 'not-ready' || unverified.some(({ decisive, link }) => decisive && !link);
+  return isDecided ? [] : unverified.filter(({ link }) => link);
+}
+
+export const revealLines = (readiness: Readiness): readonly string[] => [
+  ...new Set(qualifyingLinks(readiness).flatMap(({ reveal }) => reveal ?? [])),
+];
+
+/** The same for a real cluster. It names every link that was not seen, even if the line then exceeds `width`. */
 export function watchedLine(readiness: Readiness, width = 68): string {
-  const { verdict, unverified } = readiness;
-  const caveat = verdict === 'ready' && unverified.length > 0 ? ` (${unverified.length} not verified)` : '';
-  return readinessLine(readiness, width) + caveat;
+  const links = qualifyingLinks(readiness).map(({ link }) => link);
+  const line = readinessLine({ ...readiness, unverified: readiness.unverified.filter(({ link }) => !link) }, width);
+  if (links.length === 0) return line;
+  const caveat = `not seen: ${links.join(', ')}`;
+  const isBare =
+    readiness.verdict === 'unknown' || (readiness.verdict === 'ready' && line.length + caveat.length + 2 > width);
+  return `${isBare ? readiness.verdict : line}; ${caveat}`;
 }

@@ -5,6 +5,7 @@ import type { ClusterState } from '../observe/cluster-state.js';
 import { assessReadiness } from './assess.js';
 import type { Readiness } from './readiness.js';
 import { readinessLine } from './text.js';
+import { strictly } from './unseen-links.js';
 
 /** An Arena is one. */
 export interface ReadinessSource {
@@ -19,6 +20,8 @@ export interface ReadinessWait {
   readonly until?: (readiness: Readiness) => boolean;
   /** Called before waiting, and again whenever the reason for waiting changes. */
   readonly onChange?: ((readiness: Readiness) => void) | undefined;
+  /** A link that was not seen makes the verdict `unknown`. */
+  readonly isStrict?: boolean | undefined;
   readonly pollMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -28,14 +31,22 @@ const POLL_MS = 250;
 /** Resolves with the last assessment, also when the time is up. Rejects with the signal's reason. */
 export async function waitForReadiness(
   source: ReadinessSource,
-  { limitMs, until = ({ verdict }) => verdict === 'ready', onChange, pollMs = POLL_MS, signal }: ReadinessWait,
+  {
+    limitMs,
+    until = ({ verdict }) => verdict === 'ready',
+    onChange,
+    isStrict,
+    pollMs = POLL_MS,
+    signal,
+  }: ReadinessWait,
 ): Promise<Readiness> {
   const { map, clock } = source;
   const deadlineMs = clock.nowMs() + limitMs;
   let reported: string | undefined;
   for (;;) {
     signal?.throwIfAborted();
-    const readiness = assessReadiness(map, await source.observe());
+    const assessed = assessReadiness(map, await source.observe());
+    const readiness = isStrict === true ? strictly(assessed) : assessed;
     const leftMs = deadlineMs - clock.nowMs();
     if (until(readiness) || leftMs <= 0) return readiness;
     const line = readinessLine(readiness);

@@ -3,6 +3,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { processProblem } from './infrastructure.js';
 import {
+  act,
   advise,
   idsOf,
   notObserved,
@@ -14,9 +15,15 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
+import type { Remedy } from './readiness.js';
 
 export const notSampled = (nameNode: RoleState): Problem =>
   problemOf(nameNode, 'unknown', 'the health of {} is not known yet', '', waitFor('for the next sample'));
+
+/** Polls cannot show that an election will end, so for a real cluster the step is to find out why it has not. */
+export function waitForElection(cluster: Cluster, nameNode: RoleState | undefined, what: string): Remedy {
+  return cluster.isWatched ? readLog((nameNode && cluster.zkfcOf(nameNode)) ?? { id: 'each ZKFC' }) : waitFor(what);
+}
 
 /** Whether the ZKFC runs and checks its NameNode. `mayJoin`: nothing else explains its absence from the election. */
 export function activityProblem(
@@ -33,12 +40,15 @@ export function activityProblem(
   }
   const process = processProblem(cluster, zkfc);
   if (process !== undefined) return process;
-  if (zkfc.inElection === false && mayJoin) {
-    const evidence = "wchp lists no session that watches the lock, apart from its holder's.";
-    return problemOf(zkfc, 'failed', '{} {is|are} not in the election', evidence, readLog(zkfc));
+  if (healthChecks === 'stalled') {
+    const level = zkfc.inElection === false ? 'failed' : 'unknown';
+    return problemOf(zkfc, level, `{} {is|are} not checking the health of ${nameNode.id}`, stalled, readLog(zkfc));
   }
-  if (healthChecks === 'stalled')
-    return problemOf(zkfc, 'unknown', `{} {is|are} not checking the health of ${nameNode.id}`, stalled, readLog(zkfc));
+  if (zkfc.inElection === false && mayJoin) {
+    const evidence = `ZooKeeper lists no session of ${zkfc.id} that watches the lock.`;
+    const remedy = act(`Check that ${zkfc.id} can reach ZooKeeper, and read its log.`);
+    return problemOf(zkfc, 'failed', '{} {is|are} not in the election', evidence, remedy);
+  }
   if (healthChecks === 'sampling') return notSampled(nameNode);
   return healthChecks === undefined ? notObserved(zkfc, 'the health checks') : undefined;
 }
@@ -74,9 +84,9 @@ export function blindSpots(cluster: Cluster): readonly Concern[] {
     roles.length === 0 ? [] : [unverified(id, 'unchecked', text(idsOf(roles)))];
   return [
     ...about(
-      'standby-zkfc',
-      zkfcs.filter(({ inElection }) => inElection === undefined),
-      (ids) => `the ZooKeeper session of ${ids}, which only wchs and wchp show`,
+      'breadcrumb-mismatch',
+      cluster.service.electionUnreadable?.closed ? zkfcs : [],
+      () => "the lock's holder and the breadcrumb, which an ACL hides",
     ),
     ...about(
       'fencing',
@@ -93,8 +103,12 @@ export function blindSpots(cluster: Cluster): readonly Concern[] {
       zkfcs.filter(({ configSource }) => configSource === 'mixed'),
       (ids) => `the settings of ${ids}: the fencing methods are from the local files, and the rest from /conf`,
     ),
-    ...about('journal-unresolved', standbys, (ids) => `DNS and the network between ${ids} and the other daemons`),
-    ...about('standby-unreachable', standbys, (ids) => `whether clients can reach ${ids} and get answers`),
+    ...about('journal-unresolved', standbys, (ids) => `whether ${ids} can still resolve every JournalNode's name`),
+    ...about(
+      'standby-unreachable',
+      standbys,
+      (ids) => `whether clients on other machines can reach ${ids} and get answers`,
+    ),
     ...about('standby-storage', standbys, (ids) => `whether the name directories of ${ids} can be written`),
     ...about('no-datanode', standbys, (ids) => `whether the DataNodes that are live at ${ids} can store blocks`),
   ];

@@ -3,9 +3,11 @@ import { roleAt } from '../base/cluster-map.js';
 import { weightOf, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { ensembleConfigOf, isLeading, votingOf } from '../observe/voting.js';
+import { hasUnwatchedServers } from '../observe/watch/cross-checks.js';
 import type { Cluster } from './cluster.js';
 import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
+  act,
   concernOf,
   isUsable,
   limitingOf,
@@ -48,7 +50,14 @@ export class Ensemble {
 
   /** The lock can be read only through a leader that has a quorum. */
   get hasLeader(): boolean {
-    return this.#centre !== undefined && isLeading(this.#centre) && this.concerns.every(isUsable);
+    return (
+      (this.#isFollowed || (this.#centre !== undefined && isLeading(this.#centre))) && this.concerns.every(isUsable)
+    );
+  }
+
+  /** A server follows or observes only while it has a leader, which need not be among a real cluster's addresses. */
+  get #isFollowed(): boolean {
+    return this.#cluster.isWatched && this.#servers.some(({ mode }) => mode === 'follower' || mode === 'observer');
   }
 
   /** What keeps this ZKFC from the servers that belong to the quorum. */
@@ -79,13 +88,17 @@ export class Ensemble {
 
   #assess(hasUnknownGroups: boolean): readonly Concern[] {
     const centre = this.#centre;
+    if (centre === undefined && this.#isFollowed) return [];
     if (centre === undefined) return [unverified('zookeeper-quorum', 'unknown', 'no ZooKeeper server is observed')];
     const problems = this.#voting.voters.map((server) => this.#memberProblem(server, centre));
     if (hasUnknownGroups && isLeading(centre) && !problems.every(isUsable))
       return concernOf('zookeeper-quorum', problems, { level: 'unknown' });
     const deciding = this.#limitUnder(centre);
+    if (!isUsable(deciding) && this.#isFollowed) return riskOf('zookeeper-degraded', problems);
     if (!isUsable(deciding)) {
       const causes = problems.filter((each) => rankOf(each) >= rankOf(deciding));
+      // The quorum may consist of servers that are not watched.
+      if (hasUnwatchedServers(this.#cluster.roles)) return concernOf('zookeeper-quorum', causes, { level: 'unknown' });
       return concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', deciding });
     }
     return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voting, problems) });
@@ -114,8 +127,20 @@ export class Ensemble {
       processProblem(cluster, server),
       diskProblem(cluster, server, this.#timeoutMs),
       link && { ...link, role: server.id, phrase: link.phrase.replace('{}', leader.id).replace(server.id, '{}') },
-      electionProblem(server, leader),
+      cluster.isWatched ? this.#lookingProblem(server) : electionProblem(server, leader),
     );
+  }
+
+  /** An election takes less time than a check of a real cluster, so waiting is no remedy for one that is seen. */
+  #lookingProblem(server: RoleState): Problem | undefined {
+    const problem = server.mode === 'looking' ? electionProblem(server, server) : undefined;
+    if (problem === undefined) return undefined;
+    const missing =
+      this.#isFollowed || this.#servers.some(isLeading)
+        ? []
+        : this.#servers.map((each) => processProblem(this.#cluster, each));
+    const ports = act('Check that the ZooKeeper servers reach each other on their quorum and election ports.');
+    return { ...problem, remedy: worstOf(...missing)?.remedy ?? ports };
   }
 }
 

@@ -6,12 +6,12 @@ import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
 import { initialState } from '../../src/dashboard/state.js';
 import { plainText } from '../../src/dashboard/text.js';
 import { settingsOf } from '../../src/observe/watch/settings.js';
-import { readinessLine } from '../../src/readiness/text.js';
+import { readinessLine, revealLines, watchedLine } from '../../src/readiness/text.js';
 import { ActiveNodeInfo } from '../../src/wire/hadoop/gen/ha-zk-info.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 import { timeToWrite } from '../oracle/takeover.js';
-import { checkFromOutside, watcherOf } from './watched-sim.js';
+import { CLOSED_ELECTION, checkAt, checkFromOutside, watcherOf } from './watched-sim.js';
 
 const FENCING = 'dfs.ha.fencing.methods';
 const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
@@ -81,7 +81,8 @@ test.for([
   [[breadcrumb('elsewhere', 9000)], {}, "unknown: m1 and the breadcrumb's elsewhere could not both be resolved"],
   [[cut('zkfc2', 'nn2')], {}, 'zkfc2 is not checking the health of nn2'],
   [['pause nn2'], {}, 'unknown: nn2 is not responding'],
-  [[], { [AUTOMATIC]: undefined }, 'these files do not enable automatic failover'],
+  [[], { [AUTOMATIC]: undefined }, 'ready: nn2 can take over'],
+  [[], { [AUTOMATIC]: false }, 'these files do not enable automatic failover'],
   [[], { [FENCING]: undefined }, 'ready: nn2 can take over'],
   [[], { [FENCING]: 'org.example.Fencer' }, 'unknown: the files and /conf disagree on the fencing methods of zkfc2'],
   [[], { 'dfs.namenode.http-address.hdfs-cluster.nn2': 'm2:1' }, 'unknown: /jmx of nn2 could not be read'],
@@ -105,17 +106,20 @@ test('fencing that does nothing is not verified to be safe without JournalNodes'
   }));
 
 test.for([
-  ['', 'unknown: the lock could not be read'],
-  [',world:anyone:r', 'ready'],
-])("as predict's advice says, an ACL on the election with %j gives %s", ([more, line]) => {
-  const settings = {
-    'ha.zookeeper.auth': 'digest:hauser:hapass',
-    'ha.zookeeper.acl': `digest:hauser:n6ELNiw2qUglLXQsh8dTVmN2kW8=:rwcda${more}`,
-  };
+  ['', true],
+  [',world:anyone:r', false],
+])("as predict's advice says, an ACL on the election with %j hides the breadcrumb: %s", ([more, isHidden]) => {
+  const settings = { ...CLOSED_ELECTION, 'ha.zookeeper.acl': CLOSED_ELECTION['ha.zookeeper.acl'] + more };
   return after([], { settings }, async ({ arena }) => {
-    expect(readinessLine(await checkFromOutside(arena))).toContain(line);
+    const { verdict, unverified } = await checkFromOutside(arena);
+    expect([verdict, unverified.some(({ id }) => id === 'breadcrumb-mismatch')]).toEqual(['ready', isHidden]);
   });
 });
+
+test('behind an ACL, a free lock is still noticed', () =>
+  after(['kill zkfc1 zkfc2', 15_000], { settings: CLOSED_ELECTION }, async ({ arena }) => {
+    expect((await checkFromOutside(arena)).findings.map(({ id }) => id)).toContain('lock-mismatch');
+  }));
 
 test("the fencing methods come from the files if the NameNode's /conf has none", () =>
   after([], {}, ({ arena }) => {
@@ -127,12 +131,57 @@ test("the fencing methods come from the files if the NameNode's /conf has none",
     });
   }));
 
-test("without wchp, a standby ZKFC's session is listed as unverified", () =>
+const NO_ADMIN = 'admin.enableServer=false';
+
+test.for([
+  [[], {}, undefined, 'ready: nn2 can take over'],
+  [[], { nameNodes: 3 }, undefined, 'ready: nn2, nn3 can take over'],
+  [[], { settings: { 'dfs.ha.tail-edits.in-progress': 'true' } }, undefined, 'ready: nn2 can take over'],
+  [[65_000], {}, undefined, 'ready: nn2 can take over'],
+  [[], {}, NO_ADMIN, 'unknown; not seen: zkfc2 to ZooKeeper'],
+  [[], fencing('sshfence'), undefined, 'unknown; not seen: fencing by zkfc2'],
+  [[cut('nn2', 'jn1 jn2')], {}, undefined, 'not ready: nn2 gets no answer from the JournalNodes'],
+  [[cut('nn2', 'dn1 dn2 dn3')], {}, undefined, 'not ready: nn2 gets heartbeats from too few DataNodes'],
+  [[cut('zkfc3', 'zk1 zk2 zk3'), 15_000], { nameNodes: 3 }, undefined, 'at risk: zkfc3 is not in the election'],
+  [['kill dn3'], {}, undefined, 'ready: nn2 can take over'],
+])('--strict after %j in %j with zoo.cfg %j: %s', ([steps, shape, zoo, line]) =>
+  after(steps, shape, async ({ arena }) => {
+    expect(watchedLine(await checkFromOutside(arena, {}, { zoo, isStrict: true }), 80)).toBe(line);
+  }),
+);
+
+test("without wchp and the AdminServer, a standby ZKFC's session is named as not seen", () =>
   after([], {}, async ({ arena }) => {
-    expect((await checkFromOutside(arena)).unverified).toContainEqual(
-      expect.objectContaining({ id: 'standby-zkfc', summary: expect.stringContaining('session of zkfc2') }),
-    );
+    const readiness = await checkFromOutside(arena, {}, { zoo: NO_ADMIN });
+    expect(watchedLine(readiness, 80)).toMatch(/^ready: nn2 can take over; not seen: zkfc2 to ZooKeeper/);
+    expect(revealLines(readiness)[0]).toMatch(/AdminServer.*wchs and wchp/);
   }));
+
+test('whichever server a single ZooKeeper address leads to, a healthy cluster has no finding', () =>
+  after([], {}, async ({ arena }) => {
+    for (const host of ['m1', 'm2', 'm3'])
+      expect((await checkFromOutside(arena, { 'ha.zookeeper.quorum': host })).verdict).toBe('ready');
+  }));
+
+test("either NameNode's web address leads to the whole cluster", () =>
+  after(['kill jn3'], {}, async ({ arena }) => {
+    for (const host of ['m1', 'm2'])
+      expect(readinessLine(await checkAt(arena, `http://${host}:50070`))).toBe('at risk: jn3 is down');
+  }));
+
+test.for([
+  [[cut('zkfc2', 'zk1 zk2 zk3'), 15_000, 'kill nn1', 15_000]],
+  [[cut('zkfc1 zkfc2', 'zk1 zk2 zk3'), 15_000]],
+  [['pause zk2 zk3', 30_000]],
+  [[cut('zk1', 'zk2 zk3'), 30_000]],
+  [['kill zk3', cut('zk1', 'zk2'), 30_000]],
+])('waiting is not advised after %j, which does not end', ([steps]) =>
+  after(steps, {}, async ({ arena }) => {
+    const readiness = await checkFromOutside(arena, {}, { zoo: NO_ADMIN });
+    expect(readiness.verdict).not.toBe('ready');
+    expect(readiness.findings.map(({ nextStep }) => nextStep).join()).not.toMatch(/wait/i);
+  }),
+);
 
 test.for([
   ['shell(/bin/false)', 'Failover from nn1 is stuck'],

@@ -2,18 +2,21 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sampleCluster } from '../../src/api/watch-cluster.js';
+import { awaitTailing, sampleCluster } from '../../src/api/watch-cluster.js';
 import { xmlText } from '../../src/base/xml-text.js';
+import { discover, startOf } from '../../src/observe/watch/discovery.js';
 import { readWatchTarget } from '../../src/observe/watch/target.js';
 import { ClusterWatcher } from '../../src/observe/watch/watcher.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
+import { strictly } from '../../src/readiness/unseen-links.js';
 
-export function siteDirectory(settings) {
+export function siteDirectory(settings, zoo?) {
   const dir = mkdtempSync(join(tmpdir(), 'watch-'));
   const properties = Object.entries(settings)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `<property><name>${key}</name><value>${xmlText(String(value))}</value></property>`);
   writeFileSync(join(dir, 'hdfs-site.xml'), `<configuration>\n${properties.join('\n')}\n</configuration>`);
+  if (zoo !== undefined) writeFileSync(join(dir, 'zoo.cfg'), zoo);
   return dir;
 }
 
@@ -23,8 +26,27 @@ export function watcherOf(arena, files = {}) {
   return new ClusterWatcher(readWatchTarget(dir, {}), arena.client('watcher'), 'visitor');
 }
 
-export async function checkFromOutside(arena, files = {}) {
-  const watcher = watcherOf(arena, files);
-  const status = await sampleCluster(watcher, 5000, () => {}).finally(() => watcher.close());
-  return assessReadiness(watcher.target.map, status);
+export const checkFromOutside = (arena, files = {}, { zoo, isStrict } = {}) =>
+  checkAt(arena, siteDirectory({ ...Object.fromEntries(arena.conf.settings()), ...files }, zoo), isStrict);
+
+/** `check --cluster`, with a directory or a web address. */
+export async function checkAt(arena, cluster, isStrict = false) {
+  const host = arena.client('watcher');
+  // A simulated host has a loopback address, and its own name leads there.
+  const labAt = () => (daemon) => daemon;
+  const target = await discover(startOf(cluster, {}), { host, user: 'visitor', timeoutMs: 5000, labAt });
+  const watcher = new ClusterWatcher(target, host, 'visitor');
+  try {
+    const status = await sampleCluster(watcher, 5000, () => {});
+    if (!isStrict) return assessReadiness(target.map, status);
+    return strictly(assessReadiness(target.map, await awaitTailing(watcher, 5000, status, () => {})));
+  } finally {
+    await watcher.close();
+  }
 }
+
+/** Settings with which only the ZKFCs can read the election's znodes. */
+export const CLOSED_ELECTION = {
+  'ha.zookeeper.auth': 'digest:hauser:hapass',
+  'ha.zookeeper.acl': 'digest:hauser:n6ELNiw2qUglLXQsh8dTVmN2kW8=:rwcda',
+};

@@ -36,7 +36,7 @@ export async function dashCluster(options: ClusterOptions & WatchOptions & { int
       remedy: 'A real cluster is polled at most once per second.',
     });
   const isSnapshot = options.once === true || options.svg !== undefined;
-  const watcher = openWatcher(options, isSnapshot ? UNTIL_VERDICT : `every ${durationText(pollMs)}`);
+  const watcher = await openWatcher(options, isSnapshot ? UNTIL_VERDICT : `every ${durationText(pollMs)}`);
   const source = new ClusterSource(watcher, pollMs);
   if (!isSnapshot) return untilInterrupted((signal) => follow(source, watcher.target, pollMs, options, signal));
   const status = await sampleCluster(watcher, Math.min(pollMs, TIMEOUT_MS), () => notice(SAMPLING_NOTICE))

@@ -1,4 +1,5 @@
 /** `halab runbook ID --cluster CONFDIR`. It only reads the cluster. */
+import { watchCluster } from '../../api/watch-cluster.js';
 import { shellWord } from '../../base/shell-word.js';
 import { configurationOf } from '../../config/hadoop/load.js';
 import type { TextStyle } from '../../report/text-page.js';
@@ -7,7 +8,7 @@ import { inspectionText } from '../../runbook/cluster/text.js';
 import type { Runbook } from '../../runbook/runbook.js';
 import { Exit, printJson } from '../../tools/shared/terminal.js';
 import { printPage } from '../text-output.js';
-import { type ClusterOptions, openWatcher, TIMEOUT_MS } from './status-cluster.js';
+import { announced, type ClusterOptions, TIMEOUT_MS } from './status-cluster.js';
 
 interface Options extends ClusterOptions {
   readonly var?: readonly string[];
@@ -20,7 +21,7 @@ const selection = ({ cluster, ns }: Options): string =>
 
 export async function runbookOnCluster(runbook: Runbook, options: Options, style: TextStyle): Promise<number> {
   const given = givenValues(runbook.id, commonVariables(runbook), options.var ?? []);
-  const watcher = openWatcher(options, 'once');
+  const watcher = announced(watchCluster(options.cluster, process.env, options.ns), 'once');
   const { target } = watcher;
   const state = await watcher.poll(TIMEOUT_MS).finally(() => watcher.close());
   const conf = configurationOf(Object.fromEntries(target.properties));

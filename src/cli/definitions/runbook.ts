@@ -31,7 +31,9 @@ export function addRunbookCommand(halab: HalabCommand): void {
     )
     .option('--downgrade', 'With rolling-upgrade: the way back that keeps every write')
     .option('--rehearse', 'Run the runbook in a private lab, and prove that no write is lost')
-    .addOption(clusterOption().conflicts(['rehearse', 'hadoop', 'to', 'zookeeper', 'scripts']))
+    .addOption(
+      clusterOption('its configuration directory').conflicts(['rehearse', 'hadoop', 'to', 'zookeeper', 'scripts']),
+    )
     .option(
       '--var <name=value>',
       'With --cluster: set a variable, or a setting of the script (repeatable)',

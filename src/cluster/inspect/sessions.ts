@@ -3,15 +3,13 @@
  * leader's `dump` has their expiry times, and each server's `connections` has their clients.
  */
 import { LabError } from '../../base/errors.js';
-import { zooConfigOf } from '../../config/zoo.js';
 import type { Host } from '../../host/host.js';
-import { httpGet } from '../../wire/http/client.js';
-import { hostOf, type Lab, type PlannedRole } from '../plan/plan.js';
-import { readZooOf } from '../host-conf/describe-host.js';
+import { adminCommand, type AdminServer } from '../../observe/admin-server.js';
+import type { Lab, PlannedRole } from '../plan/plan.js';
+import { adminServerIn } from './admin-server.js';
 import type { OpenSession } from './inspection.js';
 
 const MAX_SESSIONS = 200;
-const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 
 type Id = string | number;
 
@@ -41,7 +39,7 @@ export class SessionReader {
   readonly #host: Host;
   readonly #timeoutMs: number;
   /** By role; undefined for a server without an AdminServer. */
-  readonly #admins = new Map<string, { readonly port: number; readonly commandUrl: string } | undefined>();
+  readonly #admins = new Map<string, AdminServer | undefined>();
 
   constructor(lab: Lab, host: Host, timeoutMs: number) {
     this.#lab = lab;
@@ -84,22 +82,10 @@ export class SessionReader {
   }
 
   async #command<Answer>(server: PlannedRole, name: string): Promise<Answer> {
-    if (!this.#admins.has(server.id)) {
-      const zoo = readZooOf(this.#lab, server);
-      const { admin } = zooConfigOf(zoo, server.sid ?? 0).config;
-      this.#admins.set(server.id, admin && { port: admin.endpoint.port, commandUrl: admin.commandUrl });
-    }
+    if (!this.#admins.has(server.id)) this.#admins.set(server.id, adminServerIn(this.#lab, server));
     const admin = this.#admins.get(server.id);
     if (admin === undefined)
       throw new LabError('UNSUPPORTED', `${server.id} has no AdminServer (admin.enableServer is false)`);
-    const timeoutMs = this.#timeoutMs;
-    const endpoint = { host: hostOf(this.#lab.plan, server.host).address, port: admin.port };
-    const request = { endpoint, path: `${admin.commandUrl}/${name}`, connectTimeoutMs: timeoutMs, timeoutMs };
-    const text = (await httpGet(this.#host, request, MAX_ANSWER_BYTES)).toString('utf8');
-    // Session ids have 64 bits, which JSON.parse would round. Strings are matched so that they are left alone.
-    const exact = text.replace(/"(?:[^"\\]|\\.)*"|(-?\d{16,})/g, (all, id?: string) => (id ? `"${id}"` : all));
-    const answer = JSON.parse(exact) as Answer & { readonly error?: string | null };
-    if (typeof answer.error === 'string') throw new LabError('NO_ANSWER', `${server.id}: ${answer.error}`);
-    return answer;
+    return adminCommand(this.#host, admin, name, this.#timeoutMs);
   }
 }

@@ -5,17 +5,20 @@ import type { ClusterState } from '../../observe/cluster-state.js';
 import { groupFindings } from '../../readiness/groups.js';
 import { prometheusText } from '../../readiness/prometheus.js';
 import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
-import { readinessLine, watchedLine } from '../../readiness/text.js';
+import { readinessLine, revealLines, watchedLine } from '../../readiness/text.js';
 import { waitForReadiness, type ReadinessSource } from '../../readiness/wait.js';
 import { addKnownBugs } from '../../bugs/review-text.js';
 import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
 import { Exit } from '../../tools/shared/exit.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
+import { selectsCluster } from '../definitions/cluster.js';
 import { differingHostLines } from '../../readiness/differing-hosts.js';
 
 export interface CheckOptions extends SharedOptions {
   readonly prometheus?: boolean;
   readonly verbose?: boolean;
+  readonly dryRun?: boolean;
+  readonly strict?: boolean;
   readonly ns?: string;
   readonly wait?: string;
   readonly timeout?: string;
@@ -45,6 +48,7 @@ type CheckResult = Readiness & Pick<ClusterState, 'differingHosts'> & { readonly
 
 export function check(context: CommandContext, options: CheckOptions): Promise<number> {
   return runCheck(context, options, async () => {
+    if (options.dryRun === true) selectsCluster({ dryRun: true });
     const { arena, status, commandLine, close } = await context.open(options, { nameservice: options.ns, polls: true });
     const timeoutMs = Number(options.timeout) || 1000;
     return {
@@ -73,8 +77,8 @@ export async function runCheck(
       state = await checked.observe();
       return state;
     };
-    const onChange = (each: Readiness): void => context.notice(`waiting, ${readinessLine(each)}`);
-    const wait = { limitMs, onChange, pollMs };
+    const onChange = (each: Readiness): void => context.notice(`waiting, ${watchedLine(each)}`);
+    const wait = { limitMs, onChange, pollMs, isStrict: options.strict };
     const withBugs = async (result: Readiness): Promise<CheckResult> =>
       checked.knownBugs && options.prometheus !== true ? { ...result, knownBugs: await checked.knownBugs() } : result;
     const assessed = await waitForReadiness({ map, clock, observe }, wait).then(withBugs).finally(checked.close);
@@ -110,6 +114,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   const isFull = verbose || commandLine === undefined;
   const line = commandLine === undefined ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], line.slice(verdict.length));
+  field('To see it', revealLines(readiness));
   const groups = groupFindings(findings);
   for (const group of groups) {
     const { severity, summary, evidence, why, conditions, consequences, nextStep, command, remedies } = group;
@@ -134,7 +139,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   for (const text of differingHostLines('Differs'.padEnd(INDENT), readiness.differingHosts)) page.line(text);
   for (const { error } of readiness.differingHosts ?? []) if (error !== undefined) field('  Error', [error]);
   page.gap();
-  const gaps = unverified.filter(({ decisive }) => isFull || decisive);
+  const gaps = unverified.filter(({ decisive, link }) => verbose || (decisive && !link));
   if (gaps.length > 0) page.line(['Not verified', 'strong']);
   for (const { summary, nameservice, decisive } of gaps)
     page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? '; the effect on a failover is unknown' : ''}`);

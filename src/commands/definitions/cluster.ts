@@ -2,11 +2,13 @@
 import { Option } from 'commander';
 import { LabError } from '../../base/errors.js';
 
-export const clusterOption = (): Option =>
-  new Option(
-    '--cluster <dir>',
-    'Read the real cluster that this configuration directory describes (read-only)',
-  ).conflicts(['name', 'dir', 'replay', 'speed']);
+export const clusterOption = (source = "its configuration directory or a NameNode's web address"): Option =>
+  new Option('--cluster <dir>', `Read a real cluster, given ${source} (read-only)`).conflicts([
+    'name',
+    'dir',
+    'replay',
+    'speed',
+  ]);
 
 const CLUSTER_FLAGS = { ns: '--ns', interval: '--interval', dryRun: '--dry-run', singlePoll: '--single-poll' };
 

@@ -4,6 +4,7 @@ import type { HalabCommand, Load } from '../command.js';
 import { clusterOption, selectsCluster } from './cluster.js';
 
 const TIMEOUT = 'Time limit for each process to respond (default: 1000; with --cluster, 5000)';
+const DRY_RUN = 'With --cluster: list the addresses without contacting them';
 
 /** `real` has the implementations for `--cluster`, which a simulation refuses. */
 export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 'check', Load>): void {
@@ -15,7 +16,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .option('--timeout <ms>', TIMEOUT)
     .addOption(clusterOption())
     .option('--ns <nameservice>', 'With --cluster: nameservice to read (default: that of fs.defaultFS)')
-    .option('--dry-run', 'With --cluster: list the addresses without contacting them')
+    .option('--dry-run', DRY_RUN)
     .option('--single-poll', 'With --cluster: do not wait for the second sample that the verdict needs')
     .jsonOption()
     .labOptions()
@@ -35,6 +36,11 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .option('--timeout <ms>', TIMEOUT)
     .addOption(clusterOption())
     .option('--ns <nameservice>', 'Nameservice to check (default: all; with --cluster, that of fs.defaultFS)')
+    .option(
+      '--strict',
+      'With --cluster: wait for every link that a failover needs, and report unknown if one is not seen',
+    )
+    .option('--dry-run', DRY_RUN)
     .option('--verbose', 'Also print the consequences and remedies, and what was not verified')
     .addOption(new Option('--prometheus', "Print the result in Prometheus's text format").conflicts('json'))
     .jsonOption()
@@ -51,6 +57,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .example('halab check', 'Print the verdict, its causes and the next step')
     .example('halab check --wait 60', 'After a restart, wait until the standby can take over')
     .example('halab check --cluster /etc/hadoop/conf', 'Check a real cluster, read-only')
+    .example('halab check --cluster http://nn1:9870', 'Find its daemons through one NameNode')
     .acts(async (options) =>
       'cluster' in options && real ? real.check(options) : (await import('../actions/check.js')).check,
     );

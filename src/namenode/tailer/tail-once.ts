@@ -6,7 +6,7 @@ import type { Namespace } from '../namespace/namespace.js';
 /**
  * Applies everything that the shared journal offers now. Resolves with how many edits that were. Once `interrupted` has
  * resolved nothing more is waited for or applied, as when Hadoop's tailer is interrupted. `found` is called once, when
- * it is known what there is.
+ * it is known what there is, or the listing has failed.
  */
 export async function tailOnce(
   namespace: Namespace,
@@ -32,6 +32,7 @@ export async function tailOnce(
       edits += replay(namespace, bytes, source, 0, undefined, layout);
     }
   } finally {
+    tellFound?.();
     ranges.return?.().catch(() => {});
   }
 }

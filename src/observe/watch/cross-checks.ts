@@ -5,7 +5,7 @@ import type { RoleState, ServiceState } from '../cluster-state.js';
 import { openSegmentOf, syncFacts } from '../journal-facts.js';
 
 type Roles = readonly RoleState[];
-type Election = Pick<ServiceState, 'lockHolder' | 'breadcrumb' | 'breadcrumbAddress' | 'resolvedHosts'>;
+type Election = Omit<ServiceState, 'nameservice' | 'active'>;
 
 /** The host names that daemons spell differently, so that only their addresses can be compared. */
 export function namesToResolve(map: ClusterMap, roles: Roles, { breadcrumb, breadcrumbAddress }: Election): string[] {
@@ -15,8 +15,13 @@ export function namesToResolve(map: ClusterMap, roles: Roles, { breadcrumb, brea
       ...(id === breadcrumb && breadcrumbAddress !== undefined ? [breadcrumbAddress.host] : []),
       ...roles.flatMap(({ config }) => config?.zkfc?.nameNodes[nameNodeId]?.host ?? []),
     ]);
-  const journals = openSegmentOf(roles)?.outOfSync.length ? roles.filter(({ kind }) => kind === 'journalnode') : [];
-  const names = [...spellings.filter((each) => new Set(each).size > 1).flat(), ...journals.map((each) => each.address)];
+  // The active names JournalNodes by their IP addresses, and so does ZooKeeper its clients.
+  const isNamed = {
+    journalnode: roles.some(({ openSegment, journalsBehind }) => openSegment?.outOfSync.length || journalsBehind),
+    zkfc: roles.some(({ lockWatcherHosts }) => lockWatcherHosts),
+  };
+  const named = roles.filter(({ kind }) => (kind === 'journalnode' || kind === 'zkfc') && isNamed[kind]);
+  const names = [...spellings.filter((each) => new Set(each).size > 1).flat(), ...named.map((each) => each.address)];
   return [...new Set(names)];
 }
 
@@ -40,31 +45,61 @@ export function crossCheck(map: ClusterMap, roles: Roles, election: Election, ro
   }
 }
 
-function journalFacts(roles: Roles, { resolvedHosts = {} }: Election, node: RoleState): Partial<RoleState> {
-  const dropped = openSegmentOf(roles)?.outOfSync.map((address) => {
+const isAt = ({ resolvedHosts = {} }: Election, { address }: RoleState, host: string): boolean =>
+  [address, ...(resolvedHosts[address] ?? [])].includes(host);
+
+function journalFacts(roles: Roles, election: Election, node: RoleState): Partial<RoleState> {
+  const nodeAt = (address: string): RoleState | undefined => {
     const { host = '', port } = parseHostPort(address) ?? {};
-    return roles.find(
-      (each) => each.port === port && [each.address, ...(resolvedHosts[each.address] ?? [])].includes(host),
-    );
-  });
+    return roles.find((each) => each.port === port && isAt(election, each, host));
+  };
+  const dropped = openSegmentOf(roles)?.outOfSync.map(nodeAt);
+  if (dropped === undefined) return {};
+  const lags = roles.flatMap(({ journalsBehind = [] }) => journalsBehind);
+  const reported = [...dropped, ...lags.map(({ address }) => nodeAt(address))];
   // The active may know a JournalNode by an address that this machine does not.
-  if (dropped === undefined || (dropped.includes(undefined) && !dropped.includes(node))) return {};
-  return syncFacts(node, dropped.includes(node));
+  if (reported.includes(undefined) && !reported.includes(node)) return {};
+  const behind = lags.find(({ address }) => nodeAt(address) === node);
+  return { ...syncFacts(node, dropped.includes(node)), ...(behind && { behind }) };
 }
 
-/** A ZKFC in the election watches the lock. A watch shows its session but not its owner, so they are counted. */
-function electionFacts(map: ClusterMap, roles: Roles, { lockHolder }: Election, zkfc: RoleState): Partial<RoleState> {
-  if (lockHolder === undefined) return {};
+/** Whether the NameNodes' settings list more ZooKeeper servers than are watched. */
+export const hasUnwatchedServers = (roles: Roles): boolean =>
+  roles.some(({ quorumAddresses = 0 }) => quorumAddresses > roles.filter(({ kind }) => kind === 'zookeeper').length);
+
+/** Whether every server that a ZKFC can use is watched. A single address may lead to any member of an ensemble. */
+export function isWholeEnsemble(roles: Roles): boolean {
+  const servers = roles.filter(({ kind }) => kind === 'zookeeper');
+  return !hasUnwatchedServers(roles) && (servers.length > 1 || servers[0]?.mode === 'standalone');
+}
+
+/** A ZKFC in the election watches the lock. Its session is recognized by its address, or else they are counted. */
+function electionFacts(map: ClusterMap, roles: Roles, election: Election, zkfc: RoleState): Partial<RoleState> {
+  const { lockHolder, electionUnreadable } = election;
   const joined = (inElection: boolean): Partial<RoleState> => ({ inElection, hasSession: inElection });
-  const holder = controllerOf(map, lockHolder.id)?.id;
+  const holder = lockHolder && controllerOf(map, lockHolder.id)?.id;
   if (zkfc.id === holder) return joined(true);
+  if (lockHolder === undefined && electionUnreadable?.closed !== true) return {};
+  const zkfcs = roles.filter(({ kind }) => kind === 'zkfc');
   const servers = roles.filter(
     ({ kind, state, mode }) => kind === 'zookeeper' && state !== 'dead' && mode !== 'looking',
   );
-  const watchers = new Set(servers.flatMap(({ lockWatchers = [] }) => lockWatchers));
+  const ownerAt = (host = ''): string | undefined => {
+    const [first, second] = zkfcs.filter((each) => isAt(election, each, host));
+    return second === undefined ? first?.id : undefined;
+  };
+  const owners = new Map(
+    servers.flatMap(({ lockWatchers = [], lockWatcherHosts = [] }) =>
+      lockWatchers.map((session, index) => [session, ownerAt(lockWatcherHosts[index])] as const),
+    ),
+  );
+  const areAddressesKnown = [...owners.values()].some(Boolean);
   // The holder watches the lock too. Without its watch, the lists are incomplete or older than the election.
-  const isComplete = watchers.delete(lockHolder.session) && servers.every(({ lockWatchers }) => lockWatchers);
-  const rivals = roles.filter(({ id, kind }) => kind === 'zkfc' && id !== holder);
-  if (watchers.size >= rivals.length) return joined(true);
-  return isComplete && watchers.size === 0 ? joined(false) : {};
+  const isCurrent = lockHolder === undefined ? owners.size > 0 : owners.delete(lockHolder.session);
+  const isComplete = isCurrent && isWholeEnsemble(roles) && servers.every(({ lockWatchers }) => lockWatchers);
+  const others = [...owners.values()];
+  if (others.includes(zkfc.id)) return joined(true);
+  if (!others.includes(undefined)) return isComplete ? joined(false) : {};
+  // Where addresses identify ZKFCs, a watcher from another address may be any program.
+  return !areAddressesKnown && others.length >= zkfcs.filter(({ id }) => id !== holder).length ? joined(true) : {};
 }

@@ -7,6 +7,8 @@ import { HA_STATES } from '../ask-role.js';
 import type { RoleState } from '../cluster-state.js';
 import { nameNodeFacts } from '../name-node-facts.js';
 import { HealthChecks } from './health-checks.js';
+import { Heartbeats } from './heartbeats.js';
+import { JournalTraffic } from './journal-traffic.js';
 import { UnavailableError } from './polled-endpoint.js';
 import { propertiesIn, settingsOf, type Settings } from './settings.js';
 import { readHadoopSoftware, type Software } from './software.js';
@@ -23,8 +25,8 @@ const QUERIES = [
   `get=${BEAN}FSNamesystemState::NumDeadDataNodes`,
   'get=java.lang:type=Runtime::Uptime',
 ];
-/** Its values are cached, so it must not overwrite those of QUERIES. */
-const METRICS = `qry=${BEAN}FSNamesystem`;
+/** Their values are cached, so they must not overwrite those of QUERIES. */
+const METRICS = [`qry=${BEAN}FSNamesystem`, `qry=${BEAN}NameNodeActivity`];
 const COUNTERS = `qry=${BEAN}RpcDetailedActivityForPort*`;
 
 export class NameNodeReader {
@@ -32,6 +34,8 @@ export class NameNodeReader {
   readonly #clock: Clock;
   readonly #settingsOf: (served?: Bean) => Settings;
   readonly #checks = new HealthChecks();
+  readonly #heartbeats = new Heartbeats();
+  #traffic = new JournalTraffic();
   /** /conf is read once for each process. */
   #settings: Settings | undefined;
   #served: Bean | undefined;
@@ -72,15 +76,20 @@ export class NameNodeReader {
       this.#served = await this.#readConf();
       this.#settings = this.#settingsOf(this.#served);
     }
-    const { checkIntervalMs, ...settings } = this.#settings;
-    const facts = nameNodeFacts({ ...(await this.#web.attributes([METRICS])), ...fresh });
+    const { timers, ...settings } = this.#settings;
+    const bean = { ...(await this.#web.attributes(METRICS)), ...fresh };
+    const facts = nameNodeFacts(bean);
+    const missedHeartbeats =
+      typeof live === 'number' ? await this.#heartbeats.read(this.#web, live, timers, beforeMs) : undefined;
     const counters = await this.#web.beans(COUNTERS);
     return {
       haState: Object.values(HA_STATES).find((state) => state.toLowerCase() === State) ?? 'INITIALIZING',
       detail: Safemode ? 'safe mode' : '',
       ...facts,
       ...settings,
-      ...this.#checks.add(counters, this.#clock.nowMs(), checkIntervalMs),
+      ...this.#checks.add(counters, this.#clock.nowMs(), timers.checkIntervalMs),
+      ...this.#traffic.add(bean, facts.txid, beforeMs),
+      missedHeartbeats,
       ...(typeof live === 'number' && typeof dead === 'number' && { dataNodeCounts: { live, dead } }),
       ...(typeof uptimeMs === 'number' && { uptimeMs }),
     };
@@ -88,12 +97,12 @@ export class NameNodeReader {
 
   #forget(): void {
     this.#settings = undefined;
+    this.#traffic = new JournalTraffic();
     this.#checks.reset();
   }
 
-  /** Hadoop 2.7 selects JSON by the parameter, and later releases by the Accept header. */
   #readConf(): Promise<Bean | undefined> {
-    return this.#web.json('/conf?format=json').catch((error: unknown) => {
+    return this.#web.conf().catch((error: unknown) => {
       if (error instanceof UnavailableError) return undefined;
       throw error;
     });

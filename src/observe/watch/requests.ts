@@ -11,8 +11,9 @@ import { jsonAttribute } from '../data-nodes.js';
 import { electionPaths } from '../election-reader.js';
 import { NameNodeReader } from './name-node-reader.js';
 import { TIMEOUTS } from './polled-endpoint.js';
+import { RisingCounter } from './rising-counter.js';
 import { readHadoopSoftware, readZooKeeperSoftware, type Software } from './software.js';
-import type { Daemon, WatchTarget } from './target.js';
+import { webEndpointsOf, type Daemon, type WatchTarget } from './target.js';
 import { WebClient, type Bean } from './web-client.js';
 import { ZooKeeperReader } from './zookeeper-reader.js';
 
@@ -22,6 +23,8 @@ export interface Request {
   readonly endpoint: Endpoint;
   readonly protocol: string;
   read(): Promise<Facts>;
+  /** ZooKeeper's optional evidence. If it fails or is slow, the endpoint still counts as available. */
+  readonly readWatchers?: () => Promise<Facts>;
   /** Absent if the endpoint does not show the daemon's release. */
   readonly identify?: () => Promise<Software>;
 }
@@ -34,25 +37,34 @@ export interface Clients {
 
 /** The request to the daemon's main port comes first. */
 export function requestsOf(daemon: Daemon, target: WatchTarget, { host, rpc, user }: Clients): readonly Request[] {
-  const { kind, endpoint, service = endpoint, web = endpoint, fallbackWebPort, nameNodeId = '' } = daemon;
+  const { kind, endpoint, service = endpoint, web = endpoint, admin, nameNodeId = '' } = daemon;
   const { map, usesHttps } = target;
-  const fallback = fallbackWebPort === undefined ? [] : [{ ...web, port: fallbackWebPort }];
-  const client = new WebClient(host, target, user, [web, ...fallback]);
+  const webs = webEndpointsOf(daemon);
+  const client = new WebClient(host, target, user, webs);
   const get = `${usesHttps ? 'HTTPS' : 'HTTP'} GET /jmx`;
   const probe: Request = { endpoint, protocol: 'RPC port probe', read: () => probeRpcPort(host, endpoint) };
   switch (kind) {
     case 'zookeeper': {
-      const reader = new ZooKeeperReader(host, endpoint, electionPaths(map.electionZnode)[0] ?? '');
+      const reader = new ZooKeeperReader(host, daemon, electionPaths(map.electionZnode)[0] ?? '');
       const identify = (): Promise<Software> => readZooKeeperSoftware(host, endpoint);
-      return [{ endpoint, protocol: 'srvr, wchs, wchp, znode reads', read: () => reader.read(), identify }];
+      const protocol = `srvr, wchs, wchp, znode reads${admin ? `; HTTP GET on port ${admin.endpoint.port}` : ''}`;
+      return [{ endpoint, protocol, read: () => reader.read(), readWatchers: () => reader.readWatchers(), identify }];
     }
     case 'journalnode': {
       const identify = (): Promise<Software> => readHadoopSoftware(client, kind);
-      return [probe, { endpoint: web, protocol: get, read: () => readJournal(client, map.journal), identify }];
+      const reads = new RisingCounter();
+      const read = async (): Promise<Facts> => ({
+        ...(await readJournal(client, map.journal)),
+        sinceReadMs: reads.add(await countReads(client), host.clock.nowMs()),
+      });
+      return [probe, { endpoint: web, protocol: get, read, identify }];
     }
     case 'namenode': {
       const reader = new NameNodeReader(client, host.clock, target, nameNodeId);
-      const protocol = `${get}, /conf${fallback.map(({ port }) => ` (port ${port} if refused)`).join('')}`;
+      const protocol = `${get}, /conf${webs
+        .slice(1)
+        .map(({ port }) => ` (port ${port} if refused)`)
+        .join('')}`;
       return [
         { endpoint: service, protocol: 'RPC getServiceStatus', read: () => readHaState(rpc, service) },
         { endpoint: web, protocol, read: () => reader.read(), identify: () => reader.identify() },
@@ -109,6 +121,12 @@ async function readJournal(client: WebClient, journal: string): Promise<Facts> {
     ...(typeof BatchesWritten === 'number' && { batchesWritten: BatchesWritten }),
     ...integers({ promisedEpoch: LastPromisedEpoch, writerEpoch: LastWriterEpoch, txid: LastWrittenTxId }),
   };
+}
+
+/** The calls with which a standby looks for new edits. */
+async function countReads(client: WebClient): Promise<number> {
+  const calls = await client.attributes(['qry=Hadoop:service=JournalNode,name=RpcDetailedActivityForPort*']);
+  return Number(calls.GetEditLogManifestNumOps ?? 0) + Number(calls.GetJournaledEditsNumOps ?? 0);
 }
 
 /** The values that are non-negative integers, as decimal strings. */

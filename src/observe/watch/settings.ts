@@ -10,11 +10,12 @@ import { zkfcConfigFrom } from '../../zkfc/config.js';
 import { parseFencingMethods } from '../../zkfc/fencing/methods.js';
 import { runningConfigOf as zkfcSettingsOf } from '../../zkfc/running-config.js';
 import type { RoleState } from '../cluster-state.js';
+import { AUTOMATIC, QUORUM } from './served-topology.js';
 import type { Bean } from './web-client.js';
 
-export interface Settings extends Pick<RoleState, 'automaticFailover' | 'configSource'> {
+export interface Settings extends Pick<RoleState, 'automaticFailover' | 'configSource' | 'quorumAddresses'> {
   readonly config: RunningConfig;
-  readonly checkIntervalMs: number;
+  readonly timers: Readonly<Record<'checkIntervalMs' | 'heartbeatMs' | 'staleMs', number>>;
 }
 
 type Properties = Iterable<readonly [string, string]>;
@@ -24,10 +25,10 @@ type Ids = { readonly nameserviceId: string; readonly nameNodeId: string };
 const RELEVANT = [
   /^dfs\.(nameservices|qjournal\.|ha\.(namenodes|fencing\.methods|automatic-failover|log-roll|tail-edits))/,
   /^dfs\.namenode\.((service)?rpc-address|checkpoint\.(period|txns|check)|replication\.min)/,
+  /^dfs\.(heartbeat|namenode\.stale\.datanode)\.interval/,
   /^ha\.(zookeeper\.(quorum|session-timeout)|health-monitor\.)/,
 ];
 const FENCING = 'dfs.ha.fencing.methods';
-const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
 
 /** `served` is the JSON of the NameNode's /conf. If that cannot be used, the settings are those of `files`. */
 export function settingsOf(files: Properties, ids: Ids, served?: Bean): Settings {
@@ -64,7 +65,12 @@ function parse(properties: Properties, ids: Ids): Omit<Settings, 'configSource'>
       ...attempt(() => nameNodeSettings(conf)),
       ...(conf.get(own(FENCING)) !== undefined && attempt(() => zkfcSettingsOf(zkfcConfigFrom(conf, ids)))),
     },
-    checkIntervalMs: attempt(() => conf.getTimeMs('ha.health-monitor.check-interval.ms')) ?? 1000,
+    timers: {
+      checkIntervalMs: attempt(() => conf.getTimeMs('ha.health-monitor.check-interval.ms')) ?? 1000,
+      heartbeatMs: attempt(() => conf.getTimeMs('dfs.heartbeat.interval')) ?? 3000,
+      staleMs: attempt(() => conf.getLong('dfs.namenode.stale.datanode.interval')) ?? 30_000,
+    },
+    quorumAddresses: conf.getList(own(QUORUM)).length,
     ...(isAutomatic !== undefined && { automaticFailover: isAutomatic === 'true' }),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The daemons of a real cluster, from its core-site.xml and hdfs-site.xml. A client's configuration is enough: daemons
- * that it does not name are left out. No env file or script is run.
+ * The daemons of a real cluster, from its core-site.xml and hdfs-site.xml. Daemons that these do not name are left
+ * to discovery.ts. No env file or script is run.
  */
 import { resolve } from 'node:path';
 import { noNameservice, type ClusterMap, type MappedRole } from '../../base/cluster-map.js';
@@ -24,6 +24,9 @@ import {
 import { ownNameNodeAddresses } from '../../config/hadoop/per-host.js';
 import { resolvedNameNodes } from '../../config/hadoop/without-ha.js';
 import type { Endpoint } from '../../host/host.js';
+import type { AdminServer } from '../admin-server.js';
+import { adminServersOf } from './admin-servers.js';
+import { AUTOMATIC, QUORUM } from './served-topology.js';
 import { readTrust } from './trust-store.js';
 
 export interface Daemon extends Pick<MappedRole, 'id' | 'kind' | 'nameNodeId'> {
@@ -36,9 +39,13 @@ export interface Daemon extends Pick<MappedRole, 'id' | 'kind' | 'nameNodeId'> {
   readonly web?: Endpoint;
   /** Hadoop 2's default, if the configuration names no web port. */
   readonly fallbackWebPort?: number | undefined;
+  readonly admin?: AdminServer | undefined;
+  /** The /conf page that supplied one of its addresses. */
+  readonly discoveredFrom?: string;
 }
 
 export interface WatchTarget {
+  /** The configuration directory, or the web address that was given in its place. */
   readonly dir: string;
   readonly map: ClusterMap;
   readonly daemons: readonly Daemon[];
@@ -52,15 +59,36 @@ export interface WatchTarget {
   readonly notes: readonly string[];
 }
 
-const QUORUM = 'ha.zookeeper.quorum';
+export const isWebAddress = (cluster: string): boolean => /^[a-z]+:\/\//i.test(cluster);
+
+/** The ports to try, in order. */
+export const webEndpointsOf = ({ endpoint, web = endpoint, fallbackWebPort: port }: Daemon): readonly Endpoint[] =>
+  port === undefined ? [web] : [web, { ...web, port }];
+
+export const withDaemons = (target: WatchTarget, daemons: readonly Daemon[]): WatchTarget => ({
+  ...target,
+  daemons,
+  map: { ...target.map, hosts: hostsOf(daemons) },
+});
 
 /** Throws LabError `CONFIG_MISSING`, `BAD_CONFIG`, or `USAGE` for an unknown nameservice. */
 export function readWatchTarget(dir: string, env: NodeJS.ProcessEnv, wanted?: string): WatchTarget {
+  return targetOf(readWatchFiles(dir, env), env, wanted);
+}
+
+export function readWatchFiles(dir: string, env: NodeJS.ProcessEnv): LoadedConfiguration {
+  const remedy = 'Specify the configuration directory, for example --cluster /etc/hadoop/conf.';
+  if (isWebAddress(dir)) throw new LabError('USAGE', `${dir}: this command needs the cluster's files`, { remedy });
   const files = loadConfiguration(dir, { around: { env, properties: {} } });
   if (files.files.length === 0)
     throw new LabError('CONFIG_MISSING', withoutFiles(dir).message, {
-      remedy: 'Specify the configuration directory, for example --cluster /etc/hadoop/conf.',
+      remedy: /^[\w.-]+:\d+$/.test(dir) ? `For a NameNode's web address, specify http://${dir}.` : remedy,
     });
+  return files;
+}
+
+export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wanted?: string): WatchTarget {
+  const { dir } = files;
   const nameservice = selectNameservice(files, wanted);
   // A ZKFC prefers the quorum that is set for its nameservice.
   const quorumKey = keySet(files, QUORUM, nameservice);
@@ -69,8 +97,9 @@ export function readWatchTarget(dir: string, env: NodeJS.ProcessEnv, wanted?: st
   // An address without a suffix is that of the host that the files come from.
   const own = ownNameNodeAddresses(conf, addressedNameNodes(conf, nameservice));
   const nameNodes = addressedNameNodes(conf.amended(own.settings, dir, []), nameservice);
-  const automaticFailover = conf.getBoolean(keySet(conf, 'dfs.ha.automatic-failover.enabled', nameservice));
+  const automaticFailover = conf.getBoolean(keySet(conf, AUTOMATIC, nameservice));
   const servers = automaticFailover && conf.get(QUORUM) ? zooKeeperQuorum(conf) : [];
+  const { admins, problem: adminProblem } = adminServersOf(dir, servers);
   const editsKey = keySet(conf, SHARED_EDITS, nameservice, nameNodes[0]?.nameNodeId);
   const edits = conf.get(editsKey)?.trim() ?? '';
   const { journal, nodes } = edits.startsWith('qjournal:')
@@ -78,7 +107,9 @@ export function readWatchTarget(dir: string, env: NodeJS.ProcessEnv, wanted?: st
     : { journal: '', nodes: [] };
 
   const daemons = [
-    ...servers.map((endpoint, index): Daemon => ({ id: `zk${index + 1}`, kind: 'zookeeper', endpoint })),
+    ...servers.map(
+      (endpoint, index): Daemon => ({ id: `zk${index + 1}`, kind: 'zookeeper', endpoint, admin: admins[index] }),
+    ),
     ...nodes.map((endpoint, index): Daemon => {
       // The files have the ports of only one of a host's JournalNodes. The others are taken to keep their distance.
       const isAlone = nodes.filter(({ host }) => sameHost(host, endpoint.host)).length === 1;
@@ -112,16 +143,24 @@ export function readWatchTarget(dir: string, env: NodeJS.ProcessEnv, wanted?: st
     automaticFailover && servers.length === 0 && `ZooKeeper is not watched: ${QUORUM} is not set.`,
     ...own.warnings.map((warning) => `${warning}.`),
     nameNodes.length === 1 && resolved !== undefined && `${resolved.problem}. ${resolved.remedy}`,
+    adminProblem !== undefined && adminProblem,
     trust.problem !== undefined && trust.problem,
   ].filter((note) => note !== false);
   const service = { nameservice, journal, automaticFailover, electionZnode: electionZnodeOf(conf, nameservice) };
   const map = { name: nameservice || 'hdfs', ...service, hosts: hostsOf(daemons) };
   const usesKerberos = conf.get('hadoop.security.authentication')?.trim().toLowerCase() === 'kerberos';
   const security = { usesHttps, usesKerberos, trusted: trust.certificates };
-  return { dir: resolve(dir), map, daemons, ...security, properties: files.settings(), notes };
+  return {
+    dir: isWebAddress(dir) ? dir : resolve(dir),
+    map,
+    daemons,
+    ...security,
+    properties: files.settings(),
+    notes,
+  };
 }
 
-function selectNameservice(conf: LoadedConfiguration, wanted: string | undefined): string {
+export function selectNameservice(conf: LoadedConfiguration, wanted: string | undefined): string {
   const all = nameserviceIds(conf);
   if (wanted !== undefined && !all.includes(wanted)) throw noNameservice(wanted, all.join(', '));
   const defaultFs = /^hdfs:\/\/([^/:]+)/.exec(conf.get('fs.defaultFS') ?? '')?.[1];
@@ -153,8 +192,10 @@ function hostsOf(daemons: readonly Daemon[]): ClusterMap['hosts'] {
     const name = isUnambiguous ? short(address) : address;
     const roles = daemons
       .filter((daemon) => machineOf(daemon) === address)
-      .map(({ endpoint, service, web, fallbackWebPort: _, machine: _machine, ...role }) => ({
-        ...role,
+      .map(({ endpoint, service, web, id, kind, nameNodeId }) => ({
+        id,
+        kind,
+        ...(nameNodeId !== undefined && { nameNodeId }),
         host: name,
         address: endpoint.host,
         ports: [endpoint.port, ...(service ? [service.port] : [])],

@@ -1,10 +1,10 @@
 /** Polls a real cluster, read-only, and combines the readings into the same status that a lab has. */
 import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
-import { LabError } from '../../base/errors.js';
+import { LabError, hasCode } from '../../base/errors.js';
 import { endpointText } from '../../base/host-port.js';
 import type { Clock, Host } from '../../host/host.js';
 import { rolesOf, type ClusterState, type ProcessState, type RoleState, type Unavailable } from '../cluster-state.js';
-import { ElectionReader, withLimit, type Elected } from '../election-reader.js';
+import { ElectionReader, electionPaths, withLimit, type Elected } from '../election-reader.js';
 import { unseen } from '../observer.js';
 import { summaryOf } from '../summary.js';
 import { createRpcClient, type RpcClient } from '../../wire/hadoop/rpc/client.js';
@@ -20,6 +20,8 @@ export interface EndpointStatus {
   readonly role: string;
   readonly address: string;
   readonly protocol: string;
+  /** The /conf page that supplied an address of this role. */
+  readonly discoveredFrom?: string;
   readonly unavailable?: Unavailable;
   readonly detail?: string;
 }
@@ -58,11 +60,12 @@ export class ClusterWatcher {
   readonly #polls: readonly {
     readonly listed: EndpointStatus;
     readonly polled: PolledEndpoint<Facts>;
+    readonly watchers: PolledEndpoint<Facts> | undefined;
     readonly identify: Request['identify'];
   }[];
   /** The results of the last poll, in the order of `#polls`. */
   #readings: readonly Polled[] = [];
-  /** Once ZooKeeper has refused access, it is not asked again. */
+  /** Once ZooKeeper has refused a session, it is not asked again. */
   #refusedElection: Elected | undefined;
 
   /** Connects to nothing until the first poll. */
@@ -77,9 +80,15 @@ export class ClusterWatcher {
     // The ZKFCs' credentials allow writes, so they are never sent.
     this.#election = new ElectionReader(host, target.map, async () => ({}));
     this.#polls = target.daemons.flatMap((daemon) =>
-      requestsOf(daemon, target, clients).map(({ endpoint, protocol, read, identify }) => ({
-        listed: { role: daemon.id, address: endpointText(endpoint), protocol },
+      requestsOf(daemon, target, clients).map(({ endpoint, protocol, read, readWatchers, identify }) => ({
+        listed: {
+          role: daemon.id,
+          address: endpointText(endpoint),
+          protocol,
+          ...(daemon.discoveredFrom && { discoveredFrom: daemon.discoveredFrom }),
+        },
         polled: new PolledEndpoint(host, endpoint, read),
+        watchers: readWatchers && new PolledEndpoint(host, endpoint, readWatchers),
         identify,
       })),
     );
@@ -90,9 +99,11 @@ export class ClusterWatcher {
   async poll(timeoutMs: number): Promise<WatchedStatus> {
     const { map, dir } = this.target;
     const readings = await Promise.all(
-      this.#polls.map(
-        async ({ listed, polled }): Promise<Polled> => ({ ...listed, ...(await polled.poll(timeoutMs)) }),
-      ),
+      this.#polls.map(async ({ listed, polled, watchers }): Promise<Polled> => {
+        const reading = { ...listed, ...(await polled.poll(timeoutMs)) };
+        if (watchers === undefined || (reading.facts?.mode ?? 'looking') === 'looking') return reading;
+        return { ...reading, facts: { ...reading.facts, ...(await watchers.poll(timeoutMs)).facts } };
+      }),
     );
     this.#readings = readings;
     const seen = map.hosts.map((host) => ({ ...host, roles: host.roles.map((role) => statusOf(role, readings)) }));
@@ -155,7 +166,10 @@ export class ClusterWatcher {
     return entries.length === 0 ? {} : { resolvedHosts: Object.fromEntries(entries) };
   }
 
-  async #readElection(readings: readonly Polled[], timeoutMs: number): Promise<Elected> {
+  async #readElection(
+    readings: readonly Polled[],
+    timeoutMs: number,
+  ): Promise<Elected & Pick<ClusterState, 'isLockHeld'>> {
     if (this.#refusedElection !== undefined) return this.#refusedElection;
     const mayServe = ({ facts, unavailable }: Polled): boolean =>
       unavailable === 'whitelist' || (facts?.mode ?? 'looking') !== 'looking';
@@ -164,9 +178,20 @@ export class ClusterWatcher {
     const elected = await this.#election.read(timeoutMs, Promise.resolve(server), silent);
     if (elected.electionUnreadable?.closed !== true) return elected;
     const why = `ZooKeeper requires ${this.target.usesKerberos ? 'Kerberos or digest ' : ''}authentication`;
-    this.#refusedElection = { ...elected, electionUnreadable: { why, closed: true } };
+    const hidden = { ...elected, electionUnreadable: { why, closed: true } };
+    if (this.#election.session() !== undefined) return { ...hidden, ...(await this.#probeLock(timeoutMs)) };
+    this.#refusedElection = hidden;
     await this.#election.close();
-    return this.#refusedElection;
+    return hidden;
+  }
+
+  /** ZooKeeper 3.8.4 applies the ACL to `exists` too, but only a znode that exists has one. */
+  #probeLock(timeoutMs: number): Promise<Pick<ClusterState, 'isLockHeld'>> {
+    const [lock = ''] = electionPaths(this.target.map.electionZnode);
+    return this.withSession(timeoutMs, (_, client) => client.exists(lock)).then(
+      (stat) => ({ isLockHeld: Boolean(stat) }),
+      (error: unknown) => (hasCode(error, 'NoAuth') ? { isLockHeld: true } : {}),
+    );
   }
 }
 

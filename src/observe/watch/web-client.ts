@@ -11,24 +11,40 @@ import type { WatchTarget } from './target.js';
 
 export type Bean = Readonly<Record<string, unknown>>;
 
+export type WebAccess = Pick<WatchTarget, 'usesHttps' | 'trusted'>;
+
 type Response = Pick<HttpClientResponse, 'status' | 'headers'> & { readonly text: string };
 
 const MAX_BYTES = 4 * 1024 * 1024;
 
 export class WebClient {
   readonly #host: Host;
-  readonly #target: WatchTarget;
+  readonly #target: WebAccess;
   readonly #user: string;
   /** The one that last accepted a connection comes first. */
   #endpoints: readonly Endpoint[];
   #cookie: string | undefined;
 
   /** An endpoint is tried only if those before it refuse the connection. */
-  constructor(host: Host, target: WatchTarget, user: string, endpoints: readonly Endpoint[]) {
+  constructor(host: Host, target: WebAccess, user: string, endpoints: readonly Endpoint[]) {
     this.#host = target.usesHttps ? withTls(host, target.trusted) : host;
     this.#target = target;
     this.#user = user;
     this.#endpoints = endpoints;
+  }
+
+  /** The one that last accepted a connection. */
+  get endpoint(): Endpoint {
+    return this.#endpoints[0] as Endpoint;
+  }
+
+  get origin(): string {
+    return `${this.#target.usesHttps ? 'https' : 'http'}://${endpointText(this.endpoint)}`;
+  }
+
+  /** Hadoop 2.7 selects JSON by the parameter, and later releases by the Accept header. */
+  conf(): Promise<Bean> {
+    return this.json('/conf?format=json');
   }
 
   /** The beans that match, none if the daemon lacks the bean or the attribute. Rejects as `json` does. */
@@ -63,9 +79,7 @@ export class WebClient {
   }
 
   async #signIn(path: string): Promise<void> {
-    const { usesHttps, trusted } = this.#target;
-    const [origin] = this.#endpoints.map((endpoint) => `${usesHttps ? 'https' : 'http'}://${endpointText(endpoint)}`);
-    const result = await signIn(this.#host.exec, `${origin}${path}`, trusted);
+    const result = await signIn(this.#host.exec, `${this.origin}${path}`, this.#target.trusted);
     if ('problem' in result) throw new UnavailableError('kerberos', result.problem);
     this.#cookie = result.cookie;
   }

@@ -2,21 +2,43 @@
  * The table of `check --cluster`: faults by set-ups, and how a cell is judged. table.slow.test.ts fills it in the
  * simulator, and test/bench/set-ups.bench.ts on Apache's daemons. nn1 is active when a fault begins.
  */
+import { expect } from 'vitest';
+
 const cut = (from, to) => ({ type: 'cut', from: from.split(' '), to: to.split(' ') });
 const [ZK, JN] = ['zk1 zk2 zk3', 'jn1 jn2 jn3'];
 
 /** How long a fault has lasted when the check begins. One directory is created in that time. */
 export const AGE_MS = 30_000;
+/** A takeover that has not happened so long after the kill has failed. */
+export const TAKEOVER_MS = 120_000;
 
-/** A step is a fault, a verb with roles, or a dfsadmin option for nn2. `named` must match the verdict's reasons. */
+/**
+ * A step is a fault, a verb with roles, or a dfsadmin option for nn2. `named` must match the verdict's reasons. Only
+ * the row's own `link` qualifies a verdict that a failure follows.
+ */
 export const ROWS = [
   { name: 'Healthy', steps: [] },
-  { name: 'zkfc2 cut from ZooKeeper', steps: [cut('zkfc2', ZK)], named: /zkfc2 is not in the election/ },
+  {
+    name: 'zkfc2 cut from ZooKeeper',
+    steps: [cut('zkfc2', ZK)],
+    named: /zkfc2 is not in the election/,
+    link: 'zkfc2 to ZooKeeper',
+  },
   { name: 'zkfc2 cut from nn2', steps: [cut('zkfc2', 'nn2')], named: /zkfc2 is not checking the health of nn2/ },
   { name: 'zkfc2 cut from nn1', steps: [cut('zkfc2', 'nn1')], named: /zkfc2 cannot (reach|fence) nn1/ },
-  { name: 'zkfc1 cut from ZooKeeper', steps: [cut('zkfc1', ZK)], named: /zkfc1 is not in the election/ },
+  {
+    name: 'zkfc1 cut from ZooKeeper',
+    steps: [cut('zkfc1', ZK)],
+    named: /zkfc1 is not in the election/,
+    link: 'zkfc1 to ZooKeeper',
+  },
   { name: 'zkfc1 cut from nn1', steps: [cut('zkfc1', 'nn1')], named: /zkfc1 is not checking the health of nn1/ },
-  { name: 'nn2 cut from the JournalNodes', steps: [cut('nn2', JN)], named: /nn2 .*JournalNodes/ },
+  {
+    name: 'nn2 cut from the JournalNodes',
+    steps: [cut('nn2', JN)],
+    named: /nn2 .*JournalNodes/,
+    link: 'nn2 to JournalNodes',
+  },
   { name: 'The same, for 5 min', steps: [cut('nn2', JN)], ageMs: 300_000, named: /nn2 .*JournalNodes/ },
   { name: 'nn1 cut from jn3', steps: [cut('nn1', 'jn3')], named: /jn3/ },
   { name: 'nn2 cut from all DataNodes', steps: [cut('nn2', 'dn1 dn2 dn3')], named: /nn2 .*DataNodes/ },
@@ -58,7 +80,14 @@ export function judge(row, line, works) {
   const isReady = /^ready/i.test(line);
   return {
     isNamed: !isReady && row.named?.test(reasons) === true,
-    isFalseReady: isReady && unseen === undefined && !works,
+    isFalseReady: /^(ready|at risk)/i.test(line) && !works && !unseen?.split(', ').includes(row.link),
     isFalseAlarm: row.named === undefined ? !isReady : /^not ready/i.test(line) && works,
   };
+}
+
+export function expectTable(cells) {
+  const textsOf = (which) => cells.filter(which).map(({ text }) => text);
+  expect(textsOf(({ isFalseReady, isFalseAlarm }) => isFalseReady || isFalseAlarm)).toEqual([]);
+  const unnamed = textsOf(({ row, isNamed }) => row.named && !isNamed);
+  expect(unnamed.length, unnamed.join('\n')).toBeLessThanOrEqual(textsOf(({ row }) => row.named).length / 5);
 }

@@ -1,0 +1,65 @@
+/**
+ * Whether a real cluster's standby reaches the JournalNodes. It calls them only once in each tail period, a minute by
+ * default, and an earlier success says nothing about the present.
+ */
+import { durationText } from '../base/duration.js';
+import type { RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { act, problemOf, readLog, type Problem } from './problem.js';
+import { majorityOf } from './quorum.js';
+
+/** Allowance for the polls and for the cache of Hadoop's metrics. */
+const SLACK_MS = 20_000;
+/** Allowance for the roll and the reading themselves. */
+const LOADING_MS = 5000;
+/** A listing takes milliseconds, unless the NameNode retries its connections. */
+const PROMPT_LISTING_MS = 5000;
+
+/** The longest time between two reads that the polls can see. Without the listings' metric, only a roll shows one. */
+function readIntervalMs({ config, tailing }: RoleState): number {
+  const { tailPeriodMs = 0, rollPeriodMs = 0 } = config?.namenode ?? {};
+  return tailPeriodMs + SLACK_MS + (tailing?.listingMs === undefined ? Math.max(0, rollPeriodMs) : 0);
+}
+
+/** By then, the next read has succeeded or timed out. */
+export const nextReadLimitMs = (standby: RoleState): number =>
+  readIntervalMs(standby) + (standby.config?.namenode?.journalTimeoutMs ?? 0);
+
+const isRecent = (standby: RoleState, agoMs = Infinity): boolean => agoMs <= readIntervalMs(standby);
+
+export function isSeenTailing(cluster: Cluster, standby: RoleState): boolean {
+  const { sinceLoadMs, sinceListingMs, listingMs = Infinity } = standby.tailing ?? {};
+  if (isRecent(standby, sinceLoadMs)) return true;
+  // The standby also counts a listing that fails at once, so a majority must have served one.
+  const nodes = cluster.ofKind('journalnode');
+  const serving = nodes.filter(({ sinceReadMs }) => isRecent(standby, sinceReadMs));
+  return isRecent(standby, sinceListingMs) && listingMs < PROMPT_LISTING_MS && serving.length >= majorityOf(nodes);
+}
+
+/** The longest time without loading edits that a standby's periods explain. */
+export function normalLoadIntervalMs(cluster: Cluster, standby: RoleState): number {
+  const config = standby.config?.namenode;
+  if (config === undefined) return Infinity;
+  // At each pass a standby asks one peer for a roll, and it reads the segment at the following pass.
+  const passes = cluster.ofKind('namenode').length;
+  return Math.max(0, config.rollPeriodMs) + passes * config.tailPeriodMs + LOADING_MS;
+}
+
+export function tailingProblem(cluster: Cluster, standby: RoleState): Problem | undefined {
+  const { id, tailing, txid, config, sinceEditsMs = 0 } = standby;
+  const nodes = cluster.ofKind('journalnode');
+  // Without a quorum, the JournalNodes' own finding is the cause.
+  if (tailing === undefined || nodes.filter(({ formatted }) => formatted).length < majorityOf(nodes)) return undefined;
+  const { listingMs = 0, sinceLoadMs = Infinity, sinceListingMs = Infinity } = tailing;
+  if (isRecent(standby, sinceLoadMs) && sinceLoadMs <= sinceListingMs) return undefined;
+  if (listingMs >= (config?.namenode?.journalTimeoutMs ?? Infinity)) {
+    const evidence = `Its last listing of their segments ran for ${durationText(listingMs)} (EditLogFetchTimeAvgTime).`;
+    const remedy = act(`Check the network and the firewall between ${id} and the JournalNodes.`);
+    return problemOf(standby, 'failed', '{} {gets|get} no answer from the JournalNodes', evidence, remedy);
+  }
+  const open = cluster.active?.openSegment?.firstTxid;
+  if (sinceEditsMs <= normalLoadIntervalMs(cluster, standby)) return undefined;
+  if (open === undefined || txid === undefined || BigInt(txid) + 1n >= BigInt(open)) return undefined;
+  // A long checkpoint also stops the tailing.
+  return problemOf(standby, 'unknown', '{} {is|are} not reading the edits on the JournalNodes', '', readLog(standby));
+}

@@ -1,0 +1,82 @@
+/**
+ * The table of test/observe/set-ups/table.ts on Apache's daemons with their default timers. Each row has a new plain
+ * lab and a new Kerberized one. They mostly wait, so four run at a time, with about 1.2 GB each.
+ * SET_UP_ROWS=PATTERN selects rows.
+ *
+ *   npx vitest run --config test/bench/vitest.config.ts set-ups
+ */
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { startLab } from '../../dist/bundle/index.js';
+import { loadConfiguration } from '../../src/config/hadoop/read.js';
+import { rolesOf } from '../../src/observe/cluster-state.js';
+import { root } from '../cluster/lab-fixture.js';
+import { AGE_MS, COLUMNS, ROWS, TAKEOVER_MS, expectTable, judge } from '../observe/set-ups/table.js';
+import { siteDirectory } from '../observe/watched-sim.js';
+
+const LABS = 4;
+const APACHE = { hadoop: '3.3.6', zookeeper: '3.8.4', profile: 'production' };
+const SECURE = { kerberos: true, config: { 'ha.zookeeper.acl': 'sasl:hdfs:cdrwa' } };
+const halab = (args, options) => execa(join(root, 'lab/bin/halab'), args, { reject: false, ...options });
+
+/** Starts are serial, because they need both cores. */
+let lastStart = Promise.resolve();
+function start(options) {
+  lastStart = lastStart.then(() => startLab(options));
+  return lastStart;
+}
+
+async function cellsOf(row, isSecure) {
+  await using lab = await start({ ...APACHE, ...(isSecure && SECURE) });
+  const hdfs = (line, options) => halab(['hdfs', '--dir', lab.dir, ...line.split(' ')], options);
+  await hdfs('dfs -put - /stored', { input: 'stored', reject: true });
+  const before = await lab.status();
+  expect(before.active).toBe('nn1');
+  const { address, port } = rolesOf(before).find(({ mode }) => mode === 'follower');
+  for (const step of row.steps) {
+    const [verb, ...words] = String(step).split(' ');
+    if (typeof step === 'object') await lab.inject(step);
+    else if (verb.startsWith('-')) await hdfs(`dfsadmin -fs hdfs://m2:9000 ${step}`, { reject: true });
+    else await lab[verb](words);
+  }
+  await Promise.all([hdfs('dfs -mkdir hdfs://m1:9000/during', { timeout: AGE_MS }), sleep(row.ageMs ?? AGE_MS)]);
+
+  const settings = Object.fromEntries(loadConfiguration(lab.confDir).settings());
+  const env = { KRB5_CONFIG: lab.env.KRB5_CONFIG, KRB5CCNAME: lab.env.KRB5CCNAME, NO_COLOR: '1' };
+  const cells = await Promise.all(
+    COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo }) => {
+      const dir = siteDirectory(files?.(settings, `${address}:${port}`) ?? settings, zoo);
+      const { stdout } = await halab(['check', '--cluster', dir], { env });
+      return { name, line: stdout.split('\n')[0] };
+    }),
+  );
+
+  const actives = rolesOf(await lab.status()).filter(({ haState }) => haState === 'ACTIVE');
+  // An active that was too slow to answer is still nn1.
+  const victim = actives.at(-1)?.id ?? 'nn1';
+  await halab(['kill', '--dir', lab.dir, victim]);
+  const cancelSignal = AbortSignal.timeout(TAKEOVER_MS);
+  let works = false;
+  for (let attempt = 0; !works && !cancelSignal.aborted; attempt++) {
+    const { failed } = await hdfs(`dfs -put - /after-${attempt}`, { input: 'after', cancelSignal });
+    works = !failed && (await hdfs('dfs -cat /stored', { cancelSignal })).stdout === 'stored';
+    if (!works) await sleep(10_000);
+  }
+  for (const { name, line } of cells) console.log(`| ${row.name} | ${name} | ${line} | ${works ? 'works' : 'fails'} |`);
+  return cells.map(({ name, line }) => ({ text: `${row.name}, ${name}: ${line}`, row, ...judge(row, line, works) }));
+}
+
+test('no verdict is wrong in any set-up, and four in five faults are named', async () => {
+  const rows = ROWS.filter(({ name }) => new RegExp(process.env.SET_UP_ROWS ?? '').test(name));
+  const queue = rows.flatMap((row) => [false, true].map((isSecure) => [row, isSecure])).values();
+  const cells = [];
+  const work = async () => {
+    for (const [row, isSecure] of queue) cells.push(...(await cellsOf(row, isSecure)));
+  };
+  const results = await Promise.allSettled(Array.from({ length: LABS }, work));
+  expect(results.flatMap(({ reason }) => reason ?? [])).toEqual([]);
+  console.log(`${cells.filter(({ isNamed }) => isNamed).length} cells name their fault`);
+  expectTable(cells);
+});
