@@ -98,6 +98,7 @@ test('the dashboard follows and records a failover, with read calls only', async
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=FSNamesystemState::NumDeadDataNodes',
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=FSNamesystemState::NumLiveDataNodes',
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::JournalTransactionInfo',
+    '50070 GET /jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::LiveNodes',
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::NameDirStatuses',
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::NameJournalStatus',
     '50070 GET /jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::Safemode',
@@ -105,6 +106,7 @@ test('the dashboard follows and records a failover, with read calls only', async
     '50070 GET /jmx?get=java.lang:type=Runtime::Uptime',
     '50070 GET /jmx?get=java.lang:type=Runtime::VmName',
     '50070 GET /jmx?qry=Hadoop:service=NameNode,name=FSNamesystem',
+    '50070 GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeActivity',
     '50070 GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeStatus',
     '50070 GET /jmx?qry=Hadoop:service=NameNode,name=RpcDetailedActivityForPort*',
     '8019 GET /',
@@ -112,6 +114,7 @@ test('the dashboard follows and records a failover, with read calls only', async
     '8480 GET /jmx?get=java.lang:type=Runtime::VmName',
     '8480 GET /jmx?qry=Hadoop:service=JournalNode,name=Journal-hdfs-cluster',
     '8480 GET /jmx?qry=Hadoop:service=JournalNode,name=JournalNodeInfo',
+    '8480 GET /jmx?qry=Hadoop:service=JournalNode,name=RpcDetailedActivityForPort*',
     '8485 GET /',
     '9000 getServiceStatus',
   ]);
@@ -132,6 +135,6 @@ test('an ACL on the election hides only the lock and the breadcrumb', async () =
   await client.close();
   const { out } = await run(halab, ['status', '--cluster', conf, '--timeout', '60000', '--single-poll']);
   expect(out).toMatch(/active nn\d +lock not readable \(ZooKeeper requires authentication\)/);
-  const { unverified } = await check();
-  expect(unverified).toContainEqual(expect.objectContaining({ id: 'lock-mismatch', decisive: true }));
+  const { findings, unverified } = await check();
+  expect([...findings, ...unverified].map(({ id }) => id)).not.toContain('lock-mismatch');
 });

@@ -8,6 +8,8 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { watchCluster } from '../../src/api/watch-cluster.js';
 import { crossCheck } from '../../src/observe/watch/cross-checks.js';
 import { readWatchTarget } from '../../src/observe/watch/target.js';
+import { ZooKeeperReader } from '../../src/observe/watch/zookeeper-reader.js';
+import { createLiveHost } from '../../src/host/live/index.js';
 import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { nextNetwork } from '../network.js';
@@ -298,9 +300,55 @@ test.each([
   [undefined, undefined],
 ])("with the lock's watchers %j, the standby's ZKFC is in the election: %s", (lockWatchers, expected) => {
   const { map } = watch({ 'dfs.ha.automatic-failover.enabled': true, 'ha.zookeeper.quorum': m1 }).target;
-  const roles = rolesOf(map).map((role) => (role.kind === 'zookeeper' ? { ...role, lockWatchers } : role));
+  const roles = rolesOf(map).map((role) =>
+    role.kind === 'zookeeper' ? { ...role, mode: 'standalone', lockWatchers } : role,
+  );
   const zkfc = roles.find(({ id }) => id === 'zkfc2');
   expect(crossCheck(map, roles, { lockHolder: { id: 'a', session: '0x1' } }, zkfc).inElection).toBe(expected);
+});
+
+test.each([
+  ['standalone', [m1, m2], true],
+  ['standalone', [m1], false],
+  ['follower', [m1], undefined],
+  ['standalone', [m1, 'monitor'], undefined],
+  ['standalone', ['gateway', 'gateway'], true],
+  ['standalone', ['gateway'], undefined],
+])("behind an ACL, a %s server's watchers at %j put zkfc2 in the election: %s", (mode, lockWatcherHosts, expected) => {
+  const { map } = watch({ 'dfs.ha.automatic-failover.enabled': true, 'ha.zookeeper.quorum': m1 }).target;
+  const facts = { mode, lockWatcherHosts, lockWatchers: lockWatcherHosts.map((_, index) => `0x${index}`) };
+  const roles = rolesOf(map).map((role) => (role.kind === 'zookeeper' ? { ...role, ...facts } : role));
+  const zkfc = roles.find(({ id }) => id === 'zkfc2');
+  expect(crossCheck(map, roles, { electionUnreadable: { closed: true } }, zkfc).inElection).toBe(expected);
+});
+
+test.each([
+  ['lists few watches', 2181, 1000, ['0x8000000000000001']],
+  ['has many watches', 2181, 1001, undefined],
+  ['belongs to another server', 2182, 1, undefined],
+])('an AdminServer that %s', async (_, port, watches, lockWatchers) => {
+  await serve(m1, 2181, (word) => (word === 'srvr' ? 'Mode: standalone\n' : 'not in the whitelist'));
+  const paths = '{"/hadoop-ha/prod/ActiveStandbyElectorLock":[-9223372036854775807]}';
+  const answer = `{"client_port":${port},"num_total_watches":${watches},"path_to_session_ids":${paths}}`;
+  await serve(m1, 8080, () => http('200 OK', answer));
+  const [server] = watch({ 'dfs.ha.automatic-failover.enabled': true, 'ha.zookeeper.quorum': m1 }).target.daemons;
+  const reader = new ZooKeeperReader(createLiveHost({ id: 'w' }), server, '/hadoop-ha/prod/ActiveStandbyElectorLock');
+  for (let n = 0; n < 2; n++) expect((await reader.readWatchers()).lockWatchers).toEqual(lockWatchers);
+  expect([count('wchs'), count('/configuration'), count('watches_by_path')]).toEqual(
+    lockWatchers ? [1, 2, 2] : [1, 1, 0],
+  );
+});
+
+test('--dry-run does not contact a web address, and one that is no NameNode is an error', async () => {
+  await serve(m1, 9870, () => http('200 OK', '<html>'));
+  const url = `http://${m1}:9870`;
+  for (const command of ['status', 'check'])
+    expect((await halab(command, '--cluster', url, '--dry-run')).out).toContain(`${m1}:9870  HTTP GET /conf`);
+  expect(requests).toEqual([]);
+  expect(await halab('check', '--cluster', url)).toMatchObject({
+    code: 3,
+    err: expect.stringContaining('not a Hadoop'),
+  });
 });
 
 test('the polling interval has a lower bound', async () => {

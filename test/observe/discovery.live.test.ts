@@ -1,0 +1,40 @@
+/** Discovery that starts at a lab, whose /conf has the host names of the user's files. */
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { discoverCluster } from '../../src/api/watch-cluster.js';
+import { createLiveHost } from '../../src/host/live/index.js';
+import { rolesOf } from '../../src/observe/cluster-state.js';
+import { discover, startOf } from '../../src/observe/watch/discovery.js';
+import { LabFixture, root, run } from '../cluster/lab-fixture.js';
+
+const LONG_MS = 60_000;
+const halab = (...args) => run(join(root, 'lab/bin/halab'), args);
+
+test.for([[[]], [['--one-address']]])(
+  'a web address leads to the roles of that lab, and nowhere else %j',
+  async ([flags]) => {
+    const lab = new LabFixture();
+    onTestFinished(() => lab.end());
+    expect(await lab.halab('up', '--datanodes', '1', '--set', 'dfs.ha.tail-edits.period=1s', ...flags)).toMatchObject({
+      code: 0,
+    });
+    const roles = rolesOf(JSON.parse((await lab.halab('status', '--json')).out)).filter(
+      ({ kind }) => kind !== 'datanode',
+    );
+    const { address, httpPort } = roles.find(({ id }) => id === 'nn2');
+    const url = `http://${address}:${httpPort}`;
+
+    // Neither call polls, so a wrong address would not be contacted.
+    const { endpoints } = await discoverCluster(startOf(url, {}), LONG_MS);
+    const own = roles.flatMap((role) =>
+      [role.port, role.httpPort ?? []].flat().map((port) => `${role.address}:${port}`),
+    );
+    expect(endpoints.map((each) => each.address).sort()).toEqual(own.sort());
+    const unrecognized = { host: createLiveHost({ id: 'watcher' }), user: 'visitor', timeoutMs: LONG_MS };
+    await expect(discover(startOf(url, {}), unrecognized)).rejects.toThrow('so m1 is not contacted');
+
+    const { code, out, err } = await halab('check', '--cluster', url, '--strict', '--wait', '60');
+    expect([code, out.trim()]).toEqual([0, 'READY: nn2 can take over']);
+    expect(err).toContain(`* discovered in ${url}/conf`);
+  },
+);
