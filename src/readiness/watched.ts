@@ -41,8 +41,13 @@ export function activityProblem(
   const process = processProblem(cluster, zkfc);
   if (process !== undefined) return process;
   if (healthChecks === 'stalled') {
-    const level = zkfc.inElection === false ? 'failed' : 'unknown';
-    return problemOf(zkfc, level, `{} {is|are} not checking the health of ${nameNode.id}`, stalled, readLog(zkfc));
+    // Either cut has both effects: Apache's ZKFC also stops its checks while it waits for ZooKeeper.
+    const peers = zkfc.inElection === true ? nameNode.id : `ZooKeeper and ${nameNode.id}`;
+    const remedy = act(`Check that ${zkfc.id} can reach ${peers}, and read its log.`);
+    const idle = `not checking the health of ${nameNode.id}`;
+    return zkfc.inElection === false
+      ? problemOf(zkfc, 'failed', `{} {is|are} not in the election, and ${idle}`, stalled, remedy)
+      : problemOf(zkfc, 'unknown', `{} {is|are} ${idle}`, stalled, remedy);
   }
   if (zkfc.inElection === false && mayJoin) {
     const evidence = `ZooKeeper lists no session of ${zkfc.id} that watches the lock.`;

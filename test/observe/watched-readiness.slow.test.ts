@@ -51,6 +51,7 @@ const MISMATCH = "not ready: the breadcrumb's address is not the one that zkfc2 
 test.for([
   [[], 'ready: nn2 can take over'],
   [['kill zkfc2'], 'not ready: zkfc2 is down'],
+  [[cut('zkfc2', 'nn2'), 90_000], 'not ready: zkfc2 is not in the election, and not checking the health of nn2'],
   [['pause zkfc2'], 'not ready: zkfc2 is frozen'],
   [[{ type: 'fullDisk', on: ['nn2'] }, 2000], 'not ready: nn2 is unhealthy'],
   [['hdfs dfsadmin -fs hdfs://m2:9000 -safemode enter'], 'not ready: nn2 is in safe mode'],
