@@ -1,6 +1,7 @@
 id: HADOOP-18365
 product: hadoop
-title: The active aborts after JournalNodes have got new addresses
+title: After most JournalNodes get new addresses, the active aborts
+harm: outage
 description: |
   When a server returns with a new address, Hadoop's RPC client finds it, but forgets it again as soon as the idle
   connection closes. Each new connection first waits for the old address to time out. Once a majority of the

@@ -1,6 +1,7 @@
 id: HDFS-16688
 product: hadoop
-title: A JournalNode never fetches the edits that it missed
+title: If a peer's name is missing at its start, a JournalNode never syncs
+harm: redundancy
 description: |
   A JournalNode resolves its peers' names when it gets its first request after a start. If one name is missing then, it
   does not start the thread that copies missing segments from its peers, until its next restart. It takes new edits and

@@ -1,6 +1,7 @@
 id: HDFS-16689
 product: hadoop
-title: The standby aborts as it becomes active
+title: If a JournalNode lags during a failover, the standby aborts
+harm: outage
 description: |
   With in-progress tailing, a standby that takes over reads its missing edits from the first majority of JournalNodes
   that answers. If one of those lags, it reads nothing and considers itself up to date. It then finds the unread edits

@@ -1,6 +1,8 @@
 id: HDFS-16836
 product: hadoop
-title: After a rolling upgrade, a standby checkpoints in a busy loop
+title: After missing a rolling upgrade, a standby checkpoints in a busy loop
+harm: slowdown
+needs: rolling-upgrade
 description: |
   A standby that reads the start and the finalization of a rolling upgrade together, for example because it was down
   meanwhile, still tries to save a rollback image. That is impossible after the finalization, so it tries again without

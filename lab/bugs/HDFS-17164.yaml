@@ -1,6 +1,8 @@
 id: HDFS-17164
 product: hadoop
-title: Rolling back a rolling upgrade corrupts files that were appended to
+title: After a rollback, files appended to during the upgrade are corrupt
+harm: data-loss
+needs: rolling-upgrade
 description: |
   During a rolling upgrade, a DataNode keeps deleted blocks for a rollback, but an append changes a replica in place
   and raises its generation stamp. After a rollback, the NameNode expects the old stamp and counts every replica as

@@ -1,6 +1,7 @@
 id: HDFS-17231
 product: hadoop
-title: A NameNode stays in safe mode after its disk has space again
+title: After a full disk is cleared, a NameNode stays in safe mode
+harm: outage
 description: |
   An active NameNode enters safe mode when its disk is nearly full, and does not leave it when space is freed. It
   reports that it is healthy again, so a later failover makes it active, and it rejects every write. The drill imitates

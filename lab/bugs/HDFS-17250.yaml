@@ -1,6 +1,7 @@
 id: HDFS-17250
 product: hadoop
-title: The standby keeps asking a lost host to roll the edit log
+title: After the active's host is lost, a third NameNode's log rolls time out
+harm: slowdown
 description: |
   With three NameNodes, the active's host is lost and another NameNode takes over. The remaining standby asks the lost
   host to roll the edit log, and times out. Its interrupted thread then uses up all retries at once and stops at the

@@ -1,6 +1,7 @@
 id: HDFS-17368
 product: hadoop
 title: After a full disk, a standby stays in safe mode and cannot take over
+harm: outage
 description: |
   An active NameNode enters safe mode when its disk is nearly full, and stays in it as a standby, which does not check
   whether space was freed. With dfs.ha.nn.not-become-active-in-safemode, which exists from 3.3.0 on, it then fails every

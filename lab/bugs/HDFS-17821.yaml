@@ -1,6 +1,7 @@
 id: HDFS-17821
 product: hadoop
-title: With one NameNode down, the standby saves images without pause
+title: While one NameNode is down, the standby saves images without pause
+harm: slowdown
 description: |
   The standby uploads each checkpoint to all other NameNodes, and one failed upload counts as a failed checkpoint. While
   one of three NameNodes is down, the checkpoint period therefore never restarts, and the standby saves and uploads the

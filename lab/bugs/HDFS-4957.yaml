@@ -1,6 +1,7 @@
 id: HDFS-4957
 product: hadoop
-title: One missing JournalNode name stops the standby from taking over
+title: If one JournalNode's name is missing, the standby cannot take over
+harm: outage
 description: |
   A NameNode resolves the name of every JournalNode when it starts or changes its HA state. If one lookup fails, it
   exits, although a majority of the JournalNodes is running. On Kubernetes a pod's name disappears with the pod, so

@@ -1,6 +1,7 @@
 id: ZOOKEEPER-2332
 product: zookeeper
-title: A server cannot start if its last transaction log is empty
+title: If a crash leaves an empty transaction log, the server cannot start
+harm: redundancy
 description: |
   A server creates a transaction log before it writes the file's header. A crash or a full disk between the two leaves
   an empty file, and every later start fails on it. The ensemble then tolerates one failure fewer, and a second server

@@ -1,6 +1,7 @@
 id: ZOOKEEPER-4728
 product: zookeeper
-title: A server that started before its name resolved can never lead
+title: If a server starts before its name resolves, it can never lead
+harm: outage
 description: |
   A server resolves its own name once, at its start, for the port on which it would lead. If the name is missing then,
   as it can be in a new Kubernetes pod, the server still joins later as a follower. When it wins an election it cannot

@@ -1,6 +1,7 @@
 id: ZOOKEEPER-4925
 product: zookeeper
-title: A committed znode is missing on one server
+title: After restarts and a new leader, a server lacks committed znodes
+harm: data-loss
 description: |
   The transactions that a follower receives while it synchronizes are missing from its in-memory log of commits. If it
   later becomes the leader, it brings other servers up to date from that log, and they skip those transactions for

@@ -1,6 +1,7 @@
 id: journal-sync-duplicate
 product: hadoop
-title: A synchronized JournalNode cannot take part in a recovery
+title: After a crash during a log roll, a synced JournalNode refuses recovery
+harm: redundancy
 description: |
   A JournalNode that missed edits keeps its incomplete segment, and its syncer downloads the finalized one beside it.
   It then refuses every recovery of that segment. This matters only if the active dies during a log roll, and no

@@ -1,6 +1,7 @@
 id: mkdirs-not-synced
 product: hadoop
-title: A repeated mkdirs is acknowledged, and lost in the failover
+title: While JournalNodes are cut off, a repeated mkdirs succeeds and is lost
+harm: data-loss
 description: |
   If a directory exists in the active's memory, mkdirs logs no edit and replies without waiting for the journal. The
   edit that created the directory may still be on its way. If the JournalNodes are unreachable, a second call or a

@@ -1,7 +1,9 @@
 id: rollback-edits-purged
 product: hadoop
 foundBy: halab
-title: A long rolling upgrade purges the edits that its rollback needs
+title: After a long rolling upgrade, a rollback lacks the edits that it needs
+harm: outage
+needs: rolling-upgrade
 description: |
   A rollback needs the edit log segment that follows the rollback image, but checkpoints purge it like any other, by
   default after about a million edits. The query still says "Proceed with rolling upgrade". The NameNode that is started

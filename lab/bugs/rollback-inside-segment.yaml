@@ -1,7 +1,9 @@
 id: rollback-inside-segment
 product: hadoop
 foundBy: halab
-title: A rolling upgrade cannot be rolled back with in-progress tailing
+title: After a rolling upgrade with in-progress tailing, a rollback fails
+harm: outage
+needs: rolling-upgrade
 description: |
   With in-progress tailing, the standby has usually read part of the open edit log segment when it saves the rollback
   image. A rollback can discard only whole segments, so the NameNode that is started with -rollingUpgrade rollback

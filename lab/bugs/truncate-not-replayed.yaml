@@ -1,7 +1,9 @@
 id: truncate-not-replayed
 product: hadoop
 foundBy: halab
-title: After a rolling upgrade, a truncation stops NameNodes from starting
+title: After a truncation during a rolling upgrade, NameNodes cannot start
+harm: outage
+needs: rolling-upgrade
 description: |
   During a rolling upgrade, a truncation inside a block copies the block to a new ID. A NameNode that starts after the
   finalization, from an image that precedes the truncation, replays it in place and keeps the old ID. It then rejects

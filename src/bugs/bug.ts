@@ -2,6 +2,7 @@
 import type { Drill } from '../drill/file/drill.js';
 import type { WorkaroundCost } from './cost.js';
 import type { Exposure } from './exposure.js';
+import type { Ranked } from './rank.js';
 import type { Releases } from './releases.js';
 import type { Signature } from './signature.js';
 
@@ -27,10 +28,11 @@ export interface Workaround {
   readonly purposes: readonly Purpose[];
 }
 
-export interface Bug {
+export interface Bug extends Ranked {
   /** Apache's issue key, or a descriptive name if `foundBy` is set. */
   readonly id: string;
   readonly product: BugProduct;
+  /** The trigger, and then the effect. */
   readonly title: string;
   readonly description: string;
   readonly foundBy: 'halab' | undefined;

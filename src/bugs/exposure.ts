@@ -64,6 +64,19 @@ export const isExposed = (exposedBy: readonly Exposure[], site: Site): boolean =
     }
   });
 
+/** Whether the smallest HA cluster is exposed, with default settings and without host names. */
+export const isExposedByDefault = (exposedBy: readonly Exposure[]): boolean =>
+  isExposed(exposedBy, {
+    conf: configurationOf({
+      'dfs.ha.namenodes.ns': 'nn1,nn2',
+      [SHARED_EDITS]: 'qjournal://127.0.0.1;127.0.0.2;127.0.0.3/ns',
+    }),
+    unreadKeys: [],
+    nameservice: 'ns',
+    nameNodeId: 'nn1',
+    zooKeepers: 3,
+  });
+
 function holds(given: Exposure, site: Site): boolean {
   const { key = '', is = '', atLeast, nameNodes, journalNodes, zooKeepers, hostNamesIn } = given;
   const { nameservice, nameNodeId } = site;

@@ -6,7 +6,8 @@ import { listOf, mapOf, may, must, object, turned, word, type ObjectOf, type Val
 import { steps } from '../drill/file/steps.js';
 import { text } from '../drill/file/words.js';
 import { BUG_PRODUCTS, PURPOSES, type Bug, type Purpose } from './bug.js';
-import { exposure } from './exposure.js';
+import { exposure, isExposedByDefault } from './exposure.js';
+import { type BugScope, HARMS } from './rank.js';
 import { releases, statusOf } from './releases.js';
 import { signature } from './signature.js';
 
@@ -46,6 +47,8 @@ const bugShape = object('a bug', {
   id: must(drill.shape, "Apache's issue key, or a descriptive name."),
   product: must(word('product', BUG_PRODUCTS), 'The product that has the bug.'),
   title,
+  harm: must(word('harm', HARMS), 'The worst that follows from the trigger in its title.'),
+  needs: may(word('procedure', ['rolling-upgrade']), 'Set if it occurs only during or after this procedure.'),
   description: must(text, 'What happens, when and why.'),
   foundBy: may(word('finder', ['halab']), 'Set if the bug was found with halab and has no issue key.'),
   releases: must(releases, 'The releases that have it.'),
@@ -82,7 +85,7 @@ export function parseBug(source: string, file: string): Bug {
     });
     checkProof(given, place, node);
     return {
-      ...{ id, product, title: given.title, description, foundBy },
+      ...{ id, product, title: given.title, description, foundBy, harm: given.harm, scope: scopeOf(given) },
       ...{ releases: given.releases, exposedBy, signature: given.signature ?? [] },
       workaround: workaround && {
         text: oneLine(workaround.text),
@@ -98,6 +101,9 @@ export function parseBug(source: string, file: string): Bug {
   });
   return parseShaped(source, file, shape);
 }
+
+const scopeOf = ({ needs, releases: { fixed }, exposedBy = [] }: ValueOf<typeof bugShape>): BugScope =>
+  needs ?? (fixed.length === 0 && isExposedByDefault(exposedBy) ? 'every-cluster' : 'specific');
 
 function checkProof(given: ValueOf<typeof bugShape>, place: Place, node: unknown): void {
   const { affected, fixed } = given.proof;

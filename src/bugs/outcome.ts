@@ -3,11 +3,14 @@ import type { ExpectationResult, RunResult } from '../report/result.js';
 import type { Bug, Purpose } from './bug.js';
 
 export interface BugOutcome {
-  /** `trigger-missed`: the run did not reach the situation in which the bug occurs, so it shows nothing. */
+  /**
+   * `not-reproduced`: the healthy behaviour was observed. `trigger-missed`: the run shows nothing, because it did not
+   * reach the situation in which the bug occurs, or then saw neither the symptom nor the healthy behaviour.
+   */
   readonly verdict: 'reproduced' | 'not-reproduced' | 'trigger-missed';
   /** What was observed of the bug, of its absence, or of the missed trigger. */
   readonly evidence: readonly string[];
-  /** If the bug was not reproduced: whatever else went wrong. A fix or a workaround is proven only if it is empty. */
+  /** If the symptom was absent: whatever else went wrong. A fix or a workaround is proven only if it is empty. */
   readonly otherFailures: readonly string[];
   /** If the bug was not reproduced: what was observed of the workaround's cost. */
   readonly costEvidence: readonly string[];
@@ -31,15 +34,18 @@ export function outcomeOf({ purposes }: Pick<Bug, 'purposes'>, run: RunResult): 
   if (missed.length > 0) return { verdict: 'trigger-missed', evidence: missed, ...NO_FINDINGS };
   if (failed('symptom').length === 0)
     return { verdict: 'reproduced', evidence: textsOf(of('symptom')), ...NO_FINDINGS };
+  const damage = [...run.violations.map(({ message }) => message), ...(run.client?.lost.slice(0, 1) ?? [])];
+  if (failed('healthy').length > 0)
+    return {
+      verdict: 'trigger-missed',
+      evidence: failed('symptom'),
+      otherFailures: [...failed('healthy'), ...damage],
+      costEvidence: [],
+    };
   return {
     verdict: 'not-reproduced',
     evidence: [...failed('symptom'), ...passed('healthy')],
-    otherFailures: [
-      ...failed('healthy'),
-      ...failed('cost').map((text) => `the cost is not as stated: ${text}`),
-      ...run.violations.map(({ message }) => message),
-      ...(run.client?.lost.slice(0, 1) ?? []),
-    ],
+    otherFailures: [...failed('cost').map((text) => `the cost is not as stated: ${text}`), ...damage],
     costEvidence: passed('cost'),
   };
 }

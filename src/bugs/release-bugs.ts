@@ -1,9 +1,9 @@
 /** The known bugs of a release, as plain data: the JSON of `predict` and `check` has it. */
 import type { Condition } from '../conditions/condition.js';
 import type { WorkaroundCost } from './cost.js';
+import type { Ranked } from './rank.js';
 
-export interface ExposedBug {
-  readonly id: string;
+export interface ExposedBug extends Ranked {
   readonly title: string;
   /** The next release that has the fix. Null if none is known. */
   readonly fixedIn: string | null;
@@ -23,7 +23,7 @@ export interface ReleaseBugs {
   /**
    * `release`: Apache's release has the bugs. Otherwise they are only possible. `line`: some releases of a line such as
    * 3.3 have them. `vendor`: Apache's release with the same number has them. `unlisted`: the catalogue does not know
-   * the version, and the last release before it has them.
+   * the version, and the nearest release that it knows has them.
    */
   readonly basis: 'release' | 'line' | 'vendor' | 'unlisted';
   /** The daemons that run it. Empty in a prediction. */

@@ -51,6 +51,19 @@ export function statusOf({ releases }: { readonly releases: Releases }, version:
   return (['affected', 'fixed', 'unaffected'] as const).find((list) => releases[list].some(contains)) ?? 'unknown';
 }
 
+/**
+ * The range that contains a release, or else the neighbouring range that shares more of its number. Lines are developed
+ * in parallel, so 3.1.1 is like 3.1.2 and unlike 2.10.2. Undefined if its line precedes all ranges.
+ */
+export function nearestRange(all: readonly ReleaseRange[], number: string): ReleaseRange | undefined {
+  const sorted = all.toSorted((a, b) => compareVersions(a.first, b.first));
+  const before = sorted.findLast(({ first }) => compareVersions(first, number) <= 0);
+  const after = sorted.find(({ first }) => compareVersions(first, number) > 0);
+  if (after === undefined || (before && compareVersions(number, before.last ?? number) <= 0)) return before;
+  const sharedParts = (other: string): number => other.split('.').findIndex((it, at) => it !== number.split('.')[at]);
+  return sharedParts(after.first) > (before?.last === undefined ? 1 : sharedParts(before.last)) ? after : before;
+}
+
 export const rangesText = (ranges: readonly ReleaseRange[]): string => ranges.map(({ written }) => written).join(', ');
 
 const RANGE = /^(\d+\.\d+\.\d+)(?: to (\d+\.\d+\.\d+)|( and later))?$/;

@@ -1,5 +1,6 @@
-/** The known bugs of a cluster's releases for a terminal, one line each. */
+/** The known bugs of a cluster's releases for a terminal, the most harmful first. */
 import { PRODUCTS } from '../cluster/plan/releases.js';
+import { foldedText, HARM_TEXTS, rankBugs } from './rank.js';
 import type { ExposedBug, ReleaseBugs } from './release-bugs.js';
 import type { TextPage } from '../report/text-page.js';
 
@@ -9,12 +10,12 @@ const CAVEATS: Readonly<Record<ReleaseBugs['basis'], string>> = {
   vendor:
     "This is not Apache's build. Vendors backport fixes and features, so the number proves nothing: the list is " +
     "that of Apache's nearest release. Ask the vendor.",
-  unlisted: 'The catalogue does not cover this release. The list is that of the last release before it, if any.',
+  unlisted: 'The catalogue does not cover this release. The list is that of the nearest that it covers, if any.',
 };
 const INCOMPLETE = 'The catalogue has only bugs that halab has reproduced. Every release has others.';
 
 export interface BugsView {
-  /** Adds each bug's settings, effect and remedies. */
+  /** Lists every bug, with its settings, effect and remedies. */
   readonly isVerbose: boolean;
   /** Adds each bug's nameservices. */
   readonly isFederated?: boolean;
@@ -34,7 +35,10 @@ export function addKnownBugs(page: TextPage, releases: readonly ReleaseBugs[], v
     const heading = `Known bugs that ${release} ${basis === 'release' ? 'has' : 'may have'} with these settings:`;
     const none = basis === 'release' ? ' none in the catalogue' : ' unknown';
     page.paragraph('', [heading, 'strong'], bugs.length === 0 ? none : '');
-    for (const bug of bugs) addBug(page, bug, view);
+    const isUpgrading = releases.some((each) => each.product === product && (each.version ?? version) !== version);
+    const { listed, folded } = rankBugs(bugs, { ...view, isUpgrading });
+    for (const bug of listed) addBug(page, bug, view);
+    if (folded.length > 0) page.paragraph('  ', foldedText(folded));
     if (basis !== 'release') page.paragraph('  ', CAVEATS[basis]);
   }
   page.paragraph('', INCOMPLETE);
@@ -42,10 +46,10 @@ export function addKnownBugs(page: TextPage, releases: readonly ReleaseBugs[], v
 }
 
 function addBug(page: TextPage, bug: ExposedBug, { isVerbose, isFederated }: BugsView): void {
-  const { id, title, fixedIn, exposedBy, nameservices, condition } = bug;
+  const { id, title, harm, fixedIn, exposedBy, nameservices, condition } = bug;
   const where = isFederated === true ? ` [${nameservices.join(', ')}]` : '';
   const fix = fixedIn === null ? 'no fix known' : `fixed in ${fixedIn}`;
-  page.paragraph([`  ${id}: `, 'warn'], `${title} (${fix})${where}`);
+  page.paragraph([`  ${id}: `, 'warn'], `${title} (${HARM_TEXTS[harm]}; ${fix})${where}`);
   if (!isVerbose) return;
   if (exposedBy.length > 0) page.paragraph('    Exposed by: ', exposedBy.join('; '));
   page.paragraph('    ', condition.consequence);

@@ -5,7 +5,7 @@ import { conditionOfBug, fixAfter } from './advice.js';
 import type { Bug, BugProduct } from './bug.js';
 import { exposureText, isExposed, type Site } from './exposure.js';
 import type { ExposedBug, ReleaseBugs } from './release-bugs.js';
-import { parseRelease, statusOf } from './releases.js';
+import { nearestRange, parseRelease, statusOf } from './releases.js';
 
 /** Installed is the software of one daemon, or of all daemons of a product. */
 export interface Installed {
@@ -53,10 +53,7 @@ function affectedRelease(bug: Bug, version: string): string | undefined {
   }
   const number = parseRelease(version)?.number;
   if (number === undefined) return undefined;
-  const nearest = [...affected, ...fixed, ...unaffected]
-    .filter(({ first }) => isUpTo(first, number))
-    .sort((a, b) => compareVersions(a.first, b.first))
-    .at(-1);
+  const nearest = nearestRange([...affected, ...fixed, ...unaffected], number);
   return nearest !== undefined && affected.includes(nearest) ? number : undefined;
 }
 
@@ -71,6 +68,8 @@ function exposedBug(bug: Bug, release: string, sites: readonly Site[]): ExposedB
   return {
     id: bug.id,
     title: bug.title,
+    harm: bug.harm,
+    scope: bug.scope,
     fixedIn,
     exposedBy: bug.exposedBy.map(exposureText),
     nameservices: [...new Set(sites.map(({ nameservice }) => nameservice))],

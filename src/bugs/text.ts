@@ -6,6 +6,7 @@ import type { Bug } from './bug.js';
 import { costTexts, type WorkaroundCost } from './cost.js';
 import { exposureText } from './exposure.js';
 import type { BugOutcome } from './outcome.js';
+import { HARM_TEXTS } from './rank.js';
 import { parseRelease, rangesText, statusOf, type ReleaseRange } from './releases.js';
 
 /** The first fixed release of each line. */
@@ -22,7 +23,7 @@ export function bugJson(bug: Bug, version?: string): object {
   const { id, product, title, description, foundBy, releases, proof } = bug;
   const written = (ranges: readonly ReleaseRange[]): readonly string[] => ranges.map((range) => range.written);
   return {
-    ...{ id, product, title, description, foundBy: foundBy ?? null },
+    ...{ id, product, title, description, foundBy: foundBy ?? null, harm: bug.harm, scope: bug.scope },
     affected: written(releases.affected),
     fixed: written(releases.fixed),
     unaffected: written(releases.unaffected),
@@ -60,6 +61,7 @@ export function bugPage(bug: Bug, { style, version, verbose }: BugPageOptions): 
   page.gap();
   if (version !== undefined)
     addField(page, 'Yours', [`${releaseText({ product, version })}: ${statusText(bug, version)}`]);
+  addField(page, 'Harm', [HARM_TEXTS[bug.harm].replace(/^./, (first) => first.toUpperCase())]);
   addField(page, 'Affected', [releaseText({ product, version: rangesText(releases.affected) })]);
   addField(page, 'Fixed', [rangesText(releases.fixed) || 'No fix is known']);
   if (bug.foundBy !== undefined) addField(page, 'Found', ['With halab. We know of no report to Apache']);

@@ -1,4 +1,4 @@
-/** A run shows a bug only by its symptom, and its absence only if the trigger was reached. */
+/** A run shows a bug only by its symptom, and its absence only by the trigger and the healthy behaviour. */
 import { expect, test } from 'vitest';
 import { outcomeOf } from '../../src/bugs/outcome.js';
 import { sampleBug } from './sample.js';
@@ -17,8 +17,10 @@ test.each([
   ['+++-', {}, 'reproduced', []],
   ['+--+', {}, 'not-reproduced', []],
   ['++-+', {}, 'not-reproduced', []],
-  ['+---', {}, 'not-reproduced', ['healthy: d']],
-  ['+--?', {}, 'not-reproduced', ['healthy: not checked: r']],
+  ['++--', {}, 'trigger-missed', ['healthy: d']],
+  ['+-+-', { client: { lost: ['/a is lost'] } }, 'trigger-missed', ['healthy: d', '/a is lost']],
+  ['+---', {}, 'trigger-missed', ['healthy: d']],
+  ['+--?', {}, 'trigger-missed', ['healthy: not checked: r']],
   ['+--+', { violations: [{ message: 'two actives' }] }, 'not-reproduced', ['two actives']],
   ['+--+', { client: { lost: ['/a is lost'] } }, 'not-reproduced', ['/a is lost']],
   ['---+', {}, 'trigger-missed', []],

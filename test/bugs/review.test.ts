@@ -1,6 +1,7 @@
 /** Which bugs a release and its settings expose, and how that is printed. */
 import { describe, expect, test } from 'vitest';
 import { bareVersion } from '../../src/bugs/advice.js';
+import { knownBugs } from '../../src/bugs/catalogue.js';
 import { isExposed } from '../../src/bugs/exposure.js';
 import { addKnownBugs } from '../../src/bugs/review-text.js';
 import { reviewBugs, type Installed } from '../../src/bugs/review.js';
@@ -74,7 +75,7 @@ test.each([
 test('a bug takes one line, and its advice needs --verbose', () => {
   expect(textOf([hadoop('3.3.6')]).split('\n')).toEqual([
     'Known bugs that Hadoop 3.3.6 has with these settings:',
-    '  HDFS-1: A title (fixed in 3.4.0)',
+    '  HDFS-1: A title (outage; fixed in 3.4.0)',
     expect.stringContaining('Every release has others.'),
     expect.stringContaining('`halab bugs ID`'),
   ]);
@@ -102,6 +103,62 @@ test("during an upgrade, a NameNode's bug is not attributed to the JournalNodes"
   ]);
   expect(textOf(all)).toContain('Hadoop 3.3.6 (nn1) has');
   expect(reviewBugs([bug], [journalNode])[0]?.bugs).toHaveLength(1);
+});
+
+describe('in the catalogue', () => {
+  const review = (versions: readonly string[], values = {}) => {
+    const sites = [site({ [EDITS]: 'qjournal://a:1;b:1;c:1/a', ...values })];
+    return reviewBugs(
+      knownBugs(),
+      versions.map((version) => hadoop(version, { sites })),
+    );
+  };
+  function printed(versions: readonly string[], isVerbose = false) {
+    const page = new TextPage(PLAIN_STYLE);
+    addKnownBugs(page, review(versions), { isVerbose });
+    const text = page.toString();
+    return { text: text.replace(/\s+/g, ' '), listed: text.match(/(?<=^ {2})[\w-]+(?=: )/gm) };
+  }
+
+  test.each([
+    ['3.1.1.7.1.9.0-387', '3.1.2'],
+    ['3.1.1', '3.1.2'],
+    ['3.1.0', '3.1.2'],
+    ['3.0.0-cdh6.3.2', '3.1.2'],
+    ['2.10.3', '2.10.2'],
+    ['3.3.7', '3.3.6'],
+    ['3.6.0', '3.5.0'],
+  ])('%s gets the list of %s', (version, nearest) => {
+    const [own, other] = review([version, nearest], { [TAILING]: 'true' }).map(({ bugs }) => bugs.map(({ id }) => id));
+    expect(own).toEqual(other);
+  });
+
+  test('the bugs of every cluster and of upgrades share a line, and the data keeps them', () => {
+    const { text, listed } = printed(['3.4.1']);
+    expect(listed).toEqual(['HDFS-4957', 'HDFS-16688']);
+    expect(text).toContain(
+      '2 in every cluster (mkdirs-not-synced, journal-sync-duplicate) and 3 with a rolling upgrade',
+    );
+    expect(review(['3.4.1'])[0]?.bugs).toHaveLength(7);
+  });
+
+  test('a bug that another release fixes has its own line, whatever the settings', () => {
+    expect(printed(['3.3.6']).listed).toEqual(['HDFS-4957', 'HDFS-17231', 'HDFS-16688']);
+  });
+
+  test('--verbose lists all, with data loss first', () => {
+    const { listed } = printed(['3.4.1'], true);
+    expect(listed).toHaveLength(7);
+    expect(listed?.slice(0, 2)).toEqual(['HDFS-17164', 'mkdirs-not-synced']);
+  });
+
+  test('the bugs of upgrades are listed while the daemons run different releases', () => {
+    expect(printed(['3.3.6', '3.4.1']).listed?.[0]).toBe('HDFS-17164');
+  });
+
+  test('every title begins with its trigger', () => {
+    for (const { title } of knownBugs()) expect(title).toMatch(/^(?:If|After|While) .+, /);
+  });
 });
 
 describe('an exposure', () => {

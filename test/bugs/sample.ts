@@ -6,6 +6,7 @@ const SAMPLE = {
   id: 'HDFS-1',
   product: 'hadoop',
   title: 'A title',
+  harm: 'outage',
   description: 'What happens.',
   releases: {
     affected: ['3.2.4', '3.3.0 to 3.3.6'],

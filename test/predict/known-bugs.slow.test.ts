@@ -15,7 +15,7 @@ const idsOf = ({ knownBugs }: Awaited<ReturnType<typeof predict>>): string[] =>
 
 test('a bug is named only for a release, and changes nothing else', async () => {
   const [without, named] = [await reviewed({}), await reviewed({ hadoop: '3.3.6' })];
-  expect(reviewText(named, 100, true)).toMatch(new RegExp(`^  ${BUG}: .*\\(fixed in 3\\.4\\.0\\)$`, 'm'));
+  expect(reviewText(named, 100, true)).toMatch(new RegExp(`^  ${BUG}: .*\\(outage; fixed in 3\\.4\\.0\\)$`, 'm'));
   expect(reviewText(without, 100, true)).not.toContain('Known bugs');
   expect({ ...named, knownBugs: [] }).toEqual(without);
 });

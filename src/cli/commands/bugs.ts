@@ -3,6 +3,7 @@ import { reproduceBug } from '../../api/bugs.js';
 import { LabError } from '../../base/errors.js';
 import { BUG_PRODUCTS, type Bug, type BugProduct } from '../../bugs/bug.js';
 import { findBug, knownBugs } from '../../bugs/catalogue.js';
+import { foldedText, rankBugs } from '../../bugs/rank.js';
 import { parseRelease, statusOf } from '../../bugs/releases.js';
 import { bugJson, bugPage, fixedInText, outcomePage } from '../../bugs/text.js';
 import { PRODUCTS } from '../../cluster/plan/releases.js';
@@ -36,7 +37,7 @@ export async function bugsCommand(id: string | undefined, options: BugsOptions):
     const versions = versionsOf(options);
     const bugs = knownBugs().filter(({ product }) => Object.keys(versions).length === 0 || product in versions);
     if (json) printJson(bugs.map((bug) => bugJson(bug, versions[bug.product])));
-    else printList(bugs, versions);
+    else printList(bugs, versions, verbose);
     return Exit.OK;
   }
   const bug = findBug(id);
@@ -60,19 +61,26 @@ function versionsOf(options: BugsOptions): Versions {
   );
 }
 
-function printList(bugs: readonly Bug[], versions: Versions): void {
+function printList(bugs: readonly Bug[], versions: Versions, isVerbose: boolean): void {
   const given = Object.values(versions);
-  const rows = bugs.map((bug) => {
+  const isAbsent = (bug: Bug): boolean => ['fixed', 'unaffected'].includes(statusOf(bug, versions[bug.product] ?? ''));
+  const { listed, folded } = rankBugs(
+    bugs.filter((bug) => !isAbsent(bug)),
+    { isVerbose },
+  );
+  const shown = [...listed, ...rankBugs(bugs.filter(isAbsent), { isVerbose: true }).listed];
+  const rows = shown.map((bug) => {
     const version = versions[bug.product];
     const title = `${bug.title}${bug.foundBy ? ' *' : ''}`;
     return [bug.id, fixedInText(bug) || '-', ...(version === undefined ? [] : [statusOf(bug, version)]), title];
   });
   print(table([['BUG', 'FIXED IN', ...(given.length === 0 ? [] : ['STATUS']), 'TITLE'], ...rows]));
   print('');
-  if (bugs.some(({ foundBy }) => foundBy)) print('* Found with halab.');
+  if (folded.length > 0) print(`Also ${foldedText(folded)}`);
+  if (shown.some(({ foundBy }) => foundBy)) print('* Found with halab.');
   for (const version of given.filter((each) => parseRelease(each)?.isVendor))
     print(`The version ${version} proves nothing, because vendors backport fixes. Test the build with --reproduce.`);
-  print('These are only the bugs that halab can reproduce. `halab bugs ID` describes one.');
+  print('These are only the bugs that halab can reproduce, the most harmful first. `halab bugs ID` describes one.');
 }
 
 async function run(bug: Bug, options: BugsOptions): Promise<number> {
