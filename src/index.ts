@@ -22,7 +22,7 @@ export type { WorkaroundCost } from './bugs/cost.js';
 export type { ExposedBug, ReleaseBugs } from './bugs/release-bugs.js';
 export type { Condition } from './conditions/condition.js';
 export type { KillActiveResult } from './drill/kill-active/result.js';
-export type { BugMatch, CauseName, Claim, Evidence } from './explain/incident.js';
+export type { BugMatch, CauseName, Claim, Evidence, Intervention } from './explain/incident.js';
 export type { ExplainedIncident as Incident } from './explain/output/explanation.js';
 export type { Problem } from './explain/problems/problem.js';
 export type { ProblemCause } from './explain/problems/rules.js';

@@ -71,6 +71,10 @@ export const STORAGE = {
     ],
     keys: ['dfs.client.use.datanode.hostname', 'dfs.datanode.du.reserved'],
     variants: {
+      'unreported': {
+        remedies: ['Check "Last contact" in `hdfs dfsadmin -report`, and that the DataNodes can reach every NameNode.'],
+        keys: [],
+      },
       'none-live': { remedies: ["No DataNode is registered with this NameNode. Read a DataNode's log."], keys: [] },
       'excluded': {
         remedies: ['The client failed to write to every DataNode. Check that it can reach their addresses.'],

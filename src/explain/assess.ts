@@ -7,6 +7,8 @@ import { byTime, isTimed, lengthMs, logsAfter, MINUTE_MS, named } from './observ
 import { claimOf } from './rules/claims.js';
 import { isUnnoticed, slowCatchUp, standbyDaemons } from './rules/conditions.js';
 import { CONSEQUENCES } from './rules/consequences.js';
+import { superseded } from './rules/epochs.js';
+import { INTERVENTIONS } from './rules/interventions.js';
 import { obstaclesOf } from './rules/obstacles.js';
 import { evaluate } from './rules/rule.js';
 import { TRIGGERS } from './rules/triggers.js';
@@ -25,12 +27,20 @@ export function assess(scene: Scene): Incident | undefined {
   const [obstacle] = obstacles;
   if (trigger === undefined && obstacle === undefined) return undefined;
   const consequences = evaluate(CONSEQUENCES, scene);
+  const interventions = evaluate(INTERVENTIONS, scene)
+    .filter(
+      ({ evidence }) =>
+        !evidence.some((seen) => seen === trigger?.evidence[0] && trigger.rule.name === 'manual-failover'),
+    )
+    .sort((a, b) => (a.evidence[0]?.at ?? 0) - (b.evidence[0]?.at ?? 0));
   const claims = [
     ...(trigger ? [claimOf('trigger', trigger, scene)] : []),
     ...obstacles.map((verdict) => claimOf('obstacle', verdict, scene)),
     ...consequences.map((verdict) => claimOf('consequence', verdict, scene)),
   ];
-  const cited = [trigger, ...obstacles, ...consequences].flatMap((verdict) => verdict?.evidence ?? []);
+  const cited = [trigger, ...obstacles, ...interventions, ...consequences].flatMap(
+    (verdict) => verdict?.evidence ?? [],
+  );
   const stall = trigger?.evidence.slice(0, 1).find(STALL_MESSAGES);
   const { notes, ...timing } = timingOf(scene, trigger, cited);
   return {
@@ -43,19 +53,22 @@ export function assess(scene: Scene): Incident | undefined {
     nameservice: scene.daemons.map(({ member }) => member?.nameservice).find(Boolean) ?? null,
     summary: (trigger?.rule.name === 'cannot-tell' && obstacle ? claims[1] : claims[0])?.summary ?? '',
     claims,
+    interventions: interventions.map((verdict) => claimOf('intervention', verdict, scene)),
     ...timing,
     pauseMs: stall === undefined ? null : lengthMs(stall),
     notes: [...notes, ...caveatsOf(scene)],
   };
 }
 
-/** A first election, warnings that the cluster outlived, or the restart of a standby. */
+/** A first election, warnings that the cluster outlived, one JournalNode's refusal, or the restart of a standby. */
 function isRoutine(scene: Scene): boolean {
   const {
     episode: { alarms, promotion },
     all,
     attempt,
   } = scene;
+  const serious = alarms.filter(isSerious);
+  if (serious.length > 0 && serious.every(named('epoch-refused')) && !superseded(scene)) return true;
   if (alarms.some(({ pattern }) => pattern.alarm === 'fatal')) return false;
   // After a reconnection, the ZKFC that still holds the lock repeats the election.
   if (

@@ -9,6 +9,8 @@ import type { Log, LogRecord } from './input/record.js';
 import type { TimeRange } from './input/repeats.js';
 import type { HostSetting } from './input/settings.js';
 import { byTime, type Daemon, firstValue, groupBy, lengthMs, named, type Observation } from './observation.js';
+import { overlaps } from './output/time-range.js';
+import { failuresAfter, withDataFailures } from './problems/data-failures.js';
 import { type Citation, findProblems } from './problems/find-problems.js';
 import { findBugs, withKnownBugs } from './problems/known-bugs.js';
 import { NOTICE_MS } from './problems/periods.js';
@@ -33,18 +35,29 @@ export function diagnose(
   const assessed = byNameservice(daemons).flatMap(incidentsOf);
   const incidents = assessed.map(({ incident }) => incident).sort((a, b) => (a.startMs ?? 0) - (b.startMs ?? 0));
   const entries = entriesOf(sources);
-  const explained = new Set(assessed.flatMap(({ records }) => records));
+  const failures = failuresAfter(incidents, entries);
+  // An incident that the report leaves out explains nothing in it.
+  const reported = assessed.filter(({ incident }) => overlaps(incident, range));
+  const explained = new Set(
+    reported.flatMap(({ incident, records }) => [
+      ...records,
+      ...(failures.get(incident) ?? []).map(({ entry }) => entry.record),
+    ]),
+  );
   const hostNames = [...daemons.map(({ host }) => host), ...members.flatMap(({ host, address }) => [host, address])];
   const ignored =
     foreign.length === 0
       ? []
       : [`Only errors are read from the logs of other services, such as YARN or DataNodes: ${fileList(foreign)}`];
-  const citations = assessed.flatMap((each) => each.citations);
+  const citations = reported.flatMap((each) => each.citations);
   const sightings = findBugs(bugs, entries);
-  const problems = findProblems({ entries, daemons, incidents, settings }, { explained, citations }, range, sightings);
+  const input = { entries, daemons, incidents: reported.map(({ incident }) => incident), settings };
+  const problems = findProblems(input, { explained, citations }, range, sightings);
   const isClean = incidents.length + problems.length === 0;
   return {
-    incidents: incidents.map((incident) => withKnownBugs(incident, sightings)),
+    incidents: incidents.map((incident) =>
+      withKnownBugs(withDataFailures(incident, failures.get(incident)), sightings),
+    ),
     problems,
     doubts: doubtsOf(entries, daemons, range),
     daemons: describe(sources),
@@ -69,8 +82,8 @@ function byNameservice(daemons: readonly Daemon[]): readonly (readonly Daemon[])
   return [...groups.values()].map((group) => [...group, ...shared]);
 }
 
-/** How long after a takeover these daemons can still log its effects. */
-const LATEST_EFFECT_MS: Partial<Record<DaemonKind, number>> = { zkfc: 0, zookeeper: NOTICE_MS };
+/** How long after a takeover a daemon can still notice its effects. */
+const latestEffectMs = (kind: DaemonKind): number => (kind === 'zkfc' ? 0 : NOTICE_MS);
 
 interface Assessed {
   readonly incident: Incident;
@@ -104,18 +117,20 @@ function citationsOf({ claims }: Incident, { all }: Scene): Assessed['citations'
 
 /**
  * The scene's known messages. An error or exit counts only if it is cited, and a fault only if a cause cites it. So
- * does what a ZKFC or ZooKeeper server logs after the takeover, unless it is the old active's ZKFC waking up.
+ * does what is logged after the takeover, unless the old active is waking up. A citation covers the repetitions of its
+ * message only until then, because a later one is a new failure.
  */
 function accountedFor({ claims, failure }: Incident, { all, episode }: Scene): readonly LogRecord[] {
   const causes = claims.flatMap(({ part, evidence }) => (part === 'consequence' ? [] : evidence));
   const quoted = [...claims.flatMap(({ evidence }) => evidence), ...(failure ? [failure] : [])];
-  const isCited = ({ name, daemon, record }: Observation, evidence: readonly Evidence[]): boolean =>
+  const isCited = (seen: Observation, evidence: readonly Evidence[]): boolean =>
     evidence.some(
       ({ message, daemon: id, file, line }) =>
-        (message === name && id === daemon.id) || (file === record.file && line === record.line),
+        (message === seen.name && id === seen.daemon.id && !isLater(seen)) ||
+        (file === seen.record.file && line === seen.record.line),
     );
   const isLater = (seen: Observation): boolean =>
-    seen.at - (episode.promotion?.at ?? Infinity) > (LATEST_EFFECT_MS[seen.daemon.kind] ?? Infinity) &&
+    seen.at - (episode.promotion?.at ?? Infinity) > latestEffectMs(seen.daemon.kind) &&
     !episode.aftermath.includes(seen);
   const needsCitation = (seen: Observation): boolean =>
     isLater(seen) ||

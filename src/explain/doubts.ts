@@ -23,6 +23,9 @@ export function fileList(files: readonly string[]): string {
 }
 
 export function doubtsOf(entries: readonly Entry[], daemons: readonly Daemon[], range: TimeRange): readonly string[] {
+  const command = entries[0]?.command;
+  if (command !== undefined && entries.every((entry) => entry.command !== undefined))
+    return [`The input is the output of \`${command}\`, which exits when it is done. It has no daemon's log.`];
   if (daemons.length === 0)
     return ['The input has no log of a NameNode, ZKFC, JournalNode or ZooKeeper server that could be recognized.'];
   return [

@@ -17,7 +17,13 @@ export type ConsequenceName =
   | 'epoch-fenced'
   | 'zkfc-exited'
   | 'safe-mode'
-  | 'journalnode-dropped';
+  | 'journalnode-dropped'
+  | 'writes-failed'
+  | 'reads-failed';
+
+export const isDataFailure = (name: ConsequenceName): boolean => name === 'writes-failed' || name === 'reads-failed';
+
+export type InterventionName = 'forced-demotion' | 'forced-promotion' | 'requested-failover' | 'forced-safe-mode-exit';
 
 /** Distinguishes the forms of a cause that need different remedies. */
 export type CauseVariant =
@@ -37,6 +43,8 @@ export type CauseVariant =
   | 'script'
   | 'not-configured'
   | 'unfinished'
+  // manual-failover
+  | 'forced'
   // jvm-pause
   | 'gc'
   | 'host'
@@ -76,7 +84,7 @@ export interface LoggedDaemon {
 export interface Evidence {
   readonly file: string;
   readonly line: number;
-  /** The id of the daemon that logged it. In a problem it can be `unknown`. */
+  /** The id of the daemon that logged it. In a problem, and for a client, it can be `unknown`. */
   readonly daemon: string;
   /** The timestamp read as UTC and corrected by the daemon's clock offset. */
   readonly atMs: number | null;
@@ -127,6 +135,12 @@ export interface Claim {
   readonly keys: readonly string[];
   /** Present if the evidence is the signature of a known bug. */
   readonly knownBug?: BugMatch;
+}
+
+/** What an administrator did during an incident. */
+export interface Intervention extends Omit<Claim, 'part' | 'name'> {
+  readonly part: 'intervention';
+  readonly name: InterventionName;
 }
 
 /** A timer that ran to its end during a phase. */
@@ -183,6 +197,8 @@ export interface Incident {
   readonly summary: string;
   /** The trigger, the obstacles and the consequences, in that order. */
   readonly claims: readonly Claim[];
+  /** In the order of their times. One that began the incident is its trigger instead. */
+  readonly interventions: readonly Intervention[];
   /** The record with the exception that ended the last failed attempt to take over. Null if no attempt failed. */
   readonly failure: Evidence | null;
   /** The phases that the logs mark. After a takeover they add up to `durationMs`. */

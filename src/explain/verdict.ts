@@ -1,6 +1,6 @@
 /** The overall answer. Only input that was understood and is clean is `healthy`. */
 import { fileList } from './doubts.js';
-import type { Analysis, Incident } from './incident.js';
+import { type Analysis, type Incident, isDataFailure } from './incident.js';
 import type { LogSet, Unread } from './input/record.js';
 import type { TimeRange } from './input/repeats.js';
 
@@ -26,6 +26,9 @@ export function judge(
     ...(skipped.length > 0 ? [`All or part of ${fileList(skipped)} was skipped or not understood.`] : []),
     ...(isCut ? ['Part of the period was dropped for lack of memory.'] : []),
     ...(before?.to === null ? ['The last incident before the specified period ended without a takeover.'] : []),
+    ...(before?.consequences.some(isDataFailure)
+      ? ['Reads or writes failed after the last takeover before the specified period.']
+      : []),
   ];
   return { verdict: doubts.length > 0 ? 'cannot-tell' : 'healthy', doubts };
 }

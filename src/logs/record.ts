@@ -22,4 +22,6 @@ export interface LogRecord {
   readonly message: string;
   /** The number of similar records that the reader dropped just before this one, to bound its memory. */
   readonly omitted?: number;
+  /** How long a client had waited for the first report of this record's block, if that is long enough to give up. */
+  readonly blockWaitMs?: number;
 }

@@ -9,6 +9,7 @@ import { parseTopology, ROLE_NAMES, readTopology } from '../../src/config/topolo
 import { drillSchema, parseDrill } from '../../src/drill/file/drill.js';
 import { EVENT_FIELDS } from '../../src/drill/file/event-fields.js';
 import { CONSEQUENCES } from '../../src/explain/rules/consequences.js';
+import { INTERVENTIONS } from '../../src/explain/rules/interventions.js';
 import { OBSTACLES } from '../../src/explain/rules/obstacles.js';
 import { TRIGGERS } from '../../src/explain/rules/triggers.js';
 import { codeBlocks, GUIDE, readPage, root } from './pages.js';
@@ -115,8 +116,10 @@ describe('the causes of halab explain', () => {
     expect(new Set(keyRows(causes).map(([name]) => name))).toEqual(new Set(reported));
   });
 
-  test('every consequence is listed', () => {
-    expect(undocumented(consequences, new Set(CONSEQUENCES.map(({ name }) => name)))).toEqual([]);
+  test('every consequence and intervention is listed', () => {
+    expect(undocumented(consequences, new Set([...CONSEQUENCES, ...INTERVENTIONS].map(({ name }) => name)))).toEqual(
+      [],
+    );
   });
 });
 

@@ -1,7 +1,7 @@
 /** Writes a drill that reproduces an incident on the default cluster. It passes if the incident happens again. */
 import { Document, isMap, visit } from 'yaml';
 import { LabError } from '../../base/errors.js';
-import type { Diagnosis, Evidence, Incident } from '../incident.js';
+import { type Diagnosis, type Evidence, type Incident, isDataFailure } from '../incident.js';
 import {
   type DrillItem,
   type Injection,
@@ -84,6 +84,9 @@ export function planDrill(incident: Incident): DrillPlan {
     ...incident.obstacles
       .filter((name) => !names.includes(name))
       .map((name) => `${name === 'cannot-tell' ? 'An undecided obstacle' : `The obstacle ${name}`} is not injected.`),
+    ...(variant === 'forced' ? ['The forced transition is replaced by a graceful failover.'] : []),
+    ...incident.interventions.map(({ name }) => `The intervention ${name} is not reproduced.`),
+    ...incident.consequences.filter(isDataFailure).map((name) => `The cause of ${name} is not injected.`),
     ...(takesOver || incident.to === null ? [] : ['The repair that ended the real outage is not reproduced.']),
     ...(takesOver && incident.to === null ? ['The logs do not show how the incident ended.'] : []),
   ];

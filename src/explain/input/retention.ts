@@ -2,6 +2,7 @@
  * One memory budget for the records of all logs. When it runs out, every log keeps fewer repetitions. After that, all
  * logs give up the same period, so that the incidents that remain are complete.
  */
+import { BlockWaits } from './block-waits.js';
 import { signatureOf } from './complaints.js';
 import { LOG_LIMITS, logLimitError, sizeText } from './limits.js';
 import type { LogRecord } from './record.js';
@@ -19,6 +20,7 @@ const RANGE_MARGIN_MS = 27 * 3_600_000;
 export interface RecordList {
   readonly records: LogRecord[];
   readonly signatures: Set<string>;
+  readonly waits: BlockWaits;
   kept: Kept[];
   bytes: number;
   thinAtBytes: number;
@@ -47,7 +49,14 @@ export class Retention {
   }
 
   newList(): RecordList {
-    const list = { records: [], signatures: new Set<string>(), kept: [], bytes: 0, thinAtBytes: THIN_EVERY_BYTES };
+    const list = {
+      records: [],
+      signatures: new Set<string>(),
+      waits: new BlockWaits(),
+      kept: [],
+      bytes: 0,
+      thinAtBytes: THIN_EVERY_BYTES,
+    };
     this.#lists.push(list);
     return list;
   }
@@ -65,7 +74,8 @@ export class Retention {
   }
 
   /** Throws LabError `TOO_LARGE` if nothing can make room. */
-  add(list: RecordList, kept: Kept): void {
+  add(list: RecordList, given: Kept): void {
+    const kept = list.waits.mark(given);
     if (this.period !== undefined && !isInRange(kept.record.time, this.period)) return;
     const marks = this.#signatureTexts.filter((text) => kept.record.message.includes(text));
     list.kept.push(marks.length === 0 ? kept : { ...kept, shape: [kept.shape, ...marks].join(' ') });

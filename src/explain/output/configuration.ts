@@ -90,14 +90,14 @@ function mismatches(incident: Incident, settings: readonly Setting[], nameservic
   return [`The configuration has no HA nameservice ${incident.nameservice}. It may be another cluster's.`, ...notes];
 }
 
-function failureLike({ trigger, timers, fencing }: Incident): FailureName | undefined {
+function failureLike({ trigger, timers, fencing, claims }: Incident): FailureName | undefined {
   switch (trigger) {
     case 'namenode-died':
       return 'active-killed';
     case 'zkfc-lost':
       return 'zkfc-killed';
     case 'manual-failover':
-      return 'graceful-failover';
+      return claims[0]?.variant === 'forced' ? undefined : 'graceful-failover';
     case 'journal-timeout':
       return 'journal-majority-dark';
     case 'host-lost':

@@ -4,7 +4,7 @@ import { xmlText } from '../../base/xml-text.js';
 import { timelineSection } from '../../report/html-timeline.js';
 import { figureList, htmlPage, row, section } from '../../report/html.js';
 import { plural } from '../../report/words.js';
-import type { Claim, Evidence } from '../incident.js';
+import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { replayOf } from '../replay.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
@@ -44,7 +44,7 @@ function overviewRow(incident: ExplainedIncident): string {
 }
 
 function incidentParts(explanation: Explanation, incident: ExplainedIncident, cite: words.Cite): string[] {
-  const { claims, prediction, durationMs } = incident;
+  const { prediction, durationMs } = incident;
   const { word, tone } = words.verdictOf(incident);
   const replay = incident.startMs === null ? undefined : replayOf(explanation, incident);
   return [
@@ -60,7 +60,7 @@ function incidentParts(explanation: Explanation, incident: ExplainedIncident, ci
     ]),
     ...incident.notes.map(note),
     ...words.PARTS.flatMap(({ part, title }) => {
-      const parts = claims.filter((claim) => claim.part === part).map((claim) => claimHtml(claim, cite));
+      const parts = words.statementsOf(incident, part).map((claim) => claimHtml(claim, cite));
       return parts.length === 0 ? [] : [`<h2>${title}</h2>`, ...parts];
     }),
     ...words.unquotedFailure(incident).map((failure) => `<h2>${words.FAILURE_TITLE}</h2>${quotes([failure], cite)}`),
@@ -86,7 +86,7 @@ function incidentParts(explanation: Explanation, incident: ExplainedIncident, ci
   ];
 }
 
-function claimHtml(claim: Claim, cite: words.Cite): string {
+function claimHtml(claim: words.Statement, cite: words.Cite): string {
   const text = paragraph([claim.summary, ...words.remarksOf(claim)].join(' '));
   return `<h3>${claim.name}</h3>${text}${quotes(claim.evidence, cite)}`;
 }

@@ -1,6 +1,6 @@
 /** An explanation as the draft of a post-mortem in Markdown. */
 import { code, inline, row } from '../../report/markdown.js';
-import type { Claim, Evidence } from '../incident.js';
+import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
 import * as words from './wording.js';
@@ -27,7 +27,7 @@ export function explanationMarkdown(explanation: Explanation): string {
 }
 
 function incidentBlocks(incident: ExplainedIncident, cite: words.Cite): string[] {
-  const { claims, evidence, prediction } = incident;
+  const { evidence, prediction } = incident;
   const timeline = evidence.map((each) => [words.clockText(each.atMs), each.daemon, each.meaning, cite(each)]);
   return [
     `## ${inline(words.titleOf(incident))}`,
@@ -36,7 +36,7 @@ function incidentBlocks(incident: ExplainedIncident, cite: words.Cite): string[]
     ...incident.notes.map((note) => `> Note: ${inline(note)}`),
     section('Impact', '_To be completed: these logs do not show which users and jobs were affected._'),
     ...words.PARTS.map(({ part, title }) =>
-      section(title, ...claims.filter((claim) => claim.part === part).flatMap((claim) => claimBlocks(claim, cite))),
+      section(title, ...words.statementsOf(incident, part).flatMap((claim) => claimBlocks(claim, cite))),
     ),
     section(words.FAILURE_TITLE, quotes(words.unquotedFailure(incident), cite)),
     section(
@@ -52,7 +52,7 @@ function incidentBlocks(incident: ExplainedIncident, cite: words.Cite): string[]
   ];
 }
 
-function claimBlocks(claim: Claim, cite: words.Cite): string[] {
+function claimBlocks(claim: words.Statement, cite: words.Cite): string[] {
   return [
     `**${claim.name}**: ${inline([claim.summary, ...words.remarksOf(claim)].join(' '))}`,
     quotes(claim.evidence, cite),

@@ -4,7 +4,7 @@ import { addPhaseRows } from '../../report/phase-bars.js';
 import { PLAIN_STYLE, TextPage, type TextStyle } from '../../report/text-page.js';
 import { cut, plural } from '../../report/words.js';
 import { table } from '../../tools/shared/terminal.js';
-import type { Claim, Evidence } from '../incident.js';
+import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { rootExceptionOf } from '../../logs/quote.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
@@ -19,7 +19,12 @@ const SHOWN_UNREAD = 5;
 const UNREAD_ORDER = ['unknown-layout', 'unsupported', 'long-line', 'unreadable'];
 const QUOTED_LINES = 3;
 const QUOTE_COLUMNS = 160;
-const ENDINGS: readonly Claim['name'][] = ['namenode-aborted', 'zkfc-exited'];
+const QUOTED_CONSEQUENCES: readonly words.Statement['name'][] = [
+  'namenode-aborted',
+  'zkfc-exited',
+  'writes-failed',
+  'reads-failed',
+];
 
 interface View {
   readonly page: TextPage;
@@ -82,7 +87,7 @@ function addIncident(view: View, incident: ExplainedIncident, number: string): v
   );
   if (incident.startMs !== null) page.paragraph('', `Began ${words.startText(incident)}`);
   for (const { part, title } of words.PARTS) {
-    const claims = incident.claims.filter((claim) => claim.part === part);
+    const claims = words.statementsOf(incident, part);
     if (claims.length > 0) addHeading(page, title);
     for (const claim of claims) addClaim(view, claim, incident);
   }
@@ -122,7 +127,7 @@ function addProblem(view: View, problem: Problem): void {
   for (const text of words.problemAdvice(problem)) page.paragraph('  - ', text);
 }
 
-function addClaim(view: View, claim: Claim, { claims, failure }: ExplainedIncident): void {
+function addClaim(view: View, claim: words.Statement, { claims, failure }: ExplainedIncident): void {
   const { page, cite, verbose } = view;
   const [first] = claim.evidence;
   const name = [claim.name, claim.name === 'cannot-tell' ? 'warn' : 'strong'] as const;
@@ -130,10 +135,10 @@ function addClaim(view: View, claim: Claim, { claims, failure }: ExplainedIncide
   const quoted = claims.flatMap(({ part, evidence }) =>
     part === 'consequence' ? [] : words.quotesOf(evidence).slice(0, SHOWN_EVIDENCE),
   );
-  // The exception with which a daemon ended is never left out.
+  // The exception with which a daemon ended, or a client failed, is never left out.
   const endings = claim.evidence.filter(
     (each) =>
-      ENDINGS.includes(claim.name) &&
+      QUOTED_CONSEQUENCES.includes(claim.name) &&
       ![...quoted, failure ?? []].flat().some((other) => words.isSameRecord(each, other)),
   );
   const quotes = claim.part === 'consequence' && !verbose ? endings : claim.evidence;

@@ -4,18 +4,25 @@ import { durationText } from '../../base/duration.js';
 import { PRODUCTS } from '../../cluster/plan/releases.js';
 import { isNotable, type PhaseRow } from '../../report/phase-bars.js';
 import { handoverText, phaseWords, plural } from '../../report/words.js';
-import type { BugMatch, Claim, ClockOffset, Evidence, Incident, IncidentWait } from '../incident.js';
+import type { BugMatch, Claim, ClockOffset, Evidence, Incident, IncidentWait, Intervention } from '../incident.js';
+import { isDataFailure } from '../incident.js';
 import type { Unread } from '../input/record.js';
 import { hasDay, hasFullDate } from '../../logs/timestamp.js';
 import { groupBy } from '../observation.js';
 import type { Problem } from '../problems/problem.js';
 import type { ExplainedIncident, Explanation, IncidentPrediction, Setting } from './explanation.js';
 
-export const PARTS: readonly { readonly part: Claim['part']; readonly title: string }[] = [
+export type Statement = Claim | Intervention;
+
+export const PARTS: readonly { readonly part: Statement['part']; readonly title: string }[] = [
   { part: 'trigger', title: 'Trigger' },
   { part: 'obstacle', title: 'Obstacle' },
+  { part: 'intervention', title: 'Intervention' },
   { part: 'consequence', title: 'Consequences' },
 ];
+
+export const statementsOf = ({ claims, interventions }: Incident, part: Statement['part']): readonly Statement[] =>
+  [...claims, ...interventions].filter((each) => each.part === part);
 
 /** Without a zone, because the logs have none, and without a year or date that they lack. */
 export function dateTimeText(ms: number | null): string {
@@ -33,16 +40,23 @@ export interface Verdict {
   readonly figure: string;
 }
 
-export function verdictOf({ from, to, durationMs, obstacle, consequences }: Incident): Verdict {
+export function verdictOf({ from, to, durationMs, obstacle, consequences, interventions }: Incident): Verdict {
   if (to === null) {
     const isProven = consequences.includes('no-active');
     return { word: isProven ? 'No failover' : 'No failover seen', tone: isProven ? 'bad' : 'warn', figure: '' };
   }
   const took = durationMs === null ? '' : ` in ${durationText(durationMs)}`;
-  const tone = obstacle === null ? 'good' : 'warn';
+  const isClean = obstacle === null && interventions.length === 0;
+  const tone = consequences.some(isDataFailure) ? 'bad' : isClean ? 'good' : 'warn';
   if (from === to) return { word: 'Recovered', tone, figure: `${to} active again${took}` };
   return { word: 'Failover', tone, figure: (from === null ? `to ${to}` : handoverText({ from, to })) + took };
 }
+
+/** What keeps a takeover from being an ordinary one, besides its obstacles. */
+const qualifiersOf = ({ interventions, consequences }: Incident): readonly string[] => [
+  ...interventions.map(({ name }) => `intervention: ${name}`),
+  ...consequences.filter(isDataFailure).map((name) => `then: ${name}`),
+];
 
 export function overviewRow(incident: ExplainedIncident): string[] {
   const { word, figure } = verdictOf(incident);
@@ -52,14 +66,20 @@ export function overviewRow(incident: ExplainedIncident): string[] {
     dateTimeText(startMs),
     trigger ?? '-',
     obstacles.join('+') || '-',
-    figure || word.toLowerCase(),
+    [figure || word.toLowerCase(), ...qualifiersOf(incident)].join(', '),
   ];
 }
 export const OVERVIEW_COLUMNS = ['#', 'start', 'trigger', 'obstacle', 'outcome'];
 
-export function causesText({ trigger, obstacles, claims }: Incident): string {
+export function causesText(incident: Incident): string {
+  const { trigger, obstacles, claims } = incident;
   const bugs = claims.flatMap(({ knownBug }) => (knownBug === undefined ? [] : bugLabel(knownBug)));
-  return [trigger && `trigger: ${trigger}`, ...obstacles.map((obstacle) => `obstacle: ${obstacle}`), ...new Set(bugs)]
+  return [
+    trigger && `trigger: ${trigger}`,
+    ...obstacles.map((obstacle) => `obstacle: ${obstacle}`),
+    ...qualifiersOf(incident),
+    ...new Set(bugs),
+  ]
     .filter(Boolean)
     .join(', ');
 }
@@ -247,8 +267,10 @@ interface CitedPhase extends PhaseRow {
 export function phaseRows(incident: ExplainedIncident): CitedPhase[] {
   const unfinished = incident.to === null ? incident.phases.length - 1 : -1;
   const course = { graceful: incident.trigger === 'manual-failover' && incident.fencing.length === 0 };
+  const forcedMs = incident.interventions.find(({ name }) => name === 'forced-promotion')?.evidence.at(-1)?.atMs;
   return incident.phases.map(({ phase, durationMs, waits, unexplainedMs = 0, evidence }, index) => ({
     ...phaseWords(course, phase),
+    ...(evidence.some(({ atMs }) => atMs === forcedMs) && { what: 'an administrator intervenes' }),
     ...(index === unfinished && { what: 'no takeover followed' }),
     lengthMs: durationMs,
     waits: [
@@ -282,5 +304,7 @@ export const DRAFT_NOTICE =
 
 export function titleOf(incident: ExplainedIncident): string {
   const { word, figure } = verdictOf(incident);
-  return `Incident ${incident.number}: ${word.toLowerCase()} ${figure}`.trimEnd();
+  return [`Incident ${incident.number}: ${word.toLowerCase()} ${figure}`.trimEnd(), ...qualifiersOf(incident)].join(
+    ', ',
+  );
 }

@@ -12,6 +12,7 @@ import type { Entry } from './problem.js';
 const CLIENT_LOGGER = /^(?:RetryInvocationHandler|DFS\w*Client|DataStreamer|DFS(?:In|Out)putStream|[a-z]\w*)$/;
 /** A record and the exit that it causes are at most this far apart. */
 const EXIT_RECORDS = 25;
+const ECHO_MS = 2000;
 const EXCERPT_RECORDS = 30;
 
 /** `service`: a DataNode gave up on one NameNode, and serves another. */
@@ -61,6 +62,7 @@ export function circumstancesIn(log: readonly Marked[]): (index: number, row: Kn
     return isPartial.get(exit) === true;
   };
   return (index, row) => {
+    if (row.survived) return { exits: [], ending: undefined };
     const at = log[index]?.entry.at ?? Infinity;
     const own = runs[index] ?? run;
     // A program that goes on to serve has got past the problem. A harmless one yields to any later reason.
@@ -79,6 +81,16 @@ export function circumstancesIn(log: readonly Marked[]): (index: number, row: Kn
     const ending = exits.every((exit) => endsPart(own, exit)) ? 'service' : exits.some(failsStart) ? 'start' : 'run';
     return { exits: exits.map(({ entry }) => entry), ending: exits.length === 0 ? undefined : ending };
   };
+}
+
+/** Whether the record at this index only repeats a failure that an earlier record gives the reason for. */
+export function isEcho(log: readonly Marked[], index: number, { echoes }: KnownProblem): boolean {
+  if (echoes === undefined) return false;
+  // After a record that the program survived, the next one is about another attempt.
+  const last = log
+    .slice(Math.max(0, index - EXIT_RECORDS), index)
+    .findLast((each) => milestone(each, echoes) || each.known.some(({ row }) => row.survived));
+  return !!last && !!milestone(last, echoes) && (log[index]?.entry.at ?? 0) - (last.entry.at ?? 0) < ECHO_MS;
 }
 
 /** Whether the record states a reason that healthy programs do not log, and does not repeat that of `row`. */

@@ -11,6 +11,7 @@ import {
   isClient,
   isDataNode,
   isDuring,
+  isEcho,
   isExcerpt,
   nameOf,
   sourceOf,
@@ -52,7 +53,12 @@ export function classified(input: ProblemInput): readonly Finding[] {
       ({ row, entry, exits }) =>
         row.until && exits.length === 0 && isDuring(input.incidents, entry) && !input.needsReason(entry, row.cause),
     );
-  const explains = cases.filter(isPartOfIncident).flatMap(({ sightings }) => sightings.map(({ entry }) => entry));
+  const echoes = markedLogs(input.entries).flatMap((log) =>
+    log.filter(({ known }, index) => known.some(({ row }) => row.survived && isEcho(log, index, row))),
+  );
+  const explains = [...echoes, ...cases.filter(isPartOfIncident).flatMap(({ sightings }) => sightings)].map(
+    ({ entry }) => entry,
+  );
   const alike = groupBy(
     cases.filter((each) => !isPartOfIncident(each)),
     ({ sightings: [first], outcome }) => `${first.hit.name} ${first.hasUnknownRoot} ${statementOf(first)}${outcome}`,
@@ -66,7 +72,7 @@ function casesIn(log: readonly Marked[], { isExplained, needsReason, incidents }
     [trigger, obstacle].some((name) => name && name !== 'cannot-tell'),
   );
   const sightings = log.flatMap(({ entry, known }, index): Sighting | [] => {
-    const candidates = known.filter(({ row }) => appliesTo(row, entry));
+    const candidates = known.filter(({ row }) => appliesTo(row, entry) && !isEcho(log, index, row));
     const { chosen: found, hasUnknownRoot = false } = chooseRow(candidates, entry.record.message) ?? {};
     if (found === undefined) return [];
     const sighting = { entry, ...found, index, hasUnknownRoot, ...circumstancesAt(index, found.row) };

@@ -9,6 +9,7 @@ import type { MessageName } from '../../logs/messages/patterns.js';
 import { ENSEMBLE_MESSAGES } from '../../logs/messages/ensemble-members.js';
 import type { DaemonKind } from '../incident.js';
 import { groupBy, MINUTE_MS, named } from '../observation.js';
+import { isHarmless } from './harmless.js';
 import { duringIncidents, duringShutdowns, NOTICE_MS } from './periods.js';
 import type { Entry, Finding, ProblemInput } from './problem.js';
 import { subjectOf } from './unexplained.js';
@@ -95,6 +96,7 @@ const KINDS: readonly Kind[] = [
     by: ['zookeeper'],
     shows: ({ record }) => /^Cannot open channel to (\d+)/.exec(record.message)?.[1],
     ends: (entry, { peer }) => mentionsServer(entry, peer),
+    noticeMs: NOTICE_MS,
     text: 'could not reach ZooKeeper server {peer}',
     missingLogs: ["that server's log"],
   },
@@ -118,6 +120,7 @@ const KINDS: readonly Kind[] = [
   {
     by: ['namenode'],
     shows: has('safe-mode-on', 'safe-mode-refusal'),
+    noticeMs: NOTICE_MS,
     ends: own('safe-mode-off'),
     text: 'was in safe mode',
     missingLogs: ["the DataNodes' logs"],
@@ -127,6 +130,7 @@ const KINDS: readonly Kind[] = [
     shows: has('roll-failed'),
     ends: (entry, disruption) =>
       has('roll-received', 'writing', 'activated')(entry) || own('replaying', 'promotion-started')(entry, disruption),
+    noticeMs: NOTICE_MS,
     text: 'could not reach an active NameNode',
     missingLogs: ["the other NameNode's log", "the ZKFCs' logs"],
   },
@@ -144,13 +148,16 @@ const KINDS: readonly Kind[] = [
     isSerious: (entry) =>
       has('journal-waiting', 'quorum-timeout', 'quorum-failed')(entry) &&
       entry.observations.some(({ standing }) => standing === 'active'),
+    noticeMs: NOTICE_MS,
     text: 'got errors or no answer from a JournalNode',
     missingLogs: ["the JournalNodes' logs"],
   },
   {
     by: ['journalnode'],
-    shows: (entry) => says(/QJournalProtocol\.\w+ from/, entry) && !has('journal-no-segment')(entry),
+    shows: (entry) =>
+      says(/QJournalProtocol\.\w+ from/, entry) && !has('journal-no-segment')(entry) && !isHarmless(entry),
     ends: own('segment-finalized', 'epoch-promised'),
+    noticeMs: NOTICE_MS,
     text: "rejected a NameNode's call",
     missingLogs: ["the NameNodes' logs"],
   },
@@ -174,7 +181,10 @@ export function disruptions({ entries, daemons, incidents, isExplained }: Proble
   const all = disruptionsIn(entries);
   const isReported = (disruption: Disruption): boolean => {
     const { kind, entries: own, end } = disruption;
-    const isEffect = (end === undefined && followsIncident.get(kind)) || isInIncident;
+    // A daemon that is starting after an incident is part of the repair.
+    const isRepair =
+      own[0].daemon?.kind === 'namenode' && own[0].observations.some(({ standing }) => standing === 'starting');
+    const isEffect = (end === undefined && !isRepair && followsIncident.get(kind)) || isInIncident;
     if (isInShutdown(own[0].at) || isEffect(own[0].at) || own.some(isExplained)) return false;
     return end === undefined || lengthOf(disruption) >= LONG_MS || own.some((entry) => kind.isSerious?.(entry));
   };

@@ -9,6 +9,7 @@ import { contextOf, quoteOf, rootExceptionOf } from '../../logs/quote.js';
 import { disruptions } from './disruptions.js';
 import { lostDataNodes, stoppedDaemons } from './final-state.js';
 import type { Sighting } from './known-bugs.js';
+import { loneSteps } from './lone-steps.js';
 import type { Entry, Finding, Problem, ProblemInput, ProblemRule } from './problem.js';
 import { PROBLEM_RULES } from './rules.js';
 import { lostZkfcs, noActive, silentRestarts } from './service.js';
@@ -17,7 +18,16 @@ import { subjectOf, unexplainedErrors } from './unexplained.js';
 
 const MAX_EVIDENCE = 5;
 /** These need no knowledge of a problem's cause. */
-const FALLBACKS = [uncitedFaults, disruptions, noActive, lostZkfcs, stoppedDaemons, lostDataNodes, silentRestarts];
+const FALLBACKS = [
+  uncitedFaults,
+  loneSteps,
+  disruptions,
+  noActive,
+  lostZkfcs,
+  stoppedDaemons,
+  lostDataNodes,
+  silentRestarts,
+];
 
 /** A record that an incident cites for its trigger or an obstacle. */
 export interface Citation {

@@ -7,7 +7,7 @@ const HARMLESS = new RegExp(
     'RECEIVED SIGNAL|^Exiting JVM with code 0|[Ss]leep interrupted|Edit log tailer interrupted|Thread Interrupted',
     'ExpiredTokenRemover received|Interrupted(?:IO)?Exception|ClosedByInterruptException|interrupted, exiting',
     'Checkpoint was cancelled|SaveNamespaceCancelledException|Ignoring stale result from old client',
-    'An exception was thrown while closing send thread|Allowing manual HA control|Unable to delete tmp file',
+    'An exception was thrown while closing send thread|Unable to delete tmp file',
     // Starts.
     'Unable to load native-hadoop library|Unable to initialize FileSignerSecretProvider|Cannot locate configuration',
     'Only one (?:image|namespace edits) storage directory|should be specified as a URI|is deprecated|has been replaced',

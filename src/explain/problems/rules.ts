@@ -1,5 +1,6 @@
 /** The rules that classify problems, in the order in which they are applied and reported. */
 import { classified } from './classified.js';
+import { unreportedBlocks } from './data-failures.js';
 import { configurationDrift, namespaceMismatch } from './drift.js';
 import { serversWithoutQuorum } from './ensemble.js';
 import { fileDrift } from './file-drift.js';
@@ -14,6 +15,7 @@ export const PROBLEM_RULES: readonly ProblemRule[] = [
   reportedStates,
   clientFoundNoActive,
   classified,
+  unreportedBlocks,
   quorumOutage,
   serversWithoutQuorum,
   configurationDrift,

@@ -1,10 +1,20 @@
 /** Turns a rule's verdict into a claim: its sentence, evidence, missing logs and advice. */
 import { durationText } from '../../base/duration.js';
 import { adviceFor, conditionRefOf, isIncidentCause } from '../../logs/problems/advice.js';
-import type { Claim } from '../incident.js';
-import { byTime, evidenceOf, lastBefore, lengthMs, messagesOf, type Observation } from '../observation.js';
+import type { Claim, Intervention } from '../incident.js';
+import {
+  byTime,
+  type Daemon,
+  evidenceOf,
+  firstFrom,
+  lastBefore,
+  lengthMs,
+  messagesOf,
+  named,
+  type Observation,
+} from '../observation.js';
 import type { Scene } from '../scene.js';
-import { oldDaemon, standbyDaemons } from './conditions.js';
+import { isStart, oldDaemon, standbyDaemons } from './conditions.js';
 import { answersText, journalAnswers } from './journal-answers.js';
 import type { Verdict, WantedLog } from './rule.js';
 
@@ -34,7 +44,27 @@ function withAnswers(seen: Observation): Observation {
   return { ...seen, positions: [...seen.positions, ...positions] };
 }
 
-export function claimOf(part: Claim['part'], { rule, evidence }: Verdict<Claim['name']>, scene: Scene): Claim {
+const namesOf = (daemons: readonly Daemon[]): string => daemons.map(({ displayName }) => displayName).join(' and ');
+const daemonsOf = (records: readonly Observation[]): readonly Daemon[] => [...new Set(records.map((it) => it.daemon))];
+
+/** `endings` has only the first record of each message, but a daemon can have ended again after a restart. */
+function restartText(endings: readonly Observation[], { all }: Scene): string {
+  const ended = daemonsOf(endings);
+  const isEnding = named(...endings.map(({ name }) => name));
+  const down = ended.filter((daemon) => {
+    const last = all.findLast((seen) => seen.daemon === daemon && isEnding(seen));
+    return last === undefined || firstFrom(daemon.observations, last.at + 1, isStart) === undefined;
+  });
+  const subject = ended.length > 1 ? 'Each' : 'It';
+  if (down.length === 0) return `${subject} was started again.`;
+  return `${down.length === ended.length ? subject : namesOf(down)} must be restarted.`;
+}
+
+export function claimOf<Part extends (Claim | Intervention)['part'], Name extends string>(
+  part: Part,
+  { rule, evidence }: Verdict<Name>,
+  scene: Scene,
+): Omit<Claim, 'part' | 'name'> & { readonly part: Part; readonly name: Name } {
   const { name, variant, candidates = [], missing = [] } = rule;
   const waitMs = evidence.map(lengthMs).find((ms) => ms > 0);
   const [first] = evidence;
@@ -44,6 +74,8 @@ export function claimOf(part: Claim['part'], { rule, evidence }: Verdict<Claim['
       .replace('{target}', fenced?.displayName ?? '{from}')
       .replace('{from}', scene.from?.displayName ?? (scene.attempt ? 'the old active' : 'the NameNode'))
       .replace('{daemon}', first?.daemon.displayName ?? '')
+      .replace('{daemons}', () => namesOf(daemonsOf(evidence)))
+      .replace('{restart}', () => restartText(evidence, scene))
       .replace('{to}', scene.to?.displayName ?? 'the standby')
       .replace('{length}', waitMs === undefined ? 'the timeout' : durationText(waitMs));
   const wanted = missing.map((log) => LOGS[log]);

@@ -477,11 +477,12 @@ export const promotedInSafeMode: Condition = ({ daemons, to, episode: { promotio
   // A standby quotes the active's refusal when it requests a roll.
   const isOwn = ({ name, standing }: Observation): boolean => name !== 'safe-mode-refusal' || standing !== 'standby';
   const [next] = lists.flatMap((list) => firstFrom(list, at, isOwn) ?? []).sort(byTime);
+  const isEntry = messagesOf(nameNode, 'safe-mode-entered').some(({ record }) => record === next?.record);
   const state =
     lists
       .flatMap((list) => lastBefore(list, at, isOwn) ?? [])
       .sort(byTime)
-      .at(-1) ?? (next && next.at - promotion.at < 6 * LONG_STALL_MS ? next : undefined);
+      .at(-1) ?? (next && !isEntry && next.at - promotion.at < 6 * LONG_STALL_MS ? next : undefined);
   return state !== undefined && named('safe-mode-on', 'safe-mode-refusal')(state)
     ? some([state, promotion, firstFrom(messagesOf(nameNode, 'safe-mode-off'), state.at + 1)])
     : undefined;

@@ -1,6 +1,7 @@
 /** What followed from an incident. Every rule that applies is reported. */
 import type { ConsequenceName } from '../incident.js';
 import { hadActive, oldNameNodeAlive, promotedInSafeMode, standbyKeptWaiting, tookOver } from './conditions.js';
+import { superseded } from './epochs.js';
 import { anywhere, either, failing, inTakeover, provided, type Rule, where } from './rule.js';
 
 export const CONSEQUENCES: readonly Rule<ConsequenceName>[] = [
@@ -28,18 +29,18 @@ export const CONSEQUENCES: readonly Rule<ConsequenceName>[] = [
   },
   {
     name: 'epoch-fenced',
-    when: [anywhere('epoch-refused')],
+    when: [superseded],
     summary: 'The JournalNodes rejected the edits of {from} because another NameNode had a newer epoch.',
   },
   {
     name: 'namenode-aborted',
     when: [anywhere('journal-failed', 'transition-aborted', 'tailer-failed', 'start-failed', 'local-edits-failed')],
-    summary: '{daemon} aborted. It must be restarted.',
+    summary: '{daemons} aborted. {restart}',
   },
   {
     name: 'zkfc-exited',
     when: [anywhere('zkfc-fatal', 'zk-unreachable', 'parent-missing')],
-    summary: '{daemon} exited. Its NameNode cannot be elected until it is restarted.',
+    summary: '{daemons} exited, and a NameNode cannot be elected without its ZKFC. {restart}',
   },
   { name: 'safe-mode', when: [promotedInSafeMode], summary: 'Writes failed while {to} was in safe mode.' },
   {

@@ -14,12 +14,19 @@ import { REACTION_MS } from '../standings.js';
 import { sessionTimeoutOf } from '../timing/expiries.js';
 import { isStart, isStop, standbyDaemons } from './conditions.js';
 import { quorumOutages, sessionAt, TICK_MS } from './ensemble.js';
+import { forcedPromotion } from './interventions.js';
 import { type Condition, some } from './rule.js';
 
 const MIN_DISCONNECTION_MS = 5000;
 
-const firstWin = ({ episode }: Scene): Observation | undefined =>
+const firstStep = ({ episode }: Scene): Observation | undefined =>
   episode.alarms.find(named('lock-won', 'should-fence', 'activating', 'promotion-started'));
+
+/** A forced promotion wins no election, so whatever kept the ZKFCs from one can outlast it. */
+function firstWin(scene: Scene): Observation | undefined {
+  const step = firstStep(scene);
+  return step && forcedPromotion(scene)?.includes(step) ? undefined : step;
+}
 
 /** When the lock was given up, or else when the failure first showed. */
 const releaseOf = ({ onset, expiry, symptom }: Scene): Observation =>
@@ -31,9 +38,10 @@ export const quorumLost: Condition = (scene) => {
   const standbys = standbyDaemons(scene, 'zkfc');
   // A new leader grants every session a full timeout, also that of a ZKFC that died during the outage.
   const graceMs = scene.onset.some(named('election-quit')) ? 0 : (sessionTimeoutOf(scene) ?? 0) + 2 * TICK_MS;
+  const dueMs = Math.min(releaseOf(scene).at + REACTION_MS, firstStep(scene)?.at ?? Infinity);
   const outage = quorumOutages(scene.daemons).findLast(
     ({ startMs, endMs, witnesses }) =>
-      (won === undefined ? startMs < releaseOf(scene).at + REACTION_MS : endMs <= won.at + 1000) &&
+      (won === undefined ? startMs < dueMs : endMs <= won.at + 1000) &&
       // The old active's host may have been cut off together with a server.
       (standbys.length === 0 || witnesses.some(({ daemon }) => standbys.includes(daemon))) &&
       endMs >= Math.min(scene.symptom.at, (won?.at ?? Infinity) - graceMs),
@@ -87,8 +95,8 @@ function absencesOf(zkfc: Daemon, scene: Scene): readonly Absent[] {
     const sinceMs = Math.max(won.at - REACTION_MS, logsAfter(zkfc, won.at - 1000) ? -Infinity : release.at);
     if (!between(zkfc.observations, sinceMs, won.at).some(isReturn)) return [];
   }
-  const untilMs = won?.at ?? Math.max(release.at + REACTION_MS, scene.all.at(-1)?.at ?? 0);
-  const vote = lastBefore(zkfc.observations, won?.at ?? release.at + REACTION_MS, isVote);
+  const untilMs = firstStep(scene)?.at ?? Math.max(release.at + REACTION_MS, scene.all.at(-1)?.at ?? 0);
+  const vote = lastBefore(zkfc.observations, won?.at ?? Math.min(untilMs, release.at + REACTION_MS), isVote);
   const since = between(zkfc.observations, vote?.at ?? release.at - 10 * MINUTE_MS, untilMs);
   const early = since.filter(({ at }) => at <= (isWinner ? untilMs : release.at + REACTION_MS));
   const nameNode = scene.daemons.find(({ kind, member }) => kind === 'namenode' && member === zkfc.member);
@@ -132,7 +140,7 @@ function absencesOf(zkfc: Daemon, scene: Scene): readonly Absent[] {
   // An idle ZKFC logs nothing. ZooKeeper's log shows whether it ran, and without that its silence must do.
   const expiry = expiryOf(zkfc, vote.at, untilMs, scene);
   const isFree = release.name === 'election-quit' || release.name === 'session-expiring';
-  const hasWaited = (won?.at ?? Infinity) - release.at > REACTION_MS;
+  const hasWaited = (firstStep(scene)?.at ?? Infinity) - release.at > REACTION_MS;
   const goesOn = scene.daemons.some((daemon) => logsAfter(daemon, release.at + REACTION_MS));
   const isSilent = isFree && hasWaited && goesOn && !scene.daemons.some(({ kind }) => kind === 'zookeeper');
   return expiry || isSilent ? [{ kind: 'silent', records: [vote, expiry, release] }] : [];

@@ -14,6 +14,7 @@ const REASONS = {
   'corrupt': 'had a corrupt segment',
   'no-space': 'had a full disk',
   'disk-error': 'had a disk error',
+  'newer-epoch': 'had promised a newer epoch',
   'other': 'returned another error',
 } as const;
 
@@ -33,6 +34,7 @@ const BY_MESSAGE: Partial<Record<MessageName, JournalReason>> = {
   'journal-corrupt': 'corrupt',
   'no-space': 'no-space',
   'disk-error': 'disk-error',
+  'epoch-refused': 'newer-epoch',
   'journal-no-segment': 'out-of-sync',
 };
 const BY_FAILURE: Readonly<Record<string, JournalReason>> = {

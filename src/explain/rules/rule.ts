@@ -22,7 +22,8 @@ export interface Rule<Name extends string> {
   readonly isFallback?: true;
   /**
    * `{from}` and `{to}` are the NameNodes. `{daemon}` and `{length}` come from the first cited record and wait, and
-   * `{target}` is the NameNode that this daemon was fencing.
+   * `{target}` is the NameNode that this daemon was fencing. `{daemons}` are all that are cited, and `{restart}` says
+   * which of them are still down.
    */
   readonly summary: string;
   /** Replaces the entry of the catalogue that the name and the variant map to. */

@@ -42,7 +42,9 @@ import {
   threadDumpTimedOut,
   wasListening,
 } from './conditions.js';
+import { superseded } from './epochs.js';
 import { explicitFaults, journalNodeWas, quorumFaults } from './faults.js';
+import { forcedDemotion, forcedPromotion } from './interventions.js';
 import { endsQuorum } from './journal-answers.js';
 import {
   anywhere,
@@ -65,7 +67,6 @@ const fenceFoundNoProcess = either(
   failing(gracefulFence, 'refused', 'closed'),
   where(inFirstFence('fence-found-nothing'), (_, scene) => gracefulFence(scene)?.[0]?.failure === undefined),
 );
-const superseded = anywhere('epoch-refused');
 const unresponsive = either(healthTimedOut, superseded, failing(gracefulFence, 'timeout'));
 const processGone = either(healthFoundNoProcess, fenceFoundNoProcess);
 const zkfcNoticed = atOnset('health-failed', 'not-responding', 'election-quit');
@@ -80,8 +81,25 @@ const stayedOutOfReach: Condition = (scene) =>
   either(fenceFoundNoProcess, inTakeover('graceful-succeeded'))(scene)
     ? undefined
     : disconnectedDuringWait(false)(scene);
+const comesFirst =
+  (condition: Condition): Condition =>
+  (scene) =>
+    condition(scene)?.includes(scene.symptom) ? condition(scene) : undefined;
 
 export const TRIGGERS: readonly Rule<Diagnosis>[] = [
+  {
+    name: 'manual-failover',
+    variant: 'forced',
+    when: [comesFirst(forcedDemotion)],
+    summary: 'An administrator forced {daemon} out of the active state.',
+  },
+  {
+    name: 'manual-failover',
+    variant: 'forced',
+    when: [comesFirst(forcedPromotion), oldNameNodeAlive],
+    unless: [paused, lockExpired, rollUnreachable, atOnset('journal-waiting')],
+    summary: 'An administrator forced the promotion of {daemon} while {from} was still active.',
+  },
   {
     name: 'manual-failover',
     when: [where(anywhere('cede-asked', 'cede-requested'), ({ at }, { symptom }) => at - symptom.at < 2000)],
@@ -371,6 +389,13 @@ export const TRIGGERS: readonly Rule<Diagnosis>[] = [
     candidates: ['jvm-pause', 'namenode-stalled', 'zk-session-lost', 'zkfc-lost'],
     missing: ['old-zkfc', 'new-zkfc'],
     summary: 'Another NameNode took over while {from} was still running. These lines do not show why.',
+  },
+  {
+    name: 'cannot-tell',
+    when: [atOnset('epoch-refused'), atOnset('quorum-failed', 'quorum-timeout')],
+    candidates: ['journal-down', 'journal-timeout', 'epoch-fenced'],
+    missing: ['journalnode', 'new-namenode'],
+    summary: '{from} lost its quorum. Only a minority refused its epoch, which does not show a takeover.',
   },
   {
     name: 'cannot-tell',

@@ -23,13 +23,21 @@ const COMMANDS: readonly Command[] = [
   ...['dfs', 'dfsadmin', 'fsck', 'getconf'].map((word) => ({ name: `hdfs ${word}`, args: new RegExp(`^${word} `) })),
   { name: 'hadoop fs', args: /^fs / },
   { name: 'hdfs haadmin', logsAs: 'zkfc', args: /^haadmin/, trace: /HAAdmin\.run/ },
-  { name: 'hdfs zkfc -formatZK', logsAs: 'zkfc', args: /-formatZK/i, trace: /Controller\.formatZK\(/ },
-  nameNode('bootstrapStandby', /^BootstrapStandby |\.BootstrapStandby\./),
+  {
+    name: 'hdfs zkfc -formatZK',
+    logsAs: 'zkfc',
+    args: /-formatZK/i,
+    trace: /Controller\.formatZK\(|Successfully (?:created|deleted) (?!\/yarn)\S+ (?:in|from) ZK/,
+  },
+  nameNode('bootstrapStandby', /^BootstrapStandby |\.BootstrapStandby\.|About to bootstrap Standby/),
   nameNode('initializeSharedEdits', /\.initializeSharedEdits\(|initialize shared edits/),
-  nameNode('format', /NameNode\.format\(|exception during format/),
+  nameNode('format', /NameNode\.format\(|exception during format|Allocated new BlockPoolId/),
   nameNode('recover', /NameNode\.doRecovery\(/),
   nameNode('rollback', /NameNode\.doRollback\(/),
 ];
+
+/** Several of the commands log this, and no daemon does. */
+const FORMATTER: Command = { ...nameNode('format', /has been successfully formatted/), name: 'hdfs namenode' };
 
 const ARGUMENTS = /(?:args = |createNameNode )\[.*/;
 const TYPED = /^(?:namenode|zkfc|haadmin|dfs|dfsadmin|fsck|getconf|fs) .*/;
@@ -86,7 +94,10 @@ export function commandsIn(log: readonly Matched[]): ReadonlyMap<LogRecord, stri
   for (const run of runsIn(log)) {
     const typed = run.map(({ record }) => argumentsOf(record)).find(Boolean);
     const launched = typed === undefined ? undefined : COMMANDS.find(({ args }) => args.test(typed));
-    const own = launched === undefined ? tracedIn(run) : { command: launched, records: outputOf(launched, run) };
+    const own =
+      launched === undefined
+        ? (tracedIn(run, COMMANDS) ?? tracedIn(run, [FORMATTER]))
+        : { command: launched, records: outputOf(launched, run) };
     for (const { record } of own?.records ?? []) if (own) commands.set(record, own.command.name);
   }
   return commands;
@@ -119,10 +130,13 @@ function outputOf(command: Command, run: readonly Matched[]): readonly Matched[]
 }
 
 /** Without its arguments, a command is known by one record. The records around it are its own unless a daemon ran. */
-function tracedIn(run: readonly Matched[]): { command: Command; records: readonly Matched[] } | undefined {
+function tracedIn(
+  run: readonly Matched[],
+  commands: readonly Command[],
+): { command: Command; records: readonly Matched[] } | undefined {
   for (const traced of run) {
     const { logger, message, time } = traced.record;
-    const command = COMMANDS.find(({ trace }) => trace?.test(`${logger} ${message}`));
+    const command = commands.find(({ trace }) => trace?.test(`${logger} ${message}`));
     if (command === undefined || !mayWrite(command, traced)) continue;
     if (run.some(({ matches }) => matches.some(needsDaemon))) return { command, records: [traced] };
     const isNear = ({ record }: Matched): boolean => !(Math.abs(Number(record.time) - Number(time)) > MINUTE_MS);

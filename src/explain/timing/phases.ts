@@ -7,6 +7,7 @@ import { book } from '../../account/waits.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { Evidence, IncidentPhase } from '../incident.js';
 import { type Observation, zkfcOf } from '../observation.js';
+import { forcedTakeover } from '../rules/interventions.js';
 import type { Scene } from '../scene.js';
 import { eventsOfIncident } from '../translate.js';
 import type { Expiry } from './expiries.js';
@@ -23,8 +24,13 @@ export function phasesOf(
   const facts = [...expiries, ...releasedAt(release), ...eventsOfIncident(incident, scene.daemons)]
     .filter(({ wallMs }) => wallMs >= startMs && wallMs <= endMs)
     .sort((a, b) => a.wallMs - b.wallMs);
+  const forcedMs = forcedTakeover(scene)?.at;
   const account = facts.reduce(
-    (each, fact) => ('type' in fact ? foldEvent(each, fact) : bookExpiry(each, fact)),
+    (each, fact) => {
+      if (!('type' in fact)) return bookExpiry(each, fact);
+      const isForced = fact.type === 'PromotionStarted' && fact.wallMs === forcedMs && fact.wallMs !== scene.symptom.at;
+      return foldEvent(isForced ? endWait(each, fact.wallMs) : each, fact);
+    },
     accountAt(scene, startMs),
   );
   const phases = scene.to === undefined ? unfinishedPhases(account, endMs) : account.last?.phases;
@@ -40,6 +46,13 @@ export function phasesOf(
 /** The account does not know which session held the lock. */
 const releasedAt = (seen: Observation | undefined): readonly StampedEvent[] =>
   seen ? [{ type: 'StepLogged', step: 'SessionClosed', text: '', role: seen.daemon.id, wallMs: seen.at }] : [];
+
+/** The time until a forced promotion belongs to the step that did not complete, and not to the recovery. */
+function endWait(account: Account, atMs: number): Account {
+  const fromMs = account.running?.ledger.beganMs ?? atMs;
+  const { running } = book(account, { fromMs, toMs: atMs, text: 'waiting for a manual transition' });
+  return { ...account, running: running && endPhase(running, isPast(running, 'elect') ? 'fence' : 'elect', atMs) };
+}
 
 function bookExpiry(account: Account, { key, valueMs, wallMs }: Expiry): Account {
   return book(account, { fromMs: wallMs - valueMs, toMs: wallMs, text: key, expired: { key, valueMs } });

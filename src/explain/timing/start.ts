@@ -22,7 +22,7 @@ export function startOf(scene: Scene, cited: readonly Observation[], sessionTime
   );
   const exact = marks
     .toSorted(byTime)
-    .find(named('signal', 'admin-call', 'cede-asked', 'cede-requested', 'session-dropped'));
+    .find(named('signal', 'admin-call', 'transition-forced', 'cede-asked', 'cede-requested', 'session-dropped'));
   if (exact !== undefined) return { at: exact.at, uncertaintyMs: 0 };
 
   if (cited.some(named('out-of-memory')))

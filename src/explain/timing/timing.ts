@@ -4,6 +4,7 @@ import { findFailure } from '../../logs/messages/failures.js';
 import type { Diagnosis, Incident } from '../incident.js';
 import { byTime, differ, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
 import { rootExceptionOf } from '../../logs/quote.js';
+import { forcedTakeover } from '../rules/interventions.js';
 import type { Verdict } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
 import { eventsOfRecords } from '../translate.js';
@@ -33,7 +34,9 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === 0 ? [] : [[key, valueMs]])),
   );
   const start = startOf(scene, trigger?.evidence ?? [], hasExpired ? sessionMs : undefined);
-  const end = servingOf(scene) ?? promotion ?? alarms.at(-1) ?? scene.symptom;
+  // A ZKFC confirms a forced promotion whenever it next wins an election.
+  const forced = promotion && forcedTakeover(scene) && alarms.findLast(named('writing'));
+  const end = servingOf(scene) ?? forced ?? promotion ?? alarms.at(-1) ?? scene.symptom;
   const release = releaseOf(scene, scene.expiry ?? cited.find(named('session-expiring')), start.at);
   const marks = release !== undefined && release.at <= end.at ? [release, end] : [end];
   const failed = failureOf(scene);

@@ -17,6 +17,11 @@ export const NAMENODE_MESSAGES = {
   },
 
   // State transitions
+  'transition-forced': {
+    by,
+    text: ['Allowing manual HA control from'],
+    meaning: 'An administrator requested a transition with --forcemanual.',
+  },
   'standby-started': {
     by,
     text: ['Starting services required for standby state', 'Starting services required for observer state'],
@@ -252,10 +257,16 @@ export const NAMENODE_MESSAGES = {
     text: ['STATE* Safe mode ON', 'STATE* Safe mode is ON', 'STATE* Safe mode extension entered'],
     meaning: 'The NameNode is in safe mode.',
   },
+  'safe-mode-entered': { by, text: ['STATE* Safe mode is ON'], nested: true },
   'safe-mode-off': {
     by,
     text: ['STATE* Safe mode is OFF', 'STATE* Leaving safe mode after'],
     meaning: 'The NameNode left safe mode.',
+  },
+  'safe-mode-forced': {
+    by,
+    text: ['Leaving safe mode due to forceExit', 'forceExit used when normal'],
+    meaning: 'An administrator forced the NameNode out of safe mode.',
   },
   'safe-mode-refusal': {
     by,

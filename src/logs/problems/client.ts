@@ -79,6 +79,14 @@ export const CLIENT_PROBLEMS: readonly KnownProblem[] = [
     missingLogs: ["a DataNode's log"],
   },
   {
+    cause: 'no-datanodes',
+    variant: 'unreported',
+    text: ['Unable to close file because the last block'],
+    client: true,
+    summary: 'it could not close a file, because too few DataNodes had reported its last block to the NameNode',
+    missingLogs: ["a DataNode's log"],
+  },
+  {
     cause: 'missing-blocks',
     text: ['BlockMissingException', 'Could not obtain block:'],
     client: true,

@@ -35,6 +35,10 @@ export interface KnownProblem extends Pick<Wordings, 'text' | 'details'> {
   readonly until?: readonly MilestoneName[];
   /** It usually follows a more specific problem, and is then not reported. */
   readonly secondary?: true;
+  /** Just after this milestone it only repeats that record's failure, and shows nothing of its own cause. */
+  readonly echoes?: MilestoneName;
+  /** The message says that the program goes on, so it is not the reason for a later exit. */
+  readonly survived?: true;
   /** Healthy logs are full of its text, so large files are not searched for it. */
   readonly frequent?: true;
 }

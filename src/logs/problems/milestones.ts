@@ -54,6 +54,7 @@ export const MILESTONES = {
   'registered': { text: ['successfully registered with NN', 'Acknowledging ACTIVE Namenode'] },
   'data-node-joined': { text: ['BLOCK* registerDatanode: from'] },
   'data-node-lost': ROUTINE_MESSAGES['data-node-lost'],
+  'edits-unopened': { text: ['caught exception initializing'] },
   'checkpointed': {
     text: ['Uploaded image with txid', 'Downloaded file fsimage.ckpt_', 'Checkpoint finished success'],
   },

@@ -17,6 +17,19 @@ const UNRESOLVED = {
   harmless: true,
   until: ['registered', 'zk-connected', 'zk-elected'],
 } as const;
+const UNREADABLE_EDITS = {
+  cause: 'edits-corrupt',
+  variant: 'unreadable',
+  text: textOf('edits-unreadable'),
+  details: ['transaction ID was {txid}'],
+  roots: /EOF|invalid opcode/,
+  by: 'NameNode',
+  harmless: true,
+  secondary: true,
+  // A NameNode treats a stream that it could not open as an empty one.
+  echoes: 'edits-unopened',
+  missingLogs: ["the JournalNodes' logs"],
+} as const;
 
 export const NAMENODE_PROBLEMS: readonly KnownProblem[] = [
   // The HA configuration
@@ -427,15 +440,13 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
     summary: 'the JournalNodes did not answer in time',
   },
   {
-    cause: 'edits-corrupt',
-    variant: 'unreadable',
-    text: textOf('edits-unreadable'),
-    details: ['transaction ID was {txid}'],
-    roots: /EOF|invalid opcode/,
-    by: 'NameNode',
-    harmless: true,
-    secondary: true,
+    ...UNREADABLE_EDITS,
+    requires: /failing over to edit log/,
+    survived: true,
+    summary: 'one copy of an edit log segment was damaged or could not be fetched, so it tried the next',
+  },
+  {
+    ...UNREADABLE_EDITS,
     summary: 'it could not read the edit log[ at transaction {txid}]. The segment is damaged or could not be fetched',
-    missingLogs: ["the JournalNodes' logs"],
   },
 ];

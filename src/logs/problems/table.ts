@@ -17,11 +17,19 @@ export const KNOWN_PROBLEMS: readonly KnownProblem[] = [
   ...CLIENT_SYMPTOMS,
 ];
 
+/** A client waits for the first report of a block. Only the length of the wait shows a problem. */
+export const BLOCK_WAIT_FRAGMENTS: readonly string[] = [
+  'is COMMITTED but not COMPLETE(numNodes= 0',
+  // Hadoop 2.7
+  'is not COMPLETE (ucState = COMMITTED, replication# = 0',
+];
+
 /** What the reader must search large files for. The last two are a client's retries. */
 export const PROBLEM_FRAGMENTS: readonly string[] = [
   ...[...KNOWN_PROBLEMS.filter(({ frequent }) => !frequent), ...Object.values(MILESTONES)].flatMap(({ text }) =>
     text.map(fragmentOf),
   ),
+  ...BLOCK_WAIT_FRAGMENTS,
   'Trying to failover',
   'Trying to fail over',
 ];

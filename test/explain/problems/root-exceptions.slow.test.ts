@@ -18,6 +18,7 @@ const SUFFIXES = [
   '. Something is broken!',
   ' for qjournal://oak.test',
   ' in a QuorumException',
+  '; failing over to edit log b',
   ': Connection refused',
   ' (Mechanism level: Checksum failed)',
   ' (Mechanism level: Connection refused)',
