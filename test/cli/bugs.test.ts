@@ -3,24 +3,23 @@ import { expect, test } from 'vitest';
 import { bugIds } from '../../src/bugs/catalogue.js';
 import { halab } from '../tools/said.js';
 
-test('lists the most harmful bugs first, and folds those of every cluster and of upgrades', async () => {
+test('lists the most harmful bugs first', async () => {
   const { out } = await halab('bugs');
   expect(out).toMatch(/^BUG .*\nZOOKEEPER-4925 /);
-  expect(out).toMatch(/^Also 2 in every cluster .* 5 with a rolling upgrade .*--verbose/m);
   for (const id of bugIds()) expect(out.split(id)).toHaveLength(2);
   const json = JSON.parse((await halab('bugs', '--json')).out);
   expect(json.map(({ id }) => id)).toEqual(bugIds());
   expect(json.find(({ id }) => id === 'HDFS-17164')).toMatchObject({ harm: 'data-loss', scope: 'rolling-upgrade' });
 });
 
-test('the bugs that a release lacks come last, and are not folded with those that it has', async () => {
+test('the bugs that a release lacks come last', async () => {
   const { out } = await halab('bugs', '--hadoop', '3.4.1');
   expect(out).not.toMatch(/ fixed .* affected /s);
   expect(out).toMatch(/^HDFS-16836 .* fixed /m);
 });
 
-test('--verbose lists every bug on one line, and marks our own', async () => {
-  const { code, out } = await halab('bugs', '--verbose');
+test('lists every bug on one line, and marks our own', async () => {
+  const { code, out } = await halab('bugs');
   expect(code).toBe(0);
   for (const id of bugIds()) expect(out).toMatch(new RegExp(`^${id} `, 'm'));
   expect(out).toMatch(/^HDFS-16689 +3\.4\.0 +If a JournalNode lags during a failover, the standby aborts$/m);

@@ -3,7 +3,7 @@ import { reproduceBug } from '../../api/bugs.js';
 import { LabError } from '../../base/errors.js';
 import { BUG_PRODUCTS, type Bug, type BugProduct } from '../../bugs/bug.js';
 import { findBug, knownBugs } from '../../bugs/catalogue.js';
-import { foldedText, rankBugs } from '../../bugs/rank.js';
+import { rankBugs } from '../../bugs/rank.js';
 import { parseRelease, statusOf } from '../../bugs/releases.js';
 import { bugJson, bugPage, fixedInText, outcomePage } from '../../bugs/text.js';
 import { PRODUCTS } from '../../cluster/plan/releases.js';
@@ -37,7 +37,7 @@ export async function bugsCommand(id: string | undefined, options: BugsOptions):
     const versions = versionsOf(options);
     const bugs = knownBugs().filter(({ product }) => Object.keys(versions).length === 0 || product in versions);
     if (json) printJson(bugs.map((bug) => bugJson(bug, versions[bug.product])));
-    else printList(bugs, versions, verbose);
+    else printList(bugs, versions);
     return Exit.OK;
   }
   const bug = findBug(id);
@@ -61,14 +61,12 @@ function versionsOf(options: BugsOptions): Versions {
   );
 }
 
-function printList(bugs: readonly Bug[], versions: Versions, isVerbose: boolean): void {
+function printList(bugs: readonly Bug[], versions: Versions): void {
   const given = Object.values(versions);
   const isAbsent = (bug: Bug): boolean => ['fixed', 'unaffected'].includes(statusOf(bug, versions[bug.product] ?? ''));
-  const { listed, folded } = rankBugs(
-    bugs.filter((bug) => !isAbsent(bug)),
-    { isVerbose },
+  const shown = rankBugs(bugs, { isVerbose: true }).listed.toSorted(
+    (a, b) => Number(isAbsent(a)) - Number(isAbsent(b)),
   );
-  const shown = [...listed, ...rankBugs(bugs.filter(isAbsent), { isVerbose: true }).listed];
   const rows = shown.map((bug) => {
     const version = versions[bug.product];
     const title = `${bug.title}${bug.foundBy ? ' *' : ''}`;
@@ -76,7 +74,6 @@ function printList(bugs: readonly Bug[], versions: Versions, isVerbose: boolean)
   });
   print(table([['BUG', 'FIXED IN', ...(given.length === 0 ? [] : ['STATUS']), 'TITLE'], ...rows]));
   print('');
-  if (folded.length > 0) print(`Also ${foldedText(folded)}`);
   if (shown.some(({ foundBy }) => foundBy)) print('* Found with halab.');
   for (const version of given.filter((each) => parseRelease(each)?.isVendor))
     print(`The version ${version} proves nothing, because vendors backport fixes. Test the build with --reproduce.`);

@@ -143,7 +143,7 @@ function addBugsCommand(halab: HalabCommand): void {
     .option('--reproduce', "Run the bug's drill in a temporary lab (default: on an affected release)")
     .option('--workaround', 'With --reproduce: apply the workaround')
     .option('--dir <dir>', "With --reproduce: keep the lab's data and logs in this directory")
-    .option('--verbose', "List every bug, or also print one bug's evidence and the steps of its drill")
+    .option('--verbose', "Also print a bug's evidence and the steps of its drill")
     .completes({ id: 'bug' })
     .jsonOption()
     .example('halab bugs --hadoop 3.3.6', 'List the bugs, with their status in this release')
