@@ -52,14 +52,16 @@ export function tailingProblem(cluster: Cluster, standby: RoleState): Problem | 
   if (tailing === undefined || nodes.filter(({ formatted }) => formatted).length < majorityOf(nodes)) return undefined;
   const { listingMs = 0, sinceLoadMs = Infinity, sinceListingMs = Infinity } = tailing;
   if (isRecent(standby, sinceLoadMs) && sinceLoadMs <= sinceListingMs) return undefined;
-  if (listingMs >= (config?.namenode?.journalTimeoutMs ?? Infinity)) {
-    const evidence = `Its last listing of their segments ran for ${durationText(listingMs)} (EditLogFetchTimeAvgTime).`;
+  const open = cluster.active?.openSegment?.firstTxid;
+  const hasUnread = open !== undefined && txid !== undefined && BigInt(txid) + 1n < BigInt(open);
+  const isStuck = hasUnread && sinceEditsMs > normalLoadIntervalMs(cluster, standby);
+  // The average covers all listings since the metrics were last read, so it may include some from before the fault.
+  if (listingMs >= (config?.namenode?.journalTimeoutMs ?? Infinity) || (isStuck && listingMs >= PROMPT_LISTING_MS)) {
+    const evidence = `Its requests for new edits run for ${durationText(listingMs)} (EditLogFetchTimeAvgTime).`;
     const remedy = act(`Check the network and the firewall between ${id} and the JournalNodes.`);
     return problemOf(standby, 'failed', '{} {gets|get} no answer from the JournalNodes', evidence, remedy);
   }
-  const open = cluster.active?.openSegment?.firstTxid;
-  if (sinceEditsMs <= normalLoadIntervalMs(cluster, standby)) return undefined;
-  if (open === undefined || txid === undefined || BigInt(txid) + 1n >= BigInt(open)) return undefined;
+  if (!isStuck) return undefined;
   // A long checkpoint also stops the tailing.
   return problemOf(standby, 'unknown', '{} {is|are} not reading the edits on the JournalNodes', '', readLog(standby));
 }

@@ -24,7 +24,7 @@ const halab = (args, options) => execa(join(root, 'lab/bin/halab'), args, { reje
 /** Starts are serial, because they need both cores. */
 let lastStart = Promise.resolve();
 function start(options) {
-  lastStart = lastStart.then(() => startLab(options));
+  lastStart = Promise.allSettled([lastStart]).then(() => startLab(options));
   return lastStart;
 }
 
@@ -72,11 +72,16 @@ test('no verdict is wrong in any set-up, and four in five faults are named', asy
   const rows = ROWS.filter(({ name }) => new RegExp(process.env.SET_UP_ROWS ?? '').test(name));
   const queue = rows.flatMap((row) => [false, true].map((isSecure) => [row, isSecure])).values();
   const cells = [];
+  const errors = [];
   const work = async () => {
-    for (const [row, isSecure] of queue) cells.push(...(await cellsOf(row, isSecure)));
+    for (const [row, isSecure] of queue)
+      await cellsOf(row, isSecure).then(
+        (more) => cells.push(...more),
+        (error) => errors.push(`${row.name}: ${error.message}`),
+      );
   };
-  const results = await Promise.allSettled(Array.from({ length: LABS }, work));
-  expect(results.flatMap(({ reason }) => reason ?? [])).toEqual([]);
+  await Promise.all(Array.from({ length: LABS }, work));
+  expect(errors).toEqual([]);
   console.log(`${cells.filter(({ isNamed }) => isNamed).length} cells name their fault`);
   expectTable(cells);
 });

@@ -52,6 +52,7 @@ test.for([
   [[], 'ready: nn2 can take over'],
   [['kill zkfc2'], 'not ready: zkfc2 is down'],
   [[cut('zkfc2', 'nn2'), 90_000], 'not ready: zkfc2 is not in the election, and not checking the health of nn2'],
+  [[cut('nn2', 'jn1 jn2'), 90_000], 'not ready: nn2 gets no answer from the JournalNodes'],
   [['pause zkfc2'], 'not ready: zkfc2 is frozen'],
   [[{ type: 'fullDisk', on: ['nn2'] }, 2000], 'not ready: nn2 is unhealthy'],
   [['hdfs dfsadmin -fs hdfs://m2:9000 -safemode enter'], 'not ready: nn2 is in safe mode'],
