@@ -215,13 +215,15 @@ export interface JudgeOptions {
   readonly recovers?: boolean;
 }
 
-/** What is wrong with them, in words; the cluster must serve. */
+type Flaw = readonly [check: FileFinding, message: string, isLost: boolean];
+
+/** What is wrong with them, in words; the cluster must serve. `isLost`: acknowledged bytes cannot be read. */
 export async function judgeFiles(
   { clock }: Host,
   client: DfsClient,
   files: readonly WrittenFile[],
   { replication, limitMs, recovers = false }: JudgeOptions,
-  report: (check: FileFinding, message: string) => void,
+  report: (...flaw: Flaw) => void,
 ): Promise<void> {
   const deadlineMs = clock.nowMs() + limitMs;
   // In rounds, so that all have the whole time: a hundred files that each need a moment would use it up one by one.
@@ -229,12 +231,14 @@ export async function judgeFiles(
     const isLast = clock.nowMs() >= deadlineMs;
     const again: WrittenFile[] = [];
     for (const file of left) {
-      const flaw = await flawOf(client, file, replication, recovers).catch((error: unknown) => {
-        if (!(error instanceof LabError)) throw error;
-        return ['AcknowledgedBytesKept', `${file.path} cannot be read: ${error.message}`] as const;
-      });
+      const flaw: Flaw | undefined = await flawOf(client, file, { replication, recovers }, isLast).catch(
+        (error: unknown) => {
+          if (!(error instanceof LabError)) throw error;
+          return ['AcknowledgedBytesKept', `${file.path} cannot be read: ${error.message}`, isPromised(file)] as const;
+        },
+      );
       if (flaw === undefined) continue;
-      if (isLast) report(flaw[0], flaw[1]);
+      if (isLast) report(...flaw);
       else again.push(file);
     }
     left = again;
@@ -242,35 +246,50 @@ export async function judgeFiles(
   }
 }
 
+const isPromised = ({ deleted, acknowledged }: WrittenFile): boolean => !deleted && acknowledged > 0;
+
+/** `isLast`: a file that is open or lacks replicas is read too, because that alone loses nothing. */
 async function flawOf(
   client: DfsClient,
   file: WrittenFile,
-  replication: number,
-  recovers: boolean,
-): Promise<readonly [FileFinding, string] | undefined> {
+  { replication, recovers }: Omit<JudgeOptions, 'limitMs'>,
+  isLast: boolean,
+): Promise<Flaw | undefined> {
   const { path, acknowledged } = file;
   const { fs } = await client.call('getFileInfo', { src: path });
   if (fs === undefined)
     return file.deleted || acknowledged === 0
       ? undefined
-      : ['AcknowledgedBytesKept', `${path} is missing, although ${acknowledged} bytes of it were acknowledged`];
+      : ['AcknowledgedBytesKept', `${path} is missing, although ${acknowledged} bytes of it were acknowledged`, true];
   const { locations } = await client.call('getBlockLocations', { src: path, offset: 0n, length: 1n << 40n });
+  const unlessLost = async (check: FileFinding, message: string): Promise<Flaw> => {
+    if (!isLast || !isPromised(file)) return [check, message, false];
+    const missing = locations?.blocks.find(({ locs, offset }) => locs.length === 0 && offset < acknowledged);
+    if (missing !== undefined)
+      return ['AcknowledgedBytesKept', `${path}: blk_${missing.b.blockId} has no replica`, true];
+    return (await contentFlawOf(client, file)) ?? [check, message, false];
+  };
   if (locations?.underConstruction === true) {
-    if (recovers) await client.call('recoverLease', { src: path, clientName: client.clientName });
-    return ['FileClosed', `${path} is still open for writing, although its writer has exited`];
+    if (recovers && !isLast) await client.call('recoverLease', { src: path, clientName: client.clientName });
+    return unlessLost('FileClosed', `${path} is still open for writing, although its writer has exited`);
   }
   const short = locations?.blocks.find(({ locs }) => locs.length < replication);
   if (short !== undefined) {
     const { blockId, numBytes } = short.b;
-    return [
+    return unlessLost(
       'ReplicationRestored',
       `${path}: blk_${blockId} of ${numBytes} bytes has ${short.locs.length} of ${replication} replicas`,
-    ];
+    );
   }
+  return contentFlawOf(client, file);
+}
+
+async function contentFlawOf(client: DfsClient, file: WrittenFile): Promise<Flaw | undefined> {
+  const { path, acknowledged } = file;
   let wrong: string | undefined;
   const length = await compare(client, file, (what) => (wrong = what));
-  if (wrong !== undefined) return ['ReadsWhatWasWritten', wrong];
+  if (wrong !== undefined) return ['ReadsWhatWasWritten', wrong, length < acknowledged];
   return length < acknowledged
-    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, but ${acknowledged} were acknowledged`]
+    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, but ${acknowledged} were acknowledged`, true]
     : undefined;
 }

@@ -5,7 +5,7 @@ import { callsOver } from '../../hdfs-client/call.js';
 import { dfsClientFor, type DfsClient } from '../../hdfs-client/dfs-client.js';
 import { FailoverProxyShell } from '../../hdfs-client/failover-proxy-shell.js';
 import type { FilesWorkload } from '../file/drill.js';
-import { judgeFiles, writeFiles, type WrittenFile } from '../../workload/files.js';
+import { judgeFiles, writeFiles, type FileFinding, type WrittenFile } from '../../workload/files.js';
 import { nameNodesOf, PATIENT } from '../../workload/writer.js';
 import type { ClientsOptions } from './workload.js';
 
@@ -17,6 +17,8 @@ export class FilesClient {
   /** When the client was told of each success, wall clock. */
   readonly ackedAtMs: number[] = [];
   failed = 0;
+  /** What is wrong although no acknowledged byte is lost. It is complete after `judge`. */
+  readonly flaws: { readonly check: FileFinding; readonly message: string }[] = [];
   readonly #arena: Arena;
   readonly #workload: FilesWorkload;
   readonly #directory: string;
@@ -24,7 +26,6 @@ export class FilesClient {
   readonly #proxy: FailoverProxyShell;
   readonly #client: DfsClient;
   readonly #files: WrittenFile[] = [];
-  readonly #wrong: string[] = [];
   #lanes: Promise<void>[] = [];
   #over = false;
 
@@ -54,7 +55,7 @@ export class FilesClient {
           revisits: 0.3,
           working: () => !this.#over,
           over: () => this.#over,
-          onWrong: (what) => void this.#wrong.push(what),
+          onWrong: (message) => void this.flaws.push({ check: 'ReadsWhatWasWritten', message }),
           onTold: (path, what, tookMs, error) => {
             const atMs = host.clock.wallMs();
             if (what === 'acknowledged') this.ackedAtMs.push(atMs);
@@ -71,20 +72,20 @@ export class FilesClient {
     this.#over = true;
   }
 
-  /** What is not as it should be, in words. The cluster must serve. */
+  /** The acknowledged data that cannot be read, in words. The cluster must serve. */
   async judge(): Promise<readonly string[]> {
     await Promise.all(this.#lanes);
     const [{ conf }, { map }] = [this.#options, this.#arena];
     const dataNodes = mappedRoles(map).filter(({ kind }) => kind === 'datanode').length;
-    const found = [...this.#wrong];
+    const lost: string[] = [];
     await judgeFiles(
       this.#arena.client(CLIENT),
       this.#client,
       this.#files,
       { replication: Math.min(dataNodes, conf.getInt('dfs.replication')), limitMs: JUDGE_LIMIT_MS, recovers: true },
-      (_check, message) => void found.push(message),
+      (check, message, isLost) => void (isLost ? lost.push(message) : this.flaws.push({ check, message })),
     );
-    return found;
+    return lost;
   }
 
   async close(): Promise<void> {

@@ -331,6 +331,8 @@ class DrillRun {
       if (active === undefined) return;
     }
     await clients?.readBack();
+    for (const flaw of clients?.fileFlaws.slice(0, LISTED_FLAWS) ?? [])
+      this.#violations.push({ ...flaw, atMs: Math.round(this.#story.nowMs) });
   }
 
   /** Resolves with the NameNode that acknowledged a write on the settled cluster. Rejects LabError `NOT_READY`. */
@@ -416,6 +418,8 @@ class DrillRun {
     };
   }
 }
+
+const LISTED_FLAWS = 10;
 
 /** How late a live event may come. */
 const GRACE_MS = 500;

@@ -134,6 +134,10 @@ export class Clients {
     return this.#hdfs?.acknowledged ?? [];
   }
 
+  get fileFlaws(): FilesClient['flaws'] {
+    return this.#files?.flaws ?? [];
+  }
+
   /** Resolves when each has written once. */
   async begin(): Promise<void> {
     await this.#all('the first writes', BEGIN_LIMIT_MS, [

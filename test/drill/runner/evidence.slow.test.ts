@@ -127,3 +127,13 @@ test("the timeline shows a host without power as dead, and does not take the wri
   expect(lanes.find(({ role }) => role === 'nn1').stretches.at(-1).state).toBe('dead');
   expect(client.gaps).toMatchObject([{ open: true }]);
 });
+
+test('blocks that lack a replica fail the run, but are not lost', async () => {
+  const { verdict, client, violations } = await run({
+    workload: { files: {} },
+    config: { hadoop: { 'dfs.namenode.redundancy.interval.seconds': 3600 } },
+    steps: [{ at: '1s', kill: 'dn3', for: '4s' }],
+  });
+  expect(client).toMatchObject({ readBack: true, lostCount: 0 });
+  expect([verdict, ...new Set(violations.map(({ check }) => check))]).toEqual(['failed', 'ReplicationRestored']);
+});
