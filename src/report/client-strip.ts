@@ -1,5 +1,6 @@
 /** What clients saw over time: acknowledged writes and failures a bucket, and the gaps. Pure. */
 import type { Entry } from '../recorder/entry.js';
+import { CALM_MS } from './outcome.js';
 
 /** So many acknowledgements, evenly from one moment to the other (the same one for a single operation). */
 interface Acks {
@@ -15,7 +16,7 @@ export interface ClientStory {
   readonly service?: string | undefined;
   readonly acks: readonly Acks[];
   readonly failuresMs: readonly number[];
-  /** The longest first. */
+  /** The outages, the longest first. */
   readonly gaps: readonly Gap[];
 }
 
@@ -45,13 +46,23 @@ export function clientStory(
   const acks: Acks[] = [];
   const failuresMs: number[] = [];
   const gaps: Gap[] = [];
+  /** When writes that failed or were retried were under way. */
+  const troubles: Gap[] = [];
   for (const entry of ofMeasuredClients(entries)) {
     const atMs = entry.wallMs - startedAtMs;
     if (entry.kind === 'operation') {
-      if (entry.operation.outcome === 'failed') failuresMs.push(atMs);
-      else acks.push({ fromMs: atMs, toMs: atMs, count: 1, tookMs: entry.operation.tookMs });
+      const { outcome, retries, tookMs } = entry.operation;
+      if (outcome === 'failed' || retries > 0) troubles.push({ fromMs: atMs - tookMs, toMs: atMs });
+      if (outcome === 'failed') failuresMs.push(atMs);
+      else acks.push({ fromMs: atMs, toMs: atMs, count: 1, tookMs });
     } else if (entry.kind === 'operations') {
       const { acknowledged, failed, firstAckMs, lastAckMs, longestPauseMs, longestPauseAtMs } = entry.operations;
+      const { retries, firstMs, slowestMs } = entry.operations;
+      if (failed + retries > 0)
+        troubles.push({
+          fromMs: firstMs - slowestMs - startedAtMs,
+          toMs: Math.max(atMs, (lastAckMs ?? 0) - startedAtMs),
+        });
       if (failed > 0) failuresMs.push(atMs);
       if (firstAckMs === undefined || lastAckMs === undefined) continue;
       acks.push({ fromMs: firstAckMs - startedAtMs, toMs: lastAckMs - startedAtMs, count: acknowledged });
@@ -63,14 +74,17 @@ export function clientStory(
   let lastMs: number | undefined;
   for (const { fromMs, toMs, tookMs = Infinity } of acks) {
     const gap = { fromMs: lastMs ?? fromMs, toMs: fromMs };
-    if (gap.toMs - gap.fromMs >= LEAST_TOLD_MS && isOutage(gap, tookMs, failuresMs)) gaps.push(gap);
+    if (gap.toMs - gap.fromMs >= LEAST_TOLD_MS && isWait(gap, tookMs, failuresMs)) gaps.push(gap);
     lastMs = Math.max(lastMs ?? toMs, toMs);
   }
-  return { acks, failuresMs, gaps: chosen(gaps, told, spans) };
+  // As in `isUninterrupted`, a write that is merely slow is no outage.
+  const causes = [...spans, ...troubles];
+  const outages = gaps.filter((gap) => gap.toMs - gap.fromMs > CALM_MS || causes.some((each) => overlaps(gap, each)));
+  return { acks, failuresMs, gaps: chosen(outages, told, spans) };
 }
 
 /** A gap is only the writer's own pause, unless a write failed in it or waited for most of it. */
-function isOutage({ fromMs, toMs }: Gap, waitedMs: number, failuresMs: readonly number[]): boolean {
+function isWait({ fromMs, toMs }: Gap, waitedMs: number, failuresMs: readonly number[]): boolean {
   return waitedMs >= (toMs - fromMs) / 2 || failuresMs.some((atMs) => atMs >= fromMs && atMs <= toMs);
 }
 

@@ -13,6 +13,7 @@ import type { RunResult } from './result.js';
 import { clientStory, type ClientStory, type Gap } from './client-strip.js';
 import { shortWords } from './short-words.js';
 import { stretchesOf, type Stretch } from './states.js';
+import { isUninterrupted } from './outcome.js';
 
 export interface Mark {
   readonly atMs: number;
@@ -71,6 +72,7 @@ export function storyOf(result: RunResult, entries: readonly Entry[]): Story {
     flags: flagsOf(entries, startedAtMs),
     client: {
       ...clientStory(entries, startedAtMs, outageOf(result), failoverSpans(result)),
+      ...(result.client && isUninterrupted(result.client) && { gaps: [] }),
       service: serviceOf(result),
     },
   };

@@ -76,13 +76,14 @@ describe('the client', () => {
     expect(gaps()).toEqual([
       [25_990, 59_050],
       [19_950, 21_050],
-      [24_400, 24_700],
     ]);
     expect(gaps({ fromMs: 20_000, toMs: 21_050 })).toEqual([
       [20_000, 21_050],
       [25_990, 59_050],
-      [24_400, 24_700],
     ]);
+    // No write failed in the pause of 300 ms, so it is an outage only during a failover.
+    const pause = { fromMs: 24_400, toMs: 24_700 };
+    expect(clientStory(hostile.entries, hostile.result.startedAtMs, undefined, [pause]).gaps).toContainEqual(pause);
   });
 
   test('a failover is looked at more closely', () => {
@@ -202,8 +203,31 @@ test('ZooKeeper writes do not fill an HDFS outage in the client strip', () => {
       },
     }));
   const zooKeeper = writes('client-2', 'setData', [50, 100, 150]);
-  const both = clientStory([...writes('client-1', 'mkdirs', [0, 200]), ...zooKeeper], 0, undefined);
+  const entries = [...writes('client-1', 'mkdirs', [0, 200]), ...zooKeeper];
+  const both = clientStory(entries, 0, undefined);
   expect(both.acks.map(({ fromMs }) => fromMs)).toEqual([0, 200]);
-  expect(both.gaps).toEqual([{ fromMs: 0, toMs: 200 }]);
+  expect(both.gaps).toEqual([]);
+  const failover = { fromMs: 10, toMs: 190 };
+  expect(clientStory(entries, 0, undefined, [failover]).gaps).toEqual([{ fromMs: 0, toMs: 200 }]);
   expect(clientStory(zooKeeper, 0, undefined).acks).toHaveLength(3);
+});
+
+test.for([
+  [200, 0, false],
+  [1900, 0, false],
+  [200, 1, true],
+  [2100, 0, true],
+])('a write of %i ms with %i retries is painted as an outage: %s', ([ms, retries, isOutage]) => {
+  const { startedAtMs } = hostile.result;
+  const entries = [0, ms].map((tookMs) => ({
+    kind: 'operation',
+    wallMs: startedAtMs + tookMs,
+    role: 'c',
+    operation: { operation: 'mkdirs', path: '/', tookMs, outcome: 'acknowledged', retries: tookMs && retries },
+  }));
+  const expected = isOutage ? [{ fromMs: 0, toMs: ms }] : [];
+  expect(clientStory(entries, startedAtMs, undefined).gaps).toEqual(expected);
+  const hdfs = { acknowledged: 2, retried: retries, failed: 0 };
+  const client = { ...hdfs, hdfs, longestOutageAtMs: 0, longestOutageMs: ms, lost: [] };
+  expect(storyOf({ ...hostile.result, failovers: [], client }, entries).client.gaps).toEqual(expected);
 });
