@@ -103,6 +103,8 @@ export interface Arena {
 
   /** Whether the role's process exists and is not paused. It contacts nothing. */
   isRunning(id: string): boolean;
+  /** Whether a NameNode's latest process reported being an observer, even if it has ended. It contacts nothing. */
+  wasObserver?(id: string): Promise<boolean>;
 
   /**
    * Roles meant by names: ids, hosts, kinds, `all`, or names that move: `active`, `standby`, `active-zkfc`,

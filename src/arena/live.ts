@@ -26,6 +26,7 @@ import { exitCodeOfChild } from '../host/live/index.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
 import type { Affected, Arena, OnOutput } from './arena.js';
 import { LiveWatch } from './live-watch.js';
+import { showsObserver } from './observer-state.js';
 
 /** The ensemble may be electing. */
 const EXPIRE_LIMIT_MS = 10_000;
@@ -108,6 +109,11 @@ export function openLiveArena(
     client: (id) => clientHost(lab, id),
     observe,
     isRunning: (id) => isRunning(lab, id),
+    async wasObserver(id): Promise<boolean> {
+      const { roleEventReader } = await import('../cluster/runtime/events.js');
+      const last = roleEventReader(lab.dir, lab.plan, id)().findLast((event) => event.type === 'HaStateChanged');
+      return last !== undefined && showsObserver(last);
+    },
     resolve: (targets) => resolveRoles(map, targets, (timeoutMs) => observe({ timeoutMs, diagnoses: false })),
     parties: (targets) => resolveParties(map, targets, (timeoutMs) => observe({ timeoutMs, diagnoses: false })),
 

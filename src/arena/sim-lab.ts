@@ -15,6 +15,7 @@ import type { RunCommand, World } from '../host/sim/index.js';
 import { SimCluster, type Service } from './sim-cluster.js';
 import { simulatedFencing, sshd, type FencingOptions } from './sim-fencing.js';
 import { simRole, type SimPlan, type SimRole, type Tool } from './sim-roles.js';
+import { showsObserver } from './observer-state.js';
 
 export interface SimLabOptions {
   /** What the lab's processes and tools run as; default `hdfs`. */
@@ -68,6 +69,8 @@ export class SimLab {
   readonly runCommand: RunCommand;
   /** NameNode -> its state by its own events. */
   readonly haStates = new Map<string, HaState>();
+  /** NameNode -> whether it is an observer, or was one when it ended. */
+  readonly observers = new Map<string, boolean>();
   /** ZKFC -> the ZooKeeper session that it has. */
   readonly sessions = new Map<string, bigint>();
   /** Roles that were started at least once. */
@@ -115,8 +118,10 @@ export class SimLab {
       });
     world.observe({
       onEvent: (event) => {
-        if (event.type === 'HaStateChanged') this.haStates.set(event.role, event.to);
-        else if (event.type === 'ElectionJoined') this.#joined.add(event.role);
+        if (event.type === 'HaStateChanged') {
+          this.haStates.set(event.role, event.to);
+          this.observers.set(event.role, showsObserver(event));
+        } else if (event.type === 'ElectionJoined') this.#joined.add(event.role);
         else if (event.type === 'RoleStarted') this.serving.add(event.role);
         else if (event.type === 'RegisteredWithNameNode') this.#registered.add(`${event.role} ${event.nameNode}`);
         else if (event.type === 'ZooKeeperSessionChanged') {

@@ -195,6 +195,10 @@ class Simulated implements SimArena {
     return state;
   }
 
+  async wasObserver(id: string): Promise<boolean> {
+    return this.lab.observers.get(id) === true;
+  }
+
   isRunning(id: string): boolean {
     return this.#machines.stateOf(id) === 'running';
   }

@@ -6,6 +6,7 @@ import { actOn, changedIds, PAST, restartOn, undoAfter, type Verb } from '../../
 import type { Releases } from '../../arena/arena.js';
 import { durationMs, durationText } from '../../base/duration.js';
 import type { CommandContext, SharedOptions } from '../context.js';
+import { formerObserversIn, formerObserverText, observersIn } from './observers.js';
 
 interface ActOptions extends SharedOptions, Releases {
   readonly for?: string;
@@ -21,6 +22,7 @@ export const act =
     const { arena, reviewScripts } = await context.open(options);
     const starts = verb === 'start' || verb === 'restart';
     if (starts) await reviewScripts();
+    const observers = starts || forMs !== undefined ? await observersIn(arena) : [];
     const action = options.powerLoss === true ? 'powerLoss' : verb;
     const { affected, undo } = await (verb === 'restart'
       ? restartOn(arena, targets, options)
@@ -33,12 +35,15 @@ export const act =
       done: changed ? PAST[action] : isAlready === true ? already : unchanged,
       ...(moved && { moved }),
     }));
-    if (options.json === true) printJson({ name: arena.map.name, action: verb, roles });
+    const formerObservers = starts ? await formerObserversIn(arena, observers, changedIds(affected)) : [];
+    if (options.json === true)
+      printJson({ name: arena.map.name, action: verb, roles, ...(formerObservers.length > 0 && { formerObservers }) });
     else
       for (const { id, pid, done, moved } of roles) {
         const release = moved === undefined ? '' : ` on ${moved.to}, from ${moved.from}`;
         print(`${id} ${done}${release}${pid === undefined ? '' : ` (pid ${pid})`}`);
       }
+    if (options.json !== true) for (const id of formerObservers) print(formerObserverText(id));
     if (forMs === undefined || undo === undefined) return;
     await context.untilInterrupted((signal) => {
       notice(`halab: waiting for ${durationText(forMs)}; press Ctrl-C to end the fault sooner`);
@@ -46,4 +51,6 @@ export const act =
     });
     const undone = verb === 'pause' ? undo.targets : changedIds(affected);
     notice(`halab: ${undone.join(', ')} ${PAST[verb === 'pause' ? 'resume' : 'start']}`);
+    if (verb === 'pause') return;
+    for (const id of await formerObserversIn(arena, observers, undone)) notice(`halab: ${formerObserverText(id)}`);
   };

@@ -4,6 +4,7 @@ import { mappedRoles } from '../../base/cluster-map.js';
 import { timeLimitMs } from '../../base/duration.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
+import { formerObserversIn, formerObserverText, observersIn } from './observers.js';
 
 interface HealOptions extends SharedOptions {
   readonly wait: string;
@@ -18,6 +19,7 @@ export async function heal(context: CommandContext, options: HealOptions, ids: s
   const print = options.json === true ? (): void => {} : context.print;
   try {
     const running = mappedRoles(arena.map).flatMap(({ id }) => (arena.isRunning(id) ? id : []));
+    const observers = await observersIn(arena);
     const { faults, resumed, started } = await arena.heal(ids.length > 0 ? ids : undefined);
     for (const each of faults) print(`${each.id} healed  ${describeFault(each.fault)}`);
     for (const id of resumed) print(`${id} resumed`);
@@ -32,11 +34,21 @@ export async function heal(context: CommandContext, options: HealOptions, ids: s
         print(`${id} exited and was started again`);
       },
     });
+    const formerObservers = await formerObserversIn(arena, observers, [...started, ...restarted]);
+    for (const id of formerObservers) print(formerObserverText(id));
     if (isUnchanged && restarted.length === 0) print('Nothing to heal.');
     const steps = remaining.map(({ summary, command }) => `${summary} (run \`${commandLine(command)}\`)`);
     if (steps.length > 0) print(`Remaining: ${steps.join('; ')}`);
     if (options.json === true)
-      context.printJson({ name: arena.map.name, faults, resumed, started, restarted, remaining });
+      context.printJson({
+        name: arena.map.name,
+        faults,
+        resumed,
+        started,
+        restarted,
+        remaining,
+        ...(formerObservers.length > 0 && { formerObservers }),
+      });
   } finally {
     await cluster.close();
   }
