@@ -26,12 +26,9 @@ test('after a move, `up` asks for a restart, which keeps the data and rotates fu
   const check = () => halab('check --timeout 60s').catch((error) => error);
   const program = join(old, 'dist/bundle/role.js');
   expect((await check()).stdout).not.toContain('installation');
-  const afterRebuild = async () => {
-    utimesSync(program, new Date(), new Date());
-    return (await check()).stdout;
-  };
-  // A process's start time is too coarse to see a build in the same second.
-  await expect.poll(afterRebuild).toContain('installation was replaced');
+  utimesSync(program, new Date(), new Date());
+  expect((await check()).stdout).toContain('installation was replaced');
+  expect((await halab('up', old)).stderr).toContain(`started from ${old}, which has been replaced since`);
   rmSync(old, { recursive: true });
   expect(await check()).toMatchObject({
     exitCode: 2,

@@ -10,8 +10,7 @@ import { commandLineOf } from './processes.js';
 /** A role's program, or the fencing program of one of Apache's ZKFCs. */
 const PROGRAM = /(?:\0|-Dhalab\.fence=)(\/[^\0]*)\/dist\/bundle\/(?:role|lab-fence)\.js[\0 ]/;
 
-/** The start time of a process is known only roughly. */
-const SLACK_MS = 2000;
+const FATES = { removed: 'no longer exists', replaced: 'has been replaced since' } as const;
 
 interface LostInstallation {
   readonly root: string;
@@ -28,19 +27,19 @@ export function lostInstallations(lab: Lab): readonly LostInstallation[] {
     const program = orElse(() => statSync(`${root}/dist/bundle/role.js`), undefined);
     if (program === undefined) return { root, how: 'removed' };
     // npm gives the files of a package a fixed modification time.
-    const ageMs = Date.now() - Math.max(program.birthtimeMs, program.mtimeMs);
-    return ageMs >= 0 && ageMs + SLACK_MS < (found.facts.uptimeMs ?? 0) ? { root, how: 'replaced' } : [];
+    const installedMs = Math.max(program.birthtimeMs, program.mtimeMs);
+    // The system reports a process's start only roughly. Its pid file is written at the launch.
+    const launchedMs = orElse(() => statSync(pidFile(lab.dir, id)).mtimeMs, Infinity);
+    return launchedMs < installedMs && Math.floor(installedMs) <= Date.now() ? { root, how: 'replaced' } : [];
   });
   return [...new Map(lost.map((each) => [each.root, each])).values()];
 }
 
-/** A warning if a running role was started by an installation that is gone. */
+/** A warning if a running role was started by an installation that is gone or was replaced. */
 export function removedProgramWarnings(lab: Lab): readonly string[] {
-  return lostInstallations(lab)
-    .filter(({ how }) => how === 'removed')
-    .map(
-      ({ root }) =>
-        `the lab's processes were started from ${root}, which no longer exists, so they may fail. ` +
-        `Run \`${labCommand(lab, 'down')}\` and \`${labCommand(lab, 'up')}\`; the data is kept.`,
-    );
+  return lostInstallations(lab).map(
+    ({ root, how }) =>
+      `the lab's processes were started from ${root}, which ${FATES[how]}, so they may fail. ` +
+      `Run \`${labCommand(lab, 'down')}\` and \`${labCommand(lab, 'up')}\`; the data is kept.`,
+  );
 }
