@@ -9,6 +9,7 @@ import { logFile } from '../cluster/state/state-dir.js';
 import { LineTail } from '../host/live/line-tail.js';
 import { waitForWritable } from '../cluster/writable.js';
 import { waitForReadiness } from '../readiness/wait.js';
+import type { RehearsalGaps } from '../report/not-rehearsed.js';
 import { checkArguments, type Signature } from './arguments.js';
 import { endpointsOf } from './client-environment.js';
 import { diskFaults, hold, inject, millisecondsOf, namesOf, netFaults, staleKeytab, stepClock } from './faults.js';
@@ -21,13 +22,14 @@ const WAIT_TIMEOUT = '1m';
 interface Facts {
   readonly env: Environment;
   readonly warnings: readonly string[];
+  readonly gaps: RehearsalGaps;
   readonly signal: AbortSignal | undefined;
 }
 
 const nameserviceOf = ({ plan }: Lab, id: string): string | undefined =>
   nameNodesOfPlan(plan).find((role) => role.id === id)?.nameservices?.[0];
 
-export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts): RunningLab {
+export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: Facts): RunningLab {
   // As saved by the start, with its time.
   const lab: Lab = openLab({ dir: owned.lab.dir, name: undefined, env: owned.lab.env });
   const arena = openLiveArena(lab);
@@ -95,13 +97,13 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
       const given = { ...options, signal: orStopped(options.signal) };
       const result = import('./lab-kill-active.js').then(({ killActive }) => killActive(lab, given));
       rounds = Promise.allSettled([rounds, result]);
-      return result;
+      return result.then((outcome) => ({ ...outcome, ...gaps }));
     },
     status: () => arena.observe({ memory: true }),
-    check: ({ wait = 0, nameservice, signal: other } = {}) => {
+    check: async ({ wait = 0, nameservice, signal: other } = {}) => {
       const limits = { limitMs: millisecondsOf(wait, 'wait'), signal: orStopped(other) };
       const polled = openLiveArena(lab, { nameservice, polls: true });
-      return waitForReadiness(polled, limits).finally(polled.close);
+      return { ...(await waitForReadiness(polled, limits).finally(polled.close)), ...gaps };
     },
     logs: async (target) => {
       const roles = await arena.resolve(namesOf(target));
@@ -138,6 +140,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, signal }: Facts):
     endpoints: endpointsOf(lab),
     env,
     warnings,
+    ...gaps,
     ...guarded<LabMethod, typeof calls>('lab', LAB_METHODS, calls),
     net: guarded('lab.net', NET_METHODS, netFaults(arena)),
     disk: guarded('lab.disk', DISK_METHODS, diskFaults(arena)),

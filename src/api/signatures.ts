@@ -119,7 +119,7 @@ const link = { a: target, b: target };
 
 export type LabMethod = Exclude<
   keyof Api.RunningLab & string,
-  'dir' | 'confDir' | 'endpoints' | 'env' | 'warnings' | 'net' | 'disk' | 'events' | 'stop'
+  'dir' | 'confDir' | 'endpoints' | 'env' | 'warnings' | 'notRehearsed' | 'net' | 'disk' | 'events' | 'stop'
 >;
 
 export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {

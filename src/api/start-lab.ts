@@ -53,10 +53,16 @@ export async function startLabWith(
   });
   try {
     const { active } = await owned.start({ wait: 'active', promotes: true, limitMs, signal });
+    const { fields, line } = await (await import('../predict/not-rehearsed.js')).reviewFiles(
+      owned.lab,
+      owned.described,
+    );
+    if (line !== undefined) notice(line);
     signal?.throwIfAborted();
     return runningLab(owned, {
       env: clientEnvironment(owned.lab, owned.described, options.env ?? process.env, active),
       warnings: [...owned.warnings, ...warnings],
+      gaps: fields,
       signal,
     });
   } catch (error) {

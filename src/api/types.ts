@@ -7,6 +7,7 @@ import type { LabStatus } from '../cluster/status.js';
 import type { KillActiveResult, KillTarget } from '../drill/kill-active/result.js';
 import type { Readiness } from '../readiness/readiness.js';
 import type { Profile } from '../config/profile.js';
+import type { RehearsalGaps } from '../report/not-rehearsed.js';
 
 /** A process (`nn1`), a host (`m1`), a kind (`journalnode`), an alias (`active`, `zk-leader`), or a list of these. */
 export type Target = string | readonly string[];
@@ -174,7 +175,7 @@ export interface EventOptions {
 }
 
 /** A lab that `startLab` has started. Methods on processes resolve with the ids of those that they affected. */
-export interface RunningLab extends AsyncDisposable {
+export interface RunningLab extends RehearsalGaps, AsyncDisposable {
   readonly dir: string;
   /** Holds core-site.xml, hdfs-site.xml and zoo.cfg for clients. */
   readonly confDir: string;
@@ -195,7 +196,7 @@ export interface RunningLab extends AsyncDisposable {
   killActive(options?: KillActiveOptions): Promise<KillActiveResult>;
   status(): Promise<LabStatus>;
   /** Whether HDFS would come back if the active NameNode died now, as `halab check`. Resolves whatever the verdict. */
-  check(options?: CheckOptions): Promise<Readiness>;
+  check(options?: CheckOptions): Promise<Readiness & RehearsalGaps>;
   /** Events in time order, until the lab stops or the signal aborts. */
   events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
   /** The last 16 MiB of the log of one process, or of several in turn. */

@@ -25,6 +25,7 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
       });
     },
     reviewScripts: () => reviewScripts(lab, consentOf()),
+    reviewFiles: async () => (await import('../predict/not-rehearsed.js')).reviewFiles(lab),
     killActive: async (rounds) =>
       (await import('./commands/kill-active.js')).killActive(lab, { ...rounds, ns: use.nameservice }, options),
     close: arena.close,

@@ -11,6 +11,9 @@ import { packageRoot } from '../config/package-root.js';
 import type { Origin } from './plan/user-places.js';
 import { withServersBeside } from './plan/zoo-for-lab.js';
 import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble.js';
+import { recordPlaces, type Places } from './plan/copy-places.js';
+import { originOf as embeddingOf } from '../config/files.js';
+import { THE_LAB } from '../config/hadoop/for-lab.js';
 import { findHadoopDirs, withoutFiles } from '../config/hadoop/copies.js';
 import { loadConfiguration } from '../config/hadoop/read.js';
 import { DISK } from '../config/input-file.js';
@@ -39,6 +42,8 @@ export interface ClusterSource {
   readonly profile: Profile;
   readonly topology: ClusterTopology;
   readonly overrides: { readonly hadoop: Keys; readonly zoo: Keys; readonly unset: readonly string[] };
+  /** The keys of `overrides` that come from --set. */
+  readonly setKeys?: readonly string[];
   /** Leave the ZKFCs out of the topology. */
   readonly withoutZkfcs?: boolean;
 }
@@ -65,13 +70,21 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
   const quorum: Keys = found.length === 0 ? [[QUORUM, quorumIn(files, hadoopDir)]] : [];
   const hadoopKeys = [...quorum, ...counted.hadoop, ...Object.entries(hadoop), ...drill.overrides.hadoop];
   const copies = dirs.map((dir) => (dirs.length === 1 ? into : join(into, relative(hadoopDir, dir))));
-  for (const [index, dir] of dirs.entries()) copySite(dir, copies[index]!, hadoopKeys, drill.overrides.unset);
+  const sourceOf = (key: string): string => overrideSource(drill, key);
+  const places = dirs.map((dir, index) => copySite(dir, copies[index]!, hadoopKeys, drill.overrides.unset, sourceOf));
   writeFileSync(join(into, ORIGIN_FILE), resolve(base));
 
   const zooKeys = [...counted.zoo, ...Object.entries(zoo), ...drill.overrides.zoo];
-  if (files.shared !== undefined) copyZoo(files.shared, into, zooKeys, topology.kind === 'counted');
-  for (const [host, file] of Object.entries(files.byHost)) copyZoo(file, join(into, host), zooKeys, false);
-  if (!hasSome(files) && zooKeys.length > 0) writeZoo(defaultZoo(copies[0]!), into, zooKeys, false);
+  if (files.shared !== undefined)
+    places.push(copyZoo(files.shared, into, zooKeys, topology.kind === 'counted', sourceOf));
+  for (const [host, file] of Object.entries(files.byHost))
+    places.push(copyZoo(file, join(into, host), zooKeys, false, sourceOf));
+  if (!hasSome(files) && zooKeys.length > 0)
+    places.push(
+      [[join(into, 'zoo.cfg'), 'the default zoo.cfg']],
+      writeZoo(defaultZoo(copies[0]!), into, zooKeys, false, sourceOf),
+    );
+  recordPlaces(into, [...places.flat(), [into, hadoopDir], [join(into, 'topology.yaml'), given?.source ?? base]]);
 
   const hosts = topology.kind === 'counted' ? countedHosts(topology) : given?.hosts;
   if (hosts === undefined) return into;
@@ -84,6 +97,15 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
 }
 
 const QUORUM = 'ha.zookeeper.quorum';
+
+type SourceOf = (key: string) => string;
+
+function overrideSource({ setKeys, overrides, file, profile }: ClusterSource, key: string): string {
+  if (setKeys?.includes(key) === true) return '--set';
+  if ([...overrides.hadoop, ...overrides.zoo].some(([each]) => each === key)) return file;
+  const { hadoop, zoo } = OVERLAYS[profile];
+  return Object.hasOwn({ ...hadoop, ...zoo }, key) ? `profile ${profile}` : THE_LAB;
+}
 
 /** The topology file or configuration directory that a drill starts from. */
 export function topologyPathOf({ topology, file }: ClusterSource): string {
@@ -118,15 +140,34 @@ function defaultZoo(hadoopDir: string): string {
     .join('\n');
 }
 
-function copyZoo(from: string, dir: string, keys: Keys, withoutServers: boolean): void {
-  writeZoo(zooTextOf(from), dir, keys, withoutServers);
-  for (const file of envFilesIn(dirname(from))) copyFile(file, join(dir, basename(file)));
+const LINE_END = /\r\n|\r|\n/;
+
+function copyZoo(from: string, dir: string, keys: Keys, withoutServers: boolean, sourceOf: SourceOf): Places {
+  const text = zooTextOf(from);
+  const added = writeZoo(text, dir, keys, withoutServers, sourceOf);
+  const envFiles = envFilesIn(dirname(from)).map((file) => [join(dir, basename(file)), file] as const);
+  for (const [to, file] of envFiles) copyFile(file, to);
+  const files = zooSource(from);
+  const { file, lineOf } = embeddingOf(files, from);
+  // The lines of a dynamic configuration file follow those of zoo.cfg.
+  const own = readZooText(from, files).split(LINE_END).length;
+  const copy = join(dir, 'zoo.cfg');
+  const lines = text
+    .split(LINE_END)
+    .map(
+      (_, index) =>
+        [
+          `${copy}: line ${index + 1}`,
+          index < own ? `${file}: line ${lineOf(index + 1)}` : `${file}: dynamicConfigFile`,
+        ] as const,
+    );
+  return [[copy, file], ...lines, ...added, ...envFiles];
 }
 
 /** `text` is ISO 8859-1, as ZooKeeper reads it. Replaced lines become comments, so that line numbers stay. */
-function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean): void {
+function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean, sourceOf: SourceOf): Places {
   const ours = new Map(keys);
-  const lines = text.split(/\r\n|\r|\n/).map((line) => {
+  const lines = text.split(LINE_END).map((line) => {
     const key = /^\s*([^\s=:#!]+)/.exec(line)?.[1] ?? '';
     return ours.has(key) || (withoutServers && key.startsWith('server.')) ? `#${line}` : line;
   });
@@ -136,4 +177,8 @@ function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean
     join(dir, 'zoo.cfg'),
     Buffer.concat([Buffer.from(`${lines.join('\n')}\n`, 'latin1'), Buffer.from(added)]),
   );
+  return [...ours.keys()].map((key, index) => [
+    `${join(dir, 'zoo.cfg')}: line ${lines.length + index + 1}`,
+    sourceOf(key),
+  ]);
 }

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeClusterFiles, type ClusterSource } from './cluster-files.js';
+import { PLACES_FILE } from './plan/copy-places.js';
 import { ORIGIN_FILE } from './state/state-dir.js';
 
 /** The digest of the copy as it was written. The copy itself may have been edited in the lab's shell. */
@@ -13,7 +14,7 @@ function digestOf(dir: string): string {
   const hash = createHash('sha256');
   for (const name of readdirSync(dir, { recursive: true, encoding: 'utf8' }).sort())
     if (
-      ![DIGEST_FILE, ORIGIN_FILE].includes(name) &&
+      ![DIGEST_FILE, ORIGIN_FILE, PLACES_FILE].includes(name) &&
       statSync(join(dir, name), { throwIfNoEntry: false })?.isFile() === true
     )
       hash.update(`${name}\0`).update(readFileSync(join(dir, name)));

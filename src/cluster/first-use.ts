@@ -16,7 +16,7 @@ import { journalNodeConfigFrom } from '../journal/config.js';
 import { nameNodeConfigFrom } from '../namenode/config.js';
 import { readZooOf, type DescribedFor } from './host-conf/describe-host.js';
 import type { Lab } from './lab.js';
-import { envOf, hostOf, rolesOfPlan, type PlannedRole } from './plan/plan.js';
+import { envOf, hostOf, nameNodesOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { hostPath } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
 import { labCommand } from './state/lab-command.js';
@@ -92,9 +92,10 @@ export interface Formatted {
 export function lookWhatIsFormatted(lab: Lab, describedFor: DescribedFor): Formatted {
   const confOf = (role: PlannedRole): LoadedConfiguration => describedFor(role).cluster.conf;
   const all = rolesOfPlan(lab.plan);
-  const nameNodes = all
-    .filter((role) => role.kind === 'namenode')
-    .map((role) => ({ role, images: imageDirectories(lab, role, confOf(role)) }));
+  const nameNodes = nameNodesOfPlan(lab.plan).map((role) => ({
+    role,
+    images: imageDirectories(lab, role, confOf(role)),
+  }));
   const isFormatted = ({ images }: { images: readonly string[] }): boolean =>
     images.some((dir) =>
       // A crash may have left the directory of before under one of the other names: a start mends that.

@@ -169,7 +169,7 @@ async function reopen(
   const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env, isKerberized };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? lab.plan.source,
-    overrides,
+    { ...overrides, before: lab.plan },
     stored,
     options.consent,
   );

@@ -17,6 +17,7 @@ import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './run
 import { byRuntime, runtimeOf } from './runtime/select.js';
 import { startArguments } from './upgrade/progress.js';
 import { prepareHostFiles } from './host-conf/before-start.js';
+import { moveTaggedVolumes } from './tagged-volumes.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
 export async function prepareRoles(
@@ -25,6 +26,7 @@ export async function prepareRoles(
   options: PrepareOptions,
 ): Promise<readonly Prepared[]> {
   await prepareHostFiles(lab, roles, options.described);
+  for (const role of roles) await moveTaggedVolumes(lab, role);
   return Promise.all(byRuntime(roles).flatMap(([runtime, its]) => runtime.prepare?.(lab, its, options) ?? []));
 }
 

@@ -8,6 +8,7 @@ import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods
 import { draftPlan, type Drafted, type DraftOverrides } from './plan/draft.js';
 import { permits, scriptKey, scriptText, type ScriptChoice } from './state/script-choice.js';
 import { ownSsh } from './sandbox/ssh-path.js';
+import { citingOriginals } from './plan/copy-places.js';
 
 /** How a command obtains the user's decision. */
 export interface Consent {
@@ -65,6 +66,9 @@ export async function draftWithConsent(
   before: ScriptChoice | undefined,
   consent: Consent | undefined,
 ): Promise<Reviewed> {
+  const cite = citingOriginals(path);
+  const scriptsOf = ({ cluster }: Drafted): readonly UserScript[] =>
+    scriptsIn(cluster.conf, overrides.env).map((script) => ({ ...script, source: cite(script.source ?? '') }));
   const envFiles = new Map<string, UserScript>();
   const draft = (choice: ScriptChoice | undefined): Promise<Drafted> =>
     draftPlan(path, {
@@ -80,17 +84,14 @@ export async function draftWithConsent(
     if (error instanceof LabError && envFiles.size > 0) return error;
     throw error;
   });
-  const listed = [
-    ...envFiles.values(),
-    ...(first instanceof LabError ? [] : scriptsIn(first.cluster.conf, overrides.env)),
-  ];
+  const listed = [...envFiles.values(), ...(first instanceof LabError ? [] : scriptsOf(first))];
   const choice = await decide(before, listed, consent);
   if ([...envFiles.values()].some((script) => permits(choice, script))) {
     const drafted = await draft(choice);
     const once = consent && { ...consent, repeats: false };
-    return { drafted, choice: await decide(choice, scriptsIn(drafted.cluster.conf, overrides.env), once) };
+    return { drafted, choice: await decide(choice, scriptsOf(drafted), once) };
   }
-  const skipped = [...envFiles.values()].flatMap(unevaluatedWarnings);
+  const skipped = [...envFiles.values()].flatMap(unevaluatedWarnings).map(cite);
   if (!(first instanceof LabError)) return { drafted: { ...first, warnings: [...first.warnings, ...skipped] }, choice };
   for (const warning of skipped) consent?.warn(warning);
   throw first;

@@ -54,6 +54,7 @@ export function withShape<Source extends ClusterSource>(source: Source, shape: S
       zoo: [...zoo, ...pairs(shape.zoo)],
       unset: manualFailover ? [...unset, `${AUTOMATIC_FAILOVER}.*`] : unset,
     },
+    setKeys: Object.keys({ ...shape.config, ...shape.zoo }),
     ...(manualFailover && { withoutZkfcs: true }),
   };
 }

@@ -15,9 +15,10 @@ import { hasChanged, recordDigest } from './copy-digest.js';
 import { claimFilesDirectory } from './directory/lab-directory.js';
 import { isWithin } from './directory/ownership.js';
 import { checkStillThere, mayReplace } from './moved-source.js';
+import { citingOriginals, reworded } from './plan/copy-places.js';
 import { bookTopology } from './plan/default-topology.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
-import { changesFiles, hasSettings, type Settings, type Shape, type StoredShape } from './plan/shape.js';
+import { asText, changesFiles, hasSettings, type Shape, type StoredShape } from './plan/shape.js';
 import type { Origin } from './plan/user-places.js';
 import { readPidFile } from './process/pid-file.js';
 import { keptProfile } from './replan.js';
@@ -104,9 +105,6 @@ export async function reopenShaped<T>(
     warnings.push(`${pathOf(stored)}: ${keptProfile(profile, wanted.profile)}`);
   return withFiles(dir, wanted, warnings, reopen);
 }
-
-const asText = (settings: Settings = {}): Settings =>
-  Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, String(value)]));
 
 function pathOf({ topology = bookTopology() }: Pick<Request, 'topology'>): string {
   const located = locateTopology(topology);
@@ -200,9 +198,10 @@ async function withFiles<T>(
     recordDigest(into);
     return await open({ topology, name, shape, profile: 'production', warnings, origin: originOf(source) });
   } catch (error) {
+    const cited = reworded(error, citingOriginals(into));
     clear();
     cpSync(backup, into, { recursive: true });
-    throw error;
+    throw cited;
   } finally {
     rmSync(backup, { recursive: true, force: true });
   }

@@ -15,6 +15,7 @@ import { embeddedIn } from '../config/manifests.js';
 import { isZooFileName } from '../config/topology.js';
 import { envFilesIn } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
+import type { Places } from './plan/copy-places.js';
 
 export type Keys = readonly (readonly [key: string, value: string])[];
 
@@ -22,9 +23,15 @@ const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'];
 
 /**
  * `set` overrides every value, final ones too. `KEY.*` in `unset` removes KEY's suffixed forms. Throws LabError for
- * files that cannot be read.
+ * files that cannot be read. `sourceOf` names what specified a key of `set`.
  */
-export function copySite(from: string, to: string, set: Keys, unset: readonly string[]): void {
+export function copySite(
+  from: string,
+  to: string,
+  set: Keys,
+  unset: readonly string[],
+  sourceOf: (key: string) => string,
+): Places {
   const { core, hdfs, files } = readSites(from);
   const removed = new Set([...unset, ...set.map(([key]) => key)].map(currentName));
   const prefixes = unset.filter((key) => key.endsWith('.*')).map((key) => key.slice(0, -1));
@@ -32,15 +39,23 @@ export function copySite(from: string, to: string, set: Keys, unset: readonly st
     properties.filter(
       ({ name }) => !removed.has(currentName(name)) && !prefixes.some((prefix) => name.startsWith(prefix)),
     );
-  const added = set.map(([name, value]): Property => ({ name, value, final: false, file: '', line: 0 }));
+  const added = set.map(([name, value]): Property => ({ name, value, final: false, file: sourceOf(name), line: 0 }));
   makeDirectory(to);
-  copyOtherFiles(from, to);
+  const places: Places[] = [[[to, from]], copyOtherFiles(from, to)];
+  const write = (name: string, properties: readonly Property[]): void => {
+    const original = files.includes(join(from, name)) ? join(from, name) : from;
+    places.push([[join(to, name), original]], writeSite(join(to, name), properties));
+  };
   const [coreFile, hdfsFile] = SITE_FILES as [string, string];
   // The absence of core-site.xml is significant: the lab then derives ha.zookeeper.quorum.
-  if (core.length > 0 || files.includes(join(from, coreFile))) writeFileSync(join(to, coreFile), siteXml(kept(core)));
-  writeFileSync(join(to, hdfsFile), siteXml([...kept(hdfs), ...added]));
+  if (core.length > 0 || files.includes(join(from, coreFile))) write(coreFile, kept(core));
+  write(hdfsFile, [...kept(hdfs), ...added]);
   const workers = readWorkers(from);
-  if (workers?.isEmbedded === true) writeFileSync(join(to, 'workers'), `${workers.hosts.join('\n')}\n`);
+  if (workers?.isEmbedded === true) {
+    writeFileSync(join(to, 'workers'), `${workers.hosts.join('\n')}\n`);
+    places.push([[join(to, 'workers'), workers.file]]);
+  }
+  return places.flat();
 }
 
 /** Replaces `to`, which may be a read-only copy from before. */
@@ -50,7 +65,8 @@ export function copyFile(from: string, to: string): void {
 }
 
 /** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files are written separately. */
-function copyOtherFiles(from: string, to: string): void {
+function copyOtherFiles(from: string, to: string): Places {
+  const places: Places[number][] = [];
   const zooEnvFiles = envFilesIn(from);
   const manifests = new Set(embeddedIn(from, false).map(({ file }) => file));
   for (const { name } of entriesOf(from)) {
@@ -58,21 +74,27 @@ function copyOtherFiles(from: string, to: string): void {
     if (SITE_FILES.includes(name) || isZooFileName(name) || zooEnvFiles.includes(file)) continue;
     if (/\.ya?ml$/i.test(name) || manifests.has(file)) continue;
     const stats = statSync(file, { throwIfNoEntry: false });
-    if (stats?.isFile() === true && stats.size <= LIMITS.fileBytes.max) copyFile(file, join(to, name));
+    if (stats?.isFile() !== true || stats.size > LIMITS.fileBytes.max) continue;
+    copyFile(file, join(to, name));
+    places.push([join(to, name), file]);
   }
+  return places;
 }
 
 /** Keeps each property on its original line where possible, so that messages about the copy fit the user's file. */
-function siteXml(properties: readonly Property[]): string {
+function writeSite(path: string, properties: readonly Property[]): Places {
+  const places: Places[number][] = [];
   let xml = '<configuration>';
   let line = 1;
-  for (const { name, value, final, line: original } of properties) {
+  for (const { name, value, final, file, line: original } of properties) {
     const breaks = Math.max(original === line ? 0 : 1, original - line);
     const element =
       `<property><name>${xmlText(name)}</name>${value === undefined ? '' : `<value>${xmlText(value)}</value>`}` +
       `${final ? '<final>true</final>' : ''}</property>`;
     xml += `${'\n'.repeat(breaks)}  ${element}`;
+    places.push([`${path}: line ${line + breaks}`, original === 0 ? file : `${file}: line ${original}`]);
     line += breaks + element.split('\n').length - 1;
   }
-  return `${xml}\n</configuration>\n`;
+  writeFileSync(path, `${xml}\n</configuration>\n`);
+  return places;
 }

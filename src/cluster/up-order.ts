@@ -8,7 +8,7 @@ import { controllerOf, mappedServices } from '../base/cluster-map.js';
 import { hasCode } from '../base/errors.js';
 import { checkFormattable, lateServers, lookWhatIsFormatted, writeMyIds } from './first-use.js';
 import type { Described } from './plan/draft.js';
-import { labSeenBy, mapOfPlan, rolesToRun, type Lab, type PlannedRole } from './plan/plan.js';
+import { labSeenBy, mapOfPlan, nameNodesOfPlan, rolesToRun, type Lab, type PlannedRole } from './plan/plan.js';
 import { configurationOn } from './render-hosts.js';
 import { runtimeOf } from './runtime/select.js';
 import { kerberosFiles } from './state/state-dir.js';
@@ -112,7 +112,7 @@ async function startNameNodes(
   const bare = found.bare.filter((role) => !first.includes(role));
   launcher.begin(first, word);
 
-  const [preferred] = ofKind(view, 'namenode');
+  const [preferred] = nameNodesOfPlan(view.plan);
   const elected = inBackground(
     election.then(() => (firstIsActive && preferred ? won(launcher, preferred) : undefined)),
   );

@@ -8,6 +8,7 @@ import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { saveLab, withStoredReleases, type Lab } from './lab.js';
 import { checkPortsOf } from './plan/addresses.js';
+import { citingOriginals, reworded } from './plan/copy-places.js';
 import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
@@ -32,7 +33,7 @@ export async function bringUp(opened: Lab, described: Described, options: UpOpti
   } catch (error) {
     await launcher.giveUp();
     await undoStart(lab, launcher.started);
-    throw error;
+    throw reworded(error, citingOriginals(lab.plan.source));
   } finally {
     await launcher.close();
     await release();

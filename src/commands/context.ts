@@ -4,6 +4,7 @@ import type { LabStatus } from '../cluster/status.js';
 import type { Rounds, RoundsOptions } from '../drill/kill-active/rounds.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 import type { Readiness } from '../readiness/readiness.js';
+import type { FileReview } from '../report/not-rehearsed.js';
 import type { TextStyle } from '../report/text-page.js';
 import type { PlaceOptions } from '../tools/shared/place-options.js';
 
@@ -30,6 +31,8 @@ export interface Cluster {
   statusText(status: LabStatus, readiness: Readiness): Promise<string>;
   /** Called before roles are started, which may run the user's scripts. */
   reviewScripts(): Promise<unknown>;
+  /** Finds the errors in a live lab's files that the lab does not reproduce. */
+  reviewFiles?(): Promise<FileReview>;
   killActive(
     options: Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'onInterrupted'>,
   ): Promise<Rounds>;

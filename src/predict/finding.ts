@@ -48,6 +48,8 @@ export interface Rule {
   readonly id: string;
   readonly severity: Severity;
   readonly condition: ConditionRef;
+  /** Set for an error that a lab has just as production does. Any other error is reported as not rehearsed. */
+  readonly isRehearsed?: true;
   /** May throw a LabError of a value that does not parse: it is told once, whoever meets it. */
   readonly look: (subject: Subject) => readonly Said[];
 }

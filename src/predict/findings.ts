@@ -42,10 +42,19 @@ export function findingsOf(
   more: readonly LabError[] = [],
   moreRules: readonly Rule[] = [],
 ): readonly Finding[] {
+  return findingsBy([...RULES, ...moreRules], subject, more);
+}
+
+/** What these rules find, and what could not be read. */
+export function findingsBy(
+  rules: readonly Rule[],
+  subject: Subject,
+  more: readonly LabError[] = [],
+): readonly Finding[] {
   const refused = [...subject.refused];
   const found: Finding[] = [];
   const seen = new Set<string>();
-  for (const { id, severity, condition, look } of [...RULES, ...moreRules]) {
+  for (const { id, severity, condition, look } of rules) {
     try {
       for (const said of look(subject)) {
         const identity = JSON.stringify([id, said.title, said.where]);

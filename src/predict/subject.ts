@@ -9,7 +9,11 @@ import { readCluster } from '../cluster/plan/hadoop-conf.js';
 import { environmentOfCopy, readForLab } from '../cluster/plan/zoo-for-lab.js';
 import { stubAndReport } from '../config/env-files.js';
 import { sharedEdits } from '../config/hadoop/cluster.js';
-import { ownerOf, withOwnName } from '../config/ensemble.js';
+import type { ScriptPolicy } from '../base/user-script.js';
+import { ownerOf, withOwnName, type EnsembleFiles } from '../config/ensemble.js';
+import type { Copies } from '../config/hadoop/copies.js';
+import { withImageDirectories } from '../config/hadoop/image-defaults.js';
+import { unreadFileWarnings } from '../config/unread-files.js';
 import { forLab, SHARED_DIRECTORY, wholeCluster } from '../config/hadoop/for-lab.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import {
@@ -122,7 +126,48 @@ export async function readSubject(
     env: environment,
     defaults: release.defaults,
   });
-  const conf = wholeCluster(written);
+  const around = { hadKerberos: false, overlay: {}, scripts, env: environment };
+  const zooFiles = topology?.zooFiles ?? findZooFiles(dir);
+  const subject = await subjectOf({
+    dir,
+    release,
+    written,
+    copies,
+    scripts,
+    environment,
+    zooFiles,
+    zooAsWritten: (file) => readZooFile(file, {}, zooSource(file)),
+    // The draft of the lab reports why a file is refused.
+    zooInLab: (file, quorum) =>
+      readForLab({ shared: file, byHost: {} }, { ...around, quorum }).then(
+        (read) => read(file),
+        (error: unknown) => (error instanceof LabError ? undefined : Promise.reject(error)),
+      ),
+  });
+  const notes = [
+    ...forLab(written).warnings.slice(written.warnings.length),
+    ...(copies?.warnings(written) ?? []),
+    ...sourceWarnings(subject.conf),
+    ...unreadFileWarnings(dir, written, zooFiles),
+    ...unevaluated,
+  ];
+  return { ...subject, runtimes: topology?.runtimes ?? {}, notes };
+}
+
+interface SubjectFiles extends Pick<Subject, 'dir' | 'release'> {
+  readonly written: LoadedConfiguration;
+  readonly copies: Copies | undefined;
+  readonly scripts?: ScriptPolicy;
+  readonly environment: NodeJS.ProcessEnv;
+  readonly zooFiles: EnsembleFiles;
+  zooAsWritten(file: string): ZooFile;
+  zooInLab(file: string, quorum: readonly HostPort[]): Promise<ZooFile | undefined>;
+}
+
+/** The subject of files that have been read. It has no notes and no runtimes. */
+export async function subjectOf(given: SubjectFiles): Promise<Subject> {
+  const { dir, release, written, copies, scripts, environment, zooFiles: files } = given;
+  const conf = withImageDirectories(wholeCluster(written));
   const refused: LabError[] = [];
   const attempt = <T>(read: () => T): T | undefined => attemptInto(refused, read);
 
@@ -142,7 +187,6 @@ export async function readSubject(
     };
   });
   const quorum = (conf.get('ha.zookeeper.quorum') ?? '') === '' ? [] : (attempt(() => zooKeeperQuorum(conf)) ?? []);
-  const files = topology?.zooFiles ?? findZooFiles(dir);
   const zoo: ZooSubject[] = [];
   const places = [
     ...Object.entries(files.byHost).map(([name, file]) => ({ name, file })),
@@ -150,15 +194,10 @@ export async function readSubject(
   ];
   for (const { name, file } of places) {
     const env = await zooEnvironment(environment, dirname(file), scripts);
-    const around = { hadKerberos: false, quorum, overlay: {}, scripts, env: environment };
-    // The draft of the lab reports why a file is refused.
-    const inLab = await readForLab({ shared: file, byHost: {} }, around).then(
-      (read) => read(file),
-      (error: unknown) => (error instanceof LabError ? undefined : Promise.reject(error)),
-    );
+    const inLab = await given.zooInLab(file, quorum);
     const envInLab = inLab === undefined ? {} : await environmentOfCopy(inLab, scripts);
     const found = attempt(() => {
-      const asWritten = readZooFile(file, {}, zooSource(file));
+      const asWritten = given.zooAsWritten(file);
       const read = name === undefined ? withOwnName(asWritten, quorum) : asWritten;
       const { host, sid } = name === undefined ? {} : ownerOf(name, read);
       const configOf = (zooFile: ZooFile, from: NodeJS.ProcessEnv): QuorumPeerConfig | undefined =>
@@ -172,16 +211,11 @@ export async function readSubject(
   return {
     dir,
     release,
-    runtimes: topology?.runtimes ?? {},
+    runtimes: {},
     conf,
     copies: copies?.all ?? [written],
     roles: resolveRoles(conf, services, refused),
-    notes: [
-      ...forLab(written).warnings.slice(written.warnings.length),
-      ...(copies?.warnings(written) ?? []),
-      ...sourceWarnings(conf),
-      ...unevaluated,
-    ],
+    notes: [],
     nameserviceIds: nameserviceIds(conf),
     services,
     quorum,

@@ -71,6 +71,9 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
   ],
   'fencing-without-time-out': [{ hadoop: { 'dfs.ha.fencing.methods': 'shell(/opt/power-off $target_host)' } }],
   'sshfence-without-key': [{ hadoop: { 'dfs.ha.fencing.ssh.private-key-files': null } }],
+  'sshfence-key-not-private': ['/k/id_rsa.pub', '/k/id_rsa, /k/id_rsa.pub', '/k/authorized_keys', '/root/.ssh'].map(
+    (files) => ({ hadoop: { 'dfs.ha.fencing.ssh.private-key-files': files } }),
+  ),
   'graceful-fence-of-dark-host': [{ hadoop: { 'ipc.client.connect.timeout': null } }],
   'ensemble-tolerates-nothing': [
     { hadoop: { 'ha.zookeeper.quorum': 'z1:2181,z2:2181' }, zoo: { 'server.3': null } },

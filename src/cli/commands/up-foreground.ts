@@ -43,12 +43,12 @@ export async function upForeground(
 }
 
 function readyLine(
-  { dir, confDir, endpoints, env }: RunningLab,
+  { dir, confDir, endpoints, env, notRehearsed }: RunningLab,
   active: string | null,
   safeMode: readonly SafeModeNote[],
 ): string {
   const variables = Object.fromEntries(Object.entries(env).filter(([name]) => CLIENT_VARIABLE.test(name)));
-  return JSON.stringify({ ready: true, active, dir, confDir, endpoints, env: variables, safeMode });
+  return JSON.stringify({ ready: true, active, dir, confDir, endpoints, env: variables, safeMode, notRehearsed });
 }
 
 function readyText(

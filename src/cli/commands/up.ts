@@ -32,9 +32,11 @@ export async function up(topology: string | undefined, options: UpCommandOptions
   const limitMs = options.timeout === undefined ? undefined : secondsOf(options.timeout);
   if (options.foreground === true) return (await import('./up-foreground.js')).upForeground(topology, options, limitMs);
   const begun = performance.now();
-  const { lab, status } = await startLab(topology, options, limitMs);
-  if (options.json === true) printJson({ ...status, safeMode: safeModeNotes(status) });
+  const { lab, described, status } = await startLab(topology, options, limitMs);
+  const { fields, line } = await (await import('../../predict/not-rehearsed.js')).reviewFiles(lab, described);
+  if (options.json === true) printJson({ ...status, safeMode: safeModeNotes(status), ...fields });
   else print(upText(lab, status, performance.now() - begun, options));
+  if (options.json !== true && line !== undefined) print(line);
 }
 
 export function startLab(

@@ -73,7 +73,7 @@ export interface AllotOptions {
  */
 export async function allotAddresses(draft: Draft, dir: string, options: AllotOptions = {}): Promise<Plan> {
   const { before = [], endpoints = {} } = options;
-  const fixed = fixedPortsOf(draft.hosts, endpoints);
+  const fixed = fixedPortsOf(draft, endpoints);
   const seed = hash(`${draft.name}:${dir}`);
   const isNew = ({ name }: { readonly name: string }): boolean => !before.some((host) => host.name === name);
   const joining = draft.hosts.filter(isNew);

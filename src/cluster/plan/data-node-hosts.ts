@@ -5,6 +5,7 @@
 import type { HadoopCluster } from '../../config/hadoop/cluster.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import { readWorkers } from '../../config/hadoop/workers.js';
+import type { Placement, PlannedRole } from './plan.js';
 
 /** So many processes are nothing for one machine; of a longer list a few stand for all. */
 const MOST_WORKERS = 9;
@@ -18,7 +19,15 @@ export interface DataNodeHosts {
   readonly warning?: string;
 }
 
-export function dataNodeHosts({ conf, nameservices }: HadoopCluster): DataNodeHosts {
+/** A host that the lab adds if all others have a NameNode. */
+const OWN_HOST = 'datanode-host';
+
+const dataNodesOf = (plan: Placement | undefined): readonly PlannedRole[] =>
+  plan?.hosts.flatMap(({ roles }) => roles.filter(({ kind }) => kind === 'datanode')) ?? [];
+
+/** `before` is the plan of an existing lab, whose DataNodes stay with their data. */
+export function dataNodeHosts(cluster: HadoopCluster, before?: Placement): DataNodeHosts {
+  const { conf } = cluster;
   const replicas = Math.max(1, conf.getInt('dfs.replication'));
   const workers = readWorkers(conf.dir);
   // Hadoop's own sample names localhost alone.
@@ -36,16 +45,49 @@ export function dataNodeHosts({ conf, nameservices }: HadoopCluster): DataNodeHo
       warning: `${workers.file} lists ${named.length} DataNodes; the lab runs only ${hosts.join(', ')}`,
     };
   }
-  const known: string[] = [];
-  const journalNodes = nameservices.flatMap(({ journal }) => journal.nodes);
-  const nameNodes = nameservices.flatMap((service) => service.nameNodes);
-  for (const host of [...journalNodes.map((node) => node.host), ...nameNodes.map(({ rpc }) => rpc.host)])
-    if (!known.some((other) => sameHost(other, host))) known.push(host);
-  const hosts = known.slice(0, replicas);
+  const hosts = chosenHosts(
+    cluster,
+    replicas,
+    dataNodesOf(before).map(({ host }) => host),
+  );
   const why =
     workers === undefined ? 'there is no workers file' : (isStrange ?? `${workers.file} lists only the local host`);
   return {
     hosts,
     warning: `${why}: DataNodes run on ${hosts.join(', ')}, to satisfy dfs.replication (${replicas})`,
   };
+}
+
+const distinct = (hosts: readonly string[]): readonly string[] =>
+  hosts.filter((host, index) => hosts.findIndex((other) => sameHost(other, host)) === index);
+
+/** The lab's own choice must not make the loss of a NameNode's host the loss of every replica. */
+function chosenHosts(
+  { nameservices, quorum }: HadoopCluster,
+  replicas: number,
+  used: readonly string[],
+): readonly string[] {
+  const ofNameNodes = distinct(nameservices.flatMap(({ nameNodes }) => nameNodes.map(({ rpc }) => rpc.host)));
+  const known = distinct([
+    ...nameservices.flatMap(({ journal }) => journal.nodes.map(({ host }) => host)),
+    ...ofNameNodes,
+  ]);
+  const candidates = distinct([...known, ...quorum.map(({ host }) => host), OWN_HOST]);
+  const kept = candidates.filter((host) => used.some((other) => sameHost(other, host)));
+  if (kept.length > 0 || replicas > 1 || ofNameNodes.length < 2)
+    return distinct([...kept, ...known]).slice(0, Math.max(replicas, kept.length));
+  return candidates.filter((host) => !ofNameNodes.some((other) => sameHost(other, host))).slice(0, 1);
+}
+
+/** Keeps the ids of an existing lab's DataNodes, so that others can join on any host while they run. */
+export function withDataNodeIds<T extends Placement>(draft: T, before: Placement | undefined): T {
+  const earlier = dataNodesOf(before);
+  const ids = new Map(earlier.map(({ host, id }) => [host, id]));
+  // Several DataNodes on one host have their ids in their directories.
+  if ([...earlier, ...dataNodesOf(draft)].some(({ settings, count }) => (settings ?? count) !== undefined))
+    return draft;
+  for (const { host } of dataNodesOf(draft)) if (!ids.has(host)) ids.set(host, `dn${ids.size + 1}`);
+  const renamed = (role: PlannedRole): PlannedRole =>
+    role.kind === 'datanode' ? { ...role, id: ids.get(role.host) ?? role.id } : role;
+  return { ...draft, hosts: draft.hosts.map((host) => ({ ...host, roles: host.roles.map(renamed) })) };
 }

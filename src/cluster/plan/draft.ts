@@ -2,7 +2,7 @@
  * From a topology, or from a directory of files alone, to the plan of a lab, before its hosts have addresses. The
  * user's files are read here, once, and what is read goes on to whoever needs it.
  */
-import { LabError } from '../../base/errors.js';
+import { hasCode, LabError } from '../../base/errors.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import { readEnsemble, type Ensemble, type EnsembleFiles } from '../../config/ensemble.js';
 import type { Files } from '../../config/files.js';
@@ -30,12 +30,17 @@ import {
   readTopology,
   type Topology,
 } from '../../config/topology.js';
-import { dataNodeHosts } from './data-node-hosts.js';
+import { otherPlaceholders, placeholderWarnings } from '../../config/placeholders.js';
+import { unreadFileWarnings } from '../../config/unread-files.js';
+import type { ZooFile } from '../../config/zoo.js';
+import { dataNodeHosts, withDataNodeIds } from './data-node-hosts.js';
 import { unserved } from './draft-checks.js';
 import { draftOf } from './draft-values.js';
-import { BOOK_SERVER, quorumOf, readBookOn, readCluster, type ReadOptions } from './hadoop-conf.js';
+import { BOOK_SERVER, quorumOf, readBookOn, readCluster, type ClusterFiles, type ReadOptions } from './hadoop-conf.js';
 import { withSameHosts } from './same-hosts.js';
-import { readForLab, serverConfig } from './zoo-for-lab.js';
+import { readForLab, serverConfig, type Surroundings } from './zoo-for-lab.js';
+import { withNameNodeOrder } from './name-node-order.js';
+import { citingOriginals, reworded } from './copy-places.js';
 import type { Plan, PlannedHost } from './plan.js';
 
 /** A plan before addresses are allotted. */
@@ -51,6 +56,17 @@ export interface Described {
   readonly copies?: Copies | undefined;
   /** What Hadoop's files are to say comes from elsewhere, too: the lab writes them for its hosts. */
   readonly isWritten?: boolean;
+  /** Absent unless the configuration was read from the disk. */
+  readonly inputs?: Inputs;
+}
+
+/** The files from which a lab was planned, so that a review need not read them again. */
+interface Inputs {
+  readonly dir: string;
+  /** Without the lab's adjustments. */
+  readonly conf: HadoopCluster['conf'];
+  readonly zooFiles: EnsembleFiles;
+  readonly zoo: (file: string) => ZooFile;
 }
 
 export interface Drafted extends Described {
@@ -82,16 +98,30 @@ export interface DraftOverrides extends Pick<ReadOptions, 'edits' | 'envDir'> {
   /** What `${env.NAME}` and the JVM flags are taken from. Default: this process's environment. */
   readonly env?: NodeJS.ProcessEnv | undefined;
   readonly isKerberized?: boolean | undefined;
+  /** The plan of an existing lab. What the files leave open stays as it is there. */
+  readonly before?: Plan | undefined;
 }
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
 export async function draftPlan(path: string, overrides: DraftOverrides = {}): Promise<Drafted> {
+  const cite = citingOriginals(path);
+  try {
+    const drafted = await draftFiles(path, overrides);
+    return { ...drafted, warnings: drafted.warnings.map(cite) };
+  } catch (error) {
+    throw reworded(error, cite);
+  }
+}
+
+async function draftFiles(path: string, overrides: DraftOverrides): Promise<Drafted> {
+  const { before } = overrides;
   const { given, profile, hadoopDir, files } = locateFiles(path, overrides);
   const described = await describe(hadoopDir, files, profile, overrides);
   const { cluster, ensemble } = described;
-  const derived = given === undefined ? dataNodeHosts(cluster) : undefined;
+  const derived = given === undefined ? dataNodeHosts(cluster, before) : undefined;
   const topology = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
-  const draft = draftOf({ ...topology, name: overrides.name ?? topology.name, profile }, described);
+  const planned = draftOf({ ...topology, name: overrides.name ?? topology.name, profile }, described);
+  const draft = withNameNodeOrder(given === undefined ? withDataNodeIds(planned, before) : planned, cluster, before);
   const dead = unserved(described);
   return {
     ...described,
@@ -106,6 +136,8 @@ export async function draftPlan(path: string, overrides: DraftOverrides = {}): P
       ...classWarnings(cluster.conf),
       ...sourceWarnings(cluster.conf),
       ...ensemble.warnings,
+      ...unreadFileWarnings(hadoopDir, cluster.conf, files),
+      ...placeholderWarnings(cluster.conf),
       ...(dead.length === 0
         ? []
         : [
@@ -151,22 +183,43 @@ async function describe(
   const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized, edits, envDir };
   const isBook = hasSome(files) && findHadoopDirs(hadoopDir).length === 0;
   const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts, env }) : undefined;
-  const { conf, copies } = isBook
-    ? { conf: await readBookOn(readEnsemble(files, [BOOK_SERVER], hadoopDir, overlay, DISK, book), hadoopDir, options) }
-    : await readCluster(hadoopDir, options);
+  const ofBook =
+    book && (await readBookOn(readEnsemble(files, [BOOK_SERVER], hadoopDir, overlay, DISK, book), hadoopDir, options));
+  const hadoopFiles = ofBook ? { conf: ofBook, original: ofBook } : await readCluster(hadoopDir, options);
+  try {
+    return await withEnsemble(hadoopDir, hadoopFiles, files, { overlay, scripts, env }, book);
+  } catch (error) {
+    if (!hasCode(error, 'BAD_CONFIG')) throw error;
+    const { conf } = hadoopFiles;
+    const { code, message, remedy = [], data } = error;
+    const more = [...unreadFileWarnings(hadoopDir, conf, files), ...otherPlaceholders(conf, files, message)];
+    if (more.length === 0) throw error;
+    throw new LabError(code, message, { remedy: [remedy, more].flat().join('\n  '), data, cause: error });
+  }
+}
+
+/** `book` has the ZooKeeper files if there are no Hadoop files beside them. */
+async function withEnsemble(
+  dir: string,
+  { conf, original, copies }: ClusterFiles,
+  files: EnsembleFiles,
+  { overlay, scripts, env }: Pick<Surroundings, 'overlay' | 'scripts' | 'env'>,
+  book: Inputs['zoo'] | undefined,
+): Promise<Described> {
   const cluster = clusterOf(conf);
   const source = conf.sourceOf(QUORUM);
   const hadKerberos = conf.sourceOf('hadoop.security.authentication') === THE_LAB;
   const read = book ?? (await readForLab(files, { hadKerberos, quorum: cluster.quorum, overlay, scripts, env }));
   const ensemble = readEnsemble(files, cluster.quorum, source, overlay, DISK, read);
-  const isWritten = isBook || needsSiteFiles(conf.dir);
+  const isWritten = book !== undefined || needsSiteFiles(conf.dir);
+  const inputs = { dir, conf: original, zooFiles: files, zoo: read };
   if (source !== THE_LAB || ensemble.shared?.servers.length === 0 || !hasSome(files))
-    return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten };
+    return { cluster, ensemble: withSameHosts(ensemble, cluster), copies, isWritten, inputs };
   // A guess, where the Hadoop files say nothing: zoo.cfg knows.
   const known = quorumOf(ensemble);
   const warning = `${ensemble.source}: ${QUORUM} is not set; using ${known}`;
   const told = conf.amended(new Map([[QUORUM, known]]), THE_LAB, [warning]);
-  return { cluster: hadoopCluster(told), ensemble, copies, isWritten: true };
+  return { cluster: hadoopCluster(told), ensemble, copies, isWritten: true, inputs };
 }
 
 /** What the files lack may be there, under a name with a slip in it; or a tool has yet to write it. */

@@ -2,10 +2,8 @@
 import { isIPv4 } from 'node:net';
 import { LabError } from '../../base/errors.js';
 import { secondLabOrWipe } from '../state/lab-command.js';
-import { nameNodesOfPlan, type Lab, type PlannedHost } from './plan.js';
+import { nameNodesOfPlan, type Lab, type Placement } from './plan.js';
 import type { FixedEndpoints } from './shape.js';
-
-type Hosts = readonly Pick<PlannedHost, 'name' | 'roles'>[];
 
 interface FixedPort {
   readonly role: string;
@@ -15,8 +13,8 @@ interface FixedPort {
 }
 
 /** Throws LabError `USAGE`. */
-export function fixedPortsOf(hosts: Hosts, { rpcPorts = [], httpPorts = [] }: FixedEndpoints): readonly FixedPort[] {
-  const nameNodes = hosts.flatMap(({ roles }) => roles.filter(({ kind }) => kind === 'namenode'));
+export function fixedPortsOf(plan: Placement, { rpcPorts = [], httpPorts = [] }: FixedEndpoints): readonly FixedPort[] {
+  const nameNodes = nameNodesOfPlan(plan);
   const all = [...rpcPorts, ...httpPorts];
   // A NameNode's first port is for RPC, and its second for HTTP.
   return [rpcPorts, httpPorts].flatMap((ports, slot) =>

@@ -58,18 +58,22 @@ function adjusted(conf: LoadedConfiguration, { isKerberized = false }: ReadOptio
   return forLab(conf, isKerberized);
 }
 
+export interface ClusterFiles {
+  readonly conf: LoadedConfiguration;
+  /** `conf` without the lab's adjustments. */
+  readonly original: LoadedConfiguration;
+  readonly copies?: Copies | undefined;
+}
+
 /** The same of a directory that holds the files itself, or somewhere below it, or several copies of them there. */
-export async function readCluster(
-  dir: string,
-  options: ReadOptions,
-): Promise<{ readonly conf: LoadedConfiguration; readonly copies?: Copies }> {
+export async function readCluster(dir: string, options: ReadOptions): Promise<ClusterFiles> {
   const { Copies, findHadoopDirs } = await import('../../config/hadoop/copies.js');
   const dirs = findHadoopDirs(dir);
-  if (dirs.length < 2) return { conf: await readHadoop(dirs[0] ?? dir, { asImages: true, ...options }) };
-  const written = await Promise.all(dirs.map((each) => readHadoop(each, { ...options, inLab: false, asImages: true })));
-  const copies = new Copies(dir, written);
-  const conf = copies.merged();
-  return { conf: options.inLab === true ? adjusted(conf, options) : conf, copies };
+  const read = (each: string): Promise<LoadedConfiguration> =>
+    readHadoop(each, { ...options, inLab: false, asImages: true });
+  const copies = dirs.length < 2 ? undefined : new Copies(dir, await Promise.all(dirs.map(read)));
+  const original = copies?.merged() ?? (await read(dirs[0] ?? dir));
+  return { conf: options.inLab === true ? adjusted(original, options) : original, original, copies };
 }
 
 /** Where a ZooKeeper server runs that stands alone, and so names no host. */

@@ -71,6 +71,8 @@ export interface Plan extends Omit<ClusterMap, 'hosts'> {
   readonly hasCopies?: true;
   /** How many NameNodes of each nameservice, counted from its last, start as observers. */
   readonly observers?: number;
+  /** The ids of the NameNodes, if their order is not that of their hosts. */
+  readonly nameNodeOrder?: readonly string[];
   /** What the topology file specified when the lab was made. Options may have overridden it. */
   readonly declared?: { readonly name: string; readonly profile: Profile };
   /** Present if `source` is the lab's own copy of the configuration, written with these options. */
@@ -111,8 +113,15 @@ export function rolesOfPlan(plan: Plan): readonly PlannedRole[] {
   return plan.hosts.flatMap((host) => host.roles);
 }
 
-export function nameNodesOfPlan(plan: Plan): readonly PlannedRole[] {
-  return rolesOfPlan(plan).filter(({ kind }) => kind === 'namenode');
+/** The part of a plan that is known before its hosts have addresses. */
+export interface Placement extends Pick<Plan, 'nameNodeOrder'> {
+  readonly hosts: readonly Pick<PlannedHost, 'name' | 'roles'>[];
+}
+
+export function nameNodesOfPlan({ hosts, nameNodeOrder = [] }: Placement): readonly PlannedRole[] {
+  return hosts
+    .flatMap(({ roles }) => roles.filter(({ kind }) => kind === 'namenode'))
+    .sort((a, b) => nameNodeOrder.indexOf(a.id) - nameNodeOrder.indexOf(b.id));
 }
 
 /** The NameNodes that start as observers. The first of a nameservice never does. */

@@ -1,5 +1,5 @@
 /** The products that a lab's roles belong to, and their releases as a plan records them. This is plain data. */
-import { rolesOfPlan, type ApacheRuntime, type Plan, type PlannedRole } from './plan.js';
+import { nameNodesOfPlan, rolesOfPlan, type ApacheRuntime, type Plan, type PlannedRole } from './plan.js';
 
 export type Product = 'hadoop' | 'zookeeper' | 'kerby';
 
@@ -26,6 +26,9 @@ export const releaseText = ({ product, version }: Release): string => `${PRODUCT
 
 /** `3.4` for `3.4.3`. */
 export const lineOf = (version: string): string => version.split('.', 2).join('.');
+
+/** The version of the first NameNode, unless it is halab's own. */
+export const hadoopVersionOf = (plan: Plan): string | undefined => nameNodesOfPlan(plan)[0]?.runtime?.version;
 
 /** The role on this release, or unchanged if there is none. */
 export const withRelease = (role: PlannedRole, runtime: ApacheRuntime | undefined): PlannedRole =>

@@ -56,3 +56,6 @@ export const hasSettings = ({ config, zoo }: Shape): boolean => Object.keys({ ..
 
 export const changesFiles = (shape: Shape): boolean =>
   changesCounts(shape) || shape.manualFailover === true || hasSettings(shape);
+
+export const asText = (settings: Settings = {}): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, String(value)]));

@@ -88,7 +88,7 @@ async function forLab(
       ? [`${file}: secureClientPort: lab clients do not use TLS, so port ${securePort} accepts plaintext connections`]
       : []),
   ];
-  return { ...plain, warnings: [...zoo.warnings, ...said], isWritten: true };
+  return { ...plain, warnings: [...zoo.warnings, ...said], isWritten: true, original: zoo };
 }
 
 /**

@@ -35,6 +35,7 @@ export interface Checked extends ReadinessSource {
   readonly commandLine?: Cluster['commandLine'];
   /** A live lab, which can be deleted. */
   readonly isLive?: boolean;
+  readonly reviewFiles?: Cluster['reviewFiles'];
   /** Only of a real cluster. Call it after `observe`. */
   knownBugs?(): Promise<readonly ReleaseBugs[]>;
   close(): Promise<void>;
@@ -45,13 +46,17 @@ type CheckResult = Readiness & Pick<ClusterState, 'differingHosts'> & { readonly
 
 export function check(context: CommandContext, options: CheckOptions): Promise<number> {
   return runCheck(context, options, async () => {
-    const { arena, status, commandLine, close } = await context.open(options, { nameservice: options.ns, polls: true });
+    const { arena, status, commandLine, reviewFiles, close } = await context.open(options, {
+      nameservice: options.ns,
+      polls: true,
+    });
     const timeoutMs = Number(options.timeout) || 1000;
     return {
       map: arena.map,
       clock: arena.clock,
       observe: () => status({ timeoutMs }),
       commandLine,
+      reviewFiles,
       isLive: arena.kind === 'live',
       close,
     };
@@ -79,10 +84,12 @@ export async function runCheck(
       checked.knownBugs && options.prometheus !== true ? { ...result, knownBugs: await checked.knownBugs() } : result;
     const assessed = await waitForReadiness({ map, clock, observe }, wait).then(withBugs).finally(checked.close);
     const readiness = { ...assessed, ...(state?.differingHosts && { differingHosts: state.differingHosts }) };
-    if (options.json === true) context.printJson(readiness);
+    const review = options.prometheus === true && options.json !== true ? undefined : await checked.reviewFiles?.();
+    if (options.json === true) context.printJson({ ...readiness, ...review?.fields });
     else if (options.prometheus === true && state !== undefined)
       context.print(prometheusText(map.name, state, readiness));
     else context.printPage(checkText(readiness, checked, context.style(), options.verbose === true));
+    if (options.json !== true && review?.line !== undefined) context.print(review.line);
     return VERDICTS[readiness.verdict].exitCode;
   } catch (error) {
     context.report(error);

@@ -34,9 +34,11 @@ export async function killActive(context: CommandContext, options: KillOptions):
     throw new LabError('USAGE', '--with needs a live lab, because a simulation has no shell', {
       remedy: 'Start a lab with `halab up`, and run `halab kill-active --with` there.',
     });
+  const review = await cluster.reviewFiles?.();
   const print = (outcome: Rounds): void => {
-    if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome) });
+    if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome), ...review?.fields });
     else context.printPage(roundsText(outcome, context.style(), verbose));
+    if (!json && review?.line !== undefined) context.print(review.line);
   };
   const outcome = await cluster.killActive({ target, command, rounds, limitMs, onInterrupted: print });
   print(outcome);

@@ -7,6 +7,7 @@
 import { join, relative } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
+import { unreadFiles } from '../unread-files.js';
 import { findManifestDirs } from './config-maps.js';
 import { entriesOf } from './image-env.js';
 import type { LoadedConfiguration } from './load.js';
@@ -48,12 +49,10 @@ export function findSiteDirs(dir: string): readonly string[] {
 
 /** A directory that Hadoop would take, with nothing but defaults, and that no cluster can come of. */
 export function withoutFiles(dir: string): LabError {
-  const other = entriesOf(dir).find(({ name }) => /^(core|hdfs)-site\.xml\W/.test(name))?.name;
   return new LabError('CONFIG_MISSING', `${dir} contains neither core-site.xml nor hdfs-site.xml`, {
     remedy:
-      other === undefined
-        ? 'Specify the directory that contains them (--config DIR, HADOOP_CONF_DIR, halab up DIR).'
-        : `${other} is not read. If it is a template, render it and save the result without the extra extension.`,
+      unreadFiles(dir, ['core-site.xml', 'hdfs-site.xml']) ??
+      'Specify the directory that contains them (--config DIR, HADOOP_CONF_DIR, halab up DIR).',
   });
 }
 

@@ -43,7 +43,7 @@ const SERVERS_OWN = [
 
 /** These may be relative to where a daemon is started, which in a lab is the root of its host. */
 const DIRECTORIES = /^dfs\.(namenode\.(name|edits)|datanode\.data)\.dir(\.(?!perm|re|min)|$)/;
-const RELATIVE = /^(\[\w+\])?(?!\[|\/|file:|qjournal:)(\.\/)?/;
+const RELATIVE = /^(\[\w*\])?\s*(?![\s[/]|file:|qjournal:)(\.\/)?/;
 
 const WILDCARD = /^(hdfs:\/\/)?(0\.0\.0\.0|\[::\])(?=[:/]|$)/;
 

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { DISK } from '../input-file.js';
+import { withImageDefaults } from './image-defaults.js';
 import { readImageEnv, type ImageEnv } from './image-env.js';
 import { configurationIn, sitesIn, type LoadedConfiguration, type LoadOptions } from './load.js';
 
@@ -22,6 +23,7 @@ export function holdsSites(dir: string): boolean {
 /** The properties of the site files, or else those of an image's variables. Undefined if there are neither. */
 export function readPlainSites(dir: string): ImageEnv | undefined {
   const sites = sitesIn(dir, DISK);
-  const found = sites.files.length > 0 ? sites : readImageEnv(dir);
-  return found.files.length > 0 ? found : undefined;
+  if (sites.files.length > 0) return sites;
+  const env = readImageEnv(dir);
+  return env.files.length > 0 ? withImageDefaults(dir, env) : undefined;
 }

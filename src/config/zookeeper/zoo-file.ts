@@ -22,6 +22,8 @@ export interface ZooFile {
   readonly files: Files;
   /** The text is not that of the file: a lab has changed it, and writes it down. */
   readonly isWritten?: boolean;
+  /** The same file before a lab removed its security settings. */
+  readonly original?: ZooFile;
   /** In the order of the file; of a key set twice, the last counts. The servers of a dynamic file are among them. */
   readonly properties: ReadonlyMap<string, JavaProperty>;
   readonly servers: readonly QuorumServer[];

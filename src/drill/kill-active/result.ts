@@ -1,5 +1,6 @@
 /** The result of `kill-active` as plain data, for `--json` and the API. */
 import type { Failover, FailoverTimes } from '../../account/failover.js';
+import type { RehearsalGaps } from '../../report/not-rehearsed.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
 
 export type KillTarget = 'active' | 'zkfc' | 'zk-leader' | 'jn' | 'host';
@@ -55,7 +56,7 @@ export interface RoundsSummary {
   readonly warnings?: readonly string[];
 }
 
-export interface KillActiveResult extends RoundsSummary {
+export interface KillActiveResult extends RoundsSummary, RehearsalGaps {
   /** The lab's name. */
   readonly name: string;
   readonly target: KillTarget;

@@ -1,7 +1,8 @@
 /** Rules about the data itself: whether it lasts where it lies, and whether there are enough DataNodes for it. */
 import { THE_LAB } from '../../config/hadoop/for-lab.js';
+import { isFromImage } from '../../config/hadoop/image-defaults.js';
 import { readWorkers } from '../../config/hadoop/workers.js';
-import type { Rule } from '../finding.js';
+import type { Rule, Said, Where } from '../finding.js';
 import { hadoopWhere, zooWhere } from '../subject.js';
 
 /** Also within a list, behind `file://` and behind the type of a storage. */
@@ -43,11 +44,18 @@ export const DISK_RULES: readonly Rule[] = [
       ].filter(({ value }) => TEMPORARY.test(value ?? ''));
       const found = [...new Map([...metadata, ...journals].map((where) => [where.key, where])).values(), ...others];
       if (found.length === 0) return [];
+      // An image's Dockerfile need not be among the files.
+      const unset = isFromImage(conf) ? found.filter(({ file }) => file === undefined) : [];
+      const said = (title: string, where: readonly Where[]): Said[] =>
+        where.length === 0
+          ? []
+          : [{ title: `${title}: ${[...new Set(where.map(({ key }) => key))].join(', ')}`, where }];
       return [
-        {
-          title: `data is stored in /tmp: ${[...new Set(found.map(({ key }) => key))].join(', ')}`,
-          where: found,
-        },
+        ...said(
+          'data is stored in /tmp',
+          found.filter((where) => !unset.includes(where)),
+        ),
+        ...said('unless the image sets a directory, data is stored in /tmp', unset),
       ];
     },
   },

@@ -13,6 +13,8 @@ const KEYS = 'dfs.ha.fencing.ssh.private-key-files';
 const HANGS_MS = 3_600_000;
 /** A first word such as bin/true or ./fence.sh. */
 const RELATIVE = /^\s*[\w.-]+\//;
+/** The names that OpenSSH gives to everything but private keys. The files themselves are on the cluster's hosts. */
+const NOT_PRIVATE_KEY = /(\.pub|\/|(^|\/)(authorized_keys2?|known_hosts2?|\.ssh(\/config)?))$/;
 
 interface Fencing {
   readonly where: Where;
@@ -94,6 +96,7 @@ export const FENCING_RULES: readonly Rule[] = [
   {
     id: 'no-fencing',
     severity: 'error',
+    isRehearsed: true,
     condition: 'fencing-fails/not-configured',
     look: (subject) =>
       fencings(subject)
@@ -108,6 +111,7 @@ export const FENCING_RULES: readonly Rule[] = [
   {
     id: 'fencing-unreadable',
     severity: 'error',
+    isRehearsed: true,
     condition: 'fencing-fails/not-configured',
     look: (subject) =>
       fencings(subject)
@@ -121,6 +125,7 @@ export const FENCING_RULES: readonly Rule[] = [
   {
     id: 'fencing-always-fails',
     severity: 'error',
+    isRehearsed: true,
     condition: 'fencing-fails/script',
     look: (subject) =>
       fencings(subject)
@@ -135,6 +140,7 @@ export const FENCING_RULES: readonly Rule[] = [
   {
     id: 'fencing-command-with-comma',
     severity: 'error',
+    isRehearsed: true,
     condition: 'fencing-fails/comma',
     look: (subject) =>
       fencings(subject)
@@ -166,6 +172,7 @@ export const FENCING_RULES: readonly Rule[] = [
   {
     id: 'fencing-needs-the-host',
     severity: 'error',
+    isRehearsed: true,
     condition: 'fencing-needs-host',
     look: each((methods, { where }) => {
       if (methods.some(({ kind }) => kind === 'shell')) return undefined;
@@ -251,6 +258,22 @@ export const FENCING_RULES: readonly Rule[] = [
         detail:
           'Hadoop uses its own ssh client, which reads neither an agent nor ~/.ssh. Without a key, every login ' +
           'fails.',
+        where: [hadoopWhere(conf, KEYS), where],
+      };
+    }),
+  },
+  {
+    id: 'sshfence-key-not-private',
+    severity: 'error',
+    condition: 'fencing-fails/ssh-key',
+    look: each((methods, { where, ssh }, { conf }) => {
+      const wrong = ssh.privateKeyFiles.find((file) => NOT_PRIVATE_KEY.test(file));
+      if (!methods.some(({ kind }) => kind === 'sshfence') || wrong === undefined) return undefined;
+      return {
+        title: `sshfence cannot log in with ${wrong}, which by its name is not a private key`,
+        detail:
+          "Hadoop's ssh client loads every listed file before it connects, and fails if one is not a private key. " +
+          'The simulated runs assume that the login succeeds.',
         where: [hadoopWhere(conf, KEYS), where],
       };
     }),

@@ -35,6 +35,7 @@ export const NAME_RULES: readonly Rule[] = [
   {
     id: 'one-namenode',
     severity: 'error',
+    isRehearsed: true,
     condition: 'no-standby/not-configured',
     look: ({ conf, services }) =>
       services

@@ -117,6 +117,7 @@ export const QUORUM_RULES: readonly Rule[] = [
   {
     id: 'host-carries-ensemble',
     severity: 'error',
+    isRehearsed: true,
     condition: 'zookeeper-without-redundancy/shared-host',
     look: (subject) =>
       hostsOfMajority(voters(subject), groupsOf(subject)).map(({ host, nodes }) => {
@@ -157,6 +158,7 @@ export const QUORUM_RULES: readonly Rule[] = [
   {
     id: 'host-carries-journal',
     severity: 'error',
+    isRehearsed: true,
     condition: 'journal-without-redundancy/shared-host',
     look: (subject) =>
       journals(subject).flatMap(({ nodes, where }) =>
@@ -190,6 +192,7 @@ export const QUORUM_RULES: readonly Rule[] = [
   {
     id: 'namenodes-share-host',
     severity: 'error',
+    isRehearsed: true,
     condition: 'namenodes-share-host',
     look: ({ conf, services }) =>
       services.flatMap(({ id, nameNodes }) =>
@@ -208,6 +211,7 @@ export const QUORUM_RULES: readonly Rule[] = [
   {
     id: 'quorum-names-nobody',
     severity: 'error',
+    isRehearsed: true,
     condition: 'zookeeper-list-differs',
     look: (subject) => {
       const { conf, quorum, servers, zoo } = subject;

@@ -62,6 +62,7 @@ export const ZOOKEEPER_RULES: readonly Rule[] = [
   {
     id: 'sync-is-off',
     severity: 'error',
+    isRehearsed: true,
     condition: 'zookeeper-unsynced',
     look: each(({ file, config }) => {
       if (config.forceSync) return undefined;

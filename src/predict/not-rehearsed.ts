@@ -1,0 +1,74 @@
+/**
+ * Finds the errors that a lab hides by replacing or ignoring a setting. Every error of `predict` counts as one, unless
+ * its rule states that a lab reproduces it.
+ */
+import { assert, LabError } from '../base/errors.js';
+import { printableLine } from '../base/printable.js';
+import { shellWord } from '../base/shell-word.js';
+import { isWithin } from '../cluster/directory/ownership.js';
+import { describeFiles, type Described } from '../cluster/plan/draft.js';
+import { envOf, type Lab } from '../cluster/plan/plan.js';
+import { bookTopology } from '../cluster/plan/default-topology.js';
+import { hadoopVersionOf } from '../cluster/plan/releases.js';
+import { asText, type Settings } from '../cluster/plan/shape.js';
+import { drillDir } from '../cluster/state/state-dir.js';
+import type { FileReview } from '../report/not-rehearsed.js';
+import type { Finding } from './finding.js';
+import { findingsBy, RULES } from './findings.js';
+import { nearestRelease, releaseOf, type Release } from './release.js';
+import { subjectOf } from './subject.js';
+
+const HIDDEN = RULES.filter(({ severity, isRehearsed }) => severity === 'error' && isRehearsed !== true);
+const NOT_REVIEWED: FileReview = { fields: {} };
+
+/** Reviews the user's files with the lab's `--set` values, and runs no script. `opened` saves reading them again. */
+export async function reviewFiles(lab: Lab, opened?: Described): Promise<FileReview> {
+  const { shape, source, profile } = lab.plan;
+  const path = shape === undefined ? source : (shape.topology ?? bookTopology());
+  // A drill's lab has only a copy, in which the lab's settings cannot be told from the user's.
+  if (isWithin(drillDir(lab.dir), path)) return NOT_REVIEWED;
+  const keys = { hadoop: asText(shape?.config), zoo: asText(shape?.zoo) };
+  // A profile overrides timers, whose spelling matters only to an older release.
+  const isAsWritten = shape === undefined && (profile === 'production' || releaseIn(lab).gaps === undefined);
+  const { version, defaults } = releaseIn(lab);
+  const words = defaults === undefined ? [path] : [path, '--hadoop', version];
+  try {
+    const described =
+      (isAsWritten && opened) || (await describeFiles(path, { profile: 'production', keys, env: lab.env }));
+    return reviewOf(await hiddenErrors(lab, described), words, { ...keys.hadoop, ...keys.zoo });
+  } catch (error) {
+    if (error instanceof LabError) return NOT_REVIEWED;
+    throw error;
+  }
+}
+
+const releaseIn = ({ plan }: Lab): Release => nearestRelease(hadoopVersionOf(plan)) ?? releaseOf(undefined);
+
+async function hiddenErrors(lab: Lab, { inputs, copies }: Described): Promise<readonly Finding[]> {
+  assert(inputs !== undefined, "a live lab's files are on the disk");
+  const { dir, conf, zooFiles, zoo } = inputs;
+  const subject = await subjectOf({
+    dir,
+    release: releaseIn(lab),
+    written: conf,
+    copies,
+    environment: envOf(lab),
+    zooFiles,
+    zooAsWritten: (file) => zoo(file).original ?? zoo(file),
+    zooInLab: async (file) => zoo(file),
+  });
+  // The hosts may define a variable that this process lacks.
+  return findingsBy(HIDDEN, subject).filter(({ where }) => !where.some(({ value }) => value?.includes('${')));
+}
+
+/** `words` are the arguments with which `predict` finds the same. */
+function reviewOf(errors: readonly Finding[], words: readonly string[], overridden: Settings): FileReview {
+  const fields = { notRehearsed: errors.map(({ id, title, remedy }) => ({ id, title, remedy })) };
+  const [first, ...others] = errors;
+  if (first === undefined) return { fields };
+  const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
+  // `predict` does not see the values of --set.
+  const isOfFiles = errors.every(({ where }) => where.every(({ key }) => !Object.hasOwn(overridden, key)));
+  const next = isOfFiles ? `See \`halab predict ${words.map(shellWord).join(' ')}\`.` : 'Add --json for the remedy.';
+  return { fields, line: printableLine(`Not rehearsed, and an error in production: ${first.title}${more}. ${next}`) };
+}
