@@ -39,8 +39,11 @@ export function threatOf(account: Account): Disturbance | undefined {
 }
 
 export function causeOf(account: Account, symptom: Symptom): Cause {
-  const { text, atMs, effectMs, step, isSymptom } = findCause(account, symptom) ?? { ...symptom, isSymptom: true };
-  return { text, atMs, effectMs, step, isSymptom };
+  const { text, parts, atMs, effectMs, step, isSymptom }: Cause = findCause(account, symptom) ?? {
+    ...symptom,
+    isSymptom: true,
+  };
+  return { text, atMs, effectMs, step, isSymptom, ...(parts && { parts }) };
 }
 
 function findCause(account: Account, symptom: Symptom): Cause | undefined {
@@ -75,11 +78,12 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
 function lastLoss(
   losses: readonly Disturbance[],
   isLost: (some: readonly Disturbance[]) => boolean,
-): Disturbance | undefined {
+): (Disturbance & Pick<Cause, 'parts'>) | undefined {
   const last = tippingPoint(losses, isLost);
   if (last === undefined) return undefined;
   const texts = losses.slice(0, losses.indexOf(last) + 1).map(({ text }) => text);
-  return { ...last, text: [...new Set(texts)].join(' and ') };
+  const parts = [...new Set(texts)];
+  return { ...last, text: parts.join(' and '), ...(parts.length > 1 && { parts }) };
 }
 
 function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Disturbance | undefined {

@@ -5,6 +5,8 @@ import { newLedger, type Delay, type ExpiredTimer, type Ledger } from './ledger.
 export interface Cause {
   /** Such as `nn1 killed` or `m1 lost power`. */
   readonly text: string;
+  /** The texts of the disturbances that `text` joins, if a majority was lost step by step. */
+  readonly parts?: readonly string[] | undefined;
   readonly atMs: number;
   /** When it took effect, if it lay dormant until then. */
   readonly effectMs?: number | undefined;

@@ -7,6 +7,7 @@ import type { Cluster, SharedOptions, Use } from '../commands/context.js';
 import { consentOf } from '../tools/shared/script-consent.js';
 import { notice } from '../tools/shared/terminal.js';
 import { selectedLab } from './selected-lab.js';
+import { outputStream } from '../tools/shared/embedding.js';
 import { textStyle } from './text-output.js';
 
 export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { readonly arena: LiveArena } {
@@ -20,6 +21,7 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
     async statusText(status, readiness): Promise<string> {
       const { statusText } = await import('../dashboard/status-text.js');
       return statusText(status, readiness, textStyle().width, {
+        height: (outputStream('stdout') as { readonly rows?: number }).rows,
         logsDir: stateDir(status.dir).logsDir,
         commandLine: (words) => labCommand(lab, words),
       });

@@ -4,16 +4,17 @@
  */
 import type { LabStatus } from '../cluster/status.js';
 import { serves } from '../base/cluster-map.js';
-import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
+import { rolesOf, servicesOf, type RoleState, type ServiceState } from '../observe/cluster-state.js';
+import { isDown } from '../observe/lab-facts.js';
 import { upgradeLine } from './releases.js';
 import { roleRows } from './rows.js';
 import { plainText, span, type Line } from './text.js';
 
 /**
  * The table of roles, which `halab status` prints too. If it is wider than `width`, the columns move closer together,
- * and a detail that still does not fit goes below its row.
+ * and a detail that still does not fit goes below its row. `isBrief` omits it instead if it is routine.
  */
-export function roleTable(status: LabStatus, width = Infinity): readonly string[] {
+export function roleTable(status: LabStatus, width = Infinity, isBrief = false): readonly string[] {
   const rows = roleRows(status).map((row) => [
     row.host,
     row.id,
@@ -41,12 +42,18 @@ export function roleTable(status: LabStatus, width = Infinity): readonly string[
   const gap = table.every((row) => lineOf(row, '  ').length <= width) ? '  ' : ' ';
   // A column after the details stays aligned only if all of them move.
   const movesAll = hasReleases && table.some((row) => lineOf(row, gap).length > width);
+  const roles = rolesOf(status);
   return table.flatMap((row, index) => {
     if (!movesAll && lineOf(row, gap).length <= width) return lineOf(row, gap);
-    const detail = index === 0 ? '' : (row[detailAt] ?? '');
+    const role = roles[index - 1];
+    const detail = role === undefined || (isBrief && isRoutine(role)) ? '' : (row[detailAt] ?? '');
     return [lineOf(row, gap, detailAt), ...(detail === '' ? [] : [`${' '.repeat(widths[0]! + 3)}${detail}`])];
   });
 }
+
+/** The detail only repeats that the role is down, or gives the usage of a working DataNode. */
+const isRoutine = (role: RoleState): boolean =>
+  isDown(role) ? role.exit === undefined : role.answers && role.dataNode?.is === 'live' && role.refusal === undefined;
 
 /** Title, who is active, one line a role. */
 export function statusLines(status: LabStatus): readonly string[] {

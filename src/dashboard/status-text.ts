@@ -4,6 +4,7 @@ import { faultLine } from '../base/fault-text.js';
 import type { LabStatus } from '../cluster/status.js';
 import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
 import { groupFindings } from '../readiness/groups.js';
+import { causeBehind } from '../readiness/hosts.js';
 import type { FindingId, Readiness } from '../readiness/readiness.js';
 import { readinessLine } from '../readiness/text.js';
 import { PLAIN_STYLE, TextPage } from '../report/text-page.js';
@@ -16,6 +17,8 @@ const UNSEEN: readonly FindingId[] = ['not-formatted', 'storage-mismatch', 'clie
 interface StatusOptions {
   readonly logsDir?: string;
   readonly nowMs?: number;
+  /** The rows of the terminal. What matters least is left out if the text then fits above the prompt. */
+  readonly height?: number | undefined;
   /** Turns the arguments of `halab` into the line that the user types. Without it, there is no next step. */
   readonly commandLine?: (words: string) => string;
 }
@@ -36,7 +39,7 @@ export function statusText(
   found: LabStatus,
   readiness: Readiness,
   width: number,
-  { logsDir, nowMs = found.probedAt, commandLine }: StatusOptions = {},
+  { logsDir, nowMs = found.probedAt, height = Infinity, commandLine }: StatusOptions = {},
 ): string {
   const services = servicesOf(found);
   const memory = found.pssKb === undefined ? '' : `   memory ${Math.round(found.pssKb / 1024)} MB`;
@@ -55,15 +58,38 @@ export function statusText(
   const web = rolesOf(found).flatMap(({ kind, id, address, httpPort }) =>
     kind === 'namenode' && httpPort !== undefined ? [`Web UI  http://${address}:${httpPort}/ (${id})`] : [],
   );
-  const places = [
+  const verdict = [
     `Failover ${readinessLine(readiness)}`,
     ...(commandLine === undefined ? [] : adviceLines(readiness, width, commandLine)),
     ...(found.upgrades ?? []).map(upgradeLine),
-    ...(logsDir ? [...web, `Logs    ${logsDir}`] : []),
-  ].join('\n');
-  const faults = found.faults.map((fault) => faultLine(fault, nowMs));
-  const broken = faults.length === 0 ? '' : `\n\nFaults in force (halab heal ends them):\n${faults.join('\n')}`;
-  return `${head.join('\n')}\n\n${roleTable(found, width).join('\n')}\n\n${places}${broken}`;
+  ];
+  const places = logsDir ? [...web, `Logs    ${logsDir}`] : [];
+  const faults = faultLines(found, nowMs);
+  const brief = roleTable(found, width, true);
+  const joined = (gap: string, ...blocks: readonly (readonly string[])[]): string =>
+    blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join(`\n${gap}`);
+  const full = joined('\n', head, roleTable(found, width), [...verdict, ...places], faults);
+  const forms = [
+    full,
+    joined('\n', head, brief, [...verdict, ...places], faults),
+    joined('\n', head, brief, verdict, faults),
+    joined('', head, brief, verdict, faults),
+  ];
+  const rowsOf = (text: string): number =>
+    text.split('\n').reduce((rows, { length }) => rows + Math.max(1, Math.ceil(length / width)), 0);
+  return forms.find((text) => rowsOf(text) < height) ?? full;
+}
+
+/** The faults with which a live lab cuts a host's power share a line. */
+function faultLines(found: LabStatus, nowMs: number): readonly string[] {
+  const { faults } = found;
+  const named = faults.map((fault) => ({ fault, ...causeBehind({ roles: rolesOf(found), faults }, fault) }));
+  const lines = named.map(({ fault, type, target, summary }) => {
+    if (type !== 'host' || fault.untilMs !== undefined) return faultLine(fault, nowMs);
+    const ids = named.flatMap((each) => (each.target === target ? each.fault.id : []));
+    return `${ids.join(', ')}  ${summary} (until it is healed)`;
+  });
+  return lines.length === 0 ? [] : ['Faults in force (halab heal ends them):', ...new Set(lines)];
 }
 
 /** A NameNode that is alive but does not answer may be active. */

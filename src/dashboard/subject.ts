@@ -28,7 +28,11 @@ export type Subject = {
 );
 
 /** These follow from the configuration, so they are older than any failover. */
-const CONFIGURED: readonly FindingId[] = ['manual-failover', 'fencing'];
+const CONFIGURED: readonly FindingId[] = ['manual-failover', 'fencing', 'fencing-needs-host'];
+
+/** A limit that the settings give a healthy cluster. It is part of the verdict, but nothing has gone wrong. */
+export const isByDesign = ({ id, severity, rootCauses }: ReadinessFinding): boolean =>
+  CONFIGURED.includes(id) && rootCauses.length === 0 && (severity === 'at-risk' || id === 'manual-failover');
 
 /** When the fault, the role or the host that is named as a root cause broke. */
 function onsetOf({ status, notes }: History, account: Account, { target }: RootCause): number | undefined {
@@ -52,7 +56,7 @@ export function lastFailoverOf(scene: Scene, name: string, account: Account): Su
     .get(from)
     ?.some(({ state }, at, lane) => state === 'following' && (lane[at + 1]?.fromMs ?? Infinity) > promotedMs);
   const lost = isBack || from === to ? [] : [from];
-  const parts = cause.text.split(' and ');
+  const { parts = [cause.text] } = cause;
   const causes = inForce(account).filter(({ text, atMs }) => atMs <= promotedMs && parts.includes(text));
   const own = [
     ...lost,
@@ -70,7 +74,7 @@ export function lastFailoverOf(scene: Scene, name: string, account: Account): Su
     kind: 'finished',
     last,
     sinceMs: promotedMs,
-    findings: findingsOf(scene, name).filter(isOwn),
+    findings: findingsOf(scene, name).filter((each) => isOwn(each) && !isByDesign(each)),
     faults: history.status.faults.filter(({ id }) => own.includes(id)),
   };
 }

@@ -50,6 +50,8 @@ export interface StoredData {
   readonly hasOnlyCopy?: boolean;
   /** NameNode that has aborted: none of its images matches its checksum. */
   readonly isDamaged?: boolean;
+  /** NameNode: the first transaction after its image that no JournalNode has, although they have later ones. */
+  readonly missingTxid?: string;
   /** ZooKeeper server: it has no snapshot and no transaction log. */
   readonly isEmpty?: boolean;
 }

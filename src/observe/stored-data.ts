@@ -6,6 +6,7 @@ import { scanOps } from '../wire/edits/segment/scan.js';
 import { decodeMessages, md5Of, parseMd5File, readImageFile } from '../wire/fsimage/container.js';
 import { INodeSection } from '../wire/hadoop/gen/fsimage.js';
 import type { RoleState, StoredData } from './cluster-state.js';
+import { firstMissingTxid } from './stored-gap.js';
 
 /** A role's storage directories, on this machine or a simulated one. */
 export interface RoleStorage {
@@ -24,7 +25,7 @@ const SEGMENT_MARKERS: readonly string[] = ['OP_START_LOG_SEGMENT', 'OP_END_LOG_
 export function readStoredData(storages: readonly RoleStorage[]): Map<string, StoredData> {
   const stored = new Map(storages.map((each) => [each.role.id, idsOf(each)]));
   const hdfs = storages.filter(({ role }) => role.kind !== 'zookeeper');
-  if (agree(hdfs.map(({ role }) => ({ role, ...stored.get(role.id) })))) return stored;
+  if (agree(hdfs.map(({ role }) => ({ role, ...stored.get(role.id) })))) return withGaps(stored, hdfs);
   const blocks = new Map(hdfs.map((each) => [each, each.role.kind === 'datanode' ? blocksOf(each) : []]));
   const copies = new Map<string, number>();
   for (const { key } of [...blocks.values()].flat()) copies.set(key, (copies.get(key) ?? 0) + 1);
@@ -39,6 +40,18 @@ export function readStoredData(storages: readonly RoleStorage[]): Map<string, St
           }
         : { dataOf: hasMetadata(storage) ? [ids?.namespaceId ?? 'unknown'] : [] };
     stored.set(id, { ...ids, ...contents });
+  }
+  return stored;
+}
+
+function withGaps(stored: Map<string, StoredData>, storages: readonly RoleStorage[]): Map<string, StoredData> {
+  const namesOf = (each: RoleStorage): readonly string[] =>
+    each.directories.flatMap((at) => each.list(`${at}/current`));
+  const journal = storages.filter(({ role }) => role.kind === 'journalnode').flatMap(namesOf);
+  for (const storage of storages) {
+    const { id, kind } = storage.role;
+    const missingTxid = kind === 'namenode' ? firstMissingTxid(namesOf(storage), journal) : undefined;
+    if (missingTxid !== undefined) stored.set(id, { ...stored.get(id), missingTxid });
   }
   return stored;
 }

@@ -22,6 +22,7 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
+import type { Promotion } from './promotion.js';
 import { majorityOf } from './quorum.js';
 import type { Remedy } from './readiness.js';
 import { safeModeProblem } from './safe-mode.js';
@@ -84,12 +85,10 @@ export function twoActives(cluster: Cluster): readonly Concern[] {
   );
 }
 
-/** `blocker` is what prevents a takeover, if anything does. */
 export function noActive(
   cluster: Cluster,
   ensemble: Ensemble | undefined,
-  successor: RoleState | undefined,
-  blocker: Concern | undefined,
+  { nameNode: successor, blockage: blocker }: Promotion,
 ): readonly Concern[] {
   const nameNodes = cluster.ofKind('namenode');
   const absences = nameNodes.flatMap((each) => absenceOf(cluster, each) ?? []);
@@ -102,10 +101,11 @@ export function noActive(
   const { lockHolder, electionUnreadable } = cluster.service;
   const holder = silent.find(({ id }) => id === lockHolder?.id);
   // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
+  // One that is held in its start-up fails its health check.
   const awaited =
     ensemble === undefined || electionUnreadable !== undefined
       ? silent[0]
-      : holder?.state === 'running'
+      : holder?.state === 'running' && holdProblem(cluster, holder, 'startup') === undefined
         ? holder
         : undefined;
   const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
@@ -123,13 +123,17 @@ export function noActive(
       cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`),
     );
   };
+  const rootCauses = blocker?.rootCauses ?? (isManual ? [] : (obstacle ?? lost)?.remedy.causes) ?? [];
+  const pending =
+    obstacle === undefined && rootCauses.length === 0 && !cluster.isWatched ? ['a promotion is pending'] : [];
   const concern: Concern = {
     id: 'no-active',
     level: 'failed',
     roles: nameNodes.map(({ id }) => id),
     summary,
     impact: summary,
-    rootCauses: blocker === undefined ? (obstacle ?? lost)?.remedy.causes : blocker.rootCauses,
+    rootCauses,
+    otherCauses: blocker?.otherCauses ?? (isManual ? ['failover is manual'] : pending),
     evidence: `${states.join('; ')}.`,
     condition: isManual ? 'no-active/manual' : undefined,
     remedy: remedyOf(),

@@ -8,8 +8,9 @@ import { isOfStorage } from './groups.js';
 import { journalConcerns } from './journal.js';
 import { kerberosConcerns } from './kerberos.js';
 import { labFileConcerns } from './lab-files.js';
-import { invalidFilesStep, nextOf, withDependents } from './next.js';
+import { invalidFilesStep, nextOf, withWholeStep } from './next.js';
 import { advise, unverified as unverifiedOf, type Concern } from './problem.js';
+import { promotionOf } from './promotion.js';
 import type { Readiness, ReadinessFinding, ReadinessVerdict, Remedy, Unverified } from './readiness.js';
 import { storageConcerns } from './storage.js';
 import { succession } from './succession.js';
@@ -64,7 +65,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
   for (const name of nameservice === undefined ? mappedServices(map).map((each) => each.nameservice) : [nameservice]) {
     const cluster = new Cluster(map, state, name);
     const service = assessService(cluster);
-    const concerns = [...labFileConcerns(state, name), ...service.concerns].map((it) => withDependents(cluster, it));
+    const concerns = [...labFileConcerns(state, name), ...service.concerns].map((it) => withWholeStep(cluster, it));
     successors.push(...service.successors.map(({ id }) => id));
     const unique = new Map(concerns.map((each) => [`${each.level} ${each.summary} ${isOfStorage(each)}`, each]));
     for (const {
@@ -74,6 +75,8 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
       blocksWrites = false,
       rootCauses = [],
       keepsLock: _,
+      reason: _reason,
+      need: _need,
       condition = CONDITIONS[id],
       names,
       detail,
@@ -104,7 +107,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     severity === 'not-ready' ? 2 : Number(blocksWrites);
   findings.sort((a, b) => urgency(b) - urgency(a));
   unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
-  const usual = nextOf(state.faults ?? [], [...findings, ...(state.isWatched ? [] : doubts)]);
+  const usual = nextOf(state, [...findings, ...(state.isWatched ? [] : doubts)]);
   const next = usual?.command === undefined ? usual : (invalidFilesStep(state) ?? usual);
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
 }
@@ -127,18 +130,21 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
   const hasHa = cluster.ofKind('namenode').length > 1;
   if (!hasHa && active !== undefined) return { concerns: [WITHOUT_HA], successors: [] };
   const ensemble = map.automaticFailover ? new Ensemble(cluster) : undefined;
-  const { concerns: standbys, successors } = succession(cluster, ensemble);
+  const { concerns: standbys, successors, contenders } = succession(cluster, ensemble);
   // A NameNode that is started before the JournalNodes have a quorum aborts again, so they come first.
-  const obstacles = [...(hasHa ? journalConcerns(cluster) : []), ...(ensemble?.concerns ?? []), ...standbys];
-  const blockers = obstacles.filter(({ level }) => level === 'failed');
-  const needsStorage = ({ remedy }: Concern): boolean => remedy.causes?.[0]?.type === 'storage';
-  const blocker = blockers.find(needsStorage) ?? blockers.find(({ remedy }) => !remedy.transient) ?? blockers[0];
+  const quorums = [...(hasHa ? journalConcerns(cluster) : []), ...(ensemble?.concerns ?? [])];
+  const promotion =
+    actives.length === 0 ? promotionOf(cluster, ensemble, { contenders, quorums, standbys }) : undefined;
+  const blockers = promotion && (promotion.blockage?.concerns ?? [MANUAL_FAILOVER]);
+  const marked = (concern: Concern): Concern =>
+    blockers?.some(({ summary }) => summary === concern.summary) ? { ...concern, blocksPromotion: true } : concern;
+  const obstacles = [...quorums, ...standbys].map(marked);
   const role =
     active !== undefined
       ? activeConcerns(cluster, active, ensemble)
-      : actives.length > 1
+      : promotion === undefined
         ? twoActives(cluster)
-        : noActive(cluster, ensemble, successors[0], blocker);
+        : noActive(cluster, ensemble, promotion);
   return {
     concerns: [
       ...jmxConcerns(cluster),
@@ -146,7 +152,7 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
       ...role,
       ...obstacles,
       ...storage,
-      ...(hasHa ? modeConcerns(cluster) : []),
+      ...(hasHa ? modeConcerns(cluster).map(marked) : []),
       ...blindSpots(cluster),
     ],
     successors,

@@ -11,6 +11,10 @@ export interface Repair extends Remedy {
   readonly causes?: readonly RootCause[];
   /** The condition that it ends, if that is more specific than the finding's. */
   readonly condition?: ObservableRef | undefined;
+  /** It continues the step's sentence: ` to regain a standby`. */
+  readonly purpose?: string;
+  /** The step is not the usual one for its causes, so it cannot be combined with others. */
+  readonly isSpecial?: boolean;
 }
 
 /** A cause that one command removes. storage.ts has the steps for the others. */
@@ -47,6 +51,29 @@ export const distinctCauses = (causes: readonly RootCause[]): readonly RootCause
   ...new Map(causes.map((each) => [causeKey(each), each])).values(),
 ];
 
+/** A Need is met when `count` of its members have had all their causes repaired, as for a quorum. */
+export interface Need {
+  readonly members: readonly (readonly RootCause[])[];
+  readonly count: number;
+}
+
+/** With more causes than this, there are too many combinations to try, and all are kept. */
+const MAX_COMBINED = 10;
+
+/** The causes whose repair can make the difference. A pause of jn1 cannot while one fault fills every disk. */
+export function decisiveCauses(needs: readonly Need[]): readonly RootCause[] {
+  const causes = distinctCauses(needs.flatMap(({ members }) => members.flat()));
+  if (causes.length > MAX_COMBINED) return causes;
+  const keys = causes.map(causeKey);
+  const bitsOf = (some: readonly RootCause[]): number =>
+    some.reduce((bits, it) => bits | (1 << keys.indexOf(causeKey(it))), 0);
+  const masks = needs.map(({ members, count }) => ({ members: members.map(bitsOf), count }));
+  const isEnough = Array.from({ length: 2 ** causes.length }, (_, repaired) =>
+    masks.every(({ members, count }) => members.filter((bits) => (bits & repaired) === bits).length >= count),
+  );
+  return causes.filter((_, at) => isEnough.some((enough, repaired) => enough && !isEnough[repaired & ~(1 << at)]));
+}
+
 const targetsOf = (causes: readonly RootCause[], type: RootCause['type']): readonly string[] =>
   distinctCauses(causes.filter((each) => each.type === type)).map(({ target }) => target);
 
@@ -78,5 +105,9 @@ export function repairOf(type: RemovableCause['type'], causes: readonly RootCaus
   }[type];
   return { ...step, transient, causes };
 }
+
+/** Bringing back a host also ends every fault. */
+export const healingOf = (causes: readonly RootCause[], transient = false): Repair =>
+  repairOf(causes.some(({ type }) => type === 'host') ? 'host' : 'fault', causes, transient);
 
 export const repair = (cause: RemovableCause): Repair => repairOf(cause.type, [cause]);

@@ -9,6 +9,8 @@ export class Cluster {
   readonly map: ClusterMap;
   readonly service: ServiceState;
   readonly roles: readonly RoleState[];
+  /** Also those that serve only other nameservices. */
+  readonly everyRole: readonly RoleState[];
   readonly faults: readonly FaultInForce[];
   readonly nowMs: number;
   readonly isWatched: boolean;
@@ -19,7 +21,8 @@ export class Cluster {
   constructor(whole: ClusterMap, state: ClusterState, nameservice: string) {
     this.map = seenBy(whole, nameservice);
     this.service = servicesOf(state).find((each) => each.nameservice === nameservice) ?? state;
-    this.roles = rolesOf(state)
+    this.everyRole = rolesOf(state);
+    this.roles = this.everyRole
       .filter((role) => serves(role, nameservice))
       .map((role) => {
         const served = mappedServices(whole).filter((each) => serves(role, each.nameservice));

@@ -53,7 +53,13 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
   }
   if (tried.length === 0)
     tried.push(
-      problemOf(zkfc, 'failed', 'no method is configured', `${KEY} is empty.`, advise('fencing-fails/not-configured')),
+      problemOf(
+        zkfc,
+        'failed',
+        'no fencing method is configured',
+        `${KEY} is empty.`,
+        advise('fencing-fails/not-configured'),
+      ),
     );
   const deciding = limitingOf(tried, 1);
   if (!isUsable(deciding))

@@ -1,7 +1,7 @@
 /** One entry for each root cause, as every text for people presents the findings. */
 import { causeKey, causesText } from './causes.js';
 import { sentences } from './problem.js';
-import type { ReadinessFinding } from './readiness.js';
+import type { ReadinessFinding, RootCause } from './readiness.js';
 
 /** A FindingGroup has the severity and the next step of its most urgent finding, and the texts of all. */
 export interface FindingGroup extends Pick<ReadinessFinding, 'severity' | 'summary' | 'evidence' | 'nextStep'> {
@@ -25,7 +25,8 @@ const distinct = (texts: readonly string[]): readonly string[] => [...new Set(te
 export function groupFindings(findings: readonly ReadinessFinding[]): readonly FindingGroup[] {
   const groups = new Map<string | number, [ReadinessFinding, ...ReadinessFinding[]]>();
   for (const [index, finding] of findings.entries()) {
-    const key = finding.rootCauses.map(causeKey).sort().join('\n') || index;
+    const isOfPromotion = finding.id === 'no-active' || finding.blocksPromotion;
+    const key = finding.rootCauses.map(causeKey).sort().join('\n') || (isOfPromotion ? finding.nameservice : index);
     const members = groups.get(key);
     groups.set(key, members === undefined ? [finding] : [...members, finding]);
   }
@@ -77,11 +78,31 @@ function remediesOf(first: ReadinessFinding, members: readonly ReadinessFinding[
   return first.transient || first.nextStep === remedies.join(' ') ? [] : remedies;
 }
 
+/** Whether a finding's own words describe its root causes. Those of a fault do so unless a role is down as well. */
+function namesItsCauses({ id, rootCauses, roles, why }: ReadinessFinding): boolean {
+  const isNamed = ({ type, target }: RootCause): boolean =>
+    type === 'fault'
+      ? rootCauses.length === 1 && why === undefined
+      : target.split(', ').some((it) => roles.includes(it));
+  return id !== 'no-active' && rootCauses.every(isNamed);
+}
+
 /** The worst effect and its cause: `no standby (m1 is isolated)`. For a mere risk, the cause says enough. */
 function summaryOf(first: ReadinessFinding, members: readonly ReadinessFinding[]): string {
-  const { summary, severity, impact, rootCauses } = first;
-  if (members.every((each) => each.summary === summary)) return summary;
-  const cause = causesText(rootCauses);
-  const effect = impact ?? (severity === 'not-ready' ? summary : cause);
+  const { summary, severity, impact, rootCauses, otherCauses = [] } = first;
+  const cause = [causesText(rootCauses), ...otherCauses].filter(Boolean).join('; ');
+  if (cause === '' || (namesItsCauses(first) && members.every((each) => each.summary === summary))) return summary;
+  const isCause = rootCauses.some((each) => each.summary === summary);
+  const effect = impact ?? (severity === 'not-ready' && !isCause ? summary : cause);
   return effect === cause ? cause : `${effect} (${cause})`;
+}
+
+/** Whether the summary of `first` already gives the causes of `group` as those for which no NameNode is active. */
+export function isExplainedBy(first: FindingGroup | undefined, group: FindingGroup): boolean {
+  const { id, nameservice, rootCauses = [] } = first?.findings[0] ?? {};
+  const isNamed = (cause: RootCause): boolean => rootCauses.map(causeKey).includes(causeKey(cause));
+  const isBlocker = (each: ReadinessFinding): boolean =>
+    each.nameservice === nameservice &&
+    (each.rootCauses.length > 0 ? each.rootCauses.every(isNamed) : each.blocksPromotion === true);
+  return group !== first && id === 'no-active' && group.findings.some(isBlocker);
 }

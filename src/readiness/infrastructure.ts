@@ -1,5 +1,4 @@
 /** The problems of a process, a link or a disk, from process states and injected faults. */
-import { isolatedParty, isOfLostPower } from '../base/fault-parties.js';
 import { diskState, holdsOn, isUnresolved, staleSinceMs } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
 import type { FaultInForce, HeldState } from '../base/fault.js';
@@ -8,10 +7,11 @@ import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import { votingOf } from '../observe/voting.js';
-import { faultCause, hostCause, processCause, repair, repairOf, type RemovableCause, type Repair } from './causes.js';
+import { healingOf, processCause, repair, repairOf, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
-import { act, concernOf, problemOf, readLog, showing, waitFor, worstOf, type Problem } from './problem.js';
+import { causeBehind, lostHost } from './hosts.js';
+import { act, concernOf, problemOf, readLog, sentences, showing, waitFor, worstOf, type Problem } from './problem.js';
 import { quorumProblem } from './quorum.js';
 import { decision } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
@@ -31,39 +31,33 @@ function byFaults(
 ): Problem | undefined {
   const faults = cluster.faults.filter((fault) => applies([fault]));
   if (faults.length === 0) return undefined;
-  const evidence = faults.map(({ id, fault }) => `Fault ${id} is in force (${describeFault(fault)}).`).join(' ');
-  const causes = faults.map((each) => lostHost(cluster, isolatedParty(each.fault)) ?? faultCause(each));
-  const type = causes.some((each) => each.type === 'host') ? 'host' : 'fault';
+  const evidence = faults.map((each) => {
+    const { type, summary } = causeBehind(cluster, each);
+    return type === 'host' ? `${summary}.` : `Fault ${each.id} is in force (${describeFault(each.fault)}).`;
+  });
+  const causes = faults.map((each) => causeBehind(cluster, each));
   const transient = faults.every(({ untilMs }) => untilMs !== undefined);
-  return problemOf(role, level, phrase, evidence, repairOf(type, causes, transient));
-}
-
-/** In a live lab, a host without power is one that is isolated and runs nothing. */
-function lostHost({ roles, faults }: Cluster, host: string | undefined): RemovableCause | undefined {
-  const own = roles.filter((role) => role.host === host);
-  if (host === undefined || !own.some(({ state }) => state === 'dead')) return undefined;
-  if (own.some(({ powerless }) => powerless)) return hostCause(host, true);
-  const isSilent = own.every(isDown);
-  const isPowerless = faults.some(({ fault }) => fault.type === 'unsyncedLost' && isOfLostPower(fault, host));
-  return isSilent && faults.some(({ fault }) => isolatedParty(fault) === host)
-    ? hostCause(host, isPowerless)
-    : undefined;
+  return problemOf(role, level, phrase, sentences(evidence), healingOf(causes, transient));
 }
 
 function restartOf(cluster: Cluster, role: RoleState): Repair {
   const { id, host, state } = role;
   const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
   if (lost !== undefined) return repair(lost);
-  if (state === 'dead' && reachOf(cluster.faults, CLIENTS, role) === 'no')
-    return act(`End the faults and start ${id}.`, 'heal');
   const down = processCause('down', id);
+  if (reachOf(cluster.faults, CLIENTS, role) === 'no') {
+    const { causes = [] } = linkProblem(cluster, CLIENTS, role)?.remedy ?? {};
+    const step = state === 'dead' ? act(`End the faults and start ${id}.`, 'heal') : healingOf(causes);
+    return { ...step, isSpecial: true, causes: [...causes, ...(role.exit ? [] : [down])] };
+  }
   const storage = storageProblemOf(cluster, role);
   if (storage !== undefined) return { ...storage.remedy, condition: undefined };
-  if (role.exit?.condition === 'edits-gap')
+  if (role.exit?.condition === 'edits-gap' || role.stored?.missingTxid !== undefined)
     return { ...decision(`${id} cannot start until the missing edits are restored`), condition: 'edits-gap' };
   // Without a breadcrumb, another ZKFC would promote its NameNode without fencing the active.
   const first = cluster.active && cluster.service.breadcrumb === undefined ? cluster.zkfcOf(cluster.active) : undefined;
-  if (role.kind === 'zkfc' && first !== undefined && first !== role && isDown(first)) return restartOf(cluster, first);
+  if (role.kind === 'zkfc' && first !== undefined && first !== role && isDown(first))
+    return { ...restartOf(cluster, first), purpose: ` before ${id}`, isSpecial: true, causes: [down] };
   const login = loginProblem(cluster, role)?.remedy;
   if (login === undefined) {
     const obstacle = startObstacle(cluster, role)?.remedy;
@@ -105,6 +99,9 @@ function exitText({ id, exit }: RoleState): string | undefined {
   return exit && `${id} ${exit.code === 0 ? 'exited' : 'aborted'}: ${exit.summary}`.replace(/(?<!\.)$/, '.');
 }
 
+const gapText = ({ id, stored }: RoleState): string | undefined =>
+  stored?.missingTxid && `No JournalNode has transaction ${stored.missingTxid}, which ${id} needs at its start.`;
+
 /** Why a daemon of a Kerberized lab would exit again if it were started now. */
 function loginProblem(cluster: Cluster, role: RoleState): Problem | undefined {
   const [kdc] = cluster.ofKind('kdc');
@@ -116,18 +113,26 @@ function loginProblem(cluster: Cluster, role: RoleState): Problem | undefined {
 export function processProblem(cluster: Cluster, role: RoleState): Problem | undefined {
   const { id, state, detail } = role;
   if (state === 'paused')
-    return problemOf(
-      role,
-      'failed',
-      '{} {is|are} paused',
-      `${id} is stopped by SIGSTOP.`,
-      repair(processCause('paused', id)),
+    return worstOf(
+      problemOf(
+        role,
+        'failed',
+        '{} {is|are} paused',
+        `${id} is stopped by SIGSTOP.`,
+        repair(processCause('paused', id)),
+      ),
+      holdProblem(cluster, role, 'startup'),
     );
   if (isDown(role)) {
     const evidence = cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
-    const why = exitText(role);
-    const all = [why ?? evidence, startObstacle(cluster, role)?.evidence ?? []].flat().join(' ');
-    return { ...problemOf(role, 'failed', '{} {is|are} down', all, restartOf(cluster, role)), why };
+    const why = gapText(role) ?? exitText(role);
+    const obstacle = startObstacle(cluster, role);
+    const all = [why ?? evidence, obstacle?.evidence ?? []].flat().join(' ');
+    const down = problemOf(role, 'failed', '{} {is|are} down', all, restartOf(cluster, role));
+    return worstOf(
+      { ...down, why, furtherCauses: obstacle?.remedy.causes ?? [] },
+      holdProblem(cluster, role, 'startup'),
+    );
   }
   if (role.answers) return undefined;
   if (role.unavailable !== undefined && role.unavailable !== 'slow')

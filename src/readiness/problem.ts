@@ -2,7 +2,7 @@
 import type { Level } from '../base/reachability.js';
 import type { Values } from '../conditions/condition.js';
 import type { RoleState } from '../observe/cluster-state.js';
-import { distinctCauses, repairOf, type Repair } from './causes.js';
+import { causeKey, decisiveCauses, distinctCauses, repairOf, type Need, type Repair } from './causes.js';
 import { observedCondition, type ObservableRef } from './conditions.js';
 import type { FindingId, Remedy, RootCause } from './readiness.js';
 
@@ -19,6 +19,8 @@ export interface Problem {
   readonly remedy: Repair;
   /** Why the role exited or is refused. It follows the evidence. */
   readonly why?: string | undefined;
+  /** The causes of the role's other failures, which remain after the remedy. */
+  readonly furtherCauses?: readonly RootCause[];
 }
 
 /** A Concern is what problems mean for a failover. assess.ts turns it into a finding or an unverified item. */
@@ -38,7 +40,13 @@ export interface Concern {
   readonly remedy: Repair;
   readonly blocksWrites?: boolean;
   readonly rootCauses?: readonly RootCause[] | undefined;
+  /** Which repairs end it. By default it takes all of `rootCauses`. */
+  readonly need?: Need | undefined;
+  readonly otherCauses?: readonly string[];
+  readonly blocksPromotion?: boolean;
   readonly impact?: string;
+  /** The summary without the impact. */
+  readonly reason?: string;
   readonly why?: string;
   /** A ZKFC that meets this never gives the lock up. */
   readonly keepsLock?: boolean;
@@ -86,8 +94,19 @@ export function rankOf(problem: Pick<Concern, 'level' | 'remedy'> | undefined): 
   return { unchecked: 0, degraded: 1, unknown: 2, failed: problem.remedy.transient ? 3 : 4 }[problem.level];
 }
 
-export const worstOf = (...problems: readonly (Problem | undefined)[]): Problem | undefined =>
-  problems.reduce((worst, each) => (rankOf(each) > rankOf(worst) ? each : worst), undefined);
+/** The worst problem, with the causes of all that are as bad for the same role. */
+export function worstOf(...problems: readonly (Problem | undefined)[]): Problem | undefined {
+  const worst = problems.reduce((before, each) => (rankOf(each) > rankOf(before) ? each : before), undefined);
+  if (worst === undefined) return undefined;
+  const known = allCausesOf([worst]).map(causeKey);
+  const others = problems
+    .filter((each) => each !== undefined)
+    .filter((each) => each.role === worst.role && rankOf(each) === rankOf(worst))
+    .filter((each) => allCausesOf([each]).some((cause) => !known.includes(causeKey(cause))));
+  if (others.length === 0) return worst;
+  const all = [worst, ...others];
+  return { ...worst, evidence: sentences(all.map(({ evidence }) => evidence)), furtherCauses: allCausesOf(all) };
+}
 
 export const isUsable = (problem: Pick<Concern, 'level' | 'remedy'> | undefined): boolean => rankOf(problem) <= 1;
 
@@ -126,10 +145,14 @@ interface Meaning
 export function concernOf(
   id: FindingId,
   found: readonly (Problem | undefined)[],
-  { title, deciding = worstOf(...found), condition = deciding?.remedy.condition, ...overrides }: Meaning = {},
+  meaning: Meaning = {},
 ): readonly Concern[] {
+  const { title, deciding = worstOf(...found), condition = deciding?.remedy.condition, ...overrides } = meaning;
   if (deciding === undefined) return [];
-  const problems = found.filter((each) => each !== undefined);
+  // A member that is merely slow is no reason for a loss.
+  const isLoss = title !== undefined && deciding.level === 'failed';
+  const problems = found.filter((each) => each !== undefined).filter((each) => !isLoss || !isUsable(each));
+  const need = meaning.deciding?.level === 'failed' ? needOf(problems, deciding) : undefined;
   const text = problemsText(problems);
   const why = sentences(problems.flatMap((each) => each.why ?? []));
   const impact = deciding.level === 'unknown' ? undefined : title;
@@ -139,8 +162,9 @@ export function concernOf(
       level: deciding.level,
       roles: distinct(problems.map(({ role }) => role)),
       summary: impact === undefined ? text : `${impact} (${text})`,
-      ...(impact !== undefined && { impact }),
-      rootCauses: deciding.remedy.causes && distinctCauses(causesOf(problems)),
+      ...(impact !== undefined && { impact, reason: text }),
+      rootCauses: deciding.remedy.causes && (need === undefined ? allCausesOf(problems) : decisiveCauses([need])),
+      need,
       evidence: sentences(problems.flatMap((each) => [each.evidence, each.why ?? []].flat())),
       ...(why !== '' && { why }),
       condition,
@@ -148,6 +172,17 @@ export function concernOf(
       ...overrides,
     },
   ];
+}
+
+/** `deciding` is the last member that is needed, as `limitingOf` finds it. */
+function needOf(problems: readonly Problem[], deciding: Problem): Need | undefined {
+  const equals = problems.filter((each) => rankOf(each) === rankOf(deciding));
+  const members = equals.map((each) => allCausesOf([each]));
+  const count = equals.findIndex(({ role }) => role === deciding.role) + 1;
+  if (count === 0 || members.some(({ length }) => length === 0)) return undefined;
+  // A member in doubt has been counted on, but may need its repair too.
+  const doubtful = problems.filter(({ level }) => level === 'unknown').map((each) => allCausesOf([each]));
+  return { members: [...members, ...doubtful], count: count + doubtful.length };
 }
 
 /** Problems that delay a failover or cost redundancy, but cannot prevent it. */
@@ -166,10 +201,13 @@ export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summar
 const causesOf = (problems: readonly Problem[]): readonly RootCause[] =>
   problems.flatMap(({ remedy }) => remedy.causes ?? []);
 
+const allCausesOf = (problems: readonly Problem[]): readonly RootCause[] =>
+  distinctCauses([...causesOf(problems), ...problems.flatMap(({ furtherCauses = [] }) => furtherCauses)]);
+
 /** Combines `start jn1` and `start jn2` into `start jn1 jn2`. */
 function forAll(remedy: Repair, problems: readonly Problem[]): Repair {
   const [cause] = remedy.causes ?? [];
-  if (cause === undefined || cause.type === 'storage') return remedy;
+  if (cause === undefined || cause.type === 'storage' || remedy.isSpecial) return remedy;
   // A role that needs another repair first cannot simply be started.
   const alike = problems.filter((each) => each.remedy.causes?.[0]?.type === cause.type);
   return repairOf(cause.type, causesOf(alike), remedy.transient);

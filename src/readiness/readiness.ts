@@ -52,7 +52,7 @@ export interface Remedy {
   readonly needsDecision?: boolean;
 }
 
-/** A RootCause is a process that is down or paused, a host that is down, an injected fault or unusable storage. */
+/** A RootCause is a process or a whole host that is down or paused, an injected fault or unusable storage. */
 export interface RootCause {
   readonly type: 'down' | 'paused' | 'host' | 'fault' | 'storage';
   /** The role's id, the host's name or the fault's id. */
@@ -74,6 +74,10 @@ export interface ReadinessFinding extends Remedy {
   readonly blocksWrites: boolean;
   /** Empty if the evidence shows none. */
   readonly rootCauses: readonly RootCause[];
+  /** Of `no-active`: the causes that are settings or states, such as `the fencing command always fails`. */
+  readonly otherCauses?: readonly string[];
+  /** No NameNode is active, and this finding is one reason. */
+  readonly blocksPromotion?: boolean;
   /** What the cluster has lost, without the reason: `no standby`. Absent if the summary is only a reason. */
   readonly impact?: string;
   /** The part of the evidence that says why roles exited or are refused. */

@@ -23,6 +23,7 @@ import {
   type Problem,
 } from './problem.js';
 import { safeModeProblem } from './safe-mode.js';
+import { decision } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
 import { activityProblem, notSampled, rpcProblem } from './watched.js';
 import type { Ensemble } from './zookeeper.js';
@@ -42,10 +43,25 @@ const TAILING_SLACK_MS = 5000;
 
 /** `ensemble` is undefined with manual failover. */
 export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
-  const { id } = nameNode;
   const absent = concernOf('no-standby', [absenceOf(cluster, nameNode)], { condition: 'standby-lost' });
   if (absent.length > 0) return { nameNode, election: absent, promotion: [], service: [] };
+  return asStandby(cluster, nameNode, ensemble);
+}
 
+/** All that precedes the active state. For an absent NameNode of a lab, that includes what awaits it on its return. */
+export function promotionObstacles(
+  cluster: Cluster,
+  nameNode: RoleState,
+  ensemble: Ensemble | undefined,
+): readonly Concern[] {
+  const absent = concernOf('no-standby', [absenceOf(cluster, nameNode)]);
+  if (absent.length > 0 && cluster.isWatched) return absent;
+  const { election, promotion } = asStandby(cluster, nameNode, ensemble);
+  return [...absent, ...election, ...promotion];
+}
+
+function asStandby(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
+  const { id } = nameNode;
   const zkfc = ensemble && cluster.zkfcOf(nameNode);
   const health = healthProblem(cluster, nameNode);
   const control = ensemble && controllerProblem(cluster, nameNode, ensemble, health === undefined);
@@ -70,6 +86,7 @@ export function candidateOf(cluster: Cluster, nameNode: RoleState, ensemble: Ens
     promotion: [
       ...(zkfc?.answers && target !== undefined && target !== nameNode ? fencingConcerns(cluster, zkfc, target) : []),
       ...recoveryConcerns(cluster, nameNode),
+      ...concernOf('edits-gap', [storedGapProblem(cluster, nameNode)], { names }),
       ...concernOf('standby-storage', [disk], { names, condition: orSlow(disk) ?? 'name-directory-failed' }),
       ...riskOf('standby-lag', [lagProblem(cluster, nameNode)], { names }),
     ],
@@ -87,7 +104,7 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
   const process = processProblem(cluster, nameNode);
   if (process !== undefined) {
     const link = linkProblem(cluster, CLIENTS, nameNode, { isNew: true });
-    return link?.level === 'failed' ? { ...process, level: 'failed' } : process;
+    return link?.level === 'failed' ? worstOf({ ...process, level: 'failed' }, link) : process;
   }
   const storage = storageProblemOf(cluster, nameNode);
   if (storage !== undefined) return storage;
@@ -173,6 +190,21 @@ export function controllerProblem(
 
 export const isUnreported = (zkfc: RoleState | undefined): boolean =>
   zkfc?.inElection === undefined || zkfc.hasSession === undefined;
+
+/** Without an active, only the JournalNodes' directories show a gap. In-progress tailing may bridge it from memory. */
+function storedGapProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
+  const { id, txid, config, stored: { missingTxid } = {} } = nameNode;
+  if (cluster.actives.length > 0 || missingTxid === undefined || txid === undefined) return undefined;
+  if (BigInt(txid) >= BigInt(missingTxid) || config?.namenode?.tailsInProgress) return undefined;
+  const remedy = decision(`${id} cannot be promoted until the missing edits are restored`);
+  return problemOf(
+    nameNode,
+    'failed',
+    'edits that {} {needs|need} are missing',
+    `No JournalNode has transaction ${missingTxid}.`,
+    remedy,
+  );
+}
 
 function lagProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
   const { id, sinceEditsMs = 0, lag = '0' } = nameNode;

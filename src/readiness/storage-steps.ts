@@ -2,8 +2,9 @@
 import { shellWord } from '../base/shell-word.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
-import { faultCause, hostCause, processCause, repair, repairOf, type Repair } from './causes.js';
+import { healingOf, hostCause, processCause, repair, repairOf, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
+import { causeBehind } from './hosts.js';
 import { act, idsOf, waitFor } from './problem.js';
 
 const wordsOf = (roles: readonly RoleState[]): string => roles.map(({ id }) => id).join(' ');
@@ -26,7 +27,7 @@ export function prepared(cluster: Cluster, { purpose, stopped = [], running = []
   });
   const powerless = cluster.roles.find((role) => role.powerless);
   if (powerless !== undefined) return before(repair(hostCause(powerless.host, true)));
-  if (cluster.faults.length > 0) return before(repairOf('fault', cluster.faults.map(faultCause)));
+  if (cluster.faults.length > 0) return before(healingOf(cluster.faults.map((it) => causeBehind(cluster, it))));
   const alive = stopped.filter((role) => !isDown(role));
   if (alive.length > 0) return before(act(`Stop ${idsOf(alive)}.`, `stop ${wordsOf(alive)}`));
   for (const type of ['paused', 'down'] as const) {

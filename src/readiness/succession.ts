@@ -10,6 +10,8 @@ import type { Ensemble } from './zookeeper.js';
 export interface Succession {
   readonly concerns: readonly Concern[];
   readonly successors: readonly RoleState[];
+  /** The NameNodes that can get a turn, the successors first. */
+  readonly contenders: readonly RoleState[];
 }
 
 const allOf = ({ election, promotion, service }: Candidate): readonly Concern[] => [
@@ -32,7 +34,11 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     const { active } = cluster;
     const meaning = { title: 'no standby', deciding: limitingOf(absences, 1), names: { active: active?.id } };
     const concerns = concernOf('no-standby', absences, meaning);
-    return { concerns: active === undefined ? concerns : concerns.map(withPurpose), successors: [] };
+    return {
+      concerns: active === undefined ? concerns : concerns.map(withPurpose),
+      successors: [],
+      contenders: others,
+    };
   }
   const candidates = others.filter((each) => !isObserver(each)).map((each) => candidateOf(cluster, each, ensemble));
   const isHolder = ({ id }: RoleState): boolean => id === cluster.service.lockHolder?.id;
@@ -67,6 +73,7 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
   return {
     concerns: [...best.flatMap(allOf), ...rivals].map(named),
     successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
+    contenders: [...new Set(stuck.length > 0 ? stuck : [...best, ...candidates])].map(({ nameNode }) => nameNode),
   };
 }
 
@@ -74,13 +81,10 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
 function withPurpose(concern: Concern): Concern {
   const { remedy } = concern;
   if (remedy.causes === undefined || remedy.causes.some(({ type }) => type === 'storage')) return concern;
-  const step = remedy.nextStep.replace(/\.$/, ' to regain a standby');
   // A NameNode that was active when it froze finds its epoch outdated, and aborts.
   const isFrozen = remedy.causes.some(({ type }) => type === 'paused');
-  const change = isFrozen
-    ? { nextStep: `${step}; restart it if it aborts.`, command: 'heal' }
-    : { nextStep: `${step}.` };
-  return { ...concern, remedy: { ...remedy, ...change } };
+  const purpose = ` to regain a standby${isFrozen ? '; restart it if it aborts' : ''}`;
+  return { ...concern, remedy: { ...remedy, purpose } };
 }
 
 const mayWinInVain = ({ id }: RoleState): Concern =>

@@ -163,6 +163,26 @@ test.each([
   expect(rows.join('\n')).not.toMatch(/ [2-9]\d(\.\d)? s /);
 });
 
+const fencedBy = async (methods) => ({ drafted: await settings('dfs.ha.fencing.methods', methods) });
+
+test('a stuck failover has its cause in the verdict, and a step in the panel', async () => {
+  const text = await screenAfter(['kill nn1', 8000], SIZES[0], await fencedBy('shell(/bin/false)'));
+  expect(text).toContain('no NameNode is active (the fencing command always fails)');
+  expect(text).toMatch(/is stuck[\s\S]*Next: Start nn1, so that nn1 needs no fencing\. +:start nn1/);
+});
+
+test.each(['sshfence', 'shell(sleep 4)'])('a healthy cluster with %s has no problem', async (methods) => {
+  const text = await screenAfter([3000], SIZES[0], await fencedBy(methods));
+  expect(text).toContain('Readiness  at risk');
+  expect(text).not.toMatch(/Problem|Next:/);
+});
+
+test.each([[[]], [['kill nn1', 3000]]])('restarting the whole cluster after %j is no failover', async (before) => {
+  const text = await screenAfter([...before, 'stop all', 3000, 'start all', 20_000], SIZES[1]);
+  expect(text).toMatch(/● nn\d ACTIVE/);
+  expect(text).not.toMatch(/cause:|waiting for a repair/);
+});
+
 test('a timer that would have run anyway is not a wait for a repair', async () => {
   const text = await screenAfter(['kill nn2', 'pause nn1', 1000, 'start nn2', 15_000], SIZES[1]);
   expect(text).toMatch(/Failover nn1 → nn2[\s\S]*detect +[34](\.\d+)? s +zkfc1 noticed the failure/);

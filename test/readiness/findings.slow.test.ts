@@ -33,7 +33,7 @@ const CASES = [
   ['no-active', [cut('nn1', '*')], 'unknown: nn1 holds the lock but is unreachable'],
   ['no-active', ['pause nn1'], 'unknown: nn1 holds the lock but is paused'],
   ['no-active', [cut('m1', '*')], 'not ready: no active NameNode answers (m1 is isolated)', { zookeepers: 1 }],
-  ['no-active', ['kill nn1'], 'not ready: no NameNode is active; failover is manual', MANUAL],
+  ['no-active', ['kill nn1'], 'not ready: no NameNode is active (failover is manual)', MANUAL],
   [
     'two-actives',
     ['kill zkfc', 'haadmin -transitionToActive --forceactive --forcemanual nn2'],
@@ -98,14 +98,14 @@ const CASES = [
   [
     'fencing',
     ['kill nn1', 10_000],
-    'not ready: no NameNode is active; zkfc2 cannot fence nn1 (the fencing command has a comma); nn1 is down',
+    'not ready: no NameNode is active (the fencing command has a comma); nn1 is down',
     fencing('shell(echo a,b)'),
   ],
   ['fencing', ['power m1', 20_000], 'not ready: no NameNode is active (m1 has no power)', fencing('sshfence')],
   [
     'fencing',
     ['kill nn1', 5000, 'start nn1', 45_000],
-    'not ready: no NameNode is active; zkfc2 cannot fence nn1 (the fencing command hangs)',
+    'not ready: no NameNode is active (the fencing command hangs)',
     fencing('shell(sleep infinity)'),
   ],
   ['fencing-needs-host', [], 'at risk: sshfence needs m1 to be up', fencing('sshfence')],

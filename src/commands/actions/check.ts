@@ -2,10 +2,10 @@
 import { timeLimitMs } from '../../base/duration.js';
 import type { ReleaseBugs } from '../../bugs/release-bugs.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
-import { groupFindings } from '../../readiness/groups.js';
+import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
 import { prometheusText } from '../../readiness/prometheus.js';
 import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
-import { readinessLine, watchedLine } from '../../readiness/text.js';
+import { headlineOf, readinessLine, watchedLine } from '../../readiness/text.js';
 import { waitForReadiness, type ReadinessSource } from '../../readiness/wait.js';
 import { addKnownBugs } from '../../bugs/review-text.js';
 import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
@@ -94,6 +94,12 @@ const INDENT = 15;
 /** Also in a pipe, where other commands do not wrap. */
 const MAX_WIDTH = 120;
 
+/** The evidence for a cause that the summary names would only repeat it. */
+const furtherEvidence = ({ findings }: FindingGroup): readonly string[] =>
+  findings.flatMap(({ rootCauses, otherCauses = [], evidence }) =>
+    rootCauses.length + otherCauses.length === 0 ? evidence : [],
+  );
+
 function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, verbose: boolean): string {
   const { map, commandLine, isLive } = checked;
   const page = new TextPage({ ...style, width: Math.min(style.width, MAX_WIDTH) });
@@ -111,16 +117,31 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   const line = commandLine === undefined ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], line.slice(verdict.length));
   const groups = groupFindings(findings);
-  for (const group of groups) {
-    const { severity, summary, evidence, why, conditions, consequences, nextStep, command, remedies } = group;
-    const tags = [
-      ...group.findings.map(({ id }) => ` [${id}]`),
-      ...group.findings.map((each) => where(each.nameservice)),
-    ];
-    if (isFull || group === groups[0]) page.gap();
-    page.paragraph([label(severity).padEnd(INDENT), VERDICTS[severity].tone], [summary, 'strong'], ...new Set(tags));
+  const tagsOf = (some: readonly FindingGroup[]): readonly string[] => {
+    const all = some.flatMap((group) => group.findings);
+    return [...new Set([...all.map(({ id }) => ` [${id}]`), ...all.map((each) => where(each.nameservice))])];
+  };
+  const printed = new Set<string>();
+  const addDetails = (some: readonly FindingGroup[]): void => {
+    const fresh = (texts: readonly string[]): readonly string[] => {
+      const unsaid = [...new Set(texts)].filter((text) => text !== '' && !printed.has(text));
+      for (const text of unsaid) printed.add(text);
+      return unsaid;
+    };
+    field('  Cause', fresh(some.map(({ why }) => why)));
+    field('  Evidence', fresh(some.filter(({ why }) => why === '').flatMap(furtherEvidence)));
+  };
+  const { stated } = headlineOf(readiness, 80);
+  const inHeadline = isFull ? [] : groups.filter(({ summary }) => stated.includes(summary));
+  addDetails(inHeadline);
+  if (inHeadline.length > 0) field('  Findings', [tagsOf(inHeadline).join('').trim()]);
+  page.gap();
+  for (const group of groups.filter((each) => !inHeadline.includes(each))) {
+    const { severity, summary, evidence, conditions, consequences, nextStep, command, remedies } = group;
+    if (isFull) page.gap();
+    page.paragraph([label(severity).padEnd(INDENT), VERDICTS[severity].tone], [summary, 'strong'], ...tagsOf([group]));
     if (!isFull) {
-      field(why === '' ? '  Evidence' : '  Cause', [why || evidence]);
+      addDetails([group]);
       continue;
     }
     field('  Evidence', [evidence]);
@@ -134,7 +155,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   for (const text of differingHostLines('Differs'.padEnd(INDENT), readiness.differingHosts)) page.line(text);
   for (const { error } of readiness.differingHosts ?? []) if (error !== undefined) field('  Error', [error]);
   page.gap();
-  const gaps = unverified.filter(({ decisive }) => isFull || decisive);
+  const gaps = unverified.filter(({ decisive, summary }) => isFull || (decisive && !stated.includes(summary)));
   if (gaps.length > 0) page.line(['Not verified', 'strong']);
   for (const { summary, nameservice, decisive } of gaps)
     page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? '; the effect on a failover is unknown' : ''}`);

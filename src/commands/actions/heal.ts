@@ -2,6 +2,7 @@
 import { assess, downIn, recover, type Remaining } from '../../api/recovery.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { timeLimitMs } from '../../base/duration.js';
+import { isOfLostPower } from '../../base/fault-parties.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
 
@@ -19,7 +20,12 @@ export async function heal(context: CommandContext, options: HealOptions, ids: s
   try {
     const running = mappedRoles(arena.map).flatMap(({ id }) => (arena.isRunning(id) ? id : []));
     const { faults, resumed, started } = await arena.heal(ids.length > 0 ? ids : undefined);
-    for (const each of faults) print(`${each.id} healed  ${describeFault(each.fault)}`);
+    for (const { id, fault } of faults) {
+      const off = arena.map.hosts.find(
+        ({ name, roles }) => isOfLostPower(fault, name) && roles.every((it) => !running.includes(it.id)),
+      );
+      print(`${id} healed  ${off === undefined ? describeFault(fault) : `${off.name} lost power`}`);
+    }
     for (const id of resumed) print(`${id} resumed`);
     for (const id of started) print(`${id} started`);
     const restarted: string[] = [];

@@ -4,13 +4,14 @@
  */
 import { foldEntry, foldObservation, newAccount } from '../../account/account.js';
 import { progressOf } from '../../account/progress.js';
-import type { Account } from '../../account/state.js';
+import { accountOfMembers, type Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { isOfLostPower } from '../../base/fault-parties.js';
 import { reachOf } from '../../base/reachability.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { foldEvents, noFacts, type ProtocolFacts } from '../protocol/facts.js';
 import { withAcks, type Service } from './clients.js';
@@ -88,12 +89,17 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
       if (event !== undefined) events.push(event);
       const notes = event === undefined ? history.notes : noteEvent(history.notes, event);
       const status = applyEntry(history.status, history.map, entry);
+      // A recording or a set of logs may show only some of the roles.
+      const isShutDown =
+        event?.type === 'RoleStopped' && event.code === 0 && !history.isRecording && rolesOf(status).every(isDown);
       const next = {
         ...history,
         status,
         notes,
         powerFaults: powerFaultsAfter(history, event),
-        services: withAccounts(history, (account) => foldEntry(account, entry)),
+        services: withAccounts(history, (account) =>
+          isShutDown ? shutDown(foldEntry(account, entry), entry.wallMs) : foldEntry(account, entry),
+        ),
       };
       history = status === history.status && notes === history.notes ? next : tracked(next, entry, entry.wallMs);
     }
@@ -110,6 +116,13 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
     protocol,
   };
 }
+
+/** Stopping the whole cluster is no failure, and its next start is neither a repair nor a failover. */
+const shutDown = ({ members, isAutomatic, disturbances }: Account, settledMs: number): Account => ({
+  ...accountOfMembers(members, isAutomatic),
+  disturbances: disturbances.filter(({ kind }) => kind === 'fault'),
+  settledMs,
+});
 
 const KEPT_POWER_FAULTS = 200;
 

@@ -18,7 +18,7 @@ import { agoText, secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import { isPolled, type Scene } from '../scene.js';
-import { isOutage, mayBeFailingOver, type Subject } from '../subject.js';
+import { isByDesign, isOutage, mayBeFailingOver, type Subject } from '../subject.js';
 import { lineWidth, span, spread, type Span, type Style } from '../text.js';
 import { clientNote, finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
 import { textItem, type PanelItem, type Topic } from './panel-items.js';
@@ -73,14 +73,16 @@ export function servicePanel(
     ...clientItems(service, width),
     ...nameNodeRemarks(scene, rolesOfKind(history.status, 'namenode', name), wait, width),
   ];
-  const unexpected = findings.filter((each) => !isManual(each));
+  const unexpected = findings.filter((each) => !isByDesign(each));
   const [worst] = groupFindings(unexpected);
   const next = nextStepItems(scene, worst, width);
   const reasons = (shown: readonly PanelItem[]): readonly PanelItem[] => [...remarks, ...waiting, ...shown, ...next];
   if (progress !== undefined) {
     const { from, setback, beganMs } = progress.takeover;
     const obstacles = unexpected.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);
-    const { heading, cause, writer } = runningTitle(scene, service, progress, outlookOf(scene, name, progress));
+    const outlook = outlookOf(scene, name, progress);
+    const { heading, cause, writer } = runningTitle(scene, service, progress, outlook);
+    const needsRepair = (outlook === 'stuck' || outlook === 'impossible') && worst?.findings[0]?.transient === false;
     // The old active may serve until it is fenced.
     const isBlocked = findings.some(({ blocksWrites }) => blocksWrites);
     const alarm: Style = isBlocked || servingOf(history, name) === undefined ? 'bad' : 'wait';
@@ -90,8 +92,12 @@ export function servicePanel(
       ...waiting.map((item): PanelItem => (setback && item.topic === 'timer' ? { ...item, topic: 'remark' } : item)),
       ...phaseItems(scene, runningStages(account, progress, nowMs), width),
       ...operatorItems(account, repairMsIn(account.repairWaits, beganMs), width),
-      ...findingItems(scene, withoutLossOf(from, obstacles), width),
+      ...findingItems(scene, withoutLossOf(from, obstacles), width).map(
+        // The verdict names the obstacle, so the step takes its place if rows are short.
+        (item): PanelItem => (needsRepair && next.length > 0 ? { ...item, topic: 'finding' } : item),
+      ),
       ...remarks,
+      ...(needsRepair ? next : []),
     ];
     return urgent(
       heading.map((part) => (part.style === 'bad' ? { ...part, style: alarm } : part)),
@@ -180,7 +186,7 @@ function findingItems(scene: Scene, findings: readonly ReadinessFinding[], width
     const matters = group.findings.some(
       (each) => each.blocksWrites || (each.severity === 'not-ready' && !isManual(each)),
     );
-    const topic = group.findings.every(isManual) ? 'aside' : index === 0 && matters ? 'obstacle' : 'finding';
+    const topic = group.findings.every(isByDesign) ? 'aside' : index === 0 && matters ? 'obstacle' : 'finding';
     return groups.length === 1 && isInVerdict(scene, group, width)
       ? textItem(topic, [span(group.consequences[0] ?? '')], width)
       : findingItem(topic, group, width);

@@ -111,12 +111,76 @@ test.for([
   expect(await cluster.check()).toMatch(connects ? /^READY/ : /^AT RISK: clients with these files cannot connect/);
 });
 
-test('a NameNode whose start has revealed missing edits is not started again', async () => {
+test('a NameNode that needs missing edits is not started in vain', async () => {
   // This seed drops a segment on every JournalNode, and then makes the active abort.
   const { cluster } = await breakCluster(1586);
-  const { outcome, trail } = await followNext(cluster, { mayFail: true }).finally(() => cluster.arena.close());
-  expect([outcome, trail.slice(1)]).toEqual([
-    'person',
-    ['start nn1', expect.stringContaining('A person must decide: nn1 cannot start until the missing edits')],
+  onTestFinished(() => cluster.arena.close());
+  expect(await followNext(cluster)).toMatchObject({
+    outcome: 'person',
+    isExplicit: true,
+    text: expect.stringContaining('No JournalNode has transaction'),
+  });
+  await cluster.halab('heal');
+  expect(await cluster.halab('start nn1')).toMatchObject({ exitCode: 1 });
+});
+
+const MANUAL = { 'dfs.ha.automatic-failover.enabled': 'false' };
+const fencing = (methods) => ({ 'dfs.ha.fencing.methods': methods });
+const PROMOTE = 'haadmin -transitionToActive nn1';
+
+// Only what prevents a promotion is a reason that no NameNode is active, and that may be a setting or a state.
+test.for([
+  [['stop datanode'], 'failover is manual', PROMOTE, MANUAL],
+  [['disk full datanode'], 'failover is manual', PROMOTE, MANUAL],
+  [['net cut namenode datanode'], 'failover is manual', PROMOTE, MANUAL],
+  [['hold safe-mode namenode'], 'failover is manual', PROMOTE, MANUAL],
+  [['kill nn1'], 'the fencing command always fails', 'start nn1', fencing('shell(/bin/false)')],
+  [['kill nn1'], 'the fencing command has a comma', 'start nn1', fencing('shell(echo a,b)')],
+  [['stop datanode', 'kill nn1'], 'the fencing command always fails', 'start nn1', fencing('shell(exit 1)')],
+  [['kill m1'], 'the fencing command always fails', 'start m1', fencing('shell(/bin/false)')],
+])('after %j, no NameNode is active because %s', async ([steps, cause, command, settings]) => {
+  const cluster = await after(steps, settings);
+  await cluster.pass(5000);
+  const text = await cluster.check();
+  expect(text).toContain(`NOT READY: no NameNode is active (${cause})`);
+  expect(text.split('\n').at(-1).trim()).toBe(`halab ${command}`);
+  await perform(cluster, [command]);
+  await cluster.pass(10_000);
+  expect(await cluster.check()).not.toContain('[no-active]');
+});
+
+// One fault has one step, which also covers the host's other roles and those that have aborted.
+test.for([
+  [['kill m1'], 'NOT READY: no standby (m1 is down)', 'start m1'],
+  [['stop m2'], 'NOT READY: no standby (m2 is down)', 'start m2'],
+  [['kill m3'], 'AT RISK: m3 is down', 'start m3'],
+  [['pause m3'], 'AT RISK: m3 is paused', 'resume m3'],
+  [['net cut nn1 journalnode', 'put'], 'NOT READY: no standby (the link is cut between nn1 and jn1, jn2, jn3)', 'heal'],
+])('after %j, one step brings every role back', async ([steps, headline, command]) => {
+  const cluster = await after(steps);
+  await cluster.pass(10_000);
+  const lines = (await cluster.check()).split('\n');
+  expect([lines[0], lines.at(-1).trim()]).toEqual([headline, `halab ${command}`]);
+  await cluster.halab(command);
+  expect(await cluster.check(' --wait 60')).toMatch(/^READY/);
+  for (const id of ['dn1', 'dn2', 'dn3']) expect(await cluster.rowOf(id)).toMatchObject({ state: 'in service' });
+});
+
+test('a role that has to be started first is no cause', async () => {
+  const cluster = await after([
+    ...SET_UP.filter((it) => it !== 'start zkfc'),
+    'haadmin -transitionToActive --forcemanual nn1',
   ]);
+  expect(await cluster.check()).toMatch(
+    /^NOT READY: zkfc2 is down\n[\s\S]*Start zkfc1 before zkfc2\.\s+halab start zkfc1$/,
+  );
+});
+
+test.for([
+  ['kill nn2', /nn2 is (down|not running)/g],
+  ['pause zkfc2', /zkfc2 is (paused|stopped)/g],
+  ['kill jn3 zk1', /zk1 is (down|not running)/g],
+  ['kill m2 --power-loss', /no power|not running/g],
+])('check states the effect of %s once', async ([step, fact]) => {
+  expect((await (await after([step])).check()).match(fact)).toHaveLength(1);
 });

@@ -1,0 +1,95 @@
+/** Why no NameNode becomes active. What would only keep it from serving afterwards, such as DataNodes, is no reason. */
+import type { RoleState } from '../observe/cluster-state.js';
+import { causeKey, decisiveCauses, type Repair } from './causes.js';
+import type { Cluster } from './cluster.js';
+import { processProblem } from './infrastructure.js';
+import { rankOf, type Concern } from './problem.js';
+import type { RootCause } from './readiness.js';
+import { promotionObstacles } from './standby.js';
+import type { Ensemble } from './zookeeper.js';
+
+/** A Blockage is all that has to be repaired before a NameNode can be promoted. */
+export interface Blockage {
+  readonly concerns: readonly Concern[];
+  readonly rootCauses: readonly RootCause[];
+  readonly otherCauses: readonly string[];
+  /** The first repair. */
+  readonly remedy: Repair;
+}
+
+export interface Promotion {
+  /** The NameNode that is closest to a promotion. */
+  readonly nameNode: RoleState | undefined;
+  readonly blockage: Blockage | undefined;
+}
+
+const hasFailed = ({ level }: Concern): boolean => level === 'failed';
+const isLasting = ({ remedy }: Concern): boolean => !remedy.transient;
+const needsStorage = ({ remedy }: Concern): boolean => remedy.causes?.[0]?.type === 'storage';
+
+const rootCausesOf = (concerns: readonly Concern[]): readonly RootCause[] =>
+  decisiveCauses(concerns.map(({ need, rootCauses = [] }) => need ?? { members: [rootCauses], count: 1 }));
+
+const otherCausesOf = (concerns: readonly Concern[]): readonly string[] =>
+  concerns.flatMap(({ rootCauses = [], reason, summary }) => (rootCauses.length > 0 ? [] : (reason ?? summary)));
+
+interface Circumstances {
+  /** The NameNodes that can get a turn, the preferred one first. */
+  readonly contenders: readonly RoleState[];
+  /** The concerns of the JournalNodes and of ZooKeeper, in the order of their repair. */
+  readonly quorums: readonly Concern[];
+  readonly standbys: readonly Concern[];
+}
+
+export function promotionOf(
+  cluster: Cluster,
+  ensemble: Ensemble | undefined,
+  { contenders, quorums, standbys }: Circumstances,
+): Promotion {
+  const shared = quorums.filter(hasFailed);
+  const paths = contenders.map((nameNode) => {
+    const own = promotionObstacles(cluster, nameNode, ensemble).filter(hasFailed);
+    const { answers, haState } = nameNode;
+    // A standby that runs is the one that was meant to take over.
+    const distance = !answers ? 1 : haState === 'OBSERVER' ? 2 : 0;
+    const lasting = [...shared, ...own].filter(isLasting);
+    const repairs = rootCausesOf(lasting).length + otherCausesOf(lasting).length;
+    const isOpen = own.some(({ remedy }) => remedy.needsDecision);
+    return { nameNode, own, cost: [Math.max(0, ...own.map(rankOf)), Number(isOpen), repairs, distance] };
+  });
+  type Path = (typeof paths)[number];
+  const compare = (a: Path, b: Path): number => a.cost.map((it, at) => it - (b.cost[at] ?? 0)).find(Boolean) ?? 0;
+  const [best] = paths.toSorted(compare);
+  const equals = paths.filter((each) => best !== undefined && compare(each, best) === 0);
+  // One finding, with one step, covers NameNodes that are all absent.
+  const absent = standbys.find(({ id, roles }) => id === 'no-standby' && roles.length > 1);
+  const isAlike = equals.length === paths.length && paths.every(({ own }) => own.length === 1);
+  const own = absent !== undefined && isAlike ? [absent] : (best?.own ?? []);
+  const failed = [...shared, ...own];
+  const concerns = failed.some(isLasting) ? failed.filter(isLasting) : failed;
+  const rootCauses = rootCausesOf(concerns);
+  const isDecisive = ({ remedy: { causes } }: Concern): boolean =>
+    causes?.some((cause) => rootCauses.map(causeKey).includes(causeKey(cause))) ?? true;
+  const first =
+    concerns.find(needsStorage) ??
+    concerns.find(({ remedy }) => remedy.needsDecision) ??
+    concerns.find(isDecisive) ??
+    concerns[0];
+  return {
+    nameNode: best?.nameNode,
+    blockage: first && {
+      concerns,
+      rootCauses,
+      otherCauses: otherCausesOf(concerns),
+      remedy: withoutFencing(cluster, first) ?? first.remedy,
+    },
+  };
+}
+
+/** A former active that runs again obeys transitionToStandby, so no fencing method is tried. */
+function withoutFencing(cluster: Cluster, { id, remedy, keepsLock }: Concern): Repair | undefined {
+  const old = cluster.role(cluster.service.breadcrumb);
+  if (id !== 'fencing' || remedy.command !== undefined || keepsLock || cluster.isWatched || !old) return undefined;
+  const step = processProblem(cluster, old)?.remedy;
+  return step?.causes && { ...step, purpose: `, so that ${old.id} needs no fencing` };
+}

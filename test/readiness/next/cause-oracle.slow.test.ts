@@ -1,0 +1,24 @@
+/**
+ * A cause is something whose repair helps. Repairing what the headline names removes its finding, and each named cause
+ * matters. One fault takes one command. Where the step is to wait, waiting removes the finding.
+ */
+import { afterAll, expect, test } from 'vitest';
+import { isExtended } from '../../extent.js';
+import { seedsOf } from '../../oracle/cases.js';
+import { causeTrial } from './cause-trial.js';
+
+/** Seeds that once failed, each for another reason. */
+const REGRESSIONS = [8, 9, 13, 19, 22, 29, 32, 34, 38, 39, 49, 71, 73, 112, 140, 157, 224, 226, 274, 283, 298];
+
+const seeds = new Set([...seedsOf(1, isExtended ? 100 : 3), ...(process.env.ORACLE_SEEDS ? [] : REGRESSIONS)]);
+const counts = {};
+
+test.for([...seeds])('seed %i', async (seed) => {
+  const result = await causeTrial(seed);
+  for (const rule of result.judged) counts[rule] = (counts[rule] ?? 0) + 1;
+  expect(result.errors, JSON.stringify(result)).toEqual([]);
+});
+
+afterAll(() => {
+  if (process.env.ORACLE_SEEDS) console.info('cases judged by each rule:', counts);
+});

@@ -1,0 +1,153 @@
+/** One case of the oracle for causes. Each experiment runs on its own copy of the broken cluster. */
+import { groupFindings } from '../../../src/readiness/groups.js';
+import { readinessLine } from '../../../src/readiness/text.js';
+import { hasOneFault, openCase } from './cause-cases.js';
+import { observe, promote, repair, revive } from './repairs.js';
+
+/** Longer than a roll period and a tail period together. */
+const LIMIT_MS = 300_000;
+
+async function inCopy(seed, work, options = {}) {
+  const cluster = await openCase(seed, options);
+  try {
+    return await work(cluster, await observe(cluster));
+  } finally {
+    await cluster.arena.close();
+  }
+}
+
+/** Resolves with nothing once `holds` does, and otherwise with the last headline. */
+async function unless(cluster, holds, { limitMs = LIMIT_MS, meanwhile = async (_) => {} } = {}) {
+  for (let waitedMs = 0; ; ) {
+    const now = await observe(cluster);
+    if (holds(now)) return undefined;
+    if (waitedMs > limitMs) return readinessLine(now, Infinity);
+    await meanwhile(now);
+    const pauseMs = Math.max(1000, Math.floor(waitedMs / 2));
+    await cluster.pass(pauseMs);
+    waitedMs += pauseMs;
+  }
+}
+
+const lacks =
+  ({ id, severity, roles }) =>
+  ({ findings, active }) =>
+    id === 'no-active'
+      ? active !== undefined
+      : !findings.some(
+          (each) => each.id === id && each.severity === severity && each.roles.some((it) => roles.includes(it)),
+        );
+
+/** Besides the root causes, a headline can name a setting or a state that a command ends. */
+function causesIn(headline, finding, { findings }) {
+  const states = findings.filter(
+    (each) => each.rootCauses.length === 0 && /^(hdfs|haadmin|restart)/.test(each.command) && each.id !== 'no-active',
+  );
+  return [
+    ...finding.rootCauses,
+    ...(headline.includes('fencing command') ? [{ type: 'fencing', summary: 'the fencing command' }] : []),
+    ...states
+      .filter((each) => each === finding || each.blocksPromotion)
+      .map(({ command, summary }) => ({ type: 'command', target: command, summary })),
+  ];
+}
+
+/** Roles that a fault has made abort are started in every experiment, unless they are named as causes themselves. */
+function experiment({ seed, finding, named, isFenceHidden }, repaired) {
+  const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
+  const work = async (cluster, { active }) => {
+    await repair(cluster, repaired);
+    const meanwhile = async ({ roles }) => {
+      const aborted = roles.filter(({ id, host, exit }) => exit && !left.includes(id) && !left.includes(host));
+      if (repaired.length > 0)
+        await revive(
+          cluster,
+          aborted.map(({ id }) => id),
+        );
+      if (finding.id === 'no-active' && !cluster.arena.map.automaticFailover) await promote(cluster, roles);
+    };
+    // Without a full repair, a finding can also vanish because its cause has ended the active's term.
+    const isGone = (now) =>
+      lacks(finding)(now) && (left.length === 0 || finding.id === 'no-active' || now.active === active);
+    return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : 40_000 });
+  };
+  return inCopy(seed, work, { hasWorkingFence: isFenceHidden || repaired.some(({ type }) => type === 'fencing') });
+}
+
+const subsetsOf = (items) => items.reduce((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
+
+/** The named causes are sufficient, and each makes the difference together with some of the others. */
+async function judgeCauses(claim) {
+  const { named } = claim;
+  const results = new Map();
+  const after = async (some) => {
+    const key = named.map((cause) => some.includes(cause)).join();
+    if (!results.has(key)) results.set(key, await experiment(claim, some));
+    return results.get(key);
+  };
+  const last = await after(named);
+  if (last) return [`after the repair of its causes: ${last}`];
+  const matters = async (cause) => {
+    for (const others of subsetsOf(named.filter((each) => each !== cause)))
+      if ((await after(others)) && !(await after([...others, cause]))) return true;
+    return false;
+  };
+  const errors = [];
+  for (const cause of named) if (!(await matters(cause))) errors.push(`not a cause: ${cause.summary}`);
+  return errors;
+}
+
+async function judgeWait(cluster, { next, findings }) {
+  const awaited = findings.find(({ nextStep }) => nextStep === next.nextStep);
+  const last = await unless(cluster, awaited ? lacks(awaited) : (now) => now.next?.nextStep !== next.nextStep);
+  return last ? [`after waiting: ${last}`] : [];
+}
+
+/** Waiting is no step. After one command, the cluster becomes ready with all its roles. */
+async function judgeOneStep(cluster) {
+  let next;
+  await unless(cluster, (now) => {
+    next = now.next;
+    return !next?.transient;
+  });
+  if (next === undefined) return [];
+  if (next.command === undefined) return [`no command: ${next.nextStep}`];
+  const { exitCode, stderr } = await cluster.halab(next.command);
+  if (exitCode !== 0) return [`${next.command} fails: ${stderr}`];
+  const isWhole = ({ verdict, roles }) => verdict === 'ready' && roles.every(({ state }) => state === 'running');
+  const last = await unless(cluster, isWhole);
+  return last ? [`after ${next.command}: ${last}`] : [];
+}
+
+/** Fencing cannot be assessed without the breadcrumb and the ZKFC's settings, so such a case gets a working method. */
+const hidesFence = ({ active, isElectionRead, roles, findings }) =>
+  active === undefined &&
+  !findings.some(({ id, severity }) => id === 'fencing' && severity === 'not-ready') &&
+  (!isElectionRead || roles.some(({ kind, answers }) => kind === 'zkfc' && !answers));
+
+/** `judged` lists the rules that applied to this case. */
+export function causeTrial(seed) {
+  return inCopy(seed, async (cluster, now) => {
+    const { verdict, findings, next } = now;
+    const group = groupFindings(findings).find(({ severity }) => severity === verdict);
+    const [finding] = group?.findings ?? [];
+    const result = { seed, done: cluster.done, line: readinessLine(now, Infinity), next, judged: [], errors: [] };
+    const judge = (rule, errors) => {
+      result.judged.push(rule);
+      result.errors.push(...errors);
+    };
+    if (finding !== undefined && !finding.transient && !finding.needsDecision) {
+      const named = causesIn(group.summary, finding, now);
+      const omitted = named.filter(
+        ({ type, target }) => /down|paused|host/.test(type) && !group.summary.includes(target),
+      );
+      result.errors.push(...omitted.map(({ summary }) => `the headline omits: ${summary}`));
+      if (finding.id === 'no-active' && group.summary === finding.impact) result.errors.push('no cause is named');
+      else if (named.length > 0 || finding.id === 'no-active')
+        judge('causes', await judgeCauses({ seed, finding, named, isFenceHidden: hidesFence(now) }));
+    }
+    if (next?.nextStep.startsWith('Wait')) judge('wait', await judgeWait(cluster, now));
+    if (hasOneFault(seed) && next !== undefined) judge('one step', await judgeOneStep(cluster));
+    return result;
+  });
+}

@@ -1,0 +1,67 @@
+/** Repairs one named cause and nothing else. Apart from storage and settings, it does not use the printed advice. */
+import { mappedRoles } from '../../../src/base/cluster-map.js';
+import { sleep } from '../../../src/host/host.js';
+import { rolesOf } from '../../../src/observe/cluster-state.js';
+import { assessReadiness } from '../../../src/readiness/assess.js';
+
+export async function observe({ arena, run }) {
+  const state = await run(() => arena.observe());
+  return {
+    roles: rolesOf(state),
+    active: state.active,
+    isElectionRead: !state.electionUnreadable,
+    ...assessReadiness(arena.map, state),
+  };
+}
+
+/** A start fails or hangs under the faults that are left in force, which is part of the case. */
+const attempt = ({ arena, run }, work) => run(() => Promise.race([work().catch(() => {}), sleep(arena.clock, 3000)]));
+
+const rolesAt = ({ map }, targets) =>
+  mappedRoles(map).filter(
+    ({ id, host, kind }) =>
+      (targets.includes(id) || targets.includes(host)) && (kind !== 'zkfc' || map.automaticFailover),
+  );
+
+export async function revive(cluster, targets) {
+  const { arena } = cluster;
+  for (const role of rolesAt(arena, targets))
+    await attempt(cluster, async () =>
+      arena.lab.cluster.running(role.id) ? arena.resume([role]) : arena.start([role]),
+    );
+}
+
+const REPAIRS = {
+  fault: (cluster, { target }) => attempt(cluster, async () => cluster.arena.heal([target])),
+  async host(cluster, { target }) {
+    const { arena } = cluster;
+    const cuts = arena.faults().filter(({ fault }) => `${fault.type} ${fault.from} ${fault.to}` === `cut ${target} *`);
+    for (const { id } of cuts) await REPAIRS.fault(cluster, { target: id });
+    await attempt(cluster, async () => arena.restorePower([target]));
+    await revive(cluster, [target]);
+  },
+  paused: (cluster, { target }) => revive(cluster, [target]),
+  down: (cluster, { target }) => revive(cluster, [target]),
+  async storage(cluster, { target }) {
+    const isOwn = ({ rootCauses: [cause] }) => cause?.type === 'storage' && cause.target === target;
+    for (let step = 0; step < 8; step++) {
+      const finding = (await observe(cluster)).findings.findLast(isOwn);
+      if (finding === undefined) break;
+      if (finding.command !== undefined) await cluster.halab(finding.command);
+      await cluster.pass(2000);
+    }
+    await revive(cluster, target.split(', '));
+  },
+  command: (cluster, { target }) => cluster.halab(target),
+};
+
+export async function repair(cluster, causes) {
+  for (const [type, perform] of Object.entries(REPAIRS))
+    for (const cause of causes) if (cause.type === type) await perform(cluster, cause);
+}
+
+/** What an operator does where failover is manual. */
+export async function promote(cluster, roles) {
+  for (const { id } of roles.filter(({ haState }) => haState === 'STANDBY'))
+    if ((await cluster.halab(`haadmin -transitionToActive --forceactive ${id}`)).exitCode === 0) return;
+}
