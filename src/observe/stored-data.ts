@@ -25,7 +25,8 @@ const SEGMENT_MARKERS: readonly string[] = ['OP_START_LOG_SEGMENT', 'OP_END_LOG_
 export function readStoredData(storages: readonly RoleStorage[]): Map<string, StoredData> {
   const stored = new Map(storages.map((each) => [each.role.id, idsOf(each)]));
   const hdfs = storages.filter(({ role }) => role.kind !== 'zookeeper');
-  if (agree(hdfs.map(({ role }) => ({ role, ...stored.get(role.id) })))) return withGaps(stored, hdfs);
+  addGaps(stored, hdfs);
+  if (agree(hdfs.map(({ role }) => ({ role, ...stored.get(role.id) })))) return stored;
   const blocks = new Map(hdfs.map((each) => [each, each.role.kind === 'datanode' ? blocksOf(each) : []]));
   const copies = new Map<string, number>();
   for (const { key } of [...blocks.values()].flat()) copies.set(key, (copies.get(key) ?? 0) + 1);
@@ -44,16 +45,17 @@ export function readStoredData(storages: readonly RoleStorage[]): Map<string, St
   return stored;
 }
 
-function withGaps(stored: Map<string, StoredData>, storages: readonly RoleStorage[]): Map<string, StoredData> {
+function addGaps(stored: Map<string, StoredData>, storages: readonly RoleStorage[]): void {
   const namesOf = (each: RoleStorage): readonly string[] =>
     each.directories.flatMap((at) => each.list(`${at}/current`));
-  const journal = storages.filter(({ role }) => role.kind === 'journalnode').flatMap(namesOf);
-  for (const storage of storages) {
-    const { id, kind } = storage.role;
-    const missingTxid = kind === 'namenode' ? firstMissingTxid(namesOf(storage), journal) : undefined;
-    if (missingTxid !== undefined) stored.set(id, { ...stored.get(id), missingTxid });
+  for (const storage of storages.filter(({ role }) => role.kind === 'namenode')) {
+    const own = stored.get(storage.role.id);
+    const journals = storages.filter(
+      ({ role }) => role.kind === 'journalnode' && stored.get(role.id)?.namespaceId === own?.namespaceId,
+    );
+    const missingTxid = firstMissingTxid(namesOf(storage), journals.flatMap(namesOf));
+    if (missingTxid !== undefined) stored.set(storage.role.id, { ...own, missingTxid });
   }
-  return stored;
 }
 
 /** A new DataNode needs no formatting. */

@@ -101,11 +101,10 @@ export function noActive(
   const { lockHolder, electionUnreadable } = cluster.service;
   const holder = silent.find(({ id }) => id === lockHolder?.id);
   // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
-  // One that is held in its start-up fails its health check.
   const awaited =
     ensemble === undefined || electionUnreadable !== undefined
       ? silent[0]
-      : holder?.state === 'running' && holdProblem(cluster, holder, 'startup') === undefined
+      : holder?.state === 'running'
         ? holder
         : undefined;
   const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);

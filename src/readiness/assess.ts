@@ -107,7 +107,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     severity === 'not-ready' ? 2 : Number(blocksWrites);
   findings.sort((a, b) => urgency(b) - urgency(a));
   unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
-  const usual = nextOf(state, [...findings, ...(state.isWatched ? [] : doubts)]);
+  const usual = nextOf(state, findings, state.isWatched ? [] : doubts);
   const next = usual?.command === undefined ? usual : (invalidFilesStep(state) ?? usual);
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
 }

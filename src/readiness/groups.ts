@@ -82,7 +82,7 @@ function remediesOf(first: ReadinessFinding, members: readonly ReadinessFinding[
 function namesItsCauses({ id, rootCauses, roles, why }: ReadinessFinding): boolean {
   const isNamed = ({ type, target }: RootCause): boolean =>
     type === 'fault'
-      ? rootCauses.length === 1 && why === undefined
+      ? rootCauses.length <= roles.length && why === undefined
       : target.split(', ').some((it) => roles.includes(it));
   return id !== 'no-active' && rootCauses.every(isNamed);
 }

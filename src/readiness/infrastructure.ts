@@ -128,7 +128,9 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     const why = gapText(role) ?? exitText(role);
     const obstacle = startObstacle(cluster, role);
     const all = [why ?? evidence, obstacle?.evidence ?? []].flat().join(' ');
-    const down = problemOf(role, 'failed', '{} {is|are} down', all, restartOf(cluster, role));
+    const remedy = restartOf(cluster, role);
+    const phrase = remedy.condition === 'edits-gap' ? 'edits that {} {needs|need} are missing' : '{} {is|are} down';
+    const down = problemOf(role, 'failed', phrase, all, remedy);
     return worstOf(
       { ...down, why, furtherCauses: obstacle?.remedy.causes ?? [] },
       holdProblem(cluster, role, 'startup'),

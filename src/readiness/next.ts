@@ -103,12 +103,14 @@ export function invalidFilesStep({ differingHosts = [], hosts }: ClusterState): 
 
 const repairs = ({ command }: Remedy): boolean => command !== undefined && !command.startsWith('logs ');
 
-/** `steps` are those of the findings and doubts, the most urgent first. */
-export function nextOf(
-  state: ClusterState,
-  steps: readonly (Remedy & { readonly id: FindingId })[],
-): Remedy | undefined {
-  const [first] = steps;
+type Step = Remedy & { readonly id: FindingId };
+
+/** Both lists have the most urgent first. */
+export function nextOf(state: ClusterState, findings: readonly Step[], doubts: readonly Step[]): Remedy | undefined {
+  const steps = [...findings, ...doubts];
+  // Waiting for a failover is no advice while a fault puts its outcome in doubt.
+  const isAwaited = steps[0]?.id === 'no-active' && steps[0].transient;
+  const first = (isAwaited ? doubts.find(repairs) : undefined) ?? steps[0];
   if (first === undefined) return undefined;
   const { faults = [] } = state;
   const lasting = faults.filter(({ untilMs }) => untilMs === undefined);

@@ -1,11 +1,12 @@
 /** Why no NameNode becomes active. What would only keep it from serving afterwards, such as DataNodes, is no reason. */
 import type { RoleState } from '../observe/cluster-state.js';
+import { isDown } from '../observe/lab-facts.js';
 import { causeKey, decisiveCauses, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { processProblem } from './infrastructure.js';
-import { rankOf, type Concern } from './problem.js';
+import { concernOf, rankOf, type Concern } from './problem.js';
 import type { RootCause } from './readiness.js';
-import { promotionObstacles } from './standby.js';
+import { absenceOf, promotionObstacles } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
 
 /** A Blockage is all that has to be repaired before a NameNode can be promoted. */
@@ -46,7 +47,10 @@ export function promotionOf(
   ensemble: Ensemble | undefined,
   { contenders, quorums, standbys }: Circumstances,
 ): Promotion {
-  const shared = quorums.filter(hasFailed);
+  // A manual promotion does no fencing, so every NameNode that runs has to answer first.
+  const silent = cluster.ofKind('namenode').filter((it) => ensemble === undefined && !it.answers && !isDown(it));
+  const unfenced = silent.flatMap((it) => concernOf('no-standby', [absenceOf(cluster, it)]));
+  const shared = [...quorums, ...unfenced].filter(hasFailed);
   const paths = contenders.map((nameNode) => {
     const own = promotionObstacles(cluster, nameNode, ensemble).filter(hasFailed);
     const { answers, haState } = nameNode;
@@ -80,7 +84,7 @@ export function promotionOf(
     blockage: first && {
       concerns,
       rootCauses,
-      otherCauses: otherCausesOf(concerns),
+      otherCauses: [...new Set(otherCausesOf(concerns))],
       remedy: withoutFencing(cluster, first) ?? first.remedy,
     },
   };

@@ -177,8 +177,9 @@ test.each(['sshfence', 'shell(sleep 4)'])('a healthy cluster with %s has no prob
   expect(text).not.toMatch(/Problem|Next:/);
 });
 
-test.each([[[]], [['kill nn1', 3000]]])('restarting the whole cluster after %j is no failover', async (before) => {
-  const text = await screenAfter([...before, 'stop all', 3000, 'start all', 20_000], SIZES[1]);
+test('restarting the whole cluster is no failover, even if a role was dead', async () => {
+  const stop = 'stop zkfc datanode nn2 journalnode zookeeper';
+  const text = await screenAfter(['kill nn1', 3000, stop, 'start all', 20_000], SIZES[1]);
   expect(text).toMatch(/● nn\d ACTIVE/);
   expect(text).not.toMatch(/cause:|waiting for a repair/);
 });

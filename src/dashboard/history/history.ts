@@ -4,7 +4,7 @@
  */
 import { foldEntry, foldObservation, newAccount } from '../../account/account.js';
 import { progressOf } from '../../account/progress.js';
-import { accountOfMembers, type Account } from '../../account/state.js';
+import type { Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { isOfLostPower } from '../../base/fault-parties.js';
@@ -89,17 +89,12 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
       if (event !== undefined) events.push(event);
       const notes = event === undefined ? history.notes : noteEvent(history.notes, event);
       const status = applyEntry(history.status, history.map, entry);
-      // A recording or a set of logs may show only some of the roles.
-      const isShutDown =
-        event?.type === 'RoleStopped' && event.code === 0 && !history.isRecording && rolesOf(status).every(isDown);
       const next = {
         ...history,
         status,
         notes,
         powerFaults: powerFaultsAfter(history, event),
-        services: withAccounts(history, (account) =>
-          isShutDown ? shutDown(foldEntry(account, entry), entry.wallMs) : foldEntry(account, entry),
-        ),
+        services: withAccounts(history, (account) => foldEntry(account, entry)),
       };
       history = status === history.status && notes === history.notes ? next : tracked(next, entry, entry.wallMs);
     }
@@ -116,13 +111,6 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
     protocol,
   };
 }
-
-/** Stopping the whole cluster is no failure, and its next start is neither a repair nor a failover. */
-const shutDown = ({ members, isAutomatic, disturbances }: Account, settledMs: number): Account => ({
-  ...accountOfMembers(members, isAutomatic),
-  disturbances: disturbances.filter(({ kind }) => kind === 'fault'),
-  settledMs,
-});
 
 const KEPT_POWER_FAULTS = 200;
 
@@ -169,10 +157,16 @@ export function withoutRunningFailover(history: History): History {
   return { ...history, services };
 }
 
+/** A role that was dead already reports no stop. A recording may show only some of the roles. */
+function isShutDown(history: History, entry: Entry | undefined): boolean {
+  const isOrderly = entry?.kind === 'event' && entry.event.type === 'RoleStopped' && entry.event.code === 0;
+  return isStopped(history) || (isOrderly && !history.isRecording && rolesOf(history.status).every(isDown));
+}
+
 function tracked(history: History, entry: Entry | undefined, atMs: number): History {
   return {
     ...history,
-    services: isStopped(history) ? newServices(history.map) : history.services,
+    services: isShutDown(history, entry) ? newServices(history.map) : history.services,
     lanes: trackLanes(history.lanes, history, atMs),
     marks: entry === undefined ? history.marks : trackMarks(history.marks, entry, history),
   };

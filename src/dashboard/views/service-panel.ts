@@ -17,6 +17,7 @@ import { outlookOf } from '../outlook.js';
 import { agoText, secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
+import { readinessOf } from '../readiness.js';
 import { isPolled, type Scene } from '../scene.js';
 import { isByDesign, isOutage, mayBeFailingOver, type Subject } from '../subject.js';
 import { lineWidth, span, spread, type Span, type Style } from '../text.js';
@@ -83,6 +84,7 @@ export function servicePanel(
     const outlook = outlookOf(scene, name, progress);
     const { heading, cause, writer } = runningTitle(scene, service, progress, outlook);
     const needsRepair = (outlook === 'stuck' || outlook === 'impossible') && worst?.findings[0]?.transient === false;
+    const isHeadline = worst?.findings[0] === readinessOf(scene).findings[0];
     // The old active may serve until it is fenced.
     const isBlocked = findings.some(({ blocksWrites }) => blocksWrites);
     const alarm: Style = isBlocked || servingOf(history, name) === undefined ? 'bad' : 'wait';
@@ -94,7 +96,7 @@ export function servicePanel(
       ...operatorItems(account, repairMsIn(account.repairWaits, beganMs), width),
       ...findingItems(scene, withoutLossOf(from, obstacles), width).map(
         // The verdict names the obstacle, so the step takes its place if rows are short.
-        (item): PanelItem => (needsRepair && next.length > 0 ? { ...item, topic: 'finding' } : item),
+        (item): PanelItem => (needsRepair && isHeadline && next.length > 0 ? { ...item, topic: 'finding' } : item),
       ),
       ...remarks,
       ...(needsRepair ? next : []),

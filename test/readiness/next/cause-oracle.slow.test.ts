@@ -7,8 +7,8 @@ import { isExtended } from '../../extent.js';
 import { seedsOf } from '../../oracle/cases.js';
 import { causeTrial } from './cause-trial.js';
 
-/** Seeds that once failed, each for another reason. */
-const REGRESSIONS = [8, 9, 13, 19, 22, 29, 32, 34, 38, 39, 49, 71, 73, 112, 140, 157, 224, 226, 274, 283, 298];
+/** Seeds that once failed. */
+const REGRESSIONS = [8, 9, 13, 19, 29, 32, 38, 39, 71, 112, 140, 157, 224, 298, 780043, 780107, 780242];
 
 const seeds = new Set([...seedsOf(1, isExtended ? 100 : 3), ...(process.env.ORACLE_SEEDS ? [] : REGRESSIONS)]);
 const counts = {};

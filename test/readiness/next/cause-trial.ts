@@ -52,10 +52,14 @@ function causesIn(headline, finding, { findings }) {
   ];
 }
 
+const writerEpochOf = (roles) => Math.max(...roles.map(({ writerEpoch = 0 }) => Number(writerEpoch)));
+
 /** Roles that a fault has made abort are started in every experiment, unless they are named as causes themselves. */
-function experiment({ seed, finding, named, isFenceHidden }, repaired) {
+function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
-  const work = async (cluster, { active }) => {
+  const work = async (cluster, { active, roles }) => {
+    // With a working fence from the start, the promotion may be over already.
+    if (finding.id === 'no-active' && writerEpochOf(roles) > epoch) return undefined;
     await repair(cluster, repaired);
     const meanwhile = async ({ roles }) => {
       const aborted = roles.filter(({ id, host, exit }) => exit && !left.includes(id) && !left.includes(host));
@@ -87,6 +91,8 @@ async function judgeCauses(claim) {
   };
   const last = await after(named);
   if (last) return [`after the repair of its causes: ${last}`];
+  // A finding that is its own cause, such as a JournalNode out of sync, blames nothing else.
+  if (named.length === 1 && named[0].type === 'command' && named[0].summary === claim.finding.summary) return [];
   const matters = async (cause) => {
     for (const others of subsetsOf(named.filter((each) => each !== cause)))
       if ((await after(others)) && !(await after([...others, cause]))) return true;
@@ -144,7 +150,10 @@ export function causeTrial(seed) {
       result.errors.push(...omitted.map(({ summary }) => `the headline omits: ${summary}`));
       if (finding.id === 'no-active' && group.summary === finding.impact) result.errors.push('no cause is named');
       else if (named.length > 0 || finding.id === 'no-active')
-        judge('causes', await judgeCauses({ seed, finding, named, isFenceHidden: hidesFence(now) }));
+        judge(
+          'causes',
+          await judgeCauses({ seed, finding, named, isFenceHidden: hidesFence(now), epoch: writerEpochOf(now.roles) }),
+        );
     }
     if (next?.nextStep.startsWith('Wait')) judge('wait', await judgeWait(cluster, now));
     if (hasOneFault(seed) && next !== undefined) judge('one step', await judgeOneStep(cluster));

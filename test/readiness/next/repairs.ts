@@ -2,6 +2,7 @@
 import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { sleep } from '../../../src/host/host.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
+import { isDown } from '../../../src/observe/lab-facts.js';
 import { assessReadiness } from '../../../src/readiness/assess.js';
 
 export async function observe({ arena, run }) {
@@ -60,8 +61,9 @@ export async function repair(cluster, causes) {
     for (const cause of causes) if (cause.type === type) await perform(cluster, cause);
 }
 
-/** What an operator does where failover is manual. */
+/** What an operator does where failover is manual, unless a silent NameNode may still be active. */
 export async function promote(cluster, roles) {
+  if (roles.some((role) => role.kind === 'namenode' && !role.answers && !isDown(role))) return;
   for (const { id } of roles.filter(({ haState }) => haState === 'STANDBY'))
     if ((await cluster.halab(`haadmin -transitionToActive --forceactive ${id}`)).exitCode === 0) return;
 }
