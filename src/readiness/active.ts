@@ -21,6 +21,7 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
+import type { Promotion } from './promotion.js';
 import { majorityOf } from './quorum.js';
 import type { Remedy } from './readiness.js';
 import { safeModeProblem } from './safe-mode.js';
@@ -83,12 +84,10 @@ export function twoActives(cluster: Cluster): readonly Concern[] {
   );
 }
 
-/** `blocker` is what prevents a takeover, if anything does. */
 export function noActive(
   cluster: Cluster,
   ensemble: Ensemble | undefined,
-  successor: RoleState | undefined,
-  blocker: Concern | undefined,
+  { nameNode: successor, blockage: blocker }: Promotion,
 ): readonly Concern[] {
   const nameNodes = cluster.ofKind('namenode');
   const absences = nameNodes.flatMap((each) => absenceOf(cluster, each) ?? []);
@@ -122,13 +121,17 @@ export function noActive(
       cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`),
     );
   };
+  const rootCauses = blocker?.rootCauses ?? (isManual ? [] : (obstacle ?? lost)?.remedy.causes) ?? [];
+  const pending =
+    obstacle === undefined && rootCauses.length === 0 && !cluster.isWatched ? ['a promotion is pending'] : [];
   const concern: Concern = {
     id: 'no-active',
     level: 'failed',
     roles: nameNodes.map(({ id }) => id),
     summary,
     impact: summary,
-    rootCauses: blocker === undefined ? (obstacle ?? lost)?.remedy.causes : blocker.rootCauses,
+    rootCauses,
+    otherCauses: blocker?.otherCauses ?? (isManual ? ['failover is manual'] : pending),
     evidence: `${states.join('; ')}.`,
     condition: isManual ? 'no-active/manual' : undefined,
     remedy: remedyOf(),

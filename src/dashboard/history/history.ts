@@ -11,6 +11,7 @@ import { isOfLostPower } from '../../base/fault-parties.js';
 import { reachOf } from '../../base/reachability.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { foldEvents, noFacts, type ProtocolFacts } from '../protocol/facts.js';
 import { withAcks, type Service } from './clients.js';
@@ -156,10 +157,16 @@ export function withoutRunningFailover(history: History): History {
   return { ...history, services };
 }
 
+/** A role that was dead already reports no stop. A recording may show only some of the roles. */
+function isShutDown(history: History, entry: Entry | undefined): boolean {
+  const isOrderly = entry?.kind === 'event' && entry.event.type === 'RoleStopped' && entry.event.code === 0;
+  return isStopped(history) || (isOrderly && !history.isRecording && rolesOf(history.status).every(isDown));
+}
+
 function tracked(history: History, entry: Entry | undefined, atMs: number): History {
   return {
     ...history,
-    services: isStopped(history) ? newServices(history.map) : history.services,
+    services: isShutDown(history, entry) ? newServices(history.map) : history.services,
     lanes: trackLanes(history.lanes, history, atMs),
     marks: entry === undefined ? history.marks : trackMarks(history.marks, entry, history),
   };
