@@ -84,7 +84,9 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
       detail,
       ...texts
     } of unique.values()) {
-      if (level === 'unknown') doubts.push({ id, ...remedy });
+      // The commands act on a lab.
+      const command = state.isWatched ? undefined : remedy.command;
+      if (level === 'unknown') doubts.push({ id, ...remedy, command });
       if (level === 'unknown' || level === 'unchecked')
         unverified.push({ id, nameservice: name, summary: texts.summary, decisive: level === 'unknown' });
       else
@@ -98,8 +100,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
           nextStep: remedy.nextStep,
           transient: remedy.transient,
           ...(remedy.needsDecision && { needsDecision: true }),
-          // The commands act on a lab.
-          command: state.isWatched ? undefined : remedy.command,
+          command,
           blocksWrites,
           rootCauses,
         });
@@ -109,7 +110,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     severity === 'not-ready' ? 2 : Number(blocksWrites);
   findings.sort((a, b) => urgency(b) - urgency(a));
   unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
-  const usual = nextOf(state, findings, state.isWatched ? [] : doubts);
+  const usual = nextOf(state, findings, doubts);
   const next = usual?.command === undefined ? usual : (invalidFilesStep(state) ?? usual);
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
 }

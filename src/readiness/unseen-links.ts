@@ -69,7 +69,7 @@ function forFencing(zkfc: RoleState | undefined): string | undefined {
 function forTailing(cluster: Cluster, standby: RoleState): string | undefined {
   if (cluster.ofKind('journalnode').length === 0 || isSeenTailing(cluster, standby)) return undefined;
   const limit = durationText(nextReadLimitMs(standby));
-  return `check --strict watches for up to ${limit}, until ${standby.id} next reads from the JournalNodes.`;
+  return `Run check with --strict. It waits up to ${limit} for ${standby.id}'s next read.`;
 }
 
 function forHeartbeats(standby: RoleState): string | undefined {

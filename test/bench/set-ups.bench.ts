@@ -1,6 +1,6 @@
 /**
  * The table of test/observe/set-ups/table.ts on Apache's daemons with their default timers. Each row has a new plain
- * lab and a new Kerberized one. They mostly wait, so four run at a time, with about 1.2 GB each.
+ * lab and a new Kerberized one. They mostly wait, so six run at a time, with about 1.2 GB each.
  * SET_UP_ROWS=PATTERN selects rows.
  *
  *   npx vitest run --config test/bench/vitest.config.ts set-ups
@@ -16,7 +16,7 @@ import { root } from '../cluster/lab-fixture.js';
 import { AGE_MS, COLUMNS, ROWS, TAKEOVER_MS, expectTable, judge } from '../observe/set-ups/table.js';
 import { siteDirectory } from '../observe/watched-sim.js';
 
-const LABS = 4;
+const LABS = 6;
 const APACHE = { hadoop: '3.3.6', zookeeper: '3.8.4', profile: 'production' };
 const SECURE = { kerberos: true, config: { 'ha.zookeeper.acl': 'sasl:hdfs:cdrwa' } };
 const halab = (args, options) => execa(join(root, 'lab/bin/halab'), args, { reject: false, ...options });
@@ -32,7 +32,9 @@ async function cellsOf(row, isSecure) {
   await using lab = await start({ ...APACHE, ...(isSecure && SECURE) });
   const hdfs = (line, options) => halab(['hdfs', '--dir', lab.dir, ...line.split(' ')], options);
   await hdfs('dfs -put - /stored', { input: 'stored', reject: true });
-  const before = await lab.status();
+  const status = async () =>
+    JSON.parse((await halab(['status', '--dir', lab.dir, '--json', '--timeout', '10000'])).stdout);
+  const before = await status();
   expect(before.active).toBe('nn1');
   const { address, port } = rolesOf(before).find(({ mode }) => mode === 'follower');
   for (const step of row.steps) {
@@ -53,10 +55,8 @@ async function cellsOf(row, isSecure) {
     }),
   );
 
-  const actives = rolesOf(await lab.status()).filter(({ haState }) => haState === 'ACTIVE');
-  // An active that was too slow to answer is still nn1.
-  const victim = actives.at(-1)?.id ?? 'nn1';
-  await halab(['kill', '--dir', lab.dir, victim]);
+  const { active } = await status();
+  if (active) await lab.kill(active);
   const cancelSignal = AbortSignal.timeout(TAKEOVER_MS);
   let works = false;
   for (let attempt = 0; !works && !cancelSignal.aborted; attempt++) {

@@ -105,10 +105,10 @@ const INDENT = 15;
 /** Also in a pipe, where other commands do not wrap. */
 const MAX_WIDTH = 120;
 
-/** The evidence for a cause that the summary names would only repeat it. */
-const furtherEvidence = ({ findings }: FindingGroup): readonly string[] =>
-  findings.flatMap(({ rootCauses, otherCauses = [], evidence }) =>
-    rootCauses.length + otherCauses.length === 0 ? evidence : [],
+/** The evidence for a cause that the summary names would only repeat it, unless a real cluster's is inferred. */
+const furtherEvidence = ({ findings }: FindingGroup, isWatched: boolean): readonly string[] =>
+  findings.flatMap(({ id, rootCauses, otherCauses = [], evidence }) =>
+    rootCauses.length + otherCauses.length === 0 || (isWatched && id !== 'no-active') ? evidence : [],
   );
 
 function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, verbose: boolean): string {
@@ -123,9 +123,8 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
     if (command !== undefined && commandLine) page.line(' '.repeat(INDENT), [commandLine(command), 'accent']);
   };
   const { verdict, findings, unverified, next } = readiness;
-  // Of a real cluster, the remedies are all the advice that there is, and the blind spots are many.
-  const isFull = verbose || commandLine === undefined;
-  const line = commandLine === undefined ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
+  const isWatched = commandLine === undefined;
+  const line = isWatched ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], line.slice(verdict.length));
   field('To see it', revealLines(readiness));
   const groups = groupFindings(findings);
@@ -141,18 +140,21 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
       return unsaid;
     };
     field('  Cause', fresh(some.map(({ why }) => why)));
-    field('  Evidence', fresh(some.filter(({ why }) => why === '').flatMap(furtherEvidence)));
+    field(
+      '  Evidence',
+      fresh(some.filter(({ why }) => why === '').flatMap((group) => furtherEvidence(group, isWatched))),
+    );
   };
   const { stated } = headlineOf(readiness, 80);
-  const inHeadline = isFull ? [] : groups.filter(({ summary }) => stated.includes(summary));
+  const inHeadline = verbose ? [] : groups.filter(({ summary }) => stated.includes(summary));
   addDetails(inHeadline);
   if (inHeadline.length > 0) field('  Findings', [tagsOf(inHeadline).join('').trim()]);
   page.gap();
   for (const group of groups.filter((each) => !inHeadline.includes(each))) {
     const { severity, summary, evidence, conditions, consequences, nextStep, command, remedies } = group;
-    if (isFull) page.gap();
+    if (verbose) page.gap();
     page.paragraph([label(severity).padEnd(INDENT), VERDICTS[severity].tone], [summary, 'strong'], ...tagsOf([group]));
-    if (!isFull) {
+    if (!verbose) {
       addDetails([group]);
       continue;
     }
@@ -167,20 +169,23 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   for (const text of differingHostLines('Differs'.padEnd(INDENT), readiness.differingHosts)) page.line(text);
   for (const { error } of readiness.differingHosts ?? []) if (error !== undefined) field('  Error', [error]);
   page.gap();
-  const gaps = unverified.filter(({ decisive, summary }) => isFull || (decisive && !stated.includes(summary)));
+  const gaps = unverified.filter(
+    ({ decisive, link, summary }) => verbose || (decisive && !link && !stated.includes(summary)),
+  );
   if (gaps.length > 0) page.line(['Not verified', 'strong']);
   for (const { summary, nameservice, decisive } of gaps)
     page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? '; the effect on a failover is unknown' : ''}`);
-  addKnownBugs(page, readiness.knownBugs ?? [], { isVerbose: verbose });
   page.gap();
-  if (isFull || next === undefined) return page.toString();
-  field('Next step', [next.nextStep]);
-  addCommand(next.command);
-  if (!next.needsDecision) return page.toString();
-  field('To keep it', groups.find(({ nextStep }) => nextStep === next.nextStep)?.remedies ?? []);
-  if (isLive) {
-    field('To discard it', ['Delete the lab with all its data, and start a new one.']);
-    addCommand('down --wipe');
+  if (!verbose && next !== undefined) {
+    field('Next step', [next.nextStep]);
+    addCommand(next.command);
+    if (next.needsDecision)
+      field('To keep it', groups.find(({ nextStep }) => nextStep === next.nextStep)?.remedies ?? []);
+    if (next.needsDecision && isLive) {
+      field('To discard it', ['Delete the lab with all its data, and start a new one.']);
+      addCommand('down --wipe');
+    }
   }
+  addKnownBugs(page, readiness.knownBugs ?? [], { isVerbose: verbose });
   return page.toString();
 }

@@ -78,9 +78,9 @@ export function readinessPage(scene: Scene, width: number): readonly Line[] {
       ['Next step', step && plainText(step)],
     ]).filter((line) => line.length > 0);
   });
-  const gaps = [...new Set(unverified.map(({ summary }) => summary))].flatMap((summary) =>
-    wrap([span(`- ${summary}`)], width),
-  );
+  const gaps = [
+    ...new Set(unverified.map(({ summary, reveal }) => (reveal ? `${summary}. ${reveal}` : summary))),
+  ].flatMap((summary) => wrap([span(`- ${summary}`)], width));
   return [
     rule([span('If the active NameNode dies now, will HDFS come back?', 'strong')], [], width),
     ...(parts.length > 0 ? parts : [[[span('No findings.')]]]).flatMap((lines) => [[], ...lines]),
