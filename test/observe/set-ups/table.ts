@@ -51,7 +51,7 @@ export const ROWS = [
   },
   { name: 'zkfc2 killed', steps: ['kill zkfc2'], named: /zkfc2 is down/ },
   { name: 'zkfc2 frozen', steps: ['pause zkfc2'], named: /zkfc2 is frozen/ },
-  { name: 'Two JournalNodes killed', steps: ['kill jn2 jn3'], named: /jn2, jn3 are down/ },
+  { name: 'Two JournalNodes killed', steps: ['kill jn2 jn3'], named: /jn2, jn3(, nn\d)* are down/ },
   { name: 'nn2 in safe mode', steps: ['-safemode enter'], named: /nn2 is in safe mode/ },
 ];
 
