@@ -149,7 +149,7 @@ function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem |
 function lagProblem(active: RoleState, node: RoleState): Problem | undefined {
   if (node.behind === undefined) return undefined;
   const { txns, isStalled } = node.behind;
-  const evidence = `NameJournalStatus shows it ${txns} transaction${txns === 1 ? '' : 's'} behind, and not catching up.`;
+  const evidence = `NameJournalStatus shows a lasting lag of ${txns} transaction${txns === 1 ? '' : 's'}.`;
   const remedy = act(`Check the network between ${active.id} and ${node.id}, and the disk of ${node.id}.`);
   return isStalled
     ? problemOf(node, 'failed', `{} {is|are} not acknowledging the edits of ${active.id}`, evidence, remedy)
