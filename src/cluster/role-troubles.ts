@@ -4,6 +4,7 @@ import { explainExit, explainRefusal, type Complaint } from '../logs/problems/la
 import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { isDown, isUnregistered } from '../observe/lab-facts.js';
 import { readStoredData, type RoleStorage } from '../observe/stored-data.js';
+import { addGaps } from './inspect/stored-gap.js';
 
 export type RoleStopped = Extract<StampedEvent, { type: 'RoleStopped' }>;
 
@@ -45,6 +46,7 @@ export function withTroubles<State extends ClusterState>(state: State, sources: 
   const isElsewhere = ({ id, kind, answers, formatted }: RoleState): boolean =>
     (formatted === true || (kind === 'namenode' && answers)) && stored.get(id)?.namespaceId === undefined;
   if (explained.some(isElsewhere)) stored.clear();
+  addGaps(stored, storages);
   const byId = new Map(explained.map((it) => [it.id, stored.has(it.id) ? { ...it, stored: stored.get(it.id) } : it]));
   return { ...state, hosts: state.hosts.map((host) => ({ ...host, roles: host.roles.map(({ id }) => byId.get(id)) })) };
 }

@@ -6,7 +6,6 @@ import { scanOps } from '../wire/edits/segment/scan.js';
 import { decodeMessages, md5Of, parseMd5File, readImageFile } from '../wire/fsimage/container.js';
 import { INodeSection } from '../wire/hadoop/gen/fsimage.js';
 import type { RoleState, StoredData } from './cluster-state.js';
-import { firstMissingTxid } from './stored-gap.js';
 
 /** A role's storage directories, on this machine or a simulated one. */
 export interface RoleStorage {
@@ -25,7 +24,6 @@ const SEGMENT_MARKERS: readonly string[] = ['OP_START_LOG_SEGMENT', 'OP_END_LOG_
 export function readStoredData(storages: readonly RoleStorage[]): Map<string, StoredData> {
   const stored = new Map(storages.map((each) => [each.role.id, idsOf(each)]));
   const hdfs = storages.filter(({ role }) => role.kind !== 'zookeeper');
-  addGaps(stored, hdfs);
   if (agree(hdfs.map(({ role }) => ({ role, ...stored.get(role.id) })))) return stored;
   const blocks = new Map(hdfs.map((each) => [each, each.role.kind === 'datanode' ? blocksOf(each) : []]));
   const copies = new Map<string, number>();
@@ -43,19 +41,6 @@ export function readStoredData(storages: readonly RoleStorage[]): Map<string, St
     stored.set(id, { ...ids, ...contents });
   }
   return stored;
-}
-
-function addGaps(stored: Map<string, StoredData>, storages: readonly RoleStorage[]): void {
-  const namesOf = (each: RoleStorage): readonly string[] =>
-    each.directories.flatMap((at) => each.list(`${at}/current`));
-  for (const storage of storages.filter(({ role }) => role.kind === 'namenode')) {
-    const own = stored.get(storage.role.id);
-    const journals = storages.filter(
-      ({ role }) => role.kind === 'journalnode' && stored.get(role.id)?.namespaceId === own?.namespaceId,
-    );
-    const missingTxid = firstMissingTxid(namesOf(storage), journals.flatMap(namesOf));
-    if (missingTxid !== undefined) stored.set(storage.role.id, { ...own, missingTxid });
-  }
 }
 
 /** A new DataNode needs no formatting. */

@@ -88,18 +88,19 @@ export function servicePanel(
     // The old active may serve until it is fenced.
     const isBlocked = findings.some(({ blocksWrites }) => blocksWrites);
     const alarm: Style = isBlocked || servingOf(history, name) === undefined ? 'bad' : 'wait';
+    const steps = needsRepair ? next : [];
+    const shown = findingItems(scene, withoutLossOf(from, obstacles), width);
+    const minor = (item: PanelItem): PanelItem => ({ ...item, topic: 'finding' });
     const running = [
       ...(setback === undefined ? [] : [textItem('setback', [span(setbackText(setback), alarm)], width)]),
       // One more attempt's timer matters less than the phase that is being repeated.
       ...waiting.map((item): PanelItem => (setback && item.topic === 'timer' ? { ...item, topic: 'remark' } : item)),
       ...phaseItems(scene, runningStages(account, progress, nowMs), width),
       ...operatorItems(account, repairMsIn(account.repairWaits, beganMs), width),
-      ...findingItems(scene, withoutLossOf(from, obstacles), width).map(
-        // The verdict names the obstacle, so the step takes its place if rows are short.
-        (item): PanelItem => (needsRepair && isHeadline && next.length > 0 ? { ...item, topic: 'finding' } : item),
-      ),
+      // If rows are short, the step replaces the obstacle only where the verdict names that.
+      ...(isHeadline && steps.length > 0 ? shown.map(minor) : shown),
       ...remarks,
-      ...(needsRepair ? next : []),
+      ...(isHeadline ? steps : steps.map(minor)),
     ];
     return urgent(
       heading.map((part) => (part.style === 'bad' ? { ...part, style: alarm } : part)),

@@ -111,11 +111,8 @@ async function judgeWait(cluster, { next, findings }) {
 
 /** Waiting is no step. After one command, the cluster becomes ready with all its roles. */
 async function judgeOneStep(cluster) {
-  let next;
-  await unless(cluster, (now) => {
-    next = now.next;
-    return !next?.transient;
-  });
+  await unless(cluster, (now) => !now.next?.transient);
+  const { next } = await observe(cluster);
   if (next === undefined) return [];
   if (next.command === undefined) return [`no command: ${next.nextStep}`];
   const { exitCode, stderr } = await cluster.halab(next.command);

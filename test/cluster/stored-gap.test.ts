@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstMissingTxid } from '../../src/observe/stored-gap.js';
+import { firstMissingTxid } from '../../src/cluster/inspect/stored-gap.js';
 
 test.for([
   ['fsimage_0', 'edits_1-4 edits_1-4 edits_inprogress_5', undefined],
