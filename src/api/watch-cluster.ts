@@ -38,6 +38,8 @@ export async function sampleCluster(
 ): Promise<WatchedStatus> {
   const { clock } = watcher;
   let status = await watcher.poll(timeoutMs);
+  // A daemon's first answer on /jmx is its slowest. The second poll awaits the same request.
+  if (status.endpoints.some(({ unavailable }) => unavailable === 'slow')) status = await watcher.poll(timeoutMs);
   const deadlineMs = clock.nowMs() + SAMPLING_LIMIT_MS;
   const isIncomplete = (): boolean => needsSample(watcher.target.map, status) && clock.nowMs() < deadlineMs;
   if (isIncomplete()) onWait(status);

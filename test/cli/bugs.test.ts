@@ -5,7 +5,7 @@ import { halab } from '../tools/said.js';
 
 test('lists the most harmful bugs first', async () => {
   const { out } = await halab('bugs');
-  expect(out).toMatch(/^BUG .*\nZOOKEEPER-4925 /);
+  expect(out).toMatch(/^BUG .*\nHDFS-17164 .*\nmkdirs-not-synced .*\nZOOKEEPER-4925 /);
   for (const id of bugIds()) expect(out.split(id)).toHaveLength(2);
   const json = JSON.parse((await halab('bugs', '--json')).out);
   expect(json.map(({ id }) => id)).toEqual(bugIds());

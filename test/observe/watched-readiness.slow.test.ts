@@ -159,6 +159,14 @@ test("without wchp and the AdminServer, a standby ZKFC's session is named as not
     expect(revealLines(readiness)[0]).toMatch(/AdminServer.*wchs and wchp/);
   }));
 
+test('one slow answer of both NameNodes does not end the check', () =>
+  after(['pause nn1 nn2'], {}, async ({ arena, pass }) => {
+    const checking = checkFromOutside(arena);
+    await pass(7000);
+    await arena.resume(await arena.resolve(['nn1', 'nn2']));
+    expect((await checking).verdict).toBe('ready');
+  }));
+
 test('whichever server a single ZooKeeper address leads to, a healthy cluster has no finding', () =>
   after([], {}, async ({ arena }) => {
     for (const host of ['m1', 'm2', 'm3'])
