@@ -67,7 +67,12 @@ async function checked(arena) {
   let text = '';
   const context = { notice() {}, style: () => PLAIN_STYLE, printPage: (page) => (text = page) };
   const observe = () => arena.observe();
-  await runCheck(context, {}, async () => ({ map: arena.map, clock: arena.clock, observe, close: async () => {} }));
+  await runCheck(context, { verbose: true }, async () => ({
+    map: arena.map,
+    clock: arena.clock,
+    observe,
+    close: async () => {},
+  }));
   return { text, findings: assessReadiness(arena.map, await observe()).findings };
 }
 
