@@ -125,7 +125,7 @@ async function discoverAt(
   };
   const daemons = target.daemons.map((daemon) => asGiven(daemon) ?? confined(daemon));
   return withDaemons(
-    target,
+    { ...target, cookies: client.cookies },
     daemons.map((daemon) => asGiven(daemon) ?? { ...daemon, discoveredFrom: source }),
   );
 }

@@ -53,6 +53,8 @@ export interface WatchTarget {
   readonly usesKerberos: boolean;
   /** The certificates that HTTPS servers are verified against, as PEM. Undefined: the system's. */
   readonly trusted: readonly string[] | undefined;
+  /** The session cookies of discovery, by origin, so that the polls need not sign in again. */
+  readonly cookies?: ReadonlyMap<string, string>;
   /** What the files set. */
   readonly properties: ReadonlyMap<string, string>;
   /** What is not watched, and why. */

@@ -11,7 +11,7 @@ import type { WatchTarget } from './target.js';
 
 export type Bean = Readonly<Record<string, unknown>>;
 
-export type WebAccess = Pick<WatchTarget, 'usesHttps' | 'trusted'>;
+export type WebAccess = Pick<WatchTarget, 'usesHttps' | 'trusted' | 'cookies'>;
 
 type Response = Pick<HttpClientResponse, 'status' | 'headers'> & { readonly text: string };
 
@@ -31,6 +31,11 @@ export class WebClient {
     this.#target = target;
     this.#user = user;
     this.#endpoints = endpoints;
+    this.#cookie = target.cookies?.get(this.origin);
+  }
+
+  get cookies(): ReadonlyMap<string, string> {
+    return new Map(this.#cookie === undefined ? [] : [[this.origin, this.#cookie]]);
   }
 
   /** The one that last accepted a connection. */
