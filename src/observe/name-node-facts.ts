@@ -44,7 +44,7 @@ function safeModeFacts(tip: string): Partial<RoleState> {
 export interface JournalLag {
   readonly address: string;
   readonly written: number;
-  /** At least so many committed transactions follow `written`. */
+  /** A lower bound on the committed transactions after `written`. */
   readonly txns: number;
 }
 

@@ -9,7 +9,7 @@ const [ZK, JN] = ['zk1 zk2 zk3', 'jn1 jn2 jn3'];
 
 /** How long a fault has lasted when the check begins. One directory is created in that time. */
 export const AGE_MS = 30_000;
-/** A takeover that has not happened so long after the kill has failed. */
+/** The time limit for a takeover after the kill. */
 export const TAKEOVER_MS = 120_000;
 
 /**
