@@ -111,6 +111,7 @@ const comparable = (text: string): string =>
     .replace(/^(waiting, .*|halab: waiting for .*|halab: \S+ resumed)\n/gm, '')
     .replace(/^halab: | \(pid \d+\)/gm, '')
     .replace(/`(?:halab |:)(heal \S+?)(?: --dir .*)?`/, '$1')
+    .replace(/,\n *"notRehearsed": \[\]/, '')
     .replace(/^lab \S+/, 'lab NAME')
     .replace(/(wiped|damaged|dropped|copied from \w+): .*/, '$1: PATHS')
     .replace(/\b(nn|zkfc)[12]\b/g, '$1')
