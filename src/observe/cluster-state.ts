@@ -25,6 +25,8 @@ export interface DataNodeWord {
   readonly adminState: string;
   readonly blocks?: number;
   readonly usedBytes?: number;
+  /** Its last heartbeat reported no free space. */
+  readonly isFull?: true;
 }
 
 /** What a role's log shows to be wrong. */

@@ -13,13 +13,16 @@ export function dataNodesIn(bean: Readonly<Record<string, unknown>> | undefined)
   const words = new Map<string, DataNodeWord>();
   for (const [attribute, is] of [['DeadNodes', 'dead'] as const, ['LiveNodes', 'live'] as const]) {
     for (const node of Object.values(jsonAttribute(bean?.[attribute]) ?? {})) {
-      const { xferaddr, adminState, numBlocks, usedSpace } = (node ?? {}) as Readonly<Record<string, unknown>>;
+      const { xferaddr, adminState, numBlocks, usedSpace, remaining } = (node ?? {}) as Readonly<
+        Record<string, unknown>
+      >;
       if (typeof xferaddr !== 'string') continue;
       words.set(xferaddr, {
         is,
         adminState: String(adminState ?? 'In Service'),
         ...(typeof numBlocks === 'number' ? { blocks: numBlocks } : {}),
         ...(typeof usedSpace === 'number' ? { usedBytes: usedSpace } : {}),
+        ...(is === 'live' && remaining === 0 && { isFull: true }),
       });
     }
   }

@@ -6,7 +6,7 @@ import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
 import { activeDataNodeConcerns } from './data-nodes.js';
-import { CLIENTS, holdProblem, linkProblem } from './infrastructure.js';
+import { CLIENTS, dueToDisk, holdProblem, linkProblem } from './infrastructure.js';
 import {
   act,
   advise,
@@ -190,19 +190,12 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
   if (checkpoint === undefined || config === undefined)
     return [unverified('checkpoint-overdue', 'unknown', `the checkpoints of ${active.id} could not be read`)];
   const nameNodes = cluster.ofKind('namenode');
-  const broken = nameNodes.flatMap((each) =>
-    each.failedDirectories?.length
-      ? [
-          problemOf(
-            each,
-            'degraded',
-            '{} {has|have} a failed name directory',
-            `NameDirStatuses of ${each.id} lists ${each.failedDirectories.join(', ')}.`,
-            advise('name-directory-failed', `logs ${each.id}`),
-          ),
-        ]
-      : [],
-  );
+  const broken = nameNodes.flatMap((each) => {
+    if (!each.failedDirectories?.length) return [];
+    const listed = `NameDirStatuses of ${each.id} lists ${each.failedDirectories.join(', ')}.`;
+    const step = advise('name-directory-failed', `logs ${each.id}`);
+    return dueToDisk(cluster, each, problemOf(each, 'degraded', '{} {has|have} a failed name directory', listed, step));
+  });
   const ageMs = cluster.nowMs - checkpoint.atMs;
   // No checkpoint is due for the time in which the cluster was stopped.
   const runningMs = Math.min(ageMs, active.uptimeMs ?? Infinity);

@@ -1,5 +1,6 @@
 /** Whether the active and a promoted standby have DataNodes to serve blocks from. */
 import type { RoleState } from '../observe/cluster-state.js';
+import { isDown } from '../observe/lab-facts.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { knownCondition, type ObservableRef } from './conditions.js';
@@ -81,9 +82,19 @@ function problemsAt(cluster: Cluster, nameNode: RoleState | undefined): readonly
     .ofKind('datanode')
     .flatMap((node) =>
       Array<Problem | undefined>(node.count ?? 1).fill(
-        worstOf(storageProblem(cluster, node), nameNode && contactProblem(cluster, node, nameNode)),
+        worstOf(
+          storageProblem(cluster, node),
+          nameNode && restartProblem(cluster, node, nameNode),
+          nameNode && contactProblem(cluster, node, nameNode),
+        ),
       ),
     );
+}
+
+/** A DataNode that is down will look the NameNode up and connect anew, so starting it may not be enough. */
+function restartProblem(cluster: Cluster, node: RoleState, nameNode: RoleState): Problem | undefined {
+  const link = isDown(node) ? linkProblem(cluster, node, nameNode, { isNew: true, looksUp: true }) : undefined;
+  return link && { ...link, role: node.id, phrase: link.phrase.replace('{}', nameNode.id) };
 }
 
 /** Whether the active lacks DataNodes too. */
@@ -141,11 +152,20 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
 }
 
 function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined {
-  const { adminState = 'In Service' } = node.dataNode ?? {};
+  const { adminState = 'In Service', isFull } = node.dataNode ?? {};
   return worstOf(
     processProblem(cluster, node),
     linkProblem(cluster, CLIENTS, node, { isNew: true }),
     diskProblem(cluster, node, Infinity),
+    // A NameNode places blocks by the last heartbeat, also after a full disk has been healed.
+    isFull &&
+      problemOf(
+        node,
+        'failed',
+        '{} {has|have} reported no free space',
+        `The NameNode lists no remaining space for ${node.id}.`,
+        waitFor('for a heartbeat that reports free space'),
+      ),
     adminState === 'In Service'
       ? undefined
       : problemOf(

@@ -235,3 +235,11 @@ export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number
     ),
   );
 }
+
+/** A state that a failing disk explains is attributed to that fault, which has to end before any other repair. */
+export function dueToDisk(cluster: Cluster, role: RoleState, problem: Problem): Problem {
+  const disk = diskProblem(cluster, role, Infinity);
+  if (disk?.level !== 'failed') return problem;
+  const remedy = { ...disk.remedy, condition: problem.remedy.condition, transient: false };
+  return { ...problem, evidence: `${problem.evidence} ${disk.evidence}`, remedy };
+}

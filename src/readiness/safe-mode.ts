@@ -6,7 +6,7 @@ import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
 import { contactProblem } from './data-nodes.js';
-import { holdProblem, linkProblem, processProblem } from './infrastructure.js';
+import { dueToDisk, holdProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
   act,
   advise,
@@ -32,6 +32,10 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
   if (!safeMode) return undefined;
   const because = (evidence: string, remedy: Repair, condition: ObservableRef = 'safe-mode'): Problem =>
     problemOf(nameNode, 'failed', '{} {is|are} in safe mode', evidence, { condition, ...remedy });
+  const lacksReports = (evidence: string, overrides: Partial<Repair> = {}): Problem => {
+    const obstacle = reportsObstacle(cluster, nameNode);
+    return because(`${evidence} ${obstacle.evidence ?? ''}`.trim(), { ...obstacle.remedy, ...overrides }, REPORTS);
+  };
   const held = holdProblem(cluster, nameNode, 'safe-mode');
   if (held !== undefined) return because(held.evidence, held.remedy);
   switch (safeModeReason) {
@@ -46,20 +50,19 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
         'safe-mode/starting',
       );
     case 'block-reports':
-      return because(`${id} needs more reports from DataNodes.`, reportsRemedy(cluster, nameNode), REPORTS);
+      return lacksReports(`${id} needs more reports from DataNodes.`);
     case 'manual':
     case 'resources': {
       const isManual = safeModeReason === 'manual';
       const evidence = isManual ? `Safe mode was turned on manually on ${id}.` : `${id} is low on disk space.`;
       const missing = missingReports(cluster, nameNode);
-      if (missing !== undefined)
-        return because(`${evidence} ${missing}`, { ...reportsRemedy(cluster, nameNode), transient: false }, REPORTS);
+      if (missing !== undefined) return lacksReports(`${evidence} ${missing}`, { transient: false });
       // Without an address, the command would also end another NameNode's wait for its block reports.
       const leave = `hdfs dfsadmin -fs hdfs://${hostPortText(nameNode.address, nameNode.port)} -safemode leave`;
       const step = cluster.isWatched
         ? advise('safe-mode')
         : act(`If the maintenance is over, end the safe mode of ${id}.`, leave);
-      return because(evidence, isManual ? step : advise('disk-full'));
+      return isManual ? because(evidence, step) : dueToDisk(cluster, nameNode, because(evidence, advise('disk-full')));
     }
     case 'future-blocks':
       return because(
@@ -95,8 +98,11 @@ function hasReported({ liveAt = [], reportedAt = liveAt, uptimeMs = 0 }: RoleSta
 }
 
 /** Waiting helps only while a DataNode that has not reported yet is able to. */
-function reportsRemedy(cluster: Cluster, nameNode: RoleState): Repair {
-  if (cluster.isWatched) return advise(REPORTS);
+function reportsObstacle(
+  cluster: Cluster,
+  nameNode: RoleState,
+): { readonly remedy: Repair; readonly evidence?: string } {
+  if (cluster.isWatched) return { remedy: advise(REPORTS) };
   const problems = cluster
     .ofKind('datanode')
     .filter((node) => !hasReported(node, nameNode))
@@ -108,7 +114,12 @@ function reportsRemedy(cluster: Cluster, nameNode: RoleState): Repair {
       ),
     );
   if (problems.length === 0)
-    return { ...decision('restore the missing blocks, or give up their files'), condition: 'safe-mode/missing-blocks' };
+    return {
+      remedy: {
+        ...decision('restore the missing blocks, or give up their files'),
+        condition: 'safe-mode/missing-blocks',
+      },
+    };
   const best = limitingOf(problems, 1);
-  return best === undefined || isUsable(best) ? waitFor('for the DataNodes to report') : best.remedy;
+  return best === undefined || isUsable(best) ? { remedy: waitFor('for the DataNodes to report') } : best;
 }

@@ -127,8 +127,17 @@ export class Ensemble {
       processProblem(cluster, server),
       diskProblem(cluster, server, this.#timeoutMs),
       link && { ...link, role: server.id, phrase: link.phrase.replace('{}', leader.id).replace(server.id, '{}') },
-      cluster.isWatched ? this.#lookingProblem(server) : electionProblem(server, leader),
+      cluster.isWatched ? this.#lookingProblem(server) : this.#electionProblem(server, leader),
     );
+  }
+
+  /** Votes use connections that stay open and have no timeout, so a fault of those can prevent every election. */
+  #electionProblem(server: RoleState, leader: RoleState): Problem | undefined {
+    const problem = electionProblem(server, leader);
+    if (problem?.level !== 'failed' || isLeading(leader)) return problem;
+    const link = linkProblem(this.#cluster, server, leader, { ports: this.#cluster.portsOf(leader).slice(1) });
+    if (link === undefined || isUsable(link)) return problem;
+    return { ...problem, evidence: `${problem.evidence} ${link.evidence}`, remedy: link.remedy };
   }
 
   /** An election takes less time than a check of a real cluster, so waiting is no remedy for one that is seen. */

@@ -32,6 +32,8 @@ export interface PictureStep {
 }
 
 export interface PictureTakeover extends PhaseFacts {
+  /** Replaces `to` while that NameNode is down or paused. The title omits it, but the phases still concern it. */
+  readonly absentTo?: string | undefined;
   /** `withdrawn`: the fault ended, and the old active is still active. */
   readonly state: Outlook | 'withdrawn' | 'finished';
   readonly causes: readonly PictureCause[];
@@ -146,7 +148,7 @@ function takeoverOf(scene: Scene, { account, waitedMs }: Service, subject: Subje
     const shown = described(account, takeover, outlook, account.repairWaits);
     return {
       ...shown,
-      ...(roleIn(history.status, takeover.to)?.state !== 'running' && { to: undefined }),
+      ...(roleIn(history.status, takeover.to)?.state !== 'running' && { to: undefined, absentTo: takeover.to }),
       steps: isUnderWay ? [...shown.steps, ...openSteps(account, progress, nowMs)] : shown.steps,
       lengthMs: Math.max(0, nowMs - takeover.beganMs),
     };

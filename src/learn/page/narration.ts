@@ -150,7 +150,10 @@ export function narrationOf({ failover }: Pick<Picture, 'failover'>, words: Narr
       keys: each.keys,
       name: words.steps[each.step].name,
       length: each.state === 'ahead' ? '' : durationText(each.lengthMs, each.state === 'current' ? 1 : undefined),
-      sentence: each.state === 'ahead' ? '' : phaseSentence(each.step, each.state, takeover, words),
+      sentence:
+        each.state === 'ahead'
+          ? ''
+          : phaseSentence(each.step, each.state, { ...takeover, to: takeover.to ?? takeover.absentTo }, words),
     })),
     result: resultOf(takeover, namesOf(takeover, words), words),
     warnings: [
