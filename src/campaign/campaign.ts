@@ -7,10 +7,12 @@ import { hasCode } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { createWorld } from '../host/sim/index.js';
 import type { World } from '../host/sim/index.js';
+import { AbortCheck } from '../checks/aborts.js';
 import { Violations } from '../checks/check.js';
 import type { Check, Violation } from '../checks/check.js';
 import { SimCluster } from '../arena/sim-cluster.js';
 import { scheduleFaults } from './faults.js';
+import { mapOf } from './run-map.js';
 import { carryOutAll, checkTargets, describeBlow, type Strike } from './strikes.js';
 import type { Run, Scenario, ScenarioName, Staged } from './scenario.js';
 
@@ -45,6 +47,8 @@ export interface SeedOptions {
 }
 
 const CALM_MS = 3000;
+/** The scenarios have short timeouts, so a fault justifies an exit for less time than in a drill. */
+const AFTERMATH_MS = 10_000;
 
 const runsInProgress = new Set<(error: unknown) => void>();
 
@@ -96,12 +100,14 @@ export async function runSeed(scenario: Scenario, seed: number, options: SeedOpt
   staged = scenario.prepare(run);
   if (options.strikes !== undefined) checkTargets(cluster, options.strikes);
   options.onStaged?.(run, staged);
-  const { checks } = staged;
+  const aborts = new AbortCheck(mapOf(run), violations.report, AFTERMATH_MS);
+  const checks: readonly Check[] = [...staged.checks, aborts];
   let faults = 0;
   let stormMs: number | undefined;
   const seen: Record<string, number> = {};
   watch(world, checks);
   world.observe({
+    onFault: ({ phase, fault }, nowMs) => aborts.onFault(phase, fault, nowMs),
     onEvent: (event, nowMs) => {
       seen[event.type] = (seen[event.type] ?? 0) + 1;
       options.onEvent?.(event, stormMs === undefined ? undefined : nowMs - stormMs);

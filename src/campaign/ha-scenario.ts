@@ -4,6 +4,7 @@
  * writers do more to their files, and they and the DataNodes are struck as often as the NameNodes.
  */
 import { hasCode, LabError } from '../base/errors.js';
+import { namesLostDependency } from '../checks/aborts.js';
 import type { Host } from '../host/host.js';
 import { bootstrapStandby, formatNameNode, startNameNode } from '../namenode/name-node.js';
 import { ZooKeeperClient } from '../zookeeper/client/client.js';
@@ -17,7 +18,7 @@ import { election } from '../checks/election.js';
 import { ha, judgeNamespace } from '../checks/ha.js';
 import type { NamespaceOperation } from '../checks/ha.js';
 import { qjm } from '../checks/qjm.js';
-import { mayExitInHaCluster, rolesLive } from '../checks/roles.js';
+import { rolesLive } from '../checks/roles.js';
 import { zabDurability } from '../checks/zab-durability.js';
 import { zabOrder } from '../checks/zab-order.js';
 import { zkSessions } from '../checks/zk-sessions.js';
@@ -149,7 +150,7 @@ function prepared(run: Run, isAboutData: boolean): Staged {
       zabDurability(report),
       zkSessions(report),
       dataNodes(report),
-      rolesLive(mayExitInHaCluster, report),
+      rolesLive(namesLostDependency, report),
     ],
     faults: {
       weights: {

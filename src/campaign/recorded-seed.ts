@@ -2,7 +2,6 @@
  * One seed, told as a drill's run is: a result and the entries of a recording, for the same reports. What a storm has
  * not (steps, expectations) stays empty.
  */
-import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { concerned } from '../base/fault-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
@@ -10,6 +9,7 @@ import { accountOfRun, type Evidence } from '../account/run.js';
 import { failoverOf } from '../account/takeover.js';
 import { longestGap } from '../drill/runner/workload.js';
 import { runSeed, type SeedOptions, type SeedResult } from './campaign.js';
+import { mapOf } from './run-map.js';
 import type { ClientOperation, Run, Scenario, Staged } from './scenario.js';
 import { describeBlow, type Strike } from './strikes.js';
 
@@ -18,14 +18,6 @@ export interface RecordedSeed {
   readonly result: RunResult;
   readonly entries: readonly Entry[];
 }
-
-const KINDS: Readonly<Record<string, MappedRole['kind']>> = {
-  zk: 'zookeeper',
-  jn: 'journalnode',
-  nn: 'namenode',
-  zkfc: 'zkfc',
-  dn: 'datanode',
-};
 
 /** `repeat`: the one line that repeats it. */
 export async function recordSeed(
@@ -127,26 +119,6 @@ const TITLES = {
   data: 'the whole cluster, with files',
   recipes: 'clients that use recipes',
 } as const;
-
-function mapOf({ cluster, world }: Run): ClusterMap {
-  const hosts = new Map<string, MappedRole[]>();
-  for (const { id, machine } of cluster.services) {
-    const kind = KINDS[/^[a-z]+/.exec(id)?.[0] ?? ''];
-    if (kind === undefined) continue;
-    const number = id.replace(/\D/g, '');
-    const own = kind === 'namenode' || kind === 'zkfc' ? { nameNodeId: `nn${number}` } : {};
-    const role: MappedRole = { id, kind, host: machine, address: world.machine(machine).address, ports: [], ...own };
-    hosts.set(machine, [...(hosts.get(machine) ?? []), role]);
-  }
-  return {
-    name: 'simulated',
-    nameservice: 'hdfs-cluster',
-    journal: 'hdfs-cluster',
-    automaticFailover: true,
-    electionZnode: '',
-    hosts: [...hosts].map(([name, roles]) => ({ name, address: world.machine(name).address, roles })),
-  };
-}
 
 function operationEntry(
   { client, kind, path, startMs, endMs, outcome }: ClientOperation,

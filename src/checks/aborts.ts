@@ -7,6 +7,7 @@ import type { StampedEvent } from '../base/events.js';
 import { kindOf } from '../base/fault-kinds/kinds.js';
 import { involves } from '../base/fault-parties.js';
 import type { FaultInForce } from '../base/fault.js';
+import { isQuorum } from '../base/quorum.js';
 import { obstaclesOn, placeOf } from '../base/reachability.js';
 import { matchRecord } from '../logs/messages/match.js';
 import type { MessageName } from '../logs/messages/patterns.js';
@@ -36,17 +37,21 @@ const NOT_LOST: Readonly<Record<Dependency, string>> = {
 /** The errors with which a ZKFC's first calls to ZooKeeper fail. They have no message of their own. */
 const NO_SESSION = /KeeperErrorCode = (ConnectionLoss|SessionExpired)/;
 
-function dependenciesIn({ id, kind }: MappedRole, reason: string): readonly Dependency[] {
+function dependenciesIn(id: string, reason: string): readonly Dependency[] {
   return [
     ...matchRecord({ file: id, line: 0, message: reason }).flatMap(({ name }) => LOST_IN[name] ?? []),
-    ...(kind === 'zkfc' && NO_SESSION.test(reason) ? (['zookeeper'] as const) : []),
+    ...(NO_SESSION.test(reason) ? (['zookeeper'] as const) : []),
     ...(mayExitOnDiskError(id, reason) ? (['disk'] as const) : []),
   ];
 }
 
+/** The part of the rule that needs no record of the faults. A lesson's dropped messages leave none. */
+export const namesLostDependency = (id: string, reason: string): boolean => dependenciesIn(id, reason).length > 0;
+
 export class AbortCheck implements Check {
   readonly #roles: readonly MappedRole[];
   readonly #report: Report;
+  readonly #aftermathMs: number;
   /** The times in these three are Infinity until the fault has ended, or the role is back. */
   readonly #faults = new Map<string, { readonly fault: FaultInForce; readonly endedMs: number }>();
   readonly #downUntilMs = new Map<string, number>();
@@ -56,7 +61,8 @@ export class AbortCheck implements Check {
   /** The epoch that each NameNode has obtained, and that each JournalNode has promised. */
   readonly #epochs = new Map<string, bigint>();
 
-  constructor(map: ClusterMap, report: Report) {
+  constructor(map: ClusterMap, report: Report, aftermathMs = AFTERMATH_MS) {
+    this.#aftermathMs = aftermathMs;
     this.#roles = mappedRoles(map);
     this.#report = report;
   }
@@ -84,7 +90,7 @@ export class AbortCheck implements Check {
   onEnd(id: string, { how, code, reason }: RoleEnd, nowMs: number): void {
     const role = this.#roles.find((each) => each.id === id);
     if (role !== undefined && how === 'exit' && code !== 0) {
-      const named = dependenciesIn(role, reason);
+      const named = dependenciesIn(id, reason);
       if (!named.some((dependency) => this.#hasLost(role, dependency, nowMs))) {
         const why = named[0] === undefined ? 'for a reason that no fault justifies' : `although ${NOT_LOST[named[0]]}`;
         this.#report('AbortJustified', nowMs, `${id} exited ${why}: ${reason.split('\n', 1)[0]}`);
@@ -95,7 +101,7 @@ export class AbortCheck implements Check {
   }
 
   #hasLost(role: MappedRole, dependency: Dependency, nowMs: number): boolean {
-    const sinceMs = nowMs - AFTERMATH_MS;
+    const sinceMs = nowMs - this.#aftermathMs;
     switch (dependency) {
       case 'disk':
         return this.#hadDiskFault(role, sinceMs);
@@ -104,17 +110,18 @@ export class AbortCheck implements Check {
       case 'zookeeper': {
         // A client gives up on the ensemble after a few attempts, so one bad server can be enough.
         const servers = this.#ofKind('zookeeper');
-        return servers.some((server) => [role, ...servers].some((from) => this.#wasDisturbed(from, server, sinceMs)));
-      }
-      case 'journal': {
-        const nodes = this.#ofKind('journalnode');
-        const lost = nodes.filter(
-          (node) =>
-            (this.#epochs.get(node.id) ?? 0n) > (this.#epochs.get(role.id) ?? 0n) ||
-            this.#wasDisturbed(role, node, (this.#inSyncAtMs.get(node.id) ?? -Infinity) - AFTERMATH_MS),
+        return (
+          role.kind === 'zkfc' &&
+          servers.some((server) => [role, ...servers].some((from) => this.#wasDisturbed(from, server, sinceMs)))
         );
-        return 2 * lost.length >= nodes.length;
       }
+      case 'journal':
+        return !isQuorum(
+          { voters: this.#ofKind('journalnode') },
+          (node) =>
+            (this.#epochs.get(node.id) ?? 0n) <= (this.#epochs.get(role.id) ?? 0n) &&
+            !this.#wasDisturbed(role, node, (this.#inSyncAtMs.get(node.id) ?? -Infinity) - this.#aftermathMs),
+        );
     }
   }
 

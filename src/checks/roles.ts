@@ -20,24 +20,6 @@ export function mayExitOnDiskError(role: string, reason: string): boolean {
   return !role.startsWith('nn') || reason.includes('edits');
 }
 
-/** Why a role may end by itself: its supervisor starts it again. */
-const GIVES_UP = [
-  // A NameNode that loses its journal.
-  'failed for required journal',
-  'requiring NN shutdown',
-  'could not start: Unable to construct journal',
-  // A ZKFC that cannot reach ZooKeeper.
-  'Unable to connect to ZooKeeper',
-  'Failed to reEstablish connection with ZooKeeper',
-  'could not start: KeeperErrorCode = SessionExpired',
-  'could not start: KeeperErrorCode = ConnectionLoss',
-];
-
-/** Whether a role of an HA cluster exits for a legitimate reason. */
-export function mayExitInHaCluster(role: string, reason: string): boolean {
-  return mayExitOnDiskError(role, reason) || GIVES_UP.some((words) => reason.includes(words));
-}
-
 /** What JavaScript says of a mistake in a program, and the edit log of a change that was made and cannot be written. */
 const MISTAKE =
   /(Type|Range|Reference)Error: |Cannot (read|set) propert|is not (a function|iterable)|mix BigInt|an edit-log op/;

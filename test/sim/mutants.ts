@@ -423,6 +423,15 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['NoCrash'],
   },
   {
+    name: 'a NameNode aborts when a single JournalNode fails',
+    file: 'journal/writer/state/quorum-call.ts',
+    find: 'this.#failures.size > this.#addresses.length - this.#need',
+    replace: 'this.#failures.size > 0',
+    scenario: 'ha',
+    caughtBy: ['AbortJustified'],
+    strikes: [{ atMs: 12_000, type: 'kill', target: 'jn3', forMs: 4000 }],
+  },
+  {
     name: 'a client of a lock forgets a node whose creation was not answered',
     file: 'zookeeper/recipes/contender.ts',
     find: "this.#made = 'perhaps';",

@@ -2,10 +2,11 @@
 import { sshd } from '../../arena/sim-fencing.js';
 import type { SimLab } from '../../arena/sim-lab.js';
 import { LabError } from '../../base/errors.js';
+import { namesLostDependency } from '../../checks/aborts.js';
 import type { Check, Report } from '../../checks/check.js';
 import { ha } from '../../checks/ha.js';
 import { qjm } from '../../checks/qjm.js';
-import { mayExitInHaCluster, rolesLive } from '../../checks/roles.js';
+import { rolesLive } from '../../checks/roles.js';
 import type { Connection, Decoder, Leadership, Stage } from '../engine/stage.js';
 import type { Write } from '../types.js';
 import { HdfsClient } from './client.js';
@@ -52,7 +53,7 @@ export class HdfsStage implements Stage {
     this.checks = [
       ha(report, { fencingWorks: false }),
       qjm(JOURNAL_NODES.length, acknowledged, report),
-      rolesLive(mayExitInHaCluster, report),
+      rolesLive(namesLostDependency, report),
     ];
     for (const { sshd: id, machine } of NAME_NODES) lab.addProgram(id, machine, sshd(lab.world.machine(machine)).main);
     lab.addProgram(CLIENT, CLIENT, (host) => {
