@@ -26,7 +26,8 @@ preconditions:
     run:
       confirm: |-
         reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$NAME_DIR" "$EDITS_DIR" |
-          awk -v reserved="$reserved" 'NR > 1 && $4 * 1024 <= reserved + 0 {low = 1} END {exit low || NR < 2}'
+          awk -v reserved="$reserved" 'BEGIN {unit = index("kmgt", tolower(substr(reserved, length(reserved))))}
+            NR > 1 && $4 * 1024 <= reserved * 1024 ^ unit {low = 1} END {exit low || NR < 2}'
 repair:
   - title: Leave safe mode on that NameNode only
     do: Leave safe mode. Without -fs, the command would also end the other NameNodes' wait for block reports.

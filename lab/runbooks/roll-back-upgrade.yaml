@@ -84,7 +84,8 @@ repair:
             { find "$JOURNAL_DIR/current" -name "edits_*$first*" | grep -E "_$first(-[0-9]+)?\$" ||
               ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"; }
         shows: ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"
-        summary: if it was purged, put back the segment that begins at $first, right after the rollback image
+        scope: if it was purged
+        summary: put back the segment that begins at $first, right after the rollback image
       - hdfs --daemon start journalnode
       - use: journalnode-runs-old-release
   - title: Start $ACTIVE_ID from the rollback image

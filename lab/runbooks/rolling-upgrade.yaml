@@ -82,7 +82,8 @@ backup:
             test -e "$JOURNAL_DIR/kept-for-rollback/${file##*/}" || ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
           done
         shows: ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
-        summary: for each finalized segment, make a hard link in $JOURNAL_DIR/kept-for-rollback
+        scope: for each finalized segment
+        summary: make a hard link in $JOURNAL_DIR/kept-for-rollback
       - check: find "$JOURNAL_DIR/kept-for-rollback" -name "edits_$(printf %019d "$((10#$ROLLBACK_TXID + 1))")-*" | grep .
 repair:
   - {use: install-new, title: 'Install $NEW_VERSION beside the old release, and restart the JournalNodes'}

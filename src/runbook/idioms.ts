@@ -1,4 +1,4 @@
-/** The commands with which every runbook stops a daemon, copies or sets aside a directory, or identifies a host. */
+/** The commands with which every runbook stops a daemon, sets aside a directory, or identifies a host. */
 import type { RunbookCommand } from './runbook.js';
 
 /** A check that prints nothing would look the same to an operator whether it passes or fails. */
@@ -24,7 +24,7 @@ export const stopCommand = (daemon: Daemon): string =>
 /** Both scripts succeed without a pid file, and ZooKeeper's does not wait for the process. */
 export const stopOf = (daemon: Daemon, details: Pick<RunbookCommand, 'staysDown'> = {}): readonly RunbookCommand[] => [
   { command: stopCommand(daemon), changes: true, shows: stopCommand(daemon), ...details },
-  { ...isStopped(daemon), wait: true },
+  { ...isStopped(daemon), wait: true, awaitsStopOf: daemon },
 ];
 
 /** The daemon that a command starts or stops, and the options of a start. */
@@ -64,7 +64,7 @@ export const CONDITIONS = {
 export const canBeStopped = (daemons: readonly Daemon[]): RunbookCommand => ({
   ...confirmed(
     [
-      `(for daemon in ${daemons.join(' ')}; do`,
+      `(daemons='${daemons.join(' ')}'; for daemon in $daemons; do`,
       '  pgrep -f "[-]Dproc_$daemon" || { test $? = 1 && continue; exit 1; }',
       '  pid=$(pgrep -P 1 -f "[-]Dproc_$daemon") &&',
       `    ! systemctl show -p MainPID '*.service' 2> /dev/null | grep -x "MainPID=$pid" ||`,
@@ -75,76 +75,6 @@ export const canBeStopped = (daemons: readonly Daemon[]): RunbookCommand => ({
   ),
   checksSupervisor: true,
 });
-
-export const COPYABLE = ['NAME_DIR', 'NAME_DIRS', 'JOURNAL_DIR', 'CONF_DIR'] as const;
-
-export type Copyable = (typeof COPYABLE)[number];
-
-const newCopy = (name: string): string => `copy=$(mktemp -d "$BACKUP_DIR/${name}-XXXXXX") && mkdir "$copy/current"`;
-
-/** A running daemon renames and purges files, so one that has vanished is skipped. One pass is then always enough. */
-const eachFile = (directory: string): string =>
-  `for file in "${directory}"/current/*; do cp -RHp "$file" "$copy/current" || test ! -e "$file" || exit; done`;
-
-const storageCopy = (name: string, directory: string): string =>
-  `${newCopy(name)} &&\n  (${eachFile(directory)}) &&\n  ls "$copy/current/VERSION"`;
-
-const COPIES: Readonly<Record<Copyable, string>> = {
-  NAME_DIR: storageCopy('name', '$NAME_DIR'),
-  JOURNAL_DIR: storageCopy('journal', '$JOURNAL_DIR'),
-  NAME_DIRS: [
-    `echo "$NAME_DIRS" | tr , '\\n' | (while read -r dir; do`,
-    `  echo "$dir" | grep -q '^/' || exit`,
-    `  test ! -e "$dir/current" || { ${newCopy('name')} &&`,
-    '    cp -RHp "$dir/current/." "$copy/current" && echo "copied $dir to $copy"; } || exit',
-    'done)',
-  ].join('\n'),
-  // A file such as container-executor.cfg may be readable only by root.
-  CONF_DIR: [
-    'copy=$(mktemp -d "$BACKUP_DIR/conf-XXXXXX") && cp -Lp "$CONF_DIR/hdfs-site.xml" "$copy" &&',
-    '  { cp -RLp "$CONF_DIR/." "$copy" || echo skipped what is unreadable; }',
-  ].join('\n'),
-};
-
-export const copyCommand = (directory: Copyable): string => COPIES[directory];
-
-/**
- * Succeeds if `needed` KB fit into `directory`, or its nearest parent that exists. A NameNode on that volume enters
- * safe mode unless dfs.namenode.resource.du.reserved remains free.
- */
-const hasRoom = (directory: string, needed: string): RunbookCommand =>
-  confirmed(
-    [
-      `needed=$(${needed}) && dir="${directory}" && echo "$dir" | grep -q '^/' &&`,
-      '  until test -e "$dir"; do dir=$(dirname "$dir"); done && test -w "$dir" &&',
-      '  reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved |',
-      `    awk '{unit = index("kmgt", tolower(substr($1, length($1)))); printf "%.0f", $1 * 1024 ^ unit / 1024}') &&`,
-      `  test -n "$reserved" && free=$(df -Pk "$dir" | awk 'NR == 2 {print $4}') &&`,
-      '  echo "$free KB are free, and $((needed + reserved)) needed" && test "$free" -gt "$((needed + reserved))"',
-    ].join('\n'),
-  );
-
-export const HAS_ROOM_FOR_IMAGE: RunbookCommand = hasRoom(
-  '$NAME_DIR',
-  `du -k "$NAME_DIR"/current/fsimage_* 2> /dev/null | sort -n | awk '{size = $1} END {print size + 0}'`,
-);
-
-/** Room for the copy, and for the image of the next checkpoint. */
-export const hasRoomFor = (directory: Exclude<Copyable, 'CONF_DIR'>): RunbookCommand => ({
-  ...hasRoom(
-    '$BACKUP_DIR',
-    `echo "$${directory}" | tr , '\\n' | while read -r dir; do du -k "$dir"/current/* 2> /dev/null; done |\n` +
-      `  awk '{sum += $1} /fsimage_/ && $1 > image {image = $1} END {printf "%.0f", sum * 1.1 + image}'`,
-  ),
-  checks: 'BACKUP_DIR has room',
-});
-
-/** Each copy gets a new directory, so that a second attempt never overwrites the first one's. */
-export const copyOf = (directory: Copyable): readonly RunbookCommand[] => [
-  { command: 'mkdir -p "$BACKUP_DIR"', changes: true },
-  ...(directory === 'CONF_DIR' ? [] : [hasRoomFor(directory)]),
-  { command: copyCommand(directory), changes: true, summary: `copy $${directory} to $BACKUP_DIR` },
-];
 
 /** What a runbook can set aside. */
 export const STORAGE = {
@@ -167,8 +97,9 @@ export function asideOf(storage: keyof typeof STORAGE): RunbookCommand {
   const shows = `mv -n "${path}" "${path}.aside-$RUN_ID"`;
   const once = `test -e "${path}.aside-$RUN_ID" || test ! -e "${path}" ||\n  ${shows}`;
   const command = isList ? `echo "$NAME_DIRS" | tr , '\\n' | (while read -r dir; do\n  ${once} || exit\ndone)` : once;
-  const summary = isList ? 'for each dir of $NAME_DIRS, rename current aside' : `rename ${path} aside`;
-  return { command, changes: true, shows, summary, setsAside };
+  const scope = 'for each dir of $NAME_DIRS';
+  const words = isList ? { scope, summary: `${scope}, rename current aside` } : { summary: `rename ${path} aside` };
+  return { command, changes: true, shows, ...words, setsAside };
 }
 
 /** The page and `--full` print this before a command that discards data, so that pasting it is not enough. */

@@ -11,7 +11,7 @@ import {
   selectorOf,
   wayBackOf,
 } from './runbook.js';
-import { propertyLines } from './text.js';
+import { codeWriter, propertyLines } from './text.js';
 import type { HostGroup } from './vocabulary.js';
 
 /** As they continue "On ...". */
@@ -61,10 +61,9 @@ function commandLines({ parts }: PageStep, { expand, expandCommand }: PageFillin
   let last: string | undefined;
   return parts.flatMap(({ step }) => {
     if (step.kind === 'configure') return propertyLines(step.settings, expand);
-    const shown = commandsOf(step).flatMap(({ shows, summary, discards }) => {
+    const shown = commandsOf(step).flatMap(({ shows, scope, discards }) => {
       if (shows === undefined) return [];
-      const [, condition] = /^((?:if|for) [^,]*),/.exec(summary ?? '') ?? [];
-      const line = expandCommand(shows) + (condition === undefined ? '' : `  # ${condition}`);
+      const line = expandCommand(shows) + (scope === undefined ? '' : `  # ${scope}`);
       return discards ? [CONFIRMATION, line] : line;
     });
     const place = `# On ${PLACES[step.on]}${step.only === undefined ? '' : `, if ${step.only}`}`;
@@ -77,10 +76,7 @@ function commandLines({ parts }: PageStep, { expand, expandCommand }: PageFillin
 export function runbookPage(runbook: Runbook, style: TextStyle, filling = UNFILLED): string {
   const page = new TextPage(style);
   const { expand } = filling;
-  const code = (lines: readonly string[]): void => {
-    for (const line of lines.flatMap((each) => each.split('\n')))
-      page.line(INDENT, [line, line.startsWith('#') ? 'plain' : 'accent']);
-  };
+  const code = codeWriter(page, INDENT);
   const labelled = (label: string, text: string | undefined): void => {
     if (!text) return;
     page.gap();

@@ -1,5 +1,6 @@
 /** The rules that every runbook follows. One that breaks a rule is not read. */
-import { asideOf, type Copyable, confirmed, copyCommand, DAEMONS, isStopped, STORAGE, stopCommand } from './idioms.js';
+import { type Copyable, copyCommand } from './backups.js';
+import { asideOf, confirmed, DAEMONS, isStopped, STORAGE, stopCommand } from './idioms.js';
 import { commandsOf, numberedSteps, type Runbook, type RunbookCommand, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
 import { type HostGroup, includesGroup } from './vocabulary.js';
@@ -107,9 +108,9 @@ function discardingErrors(line: Line, before: readonly Line[], inStep: readonly 
 }
 
 /** Whether the line is right only for an active NameNode, or only for one that is not active. */
-function dependsOnHaState({ command, step }: Line): boolean {
+function dependsOnHaState({ command, step, blocksWrites = false }: Line): boolean {
   if (command === stopCommand('zkfc')) return step.on !== 'active';
-  return command === stopCommand('namenode') || /-safemode enter\b/.test(command);
+  return command === stopCommand('namenode') || blocksWrites;
 }
 
 /** A stop is verified. Unless HDFS is down anyway, it must not take the service with it. */
@@ -158,7 +159,7 @@ function markingErrors(step: RunbookStep, { limits }: Runbook): readonly string[
       'does not say when it applies',
     ],
     [
-      limits.writes !== 'outage' && some(({ command }) => /-safemode enter/.test(command)) && !commands.at(-1)?.always,
+      limits.writes !== 'outage' && some(({ blocksWrites = false }) => blocksWrites) && !commands.at(-1)?.always,
       'can leave writes blocked',
     ],
   ]);

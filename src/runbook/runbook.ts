@@ -21,6 +21,16 @@ export interface RunbookCommand {
   readonly shows?: string | undefined;
   /** What it does, if that is hard to read from the command. */
   readonly summary?: string | undefined;
+  /** When or how often the part in `shows` runs, such as "if it is active". `summary` begins with it. */
+  readonly scope?: string | undefined;
+  /** The `fact` of the shared check that it comes from. */
+  readonly fact?: Fact | undefined;
+  /** It waits for the process of this daemon to end. */
+  readonly awaitsStopOf?: string | undefined;
+  /** It can make another NameNode active. */
+  readonly movesActive?: boolean | undefined;
+  /** It enters safe mode. */
+  readonly blocksWrites?: boolean | undefined;
   /** A line for bash that succeeds if this change has been made. */
   readonly done?: string | undefined;
   /** It must also run if an earlier command of its step has failed. */

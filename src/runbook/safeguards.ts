@@ -1,5 +1,6 @@
 /** Adds the checks that follow from a runbook's steps, so that no author can forget them. */
-import { canBeStopped, confirmed, controlIn, copyCommand, hasRoomFor, isLocal } from './idioms.js';
+import { copyCommand, hasRoomFor } from './backups.js';
+import { canBeStopped, confirmed, controlIn, isLocal } from './idioms.js';
 import { commandsOf, type RunbookCommand, type RunbookStep, SECTIONS, type Sections } from './runbook.js';
 import { HOST_GROUPS, type HostGroup, includesGroup, variablesIn } from './vocabulary.js';
 

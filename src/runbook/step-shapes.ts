@@ -3,15 +3,13 @@ import { isMap } from 'yaml';
 import { refuse } from '../drill/file/reading.js';
 import { either, listOf, mapOf, may, must, object, oneOrMore, type Shape, turned, word } from '../drill/file/shape.js';
 import { text, yes } from '../drill/file/words.js';
+import { COPYABLE, copyOf, hasRoomForImage } from './backups.js';
 import {
   asideOf,
   CONDITIONS,
-  COPYABLE,
   confirmed,
-  copyOf,
   DAEMONS,
   type Daemon,
-  HAS_ROOM_FOR_IMAGE,
   isAbsent,
   isStopped,
   STORAGE,
@@ -76,9 +74,17 @@ const condition = byKey(
 /** The page prints these commands whole. Others only prepare for them, unless `shows` says otherwise. */
 const SHOWN = /^(echo y \| )?(hdfs|zkServer\.sh|scp|mv|find) /;
 
+/** The effects are derived here, so that no author can forget one. */
 function asChange(given: RunbookCommand): RunbookCommand {
   const { command, shows = SHOWN.test(command) ? command : undefined } = given;
-  return defined({ ...given, changes: true, shows });
+  return defined({
+    ...given,
+    changes: true,
+    shows,
+    summary: given.scope === undefined ? given.summary : `${given.scope}, ${given.summary}`,
+    movesActive: /-failover |-transitionTo(Active|Standby)/.test(command) || undefined,
+    blocksWrites: /-safemode enter\b/.test(command) || undefined,
+  });
 }
 
 /** The commands of a shared check, within another step. */
@@ -88,7 +94,7 @@ function inlined(shared: Shared): Shape<readonly RunbookCommand[]> {
   );
   return turned(word('shared check', [...new Map(checks).keys()]), (name) =>
     (shared.get(name) ?? []).flatMap((step) =>
-      commandsOf(step).map((each) => defined({ ...each, checks: step.checks })),
+      commandsOf(step).map((each) => defined({ ...each, checks: step.checks, fact: step.fact })),
     ),
   );
 }
@@ -126,6 +132,7 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
       notes: may(variable, 'It prints the value of this variable.'),
       checks: may(template, 'What it establishes.'),
       shows: may(template, 'The part of it that the page prints.'),
+      scope: may(template, 'When or how often that part runs. It precedes the summary.'),
       summary: may(template, 'What it does, in words.'),
       done: may(template, 'A line for bash that succeeds if the change has been made.'),
       always: may(yes, 'It also runs if the step fails after entering safe mode.'),
@@ -155,7 +162,7 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
     if (use !== undefined) return use;
     if (stop !== undefined) return stopOf(stop, rest);
     if (aside !== undefined) return [asideOf(aside)];
-    if (room !== undefined) return [HAS_ROOM_FOR_IMAGE];
+    if (room !== undefined) return [hasRoomForImage()];
     if (copy !== undefined) return copyOf(copy);
     if (stopped !== undefined) return [{ ...isStopped(stopped), checks: `the ${DAEMON_NAMES[stopped]} is stopped` }];
     if (absent !== undefined) return [isAbsent(absent)];

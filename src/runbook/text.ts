@@ -85,13 +85,18 @@ function linesOf(step: RunbookStep, expand: Filling['expand']): readonly string[
   }
 }
 
+/** Returns a function that adds commands and their comments to the page. */
+export const codeWriter =
+  (page: TextPage, indent: string) =>
+  (lines: readonly string[]): void => {
+    for (const line of lines.flatMap((each) => each.split('\n')))
+      page.line(indent, [line, line.startsWith('#') ? 'plain' : 'accent']);
+  };
+
 export function runbookText(runbook: Runbook, style: TextStyle, filling?: Filling): string {
   const page = new TextPage(style);
   const expand = filling?.expand ?? ((text: string): string => text);
-  const code = (lines: readonly string[]): void => {
-    for (const line of lines.flatMap((each) => each.split('\n')))
-      page.line(INDENT, [line, line.startsWith('#') ? 'plain' : 'accent']);
-  };
+  const code = codeWriter(page, INDENT);
   const heading = (title: string): void => {
     page.gap();
     page.line([title, 'strong']);

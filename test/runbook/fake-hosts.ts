@@ -17,6 +17,7 @@ const GROUPS: Partial<Record<HostGroup, readonly string[]>> = {
   'any': ['m1'],
   'active': ['m1'],
   'standby': ['m2'],
+  'namenode': ['m1'],
   'namenodes': ['m1', 'm2'],
   'other-namenodes': ['m2'],
   'journalnode': ['m3'],

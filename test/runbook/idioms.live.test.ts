@@ -69,6 +69,17 @@ test.each([
   expect(hosts.follow('repair-edits-gap', /^Check that the copy leaves/) === undefined).toBe(expected);
 });
 
+test.each([
+  ['104857600', 100_000, false],
+  ['100m', 100_000, false],
+  ['100M', 110_000, true],
+  ['1g', 1_000_000, false],
+])('with %s reserved and %i KB free, safe mode may be left: %s', (reserved, free, expected) => {
+  const hosts = new FakeHosts();
+  hosts.stubs = `hdfs() { echo ${reserved}; }; df() { printf 'header\\nvolume 0 0 ${free}\\n'; }`;
+  expect(hosts.follow('leave-safe-mode', /^Check that the volumes/) === undefined).toBe(expected);
+});
+
 test('a configuration is copied without a file that cannot be read, but not without hdfs-site.xml', () => {
   const hosts = new FakeHosts();
   for (const host of ['m1', 'm2']) {

@@ -51,7 +51,7 @@ main() {
   WORK=$(mktemp -d) && mkdir "$WORK/cache" || exit 1
   trap at_exit EXIT
   trap 'trap "" HUP INT TERM PIPE; INTERRUPTED=yes; stop "The script was interrupted."' HUP INT TERM PIPE
-  type -P hdfs > /dev/null || PATH=$PATH:${HADOOP_HOME:-/nonexistent}/bin
+  type -P hdfs > /dev/null || PATH+=:${HADOOP_HOME:-/nonexistent}/bin
   [[ $0 == /* ]] && SELF=$0 || SELF=$PWD/$0
   # The user of the daemons may be unable to read the present directory.
   cd / || exit 1

@@ -44,7 +44,7 @@ prepare() {
   local name text
   text="$(declare -f cmd is_done) $prints"
   for name in $VARIABLES; do
-    [[ $text =~ [\$\{]$name([^A-Z_]|$) ]] || continue
+    [[ $text == *"$name"* && $text =~ [\$\{]$name([^A-Z_]|$) ]] || continue
     ! is_not_noted_yet || continue #: --notes
     need "$name"
   done

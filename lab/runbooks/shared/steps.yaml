@@ -120,7 +120,7 @@ fetch-image:
       hdfs namenode -D dfs.namenode.support.allow.format=true -D "dfs.ha.namenodes.$NAMESERVICE=$ACTIVE_ID,$THIS_ID" \
         -D "dfs.namenode.name.dir.$NAMESERVICE.$THIS_ID=$INCOMING_IMAGES" \
         -D "dfs.namenode.edits.dir.$NAMESERVICE.$THIS_ID=$INCOMING_EDITS" -bootstrapStandby -nonInteractive
-        code=$?; test $code = 6 || exit $code
+        code=$?; test "$code" = 6 || exit "$code"
         hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -rollEdits || exit
       done)
     shows: |-
@@ -159,7 +159,8 @@ replace-name-dirs:
           rmdir "$dir/incoming" 2> /dev/null || true
         done)
       shows: mv -n "$dir/incoming/current" "$dir/"
-      summary: for each dir of $NAME_DIRS, rename incoming/current into place
+      scope: for each dir of $NAME_DIRS
+      summary: rename incoming/current into place
     - hdfs --daemon start namenode
 
 stop-standby:
@@ -287,7 +288,8 @@ upgrade-namenode:
             hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$OTHER_ID"
         fi
       shows: hdfs haadmin -ns "$NAMESERVICE" -failover "$THIS_ID" "$OTHER_ID"
-      summary: if it is active, hand over to $OTHER_ID
+      scope: if it is active
+      summary: hand over to $OTHER_ID
       wait: true
     - use: another-is-active
     - stop: namenode

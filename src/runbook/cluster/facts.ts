@@ -1,4 +1,5 @@
 /** Decides the preconditions that can be seen from outside. Without evidence, the answer is `unknown`. */
+import { isMajority } from '../../base/zxid.js';
 import { keySet, nameserviceIds, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { RoleState } from '../../observe/cluster-state.js';
 import type { Fact } from '../vocabulary.js';
@@ -93,8 +94,9 @@ function hasMajority({ view }: Question): Verdict {
   const nodes = daemonsOf(view, 'journalnode');
   const answering = nodes.filter(({ state }) => state.answers).length;
   const evidence = `${answering} of ${nodes.length} JournalNodes answer`;
-  if (answering > nodes.length / 2) return yes(evidence);
-  return nodes.length > 0 && nodes.filter(isDown).length >= nodes.length / 2 ? no(evidence) : unknown(evidence);
+  if (isMajority(answering, nodes.length)) return yes(evidence);
+  const possible = nodes.filter((node) => !isDown(node)).length;
+  return nodes.length > 0 && !isMajority(possible, nodes.length) ? no(evidence) : unknown(evidence);
 }
 
 function isManual({ view }: Question): Verdict {

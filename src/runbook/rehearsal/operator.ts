@@ -4,7 +4,7 @@ import { durationText } from '../../base/duration.js';
 import { sharesAddress } from '../../cluster/plan/shared-address.js';
 import { assert } from '../../base/errors.js';
 import type { Timer } from '../../host/host.js';
-import { commandsOf, type NumberedStep, numberedSteps, type Runbook, scriptNameOf } from '../runbook.js';
+import { type NumberedStep, numberedSteps, type Runbook, scriptNameOf } from '../runbook.js';
 import { runbookScript } from '../script/script.js';
 import { linesOf } from '../script/step-functions.js';
 import { usedVariables } from '../script/variables.js';
@@ -51,13 +51,10 @@ const RESULTS: Readonly<Record<string, string>> = {
 
 /** The user's own metadata has no blocks in the lab. */
 function withoutBlockChecks(runbook: Runbook): Runbook {
-  const checks = numberedSteps(runbook).flatMap(({ step }) =>
-    step.fact === 'no-missing-blocks' ? commandsOf(step) : [],
-  );
   const strip = (steps: Runbook['repair']): Runbook['repair'] =>
     steps.map((step) => {
       if (!('commands' in step)) return step;
-      return { ...step, commands: step.commands.filter((each) => !checks.some((it) => it.command === each.command)) };
+      return { ...step, commands: step.commands.filter(({ fact = step.fact }) => fact !== 'no-missing-blocks') };
     });
   return {
     ...runbook,

@@ -112,7 +112,7 @@ export function planPart(runbook: Runbook, plan: Readonly<Record<string, string>
     ...headingsOf(runbook).map(([number, heading]) => `HEADING[${number}]=${quotedText(heading)}`),
     ...Object.entries(words)
       .filter(([name]) => mentionedIn(library, [name]).length > 0)
-      .map(([name, value]) => `${name}=${/^[\w-]+$/.test(value) ? value : quotedText(value)}`),
+      .map(([name, value]) => `${name}=${/^\w+$/.test(value) ? value : quotedText(value)}`),
     'meaning_of() {\n  case $1 in',
     ...meanings.map(([name, meaning]) => `    ${name}) echo ${quotedText(`${name}: ${plain(meaning)}.`)} ;;`),
     '  esac\n}',

@@ -60,8 +60,8 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     '#!/usr/bin/env bash',
     comment(text.join('\n')),
     '',
-    '# Functions are called, and variables are set and read, by name.',
-    '# shellcheck disable=SC2317,SC2034,SC2153,SC2154',
+    '# Functions are called, and variables are set and read, by name. Not every script uses every argument.',
+    '# shellcheck disable=SC2317,SC2034,SC2153,SC2154,SC2119,SC2120',
   ].join('\n');
 }
 

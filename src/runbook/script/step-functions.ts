@@ -30,7 +30,8 @@ function restartOf({ command, staysDown }: RunbookCommand, step: RunbookStep): s
   const daemon = (controlIn(command, 'start') ?? controlIn(command, 'stop'))?.daemon;
   const starts = commandsOf(step).flatMap((each) => controlIn(each.command, 'start') ?? []);
   const { options } = starts.find((each) => each.daemon === daemon) ?? {};
-  return staysDown || options?.includes('rollback') ? 'never' : options;
+  const isDiscarding = options !== undefined && commandsOf(step).some(({ discards }) => discards);
+  return staysDown || isDiscarding ? 'never' : options;
 }
 
 function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection): string {
@@ -39,13 +40,13 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   const firstChange = commands.findIndex((it) => it.changes);
   const isResult = section !== 'preconditions' && !changes && commands.indexOf(each) > firstChange;
   // A process that was told to stop ends within seconds.
-  const isLong = isResult && !command.startsWith('pgrep');
+  const isLong = isResult && each.awaitsStopOf === undefined;
   const that = checksHost ? undefined : (each.checks ?? step.checks);
   const next = commands[commands.indexOf(each) + 1];
   const previous = commands[commands.indexOf(each) - 1];
   const started = changes ? controlIn(command, 'start') : undefined;
   const restart = restartOf(each, step);
-  const holds = command.includes('-safemode enter') && commands.some((it) => it.always);
+  const holds = each.blocksWrites && commands.some((it) => it.always);
   const options = {
     // Of several commands that establish one thing, the last reports it.
     [next !== undefined && (next.checks ?? step.checks) === that ? 'towards' : 'that']: that && quotedText(that),
@@ -60,7 +61,7 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
     starts: started?.daemon,
     passes: started?.options && quotedText(started.options),
     restart: changes && restart && quotedText(restart),
-    moves: changes && /-failover |-transitionTo(Active|Standby)/.test(command) && 'yes',
+    moves: each.movesActive && 'yes',
     repeats: each.repeatsPrevious && 'yes',
     aside: setsAside && quotedText(setsAside.name),
     within: setsAside && quotedText(setsAside.within),
