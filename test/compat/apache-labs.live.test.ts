@@ -8,13 +8,20 @@ import { APACHE_LABS, releasesIn } from './apache-labs.mjs';
 import { filesOf, keysOf, releasesWith, root } from './releases.js';
 import { runLine } from './surface.mjs';
 
+test.each(releasesWith('readdress'))('the readdress fault of release $name is listed', async (release) => {
+  const { dir, expected } = filesOf(release, 'readdress');
+  const { out } = await runLine(root, dir, 'cp in-force.json lab/faults && halab status --dir lab --json');
+  expect(expected.faults).toMatchObject([{ fault: { type: 'readdress' } }]);
+  expect(JSON.parse(out).faults).toMatchObject(expected.faults);
+});
+
 describe.each(Object.keys(APACHE_LABS))('the %s lab', (archive) => {
   test.each(releasesWith(archive))('of release $name keeps its plan and releases, and is wiped', async (release) => {
     const { dir, expected } = filesOf(release, archive);
     const run = (line: string) => runLine(root, dir, `JAVA_HOME=$PWD/no-java ${line} --dir lab`);
     const plan = () => JSON.parse(readFileSync(join(dir, 'lab/lab.json'), 'utf8'));
     const stored = plan();
-    expect(stored.version).toBe(3);
+    expect(stored.version).toBe(archive === 'readdress' ? 2 : 3);
     // `shell` reads the topology again and stores the plan.
     expect(await run('halab shell -c true')).toMatchObject({ code: 0 });
     expect(plan()).toMatchObject(stored);

@@ -48,7 +48,16 @@ async function recordUpgrade(must) {
   return { query: await must(query), ...(await stop(must, ['/before', '/during'])) };
 }
 
+/** `down` removes the record of faults. It remains when halab is upgraded while the lab runs. */
+async function recordReaddress(must) {
+  await must(UP);
+  await must('halab net readdress m3 --old refusing --dir lab && cp lab/faults/in-force.json .');
+  const { faults } = JSON.parse(await must('halab status --dir lab --json'));
+  return { faults, ...(await stop(must, [])) };
+}
+
 export const APACHE_LABS = {
+  readdress: { needs: 'net readdress', record: recordReaddress },
   kerberos: { needs: 'up --kerberos', record: recordKerberos },
   upgrade: { needs: 'restart --hadoop <>', record: recordUpgrade },
 };

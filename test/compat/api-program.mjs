@@ -68,6 +68,7 @@ async function useLab(lab) {
   found.wipe = await lab.disk.wipe('dn3');
   found.expire = await lab.expire('zkfc');
   found.unknownTarget = await failureOf(lab.kill('no-such-role'));
+  found.readdress = await failureOf(lab.net.readdress('dn3'));
   found.badDuration = await failureOf(lab.disk.slow('dn1', 'soon'));
   return found;
 }

@@ -67,6 +67,16 @@ const WITHOUT_LAB = [
   'halab dash --sim --seed 1 --once',
   'halab predict configs/book --hadoop 3.4 --namespace-size 1M --edit-rate 1k --failure active-killed --runs 1 --json',
   `halab explain <(printf '${FAILED_START}\\n' 1 7) --json`,
+  'halab help --all',
+  'halab bugs',
+  'halab bugs --hadoop 3.3.6 --zookeeper 3.8.4 --json',
+  'halab bugs HDFS-16689 --json',
+  'halab bugs no-such-bug # fails',
+  'halab predict configs/observer-reads --findings --hadoop 3.3.6 --zookeeper 3.8.4 --json',
+  'halab runbook rolling-upgrade --downgrade --json',
+  'halab runbook hand-over --cluster configs/book --script hand-over.sh && bash hand-over.sh --help',
+  'bash hand-over.sh --no-such-option # fails',
+  'halab runbook hand-over --cluster configs/book --ansible play && test -f play/playbook.yml -a -f play/inventory.yml',
 ];
 
 const WITH_LAB = [
@@ -109,6 +119,7 @@ const WITH_LAB = [
   'halab start jn3 --dir lab --json',
   'halab restart jn3 --dir lab --json',
   'halab stop jn3 --dir lab --json',
+  'halab disk copy jn1 jn3 --dir lab --json',
   'halab disk wipe jn3 --dir lab --json',
   'halab net delay m2 m3 1ms --for 10m --dir lab --json',
   'halab disk slow zk3 1ms --dir lab --json',

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
-import { filesOf, root, sampledReleases } from './releases.js';
+import { filesOf, releases, root, sampledReleases } from './releases.js';
 import { runLine } from './surface.mjs';
 
 /** Returns the unpacked lab, without its recordings, which a wipe keeps. */
@@ -24,14 +24,13 @@ function labOf(release, { expect, onTestFinished }) {
   return { reads: Object.entries(expected.reads), must, wipe };
 }
 
-describe.each(sampledReleases)('a lab of release $name', (release) => {
-  test('starts with its data, fails over, and is wiped completely', async (context) => {
+describe.each(releases)('a lab of release $name', (release) => {
+  test('starts with its data, and is wiped completely', async (context) => {
     const { reads, must, wipe } = labOf(release, context);
     await must('halab up --dir lab --timeout 240');
     context.expect(reads.length).toBeGreaterThanOrEqual(2);
     for (const [line, text] of reads) context.expect(await must(line)).toContain(text);
-    await must('halab kill-active --dir lab');
-    await must('rm -r lab/runs');
+    if (sampledReleases.includes(release)) await must('halab kill-active --dir lab && rm -r lab/runs');
     await wipe();
   });
 

@@ -67,6 +67,15 @@ const FAULTS = [
   'hold safe-mode',
 ];
 
+const STORM = `drill: storm
+title: Random faults
+lesson: Their replay is a stored file.
+steps:
+  - {storm: {every: 1s, longest: 1s}, for: 20s}
+expect:
+  - acknowledged: {atLeast: 1}
+`;
+
 /** Calls `work` with a new directory that has the release's configs/, and a function that runs a line there. */
 async function inScratch(work) {
   const cwd = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'halab-release-')));
@@ -226,6 +235,11 @@ async function recordFiles(cwd, run, commands) {
     // Its first line is the relative path of the release's schema.
     const template = join(cwd, 'drills/template.yaml');
     fs.writeFileSync(template, fs.readFileSync(template, 'utf8').replace(/=.*/, '=schema.json'));
+    if (commands.includes('show --drill <>')) {
+      fs.writeFileSync(join(cwd, 'storm.yaml'), STORM);
+      await must('halab drill run storm.yaml --sim --seed 1 --record --dir lab');
+      await must('halab show latest --dir lab --drill drills/replay-of-a-storm.yaml');
+    }
     const files = fs.readdirSync(join(cwd, 'drills'), { recursive: true });
     for (const file of files.filter((path) => path.endsWith('.yaml'))) {
       const { steps, expectations, ...drill } = JSON.parse(await must(`halab drill show drills/${file} --json`));

@@ -127,7 +127,9 @@ export async function idsOf(load) {
   // Older releases have no catalogue.
   const { CATALOGUE = {} } = await load('conditions/catalogue.js').catch(() => ({}));
   const { RUNBOOK_IDS } = await load('runbook/file.js');
+  const { bugIds = () => [] } = await load('bugs/catalogue.js').catch(() => ({}));
   return [
+    ...bugIds().map((id) => `bug ${id}`),
     ...FINDING_IDS.map((id) => `check ${id}`),
     ...new Set([...RULES, slowActivation({ growth: [] })].map(({ id }) => `predict ${id}`)),
     ...Object.keys(CATALOGUE).map((id) => `condition ${id}`),
