@@ -1,4 +1,5 @@
 #!/bin/sh
 # As Hadoop's. The program is src/tools/hadoop/start-dfs.ts.
-here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
-exec node "$here/../run.mjs" start-dfs "$@"
+here=${0%/*}
+[ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] || here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
+exec node "$here/../run.cjs" start-dfs "$@"

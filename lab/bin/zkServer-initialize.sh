@@ -1,4 +1,5 @@
 #!/bin/sh
 # As ZooKeeper's. The program is src/tools/zookeeper/zk-initialize.ts.
-here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
-exec node "$here/../run.mjs" zk-initialize "$@"
+here=${0%/*}
+[ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] || here=$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")
+exec node "$here/../run.cjs" zk-initialize "$@"

@@ -1,14 +1,13 @@
 /**
- * Packs the compiled programs (dist/cli) into few files (dist/bundle): a lab starts thirteen processes at once, and
+ * Packs the programs into few files (dist/bundle): a lab starts thirteen processes at once, and
  * loading some 150 modules each is most of what a start costs. What we wrote is not minified, so that a stack
- * still tells. Run by lab/setup.mjs and `npm run build`.
+ * still tells. Run by lab/setup.mjs.
  */
 import { copyFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
-import { copyDeclarations } from './declarations.mjs';
 import { keepEarlierChunks } from './earlier-chunks.mjs';
 import { bundledLicenses } from './licenses.mjs';
 import { buildPage } from './page.mjs';
@@ -19,31 +18,31 @@ const dist = process.argv[2] ?? join(root, 'dist');
 
 /** What a user runs, and what a process of ours is told to run. */
 const PROGRAMS = {
-  index: 'index.js',
-  main: 'cli/main.js',
-  role: 'tools/daemon/role.js',
-  cleanup: 'tools/daemon/cleanup.js',
-  'jvm-relay': 'tools/daemon/jvm-relay.js',
-  hadoop: 'tools/hadoop/hadoop.js',
-  hdfs: 'tools/hadoop/hdfs.js',
-  jps: 'tools/hadoop/jps.js',
-  'lab-docker': 'tools/hosts/lab-docker.js',
-  'lab-fence': 'tools/hosts/lab-fence.js',
-  'lab-ps': 'tools/hosts/processes/main.js',
-  'lab-scp': 'tools/hosts/lab-scp.js',
-  'lab-ssh': 'tools/hosts/lab-ssh.js',
-  'start-dfs': 'tools/hadoop/start-dfs.js',
-  'stop-dfs': 'tools/hadoop/stop-dfs.js',
-  'zk-cleanup': 'tools/zookeeper/zk-cleanup.js',
-  'zk-cli': 'tools/zookeeper/zk-cli.js',
-  'zk-initialize': 'tools/zookeeper/zk-initialize.js',
-  'zk-server': 'tools/zookeeper/zk-server.js',
-  'zk-snapshot': 'tools/zookeeper/zk-snapshot.js',
-  'zk-snapshot-compare': 'tools/zookeeper/zk-snapshot-compare.js',
-  'zk-txn-log': 'tools/zookeeper/zk-txn-log.js',
-  worker: 'campaign/worker.js',
-  'drill-worker': 'api/drill-worker.js',
-  'predict-worker': 'predict/predict-worker.js',
+  index: 'index.ts',
+  main: 'cli/main.ts',
+  role: 'tools/daemon/role.ts',
+  cleanup: 'tools/daemon/cleanup.ts',
+  'jvm-relay': 'tools/daemon/jvm-relay.ts',
+  hadoop: 'tools/hadoop/hadoop.ts',
+  hdfs: 'tools/hadoop/hdfs.ts',
+  jps: 'tools/hadoop/jps.ts',
+  'lab-docker': 'tools/hosts/lab-docker.ts',
+  'lab-fence': 'tools/hosts/lab-fence.ts',
+  'lab-ps': 'tools/hosts/processes/main.ts',
+  'lab-scp': 'tools/hosts/lab-scp.ts',
+  'lab-ssh': 'tools/hosts/lab-ssh.ts',
+  'start-dfs': 'tools/hadoop/start-dfs.ts',
+  'stop-dfs': 'tools/hadoop/stop-dfs.ts',
+  'zk-cleanup': 'tools/zookeeper/zk-cleanup.ts',
+  'zk-cli': 'tools/zookeeper/zk-cli.ts',
+  'zk-initialize': 'tools/zookeeper/zk-initialize.ts',
+  'zk-server': 'tools/zookeeper/zk-server.ts',
+  'zk-snapshot': 'tools/zookeeper/zk-snapshot.ts',
+  'zk-snapshot-compare': 'tools/zookeeper/zk-snapshot-compare.ts',
+  'zk-txn-log': 'tools/zookeeper/zk-txn-log.ts',
+  worker: 'campaign/worker.ts',
+  'drill-worker': 'api/drill-worker.ts',
+  'predict-worker': 'predict/predict-worker.ts',
 };
 /** Native code beside them, or sloppy-mode code: these stay where npm put them. */
 const EXTERNAL = ['level', 'classic-level', 'blessed'];
@@ -73,7 +72,7 @@ const bundle = await rolldown({
       },
     },
   ],
-  input: Object.fromEntries(Object.entries(PROGRAMS).map(([name, path]) => [name, join(dist, path)])),
+  input: Object.fromEntries(Object.entries(PROGRAMS).map(([name, path]) => [name, join(root, 'src', path)])),
   platform: 'node',
   external: EXTERNAL,
   // A module that one program loads late and another at once stays in the chunk of the latter: as it should.
@@ -82,7 +81,7 @@ const bundle = await rolldown({
 // CommonJS, since Node loads it with less ado: no resolving of URLs, no facade for each of its own modules.
 const to = join(dist, '.bundle');
 rmSync(to, { recursive: true, force: true });
-const page = buildPage(root, dist, to);
+const page = buildPage(root, to);
 const { output } = await bundle.write({
   dir: to,
   format: 'cjs',
@@ -105,7 +104,6 @@ const nodeCheck = "require('../../lab/node-version.cjs').throwIfUnsupported();\n
 writeFileSync(join(to, 'index.js'), `${nodeCheck}const api = require('./load.js')('./index-program.js');\n${entry}`);
 const bundled = [...output.flatMap(({ moduleIds }) => moduleIds), ...(await page)];
 writeFileSync(join(to, 'THIRD-PARTY-LICENSES.txt'), bundledLicenses(bundled));
-copyDeclarations(dist, join(dist, 'types'));
 
 keepEarlierChunks(join(root, 'dist', 'bundle'), to);
 

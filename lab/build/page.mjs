@@ -8,10 +8,10 @@ const OUTPUT = { format: 'iife', comments: false, minify: true };
 
 /** commander uses files and child processes only for executable subcommands, which halab does not have. */
 const COMMANDER_SHIMS = {
-  'node:child_process': 'unavailable.js',
-  'node:events': 'events.js',
-  'node:fs': 'unavailable.js',
-  'node:process': 'process.js',
+  'node:child_process': 'unavailable.ts',
+  'node:events': 'events.ts',
+  'node:fs': 'unavailable.ts',
+  'node:process': 'process.ts',
 };
 
 /** A browser cannot load a module later, so an import that is not bundled must fail the build. */
@@ -27,19 +27,19 @@ export function buildPageScript(input, file) {
   return build({ input, transform: { inject }, onLog, output: { ...OUTPUT, file } });
 }
 
-function buildWorker(root, dist, to) {
-  const shim = (name) => join(dist, 'learn/page/worker/shims', name);
+function buildWorker(root, to) {
+  const shim = (name) => join(root, 'src/learn/page/worker/shims', name);
   const alias = {
-    'node:buffer': shim('buffer.js'),
-    'node:crypto': shim('crypto.js'),
-    'node:module': shim('module.js'),
+    'node:buffer': shim('buffer.ts'),
+    'node:crypto': shim('crypto.ts'),
+    'node:module': shim('module.ts'),
     'node:path': 'pathe',
-    'node:zlib': shim('zlib.js'),
+    'node:zlib': shim('zlib.ts'),
   };
   const inject = {
-    Buffer: [shim('buffer.js'), 'Buffer'],
-    process: [shim('globals.js'), 'process'],
-    setImmediate: [shim('globals.js'), 'setImmediate'],
+    Buffer: [shim('buffer.ts'), 'Buffer'],
+    process: [shim('globals.ts'), 'process'],
+    setImmediate: [shim('globals.ts'), 'setImmediate'],
   };
   // Only commander gets these, so that any other import of them still fails the build.
   const forCommander = {
@@ -51,7 +51,7 @@ function buildWorker(root, dist, to) {
   };
   return build({
     cwd: root,
-    input: join(dist, 'learn/page/worker/main.js'),
+    input: join(root, 'src/learn/page/worker/main.ts'),
     platform: 'browser',
     plugins: [forCommander],
     resolve: { alias },
@@ -63,10 +63,10 @@ function buildWorker(root, dist, to) {
 }
 
 /** Writes the scripts and their licences to `to`. Resolves with the ids of the bundled modules. */
-export async function buildPage(root, dist, to) {
+export async function buildPage(root, to) {
   // The page's script has its own tsconfig.json, because only it may use the DOM.
   const input = join(root, 'src/learn/page/browser/main.ts');
-  const results = await Promise.all([buildPageScript(input, join(to, 'course-page.js')), buildWorker(root, dist, to)]);
+  const results = await Promise.all([buildPageScript(input, join(to, 'course-page.js')), buildWorker(root, to)]);
   const moduleIds = results.flatMap(({ output }) => output[0].moduleIds);
   writeFileSync(join(to, 'course-licenses.txt'), bundledLicenses(moduleIds));
   return moduleIds;

@@ -1,21 +1,20 @@
 /**
- * What `npm start` and `npm test` do before anything else: install the packages that package-lock.json names and
- * compile src/ into dist/ and its programs into dist/bundle/, each only when it is needed. Plain Node, since nothing is
- * installed yet. Leaves everything else to npm and tsc.
+ * Installs the packages and builds, each only when needed. It is plain Node, because nothing is installed yet.
+ * With --minimal, as in `npm start`, it makes only the programs in dist/bundle. Otherwise it also installs the tools,
+ * and writes the modules that tests import and the type declarations.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { copyDeclarations } from './declarations.mjs';
 import { repairGlobalGitInstall } from './global-git-install.mjs';
-import { errorCodeIn, remedyFor } from './npm-errors.mjs';
+import { install, isInstalled } from './packages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const buildStamp = join(root, 'dist', '.halab-sources');
-
-/** Overrides what `prepare` inherits from an outer `npm install --global`, `--omit=dev` or `npm pack --dry-run`. */
-const IN_THIS_CHECKOUT = ['--global=false', '--location=project', '--include=dev', '--dry-run=false'];
+const isMinimal = process.argv.includes('--minimal');
 
 function fail(message, remedy) {
   process.stderr.write(`halab setup: ${message}\n  ${remedy}\n`);
@@ -33,36 +32,8 @@ function run(command, args, remedy) {
   if (result.status !== 0) fail(`${command} ${args.join(' ')} exited with ${result.status ?? result.signal}`, remedy);
 }
 
-function install() {
-  process.stderr.write('halab setup: installing packages (npm ci) ...\n');
-  const args = ['ci', ...IN_THIS_CHECKOUT, '--no-audit', '--no-fund', '--loglevel=error', '--json'];
-  const { error, status, signal, stdout } = spawnSync('npm', args, {
-    cwd: root,
-    env: { ...process.env, HALAB_INSTALLING: root },
-    stdio: ['ignore', 'pipe', 2],
-    encoding: 'utf8',
-    shell: process.platform === 'win32',
-  });
-  if (error?.code === 'ENOENT') fail('npm is not on the PATH', 'Install npm, which comes with Node.');
-  if (error) fail(`cannot run npm: ${error.message}`, remedyFor(error.code));
-  if (status === 0) return;
-  const code = errorCodeIn(stdout);
-  fail(`npm ci exited with ${status ?? signal}${code === undefined ? '' : ` (${code})`}`, remedyFor(code));
-}
-
 function read(path) {
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
-}
-
-/** True when npm's own record of what it installed has every package of package-lock.json that this machine needs. */
-function installed() {
-  const record = read(join(root, 'node_modules', '.package-lock.json'));
-  if (record === undefined) return false;
-  const have = JSON.parse(record).packages;
-  const want = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages;
-  return Object.entries(want).every(
-    ([path, { version, optional }]) => path === '' || optional || have[path]?.version === version,
-  );
 }
 
 /**
@@ -92,23 +63,31 @@ if (process.env.HALAB_INSTALLING === root) process.exit(0);
 
 repairGlobalGitInstall(root);
 
-if (!installed()) install();
+if (!isInstalled(root, isMinimal)) {
+  process.stderr.write('halab setup: installing packages (npm ci) ...\n');
+  const failure = install(root, isMinimal);
+  if (failure !== undefined) fail(...failure);
+}
 
 const sources = sourcesDigest();
-if (read(buildStamp) !== sources) {
+const isBuilt = () => read(buildStamp) === sources && (isMinimal || existsSync(join(root, 'dist', 'types')));
+if (!isBuilt()) {
   process.stderr.write('halab setup: compiling ...\n');
   // Beside, then swapped: whoever runs from dist/ meanwhile finds it whole.
   const fresh = join(root, '.cache', `dist-${process.pid}`);
   const old = `${fresh}.old`;
-  // Whether the types agree is the tests' affair (test/tidy), and two thirds of the time.
-  run(
-    process.execPath,
-    [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.json', '--noCheck', '--outDir', fresh],
-    'Compilation failed. See the errors above.',
-  );
+  if (!isMinimal) {
+    // Whether the types agree is the tests' affair (test/tidy), and two thirds of the time.
+    run(
+      process.execPath,
+      [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.json', '--noCheck', '--outDir', fresh],
+      'Compilation failed. See the errors above.',
+    );
+    copyDeclarations(fresh, join(fresh, 'types'));
+  }
   run(process.execPath, [join(root, 'lab', 'build', 'bundle.mjs'), fresh], 'Bundling failed. See the errors above.');
   writeFileSync(join(fresh, '.halab-sources'), sources);
-  if (read(buildStamp) === sources) {
+  if (isBuilt()) {
     // Another command was first with the same: what already runs from there finds its files by their names.
     rmSync(fresh, { recursive: true });
   } else {

@@ -34,6 +34,7 @@ function _halab_adopt_all {
   [[ $1 == */* ]] || return 0
   set -f
   # Not the positional parameters, which bash 3.2 copies for each call of a function.
+  # shellcheck disable=SC2206
   local -a words=($1)
   set --
   [[ $options == *f* ]] || set +f
@@ -48,7 +49,7 @@ function _halab_adopt_all {
     esac
     assigned=
     case $word in
-      \$[A-Za-z_{]*/*)
+      \$[A-Za-z_\{]*/*)
         name=${word%%/*} name=${name//[\$\{\}]/} value=_halab_value_$name
         [[ $name == [!A-Za-z_]* || $name == *[!A-Za-z0-9_]* ]] || _halab_adopt "${!value-${!name-}}/${word#*/}"
         ;;
@@ -72,11 +73,13 @@ function _halab_read_script {
   _halab_trap=-
   if [[ -n ${HALAB_REMOTE-} || $text == *[!A-Z_]PATH=* || $text == PATH=* ]]; then
     set -T
+    # shellcheck disable=SC2089
     _halab_trap='{ _halab_keep_path "$_"; } 2> /dev/null'
   fi
 }
 
 # The DEBUG trap runs before each command. Its last argument restores $_, and its redirection hides it from `set -x`.
+# shellcheck disable=SC2064,SC2090
 if [[ $- == *i* ]]; then
   function _halab_typed { _halab_adopt_all "$1" && _halab_keep_path; }
   [[ -n $(trap -p DEBUG) ]] || trap '{ _halab_typed "$BASH_COMMAND" "$_"; } 2> /dev/null' DEBUG

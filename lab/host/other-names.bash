@@ -7,7 +7,7 @@ function _halab_pid_file {
   case $name in
     zookeeper_server.pid) _halab_other=$_halab_home/zookeeper/$name ;;
     hadoop-*-*node.pid | hadoop-*-zkfc.pid)
-      _halab_other=$pids/hadoop-*-${name##*-}
+      _halab_other="$pids/hadoop-*-${name##*-}"
       [[ ! -e $pids/$name ]] && _halab_find "$_halab_other" || _halab_other=$pids/$name
       ;;
     *) return 1 ;;

@@ -1,7 +1,7 @@
 /** Runs the drill of a known bug on Apache's daemons. */
 import { LabError } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
-import type { Bug } from '../bugs/bug.js';
+import type { BugWithDrill } from '../bugs/bug.js';
 import type { WorkaroundCost } from '../bugs/cost.js';
 import { outcomeOf, type BugOutcome } from '../bugs/outcome.js';
 import { PRODUCTS } from '../cluster/plan/releases.js';
@@ -28,7 +28,7 @@ export interface BugRun extends BugOutcome {
 }
 
 /** Rejects LabError `USAGE`, or as `runLive` does. */
-export async function reproduceBug(bug: Bug, options: ReproduceOptions): Promise<BugRun> {
+export async function reproduceBug(bug: BugWithDrill, options: ReproduceOptions): Promise<BugRun> {
   const { id, product } = bug;
   const { workaround = false } = options;
   const choice = options.runtimes?.[product] ?? bug.proof.affected;

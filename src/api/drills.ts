@@ -1,8 +1,9 @@
 /** The drills that ship with the lab, and those of a user: found by name or by file. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { packageRoot } from '../config/package-root.js';
+import { yamlNamesIn } from '../config/yaml-names.js';
 import type { Drill } from '../drill/file/drill.js';
 import { readDrill } from '../drill/file/read.js';
 import { nearestWord } from '../base/nearest.js';
@@ -12,16 +13,9 @@ export const drillsDir = join(packageRoot, 'lab', 'drills');
 const kerberosDir = join(drillsDir, 'kerberos');
 
 /** The names of those that need no Java, sorted. */
-export const shippedDrills = (): readonly string[] => drillsIn(drillsDir);
-export const kerberosDrills = (): readonly string[] => drillsIn(kerberosDir);
+export const shippedDrills = (): readonly string[] => yamlNamesIn(drillsDir);
+export const kerberosDrills = (): readonly string[] => yamlNamesIn(kerberosDir);
 export const allBundledDrills = (): readonly string[] => [...shippedDrills(), ...kerberosDrills()];
-
-function drillsIn(directory: string): readonly string[] {
-  return readdirSync(directory)
-    .filter((name) => name.endsWith('.yaml'))
-    .map((name) => name.slice(0, -'.yaml'.length))
-    .sort();
-}
 
 /** The failures that matter to an HDFS client. */
 const CLIENT_DRILLS: readonly string[] = [

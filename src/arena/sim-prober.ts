@@ -1,7 +1,7 @@
 /** Probes a simulated lab as cluster/probe.ts probes a live one: the roles' answers, plus processes and faults. */
 import { mappedRoles, type MappedRole } from '../base/cluster-map.js';
 import { credentialsOf } from '../cluster/plan/election-auth.js';
-import { withTroubles, type TroubleSources } from '../cluster/role-troubles.js';
+import { withTroubles, type TroubleSources } from '../cluster/diagnosis/role-troubles.js';
 import { clientProblemsOf } from '../config/hadoop/client-problems.js';
 import type { Host } from '../host/host.js';
 import type { ClusterState, RoleState } from '../observe/cluster-state.js';

@@ -1,5 +1,5 @@
-/** The events, logs and disks from which cluster/role-troubles.ts explains a simulated lab. */
-import type { RoleStopped, TroubleSources } from '../cluster/role-troubles.js';
+/** The events, logs and disks from which cluster/diagnosis/role-troubles.ts explains a simulated lab. */
+import type { RoleStopped, TroubleSources } from '../cluster/diagnosis/role-troubles.js';
 import { DirectoryNode, FileNode } from '../host/sim/file-system.js';
 import type { Complaint } from '../logs/problems/last-words.js';
 import type { SimLab } from './sim-lab.js';

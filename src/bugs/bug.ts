@@ -22,15 +22,12 @@ export interface Workaround {
   readonly cost: WorkaroundCost;
   /** Whether it has steps of its own, which can be a repair after the bug has occurred. */
   readonly hasSteps: boolean;
-  /** The bug's drill with the workaround applied, and with the steps and expectations that show its cost. */
-  readonly drill: Drill;
-  /** The purpose of each of that drill's expectations. */
-  readonly purposes: readonly Purpose[];
 }
 
 export interface Bug extends Ranked {
   /** Apache's issue key, or a descriptive name if `foundBy` is set. */
   readonly id: string;
+  readonly file: string;
   readonly product: BugProduct;
   /** The trigger, and then the effect. */
   readonly title: string;
@@ -44,7 +41,15 @@ export interface Bug extends Ranked {
   readonly workaround: Workaround | undefined;
   /** The releases on which the drill has shown the bug, and its absence. */
   readonly proof: { readonly affected: string; readonly fixed: string | undefined };
+}
+
+interface Experiment {
   readonly drill: Drill;
   /** The purpose of each of the drill's expectations. */
   readonly purposes: readonly Purpose[];
+}
+
+export interface BugWithDrill extends Bug, Experiment {
+  /** Its drill has the workaround applied, and the steps and expectations that show its cost. */
+  readonly workaround: (Workaround & Experiment) | undefined;
 }

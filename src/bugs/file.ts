@@ -5,7 +5,7 @@ import { refuse, refuseWord, type Place } from '../drill/file/reading.js';
 import { listOf, mapOf, may, must, object, turned, word, type ObjectOf, type ValueOf } from '../drill/file/shape.js';
 import { steps } from '../drill/file/steps.js';
 import { text } from '../drill/file/words.js';
-import { BUG_PRODUCTS, PURPOSES, type Bug, type Purpose } from './bug.js';
+import { BUG_PRODUCTS, PURPOSES, type Bug, type BugWithDrill, type Purpose } from './bug.js';
 import { exposure, isExposedByDefault } from './exposure.js';
 import { type BugScope, HARMS } from './rank.js';
 import { releases, statusOf } from './releases.js';
@@ -43,7 +43,8 @@ const workaroundShape = object('a workaround', {
   before: may(insertedSteps, 'Steps to insert before a named step.'),
 });
 
-const bugShape = object('a bug', {
+/** These precede `drill` in a file. */
+const ENTRY_FIELDS = {
   id: must(drill.shape, "Apache's issue key, or a descriptive name."),
   product: must(word('product', BUG_PRODUCTS), 'The product that has the bug.'),
   title,
@@ -62,6 +63,10 @@ const bugShape = object('a bug', {
     }),
     'The releases that the drill has run on.',
   ),
+};
+
+const bugShape = object('a bug', {
+  ...ENTRY_FIELDS,
   drill: must(object('a drill', EXPERIMENT_FIELDS), 'The cluster, workload and steps that provoke it.'),
   trigger: must(expectations, 'These pass if the run has reached the situation in which the bug occurs.'),
   symptom: must(expectations, 'These pass if it has occurred.'),
@@ -70,31 +75,47 @@ const bugShape = object('a bug', {
 
 const oneLine = (lines: string): string => lines.trim().replace(/\s*\n/g, ' ');
 
+function entryOf(given: ObjectOf<typeof ENTRY_FIELDS>, file: string): Bug {
+  const { id, product, title, foundBy, harm, releases, exposedBy = [], signature = [], workaround, proof } = given;
+  const { verified, unverified } = workaround?.cost ?? {};
+  return {
+    ...{ id, product, title, description: oneLine(given.description), foundBy, harm, scope: scopeOf(given) },
+    ...{ file, releases, exposedBy, signature },
+    workaround: workaround && {
+      text: oneLine(workaround.text),
+      cost: { verified: verified ? oneLine(verified) : null, unverified: unverified ? oneLine(unverified) : null },
+      hasSteps: workaround.before !== undefined,
+    },
+    proof: { affected: proof.affected, fixed: proof.fixed },
+  };
+}
+
+/** `check`, `predict` and `explain` read the whole catalogue, and need none of its drills. */
+export const parseWithoutDrill = (source: string, file: string): Bug =>
+  entryOf(parseShaped(source.replace(/^drill:.*/ms, ''), file, object('a bug', ENTRY_FIELDS)), file);
+
 /** Throws LabError `BAD_DRILL` with the file, line and key of each mistake. */
-export function parseBug(source: string, file: string): Bug {
-  const shape = turned(bugShape, (given, place, node): Bug => {
-    const { id, product, foundBy, exposedBy = [], workaround } = given;
-    const description = oneLine(given.description);
-    const named = { drill: id, title: given.title, lesson: description };
+export function parseBug(source: string, file: string): BugWithDrill {
+  const shape = turned(bugShape, (given, place, node): BugWithDrill => {
+    const { workaround } = given;
+    const entry = entryOf(given, file);
+    const named = { drill: entry.id, title: entry.title, lesson: entry.description };
     const expect = PURPOSES.flatMap((purpose) => given[purpose]);
     const purposes = PURPOSES.flatMap((purpose) => given[purpose].map(() => purpose));
-    const { verified, unverified, expect: ofCost = [] } = workaround?.cost ?? {};
+    const ofCost = workaround?.cost.expect ?? [];
     const drillFrom = (parts: Experiment, added: readonly Expectation[] = []): Drill => ({
       file,
       ...drillOf({ ...parts, ...named, expect: [...expect, ...added] }, place, node),
     });
     checkProof(given, place, node);
     return {
-      ...{ id, product, title: given.title, description, foundBy, harm: given.harm, scope: scopeOf(given) },
-      ...{ releases: given.releases, exposedBy, signature: given.signature ?? [] },
-      workaround: workaround && {
-        text: oneLine(workaround.text),
-        cost: { verified: verified ? oneLine(verified) : null, unverified: unverified ? oneLine(unverified) : null },
-        hasSteps: workaround.before !== undefined,
-        drill: drillFrom(withWorkaround(given.drill, workaround, place), ofCost),
-        purposes: [...purposes, ...ofCost.map((): Purpose => 'cost')],
-      },
-      proof: { affected: given.proof.affected, fixed: given.proof.fixed },
+      ...entry,
+      workaround: workaround &&
+        entry.workaround && {
+          ...entry.workaround,
+          drill: drillFrom(withWorkaround(given.drill, workaround, place), ofCost),
+          purposes: [...purposes, ...ofCost.map((): Purpose => 'cost')],
+        },
       drill: drillFrom(given.drill),
       purposes,
     };
@@ -102,7 +123,7 @@ export function parseBug(source: string, file: string): Bug {
   return parseShaped(source, file, shape);
 }
 
-const scopeOf = ({ needs, releases: { fixed }, exposedBy = [] }: ValueOf<typeof bugShape>): BugScope =>
+const scopeOf = ({ needs, releases: { fixed }, exposedBy = [] }: ObjectOf<typeof ENTRY_FIELDS>): BugScope =>
   needs ?? (fixed.length === 0 && isExposedByDefault(exposedBy) ? 'every-cluster' : 'specific');
 
 function checkProof(given: ValueOf<typeof bugShape>, place: Place, node: unknown): void {

@@ -1,6 +1,6 @@
 /** What a run of a bug's drill shows. */
 import type { ExpectationResult, RunResult } from '../report/result.js';
-import type { Bug, Purpose } from './bug.js';
+import type { BugWithDrill, Purpose } from './bug.js';
 
 export interface BugOutcome {
   /**
@@ -23,7 +23,7 @@ const textsOf = (observed: readonly Observed[]): readonly string[] =>
 
 const NO_FINDINGS = { otherFailures: [], costEvidence: [] };
 
-export function outcomeOf({ purposes }: Pick<Bug, 'purposes'>, run: RunResult): BugOutcome {
+export function outcomeOf({ purposes }: Pick<BugWithDrill, 'purposes'>, run: RunResult): BugOutcome {
   const stepErrors = new Set([run.error, ...run.steps.map(({ error }) => error)].flatMap((error) => error ?? []));
   if (stepErrors.size > 0) return { verdict: 'trigger-missed', evidence: [...stepErrors], ...NO_FINDINGS };
   const observed = inDrillOrder(run);

@@ -2,7 +2,7 @@
 import { releaseText } from '../cluster/plan/releases.js';
 import { expectationText, stepText } from '../drill/runner/words.js';
 import { TextPage, type TextStyle, type Tone } from '../report/text-page.js';
-import type { Bug } from './bug.js';
+import type { Bug, BugWithDrill } from './bug.js';
 import { costTexts, type WorkaroundCost } from './cost.js';
 import { exposureText } from './exposure.js';
 import type { BugOutcome } from './outcome.js';
@@ -32,7 +32,7 @@ export function bugJson(bug: Bug, version?: string): object {
     workaround: bug.workaround?.text ?? null,
     workaroundCost: bug.workaround?.cost ?? null,
     proof: { affected: proof.affected, fixed: proof.fixed ?? null },
-    file: bug.drill.file,
+    file: bug.file,
     ...(version !== undefined && { release: version, status: statusOf(bug, version) }),
   };
 }
@@ -52,7 +52,7 @@ export interface BugPageOptions {
   readonly verbose: boolean;
 }
 
-export function bugPage(bug: Bug, { style, version, verbose }: BugPageOptions): string {
+export function bugPage(bug: BugWithDrill, { style, version, verbose }: BugPageOptions): string {
   const { id, product, releases, proof, workaround, drill } = bug;
   const page = new TextPage(style);
   page.paragraph([`${id}: `, 'strong'], [bug.title, 'strong']);

@@ -190,7 +190,7 @@ async function reopen(
   const isOld = !hasRecord(lab.dir);
   // Somebody may have removed a part of it.
   await makeDirectories(changed, described, lab.plan.hosts);
-  (await import('./escaped-directories.js')).moveEscapedDirectories(lab, described);
+  (await import('./migrations/escaped-directories.js')).moveEscapedDirectories(lab, described);
   if (isOld) registerLab(lab.dir, lab.env);
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);

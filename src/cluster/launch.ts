@@ -17,7 +17,7 @@ import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './run
 import { byRuntime, runtimeOf } from './runtime/select.js';
 import { startArguments } from './upgrade/progress.js';
 import { prepareHostFiles } from './host-conf/before-start.js';
-import { moveTaggedVolumes } from './tagged-volumes.js';
+import { moveTaggedVolumes } from './migrations/tagged-volumes.js';
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */
 export async function prepareRoles(

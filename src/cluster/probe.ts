@@ -16,7 +16,7 @@ import { withStoredReleases, type Lab } from './lab.js';
 import { readPidFile } from './process/pid-file.js';
 import { chosenProfile, envOf, labSeenBy, mapOfPlan, rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { pssKb } from './process/processes.js';
-import { followReports } from './role-reports.js';
+import { followReports } from './diagnosis/role-reports.js';
 import { upgradesOf } from './upgrade/progress.js';
 import { pidFile } from './state/state-dir.js';
 import { userName } from './plan/surroundings.js';
@@ -73,7 +73,7 @@ export function createProber(lab: Lab): Prober {
       const silent = new Set([...processes].filter(([, { detail }]) => detail !== '').map(([id]) => id));
       const status = statusOf(lab, await observer.observe({ timeoutMs, silent }), processes, reports(), memory);
       if (!diagnoses) return status;
-      diagnosis ??= import('./diagnosis.js').then(({ createDiagnosis }) => createDiagnosis(lab));
+      diagnosis ??= import('./diagnosis/diagnosis.js').then(({ createDiagnosis }) => createDiagnosis(lab));
       return (await diagnosis)(status);
     },
     async look({ id, host }, timeoutMs = 1000) {

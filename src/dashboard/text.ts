@@ -3,7 +3,7 @@
  * form, so that a screen is tested as text.
  */
 import { printableLine } from '../base/printable.js';
-import { unicodeWidth } from './unicode-width.cjs';
+import { unicodeWidth } from '../base/unicode-text.js';
 
 /** A closed set of meanings; painters choose the colours. */
 export const STYLES = ['plain', 'dim', 'strong', 'good', 'wait', 'bad', 'mark', 'key', 'selected'] as const;
@@ -39,10 +39,13 @@ const NARROW = /^[ -~·×±–—‘’“”…›←-↔\u2500-\u25cf✓✕]*$
 /** Common Chinese characters and punctuation: two columns per code unit. */
 const WIDE = /[\u3001-\u3011\u4e00-\u9fff\uff01-\uff5e]/g;
 
+/** Whether the text can be measured and split without Unicode's tables. */
+export const hasKnownWidth = (text: string): boolean => NARROW.test(text.replace(WIDE, ''));
+
 let segmenter: Intl.Segmenter | undefined;
 
 export function graphemesOf(text: string): readonly string[] {
-  if (NARROW.test(text.replace(WIDE, ''))) return [...text];
+  if (hasKnownWidth(text)) return [...text];
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }

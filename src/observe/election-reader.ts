@@ -5,6 +5,7 @@
 import { mappedRoles, type ClusterMap, type MappedRole } from '../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
 import { hostPortText } from '../base/host-port.js';
+import { zxidText } from '../base/zxid.js';
 import type { Host } from '../host/host.js';
 import { ActiveNodeInfo } from '../wire/hadoop/gen/ha-zk-info.js';
 import { ZooKeeperClient } from '../zookeeper/client/client.js';
@@ -35,9 +36,6 @@ const SESSION_TIMEOUT_MS = 10_000;
 export function electionPaths(parent: string): readonly string[] {
   return [`${parent}/ActiveStandbyElectorLock`, `${parent}/ActiveBreadCrumb`];
 }
-
-/** A session id as ZooKeeper prints it. */
-export const sessionText = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
 
 export class ElectionReader {
   readonly #host: Host;
@@ -137,9 +135,7 @@ export class ElectionReader {
     return {
       ...(isMissing && { electionMissing: true }),
       lockHolder:
-        lock?.data == null
-          ? undefined
-          : { id: this.#roleOf(lock.data), session: sessionText(lock.stat.ephemeralOwner) },
+        lock?.data == null ? undefined : { id: this.#roleOf(lock.data), session: zxidText(lock.stat.ephemeralOwner) },
       breadcrumb: crumb?.data == null ? undefined : this.#roleOf(crumb.data),
       breadcrumbAddress: crumb?.data == null ? undefined : addressIn(crumb.data),
     };

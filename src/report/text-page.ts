@@ -1,7 +1,6 @@
 /** Builds terminal text. Every string is escaped before it is coloured, so user text cannot command the terminal. */
-import stringWidth from 'string-width';
-import wrapAnsi from 'wrap-ansi';
 import { printable } from '../base/printable.js';
+import { unicodeWidth, wrapText } from '../base/unicode-text.js';
 
 export interface TextStyle {
   /** Columns; Infinity disables wrapping. */
@@ -35,11 +34,11 @@ export class TextPage {
   /** Adds text that wraps at word boundaries, with its later lines indented to the end of `lead`. */
   paragraph(lead: Span, ...spans: readonly Span[]): void {
     const first = this.#paint([lead]);
-    const indent = stringWidth(first);
+    const indent = /^[ -~]*$/.test(first) ? first.length : unicodeWidth(first);
     const room = Math.max(20, this.style.width - indent);
     const text = this.#paint(spans);
     const wrapped =
-      room === Infinity ? text : wrapAnsi(text.replace(/(\d) (m?s)\b/g, `$1${GLUE}$2`), room).replaceAll(GLUE, ' ');
+      room === Infinity ? text : wrapText(text.replace(/(\d) (m?s)\b/g, `$1${GLUE}$2`), room).replaceAll(GLUE, ' ');
     for (const [index, line] of wrapped.split('\n').entries())
       this.#lines.push(`${index === 0 ? first : ' '.repeat(indent)}${line}`.trimEnd());
   }

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 
 const bundler = readFileSync(new URL('../../lab/build/bundle.mjs', import.meta.url), 'utf8');
 const [table] = bundler.match(/^const PROGRAMS = \{[^}]*/m);
-export const programs = [...table.matchAll(/'(\S+)\.js'/g)].map(([, name]) => `src/${name}.ts`);
+export const programs = [...table.matchAll(/'(\S+)\.ts'/g)].map(([, name]) => `src/${name}.ts`);
 
 export default {
   entry: [
@@ -14,6 +14,7 @@ export default {
     'src/learn/page/worker/shims/{buffer,crypto,events,globals,module,process,zlib}.ts!',
     'src/wire/hadoop/proto/*.mjs',
     '{.ci,lab}/*.mjs',
+    'vitest.config.ts',
     'test/**/*.{test,bench}.ts',
     'test/**/*.config.{ts,mjs}',
     'test/setup/*.{ts,mjs}',

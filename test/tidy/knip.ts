@@ -17,7 +17,7 @@ function isUsedIndirectly(type: string, file: string, name: string): boolean {
   if (type === 'devDependencies')
     return name in NAMED_IN && new RegExp(`'${name}['/]`).test(readFileSync(join(root, NAMED_IN[name]), 'utf8'));
   if (type !== 'exports') return false;
-  // lab/run.mjs calls a program's `main`.
+  // lab/run.cjs calls a program's `main`.
   if (name === 'main') return programs.includes(file);
   // Tools load configurations and reporters by path. style.test.ts forbids default exports in src/.
   if (name === 'default') return true;

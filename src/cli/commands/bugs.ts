@@ -1,7 +1,7 @@
 /** `halab bugs [ID] [--reproduce]` */
 import { reproduceBug } from '../../api/bugs.js';
 import { LabError } from '../../base/errors.js';
-import { BUG_PRODUCTS, type Bug, type BugProduct } from '../../bugs/bug.js';
+import { BUG_PRODUCTS, type Bug, type BugProduct, type BugWithDrill } from '../../bugs/bug.js';
 import { findBug, knownBugs } from '../../bugs/catalogue.js';
 import { rankBugs } from '../../bugs/rank.js';
 import { parseRelease, statusOf } from '../../bugs/releases.js';
@@ -80,7 +80,7 @@ function printList(bugs: readonly Bug[], versions: Versions): void {
   print('These are only the bugs that halab can reproduce, the most harmful first. `halab bugs ID` describes one.');
 }
 
-async function run(bug: Bug, options: BugsOptions): Promise<number> {
+async function run(bug: BugWithDrill, options: BugsOptions): Promise<number> {
   const { dir, workaround } = options;
   const step = (text: string): void => notice(`  ${text}`);
   const progress = (text: string): void => notice(`halab: ${text}`);

@@ -8,6 +8,9 @@ import type { Endpoint } from '../../base/endpoint.js';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { extraDataNodePorts } from '../../config/hadoop/one-host.js';
+import { readPropertyFile } from '../../config/hadoop/xml.js';
+import { DISK } from '../../config/input-file.js';
+import { parseJavaProperties } from '../../config/properties.js';
 import { hostConf, stateDir } from '../state/state-dir.js';
 import type { Plan, PlannedHost } from './plan.js';
 import { configuredPorts } from './port-shift.js';
@@ -24,18 +27,23 @@ export const listensOn = ({ roles }: PlannedHost, port: number): boolean =>
 
 /** The plan lists neither ZooKeeper's web ports nor an address that a NameNode has got since the lab started. */
 function portsInFiles(dir: string, host: PlannedHost): readonly number[] {
-  const textOf = (file: string): string => orElse(() => readFileSync(join(hostConf(dir, host.name), file), 'utf8'), '');
+  const pathOf = (name: string): string => join(hostConf(dir, host.name), name);
   const sids = host.roles.flatMap(({ kind, sid }) => (kind === 'zookeeper' ? [sid] : []));
-  const zoo = sids.map((sid) => textOf(sids.length > 1 ? `zoo${sid}.cfg` : 'zoo.cfg')).join('\n');
-  const web = [...zoo.matchAll(/^(?:admin\.serverPort|metricsProvider\.httpPort)=(\d+)$/gm)].map(([, port]) => port);
-  const nameNodes = [...textOf('hdfs-site.xml').matchAll(NAMENODE_ADDRESS)].flatMap(([, name = '', port]) =>
-    namesOf(host).includes(name.toLowerCase()) ? [port] : [],
+  const web = sids
+    .map((sid) => pathOf(sids.length > 1 ? `zoo${sid}.cfg` : 'zoo.cfg'))
+    .flatMap((file) => orElse(() => parseJavaProperties(readFileSync(file, 'utf8'), file), []))
+    .flatMap(({ key, value }) => (WEB_PORTS.includes(key) ? value : []));
+  const nameNodes = orElse(() => readPropertyFile(DISK, pathOf('hdfs-site.xml')), []).flatMap(
+    ({ name, value = '' }) => {
+      const [hostName = '', port = ''] = value.trim().toLowerCase().split(':');
+      return NAMENODE_ADDRESS.test(name) && namesOf(host).includes(hostName) ? port : [];
+    },
   );
-  return [...web, ...nameNodes].map(Number);
+  return [...web, ...nameNodes].map(Number).filter((port) => port > 0);
 }
 
-const NAMENODE_ADDRESS =
-  /<name>dfs\.namenode\.(?:\w*rpc|lifeline\.rpc|http)-address[^<]*<\/name>\s*<value>([^<:]+):(\d+)</g;
+const WEB_PORTS = ['admin.serverPort', 'metricsProvider.httpPort'];
+const NAMENODE_ADDRESS = /^dfs\.namenode\.(\w*rpc|lifeline\.rpc|http)-address/;
 
 /** The port on the shared address for each port that the host's name leads to. */
 export function portsByName(dir: string, host: PlannedHost): ReadonlyMap<number, number> {

@@ -5,9 +5,9 @@ import type { FaultInForce } from '../../base/fault.js';
 import { zxidText } from '../../base/zxid.js';
 import type { LabStatus, RoleStatus } from '../../cluster/status.js';
 import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
-import { RoleReports } from '../../observe/lab-facts.js';
+import { isDown, RoleReports } from '../../observe/lab-facts.js';
 import type { Entry } from '../../recorder/entry.js';
-import { isGone, partnerOf, rolesOfKind } from '../protocol/roles.js';
+import { partnerOf, rolesOfKind } from '../protocol/roles.js';
 import type { Notes } from './notes.js';
 import { isCutOff } from './reach.js';
 
@@ -295,7 +295,7 @@ export function withLastStates(probed: LabStatus, before: LabStatus): LabStatus 
   return withRoles({ ...probed, faults: before.faults }, (role) => {
     // It may have answered just before the fault began.
     if (role.answers) return isCutOff(role, before.faults) ? { answers: false } : undefined;
-    if (isGone(role) || role.unavailable !== undefined) return undefined;
+    if (isDown(role) || role.unavailable !== undefined) return undefined;
     const { haState, pid } = roleIn(before, role.id) ?? {};
     return haState !== undefined && (pid ?? role.pid) === role.pid ? { haState } : undefined;
   });

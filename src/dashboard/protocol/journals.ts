@@ -1,5 +1,6 @@
 /** One nameservice's journal on each JournalNode, combined from the inspection, the status and the events. */
 import { serves } from '../../base/cluster-map.js';
+import { quorumLength } from '../../base/quorum.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf } from '../../observe/cluster-state.js';
 import type { Span } from '../text.js';
@@ -72,7 +73,7 @@ export function journalOf({ status, facts, inspection }: ViewInput, nameservice:
     nameservice,
     id,
     copies,
-    quorum: Math.floor(copies.length / 2) + 1,
+    quorum: quorumLength({ voters: copies.map(({ role }) => role) }),
     lastTxid: highest(copies.map(({ lastTxid }) => lastTxid)),
     committedTxid: highest(copies.map(({ committedTxid }) => committedTxid)),
   };

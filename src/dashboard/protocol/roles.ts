@@ -36,8 +36,6 @@ export function journalDefect({ formatted, inSync }: RoleState): Span | undefine
 /** A role's id without the nameservice that prefixes it in a federated lab, for that nameservice's section. */
 export const localId = (id: string): string => id.slice(id.lastIndexOf('.') + 1);
 
-export const isGone = ({ state }: RoleStatus): boolean => state === 'dead' || state === 'stopped';
-
 /** A ZKFC and its NameNode share a host and a nameservice. Several such pairs are matched by their order. */
 export function partnerOf(status: LabStatus, role: RoleStatus): RoleStatus | undefined {
   const beside = (kind: RoleStatus['kind']): readonly RoleStatus[] =>

@@ -2,17 +2,18 @@
 import { durationText } from '../../base/duration.js';
 import { awaitedText } from '../../base/event-text.js';
 import type { RoleStatus } from '../../cluster/status.js';
+import { isDown } from '../../observe/lab-facts.js';
 import { lineWidth, span, wrap, type Line } from '../text.js';
 import type { ViewRow } from '../views/view.js';
 import { runningTimers } from './facts.js';
 import { secondsText } from './format.js';
 import { bar } from './layout.js';
-import { isGone, localId } from './roles.js';
+import { localId } from './roles.js';
 import type { ViewInput } from './view-input.js';
 
 /** One row per timer if it fits, and otherwise several. */
 export function timerRows({ facts, nowMs, width }: ViewInput, roles: readonly RoleStatus[]): readonly ViewRow[] {
-  const timers = runningTimers(facts).filter((timer) => roles.some((role) => role.id === timer.role && !isGone(role)));
+  const timers = runningTimers(facts).filter((timer) => roles.some((role) => role.id === timer.role && !isDown(role)));
   return timers.flatMap((timer) => {
     const { role, startedMs, timeoutMs, key } = timer;
     const elapsedMs = nowMs - startedMs;

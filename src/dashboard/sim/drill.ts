@@ -9,8 +9,9 @@ import { LabError } from '../../base/errors.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import { roleIn } from '../history/status.js';
-import { isGone, rolesOfKind } from '../protocol/roles.js';
+import { rolesOfKind } from '../protocol/roles.js';
 import { timeWord } from '../../drill/file/words.js';
 import { faultItem, type Item } from './drill-faults.js';
 import type { Trail, TrailOutcome, TrailStep } from './trail.js';
@@ -139,7 +140,7 @@ class DrillWriter {
       return seen;
     }
     const states = rolesOfKind(status, 'namenode').flatMap((role) => {
-      const state = isGone(role) ? 'down' : role.answers ? role.haState?.toLowerCase() : undefined;
+      const state = isDown(role) ? 'down' : role.answers ? role.haState?.toLowerCase() : undefined;
       return state === undefined || state === 'initializing' || state === 'stopping' ? [] : [[role.id, state] as const];
     });
     const isServing = states.some(([, state]) => state === 'active');

@@ -4,6 +4,7 @@
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { orElse } from '../../base/or-else.js';
+import { parseStat } from '../../base/stat-fields.js';
 import type { RoleStatus } from '../../cluster/status.js';
 
 const EVENTS = { dead: 'RoleGone', paused: 'RolePaused', running: 'RoleResumed' } as const;
@@ -28,7 +29,7 @@ function stateOf(pid: number, fd: number | undefined): State {
       return 'running';
     }
     const text = head.toString('latin1', 0, readSync(fd, head, 0, head.length, 0));
-    const letter = text.charAt(text.lastIndexOf(')') + 2);
+    const letter = parseStat(text).state;
     if (letter === 'Z' || letter === 'X') return 'dead';
     return letter === 'T' ? 'paused' : 'running';
   } catch {

@@ -5,12 +5,13 @@ import { concerned } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { forEach } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import { isHung } from '../history/reach.js';
 import { isServing, isStale } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
-import { isGone, partnerOf, stateOf } from '../protocol/roles.js';
+import { partnerOf, stateOf } from '../protocol/roles.js';
 import { isReleaseInFlux, releaseOf } from '../releases.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
@@ -80,7 +81,7 @@ function figureText({ history }: Scene, role: RoleStatus): string {
   if (health === 'SERVICE_UNHEALTHY') return 'NN unfit';
   if (health !== 'SERVICE_NOT_RESPONDING') return '';
   const nameNode = partnerOf(history.status, role);
-  return nameNode !== undefined && isGone(nameNode) ? 'NN down' : 'NN silent';
+  return nameNode !== undefined && isDown(nameNode) ? 'NN down' : 'NN silent';
 }
 
 /** A recording knows only the releases with which its lab began. */

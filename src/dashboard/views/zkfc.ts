@@ -4,9 +4,10 @@ import type { HealthState } from '../../base/events.js';
 import { zxidText } from '../../base/zxid.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf, type ServiceState } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import { ageText, agoText, clockText, whenText } from '../protocol/format.js';
 import { detailPage, heading, note, notPolled, sections, table } from '../protocol/layout.js';
-import { isGone, localId, partnerOf, rolesOfKind, stateOf } from '../protocol/roles.js';
+import { localId, partnerOf, rolesOfKind, stateOf } from '../protocol/roles.js';
 import { sessionsOf, timeLeft, type Session } from '../protocol/sessions.js';
 import { timerRows } from '../protocol/timers.js';
 import type { ViewInput } from '../protocol/view-input.js';
@@ -87,7 +88,7 @@ function controllerRows(input: ViewInput, service: ServiceState, zkfcs: readonly
     const nameNode = partnerOf(status, role);
     const facts = input.isPolled ? {} : (input.facts.zkfc.controllers.get(role.id) ?? {});
     const session = sessions.findLast(({ owner, id }) => owner === role.id && id === (facts.session?.id ?? id));
-    return { role, nameNode, facts, session, step: isGone(role) ? undefined : stepOf(facts, nameNode, service) };
+    return { role, nameNode, facts, session, step: isDown(role) ? undefined : stepOf(facts, nameNode, service) };
   });
   const sessionState = ({ facts, session, role }: Controller): Span | undefined => {
     const state = facts.session?.state ?? (session && 'connected');
@@ -110,7 +111,7 @@ function controllerRows(input: ViewInput, service: ServiceState, zkfcs: readonly
       },
       {
         title: 'HEALTH',
-        value: ({ facts, role }) => (isGone(role) ? undefined : healthOf(facts.health?.state, width)),
+        value: ({ facts, role }) => (isDown(role) ? undefined : healthOf(facts.health?.state, width)),
       },
       { title: 'ELECTOR', value: (controller) => electorOf(input, controller) },
       { title: 'FOR', value: ({ facts }) => facts.elector && ageText(nowMs, facts.elector.sinceMs), optional: 5 },
@@ -125,7 +126,7 @@ function controllerRows(input: ViewInput, service: ServiceState, zkfcs: readonly
       details: () => controllerDetails(input, controller),
     }),
   );
-  const isPartial = controllers.some(({ role, facts }) => !isGone(role) && facts.health === undefined);
+  const isPartial = controllers.some(({ role, facts }) => !isDown(role) && facts.health === undefined);
   return [
     heading(width, 'Failover controllers', span(service.nameservice, 'dim')),
     ...rows,

@@ -1,11 +1,8 @@
 /** What /proc tells of a process: enough to know whether it is still the one that was started. Linux only. */
 import { readFileSync, readdirSync } from 'node:fs';
+import { parseStat, type StatFields } from '../../base/stat-fields.js';
 
-export interface ProcStat {
-  /** Field 3: `R`, `S`, `T` (stopped), ... */
-  readonly state: string;
-  /** Field 22: clock ticks after boot when it started. */
-  readonly startTicks: string;
+export interface ProcStat extends StatFields {
   /**
    * Killed, not yet fetched by its parent, which may take its time, and its last thread is gone: it holds no lock and
    * no port any more.
@@ -21,10 +18,8 @@ export function procStat(pid: number): ProcStat | undefined {
   } catch {
     return undefined;
   }
-  // The name in parentheses may hold anything; what follows the last one does not.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const state = fields[0]!;
-  return { state, startTicks: fields[19]!, over: (state === 'Z' || state === 'X') && threadsOf(pid) <= 1 };
+  const fields = parseStat(stat);
+  return { ...fields, over: (fields.state === 'Z' || fields.state === 'X') && threadsOf(pid) <= 1 };
 }
 
 function threadsOf(pid: number): number {

@@ -1,10 +1,10 @@
 /** Reads a ZooKeeper server's mode, and the sessions that watch the election's lock. */
 import { parseHostPort } from '../../base/host-port.js';
+import { zxidText } from '../../base/zxid.js';
 import type { Host } from '../../host/host.js';
 import { adminCommand } from '../admin-server.js';
 import { serverFacts } from '../ask-role.js';
 import type { RoleState } from '../cluster-state.js';
-import { sessionText } from '../election-reader.js';
 import { fourLetterWord, parseServerReport } from '../four-letter.js';
 import { TIMEOUTS, UnavailableError } from './polled-endpoint.js';
 import type { Daemon } from './target.js';
@@ -84,7 +84,7 @@ export class ZooKeeperReader {
     return withinLimit((await ask<{ num_total_watches: number }>('watch_summary')).num_total_watches, async () => {
       const paths = await ask<{ path_to_session_ids: Record<string, (string | number)[]> }>('watches_by_path');
       const sessions = paths.path_to_session_ids[this.#lock] ?? [];
-      const lockWatchers = sessions.map((id) => sessionText(BigInt(id)));
+      const lockWatchers = sessions.map((id) => zxidText(BigInt(id)));
       if (sessions.length === 0 || this.#connections > MAX_WATCHES) return { lockWatchers };
       const lists = await ask<Partial<Record<'connections' | 'secure_connections', Connection[]>>>('connections');
       const all = [...(lists.connections ?? []), ...(lists.secure_connections ?? [])];

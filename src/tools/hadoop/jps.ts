@@ -61,8 +61,8 @@ function javaCommand(command: string): { readonly options: string[]; readonly ma
 /** In the background, and in the foreground where nothing is asked of it but to run. */
 const DAEMON = /\/dist\/bundle\/role\.js (\w+)/;
 const FOREGROUND =
-  /(?:\/bin\/hdfs|run\.mjs hdfs)(?: --(?!daemon)\w+(?: [^-\s]\S*)?)* (\w*node|zkfc)(?: -D ?\S+=\S*)*\s*$/;
-const ZOOKEEPER = /run\.mjs zk-server (?:--config \S+ )?start-foreground\b/;
+  /(?:\/bin\/hdfs|run\.[cm]js hdfs)(?: --(?!daemon)\w+(?: [^-\s]\S*)?)* (\w*node|zkfc)(?: -D ?\S+=\S*)*\s*$/;
+const ZOOKEEPER = /run\.[cm]js zk-server (?:--config \S+ )?start-foreground\b/;
 
 /** The role that a process with this command line is. */
 export function roleIn(line: string): string | undefined {

@@ -6,6 +6,7 @@ import { LabError } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
 import { machinePs } from '../../../cluster/process/processes.js';
 import { machinePath } from '../../../cluster/sandbox/ssh-path.js';
+import { procStat } from '../../../host/live/proc-stat.js';
 
 export interface MachineProcess {
   readonly pid: number;
@@ -29,16 +30,14 @@ export function machineProcesses(): readonly MachineProcess[] {
 }
 
 function fromProc(pid: string): readonly MachineProcess[] {
-  if (!/^\d+$/.test(pid)) return [];
+  const stat = /^\d+$/.test(pid) ? procStat(Number(pid)) : undefined;
+  if (stat === undefined || stat.state === 'Z') return [];
   return orElse(() => {
-    const [, name = '', rest = ''] = /\((.*)\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? [];
-    const fields = rest.split(' ');
     const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8')
       .replace(/\0$/, '')
       .replace(/[\0\n]/g, ' ');
     const { uid } = statSync(`/proc/${pid}`);
-    const found = { pid: Number(pid), ppid: Number(fields[1]), uid, started: Number(fields[19]), name, command };
-    return fields[0] === 'Z' ? [] : [found];
+    return [{ pid: Number(pid), ppid: stat.ppid, uid, started: Number(stat.startTicks), name: stat.name, command }];
   }, []);
 }
 

@@ -1,9 +1,9 @@
 /** Follows a live lab's event files for what its roles report about themselves. */
-import { RoleReports } from '../observe/lab-facts.js';
-import { rolesOfPlan, type Lab } from './plan/plan.js';
-import { followEventFile, followEventsOfType } from './process/lab-events.js';
-import { followLoggedEvents } from './runtime/events.js';
-import { eventsFile } from './state/state-dir.js';
+import { RoleReports } from '../../observe/lab-facts.js';
+import { rolesOfPlan, type Lab } from '../plan/plan.js';
+import { followEventFile, followEventsOfType } from '../process/lab-events.js';
+import { followLoggedEvents } from '../runtime/events.js';
+import { eventsFile } from '../state/state-dir.js';
 
 /** Each call of the returned function reads what has been added since the last one. */
 export function followReports(lab: Lab): () => RoleReports {

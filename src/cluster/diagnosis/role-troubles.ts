@@ -1,10 +1,10 @@
 /** Adds to a lab's state why its roles are down or refused. Live and simulated labs differ only in their sources. */
-import type { StampedEvent } from '../base/events.js';
-import { explainExit, explainRefusal, type Complaint } from '../logs/problems/last-words.js';
-import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
-import { isDown, isUnregistered } from '../observe/lab-facts.js';
-import { readStoredData, type RoleStorage } from '../observe/stored-data.js';
-import { addGaps } from './inspect/stored-gap.js';
+import type { StampedEvent } from '../../base/events.js';
+import { explainExit, explainRefusal, type Complaint } from '../../logs/problems/last-words.js';
+import { rolesOf, type ClusterState, type RoleState } from '../../observe/cluster-state.js';
+import { isDown, isUnregistered } from '../../observe/lab-facts.js';
+import { readStoredData, type RoleStorage } from '../../observe/stored-data.js';
+import { addGaps } from '../inspect/stored-gap.js';
 
 export type RoleStopped = Extract<StampedEvent, { type: 'RoleStopped' }>;
 

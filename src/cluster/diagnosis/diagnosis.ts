@@ -1,18 +1,18 @@
 /** Adds to a probe of a live lab what only its files show: exits, storage, client settings and lost installations. */
-import { mappedServices } from '../base/cluster-map.js';
-import { clientProblemsOf } from '../config/hadoop/client-problems.js';
-import type { LoadedConfiguration } from '../config/hadoop/load.js';
-import { hasTrouble } from '../observe/lab-facts.js';
-import { readHadoop } from './plan/hadoop-conf.js';
-import type { Lab } from './plan/plan.js';
-import { hadoopDirOf } from './process/environment.js';
-import { lostInstallations } from './process/removed-program.js';
+import { mappedServices } from '../../base/cluster-map.js';
+import { clientProblemsOf } from '../../config/hadoop/client-problems.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
+import { hasTrouble } from '../../observe/lab-facts.js';
+import { readHadoop } from '../plan/hadoop-conf.js';
+import type { Lab } from '../plan/plan.js';
+import { hadoopDirOf } from '../process/environment.js';
+import { lostInstallations } from '../process/removed-program.js';
 import type { TroubleSources } from './role-troubles.js';
-import type { LabStatus } from './status.js';
-import type { DifferingHost } from '../observe/cluster-state.js';
-import { readOwnHadoop } from './host-conf/describe-host.js';
-import { differingHosts } from './host-conf/differences.js';
-import { withStoredSettings } from './lab.js';
+import type { LabStatus } from '../status.js';
+import type { DifferingHost } from '../../observe/cluster-state.js';
+import { readOwnHadoop } from '../host-conf/describe-host.js';
+import { differingHosts } from '../host-conf/differences.js';
+import { withStoredSettings } from '../lab.js';
 
 /** A caller that polls sees an edited file or a removed installation after this long. */
 const REREAD_MS = 5000;

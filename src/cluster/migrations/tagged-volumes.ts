@@ -4,13 +4,13 @@
  */
 import { mkdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { entriesOf } from '../config/hadoop/image-env.js';
-import { readOwnHadoop } from './host-conf/describe-host.js';
-import { readHadoop } from './plan/hadoop-conf.js';
-import type { Lab, PlannedRole } from './plan/plan.js';
-import { hadoopDirOf } from './process/environment.js';
-import { hostPath, hostRoot } from './state/state-dir.js';
-import { namesIn } from './state/storage-files.js';
+import { entriesOf } from '../../config/hadoop/image-env.js';
+import { readOwnHadoop } from '../host-conf/describe-host.js';
+import { readHadoop } from '../plan/hadoop-conf.js';
+import type { Lab, PlannedRole } from '../plan/plan.js';
+import { hadoopDirOf } from '../process/environment.js';
+import { hostPath, hostRoot } from '../state/state-dir.js';
+import { namesIn } from '../state/storage-files.js';
 
 /** Relative to `root`. Links are not followed. */
 function volumesBelow(root: string, path: string): readonly string[] {
@@ -28,7 +28,7 @@ export async function moveTaggedVolumes(lab: Lab, role: PlannedRole): Promise<vo
   if (volumes.length === 0) return;
   const options = { profile: lab.plan.profile, inLab: true, env: lab.env };
   const conf = (await readOwnHadoop(lab, role.host)) ?? (await readHadoop(hadoopDirOf(lab, role.host), options));
-  const configured = (await import('./directory/storage-dirs.js')).hadoopStorage(lab, role, conf);
+  const configured = (await import('../directory/storage-dirs.js')).hadoopStorage(lab, role, conf);
   // The DataNodes of one process extend the configured path.
   const isUsed = (path: string): boolean =>
     configured.some((each) => (role.count === undefined ? path === each : path.startsWith(each)));

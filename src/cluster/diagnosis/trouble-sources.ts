@@ -1,19 +1,19 @@
 /** The event files, logs and directories from which role-troubles.ts explains a live lab. */
 import { readFileSync } from 'node:fs';
-import type { StampedEvent } from '../base/events.js';
-import { orElse } from '../base/or-else.js';
-import type { LoadedConfiguration } from '../config/hadoop/load.js';
-import type { Complaint } from '../logs/problems/last-words.js';
-import type { RoleState } from '../observe/cluster-state.js';
-import { hadoopStorage, zooKeeperStorage } from './directory/storage-dirs.js';
-import { rolesOfPlan, type Lab } from './plan/plan.js';
-import { readZooOf } from './host-conf/describe-host.js';
-import { followEventsOfType, type EventReader } from './process/lab-events.js';
-import { LogTail } from './process/logs.js';
+import type { StampedEvent } from '../../base/events.js';
+import { orElse } from '../../base/or-else.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
+import type { Complaint } from '../../logs/problems/last-words.js';
+import type { RoleState } from '../../observe/cluster-state.js';
+import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
+import { rolesOfPlan, type Lab } from '../plan/plan.js';
+import { readZooOf } from '../host-conf/describe-host.js';
+import { followEventsOfType, type EventReader } from '../process/lab-events.js';
+import { LogTail } from '../process/logs.js';
 import type { TroubleSources } from './role-troubles.js';
-import { roleEventReader } from './runtime/events.js';
-import { eventsFile, logFile } from './state/state-dir.js';
-import { namesIn } from './state/storage-files.js';
+import { roleEventReader } from '../runtime/events.js';
+import { eventsFile, logFile } from '../state/state-dir.js';
+import { namesIn } from '../state/storage-files.js';
 
 /** Enough for several of a JVM's stack traces. */
 const LOG_LINES = 300;

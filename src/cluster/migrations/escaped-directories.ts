@@ -4,11 +4,11 @@
  */
 import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { pathOf, withoutScheme } from '../namenode/storage-config.js';
-import type { Described } from './plan/draft.js';
-import { type Lab, nameNodesOfPlan } from './plan/plan.js';
-import { readPidFile } from './process/pid-file.js';
-import { hostPath, pidFile } from './state/state-dir.js';
+import { pathOf, withoutScheme } from '../../namenode/storage-config.js';
+import type { Described } from '../plan/draft.js';
+import { type Lab, nameNodesOfPlan } from '../plan/plan.js';
+import { readPidFile } from '../process/pid-file.js';
+import { hostPath, pidFile } from '../state/state-dir.js';
 
 const KEY = /^dfs\.namenode\.(name|edits)\.dir($|\.)/;
 

@@ -1,0 +1,37 @@
+// The launcher of every command: checks Node, builds the programs if they are missing, and runs one. It is CommonJS,
+// because scripts run hundreds of short commands, and Node's loader of ES modules would slow each of them.
+'use strict';
+require('./node-version.cjs').exitIfUnsupported();
+
+const { existsSync } = require('node:fs');
+const { dirname, join } = require('node:path');
+
+const root = dirname(__dirname);
+
+// A reader such as `head` may close the pipe early.
+process.stdout.on('error', (error) => {
+  if (error.code === 'EPIPE') process.exit(0);
+  console.error(`cannot write the output: ${error.message}`);
+  process.exit(1);
+});
+
+/** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
+async function run(name, argv = process.argv.slice(2)) {
+  const program = join(root, 'dist', 'bundle', `${name}.js`);
+  if (!existsSync(program)) {
+    const { spawnSync } = require('node:child_process');
+    const setup = join(root, 'lab', 'setup.mjs');
+    const made = spawnSync(process.execPath, [setup, '--minimal'], { stdio: ['ignore', 2, 2] }).status === 0;
+    if (!made || !existsSync(program)) {
+      console.error(`${program} is missing\n  run \`npm ci && npm run build\` in ${root}`);
+      process.exit(1);
+    }
+  }
+  const { main } = require(program);
+  await main(argv);
+}
+
+exports.run = run;
+
+// The commands that are shell scripts call this file itself.
+if (require.main === module) void run(process.argv[2], process.argv.slice(3));
