@@ -42,9 +42,14 @@ function failure(module, task, errors) {
   const only = task === module ? '' : ` -t '${nameOf(task).replace(/[^\w ,:/-]/g, '.')}'`;
   return [
     `FAILED ${file}${task === module ? '' : ` > ${task.fullName}`}`,
-    `  alone: npm run ${process.env.npm_lifecycle_event} -- ${file}${only}`,
+    `  alone: npx vitest run ${file}${only}`,
     ...cut(errors.flatMap(told), MESSAGE_LINES + DIFF_LINES + 1),
   ].join('\n');
+}
+
+function secondsOf(module) {
+  const { collectDuration, duration } = module.diagnostic();
+  return (collectDuration + duration) / 1000;
 }
 
 export default class Failures {
@@ -65,6 +70,7 @@ export default class Failures {
         if (state === 'failed') failures.push(failure(module, test, errors));
       }
     }
-    writeFileSync(process.env.CI_REPORT, JSON.stringify({ passed, skipped, failures }));
+    const seconds = Object.fromEntries(modules.map((module) => [module.relativeModuleId, secondsOf(module)]));
+    writeFileSync(process.env.CI_REPORT, JSON.stringify({ passed, skipped, failures, seconds }));
   }
 }

@@ -50,7 +50,7 @@ const { status } =
     : spawnSync(process.execPath, [biome, 'lint', ...options, ...files], { cwd, stdio: 'inherit' });
 
 const TOP_LEVEL = `.ci configs lab src test CHANGELOG.md LICENSE NOTICE README.md .editorconfig .gitattributes .github
-  CONTRIBUTING.md biome.json .gitignore package-lock.json package.json tsconfig.json`.split(/\s+/);
+  CONTRIBUTING.md biome.json .gitignore package-lock.json package.json tsconfig.json vitest.config.ts`.split(/\s+/);
 const misplaced = git('ls-files').filter((path) => !TOP_LEVEL.includes(path.split('/')[0]));
 for (const path of misplaced) console.error(`${path}: move it, or add its top-level name to .ci/lint.mjs`);
 process.exitCode = misplaced.length > 0 ? 1 : (status ?? 1);

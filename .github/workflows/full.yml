@@ -10,8 +10,13 @@ permissions:
 
 jobs:
   full:
+    name: ${{ matrix.script }}
+    strategy:
+      fail-fast: false
+      matrix:
+        script: ['test:full', 'test:releases', 'test:faults', 'test:seeds -- --minutes 30']
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
         with:
@@ -25,4 +30,4 @@ jobs:
       # The emulation of macOS needs user namespaces.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # The test bed of the runbooks needs root.
-      - run: sudo env PATH="$PATH" npm run test:full
+      - run: sudo env PATH="$PATH" npm run ${{ matrix.script }}

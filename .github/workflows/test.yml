@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -29,6 +29,22 @@ jobs:
       - run: npm test
       - run: npm run lint
       - run: npm run test:checks
+
+  gate:
+    name: Gate ${{ matrix.shard }} of 3
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+      - run: sudo env PATH="$PATH" .ci/run --shard=${{ matrix.shard }}/3 sim live apache
 
   macos:
     name: macOS

@@ -1,32 +1,101 @@
 /** A directory with an `hdfs` that runs Apache's own clients. getconf and the daemon scripts stay the lab's. */
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
 import { shellWord } from '../../src/base/shell-word.js';
 import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
+import { ToolJvm } from './apache.js';
 import { jvmOptions } from './jvm.js';
 
-/** The clients are those of 3.3.6, or of the release that a rehearsal has installed. `conf` replaces the host's. */
-export function apacheTools({ directory = mkdtempSync(join(tmpdir(), 'tools-')), conf = '' } = {}) {
+const TOOLS = 'org.apache.hadoop.hdfs.tools';
+const RELEASES = cacheDirectory(process.env);
+
+/** Hadoop reads the site files for each command, so one JVM of a release can serve every host in turn. */
+function residentClient(version, hostsFile) {
+  const conf = mkdtempSync(join(tmpdir(), 'client-'));
+  const classpath = version === '3.3.6' ? 'hadoop' : join(RELEASES, `hadoop-${version}`);
+  const jvm = new ToolJvm({ classpath, conf, properties: { 'jdk.net.hosts.file': hostsFile } });
+  let last = Promise.resolve();
+  function run(hostConf, input, tool, ...words) {
+    last = last.then(() => {
+      for (const name of ['core-site.xml', 'hdfs-site.xml'])
+        writeFileSync(join(conf, name), readFileSync(join(hostConf, name)));
+      return jvm.run(tool, words, `${input}\n`);
+    });
+    return last;
+  }
+  return { run, end: () => jvm.end() };
+}
+
+/** A request is the number of its fields and then those, each ending with a NUL. Resolves with the port. */
+async function serveClients() {
+  const clients = new Map();
+  const server = createServer((socket) => {
+    let request = '';
+    // An interrupted script does not wait for its answer.
+    socket.on('error', () => {});
+    socket.setEncoding('utf8').on('data', async (text) => {
+      request += text;
+      const [count, ...fields] = request.split('\0').slice(0, -1);
+      if (fields.length !== Number(count)) return;
+      const [version, hostsFile, ...call] = fields;
+      if (!clients.has(version)) clients.set(version, residentClient(version, hostsFile));
+      const failure = (error) => ({ code: 125, stdout: '', stderr: error.stack });
+      const { code, stdout, stderr } = await clients
+        .get(version)
+        .run(...call)
+        .catch(failure);
+      socket.end(`${code}\0${stdout}\0${stderr}\0`);
+    });
+  });
+  onTestFinished(async () => {
+    server.close();
+    for (const client of clients.values()) await client.end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server.address().port;
+}
+
+/**
+ * For one test and one lab. The clients are those of 3.3.6, or of the release that a rehearsal has installed. `conf`
+ * replaces the host's. Unless they are `resident`, each call starts a JVM with the caller's environment.
+ */
+export async function apacheTools({
+  directory = mkdtempSync(join(tmpdir(), 'tools-')),
+  conf = '',
+  resident = true,
+} = {}) {
   const calls = join(directory, 'calls');
   const options = jvmOptions('hadoop', ['CONFIGURATION']).map(shellWord).join(' ');
-  const tools = 'org.apache.hadoop.hdfs.tools';
-  const text = `#!/bin/sh
-    conf='${conf}'
+  const text = `#!/bin/bash -p
+    conf=${shellWord(conf)} port=${resident ? await serveClients() : ''}
     case $1 in
-      haadmin) class=${tools}.DFSHAAdmin ;;
-      dfsadmin) class=${tools}.DFSAdmin ;;
-      fsck) class=${tools}.DFSck ;;
-      oev) class=${tools}.offlineEditsViewer.OfflineEditsViewer ;;
+      haadmin) class=${TOOLS}.DFSHAAdmin ;;
+      dfsadmin) class=${TOOLS}.DFSAdmin ;;
+      fsck) class=${TOOLS}.DFSck ;;
+      # It writes to the caller's /dev/stdout.
+      oev) class=${TOOLS}.offlineEditsViewer.OfflineEditsViewer port= ;;
       *) PATH=\${PATH#*:} exec hdfs "$@" ;;
     esac
     conf=\${conf:-$HADOOP_CONF_DIR}
     version=$("$HALAB_ROOT/halab-runbook/hdfs" version 2> /dev/null || echo Hadoop 3.3.6)
     echo "$1 $version" >> ${shellWord(calls)}
     shift
-    hosts=-Djdk.net.hosts.file=$HALAB_DIR/homes/m1/jvm/jn1/hosts
-    [ "$version" != 'Hadoop 3.3.6' ] || exec java "$hosts" ${options.replace('CONFIGURATION', '"$conf"')} "$class" "$@"
-    jars=${shellWord(cacheDirectory(process.env))}/hadoop-\${version#* }
+    hosts=$HALAB_DIR/homes/m1/jvm/jn1/hosts version=\${version#* }
+    if [[ -n $port ]]; then
+      [[ $* != *--forcemanual* ]] || read -r answer
+      set -- "$version" "$hosts" "$conf" "$answer" "$class" "$@"
+      exec <> "/dev/tcp/127.0.0.1/$port" && printf '%s\\0' $# "$@" >&0 || exit 125
+      for field in code out err; do IFS= read -r -d '' $field || exit 125; done
+      printf %s "$out"
+      printf %s "$err" >&2
+      exit "$code"
+    fi
+    hosts=-Djdk.net.hosts.file=$hosts jars=${shellWord(RELEASES)}/hadoop-$version
+    [[ $version != 3.3.6 ]] || exec java "$hosts" ${options.replace('CONFIGURATION', '"$conf"')} "$class" "$@"
     exec java "$hosts" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$jars/*:$conf" "$class" "$@"
   `;
   writeFileSync(join(directory, 'hdfs'), text, { mode: 0o755 });

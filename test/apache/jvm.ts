@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { TUNING } from '../../src/cluster/runtime/apache/command.js';
 import { supportFiles } from '../../src/cluster/runtime/apache/support-files.js';
@@ -22,7 +22,8 @@ import { nextNetwork } from '../network.js';
 
 export const cacheDirectory = fileURLToPath(new URL('../../.cache/apache/', import.meta.url));
 
-export type Classpath = 'zk' | 'zk-old' | 'hadoop' | 'hadoop-old';
+/** A profile of pom.xml, or the absolute path of a directory of jars. */
+export type Classpath = 'zk' | 'zk-old' | 'hadoop' | 'hadoop-old' | `/${string}`;
 
 export const CLIENT_FLAGS: readonly string[] = [...TUNING, '-Xmx256m'];
 
@@ -67,7 +68,7 @@ export function jvmOptions(profile: Classpath, directories: readonly string[], f
 
 /** In a fixed order, and first: an archive is good for class paths that begin as the one that it was made with. */
 function jarsOf(profile: Classpath): readonly string[] {
-  const directory = join(cacheDirectory, profile);
+  const directory = resolve(cacheDirectory, profile);
   const names = readdirSync(directory).filter((name) => name.endsWith('.jar'));
   return names.sort().map((name) => join(directory, name));
 }

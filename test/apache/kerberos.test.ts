@@ -21,6 +21,10 @@ test("halab's clients work across a failover, others are rejected, and check nam
   expect(hasCode(refusal, 'REMOTE') && refusal.message).toContain('SIMPLE authentication is not enabled');
   expect((await fetch(`http://${address}:${httpPort}/webhdfs/v1/file?op=OPEN&user.name=hdfs`)).status).toBe(401);
 
+  await lab.well('stale-keytab', 'jn3');
+  expect(JSON.parse((await lab.halab('check', '--json')).out).findings.map(({ id }) => id)).toContain('stale-keytab');
+  await lab.well('heal');
+
   await lab.well('kill', 'nn1');
   expect(await lab.well('hdfs', 'dfs', '-cat', '/file')).toBe('secret\n');
 

@@ -12,7 +12,7 @@ test('rebuild-standby needs a ticket, and completes with one', { timeout: LIMIT_
   await lab.up({ 'hadoop.security.authentication': 'kerberos' }, '--kerberos');
   const conf = join(lab.home, 'client');
   expect(await lab.halab('conf', conf)).toMatchObject({ code: 0 });
-  const { used } = apacheTools({ directory: lab.programs, conf });
+  const { used } = await apacheTools({ directory: lab.programs, conf, resident: false });
   await lab.well('m1', 'echo secret | hdfs dfs -put - /file');
   await lab.halab('stop', 'nn2');
   rmSync(join(lab.dir, 'm2/data/name'), { recursive: true });

@@ -10,14 +10,14 @@ import { expectHappened } from '../runbook/generated/suite.js';
 import { apacheTools } from './apache-tools.js';
 
 /** A limit for what hangs. */
-export const UPGRADE_LIMIT_MS = 1_800_000;
+export const UPGRADE_LIMIT_MS = 900_000;
 
 export function testCompletes(id, factors, { hadoop = '3.3.6', to = '3.4.3', downgrade = false } = {}) {
   const given = chosenCase(id, factors);
   test(`${downgrade ? 'downgrade of ' : ''}${given.name}, ${hadoop} and ${to}`, {
     timeout: UPGRADE_LIMIT_MS,
   }, async () => {
-    const { programs, used } = apacheTools();
+    const { programs, used } = await apacheTools();
     const { violation, outcomes, disagreements, releases, seen, result } = await runCase(given, {
       hadoop,
       to,

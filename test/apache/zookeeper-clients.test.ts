@@ -48,7 +48,7 @@ function configure(sid: number): void {
 }
 
 function start(sid: number): void {
-  const args = [join(root, 'lab/run.mjs'), 'zk-server', 'start-foreground', join(servers.directory, `${sid}/zoo.cfg`)];
+  const args = [join(root, 'lab/run.cjs'), 'zk-server', 'start-foreground', join(servers.directory, `${sid}/zoo.cfg`)];
   const env = { ...process.env, SERVER_JVMFLAGS: `-Djava.security.auth.login.config=${jaas}` };
   processes.set(sid, spawn(process.execPath, args, { env, stdio: 'ignore' }));
 }

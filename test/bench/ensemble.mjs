@@ -7,6 +7,7 @@
  * A load is OPERATION[:SESSIONS:OUTSTANDING], of set, create, get and mix (nine reads to a write); as many sessions as
  * given, each with so many requests on their way. `--nodes` creates so many nodes first. Beside the operations a second
  * stands the servers' CPU time for each: on a machine where client and servers share the cores it alone compares.
+ * Before its rounds, each side runs a load until its rate has stopped rising.
  * Each round has a new client, and is timed after `--warm-up` seconds: until then the client's JVM is the limit.
  * `snapshotP99Ms` counts only requests during which a server wrote a snapshot. `syncsPerOp` is the log syncs of all
  * three servers, by their own count. The last row of a load is the median of the rounds' ratios, ours to Apache's.
@@ -68,7 +69,7 @@ const SIDES = {
       conf,
     ),
   ],
-  ours: (conf) => [process.execPath, [join(here, '../../lab/run.mjs'), 'zk-server', 'start-foreground', conf]],
+  ours: (conf) => [process.execPath, [join(here, '../../lab/run.cjs'), 'zk-server', 'start-foreground', conf]],
 };
 
 /** Three servers on addresses of their own. */
@@ -210,6 +211,14 @@ async function leaderKill(cluster) {
   return { nextWriteMs, restartMs: performance.now() - startedMs, memoryMb: memoryMb(cluster) };
 }
 
+/** Repeats a load until two rounds in a row are no more than 5 % faster than the best before them. */
+async function warmUp(cluster, text) {
+  const rates = [];
+  while (rates.length < 3 || Math.max(...rates.slice(-2)) > 1.05 * Math.max(...rates.slice(0, -2)))
+    rates.push((await load(cluster, text, values.seconds)).perSecond);
+  console.error(`${cluster.side} warmed up on ${text}: ${rates.map(Math.round).join(', ')} ops/s`);
+}
+
 const MOMENTS = { watches, 'leader-kill': leaderKill };
 const LATENCIES = ['p50Ms', 'p99Ms', 'snapshotP99Ms', 'maxMs'];
 const RATES = ['perSecond', 'cpuUs', ...LATENCIES, 'slowestSecond', 'snapshots', 'syncsPerOp', 'memoryMb'];
@@ -236,6 +245,7 @@ try {
   for (const text of positionals.length > 0 ? positionals : LOADS) {
     const moment = MOMENTS[text.split(':')[0]];
     let columns = RATES;
+    if (moment === undefined) for (const cluster of clusters) await warmUp(cluster, text);
     for (let round = 0; round < Number(values.rounds); round++)
       for (const cluster of clusters) {
         const result = await (moment ?? load)(cluster, text, values.seconds);

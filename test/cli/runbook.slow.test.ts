@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
 import { RUNBOOK_IDS } from '../../src/runbook/file.js';
 import { SECTIONS } from '../../src/runbook/runbook.js';
 import { directoryWith } from '../predict/files.js';
@@ -32,6 +33,19 @@ test('--full prints the commands of the JSON in their order, and explains each v
   expect(printed.map((line) => line.slice(6))).toEqual(commands.flatMap(({ command }) => command.split('\n')));
   expect(out).toContain(`<property><name>${NS}</name><value>$NEW_SHARED_EDITS</value></property>`);
   for (const [, name] of out.matchAll(/\$([A-Z_]+)/g)) expect(out).toMatch(new RegExp(`^  ${name}  `, 'm'));
+});
+
+test('--ansible writes a playbook, its hosts and the script', async () => {
+  const dir = directoryWith();
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const read = (name) => readFileSync(join(dir, 'play', name), 'utf8');
+  const words = ['runbook', 'rolling-restart', '--cluster', BOOK];
+  expect(await halab(...words, '--ansible', join(dir, 'play'))).toMatchObject({ code: 0 });
+  const { hosts, vars } = parse(read('inventory.yml')).runbook;
+  expect([Object.keys(hosts).sort(), vars.ansible_become_user]).toEqual([['m1', 'm2', 'm3'], 'hdfs']);
+  expect(read(vars.runbook_script).trim()).toBe((await halab(...words, '--script')).out.trim());
+  expect(JSON.stringify(parse(read('playbook.yml')))).toContain('visit.yml');
+  expect(JSON.stringify(parse(read('visit.yml')))).toContain('runbook_script');
 });
 
 test('--script writes a file again, but replaces none that differs', async () => {

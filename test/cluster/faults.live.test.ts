@@ -1,5 +1,8 @@
 /** Partitions, a dark host and lost power in a lab of plain processes, under writes: takeover, healing, no loss. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hasCode } from '../../src/base/errors.js';
 import { clientHost } from '../../src/cluster/client-host.js';
@@ -12,8 +15,9 @@ import { faultsFile } from '../../src/cluster/state/state-dir.js';
 import { writableTogether, type Workload } from '../../src/workload/writer.js';
 import { readEvents } from '../../src/cluster/runtime/events.js';
 import { isSettled } from '../../src/observe/cluster-state.js';
+import { freePort } from '../network.js';
 import { lostOf, writerOn } from './lab-writer.js';
-import { LabFixture, masters } from './lab-fixture.js';
+import { LabFixture, masters, root, run } from './lab-fixture.js';
 import { endOf, until } from '../host/live/breaking.js';
 
 const at = new LabFixture();
@@ -55,6 +59,18 @@ const takenOver = async (from: PlannedRole): Promise<void> => {
     .poll(() => workload.acknowledged.some(({ by, issuedAtMs }) => by !== from.id && issuedAtMs > sinceMs), LIMIT)
     .toBe(true);
 };
+
+test("`halab relay` forwards a connection, until a fault of its role's link", async ({ onTestFinished }) => {
+  const route = `127.0.0.1:${await freePort()}`;
+  const child = spawn(join(root, 'lab/bin/halab'), ['relay', 'jn3', `${route}=m1:8480`, '--dir', at.dir]);
+  onTestFinished(() => child.kill());
+  expect(`${await once(child.stdout, 'data')}`).toBe(`jn3: ${route} -> m1:8480\n`);
+  const answers = async () => (await run('curl', ['-fsS', '--noproxy', '*', `http://${route}/jmx`])).code === 0;
+  expect(await answers()).toBe(true);
+  expect(await at.halab('net', 'refuse', 'jn1', '--from', 'jn3')).toMatchObject({ code: 0 });
+  await expect.poll(answers).toBe(false);
+  expect(await at.halab('heal')).toMatchObject({ code: 0 });
+});
 
 test("the active's ZKFC cannot be heard by the ensemble: its session expires, the other takes over", async () => {
   const active = await activeNow();

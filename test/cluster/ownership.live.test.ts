@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { ownedPaths } from '../../src/cluster/directory/ownership.js';
 import { bringDownAt } from '../../src/cluster/down.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
 import { rolesOfPlan } from '../../src/cluster/plan/plan.js';
@@ -107,6 +108,8 @@ describe('an existing lab', () => {
     const box = new Sandbox();
     await make(box);
     put(join(box.dir, 'owned.json'), JSON.stringify({ version: 1, paths: ['../conf', '..', '.', ''] }));
+    // The wipe checks each path again, which would hide a mistake here.
+    expect(ownedPaths(box.dir)).toEqual([]);
     const before = box.outside();
     await wipe(box);
     expect(box.outside()).toEqual(before);

@@ -12,6 +12,7 @@ import { configurationOn } from '../../src/cluster/render-hosts.js';
 import { getSuffixed } from '../../src/config/hadoop/nameservice.js';
 import { nameNodesApart } from '../../src/config/hadoop/one-host.js';
 import { readWatchTarget } from '../../src/observe/watch/target.js';
+import { site } from '../predict/files.js';
 import { Sandbox } from './sandbox-fixture.js';
 import { sharedHosts } from '../../src/cluster/plan/shared-address.js';
 import { Boundary } from '../../src/cluster/sandbox/boundary.js';
@@ -85,8 +86,11 @@ describe('a name and a port', () => {
     ];
     mkdirSync(hostConf(dir, 'm9'), { recursive: true });
     writeFileSync(join(hostConf(dir, 'm9'), 'zoo.cfg'), 'admin.serverPort=28080\n');
-    const address = (value) => `<name>dfs.namenode.servicerpc-address.ns.nn</name>\n<value>${value}</value>`;
-    writeFileSync(join(hostConf(dir, 'm9'), 'hdfs-site.xml'), address('m9:28022') + address('m8:28023'));
+    const key = 'dfs.namenode.servicerpc-address.ns';
+    writeFileSync(
+      join(hostConf(dir, 'm9'), 'hdfs-site.xml'),
+      site({ [`${key}.a`]: '\n m9:28022\n', [`${key}.b`]: 'm8:28023' }),
+    );
     const hosts = [{ ...hostWith('m9', 20_000, []), roles }];
     expect([8022, 8023].map((port) => portOf(hosts, 'm9', port))).toEqual([28_022, 'OUTSIDE_LAB']);
     expect([10_002, 10_003, 8080].map((port) => portOf(hosts, 'm9', port))).toEqual([30_002, 'OUTSIDE_LAB', 28_080]);

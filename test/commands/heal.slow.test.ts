@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { hasCode } from '../../src/base/errors.js';
 import { heal } from '../../src/commands/actions/heal.js';
-import { inCase, seedsOf } from '../oracle/cases.js';
+import { inCase } from '../oracle/cases.js';
+import { seedsOf } from '../oracle/seeds.js';
 
 /** Resolves with the command's JSON. A role that cannot start is an error that names it. */
 async function healed(arena) {
@@ -36,7 +37,6 @@ test.for([...seedsOf(1, 30), ...HARD_SEEDS])('seed %i', { timeout: 120_000 }, (s
     const faults = await injectFaults(1 + dice.below(3));
     const result = await healed(arena);
     const report = JSON.stringify({ faults, result });
-    if (process.env.ORACLE_SEEDS) console.info(seed, report);
     if (result.died !== undefined) return;
     const named = result.remaining.flatMap(({ roles }) => roles);
     expect(named, report).toEqual(expect.arrayContaining(truthOf(arena).down));

@@ -1,5 +1,5 @@
 /**
- * src/KEYS.md, made of the tables of keys. `npx vitest run --config test/vitest.config.ts test/config -u` writes it.
+ * src/KEYS.md, made of the tables of keys. `npx vitest run test/config -u` writes it.
  */
 import { HADOOP_KEYS } from '../../src/config/hadoop/keys.js';
 import { KEY_STATES, ZOOKEEPER_KEYS, type KeyState } from '../../src/config/zookeeper/keys.js';

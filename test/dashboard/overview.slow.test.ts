@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { plainText } from '../../src/dashboard/text.js';
 import { isExtended } from '../extent.js';
-import { inCase, seedsOf } from '../oracle/cases.js';
+import { inCase } from '../oracle/cases.js';
 import { injectRandomFault } from '../oracle/faults.js';
+import { seedsOf } from '../oracle/seeds.js';
 import { SimScreen } from './sim-screen.js';
 
 /** A size, and the least rows of events that it has. */

@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { faultName } from '../../src/base/fault-text.js';
 import { isExtended } from '../extent.js';
-import { DEFAULT_SHAPE, draftShape, inCase, seedsOf } from '../oracle/cases.js';
+import { DEFAULT_SHAPE, draftShape, inCase } from '../oracle/cases.js';
 import { injectAimedFault, injectRandomFault } from '../oracle/faults.js';
+import { seedsOf, tally, trialsOf } from '../oracle/seeds.js';
 import { SimScreen } from './sim-screen.js';
 import { open, perform, screenOf } from './sim/session.js';
 
@@ -69,41 +70,47 @@ function judgeTimeline(text, { legend, drawn, axis }) {
 
 const seeds = seedsOf(1, isExtended ? 60 : 5);
 
-test('the panel never mixes the last failover with another problem', { timeout: 30_000 * seeds.length }, async () => {
-  const counts = {};
-  for (const seed of seeds) {
-    const screen = new SimScreen();
-    const truth = { arena: undefined, promotedMs: undefined };
-    const onEvent = ({ type, to, wallMs }) => {
-      if (truth.arena && type === 'HaStateChanged' && to === 'ACTIVE') truth.promotedMs = wallMs;
-    };
-    const work = async ({ arena, dice, pass }) => {
-      await screen.watch(arena);
-      truth.arena = arena;
-      const { active: id, hosts } = await arena.observe();
-      const active = hosts.flatMap(({ roles }) => roles).find((role) => role.id === id);
-      const signal = (verb, target) => async () => arena[verb](await arena.resolve([target]));
-      const losses = [signal('kill', id), signal('kill', active.host), signal('pause', id)];
-      const loss = dice.pick([...losses, () => injectAimedFault(arena, dice, active)]);
-      const random = () => injectRandomFault(arena, dice);
-      const heal = () => void arena.heal().catch(() => {});
-      for (const step of [...(dice.chance(0.3) ? [random] : []), loss, dice.pick([heal, random]), random, heal]) {
-        await Promise.resolve(step()).catch((error) => expect(error.code).toBe('NOT_RUNNING'));
-        for (const ms of [1200, 4000, 16_000]) {
-          await pass(ms);
-          for (const size of SIZES) {
-            const text = screen.text({ size });
-            const regions = regionsOf(text);
-            const subject = judgeSubject(`seed ${seed}\n${text}`, regions, truth);
-            counts[subject] = (counts[subject] ?? 0) + 1;
-            judgeNames(text, truth);
-            judgeTimeline(text, regions);
-          }
+const trials = trialsOf(async (seed) => {
+  const subjects = [];
+  const screen = new SimScreen();
+  const truth = { arena: undefined, promotedMs: undefined };
+  const onEvent = ({ type, to, wallMs }) => {
+    if (truth.arena && type === 'HaStateChanged' && to === 'ACTIVE') truth.promotedMs = wallMs;
+  };
+  const work = async ({ arena, dice, pass }) => {
+    await screen.watch(arena);
+    truth.arena = arena;
+    const { active: id, hosts } = await arena.observe();
+    const active = hosts.flatMap(({ roles }) => roles).find((role) => role.id === id);
+    const signal = (verb, target) => async () => arena[verb](await arena.resolve([target]));
+    const losses = [signal('kill', id), signal('kill', active.host), signal('pause', id)];
+    const loss = dice.pick([...losses, () => injectAimedFault(arena, dice, active)]);
+    const random = () => injectRandomFault(arena, dice);
+    const heal = () => void arena.heal().catch(() => {});
+    for (const step of [...(dice.chance(0.3) ? [random] : []), loss, dice.pick([heal, random]), random, heal]) {
+      await Promise.resolve(step()).catch((error) => expect(error.code).toBe('NOT_RUNNING'));
+      for (const ms of [1200, 4000, 16_000]) {
+        await pass(ms);
+        for (const size of SIZES) {
+          const text = screen.text({ size });
+          const regions = regionsOf(text);
+          subjects.push(judgeSubject(`seed ${seed}\n${text}`, regions, truth));
+          judgeNames(text, truth);
+          judgeTimeline(text, regions);
         }
       }
-    };
-    await inCase(seed, work, { listeners: [screen, { onEvent }] });
-  }
+    }
+  };
+  await inCase(seed, work, { listeners: [screen, { onEvent }] });
+  return subjects;
+});
+
+test.for(seeds)('the panel never mixes the last failover with another problem: seed %i', async (seed) => {
+  expect(await trials.of(seed)).not.toEqual([]);
+});
+
+test('every subject occurs', async () => {
+  const counts = tally((await trials.all(seeds)).flat());
   if (process.env.ORACLE_SEEDS) console.info(counts);
   expect(Object.keys(counts).sort()).toEqual(['failover', 'other', 'problem']);
 });

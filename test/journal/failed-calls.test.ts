@@ -2,7 +2,7 @@
  * Each single call and each pair of calls between writers and JournalNodes fails once, before or after the node has
  * done it, and all that a quorum journal promises holds: what TestQJMWithFaults and TestEpochsAreUnique look for in
  * Hadoop. Here each twelfth pair, in the order of sending; all of them, in twenty orders of arrival each:
- * `HALAB_ORDERS=20 npx vitest run --config test/vitest.config.ts test/journal/failed-calls`.
+ * `HALAB_ORDERS=20 npx vitest run test/journal/failed-calls`.
  */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/prng.js';

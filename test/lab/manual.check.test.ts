@@ -124,27 +124,15 @@ describe('the causes of halab explain', () => {
 });
 
 describe('word limits', () => {
-  const MEASUREMENTS = 'lab/guide/measured.md';
+  const wordsIn = (text: string): number => text.match(/[^\s|]+/g)?.length ?? 0;
 
-  /** The page without its reference tables and, on the page of measurements, without paragraphs that have a figure. */
-  function proseOf(page: string, text: string): string {
-    const paragraphs = text.replace(/^\|.*/gm, '').split('\n\n');
-    return paragraphs.filter((paragraph) => page !== MEASUREMENTS || !/\d/.test(paragraph)).join('\n');
-  }
-
-  const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? [];
-
-  test('tables and measured figures are not prose', () => {
-    const text = 'Prose.\n\n| A | table |\n|---|---|\n\nIt took\n3 s.\n';
-    expect(wordsOf(proseOf(MEASUREMENTS, text))).toEqual(['Prose.']);
-    expect(wordsOf(proseOf('lab/guide/labs.md', text))).toEqual(['Prose.', 'It', 'took', '3', 's.']);
+  test('the README has at most 900 words outside tables', () => {
+    expect(wordsIn(readPage('README.md').replace(/^\|.*/gm, ''))).toBeLessThanOrEqual(900);
   });
 
-  test.each([
-    ['the prose of lab/guide', 22_000, GUIDE.map((page) => proseOf(page, readPage(page)))],
-    ['src/ARCHITECTURE.md', 2000, [readPage('src/ARCHITECTURE.md')]],
-  ])('%s has at most %i words, as `wc -w` counts them', (_name, limit, texts) => {
-    expect(texts.flatMap(wordsOf).length).toBeLessThanOrEqual(limit);
+  // Tables count. A page that outgrows its limit has two topics. Measurements has one section for each other page.
+  test.each([...GUIDE, 'src/ARCHITECTURE.md'])('%s can be read in one sitting', (page) => {
+    expect(wordsIn(readPage(page))).toBeLessThanOrEqual(page.endsWith('/measured.md') ? 3300 : 2000);
   });
 });
 

@@ -105,9 +105,6 @@ const CHECKS: Readonly<Record<string, Check>> = {
     await perform();
     expect(readFileSync(join(clone, 'report.html'), 'utf8')).toMatch(/kill-active[\s\S]*<svg/);
   },
-  'halab drill run zombie-wakes --sim': async (perform) => {
-    expect(await perform()).toMatch(/\bpassed\b/i);
-  },
   'halab down': async (perform) => {
     await perform();
     expect(strayProcesses(labDir('book'))).toEqual([]);

@@ -3,10 +3,8 @@
  * is active next.
  */
 import { expect, test } from 'vitest';
+import { seedsOf, trialsOf } from '../oracle/seeds.js';
 import { NameNodePair, otherThan } from './name-node-pair.js';
-
-const SEEDS = Number(process.env['SEEDS'] ?? 3);
-const FIRST = Number(process.env['SEED'] ?? 1);
 
 async function run(seed: number): Promise<{ acknowledged: number; digest: string }> {
   const pair = new NameNodePair(seed);
@@ -79,7 +77,12 @@ async function run(seed: number): Promise<{ acknowledged: number; digest: string
   // Long enough for a NameNode without a quorum to give up.
   await pair.pass(30_000);
   expect(pair.trouble, `seed ${seed}`).toEqual([]);
-  expect(await pair.transition(otherThan(pair.active), 'STANDBY'), `seed ${seed}`).toBe(true);
+  // An old active that has written nothing since it was replaced learns of the newer epoch only now, and aborts.
+  const exits = pair.exits.length;
+  if (!(await pair.transition(otherThan(pair.active), 'STANDBY'))) {
+    await pair.pass(5000);
+    expect(pair.exits.slice(exits)).toEqual([expect.stringContaining('is less than the last promised epoch')]);
+  }
   expect(await pair.transition(pair.active, 'ACTIVE'), `seed ${seed}`).toBe(true);
   const first = await pair.list(pair.active);
   expect(
@@ -92,11 +95,12 @@ async function run(seed: number): Promise<{ acknowledged: number; digest: string
   return { acknowledged: pair.acknowledged.size, digest: world.digest() };
 }
 
-test(`nothing acknowledged is lost, seeds ${FIRST} to ${FIRST + SEEDS - 1}; a seed gives the same run again`, {
-  timeout: Math.max(300_000, SEEDS * 60_000),
-}, async () => {
-  const runs = [];
-  for (let seed = FIRST; seed < FIRST + SEEDS; seed++) runs.push(await run(seed));
-  for (const { acknowledged } of runs) expect(acknowledged).toBeGreaterThan(100);
-  expect(await run(FIRST)).toEqual(runs[0]);
+const trials = trialsOf(run);
+
+test.for([...seedsOf(1, 3), 904_118])('nothing acknowledged is lost: seed %i', async (seed) => {
+  expect((await trials.of(seed)).acknowledged).toBeGreaterThan(100);
+});
+
+test('a seed gives the same run again', async () => {
+  expect(await run(1)).toEqual(await trials.of(1));
 });

@@ -52,6 +52,7 @@ export class NameNodePair {
   readonly acknowledged = new Set<string>();
   /** Crashes, and starts that failed. */
   readonly trouble: string[] = [];
+  readonly exits: string[] = [];
   /** Started with -upgrade. */
   upgraded: NameNodeId | undefined;
   /** Where writes go: the one made active last. */
@@ -68,6 +69,7 @@ export class NameNodePair {
     this.cluster = new SimCluster(this.world);
     this.world.observe({
       onEnd: ({ id }, end) => {
+        if (end.how === 'exit') this.exits.push(`${id}: ${end.reason}`);
         if (end.how === 'crash') this.trouble.push(`${id} crashed: ${end.reason}`);
         if (end.how === 'exit' && end.code !== 0 && /^could not start/.test(end.reason))
           this.trouble.push(`${id}: ${end.reason}`);

@@ -1,4 +1,6 @@
 /** Discovery that starts at a lab, whose /conf has the host names of the user's files. */
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { discoverCluster } from '../../src/api/watch-cluster.js';
@@ -6,6 +8,8 @@ import { createLiveHost } from '../../src/host/live/index.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { discover, startOf } from '../../src/observe/watch/discovery.js';
 import { LabFixture, root, run } from '../cluster/lab-fixture.js';
+import { freePort } from '../network.js';
+import { site } from '../predict/files.js';
 
 const LONG_MS = 60_000;
 const halab = (...args) => run(join(root, 'lab/bin/halab'), args);
@@ -38,3 +42,15 @@ test.for([[[]], [['--one-address']]])(
     expect(err).toContain(`* discovered in ${url}/conf`);
   },
 );
+
+test("if no NameNode answers, a client's files are used as they are, with a note", async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'client-'));
+  const keys = { 'dfs.nameservices': 'ns', 'dfs.ha.namenodes.ns': 'a,b' };
+  for (const id of ['a', 'b'])
+    for (const kind of ['rpc', 'http']) keys[`dfs.namenode.${kind}-address.ns.${id}`] = `127.0.0.1:${await freePort()}`;
+  writeFileSync(join(dir, 'hdfs-site.xml'), site(keys));
+  const visitor = { host: createLiveHost({ id: 'watcher' }), user: 'visitor', timeoutMs: LONG_MS };
+  const { daemons, notes } = await discover(startOf(dir, {}), visitor);
+  expect(daemons.filter(({ kind }) => kind === 'namenode')).toHaveLength(2);
+  expect(notes.join()).toContain(keys['dfs.namenode.http-address.ns.a']);
+});

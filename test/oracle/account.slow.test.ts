@@ -8,7 +8,8 @@ import { endRuns, mutated } from '../sim/compiled.js';
 import { complaintsAbout } from './account-judge.js';
 import { ACCOUNT_MUTANTS } from './account-mutants.js';
 import { runCase } from './account-run.js';
-import { DEFAULT_SHAPE, seedsOf, weightedSeeds } from './cases.js';
+import { DEFAULT_SHAPE, weightedSeeds } from './cases.js';
+import { seedsOf, trialsOf } from './seeds.js';
 
 /** Unrelated steps and faults beside the cause, very brief service, and a promotion as the run ends. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
@@ -17,18 +18,19 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
 const seeds = [...seedsOf(1, 40), ...HARD_SEEDS, ...weightedSeeds()];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
-test('no statement about a failover is false', { timeout: 240_000 + seeds.length * 10_000 }, async () => {
-  const complaints = [];
-  const failovers = [];
-  for (const seed of seeds) {
-    const run = await runCase(seed, runDrill);
-    const found = [...complaintsAbout(run, account)];
-    const faults = [...run.background, ...run.result.steps.map(({ text }) => text)];
-    if (found.length > 0) complaints.push(`seed ${seed}: ${found.join('; ')} [${faults.join('; ')}]`);
-    // A long run shows each complaint at once.
-    if (found.length > 0) console.error(complaints.at(-1));
-    failovers.push(...run.result.failovers);
-  }
+const trials = trialsOf(async (seed) => {
+  const run = await runCase(seed, runDrill);
+  const faults = [...run.background, ...run.result.steps.map(({ text }) => text)];
+  return { complaints: [...complaintsAbout(run, account)], faults, failovers: run.result.failovers };
+});
+
+test.for(seeds)('no statement about a failover is false: seed %i', async (seed) => {
+  const { complaints, faults } = await trials.of(seed);
+  expect(complaints, faults.join('; ')).toEqual([]);
+});
+
+test('most cases have a failover, and little of its time is unexplained', async () => {
+  const failovers = (await trials.all(seeds)).flatMap((each) => each.failovers);
   const counts = {
     seeds: seeds.length,
     failovers: failovers.length,
@@ -40,8 +42,6 @@ test('no statement about a failover is false', { timeout: 240_000 + seeds.length
       sum(failovers.map(({ times }) => times.totalMs)),
   };
   if (process.env.ORACLE_SEEDS) console.info(counts);
-  expect(complaints).toEqual([]);
-  if (seeds.length < 40) return;
   expect(counts.failovers).toBeGreaterThan(seeds.length / 2);
   expect(counts.unexplainedShare).toBeLessThan(0.15);
 });

@@ -1,7 +1,4 @@
-/**
- * Random cases for the oracles: a topology, timers, stored blocks and up to three faults, all decided by one seed.
- * ORACLE_SEEDS=FROM-TO replaces a test's own seeds.
- */
+/** Random cases for the oracles: a topology, timers, stored blocks and up to three faults, all decided by one seed. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,11 +12,6 @@ import { sleep } from '../../src/host/host.js';
 import { isExtended } from '../extent.js';
 import { injectRandomFault } from './faults.js';
 import { drawVoting, FIRST_WEIGHTED_SEED, loseServers, votingKeys } from './voting.js';
-
-export function seedsOf(from, to) {
-  const [first, last = first] = process.env.ORACLE_SEEDS?.split('-').map(Number) ?? [from, to];
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-}
 
 /** Seeds with ZooKeeper groups and weights. The gate runs only the `offsets` that a count of servers gets wrong. */
 export function weightedSeeds(...offsets) {

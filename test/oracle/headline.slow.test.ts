@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { sleep } from '../../src/host/host.js';
 import { endRuns, mutated } from '../sim/compiled.js';
-import { DEFAULT_SHAPE, seedsOf, weightedSeeds } from './cases.js';
+import { DEFAULT_SHAPE, weightedSeeds } from './cases.js';
 import { judgeHeadlines } from './headline.js';
+import { seedsOf, tally, trialsOf } from './seeds.js';
 
 /** Compound faults in which it is hard to tell whether a failover can proceed. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
@@ -13,32 +14,31 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
   : [39, 64, 152, 178, 368, 379, 389, 5034, 5092, 5128, 5164, 5218, 5286, 5298, 53376, 53440, 53476, 54028, 54321];
 const seeds = [...seedsOf(1, 25), ...HARD_SEEDS, ...weightedSeeds(24)];
 
-test('every statement is true', { timeout: 60_000 * seeds.length }, async () => {
-  const counts = {};
-  const reports = [];
-  for (const seed of seeds) {
-    const { judged, wrong } = await judgeHeadlines(seed);
-    for (const kind of judged) counts[kind] = (counts[kind] ?? 0) + 1;
-    reports.push(...wrong.slice(0, 1).map(({ report }) => report));
-  }
+const trials = trialsOf(judgeHeadlines);
+
+test.for(seeds)('every statement is true: seed %i', async (seed) => {
+  const { wrong } = await trials.of(seed);
+  expect(wrong.length, wrong[0]?.report).toBe(0);
+});
+
+test('every kind of statement occurs', async () => {
+  const counts = tally((await trials.all(seeds)).flatMap(({ judged }) => judged));
   if (process.env.ORACLE_SEEDS) console.info(counts);
-  expect(reports.length, reports.join('\n\n')).toBe(0);
-  if (!process.env.ORACLE_SEEDS)
-    expect(Object.keys(counts)).toEqual(
-      expect.arrayContaining([
-        'writes',
-        'no writes',
-        'no active',
-        'failing over',
-        'ruled out',
-        'haadmin',
-        'cause',
-        'waited',
-        'demote',
-        'blocked',
-        'countdown',
-      ]),
-    );
+  expect(Object.keys(counts)).toEqual(
+    expect.arrayContaining([
+      'writes',
+      'no writes',
+      'no active',
+      'failing over',
+      'ruled out',
+      'haadmin',
+      'cause',
+      'waited',
+      'demote',
+      'blocked',
+      'countdown',
+    ]),
+  );
 });
 
 async function signal(arena, verb, targets) {

@@ -4,8 +4,9 @@ import { afterAll, expect, test } from 'vitest';
 import { roundsJson, roundsText } from '../../src/drill/kill-active/text.js';
 import { PLAIN_STYLE } from '../../src/report/text-page.js';
 import { dist, endRuns, mutated } from '../sim/compiled.js';
-import { DEFAULT_SHAPE, inCase, seedsOf, weightedSeeds } from './cases.js';
+import { DEFAULT_SHAPE, inCase, weightedSeeds } from './cases.js';
 import { falseStatements, witnessedKill, witnessOutageMs } from './kill-active.js';
+import { seedsOf } from './seeds.js';
 
 afterAll(endRuns);
 

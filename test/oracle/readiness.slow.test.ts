@@ -1,77 +1,72 @@
 /** Tests the readiness verdict against what the simulated cluster does when its active NameNode is killed. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { readinessLine } from '../../src/readiness/text.js';
 import { waitForReadiness } from '../../src/readiness/wait.js';
 import { isExtended } from '../extent.js';
 import { endRuns, mutated } from '../sim/compiled.js';
-import { inCase, seedsOf, weightedSeeds } from './cases.js';
+import { inCase, weightedSeeds } from './cases.js';
 import { brokePromise, isFalseAlarm, trial } from './readiness-trial.js';
+import { seedsOf, tally, trialsOf } from './seeds.js';
 import { LIMIT_MS } from './takeover.js';
 import { FIRST_WEIGHTED_SEED } from './voting.js';
 
 /** Takeovers that a fence, a stuck ZKFC or an earlier fault prevents, and waits that do not end by themselves. */
-const HARD_SEEDS = [147, 50295, 50578, 50834, 70320, 90791, 90963, 110929];
+const HARD_SEEDS = [147, 50295, 50578, 50834, 70320, 90791, 90963, 110929, 610126];
 
-const trials = [];
-const hardTrials = [];
-const weightedTrials = [];
-const withVerdict = (wanted) => trials.filter(({ verdict }) => verdict === wanted);
+const SEEDS = seedsOf(1, isExtended ? 250 : 100);
+const WEIGHTED_SEEDS = weightedSeeds(6, 7);
+
+const trials = trialsOf((seed) => trial(seed, assessReadiness));
+const verdicts = async () => tally((await trials.all(SEEDS)).map(({ verdict }) => verdict));
 const described = ({ seed, faults, verdict, tookMs }) =>
   `seed ${seed}: ${faults.join('; ')}: ${verdict}, write after ${tookMs} ms`;
 
-beforeAll(async () => {
-  for (const seed of seedsOf(1, isExtended ? 250 : 100)) trials.push(await trial(seed, assessReadiness));
-  for (const seed of HARD_SEEDS) hardTrials.push(await trial(seed, assessReadiness));
-  for (const seed of weightedSeeds(6, 7)) weightedTrials.push(await trial(seed, assessReadiness));
-  const counts = ['ready', 'at-risk', 'not-ready', 'unknown'].map(
-    (verdict) => `${withVerdict(verdict).length} ${verdict}`,
-  );
-  console.info(
-    `${counts.join(', ')}; ${trials.filter(brokePromise).length} broken promises, ` +
-      `${trials.filter(isFalseAlarm).length} false alarms`,
-  );
-}, 3_600_000);
+const advisesWaiting = ({ verdict, findings }) =>
+  verdict === 'not-ready' && findings.every(({ severity, transient }) => transient || severity !== verdict);
+const isWaiting = ({ map, state }) => advisesWaiting(assessReadiness(map, state));
 
 afterAll(endRuns);
 
-test('at-risk is always followed by a takeover, and ready by a prompt one', () => {
-  expect([...trials, ...hardTrials, ...weightedTrials].filter(brokePromise).map(described)).toEqual([]);
-});
-
-test('at most 5 % of not-ready are followed by a prompt takeover', () => {
-  const alarms = trials.filter(isFalseAlarm).map(described);
-  expect(alarms.length, alarms.join('\n')).toBeLessThanOrEqual(0.05 * withVerdict('not-ready').length);
-});
-
-test('at most 5 % are unknown, and every other verdict occurs in at least a tenth', () => {
-  expect(withVerdict('unknown').length).toBeLessThanOrEqual(0.05 * trials.length);
-  // A case with groups always loses a server, so it is never ready.
-  const isWeighted = trials.every(({ seed }) => seed >= FIRST_WEIGHTED_SEED);
-  for (const verdict of [...(isWeighted ? [] : ['ready']), 'at-risk', 'not-ready'])
-    expect(withVerdict(verdict).length, verdict).toBeGreaterThanOrEqual(0.1 * trials.length);
-});
-
-test('with groups and weights, no verdict is unknown or a false alarm', () => {
-  expect(weightedTrials.filter((each) => each.verdict === 'unknown' || isFalseAlarm(each)).map(described)).toEqual([]);
-});
-
-test('when the advice is to wait, waiting ends it', { timeout: 3_600_000 }, async () => {
-  const advisesWaiting = ({ verdict, findings }) =>
-    verdict === 'not-ready' && findings.every(({ severity, transient }) => transient || severity !== verdict);
-  const waiting = [...trials, ...hardTrials].filter(({ map, state }) => advisesWaiting(assessReadiness(map, state)));
-  expect(waiting.length).toBeGreaterThan(0);
-  for (const each of waiting)
-    await inCase(each.seed, async ({ arena, injectFaults }) => {
+test.for([...new Set([...SEEDS, ...HARD_SEEDS, ...WEIGHTED_SEEDS])])(
+  'a takeover follows at-risk, a prompt one follows ready, and an advised wait ends: seed %i',
+  async (seed) => {
+    const result = await trials.of(seed);
+    expect(brokePromise(result), described(result)).toBe(false);
+    if (!isWaiting(result)) return;
+    await inCase(seed, async ({ arena, injectFaults }) => {
       await injectFaults();
-      const last = await waitForReadiness(arena, {
-        limitMs: LIMIT_MS,
-        until: (readiness) => !advisesWaiting(readiness),
-      });
-      expect.soft(advisesWaiting(last), `${described(each)}, still ${readinessLine(last)}`).toBe(false);
+      const last = await waitForReadiness(arena, { limitMs: LIMIT_MS, until: (now) => !advisesWaiting(now) });
+      expect(advisesWaiting(last), `${described(result)}, still ${readinessLine(last)}`).toBe(false);
     });
+  },
+);
+
+test('some cases advise waiting', async () => {
+  expect((await trials.all([...SEEDS, ...HARD_SEEDS])).some(isWaiting)).toBe(true);
+});
+
+test('at most 5 % of not-ready are followed by a prompt takeover', async () => {
+  const alarms = (await trials.all(SEEDS)).filter(isFalseAlarm).map(described);
+  const counts = await verdicts();
+  if (process.env.ORACLE_SEEDS) console.info(counts, `${alarms.length} false alarms`);
+  expect(alarms.length, alarms.join('\n')).toBeLessThanOrEqual(0.05 * counts['not-ready']);
+});
+
+test('at most 5 % are unknown, and every other verdict occurs in at least a tenth', async () => {
+  const counts = await verdicts();
+  expect(counts.unknown ?? 0).toBeLessThanOrEqual(0.05 * SEEDS.length);
+  // A case with groups always loses a server, so it is never ready.
+  const isWeighted = SEEDS.every((seed) => seed >= FIRST_WEIGHTED_SEED);
+  for (const verdict of [...(isWeighted ? [] : ['ready']), 'at-risk', 'not-ready'])
+    expect(counts[verdict], verdict).toBeGreaterThanOrEqual(0.1 * SEEDS.length);
+});
+
+test('with groups and weights, no verdict is unknown or a false alarm', async () => {
+  const weighted = await trials.all(WEIGHTED_SEEDS);
+  expect(weighted.filter((each) => each.verdict === 'unknown' || isFalseAlarm(each)).map(described)).toEqual([]);
 });
 
 test.each([
@@ -82,7 +77,7 @@ test.each([
 ])('the oracle catches a model that ignores %s', async (_, file, find, replace) => {
   const directory = mutated({ file: `readiness/${file}.ts`, find, replace });
   const { assessReadiness: mutant } = await import(pathToFileURL(join(directory, 'readiness/assess.js')).href);
-  for (const { seed, map, state, verdict } of [...trials, ...hardTrials])
+  for (const { seed, map, state, verdict } of await trials.all([...SEEDS, ...HARD_SEEDS]))
     if (mutant(map, state).verdict !== verdict && brokePromise(await trial(seed, mutant))) return;
   expect.fail('no seed exposed the mutant');
 });

@@ -4,7 +4,8 @@ import { mappedRoles } from '../../src/base/cluster-map.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { groupFindings } from '../../src/readiness/groups.js';
 import { readinessLine } from '../../src/readiness/text.js';
-import { DEFAULT_SHAPE, drawShape, inCase, seedsOf } from '../oracle/cases.js';
+import { DEFAULT_SHAPE, drawShape, inCase } from '../oracle/cases.js';
+import { seedsOf } from '../oracle/seeds.js';
 
 const faultKey = async (arena, fault) => `fault ${(await arena.inflict(fault)).id}`;
 
@@ -56,7 +57,7 @@ function afterFaults(seed, count, judge) {
   return inCase(seed, work, { shape });
 }
 
-test.for(seedsOf(1, 30))('one fault gives one group: seed %i', (seed) =>
+test.for([...seedsOf(1, 30), 618_490, 618_494])('one fault gives one group: seed %i', (seed) =>
   afterFaults(seed, 1, (groups, injected, aborted) => {
     const own = groups.filter(({ summary, findings: [first] }) =>
       first.rootCauses.length === 0
@@ -65,12 +66,12 @@ test.for(seedsOf(1, 30))('one fault gives one group: seed %i', (seed) =>
     );
     expect(
       own.map(({ findings: [first] }) => keysOf(first)),
-      JSON.stringify(own, undefined, 1),
+      own.map(({ summary }) => summary).join('; '),
     ).toEqual(own.length === 0 ? [] : [injected]);
   }),
 );
 
-test.for(seedsOf(101, 115))('two faults are not merged: seed %i', (seed) =>
+test.for([...seedsOf(101, 115), 73_695])('two faults are not merged: seed %i', (seed) =>
   afterFaults(seed, 2, (groups, _, __, roles) => {
     for (const { findings } of groups) {
       expect(new Set(findings.map((each) => keysOf(each).join())).size).toBe(1);

@@ -24,7 +24,7 @@ function logsBelow(directory: string, depth: number): string[] {
     return (unlessGone(() => readdirSync(logs)) ?? []).map((name) => join(logs, name));
   }
   return entries
-    .filter((entry) => depth > 0 && entry.isDirectory() && entry.name !== 'node_modules')
+    .filter((entry) => depth > 0 && entry.isDirectory() && !/^(node_modules$|\.commands-)/.test(entry.name))
     .flatMap(({ name }) => logsBelow(join(directory, name), depth - 1));
 }
 

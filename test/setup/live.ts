@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach } from 'vitest';
 import { failedCommands } from './failed-commands.js';
+import './fixed-seed.js';
 import { LabLogs } from './lab-logs.js';
 
 // A worker runs many files, and each would otherwise get a directory inside that of the file before it.

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import type { SeedResult } from '../../src/campaign/campaign.js';
 import type { ScenarioName } from '../../src/campaign/scenario.js';
 import type { Strike } from '../../src/campaign/strikes.js';
-import { V8_FLAGS } from '../v8-flags.js';
+import { V8_FLAGS } from '../setup/v8-flags.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The compiled sources. */

@@ -40,6 +40,7 @@ describe('everything has its place', () => {
       'compat',
       'examples',
       'oracle',
+      'planted',
       'setup',
       'sim',
       'smoke',

@@ -1,6 +1,6 @@
 /**
  * Generated file commands in a lab's shell. The truth for each is plain bash, on a copy of the machine's files.
- * PATH_SEEDS=1-300 runs other seeds, and HALAB_UNDER_TEST names the `halab` of another release.
+ * HALAB_UNDER_TEST names the `halab` of another release.
  */
 import * as fs from 'node:fs';
 import { spawnSync } from 'node:child_process';
@@ -9,10 +9,10 @@ import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { cleanEnvironment, root } from '../cluster/lab-fixture.js';
 import { isExtended } from '../extent.js';
+import { seedsOf } from '../oracle/seeds.js';
 import { drawCase } from './file-commands.js';
 
 const halab = process.env.HALAB_UNDER_TEST ?? join(root, 'lab/bin/halab');
-const [first, last = first] = (process.env.PATH_SEEDS ?? (isExtended ? '1-30' : '1-5')).split('-').map(Number);
 
 function write(path, text) {
   fs.mkdirSync(dirname(path), { recursive: true });
@@ -68,7 +68,7 @@ function buildTwin(machine, twin, onHost) {
   }
 }
 
-test.for(Array.from({ length: last - first + 1 }, (_, at) => first + at))(
+test.for(seedsOf(1, isExtended ? 30 : 5))(
   "the machine's storage is unchanged, and no other file is lost: seed %i",
   (seed, { onTestFinished }) => {
     const drawn = drawCase(seed);

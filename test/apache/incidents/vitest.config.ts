@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
-import { importCompiled } from '../../import-compiled.js';
-import { TIERS } from '../../tiers.js';
-import { common } from '../../vitest.config.js';
+import { importCompiled } from '../../setup/import-compiled.js';
+import { TIERS } from '../../setup/tiers.js';
+import { common } from '../../../vitest.config.js';
 
 // Regenerates test/explain/fixtures. CI does not run it.
 export default defineConfig({

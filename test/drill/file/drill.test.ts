@@ -185,7 +185,7 @@ describe('what is refused', () => {
   });
 });
 
-// Written with: npx vitest run --config test/vitest.config.ts test/drill/file -u
+// Written with: npx vitest run test/drill/file -u
 test('lab/drills/schema.json is the format', async () => {
   await expect(`${JSON.stringify(drillSchema(), null, 2)}\n`).toMatchFileSnapshot(join(shipped, 'schema.json'));
 });

@@ -29,6 +29,15 @@ function run(fields) {
 
 const passes = ({ expectations }) => expectations.map(({ held }) => held);
 
+test('a value above its upper limit fails', async () => {
+  const limits = { failovers: [0, 1], outage: ['1ms', '1h'], phase: ['1ms', '1h'], acknowledged: [1, 100_000] };
+  const result = await run({
+    steps: [{ at: '500ms', kill: 'active' }, { wait: '5s' }],
+    expect: Object.entries(limits).flatMap(([claim, both]) => both.map((atMost) => ({ [claim]: { atMost } }))),
+  });
+  expect(passes(result)).toEqual(Object.keys(limits).flatMap(() => [false, true]));
+});
+
 test('a new active in safe mode leaves the outage open, in every output', async () => {
   const result = await run({
     steps: [{ at: '500ms', hold: 'safe-mode' }, { kill: 'active' }],

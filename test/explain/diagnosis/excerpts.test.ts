@@ -338,3 +338,19 @@ test("one ZKFC's log does not turn its hours as standby into an outage", async (
   );
   expect(incidents.map(({ durationMs }) => durationMs)).toEqual([null, 2000]);
 });
+
+test.each([
+  ['1/1', 'fence-failed'],
+  ['2/2', 'fence-failed'],
+  ['1/2', null],
+])('if an excerpt ends when fencing method %s has failed, the obstacle is %s', async (count, obstacle) => {
+  const method = 'org.apache.hadoop.ha.ShellCommandFencer(/opt/fence.sh)';
+  const { incidents } = await paste(
+    at(0, WON),
+    at(0, FENCE),
+    at(1, UNGRACEFUL),
+    at(1, `ha.NodeFencer: Trying method ${count}: ${method}`),
+    at(2, `ha.NodeFencer: Fencing method ${method} was unsuccessful.`),
+  );
+  expect(incidents).toMatchObject([{ obstacle }]);
+});

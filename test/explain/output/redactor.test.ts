@@ -22,6 +22,7 @@ test.each([
   ['ShellCommandFencer(ipmitool -P secret off)', 'ShellCommandFencer(command-1)'],
   ['oak.example.com:8020 and oa\nk.exam ple.com', 'host-1:8020 and host-1'],
   ['hadoop.example.com and nn-0.nn.prod', 'host-1 and host-2'],
+  ['oak.data.server/10.1.2.3 is in data.server', 'host-1/198.18.0.1 is in domain-1'],
   ['sshfence(etl:2222)', 'sshfence(user-1:2222)'],
   ['UnknownHostException: Unable to resolve host oak', 'UnknownHostException: Unable to resolve host host-1'],
   ['From 10-7-5-8/10.7.5.8 to 10-7-5-9:8020 or 10-7-5-8.', 'From host-1/198.18.0.1 to host-2:8020 or host-1.'],

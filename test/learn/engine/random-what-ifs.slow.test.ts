@@ -1,13 +1,15 @@
-/** Seeded chains of what-ifs on every simulated lesson. HALAB_WHAT_IF_SEEDS=100 runs more of them. */
+/** Seeded chains of what-ifs on every simulated lesson. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/prng.js';
 import { runLesson } from '../../../src/learn/engine/run.js';
 import { whatIfChoices, withWhatIf } from '../../../src/learn/engine/what-if.js';
 import { isExtended } from '../../extent.js';
+import { seedsOf } from '../../oracle/seeds.js';
 import { checkEnding, observedRun } from './ending-oracle.js';
 import { bundled, SIMULATED } from './lesson-fixture.js';
 
-const SEEDS = Number(process.env.HALAB_WHAT_IF_SEEDS ?? (isExtended ? 3 : 1));
+/** A seed also selects the lesson. */
+const SEEDS = seedsOf(SIMULATED.length, (isExtended ? 4 : 2) * SIMULATED.length - 1);
 const CHAIN = 3;
 
 /** Draws the type first, because there are many more links to cut than messages to drop. */
@@ -22,27 +24,24 @@ function randomWhatIf(run, random) {
   return pick(choices.filter((choice) => choice.type === type));
 }
 
-test.each(SIMULATED)('%s survives random what-ifs, and reports their endings truthfully', async (id) => {
-  const lesson = await bundled(id);
-  const base = await runLesson(lesson);
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    const random = new SeededRandom(seed * SIMULATED.length + SIMULATED.indexOf(id));
-    let previous = base;
-    for (let depth = 0; depth < CHAIN; depth++) {
-      const whatIfs = withWhatIf(previous, randomWhatIf(previous, random));
-      const replay = JSON.stringify(whatIfs);
-      const observed = await observedRun(lesson, whatIfs);
-      const { run } = observed;
-      expect(run.violations, replay).toEqual([]);
-      expect(run.whatIfs, replay).toEqual(whatIfs);
-      expect(run.steps.slice(0, run.branchStep), replay).toEqual(previous.steps.slice(0, run.branchStep));
-      expect(run.steps.at(-1).text.en, replay).toContain('none was violated');
-      for (const { text } of run.steps.slice(run.branchStep)) {
-        expect(text.zh, replay).toMatch(/\p{Script=Han}/u);
-        expect(text.en + text.zh, replay).not.toMatch(/undefined|NaN|\[object/);
-      }
-      await checkEnding(observed, replay);
-      previous = run;
+test.for(SEEDS)('a lesson survives random what-ifs, and reports their endings truthfully: seed %i', async (seed) => {
+  const lesson = await bundled(SIMULATED[seed % SIMULATED.length]);
+  const random = new SeededRandom(seed);
+  let previous = await runLesson(lesson);
+  for (let depth = 0; depth < CHAIN; depth++) {
+    const whatIfs = withWhatIf(previous, randomWhatIf(previous, random));
+    const replay = `${lesson.id} ${JSON.stringify(whatIfs)}`;
+    const observed = await observedRun(lesson, whatIfs);
+    const { run } = observed;
+    expect(run.violations, replay).toEqual([]);
+    expect(run.whatIfs, replay).toEqual(whatIfs);
+    expect(run.steps.slice(0, run.branchStep), replay).toEqual(previous.steps.slice(0, run.branchStep));
+    expect(run.steps.at(-1).text.en, replay).toContain('none was violated');
+    for (const { text } of run.steps.slice(run.branchStep)) {
+      expect(text.zh, replay).toMatch(/\p{Script=Han}/u);
+      expect(text.en + text.zh, replay).not.toMatch(/undefined|NaN|\[object/);
     }
+    await checkEnding(observed, replay);
+    previous = run;
   }
 });

@@ -8,7 +8,8 @@ import { NARRATION_WORDS } from '../../../src/learn/page/narration-words.js';
 import { isWorthWaiting, narrationOf } from '../../../src/learn/page/narration.js';
 import { PHASE_WORDS } from '../../../src/report/words.js';
 import { open, wait } from '../../dashboard/sim/session.js';
-import { draftShape, drawShape, seedsOf } from '../../oracle/cases.js';
+import { draftShape, drawShape } from '../../oracle/cases.js';
+import { seedsOf, tally, trialsOf } from '../../oracle/seeds.js';
 
 /** Each of these threatens the active NameNode. */
 const THREATS = [
@@ -72,27 +73,34 @@ function compare(source) {
   return [takeover?.state, wait?.kind, ...(takeover?.causes ?? []).map(({ kind }) => kind)];
 }
 
-const seeds = seedsOf(1, THREATS.length);
+/** The NameNode that is being promoted is paused, or killed. */
+const REGRESSIONS = [957_933, 102_597];
+const seeds = [...new Set([...seedsOf(1, THREATS.length), ...REGRESSIONS])];
 
-test('they name the same NameNodes, phase and timer', { timeout: 60_000 * seeds.length }, async () => {
-  const counts = {};
-  for (const seed of seeds) {
-    const random = new SeededRandom(seed);
-    const pick = (items) => items[random.below(items.length)];
-    const source = await open({ drafted: await draftShape(drawShape(seed)), seed, isWriting: true });
-    for (const line of [THREATS[seed % THREATS.length], pick(OTHERS), pick([...THREATS, ...OTHERS])]) {
-      void source.run(line.split(' '));
-      await source.arrived();
-      for (const ms of PAUSES_MS.slice(0, 4 + random.below(4))) {
-        await wait(source, ms);
-        for (const kind of compare(source)) counts[kind] = (counts[kind] ?? 0) + 1;
-      }
+const trials = trialsOf(async (seed) => {
+  const kinds = [];
+  const random = new SeededRandom(seed);
+  const pick = (items) => items[random.below(items.length)];
+  const source = await open({ drafted: await draftShape(drawShape(seed)), seed, isWriting: true });
+  for (const line of [THREATS[seed % THREATS.length], pick(OTHERS), pick([...THREATS, ...OTHERS])]) {
+    void source.run(line.split(' '));
+    await source.arrived();
+    for (const ms of PAUSES_MS.slice(0, 4 + random.below(4))) {
+      await wait(source, ms);
+      kinds.push(...compare(source));
     }
-    await source.stop();
   }
+  await source.stop();
+  return kinds;
+});
+
+// `compare` has the assertions.
+test.for(seeds)('they name the same NameNodes, phase and timer: seed %i', (seed) => trials.of(seed));
+
+test('every kind of statement occurs', async () => {
+  const counts = tally((await trials.all(seeds)).flat());
   if (process.env.ORACLE_SEEDS) console.info(counts);
-  else
-    expect(Object.keys(counts)).toEqual(
-      expect.arrayContaining(['proceeding', 'none', 'finished', 'health-check', 'session', 'graceful-fence']),
-    );
+  expect(Object.keys(counts)).toEqual(
+    expect.arrayContaining(['proceeding', 'none', 'finished', 'health-check', 'session', 'graceful-fence']),
+  );
 });

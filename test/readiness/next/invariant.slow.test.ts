@@ -4,25 +4,23 @@
  */
 import { expect, test } from 'vitest';
 import { isExtended } from '../../extent.js';
-import { seedsOf } from '../../oracle/cases.js';
+import { seedsOf, trialsOf } from '../../oracle/seeds.js';
 import { trial } from './trial.js';
 
 /** Seeds that once failed, each for another reason. */
-const REGRESSIONS = [3, 50, 67, 81, 87, 108, 156, 163, 329, 350, 371, 431, 476, 617, 665, 757, 887];
+const REGRESSIONS = [3, 50, 67, 81, 87, 108, 156, 163, 329, 350, 371, 431, 476, 617, 665, 757, 887, 638297];
 
 const seeds = [...new Set([...seedsOf(1, isExtended ? 200 : 18), ...REGRESSIONS])];
-const results = new Map();
-const resultOf = async (seed) => results.get(seed) ?? results.set(seed, await trial(seed)).get(seed);
+const trials = trialsOf(trial);
 
 test.for(seeds)('seed %i', async (seed) => {
-  const result = await resultOf(seed);
+  const result = await trials.of(seed);
   const expected = result.outcome === 'person' ? { isExplicit: true } : { outcome: 'ready' };
   expect(result, JSON.stringify(result, null, 2)).toMatchObject(expected);
 });
 
 test('most cases need several steps, and few need a person', async ({ annotate }) => {
-  const all = [];
-  for (const seed of seeds) all.push(await resultOf(seed));
+  const all = await trials.all(seeds);
   const decisions = all.filter(({ outcome }) => outcome === 'person');
   const stakes = decisions.map(({ stake }) => stake).sort();
   await annotate(`a person decided ${decisions.length} of ${all.length} cases: ${stakes.join(', ')}`);

@@ -43,10 +43,25 @@ function casesOf(id) {
     if (run === undefined) runs.push([...wanted]);
     else run.push(...wanted.filter((factor) => !run.includes(factor)));
   }
-  return runs.map((run) => {
-    const factors = FACTORS.filter((factor) => run.includes(factor));
-    return { id, factors, stops: factors.some(stops), name: `${id}: ${factors.map(({ name }) => name).join(', ')}` };
-  });
+  return withSharedLabs(
+    runs.map((run) => {
+      const factors = FACTORS.filter((factor) => run.includes(factor));
+      return { id, factors, stops: factors.some(stops), name: `${id}: ${factors.map(({ name }) => name).join(', ')}` };
+    }),
+  );
+}
+
+/**
+ * A refusal changes nothing, so swapped arguments are tried first in the lab of a run that completes. That also shows
+ * that they were the only reason to refuse.
+ */
+function withSharedLabs(cases) {
+  const swapped = cases.find(({ factors }) => factors.every(({ recast }) => recast));
+  const host = cases.findLast(({ stops, factors }) => !stops && !factors.some(({ slips }) => slips));
+  if (swapped === undefined || host === undefined) return cases;
+  const [mistake] = swapped.factors;
+  const shared = { ...host, refused: swapped, name: `${host.name}, after ${mistake.name}` };
+  return cases.flatMap((each) => (each === swapped ? [] : each === host ? shared : each));
 }
 
 const added = (run, wanted) => wanted.filter((factor) => !run.includes(factor)).length;

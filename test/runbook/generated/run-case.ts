@@ -10,7 +10,7 @@ import { rehearse } from '../../../src/api/rehearse.js';
 import { readRunbook } from '../../../src/runbook/file.js';
 import { impactTasks } from '../../../src/runbook/rehearsal/impact.js';
 import { causeEntries, entriesOf, proofEntries, wipedBy } from '../../../src/runbook/rehearsal/plan.js';
-import { task } from '../../../src/runbook/rehearsal/task.js';
+import { task, unexpected } from '../../../src/runbook/rehearsal/task.js';
 import { Values } from '../../../src/runbook/rehearsal/values.js';
 import { site } from '../../predict/files.js';
 import { ByHand } from './by-hand.js';
@@ -76,7 +76,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   const { id, factors } = given;
   const file = readRunbook(id, options);
   const runbook = { ...file.runbook, ...replaced };
-  const { recast = (cast) => cast, slips = false, attempts = 1 } = factors.find(({ axis }) => axis === 'mistake') ?? {};
+  const { slips = false, attempts = 1 } = factors.find(({ axis }) => axis === 'mistake') ?? {};
   const faults = factors.filter(({ inject, before }) => inject && !before);
   const promotions = factors.reduce((sum, { addsPromotions = 0 }) => sum + addsPromotions, runbook.limits.promotions);
   const outcomes = [];
@@ -84,21 +84,29 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
   let [releases, seen] = [[], undefined];
 
   const plan = (_file, stage) => (clients, report) => {
-    const cast = recast(stage.cast);
-    const believed = { ...stage, cast, values: new Values(stage.site, stage.lab, cast, stage.files) };
+    const refuse = async (arena) => {
+      markDirectories(stage.whole);
+      const cast = given.refused.factors[0].recast(stage.cast);
+      const believed = { ...stage, cast, values: new Values(stage.site, stage.lab, cast, stage.files) };
+      const inspection = await inspectLab(runbook, believed, arena, true);
+      const operator = new WithScript(given.refused, runbook, believed, new Witness(stage.whole, arena));
+      const refusal = await operator.follow(clients, [`WAIT=${refusalWaitMs / 1000}`]);
+      if (refusal === undefined) throw unexpected(`${given.refused.name} completed`);
+      disagreements.push(...compareWithInspection(inspection, refusal));
+    };
     const attempt = async (arena, index) => {
       markDirectories(stage.whole);
       const isFirst = index === 0;
-      const inspection =
-        replaced || !isFirst ? undefined : await inspectLab(runbook, believed, arena, cast !== stage.cast);
+      const inspection = replaced || !isFirst ? undefined : await inspectLab(runbook, stage, arena, false);
       const impact = await watchImpact({ ...runbook.limits, promotions }, stage, arena);
       const witness = new Witness(stage.whole, arena);
       const own = isFirst ? given : { ...given, factors: factors.filter(({ before }) => !before) };
       const operator =
         replaced || slips
-          ? new ByHand(runbook, believed, witness, slips)
-          : new WithScript(own, runbook, believed, witness, impact);
-      const refusal = await operator.follow(clients, isFirst ? [] : ['--again', 'WAIT=15']);
+          ? new ByHand(runbook, stage, witness, slips)
+          : new WithScript(own, runbook, stage, witness, impact);
+      const first = given.refused ? ['--again'] : [];
+      const refusal = await operator.follow(clients, isFirst ? first : ['--again', 'WAIT=15']);
       if (refusal === undefined) await impact.check();
       releases = runningReleases(stage.whole);
       outcomes.push(refusal?.error ?? 'completed');
@@ -125,6 +133,7 @@ export async function runCase(given, { runbook: replaced, refusalWaitMs = 4000, 
     }));
     return [
       ...cause,
+      ...entriesOf('repair', given.refused ? [task('swapped arguments', refuse)] : []),
       ...entriesOf('repair', attempted),
       ...proof.map((entry) => ({ ...entry, work: { ...entry.work, isSkipped: () => outcomes[0] !== 'completed' } })),
     ];

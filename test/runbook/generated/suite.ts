@@ -1,11 +1,10 @@
 /** Declares the tests of generated cases. */
 import { expect, test } from 'vitest';
-import { isExtended } from '../../extent.js';
 import { LIMIT_MS } from '../clusters.js';
 import { CASES, caseWith } from './cases.js';
 import { runCase } from './run-case.js';
 
-const IN_GATE = [
+export const MAIN_PATHS = [
   caseWith('rebuild-standby', 'an observer'),
   caseWith('rolling-restart', 'another JournalNode dies between two steps'),
 ];
@@ -17,15 +16,28 @@ export function expectHappened({ factors }, seen) {
 }
 
 /** A runbook that always refused would hold the invariant too, so each case also says whether it must complete. */
-export function testCases(cases, options = () => ({})) {
-  test.for(cases.map((each) => [each.name, each]))('%s', { timeout: LIMIT_MS }, async ([, given]) => {
-    const { violation, outcomes, disagreements, seen } = await runCase(given, options());
-    expect(violation).toBeUndefined();
-    expect(outcomes[0]).toMatch(given.stops ? /^(step \d+|refused)/ : /^completed$/);
-    expect(disagreements).toEqual([]);
-    if (!given.stops) expectHappened(given, seen);
-  });
+export async function expectInvariant(given, options) {
+  const { violation, outcomes, disagreements, seen } = await runCase(given, options);
+  expect(violation).toBeUndefined();
+  expect(outcomes[0]).toMatch(given.stops ? /^(step \d+|refused)/ : /^completed$/);
+  expect(disagreements).toEqual([]);
+  if (!given.stops) expectHappened(given, seen);
 }
 
-/** Test files run in parallel, so the cases are divided between two. */
-export const half = (which) => (isExtended ? CASES : IN_GATE).filter((_, index) => index % 2 === which);
+export function testCases(cases, run = expectInvariant) {
+  test.for(cases.map((each) => [each.name, each]))('%s', { timeout: LIMIT_MS }, ([, given]) => run(given));
+}
+
+/** Each has a test file. A runbook belongs to the first that matches its id. */
+const SUBJECTS = {
+  formats: /formatted/,
+  journals: /journal|segment/,
+  standbys: /standby|edits-gap|checkpoints/,
+  restarts: /restart|address|add-/,
+  failovers: /./,
+};
+
+const subjectOf = ({ id }) => Object.keys(SUBJECTS).find((subject) => SUBJECTS[subject].test(id));
+
+export const variationsOf = (subject) =>
+  CASES.filter((each) => subjectOf(each) === subject && !MAIN_PATHS.includes(each));

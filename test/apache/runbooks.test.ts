@@ -1,7 +1,7 @@
 /** Generated runs of runbooks on Apache's daemons, in which Apache's own tools run the commands that ask or decide. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { chosenCase } from '../runbook/generated/cases.js';
-import { testCases } from '../runbook/generated/suite.js';
+import { expectInvariant, testCases } from '../runbook/generated/suite.js';
 import { apacheTools } from './apache-tools.js';
 
 /**
@@ -26,13 +26,9 @@ const CASES = [
   ['enable-automatic-failover'],
 ].map(([id, ...factors]) => chosenCase(id, factors));
 
-export function testHalfOnApache(which) {
-  const { programs, used } = apacheTools();
-  testCases(
-    CASES.filter((_, index) => (index + (index >> 1)) % 2 === which),
-    () => ({ hadoop: '3.3.6', zookeeper: '3.8.4', programs, refusalWaitMs: 10_000 }),
-  );
-  test("those runs used Apache's tools", () => {
-    expect(used()).toEqual(expect.arrayContaining(['haadmin', 'dfsadmin'].map((it) => `${it} Hadoop 3.3.6`)));
-  });
-}
+testCases(CASES, async (given) => {
+  const { programs, used } = await apacheTools();
+  await expectInvariant(given, { hadoop: '3.3.6', zookeeper: '3.8.4', programs, refusalWaitMs: 10_000 });
+  // That runbook asks only ZooKeeper.
+  if (given.id !== 'resync-zookeeper') expect(used().join()).toMatch(/(ha|dfs)admin Hadoop 3\.3\.6/);
+});

@@ -5,7 +5,10 @@
  */
 export const V8_FLAGS: readonly string[] = [
   '--always-sparkplug',
-  '--min-semi-space-size=16',
+  '--min-semi-space-size=48',
+  '--max-semi-space-size=48',
+  // A worker returns to the same code in file after file.
+  '--no-flush-bytecode',
   '--max-inlined-bytecode-size=60',
   '--max-inlined-bytecode-size-cumulative=200',
   // Later releases of V8 do not have this flag.

@@ -5,12 +5,12 @@
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ApacheCluster } from '../bench/apache-cluster.js';
-import { KINDS, type Kind } from '../bench/breakage.js';
-import { LabCluster } from '../bench/lab-cluster.js';
-import { bothRounds } from '../bench/pair.js';
+import { ApacheCluster } from './apache-cluster.js';
+import { KINDS, type Kind } from './breakage.js';
+import { LabCluster } from './lab-cluster.js';
+import { bothRounds } from './pair.js';
 import { root, run } from '../cluster/lab-fixture.js';
-import { stopAll } from './apache.js';
+import { stopAll } from '../apache/apache.js';
 
 const apache = new ApacheCluster();
 const ours = new LabCluster();

@@ -9,12 +9,16 @@ const SIMULATED = ['test/**/*.slow.test.ts'];
 const LIVE = ['test/**/*.live.test.ts'];
 const SMOKE = ['test/smoke/*.live.test.ts'];
 const APACHE = ['test/apache/**/*.test.ts'];
-/** These compare wall-clock times with limits, or with each other. */
-const APACHE_TIMED = ['bugs', 'drills', 'failover-times', 'older-releases'].map(
-  (name) => `test/apache/${name}.test.ts`,
-);
+/** These compare wall-clock times with limits. */
+const APACHE_TIMED = ['test/apache/{bugs,drills}.test.ts'];
+/** Older releases of Hadoop, ZooKeeper and the runbooks, and the other ways through an upgrade. */
+const RELEASES = [
+  'test/apache/older-releases.test.ts',
+  'test/apache/upgrade-{downgrade,prepared,rollback,runbook,runbook-newest}.test.ts',
+  'test/runbook/generated/released.live.test.ts',
+];
 
-/** At most one test per core runs at a time, also if a file asks for concurrent tests. */
+/** A worker runs one test at a time, also if a file asks for concurrent tests. */
 const live = { setupFiles: ['test/setup/live.ts'], maxWorkers: CORES, maxConcurrency: 1 };
 
 const apache = {
@@ -35,8 +39,15 @@ export const TIERS = {
   smoke: { ...live, include: SMOKE, maxWorkers: 1 },
   checks: { include: CHECKS, maxWorkers: CORES },
   sim: { include: SIMULATED, setupFiles: ['test/setup/simulated.ts'], maxWorkers: CORES, testTimeout: 900_000 },
-  // On a new machine, some tests first download and compile a client.
-  live: { ...live, include: LIVE, exclude: SMOKE, testTimeout: 900_000 },
-  apache: { ...apache, include: APACHE, exclude: APACHE_TIMED },
+  // On a new machine, some tests first download and compile a client. Labs spend a third of their time waiting.
+  live: {
+    ...live,
+    include: LIVE,
+    exclude: [...SMOKE, ...RELEASES],
+    maxWorkers: Math.floor(1.5 * CORES),
+    testTimeout: 900_000,
+  },
+  apache: { ...apache, include: APACHE, exclude: [...APACHE_TIMED, ...RELEASES] },
   'apache-timed': { ...apache, include: APACHE_TIMED, maxWorkers: 1 },
+  releases: { ...apache, include: RELEASES, maxWorkers: 1 },
 };
