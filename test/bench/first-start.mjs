@@ -3,9 +3,9 @@
  *
  *   node test/bench/first-start.mjs COMMIT [ROUNDS]
  *
- * Without a terminal, `npm start` ends once the lab is up. HEAD is measured as it is committed.
+ * The time ends when `npm start` prints its first line about an active NameNode. HEAD is measured as it is committed.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,15 +13,16 @@ import { join } from 'node:path';
 const [other, rounds = 3] = process.argv.slice(2);
 if (other === undefined) throw new Error('usage: node test/bench/first-start.mjs COMMIT [ROUNDS]');
 
-function secondsOf(commit) {
+async function secondsOf(commit) {
   const home = mkdtempSync(join(tmpdir(), 'halab-first-start-'));
   const options = { cwd: join(home, 'clone'), env: { ...process.env, XDG_STATE_HOME: home }, stdio: 'pipe' };
   const run = (program, ...args) => execFileSync(program, args, options).toString();
   execFileSync('git', ['clone', '--quiet', join(import.meta.dirname, '../..'), options.cwd]);
   run('git', 'checkout', '--quiet', commit);
+  const beganMs = performance.now();
+  const start = spawn('npm', ['start'], { ...options, detached: true, stdio: ['ignore', 'pipe', 'ignore'] });
   try {
-    const beganMs = performance.now();
-    run('npm', 'start');
+    for await (const text of start.stdout) if (/\bactive\b/i.test(text)) break;
     const seconds = (performance.now() - beganMs) / 1000;
     const { active } = JSON.parse(run('lab/bin/halab', 'status', '--json'));
     if (active === undefined) throw new Error(`${commit} has no active NameNode`);
@@ -30,10 +31,13 @@ function secondsOf(commit) {
     );
     return seconds;
   } finally {
+    if (start.exitCode === null) process.kill(-start.pid);
     run('lab/bin/halab', 'down');
     rmSync(home, { recursive: true });
   }
 }
 
-const ratios = Array.from({ length: Number(rounds) }, () => secondsOf('HEAD') / secondsOf(other)).sort((a, b) => a - b);
+const ratios = [];
+while (ratios.length < rounds) ratios.push((await secondsOf('HEAD')) / (await secondsOf(other)));
+ratios.sort((a, b) => a - b);
 console.log(`median ratio ${ratios[Math.floor(ratios.length / 2)].toFixed(2)}`);
