@@ -22,7 +22,9 @@ test("halab's clients work across a failover, others are rejected, and check nam
   expect((await fetch(`http://${address}:${httpPort}/webhdfs/v1/file?op=OPEN&user.name=hdfs`)).status).toBe(401);
 
   await lab.well('stale-keytab', 'jn3');
-  expect(JSON.parse((await lab.halab('check', '--json')).out).findings.map(({ id }) => id)).toContain('stale-keytab');
+  expect(JSON.parse((await lab.halab('check', '--json')).out).findings).toMatchObject([
+    { id: 'journal-degraded', roles: ['jn3'], evidence: expect.stringContaining('keytab') },
+  ]);
   await lab.well('heal');
 
   await lab.well('kill', 'nn1');

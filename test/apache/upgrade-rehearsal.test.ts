@@ -1,10 +1,8 @@
-/** `halab runbook --rehearse --to` as a user runs it: from their own metadata, and with a release that fails. */
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+/** `halab runbook --rehearse --to` as a user runs it, from their own metadata. */
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
-import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
-import { fetchForRoles } from '../../src/cluster/upgrade/releases.js';
 import { LabFixture } from '../cluster/lab-fixture.js';
 import { copyRichMetadata } from '../cluster/rich-metadata.js';
 import { LIMIT_MS, topologyFor } from '../runbook/clusters.js';
@@ -59,21 +57,5 @@ test("an upgrade of the user's metadata reports its steps, its outage and its da
     ['production-1', 'in-image'],
     ['production-1', 'in-image', 'in-edits'],
   ]);
-  expect(strayProcesses(at.dir)).toEqual([]);
-});
-
-test("a release that cannot start is a result with the daemon's own error", { timeout: LIMIT_MS }, async () => {
-  const { at, rehearse } = fixture();
-  await fetchForRoles({}, [{ kind: 'namenode' }], [{ version: '3.4.3' }], {});
-  const [jars, incomplete] = [join(cacheDirectory(process.env), 'hadoop-3.4.3'), join(at.home, 'incomplete')];
-  mkdirSync(incomplete);
-  for (const name of readdirSync(jars).filter((each) => !each.startsWith('jetty-server-')))
-    symlinkSync(join(jars, name), join(incomplete, name));
-  const { code, out } = await rehearse('rolling-upgrade', '--to', incomplete);
-  expect(out).toMatch(/^FAILED rolling-upgrade at Procedure, step \d+$/m);
-  expect(out).toContain('\n  m3$ hdfs --daemon start journalnode\n');
-  expect(out).toMatch(/^jn3 \(Hadoop 3\.4\.3\) exited with this error\n(.+\n)*.*org.eclipse.jetty/m);
-  expect(out).toMatch(/anything was lost is unknown.*ACLs +not compared.*the rehearsal did not reach/s);
-  expect(code).toBe(1);
   expect(strayProcesses(at.dir)).toEqual([]);
 });

@@ -65,6 +65,7 @@ export const VARIATIONS = {
     'apache/datanode-upgrade',
     'apache/upgrade',
     'apache/upgrade-downgrade',
+    'apache/upgrade-failure',
     'apache/upgrade-prepared',
     'apache/upgrade-rollback',
     'apache/upgrade-runbook',
