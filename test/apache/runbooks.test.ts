@@ -29,6 +29,6 @@ const CASES = [
 testCases(CASES, async (given) => {
   const { programs, used } = await apacheTools();
   await expectInvariant(given, { hadoop: '3.3.6', zookeeper: '3.8.4', programs, refusalWaitMs: 10_000 });
-  // That runbook asks only ZooKeeper.
-  if (given.id !== 'resync-zookeeper') expect(used().join()).toMatch(/(ha|dfs)admin Hadoop 3\.3\.6/);
+  // A refusal can rest on JMX alone, and that runbook asks only ZooKeeper.
+  if (!given.stops && given.id !== 'resync-zookeeper') expect(used().join()).toMatch(/(ha|dfs)admin Hadoop 3\.3\.6/);
 });

@@ -53,13 +53,12 @@ test('halab recipe: its clients are processes, and without a lab it says what to
   expect([nowhere.code, nowhere.err]).toEqual([1, expect.stringContaining('add --sim')]);
 });
 
-test('a JournalNode lost, and the leader of ZooKeeper: the same NameNode goes on', async () => {
+// commands/live-and-simulated.live.test.ts has the target jn.
+test('the leader of ZooKeeper is lost: the same NameNode goes on', async () => {
   await up();
-  for (const target of ['jn', 'zk-leader']) {
-    const { code, out, err } = await lab.halab('kill-active', '--target', target, '--json');
-    expect(code, err).toBe(0);
-    expect((JSON.parse(out) as Report).rounds[0]).toMatchObject({ failedOver: false, missing: [], conflicts: [] });
-  }
+  const { code, out, err } = await lab.halab('kill-active', '--target', 'zk-leader', '--json');
+  expect(code, err).toBe(0);
+  expect((JSON.parse(out) as Report).rounds[0]).toMatchObject({ failedOver: false, missing: [], conflicts: [] });
 }, 240_000);
 
 function dfs(...words: readonly string[]): ChildProcess {
