@@ -54,7 +54,8 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
     prints: notes === undefined && prints !== undefined && prints !== 'OK' && quotedText(prints),
     notes,
     limit: wait && (isLong ? '"$LONG_WAIT"' : '"$WAIT"'),
-    summary: summary && quotedText(summary),
+    // The script has its own message for a daemon that does not exit.
+    summary: each.awaitsStopOf === undefined && summary && quotedText(summary),
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is bash.
     unless: each.checksSupervisor && '"${START_COMMAND:+$STOP_COMMAND}"',
     ended: previous?.changes && controlIn(previous.command, 'stop')?.daemon,
