@@ -27,7 +27,7 @@ repair:
   - {use: save-image, if: *needs-image, only: needed}
   - {use: resume-failover, if: *needs-image}
   - {use: fetch-image, if: *needs-image, only: needed}
-  - {use: replace-name-dirs, first: deletes-are-readable, title: 'Swap the directories, and start $STANDBY_ID'}
+  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

@@ -68,11 +68,6 @@ safe-mode-is-off:
   on: namenodes
   run: &safe-mode-is-off {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode get', prints: Safe mode is OFF, wait: true}
 
-# It only saves time, so a failure does not stop the runbook.
-deletes-are-readable:
-  do: Roll the edit log. Until the next roll, a NameNode that starts waits in safe mode for recently deleted blocks.
-  run: hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -rollEdits || true
-
 namenode-is-ready:
   do: Wait until the NameNode is healthy and has its block reports.
   checks: the NameNode is healthy
