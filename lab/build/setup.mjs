@@ -1,7 +1,7 @@
 /**
  * Installs the packages and builds, each only when needed. It is plain Node, because nothing is installed yet.
  * With --minimal, as in `npm start`, it makes only the programs in dist/bundle. Otherwise it also installs the tools,
- * and writes the modules that tests import and the type declarations.
+ * and writes the modules that tests import and the type declarations. With --force it builds in any case.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -46,7 +46,7 @@ function sourcesDigest() {
     for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = join(folder, entry.name);
       if (entry.isDirectory()) visit(path);
-      else if (/\.(ts|json)$/.test(entry.name)) {
+      else if (/\.(c?ts|json)$/.test(entry.name)) {
         const { size, mtimeMs } = statSync(path);
         hash.update(`${path}\0${size}\0${mtimeMs}\n`);
       }
@@ -69,6 +69,7 @@ if (!isInstalled(root, isMinimal)) {
   if (failure !== undefined) fail(...failure);
 }
 
+if (process.argv.includes('--force')) rmSync(buildStamp, { force: true });
 const sources = sourcesDigest();
 const isBuilt = () => read(buildStamp) === sources && (isMinimal || existsSync(join(root, 'dist', 'types')));
 if (!isBuilt()) {
