@@ -81,7 +81,7 @@ function asChange(given: RunbookCommand): RunbookCommand {
     ...given,
     changes: true,
     shows,
-    summary: given.scope === undefined ? given.summary : `${given.scope}, ${given.summary}`,
+    summary: given.scope && given.summary ? `${given.scope}, ${given.summary}` : given.summary,
     movesActive: /-failover |-transitionTo(Active|Standby)/.test(command) || undefined,
     blocksWrites: /-safemode enter\b/.test(command) || undefined,
   });

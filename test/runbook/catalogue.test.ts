@@ -10,7 +10,7 @@ import { RUNBOOK_IDS } from '../../src/runbook/file.js';
 import { commandsOf, SECTIONS } from '../../src/runbook/runbook.js';
 import { inSimulatedCluster } from '../arena/sim-session.js';
 import { root, src } from '../tidy/sources.js';
-import { PROCEDURES } from './scripts.js';
+import { PROCEDURES, scriptOf } from './scripts.js';
 
 const commands = [
   ...new Set(
@@ -24,6 +24,11 @@ const commands = [
 test('the catalogue and lab/runbooks have the same ids', () => {
   const files = readdirSync(join(root, 'lab/runbooks')).flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? []);
   expect(files.sort()).toEqual([...RUNBOOK_IDS].sort());
+});
+
+test('no script waits for a stop as long as for a start', () => {
+  const waits = PROCEDURES.flatMap((runbook) => scriptOf(runbook).match(/--limit \S+ --ended/g) ?? []);
+  expect(new Set(waits)).toEqual(new Set(['--limit "$WAIT" --ended']));
 });
 
 // The generated runs show for some runbooks that each of these checks stops them.

@@ -39,11 +39,12 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   const commands = commandsOf(step);
   const firstChange = commands.findIndex((it) => it.changes);
   const isResult = section !== 'preconditions' && !changes && commands.indexOf(each) > firstChange;
-  // A process that was told to stop ends within seconds.
-  const isLong = isResult && each.awaitsStopOf === undefined;
   const that = checksHost ? undefined : (each.checks ?? step.checks);
   const next = commands[commands.indexOf(each) + 1];
   const previous = commands[commands.indexOf(each) - 1];
+  const ended = previous?.changes && controlIn(previous.command, 'stop')?.daemon;
+  // A process that was told to stop ends within seconds.
+  const isLong = isResult && !ended;
   const started = changes ? controlIn(command, 'start') : undefined;
   const restart = restartOf(each, step);
   const holds = each.blocksWrites && commands.some((it) => it.always);
@@ -58,7 +59,7 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
     summary: each.awaitsStopOf === undefined && summary && quotedText(summary),
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is bash.
     unless: each.checksSupervisor && '"${START_COMMAND:+$STOP_COMMAND}"',
-    ended: previous?.changes && controlIn(previous.command, 'stop')?.daemon,
+    ended,
     starts: started?.daemon,
     passes: started?.options && quotedText(started.options),
     restart: changes && restart && quotedText(restart),
