@@ -32,6 +32,9 @@ export const common = {
   expect: { poll: { timeout: 120_000, interval: 250 } },
 };
 
+// Tests name files such as configs/book from the top of the checkout.
+process.chdir(common.root);
+
 export default defineConfig(({ mode }) => ({
   test: {
     root: common.root,

@@ -1,19 +1,10 @@
-/** The examples of lab/examples, each run as its first line says. */
+/** The examples in other languages, each run as its first line says. */
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pythonPackages } from '../apache/python.js';
-import { root, run } from '../cluster/lab-fixture.js';
-
-const examples = join(root, 'lab/examples');
-const PATH = `${join(root, 'lab/bin')}:${process.env.PATH}`;
-
-/** The output of a shell command line that must succeed. */
-async function shell(dir, line, env = {}) {
-  const { code, out, err } = await run('sh', ['-c', `cd "$0" && ${line}`, dir], { PATH, NO_COLOR: '1', ...env });
-  expect(code, out + err).toBe(0);
-  return out;
-}
+import { root } from '../cluster/lab-fixture.js';
+import { examples, shell } from './shell.js';
 
 async function pythonFor(example) {
   const requirements = readFileSync(join(examples, example, 'requirements.txt'), 'utf8');
@@ -21,13 +12,6 @@ async function pythonFor(example) {
   expect(PYTHONPATH, 'python3 needs pip').toBeDefined();
   return { PYTHONPATH, PYTHONDONTWRITEBYTECODE: '1' };
 }
-
-test('vitest', async () => {
-  // The copy is as deep in the checkout as the original, so that its dependency on halab resolves.
-  const copy = join(root, '.cache/examples/vitest');
-  cpSync(join(examples, 'vitest'), copy, { recursive: true });
-  expect(await shell(copy, 'npm install --no-audit --no-fund && npm test')).toMatch(/Tests +1 passed/);
-});
 
 test('pytest', async () => {
   const out = await shell(join(examples, 'pytest'), 'python3 -m pytest -p no:cacheprovider', await pythonFor('pytest'));

@@ -5,7 +5,8 @@
 
 /** By the file that has the main path: the files that vary it. */
 export const VARIATIONS = {
-  'api/start-lab.live': ['api/shapes.live', 'examples/examples.live'],
+  'api/start-lab.live': ['api/shapes.live'],
+  'examples/vitest.live': ['examples/examples.live'],
   'cli/drill.live': ['api/drill-start.live', 'cli/drill-existing.live'],
   'compat/calls.live': ['cli/run-drills.live', 'cli/completion-shells.live', 'apache/client-drills'],
   'cli/one-lab.live': [
