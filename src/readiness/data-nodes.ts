@@ -164,7 +164,7 @@ function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined 
         'failed',
         '{} {has|have} reported no free space',
         `The NameNode lists no remaining space for ${node.id}.`,
-        waitFor('for a heartbeat that reports free space'),
+        waitFor('for the next heartbeat. If this remains, check the free space and dfs.datanode.du.reserved'),
       ),
     adminState === 'In Service'
       ? undefined
