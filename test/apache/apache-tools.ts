@@ -1,12 +1,11 @@
 /** A directory with an `hdfs` that runs Apache's own clients. getconf and the daemon scripts stay the lab's. */
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { shellWord } from '../../src/base/shell-word.js';
 import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
+import { answeredBy, labHdfs } from '../runbook/resident-commands.js';
 import { ToolJvm } from './apache.js';
 import { jvmOptions } from './jvm.js';
 
@@ -30,33 +29,15 @@ function residentClient(version, hostsFile) {
   return { run, end: () => jvm.end() };
 }
 
-/** A request is the number of its fields and then those, each ending with a NUL. Resolves with the port. */
-async function serveClients() {
+function serveClients() {
   const clients = new Map();
-  const server = createServer((socket) => {
-    let request = '';
-    // An interrupted script does not wait for its answer.
-    socket.on('error', () => {});
-    socket.setEncoding('utf8').on('data', async (text) => {
-      request += text;
-      const [count, ...fields] = request.split('\0').slice(0, -1);
-      if (fields.length !== Number(count)) return;
-      const [version, hostsFile, ...call] = fields;
-      if (!clients.has(version)) clients.set(version, residentClient(version, hostsFile));
-      const failure = (error) => ({ code: 125, stdout: '', stderr: error.stack });
-      const { code, stdout, stderr } = await clients
-        .get(version)
-        .run(...call)
-        .catch(failure);
-      socket.end(`${code}\0${stdout}\0${stderr}\0`);
-    });
-  });
   onTestFinished(async () => {
-    server.close();
     for (const client of clients.values()) await client.end();
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return server.address().port;
+  return answeredBy((version, hostsFile, ...call) => {
+    if (!clients.has(version)) clients.set(version, residentClient(version, hostsFile));
+    return clients.get(version).run(...call);
+  });
 }
 
 /**
@@ -71,28 +52,24 @@ export async function apacheTools({
   const calls = join(directory, 'calls');
   const options = jvmOptions('hadoop', ['CONFIGURATION']).map(shellWord).join(' ');
   const text = `#!/bin/bash -p
-    conf=${shellWord(conf)} port=${resident ? await serveClients() : ''}
+    conf=${shellWord(conf)} resident=${resident}
     case $1 in
       haadmin) class=${TOOLS}.DFSHAAdmin ;;
       dfsadmin) class=${TOOLS}.DFSAdmin ;;
       fsck) class=${TOOLS}.DFSck ;;
       # It writes to the caller's /dev/stdout.
-      oev) class=${TOOLS}.offlineEditsViewer.OfflineEditsViewer port= ;;
-      *) PATH=\${PATH#*:} exec hdfs "$@" ;;
+      oev) class=${TOOLS}.offlineEditsViewer.OfflineEditsViewer resident=false ;;
+      *) ${await labHdfs()} ;;
     esac
     conf=\${conf:-$HADOOP_CONF_DIR}
     version=$("$HALAB_ROOT/halab-runbook/hdfs" version 2> /dev/null || echo Hadoop 3.3.6)
     echo "$1 $version" >> ${shellWord(calls)}
     shift
     hosts=$HALAB_DIR/homes/m1/jvm/jn1/hosts version=\${version#* }
-    if [[ -n $port ]]; then
+    if $resident; then
       [[ $* != *--forcemanual* ]] || read -r answer
       set -- "$version" "$hosts" "$conf" "$answer" "$class" "$@"
-      exec <> "/dev/tcp/127.0.0.1/$port" && printf '%s\\0' $# "$@" >&0 || exit 125
-      for field in code out err; do IFS= read -r -d '' $field || exit 125; done
-      printf %s "$out"
-      printf %s "$err" >&2
-      exit "$code"
+      ${await serveClients()}
     fi
     hosts=-Djdk.net.hosts.file=$hosts jars=${shellWord(RELEASES)}/hadoop-$version
     [[ $version != 3.3.6 ]] || exec java "$hosts" ${options.replace('CONFIGURATION', '"$conf"')} "$class" "$@"

@@ -1,7 +1,7 @@
 /** The format of a bug file, and the rules for the bundled ones. */
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { bugIds, knownBugs } from '../../src/bugs/catalogue.js';
+import { bugIds, findBug, knownBugs } from '../../src/bugs/catalogue.js';
 import { statusOf } from '../../src/bugs/releases.js';
 import { SAMPLE_RELEASES, sampleBug } from './sample.js';
 
@@ -60,6 +60,10 @@ describe('the catalogue', () => {
   test('each file is named after its bug, whose title fits one line', () => {
     expect(knownBugs().map(({ id }) => id)).toEqual(bugIds());
     expect(knownBugs().filter(({ title }) => title.length > 70)).toEqual([]);
+  });
+
+  test.each(bugIds())('%s has a valid drill', (id) => {
+    expect(findBug(id).drill.steps).not.toEqual([]);
   });
 
   test('a bug either has an issue key, or is marked as ours and has a report', () => {

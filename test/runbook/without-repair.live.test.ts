@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { rehearse } from '../../src/api/rehearse.js';
 import { readRunbook } from '../../src/runbook/file.js';
 import { LIMIT_MS, REPAIR_IDS, topologyFor } from './clusters.js';
+import { residentGetconf } from './resident-commands.js';
 
 const CHECK_LIMIT_MS = 3000;
 
@@ -20,7 +21,8 @@ test.each(REPAIR_IDS)('%s fails without its repair', { timeout: LIMIT_MS }, asyn
   const file = readRunbook(id);
   const runbook = { ...file.runbook, repair: file.runbook.repair.flatMap(onlyStarts) };
   const waits = { conditionMs: LIMIT_MS / 4, resultMs: CHECK_LIMIT_MS };
-  const { verdict, reason, steps } = await rehearse({ ...file, runbook }, { topology: topologyFor(id), waits });
+  const options = { topology: topologyFor(id), waits, programs: await residentGetconf() };
+  const { verdict, reason, steps } = await rehearse({ ...file, runbook }, options);
   const failed = steps.find(({ error }) => error !== undefined);
   expect({ verdict, part: failed?.part }, reason).toEqual({ verdict: 'failed', part: 'check' });
 });

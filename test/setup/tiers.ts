@@ -39,7 +39,7 @@ export const TIERS = {
   smoke: { ...live, include: SMOKE, maxWorkers: 1 },
   checks: { include: CHECKS, maxWorkers: CORES },
   sim: { include: SIMULATED, setupFiles: ['test/setup/simulated.ts'], maxWorkers: CORES, testTimeout: 900_000 },
-  // On a new machine, some tests first download and compile a client. Labs spend a third of their time waiting.
+  // On a new machine, some tests first download and compile a client. Labs also wait for timers.
   live: {
     ...live,
     include: LIVE,

@@ -58,7 +58,8 @@ function casesOf(id) {
 function withSharedLabs(cases) {
   const swapped = cases.find(({ factors }) => factors.every(({ recast }) => recast));
   const host = cases.findLast(({ stops, factors }) => !stops && !factors.some(({ slips }) => slips));
-  if (swapped === undefined || host === undefined) return cases;
+  if (swapped === undefined) return cases;
+  if (host === undefined) throw new Error(`${swapped.name} needs a run that completes`);
   const [mistake] = swapped.factors;
   const shared = { ...host, refused: swapped, name: `${host.name}, after ${mistake.name}` };
   return cases.flatMap((each) => (each === swapped ? [] : each === host ? shared : each));

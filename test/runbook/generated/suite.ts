@@ -1,6 +1,7 @@
 /** Declares the tests of generated cases. */
 import { expect, test } from 'vitest';
 import { LIMIT_MS } from '../clusters.js';
+import { residentGetconf } from '../resident-commands.js';
 import { CASES, caseWith } from './cases.js';
 import { runCase } from './run-case.js';
 
@@ -17,7 +18,8 @@ export function expectHappened({ factors }, seen) {
 
 /** A runbook that always refused would hold the invariant too, so each case also says whether it must complete. */
 export async function expectInvariant(given, options) {
-  const { violation, outcomes, disagreements, seen } = await runCase(given, options);
+  const programs = options?.programs ?? (await residentGetconf());
+  const { violation, outcomes, disagreements, seen } = await runCase(given, { ...options, programs });
   expect(violation).toBeUndefined();
   expect(outcomes[0]).toMatch(given.stops ? /^(step \d+|refused)/ : /^completed$/);
   expect(disagreements).toEqual([]);
