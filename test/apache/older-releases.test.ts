@@ -47,3 +47,17 @@ describe.each([
     expect(lab.processes()).toEqual([]);
   }, 300_000);
 });
+
+test.each(['2.10.2', '3.5.0'])('Kerberized Hadoop %s fails over and serves a file', async (version) => {
+  const lab = new TestLab();
+  try {
+    await lab.well('up', '--kerberos', '--hadoop', version, '--zookeeper', '3.5.10', '--datanodes', '1');
+    expect(await lab.on('m1', 'echo data | hdfs dfs -put - /file')).toMatchObject({ code: 0 });
+    await lab.well('hdfs', 'haadmin', '-failover', 'nn1', 'nn2');
+    expect(await lab.well('hdfs', 'dfs', '-cat', '/file')).toBe('data\n');
+    const { address, httpPort } = (await lab.status()).hosts[1].roles.find(({ id }) => id === 'nn2');
+    expect((await fetch(`http://${address}:${httpPort}/webhdfs/v1/file?op=OPEN&user.name=hdfs`)).status).toBe(401);
+  } finally {
+    await lab.end();
+  }
+});

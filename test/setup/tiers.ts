@@ -10,10 +10,10 @@ const LIVE = ['test/**/*.live.test.ts'];
 const SMOKE = ['test/smoke/*.live.test.ts'];
 const APACHE = ['test/apache/**/*.test.ts'];
 /** These compare wall-clock times with limits. */
-const APACHE_TIMED = ['test/apache/{bugs,drills}.test.ts'];
-/** Older releases of Hadoop, ZooKeeper and the runbooks, and the other ways through an upgrade. */
+const APACHE_TIMED = ['test/apache/drills.test.ts'];
+/** Other releases of Hadoop, ZooKeeper and the runbooks, and the other ways through an upgrade. */
 const RELEASES = [
-  'test/apache/older-releases.test.ts',
+  'test/apache/{bugs,older-releases,release-defaults}.test.ts',
   'test/apache/upgrade-{downgrade,prepared,rollback,runbook,runbook-newest}.test.ts',
   'test/runbook/generated/released.live.test.ts',
 ];
