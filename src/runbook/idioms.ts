@@ -24,7 +24,7 @@ export const stopCommand = (daemon: Daemon): string =>
 /** Both scripts succeed without a pid file, and ZooKeeper's does not wait for the process. */
 export const stopOf = (daemon: Daemon, details: Pick<RunbookCommand, 'staysDown'> = {}): readonly RunbookCommand[] => [
   { command: stopCommand(daemon), changes: true, shows: stopCommand(daemon), ...details },
-  { ...isStopped(daemon), wait: true, awaitsStopOf: daemon, summary: `wait until the ${daemon} has exited` },
+  { ...isStopped(daemon), wait: true, summary: `wait until the ${daemon} has exited` },
 ];
 
 /** The daemon that a command starts or stops, and the options of a start. */

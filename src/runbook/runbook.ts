@@ -25,8 +25,6 @@ export interface RunbookCommand {
   readonly scope?: string | undefined;
   /** The `fact` of the shared check that it comes from. */
   readonly fact?: Fact | undefined;
-  /** It waits for the process of this daemon to end. */
-  readonly awaitsStopOf?: string | undefined;
   /** It can make another NameNode active. */
   readonly movesActive?: boolean | undefined;
   /** It enters safe mode. */

@@ -56,7 +56,7 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
     notes,
     limit: wait && (isLong ? '"$LONG_WAIT"' : '"$WAIT"'),
     // The script has its own message for a daemon that does not exit.
-    summary: each.awaitsStopOf === undefined && summary && quotedText(summary),
+    summary: !ended && summary && quotedText(summary),
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is bash.
     unless: each.checksSupervisor && '"${START_COMMAND:+$STOP_COMMAND}"',
     ended,
