@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { shellWord } from '../../src/base/shell-word.js';
 import { cacheDirectory } from '../../src/cluster/runtime/apache/release.js';
-import { answeredBy, labHdfs } from '../runbook/resident-commands.js';
+import { answeredBy, labHdfs, RUN_LAB_HDFS } from '../runbook/resident-commands.js';
 import { ToolJvm } from './apache.js';
 import { jvmOptions } from './jvm.js';
 
@@ -59,7 +59,7 @@ export async function apacheTools({
       fsck) class=${TOOLS}.DFSck ;;
       # It writes to the caller's /dev/stdout.
       oev) class=${TOOLS}.offlineEditsViewer.OfflineEditsViewer resident=false ;;
-      *) ${await labHdfs()} ;;
+      *) ${resident ? await labHdfs() : RUN_LAB_HDFS} ;;
     esac
     conf=\${conf:-$HADOOP_CONF_DIR}
     version=$("$HALAB_ROOT/halab-runbook/hdfs" version 2> /dev/null || echo Hadoop 3.3.6)
@@ -69,7 +69,7 @@ export async function apacheTools({
     if $resident; then
       [[ $* != *--forcemanual* ]] || read -r answer
       set -- "$version" "$hosts" "$conf" "$answer" "$class" "$@"
-      ${await serveClients()}
+      ${resident ? await serveClients() : ''}
     fi
     hosts=-Djdk.net.hosts.file=$hosts jars=${shellWord(RELEASES)}/hadoop-$version
     [[ $version != 3.3.6 ]] || exec java "$hosts" ${options.replace('CONFIGURATION', '"$conf"')} "$class" "$@"

@@ -51,9 +51,12 @@ async function runGetconf(...fields) {
   return { code, stdout: out.join(''), stderr: err.join('') };
 }
 
-/** Lines of bash for a substitute of `hdfs`: they run the lab's, whose getconf is resident. */
+/** A line of bash with which a substitute of `hdfs` runs the lab's. */
+export const RUN_LAB_HDFS = `PATH=\${PATH#*"\${0%/*}":} exec hdfs "$@"`;
+
+/** Like RUN_LAB_HDFS, but getconf is resident. */
 export const labHdfs = async () => `
-  [[ $1 == getconf ]] || PATH=\${PATH#*"\${0%/*}":} exec hdfs "$@"
+  [[ $1 == getconf ]] || ${RUN_LAB_HDFS}
   for name in $(compgen -e); do variables+=("$name=\${!name}"); done
   set -- "\${variables[@]}" "$@"
   ${await answeredBy(runGetconf)}
