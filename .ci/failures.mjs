@@ -1,10 +1,11 @@
 // A vitest reporter for .ci/run: what passed and failed goes as JSON to the file that CI_REPORT names. A failure is told
-// in some 30 lines: its test, the command that runs this test alone, the message, and where two values differ.
+// in some 40 lines: its test, the command that runs this test alone, the message, and where two values differ.
 import { writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 
 const MESSAGE_LINES = 12;
-const DIFF_LINES = 14;
+/** Enough for a terminal screen of 24 rows and its pattern. */
+const DIFF_LINES = 28;
 /** A long line keeps this many characters of each end. */
 const WIDTH = 400;
 
@@ -24,6 +25,8 @@ function cut(lines, most) {
 /** The lines that differ, each with what stands beside it. */
 function differing(diff) {
   const lines = linesOf(diff);
+  // Values of different types, such as a pattern and a text, are printed whole and without marks.
+  if (lines.some((line) => line.startsWith('+ Received:'))) return lines;
   const differs = (line = '') => /^([-+]|Expected:|Received:)/.test(line);
   return lines.filter((line, i) => [line, lines[i - 1], lines[i + 1]].some(differs));
 }

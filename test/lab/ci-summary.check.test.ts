@@ -1,6 +1,6 @@
 /** The closing lines of .ci/run. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -37,4 +37,16 @@ test.each([
   const { status, stdout } = spawnSync(process.execPath, [summary, directory, 'test'], { encoding: 'utf8' });
   expect(stdout).toMatch(output);
   expect(status).toBe(exitCode);
+});
+
+test('a failure shows the whole terminal screen that did not match', () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'halab-ci-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const screen = Array.from({ length: 24 }, (_, row) => `row ${row}`).join('\n');
+  writeFileSync(join(cwd, 'a.test.js'), `test('a', () => expect(${JSON.stringify(screen)}).toMatch(/other/));`);
+  const vitest = join(summary, '../../node_modules/vitest/vitest.mjs');
+  const args = [vitest, 'run', '--globals', '--reporter', join(summary, '../failures.mjs')];
+  const env = { CI_REPORT: join(cwd, 'report.json') };
+  expect(spawnSync(process.execPath, args, { cwd, env }).status).toBe(1);
+  expect(JSON.parse(readFileSync(env.CI_REPORT, 'utf8')).failures).toEqual([expect.stringContaining(screen)]);
 });
