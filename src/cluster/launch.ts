@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
 import { diskError } from '../host/live/errors.js';
 import type { Lab, PlannedRole } from './plan/plan.js';
-import { stopProcess } from './process/control.js';
+import { send, stopProcess } from './process/control.js';
 import { nameLog } from './process/installations.js';
 import { readEventFile, rotateLabEvents, writeLabEvent } from './process/lab-events.js';
 import { readPidFile } from './process/pid-file.js';
@@ -79,6 +79,19 @@ export function launch(
 const wasLaunched = (lab: Lab, pid: number): boolean =>
   readEventFile(lab.dir, 'lab').some((event) => event.type === 'RoleLaunched' && event.pid === pid);
 
+/**
+ * A ZKFC that stops gives up the lock, and a peer that has not been signalled yet would start a failover. So they are
+ * all paused first, and each resumes with its SIGTERM pending.
+ */
+function pauseElection(lab: Lab, roles: readonly PlannedRole[]): void {
+  const zkfcs = roles.filter(({ kind }) => kind === 'zkfc');
+  if (zkfcs.length < 2) return;
+  for (const { id } of zkfcs) {
+    const found = readPidFile(pidFile(lab.dir, id));
+    if (found.kind === 'alive') send(found.pid, 'SIGSTOP');
+  }
+}
+
 /** How long an orderly stop may take before it is a kill. */
 const STOP_LIMIT_MS = 8000;
 
@@ -93,6 +106,7 @@ export async function stopRoles(
   limitMs = STOP_LIMIT_MS,
 ): Promise<readonly PlannedRole[]> {
   const killed: PlannedRole[] = [];
+  pauseElection(lab, roles);
   for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper'], ['kdc']]) {
     await Promise.all(
       roles
