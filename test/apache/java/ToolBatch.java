@@ -11,6 +11,7 @@ import java.util.Base64;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.hdfs.HdfsConfiguration;
+import org.apache.hadoop.security.UserGroupInformation;
 import org.apache.hadoop.util.Tool;
 import org.apache.hadoop.util.ToolRunner;
 
@@ -42,7 +43,11 @@ public class ToolBatch {
         System.err.println("Exception in thread \"main\" " + (t instanceof InvocationTargetException ? t.getCause() : t));
         code = 1;
       }
-      if (args.length > 0) FileSystem.closeAll();
+      if (args.length > 0) {
+        FileSystem.closeAll();
+        // haadmin never closes its proxies. Their connections are pooled by login, so the next command gets a new one.
+        UserGroupInformation.setLoginUser(null);
+      }
       answers.println(code + "\t" + Base64.getEncoder().encodeToString(out.toByteArray()) + "\t" + Base64.getEncoder().encodeToString(err.toByteArray()));
     }
     System.exit(0);
