@@ -11,6 +11,8 @@ const root = dirname(__dirname);
 // A reader such as `head` may close the pipe early.
 process.stdout.on('error', (error) => {
   if (error.code === 'EPIPE') process.exit(0);
+  // A closed terminal may fail a write before its SIGHUP arrives. A command that handles the signal cleans up first.
+  if (process.stdout.isTTY && process.emit('SIGHUP', 'SIGHUP')) return;
   console.error(`cannot write the output: ${error.message}`);
   process.exit(1);
 });

@@ -6,9 +6,15 @@ export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** As a shell reports a program that SIGINT ended. */
 const INTERRUPTED = 130;
 
+/** Lets a command that is ending finish its cleanup. A terminal that closes may cause several SIGHUPs. */
+function outliveTerminal(): void {
+  process.on('SIGHUP', () => {});
+  process.stderr.on('error', () => {});
+}
+
 /**
  * Runs `work` with a signal that aborts on the first interruption. The process then exits with code 130 once `work` has
- * settled. A second interruption ends it at once.
+ * settled. A second SIGINT or SIGTERM ends it at once.
  */
 export function interruptible<T>(
   work: (signal: AbortSignal) => Promise<T>,
@@ -17,8 +23,6 @@ export function interruptible<T>(
   let wasInterrupted = false;
   return untilInterrupted(work, () => {
     wasInterrupted = true;
-    // The terminal may be gone.
-    process.stderr.on('error', () => {});
     notice(`halab: ${message}`);
   }).finally(() => wasInterrupted && process.exit(INTERRUPTED));
 }
@@ -35,6 +39,7 @@ export async function untilInterrupted<T>(
     for (const signal of SIGNALS) process.off(signal, handle);
   };
   const handle = (): void => {
+    outliveTerminal();
     remove();
     onFirst();
     interruption.abort();

@@ -64,7 +64,11 @@ export async function openPainter(
     close() {
       stdout.off('resize', onResize);
       process.off('exit', restore);
+      // Leaving raw mode fails if the terminal has closed, which must not stop the caller's cleanup.
+      const ignore = (): void => {};
+      stdin.on('error', ignore);
       program.destroy();
+      stdin.off('error', ignore);
       restore();
     },
   };
