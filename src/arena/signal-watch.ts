@@ -8,8 +8,9 @@ import { procStat } from '../host/live/proc-stat.js';
 export const SIGNAL_POLL_MS = 10;
 /** A change is held back for this many polls, because its own event may not have been read yet. */
 const HELD_POLLS = 30;
-/** Without /proc, only `ps` shows a paused process, and it is too slow for every poll. */
+/** Without /proc, only `ps` shows a paused process or a zombie, and it is too slow for every poll. */
 const PS_EVERY_POLLS = 50;
+const FULL_POLL = 0;
 
 const EVENTS = { gone: 'RoleGone', paused: 'RolePaused', running: 'RoleResumed' } as const;
 type State = keyof typeof EVENTS;
@@ -24,7 +25,7 @@ const REPORTED: Partial<Record<StampedEvent['type'], State>> = {
 export interface SignalWatchOptions {
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly pidOf: (role: string) => number | undefined;
-  /** Undefined if the process exists, and this poll does not show whether it is paused. Poll 0 always shows it. */
+  /** Undefined if the process exists, and this poll does not show its state. Poll 0 always shows it. */
   readonly stateOf: (pid: number, poll: number) => State | undefined;
   readonly onEvent: (event: StampedEvent) => void;
 }
@@ -33,6 +34,8 @@ interface Watched {
   readonly pid: number;
   seen: State;
   seenAtMs: number;
+  /** The last poll that showed the state, and not only that the pid exists. */
+  provenAtMs: number;
   /** The state according to the events, including those that are held back. */
   reported: State;
 }
@@ -68,6 +71,7 @@ export class SignalWatch {
     const { type } = event;
     const state = REPORTED[type];
     if (state !== undefined) this.#reported('target' in event ? event.target : event.role, state);
+    if (type === 'HealthChanged') this.#compare(FULL_POLL, event.wallMs);
     if (type !== 'HaStateChanged' && type !== 'RoleLaunched' && type !== 'RoleStarted') return;
     // The checks must learn of a process's end before they learn of its successor.
     this.#compare();
@@ -76,6 +80,8 @@ export class SignalWatch {
   }
 
   willReportEndOf(pid: number): boolean {
+    if ([...this.#watched.values()].some((each) => each.pid === pid && each.reported !== 'gone'))
+      this.#compare(FULL_POLL);
     return [...this.#held].some((change) => change.pid === pid && change.state === 'gone');
   }
 
@@ -83,22 +89,27 @@ export class SignalWatch {
     const { clock, pidOf, stateOf } = this.#options;
     const pid = pidOf(role);
     if (pid === undefined) return;
-    const seen = stateOf(pid, 0) ?? 'running';
-    this.#watched.set(role, { pid, seen, seenAtMs: clock.wallMs(), reported: seen });
+    const seen = stateOf(pid, FULL_POLL) ?? 'running';
+    const nowMs = clock.wallMs();
+    this.#watched.set(role, { pid, seen, seenAtMs: nowMs, provenAtMs: nowMs, reported: seen });
   }
 
-  #compare(): void {
+  /** A change is dated no later than `consequenceMs`, unless a poll has ruled that out. */
+  #compare(poll = this.#polls, consequenceMs = Infinity): void {
     const nowMs = this.#options.clock.wallMs();
     for (const [target, watched] of this.#watched) {
-      const { pid, seen, seenAtMs, reported } = watched;
+      const { pid, seen, seenAtMs, provenAtMs, reported } = watched;
       if (reported === 'gone') continue;
-      const state = this.#options.stateOf(pid, this.#polls) ?? seen;
+      const shown = this.#options.stateOf(pid, poll);
+      const state = shown ?? seen;
       if (state !== seen && state !== reported) {
-        this.#held.add({ target, pid, state, wallMs: seenAtMs, duePoll: this.#polls + HELD_POLLS });
+        const wallMs = Math.max(provenAtMs, Math.min(seenAtMs, consequenceMs));
+        this.#held.add({ target, pid, state, wallMs, duePoll: this.#polls + HELD_POLLS });
         watched.reported = state;
       }
       watched.seen = state;
       watched.seenAtMs = nowMs;
+      if (shown !== undefined) watched.provenAtMs = nowMs;
     }
   }
 

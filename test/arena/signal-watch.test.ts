@@ -34,3 +34,36 @@ test.each([
 test('an end is held back, but not behind a promotion', () => {
   expect([eventsAfter('gone', 0), eventsAfter('gone HaStateChanged', 0)]).toEqual([[], ['RoleGone at 0']]);
 });
+
+/** Without /proc, only a full poll shows a pause, or the end of a process that has not been reaped. */
+function withoutProc(change: string) {
+  let [nowMs, state] = [0, 'running'];
+  const events = [];
+  const watch = new SignalWatch(['nn1'], {
+    clock: { wallMs: () => nowMs },
+    pidOf: () => 7,
+    stateOf: (_pid, poll) => (poll % 50 === 0 ? state : undefined),
+    onEvent: ({ type, wallMs }) => events.push(`${type} at ${wallMs}`),
+  });
+  const pollUntil = (endMs: number) => {
+    for (; nowMs < endMs; nowMs++) watch.poll();
+  };
+  state = change;
+  pollUntil(10);
+  return { watch, events, pollUntil };
+}
+
+test.each([
+  ['gone', ['RoleGone at 5']],
+  ['paused', ['RolePaused at 5']],
+  ['running', []],
+])('without /proc, no change is dated after the health check that it failed: %s', (state, expected) => {
+  const { watch, events, pollUntil } = withoutProc(state);
+  watch.before({ type: 'HealthChanged', role: 'zkfc1', wallMs: 5 });
+  pollUntil(100);
+  expect(events).toEqual(expected);
+});
+
+test('without /proc, an end that the pid file shows first is still reported as a kill', () => {
+  expect(['gone', 'running'].map((state) => withoutProc(state).watch.willReportEndOf(7))).toEqual([true, false]);
+});
