@@ -12,6 +12,7 @@ import type { StampedEvent, StampedTrace } from '../base/events.js';
 import type { Fault, FaultInForce, Party } from '../base/fault.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { Clock, Host } from '../host/host.js';
+import type { RoleSignal } from '../host/role-signals.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 
 export interface CommandResult {
@@ -119,10 +120,12 @@ export interface Arena {
   restart(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   /** Restarts them on other releases. Rejects LabError `UNSUPPORTED` for halab's own roles, `UPGRADE_REFUSED`. */
   move(roles: readonly MappedRole[], releases: Releases, signal?: AbortSignal): Promise<readonly Affected[]>;
-  /** In order: SIGTERM. */
+  /** SIGTERM, in order: ZKFCs and DataNodes, then NameNodes, then the quorums. */
   stop(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
-  /** SIGKILL, all at once. These three reject LabError `NOT_RUNNING` if none of the roles is running. */
+  /** SIGKILL, all at once. These four reject LabError `NOT_RUNNING` if none of the roles is running. */
   kill(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
+  /** Another signal, all at once. A paused process receives it when it resumes. */
+  signal(roles: readonly MappedRole[], signal: RoleSignal): Promise<readonly Affected[]>;
   pause(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   resume(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
   /** The whole host at once: processes gone, nobody told (its links are cut), what was not synced lost. */

@@ -9,7 +9,7 @@ import { LabError, messageOf } from '../base/errors.js';
 import type { StampedEvent } from '../base/events.js';
 import { clientHost } from '../cluster/client-host.js';
 import { control, type ControlAction } from '../cluster/process/control.js';
-import { stopRoles } from '../cluster/launch.js';
+import { signalRoles, stopRoles } from '../cluster/launch.js';
 import { whyUnsupported } from '../cluster/plan/runtime-traits.js';
 import { CLIENT_STEP_MARK, hadoopDirOf, OUTSIDE_MARK, shellEnvironment } from '../cluster/process/environment.js';
 import { isRunning } from '../cluster/faults/fault-store.js';
@@ -135,6 +135,7 @@ export function openLiveArena(
         return affected;
       }),
     kill: signal('kill'),
+    signal: async (roles, name) => (await signalRoles(lab, planned(roles), name)).map(({ role, pid }) => signalled(role, pid)),
     pause: signal('pause'),
     resume: signal('resume'),
     async losePower(hosts) {
@@ -161,7 +162,7 @@ export function openLiveArena(
     },
     async expireSession(role) {
       const [{ expireSession, serversOf }, { sessionOf }] = await Promise.all([
-        import('./expire-session.js'),
+        import('../cluster/expire-session.js'),
         import('./session-of.js'),
       ]);
       const session = await sessionOf(lab, role, observe);

@@ -4,7 +4,7 @@
  */
 import { controllerOf, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
-import { checkHasSession } from './expire-session.js';
+import { checkHasSession } from '../cluster/expire-session.js';
 import { roleEventReader } from '../cluster/runtime/events.js';
 import { mapOfPlan, type Lab } from '../cluster/plan/plan.js';
 import { servicesOf, type ClusterState } from '../observe/cluster-state.js';

@@ -3,13 +3,14 @@
  * by itself is started again after a while; one that was taken down waits for whoever did it.
  */
 import type { Host } from '../host/host.js';
+import { endsProcess, receiveSignal, type RoleSignal } from '../host/role-signals.js';
 import type { RunningRole } from '../host/role.js';
 import type { Instance, Machine, World } from '../host/sim/index.js';
 
 export interface Service {
   readonly id: string;
   readonly machine: string;
-  /** Runs in the process; a rejection ends it. What it resolves with is asked to stop, if it can. */
+  /** Runs in the process; a rejection ends it. A role resolves with its RunningRole. */
   readonly main: (host: Host) => unknown;
 }
 
@@ -20,8 +21,6 @@ interface Running {
 }
 
 const RESTART_AFTER_EXIT_MS = 700;
-/** As a lab's supervisor: an orderly stop that takes longer becomes a kill. */
-const STOP_LIMIT_MS = 8000;
 
 export class SimCluster {
   readonly world: World;
@@ -102,26 +101,28 @@ export class SimCluster {
     this.running(id)?.kill();
   }
 
-  /** SIGTERM, until `release`. Resolves when the process is gone. */
+  /** SIGTERM and SIGCONT. Resolves when the process is gone. */
   stop(id: string): Promise<void> {
-    this.hold(id);
+    this.running(id)?.resume();
+    return this.signal(id, 'SIGTERM');
+  }
+
+  /** Resolves when the signal has ended the process, which stays down until `release`, or at once if it will not. */
+  async signal(id: string, signal: RoleSignal): Promise<void> {
+    if (endsProcess(signal)) this.hold(id);
     const running = this.#running.get(id);
-    if (running === undefined) return Promise.resolve();
+    if (running === undefined) return;
     const { instance } = running;
-    return new Promise((resolve) => {
-      this.#goneWaiters.push({ instance, gone: resolve });
-      instance.resume();
-      instance.schedule(0, () => {
-        const { host, role } = running;
-        if (role === undefined) instance.finish({ how: 'exit', code: 0, reason: 'stopped' });
-        else
-          role.stop().then(
-            () => host!.exit(0, 'stopped'),
-            (error: unknown) => host!.exit(1, String(error)),
-          );
-      });
-      this.world.at(STOP_LIMIT_MS, () => instance.kill());
+    instance.schedule(0, () => {
+      const { host, role } = running;
+      const { name, address } = this.world.machine(this.machineOf(id));
+      if (host && role) receiveSignal(host.log, { kind: role.kind, at: `${name}/${address}`, running: role }, signal);
+      if (!endsProcess(signal)) return;
+      if (host === undefined) instance.finish({ how: 'exit', code: 0, reason: 'stopped' });
+      else host.exit(0, 'stopped');
     });
+    if (endsProcess(signal) && instance.state === 'running')
+      await new Promise<void>((gone) => this.#goneWaiters.push({ instance, gone }));
   }
 
   pause(id: string, whole: { readonly host?: string } = {}): void {

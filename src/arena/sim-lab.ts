@@ -73,6 +73,8 @@ export class SimLab {
   readonly observers = new Map<string, boolean>();
   /** ZKFC -> the ZooKeeper session that it has. */
   readonly sessions = new Map<string, bigint>();
+  /** ZKFC -> the session of its process that has ended, until ZooKeeper closes it. */
+  readonly abandonedSessions = new Map<string, bigint>();
   /** Roles that were started at least once. */
   readonly launched = new Set<string>();
   /** Roles that serve: their ports have been opened by the process that runs now. */
@@ -118,6 +120,9 @@ export class SimLab {
       });
     world.observe({
       onEvent: (event) => {
+        if (event.type === 'SessionClosed')
+          for (const [id, session] of this.abandonedSessions)
+            if (session === event.session) this.abandonedSessions.delete(id);
         if (event.type === 'HaStateChanged') {
           this.haStates.set(event.role, event.to);
           this.observers.set(event.role, showsObserver(event));
@@ -134,6 +139,8 @@ export class SimLab {
       onEnd: ({ id }) => {
         this.haStates.delete(id);
         this.serving.delete(id);
+        const session = this.sessions.get(id);
+        if (session !== undefined) this.abandonedSessions.set(id, session);
         this.sessions.delete(id);
         this.#look();
       },

@@ -1,6 +1,7 @@
 /** What a simulated arena does to processes and hosts, and what it remembers of it for a healing of everything. */
 import { mappedRoles, wholeHostOf, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
+import type { RoleSignal } from '../host/role-signals.js';
 import type { ProcessState } from '../observe/cluster-state.js';
 import type { Affected, Healed } from './arena.js';
 import { PROGRAM, type SimLab } from './sim-lab.js';
@@ -42,16 +43,26 @@ export class SimMachines {
     return this.#stopped.has(id) || !this.#lab.launched.has(id) ? 'stopped' : 'dead';
   }
 
-  /** Throws LabError `NOT_RUNNING` if none of the roles is running. */
-  signal(roles: readonly MappedRole[], verb: 'kill' | 'pause' | 'resume'): readonly Affected[] {
-    const affected = this.#running(roles);
-    if (!affected.some(({ changed }) => changed))
-      throw new LabError('NOT_RUNNING', `${roles.map(({ id }) => id).join(', ')}: not running`, {
-        remedy: 'Start the role first.',
-      });
+  control(roles: readonly MappedRole[], verb: 'kill' | 'pause' | 'resume'): readonly Affected[] {
+    const affected = this.#someRunning(roles);
     const { cluster, map } = this.#lab;
     for (const { id, changed } of affected) if (changed) cluster[verb](id, wholeHostOf(map.hosts, roles, id));
     return affected;
+  }
+
+  async signal(roles: readonly MappedRole[], signal: RoleSignal): Promise<readonly Affected[]> {
+    const affected = this.#someRunning(roles);
+    await Promise.all(affected.map(({ id, changed }) => changed && this.#lab.cluster.signal(id, signal)));
+    return affected;
+  }
+
+  /** Throws LabError `NOT_RUNNING` if none of the roles is running. */
+  #someRunning(roles: readonly MappedRole[]): readonly Affected[] {
+    const affected = this.#running(roles);
+    if (affected.some(({ changed }) => changed)) return affected;
+    throw new LabError('NOT_RUNNING', `${roles.map(({ id }) => id).join(', ')}: not running`, {
+      remedy: 'Start the role first.',
+    });
   }
 
   /** Marks the running roles as changed. */

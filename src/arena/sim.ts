@@ -18,7 +18,7 @@ import { createWorld, type Machine, type World, type WorldOptions } from '../hos
 import type { ClusterState, ProcessState } from '../observe/cluster-state.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
 import type { Affected, Arena, ArenaListener, CommandResult, Healed, OnOutput } from './arena.js';
-import { checkHasSession, expireSession, serversOf } from './expire-session.js';
+import { checkHasSession, expireSession, serversOf } from '../cluster/expire-session.js';
 import { drive, type DriveOptions } from './sim-drive.js';
 import { copyAll, damage, dropNewestSegment, removeAll } from './sim-disk.js';
 import { createSimLab, PROGRAM, type SetUp, type SimLab, type SimLabOptions } from './sim-lab.js';
@@ -238,15 +238,19 @@ class Simulated implements SimArena {
   }
 
   async kill(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
-    return this.#machines.signal(roles, 'kill');
+    return this.#machines.control(roles, 'kill');
+  }
+
+  signal(...[roles, signal]: Parameters<Arena['signal']>): Promise<readonly Affected[]> {
+    return this.#machines.signal(roles, signal);
   }
 
   async pause(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
-    return this.#machines.signal(roles, 'pause');
+    return this.#machines.control(roles, 'pause');
   }
 
   async resume(roles: readonly MappedRole[]): Promise<readonly Affected[]> {
-    return this.#machines.signal(roles, 'resume');
+    return this.#machines.control(roles, 'resume');
   }
 
   async losePower(hosts: readonly string[]): Promise<readonly Affected[]> {
@@ -292,7 +296,8 @@ class Simulated implements SimArena {
   }
 
   async expireSession(role: MappedRole): Promise<void> {
-    const session = this.lab.sessions.get(checkHasSession(role).id);
+    const { id } = checkHasSession(role);
+    const session = this.lab.sessions.get(id) ?? this.lab.abandonedSessions.get(id);
     if (session === undefined)
       throw new LabError('NO_SUCH_ROLE_NOW', `${role.id} currently has no ZooKeeper session`, {
         remedy: 'A ZKFC has a session only while it is running and its NameNode is healthy.',

@@ -12,6 +12,7 @@ import { isLabDirectory, removeLab } from './directory/lab-directory.js';
 import { takeLabLock } from './process/lab-lock.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { unregisterLab } from './registry.js';
+import { shutDownRoles } from './shut-down.js';
 import { strayProcesses } from './process/strays.js';
 
 export interface Downed {
@@ -71,7 +72,7 @@ const UNDO_LIMIT_MS = 2000;
 
 /** Stops the roles of a start that has failed or died, and what ran only for them. The caller holds the lab's lock. */
 export async function undoStart(lab: Lab, roles: readonly PlannedRole[]): Promise<void> {
-  await stopRoles(lab, roles, UNDO_LIMIT_MS);
+  await shutDownRoles(lab, roles, UNDO_LIMIT_MS);
   for (const [runtime, its] of byRuntime(roles)) await runtime.afterFailedStart?.(lab, its);
 }
 
@@ -96,7 +97,8 @@ export async function bringDown(
   });
   try {
     if (options.kill === true) await killAll(lab.dir);
-    const killed = await stopRoles(lab, rolesOfPlan(lab.plan), options.wipe === true ? 1500 : undefined);
+    const roles = rolesOfPlan(lab.plan);
+    const killed = await (options.wipe === true ? stopRoles(lab, roles, 1500) : shutDownRoles(lab, roles));
     const strays = await stopStrays(lab.dir);
     forgetFaults(lab);
     const kept = options.wipe === true ? remove(lab.dir, lab.env) : [];

@@ -5,8 +5,9 @@
 import { existsSync } from 'node:fs';
 import { LabError } from '../base/errors.js';
 import { diskError } from '../host/live/errors.js';
+import { endsProcess, type RoleSignal } from '../host/role-signals.js';
 import type { Lab, PlannedRole } from './plan/plan.js';
-import { send, stopProcess } from './process/control.js';
+import { goneWithin, signalAll, stopProcess, type Controlled } from './process/control.js';
 import { nameLog } from './process/installations.js';
 import { readEventFile, rotateLabEvents, writeLabEvent } from './process/lab-events.js';
 import { readPidFile } from './process/pid-file.js';
@@ -79,19 +80,6 @@ export function launch(
 const wasLaunched = (lab: Lab, pid: number): boolean =>
   readEventFile(lab.dir, 'lab').some((event) => event.type === 'RoleLaunched' && event.pid === pid);
 
-/**
- * A ZKFC that stops gives up the lock, and a peer that has not been signalled yet would start a failover. So they are
- * all paused first, and each resumes with its SIGTERM pending.
- */
-function pauseElection(lab: Lab, roles: readonly PlannedRole[]): void {
-  const zkfcs = roles.filter(({ kind }) => kind === 'zkfc');
-  if (zkfcs.length < 2) return;
-  for (const { id } of zkfcs) {
-    const found = readPidFile(pidFile(lab.dir, id));
-    if (found.kind === 'alive') send(found.pid, 'SIGSTOP');
-  }
-}
-
 /** How long an orderly stop may take before it is a kill. */
 const STOP_LIMIT_MS = 8000;
 
@@ -106,7 +94,6 @@ export async function stopRoles(
   limitMs = STOP_LIMIT_MS,
 ): Promise<readonly PlannedRole[]> {
   const killed: PlannedRole[] = [];
-  pauseElection(lab, roles);
   for (const wave of [['zkfc', 'datanode'], ['namenode'], ['journalnode', 'zookeeper'], ['kdc']]) {
     await Promise.all(
       roles
@@ -123,4 +110,13 @@ export async function stopRoles(
     );
   }
   return killed;
+}
+
+/** As `kill -s` does, which leaves the pid files. Resolves when the processes that the signal ends are gone. */
+export async function signalRoles(lab: Lab, roles: readonly PlannedRole[], signal: RoleSignal): Promise<readonly Controlled[]> {
+  const done = signalAll(lab, roles, signal);
+  for (const { role, pid, wasPaused } of done)
+    if (pid !== undefined && !wasPaused && endsProcess(signal) && (await goneWithin(pid, STOP_LIMIT_MS)))
+      runtimeOf(role).afterStop?.(lab, role, { pid, isOrderly: true });
+  return done;
 }

@@ -6,7 +6,7 @@ import { storageOf } from './directory/storage-dirs.js';
 import { describeHosts } from './host-conf/describe-host.js';
 import { settingsInUse } from './host-conf/in-use.js';
 import { ownFilesAt } from './host-conf/own-files.js';
-import { stopRoles } from './launch.js';
+import { shutDownRoles } from './shut-down.js';
 import type { Described } from './plan/draft.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
 import { confPlace, followedOn } from './process/environment.js';
@@ -30,7 +30,7 @@ export function resetHosts(lab: Lab, described: Described, notice: (text: string
     // A NameNode or ZKFC exits when it loses its quorum, which could happen after `up` has seen it running.
     const isWhole = users.some(({ kind }) => kind === 'zookeeper' || kind === 'journalnode');
     notice(`restarting ${isWhole ? `lab ${lab.plan.name}` : users.map(({ id }) => id).join(', ')}; the data is kept`);
-    await stopRoles(lab, isWhole ? all : users);
+    await shutDownRoles(lab, isWhole ? all : users);
   });
 }
 

@@ -83,10 +83,8 @@ export async function startQuorumPeer(on: Host, config: QuorumPeerConfig): Promi
     get history() {
       return running!.storage.history;
     },
-    stop: () => {
-      if (stopping === undefined) audit?.server('serverStop', 'invoked');
-      return (stopping ??= stop());
-    },
+    stop: () => (stopping ??= stop()),
+    shutdownHook: () => audit?.server('serverStop', 'invoked'),
   };
 }
 

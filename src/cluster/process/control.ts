@@ -14,6 +14,7 @@ export interface Controlled {
   readonly role: PlannedRole;
   /** Undefined: it was not running. */
   readonly pid: number | undefined;
+  readonly wasPaused: boolean;
 }
 
 const SIGNALS = { kill: 'SIGKILL', pause: 'SIGSTOP', resume: 'SIGCONT' } as const;
@@ -34,36 +35,41 @@ export async function control(
 ): Promise<readonly Controlled[]> {
   if (process.platform === 'win32' && action !== 'kill')
     throw new LabError('UNSUPPORTED', `${action} needs SIGSTOP, which Windows lacks`, { remedy: 'run the lab in WSL' });
-  const unchanged = new Set<PlannedRole>();
-  const done = roles.map((role): Controlled => {
-    const found = readPidFile(pidFile(lab.dir, role.id));
-    if (found.kind === 'alive' && action !== 'kill' && found.facts.paused === (action === 'pause')) unchanged.add(role);
-    return { role, pid: found.kind === 'alive' ? found.pid : undefined };
-  });
-  // A host is lost all at once: nothing comes between the signals, and the ZKFC, which could still tell of the
-  // NameNode's death, gets the first.
-  const zkfcFirst = [...done].sort((a, b) => Number(b.role.kind === 'zkfc') - Number(a.role.kind === 'zkfc'));
-  for (const { pid } of zkfcFirst) {
-    try {
-      if (pid !== undefined) process.kill(pid, SIGNALS[action]);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error; // ended by itself just now
-    }
-  }
-  for (const { role, pid } of done) {
-    if (pid === undefined || unchanged.has(role)) continue;
+  const done = signalAll(lab, roles, SIGNALS[action]);
+  for (const { role, pid, wasPaused } of done) {
+    if (pid === undefined || (action !== 'kill' && wasPaused === (action === 'pause'))) continue;
     const whole = action === 'resume' ? {} : wholeHostOf(lab.plan.hosts, roles, role.id);
     writeLabEvent(lab, { type: EVENTS[action], target: role.id, pid, ...told, ...whole });
-  }
-  if (done.every(({ pid }) => pid === undefined)) {
-    throw new LabError('NOT_RUNNING', `${roles.map((role) => role.id).join(', ')}: not running`, {
-      remedy: `start it with \`halab start ${roles.map((role) => role.id).join(' ')}\``,
-    });
   }
   for (const { pid } of done) {
     if (pid === undefined) continue;
     if (action === 'kill') await goneWithin(pid, DYING_LIMIT_MS);
     else await pausedWithin(pid, action === 'pause', 5000);
+  }
+  return done;
+}
+
+/** Signals the roles that run. Throws LabError `NOT_RUNNING` if none does. */
+export function signalAll(lab: Lab, roles: readonly PlannedRole[], signal: NodeJS.Signals): readonly Controlled[] {
+  const done = roles.map((role): Controlled => {
+    const found = readPidFile(pidFile(lab.dir, role.id));
+    const isAlive = found.kind === 'alive';
+    return { role, pid: isAlive ? found.pid : undefined, wasPaused: isAlive && found.facts.paused };
+  });
+  if (done.every(({ pid }) => pid === undefined)) {
+    throw new LabError('NOT_RUNNING', `${roles.map((role) => role.id).join(', ')}: not running`, {
+      remedy: `start it with \`halab start ${roles.map((role) => role.id).join(' ')}\``,
+    });
+  }
+  // A host is lost all at once: nothing comes between the signals, and the ZKFC, which could still tell of the
+  // NameNode's death, gets the first.
+  const zkfcFirst = [...done].sort((a, b) => Number(b.role.kind === 'zkfc') - Number(a.role.kind === 'zkfc'));
+  for (const { pid } of zkfcFirst) {
+    try {
+      if (pid !== undefined) process.kill(pid, signal);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error; // ended by itself just now
+    }
   }
   return done;
 }

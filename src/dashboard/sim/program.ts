@@ -1,7 +1,10 @@
 /** The commands of a simulation: those that it shares with the CLI, and a few of its own. */
 import { CommanderError } from 'commander';
-import { mappedRoles } from '../../base/cluster-map.js';
+import type { Affected, Arena } from '../../arena/arena.js';
+import { withTimeout } from '../../base/abort.js';
+import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
 import { assert, LabError } from '../../base/errors.js';
+import { SHUTDOWN_CLOSE_MS } from '../../cluster/expire-session.js';
 import { act } from '../../commands/actions/act.js';
 import type { HalabCommand, Invocation, Perform } from '../../commands/command.js';
 import type { CommandContext, SharedOptions } from '../../commands/context.js';
@@ -15,6 +18,7 @@ import { Exit, exitCodeFor } from '../../tools/shared/exit.js';
 import type { Command } from '../state.js';
 import { failure, simContext, type Controls, type Outcome, type SimContext } from './context.js';
 import { addShellCommand } from './shell.js';
+import { withMethods } from './trail.js';
 
 /** Apache's programs, by the command that runs them. They parse their own words. */
 const TOOLS: ReadonlyMap<string, Command> = new Map([
@@ -39,9 +43,19 @@ async function runTool(context: CommandContext, argv: Command): Promise<number> 
 }
 
 async function actOnAll(verb: 'start' | 'stop', context: CommandContext, options: SharedOptions): Promise<void> {
-  const { map } = (await context.open(options)).arena;
+  const opened = await context.open(options);
+  const { map } = opened.arena;
   const ids = mappedRoles(map).flatMap(({ kind, id }) => (kind !== 'zkfc' || map.automaticFailover ? id : []));
-  await act(verb)(context, options, ids);
+  const arena = withMethods(opened.arena, { stop: (roles) => shutDown(opened.arena, roles) });
+  await act(verb)({ ...context, open: async () => ({ ...opened, arena }) }, options, ids);
+}
+
+/** Closes the sessions of the stopped ZKFCs, as cluster/shut-down.ts does for a live lab. */
+async function shutDown(arena: Arena, roles: readonly MappedRole[]): Promise<readonly Affected[]> {
+  const zkfcs = roles.filter(({ kind }) => kind === 'zkfc');
+  const first = zkfcs.length === 0 ? [] : await arena.stop(zkfcs);
+  await withTimeout(arena.clock, SHUTDOWN_CLOSE_MS, Promise.allSettled(zkfcs.map((zkfc) => arena.expireSession(zkfc))));
+  return (await arena.stop(roles)).map((each) => first.find(({ id }) => id === each.id) ?? each);
 }
 
 async function setWriter(isOn: boolean, context: CommandContext, { json }: SharedOptions): Promise<void> {

@@ -1,6 +1,7 @@
 /** The steps of a drill: when each comes, and the one thing that it does. */
 import type { Arena } from '../../arena/arena.js';
 import type { Fault } from '../../base/fault.js';
+import { ROLE_SIGNALS, type RoleSignal } from '../../host/role-signals.js';
 import {
   eventClaim,
   eventFields,
@@ -22,6 +23,7 @@ import {
   oneOrMore,
   scalar,
   turned,
+  word,
   type ObjectOf,
   type Shape,
   type ValueOf,
@@ -75,7 +77,8 @@ export interface CallAction {
 export type Action =
   | CallAction
   | StormAction
-  | { readonly does: RoleVerb | HostVerb; readonly targets: readonly string[] }
+  /** `signal` replaces the SIGKILL of `kill`. */
+  | { readonly does: RoleVerb | HostVerb; readonly targets: readonly string[]; readonly signal?: RoleSignal }
   /** Parties as the drill names them. */
   | { readonly does: 'fault'; readonly fault: Fault }
   /** Names of steps; empty: everything. */
@@ -197,7 +200,7 @@ const run: Shape<RunAction> = turned(
 
 const verbs = {
   kill: may(targets, 'Kill the roles with SIGKILL. With `for`, restart them after that time.'),
-  stop: may(targets, 'Stop the roles gracefully. With `for`, restart them after that time.'),
+  stop: may(targets, 'Stop the roles with SIGTERM, the ZKFCs first. With `for`, restart them after that time.'),
   start: may(targets, 'Start the roles that are not running.'),
   restart: may(targets, 'Stop the roles, then start them.'),
   pause: may(targets, 'Freeze the roles with SIGSTOP. With `for`, resume them after that time.'),
@@ -230,6 +233,7 @@ const fields = {
   after: may(afterShape, 'The name of an earlier step, or a condition to wait for.'),
   for: may(time, 'Duration of the fault.'),
   as: may(stepName, 'Save the selected roles in a variable, for later use as `$name`.'),
+  signal: may(word('signal', ROLE_SIGNALS), 'With `kill`: send this signal instead of SIGKILL.'),
   fails: may(
     pattern,
     'The step is expected to fail with an error that contains this text, for example when a role cannot start.',
@@ -253,6 +257,8 @@ export const step: Shape<Step> = turned(
       refuse(place, node, 'storm requires "for"', 'Add a duration, such as `for: 60s`.');
     if (given.storm?.faults?.some(({ atMs }) => atMs > (given.for ?? 0)))
       refuse(place, node, 'a fault begins after the end of its storm', 'Increase `for`, or remove the fault.');
+    if (given.signal !== undefined && verb !== 'kill')
+      refuse(place, node, `"signal" cannot be used with ${verb}`, 'Use it only with kill.');
     if (given.as !== undefined && !Object.hasOwn(verbs, verb))
       refuse(place, node, `"as" cannot be used with ${verb}`, `Use it only with ${Object.keys(verbs).join(', ')}.`);
     return {
@@ -277,7 +283,7 @@ export const steps: Shape<readonly Step[]> = listOf(step);
 function actionOf(given: Given, place: Place, node: unknown): Action {
   for (const verb of [...ROLE_VERBS, ...HOST_VERBS]) {
     const meant = given[verb];
-    if (meant !== undefined) return { does: verb, targets: meant };
+    if (meant !== undefined) return { does: verb, targets: meant, ...(given.signal && { signal: given.signal }) };
   }
   const { heal, run: command, wait } = given;
   if (given.storm !== undefined) return given.storm;

@@ -1,6 +1,7 @@
 /** Carries a drill's steps out, one after the other, over an Arena. */
 import { durationText } from '../../base/duration.js';
 import type { Timer } from '../../host/host.js';
+import { endsProcess } from '../../host/role-signals.js';
 import type { MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { powerOff, undoOf, type Undo } from '../../arena/actions.js';
@@ -259,9 +260,11 @@ export class Steps {
         const ids = roles.map(({ id }) => id);
         if (step.as !== undefined) names.remember(step.as, ids);
         // Recording and printing the action comes first, so that a failover never begins before its recorded cause.
-        onAction(actionText({ does: action.does, targets: ids }), ids);
-        onStrike(text, ids);
-        return this.#roleVerb(action.does, roles, forMs);
+        onAction(actionText({ ...action, targets: ids }), ids);
+        if (action.signal === undefined || endsProcess(action.signal)) onStrike(text, ids);
+        if (action.signal === undefined) return this.#roleVerb(action.does, roles, forMs);
+        await arena.signal(roles, action.signal);
+        return this.#undo(forMs, undoOf(arena, 'kill', roles));
       }
     }
   }

@@ -57,7 +57,7 @@ export function actionText(action: Action, expand: Expand = unexpanded): string 
     case 'dropSegment':
       return `delete the newest finalized edit log segment of ${targets}`;
     default:
-      return `${action.does} ${targets}`;
+      return `${action.signal ? `send ${action.signal} to` : action.does} ${targets}`;
   }
 }
 

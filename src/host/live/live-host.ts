@@ -48,12 +48,6 @@ export interface LiveHost extends Host {
   flush(): void;
 }
 
-/** One listener for all hosts of a process: tests and tools make many. */
-const flushes = new Set<() => void>();
-process.on('exit', () => {
-  for (const flush of flushes) flush();
-});
-
 export function createLiveHost(options: LiveHostOptions): LiveHost {
   const { id, logStream } = options;
   const logSinks: Sink[] = [];
@@ -67,7 +61,6 @@ export function createLiveHost(options: LiveHostOptions): LiveHost {
   const flush = (): void => {
     for (const sink of logSinks) sink.flush();
   };
-  flushes.add(flush);
 
   // At once: an answer leaves before the turn is over, and what its receiver then tells must not be read first.
   const emit = (event: LabEvent): void => appendEvent?.(`${eventLine(event, liveClock.wallMs(), id)}\n`);

@@ -13,8 +13,8 @@ import { systemCode } from './errors.js';
 import { type FileIdentity, hasFileOpen, identityAt, isSameFile } from './open-files.js';
 import { procStat } from './proc-stat.js';
 
-/** The locks that this process holds. It also opens the files of others, to read them. */
-const held = new Set<FileIdentity>();
+/** The locks that this process holds, each with its release. It also opens the files of others, to read them. */
+const held = new Map<FileIdentity, () => void>();
 let counter = 0;
 
 /** Clock ticks after boot when the process started; undefined where there is no /proc, or no such process. */
@@ -56,15 +56,19 @@ export async function takeLock(at: string, shown: string, purpose?: string): Pro
     rmSync(own, { force: true });
   }
   const file = fstatSync(fd, { bigint: true });
-  held.add(file);
-  return {
-    async release(): Promise<void> {
-      if (!held.delete(file)) return;
-      // The directory may have been replaced, and the new one locked.
-      if (isSameFile(file, identityAt(path))) orElse(() => rmSync(path), undefined);
-      closeSync(fd);
-    },
+  const release = (): void => {
+    if (!held.delete(file)) return;
+    // The directory may have been replaced, and the new one locked.
+    if (isSameFile(file, identityAt(path))) orElse(() => rmSync(path), undefined);
+    closeSync(fd);
   };
+  held.set(file, release);
+  return { release: async () => release() };
+}
+
+/** Removes the lock files of a process that is about to exit, as Java's deleteOnExit does. */
+export function releaseAllLocks(): void {
+  for (const release of held.values()) release();
 }
 
 function acquire(own: string, path: string, shown: string): void {
@@ -114,7 +118,7 @@ function holderOf(line: string, file: FileIdentity & { readonly uid: bigint }): 
   const [, digits, startTicks, rest] = /^([1-9]\d{0,8})(?!\d)\S*(?: (\d+))?(.*)/.exec(line) ?? [];
   if (digits === undefined) return undefined;
   const pid = Number(digits);
-  if (pid === process.pid) return [...held].some((each) => isSameFile(each, file)) ? pid : undefined;
+  if (pid === process.pid) return [...held.keys()].some((each) => isSameFile(each, file)) ? pid : undefined;
   const isOpen = hasFileOpen(pid, file);
   // Releases up to 0.5 close the file, so only their start time identifies them.
   const isOlder = rest === '' && startTicks !== undefined && startTicks === processStartTicks(pid);

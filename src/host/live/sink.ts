@@ -61,16 +61,26 @@ export function standardErrorLog(path: string): { write(text: string): unknown }
   return [path, rotatedFile(path)].some(isStandardError) ? { write: fileAppender(path) } : process.stderr;
 }
 
+/** The flushes of the sinks that have gathered lines. */
+const pending = new Set<() => void>();
+process.on('exit', () => {
+  for (const flush of pending) flush();
+});
+
 export function fileSink(path: string, options?: AppendOptions): Sink {
   const append = fileAppender(path, options);
   let gathered = '';
   const flush = (): void => {
     if (gathered !== '') append(gathered);
     gathered = '';
+    pending.delete(flush);
   };
   return {
     write(line: string): void {
-      if (gathered === '') setImmediate(flush);
+      if (gathered === '') {
+        pending.add(flush);
+        setImmediate(flush);
+      }
       gathered += `${line}\n`;
     },
     flush,

@@ -1,5 +1,5 @@
 /** A lesson's cluster in the simulator, as a sequence of occurrences: messages, events, log lines and results. */
-import { expireSession, serversOf } from '../../arena/expire-session.js';
+import { expireSession, serversOf } from '../../cluster/expire-session.js';
 import { openSimArena, runInSim, type SimArena } from '../../arena/sim.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { assert, hasCode } from '../../base/errors.js';

@@ -31,6 +31,7 @@ export async function foreground(kind: DaemonKind, args: readonly string[], invo
   }
   const inLab = place === undefined ? {} : roleEnvironment(place.here.lab, place.role);
   const confDir = found === undefined ? asked : found.env?.['HADOOP_CONF_DIR'];
-  await runRole(kind, args, { ...others, ...(confDir === undefined ? {} : { confDir }), env: { ...env, ...inLab } });
+  const own = { ...others, ...(confDir === undefined ? {} : { confDir }), env: { ...env, ...inLab } };
+  await runRole(kind, args, own, 'foreground');
   return new Promise<number>(() => {});
 }

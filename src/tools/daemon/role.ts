@@ -13,7 +13,7 @@ import { runRole } from './run-role.js';
 const [kind = '', ...args] = process.argv.slice(2);
 
 async function start(): Promise<void> {
-  if (kind === 'zookeeper') return runRole(kind, args);
+  if (kind === 'zookeeper') return runRole(kind, args, {}, 'daemon');
   const { commandLine, argv, fault } = genericOptions(args);
   if (fault !== undefined) process.stderr.write(`options parsing failed: ${fault}\n`);
   const invocation = { command: kind, commandLine };
@@ -21,7 +21,7 @@ async function start(): Promise<void> {
     const code = await onceOnly(kind, argv, invocation);
     if (code !== undefined) process.exit(code);
   }
-  return runRole(kind, argv, invocation);
+  return runRole(kind, argv, invocation, 'daemon');
 }
 
 start().catch((error: unknown) => {

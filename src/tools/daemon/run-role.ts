@@ -1,10 +1,12 @@
 /**
  * Runs one role in this process until it is told to stop: from plain configuration, in a lab or alone. Loads the one
- * role it is to be. SIGTERM and SIGINT stop it in order; what nobody caught is logged and ends it with code 1.
+ * role it is to be. host/role-signals.ts says what a signal does. An uncaught error is logged and ends it with code 1.
  */
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { isatty } from 'node:tty';
+import { withTimeout } from '../../base/abort.js';
 import { belowRoot } from '../../base/below-root.js';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { isWildcard } from '../../base/host-port.js';
@@ -15,6 +17,8 @@ import { sameHost } from '../../config/hadoop/nameservice.js';
 import { DISK } from '../../config/input-file.js';
 import { faultText } from '../../host/live/errors.js';
 import type { LiveHost } from '../../host/live/index.js';
+import { releaseAllLocks } from '../../host/live/lock-file.js';
+import { endsProcess, receiveSignal, ROLE_SIGNALS, type RoleSignal } from '../../host/role-signals.js';
 import type { RunningRole } from '../../host/role.js';
 import { confinedTo, type QuorumPeerConfig } from '../../config/quorum-peer-config.js';
 import { watchForPauses } from './pause-monitor.js';
@@ -31,7 +35,7 @@ import {
 import { notice } from '../shared/terminal.js';
 import { filesOnHost, zooOnHost } from '../shared/host-files.js';
 
-/** A stop that takes longer has met something that no longer answers: the disk is safe by design, so leave. */
+/** A signal waits this long for a format to finish. */
 const STOP_LIMIT_MS = 5000;
 
 interface Prepared {
@@ -279,13 +283,14 @@ function warn(host: LiveHost, warnings: readonly string[]): void {
  * Resolves once the role serves; the process then lives until it is stopped. Rejects LabError for what is wrong before
  * it starts.
  */
-export async function runRole(kind: string, args: readonly string[] = [], invocation: Invocation = {}): Promise<void> {
+export async function runRole(kind: string, args: readonly string[], invocation: Invocation, mode: 'daemon' | 'foreground'): Promise<void> {
   const starter = STARTERS[kind];
   if (starter === undefined)
     throw new LabError('USAGE', `unknown role ${kind}`, {
       remedy: `the roles are ${Object.keys(STARTERS).join(', ')}`,
     });
-  const { host, start, first } = await starter(roleContext({ command: kind, ...invocation }), args);
+  const context = roleContext({ command: kind, ...invocation });
+  const { host, start, first } = await starter(context, args);
 
   const fatal = (error: unknown): void => host.exit(exitCodeOf(error), faultText(error), error);
   process.on('uncaughtException', fatal);
@@ -293,19 +298,21 @@ export async function runRole(kind: string, args: readonly string[] = [], invoca
 
   let running: RunningRole | undefined;
   let preparing: Promise<{ exitCode: number }> | undefined;
-  let stopping = false;
-  const stop = (signal: string): void => {
-    if (stopping) return;
-    stopping = true;
-    host.log.info(`stopping: ${signal}`);
-    setTimeout(() => host.exit(0, `stopped after ${STOP_LIMIT_MS} ms of waiting`), STOP_LIMIT_MS).unref();
-    // A format that is cut short would leave journals without an image.
-    Promise.resolve(running?.stop() ?? preparing).then(() => host.exit(0, 'stopped'), fatal);
+  const exit = (): void => {
+    host.emit({ type: 'RoleStopped', code: 0, reason: 'stopped' });
+    releaseAllLocks();
+    process.exit(0);
   };
-  process.on('SIGTERM', () => stop('SIGTERM'));
-  process.on('SIGINT', () => stop('SIGINT'));
-  // A terminal that closes must not take a daemon along.
-  process.on('SIGHUP', () => {});
+  // Node resets an ignored SIGHUP when it starts, so only the redirected output shows that this may be `nohup`.
+  const ignoresHangup = mode === 'foreground' && !isatty(2);
+  const onSignal = (signal: RoleSignal): void => {
+    if (signal === 'SIGHUP' && ignoresHangup) return;
+    const at = `${context.hostName ?? hostname()}/${context.address ?? '127.0.0.1'}`;
+    receiveSignal(host.log, { kind, at, running }, signal);
+    // A format that is cut short would leave journals without an image.
+    if (endsProcess(signal)) withTimeout(host.clock, STOP_LIMIT_MS, Promise.resolve(preparing)).then(exit, fatal);
+  };
+  for (const signal of ROLE_SIGNALS) process.on(signal, onSignal);
 
   try {
     const word = await passGate();

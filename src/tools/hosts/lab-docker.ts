@@ -48,13 +48,7 @@ async function docker(program: string, argv: readonly string[]): Promise<number>
 /** It names the roles, because a host may be called like one of them, as in `docker stop nn1`. */
 async function act({ lab }: Here, action: HostAction, hosts: readonly (PlannedHost | undefined)[]): Promise<number> {
   const roles = rolesToRun(lab.plan).filter(({ host }) => hosts.some((each) => each?.name === host));
-  // A container's processes end together. `halab stop` would let the ZKFC hand over first.
-  if (action === 'stop' || action === 'restart') {
-    // The ZKFCs share one call, so that none of them takes over from another.
-    const zkfcs = roles.filter(({ kind }) => kind === 'zkfc');
-    const others = roles.filter(({ kind }) => kind !== 'zkfc').map((role) => [role]);
-    await underLabLock(lab, { notice }, () => Promise.all([zkfcs, ...others].map((group) => stopRoles(lab, group))));
-  }
+  if (action === 'stop' || action === 'restart') await underLabLock(lab, { notice }, () => stopRoles(lab, roles));
   if (action === 'stop' || roles.length === 0) return 0;
   const ids = roles.map(({ id }) => id);
   const words = [join(commandsDir, 'halab'), action === 'restart' ? 'start' : action, '--dir', lab.dir, ...ids];

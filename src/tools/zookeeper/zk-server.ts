@@ -233,6 +233,6 @@ async function foreground(daemon: Daemon): Promise<number> {
     });
     process.once('exit', () => removeRolePids(place.here.lab, place.role));
   }
-  await runRole('zookeeper', daemon.args, { env });
+  await runRole('zookeeper', daemon.args, { env }, 'foreground');
   return new Promise<number>(() => {});
 }

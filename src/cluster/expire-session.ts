@@ -19,6 +19,8 @@ type Outcome = 'ended' | 'over' | { readonly failed: string; readonly asked: boo
 /** For one server: what takes longer has no quorum. */
 const ATTEMPT_MS = 1000;
 const PAUSE_MS = 50;
+/** The timeout for closing a session when a lab shuts down. It allows for one silent server. */
+export const SHUTDOWN_CLOSE_MS = 1500;
 
 export const serversOf = (map: ClusterMap): readonly Endpoint[] =>
   mappedRoles(map).flatMap(({ kind, address, ports }) =>
