@@ -5,7 +5,7 @@
 import type { LoggedStep, StampedEvent } from '../base/events.js';
 import type { ServiceState } from '../observe/cluster-state.js';
 import type { Entry } from '../recorder/entry.js';
-import { withFault, withKillReported, withStepSeen } from './disturbances.js';
+import { withEndReported, withFault, withStepSeen } from './disturbances.js';
 import {
   activationRequested,
   attemptFailed,
@@ -124,7 +124,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
           ? { verb: 'killed', target: event.host ?? event.target }
           : { verb: 'lost power', target: host };
       const kill = { role: event.target, host, injected, text: injectedText(injected), atMs };
-      return processEnded(withKillReported(account, kill), event.target, kill);
+      return processEnded(withEndReported(account, kill), event.target, kill);
     }
     case 'RoleGone': {
       const { target } = event;
@@ -135,8 +135,9 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
       return lost.reduce((each, { id }) => processEnded(each, id, end), account);
     }
     case 'RoleStopped': {
-      const isAbort = event.code !== 0;
-      return processEnded(account, role, { text: `${role} ${isAbort ? 'aborted' : 'stopped'}`, atMs, isAbort });
+      if (event.code !== 0) return processEnded(account, role, { text: `${role} aborted`, atMs, isAbort: true });
+      const stop = { role, text: `${role} stopped`, atMs, isStop: true };
+      return processEnded(withEndReported(account, stop), role, stop);
     }
     case 'RolePaused':
       return processStalled(account, event.target, 'paused', atMs, event.host);
@@ -179,9 +180,16 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'SessionClosed':
     case 'EphemeralsDeleted':
       return sessionEnded(account, event);
-    case 'ZooKeeperSessionChanged':
-      if (event.to !== 'connected' || lock === undefined || event.session !== lock.session) return account;
-      return { ...account, lock: { ...lock, expiry: undefined } };
+    case 'ZooKeeperSessionChanged': {
+      if (event.to === 'disconnected') return withFacts(account, role, { disconnectedMs: atMs });
+      if (event.to !== 'connected') return account;
+      const next = withFacts(account, role, { connectedMs: atMs, disconnectedMs: undefined });
+      return lock !== undefined && event.session === lock.session
+        ? { ...next, lock: { ...lock, expiry: undefined } }
+        : next;
+    }
+    case 'SegmentStarted':
+      return { ...account, segmentMs: atMs };
     case 'HealthChanged': {
       if (event.to === 'SERVICE_HEALTHY') return account;
       const next = withFacts(account, role, { hasFailedCheck: true });

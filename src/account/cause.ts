@@ -1,4 +1,5 @@
 /** Selects the cause of a failover: a disturbance on the path that its first symptom implicates. */
+import { lingeringInCalls, lingeringInSegment, lingeringInSession } from './lingering.js';
 import {
   affectsLink,
   affectsRole,
@@ -10,20 +11,8 @@ import {
   tippingPoint,
 } from './reach.js';
 import { memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
-import type { Cause } from './takeover.js';
+import { withTexts, type Cause, type Symptom } from './takeover.js';
 
-export interface Symptom {
-  /**
-   * `request` is an orderly transition or the closing of a session, which a command or a hold prompts. `lock` is a lost
-   * lock whose session no leader has expired: either a request, or a ZKFC that has given up on ZooKeeper.
-   */
-  readonly of: 'health' | 'abort' | 'session' | 'request' | 'lock';
-  readonly text: string;
-  readonly atMs: number;
-}
-
-/** A timeout that a fault started can still expire this long after the fault has ended. */
-const AFTEREFFECT_MS = 30_000;
 /** A live lab reports a signal after sending it, so the first symptom can precede its cause by this much. */
 export const REPORT_LAG_MS = 1000;
 
@@ -43,7 +32,8 @@ export function causeOf(account: Account, symptom: Symptom): Cause {
     ...symptom,
     isSymptom: true,
   };
-  return { text, atMs, effectMs, step, isSymptom, ...(parts && { parts }) };
+  const guessedFrom = threatOf(account) === undefined ? symptom : undefined;
+  return { text, atMs, effectMs, step, isSymptom, guessedFrom, ...(parts && { parts }) };
 }
 
 function findCause(account: Account, symptom: Symptom): Cause | undefined {
@@ -78,12 +68,11 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
 function lastLoss(
   losses: readonly Disturbance[],
   isLost: (some: readonly Disturbance[]) => boolean,
-): (Disturbance & Pick<Cause, 'parts'>) | undefined {
+): Disturbance | undefined {
   const last = tippingPoint(losses, isLost);
   if (last === undefined) return undefined;
   const texts = losses.slice(0, losses.indexOf(last) + 1).map(({ text }) => text);
-  const parts = [...new Set(texts)];
-  return { ...last, text: parts.join(' and '), ...(parts.length > 1 && { parts }) };
+  return withTexts(last, texts);
 }
 
 function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Disturbance | undefined {
@@ -106,16 +95,23 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Dis
   const servers = membersOf(account, 'zookeeper');
   const isOnPath = (each: Disturbance, from: Member | undefined, peers: readonly Member[]): boolean =>
     from !== undefined && peers.some((peer) => affectsRole(each, peer) || affectsLink(each, from, peer));
-  const recent = account.disturbances.filter(({ endedMs = atMs }) => atMs - endedMs < AFTEREFFECT_MS);
+  const recent = (of === 'health' || of === 'abort' ? lingeringInCalls : lingeringInSession)(account, atMs);
   const latest = (matches: (each: Disturbance) => boolean): Disturbance | undefined =>
     inForce(account).findLast(matches) ?? recent.findLast(matches);
   if (of === 'health') return latest((each) => isOnPath(each, zkfc, [active]));
+  const inSegment = lingeringInSegment(account);
   // A lost journal majority has been ruled out, so the active's own disk comes before a minority of JournalNodes.
   if (of === 'abort')
     return (
       latest((each) => !canWrite([each], active)) ??
-      // A JournalNode that has missed an edit stays out of the quorum until the next roll.
       journalBlocker(account, active, recent) ??
+      // A restarted JournalNode has certainly left the quorum, whereas one that was slow may have caught up.
+      journalBlocker(
+        account,
+        active,
+        inSegment.filter((each) => each.kind === 'down' || recent.includes(each)),
+      ) ??
+      journalBlocker(account, active, inSegment) ??
       latest((each) => isOnPath(each, active, [active, ...membersOf(account, 'journalnode')]))
     );
   const hold = of === 'session' ? undefined : demotingHold(account, active);

@@ -4,7 +4,8 @@ import { concerned, describeFault } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS, threatOf } from './cause.js';
 import { inForce } from './reach.js';
-import { memberOf, withRunning, type Account, type Disturbance, type Injected } from './state.js';
+import { activeZkfcOf, memberOf, withRunning, type Account, type Disturbance, type Injected } from './state.js';
+import { isPast, newTakeover, withStart, withTexts, type Takeover } from './takeover.js';
 
 const KEPT_ENDED = 32;
 /** A live power loss waits for every role to apply the cut before it kills any. */
@@ -17,13 +18,38 @@ export function withDisturbance(account: Account, seen: Disturbance, isInjected:
   const isOfStep = isInjected && injection && (injection.targets?.some((target) => parties.includes(target)) ?? true);
   const added = isOfStep ? { ...seen, step: injection.text, atMs: injection.atMs } : seen;
   const next = { ...(isOfStep ? withStepSeen(account) : account), disturbances: [...account.disturbances, added] };
-  return withRunning(next, (running) => {
-    const isLate = running.cause.isSymptom && Math.abs(seen.atMs - running.beganMs) < REPORT_LAG_MS;
-    const { text, step } = added;
-    return isLate && isInjected && seen.kind === 'down' && threatOf(next) === added
-      ? { ...running, cause: { text, step, atMs: running.beganMs } }
-      : running;
-  });
+  return isInjected && seen.kind === 'down' ? withPartnerLost(withLateCause(next, added, seen.atMs), added) : next;
+}
+
+/** A peer can notice the end of a process before that end is reported, and can even take over first. */
+function withLateCause(account: Account, end: Disturbance, reportedMs: number): Account {
+  const { running, last } = account;
+  const revised = <T extends Takeover>(takeover: T, isAnySymptom: boolean): T => {
+    const { guessedFrom: first } = takeover.cause;
+    if (first === undefined || Math.abs(reportedMs - first.atMs) >= REPORT_LAG_MS) return takeover;
+    if (first.of !== 'health' && !isAnySymptom) return takeover;
+    const cause = { text: end.text, step: end.step, atMs: Math.min(end.atMs, first.atMs) };
+    return withStart(takeover, newTakeover(takeover.from, cause, Math.max(takeover.beganMs, cause.atMs)));
+  };
+  if (running !== undefined)
+    return threatOf(account) === end
+      ? { ...account, running: revised(running, running.cause.isSymptom === true) }
+      : account;
+  const isOfLast = last !== undefined && end.role === last.from && last.from !== last.to;
+  return isOfLast ? { ...account, last: revised(last, false) } : account;
+}
+
+/** If the active and its ZKFC both end while that holds the lock, the cause names both, whichever ended first. */
+function withPartnerLost(account: Account, end: Disturbance): Account {
+  const pair = [activeZkfcOf(account), account.active].flatMap((id) =>
+    inForce(account).filter(({ kind, role }) => kind === 'down' && role === id),
+  );
+  const texts = pair.map(({ text }) => text);
+  return withRunning(account, (running) =>
+    pair.includes(end) && texts.includes(running.cause.text) && !isPast(running, 'detect')
+      ? { ...running, cause: withTexts(running.cause, texts) }
+      : running,
+  );
 }
 
 export function withStepSeen(account: Account): Account {
@@ -44,26 +70,26 @@ export function withFault(account: Account, fault: FaultInForce, phase: 'begun' 
   return withDisturbance(without, { kind: 'fault', fault, atMs, text: describeFault(fault.fault) }, true);
 }
 
-interface Kill {
+interface ReportedEnd {
   readonly role: string;
   /** Set if the host lost power. */
-  readonly host: string | undefined;
-  readonly injected: Injected;
+  readonly host?: string | undefined;
+  readonly injected?: Injected;
   readonly text: string;
   readonly atMs: number;
 }
 
-/** Renames what a live lab shows before it reports a kill: the death itself, and the cut that starts a power loss. */
-export function withKillReported(account: Account, { role, host, injected, text, atMs }: Kill): Account {
-  const parts = inForce(account).filter((each) => {
+/** Renames what a live lab shows before it reports an end: the death itself, and the cut that starts a power loss. */
+export function withEndReported(account: Account, { role, host, injected, text, atMs }: ReportedEnd): Account {
+  const shown = inForce(account).filter((each) => {
     const isolation = each.fault && isolationOf(each.fault.fault);
     if (isolation) return host !== undefined && isolation.parties.includes(host) && atMs - each.atMs < POWER_LAG_MS;
     return each.kind === 'down' && each.role === role && !each.isAbort && atMs - each.atMs < REPORT_LAG_MS;
   });
-  const disturbances = account.disturbances.map((each) => (parts.includes(each) ? { ...each, injected, text } : each));
-  return withRunning({ ...account, disturbances }, (running) =>
-    parts.some((each) => each.text === running.cause.text)
-      ? { ...running, cause: { ...running.cause, text } }
-      : running,
-  );
+  const disturbances = account.disturbances.map((each) => (shown.includes(each) ? { ...each, injected, text } : each));
+  const renamed = (part: string): string => (shown.some((each) => each.text === part) ? text : part);
+  return withRunning({ ...account, disturbances }, ({ cause, ...running }) => ({
+    ...running,
+    cause: withTexts(cause, (cause.parts ?? [cause.text]).map(renamed)),
+  }));
 }

@@ -67,6 +67,8 @@ export interface Failover {
   readonly graceful?: boolean;
   /** True if the old active's ZKFC left the election although no health check had failed. Otherwise absent. */
   readonly leftHealthy?: boolean;
+  /** Present if no NameNode was active while a standby waited for the session of a stopped ZKFC to expire. */
+  readonly stoppedZkfc?: { readonly id: string; readonly waitedMs: number };
 }
 
 export function withUnknownPhases(failover: Failover, unknownPhases: readonly Phase[]): Failover {

@@ -1,12 +1,30 @@
 /** The steps of a failover: what begins it, what ends each phase, and what ends it. */
 import { methodText } from '../base/event-text.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
-import { causeOf, threatOf, type Symptom } from './cause.js';
+import { causeOf, threatOf } from './cause.js';
 import type { FencingRun } from './failover.js';
 import { withSpan } from './ledger.js';
-import { inForce, lockSilentSince } from './reach.js';
-import { activeZkfcOf, factsOf, monitoredBy, withFacts, withRunning, type Account, type Lock } from './state.js';
-import { endPhase, isPast, newTakeover, type Cause, type Setback, type Takeover } from './takeover.js';
+import { inForce, isHalted, lockSilentSince } from './reach.js';
+import {
+  activeZkfcOf,
+  factsOf,
+  membersOf,
+  monitoredBy,
+  withFacts,
+  withRunning,
+  type Account,
+  type Lock,
+} from './state.js';
+import {
+  endPhase,
+  isPast,
+  newTakeover,
+  withStart,
+  type Cause,
+  type Setback,
+  type Symptom,
+  type Takeover,
+} from './takeover.js';
 import { book } from './waits.js';
 
 /** A takeover that began with `cause`, with the waits since then. */
@@ -15,10 +33,16 @@ export function takeoverFrom(account: Account, cause: Cause): Takeover {
   return { ...takeover, ledger: account.spans.reduce(withSpan, takeover.ledger) };
 }
 
+/** Within one millisecond, the order of two processes' events is arbitrary, so a symptom can follow its own effect. */
+const EFFECTS: Partial<Record<Symptom['of'], Symptom['of']>> = { abort: 'health', request: 'lock' };
+
 export function begin(account: Account, symptom: Symptom): Account {
-  return account.running === undefined
-    ? { ...account, running: takeoverFrom(account, causeOf(account, symptom)) }
-    : account;
+  const { running } = account;
+  const start = (): Takeover => takeoverFrom(account, causeOf(account, symptom));
+  if (running === undefined) return { ...account, running: start() };
+  const { guessedFrom: first } = running.cause;
+  const isItsEffect = first !== undefined && first.of === EFFECTS[symptom.of] && symptom.atMs <= first.atMs;
+  return isItsEffect ? { ...account, running: withStart(running, start()) } : account;
 }
 
 /** A ZKFC that has lost its lock also makes this request, but then the failover has already begun. */
@@ -104,13 +128,26 @@ function lockReleased(
   hasExpired: boolean = expiry !== undefined,
 ): Account {
   const text = `the ZooKeeper session of ${zkfc} ${hasExpired ? 'expired' : 'was closed'}`;
+  const stoppedZkfc = hasExpired ? avoidableWait(account, atMs) : undefined;
   const begun = begin(account, { of: hasExpired ? 'session' : 'request', text, atMs });
   const next = { ...(expiry === undefined ? begun : book(begun, expiry)), lock: undefined, unlockedMs: atMs };
   return withRunning(next, (running) =>
     isPast(running, 'expire')
       ? running
-      : { ...endPhase(running, 'expire', atMs), release: hasExpired ? 'expired' : 'closed' },
+      : { ...endPhase(running, 'expire', atMs), release: hasExpired ? 'expired' : 'closed', stoppedZkfc },
   );
+}
+
+/** The wait for a stopped ZKFC's session, if a failover to an undisturbed standby would have avoided it. */
+function avoidableWait(account: Account, atMs: number): Takeover['stoppedZkfc'] {
+  const { lock, running, disturbances } = account;
+  if (!lock?.isStopped || running?.vacantMs === undefined || lock.zkfc !== activeZkfcOf(account)) return undefined;
+  const since = disturbances.filter(({ endedMs = Infinity }) => endedMs > running.beganMs);
+  const hadStandby = membersOf(account, 'namenode').some(
+    ({ id, zkfc }) => !factsOf(account, id).isObserver && !isHalted(since, id) && !isHalted(since, zkfc),
+  );
+  const waitedMs = Math.round(atMs - Math.max(running.vacantMs, lock.orphanedMs ?? 0, lock.expiry?.fromMs ?? 0));
+  return hadStandby && waitedMs > 0 ? { id: lock.zkfc, waitedMs } : undefined;
 }
 
 export function lockCreated(account: Account, zkfc: string, session: bigint | undefined, atMs: number): Account {
@@ -192,9 +229,12 @@ export function promoted(account: Account, to: string, atMs: number): Account {
 export function demoted(account: Account, nameNode: string, atMs: number): Account {
   const next = withFacts(account, nameNode, { isActive: false });
   return nameNode === account.active
-    ? begin(next, { of: 'request', text: `${nameNode} left the active state`, atMs })
+    ? vacated(begin(next, { of: 'request', text: `${nameNode} left the active state`, atMs }), atMs)
     : next;
 }
+
+export const vacated = (account: Account, vacantMs: number): Account =>
+  withRunning(account, (running) => ({ vacantMs, ...running }));
 
 /** Drops the failover if the old active never stopped being active and its ZKFC has the lock again. */
 export function checkRestored(account: Account, atMs: number): Account {

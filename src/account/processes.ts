@@ -1,6 +1,7 @@
 /** Follows the processes of a nameservice as they end, freeze and return. */
+import { REPORT_LAG_MS } from './cause.js';
 import { withDisturbance, withEnded } from './disturbances.js';
-import { begin } from './phases.js';
+import { begin, vacated } from './phases.js';
 import { inForce } from './reach.js';
 import { injectedText, memberOf, type Account, type Injected } from './state.js';
 import { book, bookForActive, checkEnsemble, endTimer } from './waits.js';
@@ -10,11 +11,13 @@ export interface ProcessEnd {
   readonly atMs: number;
   /** The process ended by itself, so the cause is elsewhere. */
   readonly isAbort?: boolean;
+  /** It reported a signal such as SIGTERM. */
+  readonly isStop?: boolean;
   readonly injected?: Injected;
 }
 
 export function processEnded(account: Account, role: string, end: ProcessEnd): Account {
-  const { text, atMs, isAbort = false, injected } = end;
+  const { text, atMs, isAbort = false, isStop = false, injected } = end;
   const isDown = inForce(account).some((each) => each.role === role && each.kind === 'down');
   if (memberOf(account, role) === undefined || isDown) return account;
   const { active, lock, running } = account;
@@ -22,8 +25,13 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
     role === active || role === lock?.zkfc
       ? begin(each, { of: !isAbort ? 'health' : role === active ? 'abort' : 'session', text, atMs })
       : each;
+  // If nothing else explains the failover, the process had ended before the fence, and only its report is late.
+  const isLate =
+    running?.cause.isSymptom === true &&
+    running.cause.guessedFrom?.of === 'health' &&
+    atMs - running.beganMs < REPORT_LAG_MS;
   const isFenced =
-    running !== undefined && role === active && account.timers.some(({ timer }) => timer === 'fence-method');
+    running !== undefined && !isLate && role === active && account.timers.some(({ timer }) => timer === 'fence-method');
   let next = forgetProcess(account, role, atMs);
   next = withDisturbance(
     isAbort ? noticed(next) : next,
@@ -31,7 +39,8 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
     !isAbort && !isFenced,
   );
   next = checkEnsemble(noticed(next), atMs);
-  return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, ...lock } } : next;
+  if (role === active) return vacated(next, atMs);
+  return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, isStopped: isStop, ...lock } } : next;
 }
 
 function forgetProcess(account: Account, role: string, atMs: number): Account {

@@ -47,6 +47,8 @@ export interface Lock {
   readonly session: bigint | undefined;
   /** When the process that owned the session ended. A restarted ZKFC does not resume it. */
   readonly orphanedMs?: number;
+  /** That process was stopped, and not killed. */
+  readonly isStopped?: boolean;
   /** A leader has expired the session. The lock stays until that is committed. */
   readonly expiry?: Span | undefined;
 }
@@ -67,6 +69,9 @@ export interface RoleFacts {
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;
   readonly joinedMs?: number;
+  /** When a ZKFC last connected to ZooKeeper, and when it lost that connection. */
+  readonly connectedMs?: number;
+  readonly disconnectedMs?: number | undefined;
   /** A ZKFC's latest fencing wait ended with a timeout. */
   readonly hasTimedOut?: boolean;
   /** A ZooKeeper server is looking for a leader. */
@@ -100,6 +105,8 @@ export interface Account {
   readonly spans: readonly Span[];
   /** Since the previous failover: the periods in which this one could not proceed until an operator acted. */
   readonly repairWaits?: readonly Period[] | undefined;
+  /** When the edit log's current segment began. */
+  readonly segmentMs?: number;
   /** The end of the previous failover. The next one cannot begin earlier. */
   readonly settledMs: number;
   readonly running?: Takeover | undefined;

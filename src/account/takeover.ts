@@ -2,10 +2,20 @@
 import { PHASES, type Failover, type FailoverTimes, type FencingRun, type Phase } from './failover.js';
 import { newLedger, type Delay, type ExpiredTimer, type Ledger } from './ledger.js';
 
+export interface Symptom {
+  /**
+   * `request` is an orderly transition or the closing of a session, which a command or a hold prompts. `lock` is a lost
+   * lock whose session no leader has expired: either a request, or a ZKFC that has given up on ZooKeeper.
+   */
+  readonly of: 'health' | 'abort' | 'session' | 'request' | 'lock';
+  readonly text: string;
+  readonly atMs: number;
+}
+
 export interface Cause {
   /** Such as `nn1 killed` or `m1 lost power`. */
   readonly text: string;
-  /** The texts of the disturbances that `text` joins, if a majority was lost step by step. */
+  /** The texts of the disturbances that `text` joins, if it took several. */
   readonly parts?: readonly string[] | undefined;
   readonly atMs: number;
   /** When it took effect, if it lay dormant until then. */
@@ -14,6 +24,14 @@ export interface Cause {
   readonly step?: string | undefined;
   /** No fault is known, and `text` describes the first symptom. */
   readonly isSymptom?: boolean;
+  /** The symptom for which it was chosen, if nothing known had to produce that. The true cause may yet be reported. */
+  readonly guessedFrom?: Symptom | undefined;
+}
+
+/** The cause with the texts of these disturbances. The roles of one host can share a text. */
+export function withTexts<T extends Cause>(cause: T, texts: readonly string[]): T {
+  const parts = [...new Set(texts)];
+  return { ...cause, text: parts.join(' and '), parts: parts.length > 1 ? parts : undefined };
 }
 
 export interface EndedPhase {
@@ -57,6 +75,9 @@ export interface Takeover {
   /** The active's ZKFC was asked to cede, and so far nothing has failed or needed fencing. */
   readonly graceful?: boolean;
   readonly leftHealthy?: boolean;
+  /** When the old active ended or became standby. */
+  readonly vacantMs?: number;
+  readonly stoppedZkfc?: Failover['stoppedZkfc'];
   readonly setback?: Setback | undefined;
   readonly promotedMs?: number;
   /** When the new active first acknowledged a write. */
@@ -82,6 +103,15 @@ export function endPhase(takeover: Takeover, phase: Phase, atMs: number): Takeov
   return { ...takeover, phases: [...takeover.phases, ended], ledger: newLedger(endedMs) };
 }
 
+/** Gives a takeover the cause and the beginning of `start`, which has no phases yet. */
+export function withStart<T extends Takeover>(takeover: T, start: Takeover): T {
+  const [first, ...rest] = takeover.phases;
+  const { cause, beganMs, ledger } = start;
+  if (beganMs === takeover.beganMs) return { ...takeover, cause };
+  if (first === undefined) return { ...takeover, cause, beganMs, ledger };
+  return { ...takeover, cause, beganMs, phases: [...endPhase(start, first.phase, first.endedMs).phases, ...rest] };
+}
+
 /** The lengths of the phases that have ended. */
 export function timesOf({ beganMs, phases, ledger }: Takeover): FailoverTimes {
   const lengths = PHASES.map((name) => {
@@ -104,7 +134,7 @@ export function failoverOf(
   startedAtMs: number,
   sourceOf: (timer: ExpiredTimer) => string,
 ): Failover {
-  const { from, to, beganMs, cause, phases, fencing, servedMs, graceful, leftHealthy } = takeover;
+  const { from, to, beganMs, cause, phases, fencing, servedMs, graceful, leftHealthy, stoppedZkfc } = takeover;
   return {
     from,
     to,
@@ -120,5 +150,6 @@ export function failoverOf(
     fencing,
     ...(graceful && { graceful }),
     ...(leftHealthy && { leftHealthy }),
+    ...(stoppedZkfc && { stoppedZkfc }),
   };
 }

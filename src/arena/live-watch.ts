@@ -15,9 +15,11 @@ import { rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
 import { pidFile } from '../cluster/state/state-dir.js';
 import type { Clock } from '../host/host.js';
 import type { ArenaListener, RoleEnded } from './arena.js';
-import { processState, SIGNAL_POLL_MS, SignalWatch } from './signal-watch.js';
+import { watchSignals, type SignalWatch } from './signal-watch.js';
 
 const POLL_MS = 25;
+const SIGNAL_POLL_MS = 10;
+const SIGNAL_HELD_POLLS = 30;
 /** Their last word is heard sooner, where they have one. */
 const PROCESSES_POLL_MS = 100;
 /** An event waits so long for earlier ones of slower writers. */
@@ -77,6 +79,7 @@ export class LiveWatch {
     }
     this.#abort.signal.addEventListener('abort', () => {
       for (const poll of polls) poll.cancel();
+      this.#signals?.close();
     });
     void this.#followEvents();
   }
@@ -121,14 +124,9 @@ export class LiveWatch {
   }
 
   #watchSignals(): SignalWatch {
-    const roles = rolesOfPlan(this.#lab.plan).map(({ id }) => id);
-    return new SignalWatch(roles, {
+    return watchSignals(this.#lab, {
       clock: this.#clock,
-      stateOf: processState,
-      pidOf: (id) => {
-        const found = readPidFile(pidFile(this.#lab.dir, id));
-        return found.kind === 'alive' ? found.pid : undefined;
-      },
+      heldPolls: SIGNAL_HELD_POLLS,
       onEvent: (event) => {
         this.#tell(({ onEvent }) => onEvent?.(event));
         if (event.type === 'RoleGone')

@@ -1,19 +1,14 @@
 /** SignalWatch supplies events for signals that halab did not send, such as a script's `kill -9` or `kill -STOP`. */
 import type { StampedEvent } from '../base/events.js';
-import { orElse } from '../base/or-else.js';
-import { processFacts } from '../cluster/process/processes.js';
+import { rolesOfPlan, type Lab } from '../cluster/plan/plan.js';
+import { readPidFile } from '../cluster/process/pid-file.js';
+import { pidFile } from '../cluster/state/state-dir.js';
 import type { Clock } from '../host/host.js';
-import { procStat } from '../host/live/proc-stat.js';
+import { ProcessStates, type State } from './process-states.js';
 
-export const SIGNAL_POLL_MS = 10;
-/** A change is held back for this many polls, because its own event may not have been read yet. */
-const HELD_POLLS = 30;
-/** Without /proc, only `ps` shows a paused process or a zombie, and it is too slow for every poll. */
-const PS_EVERY_POLLS = 50;
 const FULL_POLL = 0;
 
 const EVENTS = { gone: 'RoleGone', paused: 'RolePaused', running: 'RoleResumed' } as const;
-type State = keyof typeof EVENTS;
 
 const REPORTED: Partial<Record<StampedEvent['type'], State>> = {
   RoleStopped: 'gone',
@@ -25,8 +20,9 @@ const REPORTED: Partial<Record<StampedEvent['type'], State>> = {
 export interface SignalWatchOptions {
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly pidOf: (role: string) => number | undefined;
-  /** Undefined if the process exists, and this poll does not show its state. Poll 0 always shows it. */
-  readonly stateOf: (pid: number, poll: number) => State | undefined;
+  readonly states: Pick<ProcessStates, 'of' | 'forget'>;
+  /** A change is held back for this many polls, because its own event may not have been read yet. */
+  readonly heldPolls: number;
   readonly onEvent: (event: StampedEvent) => void;
 }
 
@@ -53,11 +49,22 @@ export class SignalWatch {
   readonly #options: SignalWatchOptions;
   readonly #watched = new Map<string, Watched>();
   readonly #held = new Set<Change>();
+  readonly #sinceMs: number;
   #polls = 0;
 
   constructor(roles: readonly string[], options: SignalWatchOptions) {
     this.#options = options;
+    this.#sinceMs = options.clock.wallMs();
     for (const role of roles) this.#watch(role);
+  }
+
+  get isHolding(): boolean {
+    return this.#held.size > 0;
+  }
+
+  close(): void {
+    for (const { pid } of this.#watched.values()) this.#options.states.forget(pid);
+    this.#watched.clear();
   }
 
   poll(): void {
@@ -68,6 +75,7 @@ export class SignalWatch {
 
   /** Call this before an event of the lab is delivered. */
   before(event: StampedEvent): void {
+    if (event.wallMs < this.#sinceMs) return;
     const { type } = event;
     const state = REPORTED[type];
     if (state !== undefined) this.#reported('target' in event ? event.target : event.role, state);
@@ -86,10 +94,12 @@ export class SignalWatch {
   }
 
   #watch(role: string): void {
-    const { clock, pidOf, stateOf } = this.#options;
+    const { clock, pidOf, states } = this.#options;
     const pid = pidOf(role);
     if (pid === undefined) return;
-    const seen = stateOf(pid, FULL_POLL) ?? 'running';
+    const earlier = this.#watched.get(role);
+    if (earlier !== undefined) states.forget(earlier.pid);
+    const seen = states.of(pid, FULL_POLL) ?? 'running';
     const nowMs = clock.wallMs();
     this.#watched.set(role, { pid, seen, seenAtMs: nowMs, provenAtMs: nowMs, reported: seen });
   }
@@ -100,11 +110,11 @@ export class SignalWatch {
     for (const [target, watched] of this.#watched) {
       const { pid, seen, seenAtMs, provenAtMs, reported } = watched;
       if (reported === 'gone') continue;
-      const shown = this.#options.stateOf(pid, poll);
+      const shown = this.#options.states.of(pid, poll);
       const state = shown ?? seen;
       if (state !== seen && state !== reported) {
         const wallMs = Math.max(provenAtMs, Math.min(seenAtMs, consequenceMs));
-        this.#held.add({ target, pid, state, wallMs, duePoll: this.#polls + HELD_POLLS });
+        this.#held.add({ target, pid, state, wallMs, duePoll: this.#polls + this.#options.heldPolls });
         watched.reported = state;
       }
       watched.seen = state;
@@ -129,13 +139,12 @@ export class SignalWatch {
   }
 }
 
-/** `stateOf` for the processes of this machine. */
-export function processState(pid: number, poll: number): State | undefined {
-  if (process.platform === 'linux') {
-    const letter = procStat(pid)?.state ?? 'X';
-    return letter === 'Z' || letter === 'X' ? 'gone' : letter === 'T' ? 'paused' : 'running';
-  }
-  if (poll % PS_EVERY_POLLS !== 0) return orElse(() => process.kill(pid, 0), false) ? undefined : 'gone';
-  const facts = processFacts(pid);
-  return facts === undefined ? 'gone' : facts.paused ? 'paused' : 'running';
+/** Watches the processes of a live lab. */
+export function watchSignals(lab: Lab, options: Omit<SignalWatchOptions, 'pidOf' | 'states'>): SignalWatch {
+  const pidOf = (id: string): number | undefined => {
+    const found = readPidFile(pidFile(lab.dir, id));
+    return found.kind === 'alive' ? found.pid : undefined;
+  };
+  const roles = rolesOfPlan(lab.plan).map(({ id }) => id);
+  return new SignalWatch(roles, { ...options, pidOf, states: new ProcessStates() });
 }

@@ -98,6 +98,50 @@ test.each([
   expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
 });
 
+const stopped = (wallMs, role, code = 0) => event(wallMs, role, 'RoleStopped', { code });
+const paused = (fromMs, toMs, target) => [
+  event(fromMs, 'lab', 'RolePaused', { target }),
+  event(toMs, 'lab', 'RoleResumed', { target }),
+];
+const restarted = (wallMs, role) => [stopped(wallMs, role), event(wallMs + 500, role, 'RoleStarted')];
+const unanswered = event(9000, 'zkfc1', 'HealthChanged', { to: 'SERVICE_NOT_RESPONDING' });
+
+test.each([
+  ['nn1 stopped', 9000, paused(0, 1000, 'nn1'), [unanswered, stopped(9000, 'nn1')]],
+  ['nn1 stopped', 9000, paused(0, 8900, 'nn1'), [unanswered, stopped(9000, 'nn1')]],
+  ['nn1 killed', 9000, [cut(0, ['*']), cut(500, ['*'], 'ended')], [unanswered, killed(9000, 'nn1')]],
+  ['zkfc1 stopped and nn1 stopped', 9000, [], [stopped(9000, 'zkfc1'), stopped(9000, 'nn1')]],
+  ['jn2 killed and jn3 killed', 5, [killed(0, 'jn2'), killed(5, 'jn3')], [unanswered, stopped(9000, 'nn1', 1)]],
+  [
+    'the ZooKeeper session of zkfc1 was closed',
+    9000,
+    paused(0, 1000, 'zkfc1'),
+    [event(9000, 'zkfc1', 'LockLost', { session: 7n }), event(9000, 'zk1', 'SessionClosed', { session: 7n })],
+  ],
+])('whichever process reports first, the cause is "%s" at %i (%#)', (text, beganMs, earlier, pair) => {
+  for (const order of [pair, pair.toReversed()])
+    expect(after(...earlier, ...order).running).toMatchObject({ cause: { text }, beganMs });
+});
+
+test.each([
+  ['nn1 failed its health check', [...paused(0, 1000, 'nn1'), unanswered]],
+  ['nn1 paused', [...paused(0, 8990, 'nn1'), unanswered]],
+  ['zkfc1 lost the lock', [...paused(0, 1000, 'zkfc1'), event(9000, 'zkfc1', 'LockLost')]],
+  ['jn1 stopped and jn2 stopped', [...restarted(0, 'jn1'), stopped(60_000, 'jn2'), stopped(70_000, 'nn1', 1)]],
+  [
+    'jn2 stopped and jn3 stopped',
+    [
+      ...restarted(0, 'jn1'),
+      event(900, 'jn1', 'SegmentStarted'),
+      ...restarted(5000, 'jn2'),
+      stopped(8000, 'jn3'),
+      stopped(9000, 'nn1', 1),
+    ],
+  ],
+])('a disturbance that has ended is a cause only until the cluster has recovered: %s', (text, entries) => {
+  expect(after(...entries).running.cause.text).toBe(text);
+});
+
 test('a timer of an older recording, which does not say whether it expired, is not named', () => {
   const { last } = after(...PARTITION.map((entry) => ({ ...entry, event: { ...entry.event, expired: undefined } })));
   expect(

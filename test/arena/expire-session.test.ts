@@ -1,6 +1,6 @@
 /** Somebody else's session is ended: its owner learns that it has expired; its ephemeral nodes go, and nothing else. */
 import { describe, expect, test } from 'vitest';
-import { expireSession } from '../../src/arena/expire-session.js';
+import { expireSession } from '../../src/cluster/expire-session.js';
 import { hasCode } from '../../src/base/errors.js';
 import { CreateMode } from '../../src/wire/zookeeper/client/modes.js';
 import { SimulatedEnsemble } from '../zookeeper/simulated-ensemble.js';

@@ -9,7 +9,8 @@ function eventsAfter(words: string, furtherPolls: number) {
   const watch = new SignalWatch(['nn1'], {
     clock: { wallMs: () => nowMs },
     pidOf: () => 7,
-    stateOf: () => state,
+    states: { of: () => state, forget: () => {} },
+    heldPolls: 30,
     onEvent: ({ type, wallMs }) => events.push(`${type} at ${wallMs}`),
   });
   for (const word of words.split(' ')) {
@@ -42,7 +43,8 @@ function withoutProc(change: string) {
   const watch = new SignalWatch(['nn1'], {
     clock: { wallMs: () => nowMs },
     pidOf: () => 7,
-    stateOf: (_pid, poll) => (poll % 50 === 0 ? state : undefined),
+    states: { of: (_pid, poll) => (poll % 50 === 0 ? state : undefined), forget: () => {} },
+    heldPolls: 30,
     onEvent: ({ type, wallMs }) => events.push(`${type} at ${wallMs}`),
   });
   const pollUntil = (endMs: number) => {

@@ -168,6 +168,8 @@ test('an expired session moves the service', async () => {
       expect.objectContaining({ type: 'ZooKeeperSessionChanged', to: 'expired' }),
     );
     await arena.kill(await arena.resolve(['zkfc']));
+    // As in a live lab, the session outlasts its process.
+    await arena.expireSession(zkfc!);
     await expect(arena.expireSession(zkfc!)).rejects.toMatchObject({ code: 'NO_SUCH_ROLE_NOW' });
   });
 });

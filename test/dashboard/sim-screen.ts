@@ -25,6 +25,7 @@ export class SimScreen {
   #entries = [];
   #folded = 0;
   #writer;
+  #stopWriter;
   #isWatching = true;
 
   /** `code` replaces functions of the dashboard with those of a mutant. */
@@ -49,13 +50,19 @@ export class SimScreen {
   }
 
   /** As the key `w` does. */
-  startWriter() {
+  startWriter(pace) {
     const onWrite = (entry) => {
       this.#entries.push(entry);
       this.acks.push(entry.wallMs);
     };
     this.#writer = { lost: 0 };
-    startLabWriter(this.#arena, { user: this.#arena.lab.user, id: '1', onWrite, onLost: () => {} });
+    const { user } = this.#arena.lab;
+    this.#stopWriter = startLabWriter(this.#arena, { user, id: '1', pace, onWrite, onLost: () => {} });
+  }
+
+  async stop() {
+    this.stopProbing();
+    await this.#stopWriter?.();
   }
 
   stopProbing() {

@@ -129,7 +129,7 @@ function startWriters(arena, truth) {
   for (const role of mappedRoles(arena.map)) if (role.kind === 'namenode') void write(role);
 }
 
-/** `runDrill` is the product's, or a mutant's. */
+/** `runDrill` is the product's, or a mutant's. `options.script` acts on the cluster before the first step. */
 export async function runCase(seed, runDrill, options) {
   const lists = [
     'connects',
@@ -170,6 +170,7 @@ export async function runCase(seed, runDrill, options) {
         await pass(1000);
         background = await injectFaults(options?.steps ? 0 : dice.pick([0, 0, 1, 1, 2]));
         truth.aimedMs = truth.nowMs();
+        if (options?.script) background = await options.script({ arena, dice, pass, truth });
       }
       if (step.name !== 'end') return true;
       const sinceMs = truth.nowMs();
@@ -184,7 +185,7 @@ export async function runCase(seed, runDrill, options) {
       await arena.kill(mappedRoles(arena.map));
     };
     startWriters(arena, truth);
-    const result = await runDrill(drill, arena, {
+    const result = await runDrill(drill, options?.viewOf?.(arena) ?? arena, {
       meta: metaOf(drill, arena.map, { mode: 'sim', seed, repeat: '' }),
       user: arena.lab.user,
       violations: () => [],

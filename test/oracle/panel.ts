@@ -20,14 +20,16 @@ const UNITS = { ms: 1, s: 1000, min: 60_000 };
 const DURATION = String.raw`(?:[\d.]+ (?:ms|s|min)\b ?)+`;
 /** The name and the length with which a row of the chart begins. */
 const CHART_ROW = new RegExp(`^ +(?:▶ )?[a-z]+(?: up)? {2,}${DURATION}`, 'gm');
-const msOf = (text) => [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, unit]) => sum + n * UNITS[unit], 0);
+export const msOf = (text) =>
+  [...text.matchAll(/([\d.]+) (\w+)/g)].reduce((sum, [, n, unit]) => sum + n * UNITS[unit], 0);
 
 /** The panel's statements. A part ends at a gap of two columns, at a rule, or with its line. */
-function read(text) {
+export function readPanel(text) {
   const durationAfter = (words) => new RegExp(`${words} (${DURATION})`).exec(text)?.[1];
   return {
     running: /(?:Failing|Trying to fail) over (\w+) → (\w+|\?)/.exec(text)?.slice(1),
     finished: (/Failover (\w+) → (\w+)/.exec(text) ?? /((\w+)) became active again/.exec(text))?.slice(1),
+    total: durationAfter(String.raw`(?:Failover \w+ → \w+|became active again) *`),
     cause: /cause: (.*?)(?: {2}| ─|$)/m.exec(text)?.[1],
     waited: durationAfter('(?:writer|clients) waited'),
     waiting: durationAfter('(?:writer|clients) waiting'),
@@ -143,7 +145,7 @@ const mayDoubt = ({ arena }, text) =>
 export function judgePanel(lab, text) {
   const { truth } = lab;
   const claim = lab.claimsIn(text);
-  const panel = read(text);
+  const panel = readPanel(text);
   const [last, before] = truth.promotions.toReversed();
   if (last.atMs > truth.nowMs() - REPORT_MS) return panel;
   const [from, to] = panel.running ?? panel.finished ?? [];
@@ -162,7 +164,7 @@ export function judgePanel(lab, text) {
 export async function judgeBlockedClient(lab, text) {
   const { arena, truth } = lab;
   const claim = lab.claimsIn(text);
-  const { blocked } = read(text);
+  const { blocked } = readPanel(text);
   const frozen = () =>
     truth.roles(arena).flatMap(({ id, process, state }) => (process === 'paused' && state === 'active' ? id : []));
   if (frozen().length > 0 || blocked) claim('frozen', frozen().includes(blocked), `${frozen()} frozen`);

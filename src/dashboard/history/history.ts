@@ -2,9 +2,8 @@
  * Everything that the screens know about a cluster, folded from entries and probes. A live lab, a running drill and a
  * recording all produce the same entries. The size of a history is bounded, however many entries it has seen.
  */
-import { foldEntry, foldObservation, newAccount } from '../../account/account.js';
+import { newAccount } from '../../account/account.js';
 import { progressOf } from '../../account/progress.js';
-import type { Account } from '../../account/state.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { isOfLostPower } from '../../base/fault-parties.js';
@@ -14,8 +13,9 @@ import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import { isDown } from '../../observe/lab-facts.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { foldEvents, noFacts, type ProtocolFacts } from '../protocol/facts.js';
-import { withAcks, type Service } from './clients.js';
+import type { Service } from './clients.js';
 import { addToFeed, NO_FEED, type Feed } from './feed.js';
+import { foldInOrder, type OrderedService } from './in-order.js';
 import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
 import { addLoad, noLoad, type Load, type Tally } from './load.js';
 import { noteEvent } from './notes.js';
@@ -26,7 +26,7 @@ export interface History extends Moment {
   /** A recording has no probes. Its txids are estimated from the writes that were acknowledged. */
   readonly isRecording: boolean;
   /** By nameservice. */
-  readonly services: ReadonlyMap<string, Service>;
+  readonly services: ReadonlyMap<string, OrderedService>;
   readonly lanes: Lanes;
   readonly marks: readonly Mark[];
   /** The host of each fault, by its id, that is part of a power loss. */
@@ -60,11 +60,10 @@ export function newHistory(map: ClusterMap, status: LabStatus, stepMs: number, i
 const newServices = (map: ClusterMap): History['services'] =>
   new Map(mappedServices(map).map(({ nameservice }) => [nameservice, { account: newAccount(map, nameservice) }]));
 
-const withAccounts = (
+const withServices = (
   { services }: History,
-  fold: (account: Account, nameservice: string) => Account,
-): History['services'] =>
-  new Map([...services].map(([name, service]) => [name, { ...service, account: fold(service.account, name) }]));
+  fold: (service: OrderedService, nameservice: string) => OrderedService,
+): History['services'] => new Map([...services].map(([name, service]) => [name, fold(service, name)]));
 
 export const entryOfEvent = ({ wallMs, role, ...event }: StampedEvent): Entry => ({
   kind: 'event',
@@ -73,7 +72,7 @@ export const entryOfEvent = ({ wallMs, role, ...event }: StampedEvent): Entry =>
   event,
 });
 
-/** `entries` are in the order of time. */
+/** `entries` are in the order of time. They may be a moment older than those of an earlier call. */
 export function foldEntries(before: History, entries: readonly Entry[]): History {
   if (entries.length === 0) return before;
   let history = before;
@@ -94,7 +93,7 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
         status,
         notes,
         powerFaults: powerFaultsAfter(history, event),
-        services: withAccounts(history, (account) => foldEntry(account, entry)),
+        services: withServices(history, (service) => foldInOrder(service, entry)),
       };
       history = status === history.status && notes === history.notes ? next : tracked(next, entry, entry.wallMs);
     }
@@ -122,6 +121,12 @@ function powerFaultsAfter({ status, powerFaults }: History, event: StampedEvent 
   return new Map([...powerFaults, ...added].slice(-KEPT_POWER_FAULTS));
 }
 
+/** The role whose process an entry shows to start, end, pause or resume. */
+function processOf(entry: Entry): string | undefined {
+  if (entry.kind !== 'event' || !entry.event.type.startsWith('Role')) return undefined;
+  return 'target' in entry.event ? entry.event.target : entry.role;
+}
+
 /** `since`: the entries that were folded while the probe was under way, and that may be newer than its answers. */
 export function foldProbe(history: History, probed: LabStatus, since: readonly Entry[]): History {
   const { map, status: before } = history;
@@ -133,26 +138,29 @@ export function foldProbe(history: History, probed: LabStatus, since: readonly E
   // A signal that was sent from outside before the dashboard opened has left no event.
   const unreported = rolesOf(status)
     .filter(({ id, state }) => state !== 'running' || roleIn(before, id)?.state !== state)
+    .filter(({ id }) => !since.some((entry) => processOf(entry) === id))
     .map(({ id, state, detail }): Entry => ({ kind: 'state', role: id, state, detail, wallMs: probed.probedAt }));
-  const services = withAccounts(history, (account, name) =>
-    foldObservation(
-      unreported.reduce(foldEntry, account),
-      servicesOf(status).find(({ nameservice }) => nameservice === name) ?? status,
-    ),
-  );
+  const wallMs = Math.max(probed.probedAt, since.at(-1)?.wallMs ?? 0);
+  const services = withServices(history, (service, name) => {
+    const { active, lockHolder } = servicesOf(status).find(({ nameservice }) => nameservice === name) ?? status;
+    return foldInOrder(unreported.reduce(foldInOrder, service), {
+      kind: 'probe',
+      wallMs,
+      state: { active, lockHolder },
+    });
+  });
   return tracked({ ...history, status, edits, services }, undefined, probed.probedAt);
 }
 
 /** Makes the time until the next write not count as an outage. */
 export function withoutWriter(history: History): History {
-  const services = [...history.services].map(([name, each]) => [name, { ...each, acks: undefined }] as const);
-  return { ...history, services: new Map(services) };
+  return { ...history, services: withServices(history, (each) => ({ ...each, acks: undefined, recent: [] })) };
 }
 
 /** Forgets a failover that is under way, because its end will not be observed in time. */
 export function withoutRunningFailover(history: History): History {
-  const services = withAccounts(history, (account, name) =>
-    progressOf(account) === undefined ? account : newAccount(history.map, name),
+  const services = withServices(history, (each, name) =>
+    progressOf(each.account) === undefined ? each : { ...each, account: newAccount(history.map, name), recent: [] },
   );
   return { ...history, services };
 }
@@ -195,8 +203,8 @@ function withWrites(history: History, operation: OperationFact | undefined, tall
   const { status } = history;
   const nameNode = roleIn(status, operation?.by ?? status.active);
   const nameservice = nameNode?.nameservices?.[0] ?? status.nameservice;
-  const services = new Map(
-    [...history.services].map(([name, each]) => [name, name === nameservice ? withAcks(each, tally, operation) : each]),
+  const services = withServices(history, (each, name) =>
+    name === nameservice ? foldInOrder(each, { kind: 'acks', wallMs: tally.fromMs, tally, operation }) : each,
   );
   if (!history.isRecording || nameNode?.txid === undefined) return { ...history, services };
   const txid = String(BigInt(nameNode.txid) + BigInt(tally.count));

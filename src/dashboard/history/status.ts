@@ -201,7 +201,7 @@ function applyEvent(status: LabStatus, map: ClusterMap, id: string, event: LabEv
     case 'EditsCaughtUp':
       return withRole(status, id, { txid: String(event.txid) });
     case 'WriterEpochEstablished':
-      return withRole(status, id, { epoch: String(event.epoch) });
+      return withRole(status, id, { epoch: String(event.epoch), grantedEpoch: undefined });
     case 'LeadershipEnded':
     case 'FollowingEnded':
     case 'LookingStarted':

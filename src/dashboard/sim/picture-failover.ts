@@ -218,9 +218,8 @@ function withdrawnOf(account: Account): Takeover | undefined {
 /** A cause has its disturbance's text, or joins those of several. The roles of a failed host share one. */
 function causesOf(account: Account, { cause, graceful, phases }: Takeover): readonly PictureCause[] {
   if (graceful) return [{ kind: 'request' }];
-  const equal = account.disturbances.filter(({ text }) => text === cause.text);
-  const named = equal.length > 0 ? equal : account.disturbances.filter(({ text }) => cause.text.includes(text));
-  const causes = distinctCauses(named);
+  const { parts = [cause.text] } = cause;
+  const causes = distinctCauses(account.disturbances.filter(({ text }) => parts.includes(text)));
   return causes.length > 0 ? causes : [{ kind: phases[0]?.phase === 'expire' ? 'session' : 'unknown' }];
 }
 

@@ -66,7 +66,8 @@ export class LabEntries {
       some
         .filter(({ id }) => !others.some((other) => other.id === id))
         .map((fault) => {
-          const wallMs = phase === 'begun' ? fault.sinceMs : Math.min(fault.untilMs ?? Infinity, healedMs);
+          const wallMs =
+            phase === 'begun' ? fault.sinceMs : Math.min(fault.untilMs ?? Infinity, Math.max(fault.sinceMs, healedMs));
           return { kind: 'fault', phase, fault, wallMs, role: 'lab' };
         });
     return [

@@ -1,5 +1,6 @@
 /** A live lab as a source. Events update the screen at once; a probe each second adds what no event reports. */
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
+import { watchSignals, type SignalWatch } from '../../arena/signal-watch.js';
 import type { Inspection } from '../../cluster/inspect/inspection.js';
 import type { Inspector } from '../../cluster/inspect/inspector.js';
 import type { Lab } from '../../cluster/lab.js';
@@ -10,13 +11,12 @@ import { rolesOf } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import { newestRunOf } from '../../recorder/runs.js';
 import { drillViewOf, type DrillView } from '../drill-view.js';
-import { foldEntries, foldProbe, newHistory, withoutWriter, type History } from '../history/history.js';
+import { entryOfEvent, foldEntries, foldProbe, newHistory, withoutWriter, type History } from '../history/history.js';
 import { withNewLines } from '../history/logs.js';
-import { emptyStatus, roleIn } from '../history/status.js';
+import { emptyStatus } from '../history/status.js';
 import type { Scene, Suspension } from '../scene.js';
 import type { ViewName } from '../state.js';
 import { LabEntries } from './lab-entries.js';
-import { ProcessWatch } from './process-watch.js';
 import { SUBJECTS, type Source } from './source.js';
 
 const PROBE_MS = 1000;
@@ -37,13 +37,14 @@ export class LiveSource implements Source {
   readonly #blank: History;
   readonly #stopping = new AbortController();
   #entries: LabEntries;
-  readonly #processes = new ProcessWatch();
+  #signals: SignalWatch | undefined;
   #processTimer: NodeJS.Timeout | undefined;
   readonly #inspections = new Map<ViewName, Inspection>();
   #history: History;
   #view: ViewName = 'Overview';
   #drill: DrillView | undefined;
-  #writes: Entry[] = [];
+  /** Writes and signals, which are in no file. */
+  #unfolded: Entry[] = [];
   #sinceProbe: Entry[] = [];
   #logs: readonly LogLine[] = [];
   #logReader: LogReader | undefined;
@@ -86,7 +87,11 @@ export class LiveSource implements Source {
         onChange();
       }, GATHER_MS);
     });
-    this.#pollProcesses();
+    this.#signals = watchSignals(this.#lab, {
+      clock: this.#arena.clock,
+      heldPolls: 1,
+      onEvent: (event) => this.#unfolded.push(entryOfEvent(event)),
+    });
     this.#processTimer = setInterval(() => this.#pollProcesses(), PROCESS_POLL_MS);
     const round = async (): Promise<void> => {
       // A failed probe leaves the screen to the events until the next one.
@@ -103,7 +108,6 @@ export class LiveSource implements Source {
   async probe(): Promise<void> {
     this.#read();
     this.#sinceProbe = [];
-    this.#pollProcesses();
     const probed = await this.#arena.observe();
     this.#read();
     const [run] = this.#runsDirs
@@ -140,7 +144,7 @@ export class LiveSource implements Source {
     const isNewView = view !== this.#view;
     this.#view = view;
     if (isNewView) this.#inspect();
-    if (this.#writes.length > 0) this.#read();
+    if (this.#unfolded.length > 0) this.#read();
     if (view === 'Logs') {
       this.#logReader ??= openLogs(this.#lab);
       this.#logs = withNewLines(this.#logs, this.#logReader.read());
@@ -170,7 +174,7 @@ export class LiveSource implements Source {
         user: userName(),
         id: `${process.pid}-${Date.now()}`,
         onWrite: (entry) => {
-          if (this.#writer === writer && !this.#isSuspended) this.#writes.push(entry);
+          if (this.#writer === writer && !this.#isSuspended) this.#unfolded.push(entry);
         },
         onLost: (count) => {
           writer.lost += count;
@@ -213,32 +217,29 @@ export class LiveSource implements Source {
     this.#readTimer = undefined;
     // A probe that is under way could otherwise open a connection after the close.
     await Promise.all([this.#probing, this.#inspecting]);
-    this.#processes.close();
+    this.#signals?.close();
+    this.#signals = undefined;
     await Promise.all([this.#arena.close(), this.#inspector?.then((each) => each.close())]);
   }
 
   #read(): void {
-    const entries = [...this.#entries.read(), ...this.#writes].sort((a, b) => a.wallMs - b.wallMs);
-    this.#writes = [];
-    this.#fold(entries);
+    const read = this.#entries.read();
+    for (const entry of read)
+      if (entry.kind === 'event') this.#signals?.before({ ...entry.event, role: entry.role, wallMs: entry.wallMs });
+    const entries = [...read, ...this.#unfolded].sort((a, b) => a.wallMs - b.wallMs);
+    this.#unfolded = [];
+    this.#sinceProbe = this.#sinceProbe.concat(entries);
+    this.#history = foldEntries(this.#history, entries);
   }
 
   #pollProcesses(): void {
-    const changes = this.#processes.poll(rolesOf(this.#history.status));
-    if (changes.length === 0) return;
-    // If halab sent the signal, or the role exited by itself, an event has already explained the change.
+    const isDue = this.#signals?.isHolding === true;
+    // If halab sent the signal, or the role exited by itself, an event explains the change.
+    if (isDue) this.#read();
+    this.#signals?.poll();
+    if (!isDue) return;
     this.#read();
-    for (const { state, event } of changes) {
-      const role = roleIn(this.#history.status, event.target);
-      if (role?.pid === event.pid && role.state !== state)
-        this.#fold([{ kind: 'event', event, role: 'lab', wallMs: Date.now() }]);
-    }
     this.#onChange();
-  }
-
-  #fold(entries: readonly Entry[]): void {
-    this.#sinceProbe = this.#sinceProbe.concat(entries);
-    this.#history = foldEntries(this.#history, entries);
   }
 
   #inspect(): void {

@@ -218,7 +218,8 @@ export class Steps {
         return this.#storm(action, forMs!);
       case 'run':
         // A script can do much before it acts, so its failover is timed from the first effect.
-        if (!action.shell && !CLIENT_COMMAND.test(action.argv.join(' '))) strikes();
+        if (action.shell) onStrike(text, []);
+        else if (!CLIENT_COMMAND.test(action.argv.join(' '))) strikes();
         onAction(actionText(action, names.expand), []);
         if (!action.background) return this.#run(action, step.name);
         this.#beside(

@@ -51,3 +51,12 @@ test('commands act and answer as in a lab, and bad ones are refused', async () =
   expect(await services.run(['goto', '-0.25s'])).toEqual({ ok: true, output: 'now at 0:01.250' });
   expect((await services.run(['goto', 'soon'])).output).toMatch(/invalid duration/);
 });
+
+test.each([
+  ['down', 'up', 0],
+  ['stop all', 'start all', 2],
+])('after %s and %s, only a rehearsed stop waits for the session of the lock', async (stop, start, exitCode) => {
+  const source = await open({ profile: 'production' });
+  for (const line of [stop, start]) expect(await run(source, line)).toMatchObject({ exitCode: 0 });
+  expect(await run(source, 'check --wait 6')).toMatchObject({ exitCode });
+});

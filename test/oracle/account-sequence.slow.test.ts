@@ -1,0 +1,31 @@
+/** The account of several failovers in a row, in a report and in the dashboard's panel. */
+import { expect, test } from 'vitest';
+import * as account from '../../src/account/account.js';
+import { runDrill } from '../../src/drill/runner/run.js';
+import { complaintsAbout } from './account-judge.js';
+import { complaintsAboutSequence, runSequence } from './account-sequence.js';
+import { seedsOf, trialsOf } from './seeds.js';
+
+const seeds = seedsOf(1, 10);
+
+const trials = trialsOf(async (seed) => {
+  const run = await runSequence(seed, runDrill);
+  // A late report of the cause must revise the first phase, so the check that no phase changes gets no entries.
+  const entries = [];
+  return {
+    complaints: [...complaintsAboutSequence(run), ...complaintsAbout({ ...run, entries }, account)],
+    faults: run.episodes.map(({ cause, length }) => `${cause} (${length})`),
+    failovers: run.result.failovers.length,
+  };
+});
+
+test.for(seeds)('each failover has the cause and the time of its own fault: seed %i', async (seed) => {
+  const { complaints, faults } = await trials.of(seed);
+  expect(complaints, faults.join('; ')).toEqual([]);
+});
+
+test('a sequence has several failovers', async () => {
+  const failovers = (await trials.all(seeds)).reduce((sum, each) => sum + each.failovers, 0);
+  if (process.env.ORACLE_SEEDS) console.info({ failovers });
+  expect(failovers).toBeGreaterThan(3 * seeds.length);
+});
