@@ -67,13 +67,13 @@ export class SmallCluster {
 }
 
 /** Runs `work` in virtual time, on a new cluster in which nn1 is active. */
-export async function inSmallCluster(shape: Shape, work: (cluster: SmallCluster) => Promise<void>): Promise<void> {
+export async function inSmallCluster<T>(shape: Shape, work: (cluster: SmallCluster) => Promise<T>): Promise<T> {
   const arena = await openSimArena({ drafted: draft(shape), seed: 1, runCommand: simCommand });
   try {
-    await runInSim(arena, async () => {
+    return await runInSim(arena, async () => {
       if (shape.failover === 'manual')
         await arena.command(['hdfs', 'haadmin', '-transitionToActive', 'nn1'], { host: 'm1' });
-      await work(new SmallCluster(arena));
+      return work(new SmallCluster(arena));
     });
   } finally {
     await arena.close();

@@ -5,18 +5,26 @@ import { isObservedByLog } from '../cluster/plan/runtime-traits.js';
 
 export interface RoleEffect {
   readonly role: string;
-  /** `stopped` is an orderly shutdown. `exited`: the process has ended, and nothing shows how. */
+  /** `stopped`: by a signal such as SIGTERM. `exited`: the process has ended, and nothing shows how. */
   readonly effect: 'killed' | 'stopped' | 'exited' | 'aborted' | 'paused' | 'resumed' | 'demoted' | 'started';
   readonly by: 'command' | 'fencing' | 'itself' | 'unknown';
   /** Milliseconds since the run began. */
   readonly atMs: number;
+  /** A running NameNode's state just before, such as `active`. Absent from older recordings. */
+  readonly state?: string;
+}
+
+/** A period in milliseconds since the run began. Without `toMs`, it lasted until halab restored the lab. */
+export interface AllDown {
+  readonly fromMs: number;
+  readonly toMs?: number;
 }
 
 export interface EffectEvidence {
   readonly map: ClusterMap;
   readonly events: readonly StampedEvent[];
-  /** When roles logged a request to shut down. RoleStopped can come much later, after a fence has begun. */
-  readonly shutdowns: readonly { readonly role: string; readonly wallMs: number }[];
+  /** Each NameNode's state at first. */
+  readonly before: Readonly<Record<string, string>>;
   readonly startedAtMs: number;
   /** When the last process of the command ended, by the wall clock. */
   readonly commandEndedAtMs: number;
@@ -39,8 +47,8 @@ interface Fence {
 }
 
 export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
-  const { map, shutdowns, startedAtMs, commandEndedAtMs } = evidence;
-  const events = evidence.events.filter(({ wallMs }) => wallMs >= startedAtMs).sort((a, b) => a.wallMs - b.wallMs);
+  const { map, before, startedAtMs, commandEndedAtMs } = evidence;
+  const events = inOrder(evidence);
   const roles = new Map(mappedRoles(map).map((role) => [role.id, role]));
   const fences = fencesOf(events).map((fence) => ({
     ...fence,
@@ -83,11 +91,8 @@ export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
         const by = sender(role, wallMs, POLL_LEAD_MS);
         return { effect: by !== 'unknown' && reportsEveryExit(map, role) ? 'killed' : 'exited', by };
       }
-      case 'RoleStopped': {
-        if (event.code !== 0) return { effect: 'aborted', by: 'itself' };
-        const request = shutdowns.findLast((each) => each.role === role && each.wallMs <= wallMs);
-        return { effect: 'stopped', by: sender(role, request?.wallMs ?? wallMs) };
-      }
+      case 'RoleStopped':
+        return event.code === 0 ? { effect: 'stopped', by: sender(role, wallMs) } : { effect: 'aborted', by: 'itself' };
       case 'RolePaused':
         return { effect: 'paused', by: sender(role, wallMs, POLL_LEAD_MS) };
       case 'RoleResumed':
@@ -102,12 +107,42 @@ export function effectsOf(evidence: EffectEvidence): readonly RoleEffect[] {
     }
   };
 
+  const states = new Map(Object.entries(before));
   return events.flatMap((event) => {
-    const role = 'target' in event ? event.target : event.role;
+    const role = subjectOf(event);
+    const state = states.get(role);
+    if (event.type === 'HaStateChanged') states.set(role, event.to.toLowerCase());
+    else if (event.type === 'RoleLaunched' && roles.get(role)?.kind === 'namenode') states.set(role, 'initializing');
+    else if (isEnd(event)) states.delete(role);
     const judged = roles.has(role) ? judge(event, role) : undefined;
-    return judged === undefined ? [] : { role, ...judged, atMs: Math.round(event.wallMs - startedAtMs) };
+    if (judged === undefined) return [];
+    return { role, ...judged, atMs: Math.round(event.wallMs - startedAtMs), ...(state !== undefined && { state }) };
   });
 }
+
+/** The times in which no NameNode had a process that listened. */
+export function allDownOf(evidence: EffectEvidence, downBefore: readonly string[]): readonly AllDown[] {
+  const nameNodes = mappedRoles(evidence.map).flatMap(({ id, kind }) => (kind === 'namenode' ? id : []));
+  const up = new Set(nameNodes.filter((id) => !downBefore.includes(id)));
+  const periods: { fromMs: number; toMs?: number }[] = [];
+  for (const event of inOrder(evidence)) {
+    const [role, last] = [subjectOf(event), periods.at(-1)];
+    const atMs = Math.round(event.wallMs - evidence.startedAtMs);
+    if (isEnd(event) && up.delete(role) && up.size === 0) periods.push({ fromMs: atMs });
+    if (event.type !== 'RoleStarted' || !nameNodes.includes(role)) continue;
+    if (last !== undefined) last.toMs ??= atMs;
+    up.add(role);
+  }
+  return periods;
+}
+
+const inOrder = ({ events, startedAtMs }: EffectEvidence): readonly StampedEvent[] =>
+  events.filter(({ wallMs }) => wallMs >= startedAtMs).sort((a, b) => a.wallMs - b.wallMs);
+
+const subjectOf = (event: StampedEvent): string => ('target' in event ? event.target : event.role);
+
+const isEnd = ({ type }: StampedEvent): boolean =>
+  type === 'RoleKilled' || type === 'RoleGone' || type === 'RoleStopped';
 
 /** If so, an end without a report is a kill. Apache's ZooKeeper and the KDC do not log SIGTERM. */
 const reportsEveryExit = (map: ClusterMap, id: string): boolean =>

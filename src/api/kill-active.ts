@@ -11,6 +11,7 @@ import { inTurn } from '../cluster/take-turns.js';
 import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
 import { entryWarning } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
+import { findCrlf } from './line-ends.js';
 
 export interface KillActiveOptions
   extends Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
@@ -42,6 +43,7 @@ async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOp
   ];
   return runKillRounds(arena, {
     ...options,
+    command: command && { ...command, findCrlf: (output) => findCrlf(command.line, output) },
     profile: chosenProfile(lab.plan),
     source,
     others,

@@ -6,8 +6,9 @@ import type { Readable } from 'node:stream';
 import { setImmediate as afterPolling, setTimeout as delay } from 'node:timers/promises';
 import { LabError, messageOf } from '../base/errors.js';
 import { send } from '../cluster/process/control.js';
+import { guardLab } from '../cluster/process/guard.js';
 import { machinePs } from '../cluster/process/processes.js';
-import { labProcesses } from '../cluster/process/strays.js';
+import { markedProcesses } from '../cluster/process/strays.js';
 import { exitCodeOfChild } from '../host/live/index.js';
 import type { CommandOptions, CommandResult, OnOutput } from './arena.js';
 
@@ -31,6 +32,8 @@ export async function runAbortable(
       remedy: 'Specify a command from lab/bin, or one that is installed on this machine.',
     });
   }
+  const guard = guardLab(env.HALAB_DIR ?? '', 'task', env);
+  guard.add(task);
   let hasExited = false;
   let isOver = false;
   const remaining = (): readonly number[] => {
@@ -42,6 +45,7 @@ export async function runAbortable(
     for (const each of remaining().toReversed()) send(each, 'SIGKILL');
     // One outside the process group may have forked since it was listed.
     if (!isOver) for (const each of markedProcesses(task)) send(each, 'SIGKILL');
+    guard.dismiss();
     child.stdout.destroy();
     child.stderr.destroy();
   });
@@ -58,10 +62,6 @@ export async function runAbortable(
     hasBackgroundProcesses: () => remaining().length > 0,
   };
 }
-
-/** The mark also finds the processes that have left the process group, as `timeout` and `setsid` do. */
-const markedProcesses = (task: string): readonly number[] =>
-  [...labProcesses()].flatMap(([pid, env]) => (env.HALAB_TASK === task && env.HALAB_ID === undefined ? pid : []));
 
 /** Whether the group of a leader that has exited still has members. If it has a leader again, its id was reused. */
 function hasOrphans(group: number): boolean {

@@ -135,7 +135,8 @@ export function openLiveArena(
         return affected;
       }),
     kill: signal('kill'),
-    signal: async (roles, name) => (await signalRoles(lab, planned(roles), name)).map(({ role, pid }) => signalled(role, pid)),
+    signal: async (roles, name) =>
+      (await signalRoles(lab, planned(roles), name)).map(({ role, pid }) => signalled(role, pid)),
     pause: signal('pause'),
     resume: signal('resume'),
     async losePower(hosts) {

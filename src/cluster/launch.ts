@@ -113,7 +113,11 @@ export async function stopRoles(
 }
 
 /** As `kill -s` does, which leaves the pid files. Resolves when the processes that the signal ends are gone. */
-export async function signalRoles(lab: Lab, roles: readonly PlannedRole[], signal: RoleSignal): Promise<readonly Controlled[]> {
+export async function signalRoles(
+  lab: Lab,
+  roles: readonly PlannedRole[],
+  signal: RoleSignal,
+): Promise<readonly Controlled[]> {
   const done = signalAll(lab, roles, signal);
   for (const { role, pid, wasPaused } of done)
     if (pid !== undefined && !wasPaused && endsProcess(signal) && (await goneWithin(pid, STOP_LIMIT_MS)))

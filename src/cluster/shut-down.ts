@@ -8,7 +8,11 @@ import { stopRoles } from './launch.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from './plan/plan.js';
 
 /** As `stopRoles`. */
-export async function shutDownRoles(lab: Lab, roles: readonly PlannedRole[], limitMs?: number): Promise<readonly PlannedRole[]> {
+export async function shutDownRoles(
+  lab: Lab,
+  roles: readonly PlannedRole[],
+  limitMs?: number,
+): Promise<readonly PlannedRole[]> {
   const first = roles.filter(({ kind }) => kind === 'zkfc' || kind === 'datanode');
   const rest = roles.filter((role) => !first.includes(role));
   const [killed, close] = await Promise.all([stopRoles(lab, first, limitMs), sessionCloser(lab)]);

@@ -4,41 +4,58 @@ import { OUTSIDE } from '../base/client-commands.js';
 import { durationText } from '../base/duration.js';
 import type { TestedCommand } from './result.js';
 
-type Effects = Pick<TestedCommand, 'effects' | 'faults' | 'before'>;
+type Effects = Pick<TestedCommand, 'effects' | 'faults' | 'faultsAtMs'>;
 
-/** `killed nn1 (active), zkfc1; started nn1`. Only the first mention of a NameNode has its earlier state. */
-function listed({ effects, before }: Effects, cause: RoleEffect['by']): readonly string[] {
-  const own = effects.filter(({ by }) => by === cause);
-  const name = (each: RoleEffect): string =>
-    (each.effect === 'demoted' ? before[each.role] === 'active' : Object.hasOwn(before, each.role)) &&
-    effects.find(({ role }) => role === each.role) === each
-      ? `${each.role} (${before[each.role]})`
-      : each.role;
-  return [...new Set(own.map(({ effect }) => effect))].map((effect) => {
-    const roles = own.flatMap((each) => (each.effect === effect ? name(each) : [])).join(', ');
-    if (cause === 'itself' || cause === 'unknown') return `${roles} ${effect}`;
-    return `${effect === 'exited' ? 'ended' : effect} ${roles}`;
+/** Consecutive effects of one kind and cause share a phrase: `killed nn1 (active), zkfc1`. A text stays as it is. */
+function phrasesOf(items: readonly (RoleEffect | string)[]): readonly string[] {
+  const groups: ([RoleEffect, ...RoleEffect[]] | string)[] = [];
+  for (const item of items) {
+    const last = groups.at(-1);
+    if (typeof item === 'string') groups.push(item);
+    else if (Array.isArray(last) && last[0].effect === item.effect && last[0].by === item.by) last.push(item);
+    else groups.push([item]);
+  }
+  return groups.map((group) => {
+    if (typeof group === 'string') return group;
+    const [{ effect, by }] = group;
+    const roles = group.map(({ role, state }) => (state === undefined ? role : `${role} (${state})`)).join(', ');
+    if (by === 'itself' || by === 'unknown') return `${roles} ${effect}${by === 'unknown' ? ', cause unknown' : ''}`;
+    return `${by === 'fencing' ? 'fencing ' : ''}${effect === 'exited' ? 'ended' : effect} ${roles}`;
   });
 }
 
 /** Completes "the command ...". */
-export function effectText(command: Effects): string {
-  const parts = [...listed(command, 'command'), ...command.faults.map((fault) => `injected a fault (${fault})`)];
-  if (parts.length > 0) return parts.join('; ');
-  return command.effects.length > 0 ? 'had no proven effect' : 'killed, stopped, paused or demoted no role';
+export function effectText({ effects, faults, faultsAtMs }: Effects): string {
+  const timed = [
+    ...effects.flatMap((item) => (item.by === 'command' ? { item, atMs: item.atMs } : [])),
+    ...faults.map((text, at) => ({ item: `injected a fault (${text})`, atMs: faultsAtMs?.[at] ?? Number.MAX_VALUE })),
+  ];
+  if (timed.length > 0) return phrasesOf(timed.sort((a, b) => a.atMs - b.atMs).map(({ item }) => item)).join('; ');
+  return effects.length > 0 ? 'had no proven effect' : 'killed, stopped, paused or demoted no role';
 }
 
-export function commandFacts(command: TestedCommand): readonly (readonly [name: string, text: string])[] {
-  const { host, exitCode, timedOut, durationMs } = command;
+/** An older recording has only the states before the command, which are certain for its first effect. */
+function withFirstState(command: TestedCommand): TestedCommand {
+  const [first, ...rest] = command.effects;
+  const state = first && new Map(Object.entries(command.before)).get(first.role);
+  return first && state ? { ...command, effects: [{ state, ...first }, ...rest] } : command;
+}
+
+export function commandFacts(stored: TestedCommand): readonly (readonly [name: string, text: string])[] {
+  const command = withFirstState(stored);
+  const { host, exitCode, timedOut, durationMs, effects, allDown = [], backgroundKilled } = command;
   const end = exitCode !== null ? `exited with code ${exitCode}` : timedOut ? 'timed out' : 'was interrupted';
-  const others = [
-    ...listed(command, 'fencing').map((text) => `fencing ${text}`),
-    ...listed(command, 'itself'),
-    ...listed(command, 'unknown').map((text) => `${text}, cause unknown`),
-  ];
-  return [
+  const periods = allDown.map(({ fromMs, toMs }) =>
+    toMs === undefined
+      ? `from ${durationText(fromMs)} until halab restored the lab`
+      : `for ${durationText(toMs - fromMs)}, from ${durationText(fromMs)}`,
+  );
+  const facts = [
     ['Command', `${end} after ${durationText(durationMs)}, ${host === OUTSIDE ? 'as a client' : `on ${host}`}`],
     ['Effect', effectText(command)],
-    ...(others.length > 0 ? [['Also', others.join('; ')] as const] : []),
-  ];
+    ['Also', phrasesOf(effects.filter(({ by }) => by !== 'command')).join('; ')],
+    ['Warning', periods.length > 0 ? `every NameNode was down ${periods.join(', and ')}` : ''],
+    ['Warning', backgroundKilled ? 'halab killed its background jobs, so their later effects are unknown' : ''],
+  ] as const;
+  return facts.filter(([, text]) => text !== '');
 }

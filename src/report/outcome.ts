@@ -103,11 +103,18 @@ export function remarks(result: RunResult): readonly string[] {
     safeMode.length === 0 ? undefined : `Safe mode: ${safeMode.map(safeModeText).join('; ')}.`,
     zooKeeper && `ZooKeeper writer: ${zooKeeper}.`,
     ...result.failovers.map(unknownPhasesText),
+    ...result.failovers.map(stoppedZkfcText),
   ].filter((remark) => remark !== undefined);
 }
 
 export function failoverTimeText({ times, writeAcknowledged }: Failover): string {
   return `${durationText(times.totalMs)}${writeAcknowledged === false ? ' until active, no write acknowledged' : ''}`;
+}
+
+export function stoppedZkfcText({ stoppedZkfc }: Failover): string | undefined {
+  if (stoppedZkfc === undefined) return undefined;
+  const { id, waitedMs } = stoppedZkfc;
+  return `Writes waited ${durationText(waitedMs)} for stopped ${id}'s session. Handing over first avoids it.`;
 }
 
 function unknownPhasesText({ to, unknownPhases }: Failover): string | undefined {

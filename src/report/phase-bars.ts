@@ -2,6 +2,7 @@
 import { durationText } from '../base/duration.js';
 import { PHASES, type Phase, type Failover, type PhaseWait } from '../account/failover.js';
 import { isInTicks } from '../base/timer-keys.js';
+import { stoppedZkfcText } from './outcome.js';
 import type { TextPage } from './text-page.js';
 import { handoverText, PHASE_WORDS, phaseWords } from './words.js';
 
@@ -51,6 +52,8 @@ export function addPhaseBars(page: TextPage, failover: Failover, heading = 'Fail
     waits: waitTexts(failover, phase),
   }));
   addPhaseRows(page, rows, scaleMs ?? failover.times.totalMs);
+  const advice = stoppedZkfcText(failover);
+  if (advice !== undefined) page.paragraph('', [advice, 'warn']);
 }
 
 export interface PhaseRow {

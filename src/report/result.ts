@@ -4,7 +4,7 @@
  */
 import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
-import type { RoleEffect } from '../account/effects.js';
+import type { AllDown, RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
 
 export interface ExpectationResult {
@@ -95,6 +95,12 @@ export interface TestedCommand {
   readonly effects: readonly RoleEffect[];
   /** Descriptions of the faults that were injected, as with `halab net`. */
   readonly faults: readonly string[];
+  /** When each of them began. Older recordings lack this field and the next ones. */
+  readonly faultsAtMs?: readonly number[];
+  /** The periods in which every NameNode was down. */
+  readonly allDown?: readonly AllDown[];
+  /** Whether halab killed background processes that the command had left. */
+  readonly backgroundKilled?: boolean;
 }
 
 export interface RunResult extends RunMeta {

@@ -133,7 +133,9 @@ function addTotals(page: TextPage, result: RunResult, verbose: boolean): void {
   if (total > 0) {
     const passed = `${expectations.filter(({ held }) => held).length} of ${plural(total, 'expectation')} passed`;
     const rest = skipped === 0 ? '' : `, ${skipped} not checked`;
-    page.paragraph('Checks     ', `${passed}${rest}, ${plural(violations.length, 'invariant violation')}`);
+    const failed = result.steps.filter(({ error }) => error !== undefined).length;
+    const steps = failed === 0 ? '' : `${plural(failed, 'step')} failed, `;
+    page.paragraph('Checks     ', `${steps}${passed}${rest}, ${plural(violations.length, 'invariant violation')}`);
   }
   for (const { text, reason } of notCheckedItems(result, !verbose).slice(skipped))
     page.paragraph(total > 0 ? '           ' : 'Checks     ', `not checked: ${text} (${reason})`);

@@ -24,12 +24,8 @@ test.each([
   ['after the fence, while the command runs', [...fence, about('RoleGone', 880)], 900, 'killed by command'],
   ['long after the command', [about('RoleGone', 5000)], 100, 'exited by unknown'],
   ["Apache's ZooKeeper", [about('RoleGone', 50, { target: 'zk1' })], 100, 'exited by command'],
-  [
-    'a shutdown that ends in a method',
-    [...fence, own('RoleStopped', { code: 0, wallMs: 650 })],
-    100,
-    'stopped by command',
-  ],
+  ['a stop before the fence', [...fence, own('RoleStopped', { code: 0 })], 100, 'stopped by command'],
+  ['a stop in a method', [...fence, own('RoleStopped', { code: 0, wallMs: 650 })], 100, 'stopped by fencing'],
   [
     'a demotion although the request to become standby failed',
     [...fence, own('HaStateChanged', { from: 'ACTIVE', to: 'STANDBY', wallMs: 300 })],
@@ -47,7 +43,7 @@ test.each([
   const effects = effectsOf({
     map,
     events,
-    shutdowns: [{ role: 'nn1', wallMs: 40 }],
+    before: {},
     startedAtMs: 0,
     commandEndedAtMs,
   });

@@ -57,6 +57,22 @@ test('Ctrl-C ends a script with a relative path, and restores the lab', async ()
   expect([processFacts(pid()), await notRunning()]).toEqual([undefined, []]);
 });
 
+test('a script does not outlive a SIGKILL of halab', async () => {
+  const args = ['kill-active', '--with', 'sleep 600 & echo $! > orphan; wait', '--dir', lab.dir];
+  const child = spawn(join(root, 'lab/bin/halab'), args, { cwd: lab.home, stdio: 'ignore' });
+  const pid = () => Number(readFileSync(join(lab.home, 'orphan'), 'utf8'));
+  await expect.poll(pid).toBeGreaterThan(0);
+  child.kill('SIGKILL');
+  await expect.poll(() => processFacts(pid())).toBeUndefined();
+});
+
+test('a script with Windows line ends is named', async () => {
+  const script = join(lab.home, 'crlf.sh');
+  writeFileSync(script, '#!/bin/bash\r\nhalab kill active\r\n', { mode: 0o755 });
+  const { error } = await api.killActive({ with: `'${script}'` });
+  expect(error).toContain(`${script} has Windows line ends`);
+});
+
 test('with manual failover, a promotion right after kill -9 is no violation; stop() waits for a round', async () => {
   const manual = new LabFixture();
   onTestFinished(() => manual.end());

@@ -56,15 +56,14 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   else if (files.length === 0)
     printPage(plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state, show: command }));
   if (files.length > 0 || options.entries === true) for (const note of notes) notice(`note: ${note}`);
-  if (names.length === 0 && options.json !== true && options.entries !== true) notice(ageNote(first));
+  if (names.length === 0 && options.json !== true && options.entries !== true)
+    notice(ageNote(first, result.command !== undefined));
 }
 
 /** The latest run is easily mistaken for the result of whatever the user did last. */
-function ageNote({ recordedAtMs }: Recorded): string {
+function ageNote({ recordedAtMs }: Recorded, isOfScript: boolean): string {
   const ageMs = Math.max(0, Date.now() - recordedAtMs);
   const age = ageMs < 2 * DAY_MS ? durationText(ageMs, 0) : `${Math.floor(ageMs / DAY_MS)} days`;
-  return (
-    `note: this run was recorded ${age} ago, and shows nothing later.\n` +
-    '      To record your own script, use `halab kill-active --with COMMAND`.'
-  );
+  const note = `note: this run was recorded ${age} ago, and shows nothing later.`;
+  return isOfScript ? note : `${note}\n      To record your own script, use \`halab kill-active --with COMMAND\`.`;
 }

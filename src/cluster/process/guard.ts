@@ -7,13 +7,16 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { packageRoot } from '../../config/package-root.js';
 
-/** `stop`: stop the roles that were added. `down`: stop the whole lab. `wipe`: also remove it. */
-export const CLEANUPS = ['stop', 'down', 'wipe'] as const;
+/**
+ * `stop`: stop the roles that were added. `down`: stop the whole lab. `wipe`: also remove it. `task`: kill the
+ * processes of the commands that were added.
+ */
+export const CLEANUPS = ['stop', 'down', 'wipe', 'task'] as const;
 export type Cleanup = (typeof CLEANUPS)[number];
 
 export interface Guard {
-  /** Adds a role for `stop`. */
-  add(roleId: string): void;
+  /** Adds a role for `stop`, or a command's mark for `task`. */
+  add(id: string): void;
   dismiss(): void;
   /** Cleans up now, as if the command had died. */
   trigger(): void;
@@ -37,7 +40,7 @@ export function guardLab(dir: string, cleanup: Cleanup, env: NodeJS.ProcessEnv):
   child.unref();
   (child.stdin as Socket).unref();
   return {
-    add: (roleId) => void child.stdin.write(`${roleId}\n`),
+    add: (id) => void child.stdin.write(`${id}\n`),
     dismiss: () => void child.stdin.end('\n'),
     trigger: () => void child.stdin.end(),
   };

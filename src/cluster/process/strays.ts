@@ -25,3 +25,7 @@ export function isOfLab(env: LabVariables | undefined, labDir: string): boolean 
 export function canonical(path: string): string {
   return orElse(() => realpathSync(path), path);
 }
+
+/** A command's mark also finds the processes that have left its process group, as `timeout` and `setsid` do. */
+export const markedProcesses = (task: string): readonly number[] =>
+  [...labProcesses()].flatMap(([pid, env]) => (env.HALAB_TASK === task && env.HALAB_ID === undefined ? pid : []));

@@ -15,6 +15,8 @@ export interface KillCommand {
   readonly line: string;
   /** A host, a role or alias that stands for its host, or `client`. */
   readonly on: string;
+  /** Names what has Windows line ends, given the output of a run that failed. */
+  readonly findCrlf?: (output: string) => string | undefined;
 }
 
 interface Given {

@@ -1,12 +1,14 @@
 /** CommandSupervisor controls a round in which a user's command replaces the kill, and collects what it did. */
-import { effectsOf, SIGNAL_LAG_MS, type RoleEffect } from '../../account/effects.js';
-import type { Arena, LogLine } from '../../arena/arena.js';
+import { allDownOf, effectsOf, SIGNAL_LAG_MS, type EffectEvidence, type RoleEffect } from '../../account/effects.js';
+import type { Arena } from '../../arena/arena.js';
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
 import type { LabError } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
 import { describeFault } from '../../base/fault-text.js';
+import type { FaultInForce } from '../../base/fault.js';
 import { rolesOf, type ClusterState } from '../../observe/cluster-state.js';
+import { isDown } from '../../observe/lab-facts.js';
 import type { Entry } from '../../recorder/entry.js';
 import { NO_FAILOVER_NEEDED } from '../../report/explain.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
@@ -31,8 +33,8 @@ import {
 /** Each probe takes processor time from the failover that is being measured. */
 const PROBE_EVERY_MS = 500;
 const KEPT_OUTPUT = 8192;
-/** What halab's roles log on SIGTERM. No event marks that moment. */
-const SHUTDOWN_REQUEST = 'stopping: SIG';
+/** After a takeover, background processes are killed this long after the command has exited. */
+const BACKGROUND_MS = 15_000;
 
 export class CommandSupervisor implements KillSupervisor {
   readonly before: ClusterState;
@@ -46,13 +48,14 @@ export class CommandSupervisor implements KillSupervisor {
   readonly #options: SupervisorOptions & { readonly remedy: string };
   readonly #baselines: Baseline[] = [];
   readonly #events: StampedEvent[] = [];
-  readonly #shutdowns: LogLine[] = [];
-  #stopListening: (() => void) | undefined;
-  readonly #faults: string[] = [];
+  readonly #faults: FaultInForce[] = [];
   /** Wall clock times. `ended` includes the command's background processes. */
   readonly #atMs = { began: Infinity, exited: Infinity, ended: Infinity, undone: Infinity };
   #exit: EndedCommand | undefined;
-  #takeover: Promise<boolean> = Promise.resolve(false);
+  #wasReplaced = false;
+  #backgroundKilled = false;
+  /** The last probe. */
+  #state: ClusterState;
   #outcome: RoundEnd['outcome'] | undefined;
   /** The roles that were down when the restoration began. */
   #down: readonly string[] = [];
@@ -64,6 +67,7 @@ export class CommandSupervisor implements KillSupervisor {
     this.#command = command;
     this.#options = options;
     this.before = plan.before;
+    this.#state = plan.before;
   }
 
   get hasBegun(): boolean {
@@ -82,7 +86,7 @@ export class CommandSupervisor implements KillSupervisor {
   note(entry: Entry): void {
     const { role, wallMs } = entry;
     if (entry.kind === 'event') this.#events.push({ ...entry.event, role, wallMs });
-    if (entry.kind === 'fault' && entry.phase === 'begun') this.#faults.push(describeFault(entry.fault.fault));
+    if (entry.kind === 'fault' && entry.phase === 'begun') this.#faults.push(entry.fault);
   }
 
   onCommandEnded(ended: EndedCommand): void {
@@ -121,12 +125,9 @@ export class CommandSupervisor implements KillSupervisor {
     for (const arena of others) this.#baselines.push(new Baseline(arena, await arena.observe()));
     await this.#pause(WARM_UP_MS);
     signal?.addEventListener('abort', this.#killCommand);
-    this.#stopListening = this.#arena.listen({
-      onLog: (line) => {
-        if (line.text.includes(SHUTDOWN_REQUEST)) this.#shutdowns.push(line);
-      },
+    void clients.nextWrite('hdfs', this.#plan.active).then(() => {
+      this.#wasReplaced = true;
     });
-    this.#takeover = clients.nextWrite('hdfs', this.#plan.active);
     this.#atMs.began = this.#arena.clock.wallMs();
     return true;
   }
@@ -134,17 +135,24 @@ export class CommandSupervisor implements KillSupervisor {
   async #awaitOutcome(clients: Clients): Promise<RoundEnd['outcome']> {
     const { limitMs, say, signal } = this.#options;
     const { clock, map } = this.#arena;
-    const untilMs = clock.nowMs() + limitMs;
-    // The command may have gone on to disturb the new active.
-    const service = Promise.all([this.#takeover, clients.nextWrite('hdfs')]);
+    let untilMs = clock.nowMs() + limitMs;
+    let service: Promise<boolean> | undefined;
     const mayPromote = !map.automaticFailover && !this.hasPromoted;
     if (!mayPromote && !signal?.aborted)
       say(`waiting up to ${durationText(limitMs)} for a new active to acknowledge a write`);
     let last: Outlook = 'open';
     for (let waitMs = mayPromote ? 0 : PROBE_EVERY_MS; ; waitMs = PROBE_EVERY_MS) {
-      if (await this.#wait(service, waitMs)) return 'resumed';
+      // Before a takeover, a background process may be the one that causes it.
+      const isOverdue = this.#wasReplaced && clock.wallMs() >= this.#atMs.exited + BACKGROUND_MS;
+      if (isOverdue && service === undefined) this.#killCommand();
+      // Until its last process has ended, the command may go on to disturb the new active.
+      if (this.#isCommandOver())
+        service ??= clients.nextWrite('hdfs', this.#wasReplaced ? undefined : this.#plan.active);
+      if (service === undefined) await this.#pause(waitMs);
+      else if (await this.#wait(service, waitMs)) return 'resumed';
+      if (service === undefined && this.#wasReplaced) untilMs = clock.nowMs() + limitMs;
       const isLate = clock.nowMs() >= untilMs;
-      const isQuiet = this.#isCommandOver() && clock.wallMs() >= this.#atMs.ended + SIGNAL_LAG_MS;
+      const isQuiet = clock.wallMs() >= this.#atMs.ended + SIGNAL_LAG_MS;
       if (!isQuiet && !isLate && !mayPromote) continue;
       const outlook = await this.#outlook(clients);
       if (isLate || (outlook === 'vacant' && mayPromote)) return outlook;
@@ -155,8 +163,9 @@ export class CommandSupervisor implements KillSupervisor {
   }
 
   async #outlook(clients: Clients): Promise<Outlook> {
-    const state = await this.#arena.observe({ timeoutMs: 1000 });
-    const outlook = outlookOf(this.#arena.map, this.#plan, state, this.#effects(0));
+    this.#state = await this.#arena.observe({ timeoutMs: 1000 });
+    const seen = { effects: this.#effects(0), wasReplaced: this.#wasReplaced };
+    const outlook = outlookOf(this.#arena.map, this.#plan, this.#state, seen);
     // An active that cannot write may be about to abort.
     return outlook !== 'undisturbed' || (await this.#wait(clients.nextWrite('hdfs'), SIGNAL_LAG_MS)) ? outlook : 'open';
   }
@@ -169,7 +178,10 @@ export class CommandSupervisor implements KillSupervisor {
 
   readonly #killCommand = (): void => {
     this.#options.signal?.removeEventListener('abort', this.#killCommand);
-    if (!this.#isCommandOver()) this.#options.say("kill the command's background processes");
+    if (!this.#isCommandOver()) {
+      this.#options.say("kill the command's background processes");
+      this.#backgroundKilled = true;
+    }
     this.#atMs.ended = Math.min(this.#atMs.ended, this.#arena.clock.wallMs());
     this.#commands.abort();
   };
@@ -186,7 +198,6 @@ export class CommandSupervisor implements KillSupervisor {
 
   async restore(): Promise<void> {
     if (!this.hasBegun) return;
-    this.#stopListening?.();
     await this.undo();
     const touched = this.#effects(0).map(({ role }) => role);
     const wasInSync = rolesOf(this.before).flatMap(({ id, inSync }) => (inSync ? id : []));
@@ -198,7 +209,8 @@ export class CommandSupervisor implements KillSupervisor {
     const { limitMs, remedy } = this.#options;
     const command = this.#tested(run.startedAtMs);
     const outcome = this.#outcome;
-    this.error = outcome && commandError({ command, active: this.#plan.active, outcome, limitMs }, remedy);
+    const end = { command, active: this.#plan.active, limitMs, state: this.#state, wasReplaced: this.#wasReplaced };
+    this.error = outcome && commandError({ ...end, outcome, crlfIn: this.#command.findCrlf?.(command.output) }, remedy);
     const error = this.error?.message;
     return {
       ...run,
@@ -214,7 +226,8 @@ export class CommandSupervisor implements KillSupervisor {
   #tested(startedAtMs: number): TestedCommand {
     const { began, exited, ended } = this.#atMs;
     const { exitCode = null, timedOut = false, stdout = '', stderr = '' } = this.#exit ?? {};
-    const states = rolesOf(this.before).flatMap(({ id, haState }) => (haState ? [[id, haState.toLowerCase()]] : []));
+    const evidence = this.#evidence(startedAtMs);
+    const downBefore = rolesOf(this.before).flatMap((role) => (isDown(role) ? role.id : []));
     return {
       line: this.#command.line,
       host: this.#command.on,
@@ -222,19 +235,27 @@ export class CommandSupervisor implements KillSupervisor {
       timedOut,
       durationMs: Math.round(Math.min(exited, ended) - began),
       output: `${stdout}\n${stderr}`.trim().slice(-KEPT_OUTPUT),
-      before: Object.fromEntries(states),
+      before: evidence.before,
       effects: this.#effects(startedAtMs),
-      faults: this.#faults,
+      faults: this.#faults.map(({ fault }) => describeFault(fault)),
+      faultsAtMs: this.#faults.map(({ sinceMs }) => Math.round(sinceMs - startedAtMs)),
+      allDown: allDownOf(evidence, downBefore),
+      backgroundKilled: this.#backgroundKilled,
     };
   }
 
-  #effects(startedAtMs: number): readonly RoleEffect[] {
+  #evidence(startedAtMs: number): EffectEvidence {
     const { ended: commandEndedAtMs, undone } = this.#atMs;
     const events = this.#events.filter(({ wallMs }) => wallMs < undone);
-    const seen = effectsOf({ map: this.#arena.map, events, shutdowns: this.#shutdowns, startedAtMs, commandEndedAtMs });
+    const states = rolesOf(this.before).flatMap(({ id, haState }) => (haState ? [[id, haState.toLowerCase()]] : []));
+    return { map: this.#arena.map, events, before: Object.fromEntries(states), startedAtMs, commandEndedAtMs };
+  }
+
+  #effects(startedAtMs: number): readonly RoleEffect[] {
+    const seen = effectsOf(this.#evidence(startedAtMs));
     // The round receives no events from other nameservices.
     const unseen = this.#down.filter((id) => !seen.some(({ role }) => role === id));
-    const atMs = Math.round(undone - startedAtMs);
+    const atMs = Math.round(this.#atMs.undone - startedAtMs);
     return [...seen, ...unseen.map((role): RoleEffect => ({ role, effect: 'exited', by: 'unknown', atMs }))];
   }
 

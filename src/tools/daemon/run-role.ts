@@ -283,7 +283,12 @@ function warn(host: LiveHost, warnings: readonly string[]): void {
  * Resolves once the role serves; the process then lives until it is stopped. Rejects LabError for what is wrong before
  * it starts.
  */
-export async function runRole(kind: string, args: readonly string[], invocation: Invocation, mode: 'daemon' | 'foreground'): Promise<void> {
+export async function runRole(
+  kind: string,
+  args: readonly string[],
+  invocation: Invocation,
+  mode: 'daemon' | 'foreground',
+): Promise<void> {
   const starter = STARTERS[kind];
   if (starter === undefined)
     throw new LabError('USAGE', `unknown role ${kind}`, {

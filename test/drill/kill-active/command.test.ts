@@ -71,7 +71,7 @@ describe('a command that passes', () => {
       'a pause that sshfence ends',
       { settings: { 'dfs.ha.fencing.methods': 'sshfence', 'dfs.ha.fencing.ssh.private-key-files': '/key' } },
       (cluster) => cluster.pause('nn1'),
-      /^Effect +paused nn1 \(active\)\nAlso +fencing killed nn1$/m,
+      /^Effect +paused nn1 \(active\)\nAlso +fencing killed nn1 \(active\)$/m,
     ],
     [
       'a network fault',
@@ -96,6 +96,94 @@ describe('a command that passes', () => {
       };
       expect((await withScript(cluster, script)).result).toMatchObject({ passed: true, killed: ['nn1'] });
     }));
+});
+
+/** Runs steps such as `kill nn1`, `hdfs ...` or a wait in milliseconds. Those after `&` run in the background. */
+const scriptOf =
+  (cluster, line) =>
+  async ({ signal }) => {
+    const { arena } = cluster;
+    const run = async (steps) => {
+      for (const [verb, ...words] of steps.split('; ').map((step) => step.split(' '))) {
+        if (signal.aborted) return;
+        if (verb === 'hdfs') await cluster.hdfs(words.join(' '));
+        else if (verb === 'cut') await arena.inflict({ type: 'cut', from: [words[0]], to: [words[1]] });
+        else await (words.length === 0 ? cluster.pass(Number(verb)) : arena[verb](await arena.resolve(words)));
+      }
+    };
+    const [first, background] = line.split(' & ');
+    await run(first);
+    let isRunning = background !== undefined;
+    if (isRunning) void run(background).then(() => (isRunning = false));
+    return { hasBackgroundProcesses: () => isRunning };
+  };
+
+const reportOf = (line, options) =>
+  inSmallCluster({}, async (cluster) => {
+    const seen = await withScript(cluster, scriptOf(cluster, line), options);
+    return { ...seen, text: seen.text.replace(/\s+/g, ' ') };
+  });
+
+describe('a script of several steps', () => {
+  test.each([
+    ['kill nn1; 2000; start nn1; 2000; kill nn2', 'killed nn1 (active); started nn1; killed nn2 (active)'],
+    ['hdfs haadmin -failover nn1 nn2; stop nn1', 'demoted nn1 (active); stopped nn1 (standby)'],
+    ['restart nn2; 1000; stop nn1', 'stopped nn2 (standby); started nn2; stopped nn1 (active)'],
+    ['cut nn1 nn2; 10; kill nn1', 'injected a fault (link cut: nn1 ↔ nn2); killed nn1 (active)'],
+    ['kill nn1 & 2000; start nn1; 2000; kill m2', 'killed nn1 (active); started nn1; killed nn2 (active), zkfc2'],
+  ])('has its effects in order: %s', async (line, effect) => {
+    const { passed, text } = await reportOf(line);
+    expect({ passed, text }).toEqual({ passed: true, text: expect.stringContaining(`Effect ${effect} Failover`) });
+  });
+
+  test.each([
+    ['hdfs haadmin -failover nn1 nn2; 1000; hdfs dfsadmin -safemode enter', 'nn2 was active, but in safe mode'],
+    ['hdfs dfsadmin -safemode enter; kill nn1', 'nn2 was active, but in safe mode'],
+    ['kill nn1 & 8000; kill nn2', 'every NameNode was down'],
+    ['kill m1; 5000; start nn1; kill nn2', 'nn1 was standby and nn2 was down'],
+  ])('fails by its final state: %s', async (line, state) => {
+    const { reason, text } = await reportOf(line, { limitMs: 6000 });
+    expect(reason).toContain(`in the end, ${state}: the command `);
+    expect(text).toContain('Checks 1 step failed');
+  });
+
+  test('shows for how long every NameNode was down', async () => {
+    const { passed, result, text } = await reportOf('kill nn2; 500; kill nn1; 2000; start nn2');
+    const lengths = result.command.allDown.map(({ fromMs, toMs }) => toMs - fromMs);
+    expect({ passed, lengths }).toEqual({ passed: true, lengths: [expect.closeTo(2000, -2)] });
+    expect(text).toMatch(/Warning every NameNode was down for 2(\.0\d)? s/);
+  });
+
+  test.each([
+    ['kill nn1 & 14000', 3000, false],
+    ['kill nn1 & 17000; kill nn2', 3000, true],
+    ['0 & 17000; kill nn1', 20_000, false],
+  ])('passes whether or not its background job finishes: %s', async (line, limitMs, backgroundKilled) => {
+    const { result, text } = await reportOf(line, { limitMs });
+    expect(result).toMatchObject({ passed: true, command: { backgroundKilled } });
+    expect(text.includes('halab killed its background jobs')).toBe(backgroundKilled);
+  });
+
+  test.each([
+    ['stop m1', true],
+    ['stop zkfc1; 500; kill nn1', true],
+    ['stop zkfc1', false],
+    ['kill m1', false],
+    ['stop nn1; 500; stop zkfc1', false],
+    ['hdfs haadmin -failover nn1 nn2; stop m1', false],
+    ['stop nn2; stop m1; 500; start nn2', false],
+  ])(
+    "is advised to hand over only if that would have avoided a stopped ZKFC's session: %s",
+    async (line, isAdvised) => {
+      const { run, text } = await reportOf(line);
+      const { stoppedZkfc } = run.failovers[0];
+      expect(stoppedZkfc).toEqual(
+        isAdvised ? { id: 'zkfc1', waitedMs: expect.closeTo(run.client.longestOutageMs, -3) } : undefined,
+      );
+      for (const report of [text, markdown(run), htmlReport(run, [])])
+        expect(report.includes('Handing over first avoids it')).toBe(isAdvised);
+    },
+  );
 });
 
 describe('a command that fails', () => {
