@@ -14,7 +14,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: ['test:full', 'test:releases', 'test:faults', 'test:seeds -- --minutes 30']
+        script:
+          - test:full
+          - test:releases
+          - test:faults
+          - test:seeds -- --minutes 30
+          - test:operations -- .cache/operations --new 6
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:

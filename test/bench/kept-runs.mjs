@@ -19,15 +19,20 @@ export const cell = (text) =>
     .slice(0, 200)
     .replace(/[\\|<*_`]/g, '\\$&');
 
-const halab = (...args) => spawnSync(join(root, 'lab/bin/halab'), args, { encoding: 'utf8', maxBuffer: 1 << 28 });
+const HALAB = 'lab/bin/halab';
+
+const node = (program, ...args) =>
+  spawnSync(process.execPath, [join(root, program), ...args], { encoding: 'utf8', maxBuffer: 1 << 28 });
 
 export class KeptRuns {
   #directory;
   #again;
   #untilMs;
+  #program;
 
-  /** `again` repeats runs that have a result. No run starts after `minutes`. */
-  constructor(directory, { again = false, minutes = Infinity }) {
+  /** `again` repeats runs that have a result. No run starts after `minutes`. `program` replaces halab. */
+  constructor(directory, { again = false, minutes = Infinity, program = HALAB }) {
+    this.#program = program;
     this.#directory = directory;
     this.#again = again;
     this.#untilMs = Date.now() + Number(minutes) * 60_000;
@@ -46,11 +51,11 @@ export class KeptRuns {
   run(name, runtime, args) {
     if (Date.now() >= this.#untilMs || (!this.#again && this.stored(name, runtime) !== undefined)) return;
     const [lab, kept] = ['lab', runtime].map((each) => resolve(this.#directory, name, each));
-    const wipe = () => existsSync(lab) && halab('down', '--wipe', '--dir', lab);
+    const wipe = () => existsSync(lab) && node(HALAB, 'down', '--wipe', '--dir', lab);
     wipe();
     rmSync(kept, { recursive: true, force: true });
     mkdirSync(kept, { recursive: true });
-    const { stdout, stderr, status } = halab(...args, '--json', '--dir', lab);
+    const { stdout, stderr, status } = node(this.#program, ...args, '--json', '--dir', lab);
     for (const part of ['logs', 'events', 'lab.json'])
       if (existsSync(join(lab, part)))
         cpSync(join(lab, part), join(kept, part), { recursive: true, preserveTimestamps: true });
