@@ -3,7 +3,7 @@
 'use strict';
 require('./node-version.cjs').exitIfUnsupported();
 
-const { existsSync } = require('node:fs');
+const { closeSync, existsSync, openSync } = require('node:fs');
 const { dirname, join } = require('node:path');
 
 const root = dirname(__dirname);
@@ -16,6 +16,18 @@ process.stdout.on('error', (error) => {
   console.error(`cannot write the output: ${error.message}`);
   process.exit(1);
 });
+
+// Node restores a terminal's mode when it exits, and aborts if that terminal has closed. It skips a replaced file.
+if (process.stdout.isTTY) {
+  const { isatty } = require('node:tty');
+  const terminals = [0, 1, 2].filter(isatty);
+  process.on('exit', () => {
+    for (const fd of terminals.filter((each) => !isatty(each))) {
+      closeSync(fd);
+      openSync('/dev/null', 'r+');
+    }
+  });
+}
 
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 async function run(name, argv = process.argv.slice(2)) {

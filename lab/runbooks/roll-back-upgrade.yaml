@@ -7,7 +7,8 @@ when: >-
 impact: >-
   Every write since `prepare` is discarded, although it was acknowledged: new files disappear, and deleted ones return.
   The backup has their metadata but not their blocks, so first copy the files that you need to another cluster. Writes
-  fail from step 1 on, and reads from step 2, until the DataNodes have reported their blocks again.
+  fail from step 1 on, and reads from step 2, until the last ZKFC's session has expired and the DataNodes have reported
+  their blocks again.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the active NameNode, or of any one that is not an observer if none is active, such as nn1

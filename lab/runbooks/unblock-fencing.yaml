@@ -3,7 +3,9 @@ when: >-
   No NameNode is active, and the standby's ZKFC logs "Unable to fence service by any configured method". This is typical
   of sshfence while the old active's host is down. The JournalNodes let only one NameNode write, so a fallback that
   always succeeds loses no edits. An old active that still runs could serve stale reads.
-impact: Reads and writes fail until the ZKFC has restarted and the methods before the fallback have timed out.
+impact: >-
+  Reads and writes fail until the stopped ZKFC's session has expired, if it held the lock, and the methods before the
+  fallback have timed out.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the NameNode that was active and has failed, such as nn1

@@ -9,7 +9,8 @@ import type { Growth, Scale } from './scale.js';
 export function unseenKeys(failure: FailureName, phase: Phase): readonly string[] {
   if (phase === 'catchUp' && failureOf(failure).measured === 'takeover')
     return ['dfs.ha.tail-edits.period', 'dfs.ha.log-roll.period'];
-  return phase === 'detect' && failure === 'active-killed' ? ['ha.health-monitor.check-interval.ms'] : [];
+  const endsActive = failure === 'active-killed' || failure === 'active-stopped';
+  return phase === 'detect' && endsActive ? ['ha.health-monitor.check-interval.ms'] : [];
 }
 
 /** What Apache's programs add to a simulated time, for this reason. */
@@ -48,6 +49,7 @@ export function additionOf({ step, count, leastMs, mostMs, measuredUpTo, extrapo
 function fixedAdditions(failure: FailureName, conf: LoadedConfiguration): readonly Addition[] {
   switch (failure) {
     case 'active-killed':
+    case 'active-stopped':
       return [
         {
           phase: 'detect',

@@ -9,5 +9,7 @@ export const FAILURE_NAMES = [
   'graceful-failover',
   'zookeeper-leader-killed',
   'journal-majority-dark',
+  'active-stopped',
+  'host-stopped',
 ] as const;
 export type FailureName = (typeof FAILURE_NAMES)[number];

@@ -107,6 +107,23 @@ export const FAILURES: readonly Failure[] = [
       return stage.arena.inflict({ type: 'cut', from: all.slice(0, Math.ceil(all.length / 2)), to: ['*'] });
     },
   },
+  {
+    name: 'active-stopped',
+    title: 'the active NameNode is stopped',
+    measured: 'takeover',
+    needsZkfc: true,
+    strike: ({ arena, active }) => arena.stop([active]),
+  },
+  {
+    name: 'host-stopped',
+    title: "the active's host is shut down in order",
+    measured: 'takeover',
+    meaning: "until the next write, which waits for the stopped ZKFC's session; handing over first avoids that",
+    needsZkfc: true,
+    timer: 'session',
+    losesHost: true,
+    strike: (stage) => stage.arena.stop(rolesWhere(stage, ({ host }) => host === stage.active.host)),
+  },
 ];
 
 export function failureOf(name: FailureName): Failure {

@@ -31,7 +31,8 @@ export function timingOf(failure: FailureName, index: number, runs: number): Tim
     hitsLeader: false,
     backOff: runs < MANY_RUNS ? 0.25 + quantile / 2 : undefined,
   };
-  if (failure === 'host-killed') return { ...usual, hitsLeader: ((index + 1) * LEADER_SHARE) % 1 === 0 };
+  if (failure === 'host-killed' || failure === 'host-stopped')
+    return { ...usual, hitsLeader: ((index + 1) * LEADER_SHARE) % 1 === 0 };
   if (failure !== 'host-dark') return usual;
   // Followers wait syncLimit ticks for a leader that has lost power, so these runs are the slowest.
   const others = 1 - LEADER_SHARE;

@@ -1,6 +1,6 @@
 /** Combines the rules into a verdict. Pure: all evidence is in the cluster's map and observed state. */
 import { mappedServices, type ClusterMap } from '../base/cluster-map.js';
-import type { ClusterState, RoleState } from '../observe/cluster-state.js';
+import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { activeConcerns, noActive, twoActives } from './active.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
@@ -106,8 +106,12 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
         });
     }
   }
-  const urgency = ({ severity, blocksWrites }: ReadinessFinding): number =>
-    severity === 'not-ready' ? 2 : Number(blocksWrites);
+  // `dfsadmin -safemode enter` reaches every NameNode, and the one that rejects the writes comes first.
+  const isActiveSafe = rolesOf(state).some(
+    ({ haState, safeModeReason }) => haState === 'ACTIVE' && safeModeReason === 'manual',
+  );
+  const urgency = ({ id, severity, blocksWrites }: ReadinessFinding): number =>
+    severity !== 'not-ready' ? Number(blocksWrites) : isActiveSafe && id === 'standby-safe-mode' ? 1 : 2;
   findings.sort((a, b) => urgency(b) - urgency(a));
   unverified.sort((a, b) => Number(b.decisive) - Number(a.decisive));
   const usual = nextOf(state, findings, doubts);

@@ -3,6 +3,7 @@ import { LabError } from '../base/errors.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
 import type { Host } from '../host/host.js';
+import { javaMessage } from '../wire/hadoop/rpc/java-message.js';
 import { targetOf } from './breadcrumb.js';
 import type { HaTarget, ZkfcConfig } from './config.js';
 import type { ElectorShell } from './elector-shell.js';
@@ -84,12 +85,18 @@ export class GracefulFailoverShell {
   }
 
   async #askToCede(remote: HaTarget, forMs: number): Promise<GracefulFailoverInput> {
-    const { host, services } = this.#world;
+    const { host, services, config } = this.#world;
     if (forMs > 0) {
       const text = await targetText(host, remote);
       host.log.info(`Asking ${text} to cede its active state for ${forMs}ms`);
     }
-    await services.cedeActive(remote.zkfc, forMs, { timeoutMs: this.#cedeForMs, connectRetries: 1 });
+    try {
+      await services.cedeActive(remote.zkfc, forMs, { timeoutMs: this.#cedeForMs, connectRetries: 1 });
+    } catch (cause) {
+      if (!(cause instanceof LabError) || cause.code === 'REMOTE') throw cause;
+      const from = this.#world.text.replace(/^NameNode at |:\d+$/g, '');
+      throw new LabError(cause.code, javaMessage(cause, remote.zkfc, from, config.rpc.connectTimeoutMs), { cause });
+    }
     return { type: 'ceded' };
   }
 }

@@ -8,6 +8,7 @@ import type { GroupsOf } from '../config/hadoop/groups.js';
 import type { Endpoint, Host } from '../host/host.js';
 import { zkfcProtocol } from '../wire/hadoop/protocols/zkfc.js';
 import { JavaException, remoteClassName } from '../wire/hadoop/rpc/exceptions.js';
+import { javaClassOf } from '../wire/hadoop/rpc/java-message.js';
 import { bindProtocol, createRpcServer } from '../wire/hadoop/rpc/server.js';
 import type { RpcServer } from '../wire/hadoop/rpc/server.js';
 import type { ServicePolicy } from '../wire/hadoop/rpc/service-authorization.js';
@@ -64,5 +65,5 @@ export function serveZkfc(host: Host, bind: Endpoint, service: ZkfcService, acce
 
 function exceptionFor(error: unknown): string {
   if (hasCode(error, 'SERVICE_FAILED')) return JavaException.SERVICE_FAILED;
-  return remoteClassName(error) ?? JavaException.IO;
+  return remoteClassName(error) ?? javaClassOf(error);
 }

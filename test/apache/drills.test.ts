@@ -4,7 +4,7 @@ import { runDrill } from '../../src/index.js';
 
 const APACHE = { hadoop: '3.3.6', zookeeper: '3.8.4' };
 
-test.each(['kill-zkfc', 'graceful-failover', 'one-way-zkfc', 'wiped-journalnode', 'formatzk-missing'])(
+test.each(['kill-zkfc', 'stop-host', 'graceful-failover', 'one-way-zkfc', 'wiped-journalnode', 'formatzk-missing'])(
   '%s passes',
   async (name) => {
     const { verdict, error, expectations, violations, notChecked } = await runDrill(name, APACHE);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { apacheRuntime } from '../../src/cluster/runtime/apache/runtime.js';
-import { expireSession } from '../../src/arena/expire-session.js';
+import { expireSession } from '../../src/cluster/expire-session.js';
 import { clientHost } from '../../src/cluster/client-host.js';
 import { hasCode } from '../../src/base/errors.js';
 import { fourLetterWord, parseServerReport } from '../../src/observe/four-letter.js';

@@ -4,6 +4,27 @@
  */
 export const FAULTS = [
   {
+    name: 'signals: SIGHUP ends no role',
+    file: 'src/host/role-signals.ts',
+    find: "signal !== 'SIGQUIT'",
+    replace: "signal !== 'SIGQUIT' && signal !== 'SIGHUP'",
+    caughtBy: 'test/oracle/operations/recorded.slow.test.ts',
+  },
+  {
+    name: 'signals: halab down leaves the sessions to expire',
+    file: 'src/cluster/shut-down.ts',
+    find: 'servers.length === 0',
+    replace: 'servers.length >= 0',
+    caughtBy: 'test/cluster/signals.live.test.ts',
+  },
+  {
+    name: 'dashboard: a late event is folded when it arrives',
+    file: 'src/dashboard/history/in-order.ts',
+    find: 'const LATE_MS = 3000;',
+    replace: 'const LATE_MS = 0;',
+    caughtBy: 'test/oracle/account-sequence.slow.test.ts',
+  },
+  {
     name: 'ZAB: a leader accepts a follower that is ahead of it in the same epoch',
     file: 'src/zookeeper/zab/leader.ts',
     find: '(currentEpoch === this.#currentEpoch && p.zxid > this.#initialZxid)',

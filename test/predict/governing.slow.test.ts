@@ -43,6 +43,8 @@ const GOVERNED = {
   'active-killed': { fence: REFUSED },
   'zkfc-killed': { expire: SESSION },
   'host-killed': { expire: SESSION, fence: REFUSED },
+  'active-stopped': { fence: REFUSED },
+  'host-stopped': { expire: SESSION, fence: REFUSED },
   'host-dark': {
     expire: SESSION,
     fence: ['ipc.client.connect.timeout', RETRIES, 'dfs.ha.fencing.ssh.connect-timeout'],

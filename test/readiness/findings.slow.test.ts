@@ -215,6 +215,15 @@ test.for([
   }),
 );
 
+test('with both NameNodes in safe mode, the active comes first', () =>
+  after(['hdfs dfsadmin -safemode enter'], {}, async ({ verdict, findings }) => {
+    expect([verdict, ...findings.map(({ id }) => id)]).toEqual([
+      'not-ready',
+      'active-rejects-writes',
+      'standby-safe-mode',
+    ]);
+  }));
+
 test('manual safe mode is not to be left while its message hides missing block reports', () =>
   after(
     ['kill datanode', 'kill nn2', 'start nn2', 6000, 'hdfs dfsadmin -fs hdfs://m2:9000 -safemode enter'],

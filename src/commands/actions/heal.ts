@@ -42,7 +42,8 @@ export async function heal(context: CommandContext, options: HealOptions, ids: s
     });
     const formerObservers = await formerObserversIn(arena, observers, [...started, ...restarted]);
     for (const id of formerObservers) print(formerObserverText(id));
-    if (isUnchanged && restarted.length === 0) print('Nothing to heal.');
+    if (isUnchanged && restarted.length === 0)
+      print(remaining.length === 0 ? 'Nothing to heal.' : 'No fault is in force.');
     const steps = remaining.map(({ summary, command }) => `${summary} (run \`${commandLine(command)}\`)`);
     if (steps.length > 0) print(`Remaining: ${steps.join('; ')}`);
     if (options.json === true)

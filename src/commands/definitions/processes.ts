@@ -22,7 +22,7 @@ export function addProcessCommands(halab: HalabCommand): void {
       .option('--for <duration>', 'Wait, then resume them after this time (20s, 2m) or on Ctrl-C')
       .example('halab pause active --for 20s', 'Freeze the active NameNode for 20 seconds'),
     add('resume', 'Resume frozen processes with SIGCONT').example('halab resume nn1', 'Resume a frozen NameNode'),
-    add('stop', 'Stop processes gracefully with SIGTERM')
+    add('stop', 'Stop processes with SIGTERM, without a handover')
       .targetHint('To stop the whole lab, run `halab down`.')
       .example('halab stop jn3', 'Shut down a JournalNode'),
     add('start', 'Start processes that are not running')

@@ -3,7 +3,7 @@
  * cluster and looks for each write in ZooKeeper's log files, or through a new HDFS client.
  */
 import { expect } from 'vitest';
-import { serversOf } from '../../../src/arena/expire-session.js';
+import { serversOf } from '../../../src/cluster/expire-session.js';
 import { runInSim } from '../../../src/arena/sim.js';
 import { FailoverProxyShell, HADOOP_CLIENT } from '../../../src/hdfs-client/failover-proxy-shell.js';
 import { sleep } from '../../../src/host/host.js';

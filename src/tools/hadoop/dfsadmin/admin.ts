@@ -19,7 +19,7 @@ import { LineFault } from '../fs-shell/fault.js';
 import { DEFAULT_RPC_PORT, FileSystems, type FileSystem } from '../fs-shell/file-systems.js';
 import { absolute, parsePath } from '../fs-shell/fs-path.js';
 import { Items } from '../fs-shell/items.js';
-import { javaClassOf, javaMessage } from '../java-message.js';
+import { javaClassOf, javaMessage } from '../../../wire/hadoop/rpc/java-message.js';
 import { CallFault, callFault } from './fault.js';
 import { cliCallerContext } from '../../../base/call-log.js';
 

@@ -6,7 +6,7 @@
 import { LabError, messageOf } from '../../../base/errors.js';
 import { remoteClassName } from '../../../wire/hadoop/rpc/exceptions.js';
 import { CommandFault } from '../fs-shell/fault.js';
-import { javaClassOf } from '../java-message.js';
+import { javaClassOf } from '../../../wire/hadoop/rpc/java-message.js';
 
 export const ACCESS_CONTROL = 'org.apache.hadoop.security.AccessControlException';
 

@@ -22,7 +22,7 @@ import {
 } from '../../../hdfs-client/failover-proxy-shell.js';
 import { clientLog, tellConnectRetry } from '../client-log.js';
 import { callFault } from '../dfsadmin/fault.js';
-import { javaMessage } from '../java-message.js';
+import { javaMessage } from '../../../wire/hadoop/rpc/java-message.js';
 import { CommandFault, LineFault } from './fault.js';
 import { parsePath, type FsPath } from './fs-path.js';
 import { homeDirectory, homeInView } from './homes.js';

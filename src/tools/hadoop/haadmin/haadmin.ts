@@ -15,7 +15,7 @@ import type { RequestSource } from '../../../zkfc/ha-service.js';
 import { addressOf, targetText } from '../../../zkfc/target-text.js';
 import { clientLog, tellConnectRetry } from '../client-log.js';
 import { askYesOrNo } from '../../shared/yes-or-no.js';
-import { javaMessage } from '../java-message.js';
+import { javaMessage } from '../../../wire/hadoop/rpc/java-message.js';
 import type { Typed } from '../../shared/typed-lines.js';
 import { parseFlags } from './options.js';
 import type { ParsedCommand } from './options.js';

@@ -2,8 +2,8 @@
  * Failures of a call in Hadoop's words (org.apache.hadoop.net.NetUtils.wrapException), since that is what people search
  * for: the wiki pages that the messages name explain the usual causes.
  */
-import { LabError, messageOf, type LabErrorCode } from '../../base/errors.js';
-import type { Endpoint } from '../../host/host.js';
+import { LabError, messageOf, type LabErrorCode } from '../../../base/errors.js';
+import type { Endpoint } from '../../../host/host.js';
 
 /** `localHost` as Java prints a machine: `name/address`. */
 export function javaMessage(error: unknown, to: Endpoint, localHost: string, connectTimeoutMs: number): string {

@@ -1,0 +1,3 @@
+import { testSignals } from './signals.js';
+
+testSignals('--set', 'ha.zookeeper.session-timeout.ms=4000');
