@@ -61,6 +61,21 @@ test('a reader that is held up between two files tells no effect before its caus
   await events.return();
 });
 
+test('events of the same millisecond have one order, whichever is read first', async () => {
+  write('a', '');
+  write('b', '');
+  const now = vi.spyOn(Date, 'now').mockReturnValue(1000);
+  vi.spyOn(LineTail.prototype, 'read').mockImplementationOnce(() => {
+    write('a', line('a', 1001));
+    write('b', line('b', 1001));
+    now.mockReturnValue(2000);
+    return [];
+  });
+  const events = tailEvents(dir, { pollMs: 1 });
+  expect((await events.next()).value).toMatchObject({ role: 'a' });
+  await events.return();
+});
+
 test('what was a bigint is one again; text that looks like a number stays text', () => {
   const stamp = { wallMs: 1, role: 'a' };
   const events = [

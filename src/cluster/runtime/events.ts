@@ -57,6 +57,10 @@ interface EventFilesOptions {
 /** Summarizing more than this would delay a dashboard's first frame. */
 const BACKLOG_BYTES = 1024 * 1024;
 
+/** Within a millisecond, the order must not depend on which file was read first: a JournalNode precedes its writer. */
+const byTime = (a: StampedEvent, b: StampedEvent): number =>
+  a.wallMs - b.wallMs || Number(a.role > b.role) - Number(a.role < b.role);
+
 /** EventFiles returns a lab's events in time order, each of them once. */
 export class EventFiles {
   readonly #skipped: Summarized[] = [];
@@ -85,7 +89,7 @@ export class EventFiles {
   /** An event that occurs during the call is left for the next one: its cause may be in a file that was read before. */
   read(): StampedEvent[] {
     const fromMs = Date.now();
-    const events = [...this.#heldBack, ...this.#readFiles()].sort((a, b) => a.wallMs - b.wallMs);
+    const events = [...this.#heldBack, ...this.#readFiles()].sort(byTime);
     const toMs = Date.now();
     const isTooNew = ({ wallMs }: StampedEvent): boolean => wallMs > fromMs && wallMs <= toMs;
     this.#heldBack = events.filter(isTooNew);
@@ -133,7 +137,7 @@ export async function* tailEvents(labDir: string, options: TailOptions = {}): As
   while (signal?.aborted !== true) {
     // Before the reading, however long that takes: what was written by then is in whichever file is read first.
     const until = Date.now() - settleMs;
-    waiting = [...waiting, ...files.read()].sort((a, b) => a.wallMs - b.wallMs);
+    waiting = [...waiting, ...files.read()].sort(byTime);
     let ready = waiting.findIndex((event) => event.wallMs > until);
     if (ready < 0) ready = waiting.length;
     for (const event of waiting.slice(0, ready)) yield event;
