@@ -34,14 +34,18 @@ export function takeoverFrom(account: Account, cause: Cause): Takeover {
 }
 
 /** Within one millisecond, the order of two processes' events is arbitrary, so a symptom can follow its own effect. */
-const EFFECTS: Partial<Record<Symptom['of'], Symptom['of']>> = { abort: 'health', request: 'lock' };
+const EFFECTS: Partial<Record<Symptom['of'], readonly Symptom['of'][]>> = {
+  abort: ['health', 'request'],
+  health: ['request'],
+  request: ['lock'],
+};
 
 export function begin(account: Account, symptom: Symptom): Account {
   const { running } = account;
   const start = (): Takeover => takeoverFrom(account, causeOf(account, symptom));
   if (running === undefined) return { ...account, running: start() };
   const { guessedFrom: first } = running.cause;
-  const isItsEffect = first !== undefined && first.of === EFFECTS[symptom.of] && symptom.atMs <= first.atMs;
+  const isItsEffect = first !== undefined && EFFECTS[symptom.of]?.includes(first.of) && symptom.atMs <= first.atMs;
   return isItsEffect ? { ...account, running: withStart(running, start()) } : account;
 }
 
