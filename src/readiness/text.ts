@@ -11,7 +11,10 @@ export function headlineOf(
   width: number,
 ): { readonly line: string; readonly stated: readonly string[] } {
   if (verdict === 'ready') return { line: `ready: ${successors.join(', ')} can take over`, stated: [] };
-  const groups = groupFindings(findings).filter(({ severity }) => severity === verdict);
+  // An active NameNode that rejects writes can be ranked above the reasons for the verdict.
+  const groups = groupFindings(findings).filter(
+    ({ severity }, at) => severity === verdict || (at === 0 && verdict === 'not-ready'),
+  );
   const explained = groups.filter((group) => isExplainedBy(groups[0], group));
   const reasons =
     verdict === 'unknown'

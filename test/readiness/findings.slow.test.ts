@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ActiveNodeInfo } from '../../src/wire/hadoop/gen/ha-zk-info.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { FINDING_IDS } from '../../src/readiness/readiness.js';
-import { readinessLine } from '../../src/readiness/text.js';
+import { headlineOf, readinessLine } from '../../src/readiness/text.js';
 import { waitForReadiness } from '../../src/readiness/wait.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { checkFromOutside } from '../observe/watched-sim.js';
@@ -216,12 +216,8 @@ test.for([
 );
 
 test('with both NameNodes in safe mode, the active comes first', () =>
-  after(['hdfs dfsadmin -safemode enter'], {}, async ({ verdict, findings }) => {
-    expect([verdict, ...findings.map(({ id }) => id)]).toEqual([
-      'not-ready',
-      'active-rejects-writes',
-      'standby-safe-mode',
-    ]);
+  after(['hdfs dfsadmin -safemode enter'], {}, async (readiness) => {
+    expect(headlineOf(readiness, 80).line).toBe('not ready: nn1 is in safe mode; nn2 is in safe mode');
   }));
 
 test('manual safe mode is not to be left while its message hides missing block reports', () =>
