@@ -117,6 +117,12 @@ export function sessionExpired(
 
 export function sessionEnded(account: Account, { wallMs, session }: SessionEnd): Account {
   const { lock, running } = account;
+  const first = running?.cause.guessedFrom;
+  // The new lock was reported first, within the same millisecond.
+  if (session !== undefined && session === lock?.former?.session && first?.of === 'session' && wallMs <= first.atMs) {
+    const start = takeoverFrom(account, causeOf(account, releaseOf(lock.former.zkfc, false, wallMs)));
+    return withRunning(account, (each) => withStart(each, start));
+  }
   return lock && ownsLock(lock, session, isPast(running, 'detect')) ? lockReleased(account, lock, wallMs) : account;
 }
 
@@ -125,15 +131,20 @@ function ownsLock(lock: Lock, session: bigint | undefined, isExpected: boolean):
   return session === undefined || (lock.session === undefined ? isExpected : lock.session === session);
 }
 
+const releaseOf = (zkfc: string, hasExpired: boolean, atMs: number): Symptom => ({
+  of: hasExpired ? 'session' : 'request',
+  text: `the ZooKeeper session of ${zkfc} ${hasExpired ? 'expired' : 'was closed'}`,
+  atMs,
+});
+
 function lockReleased(
   account: Account,
   { zkfc, expiry }: Lock,
   atMs: number,
   hasExpired: boolean = expiry !== undefined,
 ): Account {
-  const text = `the ZooKeeper session of ${zkfc} ${hasExpired ? 'expired' : 'was closed'}`;
   const stoppedZkfc = hasExpired ? avoidableWait(account, atMs) : undefined;
-  const begun = begin(account, { of: hasExpired ? 'session' : 'request', text, atMs });
+  const begun = begin(account, releaseOf(zkfc, hasExpired, atMs));
   const next = { ...(expiry === undefined ? begun : book(begun, expiry)), lock: undefined, unlockedMs: atMs };
   return withRunning(next, (running) =>
     isPast(running, 'expire')
@@ -162,7 +173,9 @@ export function lockCreated(account: Account, zkfc: string, session: bigint | un
   const { joinedMs = -Infinity } = factsOf(account, zkfc);
   const fromMs = account.unlockedMs ?? atMs;
   if (joinedMs > fromMs) next = book(next, { fromMs, toMs: joinedMs, text: `${zkfc} had not joined the election` });
-  return withRunning({ ...next, lock: { zkfc, session }, unlockedMs: undefined }, (running) => ({
+  const former =
+    account.lock && !account.lock.expiry ? { zkfc: account.lock.zkfc, session: account.lock.session } : undefined;
+  return withRunning({ ...next, lock: { zkfc, session, former }, unlockedMs: undefined }, (running) => ({
     ...endPhase(running, 'elect', atMs),
     to,
   }));

@@ -47,6 +47,8 @@ export interface Lock {
   readonly session: bigint | undefined;
   /** When the process that owned the session ended. A restarted ZKFC does not resume it. */
   readonly orphanedMs?: number;
+  /** The lock before it, if no event had shown that one's end. */
+  readonly former?: Pick<Lock, 'zkfc' | 'session'> | undefined;
   /** That process was stopped, and not killed. */
   readonly isStopped?: boolean;
   /** A leader has expired the session. The lock stays until that is committed. */

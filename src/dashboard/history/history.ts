@@ -4,6 +4,7 @@
  */
 import { newAccount } from '../../account/account.js';
 import { progressOf } from '../../account/progress.js';
+import { inForce, isHalted } from '../../account/reach.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { isOfLostPower } from '../../base/fault-parties.js';
@@ -135,9 +136,14 @@ export function foldProbe(history: History, probed: LabStatus, since: readonly E
   const grown = mappedServices(map).reduce((sum, { nameservice }) => sum + growthOf(before, probed, nameservice), 0);
   const tally = { fromMs: before.probedAt, toMs: probed.probedAt, count: grown };
   const edits = before.probedAt > 0 && grown > 0 ? addLoad(history.edits, [tally]) : history.edits;
+  // An earlier probe may have reported a role as halted just after it had returned.
+  const disturbances = [...history.services.values()].flatMap(({ account }) => inForce(account));
   // A signal that was sent from outside before the dashboard opened has left no event.
   const unreported = rolesOf(status)
-    .filter(({ id, state }) => state !== 'running' || roleIn(before, id)?.state !== state)
+    .filter(
+      ({ id, state, answers }) =>
+        state !== 'running' || roleIn(before, id)?.state !== state || (answers && isHalted(disturbances, id)),
+    )
     .filter(({ id }) => !since.some((entry) => processOf(entry) === id))
     .map(({ id, state, detail }): Entry => ({ kind: 'state', role: id, state, detail, wallMs: probed.probedAt }));
   const wallMs = Math.max(probed.probedAt, since.at(-1)?.wallMs ?? 0);

@@ -88,7 +88,7 @@ function withServiceOf(status: LabStatus, id: string, change: Partial<ServiceSta
   return withServices(status, ({ nameservice }) => role !== undefined && serves(role, nameservice) && change);
 }
 
-/** The fields that outlast a process: its place in the cluster, and what others report about it. */
+/** The fields that outlast a process: its place in the cluster, its disk, and what others report about it. */
 const LASTING: readonly string[] = [
   'id',
   'kind',
@@ -104,6 +104,7 @@ const LASTING: readonly string[] = [
   'dataNode',
   'liveAt',
   'reportedAt',
+  'stored',
 ] satisfies (keyof RoleStatus)[];
 
 /** Forgets everything that the previous process of `target` reported. After a power loss, `target` is a host. */
