@@ -61,10 +61,11 @@ test('the verdict follows the lab, and each next step repairs it', async () => {
   await ok('halab hdfs --dir "$LAB" dfsadmin -safemode enter');
   const status = await ok('halab status --timeout 60s --dir "$LAB"', { COLUMNS: '80' });
   expect(status).toMatch(/^m\d +nn\d +active .*\s+safe mode \(manual\)$/m);
-  expect(status).toContain(`Failover not ready: ${standby} is in safe mode`);
+  const { active } = await lab.status();
+  expect(status).toContain(`Failover not ready: ${active} is in safe mode; ${standby} is in safe mode`);
   expect(status.split('\n').filter((line) => line.length > 80 && !/^(Logs| +halab )/.test(line))).toEqual([]);
+  await follow('active-rejects-writes', 2);
   await follow('standby-safe-mode', 2);
-  await follow('active-rejects-writes', 1);
   await becomesReady();
 
   await api.kill('active');
