@@ -18,6 +18,7 @@ import {
 } from '../config/hadoop/nameservice.js';
 import { servicePolicy } from '../config/hadoop/service-policy.js';
 import { webSettings } from '../config/hadoop/shown.js';
+import { volumeOf } from '../config/hadoop/storage-keys.js';
 import type { Endpoint } from '../host/host.js';
 import { reservedFrom, type Reserved } from './store/reserved.js';
 import { StorageTypeProto } from '../wire/hadoop/gen/hdfs.js';
@@ -184,11 +185,11 @@ export function storageLocations(conf: Configuration): readonly StorageLocation[
   const key = 'dfs.datanode.data.dir';
   const found = new Map<string, StorageLocation>();
   for (const text of conf.getList(key)) {
-    const [, tag, uri = ''] = /^(?:\[(\w*)\])?\s*(.*)$/.exec(text) ?? [];
+    const { tag, uri, path: written } = volumeOf(text);
     const type = StorageTypeProto[(tag || 'DISK').toUpperCase() as keyof typeof StorageTypeProto];
     if (type === undefined || type === StorageTypeProto.PROVIDED)
       throw bad(conf, key, `unrecognized storage type in ${text}`, 'use DISK, SSD, ARCHIVE, RAM_DISK or NVDIMM');
-    const path = uri.replace(/^file:(\/\/[^/]*)?(?=\/)/, '').replace(/(?<=.)\/+$/, '');
+    const path = written.replace(/(?<=.)\/+$/, '');
     if (!path.startsWith('/')) throw bad(conf, key, `"${uri}" is not an absolute path`, 'write an absolute path');
     found.set(path, Object.freeze({ path, type }));
   }

@@ -2,6 +2,7 @@
 import { LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { keySet, nameNodeIds } from '../config/hadoop/nameservice.js';
+import { pathOf } from '../config/hadoop/storage-keys.js';
 
 export interface StorageConfig {
   readonly haEnabled: boolean;
@@ -84,17 +85,6 @@ export function directories(
 ): readonly string[] {
   const where = keySet(conf, key, ns, nn);
   return pathsOf(conf, where, conf.getList(where));
-}
-
-/** A file: URI of the characters that java.net.URI accepts. */
-const URI = /^file:(?:\/\/[^/]*)?(\/(?:[\w.~!$&'()*+,;=:@/-]|[^\0-\x7f]|%[0-9a-fA-F]{2})*)(?:[?#]\S*)?$/;
-
-export const withoutScheme = (text: string): string => text.replace(/^file:(\/\/[^/]*)?(?=\/)/, '');
-
-/** Util.stringAsURI: only a valid URI has escapes. Hadoop takes an invalid one for a relative path, which we do not. */
-export function pathOf(text: string): string {
-  const decode = (escapes: string): string => Buffer.from(escapes.replaceAll('%', ''), 'hex').toString('utf8');
-  return URI.exec(text)?.[1]?.replace(/(%\w\w)+/g, decode) ?? withoutScheme(text);
 }
 
 function pathsOf(conf: Configuration, where: string, texts: readonly string[]): readonly string[] {

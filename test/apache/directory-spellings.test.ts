@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { pathOf } from '../../src/namenode/storage-config.js';
+import { pathOf } from '../../src/config/hadoop/storage-keys.js';
 import { root } from '../cluster/lab-fixture.js';
 import { jvmOptions } from './jvm.js';
 

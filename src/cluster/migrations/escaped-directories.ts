@@ -4,16 +4,17 @@
  */
 import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { pathOf, withoutScheme } from '../../namenode/storage-config.js';
+import { pathOf, storageKeyOf, withoutScheme } from '../../config/hadoop/storage-keys.js';
 import type { Described } from '../plan/draft.js';
 import { type Lab, nameNodesOfPlan } from '../plan/plan.js';
 import { readPidFile } from '../process/pid-file.js';
 import { hostPath, pidFile } from '../state/state-dir.js';
 
-const KEY = /^dfs\.namenode\.(name|edits)\.dir($|\.)/;
-
 export function moveEscapedDirectories(lab: Lab, { cluster: { conf } }: Described): void {
-  const keys = [...conf.settings().keys()].filter((key) => KEY.test(key));
+  const keys = [...conf.settings().keys()].filter((key) => {
+    const { holds, syntax } = storageKeyOf(key) ?? {};
+    return holds === 'data' && syntax === 'uris';
+  });
   const escaped = keys.flatMap((key) => conf.getList(key)).filter((text) => pathOf(text) !== withoutScheme(text));
   for (const text of escaped)
     for (const { id, host } of nameNodesOfPlan(lab.plan)) {

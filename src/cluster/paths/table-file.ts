@@ -1,14 +1,18 @@
-/** Writes each host's table of paths as the variables that lab/host/paths.bash reads. */
-import { mkdirSync, readFileSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+/**
+ * Stores each host's table of paths as the variables that lab/host/paths.bash reads. The file begins with two comments
+ * that have its storage and its shared directories as JSON. Release 0.7.0 wrote only the first.
+ */
+import { mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { Described } from '../plan/draft.js';
-import { envOf, rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
+import { rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
 import { hostLogFile } from '../process/installations.js';
+import { underShortLock } from '../state/short-lock.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { replaceFile } from '../state/state-file.js';
-import { parentsOf, pathTable, type PathTable } from './table.js';
+import { outermost, parentsOf, pathTable, type PathTable } from './table.js';
 
 const FILE_NAME = 'paths.bash';
 
@@ -30,35 +34,43 @@ function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: Pa
     ([name, value]) =>
       `_halab_${name}=${typeof value === 'string' ? shellWord(value) : `(${value.map(shellWord).join(' ')})`}\n`,
   );
-  return `# ${JSON.stringify(storage)}\n${lines.join('')}`;
+  return `# ${JSON.stringify(storage)}\n# ${JSON.stringify(shared)}\n${lines.join('')}`;
 }
 
-/**
- * The storage in the table of the lab shell that runs this command, from that file's first line. Such a shell has
- * replaced HADOOP_HOME and other variables that a configured path may use, so it can add storage but never remove any.
- */
-function storageOfCaller(lab: Lab): readonly string[] {
-  const { HALAB_DIR: dir, HALAB_HOST: host } = envOf(lab);
-  if (dir !== lab.dir || !host) return [];
-  return orElse(() => {
-    const text = readFileSync(join(hostHome(dir, host), FILE_NAME), 'utf8');
-    return JSON.parse(text.slice(1, text.indexOf('\n'))) as string[];
-  }, []);
+const firstHome = ({ dir, plan }: Lab): string => hostHome(dir, plan.hosts[0]?.name ?? '');
+
+/** From the files of all hosts, including those that the plan no longer has. */
+function stored(lab: Lab, field: 'storage' | 'shared'): readonly string[] {
+  const homes = dirname(firstHome(lab));
+  return orElse(() => readdirSync(homes), []).flatMap((host) =>
+    orElse(() => {
+      const [storage = '', shared = ''] = readFileSync(join(homes, host, FILE_NAME), 'utf8').split('\n', 2);
+      return (JSON.parse({ storage, shared }[field].slice(1)) as string[]).filter((path) => /^\/./.test(path));
+    }, []),
+  );
 }
 
+/** It only adds storage: an open shell may have resolved the files in another environment, or before an edit. */
 export async function refreshPathTables(lab: Lab, described: Described): Promise<PathTable> {
-  const table = await pathTable(lab, described, storageOfCaller(lab));
-  writePathTables(lab, table);
-  return table;
+  const resolved = await pathTable(lab, described, stored(lab, 'shared'));
+  const merged = (): PathTable => ({
+    ...resolved,
+    storage: outermost([...resolved.storage, ...stored(lab, 'storage')]),
+  });
+  if (outdatedFiles(lab, merged()).length > 0)
+    underShortLock(join(firstHome(lab), FILE_NAME), () => writePathTables(lab, merged()));
+  return merged();
 }
+
+const outdatedFiles = (lab: Lab, table: PathTable): readonly (readonly [file: string, text: string])[] =>
+  lab.plan.hosts
+    .map((host) => [join(hostHome(lab.dir, host.name), FILE_NAME), tableText(lab, host, table)] as const)
+    .filter(([file, text]) => orElse(() => readFileSync(file, 'utf8'), '') !== text);
 
 /** Throws LabError `DISK_FULL`, `DISK_FAILED`. */
 export function writePathTables(lab: Lab, table: PathTable): void {
-  for (const host of lab.plan.hosts) {
-    const home = hostHome(lab.dir, host.name);
-    const [file, text] = [join(home, FILE_NAME), tableText(lab, host, table)];
-    if (orElse(() => readFileSync(file, 'utf8'), '') === text) continue;
-    mkdirSync(home, { recursive: true });
+  for (const [file, text] of outdatedFiles(lab, table)) {
+    mkdirSync(dirname(file), { recursive: true });
     replaceFile(file, text);
   }
 }

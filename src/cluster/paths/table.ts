@@ -3,6 +3,7 @@ import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
+import { directoriesOf, STORAGE_KEYS, storageKeyOf, type StorageKey } from '../../config/hadoop/storage-keys.js';
 import { isWithin } from '../directory/ownership.js';
 import { describeHost } from '../host-conf/describe-host.js';
 import { sourcesOf } from '../host-conf/versions.js';
@@ -36,39 +37,39 @@ export const HOME_DIRECTORIES = {
 
 type Source = ReturnType<typeof sourcesOf>[number];
 
-const DEFAULTED_KEYS = ['dfs.namenode.name.dir', 'dfs.datanode.data.dir', 'dfs.journalnode.edits.dir'];
-const STORAGE_KEY = new RegExp(
-  '^dfs\\.(journalnode\\.edits|datanode\\.data|namenode\\.(name|edits|checkpoint(\\.edits)?))\\.dir' +
-    '($|\\.(?!(perm|restore|minimum)$))',
-);
-
 /** What the daemons create in a storage directory, apart from a journal. */
 const STORAGE_ENTRIES = ['current', 'previous', 'in_use.lock', 'version-2', 'myid'];
 
-/** A NameNode reads `file:` as a URI, with escapes. A DataNode does not. */
-function directoriesOf(conf: LoadedConfiguration, key: string): readonly string[] {
-  return orElse(() => conf.getList(key), []).flatMap((item) => {
-    const [, scheme, path = ''] = /^(?:\[\w*\])?\s*(?:(\w+):(?:\/\/[^/]*)?)?(.*)$/s.exec(item) ?? [];
-    if (scheme !== undefined && scheme !== 'file') return [];
-    return resolve('/', scheme && key.includes('namenode') ? orElse(() => decodeURIComponent(path), path) : path);
-  });
+/** The directories of the keys that are set, and the default directories of the roles. */
+function directoriesIn(
+  conf: LoadedConfiguration,
+  isWanted: (holds: StorageKey['holds']) => boolean,
+): readonly string[] {
+  const defaulted = STORAGE_KEYS.filter(({ holds }) => holds === 'data' || holds === 'defaults');
+  return [...defaulted.map(({ name }) => name), ...conf.settings().keys()]
+    .filter((key) => isWanted(storageKeyOf(key)?.holds ?? 'nothing'))
+    .flatMap((key) => orElse(() => directoriesOf(conf, key), []))
+    .map((path) => resolve('/', path));
 }
 
-function storageIn(lab: Lab, { cluster, ensemble, copies }: Described, shared: readonly string[]): readonly string[] {
+function storageIn(
+  lab: Lab,
+  { cluster, ensemble, copies, inputs }: Described,
+  shared: readonly string[],
+): readonly string[] {
   const ofRoles = rolesOfPlan(lab.plan).flatMap(({ settings }) =>
     settings === undefined ? [] : cluster.conf.saying({ properties: Object.entries(settings) }),
   );
-  const ofHadoop = [cluster.conf, ...(copies?.all ?? []), ...ofRoles].flatMap((conf) => {
-    const keys = [...DEFAULTED_KEYS, ...conf.settings().keys()].filter((key) => STORAGE_KEY.test(key));
-    return keys.flatMap((key) => directoriesOf(conf, key));
-  });
+  const ofHadoop = [cluster.conf, inputs?.conf ?? [], copies?.all ?? [], ofRoles]
+    .flat()
+    .flatMap((conf) => directoriesIn(conf, (holds) => holds !== 'defaults' && holds !== 'nothing'));
   const ofZooKeeper = [ensemble.shared ?? [], ...ensemble.own.map(({ zoo }) => zoo)]
     .flat()
     .flatMap(({ dataDir, properties }) => [dataDir, properties.get('dataLogDir')?.value ?? dataDir])
     .map((path) => resolve('/', path));
   const isShared = (path: string): boolean => shared.some((each) => isWithin(path, each));
   // Tutorials leave the storage at its default below this directory, and delete that to start over.
-  const temporary = directoriesOf(cluster.conf, 'hadoop.tmp.dir').filter(
+  const temporary = directoriesIn(cluster.conf, (holds) => holds === 'defaults').filter(
     (path) => !isShared(path) && ofHadoop.some((each) => isWithin(path, each)),
   );
   const entries = [...STORAGE_ENTRIES, ...cluster.nameservices.map(({ journal }) => journal.name).filter(Boolean)];
@@ -91,18 +92,22 @@ async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: Source): Promise<rea
   ];
 }
 
-/** It includes the storage that a host's own files name, and `kept`. */
-export async function pathTable(lab: Lab, labs: Described, kept: readonly string[] = []): Promise<PathTable> {
+/** The directories that no other one contains. */
+export const outermost = (paths: readonly string[]): readonly string[] =>
+  [...new Set(paths)].filter((path) => !parentsOf(path).some((parent) => paths.includes(parent))).sort();
+
+/** It includes the storage that a host's own files name. `alsoShared` are the directories of other terminals. */
+export async function pathTable(lab: Lab, labs: Described, alsoShared: readonly string[] = []): Promise<PathTable> {
   const ofHosts = await Promise.all(lab.plan.hosts.map(({ name }) => describeHost(lab, name, labs)));
   const described = [...new Set([labs, ...ofHosts])];
   const { HOME, TMPDIR } = envOf(lab);
-  const shared = [...new Set([HOME || homedir(), TMPDIR || tmpdir(), '/tmp'].map((path) => resolve(path)))];
+  const own = [HOME || homedir(), TMPDIR || tmpdir(), '/tmp'].map((path) => resolve(path));
+  const shared = [...new Set([...alsoShared, ...own])];
   const files = sourcesOf(lab).at(-1) ?? { hadoopDir: lab.plan.hadoopDir, zooFiles: [] };
   const isOutside = (path: string): boolean => !isWithin(lab.dir, path);
   const configured = described.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir]));
-  const all = [...new Set([...configured, ...kept])];
   return {
-    storage: all.filter((path) => isOutside(path) && !parentsOf(path).some((parent) => all.includes(parent))).sort(),
+    storage: outermost(configured.filter(isOutside)),
     aliases: (await aliasesOf(lab, files)).filter(
       ({ path }) => isOutside(path) && !shared.some((each) => isWithin(path, each)),
     ),

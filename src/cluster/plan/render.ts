@@ -10,6 +10,7 @@ import { hostPortText } from '../../base/host-port.js';
 import { xmlText } from '../../base/xml-text.js';
 import { zooFileFor } from '../../config/ensemble.js';
 import { suffixed } from '../../config/hadoop/nameservice.js';
+import { storageKeyOf } from '../../config/hadoop/storage-keys.js';
 import type { ZooFile } from '../../config/zoo.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { portOn, shifted } from './port-shift.js';
@@ -76,13 +77,6 @@ export function clientSettings(lab: Lab, { cluster }: Described, keepsNames = fa
   return out;
 }
 
-/** Directories and files that a daemon writes. */
-const STORAGE_KEY = new RegExp(
-  '^(hadoop\\.tmp\\.dir|dfs\\.(journalnode\\.edits\\.dir|datanode\\.data\\.dir|namenode\\.(' +
-    'resource\\.checked\\.volumes|(name|edits|checkpoint|checkpoint\\.edits|legacy-oiv-image)\\.dir)))' +
-    '($|\\.(?!(perm|restore|minimum)$))',
-);
-
 /**
  * Without the source's storage directories. A daemon that is started with these files gets empty ones in the lab,
  * because Hadoop's defaults could be those of a real installation, too.
@@ -90,7 +84,7 @@ const STORAGE_KEY = new RegExp(
 function withLabStorage({ dir, plan }: Lab, settings: ReadonlyMap<string, string>): Map<string, string> {
   const spare = join(hostHome(dir, plan.hosts[0]!.name), 'storage');
   return new Map([
-    ...[...settings].filter(([key]) => !STORAGE_KEY.test(key)),
+    ...[...settings].filter(([key]) => [undefined, 'shared edits'].includes(storageKeyOf(key)?.holds)),
     ['dfs.namenode.name.dir', join(spare, 'name')],
     ['dfs.namenode.checkpoint.dir', join(spare, 'checkpoint')],
     ['dfs.datanode.data.dir', join(spare, 'data')],
@@ -156,7 +150,7 @@ export function hostSettings(lab: Lab, host: PlannedHost, described: Described):
   return settings;
 }
 
-function propertiesXml(settings: Iterable<readonly [string, string]>): string {
+export function propertiesXml(settings: Iterable<readonly [string, string]>): string {
   const body = [...settings].map(
     ([name, value]) =>
       `  <property>\n    <name>${xmlText(name)}</name>\n    <value>${xmlText(value)}</value>\n  </property>\n`,

@@ -67,7 +67,6 @@ export const ownRuntime: Runtime = {
     const pid = spawnOwn(role.kind, words, { env, log: logFile(lab.dir, role.id), profile: chosenProfile(lab.plan) });
     return { pid, openGate: (word) => openGate(lab.dir, role.id, word) };
   },
-  acceptOptions: (_lab, _role, options) => options,
   async formatElection({ host, config }): Promise<number> {
     const { formatZk } = await import('../../zkfc/format-zk.js');
     return formatZk(host, config, { force: false, nonInteractive: true, confirm: async () => false });

@@ -4,6 +4,7 @@
  */
 import type { ClusterMap, MappedRole } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
+import type { CommandLine } from '../../config/hadoop/load.js';
 import type { Host } from '../../host/host.js';
 import type { RoleState } from '../../observe/cluster-state.js';
 import type { ZkfcConfig } from '../../zkfc/config.js';
@@ -22,8 +23,11 @@ export interface Runtime extends RuntimeTraits {
   updateFiles?(lab: Lab, roles: readonly PlannedRole[], described: Described): Promise<void>;
   /** Starts the process of a prepared role. A NameNode formats or bootstraps when its gate is opened with that word. */
   launch(lab: Lab, role: PlannedRole, options: LaunchOptions): RoleProcess;
-  /** What applies of the options that a user gave to `--daemon start`. Throws LabError `UNSUPPORTED`. */
-  acceptOptions(lab: Lab, role: PlannedRole, options: LaunchOptions): LaunchOptions;
+  /**
+   * What a prepared role gets in place of the words and variables that a user gave to `--daemon start`. Absent if it
+   * reads those itself. Rejects LabError `UNSUPPORTED`, `BAD_CONFIG`.
+   */
+  argumentsFor?(lab: Lab, role: PlannedRole, request: ToolRequest): Promise<readonly string[]>;
   /** `hdfs zkfc -formatZK`, unless the election's znode exists. Resolves with the tool's exit code. */
   formatElection(request: FormatRequest): Promise<number>;
   /**
@@ -122,8 +126,9 @@ export interface FormatRequest {
 }
 
 export interface ToolRequest extends Progress {
-  /** The words after `hdfs namenode`, generic options first. */
+  /** The words after `hdfs namenode`, without any generic option. */
   readonly args: readonly string[];
+  readonly commandLine: CommandLine;
   /** The directory of `--config`. */
   readonly confDir: string | undefined;
 }

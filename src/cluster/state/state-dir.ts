@@ -8,7 +8,7 @@
  *   conf/      m1/zoo.cfg … where the user's own files do not do: no zoo.cfg, or hosts that share an address
  *   homes/     m1/hadoop, m1/zookeeper: what `halab shell` calls $HADOOP_HOME and $ZOOKEEPER_HOME
  *              m1/.commands-*: the links at the front of a shell's PATH, for all hosts
- *              m1/paths.bash: the host's table of paths, which is written again whenever a shell is opened
+ *              m1/paths.bash: the host's table of paths, from which only a wipe removes a storage directory
  *              m1/.conf: the records of what the lab has copied into the host's configuration directories
  *              m1/jvm/nn1: the configuration and start script of a role that is one of Apache's daemons
  *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …

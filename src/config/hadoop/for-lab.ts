@@ -23,6 +23,7 @@ import {
 } from './nameservice.js';
 import { nameNodesApart, type Apart } from './one-host.js';
 import { ownDataNodeNames, ownNameNodeAddresses } from './per-host.js';
+import { storageKeyOf } from './storage-keys.js';
 
 /** The source of such a value. */
 export const THE_LAB = 'the lab';
@@ -42,7 +43,10 @@ const SERVERS_OWN = [
 ];
 
 /** These may be relative to where a daemon is started, which in a lab is the root of its host. */
-const DIRECTORIES = /^dfs\.(namenode\.(name|edits)|datanode\.data)\.dir(\.(?!perm|re|min)|$)/;
+function mayBeRelative(key: string): boolean {
+  const { holds, syntax } = storageKeyOf(key) ?? {};
+  return holds === 'data' && syntax !== 'path';
+}
 const RELATIVE = /^(\[\w*\])?\s*(?![\s[/]|file:|qjournal:)(\.\/)?/;
 
 const WILDCARD = /^(hdfs:\/\/)?(0\.0\.0\.0|\[::\])(?=[:/]|$)/;
@@ -140,7 +144,7 @@ function anywhere(conf: LoadedConfiguration): LoadedConfiguration {
   const warnings: string[] = [];
   for (const key of conf.settings().keys()) {
     const value = conf.get(key) ?? '';
-    if (DIRECTORIES.test(key) && conf.getList(key).some((path) => RELATIVE.test(path)))
+    if (mayBeRelative(key) && conf.getList(key).some((path) => RELATIVE.test(path)))
       settings.set(
         key,
         conf

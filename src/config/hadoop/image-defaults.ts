@@ -6,14 +6,17 @@ import { currentName } from './deprecated.js';
 import { dockerfileVariables } from './dockerfile.js';
 import { entriesOf, IMAGE_VARIABLE, readImageEnv, settingOf, type ImageEnv } from './image-env.js';
 import type { LoadedConfiguration } from './load.js';
+import { storageKeyOf } from './storage-keys.js';
 import type { Property } from './xml.js';
 
 const DOCKERFILE = /^(docker|container)file([.-]|$)|\.dockerfile$/i;
 /** As in docker/namenode/Dockerfile. */
 const DEPTH = 2;
 /** A lab does not take these from a Dockerfile, because existing labs have their data at the default paths. */
-const STORAGE =
-  /^(hadoop\.tmp|dfs\.(namenode\.(name|edits)|journalnode\.edits|datanode\.data))\.dir(?!\.(restore|perm))/;
+function placesData(key: string): boolean {
+  const holds = storageKeyOf(key)?.holds;
+  return holds === 'data' || holds === 'defaults' || key === 'dfs.namenode.edits.dir.minimum';
+}
 /** A variable whose value is unknown. Hadoop's own, such as ${user.name}, are in lower case. */
 const OF_BASE_IMAGE = /\$\{?[A-Z]/;
 
@@ -47,9 +50,7 @@ function defaultsIn(dir: string): readonly ImageDefault[] {
 /** Adds the settings that `env` lacks, apart from storage directories. */
 export function withImageDefaults(dir: string, env: ImageEnv): ImageEnv {
   const overridden = new Set([...env.core, ...env.hdfs].map(({ name }) => currentName(name)));
-  const added = defaultsIn(dir).filter(
-    ({ name }) => !overridden.has(currentName(name)) && !STORAGE.test(currentName(name)),
-  );
+  const added = defaultsIn(dir).filter(({ name }) => !overridden.has(currentName(name)) && !placesData(name));
   const of = (wanted: ImageDefault['site']): readonly Property[] => [
     ...added.filter(({ site }) => site === wanted),
     ...env[wanted],
@@ -65,7 +66,7 @@ export const isFromImage = ({ dir, files }: LoadedConfiguration): boolean =>
 export function withImageDirectories(conf: LoadedConfiguration): LoadedConfiguration {
   let found = conf;
   for (const { name, value, file, line } of isFromImage(conf) ? defaultsIn(conf.dir) : [])
-    if (STORAGE.test(currentName(name)) && conf.sourceOf(name) === 'default')
+    if (placesData(name) && conf.sourceOf(name) === 'default')
       found = found.amended(new Map([[currentName(name), value]]), `${file}: line ${line}`, []);
   return found;
 }

@@ -90,8 +90,8 @@ export interface LoadedConfiguration extends Configuration {
   resourceOf(key: string): string | undefined;
   /** The name under which somebody set a key, where that is a deprecated one; else the key. */
   writtenAs(key: string): string;
-  /** The same under a command line of its own, whose `files` are not read. */
-  saying(commandLine: CommandLine): LoadedConfiguration;
+  /** The same under a command line of its own, whose `files` are read only with `from`. */
+  saying(commandLine: CommandLine, from?: Files): LoadedConfiguration;
   /** The same with what `source` sets above everything, and says of it; `properties`: system properties. */
   amended(
     settings: ReadonlyMap<string, string>,
@@ -327,10 +327,15 @@ class Loaded implements LoadedConfiguration {
     return this.#settings.get(currentName(key))?.writtenAs ?? key;
   }
 
-  saying(commandLine: CommandLine): LoadedConfiguration {
+  saying(commandLine: CommandLine, from?: Files): LoadedConfiguration {
+    const { files = [], properties = [], fs, jt } = commandLine;
+    const read = files.flatMap((file) => (from?.has(file) ? readPropertyFile(from, file, this.dir) : []));
     // Simulated roles share one configuration, and with it the lists of all keys that it has built.
-    if (!commandLine.properties?.length && commandLine.fs === undefined && commandLine.jt === undefined) return this;
+    if (read.length + properties.length === 0 && fs === undefined && jt === undefined) return this;
     const settings = new Map(this.#settings);
+    for (const { name, value, final, file, line } of read)
+      if (value !== undefined && !settings.get(currentName(name))?.final)
+        settings.set(currentName(name), { value, source: `${file}: line ${line}`, writtenAs: name, final });
     say(settings, commandLine);
     return new Loaded(this.dir, this.files, this.warnings, settings, this.#around, this.#defaults);
   }

@@ -1,6 +1,7 @@
 /** Merges the copies of one cluster's files (copies.ts) into the first one, and reports what that leaves out. */
 import type { LoadedConfiguration } from './load.js';
 import { getSuffixed, keySet, ownNameserviceIds, SHARED_EDITS, suffixed } from './nameservice.js';
+import { storageKeyOf } from './storage-keys.js';
 
 export interface NameNodeCopy {
   /** Of its nameservice. */
@@ -105,7 +106,9 @@ export function unappliedValues(
     };
     const unset = owners.length === 0 ? [] : [...merged.settings().keys()].filter((key) => !OF_OTHER_ROLES.test(key));
     for (const key of new Set([...copy.settings().keys(), ...unset])) {
-      const name = SUFFIXED_KEYS.find((each) => `${key}.`.startsWith(`${each}.`) && !/\.dir\.(re|min)/.test(key));
+      const name = SUFFIXED_KEYS.find(
+        (each) => `${key}.`.startsWith(`${each}.`) && storageKeyOf(key) === storageKeyOf(each),
+      );
       if (IDENTITY.test(key) || ownKeys.includes(key)) continue;
       if (name === undefined || (owners.length === 0 && !areAllKnown)) compare(key, key, key);
       else

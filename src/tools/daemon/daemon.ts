@@ -29,6 +29,7 @@ import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
 import { prepareHostFiles } from '../../cluster/host-conf/before-start.js';
 import { isCopyDir } from '../shared/host-files.js';
+import { daemonWords } from './daemon-words.js';
 
 const STOP_TIMEOUT_S = 5;
 
@@ -235,10 +236,11 @@ async function begin({ kind, place, args, env, logFile: log, pidFile: path }: Da
   if (place === undefined) return writePidFile(path, spawnOwn(kind, args, { env: { ...process.env, ...env }, log }));
   const lab = withStoredReleases(place.here.lab);
   const role = rolesOfPlan(lab.plan).find(({ id }) => id === place.role.id) ?? place.role;
-  const options = runtimeOf(role).acceptOptions(lab, role, { args, env });
   const prepared = await runtimeOf(role).prepare?.(lab, [role], { notice });
   warnOfOwnKeys(lab, role, prepared, notice);
-  launch(lab, role, options);
+  const confDir = env?.HADOOP_CONF_DIR;
+  const mapped = await runtimeOf(role).argumentsFor?.(lab, role, { ...daemonWords(args), confDir, notice });
+  launch(lab, role, mapped === undefined ? { args, env } : { args: mapped });
 }
 
 /** `logged`: what it has logged since its launch. */

@@ -5,6 +5,7 @@ import type { PlannedRole } from '../../cluster/plan/plan.js';
 import { runtimeOf } from '../../cluster/runtime/select.js';
 import type { Invocation } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
+import { daemonWords } from './daemon-words.js';
 import { daemonOf, type DaemonKind } from './daemon.js';
 import { isCopyDir } from '../shared/host-files.js';
 
@@ -24,15 +25,16 @@ export function refuseForeground(role: PlannedRole): void {
 /** Resolves with the command's exit code, or with undefined if this process has to run it. */
 export async function runRuntimeTool(
   kind: DaemonKind,
-  args: readonly string[],
-  { env = process.env, commandLine, confDir: asked }: Invocation,
+  words: readonly string[],
+  { env = process.env, commandLine: leading, confDir: asked }: Invocation,
 ): Promise<number | undefined> {
   const here = whereAmI(env);
   if (here?.host.roles.some((role) => role.kind === kind && runtimeOf(role).runTool) !== true) return undefined;
-  const properties = (commandLine?.properties ?? []).map(([key, value]) => `-D${key}=${value}`);
+  const { args, commandLine } = daemonWords(words, leading);
+  const properties = (commandLine.properties ?? []).map(([key, value]) => `-D${key}=${value}`);
   const role = daemonOf(kind, properties, here, env)?.place?.role;
   if (role === undefined) return undefined;
   if (kind === 'datanode' || !ONCE.test(args[0] ?? '')) refuseForeground(role);
   const confDir = isCopyDir(env, 'hadoop', asked) ? undefined : asked;
-  return runtimeOf(role).runTool?.(here.lab, role, { args: [...properties, ...args], confDir, notice });
+  return runtimeOf(role).runTool?.(here.lab, role, { args, commandLine, confDir, notice });
 }

@@ -12,6 +12,7 @@ import { clusterServices, type HadoopCluster, type Nameservice } from '../../../
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
 import { splitKey, suffixesOf } from '../../../config/hadoop/names.js';
 import { suffixed, type HostPort } from '../../../config/hadoop/nameservice.js';
+import { directoriesOf, storageKeyOf } from '../../../config/hadoop/storage-keys.js';
 import { DISK, readInputFile } from '../../../config/input-file.js';
 import { storageLocations } from '../../../datanode/config.js';
 import { journalNodeConfigFrom } from '../../../journal/config.js';
@@ -32,19 +33,23 @@ import { settingsFor } from './older-settings.js';
 
 type Entries = readonly (readonly [key: string, value: string])[];
 
-/** Keys whose effect the lab provides with values of its own. */
+/** Keys whose effect the lab provides with values of its own, apart from storage. */
 const REPLACED = new RegExp(
   '^(halab\\.networkaddress\\.cache\\.(negative\\.)?ttl|' +
-    'fs\\.defaultFS|hadoop\\.tmp\\.dir|ha\\.zookeeper\\.(quorum|acl|auth)|dfs\\.(' +
+    'fs\\.defaultFS|ha\\.zookeeper\\.(quorum|acl|auth)|dfs\\.(' +
     [
       '(internal\\.)?nameservices|nameservice\\.id|hosts(\\.exclude)?',
       'ha\\.(namenodes|namenode\\.id|zkfc\\.port|fencing\\.(methods|ssh\\.private-key-files))',
       '(namenode|journalnode)\\.(rpc|http|servicerpc|lifeline\\.rpc)-(address|bind-host)',
-      'namenode\\.((name|edits|shared\\.edits)\\.dir|edits\\.dir\\.required|resource\\.checked\\.volumes)',
-      'journalnode\\.edits\\.dir|datanode\\.(data\\.dir|hostname|(ipc\\.|http\\.)?address)',
+      'datanode\\.(hostname|(ipc\\.|http\\.)?address)',
     ].join('|') +
     '))$',
 );
+
+function isProvided(name: string): boolean {
+  const holds = storageKeyOf(name)?.holds;
+  return holds === undefined ? REPLACED.test(name) : holds !== 'exports';
+}
 
 export interface HadoopSettings {
   readonly settings: ReadonlyMap<string, string>;
@@ -70,7 +75,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
   for (const [key, value] of conf.settings()) {
     const { name } = splitKey(key, ids);
     if (isHarmless(name, value)) passed.set(key, value);
-    else if (value !== '' && !REPLACED.test(name)) dropped.push(key);
+    else if (value !== '' && !isProvided(name)) dropped.push(key);
   }
   const hostLists = role.kind === 'namenode' ? HOST_LISTS.filter((key) => conf.get(key)) : [];
   const directory = jvmDir(lab.dir, role.host, role.id);
@@ -184,11 +189,16 @@ function storage(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, service
       const { imageDirs, editsDirs, requiredEditsDirs } = storageConfigFrom(conf, service.id, role.nameNodeId ?? '');
       const hasOwnJournal = service.nameNodes.length < 2 && service.journal.nodes.length > 0;
       const volumes = listed(conf, CHECKED_VOLUMES);
+      // Only -importCheckpoint reads these, so an undefined variable must not prevent a start.
+      const checkpoints = [...conf.settings()].flatMap(([key, value]) =>
+        storageKeyOf(key)?.holds === 'checkpoints' && !value.includes('${') ? key : [],
+      );
       return [
         ['dfs.namenode.name.dir', uris(imageDirs).join(',')],
         ['dfs.namenode.edits.dir', [...uris(editsDirs), ...(hasOwnJournal ? [journalUri(lab, service)] : [])].join()],
         ['dfs.namenode.edits.dir.required', uris(requiredEditsDirs).join(',')],
         ...(volumes.length === 0 ? [] : [[CHECKED_VOLUMES, uris(volumes).join()] as const]),
+        ...checkpoints.map((key) => [key, uris(directoriesOf(conf, key)).join()] as const),
       ];
     }
     default:

@@ -11,6 +11,7 @@ import { sameHost, type HostPort } from '../../../config/hadoop/nameservice.js';
 import { readFaults } from '../../faults/faults.js';
 import { portOn } from '../../plan/port-shift.js';
 import { hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../../plan/plan.js';
+import { listensOn } from '../../plan/shared-address.js';
 import { jvmDir } from '../../state/state-dir.js';
 import { isBefore, versionsOf } from './release.js';
 
@@ -75,8 +76,12 @@ export function jvmName({ address, portShift, name }: PlannedHost, configured = 
 export function jvmEndpoint({ plan }: Lab, { host: configured, port }: HostPort): string {
   for (const host of plan.hosts) {
     const name = [host.name, ...(host.aliases ?? [])].find((each) => sameHost(each, configured));
-    if (name !== undefined) return `${jvmName(host, name)}:${portOn(host, port)}`;
+    // An option may have a port that `hdfs getconf` has printed, which is shifted already.
+    const isShifted = listensOn(host, port) && !listensOn(host, portOn(host, port));
+    if (name !== undefined) return `${jvmName(host, name)}:${isShifted ? port : portOn(host, port)}`;
   }
+  const owner = plan.hosts.find((host) => host.address === configured && listensOn(host, port));
+  if (owner !== undefined) return `${jvmName(owner)}:${port}`;
   throw new LabError('BAD_CONFIG', `${plan.source}: ${configured} is not a host of lab ${plan.name}`, {
     remedy: 'Stop the lab and start it with `halab up`, which adds new hosts.',
   });

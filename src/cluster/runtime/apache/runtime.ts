@@ -13,9 +13,8 @@ import { readPidFile } from '../../process/pid-file.js';
 import { loggedSinceLaunch } from '../../process/ready.js';
 import { canonical, isOfLab, labProcesses } from '../../process/strays.js';
 import { pidFile } from '../../state/state-dir.js';
-import type { LaunchOptions, Runtime } from '../runtime.js';
+import type { Runtime, ToolRequest } from '../runtime.js';
 import { jvmProgram } from './command.js';
-import { withHostDirectories } from './directory-options.js';
 import { ApacheEvents } from './events.js';
 import { jvmEnvironment, spawnJvm, startScriptOf } from './jvm-process.js';
 import { ensureRelay, hasLiveJvm, stopRelay } from './relay-process.js';
@@ -28,22 +27,17 @@ export const apacheRuntime: Runtime = {
   prepare: async (lab, roles, options) => (await import('./prepare.js')).prepareJvms(lab, roles, options),
   updateFiles: async (lab, roles, described) => (await import('./prepare.js')).updateSiteFiles(lab, roles, described),
   launch: spawnJvm,
-  acceptOptions(lab, role, { args = [], env }): LaunchOptions {
-    const isZooKeeper = role.kind === 'zookeeper';
-    refuseOtherConfiguration(lab, role, isZooKeeper ? args[0] : env?.HADOOP_CONF_DIR);
-    return { args: isZooKeeper ? [] : withHostDirectories(lab, role, args) };
-  },
+  argumentsFor,
   formatElection: async (request) => (await import('./format-zk.js')).formatZkWithApache(request),
-  async runTool(lab, role, { args, confDir, notice }): Promise<number> {
-    refuseOtherConfiguration(lab, role, confDir);
+  async runTool(lab, role, request): Promise<number> {
     const script = startScriptOf(lab, role);
     if (readPidFile(pidFile(lab.dir, role.id)).kind !== 'alive' || !existsSync(script)) {
       await prepareHostFiles(lab, [role]);
-      await apacheRuntime.prepare?.(lab, [role], { notice });
+      await apacheRuntime.prepare?.(lab, [role], { notice: request.notice });
     }
     const { execa } = await import('execa');
     const options = { env: jvmEnvironment(lab, role), extendEnv: false, stdio: 'inherit', reject: false } as const;
-    return exitCodeOfChild(await execa('/bin/sh', [script, ...withHostDirectories(lab, role, args)], options));
+    return exitCodeOfChild(await execa('/bin/sh', [script, ...(await argumentsFor(lab, role, request))], options));
   },
   ready: {
     // A NameNode listens before it has started, and refuses calls until then.
@@ -85,6 +79,14 @@ export const apacheRuntime: Runtime = {
     await Promise.all([stopRelay(dir), stopTokenProcesses(dir)]);
   },
 };
+
+async function argumentsFor(lab: Lab, role: PlannedRole, request: ToolRequest): Promise<readonly string[]> {
+  const { args, confDir, commandLine } = request;
+  refuseOtherConfiguration(lab, role, role.kind === 'zookeeper' ? args[0] : confDir);
+  if (role.kind === 'zookeeper') return [];
+  if (Object.keys(commandLine).length === 0) return args;
+  return [...(await (await import('./command-options.js')).jvmOptions(lab, role, request)), ...args];
+}
 
 /** `asked` is the directory of `--config`, or a zoo.cfg. Throws LabError `UNSUPPORTED` unless it is the lab's. */
 function refuseOtherConfiguration(lab: Lab, { id, kind, host, sid }: PlannedRole, asked?: string): void {
