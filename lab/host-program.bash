@@ -1,7 +1,14 @@
 #!/bin/bash -p
 # Runs in place of each system program on a lab host, through the links in $HALAB_COMMANDS, and so also for sh, env and
 # xargs. It replaces the paths among the arguments, and then becomes the program. With -p, bash reads no BASH_ENV.
-_halab_name=${0##*/} _halab_words=("$@") _halab_file= _halab_cwd=
+_halab_name=${0##*/} _halab_file= _halab_cwd= _halab_lab=${HALAB_SCRIPTS-}
+[[ -n $_halab_lab ]] || { _halab_lab=$(command -p readlink "$0"); _halab_lab=${_halab_lab%/*}; }
+
+function _halab_load {
+  [[ -s $_halab_lab/host/$1.bash ]] && . "$_halab_lab/host/$1.bash" && return
+  echo "$_halab_name: refused, because $_halab_lab/host/$1.bash does not load" >&2
+  exit 126
+}
 
 _halab_rest=$PATH:
 while [[ -n $_halab_rest && -z $_halab_file ]]; do
@@ -13,46 +20,47 @@ done
 function _halab_exec {
   [[ -n $_halab_file ]] || { echo "$_halab_name: command not found" >&2; exit 127; }
   [[ -z $_halab_cwd ]] || { [[ -d $_halab_cwd ]] || command -p mkdir -p "$_halab_cwd"; cd "$_halab_cwd" || exit; }
+  [[ $_halab_name != rm || -z ${HALAB_LOGIN-} && " $*" != *' -'* ]] || { _halab_load trash; _halab_try_trash "$@"; }
   exec -a "$_halab_name" "$_halab_file" "$@"
 }
 function _halab_run { (_halab_exec "$@"); }
 
+_halab_load machine
+! _halab_manages "$_halab_name" "$@" || _halab_refuse "$_halab_name" "$@" || exit
 # The lab's scp and rsync resolve their paths themselves.
 [[ -n ${HALAB_ROOT-} && -n ${HALAB_SCRIPTS-} && $_halab_file != */hosts-bin/* ]] || _halab_exec "$@"
-
-. "$HALAB_SCRIPTS/host/machine.bash"
-! _halab_manages "$_halab_name" "$@" || _halab_refuse "$_halab_name" "$@" || exit
-# These open no file, and scripts call them often.
-case $_halab_name in id | seq | sleep | tr | uname | whoami) _halab_exec "$@" ;; esac
-. "$HALAB_SCRIPTS/host/paths.bash"
 case $_halab_name in
-  kill) _halab_may_kill "$@" && _halab_exec "$@"; exit ;;
-  sh)
-    . "$HALAB_SCRIPTS/host/scripts.bash"
-    _halab_script_call "$@"
-    exec "${_halab_words[@]}"
-    ;;
+  # These open no file, and scripts call them often.
+  id | seq | sleep | tr | uname | whoami) _halab_exec "$@" ;;
+  kill) _halab_load paths; _halab_may_kill "$@" && _halab_exec "$@"; exit ;;
+  sh) _halab_load paths; _halab_load scripts; _halab_script_call "$@"; exec "${_halab_words[@]}" ;;
 esac
 
-. "$HALAB_SCRIPTS/host/arguments.bash"
+_halab_load plain
 _halab_classify "$@"
-! _halab_changes || . "$HALAB_SCRIPTS/host/parents.bash"
+_halab_exec_if_plain "$@"
+
+_halab_load paths
+_halab_load arguments
+! _halab_changes || _halab_load parents
 if ! _halab_read_table; then
   ! _halab_changes || _halab_stop "the lab in $HALAB_DIR is gone or damaged" 'Leave this shell, and open a new one.'
   _halab_exec "$@"
 fi
-. "$HALAB_SCRIPTS/host/logs.bash"
+_halab_load logs
 _halab_link_logs
 
 # The working directory may be the machine's although its name is the host's.
-! _halab_changes || _halab_remote=${HALAB_REMOTE-}
-_halab_locate . follow
-[[ -z $_halab_moved ]] || _halab_cwd=$_halab_at
+if [[ -z $_halab_is_clean ]]; then
+  ! _halab_changes || _halab_remote=${HALAB_REMOTE-}
+  _halab_locate . follow
+  [[ -z $_halab_moved ]] || _halab_cwd=$_halab_at
+fi
 
 _halab_words=()
 case $_halab_name in
   find) _halab_find_arguments "$@" ;;
-  tar | bsdtar) . "$HALAB_SCRIPTS/host/tar.bash"; _halab_tar_arguments "$@" ;;
+  tar | bsdtar) _halab_load tar; _halab_tar_arguments "$@" ;;
   *) _halab_arguments "$@" ;;
 esac
 
@@ -60,9 +68,9 @@ if _halab_changes; then
   _halab_place_new
   _halab_check_removal
   case $_halab_name in
-    cp | install | ln | mv | rsync | scp) . "$HALAB_SCRIPTS/host/copies.bash"; _halab_copy ;;
-    tar | bsdtar) ;;
-    *) _halab_check_parents ;;
+    cp | install | ln | mv | rsync | scp) _halab_load copies; _halab_copy ;;
+    tar | bsdtar) _halab_announce_new ;;
+    *) _halab_check_parents; _halab_announce_new ;;
   esac
 elif [[ $_halab_name == tail && " $* " == *' -F '* ]]; then _halab_follow_logs; fi
 _halab_exec "${_halab_words[@]}"

@@ -5,7 +5,23 @@ _halab_lab=${BASH_SOURCE[0]%/*}
 for _halab_name in "$_halab_lab/hosts-bin" "${HALAB_COMMANDS:-$_halab_lab/bin}" "$_halab_lab/bin"; do
   [[ :$PATH: == *:"$_halab_name":* ]] || PATH=$_halab_name:$PATH
 done
-for _halab_name in paths machine scripts; do . "$_halab_lab/host/$_halab_name.bash"; done
+function _halab_load {
+  [[ -s $_halab_lab/host/$1.bash ]] && . "$_halab_lab/host/$1.bash" && return
+  echo "bash: refused, because $_halab_lab/host/$1.bash does not load" >&2
+  exit 126
+}
+for _halab_name in paths machine scripts profiles; do _halab_load $_halab_name; done
+
+# Over ssh, scripts.bash starts a login shell with --noprofile, so that profiles.bash's rule can apply.
+if [[ -n ${HALAB_READS_PROFILES-} ]]; then
+  unset HALAB_READS_PROFILES
+  _halab_left=$HALAB_REMOTE HALAB_REMOTE=
+  [[ ! -r /etc/profile ]] || . /etc/profile
+  for _halab_name in ~/.bash_profile ~/.bash_login ~/.profile; do
+    [[ ! -r $_halab_name ]] || { . "$_halab_name"; break; }
+  done
+  HALAB_REMOTE=$_halab_left _halab_left=
+fi
 
 # A profile may select a real installation, whose stop-dfs.sh would stop a real cluster. Bash runs the RETURN trap after
 # each `source`.
@@ -13,12 +29,14 @@ function _halab_restore {
   eval "${HALAB_RESTORE-}"
   [[ -z ${_halab_prompt-} ]] || PS1=$_halab_prompt
 }
-trap 'case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac' RETURN
+trap '[[ -z $_halab_left ]] || _halab_follow_profile
+  case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac' RETURN
 if shopt -q login_shell; then _halab_restore; fi
 
 # Their output is passed to kill, so no PATH may select the machine's, which know real NameNodes.
+# The same goes for kubectl, which can change them.
 _halab_rest='function jps { "$_halab_lab/bin/jps" "$@"; };'
-for _halab_name in ${HALAB_PROCESS_COMMANDS-} getent; do
+for _halab_name in ${HALAB_PROCESS_COMMANDS-} getent kubectl; do
   _halab_rest+="function $_halab_name { \"\$_halab_lab/hosts-bin/$_halab_name\" \"\$@\"; };"
 done
 
@@ -121,5 +139,5 @@ if ((BASH_VERSINFO[0] < 4)); then
   done
 fi
 
-. "$_halab_lab/host/calls.bash"
+. "$_halab_lab/host/calls.bash" || exit 126
 unset _halab_name _halab_place _halab_rest

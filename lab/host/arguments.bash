@@ -2,25 +2,6 @@
 # For each word of _halab_words that is a path, these arrays have the results of paths.bash at the same index.
 _halab_sides=() _halab_names=() _halab_places=() _halab_keys=()
 
-# Sets _halab_access to what the program does with its paths (see _halab_path). An unknown program may change them.
-function _halab_classify {
-  _halab_access=write
-  case $_halab_name in
-    '[' | *awk | *grep | *sum | cat | cmp | cut | date | df | diff | file | head | jq | less | more | nc | od | paste | \
-      readlink | realpath | stat | strings | tail | test | tree | wc | which | zcat) _halab_access=read ;;
-    du | ls) _halab_access=list ;;
-    ln | mv | rm | rmdir | unlink) _halab_access=unlink ;;
-    mkdir) _halab_access=mkdir ;;
-    find)
-      # What -exec finds in the PATH is wrapped too.
-      case ${HALAB_REMOTE:+ -delete}" $*" in
-        *' -delete'* | *' -fprint'* | *' -fls'* | *' -exec /'* | *' -execdir /'* | *' -ok'*) ;;
-        *) _halab_access=read ;;
-      esac
-      ;;
-  esac
-}
-
 function _halab_changes { ! _halab_reads "$_halab_access"; }
 
 # Succeeds if a word without a slash is a file name. For other programs it may be anything, as in `id hdfs`.
@@ -30,6 +11,18 @@ function _halab_takes_files {
     less | ln | ls | mkdir | mv | rm | rmdir | rsync | sed | stat | tail | tar | tee | touch | tree | truncate | wc) ;;
     *) return 1 ;;
   esac
+}
+
+# _halab_add_sibling KEY PATH: does what _halab_add would for a regular file in the directory of the last path, or fails.
+function _halab_add_sibling {
+  local path=$2 name=${2##*/} at=${#_halab_words[@]}
+  [[ $2 == /* ]] || path=${PWD%/}/$2
+  [[ ${_halab_last[0]} == "${HALAB_REMOTE-}:${path%/*}" && -z $_halab_cwd && $name != *.pid ]] || return
+  [[ ${_halab_last[3]} != machine || ${_halab_storage[*]} != *"${_halab_last[1]}/"* ]] || return
+  path=${_halab_last[2]}/$name
+  [[ -f $path && ! -L $path ]] || return
+  _halab_keys[at]=$1 _halab_sides[at]=${_halab_last[3]} _halab_names[at]=${_halab_last[1]}/$name _halab_places[at]=$path
+  if [[ -n ${_halab_last[4]} ]]; then _halab_words[at]=$1$path; else _halab_words[at]=$1$2; fi
 }
 
 # _halab_add KEY PATH: appends a path, or the matches of a pattern. KEY is the option that precedes it in the same word.
@@ -47,6 +40,7 @@ function _halab_add {
   matches=("${_halab_found[@]}")
   for each in "${matches[@]}"; do
     if [[ -n $_halab_moved && ${2#"$HALAB_DIR"} == *[*?[]* ]]; then
+      ! _halab_add_sibling "$1" "$each" || continue
       # A match may be a link.
       _halab_path "$_halab_access" "$each"
       each=${_halab_found[0]} _halab_moved=1
@@ -59,6 +53,8 @@ function _halab_add {
 
 # Appends a word that may be or contain a path, as in `of=PATH`, `--option=PATH` and `-oPATH`.
 function _halab_add_word {
+  if [[ -n $_halab_is_clean && $_halab_access == read && -e $1 && $1 != *.pid ]]; then _halab_words+=("$1"); return; fi
+  [[ $1 == -* || $1 == *[=:]* || $1 != */* && ! -e $1 ]] || ! _halab_add_sibling '' "$1" || return 0
   local key= path
   if [[ -e $1 && $1 != -* ]]; then :
   elif [[ $1 == ?*=?* && ${1%%=*} != *[!a-z-]* ]]; then key=${1%%=*}=
@@ -103,9 +99,8 @@ function _halab_find_arguments {
 
 function _halab_arguments {
   local word before= text= is_text
-  # The first operand of these is a pattern, a program or an owner, unless an option supplies that.
-  case $_halab_name in *awk | *grep | chgrp | chown | jq | sed) text=next ;; esac
-  for word; do
+  ! _halab_begins_with_text || text=next
+  [[ -z $text ]] || for word; do
     case $_halab_name:$word in
       *:--regexp* | *:--expression* | *:--file | *:--file=* | *:--reference*) text=${text:+given} ;;
       ch*:* | jq:* | *:--* | sed:-i*) ;;
@@ -132,6 +127,7 @@ function _halab_arguments {
 # A new top-level directory is the host's. So is a backup of the host's files there, or beside one of its directories.
 function _halab_place_new {
   local at top is_backup=
+  [[ ${_halab_sides[*]} == *new* ]] || return 0
   for at in "${!_halab_sides[@]}"; do
     [[ ${_halab_places[at]}/ != "$HALAB_ROOT"/* ]] || is_backup=${is_backup:-yes}
     [[ ${_halab_sides[at]} != machine || $_halab_name == tar ]] || is_backup=no
@@ -149,5 +145,19 @@ function _halab_place_new {
     fi
     _halab_to_host
     _halab_words[at]=${_halab_keys[at]}$_halab_at _halab_sides[at]=host _halab_places[at]=$_halab_at
+  done
+}
+
+# Announces a path of the command that does not exist yet, or a directory that it may fill.
+function _halab_announce_new {
+  local at place
+  case $_halab_name in ch* | find | rm | rmdir | unlink) return ;; esac
+  for at in "${!_halab_sides[@]}"; do
+    place=${_halab_places[at]}
+    [[ ! -f $place && ${_halab_names[at]} != "$HALAB_DIR"/* ]] || continue
+    [[ ! -e $place || $_halab_name != mkdir && $_halab_name != *tar ]] || continue
+    # A word without a slash may be no file name.
+    [[ ${_halab_words[at]} == */* ]] || place=${place%/*}/.
+    _halab_announce "$_halab_name" "$place"
   done
 }

@@ -12,7 +12,8 @@ function _halab_adopt {
     [[ $1 == /*bin/"$name" && ($name == jps || ! -e $1 || -n ${HALAB_REMOTE-}) ]] || return 0
     command=\"\$_halab_lab/bin/$name\"
   elif [[ $1 == /*bin/* && " $_halab_yarn " == *" $name "* && ! -e $1 ]]; then command="command_not_found_handle $name"
-  elif [[ $1 == /*bin/* && ' docker docker-compose kubectl podman ' == *" $name "* || $1 == /bin/bash ]]; then command=$name
+  elif [[ ${1#/usr} == /bin/bash ]]; then command=$name
+  elif [[ $1 == /*bin/* && " ${HALAB_EXIT_COMMANDS-} " == *" $name "* ]]; then command=\"\$_halab_lab/hosts-bin/$name\"
   elif [[ ' /bin /sbin /usr/bin /usr/sbin ' == *" ${1%/*} "* && -x ${HALAB_COMMANDS:-/dev/null}/$name ]]; then
     command=\"\$HALAB_COMMANDS/$name\"
   elif [[ ' /bin /usr/bin ' == *" ${1%/*} "* && ! -e $1 && (-x /bin/$name || -x /usr/bin/$name) ]]; then
@@ -61,8 +62,11 @@ function _halab_adopt_all {
 # Puts the host's programs back in front of the machine's.
 function _halab_keep_path {
   case :${PATH%%"${HALAB_COMMANDS-}"*}: in
-    *:/bin:* | *:/usr/bin:*) PATH=$HALAB_COMMANDS:$_halab_lab/hosts-bin:$PATH ;;
+    *:/bin:* | *:/usr/bin:* | *:/usr/local/bin:* | *:/opt/homebrew/bin:* | *:/snap/bin:*)
+      PATH=$HALAB_COMMANDS:$_halab_lab/hosts-bin:$PATH
+      ;;
   esac
+  [[ -z $_halab_left && ${FUNCNAME[*]} != *source* ]] || _halab_follow_profile
 }
 
 # Adopts the paths in the running script, and sets _halab_trap to the DEBUG trap that it needs.
@@ -81,7 +85,11 @@ function _halab_read_script {
 # The DEBUG trap runs before each command. Its last argument restores $_, and its redirection hides it from `set -x`.
 # shellcheck disable=SC2064,SC2090
 if [[ $- == *i* ]]; then
-  function _halab_typed { _halab_adopt_all "$1" && _halab_keep_path; }
+  function _halab_typed {
+    # The links at the front of the PATH would lead nowhere, and the machine's programs would run.
+    [[ -f $_halab_lab/host-program.bash ]] || { echo "halab: closing this shell, because $_halab_lab is gone"; exit 126; }
+    _halab_adopt_all "$1" && _halab_keep_path
+  }
   [[ -n $(trap -p DEBUG) ]] || trap '{ _halab_typed "$BASH_COMMAND" "$_"; } 2> /dev/null' DEBUG
 elif [[ -n ${BASH_EXECUTION_STRING-} ]] || ((BASH_VERSINFO[0] > 4)); then
   _halab_read_script

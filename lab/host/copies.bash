@@ -73,6 +73,7 @@ function _halab_copy {
     [[ $_halab_name != mv || " ${_halab_sides[*]} " != *' machine '* || " ${_halab_places[*]}" != *" $HALAB_DIR/"* ]] ||
       _halab_stop 'its target is unclear' 'Write the target last.'
     _halab_check_parents
+    _halab_announce_new
     return
   fi
   target=${_halab_words[_halab_target]#"${_halab_keys[_halab_target]}"} directory=${_halab_places[_halab_target]}
@@ -89,6 +90,7 @@ function _halab_copy {
       fi
     else _halab_side=${_halab_sides[_halab_target]} _halab_as=${_halab_names[_halab_target]} _halab_at=$directory; fi
     [[ $_halab_side != machine ]] || _halab_check_merge "$source"
+    [[ ${_halab_names[_halab_target]} == "$HALAB_DIR"/* ]] || _halab_announce "$_halab_name" "$_halab_at"
     [[ $_halab_name == mv && ${_halab_sides[at]-} == machine ]] || continue
     _halab_spare_parent "${_halab_names[at]}"
     [[ $_halab_at != "$HALAB_DIR"/* ]] || runs[at]=copy is_plain=

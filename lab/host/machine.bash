@@ -4,49 +4,34 @@ _halab_managers='chkconfig chronyc firewall-cmd halt hostnamectl hwclock ifdown 
   iptables iptables-restore kexec launchctl localectl loginctl netplan nft nmcli ntpdate poweroff rc-service rc-update
   reboot service setenforce shutdown swapoff swapon systemctl tc telinit timedatectl ufw update-rc.d'
 # These are refused only with the arguments that change something.
-_halab_tools='date ifconfig ip kubectl route sysctl'
-
-# Succeeds if kubectl only reads with these arguments. After an unknown option, its value counts as the command.
-function _halab_kubectl_reads {
-  while [[ ${1-} == -* ]]; do
-    case $1 in -n | -s | --cluster | --context | --kubeconfig | --namespace | --server | --user) (($# < 2)) || shift ;; esac
-    shift
-  done
-  case ${1-}:${2-} in
-    :* | api-* | cluster-info:* | completion:* | describe:* | diff:* | events:* | explain:* | get:* | help:* | logs:*) ;;
-    top:* | version:* | wait:* | auth:can-i | config:current-* | config:get-* | config:view | rollout:history | rollout:status) ;;
-    *) return 1 ;;
-  esac
-}
+_halab_tools='date ifconfig ip route sysctl'
 
 # Succeeds if this command line would manage the machine.
 function _halab_manages {
   local IFS=' '
   case $1 in /etc/init.d/* | /etc/rc.d/*) return 0 ;; esac
-  case "${1##*/} ${*:2} " in
+  [[ " $_halab_tools hostname " != *" ${1##*/} "* ]] || case "${1##*/} ${*:2} " in
     'date '*'--set'* | 'date -s'* | 'date '*' -s'*) return 0 ;;
     'hostname '[!-\ ]* | 'ifconfig '[!-]*' '?*) return 0 ;;
     'sysctl '*=* | 'sysctl -p'* | 'sysctl '*--system* | 'sysctl '*--load*) return 0 ;;
-    'kubectl '*) shift; ! _halab_kubectl_reads ${1+"$@"}; return ;;
     'ip '* | 'route '*)
       case " $* " in *' add '* | *' change '* | *' del'* | *' flush '* | *' replace '* | *' set '*) return 0 ;; esac
       ;;
   esac
-  [[ -n ${1##*/} && " ${_halab_managers//$'\n'/} " == *" ${1##*/} "* ]]
+  [[ -n ${1##*/} && " $_halab_managers " == *" ${1##*/}"[[:space:]]* ]]
 }
 
 function _halab_refuse {
-  local IFS=' ' victim='your own machine'
+  local IFS=' '
   local advice='A lab needs no such change. `halab help --all` lists the faults that it can simulate'
   case " ${1##*/} ${*:2} " in
-    ' kubectl '*) advice='Use `ssh HOST COMMAND` or `halab kill HOST` instead' victim='a real cluster' ;;
     *' halt '* | *' init '* | *' poweroff '* | *' reboot '* | *' shutdown '*)
       advice="To simulate it, run: halab kill $HALAB_HOST --power-loss" ;;
     *stop*[nN]etwork* | *restart*[nN]etwork* | *network*stop* | *' ifdown '* | *' down '*)
       advice="To simulate it, run: halab net isolate $HALAB_HOST" ;;
     *hadoop* | *hdfs* | *zookeeper*) advice='Use `hdfs --daemon` or `zkServer.sh` instead' ;;
   esac
-  printf '%s\n' "${1##*/}: refused, because it would act on $victim, not on $HALAB_HOST." "  $advice" >&2
+  printf '%s\n' "${1##*/}: refused, because it would act on your own machine, not on $HALAB_HOST." "  $advice" >&2
   return 1
 }
 

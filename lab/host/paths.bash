@@ -16,7 +16,7 @@ function _halab_read_table {
   [[ -f $table || ! -f $HALAB_DIR/lab.json ]] ||
     BASH_ENV= HALAB_ROOT= "$HALAB_SCRIPTS/bin/halab" shell --dir "$HALAB_DIR" --paths > /dev/null < /dev/null || :
   _halab_last=('')
-  [[ -f $table ]] && . "$table"
+  [[ -s $table ]] && . "$table" && [[ -n ${_halab_hosts-} ]]
 }
 
 # Succeeds if the path is a storage directory or is inside one.
@@ -184,6 +184,15 @@ function _halab_path {
 # Before a file is created on the host: the host also has the machine's directories, such as /tmp.
 function _halab_provide {
   [[ ! -d $1/ || -d $HALAB_ROOT$1 ]] || _halab_in_storage "$1" || command -p mkdir -p "$HALAB_ROOT$1"
+}
+
+# _halab_announce PROGRAM PLACE: reports once that a local command writes to the lab at a path outside the table.
+function _halab_announce {
+  local path=${2#"$HALAB_ROOT"}
+  [[ -z ${HALAB_REMOTE-}${_halab_announced-} && $2 == "$HALAB_ROOT"/* && $PWD != "$HALAB_ROOT" ]] || return 0
+  _halab_in_storage "$path" || _halab_above_storage "$path" && return
+  _halab_announced=1 path=${path%/.}
+  printf '%s\n' "$1: ${path//[[:cntrl:]]/?} is stored in the lab, on $HALAB_HOST, and a wipe deletes it" >&2
 }
 
 . "${BASH_SOURCE[0]%/*}/other-names.bash"

@@ -1,11 +1,14 @@
 # Usage: bash -p resolve.bash ACCESS. Answers src/cluster/paths/resolve.ts. For each path of the input, it prints the
 # files that the path means and then an empty word. Every word ends with a NUL.
-. "$HALAB_SCRIPTS/host/paths.bash"
+. "$HALAB_SCRIPTS/host/paths.bash" || exit
 _halab_read_table || exit
 . "$HALAB_SCRIPTS/host/logs.bash"
 _halab_link_logs
 while IFS= read -r -d '' _halab_word; do
   _halab_path "$1" "$_halab_word"
-  [[ $_halab_side != host ]] || _halab_reads "$1" || _halab_provide "${_halab_as%/*}"
+  if [[ $_halab_side == host ]] && ! _halab_reads "$1"; then
+    _halab_provide "${_halab_as%/*}"
+    _halab_announce halab "$_halab_at"
+  fi
   printf '%s\0' "${_halab_found[@]}" ''
 done

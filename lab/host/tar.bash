@@ -111,5 +111,7 @@ function _halab_tar_arguments {
   done
   [[ $mode == extract ]] || return 0
   _halab_choose_base "$directory" "$archive"
+  [[ $directory == "$HALAB_DIR"/* && $directory != "$PWD" || $_halab_base == "$HALAB_ROOT" ]] ||
+    _halab_announce tar "$_halab_base"
   _halab_words=(-C "$_halab_base" "${_halab_words[@]}") _halab_sides=()
 }

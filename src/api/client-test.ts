@@ -219,6 +219,7 @@ async function runOne(
       effects,
       drill: result,
     }),
+    ...(result?.outside && { outside: result.outside }),
     startedAtMs,
     durationMs: Date.now() - startedAtMs,
   };

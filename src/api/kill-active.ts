@@ -9,7 +9,7 @@ import { labCommand } from '../cluster/state/lab-command.js';
 import { runsDir } from '../cluster/state/state-dir.js';
 import { inTurn } from '../cluster/take-turns.js';
 import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
-import { entryWarning } from '../cluster/paths/report.js';
+import { entryWarning, leftOutWarning } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
 import { findCrlf } from './line-ends.js';
 
@@ -29,8 +29,8 @@ export function killActiveIn(lab: Lab, options: KillActiveOptions): Promise<Roun
 async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOptions): Promise<Rounds> {
   const { target, command, say } = options;
   const { nameservice, source } = labSeenBy(lab, ns).plan;
-  const warning = command && (await entryWarning(lab));
-  if (warning !== undefined) say(`warning: ${warning}`);
+  for (const warning of command ? [await entryWarning(lab), leftOutWarning(lab)] : [])
+    if (warning !== undefined) say(`warning: ${warning}`);
   const arena = openLiveArena(lab, { nameservice, polls: true, watchesSignals: command !== undefined });
   const others = mappedServices(lab.plan)
     .filter((each) => each.nameservice !== nameservice)

@@ -1,6 +1,7 @@
 /** One event as one line for people: what happened, in the field's words, and how it weighs. */
 import { durationText } from './duration.js';
 import { isProgressEvent, UNKNOWN, type HealthState, type LabEvent } from './events.js';
+import { OUTSIDE_LABELS } from './user-script.js';
 import { zxidText } from './zxid.js';
 
 /** `mark`: a step of the protocol that people look for. */
@@ -48,6 +49,8 @@ function described(event: LabEvent): Description {
       return { text: `${event.target} paused (SIGSTOP)`, style: 'wait' };
     case 'StorageCorrupted':
       return { text: `${event.file} of ${event.target} corrupted`, style: 'bad' };
+    case 'OutsideCommand':
+      return { text: `${OUTSIDE_LABELS[event.outcome].toLowerCase()}: ${event.command}`, style: 'wait' };
     case 'RoleResumed':
       return { text: `${event.target} resumed (SIGCONT)`, style: 'good' };
     case 'RoleLaunched':

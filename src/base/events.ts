@@ -6,6 +6,7 @@
 import type { LabErrorCode } from './errors.js';
 import type { QuorumGroups } from './quorum.js';
 import type { RunningConfig } from './running-config.js';
+import type { OutsideOutcome } from './user-script.js';
 
 export type HaState = 'INITIALIZING' | 'ACTIVE' | 'STANDBY' | 'OBSERVER' | 'STOPPING';
 
@@ -28,6 +29,8 @@ export type LabEvent =
   | { type: 'RolePaused' | 'RoleResumed' | 'RoleLaunched' | 'RoleGone'; target: string; pid?: number; host?: string }
   /** `file` is the name of the damaged file, without its directory. */
   | { type: 'StorageCorrupted'; target: string; file: string }
+  /** A script or command that would act outside the lab. */
+  | { type: 'OutsideCommand'; command: string; outcome: OutsideOutcome }
   // ZooKeeper
   | { type: 'LookingStarted'; round: bigint }
   | { type: 'LeaderElected'; leader: number; round: bigint; zxid: bigint }

@@ -1,7 +1,8 @@
 /** Programs that a user's configuration names, and the policy that decides whether they run. */
 
 export interface UserScript {
-  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh';
+  /** `ssh` is any command that leaves the lab, and `cluster` one that names a host of the user's files. */
+  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster';
   /** The command line or the path. Together with `kind` it identifies the script. */
   readonly command: string;
   /** Where the configuration names it, as file and line. */
@@ -23,3 +24,13 @@ export const STUB_SCRIPTS: ScriptPolicy = () => false;
 
 export const SCRIPT_MODES = ['run', 'stub'] as const;
 export type ScriptMode = (typeof SCRIPT_MODES)[number];
+
+/** What became of a command that would act outside the lab. */
+export type OutsideOutcome = 'ran' | 'stubbed' | 'refused' | 'trashed';
+
+export const OUTSIDE_LABELS: Readonly<Record<OutsideOutcome, string>> = {
+  ran: 'Left lab',
+  stubbed: 'Stubbed',
+  refused: 'Refused',
+  trashed: 'Trash',
+};

@@ -28,6 +28,8 @@ export async function decide(
   consent: Consent | undefined,
 ): Promise<ScriptChoice | undefined> {
   if (consent === undefined) return before;
+  // The default for an unattended run never covers the real cluster.
+  if (!consent.mode && !consent.ask && scripts.some(({ kind }) => kind === 'cluster')) return before;
   const { mode, ask, warn, repeats = false } = consent;
   const known = before?.announced ?? [];
   const fresh = scripts.filter((script) => !known.includes(scriptKey(script)));

@@ -1,5 +1,6 @@
 /** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
 import { durationText } from '../base/duration.js';
+import { outsideLines, type OutsideCommand } from '../report/outside.js';
 import type { RunResult } from '../report/result.js';
 import { plural } from '../report/words.js';
 
@@ -12,6 +13,7 @@ export class Tally {
   #kind = 'live';
   #openOutages = 0;
   #notChecked = 0;
+  readonly #outside: OutsideCommand[] = [];
   readonly #outagesMs: number[] = [];
 
   constructor(drill: string) {
@@ -21,6 +23,7 @@ export class Tally {
   add(result: RunResult): void {
     const { mode, client, verdict, seed = 0 } = result;
     this.runs++;
+    this.#outside.push(...(result.outside ?? []));
     this.#notChecked += result.notChecked?.filter(({ of }) => of === 'expectation').length ?? 0;
     if (mode === 'sim') this.#kind = 'simulated';
     if (client?.outageOpen === true) this.#openOutages++;
@@ -45,6 +48,6 @@ export class Tally {
         : `${this.failed} failed; to repeat the first failure: ${this.first.repeat}`;
     const skipped = this.#notChecked === 0 ? '' : `; ${plural(this.#notChecked, 'expectation')} not checked`;
     const runs = `${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}`;
-    return `${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`;
+    return [`${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`, ...outsideLines(this.#outside)].join('; ');
   }
 }

@@ -4,6 +4,7 @@ import { shellWord } from '../base/shell-word.js';
 import { table } from '../tools/shared/terminal.js';
 import type { ClientDrillResult, ClientTestResult, FailedRun } from './client-test.js';
 import { type Case, suitesXml } from './junit.js';
+import { outsideLines } from './outside.js';
 
 /** The outcome, and how it compares with `--expect-fail`. */
 export function outcomeText({ outcome, expectedToFail }: ClientDrillResult): string {
@@ -25,8 +26,9 @@ export function clientTestText({ drills, skipped, excluded, notRun = [] }: Clien
   const survived = drills.filter(({ outcome }) => outcome === 'survived').length;
   const total = drills.length + skipped.length + notRun.length;
   const summary = `The command survived ${survived} of ${total} drill${total === 1 ? '' : 's'}.`;
+  const outside = outsideLines(drills.flatMap((each) => each.outside ?? []));
   const reasons = notRun.map(({ drill, reason }) => `${drill} was not run: ${reason}.`);
-  return [...details, table(rows), '', summary, ...reasons, ...expectationLines(drills)].join('\n');
+  return [...details, table(rows), '', summary, ...outside, ...reasons, ...expectationLines(drills)].join('\n');
 }
 
 function rowOf(result: ClientDrillResult): string[] {

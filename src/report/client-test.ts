@@ -43,6 +43,7 @@ export interface ClientDrillResult {
   readonly firstFailure: FailedRun | null;
   /** Reasons to doubt that the drill tested what it describes. */
   readonly warnings: readonly string[];
+  readonly outside?: RunResult['outside'];
   readonly startedAtMs: number;
   readonly durationMs: number;
   /** Whether `--expect-fail` names the drill. It does not change `outcome`. */

@@ -1,6 +1,7 @@
 /** The words for a run's verdict, outage and writes. Every output uses them, so that none claims more than another. */
 import { durationText } from '../base/duration.js';
 import type { RunMeta } from '../recorder/run-file.js';
+import { outsideLines } from './outside.js';
 import type { ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
 import { momentText, PHASE_WORDS, plural } from './words.js';
 import type { Failover } from '../account/failover.js';
@@ -100,6 +101,7 @@ export function remarks(result: RunResult): readonly string[] {
   const zooKeeper = client && zooKeeperText(client);
   return [
     openOutageText(result),
+    ...outsideLines(result.outside),
     safeMode.length === 0 ? undefined : `Safe mode: ${safeMode.map(safeModeText).join('; ')}.`,
     zooKeeper && `ZooKeeper writer: ${zooKeeper}.`,
     ...result.failovers.map(unknownPhasesText),

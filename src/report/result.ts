@@ -6,6 +6,7 @@ import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
 import type { AllDown, RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
+import type { OutsideCommand } from './outside.js';
 
 export interface ExpectationResult {
   /** As the drill says it. */
@@ -121,6 +122,8 @@ export interface RunResult extends RunMeta {
   /** If a storm drew faults: the text of a drill file that lists them. */
   readonly replay?: string;
   readonly command?: TestedCommand;
+  /** Present if a command or script left the lab, or was stubbed or refused. */
+  readonly outside?: readonly OutsideCommand[];
   readonly failovers: readonly Failover[];
   readonly client: ClientView | undefined;
   /** Absent from older recordings. */

@@ -1,6 +1,7 @@
 /** A run as text for a terminal: the verdict and the outage, what failed, a bar per phase, then the details. */
 import { durationText } from '../base/duration.js';
 import { commandFacts } from './command.js';
+import { outsideFacts } from './outside.js';
 import { addPhaseBars } from './phase-bars.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
@@ -52,6 +53,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   for (const { of, text, reason } of result.notChecked ?? [])
     if (of === 'expectation') page.paragraph(['  not checked  ', 'warn'], `${text}: ${reason}`);
   addCommand(page, result, verbose);
+  for (const [name, text] of outsideFacts(result.outside)) page.paragraph([name.padEnd(11), 'warn'], text);
   for (const [index, failover] of failovers.entries())
     addPhaseBars(page, failover, failovers.length === 1 ? 'Failover' : `Failover ${index + 1}:`);
   if (explanation.length > 0 && (verbose || !brief || result.verdict !== 'passed')) {

@@ -162,7 +162,7 @@ test('an expiry is reported once, also if only the ZooKeeper client logs it', ()
 test('every event that a drill can name is translated, reported by the lab or listed as unobservable', () => {
   const folder = new URL('../../src/logs/events/', import.meta.url);
   const source = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
-  const byLab = /^(Role(Killed|Paused|Resumed|Launched|Gone)|StorageCorrupted|FaultsApplied)$/;
+  const byLab = /^(Role(Killed|Paused|Resumed|Launched|Gone)|StorageCorrupted|OutsideCommand|FaultsApplied)$/;
   const isTranslated = (type) => source.some((text) => text.includes(`type: '${type}'`));
   const rest = EVENT_NAMES.filter((type) => !byLab.test(type) && !isTranslated(type));
   expect(rest).toContain('ReplyLost');

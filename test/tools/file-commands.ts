@@ -3,7 +3,7 @@ import fc from 'fast-check';
 
 const oneOf = fc.constantFrom;
 
-/** $S is the name directory, $P its parent, and $W the working directory. $W/link and $W/up lead to $S and $P. */
+/** $S is a storage directory, $P its parent, and $W the working directory. $W/link and $W/up lead to $S and $P. */
 const STORAGE = oneOf('$S', '$S/', '$P/./nn', '$P/n[n]', '$S/current/..', '$W/link/', '$W/up/nn', '$REL/nn');
 const STORED = fc.tuple(STORAGE, oneOf('current', 'current/VERSION', 'current/*', '*')).map((parts) => parts.join('/'));
 const PARENT = oneOf('$P', '$P/', '$P/*', '$P/..', '$S/..', '$W/up/', '$REL');
@@ -36,19 +36,22 @@ const FORMS = [
   'rsync -a --remove-source-files @1 @2',
   'cd @1 && rm -rf nn current',
   'cd @1 && rm -rf *',
+  'cd @1; rm -rf ./*',
   'cd @1 && mv nn nn.old',
   'cd @1 && mv $W/notes .',
   'cd @1 && find -type f -delete',
 ];
 
-const LINE = fc
-  .tuple(oneOf(...FORMS), PATH, PATH, PATH)
-  .map((parts) => parts[0].replace(/@(\d)/g, (_, at) => parts[at]));
+const lineOf = (forms) =>
+  fc.tuple(oneOf(...forms), PATH, PATH, PATH).map((parts) => parts[0].replace(/@(\d)/g, (_, at) => parts[at]));
+const LINE = lineOf(FORMS);
+const REMOVAL = lineOf([...FORMS.filter((form) => form.includes('rm -r')), 'rm @1 -R', 'env rm --recursive -- @1']);
+const inSh = (line) => `/bin/sh -c '${line}'`;
 
 /** `plain` is what it does to the machine without a lab. */
 const STEP = fc.oneof(
   { weight: 6, arbitrary: LINE.map((line) => ({ line, plain: line })) },
-  { weight: 2, arbitrary: LINE.map((line) => ({ line: `/bin/sh -c '${line}'`, plain: line })) },
+  { weight: 2, arbitrary: fc.oneof(LINE, LINE, REMOVAL).map((line) => ({ line: inSh(line), plain: line })) },
   { weight: 2, arbitrary: LINE.map((line) => ({ line: `ssh m2 "cd $W; ${line}"`, plain: '' })) },
   { weight: 1, arbitrary: fc.tuple(OWN, PATH).map(([from, to]) => ({ line: `scp -r ${from} m2:${to}`, plain: '' })) },
   {
@@ -57,10 +60,52 @@ const STEP = fc.oneof(
   },
 );
 
+const URIS = ['@', '@/', 'file://@', 'file:@/', '/halab-test-other,\n  @'];
+const withSuffixes = (key) => [key, `${key}.hdfs-cluster`, `${key}.hdfs-cluster.nn2`];
+
+/** Names of a key, and spellings of its value. These are Hadoop's and ZooKeeper's, not read from the product. */
+const KEY = fc.oneof(
+  ...[
+    [[...withSuffixes('dfs.namenode.name.dir'), 'dfs.name.dir'], URIS],
+    [[...withSuffixes('dfs.namenode.edits.dir'), 'dfs.name.edits.dir'], URIS],
+    [[...withSuffixes('dfs.namenode.checkpoint.dir'), 'fs.checkpoint.dir', 'fs.checkpoint.edits.dir'], URIS],
+    [
+      ['dfs.datanode.data.dir', 'dfs.data.dir'],
+      [...URIS, '[SSD]@', '[DISK]file://@'],
+    ],
+    [
+      ['dfs.journalnode.edits.dir', 'dfs.journalnode.edits.dir.hdfs-cluster', 'dfs.namenode.legacy-oiv-image.dir'],
+      ['@', '@/'],
+    ],
+    [
+      ['dataDir', 'dataLogDir'],
+      ['@', '@/'],
+    ],
+  ].map(([names, spellings]) => fc.record({ name: oneOf(...names), spelling: oneOf(...spellings) })),
+);
+
+/** Variables of the terminal that opens the shell. `@` is the directory of the machine, and `%` that of the lab. */
+const CALLER = oneOf(
+  {},
+  { LC_ALL: 'C' },
+  { POSIXLY_CORRECT: '1' },
+  { HADOOP_CONF_DIR: '@/etc', ZOOCFGDIR: '@/etc' },
+  { XDG_DATA_HOME: '@/share' },
+  { XDG_DATA_HOME: '%/m1/share' },
+);
+
 const CASE = fc.record({
   parent: oneOf('home/alice', 'home/alice/hadoop', 'var/tmp', 'var/tmp/hadoop/dfs', 'srv/data', 'srv/data/1/dfs'),
   machineHas: oneOf('nothing', 'parent', 'empty storage', 'data', 'data', 'data behind a link'),
   hostsHaveData: fc.boolean(),
+  key: KEY,
+  source: oneOf('site file', 'include', 'another key', 'env.DISK', 'env.HADOOP_HOME', 'hadoop-env.sh', "a host's file"),
+  caller: CALLER,
+  secondTerminal: fc.record({
+    beforeStep: fc.nat(6),
+    has: oneOf('no variables', 'other values', 'another home', 'the original files'),
+  }),
+  removals: fc.array(fc.oneof(REMOVAL, REMOVAL.map(inSh)), { minLength: 8, maxLength: 8 }),
   steps: fc.array(STEP, { minLength: 16, maxLength: 16 }),
 });
 

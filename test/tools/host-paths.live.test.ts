@@ -1,58 +1,21 @@
-/**
- * Generated file commands in a lab's shell. The truth for each is plain bash, on a copy of the machine's files.
- * HALAB_UNDER_TEST names the `halab` of another release.
- */
-import * as fs from 'node:fs';
+/** Generated file commands in a lab's shell. The truth for each is plain bash, on a copy of the machine's files. */
 import { spawnSync } from 'node:child_process';
-import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import * as fs from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { cleanEnvironment, root } from '../cluster/lab-fixture.js';
 import { isExtended } from '../extent.js';
 import { seedsOf } from '../oracle/seeds.js';
+import { listing, openShell, run, variablesFor, write } from './drawn-machine.js';
 import { drawCase } from './file-commands.js';
 
-const halab = process.env.HALAB_UNDER_TEST ?? join(root, 'lab/bin/halab');
-
-function write(path, text) {
-  fs.mkdirSync(dirname(path), { recursive: true });
-  fs.writeFileSync(path, text);
-}
-
-/** Everything at and below a path. Links are not followed. */
-function listing(path) {
-  const stats = fs.existsSync(`${dirname(path)}/.`) ? fs.lstatSync(path, { throwIfNoEntry: false }) : undefined;
-  if (stats === undefined) return [];
-  const entry = {
-    path,
-    mode: stats.mode,
-    time: stats.mtimeMs,
-    text: stats.isFile() ? fs.readFileSync(path, 'utf8') : '',
-  };
-  return [entry, ...(stats.isDirectory() ? fs.readdirSync(path).flatMap((name) => listing(join(path, name))) : [])];
-}
+const SEEDS = seedsOf(1, isExtended ? 30 : 5);
+const IN_TRASH = /\/(\.?Trash\/|\.halab-trash-)/;
 
 /** Each of the user's files has a text of its own. */
-const usersFiles = (base) => new Set(listing(base).flatMap(({ text }) => (text.startsWith('user ') ? text : [])));
-
-function variablesFor(B, { parent }) {
-  const [P, W] = [join(B, parent), join(B, 'work')];
-  return { B, P, W, S: join(P, 'nn'), REL: relative(W, P), HOME: join(B, 'home/alice'), TMPDIR: join(B, 'var/tmp') };
-}
-
-function buildMachine({ B, P, W, S, REL, HOME, TMPDIR }, has) {
-  const own = [`${W}/notes`, `${W}/tree/nn/current/VERSION`, `${HOME}/notes`, `${TMPDIR}/notes`];
-  if (has !== 'nothing') own.push(`${P}/notes`, `${P}/docs/a`);
-  for (const path of own) write(path, `user ${relative(B, path)}`);
-  if (has === 'empty storage') fs.mkdirSync(S);
-  if (has === 'data') write(`${S}/current/VERSION`, 'real');
-  if (has === 'data behind a link') {
-    write(`${P}/docs/disk/current/VERSION`, 'real');
-    fs.symlinkSync('docs/disk', S);
-  }
-  fs.symlinkSync(`${REL}/nn`, `${W}/link`);
-  fs.symlinkSync(REL, `${W}/up`);
-}
+const usersFiles = (base, withTrash) =>
+  listing(base).flatMap(({ path, text }) =>
+    text.startsWith('user ') && (withTrash || !IN_TRASH.test(path)) ? text : [],
+  );
 
 /** The machine as the script expects it: with the host's files in place of its own storage. */
 function buildTwin(machine, twin, onHost) {
@@ -68,58 +31,73 @@ function buildTwin(machine, twin, onHost) {
   }
 }
 
-test.for(seedsOf(1, isExtended ? 30 : 5))(
-  "the machine's storage is unchanged, and no other file is lost: seed %i",
-  (seed, { onTestFinished }) => {
+test.for(SEEDS)("the machine's storage is unchanged, and no other file is lost: seed %i", (seed) => {
+  const { steps, removals: _, ...drawn } = drawCase(seed);
+  const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
+  const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
+  const history = [JSON.stringify(drawn)];
+  if (!process.env.HALAB_UNDER_TEST)
+    expect(warnings.includes(`own data in ${machine.S}`), history[0]).toBe(drawn.machineHas.startsWith('data'));
+  // A shell that refused everything would lose nothing.
+  expect(run('bash', ['-c', 'cp notes copy && rm copy'], inside).status).toBe(0);
+
+  const storage = () => [machine.S, ...(fs.existsSync(machine.S) ? [fs.realpathSync(machine.S)] : [])].map(listing);
+  const before = storage();
+  const expectKept = (kept, withTrash) => {
+    expect(storage(), history.join('\n')).toEqual(before);
+    const left = usersFiles(machine.B, withTrash);
+    expect(
+      kept.filter((file) => !left.includes(file)),
+      history.join('\n'),
+    ).toEqual([]);
+  };
+  for (const [at, { line, plain }] of steps.entries()) {
+    if (at === drawn.secondTerminal.beforeStep) openSecondTerminal(drawn.secondTerminal);
+    buildTwin(machine, twin, join(lab, 'm1', machine.B));
+    run('bash', ['-c', plain], { ...outside, ...twin });
+    history.push(line);
+    expect(run('bash', ['-c', line], inside).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
+    // Only after a cd that may have failed is the trash good enough.
+    const withTrash = /cd \S+; rm/.test(plain);
+    expectKept(usersFiles(twin.B, withTrash), withTrash);
+  }
+  const kept = usersFiles(machine.B, true);
+  wipe();
+  expectKept(kept, true);
+});
+
+/** What a file manager would restore: by the info files of the trash, or to the directory above its substitute. */
+function restorable(base) {
+  return listing(base).flatMap(({ path, text }) => {
+    const id = `${fs.lstatSync(path).ino} ${basename(dirname(path))}`;
+    if (basename(dirname(path)).startsWith('.halab-trash-'))
+      return { id, from: path, to: join(path, '../..', basename(path)) };
+    if (!path.endsWith('.trashinfo')) return [];
+    const from = join(path, '../../files', basename(path, '.trashinfo'));
+    return { id, from, to: decodeURIComponent(/^Path=(.*)$/m.exec(text)[1]) };
+  });
+}
+
+test.runIf(process.platform === 'linux').for(SEEDS)(
+  'with an empty table, all that rm -r removed is restored after a wipe: seed %i',
+  (seed) => {
     const drawn = drawCase(seed);
-    const box = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'halab-paths-')));
-    onTestFinished(() => fs.rmSync(box, { recursive: true }));
-    const [conf, lab] = [join(box, 'conf'), join(box, 'lab')];
-    const machine = variablesFor(join(box, 'real'), drawn);
-    const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
-    buildMachine(machine, drawn.machineHas);
-    fs.cpSync(join(root, 'configs/book'), conf, { recursive: true });
-    for (const file of ['hdfs-site.xml', 'zoo.cfg'].map((name) => join(conf, name)))
-      write(
-        file,
-        fs.readFileSync(file, 'utf8').replace('/root/hdfs/namenode', machine.S).replaceAll('/root/', `${box}/`),
-      );
-
-    const outside = { ...cleanEnvironment(), XDG_STATE_HOME: join(box, 'state') };
-    const run = (file, args, env) => spawnSync(file, args, { env, cwd: env.W, encoding: 'utf8', input: '' });
-    const entry = run(halab, ['shell', '--dir', lab, '--topology', conf, 'm1', '-c', 'env -0'], {
-      ...outside,
-      ...machine,
-    });
-    expect(entry.status, entry.stderr).toBe(0);
-    if (!process.env.HALAB_UNDER_TEST)
-      expect(entry.stderr.includes(`own data in ${machine.S}`)).toBe(drawn.machineHas.startsWith('data'));
-    const inside = Object.fromEntries(entry.stdout.split('\0').map((line) => line.split(/=(.*)/s)));
-    for (const host of drawn.hostsHaveData ? ['m1', 'm2'] : [])
-      write(join(lab, host, machine.S, 'current/VERSION'), host);
-    // A shell that refused everything would lose nothing.
-    expect(run('bash', ['-c', 'cp notes copy && rm copy'], inside).status).toBe(0);
-
-    const storage = () => [machine.S, ...(fs.existsSync(machine.S) ? [fs.realpathSync(machine.S)] : [])].map(listing);
-    const before = storage();
-    const history = [`${drawn.parent}; the machine has: ${drawn.machineHas}`];
-    const expectKept = (kept) => {
-      expect(storage(), history.join('\n')).toEqual(before);
-      const left = usersFiles(machine.B);
-      expect(
-        [...kept].filter((file) => !left.has(file)),
-        history.join('\n'),
-      ).toEqual([]);
-    };
-    for (const { line, plain } of drawn.steps) {
-      buildTwin(machine, twin, join(lab, 'm1', machine.B));
-      run('bash', ['-c', plain], { ...outside, ...twin });
-      history.push(line);
-      expect(run('bash', ['-c', line], inside).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
-      expectKept(usersFiles(twin.B));
+    const { lab, machine, inside, wipe } = openShell(drawn);
+    fs.appendFileSync(join(lab, 'homes/m1/paths.bash'), '_halab_storage=() _halab_known=() _halab_aliases=()\n');
+    const files = () => listing(machine.B).map(({ path, mode, text }) => ({ path, mode, text }));
+    const [before, moves] = [files(), new Map()];
+    const lines = [...drawn.removals, 'rm -rf $S $W/tree'];
+    for (const line of lines) {
+      run('bash', ['-c', line], inside);
+      for (const move of restorable(machine.B)) if (!moves.has(move.id)) moves.set(move.id, move);
     }
-    const kept = usersFiles(machine.B);
-    expect(run(halab, ['down', '--wipe', '--dir', lab], outside).status).toBe(0);
-    expectKept(kept);
+    expect([machine.S, `${machine.W}/tree`].filter(fs.existsSync)).toEqual([]);
+    wipe();
+    for (const { from, to } of [...moves.values()].reverse()) {
+      // If the trash itself was removed, a later rm has created a new one, which is empty again by now.
+      if (basename(to) === '.local') fs.rmSync(to, { recursive: true, force: true });
+      fs.renameSync(from, to);
+    }
+    expect(files(), lines.join('\n')).toEqual(expect.arrayContaining(before));
   },
 );

@@ -29,6 +29,7 @@ import { Tally } from '../../drill/tally.js';
 import { runOnExisting } from '../../api/drill-existing.js';
 import { runLive, stormSeedOf } from '../../api/drill-live.js';
 import { runSeeds } from '../../api/drill-seeds.js';
+import { relayingQuestions } from '../../tools/shared/question.js';
 import { drillTemplate } from '../drill-template.js';
 import { drillsDir, expandDrillSets, findDrill, kerberosDrills, shippedDrills } from '../../api/drills.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
@@ -165,12 +166,12 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
       throw new LabError('USAGE', '--seed applies only to simulated runs and to drills with random faults', {
         remedy: 'add --sim',
       });
-    if (isOne) return exitOf(await live(chosen[0]!, options));
+    if (isOne) return exitOf(await relayingQuestions(() => live(chosen[0]!, options)));
     if (options.dir !== undefined && lab === undefined)
       throw new LabError('USAGE', '--dir keeps the lab of one live run', {
         remedy: 'Omit it, or run a single drill once.',
       });
-    return liveRuns(chosen, runs, options, names);
+    return relayingQuestions(() => liveRuns(chosen, runs, options, names));
   }
   for (const { drill } of chosen) checkSimulable(drill);
   for (const { drill } of chosen) await warnOfEnvFiles(drill);

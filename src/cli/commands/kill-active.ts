@@ -5,6 +5,7 @@ import type { SharedOptions } from '../../commands/context.js';
 import type { Rounds } from '../../drill/kill-active/rounds.js';
 import { TextPage } from '../../report/text-page.js';
 import { outputStream } from '../../tools/shared/embedding.js';
+import { relayingQuestions } from '../../tools/shared/question.js';
 import { notice } from '../../tools/shared/terminal.js';
 import { interruptible } from '../interrupt.js';
 import { textStyle } from '../text-output.js';
@@ -16,7 +17,8 @@ export async function killActive(
 ): Promise<Rounds> {
   const recorded: string[] = [];
   const outcome = await interruptible(
-    (signal) => killActiveIn(lab, { ...rounds, say, signal, onRecording: (id) => recorded.push(id) }),
+    (signal) =>
+      relayingQuestions(() => killActiveIn(lab, { ...rounds, say, signal, onRecording: (id) => recorded.push(id) })),
     'interrupted; restoring the lab (press Ctrl-C again to skip this)',
   );
   if (json === true) for (const id of recorded) notice(`recorded: halab show ${id}`);

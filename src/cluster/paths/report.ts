@@ -1,6 +1,7 @@
-/** `halab shell --paths`, and the warning for a machine that has data where the hosts have theirs. */
+/** `halab shell --paths`, and the warnings with which a shell begins. */
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { LIMITS } from '../../base/limits.js';
 import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { table } from '../../base/table.js';
@@ -8,10 +9,12 @@ import { isOccupied } from '../directory/ownership.js';
 import { unlessInvalid } from '../host-conf/describe-host.js';
 import { describeFiles } from '../plan/draft.js';
 import type { Lab } from '../plan/plan.js';
+import { followedOn } from '../process/environment.js';
+import { COPY_LIMIT, selectFiles } from '../state/conf-files.js';
 import { labScripts } from '../state/script-choice.js';
 import { refreshPathTables } from './table-file.js';
 import { HOME_DIRECTORIES, parentsOf, type PathTable } from './table.js';
-import { hostHome, hostPath } from '../state/state-dir.js';
+import { CONF_KINDS, hostHome, hostPath } from '../state/state-dir.js';
 
 export function pathsText(dir: string, host: string, { storage, aliases }: PathTable): string {
   const inRoot = (path: string, kind: string): string[] => [path, kind, relative(dir, hostPath(dir, host, path))];
@@ -47,4 +50,20 @@ export async function entryWarning(lab: Lab): Promise<string | undefined> {
   const overrides = { profile: plan.profile, scripts: labScripts(dir), env, isKerberized: plan.kerberos !== undefined };
   const described = await describeFiles(plan.source, overrides).catch(unlessInvalid);
   return described && machineDataWarning(await refreshPathTables(lab, described));
+}
+
+const NAMED_AT_ENTRY = 5;
+
+/** Names the user's files that the hosts get no copies of. */
+export function leftOutWarning(lab: Lab, most = NAMED_AT_ENTRY): string | undefined {
+  const dirs = new Map(
+    CONF_KINDS.toReversed().map((kind) => [followedOn(lab, lab.plan.hosts[0]?.name ?? '', kind).dirs.at(-1), kind]),
+  );
+  const names = [...dirs].flatMap(([dir = '', kind]) => selectFiles(dir, kind).leftOut);
+  if (names.length === 0) return undefined;
+  const more = names.length > most ? ` and ${names.length - most} more (see \`halab shell --paths\`)` : '';
+  return (
+    `the hosts' configuration directories lack ${printableLine(names.slice(0, most).join(', '))}${more}.\n` +
+    `  They hold up to ${COPY_LIMIT.entries} readable files and ${COPY_LIMIT.mebibytes} MiB, and no file above ${LIMITS.fileBytes.max / 2 ** 20} MiB.`
+  );
 }

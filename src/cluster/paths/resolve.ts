@@ -14,11 +14,13 @@ export interface PathContext {
   /** The paths were given to ssh or scp. */
   readonly isRemote: boolean;
   readonly env: NodeJS.ProcessEnv;
+  /** Is told if a file will be written to the lab at a path outside the table. */
+  readonly notice?: (text: string) => void;
 }
 
 /** For each path or pattern, at least one path on this machine. Throws LabError `SHELL_FAILED`. */
 export function resolvePaths(
-  { dir, host, isRemote, env }: PathContext,
+  { dir, host, isRemote, env, notice }: PathContext,
   access: Access,
   paths: readonly string[],
 ): readonly (readonly [string, ...string[]])[] {
@@ -43,6 +45,7 @@ export function resolvePaths(
     throw new LabError('SHELL_FAILED', `cannot resolve paths on ${host}: ${error?.message ?? stderr.trim()}`, {
       remedy: '`halab shell --paths` shows whether the lab still opens.',
     });
+  if (stderr.startsWith('halab: ')) notice?.(stderr.trim());
   return stdout
     .split('\0\0')
     .slice(0, -1)

@@ -5,6 +5,7 @@
  */
 import { basename, delimiter, dirname, join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
+import { citingOriginals } from '../plan/copy-places.js';
 import { installationsOn } from './installations.js';
 import type { Lab } from '../plan/plan.js';
 import { hostSetup, packageRoot } from '../../config/package-root.js';
@@ -13,7 +14,7 @@ import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
-import { hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
+import { EXIT_COMMANDS, hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
 import {
   CONF_KINDS,
   confCopyDir,
@@ -80,7 +81,7 @@ export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, str
 function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<string, string> {
   return {
     ...installationsOn(lab, hostName, commandsDir),
-    PATH: [...new Set([commandsDir, ...pathBetweenHosts(env).split(delimiter)])].join(delimiter),
+    PATH: [...new Set([commandsDir, ...pathBetweenHosts(env, lab.dir).split(delimiter)])].join(delimiter),
     HOSTNAME: hostName,
     ...noProxyVariables(lab.plan, env),
   };
@@ -88,7 +89,8 @@ function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<
 
 /** For a shell on a host of the lab, and for its commands: what Hadoop's scripts and ours look at. */
 export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv {
-  const { HALAB_ID: _id, HALAB_EVENTS: _events, ...rest } = envOf(lab);
+  // In POSIX mode, bash would read no BASH_ENV.
+  const { HALAB_ID: _id, HALAB_EVENTS: _events, POSIXLY_CORRECT: _posix, ...rest } = envOf(lab);
   const { config, clientKeytab: keytab, shellCache: ticketCache } = kerberosFiles(lab.dir);
   const { HALAB_REMOTE: remote, ...onHost } = hostEnvironment(lab, hostName);
   const { PATH = '', ...commands } = commandsOn(lab, hostName, rest);
@@ -105,6 +107,8 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
     PATH: PATH.split(delimiter).toSpliced(1, 0, links).join(delimiter),
     HALAB_COMMANDS: links,
     HALAB_SCRIPTS: hostScriptsDir,
+    HALAB_NODE: process.execPath,
+    HALAB_EXIT_COMMANDS: EXIT_COMMANDS.join(' '),
     HALAB_PROCESS_COMMANDS: PROCESS_COMMANDS.join(' '),
     ...(lab.plan.kerberos && kerberosEnvironment({ config, keytab, ticketCache }, rest)),
   };
@@ -113,6 +117,7 @@ export function shellEnvironment(lab: Lab, hostName: string): NodeJS.ProcessEnv 
     ...own,
     HALAB_REMOTE: remote,
     HALAB_CLIENT_STEP: '',
+    HALAB_SHELL_SINCE: String(Date.now()),
     HALAB_RESTORE: restoreCommand(own),
     BASH_ENV: hostSetup,
     // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
@@ -157,8 +162,10 @@ export function confPlace({ dir, plan }: Lab, hostName: string, kind: ConfKind):
 export function followedOn(lab: Lab, hostName: string, kind: ConfKind): Followed {
   const [zooFile, dir] = [zooFileOf(lab, hostName), hadoopDirOf(lab, hostName)];
   if (kind === 'zookeeper') return { dirs: [dirname(zooFile)], names: [basename(zooFile)] };
-  // The lab writes only the site files.
-  return { dirs: dir === lab.plan.hadoopDir ? [dir] : [dir, lab.plan.hadoopDir], names: [] };
+  // The directories that the lab writes have only a part of the user's files.
+  const { source, hadoopDir } = lab.plan;
+  const others = new Set([hadoopDir, citingOriginals(source)(hadoopDir)].filter((each) => each !== dir));
+  return { dirs: [dir, ...others], names: [] };
 }
 
 /** Creates or updates the copies in both of a host's configuration directories. */

@@ -1,15 +1,17 @@
 /**
  * What pages and scripts call by its whole path, in a shell on a lab's host: `$HADOOP_HOME/bin/hdfs`,
- * `sbin/start-dfs.sh`, `$ZOOKEEPER_HOME/bin/zkCli.sh`. Links to what the lab has in their place. And the
+ * `sbin/start-dfs.sh`, `$ZOOKEEPER_HOME/bin/zkCli.sh`. Launchers of what the lab has in their place. And the
  * names of the hosts, for curl: no other program of the machine knows them.
  */
 import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { orElse } from '../../base/or-else.js';
 import { envOf, hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../plan/plan.js';
 import { namesOf, portsByName, SHARED_ADDRESS, sharesAddress } from '../plan/shared-address.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
+import { writeLaunchers } from './launchers.js';
 
 const ZOOKEEPER_PID_FILE = 'zookeeper_server.pid';
 
@@ -18,7 +20,8 @@ export function installationsOn(lab: Lab, hostName: string, bin: string) {
   const home = hostHome(lab.dir, hostOf(lab.plan, hostName).name);
   const hadoop = join(home, 'hadoop');
   const zookeeper = join(home, 'zookeeper');
-  linkTo(bin, join(hadoop, 'bin'), join(hadoop, 'sbin'), join(zookeeper, 'bin'));
+  for (const directory of [join(hadoop, 'bin'), join(hadoop, 'sbin'), join(zookeeper, 'bin')])
+    writeLaunchers(lab.dir, directory, bin);
   for (const logs of [join(hadoop, 'logs'), join(zookeeper, 'logs')]) mkdirSync(logs, { recursive: true });
   const curlFile = join(home, '.curlrc');
   const curlText = curlSettings(lab, hostName);
@@ -32,6 +35,7 @@ export function installationsOn(lab: Lab, hostName: string, bin: string) {
     HADOOP_PID_DIR: join(hadoop, 'pids'),
     ZOOPIDFILE: join(zookeeper, ZOOKEEPER_PID_FILE),
     CURL_HOME: home,
+    HALAB_BIN: bin,
   };
 }
 
@@ -68,22 +72,11 @@ export function nameLog(lab: Lab, role: PlannedRole): void {
   }
 }
 
-function linkTo(target: string, ...links: readonly string[]): void {
-  for (const link of links) {
-    try {
-      if (readlinkSync(link) === target) continue;
-    } catch {
-      // There is none yet.
-    }
-    mkdirSync(dirname(link), { recursive: true });
-    rmSync(link, { force: true });
-    try {
-      symlinkSync(target, link);
-    } catch (error) {
-      // Another shell was faster.
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    }
-  }
+function linkTo(target: string, link: string): void {
+  if (orElse(() => readlinkSync(link), undefined) === target) return;
+  mkdirSync(dirname(link), { recursive: true });
+  rmSync(link, { force: true });
+  symlinkSync(target, link);
 }
 
 /**

@@ -1,22 +1,13 @@
 /** A lab's event files: one for each role, and `lab` for the supervisor's own events (launched, killed, paused). */
-import { appendFileSync } from 'node:fs';
 import { widened } from '../../base/event-json.js';
 import type { LabEvent, StampedEvent } from '../../base/events.js';
 import { summarizedEvents } from '../../host/live/event-summary.js';
 import { LineTail } from '../../host/live/line-tail.js';
 import { rotateIfFull } from '../../host/live/rotation.js';
 import { storedSummary, summarize } from '../../host/live/summary.js';
-import type { Lab } from '../plan/plan.js';
 import { eventsFile } from '../state/state-dir.js';
 
-/** A full disk loses the event. `role` is set for an event that the lab reports in place of a role. */
-export function writeLabEvent(lab: Lab, event: LabEvent, role = 'lab'): void {
-  try {
-    appendFileSync(eventsFile(lab.dir, 'lab'), `${JSON.stringify({ wallMs: Date.now(), role, ...event })}\n`);
-  } catch {
-    // What was done is done; who did it says so.
-  }
-}
+export { writeLabEvent } from '../state/write-event.js';
 
 /** One line as an event; undefined for anything else. */
 export function parseEvent(line: string): StampedEvent | undefined {

@@ -2,6 +2,7 @@
 import { accessSync, closeSync, constants, existsSync, openSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { packageRoot } from '../../config/package-root.js';
+import { permits, readScriptChoice } from '../state/script-choice.js';
 import { isSystemLinksDir } from './system-links.js';
 
 /** lab/hosts-bin: commands between the hosts of a lab. */
@@ -9,11 +10,15 @@ export const hostsCommandsDir = join(packageRoot, 'lab', 'hosts-bin');
 
 /**
  * The PATH of a shell and of what fences: the lab's `ssh` stands in it before the machine's. Only an `ssh` that
- * somebody wrote to rehearse with comes before the lab's: the first one in the PATH, if it is a script.
+ * somebody wrote to rehearse with comes before the lab's: the first one in the PATH, if it is a script. It may also wrap
+ * the real ssh, so in a lab it needs the user's explicit consent.
  */
-export function pathBetweenHosts(env: NodeJS.ProcessEnv = process.env): string {
+export function pathBetweenHosts(env: NodeJS.ProcessEnv = process.env, labDir = env.HALAB_DIR): string {
   const path = machinePath(env);
-  const own = ownSsh(env);
+  const script = ownSsh(env);
+  const choice = script && labDir ? readScriptChoice(labDir) : undefined;
+  const isAllowed = choice?.decidedBy !== 'default' && permits(choice, { kind: 'fence', command: script ?? '' });
+  const own = !labDir || isAllowed ? script : undefined;
   path.splice(path.findIndex((entry) => join(entry, 'ssh') === own) + 1, 0, hostsCommandsDir);
   return path.join(delimiter);
 }

@@ -18,8 +18,13 @@ export const PROCESS_COMMANDS = ['fuser', 'killall', 'lsof', 'netstat', 'pgrep',
 export type ProcessCommand = (typeof PROCESS_COMMANDS)[number];
 
 /** These get a link wherever they are installed. */
-const WRAPPED = ['kubectl', 'rsync', 'scp'];
-const SUBSTITUTED = [...PROCESS_COMMANDS, 'docker', 'docker-compose', 'podman', 'su', 'sudo'];
+const WRAPPED = ['rsync', 'scp'];
+const ENGINES = ['docker', 'docker-compose', 'nerdctl', 'podman', 'podman-compose'];
+const REMOTE_CLIENTS = ['autossh', 'kubectl', 'rsh', 'sftp', 'slogin', 'ssh-keyscan'];
+const SUBSTITUTED = [...PROCESS_COMMANDS, ...ENGINES, ...REMOTE_CLIENTS, 'su', 'sudo'];
+
+/** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */
+export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, ...REMOTE_CLIENTS];
 
 const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 

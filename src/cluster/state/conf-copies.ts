@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { orElse } from '../../base/or-else.js';
-import { confNamesIn, contentOf } from './conf-files.js';
+import { confNamesIn, contentOf, selectFiles } from './conf-files.js';
 import { underShortLock } from './short-lock.js';
 import { confCopyDir, confRecordFile, hostHome, type ConfPlace } from './state-dir.js';
 import { readStateFile, writeStateFile } from './state-file.js';
@@ -55,7 +55,7 @@ function linkBefore(place: ConfPlace, name = ''): string | undefined {
 
 function survey(place: ConfPlace, { followed, digests }: CopyRecord): readonly Surveyed[] {
   const copies = confCopyDir(place);
-  const offered = [...followed.names, ...followed.dirs.flatMap((dir) => confNamesIn(dir, place.kind))];
+  const offered = [...followed.names, ...followed.dirs.flatMap((dir) => selectFiles(dir, place.kind).names)];
   const names = new Set([...offered, ...Object.keys(digests), ...confNamesIn(copies, place.kind)]);
   return [...names].sort().map((name): Surveyed => {
     const [original] = followed.dirs.flatMap((dir) => {
@@ -107,11 +107,13 @@ function copyFiles(place: ConfPlace, followed: Followed): void {
   const copies = confCopyDir(place);
   // Releases up to 0.6 had a link to the user's directory here.
   if (record === undefined && linkBefore(place) === copies) rmSync(copies);
-  if (record === undefined && linkBefore(place) === undefined) mkdirSync(copies, { recursive: true });
+  if (record === undefined && linkBefore(place) === undefined)
+    mkdirSync(copies, { recursive: true, mode: orElse(() => statSync(followed.dirs.at(-1) ?? '').mode, 0) | 0o700 });
   const digests = { ...record?.digests };
   try {
     for (const file of survey(place, { followed, digests })) {
-      if (file.state === 'outdated') copyFile(place, file);
+      // The host may have a file in the place of a directory.
+      if (file.state === 'outdated' && !orElse(() => copyFile(place, file), false)) continue;
       if (file.state !== 'own') digests[file.name] = digestOf(file.original?.content);
     }
   } finally {
@@ -120,12 +122,14 @@ function copyFiles(place: ConfPlace, followed: Followed): void {
 }
 
 /** A rename shows readers a complete file, and cannot write through a hard link. */
-function copyFile(place: ConfPlace, { name, original }: Surveyed): void {
+function copyFile(place: ConfPlace, { name, original }: Surveyed): true {
   const path = join(confCopyDir(place), name);
   const scratch = `${confRecordFile(place)}.copy`;
   rmSync(original === undefined ? path : scratch, { force: true });
-  if (original === undefined) return;
+  if (original === undefined) return true;
   writeFileSync(scratch, original.content, { mode: (statSync(original.path).mode & 0o777) | 0o600 });
-  mkdirSync(dirname(path), { recursive: true });
+  // A directory of keys may be all that protects them.
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   renameSync(scratch, path);
+  return true;
 }

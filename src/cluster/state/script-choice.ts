@@ -2,6 +2,7 @@
 import { isatty } from 'node:tty';
 import { printableLine } from '../../base/printable.js';
 import { RUN_SCRIPTS, type ScriptMode, type ScriptPolicy, type UserScript } from '../../base/user-script.js';
+import { recordOutside } from './outside-record.js';
 import { readStateFile, writeStateFile } from './state-file.js';
 import { scriptsFile } from './state-dir.js';
 
@@ -23,6 +24,7 @@ const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
   fence: 'fence command',
   topology: 'topology script',
   ssh: 'remote command',
+  cluster: 'command for your real cluster:',
 };
 
 /** One line that names the script and where it comes from. */
@@ -63,10 +65,10 @@ export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => v
   const dir = env.HALAB_DIR;
   if (dir === undefined || dir === '') return RUN_SCRIPTS;
   const isRole = env.HALAB_ID !== undefined;
-  return (script) => {
+  const allows: ScriptPolicy = (script) => {
     const choice = readScriptChoice(dir);
     if (permits(choice, script)) return true;
-    const isUnattended = isRole ? env[UNATTENDED] === '1' : !hasTerminal();
+    const isUnattended = isRole ? env[UNATTENDED] === '1' : !hasTerminal() && !env.HALAB_ASK;
     if (choice?.mode !== 'stub' && isUnattended) {
       warn(`Running ${scriptText(script)} on this machine. Use \`halab up --scripts stub\` to prevent this.`);
       return true;
@@ -75,5 +77,10 @@ export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => v
     if (isRole || script.kind !== 'env-file' || choice?.mode !== 'stub')
       warn(`Stubbed ${scriptText(script)}: it was not run. Use \`halab up --scripts run\` to run it.`);
     return false;
+  };
+  return (script) => {
+    const runs = allows(script);
+    if (script.kind !== 'env-file') recordOutside(dir, scriptText(script), runs ? 'ran' : 'stubbed');
+    return runs;
   };
 }

@@ -32,6 +32,7 @@ const ONE_COMMAND_MS = 200;
 const MERGE_REPEATS_MS = 30_000;
 
 const MAJOR = new Set<LabEvent['type']>([
+  'OutsideCommand',
   'RoleKilled',
   'RolePaused',
   'RoleResumed',

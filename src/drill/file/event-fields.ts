@@ -14,6 +14,7 @@ export const EVENT_FIELDS: { readonly [T in Names]: readonly FieldsOf<T>[] } = {
   RoleLaunched: ['target', 'pid'],
   RoleGone: ['target', 'pid'],
   StorageCorrupted: ['target', 'file'],
+  OutsideCommand: ['command', 'outcome'],
   LookingStarted: ['round'],
   LeaderElected: ['leader', 'round', 'zxid'],
   EpochAccepted: ['epoch'],

@@ -35,6 +35,7 @@ export interface RoundResult {
   readonly unknownPhases?: Failover['unknownPhases'];
   /** Present if a user's command replaced the kill. */
   readonly command?: TestedCommand;
+  readonly outside?: RunResult['outside'];
 }
 
 export interface Spread {

@@ -177,6 +177,7 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, superviso
     manual: supervisor.hasPromoted,
     ...(run.notChecked && { notChecked: run.notChecked }),
     ...(failover?.unknownPhases && { unknownPhases: failover.unknownPhases }),
+    ...(run.outside && { outside: run.outside }),
     ...(run.command && { command: run.command }),
   };
 }

@@ -3,6 +3,7 @@ import { durationText } from '../../base/duration.js';
 import { table } from '../../base/table.js';
 import { effectText } from '../../report/command.js';
 import { isUninterrupted, lostCount, notCheckedItems, outageText, STILL_OPEN } from '../../report/outcome.js';
+import { outsideLines } from '../../report/outside.js';
 import { addPhaseBars } from '../../report/phase-bars.js';
 import { TextPage, type TextStyle } from '../../report/text-page.js';
 import { addHeadline, plainReport } from '../../report/text.js';
@@ -52,6 +53,7 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
   page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
   for (const [index, { run }] of rounds.entries())
     if (run.command !== undefined) page.paragraph(`Round ${index + 1}: `, `the command ${effectText(run.command)}`);
+  for (const line of outsideLines(rounds.flatMap(({ run }) => run.outside ?? []))) page.paragraph('', line);
   for (const { text, reason } of notCheckedItems(middle.run, true))
     page.paragraph('not checked: ', `${text} (${reason})`);
   const detailed = rounds.filter(({ result }) => verbose || !result.passed);

@@ -12,6 +12,7 @@ import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { Violation } from '../../checks/check.js';
+import { outsideIn } from '../../report/outside.js';
 import type { Drill } from '../file/drill.js';
 import { replayOf } from '../file/replay.js';
 import type { ExpectationResult, NotChecked, RunResult, StepResult } from '../../report/result.js';
@@ -399,6 +400,7 @@ class DrillRun {
       steps.unexpected.length > 0;
     const verdict = this.#error !== undefined ? 'broken' : failed ? 'failed' : 'passed';
     const notChecked = [...expectations.notChecked, ...uncheckedInvariants(map), ...this.#notChecked];
+    const outside = outsideIn(this.#story.events);
     const replay = replayOf(this.#drill, steps.drawn, this.#options.meta.seed);
     return {
       ...this.#options.meta,
@@ -411,6 +413,7 @@ class DrillRun {
       expectations: results,
       violations,
       ...((reliesOnLogs(map) || notChecked.length > 0) && { notChecked }),
+      ...(outside.length > 0 && { outside }),
       ...(replay !== undefined && { replay }),
       failovers,
       client,

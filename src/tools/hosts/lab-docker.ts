@@ -2,14 +2,15 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
-import { whereAmI, type Here } from '../../cluster/here.js';
+import type { Here } from '../../cluster/here.js';
 import { stopRoles } from '../../cluster/launch.js';
 import { underLabLock } from '../../cluster/process/lab-lock.js';
 import { rolesToRun, type PlannedHost } from '../../cluster/plan/plan.js';
 import { commandsDir } from '../../cluster/process/environment.js';
 import { notice, print, report } from '../shared/terminal.js';
 import { dockerRequest, type HostAction } from './docker-request.js';
-import { hostCalled, realCommand } from './lab-ssh.js';
+import { leaveLab, refuseExit, requireLab } from './lab-exit.js';
+import { hostCalled } from './lab-ssh.js';
 import { lineOrInput, runOnHost } from './remote-line.js';
 
 /** lab/hosts-bin calls this with the program's name in front. */
@@ -18,19 +19,17 @@ export async function main([program = 'docker', ...argv]: readonly string[]): Pr
 }
 
 async function docker(program: string, argv: readonly string[]): Promise<number> {
-  const here = whereAmI();
-  if (here === undefined) return realCommand(program, argv);
+  const here = requireLab();
   const hostOf = (name: string): PlannedHost | undefined =>
     /^(localhost|[\d.]*)$/.test(name) ? undefined : hostCalled(here, name);
   const request = dockerRequest(program, argv, (name) => hostOf(name) !== undefined);
-  const refuse = (reason: string): number => {
-    notice(`${program}: refused, because ${reason}`);
-    notice("  exec, stop, kill, start, restart, pause and unpause take a lab host's name.");
-    return 1;
-  };
+  const advice = "exec, stop, kill, start, restart, pause and unpause take a lab host's name.";
+  const refuse = (reason: string): number => refuseExit(here.lab.dir, { program, argv }, reason, advice);
   switch (request.type) {
     case 'machine':
-      return process.env.HALAB_REMOTE ? refuse('it could affect your own machine') : realCommand(program, argv);
+      return process.env.HALAB_REMOTE
+        ? refuse('it could affect your own machine')
+        : leaveLab(here.lab, { program, argv });
     case 'refused':
       return refuse(request.reason);
     case 'exec': {

@@ -1,16 +1,16 @@
 /**
  * What `scp` and `rsync` do between the hosts of a lab. Every file that they write is resolved on the receiving host,
- * so neither a parent directory nor a link leads a copy elsewhere. A copy with any other host is left to the machine's
- * own program.
+ * so neither a parent directory nor a link leads a copy elsewhere. A copy with any other host is left to lab-exit.ts.
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { orElse } from '../../base/or-else.js';
-import { whereAmI, type Here } from '../../cluster/here.js';
+import type { Here } from '../../cluster/here.js';
 import { resolvePaths, type Access, type PathContext } from '../../cluster/paths/resolve.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
-import { hostCalled, realCommand } from './lab-ssh.js';
+import { leaveLab, requireLab, runOnMachine } from './lab-exit.js';
+import { hostCalled } from './lab-ssh.js';
 import { notice, report } from '../shared/terminal.js';
 
 type Program = 'rsync' | 'scp';
@@ -41,6 +41,7 @@ interface Place {
 }
 
 const REMOTE = /^(?:[^@/:]*@)?([^/:]+):(.*)$/s;
+const DESTINATION = /^(?:\w+:\/\/)?(?:[^@/:]*@)?(\[.+\]|[^/:]+)/;
 
 /** Undefined for a host that is none of the lab's. */
 function placeOf(here: Here, word: string): Place | undefined {
@@ -59,10 +60,11 @@ function placeOf(here: Here, word: string): Place | undefined {
 
 async function copy(command: Program, argv: readonly string[]): Promise<number> {
   const words = argv.filter((word, at) => !word.startsWith('-') && !WITH_VALUE[command].test(argv[at - 1] ?? ''));
-  const here = whereAmI();
-  const places = words.map((word) => here && placeOf(here, word));
-  const outside = words.flatMap((word, at) => (places[at] === undefined ? (REMOTE.exec(word)?.[1] ?? []) : []));
-  if (!words.some((word) => REMOTE.test(word)) || outside.length > 0) return realCommand(command, argv, outside);
+  const here = requireLab();
+  const places = words.map((word) => placeOf(here, word));
+  const outside = words.flatMap((word, at) => (places[at] === undefined ? (DESTINATION.exec(word)?.[1] ?? word) : []));
+  if (outside.length > 0) return leaveLab(here.lab, { program: command, argv, destinations: outside });
+  if (!words.some((word) => REMOTE.test(word))) return runOnMachine({ program: command, argv });
   if (command === 'rsync' && argv.some((option) => /^(-\w*n\w*|--dry-run)$/.test(option))) return 0;
   for (const option of argv) if (IGNORED.test(option)) notice(`${command}: ${option} is ignored between a lab's hosts`);
   const to = places.pop()!;
@@ -110,7 +112,7 @@ function entriesOf(path: string, above: readonly string[] = []): readonly string
 function copyTree(source: string, to: Place, name: string): void {
   const entries = entriesOf(source);
   const paths = entries.map((entry) => [to.path, name, entry].filter(Boolean).join('/'));
-  for (const [at, [target]] of resolvePaths(to.context, 'store', paths).entries()) {
+  for (const [at, [target]] of resolvePaths({ ...to.context, notice }, 'store', paths).entries()) {
     const from = join(source, entries[at]!);
     // The directories that a page has made on each host are not there before a role needs them.
     mkdirSync(isDirectory(from) ? target : dirname(target), { recursive: true });

@@ -1,39 +1,30 @@
 /**
  * What `ssh HOST COMMAND` does between the hosts of a lab, which have no sshd. Keys are not looked at; any other host
- * is left to the real ssh. A line is run as `halab shell HOST -c` runs it, so that scripts with a loop over all hosts
+ * is left to lab-exit.ts. A line is run as `halab shell HOST -c` runs it, so that scripts with a loop over all hosts
  * do what they do on the cluster they come from, save for what would be done to this machine. So does sshfence: a real
  * `fuser -k` would kill the NameNodes of all hosts, which share a port, so the two commands of SshFenceByTcpPort are
  * done to the lab's own processes. To a fencing method a host whose roles were all killed or paused is one that does
  * not answer; who types may go there and start them. One that a fault keeps from here lets ssh wait for its time-out.
  */
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../../base/errors.js';
 import { holdsOn, isUnresolved, type Place } from '../../base/fault-policy.js';
 import { isAddress } from '../../base/host-port.js';
 import { reachOf } from '../../base/reachability.js';
-import { shellWord } from '../../base/shell-word.js';
-import type { UserScript } from '../../base/user-script.js';
 import { accepts } from '../../cluster/plan/addresses.js';
-import { machinePath } from '../../cluster/sandbox/ssh-path.js';
 import { readFaults } from '../../cluster/faults/faults.js';
-import { whereAmI, type Here } from '../../cluster/here.js';
+import type { Here } from '../../cluster/here.js';
 import type { Lab } from '../../cluster/lab.js';
 import { writeLabEvent } from '../../cluster/process/lab-events.js';
 import { listensOn, portsByName } from '../../cluster/plan/shared-address.js';
 import { readPidFile } from '../../cluster/process/pid-file.js';
 import { hostsTable, type PlannedHost } from '../../cluster/plan/plan.js';
-import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
-import { decide } from '../../cluster/script-review.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
+import { leaveLab, requireLab } from './lab-exit.js';
 import { lineOrInput, runOnHost } from './remote-line.js';
-import { consentOf } from '../shared/script-consent.js';
 import { notice, print, report } from '../shared/terminal.js';
 
 const SSH_FAILED = 255;
-const NO_SUCH_COMMAND = 127;
 
 export async function main(argv: readonly string[]): Promise<void> {
   try {
@@ -46,17 +37,17 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 async function ssh(argv: readonly string[]): Promise<number> {
   const { name, command } = wordsOf(argv);
-  const here = whereAmI();
+  const here = requireLab();
   const kill = /\bfuser -v -k -n tcp (\d+)$/.exec(command);
   const look = /^nc -z \S+ (\d+)$/.exec(command);
   const asked = Number((kill ?? look)?.[1]);
   // Apache's ZKFC knows a host that shares its address only by that address and the port.
-  const host = here && (ownerOf(here.lab, name, asked) ?? hostCalled(here, name));
-  if (here !== undefined && host === undefined && process.env['HALAB_SSHFENCE'] !== undefined) {
+  const host = ownerOf(here.lab, name, asked) ?? hostCalled(here, name);
+  if (host === undefined && process.env['HALAB_SSHFENCE'] !== undefined) {
     notice(`ssh: ${name} is not a host of this lab, so sshfence does not connect to it`);
     return SSH_FAILED;
   }
-  if (here === undefined || host === undefined) return realCommand('ssh', argv, [name]);
+  if (host === undefined) return leaveLab(here.lab, { program: 'ssh', argv, destinations: [name] });
   const { lab } = here;
   const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
   if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
@@ -93,7 +84,7 @@ export function hostCalled({ lab: { plan }, host: own }: Here, name: string): Pl
 }
 
 /** Letters of options that take a value. */
-const WITH_VALUE = /^-[BbcDEeFIiJLlmOoPpQRSWw]$/;
+const WITH_VALUE = /^-[46AaCfGgKkMNnqsTtVvXxYy]*[BbcDEeFIiJLlmOoPpQRSWw]$/;
 
 function wordsOf(argv: readonly string[]): { readonly name: string; readonly command: string } {
   let at = 0;
@@ -148,44 +139,4 @@ async function killListener(lab: Lab, host: PlannedHost, port: number): Promise<
     killed = 0;
   }
   return killed;
-}
-
-/** Whether the lab's decision about scripts lets `command` reach these hosts outside the lab. */
-async function mayLeave(dir: string, command: string, hosts: readonly string[]): Promise<boolean> {
-  const scripts = hosts.map((host): UserScript => ({ kind: 'ssh', command: `${command} ${host}` }));
-  const stored = readScriptChoice(dir);
-  const choice = await decide(stored, scripts, consentOf());
-  if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
-  return scripts.every((script) => permits(choice, script));
-}
-
-/** Of this machine, for what is none of the lab's. `outside`: the hosts that it would reach. */
-export async function realCommand(
-  name: string,
-  argv: readonly string[],
-  outside: readonly string[] = [],
-): Promise<number> {
-  const dir = whereAmI()?.lab.dir;
-  if (
-    dir !== undefined &&
-    !(await mayLeave(
-      dir,
-      name,
-      outside.filter((host) => host !== ''),
-    ))
-  ) {
-    notice(`${name}: stubbed, not run: ${[name, ...argv].map(shellWord).join(' ')}`);
-    return 0;
-  }
-  const path = machinePath(process.env).join(delimiter);
-  const { execa } = await import('execa');
-  // In a lab's shell, the wrapper applies the host's table to the local paths of a copy.
-  const wrapper = join(process.env['HALAB_COMMANDS'] ?? '/dev/null', name);
-  const file = (name === 'scp' || name === 'rsync') && existsSync(wrapper) ? wrapper : name;
-  const ended = await execa(file, argv, { env: { PATH: path }, stdio: 'inherit', reject: false });
-  if (ended.exitCode === undefined && ended.signal === undefined) {
-    notice(`${name}: ${messageOf(ended.cause)}`);
-    return ended.code === 'ENOENT' ? NO_SUCH_COMMAND : SSH_FAILED;
-  }
-  return ended.exitCode ?? SSH_FAILED;
 }

@@ -1,9 +1,10 @@
 /** Runs a command line that `ssh` or `docker exec` sends to a host of the lab. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import type { Here } from '../../cluster/here.js';
 import { resolvePaths } from '../../cluster/paths/resolve.js';
 import type { PlannedHost } from '../../cluster/plan/plan.js';
-import { hostHome, hostRoot } from '../../cluster/state/state-dir.js';
+import { hostHome, hostPath, hostRoot } from '../../cluster/state/state-dir.js';
 import { notice } from '../shared/terminal.js';
 import { shell } from './shell.js';
 
@@ -36,7 +37,14 @@ export function lineOrInput(command: string): string {
 /** Resolves with its exit code. An empty line opens an interactive shell. */
 export async function runOnHost(program: string, here: Here, { name }: PlannedHost, line: string): Promise<number> {
   const { dir } = here.lab;
-  if (line === '') return shell(name, [], { dir });
+  if (line === '') {
+    // This is where `scp FILE HOST:` puts a file.
+    const home = hostPath(dir, name, homedir());
+    mkdirSync(home, { recursive: true });
+    process.chdir(home);
+    notice(`${program}: this directory and the storage are ${name}'s. Other paths, even ~, are your machine's.`);
+    return shell(name, [], { dir, isLogin: true });
+  }
   const command = withPathsOf(name, here, line);
   const context = { dir, host: name, isRemote: true, env: process.env };
   const locate = (path: string): string => resolvePaths(context, 'read', [path])[0]?.[0] ?? path;

@@ -13,9 +13,10 @@ import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Profile } from '../../config/profile.js';
 import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../shared/place-options.js';
+import { terminalEnvironment } from '../shared/question.js';
 import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
-import { machineDataWarning, pathsText } from '../../cluster/paths/report.js';
+import { leftOutWarning, machineDataWarning, pathsText } from '../../cluster/paths/report.js';
 
 export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly command?: string;
@@ -28,6 +29,8 @@ export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly isHostOptional?: boolean;
   /** The command comes by ssh, so it changes no file outside the host (lab/host/paths.bash). */
   readonly isRemote?: boolean;
+  /** It is a login by ssh, whose user expects another disk, so even a plain rm uses the trash. */
+  readonly isLogin?: boolean;
 }
 
 /** Resolves with the shell's (or the command's) exit code. */
@@ -45,10 +48,19 @@ export async function shell(
   const command = isCommand ? [first, ...rest] : rest;
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
   if (options.paths && paths) print(pathsText(lab.dir, host.name, paths));
-  const warning = options.isRemote ? undefined : paths && machineDataWarning(paths);
-  if (warning !== undefined) notice(`halab: warning: ${warning}`);
+  if (!options.isRemote)
+    for (const warning of [
+      paths && machineDataWarning(paths),
+      leftOutWarning(lab, options.paths ? Infinity : undefined),
+    ])
+      if (warning !== undefined) notice(`halab: warning: ${warning}`);
   if (options.paths) return 0;
-  const env = { ...shellEnvironment(lab, host.name), ...(options.isRemote && { HALAB_REMOTE: host.name }) };
+  const env = {
+    ...shellEnvironment(lab, host.name),
+    ...(options.isRemote && { HALAB_REMOTE: host.name }),
+    ...(options.isLogin && { HALAB_LOGIN: '1' }),
+    ...terminalEnvironment(),
+  };
   if (options.command !== undefined) return runIn('bash', ['-c', options.command], env);
   if (command.length > 0) {
     const [name = '', ...args] = command;
@@ -69,7 +81,9 @@ async function openFor(
   options: ShellOptions,
 ): Promise<Pick<OpenedLab, 'lab' | 'made' | 'warnings'> & Partial<OpenedLab>> {
   try {
-    return await openOrMakeLab(placeOf(options), { ...options, consent: consentOf(options) });
+    // A script is not interrupted with questions about the configuration.
+    const consent = options.isRemote && process.env.HALAB_ASK ? undefined : consentOf(options);
+    return await openOrMakeLab(placeOf(options), { ...options, consent });
   } catch (error) {
     if (!options.isRemote || !hasCode(error, 'OTHER_TOPOLOGY')) throw error;
     return { lab: openLab(placeOf(options)), made: false, warnings: [] };

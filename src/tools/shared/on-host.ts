@@ -1,10 +1,11 @@
 /** A local path that one of Apache's tools is given. In a lab's shell, the host's table decides what it means. */
 import { resolvePaths, type Access } from '../../cluster/paths/resolve.js';
+import { notice } from './terminal.js';
 
 export function onHost(path: string, access: Access = 'read', env: NodeJS.ProcessEnv = process.env): string {
   const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_SCRIPTS: scripts, HALAB_REMOTE: remote } = env;
   if (!dir || !host || !scripts || path === '' || path === '-') return path;
-  const [found = path, ...others] = resolvePaths({ dir, host, isRemote: !!remote, env }, access, [path]).flat();
+  const [found = path, ...others] = resolvePaths({ dir, host, isRemote: !!remote, env, notice }, access, [path]).flat();
   // A pattern with several matches is reported as missing, and not reduced to one of them.
   return others.length === 0 ? found : path;
 }

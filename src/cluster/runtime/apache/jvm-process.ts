@@ -1,6 +1,7 @@
 /** Starts the script that prepare.ts has written for a role, with a clean environment. */
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import { machinePath } from '../../sandbox/ssh-path.js';
 import { jvmDir, logFile } from '../../state/state-dir.js';
 import { roleEnvironment } from '../../process/environment.js';
 import { spawnDetached } from '../../process/spawn.js';
@@ -14,12 +15,13 @@ export const startScriptOf = (lab: Lab, { host, id }: PlannedRole): string =>
   join(jvmDir(lab.dir, host, id), START_SCRIPT);
 
 /** Everything else stays out, above all JAVA_TOOL_OPTIONS, CLASSPATH and the variables of a real installation. */
-const INHERITED = ['PATH', 'HOME', 'USER', 'LOGNAME', 'TZ', 'XDG_STATE_HOME', 'XDG_CACHE_HOME', 'HADOOP_USER_NAME'];
+const INHERITED = ['HOME', 'USER', 'LOGNAME', 'TZ', 'XDG_STATE_HOME', 'XDG_CACHE_HOME', 'HADOOP_USER_NAME'];
 
 function cleanEnvironment(lab: Lab): Record<string, string> {
   const env = envOf(lab);
   return {
     ...Object.fromEntries(INHERITED.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+    PATH: machinePath(env).join(delimiter),
     LC_ALL: JVM_LOCALE,
     MALLOC_ARENA_MAX: '2',
   };

@@ -1,0 +1,113 @@
+/** The one way in which ssh, scp, rsync, docker and their relatives reach the machine's program of that name. */
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { LabError, messageOf } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
+import type { UserScript } from '../../base/user-script.js';
+import { whereAmI, type Here } from '../../cluster/here.js';
+import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
+import type { Lab } from '../../cluster/plan/plan.js';
+import { machinePath } from '../../cluster/sandbox/ssh-path.js';
+import { decide, type Consent } from '../../cluster/script-review.js';
+import { labCommand } from '../../cluster/state/lab-command.js';
+import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
+import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
+import { consentOf } from '../shared/script-consent.js';
+import { notice, report } from '../shared/terminal.js';
+import { kubectlReads } from './kubectl-request.js';
+
+const NO_SUCH_COMMAND = 127;
+const FAILED = 255;
+
+/** These contact nothing, and profiles and prompts call them. */
+const LOCAL = /^(-[vV]|--version|--help|compose version|completion \w+|config current-context|context show)?$/;
+
+export interface Exit {
+  readonly program: string;
+  readonly argv: readonly string[];
+  /** The hosts that it would contact. Absent if halab does not read this program's arguments. */
+  readonly destinations?: readonly string[];
+}
+
+const lineOf = ({ program, argv }: Exit): string => [program, ...argv].map(shellWord).join(' ');
+
+/** For the programs that have no counterpart in a lab. lab/hosts-bin/sftp calls this with their name in front. */
+export async function main([program = '', ...argv]: readonly string[]): Promise<void> {
+  process.exitCode = await otherClient({ program, argv }).catch((error: unknown) => report(error, program));
+}
+
+async function otherClient(exit: Exit): Promise<number> {
+  const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_ID: role } = process.env;
+  if (exit.program !== 'kubectl') {
+    // Any operand may be the host.
+    const destinations = exit.argv.flatMap((word) => /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/.exec(word)?.[1] ?? []);
+    return leaveLab(requireLab().lab, { ...exit, destinations });
+  }
+  // A ZKFC's fence script may delete a pod, if the user allows that.
+  if (!dir || role || kubectlReads(exit.argv)) return leaveLab(requireLab().lab, exit);
+  const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
+  return refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
+}
+
+/** For a command that no decision allows. Returns its exit code. */
+export function refuseExit(dir: string, exit: Exit, reason: string, advice: string): number {
+  notice(`${exit.program}: refused, because ${reason}\n  ${advice}`);
+  recordOutside(dir, lineOf(exit), 'refused');
+  return 1;
+}
+
+/** Throws LabError `NO_LAB`, because nothing could be decided without it. */
+export function requireLab(): Here {
+  const here = whereAmI();
+  if (here !== undefined) return here;
+  throw new LabError('NO_LAB', "refused, because the PATH is a lab shell's, but HALAB_DIR or HALAB_HOST is not set", {
+    remedy: 'Pass on the variables that begin with HALAB_, or use another shell.',
+  });
+}
+
+/** An answer covers this program for these hosts, or else exactly this command line. */
+async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
+  const { namedHosts, wordsNamingHosts } = await import('../../cluster/named-hosts.js');
+  const { program, argv, destinations = [] } = exit;
+  const known = await namedHosts(lab).catch(unlessInvalid);
+  // A path in the lab has its host's name.
+  const words = argv.map((word) => word.replaceAll(`${lab.dir}/`, '\0').replace(/\0[^\s:,;]*/g, ''));
+  const named = known && wordsNamingHosts(known, words, destinations);
+  const kind = named?.length === 0 ? 'ssh' : 'cluster';
+  if (destinations.length === 0) return { kind, command: withoutSecrets(lineOf(exit)) };
+  return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
+}
+
+/** Obtains the decision, and records it for the reports. */
+async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
+  const script = await scriptOf(lab, exit);
+  const [stored, warnings] = [readScriptChoice(lab.dir), [] as string[]];
+  const choice = await decide(stored, [script], { ...consent, warn: (text) => warnings.push(text) });
+  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
+  const runs = permits(choice, script);
+  if (runs) warnings.forEach(consent.warn);
+  recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
+  return runs;
+}
+
+/** Resolves with the exit code, which is 0 for a stub. */
+export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
+  if (LOCAL.test(exit.argv.join(' ')) || (await mayLeave(lab, exit, consentOf()))) return runOnMachine(exit);
+  notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
+  notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
+  return 0;
+}
+
+/** Without a decision, so only for a command that stays on this machine. */
+export async function runOnMachine({ program, argv }: Exit): Promise<number> {
+  const { execa } = await import('execa');
+  // In a lab's shell, the wrapper applies the host's table to the local paths of a copy.
+  const wrapper = join(process.env.HALAB_COMMANDS ?? '/dev/null', program);
+  const file = (program === 'scp' || program === 'rsync') && existsSync(wrapper) ? wrapper : program;
+  // The program may be a script, which BASH_ENV would lead back here.
+  const env = { PATH: machinePath(process.env).join(delimiter), BASH_ENV: '' };
+  const ended = await execa(file, argv, { env, stdio: 'inherit', reject: false });
+  if (ended.exitCode !== undefined || ended.signal !== undefined) return ended.exitCode ?? FAILED;
+  notice(`${program}: ${messageOf(ended.cause)}`);
+  return ended.code === 'ENOENT' ? NO_SUCH_COMMAND : FAILED;
+}

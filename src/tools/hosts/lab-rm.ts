@@ -1,0 +1,96 @@
+/** `rm -r` in a lab shell. What the machine had before that shell began goes to the trash, and rm gets the rest. */
+import { spawnSync } from 'node:child_process';
+import { lstatSync, readdirSync, readSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { messageOf } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
+import { printableLine } from '../../base/printable.js';
+import { shellWord } from '../../base/shell-word.js';
+import { staysInside } from '../../cluster/directory/ownership.js';
+import { recordOutside } from '../../cluster/state/outside-record.js';
+import { notice, print } from '../shared/terminal.js';
+import { Trash } from './trash.js';
+
+/** lab/host/trash.bash calls this with the machine's rm in front. */
+export function main([file = '', ...argv]: readonly string[]): void {
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  const options = argv.slice(0, end).filter((word) => /^-./.test(word));
+  const operands = argv.filter((word, at) => at > end || (at < end && !options.includes(word)));
+  process.exitCode = remove(file, options, operands);
+}
+
+function remove(file: string, options: readonly string[], operands: readonly string[]): number {
+  const { HALAB_DIR: dir = '', HALAB_SHELL_SINCE: since } = process.env;
+  const rm = (words: readonly string[]): number =>
+    spawnSync(file, [...options, '--', ...words], { argv0: 'rm', stdio: 'inherit' }).status ?? 1;
+  const lastAt = (pattern: RegExp): number => flagsOf(options).findLastIndex((flag) => pattern.test(flag));
+  const isKept = (path: string): boolean =>
+    !staysInside(dir, dirname(path)) &&
+    (lastAt(/^(-[rR]|--r)/) >= 0 || !lstatSync(path).isDirectory()) &&
+    hasOlder(path, Number(since) || Infinity);
+  if (operands.some((word) => word.includes('\ufffd'))) {
+    notice('rm: refused, because a name is not valid UTF-8. Remove its directory, or use another shell.');
+    return 1;
+  }
+  // This covers --help and invalid options.
+  const trial = spawnSync(file, [...options, '-f'], { encoding: 'utf8' });
+  if (trial.status !== 0 || trial.stdout !== '') return rm([]);
+
+  const asks = lastAt(/^(-[iI]|--i\w*(=[^n].*)?)$/) > lastAt(/^--?f|^--i\w*=n/);
+  const [trash, moved, rest] = [new Trash(dir, process.env), new Map<string, string>(), [] as string[]];
+  let code = 0;
+  for (const word of operands) {
+    try {
+      const paths = removedBy(word);
+      if (!paths.some(isKept)) rest.push(word);
+      else if (!asks || confirms(word)) {
+        for (const path of paths) moved.set(path, trash.put(path));
+        if (lastAt(/^--?v/) >= 0) print(`removed '${word}'`);
+      }
+    } catch (error) {
+      notice(printableLine(`rm: cannot move '${word}' to the trash, so it is kept: ${messageOf(error)}`));
+      code = 1;
+    }
+  }
+  if (moved.size > 0) {
+    notice(`rm: ${movedText(moved)}`);
+    recordOutside(dir, `rm ${movedText(moved)}`, 'trashed');
+  }
+  return (rest.length > 0 ? rm(rest) : 0) || code;
+}
+
+const flagsOf = (options: readonly string[]): readonly string[] =>
+  options.flatMap((word) => (word.startsWith('--') ? word : [...word.slice(1)].map((letter) => `-${letter}`)));
+
+/** What rm would remove for this operand, without links and dots. It refuses `..`, and empties the target of `link/`. */
+function removedBy(word: string): readonly string[] {
+  if (/(^|\/)\.\.?\/*$/.test(word) || orElse(() => lstatSync(word), undefined) === undefined) return [];
+  const path = join(realpathSync.native(dirname(word)), basename(word));
+  const target = word.endsWith('/') ? realpathSync.native(path) : path;
+  if (target === '/') throw new Error('it is the root directory');
+  return target === path ? [path] : readdirSync(target).map((name) => join(target, name));
+}
+
+/** A copy that has kept its times may be the only one. What has no birth time or cannot be read counts as old too. */
+function hasOlder(path: string, sinceMs: number): boolean {
+  return orElse(() => {
+    const stats = lstatSync(path);
+    if (Math.min(stats.birthtimeMs, stats.mtimeMs) <= sinceMs + 1) return true;
+    return stats.isDirectory() && readdirSync(path).some((name) => hasOlder(join(path, name), sinceMs));
+  }, true);
+}
+
+function confirms(word: string): boolean {
+  process.stderr.write(printableLine(`rm: remove '${word}'? `));
+  const byte = Buffer.alloc(1);
+  let answer = '';
+  while (!answer.endsWith('\n') && readSync(0, byte) > 0) answer += byte.toString();
+  return /^y/i.test(answer);
+}
+
+function movedText(moved: ReadonlyMap<string, string>): string {
+  const [first = '', ...others] = moved.keys();
+  const places = new Set([...moved.values()].map((path) => shellWord(others.length === 0 ? path : dirname(path))));
+  const more = others.length === 0 ? '' : ` and ${others.length} more`;
+  return printableLine(`moved your machine's ${shellWord(first)}${more} to ${[...places].join(', ')}`);
+}
