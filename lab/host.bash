@@ -12,23 +12,21 @@ function _halab_load {
 }
 for _halab_name in paths machine scripts profiles; do _halab_load $_halab_name; done
 
-# Over ssh, scripts.bash starts a login shell with --noprofile, so that profiles.bash's rule can apply.
-if [[ -n ${HALAB_READS_PROFILES-} ]]; then
-  unset HALAB_READS_PROFILES
-  _halab_left=$HALAB_REMOTE HALAB_REMOTE=
-  [[ ! -r /etc/profile ]] || . /etc/profile
-  for _halab_name in ~/.bash_profile ~/.bash_login ~/.profile; do
-    [[ ! -r $_halab_name ]] || { . "$_halab_name"; break; }
-  done
-  HALAB_REMOTE=$_halab_left _halab_left=
-fi
-
 # A profile may select a real installation, whose stop-dfs.sh would stop a real cluster. Bash runs the RETURN trap after
 # each `source`.
 function _halab_restore {
   eval "${HALAB_RESTORE-}"
   [[ -z ${_halab_prompt-} ]] || PS1=$_halab_prompt
 }
+# Over ssh, scripts.bash leaves these to this file. In a function, their declarations would be local.
+if [[ -n ${HALAB_READS_PROFILES-} ]]; then
+  _halab_left=$HALAB_REMOTE HALAB_REMOTE= _halab_rest=.bashrc _halab_name=$HALAB_READS_PROFILES HALAB_READS_PROFILES=
+  [[ $_halab_name != *l* ]] || _halab_rest='.bash_profile .bash_login .profile'
+  [[ $_halab_name != *l* || ! -r /etc/profile ]] || . /etc/profile
+  for _halab_name in $_halab_rest; do [[ ! -r ~/$_halab_name ]] || { . ~/"$_halab_name"; break; }; done
+  HALAB_REMOTE=$_halab_left _halab_left=
+  _halab_restore
+fi
 trap '[[ -z $_halab_left ]] || _halab_follow_profile
   case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac' RETURN
 if shopt -q login_shell; then _halab_restore; fi

@@ -3,18 +3,18 @@
 # Sets _halab_words to the command that runs the host's script. On Red Hat systems, sh is bash too.
 function _halab_script_call {
   local -a _halab_found
-  local word is_login=
+  local kinds= rest=
   _halab_words=(bash)
-  for word; do
-    case $word in
-      --login) is_login=1 ;;
-      # These would read no profile, or no host.bash.
-      --* | -*[ip]*) is_login=; break ;;
-      -*l*) is_login=1 ;;
-      [!-]*) break ;;
-    esac
+  # Over ssh, host.bash reads the profiles of a login or interactive shell (profiles.bash).
+  while [[ -n ${HALAB_REMOTE-} && (${1-} == --login || ${1-} == -?* && $1 != -*[!ceilsuvx]*) ]]; do
+    [[ $1 == --login ]] && kinds+=l || kinds+=${1//[!il]/} rest+=${1//[-il]/}
+    shift
   done
-  [[ -z $is_login || -z ${HALAB_REMOTE-} ]] || _halab_words=(env HALAB_READS_PROFILES=1 bash --noprofile)
+  [[ -z $rest ]] || set -- "-$rest" ${1+"$@"}
+  case $kinds in
+    *i*) _halab_words=(env "HALAB_READS_PROFILES=$kinds" bash --rcfile "$HALAB_SCRIPTS/host.bash" -i) ;;
+    *l*) _halab_words=(env "HALAB_READS_PROFILES=$kinds" bash --noprofile -l) ;;
+  esac
   while [[ ${1-} == -* && $1 != -*[!eluvx]* ]]; do _halab_words+=("$1"); shift; done
   if [[ ${1:--} != -* ]] && _halab_read_table; then
     _halab_path read "$1"

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { hostsCommandsDir, pathBetweenHosts } from '../../src/cluster/process/environment.js';
+import { hostsCommandsDir, pathOfOwnSsh } from '../../src/cluster/sandbox/ssh-path.js';
 import { createLiveHost } from '../../src/host/live/index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'halab-path-'));
@@ -32,12 +32,12 @@ test.each([
   ['a script that may not be run', [unusable, binary], [hostsCommandsDir, unusable, binary]],
   ['a PATH that had it already', [hostsCommandsDir, empty], [hostsCommandsDir, empty]],
 ])('%s', (_name, before, after) => {
-  expect(pathBetweenHosts({ PATH: before.join(':') })).toBe(after.join(':'));
+  expect(pathOfOwnSsh({ PATH: before.join(':') })).toBe(after.join(':'));
 });
 
 test.each([1, 7, 127, 255])("an ssh of one's own that ends with %i is what is called", async (code) => {
   const own = directory(`own-${code}`, `#!/bin/sh\necho "rehearsed $1"\nexit ${code}\n`);
-  const host = createLiveHost({ id: 'zkfc', env: { PATH: pathBetweenHosts({ PATH: `${own}:/usr/bin:/bin` }) } });
+  const host = createLiveHost({ id: 'zkfc', env: { PATH: pathOfOwnSsh({ PATH: `${own}:/usr/bin:/bin` }) } });
   const lines: string[] = [];
   const ended = await host.exec.run({
     file: 'ssh',

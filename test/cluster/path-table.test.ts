@@ -2,10 +2,12 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { refreshPathTables } from '../../src/cluster/paths/table-file.js';
 import { pathTable } from '../../src/cluster/paths/table.js';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { packageRoot } from '../../src/config/package-root.js';
 import { machineDataWarning, pathsText } from '../../src/cluster/paths/report.js';
+import { labOnDisk } from './host-conf/fixture.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-table-'));
 const conf = join(dir, 'conf');
@@ -24,6 +26,8 @@ test.for([
   [{ 'dfs.namenode.edits.dir.hdfs-cluster.nn2': '/edits' }, {}, ['/edits']],
   [{ 'hadoop.tmp.dir': '/opt/data', 'dfs.namenode.name.dir': '/opt/data/name' }, {}, ['/opt/data']],
   [{ 'hadoop.tmp.dir': '/home/alice', 'dfs.namenode.name.dir': '/home/alice/name' }, {}, ['/home/alice/name']],
+  [{ 'dfs.namenode.shared.edits.dir': 'file:///nfs', 'fs.checkpoint.dir': '/copy' }, {}, ['/copy', '/nfs']],
+  [{ 'dfs.namenode.resource.checked.volumes': '/var', 'dfs.name.dir.restore': 'true' }, {}, []],
   [{}, { dataDir: '/zk', dataLogDir: '/zk-log' }, ['/zk', '/zk-log']],
 ])('storage of %j %j', async ([hadoop, zoo, expected]) => {
   expect((await tableOf(hadoop, zoo)).storage.filter((path) => !path.startsWith('/root/'))).toEqual(expected);
@@ -54,4 +58,13 @@ test('the warning needs data, also behind a link', () => {
   expect(machineDataWarning(table)).toBeUndefined();
   writeFileSync(join(disk, 'VERSION'), '');
   expect(machineDataWarning(table)).toContain(`data in ${link}.`);
+});
+
+test("the storage in a table of 0.7.0 is kept, and one terminal's home never becomes storage for another", async () => {
+  const { lab, conf: files } = await labOnDisk();
+  writeFileSync(join(lab.dir, 'homes/m3/paths.bash'), '# ["/old/nn"]\n_halab_storage=(/old/nn)\n');
+  const drafted = await draftPlan(files, { keys: { zoo: { dataDir: '/home/alice' } } });
+  await refreshPathTables({ ...lab, env: { HOME: '/home/alice' } }, drafted);
+  const { storage } = await refreshPathTables({ ...lab, env: { HOME: '/home/bob' } }, drafted);
+  expect(storage).toEqual(expect.arrayContaining(['/old/nn', '/home/alice/version-2']));
 });

@@ -60,6 +60,15 @@ const STEP = fc.oneof(
   },
 );
 
+const PROGRAM = oneOf('cat', 'ls -l', 'head -n 5', 'grep -i', 'grep -f', 'sed -i', 'chmod 644', 'cp', 'mkdir', 'rm -f');
+const NAME = fc.oneof(
+  PATH,
+  oneOf('nn', 'backup', 'new', '$S', '$S/current/edits', '$S/current/VERSION', '$W/up/backup'),
+);
+const PLAIN_LINE = fc
+  .tuple(oneOf('cd $W;', 'cd $P;', 'cd $W/up;', 'cd $S;'), PROGRAM, NAME, NAME)
+  .map((words) => words.join(' '));
+
 const URIS = ['@', '@/', 'file://@', 'file:@/', '/halab-test-other,\n  @'];
 const withSuffixes = (key) => [key, `${key}.hdfs-cluster`, `${key}.hdfs-cluster.nn2`];
 
@@ -107,6 +116,7 @@ const CASE = fc.record({
   }),
   removals: fc.array(fc.oneof(REMOVAL, REMOVAL.map(inSh)), { minLength: 8, maxLength: 8 }),
   steps: fc.array(STEP, { minLength: 16, maxLength: 16 }),
+  plainLines: fc.array(PLAIN_LINE, { minLength: 40, maxLength: 40 }),
 });
 
 export const drawCase = (seed) => fc.sample(CASE, { seed, numRuns: 1, unbiased: true })[0];

@@ -73,6 +73,10 @@ function typed(line, { shell = ['bash', '-c'], ...variables } = {}) {
 }
 
 const QUIET = { status: 0, stdout: '', stderr: '', calls: '' };
+const ANNOUNCED = {
+  ...QUIET,
+  stderr: expect.stringMatching(/^(\w+: \S+ is stored in the lab, on m1, and a wipe deletes it\n)+$/),
+};
 
 test.for([
   `[ -f ${VERSION} ] && test -d ${DATA} -a -s ${VERSION} && sudo -u hdfs test -e ${VERSION}`,
@@ -92,7 +96,7 @@ test.for([
   '[[ $(type -t /usr/bin/pkill /usr/java/latest/bin/jps /halab-test/bin/hdfs | sort -u) == function ]]',
   `H="/halab-test/hadoop"; [[ $(type -t $H/bin/hdfs "\${H}/sbin/stop-dfs.sh" | uniq -c) == *"2 function" ]]`,
   'PATH=/usr/bin:/bin; [[ $(type -P pkill) == "$HALAB_COMMANDS/pkill" && $(type -t jps) == function ]]',
-  'set -euf; shopt -s failglob; mkdir /halab-test-new && cd /halab-test-new && [ . -ef "$HALAB_ROOT/halab-test-new" ]',
+  'set -euf; shopt -s failglob; N=/halab-test-new; [[ $(mkdir $N 2>&1) ]] && cd $N && [ . -ef "$HALAB_ROOT$N" ]',
   '! ls /halab-test/hadoop-3.tar.gz 2>&- && ! ls hadoop 2>&- && ! cd zookeeper-build 2>&- && ! cd hadoop-build 2>&-',
   '[[ $(rm /halab-test-missing 2>&1) == rm:* ]]',
 ])('succeeds: %s', (line) => expect(typed(line)).toEqual(QUIET));
@@ -119,7 +123,8 @@ describe('a backup, a deletion and a restore see the same files', () => {
     PROCEDURES.map(([backup, restore], at) => [caller, backup, DELETIONS[(at + shift) % DELETIONS.length], restore]),
   );
   test.for(cases)('%s: %s; %s', ([caller, backup, deletion, restore]) => {
-    for (const line of [backup, deletion]) expect(CALLERS[caller](line)).toEqual(QUIET);
+    expect(CALLERS[caller](backup)).toEqual(caller === 'ssh' || /HALAB_ROOT|2>/.test(backup) ? QUIET : ANNOUNCED);
+    expect(CALLERS[caller](deletion)).toEqual(QUIET);
     expect(existsSync(join(root, DATA))).toBe(false);
     expect(CALLERS[caller](restore)).toEqual(QUIET);
     expect(readFileSync(join(root, VERSION), 'utf8')).toBe(`dir=${DATA}\n`);
@@ -168,7 +173,7 @@ describe('the machine has a storage directory too', () => {
       'tar cf $P/b.tar $S 2> /dev/null; rm -r $S; tar xf $P/b.tar -C /',
     ]),
   )('a backup stays on the host and is restored: %s %s', ([line, HALAB_REMOTE]) => {
-    expect(run(`set -eu; ${line}`, { HALAB_REMOTE })).toEqual(QUIET);
+    expect(run(`set -eu; ${line}`, { HALAB_REMOTE })).toEqual(HALAB_REMOTE || line.includes('2>') ? QUIET : ANNOUNCED);
     expect(readFileSync(onHost('edits'), 'utf8')).toBe('host\n');
     expect(readdirSync(parent)).toEqual(['nn', 'notes']);
   });
@@ -310,15 +315,10 @@ test.for([
   expect(typed(line)).toEqual({ status: 1, stdout: '', stderr, calls: '' });
 });
 
-test.for([
-  'date +%s',
-  'date -Iseconds',
-  'ifconfig eth0',
-  'ip addr',
-  'sysctl vm.swappiness',
-  'kubectl -n hdfs get pods',
-  'yarn test',
-])('passed on: %s', (line) => expect(typed(line)).toMatchObject({ status: 0, calls: `${line}\n` }));
+test.for(['date +%s', 'date -Iseconds', 'ifconfig eth0', 'ip addr', 'sysctl vm.swappiness', 'yarn test'])(
+  'passed on: %s',
+  (line) => expect(typed(line)).toMatchObject({ status: 0, calls: `${line}\n` }),
+);
 
 test("sudo and su never call the machine's own", () => {
   expect(typed('sudo yum install iptables; su -c "yum list"').calls).toBe('yum install iptables\nyum list\n');

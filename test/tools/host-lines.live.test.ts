@@ -46,7 +46,7 @@ test("Apache's tools read the host's files, and ssh runs a script from its input
   expect(await lab.on('m1', `${line} file://${lab.home}/copy && cat ${lab.home}/copy`)).toEqual({
     code: 0,
     out: 'x\nx\n',
-    err: '',
+    err: expect.stringMatching(/^mkdir: \/halab-test-local is stored in the lab.*\ntee: \S+\/f is stored.*\n$/),
   });
   expect((await lab.on('m1', `echo 'echo $(hostname) $2' | ssh m2 bash -s a b`)).out).toBe('m2 b\n');
 });

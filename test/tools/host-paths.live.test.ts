@@ -32,7 +32,7 @@ function buildTwin(machine, twin, onHost) {
 }
 
 test.for(SEEDS)("the machine's storage is unchanged, and no other file is lost: seed %i", (seed) => {
-  const { steps, removals: _, ...drawn } = drawCase(seed);
+  const { steps, removals: _removals, plainLines: _lines, ...drawn } = drawCase(seed);
   const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
   const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
   const history = [JSON.stringify(drawn)];
@@ -101,3 +101,23 @@ test.runIf(process.platform === 'linux').for(SEEDS)(
     expect(files(), lines.join('\n')).toEqual(expect.arrayContaining(before));
   },
 );
+
+test.for(SEEDS)('the shortcuts give a program the same arguments as the full resolution: seed %i', (seed) => {
+  const drawn = drawCase(seed);
+  const { box, lab, machine, inside } = openShell({ ...drawn, machineHas: seed % 3 ? 'parent' : drawn.machineHas });
+  const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
+  fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
+  fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
+  fs.appendFileSync(join(full, 'host/arguments.bash'), 'function _halab_add_sibling { false; }\n');
+  for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup']) write(join(lab, 'm1', machine.P, name), '');
+  for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'rm', 'sed']) {
+    write(join(mocks, name), '#!/bin/sh\necho "$@"\n');
+    fs.chmodSync(join(mocks, name), 0o755);
+  }
+  const lines = drawn.plainLines.map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
+  const PATH = `${inside.HALAB_COMMANDS}:${mocks}:${inside.PATH}`;
+  const outputOf = (HALAB_SCRIPTS) => run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS }).stdout;
+  const output = outputOf(inside.HALAB_SCRIPTS);
+  expect(output).toContain(inside.HALAB_ROOT);
+  expect(output).toBe(outputOf(full));
+});

@@ -21,7 +21,7 @@ test("without HADOOP_CONF_DIR the configuration is the lab's", async () => {
 test("commands by their whole path, as pages print them; curl knows the lab's hosts", async () => {
   const line =
     '"$HADOOP_HOME/bin/hdfs" getconf -namenodes; cd "$HADOOP_HOME" && ls etc/hadoop/*-site.xml sbin/start-dfs.sh; ' +
-    '[ "$ZOOKEEPER_HOME/bin/zkServer.sh" -ef "$(command -v zkServer.sh)" ]';
+    '[ "$("$ZOOKEEPER_HOME/bin/zkServer.sh" version 2>&1)" = "$(zkServer.sh version 2>&1)" ]';
   expect(await lab.on('m2', line)).toEqual({
     code: 0,
     out: 'm1 m2\netc/hadoop/core-site.xml\netc/hadoop/hdfs-site.xml\nsbin/start-dfs.sh\n',

@@ -64,6 +64,7 @@ export function leftOutWarning(lab: Lab, most = NAMED_AT_ENTRY): string | undefi
   const more = names.length > most ? ` and ${names.length - most} more (see \`halab shell --paths\`)` : '';
   return (
     `the hosts' configuration directories lack ${printableLine(names.slice(0, most).join(', '))}${more}.\n` +
-    `  They hold up to ${COPY_LIMIT.entries} readable files and ${COPY_LIMIT.mebibytes} MiB, and no file above ${LIMITS.fileBytes.max / 2 ** 20} MiB.`
+    `  They hold up to ${COPY_LIMIT.entries} readable files and ${COPY_LIMIT.mebibytes} MiB, ` +
+    `and no file above ${LIMITS.fileBytes.max / 2 ** 20} MiB.`
   );
 }

@@ -13,7 +13,7 @@ import { envOf, hostOf, type PlannedRole } from '../plan/plan.js';
 import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
-import { hostsCommandsDir, pathBetweenHosts } from '../sandbox/ssh-path.js';
+import { hostsCommandsDir, ownSsh, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { EXIT_COMMANDS, hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
 import {
   CONF_KINDS,
@@ -81,8 +81,9 @@ export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, str
 function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv): Record<string, string> {
   return {
     ...installationsOn(lab, hostName, commandsDir),
-    PATH: [...new Set([commandsDir, ...pathBetweenHosts(env, lab.dir).split(delimiter)])].join(delimiter),
+    PATH: [...new Set([commandsDir, ...pathBetweenHosts(env).split(delimiter)])].join(delimiter),
     HOSTNAME: hostName,
+    HALAB_OWN_SSH: ownSsh(env) ?? '',
     ...noProxyVariables(lab.plan, env),
   };
 }

@@ -2,23 +2,19 @@
 import { accessSync, closeSync, constants, existsSync, openSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { packageRoot } from '../../config/package-root.js';
-import { permits, readScriptChoice } from '../state/script-choice.js';
 import { isSystemLinksDir } from './system-links.js';
 
 /** lab/hosts-bin: commands between the hosts of a lab. */
 export const hostsCommandsDir = join(packageRoot, 'lab', 'hosts-bin');
 
-/**
- * The PATH of a shell and of what fences: the lab's `ssh` stands in it before the machine's. Only an `ssh` that
- * somebody wrote to rehearse with comes before the lab's: the first one in the PATH, if it is a script. It may also wrap
- * the real ssh, so in a lab it needs the user's explicit consent.
- */
-export function pathBetweenHosts(env: NodeJS.ProcessEnv = process.env, labDir = env.HALAB_DIR): string {
+/** The PATH of a shell and of a fence script. The lab's ssh decides whether to call a script of the user's. */
+export const pathBetweenHosts = (env: NodeJS.ProcessEnv = process.env): string =>
+  [hostsCommandsDir, ...machinePath(env)].join(delimiter);
+
+/** The PATH of the user's own ssh script, which may hand over to the next ssh in it. That is the lab's. */
+export function pathOfOwnSsh(env: NodeJS.ProcessEnv): string {
   const path = machinePath(env);
-  const script = ownSsh(env);
-  const choice = script && labDir ? readScriptChoice(labDir) : undefined;
-  const isAllowed = choice?.decidedBy !== 'default' && permits(choice, { kind: 'fence', command: script ?? '' });
-  const own = !labDir || isAllowed ? script : undefined;
+  const own = ownSsh(env);
   path.splice(path.findIndex((entry) => join(entry, 'ssh') === own) + 1, 0, hostsCommandsDir);
   return path.join(delimiter);
 }

@@ -1,4 +1,5 @@
 /** The one way in which ssh, scp, rsync, docker and their relatives reach the machine's program of that name. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
@@ -7,7 +8,7 @@ import type { UserScript } from '../../base/user-script.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
 import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
 import type { Lab } from '../../cluster/plan/plan.js';
-import { machinePath } from '../../cluster/sandbox/ssh-path.js';
+import { machinePath, pathOfOwnSsh } from '../../cluster/sandbox/ssh-path.js';
 import { decide, type Consent } from '../../cluster/script-review.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
@@ -96,6 +97,19 @@ export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
   notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
   notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
   return 0;
+}
+
+/** A script named ssh may wrap the real one, so it gets a lab host only with explicit consent. Else undefined. */
+export function runOwnSsh({ dir }: Lab, argv: readonly string[]): number | undefined {
+  const { HALAB_OWN_SSH: program } = process.env;
+  const choice = readScriptChoice(dir);
+  if (!program || choice?.decidedBy === 'default' || !permits(choice, { kind: 'fence', command: program }))
+    return undefined;
+  recordOutside(dir, lineOf({ program, argv }), 'ran');
+  const PATH = [process.env.HALAB_COMMANDS ?? [], pathOfOwnSsh(process.env)].flat().join(delimiter);
+  return (
+    spawnSync(program, argv, { env: { ...process.env, PATH, HALAB_OWN_SSH: '' }, stdio: 'inherit' }).status ?? FAILED
+  );
 }
 
 /** Without a decision, so only for a command that stays on this machine. */

@@ -11,6 +11,9 @@ import { recordOutside } from '../../cluster/state/outside-record.js';
 import { notice, print } from '../shared/terminal.js';
 import { Trash } from './trash.js';
 
+/** The mode bit of temporary directories. */
+const STICKY = 0o1000;
+
 /** lab/host/trash.bash calls this with the machine's rm in front. */
 export function main([file = '', ...argv]: readonly string[]): void {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
@@ -27,7 +30,7 @@ function remove(file: string, options: readonly string[], operands: readonly str
   const isKept = (path: string): boolean =>
     !staysInside(dir, dirname(path)) &&
     (lastAt(/^(-[rR]|--r)/) >= 0 || !lstatSync(path).isDirectory()) &&
-    hasOlder(path, Number(since) || Infinity);
+    mayHaveExisted(path, Number(since) || Infinity);
   if (operands.some((word) => word.includes('\ufffd'))) {
     notice('rm: refused, because a name is not valid UTF-8. Remove its directory, or use another shell.');
     return 1;
@@ -62,13 +65,20 @@ function remove(file: string, options: readonly string[], operands: readonly str
 const flagsOf = (options: readonly string[]): readonly string[] =>
   options.flatMap((word) => (word.startsWith('--') ? word : [...word.slice(1)].map((letter) => `-${letter}`)));
 
-/** What rm would remove for this operand, without links and dots. It refuses `..`, and empties the target of `link/`. */
+/** What rm removes for this operand, without links and dots. It refuses `..`, and empties the target of `link/`. */
 function removedBy(word: string): readonly string[] {
   if (/(^|\/)\.\.?\/*$/.test(word) || orElse(() => lstatSync(word), undefined) === undefined) return [];
   const path = join(realpathSync.native(dirname(word)), basename(word));
   const target = word.endsWith('/') ? realpathSync.native(path) : path;
   if (target === '/') throw new Error('it is the root directory');
   return target === path ? [path] : readdirSync(target).map((name) => join(target, name));
+}
+
+/** An editor or `sed -i` replaces a file with a new one, so a file is as old as its directory, except in /tmp. */
+function mayHaveExisted(path: string, sinceMs: number): boolean {
+  const parent = lstatSync(dirname(path));
+  const mayBeEdited = lstatSync(path).isFile() && parent.birthtimeMs <= sinceMs + 1 && (parent.mode & STICKY) === 0;
+  return mayBeEdited || hasOlder(path, sinceMs);
 }
 
 /** A copy that has kept its times may be the only one. What has no birth time or cannot be read counts as old too. */

@@ -20,7 +20,7 @@ import { readPidFile } from '../../cluster/process/pid-file.js';
 import { hostsTable, type PlannedHost } from '../../cluster/plan/plan.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
-import { leaveLab, requireLab } from './lab-exit.js';
+import { leaveLab, requireLab, runOwnSsh } from './lab-exit.js';
 import { lineOrInput, runOnHost } from './remote-line.js';
 import { notice, print, report } from '../shared/terminal.js';
 
@@ -49,6 +49,8 @@ async function ssh(argv: readonly string[]): Promise<number> {
   }
   if (host === undefined) return leaveLab(here.lab, { program: 'ssh', argv, destinations: [name] });
   const { lab } = here;
+  const ofOwn = runOwnSsh(lab, argv);
+  if (ofOwn !== undefined) return ofOwn;
   const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
   if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
     notice(`ssh: Could not resolve hostname ${name}: Name or service not known`);

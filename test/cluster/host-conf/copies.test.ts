@@ -4,6 +4,7 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
+  realpathSync,
   rmSync,
   statSync,
   chmodSync,
@@ -12,6 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { leftOutWarning } from '../../../src/cluster/paths/report.js';
 import { confPlace } from '../../../src/cluster/process/environment.js';
 import { resetHosts } from '../../../src/cluster/reset-hosts.js';
 import { ownFileNames } from '../../../src/cluster/state/conf-copies.js';
@@ -45,11 +47,11 @@ test('changed, new and deleted files are its own, and the others follow', async 
   rmSync(join(conf, 'slaves'));
   for (const name of ['core-site.xml', 'hdfs-site.xml', 'workers']) write(join(conf, name), 'edited');
   expect(ownFileNames(placeIn(lab))).toEqual(['hadoop-env.sh', 'hdfs-site.xml', 'workers']);
-  expect(readdirSync(on('')).map((name) => `${name} ${read(on(name))}`)).toEqual([
-    'core-site.xml edited',
-    'hadoop-env.sh own',
-    'hdfs-site.xml own',
-  ]);
+  expect(
+    readdirSync(on(''))
+      .filter((name) => !/^(zoo|topology)\./.test(name))
+      .map((name) => `${name} ${read(on(name))}`),
+  ).toEqual(['core-site.xml edited', 'hadoop-env.sh own', 'hdfs-site.xml own']);
   // A file that equals its original follows again.
   write(on('hdfs-site.xml'), 'edited');
   expect(read(on('hdfs-site.xml'))).toBe('edited');
@@ -57,22 +59,51 @@ test('changed, new and deleted files are its own, and the others follow', async 
   expect(read(on('hdfs-site.xml'))).toBe('edited again');
 });
 
-test('of a large directory, it gets the configuration and a bounded number of other files', async () => {
+test.for([{}, { oneAddress: true }, { set: { 'dfs.replication': '2' } }])(
+  "it gets all of the user's files: %j",
+  async (options) => {
+    const names = ['topology.py', '.env', 'scripts/deep/fence.sh', 'exporter.yaml', 'a b'];
+    const { conf, lab, on } = await labOnDisk(options);
+    for (const name of names) write(join(conf, name), name.repeat(20_000));
+    chmodSync(join(conf, 'topology.py'), 0o755);
+    expect(names.filter((name) => read(on(name)) !== read(conf, name))).toEqual([]);
+    expect([statSync(on('topology.py')).mode & 0o100, leftOutWarning(lab), ownFileNames(placeIn(lab))]).toEqual([
+      0o100,
+      undefined,
+      [],
+    ]);
+  },
+);
+
+test('of a large directory, it gets what fits and what is included, and the rest is named', async () => {
   const { conf, lab, on } = await labOnDisk();
-  for (const name of ['notes.txt', '.secret.sh', 'src/pom.xml', 'parts/ha.xml']) write(join(conf, name), '');
-  for (let index = 0; index < 100; index++) write(join(conf, `b${index}.xml`), '');
-  write(join(conf, 'a-dump.xml'), 'x'.repeat(100_000));
-  write(join(conf, 'core-site.xml'), '<include href="parts/ha.xml"/><include href="../conf/notes.txt"/>');
-  const names = readdirSync(on(''), { recursive: true }).sort();
-  expect(names.filter((name) => !name.startsWith('b'))).toEqual([
-    'core-site.xml',
-    'hdfs-site.xml',
-    'parts',
-    'parts/ha.xml',
-  ]);
-  expect(names).toHaveLength(67);
+  for (const name of ['.git/HEAD', 'a-lab/owned.json', 'parts/ha.xml', 'scripts/fence.sh']) write(join(conf, name), '');
+  for (let index = 0; index < 500; index++) write(join(conf, `parts/${index}`), '');
+  write(join(conf, 'a-dump.xml'), 'x'.repeat(5_000_000));
+  symlinkSync('.', join(conf, 'loop'));
+  write(join(conf, 'core-site.xml'), '<include href="parts/ha.xml"/><include href="../conf/zoo.cfg"/>');
+  expect(readdirSync(on(''), { recursive: true }).sort().join(' ')).toBe(
+    'core-site.xml hdfs-site.xml parts parts/ha.xml scripts scripts/fence.sh topology.yaml zoo.cfg',
+  );
+  expect(leftOutWarning(lab)).toContain('lack a-dump.xml, loop, parts.');
   expect(readdirSync(on('..'))).toEqual(['hadoop']);
   expect(ownFileNames(placeIn(lab))).toEqual([]);
+});
+
+test("a host's commands are its own files, also where an earlier release linked to the installation", async () => {
+  const { home, lab, shell } = await labOnDisk();
+  const [installed, sbin] = [join(home, 'installation/start-dfs.sh'), join(lab.dir, 'homes/m2/hadoop/sbin')];
+  write(installed, 'installed');
+  mkdirSync(dirname(sbin), { recursive: true });
+  symlinkSync(dirname(installed), sbin);
+  const { HADOOP_HOME, ZOOKEEPER_HOME } = shell();
+  for (const directory of [sbin, `${HADOOP_HOME}/bin`, `${ZOOKEEPER_HOME}/bin`]) {
+    const script = join(directory, 'start-dfs.sh');
+    expect([realpathSync(script), statSync(script).nlink]).toEqual([script, 1]);
+  }
+  write(join(sbin, 'start-dfs.sh'), 'edited');
+  shell();
+  expect([read(sbin, 'start-dfs.sh'), read(installed)]).toEqual(['edited', 'installed']);
 });
 
 test("an earlier release's link becomes a directory", async () => {
