@@ -5,12 +5,9 @@ _halab_lab=${BASH_SOURCE[0]%/*}
 for _halab_name in "$_halab_lab/hosts-bin" "${HALAB_COMMANDS:-$_halab_lab/bin}" "$_halab_lab/bin"; do
   [[ :$PATH: == *:"$_halab_name":* ]] || PATH=$_halab_name:$PATH
 done
-function _halab_load {
-  [[ -s $_halab_lab/host/$1.bash ]] && . "$_halab_lab/host/$1.bash" && return
-  echo "bash: refused, because $_halab_lab/host/$1.bash does not load" >&2
-  exit 126
-}
-for _halab_name in paths machine scripts profiles; do _halab_load $_halab_name; done
+for _halab_name in "$_halab_lab"/host/{paths,machine,scripts,profiles}.bash; do
+  [[ -s $_halab_name ]] && . "$_halab_name" || { echo "bash: refused, because $_halab_name does not load" >&2; exit 126; }
+done
 
 # A profile may select a real installation, whose stop-dfs.sh would stop a real cluster. Bash runs the RETURN trap after
 # each `source`.

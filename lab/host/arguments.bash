@@ -1,6 +1,6 @@
 # Part of host-program.bash: finds the paths among a program's arguments, and replaces those that mean the host's files.
 # For each word of _halab_words that is a path, these arrays have the results of paths.bash at the same index.
-_halab_sides=() _halab_names=() _halab_places=() _halab_keys=()
+_halab_sides=() _halab_names=() _halab_places=() _halab_keys=() _halab_is_elsewhere=
 
 function _halab_changes { ! _halab_reads "$_halab_access"; }
 
@@ -53,7 +53,10 @@ function _halab_add {
 
 # Appends a word that may be or contain a path, as in `of=PATH`, `--option=PATH` and `-oPATH`.
 function _halab_add_word {
-  if [[ -n $_halab_is_clean && $_halab_access == read && -e $1 && $1 != *.pid ]]; then _halab_words+=("$1"); return; fi
+  case $_halab_is_elsewhere:$1 in
+    *.pid | *hadoop* | *zookeeper*) ;;
+    1:/*) [[ ! -e $1 || -e $HALAB_ROOT$1 ]] || { _halab_words+=("$1"); return; } ;;
+  esac
   [[ $1 == -* || $1 == *[=:]* || $1 != */* && ! -e $1 ]] || ! _halab_add_sibling '' "$1" || return 0
   local key= path
   if [[ -e $1 && $1 != -* ]]; then :
@@ -97,8 +100,20 @@ function _halab_find_arguments {
   done
 }
 
+# Succeeds if no word is or leads to a directory of the table. It needs two processes, instead of one for each link.
+function _halab_all_elsewhere {
+  local IFS=$'\n' each places
+  places="$* $(command -p readlink -f -- / "$@" 2> /dev/null)"
+  [[ $places != "$* " ]] || return
+  while read -r each; do [[ -z $each || $places != *"$each"* ]] || return; done <<< "$_halab_real_lab
+${_halab_storage[*]}
+${_halab_aliases[*]}
+$(command -p readlink -f -- "${_halab_storage[@]}" 2> /dev/null)"
+}
+
 function _halab_arguments {
   local word before= text= is_text
+  if (($# > 16)) && ! _halab_changes && _halab_all_elsewhere "$@"; then _halab_is_elsewhere=1; fi
   ! _halab_begins_with_text || text=next
   [[ -z $text ]] || for word; do
     case $_halab_name:$word in

@@ -35,10 +35,11 @@ function timeMs(env, words) {
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const within = (directory, entries = names) => entries.map((name) => join(directory, name));
-const programs = within('/usr/bin', fs.readdirSync('/usr/bin'));
+const programs = within('/usr/bin', fs.readdirSync('/usr/bin').reverse());
 
 const COMMANDS = {
   'ls, /usr/bin': (count) => ['ls', ...programs.slice(0, count)],
+  'ls, /usr/bin, over ssh': (count) => ['env', 'HALAB_REMOTE=m1', 'ls', ...programs.slice(0, count)],
   "cat, the machine's files": (count) => ['cat', ...within(own).slice(0, count)],
   "cat, the host's storage": (count) => ['cat', ...within(stored).slice(0, count)],
   'cat, relative names': (count) => ['cat', ...names.slice(0, count)],

@@ -60,7 +60,19 @@ const STEP = fc.oneof(
   },
 );
 
-const PROGRAM = oneOf('cat', 'ls -l', 'head -n 5', 'grep -i', 'grep -f', 'sed -i', 'chmod 644', 'cp', 'mkdir', 'rm -f');
+const PROGRAM = oneOf(
+  'cat',
+  'ls -l',
+  `ls${' -d'.repeat(16)}`,
+  'head -n 5',
+  'grep -i',
+  'grep -f',
+  'sed -i',
+  'chmod 644',
+  'cp',
+  'mkdir',
+  'rm -f',
+);
 const NAME = fc.oneof(
   PATH,
   oneOf('nn', 'backup', 'new', '$S', '$S/current/edits', '$S/current/VERSION', '$W/up/backup'),

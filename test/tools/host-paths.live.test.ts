@@ -108,7 +108,10 @@ test.for(SEEDS)('the shortcuts give a program the same arguments as the full res
   const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
   fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
   fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
-  fs.appendFileSync(join(full, 'host/arguments.bash'), 'function _halab_add_sibling { false; }\n');
+  fs.appendFileSync(
+    join(full, 'host/arguments.bash'),
+    '_halab_add_sibling() { false; }\n_halab_all_elsewhere() { false; }\n',
+  );
   for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup']) write(join(lab, 'm1', machine.P, name), '');
   for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'rm', 'sed']) {
     write(join(mocks, name), '#!/bin/sh\necho "$@"\n');
@@ -116,7 +119,11 @@ test.for(SEEDS)('the shortcuts give a program the same arguments as the full res
   }
   const lines = drawn.plainLines.map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
   const PATH = `${inside.HALAB_COMMANDS}:${mocks}:${inside.PATH}`;
-  const outputOf = (HALAB_SCRIPTS) => run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS }).stdout;
+  const HALAB_REMOTE = seed % 4 ? '' : 'm1';
+  const outputOf = (HALAB_SCRIPTS) =>
+    run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS, HALAB_REMOTE }).stdout;
+  // Over ssh, a first run creates directories on the host.
+  if (HALAB_REMOTE) outputOf(full);
   const output = outputOf(inside.HALAB_SCRIPTS);
   expect(output).toContain(inside.HALAB_ROOT);
   expect(output).toBe(outputOf(full));

@@ -23,12 +23,16 @@ export interface Followed {
 interface CopyRecord {
   readonly followed: Followed;
   readonly digests: Readonly<Record<string, string | undefined>>;
+  /** Of the files that equalled their originals. Release 0.7.0 wrote none. */
+  readonly stamps?: Readonly<Record<string, string | undefined>> | undefined;
 }
 
 interface Surveyed {
   readonly name: string;
   readonly original: { readonly path: string; readonly content: Buffer } | undefined;
   readonly state: 'current' | 'outdated' | 'own';
+  /** Changes whenever the copy or an original does. Configuration files have none, and are always compared. */
+  readonly stamp: string | undefined;
 }
 
 const digestOf = (content: Buffer | undefined): string | undefined =>
@@ -36,9 +40,9 @@ const digestOf = (content: Buffer | undefined): string | undefined =>
 
 /** A damaged record counts as none. Throws LabError `NEWER_FORMAT`. */
 function readRecord(place: ConfPlace): CopyRecord | undefined {
-  const { followed, digests } = (readStateFile(confRecordFile(place), VERSION) ?? {}) as Partial<CopyRecord>;
+  const { followed, digests, stamps } = (readStateFile(confRecordFile(place), VERSION) ?? {}) as Partial<CopyRecord>;
   const isValid = Array.isArray(followed?.dirs) && Array.isArray(followed.names) && digests;
-  return isValid ? { followed, digests } : undefined;
+  return isValid ? { followed, digests, stamps } : undefined;
 }
 
 /** Undefined until the host has copies. */
@@ -53,11 +57,22 @@ function linkBefore(place: ConfPlace, name = ''): string | undefined {
     .find((path) => orElse(() => lstatSync(path).isSymbolicLink(), false));
 }
 
-function survey(place: ConfPlace, { followed, digests }: CopyRecord): readonly Surveyed[] {
+function stampOf(path: string): string {
+  const stats = orElse(() => statSync(path, { throwIfNoEntry: false }), undefined);
+  return stats === undefined ? '' : `${stats.ino} ${stats.size} ${stats.ctimeMs}`;
+}
+
+/** It leaves out the files whose stamps show that they are still current. */
+function survey(place: ConfPlace, { followed, digests, stamps }: CopyRecord): readonly Surveyed[] {
   const copies = confCopyDir(place);
   const offered = [...followed.names, ...followed.dirs.flatMap((dir) => selectFiles(dir, place.kind).names)];
-  const names = new Set([...offered, ...Object.keys(digests), ...confNamesIn(copies, place.kind)]);
-  return [...names].sort().map((name): Surveyed => {
+  const compared = new Set(confNamesIn(copies, place.kind));
+  const names = new Set([...offered, ...Object.keys(digests), ...compared]);
+  return [...names].sort().flatMap((name): Surveyed | [] => {
+    const stamp = compared.has(name)
+      ? undefined
+      : [copies, ...followed.dirs].map((dir) => stampOf(`${dir}/${name}`)).join();
+    if (stamp !== undefined && stamp === stamps?.[name]) return [];
     const [original] = followed.dirs.flatMap((dir) => {
       const content = contentOf(join(dir, name));
       return content === undefined ? [] : [{ path: join(dir, name), content }];
@@ -65,9 +80,9 @@ function survey(place: ConfPlace, { followed, digests }: CopyRecord): readonly S
     const path = join(copies, name);
     const found =
       digestOf(contentOf(path)) ?? orElse(() => lstatSync(path, { throwIfNoEntry: false }) && 'unreadable', undefined);
-    if (found === digestOf(original?.content)) return { name, original, state: 'current' };
+    if (found === digestOf(original?.content)) return { name, original, stamp, state: 'current' };
     const isLabs = found === digests[name] && linkBefore(place, name) === undefined;
-    return { name, original, state: isLabs ? 'outdated' : 'own' };
+    return { name, original, stamp, state: isLabs ? 'outdated' : 'own' };
   });
 }
 
@@ -83,8 +98,9 @@ export function ownFileNames(place: ConfPlace): readonly string[] {
  */
 export function refreshCopies(place: ConfPlace, followed: Followed): void {
   const record = readRecord(place);
-  const isRecorded = ({ name, original, state }: Surveyed): boolean =>
-    state === 'own' || (state === 'current' && record?.digests[name] === digestOf(original?.content));
+  const isRecorded = ({ name, original, state, stamp }: Surveyed): boolean =>
+    state === 'own' ||
+    (state === 'current' && stamp === undefined && record?.digests[name] === digestOf(original?.content));
   const isSame = record !== undefined && JSON.stringify(record.followed) === JSON.stringify(followed);
   if (isSame && survey(place, record).every(isRecorded)) return;
   orElse(() => underShortLock(confRecordFile(place), () => copyFiles(place, followed)), undefined);
@@ -109,15 +125,17 @@ function copyFiles(place: ConfPlace, followed: Followed): void {
   if (record === undefined && linkBefore(place) === copies) rmSync(copies);
   if (record === undefined && linkBefore(place) === undefined)
     mkdirSync(copies, { recursive: true, mode: orElse(() => statSync(followed.dirs.at(-1) ?? '').mode, 0) | 0o700 });
-  const digests = { ...record?.digests };
+  const [digests, stamps] = [{ ...record?.digests }, { ...record?.stamps }];
   try {
-    for (const file of survey(place, { followed, digests })) {
+    for (const file of survey(place, { followed, digests, stamps })) {
       // The host may have a file in the place of a directory.
       if (file.state === 'outdated' && !orElse(() => copyFile(place, file), false)) continue;
       if (file.state !== 'own') digests[file.name] = digestOf(file.original?.content);
     }
+    for (const { name, state, stamp } of survey(place, { followed, digests, stamps }))
+      stamps[name] = state === 'current' ? stamp : undefined;
   } finally {
-    writeStateFile(confRecordFile(place), { version: VERSION, followed, digests });
+    writeStateFile(confRecordFile(place), { version: VERSION, followed, digests, stamps });
   }
 }
 

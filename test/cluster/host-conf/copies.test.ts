@@ -75,6 +75,18 @@ test.for([{}, { oneAddress: true }, { set: { 'dfs.replication': '2' } }])(
   },
 );
 
+test('a script follows its original until the host changes it', async () => {
+  const { conf, lab, on } = await labOnDisk();
+  for (const text of ['first', 'second']) {
+    write(join(conf, 'scripts/fence'), text);
+    expect(read(on('scripts/fence'))).toBe(text);
+  }
+  write(on('scripts/fence'), 'own');
+  expect(ownFileNames(placeIn(lab))).toEqual(['scripts/fence']);
+  write(join(conf, 'scripts/fence'), 'third');
+  expect(read(on('scripts/fence'))).toBe('own');
+});
+
 test('of a large directory, it gets what fits and what is included, and the rest is named', async () => {
   const { conf, lab, on } = await labOnDisk();
   for (const name of ['.git/HEAD', 'a-lab/owned.json', 'parts/ha.xml', 'scripts/fence.sh']) write(join(conf, name), '');
