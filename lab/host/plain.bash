@@ -49,7 +49,7 @@ function _halab_exec_if_plain {
         _halab_is_unused "$word" || return
       else
         word=$HALAB_ROOT$word
-        [[ -e $word && ! -L $word && $word != */..* ]] || return
+        [[ -e $word && ! -L $word && ${word#"$HALAB_ROOT"} != */[./]* ]] || return
       fi
     fi
     _halab_words+=("$word")

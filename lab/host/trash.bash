@@ -12,6 +12,8 @@ function _halab_try_trash {
     [[ $parent != "$last" ]] || continue
     last=$parent
     while [[ -d $parent && ! $parent -ef $lab && ! $parent -ef / ]]; do parent+=/..; done
-    [[ $parent -ef $lab ]] || HALAB_DIR=$lab exec "${HALAB_NODE:-node}" "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@"
+    [[ ! $parent -ef $lab ]] || continue
+    # Reading extra certificates would take most of Node's start.
+    NODE_EXTRA_CA_CERTS= HALAB_DIR=$lab exec "${HALAB_NODE:-node}" "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@"
   done
 }

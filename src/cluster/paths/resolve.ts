@@ -14,7 +14,7 @@ export interface PathContext {
   /** The paths were given to ssh or scp. */
   readonly isRemote: boolean;
   readonly env: NodeJS.ProcessEnv;
-  /** Is told if a file will be written to the lab at a path outside the table. */
+  /** Receives a message if a file will be written to the lab at a path outside the table. */
   readonly notice?: (text: string) => void;
 }
 
