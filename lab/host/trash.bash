@@ -14,6 +14,7 @@ function _halab_try_trash {
     while [[ -d $parent && ! $parent -ef $lab && ! $parent -ef / ]]; do parent+=/..; done
     [[ ! $parent -ef $lab ]] || continue
     # Reading extra certificates would take most of Node's start.
-    NODE_EXTRA_CA_CERTS= HALAB_DIR=$lab exec "${HALAB_NODE:-node}" "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@"
+    export NODE_EXTRA_CA_CERTS= HALAB_DIR=$lab
+    exec "${HALAB_NODE:-node}" "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@" || exit
   done
 }
