@@ -24,8 +24,9 @@ if [[ -n ${HALAB_READS_PROFILES-} ]]; then
   HALAB_REMOTE=$_halab_left _halab_left=
   _halab_restore
 fi
-trap '[[ -z $_halab_left ]] || _halab_follow_profile
-  case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac' RETURN
+# In bash 3.2, only a trap's first command finds the `source` in BASH_COMMAND.
+trap 'case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac
+  [[ -z $_halab_left ]] || _halab_follow_profile' RETURN
 if shopt -q login_shell; then _halab_restore; fi
 
 # Their output is passed to kill, so no PATH may select the machine's, which know real NameNodes.
