@@ -42,6 +42,14 @@ test('-conf, variables and deprecated names apply, and what is dropped is named'
   expect(dropped).toEqual(['fs.defaultFS', 'disk']);
 });
 
+test('a bootstrap may use other directories than the required ones, as the runbooks do', async () => {
+  const { given } = await daemons({ set: { 'dfs.namenode.edits.dir': '/e', 'dfs.namenode.edits.dir.required': '/e' } });
+  expect(Object.fromEntries(given('nn2', '-Ddfs.namenode.edits.dir.hdfs-cluster.nn2=/e/new').settings)).toMatchObject({
+    'dfs.namenode.edits.dir': expect.stringMatching(/m2\/e\/new$/),
+    'dfs.namenode.edits.dir.required': expect.stringMatching(/m2\/e$/),
+  });
+});
+
 test("an address must be the lab's, and may have its shifted port", async () => {
   const { given } = await daemons({ oneAddress: true });
   const key = 'dfs.namenode.shared.edits.dir';

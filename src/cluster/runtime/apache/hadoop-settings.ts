@@ -107,6 +107,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
 }
 
 const CHECKED_VOLUMES = 'dfs.namenode.resource.checked.volumes';
+const REQUIRED = 'dfs.namenode.edits.dir.required';
 const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'];
 
 function journalUri(lab: Lab, { journal }: Nameservice): string {
@@ -186,7 +187,9 @@ function storage(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, service
       return [['dfs.datanode.data.dir', locations.join(',')]];
     }
     case 'namenode': {
-      const { imageDirs, editsDirs, requiredEditsDirs } = storageConfigFrom(conf, service.id, role.nameNodeId ?? '');
+      // Hadoop checks the required directories itself, and not for a bootstrap into others.
+      const unchecked = conf.saying({ properties: [[REQUIRED, '']] });
+      const { imageDirs, editsDirs } = storageConfigFrom(unchecked, service.id, role.nameNodeId ?? '');
       const hasOwnJournal = service.nameNodes.length < 2 && service.journal.nodes.length > 0;
       const volumes = listed(conf, CHECKED_VOLUMES);
       // Only -importCheckpoint reads these, so an undefined variable must not prevent a start.
@@ -196,7 +199,7 @@ function storage(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, service
       return [
         ['dfs.namenode.name.dir', uris(imageDirs).join(',')],
         ['dfs.namenode.edits.dir', [...uris(editsDirs), ...(hasOwnJournal ? [journalUri(lab, service)] : [])].join()],
-        ['dfs.namenode.edits.dir.required', uris(requiredEditsDirs).join(',')],
+        [REQUIRED, uris(listed(conf, REQUIRED)).join(',')],
         ...(volumes.length === 0 ? [] : [[CHECKED_VOLUMES, uris(volumes).join()] as const]),
         ...checkpoints.map((key) => [key, uris(directoriesOf(conf, key)).join()] as const),
       ];
