@@ -24,7 +24,6 @@ if [[ -n ${HALAB_READS_PROFILES-} ]]; then
   HALAB_REMOTE=$_halab_left _halab_left=
   _halab_restore
 fi
-# In bash 3.2, only a trap's first command finds the `source` in BASH_COMMAND.
 trap 'case $BASH_COMMAND in *profile* | *bashrc*) _halab_restore ;; esac
   [[ -z $_halab_left ]] || _halab_follow_profile' RETURN
 if shopt -q login_shell; then _halab_restore; fi
@@ -45,6 +44,9 @@ for _halab_name in $_halab_managers $_halab_tools; do
   for _halab_place in '' /bin/ /sbin/ /usr/bin/ /usr/sbin/; do
     _halab_rest+="function $_halab_place$_halab_name { _halab_guarded $_halab_place$_halab_name \"\$@\"; };"
   done
+done
+for _halab_name in ${HALAB_EXIT_COMMANDS-}; do
+  _halab_rest+="function /usr/bin/$_halab_name { \"\$_halab_lab/hosts-bin/$_halab_name\" \"\$@\"; };"
 done
 for _halab_name in /etc/init.d/{firewalld,iptables,network,networking,ntp,ntpd,ssh,sshd,ufw}; do
   _halab_rest+="function $_halab_name { _halab_refuse $_halab_name \"\$@\"; };"

@@ -67,6 +67,7 @@ function _halab_keep_path {
       ;;
   esac
   [[ -z $_halab_left && ${FUNCNAME[*]} != *source* ]] || _halab_follow_profile
+  ((BASH_VERSINFO[0] > 3)) || _halab_restore_late
 }
 
 # Adopts the paths in the running script, and sets _halab_trap to the DEBUG trap that it needs.
@@ -75,7 +76,8 @@ function _halab_read_script {
   [[ -n ${BASH_EXECUTION_STRING-} || ! -f $0 || ! -r $0 || $0 -ef $BASH ]] || text=$(< "$0")
   _halab_adopt_all "$text"
   _halab_trap=-
-  if [[ -n ${HALAB_REMOTE-} || $text == *[!A-Z_]PATH=* || $text == PATH=* ]]; then
+  if [[ -n ${HALAB_REMOTE-} || $text == *[!A-Z_]PATH=* || $text == PATH=* ]] ||
+    [[ $BASH_VERSION == 3.* && ($text == *profile* || $text == *bashrc*) ]]; then
     set -T
     # shellcheck disable=SC2089
     _halab_trap='{ _halab_keep_path "$_"; } 2> /dev/null'
