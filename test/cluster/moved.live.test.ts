@@ -1,5 +1,5 @@
 /** A lab whose installation or configuration has moved. No role is started. */
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -45,7 +45,8 @@ test.each([{}, { shape: { dataNodes: 1 } }])(
 test("an earlier release's lab is recognized by its links, also after they have been replaced", async () => {
   const made = await makeInOldInstallation();
   writeFileSync(labFile(), JSON.stringify({ ...JSON.parse(readFileSync(labFile(), 'utf8')), installation: undefined }));
-  linkCommands(made, old);
+  mkdirSync(join(made.dir, 'homes/m1/hadoop'), { recursive: true });
+  symlinkSync(join(old, 'lab/bin'), join(made.dir, 'homes/m1/hadoop/bin'));
   rmSync(old, { recursive: true });
   linkCommands(openLab(place), packageRoot);
   expect((await open()).lab.plan.source).toBe(fast(packageRoot));
