@@ -2,6 +2,7 @@
  * The only file that knows blessed: puts a frame on the terminal and hands keys over. blessed is loaded when a terminal
  * is there, so lines and pictures never pay for it.
  */
+import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import type { BlessedProgram } from 'blessed';
 import type { Painter, PainterListener } from './screen.js';
@@ -12,17 +13,20 @@ const CSI = '\u001b[';
 const ENTER = ['?1049h', '?25l', '?7l', '?1000h', '?1006h', '2J'].map((mode) => CSI + mode).join('');
 const LEAVE = ['?1006l', '?1000l', '?7h', '?25h', '?1049l'].map((mode) => CSI + mode).join('');
 
-export async function openPainter(
-  listener: PainterListener,
-  capabilities = capabilitiesOf(process.env),
-): Promise<Painter> {
+const ESC = '\u001b';
+const MOUSE_REPORT = String.raw`${ESC}\[<[\d;]+[mM]`;
+/** Esc before a letter, a digit, white space or Backspace is how a terminal sends that key with Alt. */
+const ESCAPE_KEY = String.raw`${ESC}(?![[a-zA-Z\d\s\b\x7f]|${ESC}(?:O|\[[^<]))`;
+/** blessed drops the other keys of a read that has a mouse report, and drops Esc together with the next key. */
+const DECODED_ALONE = new RegExp(`(${MOUSE_REPORT}|${ESCAPE_KEY})`);
+
+/** Reports the keys and clicks in the `data` events of `terminal`. Returns a function that stops this. */
+export function decodeInput(terminal: EventEmitter, listener: Omit<PainterListener, 'onResize'>): () => void {
   // The package's index would load all of its widgets.
   const createProgram: (options: object) => BlessedProgram = createRequire(import.meta.url)('blessed/lib/program.js');
+  const input = new EventEmitter();
   // blessed only decodes input here. It misreads current terminfo files, so it is kept away from them.
-  const program = createProgram({ tput: false, terminal: 'xterm' });
-  const { stdin, stdout } = process;
-  let isReleased = false;
-  let shown: readonly string[] = [];
+  const program = createProgram({ tput: false, terminal: 'xterm', input });
   program.on('keypress', (character: string | undefined, key: { full?: string; name?: string } | undefined) => {
     // A carriage return is reported twice, as `enter` and as `return`.
     if (key?.name === 'return') return;
@@ -33,6 +37,26 @@ export async function openPainter(
     if (action === 'mousedown') listener.onClick(x, y);
     else if (action === 'wheelup' || action === 'wheeldown') listener.onKey(action);
   });
+  const onData = (data: Buffer): void => {
+    for (const part of data.toString('latin1').split(DECODED_ALONE))
+      if (part !== '') input.emit('data', Buffer.from(part, 'latin1'));
+  };
+  terminal.on('data', onData);
+  return () => {
+    terminal.off('data', onData);
+    program.destroy();
+  };
+}
+
+export async function openPainter(
+  listener: PainterListener,
+  capabilities = capabilitiesOf(process.env),
+): Promise<Painter> {
+  const { stdin, stdout } = process;
+  const stopDecoding = decodeInput(stdin, listener);
+  stdin.setRawMode(true).resume();
+  let isReleased = false;
+  let shown: readonly string[] = [];
   const onResize = (): void => {
     shown = [];
     listener.onResize();
@@ -67,8 +91,9 @@ export async function openPainter(
       // Leaving raw mode fails if the terminal has closed, which must not stop the caller's cleanup.
       const ignore = (): void => {};
       stdin.on('error', ignore);
-      program.destroy();
-      stdin.off('error', ignore);
+      stopDecoding();
+      if (stdin.isRaw) stdin.setRawMode(false);
+      stdin.pause().off('error', ignore);
       restore();
     },
   };

@@ -239,9 +239,8 @@ test('typed commands run at once in the dashboard, and quitting undoes a timed f
   await shows(/┌ m1/);
   await type('kill --bogus nn1');
   await shows(/unknown option '--bogus'/);
-  await press('escape');
-  await shows(/┌ m1/);
-  await type('run -- true');
+  // Over a slow connection, Esc and the next keys arrive together.
+  await tmux.run('send-keys', '-l', '\u001b:run -- true\r');
   await shows(/Run halab run in a shell/);
   await type('hdfs getconf -confKey fs.defaultFS');
   await shows(/✓ halab hdfs getconf.*: hdfs:\/\/hdfs-cluster/);
