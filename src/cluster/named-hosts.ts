@@ -5,8 +5,8 @@ import { isWildcard } from '../base/host-port.js';
 import { orElse } from '../base/or-else.js';
 import { readWorkers } from '../config/hadoop/workers.js';
 import { lenientTextIn } from '../config/text-file.js';
+import { describeLab } from './host-conf/apply.js';
 import { hadoopVersions, sourcesOf } from './host-conf/versions.js';
-import { describeFiles } from './plan/draft.js';
 import type { Lab } from './plan/plan.js';
 import { confPlace } from './process/environment.js';
 import { contentOf, selectFiles } from './state/conf-files.js';
@@ -29,12 +29,8 @@ const textOf = (path: string): string => lenientTextIn(contentOf(path) ?? Buffer
 
 /** Rejects LabError if the files do not load. */
 export async function namedHosts(lab: Lab): Promise<NamedHosts> {
-  const { dir, plan, env } = lab;
-  const { cluster, inputs } = await describeFiles(plan.source, {
-    profile: plan.profile,
-    scripts: labScripts(dir),
-    env,
-  });
+  const { dir, plan } = lab;
+  const { cluster, inputs } = await describeLab({ lab, scripts: labScripts(dir) });
   const settings = [...cluster.conf.settings(), ...(inputs?.conf.settings() ?? [])];
   const dirs = new Set([
     ...hadoopVersions(lab, plan.hosts[0]?.name ?? ''),

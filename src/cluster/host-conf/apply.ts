@@ -34,14 +34,18 @@ export interface Applied {
   readonly others: readonly string[];
 }
 
-function describe({ lab: { plan, env }, scripts }: Request, ofHost: DraftOverrides = {}): Promise<Described> {
+/** Reads the files from which the lab was made. */
+export function describeLab(
+  { lab: { plan, env }, scripts }: Pick<Request, 'lab' | 'scripts'>,
+  ofHost: DraftOverrides = {},
+): Promise<Described> {
   const isKerberized = plan.kerberos !== undefined;
   return describeFiles(plan.source, { profile: plan.profile, scripts, env, isKerberized, ...ofHost });
 }
 
 /** `labs` is read if it is absent. Rejects LabError if the files are invalid, or if the lab cannot apply them. */
 export async function applyOwnFiles(kind: ConfKind, request: Request, labs?: Described): Promise<Applied> {
-  const described = labs ?? (await describe(request));
+  const described = labs ?? (await describeLab(request));
   return withRemedy(request, async () => (kind === 'hadoop' ? applyHadoop : applyZoo)(request, described));
 }
 
@@ -61,7 +65,7 @@ async function withRemedy<T>({ lab, own }: Request, apply: () => Promise<T>): Pr
 async function applyHadoop(request: Request, labs: Described): Promise<Applied> {
   const { lab, host, own } = request;
   const edits = hadoopEdits(lab, host, own);
-  const { cluster } = await describe(request, { edits, envDir: own.envDir });
+  const { cluster } = await describeLab(request, { edits, envDir: own.envDir });
   checkHadoopPlan(labs, hostOf(lab.plan, host), cluster.conf, edits);
   const others = own.names.filter((name) => !/^(core|hdfs)-site\.xml$/.test(name));
   return { described: { ...labs, cluster }, keys: [...edits.values()].map(({ writtenAs }) => writtenAs), others };
@@ -98,7 +102,7 @@ export async function editsOfFollowed(request: Request): Promise<Edits> {
   // The lab has written that directory, with its variables substituted and its ports shifted.
   const written = (each: Described): ReadonlyMap<string, string> =>
     host.portShift === 0 ? each.cluster.conf.settings() : hostSettings(lab, host, each);
-  const labs = await describe(request);
+  const labs = await describeLab(request);
   const { described } = await applyOwnFiles('hadoop', request, labs);
   const [{ conf }, values] = [described.cluster, written(described)];
   const editOf = (key: string): Edit => ({

@@ -10,9 +10,9 @@ import type { CommandLine } from '../../../config/hadoop/load.js';
 import { storageKeyOf } from '../../../config/hadoop/storage-keys.js';
 import { DISK } from '../../../config/input-file.js';
 import { makeDirectory } from '../../../host/live/make-directory.js';
+import { describeLab } from '../../host-conf/apply.js';
 import { describeHost } from '../../host-conf/describe-host.js';
 import { differingKeys } from '../../host-conf/versions.js';
-import { describeFiles } from '../../plan/draft.js';
 import type { Lab, PlannedRole } from '../../plan/plan.js';
 import { propertiesXml } from '../../plan/render.js';
 import { labScripts } from '../../state/script-choice.js';
@@ -47,8 +47,8 @@ export async function jvmOptions(
   role: PlannedRole,
   { commandLine, notice }: ToolRequest,
 ): Promise<readonly string[]> {
-  const { dir, plan, env } = lab;
-  const labs = await describeFiles(plan.source, { profile: plan.profile, scripts: labScripts(dir), env });
+  const { dir } = lab;
+  const labs = await describeLab({ lab, scripts: labScripts(dir) });
   const { cluster } = await describeHost(lab, role.host, labs);
   const { settings, files, directories, dropped } = settingsWith(lab, role, cluster, commandLine);
   if (dropped.length > 0) notice?.(`warning: these options do not reach Apache's daemons: ${dropped.join(', ')}`);
