@@ -1,8 +1,11 @@
 /** Programs that a user's configuration names, and the policy that decides whether they run. */
 
 export interface UserScript {
-  /** `ssh` is any command that leaves the lab, and `cluster` one that names a host of the user's files. */
-  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster';
+  /**
+   * `ssh` is any command that leaves the lab, and `cluster` one that names a host of the user's files. `own-ssh` is a
+   * script named ssh, which is given the lab's host names and may pass them to the real program.
+   */
+  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster' | 'own-ssh';
   /** The command line or the path. Together with `kind` it identifies the script. */
   readonly command: string;
   /** Where the configuration names it, as file and line. */
@@ -10,6 +13,9 @@ export interface UserScript {
   /** Of an env file: the statements that only a shell can evaluate. */
   readonly unevaluated?: readonly SourceLine[];
 }
+
+/** Whether it may reach the real cluster, so that the default for an unattended run does not cover it. */
+export const needsConsent = ({ kind }: UserScript): boolean => kind === 'cluster' || kind === 'own-ssh';
 
 export interface SourceLine {
   readonly line: number;

@@ -1,7 +1,7 @@
 /** Finds the scripts in a user's configuration before a live lab runs any, and obtains a decision about them. */
 import { LabError } from '../base/errors.js';
 import { modelCommand } from '../base/trivial-command.js';
-import type { ScriptMode, UserScript } from '../base/user-script.js';
+import { needsConsent, type ScriptMode, type UserScript } from '../base/user-script.js';
 import { unevaluatedWarnings } from '../config/env-files.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
@@ -28,15 +28,13 @@ export async function decide(
   consent: Consent | undefined,
 ): Promise<ScriptChoice | undefined> {
   if (consent === undefined) return before;
-  // The default for an unattended run never covers the real cluster.
-  if (!consent.mode && !consent.ask && scripts.some(({ kind }) => kind === 'cluster')) return before;
   const { mode, ask, warn, repeats = false } = consent;
   const known = before?.announced ?? [];
   const fresh = scripts.filter((script) => !known.includes(scriptKey(script)));
-  const choose = (chosen: ScriptMode, decidedBy: ScriptChoice['decidedBy']): ScriptChoice => ({
+  const choose = (chosen: ScriptMode, decidedBy: ScriptChoice['decidedBy'], covered = fresh): ScriptChoice => ({
     mode: chosen,
     decidedBy,
-    announced: [...known, ...fresh.map(scriptKey)],
+    announced: [...known, ...covered.map(scriptKey)],
   });
   const isFinal = before?.mode === 'stub' || before?.decidedBy === 'flag';
   let choice = before;
@@ -45,11 +43,12 @@ export async function decide(
   else if (isFinal) choice = fresh.length === 0 ? before : choose(before.mode, before.decidedBy);
   else if (fresh.length > 0 || (before?.decidedBy === 'default' && ask !== undefined)) {
     if (ask !== undefined) return choose(await ask(scripts), 'answer');
-    choice = choose('run', 'default');
+    const covered = fresh.filter((script) => !needsConsent(script));
+    if (covered.length > 0) choice = choose('run', 'default', covered);
   }
   for (const script of repeats ? scripts : fresh)
     warn(
-      choice?.mode === 'run'
+      permits(choice, script)
         ? `${scriptText(script)} runs on this machine; --scripts stub prevents this`
         : `${scriptText(script)} is stubbed; --scripts run runs it`,
     );
@@ -110,8 +109,8 @@ export function scriptsIn(conf: LoadedConfiguration, env: NodeJS.ProcessEnv = pr
       methodsOf(conf.get(key) ?? '').flatMap(({ kind, argument = '' }): UserScript[] => {
         const source = conf.sourceOf(key);
         const ssh = kind === 'sshfence' ? ownSsh(env) : undefined;
-        const commands = kind === 'shell' ? argument.split(',') : ssh === undefined ? [] : [ssh];
-        return commands
+        if (ssh !== undefined) return [{ kind: 'own-ssh', command: ssh, source }];
+        return (kind === 'shell' ? argument.split(',') : [])
           .filter((command) => !modelCommand(command).isTrivial)
           .map((command) => ({ kind: 'fence', command, source }));
       }),

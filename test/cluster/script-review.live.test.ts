@@ -1,12 +1,13 @@
 /** Which of the user's scripts a lab finds, when it asks about them, and what it then runs. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { modelCommand } from '../../src/base/trivial-command.js';
 import { STUB_SCRIPTS } from '../../src/base/user-script.js';
 import { labExec } from '../../src/cluster/sandbox/lab-exec.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
-import { processScripts } from '../../src/cluster/state/script-choice.js';
+import { decide } from '../../src/cluster/script-review.js';
+import { processScripts, readScriptChoice, saveScriptChoice } from '../../src/cluster/state/script-choice.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 
 function withScripts() {
@@ -86,6 +87,27 @@ test('without a terminal each script is named before any runs, and a terminal is
   expect([ran(), roleMayRun(commands[1])]).toEqual([true, true]);
   await open({ answer: 'stub' });
   expect([asked, roleMayRun(commands[1])]).toEqual([[commands], false]);
+});
+
+test("sshfence calls the user's own ssh only after a yes to that script", async () => {
+  const { box, open, warnings } = withScripts();
+  box.set('dfs.ha.fencing.methods', 'sshfence');
+  const ssh = put(join(box.home, 'bin/ssh'), '#!/bin/sh\n', 0o755);
+  vi.stubEnv('PATH', `${join(ssh, '..')}:${process.env.PATH}`);
+  onTestFinished(() => vi.unstubAllEnvs());
+  const env = { PATH: process.env.PATH, HALAB_DIR: box.dir, HALAB_ID: 'zkfc1', HALAB_UNATTENDED: '1' };
+  const policy = processScripts(env, () => {});
+  const called = () => labExec({ run: async ({ file }) => file }, policy, env).run({ file: 'ssh', args: [] });
+  await open();
+  expect(await called()).toMatch(/lab\/hosts-bin\/ssh$/);
+  expect(warnings.flat()).toContainEqual(expect.stringMatching(/bin\/ssh .* is stubbed/));
+  const yes = { ask: async () => 'run', warn() {} };
+  saveScriptChoice(box.dir, await decide(readScriptChoice(box.dir), [{ kind: 'ssh', command: 'ssh other' }], yes));
+  expect(await called()).not.toBe(ssh);
+  await open({ answer: 'run' });
+  box.set('net.topology.script.file.name', '/opt/new.sh');
+  await open();
+  expect(await called()).toBe(ssh);
 });
 
 describe('fence commands', () => {

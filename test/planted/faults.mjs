@@ -215,7 +215,7 @@ export const FAULTS = [
   },
   {
     name: 'lab shell: an unattended command reaches a host that the files name',
-    file: 'src/cluster/script-review.ts',
+    file: 'src/base/user-script.ts',
     find: "kind === 'cluster'",
     replace: 'kind === undefined',
     caughtBy: 'test/tools/lab-exit.live.test.ts',

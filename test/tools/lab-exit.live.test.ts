@@ -2,7 +2,8 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { run } from '../cluster/lab-fixture.js';
+import { eventsFile } from '../../src/cluster/state/state-dir.js';
+import { root, run } from '../cluster/lab-fixture.js';
 import { put } from '../cluster/sandbox-fixture.js';
 import { Tmux } from '../tmux.js';
 import { mockMachine } from './mock-machine.js';
@@ -43,6 +44,19 @@ test('--scripts decides for all of them, except those that contact nothing', asy
 test("the user's ssh script gets a lab host only with consent", async () => {
   expect([(await shell('ssh -qi key m2 hostname')).out, calls()]).toEqual(['m2\n', []]);
   expect([(await shell('ssh m2 hostname', '--scripts', 'run')).out, calls()]).toEqual(['', ['ssh m2 hostname']]);
+});
+
+test('a fence script that a command runs may delete a pod, with consent', async () => {
+  const fence = `node '${root}/dist/bundle/lab-fence.js' bash -c 'kubectl delete pod hdfs-m1'`;
+  expect([(await shell(fence)).code, calls()]).toEqual([0, []]);
+  await shell(`${fence}; kubectl delete pod other`, '--scripts', 'run');
+  expect(calls()).toEqual(['kubectl delete pod hdfs-m1']);
+});
+
+test('a program that the machine lacks is not recorded as having left', async () => {
+  const { code } = await shell(`for p in sftp absent; do node '${root}/lab/run.cjs' lab-exit $p db.invalid; done`);
+  const recorded = readFileSync(eventsFile(lab.dir, 'lab'), 'utf8').match(/\w+ db\.invalid/g);
+  expect([code, calls(), recorded]).toEqual([127, ['sftp db.invalid'], ['sftp db.invalid']]);
 });
 
 test('nothing leaves without the lab, or if the question cannot be asked', async () => {

@@ -15,15 +15,17 @@ export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv
     async run(command): ReturnType<Exec['run']> {
       if (command.file === 'ssh') {
         const own = ownSsh(env);
-        const useOwn = own !== undefined && mayRun({ kind: 'fence', command: own });
+        const useOwn = own !== undefined && mayRun({ kind: 'own-ssh', command: own });
         // The marker makes the lab's ssh refuse hosts outside the lab: this host name comes from the configuration.
         const marked = { ...command.env, HALAB_SSHFENCE: '1', HALAB_OWN_SSH: '', PATH: pathOfOwnSsh(env) };
         return exec.run({ ...command, env: marked, file: useOwn ? own : join(hostsCommandsDir, 'ssh') });
       }
       const text = command.args.at(-1) ?? command.file;
       const { isTrivial, exitCode, stdout, sleepMs } = modelCommand(text, { ...env, ...command.env } as Variables);
-      if (!isTrivial)
-        return mayRun({ kind: 'fence', command: text }) ? exec.run(forThisSystem(command)) : { exitCode: 0 };
+      if (!isTrivial) {
+        if (!mayRun({ kind: 'fence', command: text })) return { exitCode: 0 };
+        return exec.run({ ...forThisSystem(command), env: { ...command.env, HALAB_FENCE_SCRIPT: '1' } });
+      }
       for (const line of stdout) command.onStdout(line);
       if (sleepMs > 0) await sleep(Math.min(sleepMs, MAX_TIMER_MS));
       return { exitCode };

@@ -1,7 +1,13 @@
 /** A lab's stored decision about the user's scripts, and the policies that its processes derive from it. */
 import { isatty } from 'node:tty';
 import { printableLine } from '../../base/printable.js';
-import { RUN_SCRIPTS, type ScriptMode, type ScriptPolicy, type UserScript } from '../../base/user-script.js';
+import {
+  needsConsent,
+  RUN_SCRIPTS,
+  type ScriptMode,
+  type ScriptPolicy,
+  type UserScript,
+} from '../../base/user-script.js';
 import { recordOutside } from './outside-record.js';
 import { readStateFile, writeStateFile } from './state-file.js';
 import { scriptsFile } from './state-dir.js';
@@ -24,7 +30,8 @@ const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
   fence: 'fence command',
   topology: 'topology script',
   ssh: 'remote command',
-  cluster: 'command for your real cluster:',
+  cluster: 'command that may reach your real cluster:',
+  'own-ssh': 'ssh script',
 };
 
 /** One line that names the script and where it comes from. */
@@ -69,7 +76,7 @@ export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => v
     const choice = readScriptChoice(dir);
     if (permits(choice, script)) return true;
     const isUnattended = isRole ? env[UNATTENDED] === '1' : !hasTerminal() && !env.HALAB_ASK;
-    if (choice?.mode !== 'stub' && isUnattended) {
+    if (choice?.mode !== 'stub' && isUnattended && !needsConsent(script)) {
       warn(`Running ${scriptText(script)} on this machine. Use \`halab up --scripts stub\` to prevent this.`);
       return true;
     }

@@ -38,14 +38,14 @@ export async function main([program = '', ...argv]: readonly string[]): Promise<
 }
 
 async function otherClient(exit: Exit): Promise<number> {
-  const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_ID: role } = process.env;
+  const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_ID: role, HALAB_FENCE_SCRIPT: isFencing } = process.env;
   if (exit.program !== 'kubectl') {
     // Any operand may be the host.
     const destinations = exit.argv.flatMap((word) => /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/.exec(word)?.[1] ?? []);
     return leaveLab(requireLab().lab, { ...exit, destinations });
   }
-  // A ZKFC's fence script may delete a pod, if the user allows that.
-  if (!dir || role || kubectlReads(exit.argv)) return leaveLab(requireLab().lab, exit);
+  // A fence script may delete a pod, if the user allows that.
+  if (!dir || role || isFencing || kubectlReads(exit.argv)) return leaveLab(requireLab().lab, exit);
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
   return refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
 }
@@ -79,6 +79,9 @@ async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
   return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
 }
 
+const isInstalled = ({ program }: Exit): boolean =>
+  machinePath(process.env).some((dir) => existsSync(join(dir, program)));
+
 /** Obtains the decision, and records it for the reports. */
 async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
   const script = await scriptOf(lab, exit);
@@ -87,7 +90,7 @@ async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean
   if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
   const runs = permits(choice, script);
   if (runs) warnings.forEach(consent.warn);
-  recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
+  if (!runs || isInstalled(exit)) recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
   return runs;
 }
 
@@ -102,9 +105,7 @@ export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
 /** A script named ssh may wrap the real one, so it gets a lab host only with explicit consent. Else undefined. */
 export function runOwnSsh({ dir }: Lab, argv: readonly string[]): number | undefined {
   const { HALAB_OWN_SSH: program } = process.env;
-  const choice = readScriptChoice(dir);
-  if (!program || choice?.decidedBy === 'default' || !permits(choice, { kind: 'fence', command: program }))
-    return undefined;
+  if (!program || !permits(readScriptChoice(dir), { kind: 'own-ssh', command: program })) return undefined;
   recordOutside(dir, lineOf({ program, argv }), 'ran');
   const PATH = [process.env.HALAB_COMMANDS ?? [], pathOfOwnSsh(process.env)].flat().join(delimiter);
   return (
