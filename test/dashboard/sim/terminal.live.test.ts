@@ -53,12 +53,12 @@ test('a kill, a freeze, a partition and a graceful failover, with every time key
     /PASSED +Outage/,
     /Failover nn2 → nn1/,
     'escape',
-    /┌ m1/,
+    /^(?!.*PASSED +Outage).*┌ m1/s,
     'w',
     /[1-9]\d* writes\/s {2}0 lost/,
   );
   await perform('space', / paused/, 'S', /:save my-drill\.yaml/, 'C-u', `save space ${home}/d enter`);
-  await perform(/Saved .*d\.yaml/, 'escape', /┌ m1/);
+  await perform(/Saved .*d\.yaml/, 'escape', /^(?!.*Saved).*┌ m1/s);
   expect(readFileSync(join(home, 'd.yaml'), 'utf8')).toContain('-failover');
 
   const views = [
