@@ -23,8 +23,9 @@ function _halab_classify {
 
 # Becomes the program, with the arguments that _halab_arguments would give it. Returns if the command is not plain.
 function _halab_exec_if_plain {
-  local each=$HALAB_DIR/homes/$HALAB_HOST/paths.bash word= text= reads= has_new=
-  [[ -z ${HALAB_REMOTE-} && -s $each ]] && . "$each" && [[ -n ${_halab_hosts-} ]] || return
+  local each=$HALAB_DIR/homes/$HALAB_HOST/paths.bash word= text= reads= has_new= target=()
+  [[ -s $each ]] && . "$each" && [[ -n ${_halab_hosts-} ]] || return
+  [[ -z ${HALAB_REMOTE-} ]] || { _halab_load plain-cases; _halab_reads_as_local "$@"; } || return
   for each in "${_halab_storage[@]}"; do
     [[ ! -e $each && ! -L $each ]] || return
     # A backup on the host hides the machine's file of that name.
@@ -32,10 +33,18 @@ function _halab_exec_if_plain {
   done
   _halab_is_clean=1 _halab_words=()
   # These may move a file into the lab. Pid files and logs have other names.
-  case $_halab_name in *tar | find | mv | rsync | zip) return ;; esac
+  case $_halab_name in
+    *tar | find | rsync | zip) return ;;
+    mv)
+      _halab_load plain-cases
+      _halab_moves_apart "$@" || return
+      target=("${!#}")
+      set -- "${@:1:$#-1}"
+      ;;
+  esac
   case "$PWD $*" in *.pid* | *"${HALAB_DIR##*/}/homes"*) return ;; esac
   for word; do [[ -f $word ]] || break; done
-  [[ ! -f $word ]] || _halab_exec "$@"
+  [[ ! -f $word ]] || _halab_exec "$@" "${target[@]}"
   [[ $_halab_access != read && $_halab_access != list ]] || reads=1
   ! _halab_begins_with_text || text=next
   for word; do
@@ -56,7 +65,7 @@ function _halab_exec_if_plain {
   done
   # A copy of the host's files may belong on the host.
   [[ -n $reads || -z $has_new || ${_halab_words[*]} != *"/${HALAB_DIR##*/}/"* ]] || return
-  _halab_exec "${_halab_words[@]}"
+  _halab_exec "${_halab_words[@]}" "${target[@]}"
 }
 
 # The first operand of these is a pattern, a program or an owner, unless an option supplies that.

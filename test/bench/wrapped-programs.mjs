@@ -49,7 +49,8 @@ const COMMANDS = {
   "grep, the machine's files": (count) => ['grep', '-q', 'x', ...within(own).slice(0, count)],
   'chmod 644': (count) => ['chmod', '644', ...within(own).slice(0, count)],
   'rm -f, missing files': (count) => ['rm', '-f', ...within(box).slice(0, count)],
-  'mv -n, resolved in full': (count) => ['mv', '-n', ...within(stored).slice(0, count), own],
+  'mv -n, out of the storage': (count) => ['mv', '-n', ...within(stored).slice(0, count), own],
+  'find, resolved in full': (count) => ['find', ...within(stored).slice(0, count)],
 };
 
 try {

@@ -77,8 +77,16 @@ const NAME = fc.oneof(
   PATH,
   oneOf('nn', 'backup', 'new', '$S', '$S/current/edits', '$S/current/VERSION', '$W/up/backup'),
 );
+const CD = oneOf('cd $W;', 'cd $P;', 'cd $W/up;', 'cd $S;');
+const FILE = oneOf('notes', '$W/notes', '$S/current/edits', '/etc/passwd', '/etc/group', '/usr/bin/env');
+const TARGET = fc.oneof(NAME, oneOf('$W', '$W/tree', '$W/lab', '$W/lab/new', '$HALAB_ROOT', '$P', '-t $P'));
+/** These lines run mocks that only print their arguments. */
 const PLAIN_LINE = fc
-  .tuple(oneOf('cd $W;', 'cd $P;', 'cd $W/up;', 'cd $S;'), PROGRAM, NAME, NAME)
+  .oneof(
+    { arbitrary: fc.tuple(CD, PROGRAM, NAME, NAME), weight: 4 },
+    fc.tuple(CD, oneOf('cat', 'ls -l'), FILE, FILE),
+    fc.tuple(CD, oneOf('mv', 'mv -f', 'mv -T'), oneOf('notes', '$W/notes', '$S/current/edits', '$P/backup'), TARGET),
+  )
   .map((words) => words.join(' '));
 
 const URIS = ['@', '@/', 'file://@', 'file:@/', '/halab-test-other,\n  @'];
@@ -128,7 +136,7 @@ const CASE = fc.record({
   }),
   removals: fc.array(fc.oneof(REMOVAL, REMOVAL.map(inSh)), { minLength: 8, maxLength: 8 }),
   steps: fc.array(STEP, { minLength: 16, maxLength: 16 }),
-  plainLines: fc.array(PLAIN_LINE, { minLength: 40, maxLength: 40 }),
+  plainLines: fc.array(PLAIN_LINE, { minLength: 60, maxLength: 60 }),
 });
 
 export const drawCase = (seed) => fc.sample(CASE, { seed, numRuns: 1, unbiased: true })[0];

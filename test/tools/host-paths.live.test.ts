@@ -113,18 +113,35 @@ test.for(SEEDS)('the shortcuts give a program the same arguments as the full res
     '_halab_add_sibling() { false; }\n_halab_all_elsewhere() { false; }\n',
   );
   for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup']) write(join(lab, 'm1', machine.P, name), '');
-  for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'rm', 'sed']) {
+  write(join(lab, 'm1/etc/group'), '');
+  fs.symlinkSync(join(lab, 'm1'), join(machine.W, 'lab'));
+  for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'mv', 'rm', 'sed']) {
     write(join(mocks, name), '#!/bin/sh\necho "$@"\n');
     fs.chmodSync(join(mocks, name), 0o755);
   }
-  const lines = drawn.plainLines.map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
+  const intoLab = ['$W/lab', '$W/lab/etc', '$HALAB_ROOT/etc', '$S/current'].map((target) => `mv notes ${target}`);
+  const lines = [...drawn.plainLines, ...intoLab].map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
   const PATH = `${inside.HALAB_COMMANDS}:${mocks}:${inside.PATH}`;
   const HALAB_REMOTE = seed % 4 ? '' : 'm1';
   const outputOf = (HALAB_SCRIPTS) =>
-    run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS, HALAB_REMOTE }).stdout;
+    run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS, HALAB_REMOTE }).stdout.replace(
+      /moving\.\w+/g,
+      'moving',
+    );
   // Over ssh, a first run creates directories on the host.
   if (HALAB_REMOTE) outputOf(full);
   const output = outputOf(inside.HALAB_SCRIPTS);
   expect(output).toContain(inside.HALAB_ROOT);
   expect(output).toBe(outputOf(full));
+});
+
+test("over ssh, a host without data reads its own copy of the user's files", () => {
+  const { box, inside } = openShell({
+    ...drawCase(1),
+    source: 'site file',
+    machineHas: 'nothing',
+    hostsHaveData: false,
+  });
+  const { stdout } = run('ls', [join(box, 'conf/core-site.xml')], { ...inside, HALAB_REMOTE: 'm1' });
+  expect(stdout).toBe(`${inside.HADOOP_CONF_DIR}/core-site.xml\n`);
 });
