@@ -7,7 +7,12 @@ import { STUB_SCRIPTS } from '../../src/base/user-script.js';
 import { labExec } from '../../src/cluster/sandbox/lab-exec.js';
 import { openOrMakeLab } from '../../src/cluster/lab.js';
 import { decide } from '../../src/cluster/script-review.js';
-import { processScripts, readScriptChoice, saveScriptChoice } from '../../src/cluster/state/script-choice.js';
+import {
+  labScripts,
+  processScripts,
+  readScriptChoice,
+  saveScriptChoice,
+} from '../../src/cluster/state/script-choice.js';
 import { put, Sandbox } from './sandbox-fixture.js';
 
 function withScripts() {
@@ -108,6 +113,17 @@ test("sshfence calls the user's own ssh only after a yes to that script", async 
   box.set('net.topology.script.file.name', '/opt/new.sh');
   await open();
   expect(await called()).toBe(ssh);
+});
+
+test.each([
+  ['answer', true],
+  ['default', false],
+])("the %s that 0.7.0 stored about the user's ssh counts as consent: %s", async (decidedBy, runs) => {
+  const { dir } = new Sandbox();
+  put(join(dir, 'scripts.json'), JSON.stringify({ version: 1, mode: 'run', decidedBy, announced: ['fence /opt/ssh'] }));
+  const yes = { ask: async () => 'run', warn() {} };
+  saveScriptChoice(dir, await decide(readScriptChoice(dir), [{ kind: 'ssh', command: 'ssh other' }], yes));
+  expect(labScripts(dir)({ kind: 'own-ssh', command: '/opt/ssh' })).toBe(runs);
 });
 
 describe('fence commands', () => {

@@ -42,7 +42,17 @@ export function scriptText({ kind, command, source }: UserScript): string {
 /** Throws LabError `NEWER_FORMAT`. A damaged file counts as no decision. */
 export function readScriptChoice(dir: string): ScriptChoice | undefined {
   const stored = readStateFile(scriptsFile(dir), VERSION);
-  return Array.isArray(stored?.announced) ? (stored as unknown as ScriptChoice) : undefined;
+  return Array.isArray(stored?.announced) ? migrated(stored as unknown as ScriptChoice) : undefined;
+}
+
+/** Until 0.7.0, the user's ssh script was stored as a fence command, and also without consent. */
+function migrated(choice: ScriptChoice): ScriptChoice {
+  const announced = choice.announced.flatMap((key) => {
+    const command = /^fence (\S*\/ssh)$/.exec(key)?.[1];
+    if (command === undefined) return key;
+    return choice.decidedBy === 'default' ? [] : [key, scriptKey({ kind: 'own-ssh', command })];
+  });
+  return { ...choice, announced: [...new Set(announced)] };
 }
 
 export function saveScriptChoice(dir: string, { mode, decidedBy, announced }: ScriptChoice): void {
