@@ -22,7 +22,7 @@ function shellOf(checkout, at) {
   const env = { PATH: process.env.PATH, HOME: join(box, 'home'), LANG: 'C.UTF-8' };
   const text = execFileSync(join(checkout, 'lab/bin/halab'), words, { env, cwd: own, encoding: 'utf8' });
   const inside = Object.fromEntries(text.split('\0').map((line) => line.split(/=(.*)/s)));
-  fill(join(inside.HALAB_ROOT, stored));
+  for (const directory of [stored, `${stored}.old`]) fill(join(inside.HALAB_ROOT, directory));
   return inside;
 }
 
@@ -50,6 +50,7 @@ const COMMANDS = {
   'chmod 644': (count) => ['chmod', '644', ...within(own).slice(0, count)],
   'rm -f, missing files': (count) => ['rm', '-f', ...within(box).slice(0, count)],
   'mv -n, out of the storage': (count) => ['mv', '-n', ...within(stored).slice(0, count), own],
+  'mv -n, within the storage': (count) => ['mv', '-n', ...within(stored).slice(0, count), `${stored}.old`],
   'find, resolved in full': (count) => ['find', ...within(stored).slice(0, count)],
 };
 
