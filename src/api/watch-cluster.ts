@@ -1,7 +1,7 @@
 /** Opens a read-only watcher of a real cluster, and polls it for a readiness verdict. */
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
 import { rolesOf } from '../observe/cluster-state.js';
-import { SAMPLING_LIMIT_MS } from '../observe/watch/health-checks.js';
+import { CACHE_LIMIT_MS } from '../observe/watch/health-checks.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import { discover, type Start } from '../observe/watch/discovery.js';
 import { readWatchTarget, type WatchTarget } from '../observe/watch/target.js';
@@ -14,6 +14,8 @@ import { qualifyingLinks } from '../readiness/text.js';
 import { labAt } from './watched-lab.js';
 
 export const CLUSTER_POLL_MS = 1500;
+/** How long to wait for a late heartbeat, or for the health checks of a ZKFC that does not answer to stop. */
+const DOUBT_LIMIT_MS = 35_000;
 
 /** Reads the configuration in `dir` and connects to nothing yet. Throws as `readWatchTarget` does. */
 export function watchCluster(dir: string, env: NodeJS.ProcessEnv, nameservice?: string): ClusterWatcher {
@@ -40,8 +42,8 @@ export async function sampleCluster(
   let status = await watcher.poll(timeoutMs);
   // A daemon's first answer on /jmx is its slowest. The second poll awaits the same request.
   if (status.endpoints.some(({ unavailable }) => unavailable === 'slow')) status = await watcher.poll(timeoutMs);
-  const deadlineMs = clock.nowMs() + SAMPLING_LIMIT_MS;
-  const isIncomplete = (): boolean => needsSample(watcher.target.map, status) && clock.nowMs() < deadlineMs;
+  const startMs = clock.nowMs();
+  const isIncomplete = (): boolean => needsSample(watcher.target.map, status, clock.nowMs() - startMs);
   if (isIncomplete()) onWait(status);
   while (isIncomplete()) {
     await sleep(clock, CLUSTER_POLL_MS);
@@ -75,13 +77,16 @@ export async function awaitTailing(
   return status;
 }
 
-function needsSample(map: ClusterMap, status: WatchedStatus): boolean {
+function needsSample(map: ClusterMap, status: WatchedStatus, waitedMs: number): boolean {
   const roles = rolesOf(status);
+  const mayDoubt = waitedMs < DOUBT_LIMIT_MS;
   return roles.some(({ id, healthChecks, missedHeartbeats }) => {
-    if (missedHeartbeats !== undefined && missedHeartbeats.late > missedHeartbeats.silent) return true;
+    if (mayDoubt && missedHeartbeats !== undefined && missedHeartbeats.late > missedHeartbeats.silent) return true;
     const zkfc = roles.find((role) => role.id === controllerOf(map, id)?.id);
     if (zkfc === undefined || zkfc.state === 'dead') return false;
+    // The first refresh of the cache can come too early to decide anything.
+    if (healthChecks === 'sampling') return waitedMs < 2 * CACHE_LIMIT_MS;
     // Cached counters may still rise after the ZKFC has frozen.
-    return healthChecks === 'sampling' || (healthChecks === 'running' && zkfc.unavailable === 'slow');
+    return mayDoubt && healthChecks === 'running' && zkfc.unavailable === 'slow';
   });
 }

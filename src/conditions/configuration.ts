@@ -105,6 +105,16 @@ export const CONFIGURATION = {
       'ensemble': { remedies: ['Use the same server.N lines on all servers.'], keys: ['server.N'] },
     },
   },
+  'running-settings-differ': {
+    name: 'NameNodes that run with different settings',
+    consequence: 'HDFS behaves differently after the next failover or restart.',
+    remedies: [
+      'A daemon keeps the settings with which it started. On its host, ' +
+        '`hdfs getconf -confKey KEY` prints the next value.',
+      citeRunbook('rolling-restart', 'Once the files agree, and unless an address has changed'),
+    ],
+    keys: [],
+  },
   'host-specific-files': {
     name: 'Files for one NameNode only',
     consequence: "If they are copied to another host, its NameNode and ZKFC assume this NameNode's id.",

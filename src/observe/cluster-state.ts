@@ -65,6 +65,32 @@ export interface JournalBehind {
   readonly isStalled: boolean;
 }
 
+export interface ListedServer {
+  readonly host: string;
+  readonly port: number;
+  /** The address to which the daemon that lists it has resolved the name. */
+  readonly ip?: string;
+}
+
+/** The servers in the value of a key. `path` is the journal's name, or ZooKeeper's chroot. */
+export interface AddressList {
+  readonly servers: readonly ListedServer[];
+  readonly path: string;
+}
+
+/** A setting on which a real cluster's running NameNodes disagree with each other, or with the given files. */
+export interface DifferingSetting {
+  readonly key: string;
+  /** A secret has no `value`. */
+  readonly values: readonly { readonly nameNode: string; readonly value: string | undefined }[];
+  readonly inFiles: string | undefined;
+  /** The NameNodes that differ from the files, or else from the NameNode that started last. */
+  readonly outdated: readonly string[];
+  readonly comparedWith: 'files' | 'newest';
+  /** The NameNodes that may refuse what the active accepts. */
+  readonly mayRefuseClients: readonly string[];
+}
+
 export interface RoleState {
   readonly id: string;
   readonly kind: MappedRole['kind'];
@@ -117,6 +143,8 @@ export interface RoleState {
   readonly unreadSegments?: readonly { readonly firstTxid: string; readonly lastTxid: string }[];
   /** DataNode: by the word of the active NameNode; absent where it knows of none. */
   readonly dataNode?: DataNodeWord;
+  /** DataNode: the NameNodes that disagree with `dataNode` on whether it is in service or full. */
+  readonly otherViews?: readonly (DataNodeWord & { readonly nameNode: string })[];
   /** DataNode: the NameNodes that have it live. */
   readonly liveAt?: readonly string[];
   /** DataNode: those of them that know at least one of its blocks. */
@@ -139,6 +167,12 @@ export interface RoleState {
   readonly jmxProblem?: string;
   /** NameNode: whether health checks arrive. `sampling`: a further poll is needed to know. */
   readonly healthChecks?: 'running' | 'stalled' | 'sampling';
+  /** NameNode: its RPC counters have not changed for longer than a check waits for them. */
+  readonly hasUnchangedCounters?: boolean;
+  /** NameNode: its own dfs.namenode.shared.edits.dir, if /conf could be read and names JournalNodes. */
+  readonly journal?: AddressList | undefined;
+  /** NameNode: how many of the DataNodes that are not stale are out of service, or else lack room for a block. */
+  readonly unusableDataNodes?: { readonly retired: number; readonly full: number } | undefined;
   readonly dataNodeCounts?: { readonly live: number; readonly dead: number };
   readonly automaticFailover?: boolean;
   /**
@@ -203,6 +237,7 @@ export interface ServiceState {
   readonly resolvedHosts?: Readonly<Record<string, readonly string[]>>;
   /** Why lock and breadcrumb, which may well be there, cannot be read; `closed`: their ACLs are against it. */
   readonly electionUnreadable?: { readonly why: string; readonly closed: boolean };
+  readonly differingSettings?: readonly DifferingSetting[];
   /** In a watched cluster whose ACL hides the lock's data: whether the lock exists. */
   readonly isLockHeld?: boolean;
 }
@@ -225,6 +260,8 @@ export interface ClusterState extends ServiceState {
   readonly observedAtMs: number;
   /** The cluster is not a lab, so its processes, disks and links are not known. */
   readonly isWatched?: boolean;
+  /** Why no daemon is known: the one web address that was given could not be read. */
+  readonly undiscovered?: string;
   /** In a lab: the injected faults. */
   readonly faults?: readonly FaultInForce[];
   /** In a lab: why a client with the lab's files cannot connect to a nameservice. */

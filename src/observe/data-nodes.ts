@@ -69,7 +69,12 @@ function judged(
   const reportedAt = liveAt.filter((nameNode) => words.get(nameNode)?.get(address)?.blocks !== 0);
   const text = (): string => (count === 1 ? wordText(word) : `${liveOn(role.address, judge!)} of ${count} live`);
   const detail = role.detail !== '' || judge === undefined ? role.detail : text();
-  return { ...role, ...(word === undefined ? {} : { dataNode: word }), liveAt, reportedAt, detail };
+  const otherViews = liveAt.flatMap((nameNode) => {
+    const own = words.get(nameNode)?.get(address);
+    return own && (own.adminState !== word?.adminState || own.isFull !== word.isFull) ? [{ ...own, nameNode }] : [];
+  });
+  const views = { ...(word && { dataNode: word }), ...(otherViews.length > 0 && { otherViews }) };
+  return { ...role, ...views, liveAt, reportedAt, detail };
 }
 
 function liveOn(address: string, words: DataNodeWords): number {

@@ -4,12 +4,13 @@ import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-s
 import { activeConcerns, noActive, twoActives } from './active.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
+import { settingConcerns } from './differing-settings.js';
 import { isOfStorage } from './groups.js';
 import { journalConcerns } from './journal.js';
 import { kerberosConcerns } from './kerberos.js';
 import { labFileConcerns } from './lab-files.js';
 import { invalidFilesStep, nextOf, withWholeStep } from './next.js';
-import { advise, unverified as unverifiedOf, type Concern } from './problem.js';
+import { act, advise, unverified as unverifiedOf, type Concern } from './problem.js';
 import { promotionOf } from './promotion.js';
 import type { Readiness, ReadinessFinding, ReadinessVerdict, Remedy, Unverified } from './readiness.js';
 import { storageConcerns } from './storage.js';
@@ -65,7 +66,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
   const doubts: (Remedy & Pick<Concern, 'id'>)[] = [];
   for (const name of nameservice === undefined ? mappedServices(map).map((each) => each.nameservice) : [nameservice]) {
     const cluster = new Cluster(map, state, name);
-    const service = assessService(cluster);
+    const service = state.undiscovered === undefined ? assessService(cluster) : undiscovered(state.undiscovered);
     const concerns = [...labFileConcerns(state, name), ...service.concerns].map((it) => withWholeStep(cluster, it));
     successors.push(...service.successors.map(({ id }) => id));
     unverified.push(...unseenLinks(cluster, service.successors));
@@ -125,6 +126,12 @@ function verdictOf(findings: readonly ReadinessFinding[], unverified: readonly U
   return findings.length > 0 ? 'at-risk' : 'ready';
 }
 
+/** One NameNode that is down says nothing about the others. */
+function undiscovered(why: string): ReturnType<typeof assessService> {
+  const remedy = act("Specify another NameNode's web address, or the configuration directory, which names all.");
+  return { concerns: [{ ...unverifiedOf('no-active', 'unknown', why), remedy }], successors: [] };
+}
+
 function assessService(cluster: Cluster): { concerns: readonly Concern[]; successors: readonly RoleState[] } {
   const { actives, active, map } = cluster;
   const isStopped = cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead');
@@ -160,6 +167,7 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
       ...obstacles,
       ...storage,
       ...(hasHa ? modeConcerns(cluster).map(marked) : []),
+      ...settingConcerns(cluster),
       ...blindSpots(cluster),
     ],
     successors,

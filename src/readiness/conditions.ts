@@ -38,6 +38,7 @@ export const CONDITIONS: Readonly<Record<FindingId, ObservableRef>> = {
   'installation-lost': 'installation-lost',
   'kdc-unavailable': 'kdc-unavailable',
   'stale-keytab': 'stale-keytab',
+  'settings-differ': 'running-settings-differ',
 };
 
 export const observedCondition = conditionOf;

@@ -64,8 +64,8 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const standbys = cluster.ofKind('namenode').filter(({ haState }) => haState === 'STANDBY');
   const meaning = { title: `too few DataNodes for ${active.id}`, names: { namenode: active.id } };
   if (cluster.isWatched) {
-    if (active.dataNodeCounts === undefined || heardBy(active, 'silent') >= needed) return [];
-    if (!standbys.some((each) => heardBy(each, 'late') >= needed)) return [];
+    if (active.dataNodeCounts === undefined || usableBy(active, 'silent') >= needed) return [];
+    if (!standbys.some((each) => usableBy(each, 'late') >= needed)) return [];
     return riskOf('no-datanode', [tooFew(active, countText(active))], { names: meaning.names });
   }
   const problems = problemsAt(cluster, active);
@@ -83,7 +83,7 @@ function problemsAt(cluster: Cluster, nameNode: RoleState | undefined): readonly
     .flatMap((node) =>
       Array<Problem | undefined>(node.count ?? 1).fill(
         worstOf(
-          storageProblem(cluster, node),
+          storageProblem(cluster, node, nameNode),
           nameNode && restartProblem(cluster, node, nameNode),
           nameNode && contactProblem(cluster, node, nameNode),
         ),
@@ -107,16 +107,31 @@ function cannotStoreNow(cluster: Cluster, standby: RoleState): boolean {
 export const heardBy = ({ dataNodeCounts, missedHeartbeats }: RoleState, without: 'late' | 'silent'): number =>
   (dataNodeCounts?.live ?? 0) - (missedHeartbeats?.[without] ?? 0);
 
-function countText({ id, dataNodeCounts, missedHeartbeats }: RoleState): string {
+/** Those of them on which it would place a block. */
+function usableBy(nameNode: RoleState, without: 'late' | 'silent'): number {
+  const { retired = 0, full = 0 } = nameNode.unusableDataNodes ?? {};
+  return heardBy(nameNode, without) - retired - full;
+}
+
+function countText({ id, dataNodeCounts, missedHeartbeats, unusableDataNodes }: RoleState): string {
+  const { retired, full } = unusableDataNodes ?? {};
+  const unusable = [retired && `${retired} out of service`, full && `${full} without room for a block`].filter(Boolean);
+  const listed = unusable.length === 0 ? '' : ` LiveNodes of ${id} has ${unusable.join(' and ')}.`;
   const stale = missedHeartbeats?.silent
     ? `, but the last contact with ${missedHeartbeats.silent} of them is stale`
     : '';
-  return `NumLiveDataNodes is ${dataNodeCounts?.live} on ${id}${stale}.`;
+  return `NumLiveDataNodes is ${dataNodeCounts?.live} on ${id}${stale}.${listed}`;
 }
 
 const checkHeartbeats = ({ id }: RoleState): Repair => act(`Check that the DataNodes are running and can reach ${id}.`);
 
 function tooFew(nameNode: RoleState, evidence: string): Problem {
+  if (heardBy(nameNode, 'silent') >= minReplicationOf(nameNode)) {
+    const [phrase, remedy] = nameNode.unusableDataNodes?.full
+      ? ['with free space', act('Check the free space of the DataNodes, and dfs.datanode.du.reserved.')]
+      : ['in service', advise('no-datanodes/out-of-service')];
+    return problemOf(nameNode, 'failed', `{} {has|have} too few DataNodes ${phrase}`, evidence, remedy);
+  }
   if (nameNode.missedHeartbeats?.silent)
     return problemOf(
       nameNode,
@@ -138,11 +153,14 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
     return concernOf('no-datanode', [notObserved(own && active ? active : standby, 'the DataNodes')]);
   if (own.live + own.dead + other.live + other.dead === 0) return [NONE_OBSERVED];
   const evidence = [standby, ...(active ? [active] : [])].map(countText).join(' ');
-  const lacks = (each: RoleState): boolean => heardBy(each, 'silent') < minReplicationOf(each);
+  const lacks = (each: RoleState): boolean => usableBy(each, 'silent') < minReplicationOf(each);
   if (lacks(standby))
     return concernOf('no-datanode', [tooFew(standby, evidence)], noBlocks(standby, lacks(active ?? standby)));
   // A DataNode that has died becomes stale at the two NameNodes a moment apart.
-  if (heardBy(standby, 'silent') >= heardBy(active ?? standby, 'late')) return [];
+  if (heardBy(standby, 'silent') >= heardBy(active ?? standby, 'late')) {
+    if (!standby.unusableDataNodes?.retired || active?.unusableDataNodes === undefined) return [];
+    return standby.unusableDataNodes.retired > active.unusableDataNodes.retired ? retiredRisk(standby, evidence) : [];
+  }
   const [phrase, remedy] =
     own.live < other.live
       ? ['{} {has|have} fewer live DataNodes than the active', advise('datanodes-unregistered')]
@@ -151,8 +169,16 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
   return concernOf('datanodes-unregistered', [fewer], { names: { namenode: standby.id } });
 }
 
-function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined {
-  const { adminState = 'In Service', isFull } = node.dataNode ?? {};
+function retiredRisk(standby: RoleState, evidence: string): readonly Concern[] {
+  const phrase = '{} {has|have} fewer DataNodes in service than the active';
+  const fewer = problemOf(standby, 'degraded', phrase, evidence, advise('no-datanodes/out-of-service'));
+  return riskOf('settings-differ', [fewer], { condition: 'running-settings-differ' });
+}
+
+/** Each NameNode reads its own exclude file, and gets its own heartbeats. */
+function storageProblem(cluster: Cluster, node: RoleState, nameNode: RoleState | undefined): Problem | undefined {
+  const own = node.otherViews?.find((each) => each.nameNode === nameNode?.id);
+  const { adminState = 'In Service', isFull } = own ?? node.dataNode ?? {};
   return worstOf(
     processProblem(cluster, node),
     linkProblem(cluster, CLIENTS, node, { isNew: true }),
@@ -171,7 +197,7 @@ function storageProblem(cluster: Cluster, node: RoleState): Problem | undefined 
       : problemOf(
           node,
           'failed',
-          '{} {is|are} out of service',
+          `{} {is|are} out of service${own ? ` at ${own.nameNode}` : ''}`,
           `${node.id}: ${adminState}.`,
           advise('no-datanodes/out-of-service'),
         ),

@@ -3,6 +3,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
 import { diskProblem, linkProblem, nameProblem, processProblem } from './infrastructure.js';
+import { listedJournalNodes, type ListedJournalNode } from './journal-lists.js';
 import {
   act,
   advise,
@@ -26,13 +27,14 @@ import { rpcProblem } from './watched.js';
 
 /** The problems of the JournalNodes themselves, and those of the active's use of them. */
 export function journalConcerns(cluster: Cluster): readonly Concern[] {
-  const nodes = cluster.ofKind('journalnode');
+  const listed = listedJournalNodes(cluster, cluster.active);
+  const nodes = listed.map(({ node }) => node);
   const none = cluster.isWatched
     ? 'no JournalNode is known from dfs.namenode.shared.edits.dir'
     : 'the shared edits are not on JournalNodes';
   if (nodes.length === 0) return [unverified('journal-quorum', 'unknown', none)];
   const { active } = cluster;
-  const own = nodes.map((node) => nodeProblem(cluster, node));
+  const own = ownProblems(cluster, listed);
   const limit = limitingOf(own, majorityOf(nodes));
   if (limit?.level === 'failed')
     return concernOf('journal-quorum', own, {
@@ -89,9 +91,12 @@ function quorumCondition(deciding: Problem | undefined): ObservableRef {
 
 /** What a promotion of this standby would meet. */
 export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly Concern[] {
-  const nodes = cluster.ofKind('journalnode');
-  const own = nodes.map((node) => nodeProblem(cluster, node));
-  if (nodes.length === 0 || limitingOf(own, majorityOf(nodes))?.level === 'failed') return [];
+  const written = listedJournalNodes(cluster, cluster.active);
+  const own = ownProblems(cluster, written);
+  if (written.length === 0 || limitingOf(own, majorityOf(written.map(({ node }) => node)))?.level === 'failed')
+    return [];
+  const listed = listedJournalNodes(cluster, standby);
+  const nodes = listed.map(({ node }) => node);
   const unresolved = nodes.map((node) => nameProblem(cluster, standby, node));
   const names = { standby: standby.id, namenode: standby.id };
   if (unresolved.some(Boolean)) return concernOf('journal-unresolved', unresolved, { names });
@@ -102,13 +107,23 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
     return concernOf('journal-quorum', problems, { title, deciding, names, condition: quorumCondition(deciding) });
   }
   // journalConcerns reports the JournalNodes' own problems while there is an active.
-  const additional = problems.filter((_, index) => cluster.active === undefined || own[index] === undefined);
+  const additional = problems.filter(
+    (_, index) => cluster.active === undefined || !own.some((each) => each?.role === nodes[index]?.id),
+  );
   const usable = nodes.filter((_, index) => isUsable(problems[index]));
   return [
+    ...concernOf(
+      'journal-unresolved',
+      listed.map((each) => each.nameProblem),
+      { names },
+    ),
     ...riskOf('journal-degraded', additional, { detail: marginText(cluster, { voters: nodes }, problems) }),
     ...gapConcerns(cluster, standby, usable),
   ];
 }
+
+const ownProblems = (cluster: Cluster, listed: readonly ListedJournalNode[]): readonly (Problem | undefined)[] =>
+  listed.map(({ node, problem }) => problem ?? nodeProblem(cluster, node));
 
 const timeoutOf = ({ roles }: Cluster): number =>
   roles.find(({ config }) => config?.namenode)?.config?.namenode?.journalTimeoutMs ?? 0;
@@ -134,16 +149,16 @@ function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
 }
 
 function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem | undefined)[] {
-  const timeoutMs = timeoutOf(cluster);
-  return cluster
-    .ofKind('journalnode')
-    .map((node) =>
+  const timeoutMs = nameNode.config?.namenode?.journalTimeoutMs ?? timeoutOf(cluster);
+  return listedJournalNodes(cluster, nameNode).map(
+    ({ node, problem }) =>
+      problem ??
       worstOf(
         nodeProblem(cluster, node),
         linkProblem(cluster, nameNode, node, { timeoutMs, ports: cluster.portsOf(node) }),
         nameNode === cluster.active ? lagProblem(nameNode, node) : undefined,
       ),
-    );
+  );
 }
 
 function lagProblem(active: RoleState, node: RoleState): Problem | undefined {

@@ -38,6 +38,7 @@ export const FINDING_IDS = [
   'installation-lost',
   'kdc-unavailable',
   'stale-keytab',
+  'settings-differ',
 ] as const;
 
 export type FindingId = (typeof FINDING_IDS)[number];

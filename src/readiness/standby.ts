@@ -5,6 +5,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition, type ObservableRef } from './conditions.js';
 import { dataNodeConcerns } from './data-nodes.js';
+import { refusalConcerns } from './differing-settings.js';
 import { fencingConcerns } from './fencing.js';
 import { CLIENTS, diskProblem, holdProblem, linkProblem, processProblem } from './infrastructure.js';
 import { recoveryConcerns } from './journal.js';
@@ -26,7 +27,7 @@ import { safeModeProblem } from './safe-mode.js';
 import { decision } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
 import { normalLoadIntervalMs, tailingProblem } from './tailing.js';
-import { activityProblem, notSampled, rpcProblem } from './watched.js';
+import { activityProblem, rpcProblem, samplingProblem } from './watched.js';
 import type { Ensemble } from './zookeeper.js';
 
 export interface Candidate {
@@ -73,6 +74,10 @@ function asStandby(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | u
   );
   const lag = lagProblem(cluster, nameNode);
   const tailing = tailingProblem(cluster, nameNode);
+  const recovery = recoveryConcerns(cluster, nameNode);
+  // This safe mode ends with the first read from the JournalNodes, so waiting is no advice while that cannot succeed.
+  const awaitsJournal =
+    cluster.isWatched && nameNode.safeModeReason === 'starting' && recovery.some(({ level }) => level === 'failed');
   const names = { standby: id, namenode: id, zkfc: zkfc?.id };
   const orSlow = (problem: Problem | undefined): ObservableRef | undefined =>
     problem?.level === 'degraded' ? 'slow-takeover' : undefined;
@@ -85,16 +90,17 @@ function asStandby(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | u
     ],
     promotion: [
       ...(zkfc?.answers && target !== undefined && target !== nameNode ? fencingConcerns(cluster, zkfc, target) : []),
-      ...recoveryConcerns(cluster, nameNode),
+      ...recovery,
       ...concernOf('edits-gap', [storedGapProblem(cluster, nameNode)], { names }),
       ...concernOf('standby-storage', [disk], { names, condition: orSlow(disk) ?? 'name-directory-failed' }),
       ...concernOf('journal-quorum', [tailing], { names }),
       ...riskOf('standby-lag', [tailing?.level === 'failed' ? undefined : lag], { names }),
     ],
     service: [
-      ...concernOf('standby-safe-mode', [safeModeProblem(cluster, nameNode)], { names }),
+      ...concernOf('standby-safe-mode', [awaitsJournal ? undefined : safeModeProblem(cluster, nameNode)], { names }),
       ...concernOf('standby-unreachable', [access], { names, condition: orSlow(access) }),
       ...dataNodeConcerns(cluster, nameNode),
+      ...refusalConcerns(cluster, nameNode),
     ],
   };
 }
@@ -137,10 +143,9 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
 function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
   const held = holdProblem(cluster, nameNode, 'no-active');
   if (held !== undefined || nameNode.health === 'healthy') return held;
-  if (nameNode.healthChecks === 'sampling') return notSampled(nameNode);
   // The problem of its ZKFC says why the health is unknown.
   if (nameNode.healthChecks === 'stalled' && cluster.map.automaticFailover) return undefined;
-  if (nameNode.health === undefined) return notObserved(nameNode, 'the health');
+  if (nameNode.health === undefined) return samplingProblem(nameNode) ?? notObserved(nameNode, 'the health');
   const causes = [
     diskProblem(cluster, nameNode, Infinity),
     holdProblem(cluster, nameNode, 'lost-reply'),

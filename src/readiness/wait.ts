@@ -9,6 +9,7 @@ import { strictly } from './unseen-links.js';
 
 /** An Arena is one. */
 export interface ReadinessSource {
+  /** It is read after each `observe`, which may have discovered the daemons. */
   readonly map: ClusterMap;
   readonly clock: Clock;
   observe(): Promise<ClusterState>;
@@ -40,12 +41,13 @@ export async function waitForReadiness(
     signal,
   }: ReadinessWait,
 ): Promise<Readiness> {
-  const { map, clock } = source;
+  const { clock } = source;
   const deadlineMs = clock.nowMs() + limitMs;
   let reported: string | undefined;
   for (;;) {
     signal?.throwIfAborted();
-    const assessed = assessReadiness(map, await source.observe());
+    const state = await source.observe();
+    const assessed = assessReadiness(source.map, state);
     const readiness = isStrict === true ? strictly(assessed) : assessed;
     const leftMs = deadlineMs - clock.nowMs();
     if (until(readiness) || leftMs <= 0) return readiness;

@@ -1,5 +1,7 @@
 /** The evidence that stands in for a lab's own knowledge when a cluster is watched from outside, and what has none. */
+import { durationText } from '../base/duration.js';
 import type { RoleState } from '../observe/cluster-state.js';
+import { CACHE_LIMIT_MS } from '../observe/watch/health-checks.js';
 import type { Cluster } from './cluster.js';
 import { processProblem } from './infrastructure.js';
 import {
@@ -17,8 +19,15 @@ import {
 } from './problem.js';
 import type { Remedy } from './readiness.js';
 
-export const notSampled = (nameNode: RoleState): Problem =>
-  problemOf(nameNode, 'unknown', 'the health of {} is not known yet', '', waitFor('for the next sample'));
+/** Why the NameNode's counters say nothing about its health checks, if that is so. */
+export function samplingProblem(nameNode: RoleState): Problem | undefined {
+  if (nameNode.healthChecks === 'sampling')
+    return problemOf(nameNode, 'unknown', 'the health of {} is not known yet', '', waitFor('for the next sample'));
+  if (!nameNode.hasUnchangedCounters) return undefined;
+  const phrase = `the cached metrics of {} did not change in ${durationText(CACHE_LIMIT_MS)}`;
+  const remedy = act('If *.period in hadoop-metrics2.properties is above 60, add --wait with twice that period.');
+  return problemOf(nameNode, 'unknown', phrase, '', remedy);
+}
 
 /** Polls cannot show that an election will end, so for a real cluster the step is to find out why it has not. */
 export function waitForElection(cluster: Cluster, nameNode: RoleState | undefined, what: string): Remedy {
@@ -54,8 +63,7 @@ export function activityProblem(
     const remedy = act(`Check that ${zkfc.id} can reach ZooKeeper, and read its log.`);
     return problemOf(zkfc, 'failed', '{} {is|are} not in the election', evidence, remedy);
   }
-  if (healthChecks === 'sampling') return notSampled(nameNode);
-  return healthChecks === undefined ? notObserved(zkfc, 'the health checks') : undefined;
+  return samplingProblem(nameNode) ?? (healthChecks === undefined ? notObserved(zkfc, 'the health checks') : undefined);
 }
 
 export function rpcProblem(role: RoleState): Problem | undefined {

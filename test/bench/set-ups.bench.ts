@@ -1,24 +1,40 @@
 /**
  * The table of test/observe/set-ups/table.ts on Apache's daemons with their default timers. Each row has a new plain
  * lab and a new Kerberized one. They mostly wait, so six run at a time, with about 1.2 GB each.
- * SET_UP_ROWS=PATTERN selects rows.
+ * SET_UP_ROWS=PATTERN selects rows, and SET_UP_CACHE=SECONDS replaces Hadoop's default period of the metrics cache.
  *
  *   npx vitest run --config test/bench/vitest.config.ts set-ups
  */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { startLab } from '../../dist/bundle/index.js';
+import { openLab } from '../../src/cluster/lab.js';
+import { launch } from '../../src/cluster/launch.js';
+import { rolesOfPlan } from '../../src/cluster/plan/plan.js';
+import { siteFiles } from '../../src/cluster/plan/render.js';
+import { jvmDir } from '../../src/cluster/state/state-dir.js';
 import { loadConfiguration } from '../../src/config/hadoop/read.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { root } from '../cluster/lab-fixture.js';
-import { AGE_MS, COLUMNS, ROWS, TAKEOVER_MS, expectTable, judge } from '../observe/set-ups/table.js';
+import {
+  AGE_MS,
+  ALL_DATANODES,
+  COLUMNS,
+  GONE_HOST,
+  ROWS,
+  TAKEOVER_MS,
+  expectTable,
+  judge,
+} from '../observe/set-ups/table.js';
 import { siteDirectory } from '../observe/watched-sim.js';
 
 const LABS = 6;
-const APACHE = { hadoop: '3.3.6', zookeeper: '3.8.4', profile: 'production' };
-const SECURE = { kerberos: true, config: { 'ha.zookeeper.acl': 'sasl:hdfs:cdrwa' } };
+const config = { 'halab.metrics.period': process.env.SET_UP_CACHE ?? '10' };
+const APACHE = { hadoop: '3.3.6', zookeeper: '3.8.4', profile: 'production', config };
+const SECURE = { kerberos: true, config: { ...config, 'ha.zookeeper.acl': 'sasl:hdfs:cdrwa' } };
 const halab = (args, options) => execa(join(root, 'lab/bin/halab'), args, { reject: false, ...options });
 
 /** Starts are serial, because they need both cores. */
@@ -26,6 +42,33 @@ let lastStart = Promise.resolve();
 function start(options) {
   lastStart = Promise.allSettled([lastStart]).then(() => startLab(options));
   return lastStart;
+}
+
+/** A lab refuses a host's file that has other JournalNodes, so this edits the JVM's own files, and launches it. */
+async function restartStandby(running, settings, status) {
+  await running.kill('nn2');
+  const lab = openLab({ dir: running.dir });
+  const directory = jvmDir(lab.dir, 'm2', 'nn2');
+  const addresses = lab.plan.hosts.map(({ address }) => address);
+  const hosts = readFileSync(join(directory, 'hosts'), 'utf8');
+  const own = Object.entries(settings).map(([key, value]) => [
+    key,
+    value === ALL_DATANODES ? join(directory, value) : value,
+  ]);
+  const files = [
+    ...siteFiles(new Map([...loadConfiguration(directory).settings(), ...own])),
+    [ALL_DATANODES, addresses.join('\n')],
+    ['hosts', `${hosts}\n${addresses[2]} ${GONE_HOST}\n`],
+  ];
+  for (const [name, text] of files) writeFileSync(join(directory, name), text);
+  launch(
+    lab,
+    rolesOfPlan(lab.plan).find(({ id }) => id === 'nn2'),
+    {},
+  );
+  const stateOfStandby = async () => rolesOf(await status()).find(({ id }) => id === 'nn2').haState;
+  await expect.poll(stateOfStandby, { interval: 5000, timeout: 240_000 }).toBe('STANDBY');
+  writeFileSync(join(directory, 'hosts'), hosts);
 }
 
 async function cellsOf(row, isSecure) {
@@ -37,6 +80,7 @@ async function cellsOf(row, isSecure) {
   const before = await status();
   expect(before.active).toBe('nn1');
   const { address, port } = rolesOf(before).find(({ mode }) => mode === 'follower');
+  if (row.settings) await restartStandby(lab, row.settings, status);
   for (const step of row.steps) {
     const [verb, ...words] = String(step).split(' ');
     if (typeof step === 'object') await lab.inject(step);

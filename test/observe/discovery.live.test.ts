@@ -54,3 +54,15 @@ test("if no NameNode answers, a client's files are used as they are, with a note
   expect(daemons.filter(({ kind }) => kind === 'namenode')).toHaveLength(2);
   expect(notes.join()).toContain(keys['dfs.namenode.http-address.ns.a']);
 });
+
+test('a web address that is down gives the verdict unknown in every format', async () => {
+  const url = `http://user:hunter2@127.0.0.1:${await freePort()}`;
+  const formats = [[], ['--json'], ['--prometheus', '--ns', 'ns']];
+  const results = await Promise.all(formats.map((flags) => halab('check', '--cluster', url, ...flags)));
+  const [text, json, prometheus] = results.map(({ out }) => out);
+  expect(results.map(({ code }) => code)).toEqual([3, 3, 3]);
+  expect(text).toMatch(/^UNKNOWN: \/conf of 127/);
+  expect(JSON.parse(json)).toMatchObject({ verdict: 'unknown', unverified: [{ decisive: true }] });
+  expect(prometheus).toContain('halab_readiness_verdict{cluster="ns",verdict="unknown"} 1');
+  expect(results.map(({ out, err }) => out + err).join()).not.toContain('hunter2');
+});

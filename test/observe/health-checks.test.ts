@@ -24,7 +24,12 @@ test('a sample with passed and failed checks decides nothing', () => {
 });
 
 test('counters that never change are no evidence', () => {
-  expect(inferred((s) => [s, 0, s], 50, { cacheS: 60 })).toEqual(['sampling', undefined]);
+  expect(inferred((s) => [s, 0, s], 100, { cacheS: 300 })).toEqual(['sampling', undefined]);
+});
+
+test.each([0, 1, 30, 59])('a cache of 60 s that is refreshed at %i s gives a lasting result', (phaseS) => {
+  expect(inferred((s) => [s, 0, s], 300, { cacheS: 60, phaseS })).toEqual(['sampling', 'healthy']);
+  expect(inferred((s) => [7, 0, s], 300, { cacheS: 60, phaseS })).toEqual(['sampling', 'stalled']);
 });
 
 test('the counters of a restarted NameNode are sampled anew', () => {

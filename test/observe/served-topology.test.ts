@@ -91,3 +91,9 @@ test.for([
   const { daemons } = readWatchTarget(siteDirectory({ ...SERVER, 'ha.zookeeper.quorum': quorum }, zoo), {});
   expect(daemons.filter(({ kind }) => kind === 'zookeeper').map(({ admin }) => admin?.endpoint.port)).toEqual(ports);
 });
+
+test('a NameNode without HA is found by the fs.defaultFS of its /conf', () => {
+  const served = servedConfiguration([['fs.defaultFS', 'hdfs://only:9000']], 'conf');
+  const { daemons } = targetOf(withServedTopology(configurationOf({}), '', served), {});
+  expect(daemons.map(({ endpoint }) => endpointText(endpoint))).toEqual(['only:9000']);
+});

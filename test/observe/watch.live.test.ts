@@ -339,7 +339,7 @@ test.each([
   );
 });
 
-test('--dry-run does not contact a web address, and one that is no NameNode is an error', async () => {
+test('--dry-run does not contact a web address, and one that is no NameNode gives the verdict unknown', async () => {
   await serve(m1, 9870, () => http('200 OK', '<html>'));
   const url = `http://${m1}:9870`;
   for (const command of ['status', 'check'])
@@ -347,7 +347,7 @@ test('--dry-run does not contact a web address, and one that is no NameNode is a
   expect(requests).toEqual([]);
   expect(await halab('check', '--cluster', url)).toMatchObject({
     code: 3,
-    err: expect.stringContaining('not a Hadoop'),
+    out: expect.stringMatching(/^UNKNOWN: .*not a Hadoop/),
   });
 });
 

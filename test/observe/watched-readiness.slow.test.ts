@@ -6,12 +6,14 @@ import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
 import { initialState } from '../../src/dashboard/state.js';
 import { plainText } from '../../src/dashboard/text.js';
 import { settingsOf } from '../../src/observe/watch/settings.js';
+import { assessReadiness } from '../../src/readiness/assess.js';
 import { readinessLine, revealLines, watchedLine } from '../../src/readiness/text.js';
 import { ActiveNodeInfo } from '../../src/wire/hadoop/gen/ha-zk-info.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 import { timeToWrite } from '../oracle/takeover.js';
-import { CLOSED_ELECTION, checkAt, checkFromOutside, watcherOf } from './watched-sim.js';
+import { ALL_DATANODES } from './set-ups/table.js';
+import { CLOSED_ELECTION, cacheMetrics, checkAt, checkFromOutside, restartWith, watcherOf } from './watched-sim.js';
 
 const FENCING = 'dfs.ha.fencing.methods';
 const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
@@ -62,6 +64,7 @@ test.for([
     [{ type: 'fullDisk', on: ['jn1'] }, 'hdfs dfs -mkdir /a', 100, (arena) => arena.heal()],
     'at risk: jn1 is out of sync until the next roll',
   ],
+  [[{ type: 'fullDisk', on: ['dn1', 'dn2', 'dn3'] }, 7000], 'not ready: nn2 has too few DataNodes with free space'],
   [[breadcrumb('m1', 8022)], MISMATCH],
   [[breadcrumb('m3', 9000)], MISMATCH],
   [[], 'not ready: zkfc2 cannot fence nn1 (the fencing command always fails)', fencing('shell(exit 1)')],
@@ -84,15 +87,20 @@ test.for([
   [[cut('zkfc2', 'nn2')], {}, 'zkfc2 is not checking the health of nn2'],
   [['pause nn2'], {}, 'unknown: nn2 is not responding'],
   [[], { [AUTOMATIC]: undefined }, 'ready: nn2 can take over'],
-  [[], { [AUTOMATIC]: false }, 'these files do not enable automatic failover'],
+  [[], { [AUTOMATIC]: false }, 'these files do not enable automatic failover', ['settings-differ']],
   [[], { [FENCING]: undefined }, 'ready: nn2 can take over'],
-  [[], { [FENCING]: 'org.example.Fencer' }, 'unknown: the files and /conf disagree on the fencing methods of zkfc2'],
+  [
+    [],
+    { [FENCING]: 'org.example.Fencer' },
+    'unknown: the files and /conf disagree on the fencing methods of zkfc2',
+    ['settings-differ'],
+  ],
   [[], { 'dfs.namenode.http-address.hdfs-cluster.nn2': 'm2:1' }, 'unknown: /jmx of nn2 could not be read'],
-])('incomplete evidence gives no finding: %j %j', ([steps, files, text]) =>
+])('incomplete evidence gives no finding, apart from a difference: %j %j', ([steps, files, text, ids = []]) =>
   after(steps, {}, async ({ arena }) => {
     const readiness = await checkFromOutside(arena, files);
     expect(readinessLine(readiness, Infinity)).toContain(text);
-    expect(readiness.findings).toEqual([]);
+    expect(readiness.findings.map(({ id }) => id)).toEqual(ids);
   }),
 );
 
@@ -158,6 +166,48 @@ test("without wchp and the AdminServer, a standby ZKFC's session is named as not
     expect(watchedLine(readiness, 80)).toMatch(/^ready: nn2 can take over; not seen: zkfc2 to ZooKeeper/);
     expect(revealLines(readiness)[0]).toMatch(/AdminServer.*wchs and wchp/);
   }));
+
+test.for([
+  [10, 'ready: nn2 can take over'],
+  [60, 'ready: nn2 can take over'],
+  [300, 'unknown: the cached metrics of nn1 did not change'],
+])('--strict on a healthy cluster whose metrics are cached for %i s: %s', ([seconds, line]) =>
+  after([], {}, async ({ arena, pass }) => {
+    using _cache = cacheMetrics(arena, seconds * 1000);
+    for (const pauseMs of [0, 7000, 25_000, 58_000].slice(0, seconds > 60 ? 1 : 4)) {
+      await pass(pauseMs);
+      expect(watchedLine(await checkFromOutside(arena, {}, { isStrict: true }), 80)).toContain(line);
+    }
+  }),
+);
+
+test('the restart that is advised for a differing setting ends the finding, also with a JournalNode down', () =>
+  after(
+    [(arena) => restartWith(arena, 'nn2', { 'dfs.ha.log-roll.period': '5' }), 45_000, 'kill jn3'],
+    {},
+    async ({ arena, pass }) => {
+      const differing = async () =>
+        (await checkFromOutside(arena, { 'dfs.ha.log-roll.period': '120' })).findings.filter(
+          ({ id }) => id === 'settings-differ',
+        );
+      expect(await differing()).toMatchObject([{ roles: ['nn2'], nextStep: expect.stringMatching(/restart nn2\.$/) }]);
+      await restartWith(arena, 'nn2', {});
+      await pass(45_000);
+      expect(await differing()).toEqual([]);
+    },
+  ));
+
+test('a lab also judges the standby by its own exclude file', () =>
+  after(
+    [(arena) => restartWith(arena, 'nn2', { 'dfs.hosts.exclude': ALL_DATANODES }), 45_000],
+    {},
+    async ({ arena }) => {
+      const line = readinessLine(assessReadiness(arena.map, await arena.observe()), Infinity);
+      expect(line).toBe('not ready: too few DataNodes (dn1, dn2, dn3 are out of service at nn2)');
+      await arena.kill(await arena.resolve(['nn1']));
+      expect(await timeToWrite(arena, 15_000)).toBe(Infinity);
+    },
+  ));
 
 test('one slow answer of both NameNodes does not end the check', () =>
   after(['pause nn1 nn2'], {}, async ({ arena, pass }) => {

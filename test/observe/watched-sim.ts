@@ -2,13 +2,17 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 import { awaitTailing, sampleCluster } from '../../src/api/watch-cluster.js';
 import { xmlText } from '../../src/base/xml-text.js';
+import { HostLists } from '../../src/namenode/blocks/host-lists.js';
 import { discover, startOf } from '../../src/observe/watch/discovery.js';
 import { readWatchTarget } from '../../src/observe/watch/target.js';
 import { ClusterWatcher } from '../../src/observe/watch/watcher.js';
+import { WebClient } from '../../src/observe/watch/web-client.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
 import { strictly } from '../../src/readiness/unseen-links.js';
+import { ALL_DATANODES, GONE_HOST } from './set-ups/table.js';
 
 export function siteDirectory(settings, zoo?) {
   const dir = mkdtempSync(join(tmpdir(), 'watch-'));
@@ -50,3 +54,32 @@ export const CLOSED_ELECTION = {
   'ha.zookeeper.auth': 'digest:hauser:hapass',
   'ha.zookeeper.acl': 'digest:hauser:n6ELNiw2qUglLXQsh8dTVmN2kW8=:rwcda',
 };
+
+/** Makes /jmx serve each bean of metrics unchanged for `periodMs` after it was computed, as Hadoop does. */
+export function cacheMetrics({ clock }, periodMs) {
+  const { beans } = WebClient.prototype;
+  const cache = new Map();
+  return vi.spyOn(WebClient.prototype, 'beans').mockImplementation(async function (query) {
+    const fresh = await beans.call(this, query);
+    if (!/Activity|name=(FSNamesystem$|Journal-)/.test(query)) return fresh;
+    const key = `${this.origin} ${query}`;
+    if (!(clock.nowMs() < cache.get(key)?.untilMs)) cache.set(key, { fresh, untilMs: clock.nowMs() + periodMs });
+    return cache.get(key).fresh;
+  });
+}
+
+/** Restarts one role with other settings than the rest of the cluster. */
+export async function restartWith(arena, id, settings) {
+  // A simulated NameNode has no files to read its lists from.
+  const { read } = HostLists;
+  const addresses = arena.map.hosts.map(({ address }) => address).join('\n');
+  using _lists = vi
+    .spyOn(HostLists, 'read')
+    .mockImplementation((files) => read(files, (path) => (path === ALL_DATANODES ? addresses : '')));
+  const gone = arena.world.addMachine(GONE_HOST, '127.9.9.9');
+  arena.lab.settings.set(id, settings);
+  const roles = await arena.resolve([id]);
+  await arena.kill(roles);
+  await arena.start(roles);
+  gone.address = undefined;
+}

@@ -163,8 +163,8 @@ function after(steps, shape, work) {
   return inCase(1, prepare, { shape: { ...DEFAULT_SHAPE, ...shape } });
 }
 
-test('every finding has a case: here, in next/causes, in cluster/lasting or in kerberos.test.ts', () => {
-  const elsewhere = ['client-config', 'installation-lost', 'kdc-unavailable', 'stale-keytab'];
+test('every finding has a case: here, in next/causes, in cluster/lasting, in observe or in kerberos.test.ts', () => {
+  const elsewhere = ['client-config', 'installation-lost', 'kdc-unavailable', 'stale-keytab', 'settings-differ'];
   expect([...new Set(CASES.map(([id]) => id)), ...elsewhere]).toEqual(FINDING_IDS);
 });
 

@@ -1,16 +1,22 @@
 /** `halab check --cluster CONFDIR` */
 import { clusterBugs } from '../../api/cluster-bugs.js';
-import { CLUSTER_POLL_MS, awaitTailing, sampleCluster } from '../../api/watch-cluster.js';
+import { CLUSTER_POLL_MS, awaitTailing, discoverCluster, sampleCluster } from '../../api/watch-cluster.js';
+import type { ClusterMap } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
-import { runCheck, type CheckOptions } from '../../commands/actions/check.js';
+import { LabError } from '../../base/errors.js';
+import { runCheck, type CheckOptions, type Checked } from '../../commands/actions/check.js';
 import type { CommandContext } from '../../commands/context.js';
+import { createLiveHost } from '../../host/live/index.js';
+import type { ClusterState } from '../../observe/cluster-state.js';
+import type { ClusterWatcher } from '../../observe/watch/watcher.js';
 import { Exit, notice } from '../../tools/shared/terminal.js';
 import {
   SAMPLING_NOTICE,
   TIMEOUT_MS,
   UNTIL_VERDICT,
+  announced,
+  announcedStart,
   listAddresses,
-  openWatcher,
   type ClusterOptions,
 } from './status-cluster.js';
 
@@ -24,22 +30,41 @@ export async function checkCluster(context: CommandContext, options: CheckOption
       return Exit.UNKNOWN;
     }
   }
-  return runCheck(context, options, async () => {
-    const watcher = await openWatcher(options, UNTIL_VERDICT);
-    const onWait = (): void => notice(SAMPLING_NOTICE);
-    const timeoutMs = Number(options.timeout) || TIMEOUT_MS;
-    const onTailing = (limitMs: number): void =>
-      notice(`Waiting up to ${durationText(limitMs)} for the standby's next read from the JournalNodes.`);
-    return {
-      map: watcher.target.map,
-      clock: watcher.clock,
-      pollMs: CLUSTER_POLL_MS,
-      observe: async () => {
-        const status = await sampleCluster(watcher, timeoutMs, onWait);
-        return options.strict === true ? awaitTailing(watcher, timeoutMs, status, onTailing) : status;
-      },
-      knownBugs: async () => clusterBugs(watcher.target, await watcher.identify(timeoutMs)),
-      close: () => watcher.close(),
-    };
-  });
+  return runCheck(context, options, async () => checkedCluster(options));
+}
+
+/** The user's mistakes. Any other failure to read a web address is a fact about the cluster. */
+const MISTAKES: readonly string[] = ['USAGE', 'OUTSIDE_LAB', 'BAD_CONFIG'];
+
+/** The daemons are discovered by the first poll that can read the web address. */
+function checkedCluster(options: CheckOptions & ClusterOptions): Checked {
+  const start = announcedStart(options);
+  const timeoutMs = Number(options.timeout) || TIMEOUT_MS;
+  const { clock } = createLiveHost({ id: 'watcher', env: start.env });
+  const nameservice = options.ns ?? '';
+  const name = options.ns ?? start.files.dir;
+  const unknown = { name, nameservice, journal: '', automaticFailover: false, electionZnode: '', hosts: [] };
+  const onTailing = (limitMs: number): void =>
+    notice(`Waiting up to ${durationText(limitMs)} for the standby's next read from the JournalNodes.`);
+  let watcher: ClusterWatcher | undefined;
+  return {
+    get map(): ClusterMap {
+      return watcher?.target.map ?? unknown;
+    },
+    clock,
+    pollMs: CLUSTER_POLL_MS,
+    async observe(): Promise<ClusterState> {
+      try {
+        watcher ??= announced(await discoverCluster(start, timeoutMs), UNTIL_VERDICT);
+      } catch (error) {
+        if (!(error instanceof LabError) || MISTAKES.includes(error.code)) throw error;
+        const service = { nameservice, active: undefined, lockHolder: undefined, breadcrumb: undefined };
+        return { ...service, hosts: [], observedAtMs: clock.wallMs(), isWatched: true, undiscovered: error.message };
+      }
+      const status = await sampleCluster(watcher, timeoutMs, () => notice(SAMPLING_NOTICE));
+      return options.strict === true ? awaitTailing(watcher, timeoutMs, status, onTailing) : status;
+    },
+    knownBugs: async () => (watcher ? clusterBugs(watcher.target, await watcher.identify(timeoutMs)) : []),
+    close: async () => watcher?.close(),
+  };
 }

@@ -61,10 +61,14 @@ export function listAddresses({ print, printJson }: CommandContext, { cluster, n
   if (discovers && json !== true) notice('Without --dry-run, the daemons that /conf names are polled too.');
 }
 
-export async function openWatcher({ cluster, ns, timeout }: ClusterOptions, howOften: string): Promise<ClusterWatcher> {
+export function announcedStart({ cluster, ns }: ClusterOptions): Start {
   const start = startOf(cluster, process.env, ns);
   if (start.origins.length > 0) notice(`Reading /conf of ${originsText(start)} to find the other daemons.`);
-  return announced(await discoverCluster(start, Number(timeout) || TIMEOUT_MS), howOften);
+  return start;
+}
+
+export async function openWatcher(options: ClusterOptions, howOften: string): Promise<ClusterWatcher> {
+  return announced(await discoverCluster(announcedStart(options), Number(options.timeout) || TIMEOUT_MS), howOften);
 }
 
 /** Lists the addresses on standard error before any of them is polled. */

@@ -45,7 +45,8 @@ export interface Checked extends ReadinessSource {
 }
 
 /** Known bugs are reported beside the verdict, and are no part of it. */
-type CheckResult = Readiness & Pick<ClusterState, 'differingHosts'> & { readonly knownBugs?: readonly ReleaseBugs[] };
+type CheckResult = Readiness &
+  Pick<ClusterState, 'differingHosts' | 'differingSettings'> & { readonly knownBugs?: readonly ReleaseBugs[] };
 
 export function check(context: CommandContext, options: CheckOptions): Promise<number> {
   return runCheck(context, options, async () => {
@@ -76,7 +77,7 @@ export async function runCheck(
   try {
     const limitMs = options.wait === undefined || options.wait === '0' ? 0 : timeLimitMs(options.wait, '--wait', 's');
     const checked = await open();
-    const { map, clock, pollMs } = checked;
+    const { clock, pollMs } = checked;
     let state: ClusterState | undefined;
     const observe = async (): Promise<ClusterState> => {
       state = await checked.observe();
@@ -86,12 +87,24 @@ export async function runCheck(
     const wait = { limitMs, onChange, pollMs, isStrict: options.strict };
     const withBugs = async (result: Readiness): Promise<CheckResult> =>
       checked.knownBugs && options.prometheus !== true ? { ...result, knownBugs: await checked.knownBugs() } : result;
-    const assessed = await waitForReadiness({ map, clock, observe }, wait).then(withBugs).finally(checked.close);
-    const readiness = { ...assessed, ...(state?.differingHosts && { differingHosts: state.differingHosts }) };
+    const source: ReadinessSource = {
+      clock,
+      observe,
+      get map(): Checked['map'] {
+        return checked.map;
+      },
+    };
+    const assessed = await waitForReadiness(source, wait).then(withBugs).finally(checked.close);
+    const { differingHosts, differingSettings } = state ?? {};
+    const readiness = {
+      ...assessed,
+      ...(differingHosts && { differingHosts }),
+      ...(differingSettings && { differingSettings }),
+    };
     const review = options.prometheus === true && options.json !== true ? undefined : await checked.reviewFiles?.();
     if (options.json === true) context.printJson({ ...readiness, ...review?.fields });
     else if (options.prometheus === true && state !== undefined)
-      context.print(prometheusText(map.name, state, readiness));
+      context.print(prometheusText(checked.map.name, state, readiness));
     else context.printPage(checkText(readiness, checked, context.style(), options.verbose === true));
     if (options.json !== true && review?.line !== undefined) context.print(review.line);
     return VERDICTS[readiness.verdict].exitCode;

@@ -102,6 +102,7 @@ const LASTING: readonly string[] = [
   'nameservices',
   'unavailable',
   'dataNode',
+  'otherViews',
   'liveAt',
   'reportedAt',
   'stored',

@@ -142,5 +142,5 @@ function completed({ files, env, nameservice, target }: Start, served: LoadedCon
       remedy: `Specify a NameNode of ${wanted}.`,
     });
   const ns = wanted ?? own ?? selectNameservice(served, undefined);
-  return targetOf(withServedTopology(files, ns, served), env, ns || undefined);
+  return { ...targetOf(withServedTopology(files, ns, served), env, ns || undefined), given: target?.given };
 }

@@ -5,7 +5,7 @@
 import type { RoleState } from '../cluster-state.js';
 import type { Bean } from './web-client.js';
 
-type Inferred = Pick<RoleState, 'health' | 'healthChecks'>;
+type Inferred = Pick<RoleState, 'health' | 'healthChecks' | 'hasUnchangedCounters'>;
 
 interface Sample {
   readonly passed: number;
@@ -15,8 +15,8 @@ interface Sample {
 }
 
 const SAMPLING: Inferred = { healthChecks: 'sampling' };
-/** Counters that are all unchanged for this long are no evidence. */
-export const SAMPLING_LIMIT_MS = 35_000;
+/** Counters that are all unchanged for this long are no evidence. It covers the common period of 60 s. */
+export const CACHE_LIMIT_MS = 70_000;
 
 export class HealthChecks {
   #last: Sample | undefined;
@@ -43,7 +43,7 @@ export class HealthChecks {
       if (last.atMs - this.#checksSinceMs >= 3 * intervalMs + 2000) this.#inferred = { healthChecks: 'stalled' };
       this.#callsSinceMs = atMs;
     }
-    return atMs - this.#callsSinceMs > SAMPLING_LIMIT_MS ? {} : this.#inferred;
+    return atMs - this.#callsSinceMs > CACHE_LIMIT_MS ? { hasUnchangedCounters: true } : this.#inferred;
   }
 
   /** Call it when a poll fails: the next sample may come from another process. */

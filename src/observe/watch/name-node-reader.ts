@@ -6,11 +6,12 @@ import type { Clock } from '../../host/host.js';
 import { HA_STATES } from '../ask-role.js';
 import type { RoleState } from '../cluster-state.js';
 import { nameNodeFacts } from '../name-node-facts.js';
+import { journalListOf, type SettingsView } from './failover-settings.js';
 import { HealthChecks } from './health-checks.js';
-import { Heartbeats } from './heartbeats.js';
 import { JournalTraffic } from './journal-traffic.js';
+import { LiveNodes } from './live-nodes.js';
 import { UnavailableError } from './polled-endpoint.js';
-import { propertiesIn, settingsOf, type Settings } from './settings.js';
+import { propertiesIn, settingsOf, viewOf, type Settings } from './settings.js';
 import { readHadoopSoftware, type Software } from './software.js';
 import type { WatchTarget } from './target.js';
 import type { Bean, WebClient } from './web-client.js';
@@ -32,19 +33,27 @@ const COUNTERS = `qry=${BEAN}RpcDetailedActivityForPort*`;
 export class NameNodeReader {
   readonly #web: WebClient;
   readonly #clock: Clock;
-  readonly #settingsOf: (served?: Bean) => Settings;
+  readonly #files: WatchTarget['properties'];
+  readonly #ids: Parameters<typeof viewOf>[1];
   readonly #checks = new HealthChecks();
-  readonly #heartbeats = new Heartbeats();
+  readonly #liveNodes = new LiveNodes();
   #traffic = new JournalTraffic();
   /** /conf is read once for each process. */
   #settings: Settings | undefined;
   #served: Bean | undefined;
+  #view: SettingsView | undefined;
   #startedMs = 0;
 
   constructor(web: WebClient, clock: Clock, { map, properties }: WatchTarget, nameNodeId: string) {
     this.#web = web;
     this.#clock = clock;
-    this.#settingsOf = (served) => settingsOf(properties, { nameserviceId: map.nameservice, nameNodeId }, served);
+    this.#files = properties;
+    this.#ids = { nameserviceId: map.nameservice, nameNodeId };
+  }
+
+  /** The /conf that the last `read` saw. It is not among the facts, because it can contain secrets. */
+  get view(): SettingsView | undefined {
+    return this.#view;
   }
 
   /** `config` also has the settings of the NameNode's ZKFC. Rejects as WebClient does. */
@@ -74,22 +83,23 @@ export class NameNodeReader {
     }
     if (this.#settings === undefined) {
       this.#served = await this.#readConf();
-      this.#settings = this.#settingsOf(this.#served);
+      this.#settings = settingsOf(this.#files, this.#ids, this.#served);
+      this.#view = viewOf(this.#served, this.#ids);
     }
-    const { timers, ...settings } = this.#settings;
+    const { limits, ...settings } = this.#settings;
     const bean = { ...(await this.#web.attributes(METRICS)), ...fresh };
     const facts = nameNodeFacts(bean);
-    const missedHeartbeats =
-      typeof live === 'number' ? await this.#heartbeats.read(this.#web, live, timers, beforeMs) : undefined;
+    const liveNodes = typeof live === 'number' ? await this.#liveNodes.read(this.#web, live, limits, beforeMs) : {};
     const counters = await this.#web.beans(COUNTERS);
     return {
       haState: Object.values(HA_STATES).find((state) => state.toLowerCase() === State) ?? 'INITIALIZING',
       detail: Safemode ? 'safe mode' : '',
       ...facts,
       ...settings,
-      ...this.#checks.add(counters, this.#clock.nowMs(), timers.checkIntervalMs),
+      ...this.#checks.add(counters, this.#clock.nowMs(), limits.checkIntervalMs),
       ...this.#traffic.add(bean, facts.txid, beforeMs),
-      missedHeartbeats,
+      ...liveNodes,
+      journal: this.#view && journalListOf(this.#view, fresh.NameJournalStatus),
       ...(typeof live === 'number' && typeof dead === 'number' && { dataNodeCounts: { live, dead } }),
       ...(typeof uptimeMs === 'number' && { uptimeMs }),
     };

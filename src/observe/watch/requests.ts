@@ -9,6 +9,7 @@ import { HA_STATES, serviceStatus } from '../ask-role.js';
 import type { RoleState } from '../cluster-state.js';
 import { jsonAttribute } from '../data-nodes.js';
 import { electionPaths } from '../election-reader.js';
+import type { SettingsView } from './failover-settings.js';
 import { NameNodeReader } from './name-node-reader.js';
 import { TIMEOUTS } from './polled-endpoint.js';
 import { RisingCounter } from './rising-counter.js';
@@ -27,6 +28,8 @@ export interface Request {
   readonly readWatchers?: () => Promise<Facts>;
   /** Absent if the endpoint does not show the daemon's release. */
   readonly identify?: () => Promise<Software>;
+  /** A NameNode's /conf, as of the last `read`. */
+  readonly view?: () => SettingsView | undefined;
 }
 
 export interface Clients {
@@ -67,7 +70,13 @@ export function requestsOf(daemon: Daemon, target: WatchTarget, { host, rpc, use
         .join('')}`;
       return [
         { endpoint: service, protocol: 'RPC getServiceStatus', read: () => readHaState(rpc, service) },
-        { endpoint: web, protocol, read: () => reader.read(), identify: () => reader.identify() },
+        {
+          endpoint: web,
+          protocol,
+          read: () => reader.read(),
+          identify: () => reader.identify(),
+          view: () => reader.view,
+        },
       ];
     }
     default:

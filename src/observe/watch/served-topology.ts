@@ -44,6 +44,8 @@ export function withServedTopology(
   };
   add('dfs.nameservices', [], ns);
   add('dfs.ha.namenodes', [ns], ids.join());
+  // Without HA, this may be the NameNode's only address.
+  if (ids[0] === '') add('fs.defaultFS', []);
   for (const key of OF_CLUSTER) add(key, []);
   for (const key of OF_SERVICE) add(key, [ns]);
   for (const id of ids) {

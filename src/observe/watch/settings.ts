@@ -10,12 +10,13 @@ import { zkfcConfigFrom } from '../../zkfc/config.js';
 import { parseFencingMethods } from '../../zkfc/fencing/methods.js';
 import { runningConfigOf as zkfcSettingsOf } from '../../zkfc/running-config.js';
 import type { RoleState } from '../cluster-state.js';
-import { AUTOMATIC, QUORUM } from './served-topology.js';
+import type { SettingsView } from './failover-settings.js';
+import { AUTOMATIC, QUORUM, servedConfiguration } from './served-topology.js';
 import type { Bean } from './web-client.js';
 
 export interface Settings extends Pick<RoleState, 'automaticFailover' | 'configSource' | 'quorumAddresses'> {
   readonly config: RunningConfig;
-  readonly timers: Readonly<Record<'checkIntervalMs' | 'heartbeatMs' | 'staleMs', number>>;
+  readonly limits: Readonly<Record<'checkIntervalMs' | 'heartbeatMs' | 'staleMs' | 'blockSize', number>>;
 }
 
 type Properties = Iterable<readonly [string, string]>;
@@ -23,7 +24,7 @@ type Ids = { readonly nameserviceId: string; readonly nameNodeId: string };
 
 /** Only these keys are parsed, so that a feature that labs lack cannot make the others unreadable. */
 const RELEVANT = [
-  /^dfs\.(nameservices|qjournal\.|ha\.(namenodes|fencing\.methods|automatic-failover|log-roll|tail-edits))/,
+  /^dfs\.(nameservices|blocksize|qjournal\.|ha\.(namenodes|fencing\.methods|automatic-failover|log-roll|tail-edits))/,
   /^dfs\.namenode\.((service)?rpc-address|checkpoint\.(period|txns|check)|replication\.min)/,
   /^dfs\.(heartbeat|namenode\.stale\.datanode)\.interval/,
   /^ha\.(zookeeper\.(quorum|session-timeout)|health-monitor\.)/,
@@ -53,6 +54,16 @@ export function propertiesIn(served: Bean | undefined): readonly (readonly [stri
   return (served.properties as readonly (Bean | null)[]).map((each) => [String(each?.key), String(each?.value)]);
 }
 
+/** Undefined unless `served` is the JSON of a /conf page. */
+export function viewOf(served: Bean | undefined, { nameserviceId, nameNodeId }: Ids): SettingsView | undefined {
+  const properties = propertiesIn(served);
+  if (served === undefined || properties === undefined) return undefined;
+  const keys = (served.properties as readonly (Bean | null)[])
+    .filter((each) => !String(each?.resource).endsWith('-default.xml'))
+    .map((each) => String(each?.key));
+  return { conf: servedConfiguration(properties, '/conf'), keys, nameservice: nameserviceId, nameNodeId };
+}
+
 function parse(properties: Properties, ids: Ids): Omit<Settings, 'configSource'> {
   const relevant = [...properties]
     .filter(([key]) => RELEVANT.some((pattern) => pattern.test(key)))
@@ -65,10 +76,11 @@ function parse(properties: Properties, ids: Ids): Omit<Settings, 'configSource'>
       ...attempt(() => nameNodeSettings(conf)),
       ...(conf.get(own(FENCING)) !== undefined && attempt(() => zkfcSettingsOf(zkfcConfigFrom(conf, ids)))),
     },
-    timers: {
+    limits: {
       checkIntervalMs: attempt(() => conf.getTimeMs('ha.health-monitor.check-interval.ms')) ?? 1000,
       heartbeatMs: attempt(() => conf.getTimeMs('dfs.heartbeat.interval')) ?? 3000,
       staleMs: attempt(() => conf.getLong('dfs.namenode.stale.datanode.interval')) ?? 30_000,
+      blockSize: attempt(() => conf.getSize('dfs.blocksize')) ?? 1,
     },
     quorumAddresses: conf.getList(own(QUORUM)).length,
     ...(isAutomatic !== undefined && { automaticFailover: isAutomatic === 'true' }),

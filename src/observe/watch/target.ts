@@ -26,7 +26,8 @@ import { resolvedNameNodes } from '../../config/hadoop/without-ha.js';
 import type { Endpoint } from '../../host/host.js';
 import type { AdminServer } from '../admin-server.js';
 import { adminServersOf } from './admin-servers.js';
-import { AUTOMATIC, QUORUM } from './served-topology.js';
+import type { GivenFiles } from './differing-settings.js';
+import { AUTOMATIC, QUORUM, lacksDaemons, servedConfiguration } from './served-topology.js';
 import { readTrust } from './trust-store.js';
 
 export interface Daemon extends Pick<MappedRole, 'id' | 'kind' | 'nameNodeId'> {
@@ -57,6 +58,8 @@ export interface WatchTarget {
   readonly cookies?: ReadonlyMap<string, string>;
   /** What the files set. */
   readonly properties: ReadonlyMap<string, string>;
+  /** The files without what discovery has added. */
+  readonly given: GivenFiles | undefined;
   /** What is not watched, and why. */
   readonly notes: readonly string[];
 }
@@ -158,6 +161,13 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
     daemons,
     ...security,
     properties: files.settings(),
+    given: {
+      // A variable that only the daemons' hosts define leaves the value unknown.
+      conf: servedConfiguration([...files.settings()], dir),
+      keys: [...files.settings()].flatMap(([key, value]) => (value.includes('${') ? [] : key)),
+      nameservice,
+      areOfClient: lacksDaemons(files, nameservice),
+    },
     notes,
   };
 }

@@ -11,6 +11,7 @@ import { createRpcClient, type RpcClient } from '../../wire/hadoop/rpc/client.js
 import type { ZooKeeperClient } from '../../zookeeper/client/client.js';
 import { closableHost } from './closable-host.js';
 import { crossCheck, namesToResolve } from './cross-checks.js';
+import { differencesOf, type RunningSettings } from './differing-settings.js';
 import { PolledEndpoint, type Reading } from './polled-endpoint.js';
 import { requestsOf, type Facts, type Request } from './requests.js';
 import type { Software } from './software.js';
@@ -62,6 +63,7 @@ export class ClusterWatcher {
     readonly polled: PolledEndpoint<Facts>;
     readonly watchers: PolledEndpoint<Facts> | undefined;
     readonly identify: Request['identify'];
+    readonly view: Request['view'];
   }[];
   /** The results of the last poll, in the order of `#polls`. */
   #readings: readonly Polled[] = [];
@@ -80,7 +82,7 @@ export class ClusterWatcher {
     // The ZKFCs' credentials allow writes, so they are never sent.
     this.#election = new ElectionReader(host, target.map, async () => ({}));
     this.#polls = target.daemons.flatMap((daemon) =>
-      requestsOf(daemon, target, clients).map(({ endpoint, protocol, read, readWatchers, identify }) => ({
+      requestsOf(daemon, target, clients).map(({ endpoint, protocol, read, readWatchers, identify, view }) => ({
         listed: {
           role: daemon.id,
           address: endpointText(endpoint),
@@ -90,6 +92,7 @@ export class ClusterWatcher {
         polled: new PolledEndpoint(host, endpoint, read),
         watchers: readWatchers && new PolledEndpoint(host, endpoint, readWatchers),
         identify,
+        view,
       })),
     );
     this.endpoints = this.#polls.map(({ listed }) => listed);
@@ -97,7 +100,7 @@ export class ClusterWatcher {
 
   /** Never rejects: an endpoint that cannot be read says why. Call it again only after it has resolved. */
   async poll(timeoutMs: number): Promise<WatchedStatus> {
-    const { map, dir } = this.target;
+    const { map, dir, given } = this.target;
     const readings = await Promise.all(
       this.#polls.map(async ({ listed, polled, watchers }): Promise<Polled> => {
         const reading = { ...listed, ...(await polled.poll(timeoutMs)) };
@@ -110,7 +113,10 @@ export class ClusterWatcher {
     const atMs = this.#host.clock.wallMs();
     const roles = rolesOf({ hosts: seen });
     const elected = await this.#readElection(readings, timeoutMs);
-    const election = { ...elected, ...(await this.#resolve(namesToResolve(map, roles, elected), timeoutMs)) };
+    const running = this.#runningSettings(roles);
+    const names = [...namesToResolve(map, roles, elected), ...differencesOf(running, given).flatMap((it) => it.hosts)];
+    const election = { ...elected, ...(await this.#resolve([...new Set(names)], timeoutMs)) };
+    const differingSettings = differencesOf(running, given, election.resolvedHosts).map(({ setting }) => setting);
     const hosts = seen.map((host) => ({
       ...host,
       roles: host.roles.map((role) => ({ ...role, ...crossCheck(map, roles, election, role) })),
@@ -127,6 +133,7 @@ export class ClusterWatcher {
       faults: [],
       isWatched: true,
       ...election,
+      ...(differingSettings.length > 0 && { differingSettings }),
       ...(summaryOf(hosts) as Pick<WatchedStatus, 'active' | 'hosts'>),
       endpoints: readings.map(({ facts: _facts, ...endpoint }) => endpoint),
     };
@@ -156,6 +163,14 @@ export class ClusterWatcher {
     this.#rpc.close();
     await this.#election.close();
     this.#host.close();
+  }
+
+  #runningSettings(roles: readonly RoleState[]): readonly RunningSettings[] {
+    return this.#polls.flatMap((poll, index) => {
+      const nameNode = roles.find(({ id }) => id === poll.listed.role);
+      const view = this.#readings[index]?.facts && poll.view?.();
+      return nameNode && view ? [{ nameNode, view }] : [];
+    });
   }
 
   async #resolve(names: readonly string[], timeoutMs: number): Promise<Pick<ClusterState, 'resolvedHosts'>> {

@@ -2,17 +2,19 @@
 import { expect, test } from 'vitest';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
 import { watchedLine } from '../../../src/readiness/text.js';
+import { isExtended } from '../../extent.js';
 import { DEFAULT_SHAPE, inCase } from '../../oracle/cases.js';
 import { timeToWrite } from '../../oracle/takeover.js';
-import { CLOSED_ELECTION, checkAt, siteDirectory } from '../watched-sim.js';
+import { CLOSED_ELECTION, cacheMetrics, checkAt, restartWith, siteDirectory } from '../watched-sim.js';
 import { AGE_MS, COLUMNS, ROWS, TAKEOVER_MS, expectTable, judge } from './table.js';
 
-function cellsOf(row, isSecure) {
+function cellsOf(row, isSecure, cacheMs) {
   const work = async ({ arena, pass, hdfs }) => {
     const before = await arena.observe();
     if (before.active !== 'nn1') await hdfs('haadmin -failover nn2 nn1');
     await pass(2000);
     const { host, port } = rolesOf(before).find(({ mode }) => mode === 'follower');
+    if (row.settings) await restartWith(arena, 'nn2', row.settings);
     for (const step of row.steps) {
       const [verb, ...words] = String(step).split(' ');
       if (typeof step === 'object') await arena.inflict(step);
@@ -22,6 +24,7 @@ function cellsOf(row, isSecure) {
     void arena.command(['hdfs', 'dfs', '-mkdir', 'hdfs://m1:9000/during'], {});
     await pass(row.ageMs ?? AGE_MS);
     const settings = Object.fromEntries(arena.conf.settings());
+    using _cache = cacheMetrics(arena, cacheMs);
     const cells = await Promise.all(
       COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo }) => ({
         name,
@@ -40,10 +43,14 @@ function cellsOf(row, isSecure) {
   return inCase(1, work, { shape: { ...DEFAULT_SHAPE, settings: isSecure ? CLOSED_ELECTION : {} } });
 }
 
-test('no verdict is wrong in any set-up, and four in five faults are named', async () => {
-  const cells = [];
-  for (const row of ROWS) for (const isSecure of [false, true]) cells.push(...(await cellsOf(row, isSecure)));
-  expectTable(cells);
-  // None of the faults ends by itself.
-  expect(cells.filter(({ advisesWaiting }) => advisesWaiting).map(({ text }) => text)).toEqual([]);
-});
+test.for(isExtended ? [10, 60] : [10])(
+  'with a metrics cache of %i s, no verdict is wrong, and four in five faults are named',
+  async (seconds) => {
+    const cells = [];
+    for (const row of ROWS)
+      for (const isSecure of [false, true]) cells.push(...(await cellsOf(row, isSecure, seconds * 1000)));
+    expectTable(cells);
+    // None of the faults ends by itself.
+    expect(cells.filter(({ advisesWaiting }) => advisesWaiting).map(({ text }) => text)).toEqual([]);
+  },
+);

@@ -7,6 +7,18 @@ import { expect } from 'vitest';
 const cut = (from, to) => ({ type: 'cut', from: from.split(' '), to: to.split(' ') });
 const [ZK, JN] = ['zk1 zk2 zk3', 'jn1 jn2 jn3'];
 
+const journal = (...nodes) => ({
+  'dfs.namenode.shared.edits.dir.hdfs-cluster': `qjournal://${nodes.join(';')}/hdfs-cluster`,
+});
+
+/** A host name that resolves when nn2 starts, and no longer afterwards. */
+export const GONE_HOST = 'old-journal.invalid';
+/** Stands for the path of a file that lists every DataNode. */
+export const ALL_DATANODES = 'all-datanodes';
+
+/** nn2 alone is restarted with `settings`. The age covers its safe mode. */
+const differing = (name, settings, named?) => ({ name, steps: [], settings, ageMs: 45_000, named });
+
 /** How long a fault has lasted when the check begins. One directory is created in that time. */
 export const AGE_MS = 30_000;
 /** The time limit for a takeover after the kill. */
@@ -53,6 +65,22 @@ export const ROWS = [
   { name: 'zkfc2 frozen', steps: ['pause zkfc2'], named: /zkfc2 is frozen/ },
   { name: 'Two JournalNodes killed', steps: ['kill jn2 jn3'], named: /jn2, jn3(, nn\d)* are down/ },
   { name: 'nn2 in safe mode', steps: ['-safemode enter'], named: /nn2 is in safe mode/ },
+  differing('nn2 lists one former JournalNode', journal('m1:8485', 'm2:8485', 'm3:8486'), /m3:8486/),
+  differing('The same, and its name is gone', journal('m1:8485', 'm2:8485', `${GONE_HOST}:8486`), /old-journal/),
+  differing('nn2 lists two former JournalNodes', journal('m1:8485', 'm2:8486', 'm3:8486'), /m2:8486, m3:8486/),
+  differing('Only nn2 excludes the DataNodes', { 'dfs.hosts.exclude': ALL_DATANODES }, /nn2 .*DataNodes in service/),
+  differing(
+    'nn2 demands larger blocks',
+    { 'dfs.namenode.fs-limits.min-block-size': String(2 ** 30) },
+    /min-block-size/,
+  ),
+  differing('nn2 has another tail period', { 'dfs.ha.tail-edits.period': '30s' }, /dfs.ha.tail-edits.period/),
+  differing('nn2 has its own handlers and spellings', {
+    ...journal('m3', 'M2:8485', 'm1:8485'),
+    'dfs.namenode.handler.count': '20',
+    'dfs.namenode.resource.du.reserved': '1000000',
+    'dfs.ha.log-roll.period': '2m',
+  }),
 ];
 
 /** What a client needs to find the active NameNode, and its web addresses. */

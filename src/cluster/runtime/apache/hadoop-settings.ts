@@ -35,7 +35,7 @@ type Entries = readonly (readonly [key: string, value: string])[];
 
 /** Keys whose effect the lab provides with values of its own, apart from storage. */
 const REPLACED = new RegExp(
-  '^(halab\\.networkaddress\\.cache\\.(negative\\.)?ttl|' +
+  '^(halab\\.(networkaddress\\.cache\\.(negative\\.)?ttl|metrics\\.period)|' +
     'fs\\.defaultFS|ha\\.zookeeper\\.(quorum|acl|auth)|dfs\\.(' +
     [
       '(internal\\.)?nameservices|nameservice\\.id|hosts(\\.exclude)?',

@@ -30,7 +30,7 @@ import { hadoopWarnings, zooKeeperWarnings } from './older-settings.js';
 import { releaseText, type Release } from '../../plan/releases.js';
 import { cacheDirectory, directoryOf, jarsIn, releaseOf, versionIn } from './release.js';
 import { checkDirectory, provideReleases } from './provide.js';
-import { supportFiles } from './support-files.js';
+import { metricsSettings, supportFiles } from './support-files.js';
 import { zooSettings } from './zoo-settings.js';
 import { describeHosts } from '../../host-conf/describe-host.js';
 import { ownFilesAt } from '../../host-conf/own-files.js';
@@ -78,7 +78,7 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
       ...realm.options,
     ];
     writeDirectory(jvmDir(dir, role.host, role.id), {
-      ...supportFiles(role.kind, callAuditLog4j(lab, role)),
+      ...supportFiles(role.kind, callAuditLog4j(lab, role), metricsSettings(describedFor(role).cluster.conf)),
       ...configuration.files,
       ...realm.files,
       'java.security': nameCacheSettings(describedFor(role).cluster.conf),

@@ -1,5 +1,7 @@
 /** The files that a JVM needs besides its configuration, and that Apache ships only in its tarballs. */
 import type { MappedRole } from '../../../base/cluster-map.js';
+import { LabError } from '../../../base/errors.js';
+import type { Configuration } from '../../../config/hadoop/contract.js';
 import { ROTATION_BYTES } from '../../../host/live/rotation.js';
 
 const HADOOP_LAYOUT = '%d{ISO8601} %p %c: %m%n';
@@ -58,6 +60,18 @@ const LOGBACK = `<configuration>
 
 /** /jmx serves the same metrics for one period, by default 10 s. A JournalNode's last txid is among them. */
 const METRICS = '*.periodMillis=250\n';
+const METRICS_PERIOD = 'halab.metrics.period';
+
+/** The text of hadoop-metrics2.properties. Throws LabError `BAD_CONFIG`. */
+export function metricsSettings(conf: Configuration): string {
+  const seconds = conf.get(METRICS_PERIOD);
+  if (seconds === undefined) return METRICS;
+  if (/^[1-9]\d{0,5}$/.test(seconds)) return `*.period=${seconds}\n`;
+  const where = `${conf.sourceOf(METRICS_PERIOD)}: ${METRICS_PERIOD}`;
+  throw new LabError('BAD_CONFIG', `${where}: "${seconds}" is not a number of seconds`, {
+    remedy: "Specify whole seconds without a unit. Hadoop's default is 10.",
+  });
+}
 
 const WEB_XML = '<web-app version="2.4" xmlns="http://java.sun.com/xml/ns/j2ee"/>\n';
 const INDEX = `<!doctype html><title>Hadoop</title>
@@ -72,12 +86,16 @@ const WEB_APPS: Partial<Record<MappedRole['kind'], string>> = {
 };
 
 /** Contents by path within the JVM's directory. `logging` is appended to Hadoop's log4j.properties. */
-export function supportFiles(kind: MappedRole['kind'], logging = ''): Readonly<Record<string, string>> {
+export function supportFiles(
+  kind: MappedRole['kind'],
+  logging = '',
+  metrics = METRICS,
+): Readonly<Record<string, string>> {
   const app = WEB_APPS[kind];
   return {
     ...(kind === 'zookeeper'
       ? { 'logback.xml': LOGBACK, 'log4j.properties': ZOOKEEPER_LOG4J }
-      : { 'log4j.properties': HADOOP_LOG4J + logging, 'hadoop-metrics2.properties': METRICS }),
+      : { 'log4j.properties': HADOOP_LOG4J + logging, 'hadoop-metrics2.properties': metrics }),
     ...(app && {
       [`webapps/${app}/WEB-INF/web.xml`]: WEB_XML,
       [`webapps/${app}/index.html`]: INDEX,

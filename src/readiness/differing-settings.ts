@@ -1,0 +1,49 @@
+/** The findings for settings on which a real cluster's NameNodes disagree with each other, or with the files. */
+import { printableLine } from '../base/printable.js';
+import type { DifferingSetting, RoleState } from '../observe/cluster-state.js';
+import type { Cluster } from './cluster.js';
+import { act, concernOf, problemOf, riskOf, type Concern } from './problem.js';
+import type { Remedy } from './readiness.js';
+
+export const settingConcerns = (cluster: Cluster): readonly Concern[] =>
+  (cluster.service.differingSettings ?? []).flatMap((setting) => {
+    const phrase = `{} {runs|run} with another ${printableLine(setting.key)}`;
+    const remedy = restartFor(cluster, setting.key);
+    return riskOf(
+      'settings-differ',
+      setting.outdated.map((id) => problemOf({ id }, 'degraded', phrase, evidenceOf(setting), remedy)),
+    );
+  });
+
+/** What the clients ask for is not visible, so the effect of other limits or other security settings is unknown. */
+export function refusalConcerns(cluster: Cluster, standby: RoleState): readonly Concern[] {
+  return (cluster.service.differingSettings ?? [])
+    .filter(({ mayRefuseClients }) => mayRefuseClients.includes(standby.id))
+    .flatMap(({ key }) => {
+      const phrase = `{} and the active disagree on ${printableLine(key)}`;
+      return concernOf('settings-differ', [problemOf(standby, 'unknown', phrase, '', restartFor(cluster, key))]);
+    });
+}
+
+function evidenceOf({ values, inFiles }: DifferingSetting): string {
+  if (values.some(({ value }) => value === undefined)) return 'The values are secret.';
+  const all = [
+    ...values.map(({ nameNode, value }) => `${nameNode} has ${value}`),
+    ...(inFiles === undefined ? [] : [`the files have ${inFiles}`]),
+  ];
+  return printableLine(`${all.join(', ')}.`);
+}
+
+/** The files on the NameNodes' hosts cannot be read from here, so the step begins with them. */
+export function restartFor({ service, active }: Cluster, key: string): Remedy {
+  const setting = service.differingSettings?.find((each) => each.key === key);
+  if (setting === undefined) return act(`Compare ${key} in the files with each NameNode's /conf.`);
+  const { outdated, comparedWith } = setting;
+  const ids = outdated.join(', ');
+  const zkfcs = /^(dfs\.)?ha\.(?!log-roll|tail-edits|nn\.)|-address\./.test(key) ? ', with the ZKFC' : '';
+  const step =
+    comparedWith === 'files'
+      ? `If these files are right, copy them to the hosts, and restart ${ids}${zkfcs}.`
+      : `Make the hosts' files agree. If they already do, restart ${ids}, which started earlier${zkfcs}.`;
+  return act(active && outdated.includes(active.id) ? `${step} ${active.id} is active, so fail over first.` : step);
+}
