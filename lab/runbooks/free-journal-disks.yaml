@@ -24,20 +24,18 @@ repair:
     do: Start the JournalNode, if it has exited. One that still runs needs no restart.
     on: journalnodes
     together: true
-    run: {command: hdfs --daemon status journalnode || hdfs --daemon start journalnode, shows: hdfs --daemon start journalnode}
+    run: hdfs --daemon status journalnode || hdfs --daemon start journalnode
   - do: >-
       Start the NameNode, if it has exited. The one that becomes active recovers the interrupted segment, and can be in
       safe mode until it has. The option allows that promotion, and lasts until the next restart.
     on: namenodes
     if: hdfs getconf -confKey dfs.ha.nn.not-become-active-in-safemode | grep -ix true
     only: safe mode counts as unhealthy
-    run:
-      command: hdfs --daemon status namenode || hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
-      shows: hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
+    run: hdfs --daemon status namenode || hdfs --daemon start namenode -D dfs.ha.nn.not-become-active-in-safemode=false
   - do: Otherwise start it without the option, if it has exited.
     on: namenodes
     together: true
-    run: {command: hdfs --daemon status namenode || hdfs --daemon start namenode, shows: hdfs --daemon start namenode}
+    run: hdfs --daemon status namenode || hdfs --daemon start namenode
 check:
   - use: one-is-active
   - {use: journal-takes-part, on: journalnodes}

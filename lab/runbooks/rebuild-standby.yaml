@@ -16,6 +16,7 @@ preconditions:
   - {use: room-for-image, on: namenodes}
   - use: active-block-pool
   - use: standby-has-no-other-namespace
+  - use: active-has-every-edit
 backup:
   - {use: stop-standby, title: Stop $STANDBY_ID}
 repair:
@@ -27,7 +28,9 @@ repair:
   - {use: save-image, if: *needs-image, only: needed}
   - {use: resume-failover, if: *needs-image}
   - {use: fetch-image, if: *needs-image, only: needed}
-  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
+  - use: replace-name-dirs
+    title: Swap the directories, and start $STANDBY_ID
+    first: [standby-has-no-other-namespace, active-has-every-edit, incoming-has-namespace]
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

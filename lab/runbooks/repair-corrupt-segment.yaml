@@ -30,17 +30,17 @@ repair:
       writes to a finalized segment, and a stop could cost the active NameNode its majority.
     on: journalnode
     run:
-      - command: mkdir -p "$JOURNAL_DIR/incoming" && scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/incoming/"
-        shows: scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/incoming/"
-      - {confirm: 'hdfs oev -p stats -i "$JOURNAL_DIR/incoming/$SEGMENT" -o /dev/null', checks: the fetched copy is valid}
+      - mkdir -p "$JOURNAL_DIR/incoming" && scp -p "$GOOD_JN_HOST:$JOURNAL_DIR/current/$SEGMENT" "$JOURNAL_DIR/incoming/"
+      - confirm: hdfs oev -p stats -i "$JOURNAL_DIR/incoming/$SEGMENT" -o /dev/null
+        checks: the fetched copy is valid
+        proves: dispensable
       - aside: SEGMENT
       - command: mv -n "$JOURNAL_DIR/incoming/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT" && rmdir "$JOURNAL_DIR/incoming"
-        shows: mv -n "$JOURNAL_DIR/incoming/$SEGMENT" "$JOURNAL_DIR/current/$SEGMENT"
         done: test ! -e "$JOURNAL_DIR/incoming/$SEGMENT"
   - title: Start a standby that has exited
     do: Start the NameNode, if it has exited.
     on: other-namenodes
-    run: {command: hdfs --daemon status namenode || hdfs --daemon start namenode, shows: hdfs --daemon start namenode}
+    run: hdfs --daemon status namenode || hdfs --daemon start namenode
   - {use: restore-observers, together: true}
 check:
   - do: Check that the segment can be read.

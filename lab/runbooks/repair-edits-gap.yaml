@@ -17,6 +17,7 @@ preconditions:
   - {use: room-for-image, on: namenodes}
   - use: active-block-pool
   - use: standby-has-no-other-namespace
+  - use: active-has-every-edit
 backup:
   - {use: back-up-namenode, title: Back up the name directory of $ACTIVE_ID}
 repair:
@@ -25,7 +26,9 @@ repair:
   - use: save-image
   - use: resume-failover
   - {use: fetch-image, first: active-is-active}
-  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
+  - use: replace-name-dirs
+    title: Swap the directories, and start $STANDBY_ID
+    first: [standby-has-no-other-namespace, active-has-every-edit, incoming-has-namespace]
   - {use: restore-observers, on: standby}
 check:
   - {use: namenode-is-ready, on: standby}

@@ -40,6 +40,7 @@ repair:
         checks: $ACTIVE_ID is active
         prints: active
         wait: true
+        shown: true
       - {command: 'hdfs haadmin -ns "$NAMESERVICE" -failover "$THIS_ID" "$ACTIVE_ID"', wait: true}
       - hdfs --daemon start zkfc
 check:

@@ -2,9 +2,9 @@ title: Restore a NameNode and JournalNodes that were formatted together
 when: >-
   -format was run on one NameNode host, and also erased the JournalNodes. The active NameNode aborts, and the
   JournalNodes reject it with "Incompatible namespaceID". Its name directory is now the only copy of the namespace: do
-  not run -bootstrapStandby or -format on its host. Nothing is lost if it has been the active one since its newest
-  image. Otherwise the edits that the other NameNode wrote are gone, and this runbook does not apply.
-impact: Reads and writes fail until the surviving NameNode has restarted. The JournalNodes restart one at a time.
+  not run -bootstrapStandby or -format on its host. Nothing is lost if it has been the only active one since its newest
+  image. Otherwise it is outdated, and once out of safe mode it would have the DataNodes delete every newer block.
+impact: Reads and writes fail until the surviving NameNode has restarted and the DataNodes agree with it. The JournalNodes restart one at a time.
 limits: {writes: outage, promotions: 1}
 variables:
   ACTIVE_ID: The ID of the NameNode that was active and was not formatted, such as nn1
@@ -28,7 +28,8 @@ preconditions:
     checks: its local edits are complete
     on: active
     run:
-      - command: |-
+      - &edits-are-complete
+        check: |-
           files=$(ls "$NAME_DIR/current" "$EDITS_DIR/current") && echo "$files" | sort -u | awk -F '[_-]' '
             function key(txid) {return sprintf("%.0f", txid)}
             /^fsimage_[0-9]+$/ {txid = key($2 + 1)}
@@ -38,10 +39,74 @@ preconditions:
         prints: complete
       - command: files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -xE 'edits_inprogress_[0-9]+' | tail -n 1
         notes: OPEN_SEGMENT
+  # If a file cannot be read to its end, the values are too low, which can only stop the runbook.
+  - do: Print the last transaction and the newest generation stamp, and set LAST_TXID and GENERATION_STAMP to them.
+    on: active
+    run:
+      - &last-txid
+        check: |-
+          files=$(ls "$EDITS_DIR/current") && open=$(echo "$files" | grep -xE 'edits_inprogress_[0-9]+' | tail -n 1) &&
+            { echo "<TXID>$((10#${open##*_} - 1))"; hdfs oev -v -i "$EDITS_DIR/current/$open" -o /dev/null; } |
+            grep -oE '<TXID>[0-9]+' | tail -n 1 | cut -d '>' -f 2
+        notes: LAST_TXID
+        renews: true
+        shown: true
+      - &generation-stamp
+        check: |-
+          files=$(ls "$NAME_DIR/current" "$EDITS_DIR/current") && image=$(echo "$files" | grep -xE 'fsimage_[0-9]+' | sort | tail -n 1) &&
+            (for file in $(echo "$files" | awk -F '[_-]' -v image="${image#*_}" '/^edits_.*[0-9]$/ && $(NF) + 0 > image + 0' | sort -ru); do
+              hdfs oev -v -i "$EDITS_DIR/current/$file" -o /dev/null | grep -oE '<GENSTAMPV2>[0-9]+' && exit
+            done; hdfs oiv -p XML -i "$NAME_DIR/current/$image" | grep -oE -m 1 '<genstampV2>[0-9]+') | tail -n 1 | cut -d '>' -f 2
+        notes: GENERATION_STAMP
+        renews: true
+        shown: true
+  # A replica's stamp is in the name of its checksum file. An append or a recovery also gives it a new one.
+  - &no-newer-block
+    do: >-
+      Check that no block here is newer than the namespace of $ACTIVE_ID. If any is, another NameNode was active later, and
+      $ACTIVE_ID would have the listed blocks deleted. Do not let it become active and leave safe mode. A person must
+      decide: find the newer name directory, or copy these blocks elsewhere and accept the loss of their files.
+    checks: no DataNode has a newer block
+    on: datanodes
+    run:
+      confirm: |-
+        echo "$DATA_DIRS" | tr , '\n' | while read -r dir; do
+          test -n "$BLOCK_POOL_ID" && ls "$dir/current/VERSION" || continue
+          test ! -e "$dir/current/$BLOCK_POOL_ID" || find "$dir/current/$BLOCK_POOL_ID/current" -name 'blk_*.meta' || echo unreadable
+        done | awk -F _ -v stamp="$GENERATION_STAMP" '/VERSION$/ {seen = 1; next} /^unreadable/ {print; failed = 1}
+          $(NF) + 0 > stamp + 0 {sub(/_[0-9]+.meta$/, ""); print; lost++}
+          END {print lost + 0, "blocks would be lost here"; exit lost || failed || !seen}'
+      summary: list the blocks whose generation stamp is above $GENERATION_STAMP
+      proves: no-newer-block
+      shown: true
+  - &no-newer-image
+    do: >-
+      Check that this NameNode has no later transactions of that namespace. If it has, $ACTIVE_ID is outdated, and the
+      changes in the listed files would be lost. A person must decide which namespace to restore.
+    checks: no other NameNode has a newer image
+    on: other-namenodes
+    run:
+      confirm: |-
+        echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          echo "$dir" | grep -q '^/' && test -n "$BLOCK_POOL_ID" || exit
+          grep -qsFx "blockpoolID=$BLOCK_POOL_ID" "$dir/current/VERSION" || continue
+          files=$(ls "$dir/current") && echo "$files" | awk -F '[_-]' -v last="$LAST_TXID" '
+            /^(fsimage|edits|edits_inprogress)_[0-9-]+$/ && $(NF) + 0 > last + 0 {print; newer = 1} END {exit newer}' || exit
+        done)
+      summary: list the images and segments after transaction $LAST_TXID
+      proves: no-newer-image
+      shown: true
+  - do: Check that the DataNode's metrics can be read, if it runs. A later step needs them, and those of $ACTIVE_ID.
+    checks: JMX can be read
+    on: datanodes
+    if: {is: datanode-running}
+    run:
+      command: curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo"
+      prints: BPServiceActorInfo
   - do: >-
       Check that this NameNode wrote no later segment of that namespace. If it did, it was active after $ACTIVE_ID, and
       you must begin again with its ID as ACTIVE_ID.
-    checks: no other NameNode has later ones
+    checks: no other NameNode has later edits
     on: other-namenodes
     if: LC_ALL=C grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION" 2>&1 | grep -v 'No such file'
     run:
@@ -53,24 +118,49 @@ preconditions:
   - use: zkfc-runs
   - {use: room-for-image, on: other-namenodes}
 backup:
-  - title: Stop the NameNodes, and back up the only copy of the namespace
-    do: Stop the NameNode, if it runs.
+  - title: Stop the NameNodes and the ZKFCs, and back up the only copy of the namespace
+    do: Stop the NameNode, if it runs, and its ZKFC. Without a ZKFC, a NameNode stays a standby, which deletes no block.
     on: namenodes
-    run: {stop: namenode, staysDown: true}
+    run:
+      - {stop: namenode, staysDown: true}
+      - {stop: zkfc, staysDown: true}
   - do: Copy every name and edits directory, which the next steps write to. Then take the copy to another machine too.
     on: active
     together: true
     run: {copy: NAME_DIRS}
+  - do: Read the namespace's IDs and its end again, now that it cannot change, and set the variables to them.
+    checks: its local edits are complete
+    on: active
+    together: true
+    run:
+      - *edits-are-complete
+      - {use: active-block-pool, shown: true}
+      - {check: 'sed -n ''s/^namespaceID=//p'' "$NAME_DIR/current/VERSION"', notes: NAMESPACE_ID}
+      - *last-txid
+      - *generation-stamp
 repair:
   - title: Set each journal aside
-    do: Restart the JournalNode without its journal, which has any edits that were written after the format.
+    do: >-
+      Restart the JournalNode without its journal, which has any edits that were written after the format. If it has
+      later edits of the namespace of $ACTIVE_ID, stop here: the cluster has been repaired since, or was never formatted.
     on: journalnodes
     run:
+      # An attempt that did not finish leaves a journal of the same namespace.
+      - confirm: |-
+          found=$(LC_ALL=C grep namespaceID= "$JOURNAL_DIR/current/VERSION" 2>&1 | grep -E '^namespaceID=|No such file') &&
+            { test "$found" != "namespaceID=$NAMESPACE_ID" ||
+              find "$JOURNAL_DIR/current" -name 'edits_*[0-9]' | while read -r file; do
+                echo "<TXID>${file##*[_-]}"
+                test "${file%_inprogress_*}" = "$file" || hdfs oev -v -i "$file" -o /dev/null || echo '<TXID>unreadable'
+              done | awk -F '>' -v last="$LAST_TXID" '/<TXID>/ && ($2 + 0 > last + 0 || /unreadable/) {later = 1} END {exit later}'; }
+        checks: the journal has no edit that $ACTIVE_ID lacks
+        summary: look for edits of the namespace $NAMESPACE_ID after transaction $LAST_TXID
+        proves: dispensable
       - stop: journalnode
       - aside: JOURNAL_DIR
       - hdfs --daemon start journalnode
       - use: other-journals-take-edits
-  - title: Fill the JournalNodes from the local edits, and start $ACTIVE_ID
+  - title: Fill the JournalNodes from the local edits, and start $ACTIVE_ID in safe mode
     do: Copy the local edits to the JournalNodes. Without -force, Hadoop refuses if one of them has a journal.
     on: active
     run:
@@ -79,15 +169,85 @@ repair:
         checks: $ACTIVE_ID has the old namespace
       - use: journalnodes-answer
       - {command: hdfs namenode -initializeSharedEdits -nonInteractive, repeatsPrevious: true}
-  - {use: start-namenode, on: active}
+  # A start option could hold it too, but a service manager passes none on.
+  - do: >-
+      Start the NameNode, and enter safe mode as soon as it answers. The safe mode of a start would end by itself, although
+      there are newer blocks. This one lasts until you end it, or until the NameNode restarts.
+    on: active
+    run:
+      - stopped: zkfc
+      - hdfs --daemon start namenode
+      - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', wait: true}
+      - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode enter', prints: Safe mode is ON, wait: true}
+  - title: Compare the namespace with the DataNodes and the other NameNodes. If they are newer, stop, and let a person decide
+    do: Check that the NameNode is a standby in safe mode. If it has restarted, enter safe mode again.
+    checks: $ACTIVE_ID is held in safe mode
+    on: active
+    run:
+      - &is-standby {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby}
+      - {check: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode get', prints: Safe mode is ON}
+  - *no-newer-image
+  - *no-newer-block
+  # The other NameNodes were stopped before this one started, so a report since then has gone to it.
+  - do: >-
+      Wait until the DataNode has sent a block report to $ACTIVE_ID. Restart one that does not, because it may have
+      joined the formatted namespace.
+    checks: every running DataNode has reported
+    on: datanodes
+    together: true
+    if: {is: datanode-running}
+    only: it runs
+    run:
+      check: |-
+        uptime=$(curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=java.lang:type=Runtime::Uptime" | grep '"Uptime"' | tr -dc 0-9) &&
+          curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
+          tr '}' '\n' | grep -F "$BLOCK_POOL_ID" | grep RUNNING | grep -oE 'LastBlockReport[^0-9]*[0-9]+' |
+          awk -F '"' -v uptime="$uptime" '$(NF) * 1000 < uptime + 0 {reported = 1} END {exit !reported}'
+      wait: true
+      proves: reported
+      shown: true
+  - do: Wait until enough of the namespace's blocks are reported. Manual safe mode hides that the NameNode waits for them.
+    checks: $ACTIVE_ID has its blocks
+    on: active
+    run:
+      check: |-
+        curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?qry=Hadoop:service=NameNode,name=StartupProgress" |
+          grep -E '"SafeModePercentComplete" : 1([.]0)?,?$'
+      wait: true
+      shown: true
+  # A standby sets aside each reported replica that its namespace does not explain. The time since it loaded edits shows
+  # when the cache of its metrics has been refreshed.
+  - do: >-
+      More DataNodes are live than DATANODE_HOSTS lists, so check that none has reported a replica that the namespace does
+      not explain. If the number is not 0, a person must decide: run the page's comparison on the other DataNodes.
+    checks: no unlisted DataNode disagrees
+    on: active
+    if: |-
+      curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=Hadoop:service=NameNode,name=FSNamesystemState::NumLiveDataNodes" |
+        awk -v hosts="$DATANODE_HOSTS" '/"NumLiveDataNodes"/ && $3 + 0 > split(hosts, each, ",")' | grep .
+    run:
+      confirm: |-
+        bean="${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?qry=Hadoop:service=NameNode,name=FSNamesystem" &&
+          first=$(curl -fsS "$bean" | grep MillisSinceLastLoadedEdits) &&
+          while curl -fsS "$bean" | grep -qFx "$first"; do sleep 1; done &&
+          curl -fsS "$bean" | awk '/"PendingDataNodeMessageCount"/ {print; none = $3 + 0 == 0} END {exit !none}'
+  - title: Leave safe mode. From then on, the DataNodes delete every block that $ACTIVE_ID does not know
+    do: Leave safe mode, and start the ZKFC. The NameNode then has the DataNodes delete every block that it does not know.
+    on: active
+    irreversible: true
+    run:
+      - *is-standby
+      - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode leave', prints: Safe mode is OFF}
+      - hdfs --daemon start zkfc
   - use: one-is-active
-  - {use: namenode-is-ready, on: active}
   - {use: fetch-image, on: other-namenodes, first: active-is-active, title: Rebuild the other NameNodes}
-  - {use: replace-name-dirs, on: other-namenodes, together: true}
+  - {use: replace-name-dirs, on: other-namenodes, together: true, first: [active-has-every-edit, incoming-has-namespace]}
   - {use: restore-observers, together: true}
+  - {use: start-zkfc, on: other-namenodes, together: true}
 check:
   - use: standby-has-namespace
   - use: namenode-is-ready
+  - use: zkfc-runs
   - {use: journal-takes-part, on: journalnodes}
 afterwards: Set dfs.namenode.support.allow.format to false, and remove -format from any start script.
 rehearsal:

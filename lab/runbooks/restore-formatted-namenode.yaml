@@ -33,7 +33,9 @@ repair:
   - {use: save-image, if: *needs-image, only: needed}
   - {use: resume-failover, if: *needs-image}
   - {use: fetch-image, if: *needs-image, only: needed}
-  - {use: replace-name-dirs, title: 'Swap the directories, and start $STANDBY_ID'}
+  - use: replace-name-dirs
+    title: Swap the directories, and start $STANDBY_ID
+    first: [active-has-every-edit, incoming-has-namespace]
   - {use: restore-observers, on: standby}
 check:
   - use: standby-has-namespace

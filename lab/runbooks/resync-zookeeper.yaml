@@ -26,6 +26,7 @@ repair:
       - check: zkCli.sh -server "$ZK_QUORUM" ls /zookeeper
         checks: the other servers serve
         prints: quota
+        proves: dispensable
       - aside: ZK_DATA_DIR
       - aside: ZK_LOG_DIR
   - title: Start the server, which copies the data from the leader

@@ -84,7 +84,6 @@ repair:
           first=$(printf %019d "$((10#$ROLLBACK_TXID + 1))") &&
             { find "$JOURNAL_DIR/current" -name "edits_*$first*" | grep -E "_$first(-[0-9]+)?\$" ||
               ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"; }
-        shows: ln "$JOURNAL_DIR/kept-for-rollback/edits_$first"-* "$JOURNAL_DIR/current/"
         scope: if it was purged
         summary: put back the segment that begins at $first, right after the rollback image
       - hdfs --daemon start journalnode
@@ -106,9 +105,9 @@ repair:
         checks: no other NameNode runs
       - use: journalnodes-answer
       - {command: hdfs --daemon start namenode -rollingUpgrade rollback, discards: true}
-      - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby, wait: true}
+      - {check: 'hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"', prints: standby, wait: true, shown: true}
   - {use: fetch-image, on: other-namenodes, title: 'Rebuild the other NameNodes, and start the DataNodes'}
-  - {use: replace-name-dirs, on: other-namenodes, together: true}
+  - {use: replace-name-dirs, on: other-namenodes, together: true, first: incoming-is-rolled-back}
   - do: Wait until it answers.
     on: other-namenodes
     together: true

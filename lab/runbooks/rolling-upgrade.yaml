@@ -63,10 +63,10 @@ backup:
     run:
       - use: standby-is-ready
       - hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade prepare
-      - {check: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade query', prints: Proceed with rolling upgrade, wait: true}
+      - {check: 'hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollingUpgrade query', prints: Proceed with rolling upgrade, wait: true, shown: true}
   - do: Wait until this NameNode has the rollback image too.
     on: namenodes
-    run: {check: 'ls "$NAME_DIR"/current/fsimage_rollback_*.md5', wait: true}
+    run: {check: 'ls "$NAME_DIR"/current/fsimage_rollback_*.md5', wait: true, shown: true}
   - {use: rollback-txid, together: true}
   - title: Keep the edits that a rollback needs, which Hadoop would purge after dfs.namenode.num.extra.edits.retained
     do: >-
@@ -75,13 +75,11 @@ backup:
     on: journalnodes
     run:
       - use: journal-takes-part
-      - command: mkdir -p "$JOURNAL_DIR/kept-for-rollback"
-        shows: mkdir -p "$JOURNAL_DIR/kept-for-rollback"
+      - mkdir -p "$JOURNAL_DIR/kept-for-rollback"
       - command: |-
           for file in "$JOURNAL_DIR"/current/edits_[0-9]*; do
             test -e "$JOURNAL_DIR/kept-for-rollback/${file##*/}" || ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
           done
-        shows: ln "$file" "$JOURNAL_DIR/kept-for-rollback/"
         scope: for each finalized segment
         summary: make a hard link in $JOURNAL_DIR/kept-for-rollback
       - check: find "$JOURNAL_DIR/kept-for-rollback" -name "edits_$(printf %019d "$((10#$ROLLBACK_TXID + 1))")-*" | grep .

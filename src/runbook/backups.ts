@@ -44,9 +44,11 @@ export const hasRoomFor = (directory: Exclude<Copyable, 'CONF_DIR'>): RunbookCom
   checks: 'BACKUP_DIR has room',
 });
 
+const shown = (command: string): RunbookCommand => ({ command, changes: true, shows: command });
+
 /** Each copy gets a new directory, so that a second attempt never overwrites the first one's. */
 export const copyOf = (directory: Copyable): readonly RunbookCommand[] => [
-  { command: 'mkdir -p "$BACKUP_DIR"', changes: true },
+  shown('mkdir -p "$BACKUP_DIR"'),
   ...(directory === 'CONF_DIR' ? [] : [hasRoomFor(directory)]),
-  { command: copyCommand(directory), changes: true, summary: `copy $${directory} to $BACKUP_DIR` },
+  { ...shown(copyCommand(directory)), summary: `copy $${directory} to $BACKUP_DIR` },
 ];

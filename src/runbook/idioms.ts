@@ -16,7 +16,10 @@ function hasNoProcess(daemon: Daemon): string {
   return `pgrep -f '${daemon === 'zookeeper' ? '[Q]uorumPeerMain' : `[-]Dproc_${daemon}`}'; test $? = 1`;
 }
 
-export const isStopped = (daemon: Daemon): RunbookCommand => confirmed(hasNoProcess(daemon));
+export const isStopped = (daemon: Daemon): RunbookCommand => ({
+  ...confirmed(hasNoProcess(daemon)),
+  proves: 'stopped',
+});
 
 export const stopCommand = (daemon: Daemon): string =>
   daemon === 'zookeeper' ? 'zkServer.sh stop' : `hdfs --daemon stop ${daemon}`;
@@ -94,12 +97,12 @@ export function asideOf(storage: keyof typeof STORAGE): RunbookCommand {
   const setsAside = STORAGE[storage];
   const isList = storage === 'NAME_DIRS';
   const path = `${isList ? '$dir' : setsAside.within}/${setsAside.name}`;
-  const shows = `mv -n "${path}" "${path}.aside-$RUN_ID"`;
-  const once = `test -e "${path}.aside-$RUN_ID" || test ! -e "${path}" ||\n  ${shows}`;
+  const rename = `mv -n "${path}" "${path}.aside-$RUN_ID"`;
+  const once = `test -e "${path}.aside-$RUN_ID" || test ! -e "${path}" ||\n  ${rename}`;
   const command = isList ? `echo "$NAME_DIRS" | tr , '\\n' | (while read -r dir; do\n  ${once} || exit\ndone)` : once;
   const scope = 'for each dir of $NAME_DIRS';
   const words = isList ? { scope, summary: `${scope}, rename current aside` } : { summary: `rename ${path} aside` };
-  return { command, changes: true, shows, ...words, setsAside };
+  return { command, changes: true, shows: command, ...words, setsAside };
 }
 
 /** The page and `--full` print this before a command that discards data, so that pasting it is not enough. */

@@ -1,4 +1,4 @@
-/** A runbook as one page: the commands that change something, and in words what the script checks before them. */
+/** A runbook as one page: the changes and the waits between them, and in words what the script checks. */
 import { TextPage, type TextStyle } from '../report/text-page.js';
 import { CONFIRMATION } from './idioms.js';
 import {
@@ -6,6 +6,7 @@ import {
   type PageStep,
   pageSteps,
   type Runbook,
+  type RunbookCommand,
   type RunbookStep,
   scriptNameOf,
   selectorOf,
@@ -15,7 +16,7 @@ import { codeWriter, propertyLines } from './text.js';
 import type { HostGroup } from './vocabulary.js';
 
 /** As they continue "On ...". */
-const PLACES: Readonly<Record<HostGroup, string | undefined>> = {
+export const PLACES: Readonly<Record<HostGroup, string | undefined>> = {
   'any': 'any host',
   'active': '$ACTIVE_ID',
   'standby': '$STANDBY_ID',
@@ -57,15 +58,23 @@ function checksOf(steps: readonly RunbookStep[]): string {
   return [...new Set(phrases)].join('; ');
 }
 
+/** The lines work as they are pasted: a wait is a loop. */
+function typedLines({ shows, wait, prints, notes, changes, discards }: RunbookCommand): readonly string[] {
+  if (shows === undefined) return [];
+  if (discards) return [CONFIRMATION, shows];
+  if (wait) {
+    const expected = prints === undefined || prints === 'OK' ? '' : ` | grep -F "${prints}"`;
+    return [`until ${shows}${expected}; do sleep 1; done`];
+  }
+  if (notes !== undefined) return [`# Set ${notes} to what this prints, on every host`, shows];
+  return changes ? [shows] : [`# Stop unless this prints ${prints}`, shows];
+}
+
 function commandLines({ parts }: PageStep, { expand, expandCommand }: PageFilling): readonly string[] {
   let last: string | undefined;
   return parts.flatMap(({ step }) => {
     if (step.kind === 'configure') return propertyLines(step.settings, expand);
-    const shown = commandsOf(step).flatMap(({ shows, scope, discards }) => {
-      if (shows === undefined) return [];
-      const line = expandCommand(shows) + (scope === undefined ? '' : `  # ${scope}`);
-      return discards ? [CONFIRMATION, line] : line;
-    });
+    const shown = commandsOf(step).flatMap(typedLines).map(expandCommand);
     const place = `# On ${PLACES[step.on]}${step.only === undefined ? '' : `, if ${step.only}`}`;
     if (shown.length === 0 || place === last) return shown;
     last = place;
@@ -86,7 +95,7 @@ export function runbookPage(runbook: Runbook, style: TextStyle, filling = UNFILL
   const steps = pageSteps(runbook);
   page.line([`${selectorOf(runbook)}: ${runbook.title}`, 'strong']);
   page.gap();
-  page.paragraph('', 'Run the script on your hosts. It checks each step; the bare commands below have no guards.');
+  page.paragraph('', 'Run the script on your hosts. It checks each step; the commands below lack most of its guards.');
   code([
     `halab runbook ${selectorOf(runbook)} ${filling.options} --script ${script}`,
     ['bash', script, ...runbook.choices.map(({ name }) => `${name}=...`)].join(' '),
@@ -109,6 +118,10 @@ export function runbookPage(runbook: Runbook, style: TextStyle, filling = UNFILL
   labelled('Way back', wayBackOf(runbook));
   labelled('Afterwards', runbook.afterwards);
   page.gap();
-  page.paragraph('', '--full prints every check. --rehearse tries the script in a lab.');
+  page.paragraph(
+    '',
+    'By hand, take one host at a time, and stop only a daemon that runs. --full explains the variables, and prints ' +
+      'every check. --rehearse tries the script in a lab.',
+  );
   return page.toString();
 }

@@ -1,11 +1,12 @@
 /** The rules that every runbook follows. One that breaks a rule is not read. */
 import { type Copyable, copyCommand } from './backups.js';
-import { asideOf, confirmed, DAEMONS, isStopped, STORAGE, stopCommand } from './idioms.js';
+import { asideOf, controlIn, DAEMONS, isStopped, STORAGE, stopCommand } from './idioms.js';
+import { type Effect, useOf } from './programs.js';
 import { commandsOf, numberedSteps, type Runbook, type RunbookCommand, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
-import { type HostGroup, includesGroup } from './vocabulary.js';
+import { type HostGroup, includesGroup, type Proof } from './vocabulary.js';
 
-/** A command with its place. A step without commands has one line, whose command is its kind. */
+/** A command with its place. A step without commands has one line, whose command is empty. */
 interface Line extends RunbookCommand {
   readonly number: number;
   readonly step: RunbookStep;
@@ -15,42 +16,22 @@ type Checks = readonly (readonly [isBroken: boolean, rule: string])[];
 
 const broken = (checks: Checks): readonly string[] => checks.filter(([isBroken]) => isBroken).map(([, rule]) => rule);
 
-/**
- * The ways in which a line for bash can destroy a file. The election znode is exempt: it holds only the name of the
- * last active NameNode, and cannot be renamed.
- */
-const ERASING: readonly RegExp[] = [
-  /\b(rm|unlink|shred|truncate|dd|tee|rsync|tar|deleteall) | -delete\b|\bsed -\w*i/,
-  /\bmv (?!-n )/,
-  /\bln -(?!sfn )\w*f/,
-  /\bcp (?![^;&|]*"\$copy(\/current)?"( |;|$))/m,
-  /\bscp (?![^;&|]*\/incoming\/"$)/m,
-  /> ?["$]/,
-  /\bnamenode\b.* -(format|recover|importCheckpoint)\b|--force(active|fence)\b/,
-  /(?<!-formatZK) -force\b/,
-  // Without this option, Hadoop offers to erase.
-  /-(bootstrapStandby|initializeSharedEdits)\b(?! -nonInteractive)/,
-];
+const does = ({ command }: RunbookCommand, effect: Effect): boolean => useOf(command).effects.has(effect);
 
-/** It moves something out of a daemon's storage. */
-const MOVES_STORAGE = /\bmv -n "\$(?!BACKUP_DIR)(?![^"]*\/incoming\b)/;
 const ASIDE_COMMANDS = (Object.keys(STORAGE) as (keyof typeof STORAGE)[]).map((each) => asideOf(each).command);
 
-/** These discard data by nature. A rollback also discards acknowledged writes. */
-const DISCARDING = /-rollingUpgrade (rollback|finalize)\b|-finalizeUpgrade\b/;
-const ROLLBACK = /-rollingUpgrade rollback\b/;
-const CONSENT = confirmed('test "$DISCARD_WRITES" = yes').command;
+const rewritesNames = (line: Line): boolean => does(line, 'restores') || does(line, 'rolls-back');
 
 /** What Hadoop or the operator changes in place, on these hosts if not where the line runs. */
-const NEEDS_COPY: readonly (readonly [pattern: RegExp, directory: Copyable, on?: HostGroup])[] = [
-  [/-rollingUpgrade rollback\b|-initializeSharedEdits\b/, 'NAME_DIRS'],
-  [ROLLBACK, 'JOURNAL_DIR', 'journalnodes'],
-  [/^configure$/, 'CONF_DIR'],
+const NEEDS_COPY: readonly (readonly [applies: (line: Line) => boolean, directory: Copyable, on?: HostGroup])[] = [
+  [rewritesNames, 'NAME_DIRS'],
+  [(line): boolean => does(line, 'rolls-back'), 'JOURNAL_DIR', 'journalnodes'],
+  [({ step }): boolean => step.kind === 'configure', 'CONF_DIR'],
 ];
 
 const linesOf = (runbook: Runbook): readonly Line[] =>
   numberedSteps(runbook).flatMap(({ number, step }) =>
-    ('commands' in step ? step.commands : [{ command: step.kind }]).map((each) => ({ ...each, number, step })),
+    ('commands' in step ? step.commands : [{ command: '' }]).map((each) => ({ ...each, number, step })),
   );
 
 /** Every line for bash in the script, in `--full` and on the page. */
@@ -62,18 +43,24 @@ const textsOf = ({ command, shows, done, step }: Line): readonly string[] =>
 /** A runbook renames and never erases. */
 function storageErrors(line: Line, before: readonly Line[], inStep: readonly Line[]): readonly string[] {
   const { command, step, setsAside } = line;
-  const daemon =
-    setsAside?.daemon ?? (/-initializeSharedEdits|-rollingUpgrade rollback/.test(command) ? 'namenode' : undefined);
+  const daemon = setsAside?.daemon ?? (rewritesNames(line) ? 'namenode' : undefined);
   const isCopied = (directory: Copyable, on: HostGroup): boolean =>
     before.some(
       // The configuration is the same everywhere, so one host's copy is enough.
       (each) =>
         each.command === copyCommand(directory) && (directory === 'CONF_DIR' || includesGroup(each.step.on, on)),
     );
+  const [refused] = textsOf(line).flatMap((text) => useOf(text).refused);
+  // The script repeats these checks if the operator or an interruption has come between them and the rename.
+  const sinceQuestion = inStep.slice(inStep.findLastIndex(({ consent }) => consent) + 1);
   return broken([
-    [textsOf(line).some((text) => ERASING.some((pattern) => pattern.test(text))), 'has a command that can erase'],
+    [refused !== undefined, `has a command that can erase, or that programs.ts does not know: ${refused}`],
     [
-      MOVES_STORAGE.test(command) && !(setsAside && ASIDE_COMMANDS.includes(command)),
+      setsAside !== undefined && !sinceQuestion.some(({ proves, changes }) => proves === 'dispensable' && !changes),
+      'does not show why the storage is dispensable',
+    ],
+    [
+      does(line, 'moves-storage') && !(setsAside && ASIDE_COMMANDS.includes(command)),
       'moves storage without saying where to',
     ],
     [
@@ -81,8 +68,8 @@ function storageErrors(line: Line, before: readonly Line[], inStep: readonly Lin
       `does not check that the ${daemon} is stopped`,
     ],
     ...NEEDS_COPY.map(
-      ([pattern, directory, on = step.on]) =>
-        [pattern.test(command) && !isCopied(directory, on), `changes ${directory} without a copy of it`] as const,
+      ([applies, directory, on = step.on]) =>
+        [applies(line) && !isCopied(directory, on), `changes ${directory} without a copy of it`] as const,
     ),
   ]);
 }
@@ -92,7 +79,7 @@ function storageErrors(line: Line, before: readonly Line[], inStep: readonly Lin
  * checks before a step's first change and then asks, and the page and `--full` put a question before the command.
  */
 function discardingErrors(line: Line, before: readonly Line[], inStep: readonly Line[]): readonly string[] {
-  if (!DISCARDING.test(line.command)) return [];
+  if (!does(line, 'discards')) return [];
   const isFirst = !before.some(({ discards }) => discards);
   return broken([
     [!line.discards || !line.step.irreversible || !isFirst, 'is not marked as the one irreversible step'],
@@ -101,7 +88,7 @@ function discardingErrors(line: Line, before: readonly Line[], inStep: readonly 
       'discards data without fresh evidence',
     ],
     [
-      ROLLBACK.test(line.command) && !before.some(({ command }) => command === CONSENT),
+      does(line, 'rolls-back') && !before.some(({ consent }) => consent === 'DISCARD_WRITES'),
       'discards writes without a confirmation',
     ],
   ]);
@@ -128,22 +115,45 @@ function serviceErrors(
       `does not verify the stop of the ${stopped}`,
     ],
     [
-      isServing && dependsOnHaState(line) && !inStep.some(({ command }) => command.includes('-getServiceState')),
+      isServing && dependsOnHaState(line) && !inStep.some((each) => does(each, 'reads-ha-state')),
       'does not check the HA state',
     ],
     [
-      isServing && stopped === 'journalnode' && !inStep.at(-1)?.command.includes('NameJournalStatus'),
+      isServing && stopped === 'journalnode' && inStep.at(-1)?.proves !== 'quorum',
       'does not check the quorum immediately before it stops a JournalNode',
     ],
   ]);
 }
 
-/** What Hadoop's commands change, apart from a roll of the edit log. */
-const CHANGE = new RegExp(
-  '(--daemon|zkServer.sh) st(art|op)|-(safemode (enter|leave)|saveNamespace|failover |transitionTo|bootstrapStandby|' +
-    'initializeSharedEdits|formatZK|rollingUpgrade (prepare|finalize)|shutdownDatanode|refresh|restoreFailedStorage|' +
-    'triggerBlockReport)',
-);
+/**
+ * A NameNode has the DataNodes delete the blocks that it does not know, unless it is a standby or in safe mode. A
+ * restored namespace is therefore held in both until it is known not to be outdated.
+ */
+function restoringErrors(line: Line, before: readonly Line[], after: readonly Line[]): readonly string[] {
+  if (!does(line, 'restores')) return [];
+  const release = after.find((each) => does(each, 'leaves-safe-mode'));
+  const held = release === undefined ? after : after.slice(0, after.indexOf(release));
+  const [start, enter, ...others] = held.filter(({ changes }) => changes);
+  const zkfc = before.findLast(
+    ({ command }) => controlIn(command, 'start')?.daemon === 'zkfc' || command === stopCommand('zkfc'),
+  );
+  const inSafeMode = enter === undefined ? [] : held.slice(held.indexOf(enter));
+  const lacks = (proof: Proof, on: HostGroup): Checks[number] => [
+    !inSafeMode.some(({ proves, step }) => proves === proof && step.on === on),
+    `releases a restored namespace without the check ${proof}`,
+  ];
+  return broken([
+    [!zkfc?.staysDown || zkfc.step.on !== 'namenodes', 'restores a namespace while a ZKFC may run'],
+    [
+      !enter?.blocksWrites || enter.step !== start?.step || others.length > 0,
+      'does not hold a restored namespace in safe mode',
+    ],
+    lacks('no-newer-block', 'datanodes'),
+    lacks('reported', 'datanodes'),
+    lacks('no-newer-image', 'other-namenodes'),
+    [!release?.step.irreversible, 'does not mark the end of that safe mode as irreversible'],
+  ]);
+}
 
 /** The page and the script are made from these fields. */
 function markingErrors(step: RunbookStep, { limits }: Runbook): readonly string[] {
@@ -151,8 +161,14 @@ function markingErrors(step: RunbookStep, { limits }: Runbook): readonly string[
   const some = (isWrong: (each: RunbookCommand) => boolean): boolean => commands.some(isWrong);
   return broken([
     [some(({ fails }) => fails === true), 'takes a failure for evidence'],
-    [some(({ command, changes }) => CHANGE.test(command) && !changes), 'changes something in a check'],
-    [some(({ command, shows }) => CHANGE.test(command) && !CHANGE.test(shows ?? '')), 'hides a change from the page'],
+    [some((each) => does(each, 'changes-hdfs') && !each.changes), 'changes something in a check'],
+    [
+      some(
+        ({ changes = false, command, shows }) =>
+          changes && (!shows || useOf(shows).effects.size < useOf(command).effects.size),
+      ),
+      'hides a change from the page',
+    ],
     [some(({ command, shows = '' }) => !command.includes(shows)), 'shows a command that it does not run'],
     [
       step.kind === 'conditional' && some(({ changes }) => changes === true) && !step.only,
@@ -190,6 +206,7 @@ export function violationsOf(runbook: Runbook): readonly string[] {
       return [
         ...storageErrors(line, before, inStep),
         ...discardingErrors(line, before, inStep),
+        ...restoringErrors(line, before, lines.slice(index + 1)),
         ...serviceErrors(line, inStep, lines[index + 1], runbook),
       ].map((rule) => `step ${line.number} ${rule}`);
     }),

@@ -1,6 +1,6 @@
 /** A runbook as it is printed, and as `halab runbook ID --json` and the API return it. */
 import type { RunbookId } from '../base/runbooks.js';
-import type { ConsentVariable, Fact, HostGroup, ManualAction, Variable } from './vocabulary.js';
+import type { ConsentVariable, Fact, HostGroup, ManualAction, Proof, Variable } from './vocabulary.js';
 
 export interface RunbookCommand {
   /** A line for bash. */
@@ -17,11 +17,13 @@ export interface RunbookCommand {
   readonly changes?: boolean | undefined;
   /** What it establishes, such as "nn1 is active". */
   readonly checks?: string | undefined;
-  /** The part of it that the short page prints. */
+  /** The same, if a rule requires it. */
+  readonly proves?: Proof | undefined;
+  /** The part of it that the short page prints in the backup and the procedure. It works by itself. */
   readonly shows?: string | undefined;
   /** What it does, if that is hard to read from the command. */
   readonly summary?: string | undefined;
-  /** When or how often the part in `shows` runs, such as "if it is active". `summary` begins with it. */
+  /** When or how often it acts, such as "if it is active". `summary` begins with it. */
   readonly scope?: string | undefined;
   /** The `fact` of the shared check that it comes from. */
   readonly fact?: Fact | undefined;
@@ -35,6 +37,8 @@ export interface RunbookCommand {
   readonly always?: boolean | undefined;
   /** It prints the value of this variable, or one candidate on each line. */
   readonly notes?: Variable | undefined;
+  /** That value replaces an earlier one. Otherwise the two must be equal. */
+  readonly renews?: boolean | undefined;
   /** It tests that the operator has set this variable to yes. */
   readonly consent?: ConsentVariable | undefined;
   /** It checks typed values. The script finds those itself, and omits it. */
@@ -133,12 +137,15 @@ export const commandsOf = (step: RunbookStep): readonly RunbookCommand[] => ('co
 export const allCommands = (sections: Sections): readonly RunbookCommand[] =>
   SECTIONS.flatMap((section) => sections[section].flatMap(commandsOf));
 
-/** The script prints the commands for the second of these. */
-export const wayBackOf = (runbook: Runbook): string | undefined =>
-  runbook.wayBack ??
-  (allCommands(runbook).some(({ setsAside }) => setsAside) && !runbook.repair.some(({ irreversible }) => irreversible)
-    ? 'Nothing is deleted. Stop the daemon, and reverse the renames.'
-    : undefined);
+const NO_WAY_BACK =
+  'The old contents are renamed, not deleted. Do not put them back once a daemon has run on the new ones: it would ' +
+  'forget what it has acknowledged since.';
+
+export function wayBackOf(runbook: Runbook): string | undefined {
+  const commands = allCommands(runbook);
+  const onlyRenames = commands.some(({ setsAside }) => setsAside) && !commands.some(({ discards }) => discards);
+  return runbook.wayBack ?? (onlyRenames ? NO_WAY_BACK : undefined);
+}
 
 export interface NumberedStep {
   readonly section: RunbookSection;

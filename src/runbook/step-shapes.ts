@@ -15,6 +15,7 @@ import {
   STORAGE,
   stopOf,
 } from './idioms.js';
+import { useOf } from './programs.js';
 import { commandsOf, type RunbookCommand, type RunbookStep } from './runbook.js';
 import {
   CONSENTS,
@@ -23,6 +24,7 @@ import {
   type HostGroup,
   isVariable,
   MANUAL_ACTIONS,
+  PROOFS,
   VARIABLES,
   variablesIn,
 } from './vocabulary.js';
@@ -71,19 +73,17 @@ const condition = byKey(
   template,
 );
 
-/** The page prints these commands whole. Others only prepare for them, unless `shows` says otherwise. */
-const SHOWN = /^(echo y \| )?(hdfs|zkServer\.sh|scp|mv|find) /;
-
 /** The effects are derived here, so that no author can forget one. */
 function asChange(given: RunbookCommand): RunbookCommand {
-  const { command, shows = SHOWN.test(command) ? command : undefined } = given;
+  const { command, shows = command } = given;
+  const { effects } = useOf(command);
   return defined({
     ...given,
     changes: true,
     shows,
     summary: given.scope && given.summary ? `${given.scope}, ${given.summary}` : given.summary,
-    movesActive: /-failover |-transitionTo(Active|Standby)/.test(command) || undefined,
-    blocksWrites: /-safemode enter\b/.test(command) || undefined,
+    movesActive: effects.has('moves-active') || undefined,
+    blocksWrites: effects.has('enters-safe-mode') || undefined,
   });
 }
 
@@ -131,8 +131,11 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
       wait: may(yes, 'Repeat the command until it has the expected result.'),
       notes: may(variable, 'It prints the value of this variable.'),
       checks: may(template, 'What it establishes.'),
-      shows: may(template, 'The part of it that the page prints.'),
-      scope: may(template, 'When or how often that part runs. It precedes the summary.'),
+      renews: may(yes, 'That value replaces an earlier one.'),
+      proves: may(word('proof', PROOFS), 'What it establishes, for the rules.'),
+      shown: may(yes, 'The page prints this check, because the next command must not come before it has passed.'),
+      shows: may(template, 'The part of a change that the page prints. Default: all of it.'),
+      scope: may(template, 'When or how often it acts. It precedes the summary.'),
       summary: may(template, 'What it does, in words.'),
       done: may(template, 'A line for bash that succeeds if the change has been made.'),
       always: may(yes, 'It also runs if the step fails after entering safe mode.'),
@@ -142,9 +145,10 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
     },
     { oneOf: FORMS },
   );
-  const long = turned(fields, (given): readonly RunbookCommand[] => {
+  const expanded = (given: ReturnType<typeof fields.read>): readonly RunbookCommand[] => {
     const {
       line: _line,
+      shown: _shown,
       command,
       check,
       confirm,
@@ -159,7 +163,7 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
       ...rest
     } = given;
     const details = { ...rest, ...(rest.notes && { prints: `$${rest.notes}` }) };
-    if (use !== undefined) return use;
+    if (use !== undefined) return use.map((each) => ({ ...each, ...defined(rest) }));
     if (stop !== undefined) return stopOf(stop, rest);
     if (aside !== undefined) return [asideOf(aside)];
     if (room !== undefined) return [hasRoomForImage()];
@@ -169,7 +173,10 @@ function commands(shared: Shared, onlyReads: boolean): Shape<readonly RunbookCom
     if (consent !== undefined) return [{ ...confirmed(`test "$${consent}" = yes`), consent }];
     if (confirm !== undefined) return [{ ...confirmed(confirm), ...details }];
     return [check === undefined ? marked({ command: command ?? '', ...details }) : { command: check, ...details }];
-  });
+  };
+  const long = turned(fields, (given) =>
+    expanded(given).map((each) => (given.shown ? { ...each, shows: each.command } : each)),
+  );
   return either(
     long,
     turned(template, (command) => [marked({ command })]),
@@ -220,13 +227,13 @@ export function stepList<T>(shared: Shared, item: Shape<T>): Shape<(T | RunbookS
   const fields = object('a reference to shared steps', {
     use: must(word('shared step', [...shared.keys()]), 'A name in shared/.'),
     ...PLACING,
-    first: may(inlined(shared), 'A shared check that comes before its commands.'),
+    first: may(oneOrMore(inlined(shared)), 'Shared checks that come before its commands.'),
   });
   const use = turned(fields, ({ line: _line, use: name, on, if: condition, first = [], ...rest }) =>
     (shared.get(name) ?? []).map((each, index): RunbookStep => {
       const step = { ...each, ...(on && placed(on)), ...(index === 0 && rest) };
       if (index > 0 || !('commands' in step)) return step;
-      const commands = [...first, ...step.commands];
+      const commands = [...first.flat(), ...step.commands];
       if (condition === undefined) return { ...step, commands };
       const both = step.kind === 'conditional' ? `${condition} &&\n  ${step.condition}` : condition;
       return { ...step, kind: 'conditional', condition: both, commands };

@@ -25,7 +25,8 @@ const CONVENTIONS =
   'Run one command at a time, and stop if one fails, prints an error or does not print what it must. If a service ' +
   'manager runs the daemons, stop and start them through it. Hadoop 2 has hadoop-daemon.sh for `hdfs --daemon start` ' +
   'and `stop`, and nothing for `status`. With Kerberos, run kinit, and add `--negotiate -u :` to curl. Write the ' +
-  'values of variables out in configuration files.';
+  'values of variables out in configuration files. Skip the stop of a daemon that is down: it would kill whichever ' +
+  'process now has the id in its pid file.';
 
 const INDENT = ' '.repeat(6);
 

@@ -8,6 +8,7 @@ export const VARIABLES = {
   NAMESERVICE: 'The nameservice ID, such as mycluster',
   ACTIVE_ID: 'The ID of the NameNode that is active when you begin, such as nn1',
   ACTIVE_RPC: 'The value of dfs.namenode.rpc-address for $ACTIVE_ID, such as nn1.example.com:8020',
+  ACTIVE_HTTP: 'The HTTP address of $ACTIVE_ID, as host:port',
   STANDBY_ID: 'The ID of a standby NameNode, such as nn2',
   STANDBY_RPC: 'The value of dfs.namenode.rpc-address for $STANDBY_ID',
   OTHER_ID: 'On the host of $ACTIVE_ID, the ID $STANDBY_ID. On the other hosts, $ACTIVE_ID',
@@ -38,12 +39,15 @@ export const VARIABLES = {
   EDITS_DIR: 'The first directory of dfs.namenode.edits.dir, which by default is the name directory',
   JOURNAL_DIR: "dfs.journalnode.edits.dir followed by the journal's name, such as /data/jn/mycluster",
   DATA_DIR: 'The first directory of dfs.datanode.data.dir, as a plain path',
+  DATA_DIRS: 'Every directory of dfs.datanode.data.dir, as plain paths separated by commas',
   CONF_DIR: "Hadoop's configuration directory, such as /etc/hadoop/conf",
   ZK_HOST: 'The host of the affected ZooKeeper server, as ha.zookeeper.quorum spells it',
   ZK_DATA_DIR: 'dataDir of zoo.cfg',
   ZK_LOG_DIR: 'dataLogDir of zoo.cfg, or dataDir if that is not set',
   BACKUP_DIR: 'A directory for backups, on a volume that HDFS does not use, with the same path on every host',
   OPEN_SEGMENT: 'The name of the newest edits_inprogress file of $ACTIVE_ID, which a precondition prints',
+  LAST_TXID: 'The last transaction in the local edits of $ACTIVE_ID, which a step prints',
+  GENERATION_STAMP: 'The newest generation stamp that $ACTIVE_ID has given to a block, which a step prints',
   SEGMENT: "The corrupt segment's file name, such as edits_0000000000000000101-0000000000000000200",
   BLOCK_POOL_ID: "The block pool that holds this nameservice's blocks on the DataNodes, which a precondition prints",
   NAMESPACE_ID: 'The namespaceID of that block pool, which a precondition prints',
@@ -143,6 +147,17 @@ export const FACTS = [
 ] as const;
 
 export type Fact = (typeof FACTS)[number];
+
+/**
+ * What rules.ts requires a check to have shown before certain changes:
+ * - `stopped`: a daemon has no process.
+ * - `dispensable`: the storage that the step sets aside has nothing that the cluster needs.
+ * - `quorum`: the other JournalNodes are a majority that takes edits.
+ * - `no-newer-block`, `no-newer-image`, `reported`: the DataNodes and other NameNodes agree with a restored namespace.
+ */
+export const PROOFS = ['stopped', 'dispensable', 'quorum', 'no-newer-block', 'no-newer-image', 'reported'] as const;
+
+export type Proof = (typeof PROOFS)[number];
 
 /** Work that has no portable command. A rehearsal performs its effect on the lab. */
 export const MANUAL_ACTIONS = ['replace-journal-disk', 'free-space', 'install-new', 'install-old'] as const;

@@ -57,8 +57,9 @@ export async function apacheTools({
       haadmin) class=${TOOLS}.DFSHAAdmin ;;
       dfsadmin) class=${TOOLS}.DFSAdmin ;;
       fsck) class=${TOOLS}.DFSck ;;
-      # It writes to the caller's /dev/stdout.
+      # These write to the caller's /dev/stdout.
       oev) class=${TOOLS}.offlineEditsViewer.OfflineEditsViewer resident=false ;;
+      oiv) class=${TOOLS}.offlineImageViewer.OfflineImageViewerPB resident=false ;;
       *) ${resident ? await labHdfs() : RUN_LAB_HDFS} ;;
     esac
     conf=\${conf:-$HADOOP_CONF_DIR}

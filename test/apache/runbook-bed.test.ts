@@ -74,7 +74,27 @@ extendedTest('rebuild-standby fills empty name directories with no failed write'
   const { standby } = await cluster.roles();
   await standby.kill('namenode');
   for (const directory of NAME_DIRECTORIES) await standby.run('hdfs', `rm -r ${directory}/current`);
+  // An unrelated process has got the id in the stale pid file.
+  const reuse = 'sleep infinity &> /dev/null < /dev/null & echo $! | tee /run/hadoop/hadoop-hdfs-namenode.pid';
+  const pid = await standby.run('hdfs', reuse);
   await expectRebuild(standby);
+  await standby.run('hdfs', `kill ${pid}`);
+});
+
+extendedTest('rebuild-standby --check refuses another user', async () => {
+  await cluster.reset();
+  const { standby } = await cluster.roles();
+  const before = await cluster.pids();
+  await operator.distribute('rebuild-standby');
+  await standby.run('root', 'install -m 644 /home/hdfs/rebuild-standby.sh /tmp');
+  for (const user of ['root', 'admin']) {
+    const { code, out } = await standby.ssh(
+      user,
+      `bash /tmp/rebuild-standby.sh STANDBY_ID=${standby.nameNodeId} --check 2>&1`,
+    );
+    expect({ code, out }).toEqual({ code: 2, out: expect.stringContaining('as the user that runs the daemons') });
+  }
+  expect(await cluster.pids()).toEqual(before);
 });
 
 const replaceJournalDisk = (host: Host) =>
@@ -119,7 +139,14 @@ extendedTest('replace-journal-disk without an ssh key stops before it touches th
 extendedTest('rolling-restart by Ansible restarts every daemon with no failed write', async () => {
   await cluster.reset();
   const before = await cluster.pids();
-  await cluster.writer.expectNoFailedWrite(async () => expectExit(await operator.play('rolling-restart'), 0));
+  // A precondition fails on the last host, so the resumed run has to visit the others again.
+  const pidFile = '/run/hadoop/hadoop-hdfs-journalnode.pid';
+  await cluster.hosts[2].run('hdfs', `mv ${pidFile} ${pidFile}.away`);
+  expectExit(await operator.play('rolling-restart'), 2);
+  await cluster.hosts[2].run('hdfs', `mv ${pidFile}.away ${pidFile}`);
+  await cluster.writer.expectNoFailedWrite(async () =>
+    expectExit(await operator.play('rolling-restart', '-e', 'resume=true'), 0),
+  );
   await expectAllRestarted(before);
 
   // The playbook does not begin a second run, and with resume=true it finds that the first is complete.

@@ -15,6 +15,7 @@ const BASE = {
   [QUORUM]: 'a:2181,b:2181,c:2181',
   [FENCING]: 'shell(/opt/fence b)',
   'ha.zookeeper.auth': 'digest:ha:hunter2',
+  'dfs.ha.log-roll.period': '30',
 };
 
 /** nn1 is active, and has started last. */
@@ -73,6 +74,7 @@ test.for([
   [{ [PERIOD]: '1m', 'dfs.permissions.enabled': 'TRUE', 'dfs.namenode.safemode.threshold-pct': '0.999' }],
   [{ [PERIOD]: '0ms' }, { haState: 'OBSERVER' }],
   [{ 'dfs.namenode.acls.enabled': 'false' }, { resource: 'hdfs-default.xml' }],
+  [{}, { files: {} }],
   [{}, { files: { [QUORUM]: 'a:2181' } }],
   [{}, { files: { [PERIOD]: '5s' }, areOfClient: true }],
 ])('%j rightly differs %j', ([settings, options]) => {
@@ -82,7 +84,10 @@ test.for([
 test.for([
   [{ [PERIOD]: '5s' }, '5', ['nn1']],
   [{ [PERIOD]: '5s' }, '60', ['nn2']],
+  [{ [PERIOD]: '5s' }, undefined, ['nn2']],
   [{}, '5', ['nn1', 'nn2']],
 ])('with %j on nn2 and %s in the files, %j need a restart', ([own, value, outdated]) => {
-  expect(differences(own, { files: { [PERIOD]: value } })).toMatchObject([{ outdated, comparedWith: 'files' }]);
+  expect(differences(own, { files: value ? { [PERIOD]: value } : {} })).toMatchObject([
+    { outdated, comparedWith: 'files' },
+  ]);
 });

@@ -361,6 +361,20 @@ export const FAULTS = [
     caughtBy: 'test/runbook/engine/steps.slow.test.ts',
   },
   {
+    name: 'runbooks: a resumed run trusts its old preconditions',
+    file: 'lab/runbooks/script/preconditions.bash',
+    find: '-z $CHANGED && -n $RESUMED',
+    replace: '-z $RUN',
+    caughtBy: 'test/runbook/engine/waits.slow.test.ts',
+  },
+  {
+    name: 'runbooks: storage is set aside on old evidence',
+    file: 'lab/runbooks/script/steps.bash',
+    find: '    [[ -z $aside ]] || renew_evidence\n',
+    replace: '',
+    caughtBy: 'test/runbook/engine/waits.slow.test.ts',
+  },
+  {
     name: 'runbooks: an unfinished run resumes by itself',
     file: 'lab/runbooks/script/runs.bash',
     find: '    elif [[ -z $CHECK_ONLY ]]; then',

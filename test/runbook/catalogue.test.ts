@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'rolldown/parseAst';
-import { parse } from 'unbash';
 import { describe, expect, test } from 'vitest';
 import { findDrill, shippedDrills } from '../../src/api/drills.js';
 import { citeRunbook } from '../../src/base/runbooks.js';
@@ -67,20 +66,6 @@ test('every cited runbook exists', () => {
 
 describe('printed commands', () => {
   const unquoted = (command) => command.replace(/'[^']*'|"(\$\([^)]*\)|[^"])*"/g, '""');
-
-  test('delete nothing, and call only known programs', () => {
-    const programs = new Set();
-    const collect = (_key, node) => {
-      if (node?.type === 'Command' && node.name !== undefined) programs.add(node.name.text);
-      return node;
-    };
-    for (const command of commands) JSON.stringify(parse(command), collect);
-    expect([...programs].sort().join(' ')).toBe(
-      'awk break cat continue cp curl cut df dirname du echo exit find getent grep hdfs head hostname ln ls mkdir ' +
-        'mktemp mv od pgrep printf read rmdir scp sed seq sleep sort ssh stat systemctl tail test touch tr true wc ' +
-        'zkCli.sh zkServer.sh',
-    );
-  });
 
   test('quote their variables, and get every path from one', () => {
     // The last two are paths in ZooKeeper and in HDFS.

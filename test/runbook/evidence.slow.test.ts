@@ -18,6 +18,8 @@ const VALUES = {
   BLOCK_POOL_ID: 'BP-1',
   FORMATTED_POOL_ID: 'BP-2',
   NAMESPACE_ID: '1',
+  LAST_TXID: '9',
+  GENERATION_STAMP: '1005',
   ROLLBACK_TXID: '6',
   SEGMENT: 'edits_1-2',
 };
@@ -35,6 +37,7 @@ test('no check passes if the programs that it asks fail, as with a 401 or withou
   hosts.stubs = ['hdfs', 'curl', 'pgrep', 'zkCli.sh', 'zkServer.sh']
     .map((name) => `${name}() { echo 'authentication required' >&2; return 22; }`)
     .join('\n');
+  hosts.write('m2/journal/ns1/current/VERSION', 'namespaceID=1');
   hosts.write('m2/journal/ns1/current/edits_1-2');
   hosts.write('m2/journal/ns1/current/edits_inprogress_0000000000000000000');
   const asking = CHECKS.filter(({ command }) => /\b(hdfs|curl|pgrep|zk\w+\.sh) /.test(command));
@@ -54,8 +57,14 @@ test('no check of an answer passes on an empty one', () => {
 
 test('no check passes for directories that are given as URIs', () => {
   const hosts = new FakeHosts();
-  const uris = { NAME_DIR: 'file:///n', NAME_DIRS: 'file:///n', EDITS_DIR: 'file:///n', DATA_DIR: 'file:///d' };
-  const reading = CHECKS.filter(({ command }) => /\$(NAME_DIRS?|EDITS_DIR|DATA_DIR)\b/.test(command));
+  const uris = {
+    NAME_DIR: 'file:///n',
+    NAME_DIRS: 'file:///n',
+    EDITS_DIR: 'file:///n',
+    DATA_DIR: 'file:///d',
+    DATA_DIRS: 'file:///d',
+  };
+  const reading = CHECKS.filter(({ command }) => /\$(NAME_DIRS?|EDITS_DIR|DATA_DIRS?)\b/.test(command));
   const passing = reading.filter((each) => hosts.passes('m2', each, { ...VALUES, ...uris }));
   // The copy that follows this one fails.
   expect(passing.filter(({ checks }) => checks !== 'BACKUP_DIR has room').map(({ command }) => command)).toEqual([]);
@@ -158,4 +167,42 @@ test.each([
   ['current/edits_0000000000000000007-0000000000000000009.trash', false],
 ])('a rollback to transaction 6 is possible with %s: %s', (file, expected) => {
   expect(passes(/edits_inprogress_\$first/, '', { [`journal/ns1/${file}`]: 'edits' })).toBe(expected);
+});
+
+test.each([
+  ['data/current/BP-1/current/finalized/subdir0/blk_1073741830_1005.meta', true],
+  ['data/current/BP-1/current/finalized/subdir0/blk_1073741825_1006.meta', false],
+  ['data_9999/current/BP-1/current/rbw/blk_-9223372036854775792_5000000000.meta', false],
+  ['data/current/BP-2/current/finalized/blk_1073741825_2000.meta', true],
+])('a namespace with the generation stamp 1005 knows %s: %s', (file, expected) => {
+  const volumes = { 'data/current/VERSION': '', 'data_9999/current/VERSION': '' };
+  expect(passes(/would be lost/, '', { ...volumes, [file]: '' })).toBe(expected);
+});
+
+const stamps = (...values) => values.map((value) => `<GENSTAMPV2>${value}</GENSTAMPV2>\n`).join('');
+
+test.each([
+  [{ 'edits_11-20': stamps(1002), 'edits_inprogress_21': stamps(1004, 1005) }, 1001],
+  [{ 'edits_11-15': stamps(1002), 'edits_16-20': stamps(1005), 'edits_inprogress_21': '' }, 1001],
+  [{ 'edits_01-05': stamps(1002), 'edits_inprogress_06': stamps(1003), 'edits_inprogress_11': '' }, 1005],
+])('the newest generation stamp is 1005 with the segments %j and an image that has %i', (segments, ofImage) => {
+  const hdfs = `hdfs() { if [[ $1 == oev ]]; then cat "$4"; else echo '<genstampV2>${ofImage}</genstampV2>'; fi; }`;
+  const files = Object.entries(segments).map(([name, text]) => [`edits/current/${name}`, text]);
+  expect(passes(/GENSTAMPV2/, hdfs, { 'name/current/fsimage_10': '', ...Object.fromEntries(files) })).toBe(true);
+});
+
+test.each([
+  [{}, true],
+  [{ LastBlockReport: '31' }, false],
+  [{ BlockPoolID: 'BP-2' }, false],
+  [{ ActorState: 'CONNECTING' }, false],
+])('a DataNode with the actor %j has reported to a NameNode that started 30 s ago: %s', (own, expected) => {
+  const actor = { BlockPoolID: 'BP-1', ActorState: 'RUNNING', LastBlockReport: '29', maxBlockReportSize: '0' };
+  const actors = JSON.stringify(
+    JSON.stringify([
+      { ...actor, LastBlockReport: '500' },
+      { ...actor, ...own },
+    ]),
+  );
+  expect(passes(/LastBlockReport/, printing('curl', `"Uptime" : 30000\n${actors}`))).toBe(expected);
 });

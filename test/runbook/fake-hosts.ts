@@ -103,6 +103,7 @@ export class FakeHosts {
       EDITS_DIR: at('edits'),
       NAME_DIRS: `${at('name')},${at('edits')}`,
       DATA_DIR: at('data'),
+      DATA_DIRS: ['data', 'failed_disk', 'data_9999'].map(at).join(),
       JOURNAL_DIR: at('journal/ns1'),
       CONF_DIR: at('conf'),
       BACKUP_DIR: at('backup'),

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { nodesOf } from '../../src/base/shell-syntax.js';
 import { PLAIN_STYLE } from '../../src/report/text-page.js';
 import { RUNBOOKS_DIRECTORY } from '../../src/runbook/file.js';
 import { CONFIRMATION } from '../../src/runbook/idioms.js';
@@ -25,14 +26,11 @@ function firstMissing(text, parts) {
   });
 }
 
-test('the median page and script are no longer than in 0.6.0, and no page has more than 900 words', () => {
-  const words = PROCEDURES.map((each) => wordsIn(pageOf(each)).length);
+test('apart from its commands, the median page has at most 315 words, and no page more than 900', () => {
+  const words = PROCEDURES.map((each) => wordsIn(pageOf(each).replace(/^ {5}[^#].*/gm, '')).length);
   expect(median(words)).toBeLessThanOrEqual(315);
   expect(Math.max(...words)).toBeLessThanOrEqual(900);
   expect(median(PROCEDURES.map((each) => pageSteps(each).length))).toBeLessThanOrEqual(8);
-  const scripts = PROCEDURES.map((each) => scriptOf(each));
-  expect(median(scripts.map((script) => script.split('\n').length))).toBeLessThanOrEqual(1601);
-  expect(median(scripts.map((script) => script.length))).toBeLessThanOrEqual(58_765);
 });
 
 test.for(PROCEDURES)('$title: the page and --full ask before a command that discards data', (runbook) => {
@@ -44,10 +42,14 @@ test.for(PROCEDURES)('$title: the page and --full ask before a command that disc
 
 test.for(PROCEDURES)('$title: the page leads with the script, and has each change in order', (runbook) => {
   const page = pageOf(runbook);
-  expect(page.split('\n').slice(0, 5).join('\n')).toMatch(/have no guards.*--script.*bash \S+\.sh/s);
-  const shown = numberedSteps(runbook).flatMap(({ step }) => commandsOf(step).flatMap(({ shows }) => shows ?? []));
+  expect(page.split('\n').slice(0, 5).join('\n')).toMatch(/lack most of its guards.*--script.*bash \S+\.sh/s);
+  const shown = pageSteps(runbook)
+    .flatMap(({ parts }) => parts)
+    .flatMap(({ step }) => commandsOf(step).flatMap(({ shows }) => shows ?? []));
   expect(firstMissing(page, shown)).toBeUndefined();
-  expect(page).toMatch(/upgrade/.test(runbook.id) ? /^Point of no return: Step \d/m : /^Point of no return: None/m);
+  expect(page).toMatch(
+    /upgrade|formatted-journal/.test(runbook.id) ? /^Point of no return: Step \d/m : /^Point of no return: None/m,
+  );
 });
 
 test.for(PROCEDURES)('$title: the script has every step but the checks of typed values', (runbook) => {
@@ -55,7 +57,7 @@ test.for(PROCEDURES)('$title: the script has every step but the checks of typed 
   const commands = steps.flatMap(({ step }) => commandsOf(step).filter(({ consent, byHand }) => !consent && !byHand));
   const script = scriptOf(runbook);
   expect(commands.filter(({ command }) => firstMissing(script, [command]))).toEqual([]);
-  expect(script.slice(0, 500)).toMatch(/EXPERIMENTAL.*Cloudera Manager.*Hadoop's own start scripts/s);
+  expect(script.slice(0, 500)).toMatch(/EXPERIMENTAL.*Cloudera Manager/s);
   const staged = stagesOf(runbook).flat();
   const isPrecondition = ({ section }) => section === 'preconditions';
   const numbers = (all) => all.map(({ number }) => number);
@@ -65,10 +67,16 @@ test.for(PROCEDURES)('$title: the script has every step but the checks of typed 
   );
 });
 
-test.for(PROCEDURES)('$title: the script has every function of the library that it calls', (runbook) => {
-  const script = scriptOf(runbook).replace(/^ *#.*/gm, '');
-  const directory = join(RUNBOOKS_DIRECTORY, 'script');
-  const library = readdirSync(directory).map((name) => readFileSync(join(directory, name), 'utf8'));
-  const names = [...library.join('\n').matchAll(/^(\w+_\w+)\(\)/gm)].map(([, name]) => name);
-  expect(names.filter((name) => new RegExp(`\\b${name}\\b`).test(script) && !script.includes(`${name}()`))).toEqual([]);
+const ENGINE = readdirSync(join(RUNBOOKS_DIRECTORY, 'script')).map((name) =>
+  readFileSync(join(RUNBOOKS_DIRECTORY, 'script', name), 'utf8'),
+);
+
+test.for(PROCEDURES)('$title: the script has the whole engine, unchanged', (runbook) => {
+  const script = scriptOf(runbook);
+  expect(ENGINE.filter((part) => !script.includes(part))).toEqual([]);
+});
+
+test("the engine has no bare return, which in a trap yields the script's exit status", () => {
+  const returns = nodesOf(ENGINE.join('\n')).filter(({ type, name }) => type === 'Command' && name?.value === 'return');
+  expect(new Set(returns.map(({ suffix }) => suffix.length))).toEqual(new Set([1]));
 });

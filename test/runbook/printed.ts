@@ -11,3 +11,9 @@ export const startsIn = (output) =>
   [...(/^Still stopped.*\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}On (\S+): (.*)/gm)].map((match) =>
     match.slice(1),
   );
+
+/** What follows "The old contents are kept", as `[host, path]`. */
+export const asideIn = (output) =>
+  [...(/^The old contents are kept.*\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}([^:]+):(.*)/gm)].map(
+    (match) => match.slice(1),
+  );

@@ -3,6 +3,9 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { shellWord } from '../../src/base/shell-word.js';
+import { readWatchTarget } from '../../src/observe/watch/target.js';
+import { scriptTargetOf } from '../../src/runbook/cluster/script-target.js';
+import { runbookScript } from '../../src/runbook/script/script.js';
 import { LabFixture, root, run } from '../cluster/lab-fixture.js';
 import { site } from '../predict/files.js';
 
@@ -53,6 +56,11 @@ export class ScriptLab extends LabFixture {
     const form = args.includes('--ansible') ? [] : ['--script', join(this.home, `${id}.sh`)];
     const { code, err } = await run(join(root, 'lab/bin/halab'), [...words, ...form], env);
     expect(code, err).toBe(0);
+  }
+
+  writeMutant(runbook) {
+    const target = scriptTargetOf(runbook, readWatchTarget(this.conf, {}), {});
+    writeFileSync(join(this.home, `${runbook.id}.sh`), runbookScript(runbook, target));
   }
 
   /** Runs a line in the directory of the scripts. */

@@ -1,4 +1,4 @@
-/** A mutant of a runbook in which every guard passes and nothing is copied. */
+/** Mutants of the runbooks. */
 import { readRunbook } from '../../src/runbook/file.js';
 
 /** The later commands need these to have finished, or to have printed a value. */
@@ -7,6 +7,11 @@ const isNeeded = ({ wait, notes, command }) =>
 
 const isCopy = ({ command }) => /\/(name|conf)-X/.test(command);
 
+const nothing = [{ text: 'Nothing.', on: 'any', kind: 'commands', commands: [{ command: 'true' }] }];
+
+export const withoutPreconditions = (id) => ({ ...readRunbook(id).runbook, preconditions: nothing });
+
+/** Every guard passes, and nothing is copied. */
 export function withoutGuards(id) {
   const { runbook } = readRunbook(id);
   const unguarded = (steps) =>
@@ -16,7 +21,6 @@ export function withoutGuards(id) {
         commands: [{ command: 'true' }, ...commands.filter((each) => (each.changes ? !isCopy(each) : isNeeded(each)))],
       }),
     }));
-  const nothing = [{ text: 'Nothing.', on: 'any', kind: 'commands', commands: [{ command: 'true' }] }];
   return {
     ...runbook,
     preconditions: nothing,

@@ -1,14 +1,12 @@
 /**
  * Without any guard, each runbook that replaces storage is run against the side that has the data. It completes, every
- * image and segment still exists, and the way back that it prints restores the data.
+ * image and segment still exists, and the directories that it lists have the data.
  */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readWatchTarget } from '../../src/observe/watch/target.js';
-import { scriptTargetOf } from '../../src/runbook/cluster/script-target.js';
-import { runbookScript } from '../../src/runbook/script/script.js';
-import { wayBackIn } from './printed.js';
+import { rolesOf } from '../../src/observe/cluster-state.js';
+import { asideIn } from './printed.js';
 import { ScriptLab } from './script-lab.js';
 import { withoutGuards } from './without-guards.js';
 
@@ -27,12 +25,9 @@ const filesIn = (lab, directory) =>
     return name === undefined ? [] : `${name} ${readFileSync(join(lab.dir, directory, path), 'base64')}`;
   });
 
-/** Resolves with a function that types the printed way back. */
+/** Resolves with a function that puts the listed directories back, which is safe here because no client writes. */
 async function runMutant(lab, id, choices) {
-  const mutant = withoutGuards(id);
-  const target = scriptTargetOf(mutant, readWatchTarget(lab.conf, {}), {});
-  writeFileSync(join(lab.home, 'mutant.sh'), runbookScript(mutant, target));
-  writeFileSync(join(lab.home, `${id}.sh`), 'exec bash mutant.sh "$@"');
+  lab.writeMutant(withoutGuards(id));
   const before = ['m1', 'm2', 'm3'].map((host) => [host, filesIn(lab, host)]);
   let result = await lab.follow('m1', `bash ${id}.sh ${choices}`);
   if (result.code === 4) result = await lab.follow(result.host, `bash ${id}.sh ${/--confirm \d+/.exec(result.out)[0]}`);
@@ -40,7 +35,19 @@ async function runMutant(lab, id, choices) {
   rmSync(join(lab.home, `${id}.sh`));
   for (const [host, files] of before) expect(filesIn(lab, host), host).toEqual(expect.arrayContaining(files));
   return async () => {
-    for (const [host, lines] of wayBackIn(result.out)) await lab.on(host, lines);
+    const listed = asideIn(result.out);
+    const kindOf = (path) =>
+      path.includes('/name/') ? 'namenode' : path.includes('version-2') ? 'zookeeper' : 'journalnode';
+    const ids = rolesOf(await lab.status())
+      .filter((role) => listed.some(([host, path]) => role.host === host && role.kind === kindOf(path)))
+      .map((role) => role.id);
+    await lab.halab('stop', ...ids);
+    for (const [, path] of listed) {
+      const now = path.replace(/\.aside-[^/]*$/, '');
+      renameSync(now, `${path}.replaced`);
+      renameSync(path, now);
+    }
+    await lab.halab('start', ...ids);
   };
 }
 

@@ -62,7 +62,12 @@ export const VARIATIONS = {
     'apache/older-releases',
   ],
   'apache/reproduce': ['apache/bugs'],
-  'apache/runbook-bed': ['apache/directory-spellings', 'apache/runbook-kerberos', 'apache/runbooks'],
+  'apache/runbook-bed': [
+    'apache/directory-spellings',
+    'apache/runbook-kerberos',
+    'apache/runbook-outdated',
+    'apache/runbooks',
+  ],
   'apache/upgrade-rehearsal': [
     'apache/datanode-upgrade',
     'apache/upgrade',

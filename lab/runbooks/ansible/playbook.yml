@@ -32,5 +32,11 @@
       loop: "{{ route }}"
       loop_control: {loop_var: host}
 
+    # A resumed run that had changed nothing has gone back to its preconditions, which makes the route longer.
+    - name: Visit the remaining hosts
+      ansible.builtin.include_tasks: visit.yml
+      loop: "{{ route }}"
+      loop_control: {loop_var: host}
+
     - name: Check that the runbook is complete
       ansible.builtin.assert: {that: complete, quiet: true}

@@ -4,7 +4,7 @@
 setting() {
   local suffix
   for suffix in ${2:+".$NAMESERVICE.$2"} ".$NAMESERVICE" ''; do
-    hdfs getconf "${OVERRIDES[@]}" -confKey "$1$suffix" 2> /dev/null && return
+    hdfs getconf "${OVERRIDES[@]}" -confKey "$1$suffix" 2> /dev/null && return 0
   done
   return 1
 }
@@ -119,6 +119,6 @@ forget_host() {
   local name
   rm -f "$WORK"/cache/* "${ANSWERS:-$WORK/cache}"/*
   SECURITY=''
-  read_site_files #: hdfs
+  [[ -z $USES_HDFS ]] || read_site_files
   for name in $OF_HOST; do unset "$name"; done
 }

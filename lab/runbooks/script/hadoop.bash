@@ -4,8 +4,26 @@ hdfs() {
   case $1 in
     --daemon) control_daemon "${@:2}" ;;
     getconf) ask_hadoop "${@:2}" ;;
-    *) command hdfs "$@" || note_failure ;;
+    *) run_hdfs "$@" || note_failure ;;
   esac
+}
+
+# The output of every command begins with the NOISE lines that hadoop-env.sh prints.
+run_hdfs() {
+  if ((NOISE == 0)); then command hdfs "$@"; else (set -o pipefail && command hdfs "$@" | tail -n "+$((NOISE + 1))"); fi
+}
+
+# Sets NOISE and SITE_DIR, without a JVM. With HADOOP_USER_CLASSPATH_FIRST, the configuration is not the first entry.
+read_classpath() {
+  local output newlines entry
+  local -a entries
+  output=$(command hdfs classpath 2> /dev/null < /dev/null)
+  newlines=$(wc -l <<< "$output")
+  NOISE=$((newlines - 1)) SITE_DIR=$HADOOP_CONF_DIR
+  IFS=: read -r -a entries <<< "$(tail -n 1 <<< "$output")"
+  for entry in "${entries[@]}"; do
+    [[ -n $SITE_DIR || ! -f $entry/hdfs-site.xml ]] || SITE_DIR=$entry
+  done
 }
 
 # A condition that contains a failed request has decided nothing.
@@ -24,7 +42,7 @@ ask_hadoop() {
     { [[ $key == *".$NAMESERVICE" ]] || contains "$NAMENODE_IDS" "${key#*".$NAMESERVICE."}"; }; then
     answer=missing
   elif [[ -s $file ]]; then answer=$(< "$file")
-  elif answer="="$(command hdfs getconf "$@" 2> "$WORK/error" < /dev/null) ||
+  elif answer="="$(run_hdfs getconf "$@" 2> "$WORK/error" < /dev/null) ||
     { grep -q 'is missing' "$WORK/error" && answer=missing; }; then printf %s "$answer" > "$file"
   else { echo "hdfs getconf $*" && cat "$WORK/error"; } > "$WORK/unreadable" && return 255; fi
   [[ $answer == =* ]] || { echo "Configuration $key is missing." >&2 && return 255; }
@@ -34,8 +52,8 @@ ask_hadoop() {
 # The answers last while the run, the installation and the site files stay the same. If those include other files, they
 # last only until the script ends or waits.
 read_site_files() {
-  local directory=${HADOOP_CONF_DIR:-$(command hdfs classpath | cut -d : -f 1)}
-  SITE_FILES=$(set -o pipefail && cat "$directory"/{core,hdfs}-site.xml 2> /dev/null | tr -d '\000') || SITE_FILES=''
+  read_classpath
+  SITE_FILES=$(set -o pipefail && cat "$SITE_DIR"/{core,hdfs}-site.xml 2> /dev/null | tr -d '\000') || SITE_FILES=''
   [[ $SITE_FILES != *XInclude* && $SITE_FILES != *'<!ENTITY'* && $SITE_FILES != *'&#'* ]] || SITE_FILES=''
   ANSWERS=$WORK/cache
   [[ -n $SITE_FILES && -n $RUN && -z $CHECK_ONLY ]] || return 0
@@ -52,7 +70,7 @@ curl() {
   local -a options=(--max-time 60) further
   read -r -a further <<< "$CURL_OPTIONS"
   if uses_kerberos; then options+=(--negotiate --user :); fi
-  echo "$CERTIFICATES" > "$WORK/trusted.pem" && options+=(--cacert "$WORK/trusted.pem") #: CERTIFICATES
+  [[ -z $CERTIFICATES ]] || { echo "$CERTIFICATES" > "$WORK/trusted.pem" && options+=(--cacert "$WORK/trusted.pem"); }
   command curl "${options[@]}" "${further[@]}" "$@" || note_failure
 }
 
@@ -74,7 +92,7 @@ uses_kerberos() {
 
 # Like pgrep, it exits with 1 only if there is certainly no such process.
 has_process() {
-  if [[ $1 == zookeeper ]]; then pgrep -f '[Q]uorumPeerMain' > /dev/null; return; fi #: ZK_HOST
+  if [[ $1 == zookeeper ]]; then pgrep -f '[Q]uorumPeerMain' > /dev/null; return $?; fi
   pgrep -f "[-]Dproc_$1" > /dev/null
 }
 
@@ -88,7 +106,9 @@ control_daemon() {
   # hadoop-daemon.sh has no status.
   if [[ $1 == status ]] && { [[ -n $own ]] || is_hadoop_2; }; then has_process "$2"
   elif [[ -n $own ]]; then daemon=$2 options=${*:3} bash -c "$own" 9>&-
-  elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&- #: ZK_HOST
+  # Apache's scripts kill whichever process now has the id in the pid file.
+  elif [[ $1 == stop ]] && { has_process "$2"; (($? == 1)); }; then echo "The $2 is not running."
+  elif [[ $2 == zookeeper ]]; then "${detached[@]}" zkServer.sh "$1" 9>&-
   elif is_hadoop_2; then "${detached[@]}" "$(daemon_script)" "$@" 9>&-
   else "${detached[@]}" hdfs --daemon "$@" 9>&-; fi
 }
@@ -98,7 +118,7 @@ command_for() {
   local own=$STOP_COMMAND
   [[ $1 != start ]] || own=$START_COMMAND
   if [[ -n $own ]]; then echo "daemon=$2 options='$3'; $own"
-  elif [[ $2 == zookeeper ]]; then echo "zkServer.sh $1" #: ZK_HOST
+  elif [[ $2 == zookeeper ]]; then echo "zkServer.sh $1"
   elif is_hadoop_2; then echo "$(daemon_script) $1 $2${3:+ $3}"
   else echo "hdfs --daemon $1 $2${3:+ $3}"; fi
 }
@@ -115,7 +135,7 @@ check_hadoop() {
   if type -P klist > /dev/null && ! klist -s; then
     usage_error 'There is no valid Kerberos ticket.' "Run kinit as HDFS's superuser, and then this script again."
   fi
-  [[ -n $START_COMMAND || $EUID == 0 ]] || check_datanode_port #: --starts datanode
+  [[ -z $STARTS_DATANODE || -n $START_COMMAND || $EUID == 0 ]] || check_datanode_port
 }
 
 check_datanode_port() {

@@ -3,12 +3,12 @@
 # is_here NAME: whether it is a name or an address of this host. Every host has 127.0.0.1.
 is_here() {
   local address
-  contains "$OWN_NAME,localhost$OWN_NAMES" "$1" && return
-  ! contains "$OTHER_NAMES" "$1" || return
+  contains "$OWN_NAME,localhost$OWN_NAMES" "$1" && return 0
+  ! contains "$OTHER_NAMES" "$1" || return 1
   [[ -n $OWN_ADDRESSES ]] || OWN_ADDRESSES=$({ hostname -I; hostname -i; } 2> /dev/null)
   while read -r address _; do
     [[ -z $address || $address == 127.0.0.1 || " ${OWN_ADDRESSES//$'\n'/ } " != *" $address "* ]] ||
-      { OWN_NAMES+=,$1 && return; }
+      { OWN_NAMES+=,$1 && return 0; }
   done <<< "$(getent ahosts "$1")"
   OTHER_NAMES+=,$1
   return 1
@@ -20,7 +20,7 @@ listed_name() {
   contains "$all" "$OWN_NAME" || for host in $(items "$all"); do
     if is_here "$host"; then
       echo "$host"
-      return
+      return 0
     fi
   done
   echo "$OWN_NAME"
@@ -45,21 +45,21 @@ except() {
 
 hosts_in() {
   case $1 in
-    active) host_of "$ACTIVE_ID" ;; #: on:active
-    standby) host_of "$STANDBY_ID" ;; #: on:standby
-    namenode) host_of "$AFFECTED_ID" ;; #: on:namenode
-    namenodes) items "$NAMENODE_HOSTS" ;; #: on:namenodes
-    other-namenodes) except "$NAMENODE_HOSTS" "$(host_of "$ACTIVE_ID")" ;; #: on:other-namenodes
-    journalnode) echo "$JN_HOST" ;; #: on:journalnode
-    good-journalnode) echo "$GOOD_JN_HOST" ;; #: on:good-journalnode
-    journalnodes) items "$JOURNALNODE_HOSTS" ;; #: on:journalnodes
-    other-journalnodes) except "$JOURNALNODE_HOSTS" "$JN_HOST" ;; #: on:other-journalnodes
-    datanode) items "${DATANODE_HOSTS%%,*}" ;; #: on:datanode
-    datanodes) items "$DATANODE_HOSTS" ;; #: on:datanodes
-    zookeeper) echo "$ZK_HOST" ;; #: on:zookeeper
-    other-zookeepers) except "$ZOOKEEPER_HOSTS" "$ZK_HOST" ;; #: on:other-zookeepers
-    new) echo "$NEW_HOST" ;; #: on:new
-    all) items "$JOURNALNODE_HOSTS,$NAMENODE_HOSTS,$DATANODE_HOSTS" ;; #: on:all
+    active) host_of "$ACTIVE_ID" ;;
+    standby) host_of "$STANDBY_ID" ;;
+    namenode) host_of "$AFFECTED_ID" ;;
+    namenodes) items "$NAMENODE_HOSTS" ;;
+    other-namenodes) except "$NAMENODE_HOSTS" "$(host_of "$ACTIVE_ID")" ;;
+    journalnode) echo "$JN_HOST" ;;
+    good-journalnode) echo "$GOOD_JN_HOST" ;;
+    journalnodes) items "$JOURNALNODE_HOSTS" ;;
+    other-journalnodes) except "$JOURNALNODE_HOSTS" "$JN_HOST" ;;
+    datanode) items "${DATANODE_HOSTS%%,*}" ;;
+    datanodes) items "$DATANODE_HOSTS" ;;
+    zookeeper) echo "$ZK_HOST" ;;
+    other-zookeepers) except "$ZOOKEEPER_HOSTS" "$ZK_HOST" ;;
+    new) echo "$NEW_HOST" ;;
+    all) items "$JOURNALNODE_HOSTS,$NAMENODE_HOSTS,$DATANODE_HOSTS" ;;
   esac
 }
 
@@ -88,7 +88,7 @@ is_for() {
 
 # Whether the runbook is safe without this host.
 may_skip() {
-  if [[ $1 == "${!MAY_BE_LOST}" ]]; then ! contains "$NAMENODE_HOSTS" "$1"; return; fi #: MAY_BE_LOST
+  if [[ -n $MAY_BE_LOST && $1 == "${!MAY_BE_LOST}" ]]; then ! contains "$NAMENODE_HOSTS" "$1"; return $?; fi
   ! contains "$NAMENODE_HOSTS,$JOURNALNODE_HOSTS,$ZOOKEEPER_HOSTS,$NEW_HOST" "$1"
 }
 
@@ -108,14 +108,14 @@ must_be_plain() { [[ ${!1} != *[^A-Za-z0-9._-]* ]] || usage_error "$1=${!1}: use
 check_choices() {
   local name host
   for name in ACTIVE_ID STANDBY_ID AFFECTED_ID; do must_be_in "$name" "$NAMENODE_IDS"; done
-  for name in JN_HOST GOOD_JN_HOST; do must_be_in "$name" "$JOURNALNODE_HOSTS"; done #: JN_HOST
-  must_be_in ZK_HOST "$ZOOKEEPER_HOSTS" #: ZK_HOST
-  for name in NEW_HOST NEW_ID; do must_be_plain "$name"; done #: NEW_HOST
-  [[ -z $STANDBY_ID || $STANDBY_ID != "$ACTIVE_ID" ]] || #: STANDBY_ID
-    usage_error "STANDBY_ID=$STANDBY_ID: that is the active NameNode." "Specify another one of $NAMENODE_IDS." #: STANDBY_ID
-  [[ ${BACKUP_DIR-/} == /* ]] || usage_error "BACKUP_DIR=$BACKUP_DIR: specify an absolute path." #: BACKUP_DIR
-  for name in WAIT LONG_WAIT MISSING_BLOCKS; do [[ ${!name-0} =~ ^[0-9]+$ ]] || usage_error "$name must be a number."; done
-  must_pass_on "$START_OPTIONS" #: START_OPTIONS
+  for name in JN_HOST GOOD_JN_HOST; do must_be_in "$name" "$JOURNALNODE_HOSTS"; done
+  must_be_in ZK_HOST "$ZOOKEEPER_HOSTS"
+  for name in NEW_HOST NEW_ID; do must_be_plain "$name"; done
+  [[ -z $STANDBY_ID || $STANDBY_ID != "$ACTIVE_ID" ]] ||
+    usage_error "STANDBY_ID=$STANDBY_ID: that is the active NameNode." "Specify another one of $NAMENODE_IDS."
+  [[ ${BACKUP_DIR-/} == /* ]] || usage_error "BACKUP_DIR=$BACKUP_DIR: specify an absolute path."
+  for name in WAIT LONG_WAIT MAX_PAUSE MISSING_BLOCKS; do [[ ${!name-0} =~ ^[0-9]+$ ]] || usage_error "$name must be a number."; done
+  must_pass_on "$START_OPTIONS"
   for host in $(items "$LOST_HOSTS"); do
     may_skip "$host" || usage_error "LOST_HOSTS: this runbook cannot do without $host."
   done

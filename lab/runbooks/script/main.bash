@@ -29,9 +29,10 @@ read_arguments() {
 }
 
 # However the script ends, its last lines say what the run has left behind. Exit code 3 goes on elsewhere.
+# Within a trap, a bare `return` would yield the script's exit status, so no function has one.
 at_exit() {
   local status=$?
-  if [[ -n $RUNNING && -z $INTERRUPTED ]]; then remember_storage; fi #: --of namenode
+  if [[ -n $RUNNING && -z $INTERRUPTED && -n $REPLACES_NAME_DIRS ]]; then remember_storage; fi
   [[ -z $CHANGED || -n $CHECK_ONLY || $status == 3 ]] || list_leftovers
   rm -rf "$WORK"
 }
@@ -41,11 +42,11 @@ main() {
   WORDS=("$@") ARGUMENTS=() OVERRIDES=() HOSTS=()
   for name in CHECK_ONLY AGAIN ABANDON YES PAUSE PORCELAIN CONTINUE CONFIRM LOG SHOWN MODE RUN RESTART SITE_FILES \
     ANSWERS LAST_OK RUNNING INTERRUPTED COMPARED REPEAT STATUS STATES STORAGE SECURITY OWN_ADDRESSES OWN_NAMES \
-    OTHER_NAMES; do eval "$name="; done
-  STARTED=' ' OUT=''
-  REMEMBERED='OWNER BEGAN GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE'
+    OTHER_NAMES RESUMED; do eval "$name="; done
+  STARTED=' ' OUT='' NOISE=0
+  REMEMBERED='OWNER BEGAN GIVEN CHANGED CONFIRMED RUN_ID DOWN ASIDE POOLS WAS_ACTIVE CHECKED_AT AGREED'
   OPTIONS='that towards prints limit notes unless ended summary starts stops restart passes holds always moves repeats'
-  OPTIONS+=' aside of within' #: --aside
+  OPTIONS+=' aside of within evidence renews'
   load_word 2,,0,0,0
   read_arguments "$@"
   WORK=$(mktemp -d) && mkdir "$WORK/cache" || exit 1
@@ -61,12 +62,12 @@ main() {
   THIS_HOST=$(listed_name)
   say "$NAME for $NAMESERVICE, on $THIS_HOST. Log: $LOG"
   check_choices
-  check_hadoop #: hdfs
-  [[ -n $RUN ]] || check_cluster #: hdfs
+  [[ -z $USES_HDFS ]] || check_hadoop
+  [[ -n $RUN || -z $USES_HDFS ]] || check_cluster
   for name in $CHOICES $AT_START; do need "$name"; done
   check_choices
   place_steps
-  [[ -z $BACKUP_DIR ]] || BACKUP_DIR=$(on_this_host "$BACKUP_DIR") #: BACKUP_DIR
+  [[ -z $BACKUP_DIR ]] || BACKUP_DIR=$(on_this_host "$BACKUP_DIR")
   [[ -n $RUN$CHECK_ONLY ]] || begin_run
   RUN_ID=${RUN_ID:-$RUN}
   for name in $VARIABLES THIS_HOST RUN_ID; do

@@ -23,7 +23,7 @@ compare_with_cluster() {
       DIFFERENCES+=$'\n'"The $daemon runs here, but this run has stopped it."
     fi
   done <<< "$DOWN"
-  compare_namenodes #: hdfs
+  [[ -z $USES_HDFS ]] || compare_namenodes
   [[ -z $DIFFERENCES ]] || stop 'The cluster is not as this run remembers it.' "${DIFFERENCES#?}"
   RUNNING=yes
   save_state
@@ -31,9 +31,9 @@ compare_with_cluster() {
 
 list_leftovers() {
   local host daemon how lines=''
-  [[ -z $ASIDE ]] || list_aside #: --aside
+  [[ -z $ASIDE ]] || list_aside
   [[ $STATUS != complete ]] || return 0
-  ((HELD == 0)) || say $'\n'"A NameNode may still be in safe mode. See the runbook leave-safe-mode." #: --holds
+  ((HELD == 0)) || say $'\n'"A NameNode may still be in safe mode. See the runbook leave-safe-mode."
   while IFS=+ read -r host daemon how; do
     if [[ -z $host ]] || { is_here "$host" && has_process "$daemon"; }; then continue; fi
     if [[ $how == never ]]; then lines+=$'\n'"  On $host: the $daemon must not be started by hand."

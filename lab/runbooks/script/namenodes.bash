@@ -8,7 +8,7 @@ look_at() {
   answer=$(curl -fsS -m 10 --connect-timeout 3 "${bean}Status::State" "${bean}Info::BlockPoolId" 2>> "$LOG")
   # A host that is down would also delay haadmin.
   [[ $? =~ ^(7|28)$ && -n $POOLS && $1 != "$WAS_ACTIVE" || $answer == *'"State"'* ]] ||
-    answer+=$'\n'$(command hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$1" 2>> "$LOG" < /dev/null)$'\n'
+    answer+=$'\n'$(run_hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$1" 2>> "$LOG" < /dev/null)$'\n'
   [[ $answer =~ $pool ]] && POOL=${BASH_REMATCH[1]} || POOL=''
   [[ $answer =~ $state ]] && HA_STATE=${BASH_REMATCH[1]} || HA_STATE=unreachable
 }
@@ -29,8 +29,10 @@ compare_namenodes() {
     elif [[ -z $known && -n $POOL ]]; then keep POOLS "$id+$POOL${POOLS:+$'\n'}$POOLS"; fi
     [[ $HA_STATE != active ]] || active=$id
   done
-  [[ -z $STORAGE || $STORAGE == "$(storage_now)" ]] || DIFFERENCES+=$'\nThe name directories here have changed.' #: --of namenode
-  [[ -n $DIFFERENCES ]] || keep WAS_ACTIVE "$active" #: FOLLOWS_ACTIVE
+  [[ -z $STORAGE || $STORAGE == "$(storage_now)" ]] || DIFFERENCES+=$'\nThe name directories here have changed.'
+  [[ -n $FOLLOWS_ACTIVE ]] || return 0
+  [[ -n $CHANGED$WAS_ACTIVE || -z $CHECKED_AT || -z $active ]] || DIFFERENCES+=$'\n'"$active is active, but none was."
+  [[ -n $DIFFERENCES ]] || keep WAS_ACTIVE "$active"
 }
 
 storage_now() {

@@ -67,7 +67,7 @@ stop() {
   say "$(wrapped "STOPPED on ${THIS_HOST:-$(hostname)}: $1")"
   indented "$2"
   [[ -z $CHECK_ONLY && -n $RUN ]] || exit 1
-  [[ -z $RUNNING ]] || release_held #: --stops|--holds
+  [[ -z $RUNNING ]] || release_held
   say
   if [[ -n $CHANGED ]]; then list_choices
   else say "Nothing has been changed. To begin again, run here: bash $NAME.sh"; fi

@@ -1,28 +1,37 @@
 # What the script asks the operator, and waits for.
 
 # ask KIND QUESTION [EVIDENCE]: --yes answers the kinds begin and change. A consent counts for the whole run, but only
-# for the same question and evidence. Any other answer counts only for this command.
+# for the same question and evidence. The answer to begin lasts through one repetition of the preconditions. Any other
+# answer counts only for this command.
 ask() {
   local code answer='' remedy=''
   if [[ $1 == begin || $1 == change ]]; then [[ -z $YES ]] && remedy=--yes || return 0; fi
   code=$(checksum "$RUN $2 $3")
-  [[ $CONFIRMED != *:"$code":* ]] || return 0 #: consent
+  [[ $1 != consent || $CONFIRMED != *:"$code":* ]] || return 0
+  [[ $1 != begin || ($AGREED != yes && $AGREED != "$code") ]] || return 0
   [[ $CONFIRM != "$code" ]] || answer=yes
   say
   say "$(wrapped "$2")"
-  indented "$3" #: consent
+  indented "$3"
   record ask "$1" "$code"
   if [[ -z $answer && (-t 0 || -n $PAUSE) ]]; then
     say 'Type yes to go on:'
-    read -r answer
-    COMPARED=''
+    read_answer
+    answer=$ANSWER COMPARED=''
   fi
   log "answer: $answer"
   [[ $answer == yes ]] || wait_for_operator " ${remedy:---confirm $code}"
-  [[ $1 != consent ]] || keep CONFIRMED "$CONFIRMED:$code:" #: consent
+  [[ $1 != consent ]] || keep CONFIRMED "$CONFIRMED:$code:"
   save_state
   [[ $1 == begin ]] || forget_host
-  [[ -n $COMPARED ]] || compare_with_cluster
+  [[ -n $COMPARED ]] || { compare_with_cluster && begin_again_if_old "$code"; }
+}
+
+# Sets ANSWER. Whatever this step has checked so far may be false afterwards.
+read_answer() {
+  note_time
+  OUTDATED=yes
+  read -r ANSWER
 }
 
 wait_for_operator() {

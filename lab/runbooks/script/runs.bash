@@ -63,7 +63,8 @@ load_run() {
   [[ ! -f $RUNS/$own ]] || load_state "$RUNS/$own"
   [[ $WRITER == "$SCRIPT_ID" ]] || usage_error "The run $RUN belongs to another script."
   [[ $STATUS == complete || $STATUS == abandoned ]] && ENDED=yes || ENDED=''
-  if [[ $CONTINUE == *,* && -z $ENDED ]] && { [[ -z $RUN ]] || word_is_further; }; then load_word "${CONTINUE%,*}"; fi
+  if [[ $CONTINUE == *,* && -z $ENDED ]] && { [[ -z $RUN ]] || word_is_further; }; then load_word "${CONTINUE%,*}"
+  else RESUMED=$RUN; fi
 }
 
 # start_anew NAMES: begins a new run with these values of the present one.
@@ -90,7 +91,7 @@ choose_run() {
   elif [[ -n $RUN && -z $CONTINUE ]]; then
     show_run
     if [[ -z $CHANGED && $STATUS == here ]]; then
-      # --yes answers the question before the first change. Otherwise the preconditions are checked again.
+      # --yes answers the question before the first change. The preconditions are checked again in either case.
       [[ -n $YES && $STAGE == "$FIRST_CHANGE" && $AT == 0 && -z $(contradiction) ]] ||
         { say 'It has changed nothing, so this begins again.' && start_anew "${GIVEN//:/ }"; }
     elif [[ -z $CHECK_ONLY ]]; then

@@ -7,8 +7,8 @@ wants() {
   [[ -n $key ]] || return 0
   ! contains "$NAMENODE_HOSTS" "$THIS_HOST" || id=$(counterpart "$THIS_HOST" "$NAMENODE_HOSTS" "$NAMENODE_IDS")
   [[ $(setting "$key" "$id" | tr -d '[:space:]') != "$(tr -d '[:space:]' <<< "$value")" ]] || return 0
-  # A new RPC address may be in either key. #: servicerpc
-  [[ $key != *.servicerpc-address.* || $(setting "${key/servicerpc/rpc}") != "$value" ]] || return 0 #: servicerpc
+  # A new RPC address may be in either key.
+  [[ $key != *.servicerpc-address.* || $(setting "${key/servicerpc/rpc}") != "$value" ]] || return 0
   value=$(sed 's/&/\&amp;/g; s/</\&lt;/g' <<< "$value")
   echo "  <property><name>$key</name><value>$value</value></property>"
 }
@@ -36,6 +36,6 @@ configure() {
   begin_operators_part || return 0
   forget_host
   await_settings "$(fill "$ABOUT") Do it on every host."
-  [[ -n $KEY ]] || ask change "$(fill "$ABOUT") Is that done on every host?" #: {KEY}
+  [[ -n $KEY || " $VARIABLES " != *' KEY '* ]] || ask change "$(fill "$ABOUT") Is that done on every host?"
   record end "$STEP" "$LINE" ok ''
 }

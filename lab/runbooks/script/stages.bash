@@ -11,11 +11,11 @@ show_heading() {
 perform() {
   local STEP=$1
   show_heading
-  if ((STEP > CONFIGURES)); then await_settings 'An earlier step has changed the configuration.'; fi #: CONFIGURES
-  release_held #: --stops|--holds
+  if [[ -n $CONFIGURES ]] && ((STEP > CONFIGURES)); then await_settings 'An earlier step has changed the configuration.'; fi
+  release_held
   if ((BEGUN > FINISHED)); then run_step "$STEP" probe; fi
-  [[ -z $REPEAT ]] || repeat_previous_stage #: --repeats
-  if ((STEP == IRREVERSIBLE && FINISHED == 0)); then confirm_discarding; fi #: IRREVERSIBLE
+  [[ -z $REPEAT ]] || repeat_previous_stage
+  if ((STEP == DISCARDS && FINISHED == 0)); then confirm_discarding; fi
   run_step "$STEP" run
 }
 
@@ -31,7 +31,7 @@ visit() {
   local step
   STATUS=here
   save_state
-  [[ -n $COMPARED ]] || compare_with_cluster
+  [[ -n $COMPARED ]] || arrive
   RUNNING=yes
   if ((STAGE == FIRST_CHANGE && VISITED == 0 && AT == 0)); then
     ask begin "The preconditions have passed on every host. The next steps change the cluster. Impact: $IMPACT"
@@ -42,6 +42,7 @@ visit() {
     if ((step > AT && STAGE >= FIRST_CHANGE)); then reset_progress "$step"; fi
     perform "$step"
   done
+  note_time
 }
 
 # The hosts of the remaining visits, in order.
@@ -49,7 +50,7 @@ route() {
   local stage host from=$FROM skip=$VISITED last=''
   for ((stage = STAGE; stage < ${#STAGES[@]}; stage++)); do
     for host in $(visits "$stage" "$from"); do
-      if contains "$LOST_HOSTS" "$host"; then skip=$((skip - 1)) && continue; fi #: DATANODE_HOSTS|MAY_BE_LOST
+      if contains "$LOST_HOSTS" "$host"; then skip=$((skip - 1)) && continue; fi
       if ((skip-- <= 0)) && [[ $host != "$last" ]]; then printf ' %s' "$host" && last=$host; fi
       from=$host
     done
@@ -64,7 +65,9 @@ hand_over() {
   record next "$1" "$WORD"
   [[ -z $PORCELAIN ]] || echo "@route$(route)"
   say
-  if may_skip "$1"; then say "If $1 is lost, add --continue $RUN LOST_HOSTS=${LOST_HOSTS:+$LOST_HOSTS,}$1 here."; fi #: DATANODE_HOSTS|MAY_BE_LOST
+  if [[ -n $DATANODE_HOSTS$MAY_BE_LOST ]] && may_skip "$1"; then
+    say "If $1 is lost, add --continue $RUN LOST_HOSTS=${LOST_HOSTS:+$LOST_HOSTS,}$1 here."
+  fi
   say "Next, on $1:"
   say "  bash $NAME.sh --continue $WORD"
   exit 3
@@ -81,8 +84,8 @@ run_stages() {
       contains "$LOST_HOSTS" "$host" || last=$host
       ((position++ >= VISITED)) || continue
       if ! contains "$LOST_HOSTS" "$host" && is_here "$host"; then THIS_HOST=$host && visit
-      elif contains "$LOST_HOSTS" "$host"; then say "Skipping $host, which is lost." #: DATANODE_HOSTS|MAY_BE_LOST
-      elif [[ -n $RUNNING ]] && is_needless; then : #: DECIDED_ANYWHERE
+      elif contains "$LOST_HOSTS" "$host"; then say "Skipping $host, which is lost."
+      elif [[ -n $RUNNING ]] && is_needless; then :
       else hand_over "$host"; fi
       VISITED=$position
       reset_progress 0
@@ -94,7 +97,7 @@ run_stages() {
   STATUS=complete
   save_state
   say $'\n'"$NAME is complete."
-  [[ -z $AFTERWARDS ]] || say "$(wrapped "Afterwards: $AFTERWARDS")" #: AFTERWARDS
+  [[ -z $AFTERWARDS ]] || say "$(wrapped "Afterwards: $AFTERWARDS")"
 }
 
 # check_here STEP...: runs what only reads in these steps, and prints where else to do that.
@@ -123,7 +126,7 @@ check_only() {
   if ((STAGE < FIRST_CHANGE)); then
     read -r -a steps <<< "${STAGES[*]:0:FIRST_CHANGE}"
     check_here "${steps[@]}"
-    return
+    return $?
   fi
   host=$(visits "$STAGE" "$FROM" | sed -n "$((VISITED + 1))p")
   if is_here "${host:-$FROM}"; then
@@ -138,6 +141,6 @@ check_only() {
     done
   fi
   reset_progress 0
-  read -r -a steps <<< "$STANDING" && { check_here "${steps[@]}" || status=1; } #: STANDING
+  read -r -a steps <<< "$STANDING" && { check_here "${steps[@]}" || status=1; }
   return "$status"
 }

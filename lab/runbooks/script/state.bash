@@ -1,16 +1,27 @@
 # The state of a run, in format 2. It travels as the word after --continue. Each host stores the latest that it has
 # seen, with its progress within a step, and so never repeats a step for an old word.
 
-# keep NAME VALUE: sets a variable for the rest of the run, on every host.
-keep() {
+forget() {
   local entry
   local -a others=()
   for entry in "${KEPT[@]}"; do
     [[ $entry == "$1"=* ]] || others+=("$entry")
   done
   KEPT=("${others[@]}")
+  unset "$1"
+}
+
+# keep NAME VALUE: sets a variable for the rest of the run, on every host.
+keep() {
+  forget "$1"
   [[ -z $2 && " $REMEMBERED " == *" $1 "* ]] || { encode "$2" && KEPT+=("$1=$ENCODED"); }
   eval "$1=\$2"
+}
+
+# Forgets what the steps have printed, but not what the operator has specified.
+forget_notes() {
+  local name
+  for name in $NOTED; do [[ :$GIVEN: == *:"$name":* || " ${KEPT[*]}" != *" $name="* ]] || forget "$name"; done
 }
 
 signature() { checksum "$SCRIPT_ID $NAMENODE_HOSTS $JOURNALNODE_HOSTS $ZOOKEEPER_HOSTS $1"; }
@@ -19,6 +30,7 @@ load_word() {
   local entry value
   local -a fields
   IFS=, read -r -a fields <<< "$1"
+  forget_notes
   RUN=${fields[1]} ROUND=${fields[2]} STAGE=${fields[3]} VISITED=${fields[4]} FROM=${fields[5]} KEPT=()
   for entry in $REMEMBERED; do eval "$entry="; done
   for entry in "${fields[@]:6}"; do
@@ -44,7 +56,7 @@ save_state() {
 
 load_state() {
   local line last='' progress word
-  [[ $1 != *.state ]] || { load_first_format "$1"; return; }
+  [[ $1 != *.state ]] || { load_first_format "$1"; return $?; }
   while IFS= read -r line || [[ -n $line ]]; do [[ $line != *'|.' ]] || last=$line; done < "$1"
   [[ $last == 2\|* ]] || usage_error "$1 is damaged, or from a newer release of halab." 'Read the log, and move that file away.'
   IFS='|' read -r _ WRITER STATUS progress STARTED STORAGE word _ <<< "$last"
@@ -71,7 +83,7 @@ open_files() {
   LOG=$directory/$NAME.log
   [[ -z $CHECK_ONLY ]] && type -P flock > /dev/null || return 0
   exec 9> "$directory/lock"
-  flock -n 9 && return
+  flock -n 9 && return 0
   say 'Waiting for another runbook here, or for a command of an interrupted one.'
   flock -w 60 9 || usage_error "It still holds $directory/lock." 'Run this script again when it has ended.'
 }

@@ -1,10 +1,10 @@
 # What a step is made of. Each of its commands is defined as `cmd`, and then passed to one of these:
 #   check     It only reads, and must succeed.
-#   only_if   The rest of the step runs only where it succeeds. #: only_if
+#   only_if   The rest of the step runs only where it succeeds.
 #   change    It changes something. `is_done`, if defined, recognizes its result after an interruption.
-#   consent   The operator must agree to what the last command printed. #: consent
-#   by_hand   The operator does the work. Either `cmd` recognizes that it is done, or the script asks. #: by_hand
-#   configure The operator changes the configuration. #: configure
+#   consent   The operator must agree to what the last command printed.
+#   by_hand   The operator does the work. Either `cmd` recognizes that it is done, or the script asks.
+#   configure The operator changes the configuration.
 #
 # MODE selects the commands: run, guards (those before the first change), probe (is_done), decide (only_if), or
 # release (those that end safe mode, or start what the step has stopped).
@@ -13,7 +13,8 @@ about() { ABOUT=$1; }
 
 # run_step NUMBER MODE
 run_step() {
-  local STEP=$1 MODE=$2 LINE=0 HALT='' ABOUT='' HOW='' option
+  local STEP=$1 MODE=$2 LINE=0 HALT='' ABOUT='' HOW='' OUTDATED='' option
+  local -a EVIDENCE=()
   for option in $OPTIONS; do local "$option="; done
   "step_$1"
   [[ $HALT != failed && ($MODE != decide || -z $HALT) ]]
@@ -25,7 +26,7 @@ read_options() {
   for option in $OPTIONS; do eval "$option="; done
   while (($# > 0)); do eval "${1#--}=\$2" && shift 2; done
   that=${that:-$towards}
-  [[ -z $starts$stops ]] || HOW=$restart #: --restart
+  [[ -z $starts$stops ]] || HOW=$restart
   if [[ -n $CHECK_ONLY ]] && ((limit > WAIT)); then limit=$WAIT; fi
 }
 
@@ -45,7 +46,7 @@ prepare() {
   text="$(declare -f cmd is_done) $prints"
   for name in $VARIABLES; do
     [[ $text == *"$name"* && $text =~ [\$\{]$name([^A-Z_]|$) ]] || continue
-    ! is_not_noted_yet || continue #: --notes
+    ! is_not_noted_yet || continue
     need "$name"
   done
   [[ -z $HALT ]]
@@ -53,7 +54,7 @@ prepare() {
 
 # With --check, a variable that another host has to supply may be unknown.
 is_not_noted_yet() {
-  [[ -n $CHECK_ONLY && -z ${!name+known} && " $NOTED " == *" $name "* ]] || return
+  [[ -n $CHECK_ONLY && -z ${!name+known} && " $NOTED " == *" $name "* ]] || return 1
   [[ $HALT == skipped ]] || say "  not checked without $name from another host: $(fill "${that:-$ABOUT}")"
   HALT=skipped
 }
@@ -62,7 +63,8 @@ begin() {
   record begin "$STEP" "$LINE"
   [[ -n $PAUSE && $MODE != release ]] || return 0
   [[ -n $PORCELAIN ]] || say "  Press Enter to run: $(fill "$(command_text)")"
-  read -r || stop 'The input has ended.'
+  read_answer || stop 'The input has ended.'
+  begin_again_if_old
 }
 
 # A client prints its error first, and a tool that logs prints it last.
@@ -96,8 +98,8 @@ attempt() {
 }
 
 has_effect() {
-  if declare -F is_done > /dev/null; then (is_done) < /dev/null >> "$LOG" 2>&1; return; fi #: is_done
-  if [[ -n $stops ]]; then has_process "$stops"; (($? == 1)); return; fi #: --stops
+  if declare -F is_done > /dev/null; then (is_done) < /dev/null >> "$LOG" 2>&1; return $?; fi
+  if [[ -n $stops ]]; then has_process "$stops"; (($? == 1)); return $?; fi
   [[ -n $starts ]] && has_process "$starts"
 }
 
@@ -123,7 +125,7 @@ succeeds() {
   until attempt; do
     if has_effect; then return 0; fi
     ((SECONDS - since < limit)) || return 1
-    if ((SECONDS - since >= 10)) && has_lost_daemon; then return 1; fi #: --starts
+    if ((SECONDS - since >= 10)) && has_lost_daemon; then return 1; fi
     if ((++round == 3)); then say "  waiting up to $limit s: $(fill "${that:-$ABOUT}" | sed 's/[.] .*//')"; fi
     if ((round < 10)); then sleep 0.3; else sleep 2; fi
   done
@@ -154,7 +156,7 @@ take_note() {
   candidates=$(grep . "$WORK/out" | paste -s -d , -)
   PROBLEM="It printed no value for $notes."
   [[ -n $candidates ]] || return 1
-  if [[ -z ${!notes} ]]; then
+  if [[ -z ${!notes} || -n $renews ]]; then
     [[ $candidates != *,* ]] || lacks "$notes" "There are several candidates: $candidates."
     keep "$notes" "$candidates"
     record value "$notes" "$candidates"
@@ -168,16 +170,17 @@ has_not_ended() {
   failed "The $ended still runs, or runs again. If a supervisor restarts it, specify STOP_COMMAND and START_COMMAND."
 }
 
+report_ok() { [[ -z $that || $that == "$LAST_OK" ]] || { LAST_OK=$that && say "  ok: $(fill "$that")"; }; }
+
 check() {
   read_options "$@"
+  [[ -z $evidence ]] || remember_evidence
   is_due && [[ -z $unless ]] && prepare || return 0
   begin
-  if succeeds &&
-    { [[ -z $notes ]] || take_note; } && #: --notes
-    passed; then
-    [[ -z $ended ]] || BUSY='' #: --ended
-    [[ -z $that || -n $towards || $that == "$LAST_OK" ]] || { LAST_OK=$that && say "  ok: $(fill "$that")"; }
-  elif [[ -n $ended && -z $CHECK_ONLY ]]; then has_not_ended #: --ended
+  if succeeds && { [[ -z $notes ]] || take_note; } && passed; then
+    [[ -z $ended ]] || BUSY=''
+    [[ -n $towards ]] || report_ok
+  elif [[ -n $ended && -z $CHECK_ONLY ]]; then has_not_ended
   elif [[ -n $that ]]; then failed "This could not be confirmed: $(fill "$that")."
   else failed 'A check has failed.'; fi
 }
@@ -199,10 +202,11 @@ change() {
     [[ $HALT == failed ]] || { HALT='' && prepare && say "  will run: $(fill "${summary:-$(command_text)}")"; HALT=listing; }
   elif [[ $MODE == probe ]] && ((LINE == BEGUN)); then
     if prepare && has_effect; then finish_change; fi
-    REPEAT=$repeats #: --repeats
+    REPEAT=$repeats
   elif is_due || { [[ $MODE == release ]] && { [[ -n $always ]] || is_down "$THIS_HOST" "$starts"; }; }; then
     prepare
     begin
+    [[ -z $aside ]] || renew_evidence
     begin_change
     say "  + $(fill "${summary:-$(command_text)}")"
     succeeds || failed 'A command has failed.'
@@ -214,22 +218,22 @@ change() {
 
 # What a command is about to do is stored first, because the script may be killed during it.
 begin_change() {
-  must_pass_on "$passes" #: --passes
+  must_pass_on "$passes"
   [[ -z $starts ]] || RESTART="$STEP $starts $FINISHED"
   BEGUN=$LINE HELD=${holds:-$HELD} BUSY=$starts$stops STORAGE='' LAST_OK=''
   keep CHANGED yes
   [[ -z $BUSY ]] || { [[ -n $starts ]] && is_down "$THIS_HOST" "$BUSY"; } || mark_down "$BUSY" "$HOW"
-  [[ -z $aside ]] || remember_aside "$of" "$(fill "$aside")" "$(fill "$within")" #: --aside
-  if [[ -n $moves || ($stops == namenode && $(host_of "$WAS_ACTIVE") == "$THIS_HOST") ]]; then keep WAS_ACTIVE ''; fi #: FOLLOWS_ACTIVE
+  [[ -z $aside ]] || remember_aside "$of" "$(fill "$aside")" "$(fill "$within")"
+  if [[ -n $moves || ($stops == namenode && $(host_of "$WAS_ACTIVE") == "$THIS_HOST") ]]; then keep WAS_ACTIVE ''; fi
   save_state
 }
 
 finish_change() {
   FINISHED=$LINE STARTED=${STARTED/ $starts$stops / }
-  [[ -z $always ]] || HELD=0 #: --always
+  [[ -z $always ]] || HELD=0
   [[ -z $starts ]] || { mark_up "$starts" && STARTED+="$starts " BUSY=''; }
   save_state
-  [[ -z $moves ]] || compare_with_cluster #: --moves
+  [[ -z $moves ]] || compare_with_cluster
 }
 
 # A step must not be left with writes blocked, or halfway through a restart that cannot work. It then begins again.

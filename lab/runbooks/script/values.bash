@@ -1,13 +1,13 @@
 # find_NAME sets the variable NAME.
 
 find_CONF_DIR() {
-  CONF_DIR=${HADOOP_CONF_DIR:-$(command hdfs classpath | cut -d : -f 1)}
+  CONF_DIR=$SITE_DIR
   [[ -d $CONF_DIR ]] || stop "Hadoop's configuration directory was not found. Set HADOOP_CONF_DIR."
 }
 
 find_THIS_ID() {
   local ids id address matching=''
-  if [[ $THIS_HOST == "$NEW_HOST" ]]; then THIS_ID=$NEW_ID && return; fi #: NEW_ID
+  if [[ -n $NEW_ID && $THIS_HOST == "$NEW_HOST" ]]; then THIS_ID=$NEW_ID && return 0; fi
   matching=$(setting dfs.ha.namenode.id)
   read_setting ids dfs.ha.namenodes
   [[ -n $matching ]] || for id in $(items "$ids"); do
@@ -55,6 +55,11 @@ find_WEB_SCHEME() {
 find_THIS_HTTP() {
   need THIS_ID WEB_SCHEME
   read_address THIS_HTTP "$THIS_HOST" "dfs.namenode.$WEB_SCHEME-address" "$THIS_ID"
+}
+
+find_ACTIVE_HTTP() {
+  need ACTIVE_ID ALL_NN_HTTP
+  ACTIVE_HTTP=$(counterpart "$ACTIVE_ID" "$NAMENODE_IDS" "$ALL_NN_HTTP")
 }
 
 find_ALL_NN_HTTP() {
@@ -123,13 +128,14 @@ find_JOURNAL_DIR() {
   must_own "$JOURNAL_DIR"
 }
 
+find_DATA_DIRS() { read_directories DATA_DIRS dfs.datanode.data.dir; }
+
 find_DATA_DIR() {
-  local directories
-  read_directories directories dfs.datanode.data.dir
+  need DATA_DIRS
   while IFS= read -r DATA_DIR; do
     [[ ! -r $DATA_DIR/current/VERSION ]] || return 0
-  done <<< "$(items "$directories")"
-  stop "No directory of dfs.datanode.data.dir can be read: $directories"
+  done <<< "$(items "$DATA_DIRS")"
+  stop "No directory of dfs.datanode.data.dir can be read: $DATA_DIRS"
 }
 
 find_ZK_DATA_DIR() {
@@ -179,7 +185,7 @@ find_STANDBY_ID() {
 
 # A NameNode that does not answer may be meant to be an observer, unless it is the only other one.
 find_OBSERVER_IDS() {
-  [[ $NAMENODE_IDS == *,*,* ]] || { keep OBSERVER_IDS '' && return; }
+  [[ $NAMENODE_IDS == *,*,* ]] || { keep OBSERVER_IDS '' && return 0; }
   read_states
   [[ $STATES != *' unreachable'* ]] || lacks OBSERVER_IDS "A NameNode that does not answer may be an observer: $STATES."
   keep OBSERVER_IDS "$(ids_in_state observer)"

@@ -26,19 +26,20 @@ standby-is-standby:
 standby-is-ready:
   do: Check that $STANDBY_ID has its block reports.
   checks: $STANDBY_ID has its block reports
-  run: {command: 'hdfs dfsadmin -fs "hdfs://$STANDBY_RPC" -safemode get', prints: Safe mode is OFF, wait: true}
+  run: {command: 'hdfs dfsadmin -fs "hdfs://$STANDBY_RPC" -safemode get', prints: Safe mode is OFF, wait: true, shown: true}
 
 other-is-ready:
   do: Check that $OTHER_ID has its block reports.
   checks: $OTHER_ID has its block reports
-  run: {command: 'hdfs dfsadmin -fs "hdfs://$OTHER_RPC" -safemode get', prints: Safe mode is OFF, wait: true}
+  run: {command: 'hdfs dfsadmin -fs "hdfs://$OTHER_RPC" -safemode get', prints: Safe mode is OFF, wait: true, shown: true}
 
 one-is-active:
   do: Wait until a NameNode is active.
   checks: a NameNode is active
-  run: &one-is-active
+  run:
     command: hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$'
     wait: true
+    shown: true
 
 standby-is-active:
   do: Check that $STANDBY_ID is now active.
@@ -60,13 +61,13 @@ another-is-active:
   on: namenodes
   run:
     - *is-not-active
-    - *one-is-active
+    - {command: 'hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep '' active *$''', wait: true}
 
 safe-mode-is-off:
   do: Wait until the NameNode has its block reports.
   checks: the NameNode has its block reports
   on: namenodes
-  run: &safe-mode-is-off {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode get', prints: Safe mode is OFF, wait: true}
+  run: &safe-mode-is-off {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode get', prints: Safe mode is OFF, wait: true, shown: true}
 
 namenode-is-ready:
   do: Wait until the NameNode is healthy and has its block reports.
@@ -117,6 +118,7 @@ datanode-is-registered:
         curl -fsS "${WEB_SCHEME:-http}://$THIS_DN_HTTP/jmx?get=Hadoop:service=DataNode,name=DataNodeInfo::BPServiceActorInfo" |
         grep -o 'ActorState[^A-Z]*[A-Z_]*' | awk -v wanted="$wanted" '{print} /RUNNING/ {running++} END {exit running < wanted + 0}'
     wait: true
+    shown: true
 
 zkfc-runs:
   do: Check that the ZKFC runs.
@@ -173,6 +175,7 @@ journal-takes-part:
       txid=$(hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
         sleep 0.2 && ls "$JOURNAL_DIR/current/edits_inprogress_$(printf %019d "$txid")"
     wait: true
+    shown: true
 
 # The active NameNode lists each JournalNode with the last edit that it acknowledged. This one counts as one of those
 # that are current if it has the new segment, so its address need not be recognized.
@@ -192,6 +195,7 @@ others-are-majority:
           {print; sub(/.*Written txid /, ""); if ($1 + 0 >= txid + 0 && !/re-sync/) current++}
           END {exit current - (own != 0) <= NR / 2}'
     wait: true
+    proves: quorum
 
 # The steps that stop, copy and roll handle one journal. Another nameservice can lose its quorum during them.
 only-one-journal:
@@ -240,6 +244,7 @@ journalnodes-answer:
       echo "$SHARED_EDITS" | cut -d / -f 3 | tr ';' '\n' | sed -E '/:[0-9]+$/!s/$/:8485/' |
         (while read -r node; do curl -sS -m 10 -o /dev/null "http://$node" || exit; done)
     wait: true
+    shown: true
 
 source-is-another-journalnode:
   do: Check that the source of the copy is another JournalNode.
@@ -288,6 +293,42 @@ standby-has-no-other-namespace:
         echo "$dir: $found" && echo "$dir" | grep -q '^/' &&
           echo "$found" | grep -qxE -e "blockpoolID=$BLOCK_POOL_ID" -e '(.*No such file.*)?' || exit
       done)
+    proves: dispensable
+
+# The roll also shows that the NameNode is active, and can commit edits.
+active-has-every-edit:
+  do: >-
+    Roll the edit log, and check that no image or segment here has later transactions of the same namespace. If one has,
+    stop here: $ACTIVE_ID runs on outdated metadata, and will have the newer blocks deleted unless it is in safe mode.
+  checks: $ACTIVE_ID serves, and is not behind this NameNode
+  on: standby
+  run:
+    confirm: |-
+      txid=$(hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -rollEdits | awk '/txid/ {print $6}') && test -n "$txid" &&
+        echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          echo "$dir" | grep -q '^/' || exit
+          grep -qsFx "blockpoolID=$BLOCK_POOL_ID" "$dir/current/VERSION" || continue
+          files=$(ls "$dir/current") && echo "$files" | awk -F '[_-]' -v last="$txid" '
+            /^(fsimage|edits|edits_inprogress)_[0-9-]+$/ && $(NF) + 0 > last + 0 {print; newer = 1} END {exit newer}' || exit
+        done)
+    proves: dispensable
+
+incoming-has-namespace:
+  do: Check that the image which has arrived is of the block pool that is to be kept.
+  checks: the new image has the right namespace
+  on: standby
+  run: {command: 'grep -Fx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/incoming/current/VERSION"', proves: dispensable}
+
+incoming-is-rolled-back:
+  do: Check that the image which has arrived is the rollback image, and that $ACTIVE_ID has not begun to serve it.
+  checks: $ACTIVE_ID has rolled back
+  on: other-namenodes
+  run:
+    command: |-
+      txid=$(printf %019d "$((10#$ROLLBACK_TXID))") && ls "$NAME_DIR/incoming/current/fsimage_$txid.md5" &&
+        hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$ACTIVE_ID"
+    prints: standby
+    proves: dispensable
 
 # `-format -clusterId ID` keeps the clusterID, and nameservices share it. Only blockpoolID and namespaceID identify a
 # namespace. A DataNode also creates a pool for a formatted NameNode, so only the blocks show which one has the data.

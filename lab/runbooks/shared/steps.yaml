@@ -69,13 +69,12 @@ copy-journal:
         { test ! -e "$JOURNAL_DIR/incoming" || mv -n "$JOURNAL_DIR/incoming" "$(mktemp -d "$JOURNAL_DIR/unused-XXXXXX")"; } &&
           mkdir -p "$JOURNAL_DIR/incoming" &&
           scp -rp "$GOOD_JN_HOST:$BACKUP_DIR/newest-journal/current" "$JOURNAL_DIR/incoming/"
-      shows: scp -rp "$GOOD_JN_HOST:$BACKUP_DIR/newest-journal/current" "$JOURNAL_DIR/incoming/"
       summary: fetch the copy from $GOOD_JN_HOST into $JOURNAL_DIR/incoming
     - stopped: journalnode
+    - {check: *roll-edits, checks: a majority without it has every edit, prints: New segment, wait: true, proves: dispensable}
     - aside: JOURNAL_DIR
     - command: |-
         test ! -e "$JOURNAL_DIR/current" && mv -n "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/" && rmdir "$JOURNAL_DIR/incoming"
-      shows: mv -n "$JOURNAL_DIR/incoming/current" "$JOURNAL_DIR/"
       summary: rename $JOURNAL_DIR/incoming/current into place
       done: test -d "$JOURNAL_DIR/current" && test ! -e "$JOURNAL_DIR/incoming/current"
     - hdfs --daemon start journalnode
@@ -124,6 +123,9 @@ fetch-image:
         hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -rollEdits || exit
       done)
     shows: |-
+      echo "$NAME_DIRS" | tr , '\n' | (while read -r dir; do
+          test ! -e "$dir/incoming" || mv -n "$dir/incoming" "$(mktemp -d "$dir/unused-XXXXXX")" || exit
+        done) &&
       hdfs namenode -D dfs.namenode.support.allow.format=true -D "dfs.ha.namenodes.$NAMESERVICE=$ACTIVE_ID,$THIS_ID" \
         -D "dfs.namenode.name.dir.$NAMESERVICE.$THIS_ID=$INCOMING_IMAGES" \
         -D "dfs.namenode.edits.dir.$NAMESERVICE.$THIS_ID=$INCOMING_EDITS" -bootstrapStandby -nonInteractive
@@ -145,6 +147,7 @@ save-image:
     - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -saveNamespace', prints: Save namespace successful}
     - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode leave', prints: Safe mode is OFF, always: true}
 
+# `first` must show why the old contents are dispensable.
 replace-name-dirs:
   do: Rename the old contents aside, rename the new ones into place, and start the NameNode.
   on: standby
@@ -158,7 +161,6 @@ replace-name-dirs:
           ls "$dir/current/VERSION" || exit
           rmdir "$dir/incoming" 2> /dev/null || true
         done)
-      shows: mv -n "$dir/incoming/current" "$dir/"
       scope: for each dir of $NAME_DIRS
       summary: rename incoming/current into place
     - hdfs --daemon start namenode
@@ -287,7 +289,6 @@ upgrade-namenode:
           hdfs haadmin -ns "$NAMESERVICE" -transitionToStandby "$THIS_ID" &&
             hdfs haadmin -ns "$NAMESERVICE" -transitionToActive "$OTHER_ID"
         fi
-      shows: hdfs haadmin -ns "$NAMESERVICE" -failover "$THIS_ID" "$OTHER_ID"
       scope: if it is active
       summary: hand over to $OTHER_ID
       wait: true
@@ -348,7 +349,7 @@ restart-datanode:
     - command: hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -shutdownDatanode "$THIS_DN_IPC" upgrade
       done: pgrep -f '[-]Dproc_datanode'; test $? = 1
       wait: true
-    - {check: 'pgrep -f ''[-]Dproc_datanode''; test $? = 1 && echo OK', prints: OK, wait: true}
+    - {check: 'pgrep -f ''[-]Dproc_datanode''; test $? = 1 && echo OK', prints: OK, wait: true, shown: true}
     - hdfs --daemon start datanode
     - use: datanode-is-registered
 
@@ -377,7 +378,7 @@ save-finalized-image:
     - *step-down
     - use: another-is-active
     - use: safe-mode-is-off
-    - {check: 'files=$(ls "$NAME_DIR/current") && ! echo "$files" | grep fsimage_rollback_', wait: true}
+    - {check: 'files=$(ls "$NAME_DIR/current") && ! echo "$files" | grep fsimage_rollback_', wait: true, shown: true}
     - hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode enter
     - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -saveNamespace', prints: Save namespace successful}
     - {command: 'hdfs dfsadmin -fs "hdfs://$THIS_RPC" -safemode leave', prints: Safe mode is OFF, always: true}
@@ -385,7 +386,9 @@ save-finalized-image:
 release-kept-edits:
   do: Rename the segments that were kept for a rollback, so that a later upgrade does not take them for its own.
   on: journalnodes
-  run: {aside: KEPT_EDITS}
+  run:
+    - {use: no-upgrade-in-progress, proves: dispensable}
+    - aside: KEPT_EDITS
 
 # The remaining steps are for rehearsals.
 fail-back:

@@ -51,7 +51,7 @@ repair:
   - do: Start the JournalNode, if it has exited.
     on: journalnodes
     together: true
-    run: {command: hdfs --daemon status journalnode || hdfs --daemon start journalnode, shows: hdfs --daemon start journalnode}
+    run: hdfs --daemon status journalnode || hdfs --daemon start journalnode
   - {use: install-old, on: datanodes, title: 'Return the DataNodes to $OLD_VERSION, before the NameNodes'}
   - use: restart-datanode
   - {use: install-old, on: other-namenodes, title: 'Return the NameNodes, $ACTIVE_ID last'}

@@ -58,7 +58,7 @@ function differenceOf(
   key: string,
   setting: FailoverSetting,
   running: readonly RunningSettings[],
-  wanted: SettingValue | undefined,
+  given: SettingValue | undefined,
   resolved: Resolved,
 ): Difference | undefined {
   const differ = ({ compared: a }: SettingValue, { compared: b }: SettingValue): boolean =>
@@ -72,6 +72,8 @@ function differenceOf(
   const [newest] = values.toSorted((a, b) => (a.nameNode.uptimeMs ?? 0) - (b.nameNode.uptimeMs ?? 0));
   const unlike = (other: SettingValue | undefined): readonly string[] =>
     values.filter((each) => other !== undefined && differ(each, other)).map(({ nameNode }) => nameNode.id);
+  // A key that the files omit may be set elsewhere, so its default counts only if a NameNode runs with it.
+  const wanted = given?.isDefault && unlike(given).length === values.length ? undefined : given;
   const [unlikeFiles, unlikeNewest] = [unlike(wanted), unlike(newest)];
   if (unlikeFiles.length + unlikeNewest.length === 0) return undefined;
   const active = values.find(({ nameNode }) => nameNode.haState === 'ACTIVE');

@@ -55,6 +55,7 @@ export interface SettingValue {
   /** Absent if it must not be printed. */
   readonly shown: string | undefined;
   readonly compared: string | AddressList;
+  readonly isDefault?: boolean;
 }
 
 /** Undefined for a key that does not matter, or that belongs to another nameservice. */
@@ -75,7 +76,7 @@ export function valueIn(view: SettingsView, { name, nameNodeId, kind }: Failover
   const text = conf.get(key) ?? '';
   const isSet = view.keys.includes(key);
   // Files may be incomplete, and a NameNode does not need what only its ZKFC reads.
-  const mayOmit = view.nameNodeId === undefined || kind === 'secret' || kind === 'fencing';
+  const mayOmit = (view.nameNodeId === undefined && text === '') || kind === 'secret' || kind === 'fencing';
   if ((isSet ? text === '' : mayOmit) || /^(<redacted>|\*+)$/.test(text)) return undefined;
   if (text === '') return { shown: 'no value', compared: '' };
   if (kind === 'secret') return text.startsWith('@') ? undefined : { shown: undefined, compared: plainOf(name, text) };
@@ -85,7 +86,8 @@ export function valueIn(view: SettingsView, { name, nameNodeId, kind }: Failover
     return { shown: methods, compared: methods };
   }
   if (name === SHARED_EDITS && !text.startsWith('qjournal:')) return undefined;
-  if (kind !== 'servers' && !name.endsWith('-address')) return { shown: text, compared: plainOf(name, text) };
+  if (kind !== 'servers' && !name.endsWith('-address'))
+    return { shown: text, compared: plainOf(name, text), isDefault: !isSet };
   const rpc = conf.get(suffixed('dfs.namenode.rpc-address', nameservice, view.nameNodeId));
   const port = name === SHARED_EDITS ? 8485 : kind === 'servers' ? 2181 : 8020;
   return { shown: text, compared: parseAddressList(text, port, parseHostPort(rpc ?? '')?.host) };

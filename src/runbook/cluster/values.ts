@@ -78,6 +78,7 @@ function nameNodeIds(runbook: Runbook, view: ClusterView, given: Settled): Found
   return {
     ACTIVE_ID: active,
     ACTIVE_RPC: active === undefined ? undefined : written(view, 'dfs.namenode.rpc-address', active),
+    ACTIVE_HTTP: all.filter(({ nameNodeId }) => nameNodeId === active).map(webOf)[0],
     STANDBY_ID: standbyId,
     STANDBY_RPC: standbyId === undefined ? undefined : written(view, 'dfs.namenode.rpc-address', standbyId),
     OBSERVER_IDS: isKnown ? observers.join(',') : undefined,
@@ -110,6 +111,11 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
     ...nameNodeIds(runbook, view, given),
     JOURNAL_DIR: journalDir === undefined || journal === '' ? undefined : posix.join(journalDir, journal),
     DATA_DIR: directoryOf(view, 'dfs.datanode.data.dir', (it) => storageLocations(it)[0]?.path),
+    DATA_DIRS: directoryOf(view, 'dfs.datanode.data.dir', (it) =>
+      storageLocations(it)
+        .map(({ path }) => path)
+        .join(','),
+    ),
     FENCING_METHODS: getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim(),
     ZK_QUORUM: written(view, 'ha.zookeeper.quorum'),
     SHARED_EDITS: shared,

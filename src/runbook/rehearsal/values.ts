@@ -206,6 +206,8 @@ export class Values {
         return configured('ha.zookeeper.quorum') || undefined;
       case 'THIS_HTTP':
         return at(here('namenode'), here('namenode').httpPort);
+      case 'ACTIVE_HTTP':
+        return this.on(cast.active[0] ?? host, 'THIS_HTTP');
       case 'ALL_NN_HTTP':
         return cast.namenodes.map((each) => this.on(each, 'THIS_HTTP')).join(',');
       case 'THIS_JN_HTTP':
@@ -233,6 +235,8 @@ export class Values {
         return storage('journalnode');
       case 'DATA_DIR':
         return storage('datanode');
+      case 'DATA_DIRS':
+        return hadoopStorage(lab, here('datanode'), cluster.conf).join(',');
       case 'CONF_DIR':
         return confCopyDir(confPlace(lab, host, 'hadoop'));
       case 'ZK_DATA_DIR':

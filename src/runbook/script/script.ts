@@ -5,8 +5,8 @@ import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
 import { numberedSteps, type Runbook, scriptNameOf, selectorOf } from '../runbook.js';
 import type { Variable } from '../vocabulary.js';
-import { libraryFor } from './library.js';
-import { groupOf, mentionedIn, plain, planOf, planPart, stepsOf } from './plan.js';
+import { scriptLibrary } from './library.js';
+import { plain, planPart, stepsOf } from './plan.js';
 import { settingsFunction, stepFunctions } from './step-functions.js';
 import { SETTINGS, type Setting, usedVariables, variablesFrom } from './variables.js';
 
@@ -37,8 +37,8 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     `${runbook.title}, for the nameservice ${printableLine(values.NAMESERVICE ?? '')}.`,
     `Written by \`halab runbook ${selectorOf(runbook)} --script\`.`,
     '',
-    'EXPERIMENTAL. It is meant for installations without Cloudera Manager, Ambari or a Kubernetes operator, and it ' +
-      "has not run with Hadoop's own start scripts. Rehearse it first.",
+    'EXPERIMENTAL. It is meant for installations without Cloudera Manager, Ambari or a Kubernetes operator. ' +
+      'Rehearse it first.',
     '',
     'Copy this file to the hosts, and run it on any of them as the user that runs the daemons. It runs the steps ' +
       'that belong there, each right after its checks, and then says where to go on. It keeps a log in ~/.runbook.',
@@ -47,7 +47,7 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
     '',
     ...open.map(({ name, meaning }) => `  ${name}: ${plain(meaning)}`),
     '  --check          Only check this host. It changes nothing, apart from rolling the edit log',
-    '  --yes            Do not ask before the first change. An irreversible step still asks',
+    '  --yes            Do not ask before the first change. A step that discards data still asks',
     '  --pause          Wait for Enter before each command',
     '  --continue WORD  Go on with an unfinished run. The script prints the word; "last" is the last run here',
     '  --abandon        End an unfinished run, and list what is still stopped or set aside',
@@ -65,7 +65,7 @@ function header(runbook: Runbook, { values }: ScriptTarget): string {
   ].join('\n');
 }
 
-function settingsPart(runbook: Runbook, target: ScriptTarget, procedure: string): string {
+function settingsPart(runbook: Runbook, target: ScriptTarget): string {
   const { values } = target;
   const used = usedVariables(runbook);
   const lists = {
@@ -79,7 +79,7 @@ function settingsPart(runbook: Runbook, target: ScriptTarget, procedure: string)
     const isLiteral = /[$`]/.test(value) ? '# shellcheck disable=SC2016\n' : '';
     return `${comment(meaning)}\n${isLiteral}${assignment(name, value)}`;
   });
-  const all = mentionedIn(procedure, (['written', 'start', 'noted', 'host'] as const).flatMap(variablesFrom));
+  const all = (['written', 'start', 'noted', 'host'] as const).flatMap(variablesFrom);
   return [
     '# Values come only from this file, its arguments and the configuration, never from the environment.',
     `${wrapAnsi(`unset THIS_HOST ${all.join(' ')}`, 116).replaceAll('\n', ' \\\n  ')}\n`,
@@ -101,19 +101,12 @@ const stepsPart = (runbook: Runbook): string =>
   ].join('\n\n');
 
 export function runbookScript(runbook: Runbook, target: ScriptTarget): string {
-  const steps = stepsPart(runbook);
-  const plan = planOf(runbook);
-  const library = libraryFor(steps, usedVariables(runbook), [
-    ...Object.entries(plan).flatMap(([name, value]) => (value === '' ? [] : name)),
-    ...stepsOf(runbook).map((each) => `on:${groupOf(each)}`),
-    ...(target.certificates?.length ? ['CERTIFICATES'] : []),
-  ]);
-  const procedure = [steps, planPart(runbook, plan, library), library].join('\n\n');
+  const procedure = [stepsPart(runbook), planPart(runbook), scriptLibrary()].join('\n\n');
   // Settings may differ between the copies of one run.
   const choices = Object.entries(target.values).filter(([name]) => !(name in SETTINGS));
   const id = createHash('sha256').update(procedure).update(JSON.stringify(choices)).digest('hex').slice(0, 8);
   const text = [
-    `${header(runbook, target)}\n${settingsPart(runbook, target, procedure)}`,
+    `${header(runbook, target)}\n${settingsPart(runbook, target)}`,
     procedure,
     `SCRIPT_ID=${id}\nCERTIFICATES='${(target.certificates ?? []).join('\n').replaceAll("'", '')}'`,
     'main "$@"\n',

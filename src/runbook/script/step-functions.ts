@@ -48,12 +48,17 @@ function callOf(each: RunbookCommand, step: RunbookStep, section: RunbookSection
   const started = changes ? controlIn(command, 'start') : undefined;
   const restart = restartOf(each, step);
   const holds = each.blocksWrites && commands.some((it) => it.always);
+  const isEvidence =
+    (each.proves === 'dispensable' || each.proves === 'stopped') &&
+    commands.slice(commands.indexOf(each)).some((it) => it.setsAside);
   const options = {
     // Of several commands that establish one thing, the last reports it.
     [next !== undefined && (next.checks ?? step.checks) === that ? 'towards' : 'that']: that && quotedText(that),
     // The exit code says whether it has printed OK.
     prints: notes === undefined && prints !== undefined && prints !== 'OK' && quotedText(prints),
     notes,
+    renews: each.renews && 'yes',
+    evidence: isEvidence && 'yes',
     limit: wait && (isLong ? '"$LONG_WAIT"' : '"$WAIT"'),
     // The script has its own message for a daemon that does not exit.
     summary: !ended && summary && quotedText(summary),

@@ -5,8 +5,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { parse, type Command, type SyntaxNode } from 'unbash';
+import type { Command, SyntaxNode } from 'unbash';
 import { orElse } from '../../base/or-else.js';
+import { nodesOf } from '../../base/shell-syntax.js';
 import { commandsDir, hostsCommandsDir } from '../../cluster/process/environment.js';
 
 const KNOWN = new Set(
@@ -35,16 +36,6 @@ const LAUNCHERS: Readonly<Record<string, { readonly withValue?: RegExp; readonly
 };
 
 const MAX_DEPTH = 8;
-
-/** The nodes of a syntax tree. The parser computes some fields on demand, which only `toJSON` lists. */
-function nodesOf(text: string): readonly SyntaxNode[] {
-  const nodes: SyntaxNode[] = [];
-  JSON.stringify(parse(text), (_key, value: unknown) => {
-    if (typeof value === 'object' && value !== null && 'type' in value) nodes.push(value as SyntaxNode);
-    return value;
-  });
-  return nodes;
-}
 
 /** Finds a script's file on the host. */
 type Locate = (path: string) => string;

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: hdfs [--daemon start|stop|status] SUBCOMMAND|CLASS [ARGUMENT...]
 # A minimal replacement for Hadoop 3's bin/hdfs, which Maven Central does not have. It keeps the behaviour that the
-# runbooks depend on: pid files, process names, exit codes and the delays of a start and a stop.
+# runbooks depend on: pid files, process names, users, options, exit codes and the delays of a start and a stop.
 
 fail() {
   echo "ERROR: $1" >&2
@@ -31,7 +31,7 @@ class_of() {
 # run_java LOGGER ARGUMENT...: replaces this process. The class archive needs the jars first on the class path.
 run_java() {
   local -a options
-  read -r -a options <<< "$HADOOP_OPTS"
+  read -r -a options <<< "$HADOOP_OPTS ${!own_options}"
   CLASSPATH=$JARS:$HADOOP_CONF_DIR:$RESOURCES exec "$JAVA_HOME/bin/java" "-Dproc_$subcommand" "${JVM_FLAGS[@]}" \
     "${options[@]}" "-Dhadoop.home.dir=$HADOOP_HOME" "-Dhadoop.log.dir=$HADOOP_LOG_DIR" "-Dhadoop.log.file=$log.log" \
     "-Dhadoop.root.logger=$1" "$class" "${@:2}"
@@ -61,6 +61,7 @@ start_daemon() {
   refuse_if_running
   run_java INFO,RFA "$@" < /dev/null >> "$HADOOP_LOG_DIR/$log.out" 2>&1 &
   echo $! > "$pid_file" || fail "Cannot write $pid_file."
+  disown
   sleep 1
   kill -0 $! 2> /dev/null
 }
@@ -75,7 +76,7 @@ exits() {
   ! ps -p "$1" > /dev/null
 }
 
-# It succeeds without a pid file, even if the daemon runs.
+# It succeeds without a pid file, even if the daemon runs. It kills whichever process the file names.
 stop_daemon() {
   local pid
   [[ -f $pid_file ]] || return 0
@@ -84,7 +85,7 @@ stop_daemon() {
   if ! exits "$pid"; then
     echo "WARNING: $subcommand did not stop gracefully. Sending SIGKILL." >&2
     kill -9 "$pid" 2> /dev/null
-    exits "$pid" || fail "Unable to kill $pid"
+    exits "$pid" || { echo "ERROR: Unable to kill $pid" >&2 && return 0; }
   fi
   if [[ $(< "$pid_file") == "$pid" ]]; then rm -f "$pid_file"
   else echo "WARNING: pid has changed for $subcommand, skip deleting pid file" >&2; fi
@@ -98,7 +99,9 @@ HADOOP_CONF_DIR=${HADOOP_CONF_DIR:-$HADOOP_HOME/etc/hadoop}
 # shellcheck source=/dev/null
 . "$HADOOP_CONF_DIR/hadoop-env.sh"
 
-mode=foreground
+[[ -z $HADOOP_PREFIX ]] || echo 'WARNING: HADOOP_PREFIX has been replaced by HADOOP_HOME.' >&2
+
+words=("$@") mode=foreground
 if [[ $1 == --daemon ]]; then
   mode=$2
   [[ $mode =~ ^(start|stop|status)$ ]] || fail '--daemon must be followed by start, stop or status.'
@@ -106,8 +109,15 @@ if [[ $1 == --daemon ]]; then
 fi
 subcommand=$1
 shift
+name=${subcommand//[^a-z]/_}
+own_user=HDFS_${name^^}_USER own_options=HDFS_${name^^}_OPTS
+if [[ -n ${!own_user} && $(id -un) != "${!own_user}" ]]; then
+  ((EUID == 0)) || fail "$subcommand can only be executed by ${!own_user}."
+  exec su -l "${!own_user}" -- "$HADOOP_HOME/bin/hdfs" "${words[@]}"
+fi
 if [[ $subcommand == classpath ]]; then
-  echo "$HADOOP_CONF_DIR:$JARS:$RESOURCES"
+  if [[ -n $HADOOP_USER_CLASSPATH_FIRST ]]; then echo "$HADOOP_CLASSPATH:$HADOOP_CONF_DIR:$JARS:$RESOURCES"
+  else echo "$HADOOP_CONF_DIR:$JARS:$RESOURCES${HADOOP_CLASSPATH:+:$HADOOP_CLASSPATH}"; fi
   exit
 fi
 class=$(class_of "$subcommand") || fail "$subcommand is not COMMAND nor fully qualified CLASSNAME."

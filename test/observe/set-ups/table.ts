@@ -76,7 +76,7 @@ export const ROWS = [
   ),
   differing('nn2 has another tail period', { 'dfs.ha.tail-edits.period': '30s' }, /dfs.ha.tail-edits.period/),
   differing('nn2 has its own handlers and spellings', {
-    ...journal('m3', 'M2:8485', 'm1:8485'),
+    ...journal('m3', 'm2:8485', 'm1:8485'),
     'dfs.namenode.handler.count': '20',
     'dfs.namenode.resource.du.reserved': '1000000',
     'dfs.ha.log-roll.period': '2m',

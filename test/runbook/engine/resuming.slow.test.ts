@@ -97,13 +97,13 @@ test('after --again, the old run can go on, unless the new one is under way', ()
   expect(cluster.follow('m2', `--continue ${run}`).code).toBe(0);
 });
 
-test('a run that has changed nothing begins again with the same choices, unless --yes answers its question', () => {
+test('a run that has changed nothing begins again with the same choices, also if --yes answers its question', () => {
   const cluster = new StubCluster('rebuild-standby');
   expect(cluster.follow('m2', 'STANDBY_ID=nn2', '')).toMatchObject({ code: 4, host: 'm2' });
   const again = cluster.follow('m2', '', '');
   expect(again).toMatchObject({ code: 4, all: expect.stringContaining('ok: nn2 has no other namespace') });
   expect(cluster.calls).toEqual([]);
-  expect(cluster.follow('m2')).toMatchObject({ code: 0, all: expect.not.stringContaining('ok: nn2 has no other') });
+  expect(cluster.follow('m2')).toMatchObject({ code: 0, all: expect.stringContaining('ok: nn2 has no other') });
 });
 
 describe('stored state', () => {

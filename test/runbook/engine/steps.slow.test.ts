@@ -1,7 +1,9 @@
 /** How a script asks, checks, and survives interruptions. */
+import { readdirSync } from 'node:fs';
+import { relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { readRunbook } from '../../../src/runbook/file.js';
-import { startsIn, wayBackIn } from '../printed.js';
+import { asideIn, startsIn, wayBackIn } from '../printed.js';
 import { NAME_DIRS, StubCluster, versionOf } from './stub-cluster.js';
 
 const withoutFiles = (calls) => calls.filter((call) => !/ (mv|scp)$/.test(call));
@@ -12,13 +14,7 @@ const PROBLEMS = {
   'rebuild-standby': ['STANDBY_ID=nn2', (cluster) => cluster.write('gap')],
   'rolling-restart': ['', () => {}],
   'replace-journal-disk': ['JN_HOST=m3', () => {}],
-  'restore-formatted-journal': [
-    'ACTIVE_ID=nn1 STANDBY_ID=nn2',
-    (cluster) => {
-      cluster.format('m2', 2);
-      for (const host of ['m1', 'm2', 'm3']) cluster.write(`${host}/journal/ns1/current/VERSION`, versionOf(2));
-    },
-  ],
+  'restore-formatted-journal': ['ACTIVE_ID=nn1 STANDBY_ID=nn2', (cluster) => cluster.formatWithJournal()],
 };
 
 /** Answers every question, and continues after every interruption. */
@@ -56,11 +52,13 @@ test.each(Object.keys(PROBLEMS))(
     const restarts = (calls) => calls.filter((call) => / st(art|op) (namenode|zkfc)/.test(call));
     expect(restarts(cluster.calls)).toEqual(restarts(undisturbed.calls));
     expect(cluster.read('safemode')).toBe('OFF');
-    cluster.remove('hook');
-    for (const [host, lines] of wayBackIn(out)) expect(cluster.type(host, lines).code).toBe(0);
-    for (const dir of NAME_DIRS) expect(cluster.read(`m2/${dir}/current/fsimage_0`)).toBe('m2');
+    const listed = asideIn(out).map(([, path]) => relative(cluster.root, path));
+    const renamed = readdirSync(cluster.root, { recursive: true }).filter((path) => /aside-[^/]*$/.test(path));
+    expect([listed.toSorted(), wayBackIn(out)]).toEqual([renamed.sort(), []]);
+    const original = (path) => listed.find((each) => each.startsWith(path)) ?? path;
+    for (const dir of NAME_DIRS) expect(cluster.read(`${original(`m2/${dir}/current`)}/fsimage_0`)).toBe('m2');
     if (id === 'restore-formatted-journal')
-      expect(cluster.read('m3/journal/ns1/current/VERSION')).toBe(versionOf(2).trim());
+      expect(cluster.read(`${original('m3/journal/ns1/current')}/VERSION`)).toBe(versionOf(2).trim());
   },
 );
 
@@ -79,13 +77,25 @@ test('rebuild-standby visits two other hosts at most, and enters safe mode only 
   expect(cluster.calls.slice(-2)).toEqual(['m2 safemode enter', 'm2 safemode leave']);
 });
 
-test('the way back can be pasted twice, and keeps the new contents too', () => {
+test.each([
+  ['at once', 'm2'],
+  ['after the run has completed', 'm1'],
+])('the way back of a run that has stopped between its renames, pasted twice %s', (when, image) => {
   const cluster = new StubCluster('rebuild-standby');
+  cluster.hook('before', 'mv*incoming/current*', 'exit 1');
   const [[host, lines]] = wayBackIn(cluster.follow('m2', 'STANDBY_ID=nn2').out);
+  cluster.remove('hook');
+  if (when !== 'at once') expect(cluster.follow('m2', '--continue last').code).toBe(0);
   for (const _ of [1, 2]) cluster.type(host, lines);
-  const [current, replaced] = cluster.list('m2/name 1');
-  expect([current, replaced].map((dir) => cluster.read(`m2/name 1/${dir}/fsimage_0`))).toEqual(['m2', 'm1']);
-  expect(cluster.has('m2/run/namenode')).toBe(true);
+  for (const dir of NAME_DIRS) expect(cluster.read(`m2/${dir}/current/fsimage_0`)).toBe(image);
+});
+
+test('what hadoop-env.sh prints is not taken for an answer, and a daemon that is down gets no stop', () => {
+  const cluster = new StubCluster('rebuild-standby');
+  cluster.hook('before', 'hdfs*', 'echo Using JAVA_HOME=/opt/java; echo');
+  cluster.remove('m2/run/namenode');
+  const { code, all } = cluster.follow('m2', 'STANDBY_ID=nn2');
+  expect([code, withoutFiles(cluster.calls)], all).toEqual([0, ['m2 bootstrap', 'm2 start namenode']]);
 });
 
 test('an old word repeats nothing, and a damaged one is refused', () => {
@@ -146,8 +156,7 @@ test('the cluster is compared again after an answer that the script has waited f
 
 test("rolling-restart waits for the operator's change, also without KEY", () => {
   const cluster = new StubCluster('rolling-restart');
-  const { host } = cluster.follow('m1', '', '');
-  const { out } = cluster.type(host, `${cluster.script} --continue last --porcelain`);
+  const { host, out } = cluster.follow('m1', '', '--porcelain');
   const second = cluster.follow(host, `--confirm ${/@ask begin (\d+)/.exec(out)[1]}`, '');
   expect(second).toMatchObject({ code: 4, out: expect.stringContaining('Is that done on every host?') });
   expect(cluster.calls).toEqual([]);
@@ -234,10 +243,14 @@ test('a daemon that only the runbook may start gets no command', () => {
   cause(cluster);
   cluster.hook('before', '*-initializeSharedEdits*', 'exit 1');
   const { out } = cluster.follow('m1', words);
-  expect(startsIn(out).map(([, line]) => line)).toEqual(Array(2).fill('the namenode must not be started by hand.'));
-  expect(
-    wayBackIn(out)
+  const daemons = ['zkfc', 'namenode', 'zkfc', 'namenode'];
+  expect(startsIn(out).map(([, line]) => line)).toEqual(
+    daemons.map((each) => `the ${each} must not be started by hand.`),
+  );
+  expect([
+    asideIn(out)
       .map(([host]) => host)
       .sort(),
-  ).toEqual(['m1', 'm2', 'm3']);
+    wayBackIn(out),
+  ]).toEqual([['m1', 'm2', 'm3'], []]);
 });

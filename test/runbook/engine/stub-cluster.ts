@@ -39,7 +39,7 @@ export class StubCluster {
       this.write(`${host}/journal/ns1/current/VERSION`, `${versionOf(1)}storageType=JOURNAL_NODE\n`);
       this.write(`${host}/data/current/VERSION`, 'clusterID=CID-1\n');
       this.write(`${host}/data/current/BP-1/current/VERSION`, versionOf(1));
-      this.write(`${host}/data/current/BP-1/current/blk_1`);
+      this.write(`${host}/data/current/BP-1/current/blk_1_1001.meta`);
       for (const daemon of host === 'm3' ? ['journalnode'] : ['journalnode', 'namenode', 'zkfc'])
         this.write(`${host}/run/${daemon}`, '1');
       if (host !== 'm3') this.format(host, 1);
@@ -51,8 +51,14 @@ export class StubCluster {
       this.remove(`${host}/${dir}/current`);
       this.write(`${host}/${dir}/current/VERSION`, versionOf(pool));
       for (const file of ['fsimage_0', 'fsimage_0.md5', 'edits_inprogress_1'])
-        this.write(`${host}/${dir}/current/${file}`, host);
+        this.write(`${host}/${dir}/current/${file}`, file.startsWith('edits') ? '<TXID>1</TXID>' : host);
     }
+  }
+
+  /** The problem of restore-formatted-journal. */
+  formatWithJournal() {
+    this.format('m2', 2);
+    for (const host of ['m1', 'm2', 'm3']) this.write(`${host}/journal/ns1/current/VERSION`, versionOf(2));
   }
 
   write(path, text = '') {
@@ -84,7 +90,7 @@ export class StubCluster {
     const text = `export SCRIPT=$$; exec < input 2>&1\n${line.startsWith('bash ') ? 'exec ' : ''}${line}`;
     const { status, stdout } = spawnSync('bash', ['--norc', '-c', text], {
       cwd: this.root,
-      env: { ...env, HADOOP_CONF_DIR: join(home, 'conf'), SUDO_USER: 'operator' },
+      env: { ...env, SUDO_USER: 'operator' },
       encoding: 'utf8',
       detached: true,
       timeout: 100_000,

@@ -36,10 +36,13 @@ getconf() {
 daemon() {
   case $1 in
     status) [[ -e $own/run/$2 ]] ;;
-    stop) rm -f "$own/run/$2" && changed stop "$2" ;;
+    stop)
+      rm -f "$own/run/$2" && changed stop "$2"
+      serves 2> /dev/null || echo none > "$CLUSTER/active"
+      ;;
     start)
       [[ ! -e $own/run/$2 ]] && echo 1 > "$own/run/$2" && changed start "${@:2}" || return
-      [[ $2 != namenode ]] || serves 2> /dev/null || echo "nn${HOST#m}" > "$CLUSTER/active"
+      [[ $2 == journalnode || ! -e $own/run/namenode || ! -e $own/run/zkfc ]] || serves 2> /dev/null || echo "nn${HOST#m}" > "$CLUSTER/active"
       ;;
   esac
 }
@@ -76,13 +79,16 @@ hdfs() {
   case $* in
     getconf*) getconf "$@" ;;
     version) echo Hadoop 3.3.6 ;;
+    classpath) echo "/user/first.jar:$own/conf" ;;
+    'oev -v '*) cat "$4" ;;
+    oiv*) echo '<genstampV2>1001</genstampV2>' ;;
     --daemon*) daemon "${@:2}" ;;
     *-getServiceState*) state_of "${*: -1}" ;;
     *-getAllServiceState) for id in nn1 nn2; do echo "m${id#nn}:8020 $(state_of "$id" 2>&1)"; done ;;
     *-checkHealth*) state_of "${*: -1}" > /dev/null ;;
     *' -failover '*) state_of "${*: -1}" && echo "${*: -1}" > "$CLUSTER/active" && changed failover ;;
     *'-safemode get') echo "Safe mode is $(< "$CLUSTER/safemode")" ;;
-    *'-safemode enter') echo ON > "$CLUSTER/safemode" && changed safemode enter ;;
+    *'-safemode enter') echo ON > "$CLUSTER/safemode" && changed safemode enter && echo Safe mode is ON ;;
     *'-safemode leave') echo OFF > "$CLUSTER/safemode" && changed safemode leave && echo Safe mode is OFF ;;
     *-saveNamespace) rm -f "$CLUSTER/gap" && changed save && echo Save namespace successful ;;
     *-rollEdits) serves && roll ;;
@@ -108,6 +114,8 @@ curl() {
     *::State*) echo "\"State\" : \"$(state_of "nn${host#m}")\"" &&
       sed -n 's/^blockpoolID=\(.*\)/"BlockPoolId" : "\1"/p' "$CLUSTER/$host/name2/current/VERSION" ;;
     *::NameJournalStatus) [[ $(state_of "nn${host#m}") != active ]] || (IFS=, && echo "\"Writing segment ${nodes[*]}\"") ;;
+    *StartupProgress) echo '"SafeModePercentComplete" : 1.0' ;;
+    *::NumLiveDataNodes) echo '"NumLiveDataNodes" : 3' ;;
     *Version*) printf '"SoftwareVersion" : "3.3.6"\n"key" : "3.3.6"\n' ;;
   esac
 }

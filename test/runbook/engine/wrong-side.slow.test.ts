@@ -1,7 +1,8 @@
 /** Completes ../wrong-side.live.test.ts for the two runbooks that need another host or another release. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allCommands } from '../../../src/runbook/runbook.js';
-import { wayBackIn } from '../printed.js';
+import { asideIn } from '../printed.js';
 import { PROCEDURES } from '../scripts.js';
 import { withoutGuards } from '../without-guards.js';
 import { StubCluster } from './stub-cluster.js';
@@ -24,6 +25,6 @@ test.each([
   cluster.write(`${directory}/edits_1-9`, 'precious');
   const { code, out } = cluster.follow('m1', choices);
   expect([code, cluster.has(`${directory}/edits_1-9`)], out).toEqual([0, false]);
-  for (const [host, lines] of wayBackIn(out)) cluster.type(host, lines);
-  expect(cluster.read(`${directory}/edits_1-9`)).toBe('precious');
+  const [, kept] = asideIn(out).find(([, path]) => path.includes(directory));
+  expect(readFileSync(`${kept}/edits_1-9`, 'utf8')).toBe('precious');
 });

@@ -25,7 +25,8 @@ export async function inspectLab(runbook, { lab, site, cast, values }, arena, is
       Object.entries(own).map((pair) => [host, ...pair]),
     ),
   ];
-  const hostFor = (host, name) => ({ DATA_DIR: cast.datanode[0], JOURNAL_DIR: cast.journalnodes[0] })[name] ?? host;
+  const hostFor = (host, name) =>
+    ({ DATA_DIR: cast.datanode[0], DATA_DIRS: cast.datanode[0], JOURNAL_DIR: cast.journalnodes[0] })[name] ?? host;
   // A rehearsal has paths below the hosts' roots, and addresses in place of names.
   const plain = (text) =>
     lab.plan.hosts.reduce(

@@ -1,0 +1,10 @@
+import { test } from 'vitest';
+import { LIMIT_MS } from '../runbook/clusters.js';
+import { expectOlderStateIsHeld, labWithFile } from '../runbook/outdated.js';
+import { apacheTools } from './apache-tools.js';
+
+test("Apache's DataNode loses no block to an older state of the namespace", { timeout: LIMIT_MS }, async () => {
+  const lab = await labWithFile('--hadoop', '3.3.6');
+  await apacheTools({ directory: lab.programs });
+  await expectOlderStateIsHeld(lab);
+});

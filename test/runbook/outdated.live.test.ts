@@ -1,0 +1,11 @@
+import { test } from 'vitest';
+import { LIMIT_MS } from './clusters.js';
+import { expectOlderStateIsHeld, expectRepairByHandIsKept, labWithFile } from './outdated.js';
+
+test('an older state of the namespace is held in safe mode, and no block is lost', { timeout: LIMIT_MS }, async () =>
+  expectOlderStateIsHeld(await labWithFile()),
+);
+
+test('a cluster that was repaired by hand during a question keeps its data', { timeout: LIMIT_MS }, async () =>
+  expectRepairByHandIsKept(await labWithFile()),
+);
