@@ -84,9 +84,9 @@ export interface DifferingSetting {
   /** A secret has no `value`. */
   readonly values: readonly { readonly nameNode: string; readonly value: string | undefined }[];
   readonly inFiles: string | undefined;
-  /** The NameNodes that differ from the files, or else from the NameNode that started last. */
+  /** The NameNodes that differ from the files, else from one that started after the active, else from the active. */
   readonly outdated: readonly string[];
-  readonly comparedWith: 'files' | 'newest';
+  readonly comparedWith: 'files' | 'newest' | 'active';
   /** The NameNodes that may refuse what the active accepts. */
   readonly mayRefuseClients: readonly string[];
 }

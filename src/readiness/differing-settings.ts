@@ -41,9 +41,11 @@ export function restartFor({ service, active }: Cluster, key: string): Remedy {
   const { outdated, comparedWith } = setting;
   const ids = outdated.join(', ');
   const zkfcs = /^(dfs\.)?ha\.(?!log-roll|tail-edits|nn\.)|-address\./.test(key) ? ', with the ZKFC' : '';
-  const step =
-    comparedWith === 'files'
-      ? `If these files are right, copy them to the hosts, and restart ${ids}${zkfcs}.`
-      : `Make the hosts' files agree. If they already do, restart ${ids}, which started earlier${zkfcs}.`;
-  return act(active && outdated.includes(active.id) ? `${step} ${active.id} is active, so fail over first.` : step);
+  const step = {
+    files: `If these files are right, copy them to the hosts, and restart ${ids}${zkfcs}.`,
+    newest: `Make the hosts' files agree. If they already do, restart ${ids}, which started earlier${zkfcs}.`,
+    active: `If the active's value is right, put it into every host's files, and restart ${ids}${zkfcs}.`,
+  }[comparedWith];
+  if (active === undefined || !outdated.includes(active.id)) return act(step);
+  return act(`${step} ${active.id} is active: hand over first, and only to a standby whose value is right.`);
 }

@@ -18,8 +18,8 @@ const BASE = {
   'dfs.ha.log-roll.period': '30',
 };
 
-/** nn1 is active, and has started last. */
-function differences(ofStandby, { files, areOfClient = false, haState = 'STANDBY', resource } = {}) {
+/** nn1 is active. */
+function differences(ofStandby, { files, areOfClient = false, haState = 'STANDBY', resource, ageOfActiveMs = 1 } = {}) {
   const running = (id, own, facts) => {
     const properties = Object.entries({ ...BASE, ...own }).map(([key, value]) => ({
       key,
@@ -30,7 +30,7 @@ function differences(ofStandby, { files, areOfClient = false, haState = 'STANDBY
   };
   const given = files && { conf: configurationOf(files), keys: Object.keys(files), nameservice: 'ns', areOfClient };
   const nameNodes = [
-    running('nn1', {}, { haState: 'ACTIVE', uptimeMs: 1 }),
+    running('nn1', {}, { haState: 'ACTIVE', uptimeMs: ageOfActiveMs }),
     running('nn2', ofStandby, { haState, uptimeMs: 2 }),
   ];
   return differencesOf(nameNodes, given, { c: ['10.0.0.3'] }).map(({ setting }) => setting);
@@ -55,7 +55,7 @@ test.for([
   ['dfs.block.access.token.enable', 'true'],
 ])('%s=%s on one NameNode is reported without a secret', ([key, value, reported = key]) => {
   const found = differences({ [key]: value });
-  expect(found).toMatchObject([{ key: reported, outdated: ['nn2'], comparedWith: 'newest' }]);
+  expect(found).toMatchObject([{ key: reported, outdated: ['nn2'], comparedWith: 'active' }]);
   expect(JSON.stringify(found)).not.toContain('hunter');
 });
 
@@ -90,4 +90,11 @@ test.for([
   expect(differences(own, { files: value ? { [PERIOD]: value } : {} })).toMatchObject([
     { outdated, comparedWith: 'files' },
   ]);
+});
+
+test.for([
+  [5000, 'nn2', 'active'],
+  [3_600_000, 'nn1', 'newest'],
+])('without files, if the active is %i ms older, %s differs from the %s', ([ageOfActiveMs, id, comparedWith]) => {
+  expect(differences({ [PERIOD]: '5s' }, { ageOfActiveMs })).toMatchObject([{ outdated: [id], comparedWith }]);
 });

@@ -20,6 +20,9 @@ export interface RunningSettings {
   readonly view: SettingsView;
 }
 
+/** The order of two starts within this time says nothing about which has read the newer files. */
+const SAME_START_MS = 60_000;
+
 interface Difference {
   readonly setting: DifferingSetting;
   /** The hosts in its values. Their IP addresses may show that the values are equal after all. */
@@ -70,13 +73,15 @@ function differenceOf(
     return [{ ...value, ...(key === SHARED_EDITS && nameNode.journal && { compared: nameNode.journal }), nameNode }];
   });
   const [newest] = values.toSorted((a, b) => (a.nameNode.uptimeMs ?? 0) - (b.nameNode.uptimeMs ?? 0));
+  const active = values.find(({ nameNode }) => nameNode.haState === 'ACTIVE');
+  const isActiveAsNew = (active?.nameNode.uptimeMs ?? Infinity) - (newest?.nameNode.uptimeMs ?? 0) < SAME_START_MS;
+  const peer = isActiveAsNew ? active : newest;
   const unlike = (other: SettingValue | undefined): readonly string[] =>
     values.filter((each) => other !== undefined && differ(each, other)).map(({ nameNode }) => nameNode.id);
   // A key that the files omit may be set elsewhere, so its default counts only if a NameNode runs with it.
   const wanted = given?.isDefault && unlike(given).length === values.length ? undefined : given;
-  const [unlikeFiles, unlikeNewest] = [unlike(wanted), unlike(newest)];
-  if (unlikeFiles.length + unlikeNewest.length === 0) return undefined;
-  const active = values.find(({ nameNode }) => nameNode.haState === 'ACTIVE');
+  const [unlikeFiles, unlikePeer] = [unlike(wanted), unlike(peer)];
+  if (unlikeFiles.length + unlikePeer.length === 0) return undefined;
   return {
     setting: {
       key,
@@ -84,7 +89,7 @@ function differenceOf(
       inFiles: wanted?.shown,
       ...(unlikeFiles.length > 0
         ? { outdated: unlikeFiles, comparedWith: 'files' }
-        : { outdated: unlikeNewest, comparedWith: 'newest' }),
+        : { outdated: unlikePeer, comparedWith: isActiveAsNew ? 'active' : 'newest' }),
       mayRefuseClients: setting.kind === 'service' ? unlike(active) : [],
     },
     hosts: [...values, wanted].flatMap(hostsIn),
