@@ -218,13 +218,15 @@ repair:
   # A standby sets aside each reported replica that its namespace does not explain. The time since it loaded edits shows
   # when the cache of its metrics has been refreshed.
   - do: >-
-      More DataNodes are live than DATANODE_HOSTS lists, so check that none has reported a replica that the namespace does
+      If a live DataNode is not in DATANODE_HOSTS, check that none has reported a replica that the namespace does
       not explain. If the number is not 0, a person must decide: run the page's comparison on the other DataNodes.
     checks: no unlisted DataNode disagrees
     on: active
     if: |-
-      curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=Hadoop:service=NameNode,name=FSNamesystemState::NumLiveDataNodes" |
-        awk -v hosts="$DATANODE_HOSTS" '/"NumLiveDataNodes"/ && $3 + 0 > split(hosts, each, ",")' | grep .
+      listed=$(echo "$DATANODE_HOSTS" | tr , '\n' | while read -r host; do
+        printf '"%s:\n"%s.\n' "$host" "$host" && getent ahosts "$host" | sed -E 's/^([^ ]*).*/"\1:/'
+      done) && curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::LiveNodes" |
+        tr '}' '\n' | grep xferaddr | grep -vF "$listed"
     run:
       confirm: |-
         bean="${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?qry=Hadoop:service=NameNode,name=FSNamesystem" &&

@@ -3,7 +3,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
-import { knownCondition, type ObservableRef } from './conditions.js';
+import { CONDITIONS, knownCondition, type ObservableRef } from './conditions.js';
 import { CLIENTS, diskProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
   act,
@@ -172,7 +172,7 @@ function countConcerns({ active }: Cluster, standby: RoleState): readonly Concer
 function retiredRisk(standby: RoleState, evidence: string): readonly Concern[] {
   const phrase = '{} {has|have} fewer DataNodes in service than the active';
   const fewer = problemOf(standby, 'degraded', phrase, evidence, advise('no-datanodes/out-of-service'));
-  return riskOf('settings-differ', [fewer], { condition: 'running-settings-differ' });
+  return riskOf('settings-differ', [fewer], { condition: CONDITIONS['settings-differ'] });
 }
 
 /** Each NameNode reads its own exclude file, and gets its own heartbeats. */

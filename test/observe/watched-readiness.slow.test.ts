@@ -65,6 +65,10 @@ test.for([
     'at risk: jn1 is out of sync until the next roll',
   ],
   [[{ type: 'fullDisk', on: ['dn1', 'dn2', 'dn3'] }, 7000], 'not ready: nn2 has too few DataNodes with free space'],
+  [
+    [(arena) => restartWith(arena, 'nn2', { 'dfs.hosts.exclude': 'm3' }), 45_000],
+    'at risk: nn2 has fewer DataNodes in service than the active',
+  ],
   [[breadcrumb('m1', 8022)], MISMATCH],
   [[breadcrumb('m3', 9000)], MISMATCH],
   [[], 'not ready: zkfc2 cannot fence nn1 (the fencing command always fails)', fencing('shell(exit 1)')],

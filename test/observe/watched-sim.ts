@@ -70,12 +70,12 @@ export function cacheMetrics({ clock }, periodMs) {
 
 /** Restarts one role with other settings than the rest of the cluster. */
 export async function restartWith(arena, id, settings) {
-  // A simulated NameNode has no files to read its lists from.
+  // A simulated NameNode has no files to read its lists from, so any other path stands for its contents.
   const { read } = HostLists;
   const addresses = arena.map.hosts.map(({ address }) => address).join('\n');
   using _lists = vi
     .spyOn(HostLists, 'read')
-    .mockImplementation((files) => read(files, (path) => (path === ALL_DATANODES ? addresses : '')));
+    .mockImplementation((files) => read(files, (path) => (path === ALL_DATANODES ? addresses : path)));
   const gone = arena.world.addMachine(GONE_HOST, '127.9.9.9');
   arena.lab.settings.set(id, settings);
   const roles = await arena.resolve([id]);

@@ -12,8 +12,8 @@ const LINE = `bash ${ID}.sh ACTIVE_ID=nn1 STANDBY_ID=nn2`;
 const LATER_FILES = 20;
 const POLL = { interval: 300, timeout: 120_000 };
 
-export async function labWithFile(...options) {
-  const lab = new ScriptLab();
+export async function labWithFile(options = [], workers = ['m3']) {
+  const lab = Object.assign(new ScriptLab(), { workers });
   onTestFinished(() => lab.end());
   await lab.up({}, ...options);
   await lab.well('m3', 'echo early | hdfs dfs -put - /early');
@@ -89,6 +89,20 @@ export async function expectOlderStateIsHeld(lab) {
   await lab.well('m2', 'hdfs namenode -initializeSharedEdits -force');
   await lab.halab('start', 'nn2', 'zkfc2');
   await expectNoLoss(lab, before);
+}
+
+/** The lab has two DataNodes. The script knows only the one that was down while nn2 took writes. */
+export async function expectUnlistedDataNodeIsHeard(lab) {
+  const dataNodes = rolesOf(await lab.status()).filter(({ kind }) => kind === 'datanode');
+  const listed = dataNodes.find(({ host }) => !storedIn(lab).some((each) => each.startsWith(`${host} blk_`)));
+  await lab.halab('stop', listed.id);
+  lab.writeMutant(withoutPreconditions(ID), { DATANODE_HOSTS: listed.host });
+  await outdateFirst(lab);
+  await lab.halab('kill', 'nn2');
+  await lab.well('m2', 'hdfs namenode -format -force');
+  const { code, out, all } = await lab.follow('m1', LINE);
+  const evidence = expect.stringContaining(`"PendingDataNodeMessageCount" : ${LATER_FILES}`);
+  expect({ code, out }, all).toEqual({ code: 1, out: evidence });
 }
 
 export async function expectRepairByHandIsKept(lab) {

@@ -19,6 +19,7 @@ export class ScriptLab extends LabFixture {
   readonly conf = join(this.home, 'conf');
   /** Its programs replace the lab's in a script. */
   readonly programs = join(this.home, 'programs');
+  workers = ['m3'];
 
   /** Starts the small cluster with these further keys. */
   async up(settings = {}, ...options) {
@@ -31,6 +32,7 @@ export class ScriptLab extends LabFixture {
 
   configure(directory, settings) {
     cpSync(join(import.meta.dirname, 'small'), directory, { recursive: true });
+    writeFileSync(join(directory, 'workers'), this.workers.join('\n'));
     const file = join(directory, 'hdfs-site.xml');
     const added = site({ ...QUICK, ...settings }).replace('<configuration>\n', '');
     writeFileSync(
@@ -58,8 +60,8 @@ export class ScriptLab extends LabFixture {
     expect(code, err).toBe(0);
   }
 
-  writeMutant(runbook) {
-    const target = scriptTargetOf(runbook, readWatchTarget(this.conf, {}), {});
+  writeMutant(runbook, values = {}) {
+    const target = scriptTargetOf(runbook, readWatchTarget(this.conf, {}), values);
     writeFileSync(join(this.home, `${runbook.id}.sh`), runbookScript(runbook, target));
   }
 

@@ -115,7 +115,7 @@ curl() {
       sed -n 's/^blockpoolID=\(.*\)/"BlockPoolId" : "\1"/p' "$CLUSTER/$host/name2/current/VERSION" ;;
     *::NameJournalStatus) [[ $(state_of "nn${host#m}") != active ]] || (IFS=, && echo "\"Writing segment ${nodes[*]}\"") ;;
     *StartupProgress) echo '"SafeModePercentComplete" : 1.0' ;;
-    *::NumLiveDataNodes) echo '"NumLiveDataNodes" : 3' ;;
+    *::LiveNodes) echo '{"m1.example:9866":{"xferaddr":"10.0.0.1:9866"},"dn3:9866":{"xferaddr":"192.0.2.3:9866"}}' ;;
     *Version*) printf '"SoftwareVersion" : "3.3.6"\n"key" : "3.3.6"\n' ;;
   esac
 }
