@@ -7,13 +7,16 @@ import { PLAIN_STYLE } from '../../src/report/text-page.js';
 import { PLACES, runbookPage } from '../../src/runbook/page.js';
 import { pageSteps } from '../../src/runbook/runbook.js';
 
+/** A lab's scp creates a missing directory, and OpenSSH's does not. */
+const STRICT_SCP = 'scp() { for last; do :; done; test -d "$last" && command scp "$@"; }; ';
+
 /** `notes` has a file for each variable that the operator has been told to set. */
 function commandsIn(block, notes) {
   return parse(block).commands.map(({ pos, end }) => {
     const remark = /# (.*)\n$/.exec(block.slice(0, pos))?.[1] ?? '';
-    const command = block
-      .slice(pos, end)
-      .replace(/\$([A-Z_]+)/g, (text, name) => (notes.has(name) ? `$(< '${notes.get(name)}')` : text));
+    const command = (STRICT_SCP + block.slice(pos, end)).replace(/\$([A-Z_]+)/g, (text, name) =>
+      notes.has(name) ? `$(< '${notes.get(name)}')` : text,
+    );
     const [, noted] = /^Set (\w+) to what this prints/.exec(remark) ?? [];
     if (noted === undefined) return { command, prints: /^Stop unless this prints (.*)/.exec(remark)?.[1] };
     notes.set(noted, join(mkdtempSync(join(tmpdir(), 'note-')), noted));
