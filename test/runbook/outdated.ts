@@ -45,6 +45,8 @@ async function outdateFirst(lab) {
 /** A restarted DataNode obeys any active NameNode. A deleted file's block shows when it has carried out deletions. */
 async function expectNoLoss(lab, before) {
   await reaches(lab, 'nn2', { haState: 'ACTIVE', safeMode: false });
+  // With so few blocks, safe mode can end before the DataNode has registered.
+  await reaches(lab, 'dn1', { reportedAt: ['nn2'] });
   await lab.well('m3', 'echo doomed | hdfs dfs -put - /doomed');
   await lab.halab('restart', 'datanode');
   const read = async () => (await lab.on('m3', "hdfs dfs -cat /early '/later/*'")).out;
