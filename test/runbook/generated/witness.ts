@@ -31,15 +31,23 @@ export function markDirectories(lab) {
       if (!/runbook-backup|unused-/.test(path)) writeFileSync(join(path, 'marker'), `${path} ${Math.random()}`);
 }
 
+const lastingFiles = (lab) =>
+  lab.plan.hosts.flatMap(({ name }) =>
+    pathsOn(lab, name)
+      .filter((path) => LASTING.test(basename(path)))
+      .map((path) => [name, path]),
+  );
+
 /** The lasting files as `HOST NAME DIGEST`, wherever they are on their host, with the path of one of each. */
 function inventory(lab) {
   const found = new Map();
-  for (const { name } of lab.plan.hosts)
-    for (const path of pathsOn(lab, name).filter((each) => LASTING.test(basename(each)))) {
-      const sum = digest(path);
-      if (sum !== undefined) found.set(`${name} ${LASTING.exec(basename(path))[1]} ${sum}`, path);
-    }
-  return found;
+  const files = lastingFiles(lab);
+  for (const [name, path] of files) {
+    const sum = digest(path);
+    if (sum !== undefined) found.set(`${name} ${LASTING.exec(basename(path))[1]} ${sum}`, path);
+  }
+  // A scan that overlaps a rename can miss a file under both of its names.
+  return isDeepStrictEqual(lastingFiles(lab), files) ? found : inventory(lab);
 }
 
 /** The paths of the files that are gone from their hosts. */
