@@ -3,6 +3,8 @@ import { timeLimitMs } from '../../base/duration.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { ComposeOption } from '../../cluster/compose-choice.js';
 import type { Lab } from '../../cluster/lab.js';
+import { clientReleaseOf } from '../../cluster/plan/client-release.js';
+import { hadoopVersionOf } from '../../cluster/plan/releases.js';
 import { containersOf, otherServices } from '../../cluster/plan/containers.js';
 import { CLIENT_PRINCIPAL } from '../../cluster/plan/kerberos.js';
 import { productName } from '../../dashboard/releases.js';
@@ -90,8 +92,10 @@ function composeOf(plan: Lab['plan']): ComposeSummary | undefined {
 
 function composeLines(plan: Lab['plan']): readonly string[] {
   const { files = [], clients = [], notInLab = [] } = composeOf(plan) ?? {};
-  return Object.entries({ Compose: files, Clients: clients, 'Not in lab': notInLab }).flatMap(([label, names]) =>
-    names.length === 0 ? [] : `  ${label.padEnd(10)} ${names.join(', ')}`,
+  const line = hadoopVersionOf(plan) === undefined ? clientReleaseOf(plan) : undefined;
+  const image = line === undefined ? [] : [`Hadoop ${line}: hdfs uses its client defaults, and the roles follow 3.3.6`];
+  return Object.entries({ Compose: files, Clients: clients, 'Not in lab': notInLab, Image: image }).flatMap(
+    ([label, names]) => (names.length === 0 ? [] : `  ${label.padEnd(10)} ${names.join(', ')}`),
   );
 }
 

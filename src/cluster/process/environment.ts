@@ -5,6 +5,7 @@
  */
 import { basename, delimiter, dirname, join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
+import { clientReleaseOf } from '../plan/client-release.js';
 import { citingOriginals } from '../plan/copy-places.js';
 import { installationsOn } from './installations.js';
 import type { Lab } from '../plan/plan.js';
@@ -56,6 +57,7 @@ export function hostEnvironment(lab: Lab, hostName: string): Record<string, stri
     HALAB_HOSTS: stateDir(lab.dir).hostsFile,
     HALAB_FAULTS: faultsFile(lab.dir),
     HALAB_PROFILE: lab.plan.profile,
+    HALAB_CLIENT_RELEASE: clientReleaseOf(lab.plan) ?? '',
     HADOOP_CONF_DIR: hadoopDirOf(lab, hostName),
     ZOOCFGDIR: dirname(zooFile),
     ZOOCFG: basename(zooFile),
@@ -69,6 +71,7 @@ export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, str
     ...attendanceEnvironment(),
     HALAB_ID: role.id,
     HALAB_CONTAINER: '',
+    HALAB_CLIENT_RELEASE: '',
     HALAB_EVENTS: eventsFile(lab.dir, role.id),
     // Its host may have a NameNode of each nameservice.
     ...(role.nameNodeId === undefined || role.nameservices === undefined ? {} : { HALAB_NS: role.nameservices[0]! }),

@@ -202,7 +202,14 @@ function forScripts(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 export async function hadoopConfiguration(context: RoleContext): Promise<LoadedConfiguration> {
   const { readHadoop } = await import('../../cluster/plan/hadoop-conf.js');
   const { dir, ...ofHost } = await hadoopOnHost(context.env, context.confDir, context.scripts);
-  const conf = await readHadoop(dir, { ...context, ...ofHost, inLab: context.env['HALAB_DIR'] !== undefined });
+  const line = context.env['HALAB_CLIENT_RELEASE'];
+  const defaults = line ? (await import('../../cluster/plan/client-release.js')).clientDefaultsOf(line) : undefined;
+  const conf = await readHadoop(dir, {
+    ...context,
+    ...ofHost,
+    defaults,
+    inLab: context.env['HALAB_DIR'] !== undefined,
+  });
   context.boundary?.addConfiguration(() =>
     [...conf.settings().keys()].map((key) => ({
       where: `${conf.sourceOf(key)}: ${key}`,
