@@ -32,10 +32,10 @@ test.each([
 
 test.each([
   ['nohup /sbin/reboot', '/sbin/reboot'],
-  ['sudo shutdown -h +5', 'shutdown'],
-  ['/etc/init.d/sshd stop', 'service'],
+  ['sudo shutdown -h +5', 'shutdown -h +5'],
+  ['/etc/init.d/sshd stop', 'service sshd stop'],
   ["runuser -l hdfs -c 'mount -a'", 'mount'],
-  ['jps; systemctl stop firewalld', 'systemctl'],
+  ['jps; systemctl stop firewalld', 'systemctl stop firewalld'],
   ['source /etc/profile && "yum" install -y psmisc', 'yum'],
   ['echo $(ntpdate -u time.example.com)', 'ntpdate'],
   ['echo NameNode | xargs /usr/bin/pkill -f', '/usr/bin/pkill'],

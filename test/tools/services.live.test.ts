@@ -45,6 +45,9 @@ test('systemctl and service', () =>
     ['systemctl status namenode', 4, 'Unit namenode.service could not be found.'],
     ['ssh m2 sudo systemctl stop sshd', 127, /a unit with a role's name/],
     [`ssh m2 'u=sshd; systemctl stop $u'`, 1, /refused.*not on m2/],
+    ['ssh m2 service networking stop', 127, /halab net isolate m2/],
+    ['ssh m2 shutdown -r +5', 127, /`reboot` act on the lab host at once/],
+    ['ssh m2 systemctl stop --wait namenode', 127, /Without --wait, it acts/],
     ['ssh m2 iptables -F', 127, /halab net isolate m2/],
     ['ssh m2 kill -0 1', 1, /process 1 is your machine's/],
   ));

@@ -8,6 +8,7 @@ import { basename } from 'node:path';
 import type { Command, SyntaxNode } from 'unbash';
 import { orElse } from '../../base/or-else.js';
 import { nodesOf } from '../../base/shell-syntax.js';
+import { shellWord } from '../../base/shell-word.js';
 import { commandsDir, hostsCommandsDir } from '../../cluster/process/environment.js';
 import { SERVICE_COMMANDS } from '../../cluster/sandbox/system-links.js';
 import { REDIRECT } from './redirections.js';
@@ -91,7 +92,7 @@ class Checker {
     if (SERVICE_COMMANDS.includes(program))
       return args.some((word) => /[$`{]/.test(word)) || serviceRequest(program, args).type !== 'refused'
         ? undefined
-        : program;
+        : [program, ...args].map(shellWord).join(' ');
     const launcher = Object.hasOwn(LAUNCHERS, program) ? LAUNCHERS[program] : undefined;
     if (launcher !== undefined) {
       let at = 0;

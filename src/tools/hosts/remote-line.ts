@@ -7,8 +7,9 @@ import { resolvePaths } from '../../cluster/paths/resolve.js';
 import type { PlannedHost } from '../../cluster/plan/plan.js';
 import { hostScriptsDir, SERVICE_COMMANDS } from '../../cluster/sandbox/system-links.js';
 import { hostHome, hostPath, hostRoot } from '../../cluster/state/state-dir.js';
+import { splitCommand } from '../../config/compose/split-command.js';
 import { notice } from '../shared/terminal.js';
-import { SERVICE_ADVICE } from './services/request.js';
+import { serviceRequest } from './services/request.js';
 import { shell } from './shell.js';
 
 const REFUSED = 127;
@@ -24,7 +25,9 @@ function withPathsOf(host: string, { lab: { dir }, host: caller }: Here, line: s
 
 /** `halab shell` also refuses the programs that manage the machine. */
 function adviceOn(word: string, host: string): string {
-  if (SERVICE_COMMANDS.includes(word)) return SERVICE_ADVICE;
+  const [program = '', ...args] = splitCommand(word);
+  const request = SERVICE_COMMANDS.includes(program) ? serviceRequest(program, args, host) : undefined;
+  if (request?.type === 'refused') return request.advice;
   const test = '. "$0/host/machine.bash" && _halab_manages "$1" --set add';
   return spawnSync('bash', ['-p', '-c', test, hostScriptsDir, word]).status === 0
     ? `The lab has faults instead, such as \`halab net isolate ${host}\`. \`halab help --all\` lists them.`

@@ -15,7 +15,7 @@ export type ServiceRequest =
   | { readonly type: 'power'; readonly reboots: boolean; readonly isForced: boolean; readonly options: Options }
   | { readonly type: 'refused'; readonly advice: string };
 
-export const SERVICE_ADVICE =
+const SERVICE_ADVICE =
   "A lab host can start, stop, restart, kill and query a unit with a role's name, such as hadoop-hdfs-namenode.";
 
 /** The first match counts, because a ZKFC's unit may be named after its NameNode or ZooKeeper. */
