@@ -63,7 +63,8 @@ export async function chooseCompose(
     otherwise = `${error.message}; ${outcome}`;
   }
   const [first = before?.compose] = projects;
-  const mounted = first && located?.kind === 'directory' ? await mountedDir(first, located.dir) : undefined;
-  const isUsed = before ? mounted === (before.shape?.topology ?? before.source) : first && isMeant(first);
+  const canSelect = first !== undefined && located?.kind === 'directory' && (before !== undefined || isMeant(first));
+  const mounted = canSelect ? await mountedDir(first, located.dir) : undefined;
+  const isUsed = before === undefined || mounted === (before.shape?.topology ?? before.source);
   return { projects, topology: (isUsed && mounted) || path, otherwise };
 }

@@ -1,6 +1,7 @@
 /** `poweroff` and `reboot` on a lab host. As on a real one, the command returns before the host does. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { containersOf, type Container } from '../../../cluster/plan/containers.js';
 import { spawnDetached } from '../../../cluster/process/spawn.js';
 import { TASK_MARK } from '../../../cluster/process/strays.js';
@@ -34,16 +35,17 @@ export async function powerOff(
 /** A real boot outlasts a failover, so the host stays down while the holder of the lock is not active. */
 export async function boot(supervisor: Supervisor, host: string): Promise<void> {
   const containers = containersOn(supervisor, host);
-  const snapshot = (): string => JSON.stringify(containers.map((each) => supervisor.stateOf(each)));
-  const [stopped, deadline] = [snapshot(), Date.now() + MAX_BOOT_MS];
+  const [stopped, deadline] = [containers.map((each) => supervisor.stateOf(each)), Date.now() + MAX_BOOT_MS];
+  const isUntouched = (): boolean =>
+    containers.every((each, at) => isDeepStrictEqual(supervisor.stateOf(each), stopped[at]));
   const isFailingOver = async (): Promise<boolean> =>
     servicesOf(await supervisor.arena.observe({ diagnoses: false })).some(
       ({ lockHolder, active }) => lockHolder !== undefined && lockHolder.id !== active,
     );
   await sleep(MIN_BOOT_MS);
   // One probe could fall between two holders.
-  for (let quiet = 0; quiet < 2 && snapshot() === stopped && Date.now() < deadline; await sleep(POLL_MS))
+  for (let quiet = 0; quiet < 2 && isUntouched() && Date.now() < deadline; await sleep(POLL_MS))
     quiet = (await isFailingOver()) ? 0 : quiet + 1;
   // Otherwise, another command has taken charge of the host.
-  if (snapshot() === stopped) await supervisor.startContainers(containers);
+  if (isUntouched()) await supervisor.startContainers(containers);
 }
