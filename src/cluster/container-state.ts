@@ -4,7 +4,7 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { containerOfHost, containersOf, stableName, type Container } from './plan/containers.js';
+import { containerOfHost, containersOf, keyOf, type Container } from './plan/containers.js';
 import type { Lab, PlannedRole } from './plan/plan.js';
 import { readPidFile } from './process/pid-file.js';
 import { containerFile, pidFile } from './state/state-dir.js';
@@ -12,7 +12,7 @@ import { readStateFile, writeStateFile } from './state/state-file.js';
 
 const VERSION = 1;
 /** Docker reports this if it has not seen how a container ended. */
-const UNKNOWN_EXIT = 255;
+export const UNKNOWN_EXIT = 255;
 
 export interface ContainerState {
   readonly status: 'running' | 'paused' | 'exited' | 'removed';
@@ -21,8 +21,8 @@ export interface ContainerState {
   readonly sinceMs: number;
 }
 
-export const recordFile = ({ dir }: Lab, { name, service, number }: Container, part: 'state' | 'networks'): string =>
-  containerFile(dir, service ? stableName({ service, number }) : name, part);
+export const recordFile = ({ dir }: Lab, container: Container, part: 'state' | 'networks'): string =>
+  containerFile(dir, keyOf(container), part);
 
 export function recordState(lab: Lab, container: Container, status: ContainerState['status'], exitCode = 0): void {
   const file = recordFile(lab, container, 'state');

@@ -10,9 +10,10 @@ import { mockMachine } from './mock-machine.js';
 const files = {
   ...override(
     'tools: {volumes: ["./input:/halab-input"], networks: [default, front]}',
-    'namenode1: {volumes: ["./data:/hadoop/dfs/name"], networks: [default, front]}',
+    `namenode1: {volumes: ["\${NAME_DIR:-./data}:/hadoop/dfs/name"], networks: [default, front]}`,
     'hive: {depends_on: [namenode1]}',
   ),
+  '.env': 'HADOOP_VERSION=3.5.0\n',
   'input/a.txt': 'mounted\n',
   'input/job.sh': '#!/bin/bash\nhostname\n',
   'data/current/VERSION': 'real\n',
@@ -35,6 +36,20 @@ test("up reports the project, and the example's own test passes", async () => {
   expect(started).toMatch(/Compose +\S+compose.yaml, \S+override.yaml\n +Clients +tools\n +Not in lab grafana, hive\n/);
   expect(await typed('./test-failover.sh')).toMatch(/hdfs-namenode1-1 +Exited \(137\).*PASSED\n$/s);
   expect(await active()).toBe('nn2');
+});
+
+test("hdfs has the client defaults of the image's release, and the roles keep their own", async () => {
+  expect(started).toMatch(/Image +Hadoop 3\.5: /);
+  const lines = `key=ipc.client.rpc-timeout.ms
+    docker exec tools hdfs getconf -confKey $key; hdfs getconf -D $key=7 -confKey $key
+    curl -s "localhost:9871/conf?name=$key" | grep -o '<value>[0-9]*'`;
+  expect(await typed(lines)).toBe('120000\n7\n<value>0\n');
+});
+
+test('kill sends its signal', async () => {
+  const lines = `docker kill -s INT journal3; docker logs journal3 | grep -o 'RECEIVED SIGNAL.*'
+    docker inspect -f '{{.State.ExitCode}}' journal3; docker start journal3`;
+  expect(await typed(lines)).toBe('journal3\nRECEIVED SIGNAL 2: SIGINT\n130\njournal3\n');
 });
 
 test('a stopped container runs nothing, and up also starts what a service depends on', async () => {
@@ -63,12 +78,6 @@ test('a container outlives a daemon that is not its command, and follows what ha
   expect(await typed(lines)).toMatch(
     /datanode1 is paused, unpause.*\ndatanode1\njournal3\nexited\nnamenode1\nrunning\nnamenode1\n$/,
   );
-});
-
-test('a command ends with its container', async () => {
-  const lines = `docker exec tools sleep 600 & until docker exec tools pgrep -x sleep > /dev/null; do :; done
-    docker kill tools; wait $!; echo $?; docker start tools`;
-  expect(await typed(lines)).toBe('tools\n137\ntools\n');
 });
 
 test("redirections, mounts and copies use the host's files, and change none of the user's", async () => {
@@ -130,12 +139,47 @@ test('other commands and services', async () => {
   expect(calls()).toEqual(['docker compose stop grafana']);
 });
 
-test("down keeps the data, and down -v deletes only the lab's", async () => {
-  const cycle = (option) =>
-    typed(`{ docker compose down ${option}; docker ps -aq; docker compose up -d
+test('the advice for a refused command works while a JournalNode is down', async () => {
+  const advice = async (line) =>
+    (await typed(line))
+      .match(/(?<=`)(docker|halab) [^`]+|halab net isolate \S+/g)
+      .map((each) => each.replace('NAME', 'datanode1').replace('FILE', 'compose.yaml --compose compose.override.yaml'));
+  const state = 'docker inspect -f {{.State.Status}} datanode1';
+  await typed('docker kill journal3');
+  const [stop, kill, start] = await advice('docker rm datanode1');
+  const steps = [stop, start, kill, start].map((each) => `${each} > /dev/null && ${state}`);
+  expect(await typed(steps.join('; '))).toBe('exited\nrunning\n'.repeat(2));
+  const [list] = await advice('docker top datanode1');
+  expect(await typed(list)).toContain('DataNode');
+  const [isolate] = await advice('docker exec datanode1 systemctl stop network');
+  expect(await typed(`${isolate}; ssh -o ConnectTimeout=0 datanode1 true`)).toContain('timed out');
+  await typed('halab heal; docker kill journal3');
+  const [up] = await advice('cd; docker compose stop');
+  expect(await typed(up)).toContain('is up: nn1 is active');
+});
+
+const cycle = (option) =>
+  typed(`docker compose --progress quiet down ${option}; { docker ps -aq; docker compose up -d
     docker exec tools hdfs dfs -test -e /before.txt; echo $?; docker exec tools hdfs dfs -ls -C -d /; } 2> /dev/null`);
-  expect([await cycle(''), await cycle('-v'), await active()]).toEqual(['0\n/\n', '1\n/\n', 'nn1']);
+
+async function storeNamesIn(volume) {
+  const volumes = (text) => `${text}\nvolumes: {names: {}, shared: {external: true}}`;
+  copyExample(conf, { '.env': `NAME_DIR=${volume}`, 'compose.yaml': volumes });
+  await halab('up', conf);
+}
+
+test('down -v keeps the data if it is on a bind mount or an external volume', async () => {
+  expect(await cycle('-v')).toMatch(/^halab: no data was deleted.*nn1.*\/data\b.*\n0\n\/\n$/);
   expect(readFileSync(join(conf, 'data/current/VERSION'), 'utf8')).toBe('real\n');
+  await storeNamesIn('shared');
+  expect(await typed('docker compose down -v namenode1')).toMatch(/no data was deleted.*nn1.*shared/);
+});
+
+test("down keeps the data on a volume, and down -v deletes only the lab's", async () => {
+  await storeNamesIn('names');
+  expect(await cycle('')).toBe('0\n/\n');
+  expect(await cycle('-v')).toMatch(/^halab: deleted the lab's data of .*\n1\n\/\n$/);
+  expect([await active(), readFileSync(join(conf, 'data/current/VERSION'), 'utf8')]).toEqual(['nn1', 'real\n']);
 });
 
 test('up takes a project name and more DataNodes', async () => {
@@ -146,4 +190,11 @@ test('up takes a project name and more DataNodes', async () => {
     /renames the project.*refused.*\n(ci-datanode1-\d ci_default\n){2}ci-journal3-1 ci_default\n$/s,
   );
   await expect.poll(() => typed('docker exec ci-tools-1 hdfs dfsadmin -report'), WAIT).toContain('Live datanodes (2)');
+});
+
+test('a command ends with its container, even if that has been renamed', async () => {
+  const lines = `docker exec tools sleep 60 & until docker exec tools pgrep -x sleep > /dev/null; do :; done
+    docker compose -p other --progress quiet up -d tools; docker kill other-tools-1; wait $!; echo $?
+    docker start tools; docker exec tools true`;
+  expect(await typed(lines)).toBe('other-tools-1\n137\ntools\n');
 });

@@ -20,7 +20,7 @@ import { readOwnHadoop, readZooOf } from '../host-conf/describe-host.js';
 const LOCK_FILE = 'in_use.lock';
 
 /** On this machine. Rejects LabError `UNSUPPORTED` for a role that keeps nothing, `BAD_LAB` for foreign files. */
-async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+export async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
   if (role.kind === 'zkfc') throw new LabError('UNSUPPORTED', `${role.id} stores no data on disk`);
   if (role.kind === 'kdc') throw new LabError('UNSUPPORTED', `disk faults cannot be applied to the keys of ${role.id}`);
   const options = { profile: lab.plan.profile, inLab: true, scripts: labScripts(lab.dir) };

@@ -38,6 +38,10 @@ interface Placed {
 export const stableName = ({ service, number }: Pick<Replica, 'service' | 'number'>): string =>
   `${service.name}-${number}`.replaceAll('_', '-').replace(/^(?=client-)/, 'compose-');
 
+/** It identifies a container also after its project is renamed. */
+export const keyOf = ({ name, service, number }: Container): string =>
+  service ? stableName({ service, number }) : name;
+
 export function replicasOf(project: ComposeProject | undefined): readonly Replica[] {
   return (project?.services ?? []).flatMap((service) =>
     service.containers.map((name, index) => {
@@ -75,7 +79,7 @@ function watchedBy({ service, names }: Replica, index: number, nameNodes: readon
   return tests.map((test) => nameNodes.filter(test)).find(({ length }) => length === 1)?.[0] ?? nameNodes[index];
 }
 
-export function containersOf({ compose, hosts }: Placed): readonly Container[] {
+function placeContainers({ compose, hosts }: Placed): readonly Container[] {
   const replicas = replicasOf(compose);
   const owners = hosts.map((host) => replicaOf(replicas, host));
   const whole = hosts.flatMap((host, at): Container[] => {
@@ -98,6 +102,15 @@ export function containersOf({ compose, hosts }: Placed): readonly Container[] {
     });
   const taken = apart.flatMap(({ roles }) => roles);
   return [...whole.map((each) => ({ ...each, roles: each.roles.filter((role) => !taken.includes(role)) })), ...apart];
+}
+
+const placed = new WeakMap<Placed, readonly Container[]>();
+
+/** A start asks for each role and host, so the result is cached. */
+export function containersOf(plan: Placed): readonly Container[] {
+  const containers = placed.get(plan) ?? placeContainers(plan);
+  placed.set(plan, containers);
+  return containers;
 }
 
 /** Every host has one. */

@@ -19,6 +19,8 @@ export interface ComposeService {
   readonly ports: readonly (readonly [published: number, target: number])[];
   /** The source of a bind mount is an absolute path. Any other is a volume's name. */
   readonly mounts: readonly (readonly [source: string, target: string])[];
+  /** The targets of its external volumes. */
+  readonly externalTargets?: readonly string[] | undefined;
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
   readonly workingDir?: string | undefined;

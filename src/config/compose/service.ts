@@ -35,12 +35,13 @@ function portsOf(value: Value): ComposeService['ports'] {
   return Array.from({ length }, (_, at) => [Number(published) + at, Number(first) + at]);
 }
 
-function mountOf(value: Value, volumeName: (key: string) => string): ComposeService['mounts'] {
+/** The source of a volume is its key in the file. */
+function mountOf(value: Value): ComposeService['mounts'] {
   const isLong = value.kind === 'mapping';
   const [source, target] = isLong ? ['source', 'target'].map((key) => value.get(key)?.text()) : value.text().split(':');
   if (!source || !target) return [];
   const isBind = isLong ? value.get('type')?.text() === 'bind' : /^[./~]/.test(source);
-  return [[isBind ? value.path(source) : volumeName(source), resolve('/', target)]];
+  return [[isBind ? value.path(source) : source, resolve('/', target)]];
 }
 
 const assignmentsOf = (value: Value): readonly string[] =>
@@ -74,8 +75,10 @@ export function readService(project: string, roots: Layers, name: string, layers
     if (value && text && !NAME.test(text)) throw value.error(`"${text}" is not a valid name`);
     return text || undefined;
   };
+  const externalOf = (kind: string, key: string): string =>
+    layersAt(roots, kind, key, 'external').at(-1)?.shortFor('name')?.text() ?? 'false';
   const resource = (kind: string, key: string): string => {
-    const external = layersAt(roots, kind, key, 'external').at(-1)?.shortFor('name')?.text() ?? 'false';
+    const external = externalOf(kind, key);
     const implied = external === 'false' ? `${project}_${key}` : external === 'true' ? key : external;
     return textOf(layersAt(roots, kind, key, 'name')) ?? implied;
   };
@@ -95,7 +98,10 @@ export function readService(project: string, roots: Layers, name: string, layers
   const lastOfEach = <T>(all: readonly T[], key: (each: T) => unknown): readonly T[] => [
     ...new Map(all.map((each) => [key(each), each])).values(),
   ];
-  const mounts = items('volumes').flatMap((item) => mountOf(item, (key) => resource('volumes', key)));
+  const written = lastOfEach(items('volumes').flatMap(mountOf), ([, target]) => target);
+  const mounts = written.map(
+    ([key, target]) => [key.startsWith('/') ? key : resource('volumes', key), target] as const,
+  );
   const environment = at('environment').flatMap(assignmentsOf);
   const hasVariables = (file: Value): boolean =>
     !!readIfRelevant(file.shortFor('path')?.path() ?? '', (bytes) => IMAGE_VARIABLE.test(lenientTextIn(bytes)));
@@ -115,7 +121,8 @@ export function readService(project: string, roots: Layers, name: string, layers
     image: textOf(at('image')) ?? `${project}-${name}`,
     dockerfile: buildDir && resolve(buildDir, textOf(layersAt(mappings('build'), 'dockerfile')) ?? 'Dockerfile'),
     ports: lastOfEach(items('ports').flatMap(portsOf), String),
-    mounts: lastOfEach(mounts, ([, target]) => target),
+    mounts,
+    externalTargets: written.flatMap(([key, target]) => (externalOf('volumes', key) === 'false' ? [] : target)),
     entrypoint: wordsOf(at('entrypoint').at(-1)),
     command: wordsOf(at('command').at(-1)),
     workingDir: textOf(at('working_dir')),

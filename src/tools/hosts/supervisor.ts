@@ -3,9 +3,9 @@ import { constants } from 'node:os';
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
 import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError } from '../../base/errors.js';
-import { recordState, stateOf, type ContainerState } from '../../cluster/container-state.js';
+import { recordState, stateOf, UNKNOWN_EXIT, type ContainerState } from '../../cluster/container-state.js';
 import { keptHosts } from '../../cluster/faults/kept-ports.js';
-import type { Container } from '../../cluster/plan/containers.js';
+import { keyOf, type Container } from '../../cluster/plan/containers.js';
 import { rolesToRun, type Lab } from '../../cluster/plan/plan.js';
 import { send } from '../../cluster/process/control.js';
 import { readPidFile, type PidFileState } from '../../cluster/process/pid-file.js';
@@ -62,7 +62,8 @@ export class Supervisor {
 
   stateOf(container: Container): ContainerState {
     const state = stateOf(this.lab, container);
-    return keptHosts(this.lab.dir).includes(container.host) ? { ...state, status: 'exited', exitCode: 255 } : state;
+    const isUnpowered = keptHosts(this.lab.dir).includes(container.host);
+    return isUnpowered ? { ...state, status: 'exited', exitCode: UNKNOWN_EXIT } : state;
   }
 
   async start(roles: Roles): Promise<void> {
@@ -93,11 +94,11 @@ export class Supervisor {
   async signalContainers(containers: readonly Container[], signal: Signal): Promise<void> {
     const ends = signal !== 'SIGQUIT' && signal !== 'SIGSTOP' && signal !== 'SIGCONT';
     if (ends) for (const container of containers) recordState(this.lab, container, 'exited', 128 + NUMBERS[signal]);
+    if (signal !== 'SIGTERM') await this.signal(rolesIn(containers), signal);
     if (ends && signal !== 'SIGKILL') await this.stop(rolesIn(containers));
-    else await this.signal(rolesIn(containers), signal);
     if (signal === 'SIGQUIT') return;
     for (const [pid, env] of labEnvironments()) {
-      const isInside = containers.some(({ name, host }) => env.HALAB_CONTAINER === name && env.HALAB_HOST === host);
+      const isInside = containers.some((each) => env.HALAB_CONTAINER === keyOf(each) && env.HALAB_HOST === each.host);
       if (isInside && isOfLab(env, this.lab.dir) && pid !== process.pid) send(pid, ends ? 'SIGKILL' : signal);
     }
   }

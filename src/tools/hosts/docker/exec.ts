@@ -2,7 +2,7 @@
 import { basename, resolve } from 'node:path';
 import { shellWord } from '../../../base/shell-word.js';
 import { isUp } from '../../../cluster/container-state.js';
-import type { Container } from '../../../cluster/plan/containers.js';
+import { keyOf, type Container } from '../../../cluster/plan/containers.js';
 import { hostOf } from '../../../cluster/plan/plan.js';
 import { splitCommand } from '../../../config/compose/split-command.js';
 import { notice } from '../../shared/terminal.js';
@@ -76,7 +76,7 @@ export const exec: Handler = (request) => {
       fromDaemon(`Container ${isCompose ? idOf(container) : targets[0]} is paused, unpause the container before exec`),
     );
   // What it starts ends with the container.
-  process.env.HALAB_CONTAINER = container.name;
+  process.env.HALAB_CONTAINER = keyOf(container);
   return runIn(request, container, command);
 };
 

@@ -93,9 +93,6 @@ export const down: Handler = async (request) => {
   const { supervisor, containers, options } = request;
   await remove(request);
   progress(request, containers, 'Removed');
-  if (!options.has('volumes')) return 0;
-  const roles = supervisor.mapped(rolesIn(containers)).filter(({ kind }) => kind !== 'zkfc' && kind !== 'kdc');
-  for (const role of roles) await supervisor.arena.wipe(role);
-  if (roles.length > 0) notice(`halab: deleted the lab's data of ${roles.map(({ id }) => id).join(', ')}`);
+  if (options.has('volumes')) await (await import('./volumes.js')).deleteVolumes(supervisor, containers);
   return 0;
 };

@@ -20,7 +20,7 @@ export type Ownership = 'lab' | 'similar' | 'other';
 
 const ADVICE = 'A lab has up, start, stop, kill, restart, pause, unpause, down, exec, run, cp, logs, ps and inspect.';
 const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
-  [/^volume|prune$/, "`docker compose down -v` deletes the lab's data."],
+  [/^volume|prune$/, "`docker compose down -v` deletes the data in the project's volumes."],
   [/^(rm|scale|service|stack)/, 'Use `docker stop NAME` or `docker kill NAME`, and `docker start NAME`.'],
   [/^(create|run)$/, 'Use `docker start NAME`, or `docker exec NAME COMMAND`.'],
   [/^update$/, 'A lab applies no restart policy or limit, so `docker kill NAME` needs no preparation.'],
