@@ -34,11 +34,11 @@ test("the release of Apache's daemons takes precedence, and needs no image", () 
 });
 
 test.for([
-  ['3.4', {}, ['120000', 'true']],
-  ['3.5', { 'ipc.client.rpc-timeout.ms': '0' }, ['0', 'true']],
-  ['2.10', {}, ['0', 'false']],
-])("%s with %j changes only the client's defaults", ([line, settings, values]) => {
+  ['3.4', {}, '120000'],
+  ['3.5', { 'ipc.client.rpc-timeout.ms': '0' }, '0'],
+  ['2.10', {}, '0'],
+])("%s with %j changes only the RPC client's defaults", ([line, settings, timeout]) => {
   const conf = configurationOf(settings, 'given', clientDefaultsOf(line));
-  const keys = ['ipc.client.rpc-timeout.ms', 'dfs.client.failover.random.order', 'dfs.namenode.http-address'];
-  expect(keys.map((key) => conf.get(key))).toEqual([...values, '0.0.0.0:9870']);
+  const keys = ['ipc.client.rpc-timeout.ms', 'dfs.client.failover.random.order', 'ipc.server.listen.queue.size'];
+  expect(keys.map((key) => conf.get(key))).toEqual([timeout, 'false', '256']);
 });

@@ -93,7 +93,7 @@ function composeOf(plan: Lab['plan']): ComposeSummary | undefined {
 function composeLines(plan: Lab['plan']): readonly string[] {
   const { files = [], clients = [], notInLab = [] } = composeOf(plan) ?? {};
   const line = hadoopVersionOf(plan) === undefined ? clientReleaseOf(plan) : undefined;
-  const image = line === undefined ? [] : [`Hadoop ${line}: hdfs uses its client defaults, and the roles follow 3.3.6`];
+  const image = line === undefined ? [] : [`Hadoop ${line}: hdfs uses its RPC defaults, and the roles follow 3.3.6`];
   return Object.entries({ Compose: files, Clients: clients, 'Not in lab': notInLab, Image: image }).flatMap(
     ([label, names]) => (names.length === 0 ? [] : `  ${label.padEnd(10)} ${names.join(', ')}`),
   );

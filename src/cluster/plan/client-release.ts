@@ -9,7 +9,6 @@ import { nameNodesOfPlan, type Plan } from './plan.js';
 import { hadoopVersionOf, lineOf } from './releases.js';
 
 const BY_LINE = new Map(Object.entries(RELEASE_DEFAULTS).map(([version, defaults]) => [lineOf(version), defaults]));
-const CLIENT_KEY = /^(dfs|ipc)\.client\./;
 
 /** The last match counts, because a tag can begin with the image's own version: `hadoop-base:2.0.0-hadoop3.2.1`. */
 const IMAGE_VERSION = /.*(?:hadoop|hdfs)(?:[_-](?:ha|base|namenode))?[:_-]?v?(\d+\.\d+)[^/]*$/i;
@@ -22,9 +21,8 @@ export function clientReleaseOf(plan: Plan): string | undefined {
   return BY_LINE.has(line) ? line : undefined;
 }
 
+/** Only those of the RPC client. With 3.4's random order of NameNodes, a drill would not be repeatable. */
 export function clientDefaultsOf(line: string): ReleaseDefaults {
-  const { core = {}, hdfs = {} } = BY_LINE.get(line) ?? {};
-  const ofClient = (all: ReleaseDefaults['core']): ReleaseDefaults['core'] =>
-    Object.fromEntries(Object.entries(all).filter(([key]) => CLIENT_KEY.test(key)));
-  return { core: ofClient(core), hdfs: ofClient(hdfs) };
+  const all = Object.entries(BY_LINE.get(line)?.core ?? {});
+  return { core: Object.fromEntries(all.filter(([key]) => key.startsWith('ipc.client.'))), hdfs: {} };
 }
