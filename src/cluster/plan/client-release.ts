@@ -11,7 +11,7 @@ import { hadoopVersionOf, lineOf } from './releases.js';
 const BY_LINE = new Map(Object.entries(RELEASE_DEFAULTS).map(([version, defaults]) => [lineOf(version), defaults]));
 
 /** The last match counts, because a tag can begin with the image's own version: `hadoop-base:2.0.0-hadoop3.2.1`. */
-const IMAGE_VERSION = /.*(?:hadoop|hdfs)(?:[_-](?:ha|base|namenode))?[:_-]?v?(\d+\.\d+)[^/]*$/i;
+const IMAGE_VERSION = /^.*(?:hadoop|hdfs)(?:[_-](?:ha|base|namenode))?[:_-]?v?(\d+\.\d+)[^/]*$/i;
 
 /** A minor release, such as 3.4: that of Apache's NameNode, or else of its image. Undefined for 3.3, or if unknown. */
 export function clientReleaseOf(plan: Plan): string | undefined {
