@@ -1,6 +1,8 @@
-// Whether this Node is supported, by `engines` in package.json. Every entry point loads this file first, so it uses
-// nothing that an old Node lacks.
+// Whether halab can run: on this Node, by `engines` in package.json, and with this build. Every entry point loads this
+// file first, so it uses nothing that an old Node lacks.
 'use strict';
+
+const root = __dirname.slice(0, -'/lab'.length);
 
 /** Each range is `^MAJOR.MINOR.0` or `>=MAJOR.MINOR.0`. */
 const RANGES = require('../package.json')
@@ -27,10 +29,21 @@ function exitIfUnsupported() {
   process.exit(1);
 }
 
+/** Only a clone has sources. An installed package contains neither them nor the build scripts. */
+function isBuildOutdated() {
+  return require('node:fs').existsSync(`${root}/tsconfig.json`) && !require('./build/sources.cjs').isBuildCurrent(root);
+}
+
+function buildProblem() {
+  if (!isBuildOutdated()) return undefined;
+  return { message: 'the sources have changed since the last build', remedy: `Run \`node lab/setup.mjs\` in ${root}` };
+}
+
+/** The API's entry calls this, also in builds of earlier releases. A library must not print, so it does not rebuild. */
 function throwIfUnsupported() {
-  const problem = nodeProblem();
+  const problem = nodeProblem() || buildProblem();
   if (problem === undefined) return;
   throw Object.assign(new Error(`halab: ${problem.message}. ${problem.remedy}`), { code: 'UNSUPPORTED' });
 }
 
-module.exports = { nodeProblem, exitIfUnsupported, throwIfUnsupported };
+module.exports = { nodeProblem, isBuildOutdated, exitIfUnsupported, throwIfUnsupported };

@@ -1,7 +1,9 @@
-// The launcher of every command: checks Node, builds the programs if they are missing, and runs one. It is CommonJS,
-// because scripts run hundreds of short commands, and Node's loader of ES modules would slow each of them.
+// The launcher of every command: checks Node, builds the programs if they are missing or outdated, and runs one. It is
+// CommonJS, because scripts run hundreds of short commands, and Node's loader of ES modules would slow each of them.
 'use strict';
-require('./node-version.cjs').exitIfUnsupported();
+const { exitIfUnsupported, isBuildOutdated } = require('./node-version.cjs');
+
+exitIfUnsupported();
 
 const { closeSync, existsSync, openSync } = require('node:fs');
 const { dirname, join } = require('node:path');
@@ -32,12 +34,13 @@ if (process.stdout.isTTY) {
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 async function run(name, argv = process.argv.slice(2)) {
   const program = join(root, 'dist', 'bundle', `${name}.js`);
-  if (!existsSync(program)) {
+  if (!existsSync(program) || isBuildOutdated()) {
     const { spawnSync } = require('node:child_process');
     const setup = join(root, 'lab', 'setup.mjs');
     const made = spawnSync(process.execPath, [setup, '--minimal'], { stdio: ['ignore', 2, 2] }).status === 0;
     if (!made || !existsSync(program)) {
-      console.error(`${program} is missing\n  run \`npm ci && npm run build\` in ${root}`);
+      const problem = existsSync(program) ? 'was built from other sources' : 'is missing';
+      console.error(`${program} ${problem}\n  run \`npm ci && npm run build\` in ${root}`);
       process.exit(1);
     }
   }
