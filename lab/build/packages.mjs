@@ -12,7 +12,7 @@ import { moveIntoPlace, withStaging } from './staging.mjs';
 /** Only tests, checks and generators use these. A package that is not listed is always installed. */
 const TOOLS = ['@biomejs/biome', 'fast-check', 'knip', 'playwright-core', 'ts-proto', 'typescript', 'vitest'];
 
-/** Overrides the user's settings, and those of an outer `npm install --global`, `--omit=dev` or `npm pack --dry-run`. */
+/** Overrides npm's settings, and those of an outer `npm install --global`, `--omit=dev` or `npm pack --dry-run`. */
 const IN_THIS_CHECKOUT = [
   '--global=false',
   '--location=project',

@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { copyFileSync, existsSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copyDeclarations } from './declarations.mjs';
@@ -31,27 +31,32 @@ const isBuilt = () =>
   (isMinimal() || existsSync(join(dist, 'types'))) &&
   hasRecordedContents(root);
 
-async function runNode(args, remedy) {
+async function runNode(cwd, args, remedy) {
   // Standard output belongs to the caller, such as `npm pack --json`.
-  const [status, signal] = await once(spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 2, 2] }), 'close');
+  const [status, signal] = await once(spawn(process.execPath, args, { cwd, stdio: ['ignore', 2, 2] }), 'close');
   if (status !== 0) throw new SetupError(`node ${args.join(' ')} exited with ${status ?? signal}`, remedy);
 }
 
+/** Writes `staged`/dist. With src beside it, the relative paths in its source maps are also right after the move. */
+async function compile(staged) {
+  symlinkSync(join(root, 'src'), join(staged, 'src'));
+  copyFileSync(join(root, 'tsconfig.json'), join(staged, 'tsconfig.json'));
+  // Type checking would be two thirds of the time, and test/tidy does it.
+  const args = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.json', '--noCheck'];
+  await runNode(staged, args, 'Compilation failed. See the errors above.');
+  copyDeclarations(join(staged, 'dist'), join(staged, 'dist', 'types'));
+}
+
 async function build(staged, sources) {
-  if (!isMinimal()) {
-    // Type checking would be two thirds of the time, and test/tidy does it.
-    await runNode(
-      [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.json', '--noCheck', '--outDir', staged],
-      'Compilation failed. See the errors above.',
-    );
-    copyDeclarations(staged, join(staged, 'types'));
-  }
+  const output = join(staged, 'dist');
+  if (!isMinimal()) await compile(staged);
   await runNode(
-    [join(root, 'lab', 'build', 'bundle.mjs'), staged],
+    root,
+    [join(root, 'lab', 'build', 'bundle.mjs'), output],
     'Bundling failed. See the errors above. If they name a package, delete node_modules and try again.',
   );
-  recordSources(staged, sources);
-  moveIntoPlace(staged, dist);
+  recordSources(output, sources);
+  moveIntoPlace(output, dist);
 }
 
 async function setUp() {

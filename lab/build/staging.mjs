@@ -6,6 +6,7 @@ import { cpSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync } from 'n
 import { join } from 'node:path';
 import { isOtherProcess } from './turn.mjs';
 
+/** Earlier releases also left an `.old` directory. */
 const STAGED = /^(?:dist|packages)-(\d+)(?:\.old)?$/;
 
 const remove = (path) => rmSync(path, { recursive: true, force: true });

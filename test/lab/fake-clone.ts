@@ -44,7 +44,7 @@ fs.mkdirSync('node_modules/.bin');
 fs.writeFileSync('node_modules/.package-lock.json', JSON.stringify({ packages }));
 `;
 
-const TSC = `require('node:fs').writeFileSync(process.argv[process.argv.indexOf('--outDir') + 1] + '/index.d.ts', '');`;
+const TSC = `require('node:fs').cpSync('tsconfig.json', 'dist/index.d.ts');`;
 
 /** The program `main` prints the text that src/deep/word.ts had during the build. */
 const BUNDLER = `
