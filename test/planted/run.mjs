@@ -4,9 +4,10 @@
  *   npm run test:faults -- [PART OF A NAME...]
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
+import { copyCheckout } from '../checkout-copy.mjs';
 import { FAULTS } from './faults.mjs';
 
 const wanted = process.argv.slice(2);
@@ -16,11 +17,8 @@ if (chosen.length === 0) {
   process.exit(2);
 }
 
-const root = join(import.meta.dirname, '../..');
 const copy = mkdtempSync(join(tmpdir(), 'halab-faults-'));
-const filter = (path) => !['.git', '.cache', 'dist', 'node_modules'].includes(relative(root, path));
-cpSync(root, copy, { recursive: true, filter, verbatimSymlinks: true });
-symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+copyCheckout(copy);
 
 /** Returns the first test that fails, if any. */
 function firstFailure(...files) {

@@ -5,9 +5,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { TestRunner } from 'vitest';
 import type { SeedResult } from '../../src/campaign/campaign.js';
 import type { ScenarioName } from '../../src/campaign/scenario.js';
 import type { Strike } from '../../src/campaign/strikes.js';
+import { isMutationRun } from '../extent.js';
 import { V8_FLAGS } from '../setup/v8-flags.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -55,6 +57,7 @@ let copied = 0;
  * there exactly once.
  */
 export function mutated({ file, find, replace }: Mutation): string {
+  if (isMutationRun) TestRunner.getCurrentTest().context.skip('The compiled code is instrumented.');
   const changed = file.replace(/\.ts$/, '.js');
   const code = readFileSync(join(dist, changed), 'utf8');
   for (const [text, where] of [

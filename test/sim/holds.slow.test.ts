@@ -7,6 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { contradiction, simOptions, type SimOptions } from '../../src/cli/sim/options.js';
 import type { SeedResult } from '../../src/campaign/campaign.js';
 import type { ScenarioName } from '../../src/campaign/scenario.js';
+import { isMutationRun } from '../extent.js';
 import { dist, endRuns, failures, runSeedOf, simulate } from './compiled.js';
 
 afterAll(endRuns);
@@ -36,7 +37,9 @@ function holds(scenario: ScenarioName, seeds: number, leastMeans: Readonly<Recor
     for (let seed = 1; seed <= seeds; seed++) results.push(await runSeedOf(dist, { scenario }, seed));
     expect(failures(results)).toEqual([]);
     const digests = results.map(({ eventLogDigest }) => eventLogDigest).join();
-    expect(createHash('sha256').update(digests).digest('hex').slice(0, 12)).toBe(RUNS_OF_RELEASE[scenario]);
+    // Another digest shows that a mutant differs, not that it is wrong.
+    if (!isMutationRun)
+      expect(createHash('sha256').update(digests).digest('hex').slice(0, 12)).toBe(RUNS_OF_RELEASE[scenario]);
     const mean = (count: (result: SeedResult) => number): number =>
       results.reduce((sum, result) => sum + count(result), 0) / seeds;
     expect(mean(({ faults }) => faults)).toBeGreaterThan(5);

@@ -41,6 +41,7 @@ describe('everything has its place', () => {
       'examples',
       'oracle',
       'planted',
+      'mutation',
       'setup',
       'sim',
       'smoke',

@@ -25,6 +25,7 @@ export default {
     'test/cluster/count-reads.mjs',
     'test/compat/record-*.mjs',
     'test/explain/truth/measure.mjs',
+    'test/mutation/setup.mjs',
     'test/oracle/operations/run-live.mjs',
   ],
   project: ['src/**/*.ts!', '!src/**/gen/**!', '{.ci,lab,test}/**/*.{ts,mjs}'],
