@@ -3,7 +3,7 @@
  *
  * - `AckAfterSync`: a transaction is acknowledged only when it is on disk.
  * - `AckedTransactionKept`: a server that starts again has what it acknowledged.
- * - `PromiseOnDisk`: an epoch is told to others, or its leader acknowledged, only when it is on disk.
+ * - `PromiseOnDisk`: a server announces an epoch, leads it or acknowledges its leader only when it is on disk.
  * - `HistoryBeforeEpoch`: a learner's disk has what its leader brought from earlier epochs before it says "current
  *   epoch". Else a crash between the two leaves a vote that promises more than the log holds (ZOOKEEPER-4643).
  * - `EpochOnlyGrows`: the accepted epoch never falls, over crashes too, and no leader of a lower one is followed.
@@ -37,6 +37,15 @@ export function zabDurability(report: Report): Check {
 
   return {
     onEvent(event, nowMs) {
+      if (event.type === 'LeaderEstablished') {
+        const current = stored.current.get(event.role) ?? 0n;
+        if (current < event.epoch)
+          report(
+            'PromiseOnDisk',
+            nowMs,
+            `${event.role} led epoch ${event.epoch} with current epoch ${current} on disk`,
+          );
+      }
       if (event.type !== 'EpochAccepted') return;
       const before = accepted.get(event.role) ?? 0n;
       if (event.epoch <= before)

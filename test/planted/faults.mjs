@@ -4,6 +4,20 @@
  */
 export const FAULTS = [
   {
+    name: 'kill-active: a run passes although one of its rounds lost a write',
+    file: 'src/drill/kill-active/rounds.ts',
+    find: 'rounds.every(({ result }) => result.passed)',
+    replace: 'rounds.some(({ result }) => result.passed)',
+    caughtBy: 'test/drill/kill-active/rounds.test.ts',
+  },
+  {
+    name: 'ZAB: the leader is established without its own sync',
+    file: 'src/zookeeper/zab/new-epoch.ts',
+    find: '!this.#synchronized.has(this.#sid) || ',
+    replace: '',
+    caughtBy: 'test/zookeeper/zab/leader.test.ts',
+  },
+  {
     name: 'signals: SIGHUP ends no role',
     file: 'src/host/role-signals.ts',
     find: "signal !== 'SIGQUIT'",

@@ -21,6 +21,15 @@ const BROKEN_SNAPSHOT: readonly Strike[] = [
 
 export const ZAB_MUTANTS: readonly Mutant[] = [
   {
+    name: 'the leader is established before its own disk has the epoch',
+    file: 'zookeeper/zab/new-epoch.ts',
+    find: '!this.#synchronized.has(this.#sid) || ',
+    replace: '',
+    scenario: 'zk',
+    caughtBy: ['PromiseOnDisk'],
+    from: 14,
+  },
+  {
     name: '3911, 4643, 4646, 4785: the epoch is stored and NEWLEADER acknowledged before the history is logged',
     file: 'zookeeper/zab/learner.ts',
     find: 'this.#history.flush(effects);',

@@ -141,6 +141,16 @@ describe('a round that fails', () => {
       expect(seen.text).toMatch(/^FAILED.* 1 lost/s);
     }));
 
+  test('a lost write in the first of two rounds fails the run, although the second passes', () =>
+    inSmallCluster({}, async (cluster) => {
+      atKill(cluster, () => cluster.run('dfs -rm -r /halab-kill-active-*/w0-0'));
+      const seen = await killActive(cluster, { rounds: 2 });
+      expect(seen.results.map(({ passed }) => passed)).toEqual([false, true]);
+      expect(seen).toMatchObject({ passed: false, error: undefined });
+      expect(roundsJson(seen)).toMatchObject({ passed: 1, failed: 1 });
+      expect(seen.text).toMatch(/^FAILED/);
+    }));
+
   test('two active NameNodes fail the round, and are reported as a conflict', () =>
     inSmallCluster({ failover: 'manual', quorum: 3 }, async (cluster) => {
       atKill(cluster, async () => {
