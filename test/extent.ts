@@ -2,4 +2,4 @@
 export const isExtended = process.env.TESTS_MODE !== 'gate';
 
 /** True under `npm run test:mutation`. */
-export const isMutationRun = process.env.HALAB_MUTANTS !== undefined;
+export const isMutationRun = process.env.MUTATION_RUN !== undefined;

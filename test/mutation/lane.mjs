@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { Writable } from 'node:stream';
 import { createVitest } from 'vitest/node';
 import { SWITCHES } from './instrument.mjs';
-import { WarmWorker } from './warm-worker.mjs';
+import { warmWorker } from './warm-worker.mjs';
 
 const idsOf = (mutants) => mutants.map(({ id }) => id);
 
@@ -33,7 +33,7 @@ function readLog(text, mutants) {
 
 export async function openLane(copy, path) {
   const log = `${path}.log`;
-  const worker = new WarmWorker({ HALAB_MUTANTS: path, NODE_OPTIONS: `--require ${JSON.stringify(SWITCHES)}` });
+  const worker = warmWorker({ MUTATION_RUN: path, NODE_OPTIONS: `--require ${JSON.stringify(SWITCHES)}` });
   const discard = new Writable({ write: (_chunk, _encoding, done) => done() });
   const vitest = await createVitest(
     'test',

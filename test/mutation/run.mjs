@@ -16,7 +16,7 @@ const USAGE = `Usage: npm run test:mutation -- [OPTIONS] [SOURCE...]
   SOURCE             The beginning of a path, such as src/zkfc/elector. The default is the whole core
   --count N|all      The size of the sample (default 200)
   --seed N           Selects the sample (default random)
-  --survivors        Instead of a sample, try the survivors of the last run again
+  --skip-caught      Leave out the mutants that earlier runs caught, to work on the survivors
   --tests PATH       Run only the related tests whose paths begin so. May be repeated
   --minimum PERCENT  Exit with 1 if fewer are caught
   --jobs N           The number of test files that run at once (default ${availableParallelism()})`;
@@ -32,7 +32,7 @@ function readOptions() {
     options: {
       count: { type: 'string', default: '200' },
       seed: { type: 'string', default: `${randomInt(1_000_000)}` },
-      survivors: { type: 'boolean' },
+      'skip-caught': { type: 'boolean' },
       tests: { type: 'string', multiple: true, default: [''] },
       minimum: { type: 'string', default: '0' },
       jobs: { type: 'string', default: `${availableParallelism()}` },
@@ -65,20 +65,16 @@ if (options.help) {
 }
 
 const directory = join(root, '.cache', 'mutation');
-const resultFile = join(directory, 'result.json');
+const catchesFile = join(directory, 'catches.json');
+const catches = existsSync(catchesFile) ? JSON.parse(readFileSync(catchesFile, 'utf8')) : {};
 const beginsWithAny = (path, beginnings) => beginnings.some((each) => path.startsWith(each));
 const keyOf = ({ file, line, column, original, replacement }) =>
   JSON.stringify([file, line, column, original, replacement]);
 
 function draw(all) {
-  const mutants = all.filter(({ file }) => beginsWithAny(file, options.sources));
-  if (mutants.length === 0) usageError(`No source matches. The core is:\n${Object.keys(CORE).join('\n')}`);
-  if (options.survivors) {
-    if (!existsSync(resultFile)) usageError('There is no earlier run.');
-    const survivors = JSON.parse(readFileSync(resultFile, 'utf8')).filter((mutant) => !isCaught(mutant));
-    const keys = new Set(survivors.map(keyOf));
-    return mutants.filter((mutant) => keys.has(keyOf(mutant)));
-  }
+  const chosen = all.filter(({ file }) => beginsWithAny(file, options.sources));
+  if (chosen.length === 0) usageError(`No source matches. The core is:\n${Object.keys(CORE).join('\n')}`);
+  const mutants = chosen.filter((mutant) => !(options['skip-caught'] && keyOf(mutant) in catches));
   const rankOf = (mutant) =>
     createHash('sha256')
       .update(`${options.seed} ${keyOf(mutant)}`)
@@ -114,6 +110,15 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => p
 
 const { copy, mutants: all } = await instrument(directory);
 const mutants = draw(all);
+if (mutants.length === 0) {
+  console.log('Earlier runs caught all of these mutants.');
+  process.exit(0);
+}
+// An interrupted run also keeps its catches.
+process.on('exit', () => {
+  for (const mutant of mutants.filter(isCaught)) catches[keyOf(mutant)] = mutant.caughtBy;
+  writeFileSync(catchesFile, JSON.stringify(catches, null, 1));
+});
 const lanes = [];
 for (let index = 0; index < options.jobs; index++) lanes.push(await openLane(copy, join(directory, `lane-${index}`)));
 const steps = plan(await lanes[0].files(), mutants);
@@ -144,6 +149,5 @@ await Promise.all(
   }),
 );
 
-writeFileSync(resultFile, JSON.stringify(mutants, null, 1));
-console.log(`${report(mutants)}\n\n${relative(root, resultFile)} names the test that caught each mutant.`);
+console.log(`${report(mutants)}\n\n${relative(root, catchesFile)} names the test that caught each mutant.`);
 process.exit(percentOf(mutants) < options.minimum ? 1 : 0);

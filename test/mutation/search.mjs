@@ -29,12 +29,14 @@ export async function search(lane, file, { tests, mostSteps }, mutants) {
   /** A catch counts only if the same tests pass without the mutant, and in time. */
   async function confirm(ids, mutant, { name, message }) {
     const [limitMs, earlierStepLimit] = [limitOf(ids), stepLimit];
+    const beganMs = Date.now();
     const control = await lane.run(file, { tests: ids, limitMs: CONTROL_LIMIT_MS });
     if (control.failure !== undefined) return recover(ids);
     // A test that shares results with earlier ones does more alone. The mutant is then tried again with higher limits.
-    for (const { test, ms } of control.passed) times.set(test, Math.max(ms, times.get(test)));
+    for (const id of ids) times.set(id, Math.max(Date.now() - beganMs, times.get(id)));
     stepLimit = Math.max(stepLimit, LOOP_FACTOR * control.mostSteps);
-    if (stepLimit === earlierStepLimit && limitOf(ids) < 1.5 * limitMs) mutant.caughtBy ??= { file, name, message };
+    if (stepLimit === earlierStepLimit && limitOf(ids) < 1.5 * limitMs)
+      mutant.caughtBy ??= { file, name, message: message?.slice(0, 200) };
   }
 
   /** Either an earlier mutant has damaged the worker's state, or the tests are useless here. */

@@ -1,10 +1,10 @@
 // Preloaded into the worker that runs the tests, and into every process and thread that they start.
-// The file HALAB_MUTANTS lists the active mutants. Each watched mutant that a test reaches is appended to a log beside
+// The file MUTATION_RUN lists the active mutants. Each watched mutant that a test reaches is appended to a log beside
 // it at once, so that the log is complete even if the process hangs.
 'use strict';
 const { appendFileSync, readFileSync } = require('node:fs');
 
-const path = process.env.HALAB_MUTANTS;
+const path = process.env.MUTATION_RUN;
 const [ACTIVE, WATCHED, LOGGED] = [1, 2, 4];
 const flags = new Uint8Array(2 ** 17);
 let isWorker = false;

@@ -3,77 +3,69 @@
  * tests do, and a search makes thousands of runs.
  */
 import { fork } from 'node:child_process';
+import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 
-const REPLIES = { start: 'started', stop: 'stopped' };
+const NAME = 'warm';
 
-export class WarmWorker {
-  name = 'warm';
-  #env;
+/** What vitest takes for a worker during one run. It answers the requests to stop, and all but the first to start. */
+class Session extends EventEmitter {
+  name = NAME;
   #child;
-  #isStarted = false;
-  #options;
+  #isNew;
 
-  /** `env` is added to the worker's environment. */
-  constructor(env) {
-    this.#env = env;
-    process.on('exit', () => this.kill());
+  constructor(child, isNew) {
+    super();
+    this.#child = child;
+    this.#isNew = isNew;
+    for (const event of ['message', 'error', 'exit'])
+      child.removeAllListeners(event).on(event, (value) => this.emit(event, value));
   }
 
-  get pool() {
-    return {
-      name: this.name,
-      createPoolWorker: (options) => {
-        this.#options = options;
-        return this;
-      },
-    };
-  }
-
-  /** Also ends the processes that tests have started. The next run gets a new worker. */
-  kill() {
-    if (this.#child === undefined) return;
-    try {
-      process.kill(-this.#child.pid, 'SIGKILL');
-    } catch (error) {
-      if (error.code !== 'ESRCH') throw error;
-    }
-    this.#child = undefined;
-  }
-
-  async start() {
-    if (this.#child !== undefined && !this.#child.connected) this.kill();
-    this.#child?.removeAllListeners();
-    if (this.#child !== undefined) return;
-    const { distPath, env, execArgv } = this.#options;
-    this.#isStarted = false;
-    this.#child = fork(join(distPath, 'workers/forks.js'), [], {
-      env: { ...env, ...this.#env },
-      execArgv,
-      stdio: 'ignore',
-      serialization: 'advanced',
-      detached: true,
-    });
-  }
+  async start() {}
 
   async stop() {}
 
   send(message) {
-    const reply = message.__vitest_worker_request__ && this.#isStarted ? REPLIES[message.type] : undefined;
-    if (message.type === 'start') this.#isStarted = true;
-    if (reply === undefined) this.#child?.send(message, () => {});
-    else setImmediate(() => this.#child?.emit('message', { __vitest_worker_response__: true, type: reply }));
-  }
-
-  on(event, listener) {
-    this.#child?.on(event, listener);
-  }
-
-  off(event, listener) {
-    this.#child?.off(event, listener);
+    const replies = { start: this.#isNew ? undefined : 'started', stop: 'stopped' };
+    const type = message.__vitest_worker_request__ ? replies[message.type] : undefined;
+    if (type === undefined) this.#child.send(message, () => {});
+    else queueMicrotask(() => this.emit('message', { __vitest_worker_response__: true, type }));
   }
 
   deserialize(message) {
     return message;
   }
+}
+
+/** `ownEnv` is added to the worker's environment. */
+export function warmWorker(ownEnv) {
+  let child;
+
+  /** Also ends the processes that tests have started. The next run gets a new worker. */
+  function kill() {
+    try {
+      if (child !== undefined) process.kill(-child.pid, 'SIGKILL');
+    } catch (error) {
+      if (error.code !== 'ESRCH') throw error;
+    }
+    child = undefined;
+  }
+
+  function createPoolWorker({ distPath, env, execArgv }) {
+    if (child?.connected) return new Session(child, false);
+    kill();
+    const options = {
+      env: { ...env, ...ownEnv },
+      execArgv,
+      stdio: 'ignore',
+      serialization: 'advanced',
+      detached: true,
+    };
+    child = fork(join(distPath, 'workers/forks.js'), [], options);
+    return new Session(child, true);
+  }
+
+  process.on('exit', kill);
+  return { pool: { name: NAME, createPoolWorker }, kill };
 }
