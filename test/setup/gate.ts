@@ -114,7 +114,6 @@ export const VARIATIONS = {
     'apache/zookeeper-admin',
     'apache/zookeeper-differential',
     'apache/zookeeper-log-options',
-    'apache/zookeeper-mixed',
     'apache/zookeeper-read-only',
     'apache/zookeeper-reconfig',
     'apache/zookeeper-security',

@@ -1,7 +1,10 @@
 /** Orders and shards the test files by their durations, which `.ci/run --record` stores. */
 import { relative } from 'node:path';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { BaseSequencer, type TestSpecification, type Vitest } from 'vitest/node';
 import durations from './durations.json' with { type: 'json' };
+
+/** Seconds by file, for each mode of `.ci/run`. */
+type Durations = Readonly<Record<'gate' | 'full', Readonly<Record<string, number>>>>;
 
 /** The record omits files that take less than a second. */
 const UNLISTED_SECONDS = 0.2;
@@ -18,10 +21,19 @@ export function balanced<T>(longestFirst: readonly T[], count: number, secondsOf
 }
 
 export class LongestFirst extends BaseSequencer {
-  readonly #secondsOf = ({ moduleId }: TestSpecification): number => {
-    const { root, mode } = this.ctx.config;
-    const file = relative(root, moduleId);
-    return (mode === 'gate' ? undefined : durations.full[file]) ?? durations.gate[file] ?? UNLISTED_SECONDS;
+  readonly #record: Durations;
+
+  constructor(ctx: Vitest, record: Durations = durations) {
+    super(ctx);
+    this.#record = record;
+  }
+
+  readonly #secondsOf = ({ moduleId, project }: TestSpecification): number => {
+    const { gate, full } = this.#record;
+    const file = relative(this.ctx.config.root, moduleId);
+    // `config.mode` does not follow `--mode`. This variable is what the tests read.
+    const isGate = project.config.env.TESTS_MODE === 'gate';
+    return (isGate ? undefined : full[file]) ?? gate[file] ?? UNLISTED_SECONDS;
   };
 
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
