@@ -93,6 +93,29 @@ describe('Journal', () => {
       expect(before).toContain('The copies that it compared were not recorded.');
     }));
 
+  test('shows the committed txids, which are behind the last ones', () =>
+    inScene({}, async (scene) => {
+      const input = await checked(scene);
+      const { nameservice } = input.status;
+      const stored = { nameservice, journal: nameservice, promisedEpoch: 3n, writerEpoch: 2n, segments: [] };
+      const journals = [
+        { ...stored, role: 'jn1', lastTxid: 19n, committedTxid: 15n },
+        { ...stored, role: 'jn2', lastTxid: 18n, committedTxid: 17n },
+        { ...stored, role: 'jn3', lastTxid: 12n, committedTxid: undefined },
+      ];
+      const rows = journalView({ ...input, inspection: { atMs: input.nowMs, journals } });
+      expect(textOf(rows.slice(0, 5)).replace(/ ─+/, '').replace(/ +/g, ' ').split('\n')).toEqual([
+        `Journal ${nameservice} 3 of 3 up, quorum 2 · committed txid 17`,
+        'NODE HOST STATE PROMISED WRITER LAST TXID COMMITTED LAG',
+        'jn1 m1 running 3 2 19 15 0',
+        'jn2 m2 running 3 2 18 17 1',
+        'jn3 m3 running 3 2 12 - 7',
+      ]);
+      expect(detailsOf(rows, /^jn1 +m1/)).toMatch(/Last txid +19 .*\n *Committed txid +15 /);
+      // Without an inspection, as in a recording, no txid is known to be committed.
+      expect(textOf(journalView(input))).not.toContain('committed txid');
+    }));
+
   test("shows the standby's lag, and the wait for a lost quorum", () =>
     inScene({}, async (scene) => {
       await scene.write('/a', '/b');
