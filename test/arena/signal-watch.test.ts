@@ -50,9 +50,12 @@ function withoutProc(change: string) {
   const pollUntil = (endMs: number) => {
     for (; nowMs < endMs; nowMs++) watch.poll();
   };
-  state = change;
+  const become = (next: string) => {
+    state = next;
+  };
+  become(change);
   pollUntil(10);
-  return { watch, events, pollUntil };
+  return { watch, events, pollUntil, become };
 }
 
 test.each([
@@ -64,6 +67,16 @@ test.each([
   watch.before({ type: 'HealthChanged', role: 'zkfc1', wallMs: 5 });
   pollUntil(100);
   expect(events).toEqual(expected);
+});
+
+test('without /proc, a change is not dated before a full poll that showed the process running', () => {
+  const { watch, events, pollUntil, become } = withoutProc('running');
+  // The 50th poll, at 49 ms, is a full one. The failed health check is older, and is read late.
+  pollUntil(60);
+  become('gone');
+  watch.before({ type: 'HealthChanged', role: 'zkfc1', wallMs: 30 });
+  pollUntil(100);
+  expect(events).toEqual(['RoleGone at 49']);
 });
 
 test('without /proc, an end that the pid file shows first is still reported as a kill', () => {

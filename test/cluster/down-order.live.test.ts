@@ -33,7 +33,7 @@ test.each(Object.entries(stops))(
     events.read();
     const kill = process.kill.bind(process);
     let wasDelayed = false;
-    vi.spyOn(process, 'kill').mockImplementation((pid, signal) => {
+    const sent = vi.spyOn(process, 'kill').mockImplementation((pid, signal) => {
       kill(pid, signal);
       if (signal !== 'SIGCONT' || wasDelayed) return true;
       wasDelayed = true;
@@ -42,6 +42,8 @@ test.each(Object.entries(stops))(
     });
     await stop(lab.dir);
     expect(wasDelayed).toBe(true);
+    // A role would stay paused if the command were killed before it resumed that role.
+    expect(sent.mock.calls.map(([, signal]) => signal)).not.toContain('SIGSTOP');
     const types = events.read().map(({ type }) => type);
     expect(types).toContain('RoleStopped');
     expect(types).not.toContain('FencingStarted');

@@ -74,6 +74,20 @@ test.each([
   expect(result).toMatchObject({ isFalseAllClear: false, wrongCauses: [], inventedOffsets: 0 });
 });
 
+test('a power loss that also takes the only ZooKeeper server is reported, if a log shows it', async () => {
+  const recorded = await recordSimulated(650_106);
+  expect(recorded.truth).toMatchObject({ trigger: ['host-lost'], present: ['zk-quorum-lost'], tookOver: false });
+  const noFalseCause = { wrongCauses: [], inventedOffsets: 0 };
+  for (const damage of ['intact', 'cut', 'shifted'])
+    expect(await evaluate(recorded, damage), damage).toMatchObject({ ...noFalseCause, isFalseAllClear: false });
+
+  // Without the ZKFCs' logs, only the earlier incident is reported: the other logs have no warning after it.
+  const { logs, ...result } = await evaluate(recorded, 'removed');
+  expect(result).toMatchObject(noFalseCause);
+  const later = logs.flatMap(({ text, firstLine }) => text.split('\n').slice(firstLine - 1, -1));
+  expect([...new Set(later.map((line) => line.split(' ')[2]))]).toEqual(['INFO']);
+});
+
 test('a fencing failure names the NameNode that was being fenced', async () => {
   const { incidents } = await explain((await recordSimulated(800_593)).logs);
   expect(incidents[0].from).toBe('nn1');
