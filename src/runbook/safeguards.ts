@@ -89,13 +89,14 @@ function controlChecks(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   );
 }
 
-const sshChecks = (steps: readonly RunbookStep[]): readonly RunbookStep[] =>
+/** A login is not enough: since OpenSSH 9, scp needs the server's SFTP subsystem. */
+const scpChecks = (steps: readonly RunbookStep[]): readonly RunbookStep[] =>
   groupsWith(steps, (command) => /\bscp /.test(command)).map((on) =>
     stepOn(
       on,
-      'Check that this user can log in there, which the copy needs. A key that you remove afterwards is enough.',
-      [confirmed('ssh "$GOOD_JN_HOST" true')],
-      { checks: 'ssh to $GOOD_JN_HOST works' },
+      'Check that this user can copy a file from there. A key that you remove afterwards is enough.',
+      [confirmed('scp -p "$GOOD_JN_HOST:/etc/hosts" "$(mktemp -d)"')],
+      { checks: 'scp from $GOOD_JN_HOST works' },
     ),
   );
 
@@ -130,6 +131,6 @@ export function withSafeguards(written: Sections, own: ReadonlyMap<string, strin
   };
   const steps = SECTIONS.flatMap((section) => sections[section]);
   // What a change will need is verified before the first one.
-  const preconditions = [identityChecks, controlChecks, sshChecks, roomChecks].flatMap((of) => of(steps)).map(guarded);
+  const preconditions = [identityChecks, controlChecks, scpChecks, roomChecks].flatMap((of) => of(steps)).map(guarded);
   return { ...sections, preconditions: [...preconditions, ...sections.preconditions] };
 }

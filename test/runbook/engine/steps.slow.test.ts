@@ -32,7 +32,8 @@ function complete(cluster, host, words) {
 
 /** On each host, each change gets Ctrl-C before its first attempt, and SIGKILL after it first ends. */
 const INTERRUPT = `
-  case $call in *' start '* | *' stop '* | *' -failover '* | *mode\\ [el]* | *' -save'* | *-nonInteractive | mv* | scp*)
+  case $call in scp*/etc/hosts*) ;;
+  *' start '* | *' stop '* | *' -failover '* | *mode\\ [el]* | *' -save'* | *-nonInteractive | mv* | scp*)
     seen=$CLUSTER/seen-$when-$(echo "$HOST $call" | sed 's/unused-.*//; s/aside-.*//' | cksum)
     [[ -e $seen ]] || { : > "$seen"; kill -$([[ $when == before ]] && echo INT || echo KILL) -- "-$SCRIPT"; exit 1; } ;;
   esac`;
@@ -163,7 +164,8 @@ test("rolling-restart waits for the operator's change, also without KEY", () => 
 });
 
 test.each([
-  ['replace-journal-disk', 'JN_HOST=m3', 'ssh to m1 works', (cluster) => cluster.hook('before', 'ssh*', 'exit 255')],
+  // A login works, but the server has no SFTP subsystem, which scp uses since OpenSSH 9.
+  ['replace-journal-disk', 'JN_HOST=m3', 'scp from m1 works', (cluster) => cluster.hook('before', 'scp*', 'exit 255')],
   ['rebuild-standby', 'STANDBY_ID=nn2', 'there is room for an image', (cluster) => cluster.write('free', '102400')],
   [
     'free-journal-disks',

@@ -130,7 +130,7 @@ case $name in
   hdfs | curl | pgrep) "$name" "$@" ;;
   hostname) if (($# == 0)); then echo "$HOST"; else echo "192.0.2.${HOST#m}"; fi ;;
   getent) echo "192.0.2.${2#m} STREAM $2" ;;
-  scp) cp -RLp "${2#*:}" "$3" && changed scp ;;
+  scp) cp -RLp "${2#*:}" "$3" && { [[ $3 != */incoming/ ]] || changed scp; } ;;
   mv) PATH=${PATH#*:} command mv "$@" && changed mv ;;
   df) printf 'Filesystem\nstub 0 0 %s\n' "$(< "$CLUSTER/free")" ;;
   ssh | sleep | systemctl) ;;
