@@ -11,7 +11,7 @@ import {
   tippingPoint,
 } from './reach.js';
 import { memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
-import { withTexts, type Cause, type Symptom } from './takeover.js';
+import { withParts, type Cause, type Symptom } from './takeover.js';
 
 /** A live lab reports a signal after sending it, so the first symptom can precede its cause by this much. */
 export const REPORT_LAG_MS = 1000;
@@ -28,12 +28,12 @@ export function threatOf(account: Account): Disturbance | undefined {
 }
 
 export function causeOf(account: Account, symptom: Symptom): Cause {
-  const { text, parts, atMs, effectMs, step, isSymptom }: Cause = findCause(account, symptom) ?? {
+  const { text, disturbanceIds, atMs, effectMs, step, isSymptom }: Cause = findCause(account, symptom) ?? {
     ...symptom,
     isSymptom: true,
   };
   const guessedFrom = threatOf(account) === undefined ? symptom : undefined;
-  return { text, atMs, effectMs, step, isSymptom, guessedFrom, ...(parts && { parts }) };
+  return { text, atMs, effectMs, step, isSymptom, guessedFrom, disturbanceIds };
 }
 
 function findCause(account: Account, symptom: Symptom): Cause | undefined {
@@ -68,14 +68,12 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
 function lastLoss(
   losses: readonly Disturbance[],
   isLost: (some: readonly Disturbance[]) => boolean,
-): Disturbance | undefined {
+): Cause | undefined {
   const last = tippingPoint(losses, isLost);
-  if (last === undefined) return undefined;
-  const texts = losses.slice(0, losses.indexOf(last) + 1).map(({ text }) => text);
-  return withTexts(last, texts);
+  return last && withParts(last, losses.slice(0, losses.indexOf(last) + 1));
 }
 
-function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Disturbance | undefined {
+function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Cause | undefined {
   const nodes = membersOf(account, 'journalnode');
   const lostBy = (some: readonly Disturbance[]): number =>
     nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node)).length;
@@ -83,14 +81,14 @@ function journalBlocker(account: Account, active: Member, among: readonly Distur
   return lastLoss(losses, (some) => 2 * lostBy(some) >= nodes.length);
 }
 
-function ensembleBlocker(account: Account, recent: readonly Disturbance[]): Disturbance | undefined {
+function ensembleBlocker(account: Account, recent: readonly Disturbance[]): Cause | undefined {
   const servers = membersOf(account, 'zookeeper');
   const losses = recent.filter((each) => servers.some((from) => servers.some((to) => !reaches([each], from, to))));
   return lastLoss(losses, (some) => servers.length > 0 && quorumOf(account, some).length === 0);
 }
 
 /** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */
-function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Disturbance | undefined {
+function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Cause | undefined {
   const zkfc = memberOf(account, active.zkfc);
   const servers = membersOf(account, 'zookeeper');
   const isOnPath = (each: Disturbance, from: Member | undefined, peers: readonly Member[]): boolean =>

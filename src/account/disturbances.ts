@@ -4,19 +4,36 @@ import { concerned, describeFault } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS, threatOf } from './cause.js';
 import { inForce } from './reach.js';
-import { activeZkfcOf, memberOf, withRunning, type Account, type Disturbance, type Injected } from './state.js';
-import { isPast, newTakeover, withStart, withTexts, type Takeover } from './takeover.js';
+import {
+  activeZkfcOf,
+  memberOf,
+  nextDisturbanceIds,
+  partsOf,
+  withRunning,
+  type Account,
+  type Disturbance,
+  type Injected,
+} from './state.js';
+import { isPast, newTakeover, withParts, withStart, type Takeover } from './takeover.js';
 
 const KEPT_ENDED = 32;
 /** A live power loss waits for every role to apply the cut before it kills any. */
 const POWER_LAG_MS = 5000;
 
 /** `isInjected` is false for what the cluster did by itself, such as an abort or a kill by sshfence. */
-export function withDisturbance(account: Account, seen: Disturbance, isInjected: boolean): Account {
+export function withDisturbance(
+  account: Account,
+  seen: Omit<Disturbance, 'disturbanceIds'>,
+  isInjected: boolean,
+): Account {
   const { injection } = account;
   const parties = seen.fault === undefined ? [seen.role, memberOf(account, seen.role)?.host] : concerned(seen.fault);
   const isOfStep = isInjected && injection && (injection.targets?.some((target) => parties.includes(target)) ?? true);
-  const added = isOfStep ? { ...seen, step: injection.text, atMs: injection.atMs } : seen;
+  const added: Disturbance = {
+    ...seen,
+    ...(isOfStep && { step: injection.text, atMs: injection.atMs }),
+    disturbanceIds: nextDisturbanceIds(account),
+  };
   const next = { ...(isOfStep ? withStepSeen(account) : account), disturbances: [...account.disturbances, added] };
   return isInjected && seen.kind === 'down' ? withPartnerLost(withLateCause(next, added, seen.atMs), added) : next;
 }
@@ -28,7 +45,8 @@ function withLateCause(account: Account, end: Disturbance, reportedMs: number): 
     const { guessedFrom: first } = takeover.cause;
     if (first === undefined || Math.abs(reportedMs - first.atMs) >= REPORT_LAG_MS) return takeover;
     if (first.of !== 'health' && !isAnySymptom) return takeover;
-    const cause = { text: end.text, step: end.step, atMs: Math.min(end.atMs, first.atMs) };
+    const { text, step, disturbanceIds } = end;
+    const cause = { text, step, disturbanceIds, atMs: Math.min(end.atMs, first.atMs) };
     return withStart(takeover, newTakeover(takeover.from, cause, Math.max(takeover.beganMs, cause.atMs)));
   };
   if (running !== undefined)
@@ -44,12 +62,11 @@ function withPartnerLost(account: Account, end: Disturbance): Account {
   const pair = [activeZkfcOf(account), account.active].flatMap((id) =>
     inForce(account).filter(({ kind, role }) => kind === 'down' && role === id),
   );
-  const texts = pair.map(({ text }) => text);
-  return withRunning(account, (running) =>
-    pair.includes(end) && texts.includes(running.cause.text) && !isPast(running, 'detect')
-      ? { ...running, cause: withTexts(running.cause, texts) }
-      : running,
-  );
+  return withRunning(account, (running) => {
+    const parts = partsOf(account, running.cause);
+    const isOfPair = parts.length > 0 && [end, ...parts].every((each) => pair.includes(each));
+    return isOfPair && !isPast(running, 'detect') ? { ...running, cause: withParts(running.cause, pair) } : running;
+  });
 }
 
 export function withStepSeen(account: Account): Account {
@@ -87,9 +104,10 @@ export function withEndReported(account: Account, { role, host, injected, text, 
     return each.kind === 'down' && each.role === role && !each.isAbort && atMs - each.atMs < REPORT_LAG_MS;
   });
   const disturbances = account.disturbances.map((each) => (shown.includes(each) ? { ...each, injected, text } : each));
-  const renamed = (part: string): string => (shown.some((each) => each.text === part) ? text : part);
-  return withRunning({ ...account, disturbances }, ({ cause, ...running }) => ({
-    ...running,
-    cause: withTexts(cause, (cause.parts ?? [cause.text]).map(renamed)),
-  }));
+  const renamed = { ...account, disturbances };
+  return withRunning(renamed, (running) =>
+    partsOf(account, running.cause).some((each) => shown.includes(each))
+      ? { ...running, cause: withParts(running.cause, partsOf(renamed, running.cause)) }
+      : running,
+  );
 }

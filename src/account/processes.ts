@@ -3,7 +3,7 @@ import { REPORT_LAG_MS } from './cause.js';
 import { withDisturbance, withEnded } from './disturbances.js';
 import { begin, vacated } from './phases.js';
 import { inForce } from './reach.js';
-import { injectedText, memberOf, type Account, type Injected } from './state.js';
+import { injectedText, memberOf, nextDisturbanceIds, type Account, type Injected } from './state.js';
 import { book, bookForActive, checkEnsemble, endTimer } from './waits.js';
 
 export interface ProcessEnd {
@@ -21,9 +21,10 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
   const isDown = inForce(account).some((each) => each.role === role && each.kind === 'down');
   if (memberOf(account, role) === undefined || isDown) return account;
   const { active, lock, running } = account;
+  const disturbanceIds = nextDisturbanceIds(account);
   const noticed = (each: Account): Account =>
     role === active || role === lock?.zkfc
-      ? begin(each, { of: !isAbort ? 'health' : role === active ? 'abort' : 'session', text, atMs })
+      ? begin(each, { of: !isAbort ? 'health' : role === active ? 'abort' : 'session', text, atMs, disturbanceIds })
       : each;
   // If nothing else explains the failover, the process had ended before the fence, and only its report is late.
   const isLate =

@@ -29,6 +29,8 @@ export const injectedText = ({ verb, target }: Injected): string => `${target} $
 
 /** A fault, or processes that do not run or answer. */
 export interface Disturbance extends Cause {
+  /** Its own id, so that it can serve as a cause. */
+  readonly disturbanceIds: readonly [number];
   readonly kind: 'down' | 'paused' | 'silent' | 'fault';
   readonly role?: string;
   readonly fault?: FaultInForce;
@@ -36,6 +38,15 @@ export interface Disturbance extends Cause {
   readonly injected?: Injected | undefined;
   readonly endedMs?: number;
 }
+
+/** The ids for the next disturbance. The latest one is never dropped, so no id is used twice. */
+export const nextDisturbanceIds = ({ disturbances }: Account): readonly [number] => [
+  (disturbances.at(-1)?.disturbanceIds[0] ?? 0) + 1,
+];
+
+/** The disturbances that a cause names, as far as the account still has them. */
+export const partsOf = ({ disturbances }: Account, { disturbanceIds = [] }: Cause): readonly Disturbance[] =>
+  disturbanceIds.flatMap((id) => disturbances.filter((each) => each.disturbanceIds[0] === id));
 
 export type RunningTimer = Omit<Extract<LabEvent, { type: 'TimerStarted' }>, 'type' | 'elapsedMs'> & {
   readonly role: string;

@@ -10,13 +10,15 @@ export interface Symptom {
   readonly of: 'health' | 'abort' | 'session' | 'request' | 'lock';
   readonly text: string;
   readonly atMs: number;
+  /** Set if the symptom is itself a disturbance: the end of a process. */
+  readonly disturbanceIds?: readonly number[];
 }
 
 export interface Cause {
   /** Such as `nn1 killed` or `m1 lost power`. */
   readonly text: string;
-  /** The texts of the disturbances that `text` joins, if it took several. */
-  readonly parts?: readonly string[] | undefined;
+  /** The disturbances that `text` names. It can take several. */
+  readonly disturbanceIds?: readonly number[] | undefined;
   readonly atMs: number;
   /** When it took effect, if it lay dormant until then. */
   readonly effectMs?: number | undefined;
@@ -28,10 +30,10 @@ export interface Cause {
   readonly guessedFrom?: Symptom | undefined;
 }
 
-/** The cause with the texts of these disturbances. The roles of one host can share a text. */
-export function withTexts<T extends Cause>(cause: T, texts: readonly string[]): T {
-  const parts = [...new Set(texts)];
-  return { ...cause, text: parts.join(' and '), parts: parts.length > 1 ? parts : undefined };
+/** The cause that names all of `parts`. The roles of one host can share a text. */
+export function withParts(cause: Cause, parts: readonly Cause[]): Cause {
+  const text = [...new Set(parts.map((part) => part.text))].join(' and ');
+  return { ...cause, text, disturbanceIds: parts.flatMap(({ disturbanceIds = [] }) => disturbanceIds) };
 }
 
 export interface EndedPhase {

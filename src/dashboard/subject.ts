@@ -4,7 +4,7 @@
  */
 import { progressOf, type Progress } from '../account/progress.js';
 import { inForce } from '../account/reach.js';
-import { memberOf, type Account } from '../account/state.js';
+import { memberOf, partsOf, type Account, type Disturbance } from '../account/state.js';
 import type { Promoted } from '../account/takeover.js';
 import type { FaultInForce } from '../base/fault.js';
 import type { FindingId, ReadinessFinding, RootCause } from '../readiness/readiness.js';
@@ -46,6 +46,11 @@ function onsetOf({ status, notes }: History, account: Account, { target }: RootC
   return times.length === 0 ? undefined : Math.min(...times);
 }
 
+/** A command that affects a host disturbs each of its roles. */
+const isSameEvent = (a: Disturbance, b: Disturbance): boolean =>
+  a === b ||
+  (a.injected !== undefined && a.injected.verb === b.injected?.verb && a.injected.target === b.injected.target);
+
 /** The last failover with its aftermath: its cause while that lasts, and the old active until it is a standby again. */
 export function lastFailoverOf(scene: Scene, name: string, account: Account): Subject | undefined {
   const { history } = scene;
@@ -56,8 +61,10 @@ export function lastFailoverOf(scene: Scene, name: string, account: Account): Su
     .get(from)
     ?.some(({ state }, at, lane) => state === 'following' && (lane[at + 1]?.fromMs ?? Infinity) > promotedMs);
   const lost = isBack || from === to ? [] : [from];
-  const { parts = [cause.text] } = cause;
-  const causes = inForce(account).filter(({ text, atMs }) => atMs <= promotedMs && parts.includes(text));
+  const parts = partsOf(account, cause);
+  const causes = inForce(account).filter(
+    (each) => each.atMs <= promotedMs && parts.some((part) => isSameEvent(part, each)),
+  );
   const own = [
     ...lost,
     ...causes.flatMap(({ role, fault, injected }) => [role, fault?.id, injected?.target]),

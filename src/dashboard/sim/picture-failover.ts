@@ -4,7 +4,7 @@ import { frozenActiveOf, progressOf, waitOf, type Progress, type Wait } from '..
 import { inForce } from '../../account/reach.js';
 import { repairMsIn } from '../../account/repairs.js';
 import { phaseFactsOf, type PhaseFacts } from '../../account/sentences.js';
-import type { Account, Disturbance } from '../../account/state.js';
+import { partsOf, type Account, type Disturbance } from '../../account/state.js';
 import { stepOf, type Step } from '../../account/steps.js';
 import { timesOf, type Period, type Setback, type Takeover } from '../../account/takeover.js';
 import type { Fault } from '../../base/fault.js';
@@ -215,16 +215,16 @@ function withdrawnOf(account: Account): Takeover | undefined {
   return undefined;
 }
 
-/** A cause has its disturbance's text, or joins those of several. The roles of a failed host share one. */
 function causesOf(account: Account, { cause, graceful, phases }: Takeover): readonly PictureCause[] {
   if (graceful) return [{ kind: 'request' }];
-  const { parts = [cause.text] } = cause;
-  const causes = distinctCauses(account.disturbances.filter(({ text }) => parts.includes(text)));
+  const causes = distinctCauses(partsOf(account, cause));
   return causes.length > 0 ? causes : [{ kind: phases[0]?.phase === 'expire' ? 'session' : 'unknown' }];
 }
 
-const distinctCauses = (disturbances: readonly Disturbance[]): readonly PictureCause[] =>
-  [...new Map(disturbances.map((each) => [each.text, each])).values()].flatMap(causeOf);
+/** The roles of a failed host give the same cause. */
+const distinctCauses = (disturbances: readonly Disturbance[]): readonly PictureCause[] => [
+  ...new Map(disturbances.flatMap(causeOf).map((cause) => [JSON.stringify(cause), cause])).values(),
+];
 
 const INJECTED = { killed: 'killed', paused: 'paused', 'lost power': 'hostDown' } as const;
 

@@ -1,6 +1,7 @@
 /** What the playground's picture says about a failover, and the lines that it emphasizes. */
 import { expect, test } from 'vitest';
 import { FAULT_TYPES } from '../../../src/base/fault-kinds/kinds.js';
+import { failoverPictureOf } from '../../../src/dashboard/sim/picture-failover.js';
 import { pictureOf } from '../../../src/dashboard/sim/picture.js';
 import { linkUseOf } from '../../../src/learn/page/link-use.js';
 import { NARRATION_WORDS } from '../../../src/learn/page/narration-words.js';
@@ -43,6 +44,15 @@ test('a kill: the client is refused until the standby has taken over, and the li
   expect(shown(source).contacts).toEqual({ nn2: 'acknowledged' });
   expect(shown(source).warnings).toEqual([en.obstacles['no-standby']]);
   expect(usesOf(source, 'nn1-jn2', 'nn2-jn2', 'zkfc1-nn1')).toEqual(['idle', 'writes', 'idle']);
+});
+
+test('the cause of a failover does not depend on how the account words its disturbances', async () => {
+  const source = await after(['kill jn1', 'kill jn2', 25_000]);
+  const scene = source.scene('Overview');
+  const [service] = scene.history.services.values();
+  const disturbances = service.account.disturbances.map((each) => ({ ...each, text: 'reworded' }));
+  const { takeover } = failoverPictureOf(scene, { ...service, account: { ...service.account, disturbances } });
+  expect(takeover.causes).toEqual(['jn1', 'jn2'].map((subject) => ({ kind: 'killed', subject })));
 });
 
 test('a freeze: a countdown, and a default client stays blocked after the failover', async () => {
