@@ -1,6 +1,6 @@
 /** Keeps the logs of the labs below a directory open, so that they can be read after a lab has been removed. */
-import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 
 /** Deep enough for the labs of cluster/sandbox-fixture.ts. */
 const DEPTH = 12;
@@ -28,10 +28,14 @@ function logsBelow(directory: string, depth: number): string[] {
     .flatMap(({ name }) => logsBelow(join(directory, name), depth - 1));
 }
 
+function lastBytes(fd: number, most = Infinity): Buffer {
+  const { size } = fstatSync(fd);
+  const bytes = Buffer.alloc(Math.min(size, most));
+  return bytes.subarray(0, readSync(fd, bytes, 0, bytes.length, size - bytes.length));
+}
+
 function tailOf(fd: number) {
-  const bytes = Buffer.alloc(TAIL_BYTES);
-  const length = readSync(fd, bytes, 0, TAIL_BYTES, Math.max(0, fstatSync(fd).size - TAIL_BYTES));
-  const lines = bytes.toString('utf8', 0, length).trimEnd().split('\n');
+  const lines = lastBytes(fd, TAIL_BYTES).toString().trimEnd().split('\n');
   return lines.slice(-TAIL_LINES).map((line) => line.slice(0, LINE_WIDTH));
 }
 
@@ -59,6 +63,17 @@ export class LabLogs {
     return [...this.#open.values()]
       .flatMap(({ path, fd }) => [`==> ${basename(path)} of ${dirname(dirname(path))} <==`, ...tailOf(fd)])
       .join('\n');
+  }
+
+  /** Copies the whole logs to `target`, with their paths below this directory. */
+  copyTo(target: string): void {
+    this.collect();
+    for (const { path, fd } of this.#open.values()) {
+      // GitHub refuses an artifact with these characters in a name, and leaves out hidden directories.
+      const copy = join(target, relative(this.#directory, path).replace(/[":<>|*?\r\n]|(?<=^|\/)\./g, '_'));
+      mkdirSync(dirname(copy), { recursive: true });
+      writeFileSync(copy, lastBytes(fd));
+    }
   }
 
   /** Closes the logs of removed labs, or all logs. */

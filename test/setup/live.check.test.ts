@@ -1,5 +1,14 @@
 /** What a failed live test prints. The lab here is a mock: a directory with a log. */
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,7 +36,7 @@ async function removedLab(name) {
 }
 `;
 
-test('a failed test or hook prints its failed commands and its logs, also of a removed lab', async () => {
+test('a failed test or hook prints its failed commands and keeps its logs, also of a removed lab', async () => {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'halab-setup-')));
   onTestFinished(() => rmSync(project, { recursive: true }));
   mkdirSync(join(project, 'tmp'));
@@ -47,7 +56,7 @@ test('a failed test or hook prints its failed commands and its logs, also of a r
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   const { all, exitCode } = await execa(process.execPath, ['node_modules/vitest/vitest.mjs', 'run'], {
     cwd: project,
-    env: { TMPDIR: join(project, 'tmp') },
+    env: { TMPDIR: join(project, 'tmp'), CI_LOGS: join(project, 'kept') },
     all: true,
     reject: false,
   });
@@ -58,4 +67,7 @@ test('a failed test or hook prints its failed commands and its logs, also of a r
     'HOOK ENDS',
     'HOOK_COMMAND ENDS',
   ]);
+  const kept = readdirSync(join(project, 'kept'), { recursive: true }).filter((path) => path.endsWith('.log'));
+  const ends = kept.map((path) => readFileSync(join(project, 'kept', path), 'utf8').replaceAll('filler\n', ''));
+  expect(ends.sort()).toEqual(['FIRST LINE\nFAILING ENDS\n', 'FIRST LINE\nHOOK ENDS\n']);
 });

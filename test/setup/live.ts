@@ -1,7 +1,7 @@
 /** Runs before each live test file: gives it a directory of its own, and prints logs and errors if a test fails. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeEach } from 'vitest';
 import { failedCommands } from './failed-commands.js';
 import './fixed-seed.js';
@@ -20,6 +20,10 @@ function printLogs() {
   const tails = logs.tails();
   if (tails !== '') console.error(tails);
   for (const output of failedCommands.slice(-3)) console.error(output);
+  if (!process.env.CI_LOGS) return;
+  const copies = join(process.env.CI_LOGS, basename(directory));
+  logs.copyTo(copies);
+  if (tails !== '') console.error(`The whole logs are in ${copies}`);
 }
 
 beforeEach(({ onTestFailed }) => {
