@@ -54,7 +54,9 @@ export class Registration {
       return `${packetTypeName(p.type)} from the leader where LEADERINFO was expected`;
     const { protocolVersion } = decodeLeaderInfo(p);
     const epoch = epochOf(p.zxid);
-    if (protocolVersion < ZAB_PROTOCOL_VERSION || epoch < this.#acceptedEpoch)
+    if (protocolVersion < ZAB_PROTOCOL_VERSION)
+      return `the leader speaks protocol version 0x${protocolVersion.toString(16)}, older than ZooKeeper 3.4`;
+    if (epoch < this.#acceptedEpoch)
       return (
         `the leader's epoch ${epoch} is less than the one we accepted, ${this.#acceptedEpoch}: a later one has to ` +
         `begin, as it does where server ${this.#config.leader} is started again`

@@ -5,6 +5,7 @@ import { ensembleServers } from '../../../src/campaign/zk-scenario.js';
 import { Op } from '../../../src/wire/zookeeper/op.js';
 import type { QuorumPacket } from '../../../src/wire/zookeeper/quorum/packet.js';
 import { packetTypeName, PacketType } from '../../../src/wire/zookeeper/quorum/packet-type.js';
+import { decodeSuccessor } from '../../../src/wire/zookeeper/quorum/payloads.js';
 import { writeTxnHeader } from '../../../src/wire/zookeeper/txn/header.js';
 import { encodeTxn } from '../../../src/wire/zookeeper/txn/txn.js';
 import type { Request, Txn } from '../../../src/zookeeper/contract.js';
@@ -48,11 +49,24 @@ export function members(voters: number, observers = 0): Membership {
   return new Membership({ servers: ensembleServers(voters, observers) });
 }
 
+/** The ensemble of a trace's `to=1,2,4`. `3o` is an observer, and `3m` has moved to another quorum port. */
+export function membersNamed(names: string, version = 0n): Membership {
+  const servers = names.split(',').map((name) => ({
+    ...ensembleServers(9, 0)[Number.parseInt(name, 10) - 1],
+    ...(name.endsWith('o') && { type: 'observer' }),
+    ...(name.endsWith('m') && { quorumPort: 2999 }),
+  }));
+  return new Membership({ servers, version });
+}
+
 export function packetText(p: QuorumPacket): string {
   const type = packetTypeName(p.type);
   switch (p.type) {
     case PacketType.ACKEPOCH:
       return `${type} ${zxidText(p.zxid)} currentEpoch=${p.data!.readInt32BE()}`;
+    case PacketType.COMMITANDACTIVATE:
+    case PacketType.INFORMANDACTIVATE:
+      return `${type} ${zxidText(p.zxid)} leader=${decodeSuccessor(p).leader}`;
     case PacketType.UPTODATE:
     case PacketType.REQUEST:
     case PacketType.SYNC:
@@ -63,6 +77,8 @@ export function packetText(p: QuorumPacket): string {
 }
 
 const list = (zxids: readonly bigint[]): string => zxids.map(zxidText).join(', ');
+
+const successorText = ({ successor }) => (successor === undefined ? '' : ` (successor ${successor})`);
 
 /** Undefined: a trace does not show it. */
 export function effectText(effect: LeaderEffect | LearnerEffect): string | undefined {
@@ -99,9 +115,9 @@ export function effectText(effect: LeaderEffect | LearnerEffect): string | undef
     case 'hangUp':
       return `hangs up on ${effect.learner}: ${effect.reason}`;
     case 'resign':
-      return `resigns: ${effect.reason}`;
+      return `resigns: ${effect.reason}${successorText(effect)}`;
     case 'giveUp':
-      return `gives up: ${effect.reason}`;
+      return `gives up: ${effect.reason}${successorText(effect)}`;
     case 'truncate':
       return `truncates its log to ${zxidText(effect.zxid)}`;
     case 'restore':

@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { makeZxid } from '../../../src/base/zxid.js';
 import { packet } from '../../../src/wire/zookeeper/quorum/packet.js';
 import { PacketType } from '../../../src/wire/zookeeper/quorum/packet-type.js';
-import { encodeLeaderInfo } from '../../../src/wire/zookeeper/quorum/payloads.js';
+import { encodeLeaderInfo, encodeSuccessor } from '../../../src/wire/zookeeper/quorum/payloads.js';
 import { Learner } from '../../../src/zookeeper/zab/learner.js';
 import type { LearnerEffect, LearnerInput } from '../../../src/zookeeper/zab/learner-io.js';
 import { runTrace, TraceGroup } from '../../trace.js';
 import type { Command } from '../../trace.js';
-import { effectText, members, request, txn } from './effects.js';
+import { effectText, members, membersNamed, reconfigTxn, request, txn } from './effects.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -18,12 +18,14 @@ function learnerTrace(): (command: Command) => readonly string[] {
   const group = new TraceGroup();
   const feed = (input: LearnerInput): void => group.feed('learner', input);
   let truncatable = true;
+  /** While it is set, the end of a turn waits for the command `turn`. */
+  let isHeld = false;
 
   /** What the shell would answer. */
   function carryOut(effect: LearnerEffect): LearnerInput | void {
     switch (effect.type) {
       case 'turn':
-        return { type: 'turn' };
+        return isHeld ? undefined : { type: 'turn' };
       case 'truncate':
         return { type: 'truncated', possible: truncatable, lastZxid: effect.zxid };
       case 'takeTouchedSessions':
@@ -32,13 +34,21 @@ function learnerTrace(): (command: Command) => readonly string[] {
     }
   }
 
-  function dataOf(type: number, zxid: bigint): Buffer | null {
+  function dataOf(type: number, zxid: bigint, options: Command['options']): Buffer | null {
+    if (options.data !== undefined) return options.data === 'null' ? null : Buffer.from(options.data);
+    const bytes = () => (options.to === undefined ? txn(zxid) : reconfigTxn(zxid, membersNamed(options.to))).bytes;
     switch (type) {
       case PacketType.LEADERINFO:
-        return encodeLeaderInfo(0x10000);
+        return encodeLeaderInfo(Number(options.protocol ?? 0x10000));
       case PacketType.PROPOSAL:
       case PacketType.INFORM:
-        return txn(zxid).bytes;
+        return bytes();
+      case PacketType.COMMITANDACTIVATE:
+        return encodeSuccessor(Number(options.leader));
+      case PacketType.INFORMANDACTIVATE:
+        return Buffer.concat([encodeSuccessor(Number(options.leader)), bytes()]);
+      case PacketType.NEWLEADER:
+        return options.to === undefined ? null : Buffer.from(membersNamed(options.to, BigInt(options.version)).text);
       default:
         return null;
     }
@@ -54,7 +64,7 @@ function learnerTrace(): (command: Command) => readonly string[] {
           leader: 3,
           leaderAddress: 'm3:2888',
           observer: options['observer'] !== undefined,
-          members: members(3),
+          members: options.of === undefined ? members(3) : membersNamed(options.of),
           reconfigEnabled: options['reconfig'] !== undefined,
           tickTimeMs: 2000,
           initLimit: 5,
@@ -75,6 +85,25 @@ function learnerTrace(): (command: Command) => readonly string[] {
         });
         return;
       }
+      case 'register':
+      case 'follow':
+        // The handshake with the leader of epoch 2, up to an empty DIFF or including UPTODATE.
+        feed({ type: 'connected' });
+        for (const step of ['LEADERINFO', 'DIFF', ...(name === 'follow' ? ['NEWLEADER', 'UPTODATE'] : [])])
+          execute({ name: step, args: [], options: { zxid: `${makeZxid(2, 0)}` } });
+        group.common({ name: 'sync', args: ['learner'] });
+        for (const line of group.take().filter((line) => /serves|gives up/.test(line))) group.say(line);
+        return;
+      case 'hold':
+        isHeld = true;
+        return;
+      case 'turn':
+        isHeld = false;
+        feed({ type: 'turn' });
+        return;
+      case 'revalidate':
+        feed({ type: 'revalidate', sessionId: 7n, timeoutMs: 4000 });
+        return;
       case 'connected':
         feed({ type: 'connected' });
         return;
@@ -92,7 +121,7 @@ function learnerTrace(): (command: Command) => readonly string[] {
         const type = PacketType[name as keyof typeof PacketType];
         if (type === undefined) throw new Error(`unknown command ${name}`);
         const zxid = BigInt(options['zxid'] ?? -1);
-        feed({ type: 'packet', packet: packet(type, zxid, dataOf(type, zxid)) });
+        feed({ type: 'packet', packet: packet(type, zxid, dataOf(type, zxid, options)) });
       }
     }
   }
