@@ -18,22 +18,25 @@ import { Leader } from '../../../src/zookeeper/zab/leader.js';
 import type { LeaderEffect, LeaderInput } from '../../../src/zookeeper/zab/leader-io.js';
 import { runTrace, TraceGroup } from '../../trace.js';
 import type { Command } from '../../trace.js';
-import { effectText, members, reconfigTxn, request, txn } from './effects.js';
+import { effectText, members, membersNamed, reconfigTxn, request, txn } from './effects.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
+
+const HANDSHAKE = ['connect', 'info', 'ackepoch', 'found'];
 
 function leaderTrace(): (command: Command) => readonly string[] {
   const group = new TraceGroup();
   const feed = (input: LeaderInput): void => group.feed('leader', input);
-  let votersToCome = 0;
-  const txnOf = (op: number, zxid: bigint): Txn =>
-    op === Op.reconfig ? reconfigTxn(zxid, members(votersToCome)) : txn(zxid);
+  let toCome = members(1);
+  /** While it is set, the end of a turn waits for the command `turn`. */
+  let isHeld = false;
+  const txnOf = (op: number, zxid: bigint): Txn => (op === Op.reconfig ? reconfigTxn(zxid, toCome) : txn(zxid));
 
   /** What the shell would answer. What is in history, the trace itself says (`found`). */
   function carryOut(effect: LeaderEffect): LeaderInput | void {
     switch (effect.type) {
       case 'turn':
-        return { type: 'turn' };
+        return isHeld ? undefined : { type: 'turn' };
       case 'prepare':
         return { type: 'prepared', txns: effect.requests.map(({ op }, at) => txnOf(op, effect.zxid + BigInt(at))) };
       case 'acknowledge':
@@ -54,7 +57,10 @@ function leaderTrace(): (command: Command) => readonly string[] {
       case 'leader': {
         const leader = new Leader({
           sid: number('sid'),
-          members: members(number('voters')),
+          members: members(number('voters'), number('observers')).withVersion(BigInt(number('version'))),
+          next: options.next === undefined ? undefined : membersNamed(options.next, makeZxid(1, 1)),
+          reconfigEnabled: options.reconfig !== undefined,
+          concurrentSyncs: options.syncs && { snapSyncs: number('syncs'), diffSyncs: number('syncs') },
           tickTimeMs: 2000,
           initLimit: 5,
           syncLimit: 2,
@@ -66,6 +72,26 @@ function leaderTrace(): (command: Command) => readonly string[] {
         feed({ type: 'start', lastZxid, acceptedEpoch, currentEpoch });
         return;
       }
+      case 'hold':
+        isHeld = true;
+        return;
+      case 'turn':
+        isHeld = false;
+        feed({ type: 'turn' });
+        return;
+      case 'register':
+      case 'join':
+        // Empty servers go through the handshake, up to or including the ACK of NEWLEADER. `3o` is an observer.
+        for (const step of [...HANDSHAKE, ...(name === 'join' ? ['ack'] : [])])
+          for (const each of args) {
+            const sid = `${Number.parseInt(each, 10)}`;
+            const zxid = step === 'ack' ? `${makeZxid(1, 0)}` : '0';
+            const observer = each.endsWith('o') ? 'yes' : undefined;
+            execute({ name: step, args: [sid], options: { sid, zxid, observer, current: '0' } });
+            group.common({ name: 'sync', args: ['leader'] });
+          }
+        for (const line of group.take().filter((line) => /leads|hangs up|ensemble/.test(line))) group.say(line);
+        return;
       case 'connect':
         feed({ type: 'connected', learner });
         return;
@@ -79,14 +105,18 @@ function leaderTrace(): (command: Command) => readonly string[] {
         receive(
           options['observer'] === undefined ? PacketType.FOLLOWERINFO : PacketType.OBSERVERINFO,
           makeZxid(number('accepted'), 0),
-          encodeLearnerInfo({ sid: number('sid'), protocolVersion: number('protocol', 0x10000), configVersion: 0n }),
+          encodeLearnerInfo({
+            sid: number('sid'),
+            protocolVersion: number('protocol', 0x10000),
+            configVersion: BigInt(number('version')),
+          }),
         );
         return;
       case 'ackepoch':
         receive(PacketType.ACKEPOCH, BigInt(options['zxid']!), encodeAckEpoch(BigInt(options['current']!)));
         return;
       case 'found':
-        feed({ type: 'commonPoint', learner, zxid: BigInt(options['zxid']!) });
+        feed({ type: 'commonPoint', learner, zxid: options.zxid && BigInt(options.zxid) });
         return;
       case 'ack':
         receive(PacketType.ACK, BigInt(options['zxid']!));
@@ -104,7 +134,7 @@ function leaderTrace(): (command: Command) => readonly string[] {
         receive(PacketType.REQUEST, -1n, Buffer.alloc(3));
         return;
       case 'reconfig':
-        votersToCome = number('voters');
+        toCome = options.to === undefined ? members(number('voters')) : membersNamed(options.to);
         feed({ type: 'request', request: request(Op.reconfig, 1) });
         return;
       case 'submit':
