@@ -5,7 +5,7 @@
  */
 import { isOfLostPower, powerLossFaults } from '../base/fault-parties.js';
 import type { FaultInForce } from '../base/fault.js';
-import { control } from './process/control.js';
+import { control, resumePaused } from './process/control.js';
 import { healFaults, inflictFaults, readFaults } from './faults/faults.js';
 import { announcePowerLoss, keepPorts, keptHosts, releasePorts } from './faults/kept-ports.js';
 import { readPidFile } from './process/pid-file.js';
@@ -74,8 +74,7 @@ export interface Healed {
 export async function healAll(lab: Lab, options: StartOptions = {}): Promise<Healed> {
   const faults = await endFaults(lab);
   const all = rolesOfPlan(lab.plan);
-  const paused = all.filter((role) => stateOf(lab, role) === 'paused');
-  if (paused.length > 0) await control(lab, paused, 'resume');
+  const paused = await resumePaused(lab, all);
   const dead = all.filter((role) => stateOf(lab, role) === 'dead');
   if (dead.length > 0) await startRoles(lab, dead, options);
   return { faults, resumed: paused, started: dead };

@@ -4,6 +4,7 @@ import { accepts } from './plan/addresses.js';
 import { envOf, hostOf, observersOfPlan, type Lab, type PlannedRole } from './plan/plan.js';
 import { limitOf, traitsOf } from './plan/runtime-traits.js';
 import type { Prober } from './probe.js';
+import { resumePaused } from './process/control.js';
 import type { GateWord } from './process/gate.js';
 import { guardLab, type Guard } from './process/guard.js';
 import { readPidFile } from './process/pid-file.js';
@@ -72,11 +73,20 @@ export class Launcher {
     return readPidFile(pidFile(this.lab.dir, id)).kind === 'alive';
   }
 
+  /** Resumes those that are paused. */
+  async resume(roles: readonly PlannedRole[]): Promise<void> {
+    const resumed = await resumePaused(this.lab, roles);
+    if (resumed.length > 0) this.options.notice?.(`resumed ${resumed.map(({ id }) => id).join(', ')}`);
+    // A former active may now abort. No step waits for its port, so that up-settle.ts can start it again.
+    for (const { id, kind } of resumed) if (kind === 'namenode') this.#listening.set(id, Promise.resolve());
+  }
+
   /** Launches those that are not running. */
   launch(roles: readonly PlannedRole[], options: LaunchOptions = {}): void {
     for (const role of roles) {
       if (this.signal.aborted || this.isRunning(role)) continue;
       this.#guard.add(role.id);
+      this.#listening.delete(role.id);
       this.#launched.set(role, launch(this.lab, role, options, this.options.notice));
     }
   }

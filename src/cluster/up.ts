@@ -1,6 +1,7 @@
 /**
- * `halab up`: starts the roles that are not running (up-order.ts) and waits until the lab serves (up-settle.ts). Every
- * wait is for an answer, never for a time. If a step fails, the roles that were started are stopped again.
+ * `halab up`: resumes paused roles, starts those that are not running (up-order.ts) and waits until the lab serves
+ * (up-settle.ts). Every wait is for an answer, never for a time. If a step fails, the roles that were started are
+ * stopped again.
  */
 import { untilAborted } from '../base/abort.js';
 import { forgetState } from './container-state.js';
@@ -44,6 +45,7 @@ export async function bringUp(opened: Lab, described: Described, options: UpOpti
 async function start(launcher: Launcher, described: Described): Promise<LabStatus> {
   const { lab, options, signal } = launcher;
   const all = rolesToRun(lab.plan);
+  await launcher.resume(all);
   const missing = all.filter((role) => !launcher.isRunning(role));
   const prepared = await prepareRoles(lab, missing, { notice: options.onProgress, signal, described, mayRecord: true });
   for (const { warning } of prepared) if (warning !== undefined) options.notice?.(`warning: ${warning}`);

@@ -6,7 +6,7 @@ import { openLiveArena } from '../../src/arena/live.js';
 import { openLab } from '../../src/cluster/lab.js';
 import { readEvents } from '../../src/cluster/runtime/events.js';
 import { hostRoot, logFile } from '../../src/cluster/state/state-dir.js';
-import { isSettled } from '../../src/observe/cluster-state.js';
+import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
 import { LabFixture } from './lab-fixture.js';
 
 const MAIN_CLASSES = {
@@ -70,6 +70,20 @@ export function testSignals(...options: string[]) {
       await expect.poll(() => expiriesSince(sinceMs)).toContain(session);
     },
   );
+
+  test('`halab up` resumes paused roles, and starts a former active again if it then aborts', async () => {
+    await settled();
+    const before = await lab.status();
+    expect(await lab.halab('pause', 'active-host')).toMatchObject({ code: 0 });
+    const writing = lab.halab('hdfs', 'dfs', '-mkdir', '/written-while-paused');
+    await expect.poll(async () => (await lab.status()).active ?? before.active).not.toBe(before.active);
+    process.kill(rolesOf(before).find(({ id }) => id === 'zk3').pid, 'SIGSTOP');
+    const { code, err } = await lab.halab('up');
+    expect(code, err).toBe(0);
+    expect(err).toMatch(/resumed .*zkfc\d.*zk3/);
+    expect((await arena.resolve(['all'])).filter(({ id }) => !arena.isRunning(id))).toEqual([]);
+    await writing;
+  });
 
   test('after `halab down`, a start does not wait for the session of the lock', async () => {
     const session = await settled();

@@ -12,8 +12,8 @@ export function addLabCommands(halab: HalabCommand): void {
     .summary('Start a lab and wait for an active NameNode')
     .description(
       'Start a lab and wait until a NameNode is active. A new lab is formatted first. An existing lab keeps its ' +
-        'data, and only the processes that are not running are started. It also keeps its profile and its --set ' +
-        'values until you specify others, and a running lab is then restarted.',
+        'data: paused processes are resumed, and those that are not running are started. It also keeps its profile ' +
+        'and its --set values until you specify others, and a running lab is then restarted.',
     )
     .argument(
       '[topology]',

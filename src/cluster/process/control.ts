@@ -49,6 +49,16 @@ export async function control(
   return done;
 }
 
+/** Resumes those of the roles that are paused, and resolves with them. */
+export async function resumePaused(lab: Lab, roles: readonly PlannedRole[]): Promise<readonly PlannedRole[]> {
+  const paused = roles.filter(({ id }) => {
+    const found = readPidFile(pidFile(lab.dir, id));
+    return found.kind === 'alive' && found.facts.paused;
+  });
+  if (paused.length > 0) await control(lab, paused, 'resume');
+  return paused;
+}
+
 /** Signals the roles that run. Throws LabError `NOT_RUNNING` if none does. */
 export function signalAll(lab: Lab, roles: readonly PlannedRole[], signal: NodeJS.Signals): readonly Controlled[] {
   const done = roles.map((role): Controlled => {
