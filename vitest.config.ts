@@ -17,11 +17,16 @@ const commandLine = /vitest(\.mjs)?$/.test(process.argv[1] ?? '')
 const isBare = commandLine?.filter.length === 0 && commandLine.options.project === undefined;
 const tiers = isBare ? { hermetic: TIERS.hermetic, smoke: TIERS.smoke } : TIERS;
 
+/** Outside the bundle, base/text-libraries.cts requires ES modules, for which Node 22 needs a flag before 22.12. */
+const requireModules = process.features.require_module
+  ? []
+  : ['--experimental-require-module', '--disable-warning=ExperimentalWarning'];
+
 /** What all tiers have in common. */
 export const common = {
   root: fileURLToPath(new URL('.', import.meta.url)),
   pool: 'forks',
-  execArgv: [...V8_FLAGS],
+  execArgv: [...V8_FLAGS, ...requireModules],
   server: { deps: { external: [/\/dist\//] } },
   // Loading the sources once more for each file costs more than most files do. A test that changes its environment,
   // or spies on something, puts it back.
