@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { haTargetFrom, zkfcConfigFrom } from '../../src/zkfc/config.js';
+import { zkfcConfigWith } from './settings.js';
 
 const base = {
   'ha.zookeeper.quorum': 'm1:2181,m2:2181,m3:2181',
@@ -100,5 +101,56 @@ test('a target without a nameservice is that of the only one', () => {
   expect(haTargetFrom(configurationOf(base), undefined, 'nn2').nameserviceId).toBe('hdfs-cluster');
   expect(() => haTargetFrom(configurationOf({ ...base, 'dfs.nameservices': 'a,b' }), undefined, 'nn2')).toThrow(
     /Unable to determine the name service ID\..*-ns option/,
+  );
+});
+
+test.each([
+  [{ 'ha.zookeeper.parent-znode': '/a/' }, { parentZnode: '/a/ns' }],
+  [{ 'ha.zookeeper.session-timeout.ms.ns.nn1': '4000' }, { sessionTimeoutMs: 4000 }],
+  [{ 'ha.zookeeper.acl': 'auth::r' }, { zookeeperAcl: 'auth::r' }],
+  [{ 'ha.zookeeper.auth': 'digest:a:b' }, { zookeeperAuth: 'digest:a:b' }],
+  [{ 'dfs.ha.zkfc.port': '65535' }, { bind: { port: 65_535 } }],
+  [{ 'dfs.namenode.servicerpc-bind-host': 'a', 'dfs.namenode.rpc-bind-host': 'b' }, { bind: { host: 'a' } }],
+  [{}, { threadDump: { endpoint: { host: 'm1', port: 9870 }, timeoutMs: 20_000 }, rpc: { user: 'hdfs' } }],
+  [{ 'dfs.namenode.http-address.ns.nn1': 'web:50070' }, { threadDump: { endpoint: { host: 'web', port: 50_070 } } }],
+  [{ 'dfs.namenode.http-address': '' }, { threadDump: { endpoint: { host: 'm1', port: 9870 } } }],
+  [{}, { rpc: { connectTimeoutMs: 20_000, connectRetriesOnTimeouts: 45, pingIntervalMs: 60_000 } }],
+  [{ 'dfs.ha.fencing.ssh.private-key-files': '/a, /b' }, { ssh: { privateKeyFiles: ['/a', '/b'] } }],
+  [{ 'dfs.cluster.administrators': ' ops' }, { administrators: ' ops' }],
+])('%j gives %j', (settings, expected) => {
+  expect(zkfcConfigWith(settings)).toMatchObject(expected);
+});
+
+test("an administrator's groups come from the host's files", () => {
+  const files = { '/etc/passwd': 'bob:x:7:7', '/etc/group': 'ops:x:9:bob' };
+  expect(zkfcConfigWith({}, { readFile: (path) => files[path] }).groupsOf('bob')).toEqual(['ops']);
+});
+
+test.each([
+  [{ 'dfs.ha.namenodes.ns': 'nn1' }, 'HA is not enabled', 'two NameNodes in dfs.ha.namenodes.ns'],
+  [{ 'dfs.ha.namenodes.ns': 'nn2,nn3' }, 'namenode ID', 'dfs.ha.namenodes.ns names nn2, nn3'],
+  [{ 'dfs.ha.namenodes.ns': 'nn1,nn3' }, 'service address', 'set dfs.namenode.rpc-address.ns.nn3'],
+  [{ 'ha.zookeeper.session-timeout.ms': '0' }, 'Invalid ZK session timeout 0', 'milliseconds'],
+  [{ 'ha.zookeeper.session-timeout.ms': '10s' }, 'Invalid ZK session timeout 10s', 'milliseconds'],
+  [{ 'dfs.ha.zkfc.port': '-1' }, '"-1" is not a port', '65535'],
+  [{ 'dfs.ha.zkfc.port': 'zkfc' }, '"zkfc" is not a port', '65535'],
+  [{ 'dfs.namenode.http-address': 'm1:web' }, 'dfs.namenode.http-address: "m1:web"', 'a colon and a port'],
+  [{ 'dfs.namenode.lifeline.rpc-address.ns.nn1': 'm1' }, 'lifeline.rpc-address.ns.nn1: "m1"', 'a colon and a port'],
+])('%j is a configuration error with a remedy', (settings, message, remedy) => {
+  expect(() => zkfcConfigWith(settings)).toThrow(
+    expect.objectContaining({
+      code: 'BAD_CONFIG',
+      message: expect.stringContaining(message),
+      remedy: expect.stringContaining(remedy),
+    }),
+  );
+});
+
+test.each([
+  ['', /^Unable to determine the name service ID\.$/],
+  ['a,b', /multiple name services configured\. dfs\.nameservices is set to \[a, b\]\./],
+])('a target needs a nameservice if dfs.nameservices is "%s"', (nameservices, message) => {
+  expect(() => haTargetFrom(configurationOf({ 'dfs.nameservices': nameservices }), undefined, 'nn1')).toThrow(
+    expect.objectContaining({ code: 'BAD_CONFIG', message: expect.stringMatching(message) }),
   );
 });

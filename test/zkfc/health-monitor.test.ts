@@ -6,6 +6,7 @@ import type { CheckResult, HealthInput } from '../../src/zkfc/health-monitor.js'
 import type { ServiceStatus } from '../../src/zkfc/ha-service.js';
 import { TraceGroup, runTrace } from '../trace.js';
 import type { Command } from '../trace.js';
+import { effectText } from './effect-text.js';
 
 const file = fileURLToPath(new URL('health-monitor.trace', import.meta.url));
 const status: ServiceStatus = { state: 'STANDBY', readyToBecomeActive: true, notReadyReason: '' };
@@ -32,7 +33,7 @@ test('health-monitor.trace', async () => {
         connectRetryIntervalMs: 3000,
         sleepAfterDisconnectMs: 2000,
       });
-      group.add('monitor', monitor);
+      group.add('monitor', monitor, { text: effectText });
       return [];
     }
     if (!group.common(command)) group.feed('monitor', inputOf(command.name));

@@ -9,6 +9,7 @@ import { ZKFailoverController } from '../../src/zkfc/zk-failover-controller.js';
 import type { ControllerInput } from '../../src/zkfc/zk-failover-controller.js';
 import { TraceGroup, runTrace } from '../trace.js';
 import type { Command } from '../trace.js';
+import { effectText } from './effect-text.js';
 
 const here = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
@@ -45,7 +46,7 @@ test('zk-failover-controller.trace', async () => {
   const execute = (command: Command): readonly string[] => {
     if (command.name === 'new') {
       controller = new ZKFailoverController('NameNode at m1/127.0.1.1:9000', 'nn1');
-      group.add('zkfc', controller);
+      group.add('zkfc', controller, { text: effectText });
       return [];
     }
     if (!group.common(command)) group.feed('zkfc', controllerInput(command));
@@ -78,7 +79,8 @@ test('graceful-failover.trace', async () => {
     if (command.name === 'new') {
       const others = ['nn2', 'nn3'];
       const times = { cedeForMs: 10_000, attemptWithinMs: 70_000 };
-      group.add('failover', new GracefulFailover({ nameNode: 'nn1', target: 'NameNode at m1', others, ...times }));
+      const machine = new GracefulFailover({ nameNode: 'nn1', target: 'NameNode at m1', others, ...times });
+      group.add('failover', machine, { text: effectText });
       return [];
     }
     if (!group.common(command)) group.feed('failover', failoverInput(command, group.nowMs));

@@ -45,3 +45,31 @@ test('@file holds the value', async () => {
     /ha\.zookeeper\.auth is @\/no\/such\/file, but there is no file/,
   );
 });
+
+test.each([
+  ['an ACL without colons', () => parseAcls('anyone'), 'scheme:id:perm', 'world:anyone:rwcda'],
+  ['credentials without a scheme', () => parseAuths('digest:a,secret'), 'entry 2 is not', 'digest:user:password'],
+])('%s: the error gives an example', (_, parse, message, example) => {
+  expect(parse).toThrow(
+    expect.objectContaining({
+      code: 'BAD_CONFIG',
+      message: expect.stringContaining(message),
+      remedy: expect.stringContaining(example),
+    }),
+  );
+});
+
+test('an empty scheme is left for ZooKeeper to judge, and no setting means no credentials', () => {
+  expect(parseAcls(':id:r')).toEqual([{ perms: 1, id: { scheme: '', id: 'id' } }]);
+  expect(parseAuths(':secret')).toEqual([{ scheme: '', auth: Buffer.from('secret') }]);
+  expect(parseAuths(undefined)).toEqual([]);
+});
+
+test('a space may follow the @, and a missing file is a configuration error', async () => {
+  const host = { disk: { readFile: async () => undefined } };
+  await expect(resolveIndirection(host, 'ha.zookeeper.acl', '@ /acl')).rejects.toMatchObject({
+    code: 'BAD_CONFIG',
+    message: expect.stringMatching(/no file \/acl$/),
+    remedy: expect.stringContaining('create that file'),
+  });
+});

@@ -14,12 +14,14 @@ describe('parseFencingMethods', () => {
 
       org.apache.hadoop.ha.ShellCommandFencer(/bin/true)
       sshfence
+      powershell(NameNode)
     `),
     ).toEqual([
       'org.apache.hadoop.ha.SshFenceByTcpPort(hdfs:2222)',
       'org.apache.hadoop.ha.ShellCommandFencer(/path/to/my/script.sh arg1 arg2)',
       'org.apache.hadoop.ha.ShellCommandFencer(/bin/true)',
       'org.apache.hadoop.ha.SshFenceByTcpPort(null)',
+      'org.apache.hadoop.ha.PowerShellFencer(NameNode)',
     ]);
   });
 
@@ -43,10 +45,17 @@ describe('parseFencingMethods', () => {
     ['SHELL(x)', 'Could not find configured fencing method SHELL'],
     ['\u00a0shell(x)', "Unable to parse line: '\u00a0shell(x)'"],
     ['sshfence(a:)', 'Unable to parse user and SSH port: a:'],
+    ['sshfence(a:b:22)', 'Unable to parse user and SSH port: a:b:22'],
     ['sshfence(a:b)', 'Unable to parse user and SSH port: a:b'],
     ['sshfence(a:99999999999)', "Port number '99999999999' invalid"],
   ])("%s is refused in Hadoop's words", (spec, message) => {
-    expect(() => parseFencingMethods(spec)).toThrow(expect.objectContaining({ code: 'BAD_FENCING', message }));
+    expect(() => parseFencingMethods(spec)).toThrow(
+      expect.objectContaining({
+        code: 'BAD_FENCING',
+        message,
+        remedy: expect.stringContaining('dfs.ha.fencing.methods'),
+      }),
+    );
   });
 
   test.each([
@@ -67,6 +76,8 @@ describe('parseFencingMethods', () => {
 test.each([
   [undefined, { user: undefined, port: 22 }],
   ['hdfs', { user: 'hdfs', port: 22 }],
+  ['', { user: undefined, port: 22 }],
+  [':2147483647', { user: undefined, port: 2 ** 31 - 1 }],
   [':2222', { user: undefined, port: 2222 }],
   ['hdfs:2222', { user: 'hdfs', port: 2222 }],
 ])('sshfence(%s)', (argument, expected) => {
