@@ -73,7 +73,7 @@ export class ElectorShell {
     this.#host = host;
     this.#config = config;
     this.#callbacks = callbacks;
-    this.#machine = new ActiveStandbyElector(config.retries, config.sessionTimeoutMs);
+    this.#machine = new ActiveStandbyElector(config.retries, config.sessionTimeoutMs, this.#lockPath);
     this.#driver = new Driver<ElectorInput, ElectorEffect>(this.#machine, {
       clock: new TimerReport(host, 'rejoin-election').clockFor('rejoin', config.nameNode),
       carryOut: (effect) => this.#carryOut(effect),

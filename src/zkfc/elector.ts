@@ -32,6 +32,7 @@ type AfterClose = 'stayOut' | 'quitDone' | 'rejoin' | 'rejoinLater' | 'reconnect
 export class ActiveStandbyElector implements Machine<ElectorInput, ElectorEffect> {
   readonly #maxRetries: number;
   readonly #sessionTimeoutMs: number;
+  readonly #lockPath: string;
   readonly #at: ElectionMemory;
   readonly #activation: Activation;
   readonly #handlers: ElectorHandlers;
@@ -49,11 +50,12 @@ export class ActiveStandbyElector implements Machine<ElectorInput, ElectorEffect
 
   /**
    * `maxRetries`: ha.failover-controller.active-standby-elector.zk.op.retries. `sessionTimeoutMs`: as configured; also
-   * how long to wait for a session.
+   * how long to wait for a session. `lockPath` is used only in messages.
    */
-  constructor(maxRetries: number, sessionTimeoutMs: number) {
+  constructor(maxRetries: number, sessionTimeoutMs: number, lockPath: string) {
     this.#maxRetries = maxRetries;
     this.#sessionTimeoutMs = sessionTimeoutMs;
+    this.#lockPath = lockPath;
     this.#at = new ElectionMemory(sessionTimeoutMs);
     this.#activation = new Activation(maxRetries, this.#at, {
       active: () => {
@@ -313,10 +315,10 @@ export class ActiveStandbyElector implements Machine<ElectorInput, ElectorEffect
       this.#at.log('warn', 'Lock acquisition failed because session was lost');
       return;
     }
-    const message = `Received create error from Zookeeper. code:${codeName(code)}`;
+    const message = `Received create error from Zookeeper. code:${codeName(code)} for path ${this.#lockPath}`;
     if (!isLoss(code)) return this.#fatal(message);
     if (this.#at.retries >= this.#maxRetries)
-      return this.#fatal(`${message} for path. Not retrying further znode create connection errors.`);
+      return this.#fatal(`${message}. Not retrying further znode create connection errors.`);
     this.#at.retries++;
     // A loss is reported before the disconnection itself: what is sent now waits in the client for the next server.
     if (this.#connection === 'connected') this.#createLock();

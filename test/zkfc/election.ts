@@ -70,7 +70,7 @@ const SITUATIONS = {
 };
 
 export class Election {
-  readonly elector = new ActiveStandbyElector(3, 10_000);
+  readonly elector = new ActiveStandbyElector(3, 10_000, '/ns/ActiveStandbyElectorLock');
   readonly #group = new TraceGroup();
 
   constructor(situation?: string, options: MemberOptions<unknown, unknown> = {}) {

@@ -118,7 +118,7 @@ class Pair {
       state: () => `${controller.health} ${controller.service}`,
       carryOut: (effect) => this.#controlled(number, effect),
     });
-    const elector = new ActiveStandbyElector(3, SESSION_TIMEOUT_MS);
+    const elector = new ActiveStandbyElector(3, SESSION_TIMEOUT_MS, '/ns/ActiveStandbyElectorLock');
     const me = `elector${number}`;
     const asked: Request[] = [];
     this.#asked.set(me, asked);

@@ -114,7 +114,7 @@ test('a ZKFC whose parent znode has been deleted exits with code 1', async () =>
   await lab.call('cedeActive', 500);
   await lab.settle(lab.session.delete(PARENT));
   await lab.pass(1000);
-  const reason = /^ZK Failover Controller failed: Received create error from Zookeeper\. code:NONODE/;
-  expect(lab.process.instance.end).toMatchObject({ code: 1, reason: expect.stringMatching(reason) });
+  const reason = `ZK Failover Controller failed: Received create error from Zookeeper. code:NONODE for path ${LOCK}`;
+  expect(lab.process.instance.end).toMatchObject({ code: 1, reason });
   expect(lab.log.flatMap(messagesIn)).toContain('zkfc-fatal');
 });
