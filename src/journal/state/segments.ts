@@ -105,14 +105,17 @@ export function discard(startTxid: bigint, view: DiskView): JournalEffect[] {
   return effects;
 }
 
-/** What goes when all before `minTxidToKeep` may go. `openTxid`: the segment being written, which stays. */
+/**
+ * What goes when all before `minTxidToKeep` may go. `openTxid`: the segment being written, which stays. Unlike Hadoop,
+ * this never marks the newest segment as stale: after a restart it is not open, but it holds acknowledged edits.
+ */
 export function purge(minTxidToKeep: bigint, openTxid: bigint | undefined, view: DiskView): JournalEffect[] {
   const effects: JournalEffect[] = [];
   for (const file of view.segments) {
     if (file.inProgress && file.firstTxid === openTxid) continue;
     if ((file.lastTxid ?? file.firstTxid) < minTxidToKeep) {
       effects.push({ type: 'remove', name: file.name });
-    } else if (file.inProgress && file.firstTxid >= minTxidToKeep) {
+    } else if (file.inProgress && file.firstTxid >= minTxidToKeep && file !== view.segments.at(-1)) {
       effects.push({ type: 'rename', from: file.name, to: `${file.name}.stale` });
     }
   }
