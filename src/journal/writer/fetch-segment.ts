@@ -41,17 +41,10 @@ export async function* fetchSegment(
       { data: { status: response.status } },
     );
   }
-  const announced = response.headers.get('content-length');
-  if (announced === undefined) {
+  // With a Content-Length, the HTTP client throws if the body ends early.
+  if (!response.headers.has('content-length')) {
     response.close();
     throw new LabError('HTTP_STATUS', `${url}: Content-Length header is not provided`);
   }
-  let received = 0;
-  for await (const piece of response.body) {
-    received += piece.length;
-    yield piece;
-  }
-  if (received !== Number(announced)) {
-    throw new LabError('CONNECTION_CLOSED', `${url}: received ${received} of the ${announced} announced bytes`);
-  }
+  yield* response.body;
 }

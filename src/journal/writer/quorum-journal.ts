@@ -45,14 +45,15 @@ class QuorumJournalFace implements QuorumJournal {
       user: options.rpcUser,
       connectTimeoutMs,
       pingIntervalMs: config.pingIntervalMs,
-      ...(connectRetries === undefined ? {} : { connectRetries }),
-      ...(connectRetriesOnTimeouts === undefined ? {} : { connectRetriesOnTimeouts }),
-      ...(connectRetryIntervalMs === undefined ? {} : { connectRetryIntervalMs }),
+      connectRetries,
+      connectRetriesOnTimeouts,
+      connectRetryIntervalMs,
     });
     const nodes = endpoints.map((endpoint) => new LoggerClient(this.#rpc, endpoint));
     this.#asker = new QuorumAsker(host, nodes);
     this.#writer = new WriterShell(host, options, journalId, nodes);
-    this.#reader = new QuorumReader({ host, config, journalId, nsInfo: options.nsInfo, nodes, asker: this.#asker });
+    const { nameServiceId, nsInfo } = options;
+    this.#reader = new QuorumReader({ host, config, journalId, nameServiceId, nsInfo, nodes, asker: this.#asker });
     if (nodes.length % 2 === 0)
       host.log.warn(
         `Quorum journal URI '${options.uri}' has an even number of Journal Nodes specified. This is not recommended!`,
@@ -144,7 +145,9 @@ class QuorumJournalFace implements QuorumJournal {
   }
 
   async rollBack(): Promise<void> {
-    await this.#askAll('doRollback', this.#name, 'Could not perform rollback of one or more JournalNodes');
+    // Hadoop spells the field differently in this one message.
+    const { jid, nameServiceId: nameserviceId } = this.#name;
+    await this.#askAll('doRollback', { jid, nameserviceId }, 'Could not perform rollback of one or more JournalNodes');
   }
 
   async finalizeUpgrade(): Promise<void> {
@@ -159,7 +162,7 @@ class QuorumJournalFace implements QuorumJournal {
   ): Promise<readonly QJournalResponse<M>[]> {
     const { operationsTimeoutMs } = this.#options.config;
     const answers = await this.#asker.askAll(method, request, method, operationsTimeoutMs, what);
-    return [...answers].sort((a, b) => a.node - b.node).map(({ value }) => value);
+    return answers.map(({ value }) => value);
   }
 
   segmentsFrom(fromTxid: bigint): Promise<readonly bigint[]> {

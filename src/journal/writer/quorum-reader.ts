@@ -11,6 +11,7 @@ import type { EditsRange, NamespaceInfo, ReadOptions } from './api.js';
 import type { QuorumJournalConfig } from './config.js';
 import { fetchSegment } from './fetch-segment.js';
 import type { LoggerClient } from './logger-client.js';
+import { journalName } from './protos.js';
 import type { Answers, QuorumAsker } from './quorum-asker.js';
 import { segmentUrl } from './segment-url.js';
 import { copiesIn, copiesWith, nextHeld } from './state/selection.js';
@@ -20,6 +21,8 @@ export interface QuorumReaderOptions {
   readonly host: Host;
   readonly config: QuorumJournalConfig;
   readonly journalId: string;
+  /** Selects dfs.journalnode.edits.dir.NAMESERVICE on a JournalNode that has not opened the journal yet. */
+  readonly nameServiceId: string | undefined;
   readonly nsInfo: NamespaceInfo;
   readonly nodes: readonly LoggerClient[];
   readonly asker: Pick<QuorumAsker, 'ask' | 'askEach'>;
@@ -31,17 +34,19 @@ const WARN_INTERVAL_MS = 5000;
 
 export class QuorumReader {
   readonly #options: QuorumReaderOptions;
+  readonly #name: ReturnType<typeof journalName>;
   #nextWarningMs = -Infinity;
 
   constructor(options: QuorumReaderOptions) {
     this.#options = options;
+    this.#name = journalName(options.journalId, options.nameServiceId);
   }
 
   async segmentsFrom(fromTxid: bigint): Promise<readonly bigint[]> {
-    const { config, journalId, asker } = this.#options;
+    const { config, asker } = this.#options;
     const answers = await asker.ask(
       'getEditLogManifest',
-      { jid: { identifier: journalId }, sinceTxId: fromTxid, inProgressOk: false },
+      { ...this.#name, sinceTxId: fromTxid, inProgressOk: false },
       'selectStreamingInputStreams',
       config.selectInputStreamsTimeoutMs,
     );
@@ -80,17 +85,15 @@ export class QuorumReader {
   }
 
   async #readOverRpc(fromTxid: bigint, onlyDurable: boolean): Promise<EditsRange | undefined> {
-    const { config, journalId, nodes, asker } = this.#options;
+    const { config, nodes, asker } = this.#options;
     const answers = await asker.ask(
       'getJournaledEdits',
-      { jid: { identifier: journalId }, sinceTxId: fromTxid, maxTxns: config.rpcMaxTxns },
+      { ...this.#name, sinceTxId: fromTxid, maxTxns: config.rpcMaxTxns },
       'selectRpcInputStreams',
       config.selectInputStreamsTimeoutMs,
     );
     // A transaction that a majority of all nodes sent is on a majority.
-    const sorted = answers
-      .filter(({ value }) => value.txnCount >= 0)
-      .sort((a, b) => b.value.txnCount - a.value.txnCount || a.node - b.node);
+    const sorted = answers.toSorted((a, b) => b.value.txnCount - a.value.txnCount || a.node - b.node);
     const majority = Math.floor(nodes.length / 2) + 1;
     const count = onlyDurable ? (sorted[majority - 1]?.value.txnCount ?? 0) : (sorted[0]?.value.txnCount ?? 0);
     if (count === 0) return undefined;
@@ -118,7 +121,7 @@ export class QuorumReader {
     { inProgressOk, onlyDurable, overHoles = false }: ReadOptions,
   ): AsyncGenerator<EditsRange, void, undefined> {
     const { config, journalId, nodes, asker } = this.#options;
-    const request = { jid: { identifier: journalId }, sinceTxId: fromTxid, inProgressOk };
+    const request = { ...this.#name, sinceTxId: fromTxid, inProgressOk };
     const timeoutMs = config.selectInputStreamsTimeoutMs;
     let answers: Manifests = await asker.ask('getEditLogManifest', request, 'selectStreamingInputStreams', timeoutMs);
     let copies = copiesOf(answers, onlyDurable);
@@ -147,9 +150,10 @@ export class QuorumReader {
       if (!askedEach) {
         // A majority answered, and none of it can go on: a node beyond it may.
         askedEach = true;
-        answers = await asker.askEach('getEditLogManifest', request, timeoutMs);
+        const each = await asker.askEach('getEditLogManifest', request, timeoutMs);
         // Fewer than a majority could make the journal look shorter than it is.
-        if (answers.length > nodes.length / 2) {
+        if (each.length > nodes.length / 2) {
+          answers = each;
           copies = copiesOf(answers, onlyDurable);
           continue;
         }

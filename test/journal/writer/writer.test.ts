@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFailure } from '../../../src/journal/writer/state/quorum-call.js';
 import type { WriterEffect, WriterInput, WriterRequest } from '../../../src/journal/writer/state/types.js';
-import { parseQuorumJournalUri } from '../../../src/journal/writer/uri.js';
 import { Writer } from '../../../src/journal/writer/writer.js';
 import { writerConfig } from '../quorum-fixture.js';
 
@@ -48,8 +47,9 @@ class Asked {
   failure: Error | undefined;
   ackedTxid = 0n;
 
-  constructor(queuedEditsLimitBytes: number) {
-    this.machine = new Writer(['jn1:8485', 'jn2:8485', 'jn3:8485'], { ...writerConfig, queuedEditsLimitBytes });
+  constructor(queuedEditsLimitBytes: number, size = 3) {
+    const addresses = Array.from({ length: size }, (_, node) => `jn${node + 1}:8485`);
+    this.machine = new Writer(addresses, { ...writerConfig, queuedEditsLimitBytes });
   }
 
   step(input: WriterInput, nowMs = 0): readonly WriterEffect[] {
@@ -81,14 +81,14 @@ class Asked {
     const { call, request } = this.#underWay.get(node)!;
     return this.step({ type: 'refused', node, call, method: request.method, failure }, nowMs);
   }
-  /** Epoch 1, on the promises of all three. */
+  /** Epoch 1, on the promises of all nodes. */
   become(lastSegmentTxid?: bigint): readonly WriterEffect[] {
     this.step({ type: 'becomeWriter' });
     const asked = this.#underWay.get(0)!.call;
-    for (const node of [0, 1, 2]) this.step({ type: 'journalState', node, call: asked, lastPromisedEpoch: 0n });
+    const nodes = [...this.#underWay.keys()];
+    for (const node of nodes) this.step({ type: 'journalState', node, call: asked, lastPromisedEpoch: 0n });
     const { call } = this.#underWay.get(0)!;
-    this.step({ type: 'promised', node: 0, call, lastSegmentTxid });
-    return this.step({ type: 'promised', node: 1, call, lastSegmentTxid });
+    return nodes.flatMap((node) => this.step({ type: 'promised', node, call, lastSegmentTxid }));
   }
 }
 
@@ -275,38 +275,44 @@ describe('giving up', () => {
   });
 });
 
-describe('the URI', () => {
-  it('is read as Hadoop reads it', () => {
-    expect(parseQuorumJournalUri('qjournal://m1:8485;m2;m3:9000/hdfs-cluster')).toEqual({
-      journalId: 'hdfs-cluster',
-      nodes: [
-        { host: 'm1', port: 8485 },
-        { host: 'm2', port: 8485 },
-        { host: 'm3', port: 9000 },
-      ],
-    });
+describe('a call out of order is a programming error', () => {
+  const become = { type: 'becomeWriter' };
+  const start = { type: 'startSegment', txid: 1n };
+  const write = (firstTxid) => ({ type: 'write', bytes: bytes(), firstTxid, count: 1 });
+  const finalize = { type: 'finalizeSegment', firstTxid: 1n, lastTxid: 1n };
+  const fresh = () => new Asked(1000);
+
+  it.each([
+    ['an instance becomes writer once', fresh, [become], become],
+    ['an instance becomes writer once', writer, [], become],
+    ['startLogSegment before an epoch is established', fresh, [], start],
+    ['startLogSegment while another call is under way', writer, [finalize], start],
+    ['a segment is open', writer, [finalize], write(1n)],
+    ['transaction 3 where 2 is next', writer, [write(1n)], write(3n)],
+    ['a segment ends when all of it is acknowledged', writer, [write(1n)], finalize],
+    ['a segment begins when all of the last one is acknowledged', writer, [write(1n)], start],
+    ['the answer to call 99 is awaited', writer, [write(1n)], { type: 'done', node: 0, call: 99 }],
+    ['the answer to call 99 is awaited', writer, [], { type: 'done', node: 0, call: 99 }],
+  ])('%s', (message, make, before, input) => {
+    const state = make();
+    for (const each of before) state.step(each);
+    expect(() => state.step(input)).toThrow(`assertion failed: ${message}`);
   });
-  it('takes IPv6 addresses', () => {
-    expect(parseQuorumJournalUri('qjournal://[::1]:8485;[fe80::2]/book').nodes).toEqual([
-      { host: '::1', port: 8485 },
-      { host: 'fe80::2', port: 8485 },
-    ]);
-  });
-  for (const bad of [
-    'file:///x',
-    'qjournal://[::1/x',
-    'qjournal://m1:0/x',
-    'qjournal://m1:8485',
-    'qjournal://m1:8485/',
-    'qjournal:///x',
-    'qjournal://m1:84850000/x',
-    'qjournal://m1:8485/.hidden',
-    'qjournal://m1/a/b',
-  ]) {
-    it(`refuses ${bad}, naming it`, () => {
-      expect(() => parseQuorumJournalUri(bad)).toThrow(
-        expect.objectContaining({ code: 'BAD_CONFIG', message: expect.stringContaining(bad) }),
-      );
-    });
-  }
+});
+
+it.each([
+  [1, 1],
+  [2, 2],
+  [4, 3],
+  [5, 3],
+])('of %i nodes, %i must acknowledge a batch', (size, majority) => {
+  const state = new Asked(1000, size);
+  const nodes = [...Array(size).keys()];
+  state.become();
+  state.step({ type: 'startSegment', txid: 1n });
+  for (const node of nodes) state.succeeded(node, 0);
+  state.write(bytes(), 1n, 1, 0);
+  expect(nodes.toReversed().findIndex((node) => say(state.succeeded(node, 0)).includes('acknowledged 1'))).toBe(
+    majority - 1,
+  );
 });

@@ -91,7 +91,10 @@ export class QuorumCall<T> {
   }
 }
 
-/** As in Apache's message, a timeout has no count of successful responses. */
+/**
+ * As in Apache's message, a timeout has no count of successful responses. It is never JOURNAL_NOT_FORMATTED: the nodes
+ * that did not reply could have made a majority.
+ */
 export function quorumTimeout(
   timeoutMs: number,
   addresses: readonly string[],
@@ -104,6 +107,7 @@ export function quorumTimeout(
     failures,
     0,
     operation,
+    'QUORUM_LOST',
   );
 }
 
@@ -120,6 +124,9 @@ export function quorumFailure(
   failures: ReadonlyMap<number, NodeFailure>,
   successes: number,
   operation: string,
+  unlessFenced: keyof typeof REMEDIES = [...failures.values()].every(isNotFormatted)
+    ? 'JOURNAL_NOT_FORMATTED'
+    : 'QUORUM_LOST',
 ): LabError {
   const lines = [`${what}.`];
   if (successes > 0) lines[0] += ` ${successes} successful responses.`;
@@ -129,12 +136,7 @@ export function quorumFailure(
     lines.push(`${addresses[node]}: ${failure.message}`);
     nodes[addresses[node]!] = failure.message;
   }
-  const reasons = [...failures.values()];
-  const code = reasons.some(isFenced)
-    ? 'FENCED'
-    : reasons.length > 0 && reasons.every(isNotFormatted)
-      ? 'JOURNAL_NOT_FORMATTED'
-      : 'QUORUM_LOST';
+  const code = [...failures.values()].some(isFenced) ? 'FENCED' : unlessFenced;
   return new LabError(code, lines.join('\n'), { data: { operation, nodes }, remedy: REMEDIES[code] });
 }
 

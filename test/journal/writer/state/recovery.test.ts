@@ -1,26 +1,7 @@
 /** Which copy of a segment a recovery decides for: a table, from the cases that QJM's design lists. */
 import { describe, expect, it } from 'vitest';
-import type { PrepareRecoveryReply } from '../../../../src/journal/state/types.js';
 import { decideRecovery } from '../../../../src/journal/writer/state/recovery.js';
-
-/** `-` none, `1-5` finalized, `1-5?` in progress, `w2` last writer epoch, `a3` accepted in epoch, `c4` committed. */
-function reply(text: string): PrepareRecoveryReply {
-  const [segment = '-', ...facts] = text.split(' ');
-  const match = /^(\d+)-(\d+)(\?)?$/.exec(segment);
-  const fact = (letter: string): bigint | undefined => {
-    const found = facts.find((word) => word.startsWith(letter));
-    return found === undefined ? undefined : BigInt(found.slice(1));
-  };
-  return {
-    segment:
-      match === null
-        ? undefined
-        : { startTxid: BigInt(match[1]!), endTxid: BigInt(match[2]!), isInProgress: match[3] !== undefined },
-    acceptedInEpoch: fact('a'),
-    lastWriterEpoch: fact('w') ?? 1n,
-    lastCommittedTxid: fact('c'),
-  };
-}
+import { preparedReply as reply } from '../replies.js';
 
 const decide = (...replies: string[]): string => {
   const decision = decideRecovery(
@@ -44,6 +25,12 @@ describe('the copy that becomes the segment', () => {
     ['an accepted recovery, although shorter', '3 from 1 bound', '1-9? w1', '1-3? w1 a2'],
     ['the later of two accepted recoveries', '4 from 1 bound', '1-6? w1 a2', '1-4? w1 a3'],
     ['a newer writer over an older accepted recovery', '2 from 1', '1-5? w1 a2', '1-2? w3'],
+    ['a writer that is newer than the accepted recovery on its node', '2 from 1 bound', '1-5? w3', '1-2? w4 a2'],
+    ['the longer, if one was written and one accepted in the same epoch', '5 from 1', '1-3? w1 a2', '1-5? w2'],
+    ['finalized before a newer writer', '3 from 1', '1-9? w5', '1-3 w1'],
+    ['any copy before a newer writer without one', '3 from 1', '- w5', '1-3? w1'],
+    ['finalized copies are equal, whatever their epochs', '3 from 0', '1-3 w1', '1-3 w2', '-'],
+    ['exactly what is committed', '3 from 0', '1-3? c3', '1-2? c3'],
   ];
   for (const [name, expected, ...replies] of table) {
     it(`${name}: ${replies.join(' | ')} -> ${expected}`, () => {
@@ -60,6 +47,8 @@ describe('the copy that becomes the segment', () => {
     ['as long, but never accepted', '1', '1-3? w2', '1-3? w1 a3'],
     ['accepted in the same epoch', '0 1', '1-3? w2 a3', '1-3? w2 a3'],
     ['as long, in progress beside a finalized one', '1', '1-3?', '1-3'],
+    ['as long, of the same writer, but accepted by one only', '1', '1-3? w1', '1-3? w1 a2'],
+    ['a node without the segment', '1', '-', '1-3?'],
   ])('who has the same copy keeps it: %s', (_name, expected, ...replies) => {
     const decision = decideRecovery(
       1n,
@@ -73,6 +62,10 @@ describe('the copy that becomes the segment', () => {
   });
 
   it('does not paper over finalized segments of different lengths', () => {
-    expect(decide('1-3', '1-4')).toContain('finalized segments of different lengths');
+    expect(decide('1-3', '1-4')).toBe('finalized segments of different lengths: 1-3 and 1-4');
+  });
+
+  it('rejects a copy of another segment', () => {
+    expect(decide('-', '2-3?')).toBe('requested segment 1, but received segment 2');
   });
 });
