@@ -65,7 +65,7 @@ export class JournalShell {
   #appended = { firstTxid: 0n, lastTxid: 0n };
   #closed: Promise<void> | undefined;
   /** Who waits until the journal has come to rest, and what is done then. */
-  readonly #rests: { end(): Promise<void>; resolve(): void; reject(error: unknown): void }[] = [];
+  readonly #rests: { isFinal: boolean; resolve(): void; reject(error: unknown): void }[] = [];
   #changes: Promise<unknown> = Promise.resolve();
 
   private constructor(options: JournalOptions, directory: JournalDirectory, journal: Journal) {
@@ -156,7 +156,7 @@ export class JournalShell {
 
   /** Waits for what is under way, then lets go of the directory. */
   close(): Promise<void> {
-    this.#closed ??= this.#rest(() => this.directory.close());
+    this.#closed ??= this.#rest({ isFinal: true });
     return this.#closed;
   }
 
@@ -167,10 +167,7 @@ export class JournalShell {
   change(work: () => Promise<void>): Promise<void> {
     const done = this.#changes.then(async () => {
       await this.call({ type: 'getJournalState' });
-      const rested = this.#rest(() => this.directory.rest());
-      this.#backlog ??= [];
-      await rested;
-      this.#backlog ??= [];
+      await this.#rest({ isFinal: false });
       try {
         await work();
       } finally {
@@ -181,9 +178,9 @@ export class JournalShell {
     return done;
   }
 
-  #rest(end: () => Promise<void>): Promise<void> {
+  #rest({ isFinal }: { isFinal: boolean }): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#rests.push({ end, resolve, reject });
+      this.#rests.push({ isFinal, resolve, reject });
       this.#feed({ type: 'close' });
     });
   }
@@ -193,8 +190,11 @@ export class JournalShell {
       this.#needsReload = false;
       this.#backlog = [input];
       void this.#reload(this.#journal);
-    } else if (this.#backlog === undefined) this.#driver.feed(input);
-    else this.#backlog.push(input);
+    } else if (this.#backlog === undefined) {
+      // Whatever follows a close waits until the directory is loaded again.
+      if (input.type === 'close') this.#backlog = [];
+      this.#driver.feed(input);
+    } else this.#backlog.push(input);
   }
 
   #drive(journal: Journal): Driver<JournalInput, JournalEffect> {
@@ -270,8 +270,8 @@ export class JournalShell {
   }
 
   #endRest(): Promise<void> {
-    const { end, resolve, reject } = this.#rests.shift()!;
-    return end().then(resolve, reject);
+    const { isFinal, resolve, reject } = this.#rests.shift()!;
+    return (isFinal ? this.directory.close() : this.directory.rest()).then(resolve, reject);
   }
 
   #takeCall(number: number): Responder | undefined {
@@ -393,13 +393,17 @@ export class JournalShell {
         // Loading can write: it takes the lock of a new directory and completes an interrupted upgrade.
         this.#refuseCalls(fatal.message);
         this.#needsReload = true;
-        while (this.#rests.length > 0) void this.#endRest();
+        // A change must not begin, because the next call would reload the directory in the middle of it.
+        for (const { isFinal, resolve, reject } of this.#rests.splice(0)) {
+          if (isFinal) this.directory.close().then(resolve, reject);
+          else reject(fatal);
+        }
       } else this.#host.exit(1, `${this.directory.root}: cannot be read after a failure: ${reasonOf(fatal)}`);
       return;
     }
     const waiting = this.#backlog!;
     this.#backlog = undefined;
-    for (const input of waiting) this.#driver.feed(input);
+    for (const input of waiting) this.#feed(input);
   }
 }
 

@@ -16,3 +16,9 @@ test('a node that listens everywhere knows itself by name, and takes nobody else
   expect(await own('0.0.0.0')).toEqual([true, false, true, false]);
   expect(await own('10.0.0.2')).toEqual([false, true, false, false]);
 });
+
+test('a node knows the name that it is bound to, and any name with its address among others', async () => {
+  expect(await isOwnAddress(host, 'unknown', 'unknown')).toBe(true);
+  const dualStack = { net: { resolve: async () => ['fd00::1', '127.0.0.1'] } };
+  for (const bound of ['127.0.0.1', '0.0.0.0']) expect(await isOwnAddress(dualStack, 'jn1', bound)).toBe(true);
+});

@@ -46,7 +46,7 @@ export class CommittedFile {
   async write(): Promise<void> {
     await this.#writing;
     const txid = this.#txid;
-    if (txid === 0n || this.#written === txid) return;
+    if (txid === (this.#written ?? 0n)) return;
     this.#writing = this.#host.disk
       .writeFile(this.#path, encodeTxidFile(txid))
       .then(

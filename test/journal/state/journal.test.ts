@@ -1,157 +1,21 @@
 /** The rules of one journal, without a disk: what is answered, and what must be on disk before the answer. */
 import { describe, expect, it } from 'vitest';
-import { Journal } from '../../../src/journal/state/journal.js';
-import type { JournalSnapshot } from '../../../src/journal/state/epochs.js';
-import type {
-  DiskView,
-  EditLogManifest,
-  JournalCall,
-  JournalEffect,
-  JournalReply,
-  PrepareRecoveryReply,
-  RequestInfo,
-  SegmentFile,
-  SegmentState,
-  StorageInfo,
-} from '../../../src/journal/state/types.js';
 import { finalizedName, inProgressName } from '../../../src/journal/names.js';
-
-const storage: StorageInfo = { namespaceId: 7, clusterId: 'CID-x', cTime: 0n, layoutVersion: -66 };
-const nothing: DiskView = {
-  segments: [],
-  aside: [],
-  decided: [],
-  empty: true,
-  paxos: undefined,
-  halfDone: undefined,
-};
-const bytes = Buffer.from('edits');
-
-let serial = 0n;
-const from = (epoch: bigint, committedTxid?: bigint): RequestInfo => ({
-  epoch,
-  ipcSerialNumber: serial++,
-  committedTxid,
-});
-
-/** What one call came to. `effects`: all but the question for a view and the answer. */
-interface Step<Reply = JournalReply> {
-  readonly effects: readonly JournalEffect[];
-  readonly answer: Extract<JournalEffect, { type: 'reply' | 'refuse' }>;
-  /** What is done when the answer is out. */
-  readonly after: readonly JournalEffect[];
-  /** Never set; for types only. */
-  readonly reply?: Reply;
-}
-
-/** The machine, one call at a time, with downloads that succeed. */
-class Asked {
-  readonly machine: Journal;
-  #call = 0;
-
-  constructor(extra: Partial<JournalSnapshot>) {
-    this.machine = new Journal('book', '/jn/book', {
-      storage,
-      lastPromisedEpoch: 0n,
-      lastWriterEpoch: 0n,
-      committedTxid: undefined,
-      highestWrittenTxid: 0n,
-      ...extra,
-    });
-  }
-
-  #ask<Reply>(call: JournalCall, view = nothing): Step<Reply> {
-    const number = ++this.#call;
-    const all = [...this.machine.step({ ...call, call: number })];
-    if (all[0]?.type === 'readView') all.splice(0, 1, ...this.machine.step({ type: 'viewed', view }));
-    if (all.at(-1)?.type === 'download') all.push(...this.machine.step({ type: 'downloaded' }));
-    const [answer, ...after] = all.splice(all.findIndex(({ type }) => type === 'reply' || type === 'refuse'));
-    if ((answer?.type !== 'reply' && answer?.type !== 'refuse') || answer.call !== number)
-      throw new Error(`no answer to ${number}, but ${answer?.type}`);
-    return { effects: all, answer, after };
-  }
-
-  format(info: StorageInfo, force: boolean, empty: boolean): Step {
-    return this.#ask({ type: 'format', storage: info, force }, { ...nothing, empty });
-  }
-  getJournalState(): Step {
-    return this.#ask({ type: 'getJournalState' });
-  }
-  newEpoch(theirs: StorageInfo, epoch: bigint, seen: DiskView): Step {
-    return this.#ask({ type: 'newEpoch', storage: theirs, epoch }, seen);
-  }
-  journal(info: RequestInfo, segmentTxid: bigint, firstTxid: bigint, count: number, edits: Buffer): Step {
-    return this.#ask({ type: 'journal', info, segmentTxid, firstTxid, count, bytes: edits });
-  }
-  heartbeat(info: RequestInfo): Step {
-    return this.#ask({ type: 'heartbeat', info });
-  }
-  startLogSegment(info: RequestInfo, txid: bigint, layoutVersion: number, seen: DiskView): Step {
-    return this.#ask({ type: 'startLogSegment', info, txid, layoutVersion }, seen);
-  }
-  finalizeLogSegment(info: RequestInfo, startTxid: bigint, endTxid: bigint, seen: DiskView): Step {
-    return this.#ask({ type: 'finalizeLogSegment', info, startTxid, endTxid }, seen);
-  }
-  purgeLogsOlderThan(info: RequestInfo, minTxidToKeep: bigint, seen: DiskView): Step {
-    return this.#ask({ type: 'purgeLogsOlderThan', info, minTxidToKeep }, seen);
-  }
-  discardSegments(startTxid: bigint, seen: DiskView): Step {
-    return this.#ask({ type: 'discardSegments', startTxid }, seen);
-  }
-  getEditLogManifest(sinceTxid: bigint, inProgressOk: boolean, seen: DiskView): Step<EditLogManifest> {
-    return this.#ask({ type: 'getEditLogManifest', sinceTxid, inProgressOk }, seen);
-  }
-  prepareRecovery(info: RequestInfo, segmentTxid: bigint, seen: DiskView): Step<PrepareRecoveryReply> {
-    return this.#ask({ type: 'prepareRecovery', info, segmentTxid }, seen);
-  }
-  acceptRecovery(
-    info: RequestInfo,
-    segment: SegmentState,
-    source: { url: string; fromSelf: boolean },
-    seen: DiskView,
-  ): Step {
-    return this.#ask({ type: 'acceptRecovery', info, segment, ...source }, seen);
-  }
-}
-
-const journal = (extra: Partial<JournalSnapshot> = {}): Asked => new Asked(extra);
-
-const finalized = (first: bigint, last: bigint): SegmentFile => ({
-  name: finalizedName(first, last),
-  firstTxid: first,
-  lastTxid: last,
-  inProgress: false,
-  corruptHeader: false,
-});
-const open = (first: bigint, last: bigint | undefined): SegmentFile => ({
-  name: inProgressName(first),
-  firstTxid: first,
-  lastTxid: last,
-  inProgress: true,
-  corruptHeader: false,
-});
-const view = (...segments: SegmentFile[]): DiskView => ({ ...nothing, segments });
-
-function ok<Reply>({ answer }: Step<Reply>): Reply {
-  if (answer.type === 'refuse') throw new Error(`refused: ${answer.refusal.className}: ${answer.refusal.message}`);
-  return answer.reply as Reply;
-}
-function refusal({ answer }: Step<unknown>): string {
-  if (answer.type === 'reply') throw new Error('was not refused');
-  const { className, message } = answer.refusal;
-  return `${className.split('.').at(-1)}: ${message.replace(/ ; journal id: book$/, '')}`;
-}
-const kinds = (step: Step<unknown>): string[] =>
-  step.effects.map((effect) => (effect.type === 'emit' ? effect.event.type : effect.type));
-
-/** A journal whose writer of epoch 1 has 1..3 in an open segment. */
-function writing(): Asked {
-  const j = journal();
-  ok(j.newEpoch(storage, 1n, nothing));
-  ok(j.startLogSegment(from(1n), 1n, -66, nothing));
-  ok(j.journal(from(1n), 1n, 1n, 3, bytes));
-  return j;
-}
+import {
+  bytes,
+  finalized,
+  from,
+  journal,
+  kinds,
+  nothing,
+  ok,
+  open,
+  refusal,
+  state,
+  storage,
+  view,
+  writing,
+} from './machine-fixture.js';
 
 describe('epochs', () => {
   it('promises a higher epoch, on disk before the answer, and refuses an equal or lower one', () => {
@@ -251,7 +115,7 @@ describe('segments', () => {
   });
 
   it('starts a segment over one that holds at most its first transaction, and over no other', () => {
-    const start = (segments: DiskView): Step => {
+    const start = (segments) => {
       const j = journal({ lastPromisedEpoch: 1n });
       return j.startLogSegment(from(1n), 4n, -66, segments);
     };
@@ -330,7 +194,7 @@ describe('segments', () => {
   it('purges what is older, marks stale open segments, and keeps the one being written', () => {
     const j = writing();
     const step = j.purgeLogsOlderThan(from(1n), 10n, {
-      ...view(finalized(1n, 3n), open(1n, 3n), open(12n, 13n)),
+      ...view(finalized(1n, 3n), open(1n, 3n), open(12n, 13n), finalized(14n, 15n)),
       aside: [{ name: 'edits_inprogress_2.empty', firstTxid: 2n }],
       decided: [1n, 12n],
     });
@@ -340,6 +204,67 @@ describe('segments', () => {
       { type: 'remove', name: 'edits_inprogress_2.empty' },
       { type: 'removePaxos', segmentTxid: 1n },
     ]);
+  });
+});
+
+describe('the open segment', () => {
+  it.each([
+    ['format', (j) => j.format(storage, true, false)],
+    ['newEpoch', (j) => j.newEpoch(storage, 2n, view(open(1n, 3n)))],
+    ['startLogSegment', (j) => j.startLogSegment(from(1n), 4n, -66, view(open(1n, 3n)))],
+    ['discardSegments', (j) => j.discardSegments(1n, view(open(1n, 3n)))],
+    ['acceptRecovery', (j) => j.acceptRecovery(from(2n), state(1n, 3n), { fromSelf: true }, view(open(1n, 3n)))],
+  ])('is closed by %s', (_, call) => {
+    expect(kinds(call(writing()))).toContain('closeSegment');
+  });
+
+  it('is closed before the directory is released', () => {
+    expect(writing().machine.step({ type: 'close' })).toEqual([{ type: 'closeSegment' }, { type: 'close' }]);
+  });
+
+  it('stays open when another segment is finalized', () => {
+    const j = journal();
+    ok(j.startLogSegment(from(1n), 4n, -66, nothing));
+    ok(j.finalizeLogSegment(from(1n), 1n, 3n, view(open(1n, 3n), open(4n, undefined))));
+    ok(j.journal(from(1n), 4n, 4n, 1, bytes));
+  });
+
+  it('is not needed for an empty batch, which only advances the committed txid', () => {
+    const j = journal({ lastPromisedEpoch: 1n, lastWriterEpoch: 1n });
+    const step = j.journal(from(1n, 3n), 1n, 4n, 0, bytes);
+    ok(step);
+    expect(step.effects).toEqual([{ type: 'noteCommittedTxid', txid: 3n }]);
+    expect(kinds(j.heartbeat(from(1n, 3n)))).toEqual([]);
+  });
+});
+
+describe('progress', () => {
+  it.each([
+    [undefined, false, 0n],
+    [4n, false, 0n],
+    [5n, true, 0n],
+    [9n, true, 4n],
+  ])('with txid %s committed, the batch 4-5 is lagging: %s, and the lag is then %s', (committed, lagging, lag) => {
+    const j = writing();
+    ok(j.heartbeat(from(1n, committed)));
+    expect(j.journal(from(1n), 1n, 4n, 2, bytes).effects.at(-1)).toMatchObject({ type: 'written', lagging });
+    expect(j.machine.currentLagTxns).toBe(lag);
+  });
+
+  it.each([
+    [2n, 6n],
+    [9n, 9n],
+  ])('finalizing or fetching the segment 4-6 takes the highest txid from %s to %s', (highestWrittenTxid, expected) => {
+    const [finalizing, fetching] = [1, 2].map(() => journal({ highestWrittenTxid, committedTxid: 6n }));
+    ok(finalizing.finalizeLogSegment(from(1n), 4n, 6n, view(open(4n, 6n))));
+    ok(fetching.takeSegment(state(4n, 6n, false), nothing));
+    expect([finalizing, fetching].map(({ machine }) => machine.highestWrittenTxid)).toEqual([expected, expected]);
+  });
+
+  it('does nothing with a fetched segment that is finalized here already', () => {
+    const step = journal({ committedTxid: 6n }).takeSegment(state(4n, 6n, false), view(finalized(4n, 6n)));
+    ok(step);
+    expect(step.effects).toEqual([]);
   });
 });
 
@@ -434,7 +359,7 @@ describe('recovery', () => {
 
   it('fetches even where the length is right, except from itself or over a finalized segment', () => {
     const segment = { startTxid: 1n, endTxid: 3n, isInProgress: true };
-    const accept = (file: SegmentFile, fromSelf: boolean): string[] =>
+    const accept = (file, fromSelf: boolean): string[] =>
       kinds(journal({ lastPromisedEpoch: 3n }).acceptRecovery(from(3n), segment, { ...url, fromSelf }, view(file)));
     expect(accept(open(1n, 3n), false)).toContain('download');
     expect(accept(open(1n, 3n), true)).not.toContain('download');
