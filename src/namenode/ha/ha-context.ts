@@ -64,10 +64,6 @@ export class HaContext implements Machine<HaInput, HaEffect> {
     this.#options = options;
   }
 
-  get state(): HaState {
-    return this.#state;
-  }
-
   step(input: HaInput): readonly HaEffect[] {
     switch (input.type) {
       case 'transition':

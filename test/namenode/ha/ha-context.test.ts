@@ -72,6 +72,33 @@ test('not without HA, and not in safe mode if so configured', () => {
   );
 });
 
+test.each([
+  ['INITIALIZING', []],
+  ['ACTIVE', [{ type: 'abandonActiveServices' }]],
+  ['STANDBY', [{ type: 'stopStandbyServices' }]],
+  ['OBSERVER', [{ type: 'stopStandbyServices' }]],
+  ['STOPPING', []],
+] as const)('a stop in state %s ends only the services of that state', (state, effects) => {
+  expect(inState(state, calm).step({ type: 'stop' })).toEqual([
+    { type: 'serve', state: 'STOPPING', hold: false },
+    ...effects,
+    { type: 'stopped' },
+  ]);
+});
+
+test.each(['STANDBY', 'ACTIVE'] as const)('in state %s, a stray reply does not open the edit log', (state) => {
+  const context = inState(state, calm);
+  expect(context.step({ type: 'writer', lastTxid: 7n })).toEqual([]);
+  expect(context.step({ type: 'caughtUp', txid: 7n })).toEqual([]);
+});
+
+test('a NameNode that has read past the recovered end continues after what it has read', () => {
+  const context = inState('STANDBY', calm);
+  context.step({ type: 'transition', request: 1, to: 'ACTIVE', inSafeMode: false });
+  context.step({ type: 'writer', lastTxid: 0n });
+  expect(context.step({ type: 'caughtUp', txid: 7n })[0]).toEqual({ type: 'openForWrite', txid: 8n });
+});
+
 describe('traces', () => {
   test.each(traceFiles(fileURLToPath(new URL('.', import.meta.url))))('%s', async (_name, path) => {
     const text = machineTrace(path, () => new HaContext(calm));
@@ -109,11 +136,22 @@ describe('what a state serves', () => {
   });
 });
 
+test.each([
+  ['REQUEST_BY_USER', true, false],
+  ['REQUEST_BY_ZKFC', false, false],
+  ['REQUEST_BY_ZKFC', true, true],
+] as const)('a refused %s is an AccessControlException', (source, isAutomatic, demotes) => {
+  expect(() => checkRequestSource(source, isAutomatic, 'x', demotes)).toThrow(
+    expect.objectContaining({ className: 'org.apache.hadoop.security.AccessControlException' }),
+  );
+});
+
 test('who may ask', () => {
   expect(() => checkRequestSource('REQUEST_BY_USER', true, 'x')).toThrow(
     'Manual HA control for this NameNode is disallowed, because automatic HA is enabled.',
   );
   expect(() => checkRequestSource('REQUEST_BY_USER_FORCED', true, 'x')).not.toThrow();
+  expect(() => checkRequestSource('REQUEST_BY_USER', false, 'x')).not.toThrow();
   expect(() => checkRequestSource('REQUEST_BY_ZKFC', true, 'x')).not.toThrow();
   expect(() => checkRequestSource('REQUEST_BY_ZKFC', false, '10.0.0.1')).toThrow(
     'Request from ZK failover controller at 10.0.0.1 denied since automatic HA is not enabled',
