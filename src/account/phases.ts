@@ -63,8 +63,10 @@ export function standbyRequested(account: Account, atMs: number): Account {
   return withRunning(next, (running) => ({ ...running, graceful: threatOf(account) === undefined }));
 }
 
+/** `target` is the NameNode's id in the configuration, which lacks the prefix of a role in a federated lab. */
 export function fencingStarted(account: Account, target: string): Account {
-  const isTargetDown = inForce(account).some(({ kind, role }) => kind === 'down' && role === target);
+  const id = membersOf(account, 'namenode').find(({ nameNodeId }) => nameNodeId === target)?.id ?? target;
+  const isTargetDown = inForce(account).some(({ kind, role }) => kind === 'down' && role === id);
   return withRunning(account, (running) => ({ ...running, graceful: false, isTargetDown }));
 }
 

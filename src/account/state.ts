@@ -6,7 +6,7 @@ import { isQuorum, type QuorumGroups } from '../base/quorum.js';
 import type { Span } from './ledger.js';
 import type { Cause, Period, Promoted, Takeover } from './takeover.js';
 
-export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports' | 'sid'> {
+export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports' | 'sid' | 'nameNodeId'> {
   /** A NameNode's ZKFC. */
   readonly zkfc?: string | undefined;
 }

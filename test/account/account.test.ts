@@ -1,50 +1,42 @@
 /** The account on sequences that the simulator rarely or never produces. test/oracle compares it with the truth. */
 import { expect, test } from 'vitest';
-import { foldEntry, foldObservation, foldWrite, newAccount } from '../../src/account/account.js';
+import { foldWrite } from '../../src/account/account.js';
 import { progressOf, waitOf } from '../../src/account/progress.js';
 import { stepOf } from '../../src/account/steps.js';
 import { failoverOf, timesOf } from '../../src/account/takeover.js';
 import { waitTexts } from '../../src/report/phase-bars.js';
-
-const KINDS = { zk: 'zookeeper', jn: 'journalnode', nn: 'namenode', zkfc: 'zkfc' };
-const hosts = [1, 2, 3].map((n) => ({
-  name: `m${n}`,
-  roles: Object.entries(KINDS)
-    .slice(0, n === 3 ? 2 : 4)
-    .map(([prefix, kind]) => ({ id: prefix + n, kind, host: `m${n}`, ports: [], sid: n })),
-}));
-const START = foldObservation(newAccount({ nameservice: 'ns', automaticFailover: true, hosts }), {
-  active: 'nn1',
-  lockHolder: { id: 'nn1', session: '0x7' },
-});
-
-const event = (wallMs, role, type, fields) => ({ kind: 'event', wallMs, role, event: { type, ...fields } });
-const killed = (wallMs, target, cause) => event(wallMs, 'lab', 'RoleKilled', { target, cause });
-const cut = (wallMs, to, phase = 'begun') => ({
-  kind: 'fault',
-  wallMs,
-  phase,
-  fault: { id: 'f1', fault: { type: 'cut', from: ['m1'], to } },
-});
-const after = (...entries) => entries.reduce(foldEntry, START);
-const connect = {
-  timer: 'graceful-fence',
-  target: 'nn1',
-  key: 'ipc.client.connect.timeout',
-  timeoutMs: 20_000,
-  elapsedMs: 0,
-};
-const gone = event(10, 'lab', 'RoleGone', { target: 'nn1' });
+import {
+  aborted,
+  after,
+  CONNECT,
+  cut,
+  during,
+  event,
+  frozen,
+  gone,
+  injected,
+  killed,
+  MANUAL,
+  POWER,
+  probe,
+  restarted,
+  stopped,
+  timedOut,
+  unanswered,
+  unprobed,
+  waitEnded,
+  waiting,
+} from './sequences.js';
 
 const PARTITION = [
-  cut(0, ['m2', 'm3']),
+  injected(0, cut('m1', 'm2 m3')),
   event(10_000, 'zk3', 'SessionExpired', { session: 7n, timeoutMs: 10_000 }),
   event(10_000, 'zk3', 'EphemeralsDeleted', { session: 7n }),
   event(10_010, 'zkfc2', 'LockCreated', { session: 8n }),
-  event(10_010, 'zkfc2', 'TimerStarted', { ...connect, attempt: 1, attempts: 2 }),
+  waiting(10_010, 'zkfc2', { ...CONNECT, attempt: 1, attempts: 2 }),
   event(20_000, 'nn1', 'RoleStopped', { code: 1 }),
   event(20_010, 'zkfc1', 'ElectionLeft'),
-  event(30_010, 'zkfc2', 'TimerEnded', { ...connect, expired: true }),
+  waitEnded(30_010, 'zkfc2', CONNECT, true),
   event(60_010, 'zkfc2', 'ActivationRequested'),
   event(60_030, 'nn2', 'SegmentsRecovered'),
   event(60_060, 'nn2', 'BecameActive'),
@@ -74,22 +66,22 @@ test('a running failover has its phase and its wait, and an uncommitted expiry e
 });
 
 test('no failover is under way after a healed cut or without a ZooKeeper quorum', () => {
-  expect(progressOf(after(cut(0, ['*']), cut(500, ['*'], 'ended')))).toBeUndefined();
+  expect(progressOf(after(during(0, 500, cut('m1'))))).toBeUndefined();
   const noQuorum = [killed(0, 'zk1'), killed(0, 'zk2')];
   expect(progressOf(after(...noQuorum))).toBeUndefined();
   expect(progressOf(after(...noQuorum, killed(9, 'nn1'))).isUnderWay).toBe(false);
 });
 
 test.each([
-  ['nn1 killed', [gone, killed(30, 'nn1')]],
+  ['nn1 killed', [gone(10, 'nn1'), killed(30, 'nn1')]],
   ['nn1 killed', [event(0, 'zkfc1', 'HealthChanged', { to: 'SERVICE_NOT_RESPONDING' }), killed(5, 'nn1')]],
-  ['m1 lost power', [cut(0, ['*']), killed(100, 'nn1', 'power')]],
-  ['m1 lost power', [cut(0, ['*']), gone, killed(100, 'nn1', 'power')]],
+  ['m1 lost power', [injected(0, cut('m1')), killed(100, 'nn1', POWER)]],
+  ['m1 lost power', [injected(0, cut('m1')), gone(10, 'nn1'), killed(100, 'nn1', POWER)]],
   [
     'jn2 killed and jn3 killed',
     [killed(0, 'jn2'), killed(0, 'jn3'), killed(1, 'zk3'), event(9, 'nn1', 'RoleStopped', { code: 1 })],
   ],
-  ['nn1 left the active state', [event(0, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), cut(60, ['*'])]],
+  ['nn1 left the active state', [event(0, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), injected(60, cut('m1'))]],
   ['graceful failover', [killed(0, 'zk3'), event(9, 'zkfc1', 'StandbyRequested')]],
   ['graceful failover', [event(9, 'nn1', 'HaStateChanged', { to: 'STANDBY' }), event(8, 'zkfc1', 'StandbyRequested')]],
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
@@ -98,24 +90,16 @@ test.each([
   expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
 });
 
-const stopped = (wallMs, role, code = 0) => event(wallMs, role, 'RoleStopped', { code });
-const paused = (fromMs, toMs, target) => [
-  event(fromMs, 'lab', 'RolePaused', { target }),
-  event(toMs, 'lab', 'RoleResumed', { target }),
-];
-const restarted = (wallMs, role) => [stopped(wallMs, role), event(wallMs + 500, role, 'RoleStarted')];
-const unanswered = event(9000, 'zkfc1', 'HealthChanged', { to: 'SERVICE_NOT_RESPONDING' });
-
 test.each([
-  ['nn1 stopped', 9000, paused(0, 1000, 'nn1'), [unanswered, stopped(9000, 'nn1')]],
-  ['nn1 stopped', 9000, paused(0, 8900, 'nn1'), [unanswered, stopped(9000, 'nn1')]],
-  ['nn1 killed', 9000, [cut(0, ['*']), cut(500, ['*'], 'ended')], [unanswered, killed(9000, 'nn1')]],
+  ['nn1 stopped', 9000, frozen(0, 1000, 'nn1'), [unanswered(9000), stopped(9000, 'nn1')]],
+  ['nn1 stopped', 9000, frozen(0, 8900, 'nn1'), [unanswered(9000), stopped(9000, 'nn1')]],
+  ['nn1 killed', 9000, during(0, 500, cut('m1')), [unanswered(9000), killed(9000, 'nn1')]],
   ['zkfc1 stopped and nn1 stopped', 9000, [], [stopped(9000, 'zkfc1'), stopped(9000, 'nn1')]],
-  ['jn2 killed and jn3 killed', 5, [killed(0, 'jn2'), killed(5, 'jn3')], [unanswered, stopped(9000, 'nn1', 1)]],
+  ['jn2 killed and jn3 killed', 5, [killed(0, 'jn2'), killed(5, 'jn3')], [unanswered(9000), aborted(9000, 'nn1')]],
   [
     'the ZooKeeper session of zkfc1 was closed',
     9000,
-    paused(0, 1000, 'zkfc1'),
+    frozen(0, 1000, 'zkfc1'),
     [event(9000, 'zkfc1', 'LockLost', { session: 7n }), event(9000, 'zk1', 'SessionClosed', { session: 7n })],
   ],
 ])('whichever process reports first, the cause is "%s" at %i (%#)', (text, beganMs, earlier, pair) => {
@@ -124,18 +108,18 @@ test.each([
 });
 
 test.each([
-  ['nn1 failed its health check', [...paused(0, 1000, 'nn1'), unanswered]],
-  ['nn1 paused', [...paused(0, 8990, 'nn1'), unanswered]],
-  ['zkfc1 lost the lock', [...paused(0, 1000, 'zkfc1'), event(9000, 'zkfc1', 'LockLost')]],
-  ['jn1 stopped and jn2 stopped', [...restarted(0, 'jn1'), stopped(60_000, 'jn2'), stopped(70_000, 'nn1', 1)]],
+  ['nn1 failed its health check', [frozen(0, 1000, 'nn1'), unanswered(9000)]],
+  ['nn1 paused', [frozen(0, 8990, 'nn1'), unanswered(9000)]],
+  ['zkfc1 lost the lock', [frozen(0, 1000, 'zkfc1'), event(9000, 'zkfc1', 'LockLost')]],
+  ['jn1 stopped and jn2 stopped', [restarted(0, 'jn1'), stopped(60_000, 'jn2'), aborted(70_000, 'nn1')]],
   [
     'jn2 stopped and jn3 stopped',
     [
-      ...restarted(0, 'jn1'),
+      restarted(0, 'jn1'),
       event(900, 'jn1', 'SegmentStarted'),
-      ...restarted(5000, 'jn2'),
+      restarted(5000, 'jn2'),
       stopped(8000, 'jn3'),
-      stopped(9000, 'nn1', 1),
+      aborted(9000, 'nn1'),
     ],
   ],
 ])('a disturbance that has ended is a cause only until the cluster has recovered: %s', (text, entries) => {
@@ -159,7 +143,7 @@ test('expire is timed although no probe could read the lock', () => {
     event(5, 'zkfc1', 'LockLost', { session: 7n }),
     event(9, 'zk1', 'SessionClosed', { session: 7n }),
   ];
-  expect(timesOf(entries.reduce(foldEntry, { ...START, lock: undefined }).running).phases).toEqual({
+  expect(timesOf(after(unprobed(), probe('nn1'), entries).running).phases).toEqual({
     detect: 5,
     expire: 4,
   });
@@ -169,7 +153,7 @@ test('with manual failover, the wait for the operator is named', () => {
   const steps = ['PromotionStarted', 'SegmentsRecovered', 'BecameActive'].map((type, index) =>
     event(3000 + index, 'nn2', type),
   );
-  const { last } = [killed(0, 'nn1'), ...steps].reduce(foldEntry, { ...START, isAutomatic: false, lock: undefined });
+  const { last } = after(MANUAL, killed(0, 'nn1'), steps);
   expect(
     waitTexts(
       failoverOf(last, 0, () => ''),
@@ -179,10 +163,7 @@ test('with manual failover, the wait for the operator is named', () => {
 });
 
 test('a retry loop does not grow the account', () => {
-  const round = (_, index) => [
-    event(1e9 + index * 21_000, 'zkfc2', 'TimerStarted', connect),
-    event(1e9 + index * 21_000 + 20_000, 'zkfc2', 'TimerEnded', { ...connect, expired: true }),
-  ];
+  const round = (_, index) => timedOut(1e9 + index * 21_000, 'zkfc2', CONNECT);
   const [few, many] = [100, 400].map((length) =>
     after(...PARTITION.slice(0, 4), ...Array.from({ length }, round).flat()),
   );
@@ -232,7 +213,6 @@ test.each([
 });
 
 test('with manual failover, the running phase is never one of a ZKFC', () => {
-  const manual = foldObservation(newAccount({ nameservice: 'ns', automaticFailover: false, hosts }), { active: 'nn1' });
-  const account = [killed(0, 'nn1'), event(9, 'nn2', 'PromotionStarted')].reduce(foldEntry, manual);
+  const account = after(MANUAL, killed(0, 'nn1'), event(9, 'nn2', 'PromotionStarted'));
   expect(progressOf(account)).toMatchObject({ phase: 'recover', isUnderWay: true });
 });
