@@ -41,10 +41,12 @@ export class Baseline {
     await undo('resume', paused, () => arena.resume(roles(paused)));
     const down = this.down();
     await undo('start', down, () => arena.start(roles(down)));
-    await restart(arena, this.#answering, hasNoSecondActive);
+    await restart(arena, this.#answering, rivalActives);
   }
 }
 
 /** An old active that returns from a pause or a partition answers at first, and then aborts. */
-const hasNoSecondActive = (roles: readonly RoleState[]): boolean =>
-  roles.filter(({ haState }) => haState === 'ACTIVE' || haState === 'STOPPING').length < 2;
+function rivalActives(roles: readonly RoleState[]): readonly RoleState[] {
+  const actives = roles.filter(({ haState }) => haState === 'ACTIVE' || haState === 'STOPPING');
+  return actives.length < 2 ? [] : actives;
+}

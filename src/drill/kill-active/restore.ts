@@ -26,17 +26,20 @@ const MAX_STARTS = 3;
 const hasJoined = ({ answers, mode, haState }: RoleState): boolean =>
   answers && mode !== 'looking' && haState !== 'INITIALIZING';
 
-/** Starts those of the roles that are down, and waits until all have joined. Rejects LabError. */
+/**
+ * Starts those of the roles that are down, and waits until all have joined and `unstableOf` selects none of them.
+ * Rejects LabError.
+ */
 export async function restart(
   arena: Arena,
   ids: readonly string[],
-  isStable: (roles: readonly RoleState[]) => boolean = () => true,
+  unstableOf: (roles: readonly RoleState[]) => readonly RoleState[] = () => [],
 ): Promise<void> {
   let starts = 0;
   await pollRoles(arena, ids, 'the cluster', RESTORE_LIMIT_MS, async (roles) => {
     const down = roles.filter(isDown).map(({ id }) => id);
     if (down.length > 0 && starts++ < MAX_STARTS) await arena.start(await arena.resolve(down));
-    return roles.every(hasJoined) && isStable(roles);
+    return roles.filter((role) => !hasJoined(role) || unstableOf(roles).includes(role));
   });
 }
 
@@ -48,7 +51,7 @@ export async function rejoinQuorum(arena: Arena, ids: readonly string[], user: s
   if (nodes.length === 0) return;
   const { newSegmentTxId } = await callActive(arena, user, 'rollEdits', {});
   await pollRoles(arena, nodes, 'the quorum', CALL_LIMIT_MS, async (roles) =>
-    roles.every(({ txid }) => txid !== undefined && BigInt(txid) >= newSegmentTxId),
+    roles.filter(({ txid }) => txid === undefined || BigInt(txid) < newSegmentTxId),
   );
 }
 
@@ -57,12 +60,15 @@ async function pollRoles(
   ids: readonly string[],
   group: string,
   limitMs: number,
-  isDone: (roles: readonly RoleState[]) => Promise<boolean>,
+  awaitedOf: (roles: readonly RoleState[]) => Promise<readonly RoleState[]>,
 ): Promise<void> {
   const untilMs = arena.clock.nowMs() + limitMs;
-  while (!(await isDone(rolesOf(await arena.observe()).filter(({ id }) => ids.includes(id))))) {
+  for (;;) {
+    const awaited = await awaitedOf(rolesOf(await arena.observe()).filter(({ id }) => ids.includes(id)));
+    if (awaited.length === 0) return;
+    const names = awaited.map(({ id }) => id).join(', ');
     if (arena.clock.nowMs() > untilMs)
-      throw new LabError('NOT_READY', `${ids.join(', ')} did not rejoin ${group} within ${durationText(limitMs)}`);
+      throw new LabError('NOT_READY', `${names} did not rejoin ${group} within ${durationText(limitMs)}`);
     await pause(arena, POLL_MS);
   }
 }
