@@ -35,6 +35,7 @@ async function useLab(lab) {
     if (event.type === 'BecameActive') break;
   }
   found.failover = await lab.failover(wait);
+  found.killActive = await lab.killActive({ with: 'halab kill $HALAB_ACTIVE', on: 'client', rounds: 1, ...wait });
 
   // The faults affect only DataNodes, so that no result depends on a failover.
   const options = { for: '10m' };

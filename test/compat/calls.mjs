@@ -13,6 +13,15 @@ const FAILED_START = [
   'java.net.BindException: Address already in use',
 ].join('\\n');
 
+const FORCED_PROMOTION = [
+  'WARN org.apache.hadoop.hdfs.server.namenode.NameNode: Allowing manual HA control from 192.0.2.9 even though' +
+    ' automatic HA is enabled, because the user specified the force flag',
+  'INFO org.apache.hadoop.hdfs.server.namenode.FSNamesystem: Stopping services started for standby state',
+  'INFO org.apache.hadoop.hdfs.server.namenode.FSNamesystem: Starting services required for active state',
+  'INFO org.apache.hadoop.hdfs.qjournal.client.QuorumJournalManager: Successfully started new epoch 5',
+  'INFO org.apache.hadoop.hdfs.server.namenode.FSEditLog: Starting log segment at 100',
+].map((record) => `2027-01-05 10:00:03,000 ${record}`);
+
 const WITHOUT_LAB = [
   'halab --version',
   'halab no-such-command # fails',
@@ -77,7 +86,11 @@ const WITHOUT_LAB = [
   'halab runbook hand-over --cluster configs/book --script hand-over.sh && bash hand-over.sh --help',
   'bash hand-over.sh --no-such-option # fails',
   'halab runbook hand-over --cluster configs/book --ansible play && test -f play/playbook.yml -a -f play/inventory.yml',
+  `halab explain <(echo '${FORCED_PROMOTION.join("'; echo '")}') --json`,
 ];
+
+const STAMP = 'date +%s%3N >> stamps';
+const KILL_SCRIPT = 'node_modules/halab/lab/examples/kill-namenode.sh';
 
 const WITH_LAB = [
   'halab up configs/fast --dir lab --timeout 240 --json',
@@ -95,6 +108,13 @@ const WITH_LAB = [
   'halab conf conf --dir lab --json',
   'halab status --cluster conf --single-poll --timeout 60000 --json',
   'halab runbook rebuild-standby --cluster conf --json',
+  'halab check --cluster conf --strict --dry-run --json',
+  `${ON_M1} sh -c 'halab status --cluster "http://$HALAB_ADDRESS:50070" --single-poll --timeout 60000 --json'`,
+  'halab shell m1 --dir lab --paths',
+  `${ON_M1} docker exec m2 hostname`,
+  `halab shell m2 --dir lab -c 'echo "export MINE=1" >> "$HADOOP_CONF_DIR/hadoop-env.sh"'`,
+  'halab status --json --dir lab --timeout 60000',
+  'halab up --reset --dir lab --timeout 240 --json',
   'halab stale-keytab nn1 --dir lab # fails',
   'halab net readdress m3 --old refusing --dir lab # fails',
   'halab dash --dir lab --once',
@@ -113,6 +133,7 @@ const WITH_LAB = [
   'halab show latest --dir lab --json',
   'halab runs --dir lab --json',
   'halab kill-active --rounds 2 --dir lab',
+  `halab kill-active --with '${STAMP}; ${KILL_SCRIPT}; ${STAMP}' --on standby --dir lab --json`,
   'halab pause zk-follower --dir lab --json',
   'halab resume all --dir lab --json',
   'halab kill jn3 --dir lab --json',
@@ -134,7 +155,6 @@ const WITH_LAB = [
   'halab down --all --json',
 ];
 
-const STAMP = 'date +%s%3N >> stamps';
 const WORKLOAD = `sh -c '${STAMP}; hdfs dfs -mkdir -p /$HALAB_RUN && ${STAMP}'`;
 
 const WITH_PRIVATE_LABS = [

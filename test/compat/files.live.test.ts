@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { readDrill } from '../../src/drill/file/read.js';
 import { halab } from '../tools/said.js';
-import { filesOf, missingFrom, root, sampledReleases } from './releases.js';
+import { filesOf, missingFrom, releases, root, sampledReleases } from './releases.js';
 import { runLine } from './surface.mjs';
 
 async function jsonOf(...words) {
@@ -37,6 +37,9 @@ describe.each(sampledReleases)('files of release $name', (release) => {
     expect(createHash('sha256').update(out).digest('hex')).toBe(entriesDigest);
     const page = await halab('show', id, '--dir', lab, '--html', '-');
     expect(page).toMatchObject({ code: 0, out: expect.stringContaining(id), err: '' });
+    const text = await halab('show', id, '--dir', lab);
+    expect(text).toMatchObject({ out: expect.stringContaining(id), err: '' });
+    expect(text.out).not.toMatch(/undefined|NaN/);
   });
 
   test.each(Object.entries(expected.plans ?? {}))(
@@ -123,6 +126,25 @@ describe.each(sampledReleases.filter(({ commands }) => commands.includes('learn'
       const listed = JSON.parse(await must('XDG_STATE_HOME=$PWD/learner halab learn --json'));
       expect(listed).toEqual(expect.arrayContaining(expected.progress.map((each) => expect.objectContaining(each))));
     });
+  },
+);
+
+test.each(releases.filter(({ commands }) => commands.includes('kill-active --with <>')))(
+  'a host keeps its own files of release $name, and its other files follow the originals',
+  async (release) => {
+    const { dir, expected } = filesOf(release);
+    const out = async (line) => (await runLine(root, dir, line)).out;
+    const on = (host, line) => out(`halab shell ${host} --dir lab -c '${line}'`);
+    const { differingHosts } = JSON.parse(await out('halab status --dir lab --json'));
+    expect(expected.differingHosts).toEqual([{ host: 'm2', keys: ['fs.trash.interval'], files: ['hadoop-env.sh'] }]);
+    expect(differingHosts).toMatchObject(expected.differingHosts);
+
+    const edited = ['core-site.xml', 'hdfs-site.xml'];
+    for (const name of edited) appendFileSync(join(dir, 'configs/book', name), '<!-- edited -->\n');
+    const following = 'cd "$HADOOP_CONF_DIR" && grep -l "!-- edited" *.xml';
+    expect(await on('m1', following)).toBe('core-site.xml\nhdfs-site.xml\n');
+    expect(await on('m2', following)).toBe('hdfs-site.xml\n');
+    expect(await on('m2', 'cat "$HADOOP_CONF_DIR/hadoop-env.sh"')).toBe('export MINE=1\n');
   },
 );
 

@@ -17,6 +17,7 @@ import { APACHE_LABS } from './apache-labs.mjs';
 import { pack } from './archive.mjs';
 import { CALLS } from './calls.mjs';
 import { linksOf } from './links.mjs';
+import { recordRunbookRun } from './runbook-run.mjs';
 import { commandsOf, idsOf, keywordsOf, programsOf, runLine, runLines, typeNamesOf } from './surface.mjs';
 
 const [checkout, name] = process.argv.slice(2);
@@ -123,6 +124,18 @@ async function recordScriptChoice(cwd, must, expected) {
   expected.scripts = { line, record: 'scripted/scripts.json', marker: 'script-ran' };
 }
 
+/** m2 has a changed and an added file, and its ZKFC has read them. Its other files follow the originals. */
+async function recordOwnFiles(must, expected) {
+  const onM2 = (line) => `halab shell m2 --dir lab -c '${line}'`;
+  const property = '<property><name>fs.trash.interval</name><value>77</value></property>';
+  await must(onM2(`cd "$HADOOP_CONF_DIR" && sed -i "s|</configuration>|${property}&|" core-site.xml`));
+  await must(onM2('echo "export MINE=1" > "$HADOOP_CONF_DIR/hadoop-env.sh"'));
+  await must('halab restart zkfc2 --dir lab');
+  expected.reads[onM2('hdfs getconf -confKey fs.trash.interval')] = '77';
+  const { differingHosts } = JSON.parse(await must('halab status --dir lab --timeout 60000 --json'));
+  expected.differingHosts = differingHosts.map(({ host, keys, files }) => ({ host, keys, files }));
+}
+
 /** The bundled lesson files, and the progress of a learner who finished one lesson and began another. */
 async function recordLessons(cwd, must, expected) {
   fs.cpSync(join(root, 'lab/lessons'), join(cwd, 'lessons'), { recursive: true });
@@ -218,6 +231,10 @@ async function recordFiles(cwd, run, commands) {
     expected.reads[onM1(line)] = text;
   }
   await must('halab kill-active --dir lab');
+  if (commands.includes('kill-active --with <>')) {
+    await must("halab kill-active --with 'halab net delay dn1 dn2 1ms; halab kill $HALAB_ACTIVE' --dir lab");
+    await recordOwnFiles(must, expected);
+  }
   if (commands.includes('hold')) {
     for (const fault of FAULTS) await must(`halab ${fault} --dir lab`);
     expected.faults = JSON.parse(await must('halab status --dir lab --json')).faults;
@@ -259,6 +276,7 @@ async function recordFiles(cwd, run, commands) {
   if (commands.includes('shell --scripts <>')) await recordScriptChoice(cwd, must, expected);
   if (commands.includes('up --hadoop <>')) await recordPlans(cwd, run, expected);
   if (commands.includes('learn')) await recordLessons(cwd, must, expected);
+  expected.runbookRun = recordRunbookRun(root, cwd);
   if (fs.existsSync(types)) fs.cpSync(types, join(cwd, 'types'), { recursive: true });
   if (commands.includes('sim --shard <>')) {
     expected.shards = ['shard-0.ndjson', 'shard-1.ndjson'];

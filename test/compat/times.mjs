@@ -15,6 +15,9 @@ const TOTAL = 'milliseconds from the fault to the first write that the new activ
 /** Times are rounded to milliseconds, and so is the evidence. */
 const ROUNDING_MS = 2;
 
+/** A kill counts as a command's if halab notices it this soon after the command's end. */
+const NOTICE_MS = 1000;
+
 const time = (field, meaning, value, least, most = least) => ({ field, meaning, value, least, most });
 const linesOf = (text) => text.trim().split('\n');
 const median = (values) => values.toSorted((a, b) => a - b).slice((values.length - 1) >> 1, (values.length >> 1) + 1);
@@ -147,6 +150,19 @@ async function killActiveTimes({ json, ...call }) {
   ];
 }
 
+/** The command logs when it starts and ends, and kills the active NameNode in between. */
+async function scriptTimes({ json: { rounds }, cwd, run, startMs, endMs }) {
+  const [{ durationMs, effects }] = rounds.map(({ command }) => command);
+  const [beganMs, endedMs] = linesOf(readFileSync(join(cwd, 'stamps'), 'utf8')).map(Number);
+  const { startedAtMs } = JSON.parse((await run('halab show latest --dir lab --json')).out);
+  const killedMs = startedAtMs + effects.find(({ effect }) => effect === 'killed').atMs;
+  const command = '.rounds[].command';
+  return [
+    time(`${command}.durationMs`, 'milliseconds that the command ran', durationMs, endedMs - beganMs, endMs - startMs),
+    time(`${command}.effects[].atMs`, `${IN_RUN} the effect`, killedMs, beganMs, endedMs + NOTICE_MS),
+  ];
+}
+
 function statusTimes({ json, cwd, firstMs, startMs, endMs }) {
   const [{ id, uptimeMs }] = json.hosts[0].roles;
   const [firstEvent] = linesOf(readFileSync(join(cwd, `lab/events/${id}.ndjson`), 'utf8'));
@@ -261,6 +277,13 @@ function problemTimes({ json: { problems } }) {
   ];
 }
 
+/** calls.mjs writes this log too. */
+function interventionTimes({ json: { incidents } }) {
+  const [{ atMs }] = incidents[0].interventions[0].evidence;
+  const meaning = `the cited line, with the log's time read as UTC, in ${EPOCH}`;
+  return [time('.incidents[].interventions[].evidence[].atMs', meaning, atMs, Date.parse('2027-01-05T10:00:03Z'))];
+}
+
 /** A standby is up to 120,000 edits behind, and replays one in 1 to 100 µs. Another unit would be out of range. */
 function growthTimes({ json: { scale } }) {
   const { leastMs, typicalMs, mostMs } = scale.growth.find(({ step }) => step === 'edit-replay');
@@ -315,8 +338,10 @@ const CHECKS = {
   'halab predict configs/book --hadoop': growthTimes,
   'halab explain logs': explainedTimes,
   'halab explain <(printf': problemTimes,
+  'halab explain <(echo': interventionTimes,
   'halab run --drill': clientTimes,
   'halab status --dir lab': statusTimes,
+  'halab kill-active --with': scriptTimes,
   'halab kill-active': killActiveTimes,
   'halab show latest --dir lab': shownOutage,
   'halab runs --dir lab': listedOutage,
