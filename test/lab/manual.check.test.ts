@@ -134,6 +134,10 @@ describe('word limits', () => {
   test.each([...GUIDE, 'src/ARCHITECTURE.md'])('%s can be read in one sitting', (page) => {
     expect(wordsIn(readPage(page))).toBeLessThanOrEqual(page.endsWith('/measured.md') ? 3300 : 2000);
   });
+
+  test('the whole guide has at most 32,000 words', () => {
+    expect(wordsIn(GUIDE.map(readPage).join('\n'))).toBeLessThanOrEqual(32_000);
+  });
 });
 
 describe('references', () => {

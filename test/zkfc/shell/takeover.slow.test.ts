@@ -1,4 +1,4 @@
-/** The calls with which a ZKFC fences the old active and changes its NameNode's state, and the waits that it reports. */
+/** How a ZKFC fences the old active and changes its NameNode's state, and which waits it reports. */
 import { describe, expect, test } from 'vitest';
 import { encodeActiveNodeInfo } from '../../../src/zkfc/breadcrumb.js';
 import { BREADCRUMB, LOCK, LoneZkfc, NO_REPLY, REFUSAL } from './lone-zkfc.js';
