@@ -1,6 +1,7 @@
 /** A live lab reports an end after its first effects, and several processes report within the same millisecond. */
 import { expect, test } from 'vitest';
 import { inForce } from '../../src/account/reach.js';
+import { partsOf } from '../../src/account/state.js';
 import { timesOf } from '../../src/account/takeover.js';
 import {
   aborted,
@@ -140,10 +141,14 @@ test.each([
   expect(inForce(after(entries)).map((each) => each.injected)).toEqual(expected);
 });
 
-test('the parts of a cause are listed only if there are several', () => {
-  expect(after(killed(0, 'zkfc1'), killed(0, 'nn1')).running.cause.parts).toEqual(['zkfc1 killed', 'nn1 killed']);
-  expect(after(hostKill('zkfc1'), hostKill('nn1')).running.cause.parts).toBeUndefined();
-  expect(after(killed(0, 'jn1'), killed(0, 'jn2'), aborted(9, 'nn1')).running.cause.parts).toHaveLength(2);
+test('a cause names each of its disturbances, and repeats no text', () => {
+  const named = (account) => [
+    account.running.cause.text,
+    partsOf(account, account.running.cause).map(({ role }) => role),
+  ];
+  expect(named(after(killed(0, 'zkfc1'), killed(0, 'nn1')))).toEqual(['zkfc1 killed and nn1 killed', ['zkfc1', 'nn1']]);
+  expect(named(after(hostKill('zkfc1'), hostKill('nn1')))).toEqual(['m1 killed', ['zkfc1', 'nn1']]);
+  expect(named(after(killed(0, 'jn1'), killed(0, 'jn2'), aborted(9, 'nn1')))[1]).toEqual(['jn1', 'jn2']);
 });
 
 test('many faults that have ended neither grow the account nor displace one in force', () => {
