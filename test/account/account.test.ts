@@ -7,7 +7,7 @@ import { failoverOf, timesOf } from '../../src/account/takeover.js';
 import { waitTexts } from '../../src/report/phase-bars.js';
 import {
   aborted,
-  after,
+  accountAfter,
   CONNECT,
   cut,
   during,
@@ -43,7 +43,7 @@ const PARTITION = [
 ];
 
 test('a partition: the old ZKFC leaves late, and 30 s without an event are not blamed on sshfence', () => {
-  const failover = failoverOf(after(...PARTITION).last, 0, () => 'default');
+  const failover = failoverOf(accountAfter(...PARTITION).last, 0, () => 'default');
   expect(failover.times).toEqual({
     totalMs: 60_060,
     phases: { expire: 10_000, elect: 10, fence: 50_000, recover: 20, catchUp: 30 },
@@ -53,12 +53,12 @@ test('a partition: the old ZKFC leaves late, and 30 s without an event are not b
 });
 
 test('only a write by the new active ends serve', () => {
-  const account = foldWrite(foldWrite(after(...PARTITION), 'nn1', 60_070), 'nn2', 60_100);
+  const account = foldWrite(foldWrite(accountAfter(...PARTITION), 'nn1', 60_070), 'nn2', 60_100);
   expect(timesOf(account.last)).toMatchObject({ totalMs: 60_100, phases: { serve: 40 } });
 });
 
 test('a running failover has its phase and its wait, and an uncommitted expiry ends nothing', () => {
-  const [expiring, fencing] = [2, 7].map((count) => after(...PARTITION.slice(0, count)));
+  const [expiring, fencing] = [2, 7].map((count) => accountAfter(...PARTITION.slice(0, count)));
   expect(progressOf(expiring)).toMatchObject({ phase: 'expire', isUnderWay: true });
   expect(waitOf(expiring, () => 4000).timer).toMatchObject({ startedMs: 0, timeoutMs: 4000 });
   expect(progressOf(fencing)).toMatchObject({ phase: 'fence', phaseBeganMs: 10_010 });
@@ -66,10 +66,10 @@ test('a running failover has its phase and its wait, and an uncommitted expiry e
 });
 
 test('no failover is under way after a healed cut or without a ZooKeeper quorum', () => {
-  expect(progressOf(after(during(0, 500, cut('m1'))))).toBeUndefined();
+  expect(progressOf(accountAfter(during(0, 500, cut('m1'))))).toBeUndefined();
   const noQuorum = [killed(0, 'zk1'), killed(0, 'zk2')];
-  expect(progressOf(after(...noQuorum))).toBeUndefined();
-  expect(progressOf(after(...noQuorum, killed(9, 'nn1'))).isUnderWay).toBe(false);
+  expect(progressOf(accountAfter(...noQuorum))).toBeUndefined();
+  expect(progressOf(accountAfter(...noQuorum, killed(9, 'nn1'))).isUnderWay).toBe(false);
 });
 
 test.each([
@@ -87,7 +87,7 @@ test.each([
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
   ['zk2 killed and zk3 killed', [killed(0, 'zk2'), killed(5, 'zk3'), event(9000, 'zkfc1', 'LockLost')]],
 ])('the cause is "%s" (%#)', (text, entries) => {
-  expect(progressOf(after(...entries)).takeover.cause.text).toBe(text);
+  expect(progressOf(accountAfter(...entries)).takeover.cause.text).toBe(text);
 });
 
 test.each([
@@ -104,7 +104,7 @@ test.each([
   ],
 ])('whichever process reports first, the cause is "%s" at %i (%#)', (text, beganMs, earlier, pair) => {
   for (const order of [pair, pair.toReversed()])
-    expect(after(...earlier, ...order).running).toMatchObject({ cause: { text }, beganMs });
+    expect(accountAfter(...earlier, ...order).running).toMatchObject({ cause: { text }, beganMs });
 });
 
 test.each([
@@ -123,11 +123,13 @@ test.each([
     ],
   ],
 ])('a disturbance that has ended is a cause only until the cluster has recovered: %s', (text, entries) => {
-  expect(after(...entries).running.cause.text).toBe(text);
+  expect(accountAfter(...entries).running.cause.text).toBe(text);
 });
 
 test('a timer of an older recording, which does not say whether it expired, is not named', () => {
-  const { last } = after(...PARTITION.map((entry) => ({ ...entry, event: { ...entry.event, expired: undefined } })));
+  const { last } = accountAfter(
+    ...PARTITION.map((entry) => ({ ...entry, event: { ...entry.event, expired: undefined } })),
+  );
   expect(
     waitTexts(
       failoverOf(last, 0, () => ''),
@@ -143,7 +145,7 @@ test('expire is timed although no probe could read the lock', () => {
     event(5, 'zkfc1', 'LockLost', { session: 7n }),
     event(9, 'zk1', 'SessionClosed', { session: 7n }),
   ];
-  expect(timesOf(after(unprobed(), probe('nn1'), entries).running).phases).toEqual({
+  expect(timesOf(accountAfter(unprobed(), probe('nn1'), entries).running).phases).toEqual({
     detect: 5,
     expire: 4,
   });
@@ -153,7 +155,7 @@ test('with manual failover, the wait for the operator is named', () => {
   const steps = ['PromotionStarted', 'SegmentsRecovered', 'BecameActive'].map((type, index) =>
     event(3000 + index, 'nn2', type),
   );
-  const { last } = after(MANUAL, killed(0, 'nn1'), steps);
+  const { last } = accountAfter(MANUAL, killed(0, 'nn1'), steps);
   expect(
     waitTexts(
       failoverOf(last, 0, () => ''),
@@ -165,7 +167,7 @@ test('with manual failover, the wait for the operator is named', () => {
 test('a retry loop does not grow the account', () => {
   const round = (_, index) => timedOut(1e9 + index * 21_000, 'zkfc2', CONNECT);
   const [few, many] = [100, 400].map((length) =>
-    after(...PARTITION.slice(0, 4), ...Array.from({ length }, round).flat()),
+    accountAfter(...PARTITION.slice(0, 4), ...Array.from({ length }, round).flat()),
   );
   const size = ({ running, spans, timers }) => JSON.stringify([running, spans, timers]).length;
   expect(many.running.ledger.waits).toMatchObject([{ count: 400 }]);
@@ -175,14 +177,14 @@ test('a retry loop does not grow the account', () => {
 test('ZooKeeper observers do not count towards the quorum', () => {
   const withVoters = (voters) => event(0, 'zk1', 'RoleStarted', { config: { zookeeper: { voters } } });
   const kills = [killed(10, 'zk2'), killed(10, 'zk3'), killed(20, 'nn1')];
-  expect(progressOf(after(withVoters([1]), ...kills)).isUnderWay).toBe(true);
-  expect(progressOf(after(withVoters([1, 2, 3]), ...kills)).isUnderWay).toBe(false);
+  expect(progressOf(accountAfter(withVoters([1]), ...kills)).isUnderWay).toBe(true);
+  expect(progressOf(accountAfter(withVoters([1, 2, 3]), ...kills)).isUnderWay).toBe(false);
 });
 
 test.each(['RoleStarted', 'EnsembleChanged'])('groups and weights from %s decide whether ZooKeeper works', (type) => {
   const ensemble = { voters: [1, 2, 3], groups: [[3, 1, 1].map((weight, index) => ({ sid: index + 1, weight }))] };
   const weighted = event(0, 'zk1', type, type === 'RoleStarted' ? { config: { zookeeper: ensemble } } : ensemble);
-  const without = (...ids) => progressOf(after(weighted, ...ids.map((id) => killed(10, id)), killed(20, 'nn1')));
+  const without = (...ids) => progressOf(accountAfter(weighted, ...ids.map((id) => killed(10, id)), killed(20, 'nn1')));
   expect(without('zk2', 'zk3').isUnderWay).toBe(true);
   expect(without('zk1').isUnderWay).toBe(false);
 });
@@ -199,7 +201,7 @@ test.each([
   ['leave expire elect fence', ceded, fenced],
   ['detect expire elect fence', unhealthy, fenced],
 ])('a stored failover has the steps %s', (steps, first, fencing) => {
-  const { last } = after(
+  const { last } = accountAfter(
     first,
     event(2, 'zkfc1', 'ElectionLeft'),
     event(3, 'zk1', 'SessionClosed', { session: 7n }),
@@ -213,6 +215,6 @@ test.each([
 });
 
 test('with manual failover, the running phase is never one of a ZKFC', () => {
-  const account = after(MANUAL, killed(0, 'nn1'), event(9, 'nn2', 'PromotionStarted'));
+  const account = accountAfter(MANUAL, killed(0, 'nn1'), event(9, 'nn2', 'PromotionStarted'));
   expect(progressOf(account)).toMatchObject({ phase: 'recover', isUnderWay: true });
 });

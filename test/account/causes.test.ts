@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   aborted,
-  after,
+  accountAfter,
   became,
   ceded,
   closed,
@@ -122,8 +122,8 @@ describe('without a known fault, the first symptom is named', () => {
   ]);
 
   test('a symptom is marked as such, and a fault is not', () => {
-    expect(after(unanswered(0)).running.cause.isSymptom).toBe(true);
-    expect(after(killed(0, 'nn1')).running.cause.isSymptom).toBeUndefined();
+    expect(accountAfter(unanswered(0)).running.cause.isSymptom).toBe(true);
+    expect(accountAfter(killed(0, 'nn1')).running.cause.isSymptom).toBeUndefined();
   });
 });
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import {
   aborted,
-  after,
+  accountAfter,
   ceded,
   cut,
   disk,
@@ -75,11 +75,11 @@ test.each([
 });
 
 test('a command is named by its step, and a kill by its effect', () => {
-  expect(after(on(), ceded(200)).running.cause.text).toBe('the step');
-  expect(after(on(), killed(200, 'nn1')).running.cause.text).toBe('nn1 killed');
+  expect(accountAfter(on(), ceded(200)).running.cause.text).toBe('the step');
+  expect(accountAfter(on(), killed(200, 'nn1')).running.cause.text).toBe('nn1 killed');
 });
 
 test('a kill by fencing is not the effect of a step', () => {
   const fenced = [released(0), locked(20), on(), waiting(900, 'zkfc2', SSH), gone(1000, 'nn1')];
-  expect(after(fenced).disturbances).toMatchObject([{ text: 'nn1 died', atMs: 1000 }]);
+  expect(accountAfter(fenced).disturbances).toMatchObject([{ text: 'nn1 died', atMs: 1000 }]);
 });

@@ -5,7 +5,7 @@ import { partsOf } from '../../src/account/state.js';
 import { timesOf } from '../../src/account/takeover.js';
 import {
   aborted,
-  after,
+  accountAfter,
   became,
   ceded,
   closed,
@@ -114,11 +114,11 @@ test.each([
   ['graceful failover', 'a handover', [HANDED_OVER, takeover(20), killed(200, 'nn1')]],
   ['nn1 failed its health check', 'its return', [released(0), standby(9), takeover(20, 1), killed(200, 'nn1')]],
 ])('a finished failover has the cause "%s" if a kill follows %s', (text, _, entries) => {
-  expect(after(entries).last.cause.text).toBe(text);
+  expect(accountAfter(entries).last.cause.text).toBe(text);
 });
 
 test('a late cause keeps the phases, and dates the failover from the earlier of kill and symptom', () => {
-  const { running } = after(released(100), killed(130, 'nn1'));
+  const { running } = accountAfter(released(100), killed(130, 'nn1'));
   expect(running.cause.atMs).toBe(100);
   expect(timesOf(running)).toEqual({ totalMs: 5, phases: { detect: 0, expire: 5 } });
 });
@@ -138,7 +138,7 @@ test.each([
   [[paused(0, 'jn1'), seen(9, 'jn1', 'paused')], [{ verb: 'paused', target: 'jn1' }]],
   [[killed(0, 'dn1'), paused(0, 'dn2'), killed(0, 'dn3', POWER)], []],
 ])('each lost process of the nameservice is listed once, with what was done to it (%#)', (entries, expected) => {
-  expect(inForce(after(entries)).map((each) => each.injected)).toEqual(expected);
+  expect(inForce(accountAfter(entries)).map((each) => each.injected)).toEqual(expected);
 });
 
 test('a cause names each of its disturbances, and repeats no text', () => {
@@ -146,14 +146,17 @@ test('a cause names each of its disturbances, and repeats no text', () => {
     account.running.cause.text,
     partsOf(account, account.running.cause).map(({ role }) => role),
   ];
-  expect(named(after(killed(0, 'zkfc1'), killed(0, 'nn1')))).toEqual(['zkfc1 killed and nn1 killed', ['zkfc1', 'nn1']]);
-  expect(named(after(hostKill('zkfc1'), hostKill('nn1')))).toEqual(['m1 killed', ['zkfc1', 'nn1']]);
-  expect(named(after(killed(0, 'jn1'), killed(0, 'jn2'), aborted(9, 'nn1')))[1]).toEqual(['jn1', 'jn2']);
+  expect(named(accountAfter(killed(0, 'zkfc1'), killed(0, 'nn1')))).toEqual([
+    'zkfc1 killed and nn1 killed',
+    ['zkfc1', 'nn1'],
+  ]);
+  expect(named(accountAfter(hostKill('zkfc1'), hostKill('nn1')))).toEqual(['m1 killed', ['zkfc1', 'nn1']]);
+  expect(named(accountAfter(killed(0, 'jn1'), killed(0, 'jn2'), aborted(9, 'nn1')))[1]).toEqual(['jn1', 'jn2']);
 });
 
 test('many faults that have ended neither grow the account nor displace one in force', () => {
   const pauses = (length) => Array.from({ length }, (_, index) => frozen(100 + 10 * index, 105 + 10 * index, 'jn1'));
-  const [few, many] = [40, 60].map((length) => after(paused(0, 'zkfc1'), pauses(length)));
+  const [few, many] = [40, 60].map((length) => accountAfter(paused(0, 'zkfc1'), pauses(length)));
   expect(many.disturbances).toHaveLength(few.disturbances.length);
   expect(many.disturbances.at(-1)).toMatchObject({ atMs: 690, endedMs: 695 });
   expect(inForce(many)).toMatchObject([{ text: 'zkfc1 paused' }]);

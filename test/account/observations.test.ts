@@ -4,7 +4,7 @@ import { waitOf } from '../../src/account/progress.js';
 import { accountOfRun, eventEvidence, writeEvidence } from '../../src/account/run.js';
 import { timesOf } from '../../src/account/takeover.js';
 import {
-  after,
+  accountAfter,
   became,
   ceded,
   closed,
@@ -55,7 +55,7 @@ test.each([
   ['states without a session', undefined, 'zkfc2', undefined, holds(), seen(0, 'zkfc1', 'waits')],
   ['states of another nameservice', undefined, undefined, undefined, seen(0, 'other.nn1', 'active')],
 ])('an observer reports %s', (_, active, zkfc, session, ...entries) => {
-  const { lock, ...account } = after(unprobed(), entries);
+  const { lock, ...account } = accountAfter(unprobed(), entries);
   expect([account.active, lock?.zkfc, lock?.session, account.last]).toEqual([active, zkfc, session, undefined]);
 });
 
@@ -71,7 +71,7 @@ test.each([
 });
 
 test('an observed state ends a failover whose events are missing', () => {
-  const { last } = after(seen(100, 'nn1', 'dead'), seen(900, 'nn2', 'active'));
+  const { last } = accountAfter(seen(100, 'nn1', 'dead'), seen(900, 'nn2', 'active'));
   expect([last.from, last.to, timesOf(last).totalMs]).toEqual(['nn1', 'nn2', 800]);
 });
 
@@ -84,15 +84,19 @@ test.each([
   const zk = 'zk2' in modes ? 3 : 1;
   const states = Object.entries(modes).map(([id, mode]) => seen(200, id, mode));
   const election = kind === 'lock' ? looking(100, ...Object.keys(modes)) : [];
-  expect(waitOf(after(cluster({ zk }), paused(0, 'nn1'), election, states)).kind).toBe(kind);
+  expect(waitOf(accountAfter(cluster({ zk }), paused(0, 'nn1'), election, states)).kind).toBe(kind);
 });
 
 test('an observed leader is the one that will expire the session', () => {
-  expect(waitOf(after(seen(0, 'zk2', 'leader'), seen(0, 'zk3', 'follower'), killed(9, 'zkfc1'))).role).toBe('zk2');
+  expect(waitOf(accountAfter(seen(0, 'zk2', 'leader'), seen(0, 'zk3', 'follower'), killed(9, 'zkfc1'))).role).toBe(
+    'zk2',
+  );
 });
 
 test('other entries of a recording change nothing', () => {
-  expect(after(VACANT, { kind: 'log', wallMs: 20, role: 'nn2', level: 'warn', text: '' })).toEqual(after(VACANT));
+  expect(accountAfter(VACANT, { kind: 'log', wallMs: 20, role: 'nn2', level: 'warn', text: '' })).toEqual(
+    accountAfter(VACANT),
+  );
 });
 
 describe('a run', () => {

@@ -5,7 +5,7 @@ import { setbackText } from '../../src/account/progress.js';
 import { failoverOf, timesOf } from '../../src/account/takeover.js';
 import {
   activating,
-  after,
+  accountAfter,
   attempt,
   became,
   ceded,
@@ -56,7 +56,7 @@ import {
 const PROMOTION = { fence: 50, recover: 20, catchUp: 30 };
 
 test('a killed active: the stored failover has every phase, the retry of the connection, and the fencing', () => {
-  const { last } = after(
+  const { last } = accountAfter(
     [step(1000, 'kill nn1', ['nn1']), killed(1002, 'nn1'), released(1040), locked(1060), fencing(1061)],
     [timedOut(1070, 'zkfc2', CONNECT_RETRY), attempt(2071, 'transitionToStandby', false)],
     waited(2075, 2475.4, 'zkfc2', { ...SSH, method: 'shell(/bin/true)' }),
@@ -145,7 +145,7 @@ test.each([
   ['SessionExpired', 'expired'],
   ['SessionClosed', 'closed'],
 ])('the steps in logs end the same phases as events, with %s', (end, release) => {
-  const { last } = after(
+  const { last } = accountAfter(
     [logged(0, 'nn1', 'BecameStandby'), logged(100, 'zk3', end), logged(120, 'zkfc2', 'LockCreated')],
     [activating(170), logged(190, 'nn2', 'SegmentsRecovered'), logged(200, 'nn2', 'EditsCaughtUp')],
     logged(220, 'nn2', 'BecameActive'),
@@ -170,19 +170,19 @@ test.each([
   ],
   ['closed', 'only a deposed leader expired it', [elected(0, 'zk2'), expiring(900, 'zk3'), closed(9000)]],
 ])('the session has %s if %s', (release, _, entries) => {
-  expect(after(entries).running.release).toBe(release);
+  expect(accountAfter(entries).running.release).toBe(release);
 });
 
 test('a lock that ZooKeeper has deleted does not return when its ZKFC reports the loss', () => {
-  expect(after(closed(0), lockLost(5), connection(9, 'connected', 9n)).lock).toBeUndefined();
+  expect(accountAfter(closed(0), lockLost(5), connection(9, 'connected', 9n)).lock).toBeUndefined();
 });
 
 test('the loss of an older lock does not replace the present one', () => {
-  expect(after(paused(0, 'zkfc1'), expired(11_000), locked(11_020), lockLost(11_030)).lock.zkfc).toBe('zkfc2');
-  expect(after(logged(0, 'zk1', 'SessionClosed'), logged(9, 'zkfc2', 'LockCreated'), lockLost(20)).lock.zkfc).toBe(
-    'zkfc2',
-  );
-  expect(after(FAILED_OVER, lockLost(200)).running).toBeUndefined();
+  expect(accountAfter(paused(0, 'zkfc1'), expired(11_000), locked(11_020), lockLost(11_030)).lock.zkfc).toBe('zkfc2');
+  expect(
+    accountAfter(logged(0, 'zk1', 'SessionClosed'), logged(9, 'zkfc2', 'LockCreated'), lockLost(20)).lock.zkfc,
+  ).toBe('zkfc2');
+  expect(accountAfter(FAILED_OVER, lockLost(200)).running).toBeUndefined();
 });
 
 describe('serve', () => {
@@ -198,7 +198,7 @@ describe('serve', () => {
   });
 
   test('a write without a failover records nothing', () => {
-    expect(after(write(0, 'nn1'))).toEqual(after());
+    expect(accountAfter(write(0, 'nn1'))).toEqual(accountAfter());
   });
 
   test('the next failover does not overlap it', () => {
@@ -214,8 +214,8 @@ describe('a failover is dropped', () => {
     ['regains the lock', regained],
     ['regains the lock after its NameNode has recovered', returned],
   ])('if the ZKFC of a NameNode that stayed active %s', (_, entries) => {
-    expect(after(entries, activating(930, 'zkfc1'))).toMatchObject({ active: 'nn1', running: undefined });
-    expect(after(entries).last).toBeUndefined();
+    expect(accountAfter(entries, activating(930, 'zkfc1'))).toMatchObject({ active: 'nn1', running: undefined });
+    expect(accountAfter(entries).last).toBeUndefined();
   });
 
   test.each([
@@ -226,7 +226,7 @@ describe('a failover is dropped', () => {
     ['the lock is lost again', [paused(-9, 'nn1'), regained, closed(30, 8n), resumed(40, 'nn1')]],
     ['the ZKFC has restarted since', [paused(-9, 'nn1'), regained, restarted(30, 'zkfc1'), resumed(900, 'nn1')]],
   ])('not if %s', (_, entries) => {
-    expect(after(entries).running).toMatchObject({ from: 'nn1', to: 'nn1' });
+    expect(accountAfter(entries).running).toMatchObject({ from: 'nn1', to: 'nn1' });
   });
 });
 
@@ -278,7 +278,7 @@ describe('stoppedZkfc', () => {
 
 describe('fencing', () => {
   const runsAfter = (...entries) =>
-    after(THREE_NAMENODES, VACANT, locked(20), entries).running.fencing.map(
+    accountAfter(THREE_NAMENODES, VACANT, locked(20), entries).running.fencing.map(
       ({ by, target, method, succeeded, timedOut, count }) =>
         `${count} × ${by} ${method} ${target} ${succeeded ? 'succeeded' : timedOut ? 'timed out' : 'failed'}`,
     );
@@ -323,7 +323,7 @@ describe('fencing', () => {
     ['Promotion of nn2 failed 2 times: EOFException', activating(50), refused(100), activating(150), refused(200)],
     ['Fencing of nn1 failed once: no route', activating(50), refused(100), notFenced(200)],
   ])('the setback is %j (%#)', (text, ...entries) => {
-    const { setback } = after(VACANT, locked(20), entries).running;
+    const { setback } = accountAfter(VACANT, locked(20), entries).running;
     expect(setback && setbackText(setback)).toBe(text);
   });
 });

@@ -4,7 +4,7 @@ import { repairMsIn, withoutRepairWaits } from '../../src/account/repairs.js';
 import { timesOf } from '../../src/account/takeover.js';
 import {
   activating,
-  after,
+  accountAfter,
   cluster,
   cut,
   disk,
@@ -94,7 +94,7 @@ test.each([
   ['an operator promotes the standby without a failure', [], MANUAL, event(5000, 'nn2', 'SegmentsRecovered')],
   ['a ZKFC promotes the standby', [], VACANT, activating(5000)],
 ])('if %s, the failover has waited during %j', (_, periods, ...entries) => {
-  const { repairWaits = [] } = after(entries);
+  const { repairWaits = [] } = accountAfter(entries);
   expect(repairWaits.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual(periods);
 });
 
@@ -106,12 +106,12 @@ test.each([
   ['a fault of another role', [], FAILED_OVER, restarted(200, 'jn3')],
   ['a fault after its first write', [], FAILED_OVER, write(150, 'nn2'), during(200, 900, held)],
 ])('with %s, the new active has waited during %j', (_, periods, ...entries) => {
-  const { repairWaits = [], to } = after(entries).last;
+  const { repairWaits = [], to } = accountAfter(entries).last;
   expect([to, repairWaits.map(({ fromMs, toMs }) => [fromMs, toMs])]).toEqual(['nn2', periods]);
 });
 
 test('each phase loses only the part of the waits that fell into it', () => {
-  const { last } = after(
+  const { last } = accountAfter(
     VACANT,
     frozen(100, 5000, 'zkfc2'),
     locked(5020),
@@ -133,13 +133,15 @@ test('each phase loses only the part of the waits that fell into it', () => {
 });
 
 test("a recording's own lengths are kept where the account has no such phase, or the recording has none", () => {
-  const { last } = after(FAILED_OVER);
+  const { last } = accountAfter(FAILED_OVER);
   expect(withoutRepairWaits({ phases: { detect: 12, serve: 33 } }, last, undefined)).toEqual({ detect: 12, serve: 33 });
 });
 
 test('many repairs do not grow the account', () => {
   const pauses = (length) => Array.from({ length }, (_, index) => frozen(100 + 10 * index, 105 + 10 * index, 'nn2'));
-  const [few, many] = [33, 35].map((length) => after(cluster({ zk: 1, jn: 1 }), VACANT, pauses(length)).repairWaits);
+  const [few, many] = [33, 35].map(
+    (length) => accountAfter(cluster({ zk: 1, jn: 1 }), VACANT, pauses(length)).repairWaits,
+  );
   expect(many).toHaveLength(few.length);
   expect(many.at(-1)).toEqual({ fromMs: 440, toMs: 445 });
 });

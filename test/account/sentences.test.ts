@@ -5,7 +5,7 @@ import { PHASE_SENTENCES, phaseFactsOf, phaseSentence } from '../../src/account/
 import { stepOf } from '../../src/account/steps.js';
 import {
   activating,
-  after,
+  accountAfter,
   attempt,
   became,
   event,
@@ -29,7 +29,7 @@ import {
 } from './sequences.js';
 
 function narration(state, ...entries) {
-  const account = after(entries);
+  const account = accountAfter(entries);
   const takeover = account.running ?? account.last;
   const facts = phaseFactsOf(account, takeover);
   return (phase) => phaseSentence(stepOf(takeover, phase, state === 'ended'), state, facts);

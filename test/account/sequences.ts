@@ -53,9 +53,9 @@ function fold(account, entry) {
   }
 }
 
-export const after = (...entries) => [cluster(), entries].flat(Infinity).reduce(fold, undefined);
-export const progressAfter = (...entries) => progressOf(after(...entries));
-export const failoverAfter = (...entries) => failoverOf(after(...entries).last, 0, () => 'default');
+export const accountAfter = (...entries) => [cluster(), entries].flat(Infinity).reduce(fold, undefined);
+export const progressAfter = (...entries) => progressOf(accountAfter(...entries));
+export const failoverAfter = (...entries) => failoverOf(accountAfter(...entries).last, 0, () => 'default');
 
 export const event = (wallMs, role, type, fields) => ({ kind: 'event', wallMs, role, event: { type, ...fields } });
 export const logged = (wallMs, role, step) => event(wallMs, role, 'StepLogged', { step });

@@ -4,7 +4,7 @@ import { frozenActiveOf, waitOf } from '../../src/account/progress.js';
 import {
   activating,
   ACTIVATION,
-  after,
+  accountAfter,
   closed,
   cluster,
   CONNECT,
@@ -102,7 +102,7 @@ describe('the present wait', () => {
     ['Waiting for ZooKeeper to elect a leader', elected(0, 'zk1'), gone(9, 'm1')],
     ['Waiting for ZooKeeper to elect a leader', killed(0, 'nn1'), looking(9, 'zk1', 'zk2')],
   ])('is "%s" (%#)', (text, ...entries) => {
-    expect(waitOf(after(entries)).text).toBe(text);
+    expect(waitOf(accountAfter(entries)).text).toBe(text);
   });
 
   test.each([
@@ -123,32 +123,32 @@ describe('the present wait', () => {
     ['a timer was replaced before it ended', waiting(0, 'nn1', SEND_EDITS), waited(9, 20, 'nn1', SEND_EDITS)],
     ['a timer ends whose start was not seen', waitEnded(0, 'nn1', SEND_EDITS, true)],
   ])('is none if %s', (_, ...entries) => {
-    expect(waitOf(after(entries))).toBeUndefined();
+    expect(waitOf(accountAfter(entries))).toBeUndefined();
   });
 
   test('names its role, its target, and the real start of a timer that was reported late', () => {
-    expect(waitOf(after(waiting(1300, 'zkfc1', HEALTH_CHECK, 300)))).toMatchObject({
+    expect(waitOf(accountAfter(waiting(1300, 'zkfc1', HEALTH_CHECK, 300)))).toMatchObject({
       kind: 'health-check',
       role: 'zkfc1',
       target: 'nn1',
       timer: { startedMs: 1000, timeoutMs: 45_000, key: HEALTH_CHECK.key },
     });
-    expect(waitOf(after(paused(0, 'nn1')))).toMatchObject({ kind: 'lock', target: 'zkfc1' });
-    expect(waitOf(after(paused(0, 'nn1'), looking(9, 'zk1', 'zk2'))).kind).toBe('election');
+    expect(waitOf(accountAfter(paused(0, 'nn1')))).toMatchObject({ kind: 'lock', target: 'zkfc1' });
+    expect(waitOf(accountAfter(paused(0, 'nn1'), looking(9, 'zk1', 'zk2'))).kind).toBe('election');
   });
 
   test.each([
     ['the end of the ZKFC', 100, [elected(0, 'zk3'), killed(100, 'zkfc1')]],
     ['the election of a new leader', 900, [killed(100, 'zkfc1'), elected(900, 'zk3')]],
   ])('for a session is approximate, and counts from %s', (_, startedMs, entries) => {
-    expect(waitOf(after(entries), (session) => session === 7n && 4000)).toMatchObject({
+    expect(waitOf(accountAfter(entries), (session) => session === 7n && 4000)).toMatchObject({
       kind: 'session',
       role: 'zk3',
       target: 'zkfc1',
       timer: { startedMs, timeoutMs: 4000, key: 'ha.zookeeper.session-timeout.ms' },
       isApproximate: true,
     });
-    expect(waitOf(after(entries)).timer.timeoutMs).toBe(0);
+    expect(waitOf(accountAfter(entries)).timer.timeoutMs).toBe(0);
   });
 });
 
@@ -159,7 +159,7 @@ test.each([
   [undefined, 'the active has resumed', frozen(0, 9, 'nn1')],
   [undefined, 'the active only does not answer', seen(0, 'nn1', 'silent')],
 ])('a default client is blocked on %s if %s', (id, _, ...entries) => {
-  expect(frozenActiveOf(after(entries))).toBe(id);
+  expect(frozenActiveOf(accountAfter(entries))).toBe(id);
 });
 
 describe('the waits of a finished failover', () => {
@@ -304,7 +304,9 @@ describe('the waits of a finished failover', () => {
     ['has acknowledged a write', write(150, 'nn2')],
     ['is being replaced', killed(150, 'zkfc2')],
   ])('do not change once the new active %s', (_, entry) => {
-    expect(after(FAILED_OVER, entry, frozen(200, 900, 'nn2')).last).toEqual(after(FAILED_OVER, entry).last);
+    expect(accountAfter(FAILED_OVER, entry, frozen(200, 900, 'nn2')).last).toEqual(
+      accountAfter(FAILED_OVER, entry).last,
+    );
   });
 
   test("do not include the active's safe mode before the failure", () => {

@@ -192,7 +192,7 @@ describe('a change of the whole directory', () => {
   it(
     'does not overlap with a call that arrived during the reload after a failed sync',
     whileWriting(async ({ shell, bench }) => {
-      let promise;
+      let promise = null;
       bench.before('sync', diskFailure);
       bench.before('list', () => {
         promise = shell.call({ type: 'heartbeat', info: from(2n) });

@@ -18,7 +18,7 @@ function calling(attempts?: number) {
   };
   const net = { connect: (_endpoint, _options, handler) => handler };
   const timers = new CallTimers(net, { connectTimeoutMs: 20_000, connectRetryIntervalMs: 1000 });
-  let fail;
+  let fail = null;
   const outcome = timers.report(
     new TimerReport({ clock: { nowMs: () => 0 }, emit }, 'graceful-fence'),
     NN2,

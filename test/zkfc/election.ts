@@ -7,14 +7,14 @@ import type { Command, MemberOptions } from '../trace.js';
 
 /** `lockStat OK owner=0x22`: of client 1 unless `client=` says another. */
 function inputOf({ name, args, options }: Command): ElectorInput {
-  const client = Number(options['client'] ?? 1);
+  const client = Number(options.client ?? 1);
   const code = ErrorCode[args[0] as keyof typeof ErrorCode];
   switch (name) {
     case 'adopt':
     case 'connected':
-      return { type: name, client, session: BigInt(args[0]!), timeoutMs: Number(options['timeoutMs'] ?? 10_000) };
+      return { type: name, client, session: BigInt(args[0]), timeoutMs: Number(options.timeoutMs ?? 10_000) };
     case 'join':
-      return { type: name, data: Buffer.from(options['data'] ?? 'nn1') };
+      return { type: name, data: Buffer.from(options.data ?? 'nn1') };
     case 'quit':
     case 'release':
       return { type: name, needFence: args.includes('needFence') };
@@ -33,14 +33,14 @@ function inputOf({ name, args, options }: Command): ElectorInput {
     case 'breadcrumbDeleted':
       return { type: name, client, code };
     case 'lockStat':
-      return { type: name, client, code, owner: BigInt(options['owner'] ?? 0) };
+      return { type: name, client, code, owner: BigInt(options.owner ?? 0) };
     case 'breadcrumbRead': {
-      const data = Buffer.from(options['data'] ?? '');
-      return { type: name, client, code, data, version: Number(options['version'] ?? -1) };
+      const data = Buffer.from(options.data ?? '');
+      return { type: name, client, code, data, version: Number(options.version ?? -1) };
     }
     case 'fenced':
     case 'becameActive':
-      return { type: name, ok: args[0] === 'ok', reason: options['reason'] ?? '' };
+      return { type: name, ok: args[0] === 'ok', reason: options.reason ?? '' };
     default:
       throw new Error(`no command ${name}`);
   }

@@ -11,7 +11,7 @@ const effectsOf = (election: Election, script: string) =>
     .run(script)
     .map((line) => line.replace('elector ', ''))
     .filter((line) => !line.startsWith('event') && line !== 'nothing');
-const after = (script: string) => effectsOf(new Election(), script);
+const effectsAfter = (script: string) => effectsOf(new Election(), script);
 
 describe('in every phase that is not busy', () => {
   test.each(['out', ...WITH_SESSION, ...WITH_TIMER])('a quit leaves no session and no timer: %s', (situation) => {
@@ -33,14 +33,14 @@ describe('in every phase that is not busy', () => {
   });
 
   test.each(WITH_SESSION)('an expired session is replaced by a new one: %s', (situation) => {
-    expect(after(`${situation}; expired; closed`)).toEqual([
+    expect(effectsAfter(`${situation}; expired; closed`)).toEqual([
       'openClient client=2',
       'setTimer timer=connect delayMs=10000',
     ]);
   });
 
   test.each(['out', 'connecting', ...WITH_SESSION])('failed authentication is fatal: %s', (situation) => {
-    expect(after(`${situation}; authFailed`).slice(-2)).toEqual([
+    expect(effectsAfter(`${situation}; authFailed`).slice(-2)).toEqual([
       'closeClient client=1',
       'fatal message=Unexpected Zookeeper watch event state: AuthFailed',
     ]);
@@ -88,7 +88,7 @@ test.each([
   ['active; disconnected; quit', ['closeClient client=1']],
   ['held; release needFence', ['closeClient client=1']],
 ])('%s has the effects %j', (script, effects) => {
-  expect(after(script)).toEqual(effects);
+  expect(effectsAfter(script)).toEqual(effects);
 });
 
 test.each([

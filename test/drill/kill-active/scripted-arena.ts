@@ -21,9 +21,9 @@ const exactClock = (world) => ({
   nowMs: () => world.nowMs,
   wallMs: () => world.wallMs(),
   after(delayMs, run) {
-    let isSet = true;
-    world.at(delayMs, () => isSet && run());
-    return { cancel: () => void (isSet = false) };
+    const timer = new AbortController();
+    world.at(delayMs, () => timer.signal.aborted || run());
+    return { cancel: () => timer.abort() };
   },
 });
 

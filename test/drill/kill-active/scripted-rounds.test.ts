@@ -212,7 +212,7 @@ describe('nothing is killed', () => {
 describe('a second round that cannot begin', () => {
   /** Calls `change` with the arena when the first round has been recorded. */
   function playTwo(change, options) {
-    let arena;
+    let arena = null;
     const openRecording = async () => ({ append() {}, finish() {}, close: () => change(arena) });
     const prepare = (given) => {
       arena = given;

@@ -16,7 +16,7 @@ export function preparedReply(text: string): PrepareRecoveryReply {
     segment:
       match === null
         ? undefined
-        : { startTxid: BigInt(match[1]!), endTxid: BigInt(match[2]!), isInProgress: match[3] !== undefined },
+        : { startTxid: BigInt(match[1]), endTxid: BigInt(match[2]), isInProgress: match[3] !== undefined },
     acceptedInEpoch: fact('a'),
     lastWriterEpoch: fact('w') ?? 1n,
     lastCommittedTxid: fact('c'),
