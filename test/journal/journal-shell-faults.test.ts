@@ -1,6 +1,6 @@
 /** A journal on a simulated disk that is slow or fails, and calls that arrive while it reloads or closes. */
 import { describe, expect, it } from 'vitest';
-import { inProgressName } from '../../src/journal/names.js';
+import { finalizedName, inProgressName } from '../../src/journal/names.js';
 import { encodeTxidFile } from '../../src/journal/storage/long-file.js';
 import { diskFailure, onBench, ROOT, segmentBytes } from './machine-bench.js';
 import { openShell, whileWriting } from './shell-fixture.js';
@@ -116,6 +116,41 @@ it(
     const reply = await shell.call({ type: 'prepareRecovery', info: from(3n), segmentTxid: 1n });
     expect(reply).toMatchObject({ segment: state(1n, 5n), acceptedInEpoch: 2n });
     expect(bench.durable(inProgressName(1n))).toEqual(segmentBytes(1n, 5));
+  }),
+);
+
+describe('a segment that a killed process left unsynced, with a torn last transaction', () => {
+  const afterKill = (body) =>
+    onBench(async (bench) => {
+      bench.putFormatted({ [inProgressName(1n)]: '' });
+      bench.file(inProgressName(1n)).append(segmentBytes(1n, 3).subarray(0, -1));
+      await body(await openShell(bench), bench);
+    });
+
+  it(
+    'is durable before a recovery learns of its transactions',
+    afterKill(async (shell, bench) => {
+      const reply = await shell.call({ type: 'prepareRecovery', info: from(2n), segmentTxid: 1n });
+      expect(reply.segment).toEqual(state(1n, 2n));
+      expect(bench.durable(inProgressName(1n))).toEqual(segmentBytes(1n, 3).subarray(0, -1));
+    }),
+  );
+
+  it(
+    'is finalized without the torn transaction',
+    afterKill(async (shell, bench) => {
+      await shell.call({ type: 'finalizeLogSegment', info: from(2n), startTxid: 1n, endTxid: 2n });
+      expect(bench.durable(finalizedName(1n, 2n))).toEqual(segmentBytes(1n, 2));
+    }),
+  );
+});
+
+it(
+  'a committed txid is stored, and so survives a restart',
+  whileWriting(async ({ shell, bench }) => {
+    await shell.call({ type: 'heartbeat', info: from(1n, 3n) });
+    await shell.close();
+    expect((await openShell(bench)).state.committedTxid).toBe(3n);
   }),
 );
 

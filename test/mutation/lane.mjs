@@ -6,6 +6,9 @@ import { createVitest } from 'vitest/node';
 import { SWITCHES } from './instrument.mjs';
 import { warmWorker } from './warm-worker.mjs';
 
+/** A worker keeps the modules of every run. It is replaced long before it could run out of memory and fail a test. */
+const RUNS_PER_WORKER = 500;
+
 const idsOf = (mutants) => mutants.map(({ id }) => id);
 
 /**
@@ -49,6 +52,7 @@ export async function openLane(copy, path) {
   );
   await vitest.standalone();
   let loadedWith = '';
+  let runs = 0;
 
   /** Kills the worker when no test has begun or ended for `limitMs`. */
   function watch(limitMs) {
@@ -67,7 +71,7 @@ export async function openLane(copy, path) {
    */
   async function run(file, { tests, active = [], watched = active, limitMs, stepLimit }) {
     const loadTime = `${idsOf(active.filter(({ isLoadTime }) => isLoadTime))}`;
-    if (loadTime !== loadedWith) worker.kill();
+    if (loadTime !== loadedWith || ++runs % RUNS_PER_WORKER === 0) worker.kill();
     loadedWith = loadTime;
     writeFileSync(path, JSON.stringify({ active: idsOf(active), watched: idsOf(watched), stepLimit }));
     writeFileSync(log, '');

@@ -14,14 +14,15 @@ import { PROCEDURES, scriptOf } from './scripts.js';
 
 const pageOf = (runbook) => runbookPage(runbook, PLAIN_STYLE);
 const wordsIn = (text) => text.match(/\S+/g);
+const spaced = (text) => wordsIn(text).join(' ');
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 /** The first of `parts` that does not come after the previous one in `text`, ignoring white space. */
 function firstMissing(text, parts) {
-  const whole = wordsIn(text).join(' ');
+  const whole = spaced(text);
   let from = 0;
   return parts.find((part) => {
-    from = whole.indexOf(wordsIn(part).join(' '), from) + 1;
+    from = whole.indexOf(spaced(part), from) + 1;
     return from === 0;
   });
 }
@@ -56,7 +57,8 @@ test.for(PROCEDURES)('$title: the script has every step but the checks of typed 
   const steps = numberedSteps(runbook).filter(({ step }) => !step.byHand);
   const commands = steps.flatMap(({ step }) => commandsOf(step).filter(({ consent, byHand }) => !consent && !byHand));
   const script = scriptOf(runbook);
-  expect(commands.filter(({ command }) => firstMissing(script, [command]))).toEqual([]);
+  const whole = spaced(script);
+  expect(commands.filter(({ command }) => !whole.includes(spaced(command)))).toEqual([]);
   expect(script.slice(0, 500)).toMatch(/EXPERIMENTAL.*Cloudera Manager/s);
   const staged = stagesOf(runbook).flat();
   const isPrecondition = ({ section }) => section === 'preconditions';

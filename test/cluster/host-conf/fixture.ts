@@ -9,10 +9,15 @@ import { prepareRoles } from '../../../src/cluster/launch.js';
 import { draftPlan } from '../../../src/cluster/plan/draft.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { shifted } from '../../../src/cluster/plan/port-shift.js';
-import { hostEnvironment, shellEnvironment } from '../../../src/cluster/process/environment.js';
+import {
+  confPlace,
+  hostEnvironment,
+  refreshConfiguration,
+  shellEnvironment,
+} from '../../../src/cluster/process/environment.js';
 import { renderHosts } from '../../../src/cluster/render-hosts.js';
 import { shapedSource } from '../../../src/cluster/shaped-lab.js';
-import { drillDir, stateDir } from '../../../src/cluster/state/state-dir.js';
+import { confCopyDir, drillDir, stateDir } from '../../../src/cluster/state/state-dir.js';
 import { packageRoot } from '../../../src/config/package-root.js';
 import { hadoopConfiguration, roleContext } from '../../../src/tools/shared/role-context.js';
 
@@ -47,8 +52,10 @@ export async function labOnDisk({ oneAddress = false, set = undefined, prepare =
   const shell = (host = 'm2') => shellEnvironment(lab, host);
   const role = (id: string) => rolesOfPlan(lab.plan).find((each) => each.id === id);
   /** The path of a file on a host. */
-  const on = (name: string, host = 'm2') =>
-    join(shell(host)[/^zoo/.test(name) ? 'ZOOCFGDIR' : 'HADOOP_CONF_DIR'], name);
+  const on = (name: string, host = 'm2') => {
+    refreshConfiguration(lab, host);
+    return join(confCopyDir(confPlace(lab, host, /^zoo/.test(name) ? 'zookeeper' : 'hadoop')), name);
+  };
   return {
     home,
     conf,

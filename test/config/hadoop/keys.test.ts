@@ -22,7 +22,8 @@ test('what works is read somewhere; what has no meaning is read nowhere', () => 
     .filter((name) => name.endsWith('.ts') && !LISTS.test(name) && !REAL_CLUSTERS.test(name))
     .map((name) => readFileSync(join(src, name), 'utf8'))
     .join('\n');
-  const isRead = (key: string): boolean => text.includes(`'${key}'`);
+  const quoted = new Set(text.match(/(?<=')[^'\s]+(?=')/g));
+  const isRead = (key: string): boolean => quoted.has(key);
   const wrong = HADOOP_KEYS.filter(({ key, state }) =>
     key.endsWith('EXAMPLENAMESERVICE') ? false : state === 'works' ? !isRead(key) : state !== 'refused' && isRead(key),
   );

@@ -189,7 +189,7 @@ describe('nothing is killed', () => {
   const soon = (roles) => ({ prepare: (arena) => arena.setAfter(50, roles) });
 
   test.each([
-    [{ code: 'BAD_CONFIG' }, { shape: { hosts: ['nn1 zkfc1'] } }],
+    [{ code: 'BAD_CONFIG' }, { shape: { hosts: ['nn1 zkfc1', 'jn1 jn2 jn3'] } }],
     [
       failure('NOT_READY', expect.stringMatching(/^nothing was killed: no standby/), expect.stringContaining('start')),
       soon({ nn2: 'down' }),

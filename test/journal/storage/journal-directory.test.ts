@@ -306,3 +306,13 @@ it(
     expect(await load(bench)).toMatchObject({ storage, committedTxid: 2n });
   }),
 );
+
+it(
+  'a segment that is longer than one read is scanned to its end',
+  withFiles({}, async (directory, bench) => {
+    const bytes = segmentBytes(1n, 20_000);
+    expect(bytes.length).toBeGreaterThan(1 << 20);
+    bench.put({ [FIRST]: bytes });
+    expect(await segmentsOf(directory)).toEqual([open(1n, 20_000n)]);
+  }),
+);
