@@ -36,6 +36,15 @@ test('a leader reports its epoch, its supporters and how it synchronized them', 
   expect([peer.mode, peer.epoch]).toEqual(['leader', 2n]);
 });
 
+test('a leader stores its epoch, and applies a write only when a follower has it too', async () => {
+  const { storage, server, follower, write } = await leading();
+  expect(storage).toMatchObject({ acceptedEpoch: 2n, currentEpoch: 2n });
+  await write();
+  expect([storage.history.lastZxid, server.lastProcessedZxid]).toEqual([EPOCH + 1n, LAST]);
+  await follower.send(bytesOf('ACK', EPOCH + 1n));
+  expect(server.lastProcessedZxid).toBe(EPOCH + 1n);
+});
+
 test('a follower touches and revalidates sessions, and a local sync is answered', async () => {
   const { host, server, peer, follower } = await leading();
   server.adoptSession.mockReturnValue(true);

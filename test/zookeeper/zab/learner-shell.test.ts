@@ -30,6 +30,15 @@ test('a follower logs, acknowledges and applies, and counts what it received', a
   });
 });
 
+test('a follower stores the accepted epoch at LEADERINFO, and the current one only at NEWLEADER', async () => {
+  const { storage, register } = await startedPeer();
+  const leader = await register();
+  await leader.send(bytesOf('DIFF', LAST));
+  expect(storage).toMatchObject({ acceptedEpoch: 2n, currentEpoch: 1n });
+  await leader.send(bytesOf('NEWLEADER', EPOCH));
+  expect(storage).toMatchObject({ acceptedEpoch: 2n, currentEpoch: 2n });
+});
+
 test('an observer applies INFORM without an acknowledgement', async () => {
   const servers = members(3).servers.map((each) => (each.sid === 1 ? { ...each, type: 'observer' } : each));
   const { peer, server, follow } = await startedPeer({ ensemble: new Membership({ servers }) });
