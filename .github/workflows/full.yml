@@ -31,7 +31,7 @@ jobs:
           - {script: 'test:faults', node: 24, system: true}
           - {script: 'test:seeds -- --minutes 30', node: 24, system: true}
           - {script: 'test:operations -- .cache/operations --new 6', node: 24, system: true}
-          - {script: 'test:mutation -- --count 200', node: 24, system: false}
+          - {script: 'test:mutation -- --count 200 --minimum 85', node: 24, system: false}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:

@@ -8,7 +8,7 @@ export class ElectionMemory {
   /** Number of the current ZooKeeper client, 0 if there is none; numbers are never used twice. */
   client = 0;
   /** The session's time-out, as the server set it. */
-  timeoutMs: number;
+  timeoutMs = 0;
   /** What lock and breadcrumb are to hold: our node. */
   data: Buffer = Buffer.alloc(0);
   /** Attempts at the question to ZooKeeper that is under way, after the first. */
@@ -17,10 +17,6 @@ export class ElectionMemory {
   readonly waiting: ElectorInput[] = [];
   nowMs = 0;
   out: ElectorEffect[] = [];
-
-  constructor(timeoutMs: number) {
-    this.timeoutMs = timeoutMs;
-  }
 
   /** The session ended while an activation is under way, which must not be carried through. */
   get sessionEnded(): boolean {

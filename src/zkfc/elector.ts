@@ -56,7 +56,7 @@ export class ActiveStandbyElector implements Machine<ElectorInput, ElectorEffect
     this.#maxRetries = maxRetries;
     this.#sessionTimeoutMs = sessionTimeoutMs;
     this.#lockPath = lockPath;
-    this.#at = new ElectionMemory(sessionTimeoutMs);
+    this.#at = new ElectionMemory();
     this.#activation = new Activation(maxRetries, this.#at, {
       active: () => {
         this.#state = 'ACTIVE';

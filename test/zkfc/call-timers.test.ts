@@ -9,6 +9,11 @@ const REPLY = 'reply 5000';
 const CONNECT = 'ipc.client.connect.timeout 20000';
 const PAUSE = 'ipc.client.connect.retry.interval 1000';
 
+test('the network that reports the timers resolves names as the real one does', async () => {
+  const { net } = new CallTimers({ resolve: async (name) => ({ m2: '127.0.0.2' })[name] }, {});
+  expect(await net.resolve('m2')).toBe('127.0.0.2');
+});
+
 /** Starts a call to nn2. The test plays the RPC client and the network. */
 function calling(attempts?: number) {
   const lines: string[] = [];

@@ -74,7 +74,17 @@ function scriptedWriter() {
   const group = new TraceGroup();
   const writer = new Writer(NODES, LIMITS);
   const outstanding = [];
-  group.add('w', writer, { text: effectText, carryOut: (sent) => void (sent.type === 'send' && outstanding.push(sent)) });
+  const used = new Set();
+  function carryOut(effect) {
+    if (effect.type !== 'send') return;
+    outstanding.push(effect);
+    if (effect.request.method === 'heartbeat') return;
+    // Otherwise a node's late reply to one call could count towards the majority of another.
+    const id = `call ${effect.call} to ${NODES[effect.node]}`;
+    expect(used, 'a call number is used once').not.toContain(id);
+    used.add(id);
+  }
+  group.add('w', writer, { text: effectText, carryOut });
   const feed = (input) => group.feed('w', input);
   const take = (name, method) => {
     const at = outstanding.findLastIndex(
