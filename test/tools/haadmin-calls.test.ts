@@ -66,7 +66,11 @@ test.each([
   ['--force -- --force -- -x', ['--force', '--', '-x'], 1],
   ['- nn-1', ['-', 'nn-1'], 0],
 ])('the words "%s" are split into arguments and flags', (line, args, flagCount) => {
-  expect(parseFlags(['force'], line.split(' '))).toEqual({ args, flagCount, flags: new Set(flagCount ? ['force'] : []) });
+  expect(parseFlags(['force'], line.split(' '))).toEqual({
+    args,
+    flagCount,
+    flags: new Set(flagCount ? ['force'] : []),
+  });
 });
 
 test('the real machine has its host name and a loopback address', () => {
@@ -112,7 +116,7 @@ describe('a refused connection', () => {
     ['a host of the lab', { hostName: 'm3' }, 'm3/127.0.1.3'],
     ["a host that uses another's configuration", { hostName: 'm3', confHost: 'm1' }, 'm3/127.0.1.3'],
     ['the machine', { machine }, 'm2/127.0.1.2'],
-    ["a machine outside the lab, without a lookup of its name", { machine, confHost: 'm1' }, 'm2/127.0.0.1'],
+    ['a machine outside the lab, without a lookup of its name', { machine, confHost: 'm1' }, 'm2/127.0.0.1'],
     ['a host whose name does not resolve', { hostName: 'unknown' }, 'unknown/127.0.0.1'],
     ['localhost by default', {}, 'localhost/127.0.0.1'],
   ])('names as its origin %s', async (_name, options, origin) => {

@@ -44,7 +44,16 @@ const play = (script, { shape = {}, promote, findCrlf, isFederated, ...options }
     arena.after.start = ([{ id }]) => arena.state.active ?? arena.set({ [id]: 'active' });
     await supervisor.restore();
     const result = supervisor.conclude(runOf(startedAtMs));
-    return { ...result, passed, atMs, probes, reason: supervisor.error?.message.split(':')[0], arena, supervisor, other };
+    return {
+      ...result,
+      passed,
+      atMs,
+      probes,
+      reason: supervisor.error?.message.split(':')[0],
+      arena,
+      supervisor,
+      other,
+    };
   });
 
 const kill = async (arena, ...ids) => arena.kill(await arena.resolve(ids));

@@ -7,7 +7,8 @@ import { fencing, MANUAL, THREE_NAME_NODES } from './states.js';
 const plan = (arena, target, { chance = 0, ...options } = {}) =>
   planRound(arena, { target, limitMs: 1000, say: arena.say, commandLine: (args) => `lab ${args}`, ...options }, chance);
 
-const planIn = (shape, roles, target, options) => scripted({ ...shape, roles }, (arena) => plan(arena, target, options));
+const planIn = (shape, roles, target, options) =>
+  scripted({ ...shape, roles }, (arena) => plan(arena, target, options));
 
 const STANDALONE = { hosts: ['nn1 zkfc1 zk1', 'nn2 zkfc2', 'jn1'] };
 const MANUAL_STANDALONE = { hosts: ['nn1 zk1', 'nn2', 'jn1'], automaticFailover: false };
@@ -85,7 +86,13 @@ describe('a refusal', () => {
       {},
       OTHER_TARGET,
     ],
-    ['jn', lost('jn1', 'JournalNode', 'jn3 is down'), {}, { jn3: 'down', nn2: 'down' }, `Start jn3.${run('start jn3')}`],
+    [
+      'jn',
+      lost('jn1', 'JournalNode', 'jn3 is down'),
+      {},
+      { jn3: 'down', nn2: 'down' },
+      `Start jn3.${run('start jn3')}`,
+    ],
     ['zk-leader', lost('zk2', 'ZooKeeper', 'zk3 is down'), {}, { zk3: 'down' }, `Start zk3.${run('start zk3')}`],
     [
       'host',
@@ -122,7 +129,9 @@ describe('a refusal', () => {
   test('names the root cause of a finding', async () => {
     const roles = { nn1: aborted, nn2: 'down' };
     const { message } = await planIn({}, roles, 'active').catch((error) => error);
-    expect(message).toMatch(/^nothing was killed: no NameNode is active \(.*\)\.\n {2}nn1 aborted: its disk is full\.$/);
+    expect(message).toMatch(
+      /^nothing was killed: no NameNode is active \(.*\)\.\n {2}nn1 aborted: its disk is full\.$/,
+    );
   });
 
   test('comes at once if one of the obstacles needs a repair, and names that one', () =>

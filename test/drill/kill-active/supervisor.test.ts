@@ -12,7 +12,10 @@ const afterKill = ({ shape = {}, target = 'active', victims = ['nn1'], signal },
     const supervisor = new RoundSupervisor(arena, planOf(arena.map, { target }), optionsOf(arena, { signal }));
     for (const id of victims) arena.set({ [id]: 'down' });
     if (victims.length > 0) supervisor.note({ kind: 'action', targets: victims });
-    const decide = async (does) => [await supervisor.mayBegin({ action: { does } }, arena.writers), arena.clock.nowMs()];
+    const decide = async (does) => [
+      await supervisor.mayBegin({ action: { does } }, arena.writers),
+      arena.clock.nowMs(),
+    ];
     return work({ arena, supervisor, decide });
   });
 

@@ -55,7 +55,11 @@ describe('the text', () => {
       ['FAILED  Median outage 20 ms - 2 rounds, 10 ms to 20 ms', 'FAILED  Outage 10 ms - a kill'],
     ],
     [[round(10), round(20, OPEN)], {}, ['FAILED  Outage still open - 2 rounds', 'FAILED  Outage still open - a kill']],
-    [[round(10, CALM), round(20, CALM)], {}, ['PASSED  No write failed, median pause 20 ms - 2 rounds, 10 ms to 20 ms']],
+    [
+      [round(10, CALM), round(20, CALM)],
+      {},
+      ['PASSED  No write failed, median pause 20 ms - 2 rounds, 10 ms to 20 ms'],
+    ],
     [
       [round(10, CALM), round(20, { result: { manual: true } })],
       { verbose: true },

@@ -60,10 +60,13 @@ test('of a long error page, only 300 characters are awaited and quoted', async (
   expect(message).toBe(`${URL} answered 500: ${'x'.repeat(300)}`);
 });
 
-test.each(['https://jn1/getJournal', 'http://jn1:port/getJournal', 'jar:http://jn1/x'])('%s is not fetched', async (url) => {
-  expect(await fetchFrom('', url)).toMatchObject({
-    request: '',
-    code: 'HTTP_STATUS',
-    message: `${url}: segments are fetched over http:// only`,
-  });
-});
+test.each(['https://jn1/getJournal', 'http://jn1:port/getJournal', 'jar:http://jn1/x'])(
+  '%s is not fetched',
+  async (url) => {
+    expect(await fetchFrom('', url)).toMatchObject({
+      request: '',
+      code: 'HTTP_STATUS',
+      message: `${url}: segments are fetched over http:// only`,
+    });
+  },
+);

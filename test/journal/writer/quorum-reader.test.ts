@@ -23,7 +23,11 @@ function storing(texts, serve = (_node) => undefined) {
       manifest: {
         logs: segmentsOf(node)
           .filter(({ endTxid, isInProgress }) => endTxid >= sinceTxId && (inProgressOk || !isInProgress))
-          .map((log) => ({ startTxId: log.startTxid, endTxId: log.endTxid, isInProgress: log.isInProgress || undefined })),
+          .map((log) => ({
+            startTxId: log.startTxid,
+            endTxId: log.endTxid,
+            isInProgress: log.isInProgress || undefined,
+          })),
         committedTxnId: preparedReply(texts[node]).lastCommittedTxid ?? [INVALID_TXID][node],
       },
     }),
@@ -50,11 +54,26 @@ const read = (script, options = FINALIZED, config = {}, fromTxid = 1n) =>
 describe('over HTTP', () => {
   test.each([
     ['an empty journal has nothing', ['-', '-', '-'], FINALIZED, []],
-    ['segments are chained across nodes', ['1-3', '4-6 7-9?', '-'], FINALIZED, ['1-3 of 1 from jn1', '4-6 of 4 from jn2']],
+    [
+      'segments are chained across nodes',
+      ['1-3', '4-6 7-9?', '-'],
+      FINALIZED,
+      ['1-3 of 1 from jn1', '4-6 of 4 from jn2'],
+    ],
     ['an open segment is read from its longest copy', ['1-3?', '1-5?', '-'], OPEN, ['1-5 of 1 from jn2']],
     ['durable edits end at the committed transaction', ['1-5?,c3', '1-5?,c2', '-'], DURABLE, ['1-3 of 1 from jn1']],
-    ['nothing open is durable without a committed transaction', ['1-3 4-5?', '4-5?', '-'], DURABLE, ['1-3 of 1 from jn1']],
-    ['the last node fills a gap of the majority', ['4-6', '4-6', '1-3'], FINALIZED, ['1-3 of 1 from jn3', '4-6 of 4 from jn1']],
+    [
+      'nothing open is durable without a committed transaction',
+      ['1-3 4-5?', '4-5?', '-'],
+      DURABLE,
+      ['1-3 of 1 from jn1'],
+    ],
+    [
+      'the last node fills a gap of the majority',
+      ['4-6', '4-6', '1-3'],
+      FINALIZED,
+      ['1-3 of 1 from jn3', '4-6 of 4 from jn1'],
+    ],
     ['a gap is skipped on request', ['4-6', '4-6', '-'], { ...FINALIZED, overHoles: true }, ['4-6 of 4 from jn1']],
   ])('%s', async (_name, nodes, options, expected) => {
     expect(await read(storing(nodes), options)).toEqual(expected);
@@ -84,13 +103,19 @@ describe('over HTTP', () => {
     });
   });
 
-  test('a segment that no node can serve is an error with the reason of each, even if gaps may be skipped', async () => {
-    const responses = [{ status: 500, body: 'broken' }, { status: 200, body: SEGMENT_HEADER }];
+  test('a segment that no node can serve is an error with each reason, even if gaps may be skipped', async () => {
+    const responses = [
+      { status: 500, body: 'broken' },
+      { status: 200, body: SEGMENT_HEADER },
+    ];
     const script = storing(['1-5 6-9', '1-5', '-'], (node) => responses[node]);
     await expect(read(script, { ...FINALIZED, overHoles: true })).rejects.toMatchObject({
       code: 'QUORUM_LOST',
       message: expect.stringMatching(
-        /^journal book: transaction 1 cannot be read from any JournalNode\njn1:8485: \S+ answered 500: broken\njn2:8485: segment 1 ends before transaction 1 and should hold 5$/,
+        new RegExp(
+          '^journal book: transaction 1 cannot be read from any JournalNode\\njn1:8485: \\S+ answered 500: broken\\n' +
+            'jn2:8485: segment 1 ends before transaction 1 and should hold 5$',
+        ),
       ),
       remedy: expect.stringMatching(/dfs.journalnode.http-address.*reachable/),
     });
@@ -163,9 +188,7 @@ describe('over RPC, with in-progress tailing', () => {
   test('another request follows a full reply, but not a shorter one', () =>
     withScriptedNodes(caching(7, 7, 7), async ({ open, requests }) => {
       expect(await rangesOf(open({ config: TAILING }), DURABLE)).toEqual(['1-4 of 1 from jn1', '5-7 of 5 from jn1']);
-      expect(requests('getJournaledEdits')).toMatchObject(
-        [1n, 5n].map((sinceTxId) => ({ sinceTxId, maxTxns: 4 })),
-      );
+      expect(requests('getJournaledEdits')).toMatchObject([1n, 5n].map((sinceTxId) => ({ sinceTxId, maxTxns: 4 })));
     }));
 
   describe.each([
@@ -208,10 +231,13 @@ test.each([
   ['selectStreamingInputStreams', (journal) => rangesOf(journal, FINALIZED)],
   ['selectRpcInputStreams', (journal) => rangesOf(journal, DURABLE)],
 ])('%s names the journal and its nameservice, logs its wait, and times out', (name, run) =>
-  withScriptedNodes({ getEditLogManifest: () => SILENCE, getJournaledEdits: () => SILENCE }, async ({ open, calls, log }) => {
-    const journal = open({ config: { inProgressTailing: true, selectInputStreamsTimeoutMs: 500 } });
-    await expect(run(journal)).rejects.toThrow('Timed out waiting 500ms');
-    expect(calls[0].request).toMatchObject({ jid: { identifier: 'book' }, nameServiceId: 'ns' });
-    expect(log[0]).toContain(`for a response for ${name}. No responses yet.`);
-  }),
+  withScriptedNodes(
+    { getEditLogManifest: () => SILENCE, getJournaledEdits: () => SILENCE },
+    async ({ open, calls, log }) => {
+      const journal = open({ config: { inProgressTailing: true, selectInputStreamsTimeoutMs: 500 } });
+      await expect(run(journal)).rejects.toThrow('Timed out waiting 500ms');
+      expect(calls[0].request).toMatchObject({ jid: { identifier: 'book' }, nameServiceId: 'ns' });
+      expect(log[0]).toContain(`for a response for ${name}. No responses yet.`);
+    },
+  ),
 );

@@ -35,7 +35,11 @@ export const withScriptedNodes = (script, body) =>
         }
       };
       const handlers = Object.fromEntries(Object.keys(qjournalProtocol.methods).map((name) => [name, handlerOf(name)]));
-      await createRpcServer(host, { host: name, port: 8485 }, { protocols: [bindProtocol(qjournalProtocol, handlers)] });
+      await createRpcServer(
+        host,
+        { host: name, port: 8485 },
+        { protocols: [bindProtocol(qjournalProtocol, handlers)] },
+      );
       await createHttpServer(host, { host: name, port: HTTP_PORT }, ({ query }) => script.getJournal(node, query));
     }
     const [events, traces, log] = [[], [], []];

@@ -73,7 +73,9 @@ describe('messages', () => {
           expect(requests('prepareRecovery')).toEqual([{ reqInfo: reqInfo(0n), segmentTxId: 5n }]);
           const accepted = [0, 1, 2].flatMap((node) => requests('acceptRecovery', node));
           expect(accepted).toMatchObject(Array(3).fill({ stateToAccept: segmentState(7n) }));
-          return accepted.map(({ fromURL }) => /^http:..(\w+):8480.getJournal.jid=book&segmentTxId=5&/.exec(fromURL)[1]);
+          return accepted.map(
+            ({ fromURL }) => /^http:..(\w+):8480.getJournal.jid=book&segmentTxId=5&/.exec(fromURL)[1],
+          );
         },
       );
     expect(await sourcesFor({ segmentState: segmentState(9n) })).toEqual(['jn2', 'jn2', 'jn2']);
@@ -93,7 +95,11 @@ describe('flush', () => {
   test('resolves only for the edits that a majority has', () =>
     withWriter(stalling, async ({ journal, write, reports, traces, pass }) => {
       const flushed = [];
-      const flush = (name) => journal.flush().then(() => flushed.push(name), () => {});
+      const flush = (name) =>
+        journal.flush().then(
+          () => flushed.push(name),
+          () => {},
+        );
       await flush('nothing');
       await pass(20);
       write(1n, 2);
@@ -201,7 +207,12 @@ describe('the journal-quorum timer', () => {
       await pass(350);
       write(2n, 1);
       await journal.flush();
-      expect(timers(events).map(({ type }) => type)).toEqual(['TimerStarted', 'TimerEnded', 'TimerStarted', 'TimerEnded']);
+      expect(timers(events).map(({ type }) => type)).toEqual([
+        'TimerStarted',
+        'TimerEnded',
+        'TimerStarted',
+        'TimerEnded',
+      ]);
     });
   });
 

@@ -67,7 +67,7 @@ const withStandby = (body, config = {}) =>
     await ha.transitionTo('STANDBY');
     calls.length = 0;
     return body({ ...parts, ha, script, events, take: () => calls.splice(0), pass: ground.pass });
-  }, );
+  });
 
 const withActive = (body) =>
   withStandby(async (node) => {
