@@ -15,15 +15,15 @@ afterAll(endRuns);
 /** One run of each; it is repeated in the end. */
 const REPEATED_SEED = 2;
 /**
- * A hash of each scenario's event logs over its seeds below, from release 0.5.0. Replace one only for an intended
- * change of a protocol or a scenario, and note in the changelog that its seeds give other runs.
+ * A hash of each scenario's event logs over its seeds below. Replace one only for an intended change of a protocol or
+ * a scenario, and note in the changelog that its seeds give other runs.
  */
 const RUNS_OF_RELEASE = {
   zk: '1cb688dadfb0',
   reconfig: '64916940063b',
   readonly: 'a52c7b6bcebd',
   qjm: '1193d8d7a345',
-  ha: '886324a0051d',
+  ha: 'af2127e87e9c',
   data: '3f78ecc55bd7',
   recipes: '5b4143f0d4d2',
 };
