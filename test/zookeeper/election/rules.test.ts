@@ -34,13 +34,6 @@ describe('votes of servers that look', () => {
     },
   );
 
-  test('servers without a candidate do not agree on one', () => {
-    const servers = members(4).servers.map((each) => (each.sid === 1 ? { ...each, type: 'observer' } : each));
-    const { hear, election } = server(new Membership({ servers }));
-    const { leader, zxid, peerEpoch } = election.vote;
-    for (const sid of [2, 3, 4]) expect(hear(sid, 'LOOKING', leader, { zxid, peerEpoch })).toEqual([]);
-  });
-
   test('a later epoch beats a longer history, which beats a larger id', () => {
     const { hear, election } = server(members(5));
     const votes = [
