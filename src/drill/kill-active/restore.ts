@@ -39,7 +39,8 @@ export async function restart(
   await pollRoles(arena, ids, 'the cluster', RESTORE_LIMIT_MS, async (roles) => {
     const down = roles.filter(isDown).map(({ id }) => id);
     if (down.length > 0 && starts++ < MAX_STARTS) await arena.start(await arena.resolve(down));
-    return roles.filter((role) => !hasJoined(role) || unstableOf(roles).includes(role));
+    const unstable = unstableOf(roles);
+    return roles.filter((role) => !hasJoined(role) || unstable.includes(role));
   });
 }
 

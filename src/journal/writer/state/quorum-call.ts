@@ -101,14 +101,8 @@ export function quorumTimeout(
   failures: ReadonlyMap<number, NodeFailure>,
   operation: string,
 ): LabError {
-  return quorumFailure(
-    `Timed out waiting ${timeoutMs}ms for a quorum of nodes to respond`,
-    addresses,
-    failures,
-    0,
-    operation,
-    'QUORUM_LOST',
-  );
+  const summary = `Timed out waiting ${timeoutMs}ms for a quorum of nodes to respond.`;
+  return quorumError('QUORUM_LOST', summary, addresses, failures, operation);
 }
 
 export function waitingFor(operation: string, successes: readonly string[], failures: readonly string[]): string {
@@ -124,12 +118,20 @@ export function quorumFailure(
   failures: ReadonlyMap<number, NodeFailure>,
   successes: number,
   operation: string,
-  unlessFenced: keyof typeof REMEDIES = [...failures.values()].every(isNotFormatted)
-    ? 'JOURNAL_NOT_FORMATTED'
-    : 'QUORUM_LOST',
 ): LabError {
-  const lines = [`${what}.`];
-  if (successes > 0) lines[0] += ` ${successes} successful responses.`;
+  const code = [...failures.values()].every(isNotFormatted) ? 'JOURNAL_NOT_FORMATTED' : 'QUORUM_LOST';
+  const summary = successes > 0 ? `${what}. ${successes} successful responses.` : `${what}.`;
+  return quorumError(code, summary, addresses, failures, operation);
+}
+
+function quorumError(
+  unlessFenced: keyof typeof REMEDIES,
+  summary: string,
+  addresses: readonly string[],
+  failures: ReadonlyMap<number, NodeFailure>,
+  operation: string,
+): LabError {
+  const lines = [summary];
   if (failures.size > 0) lines[0] += ` ${failures.size} exceptions thrown:`;
   const nodes: Record<string, string> = {};
   for (const [node, failure] of [...failures].sort(([a], [b]) => a - b)) {
