@@ -3,7 +3,8 @@
  * Reports, the dashboard, `predict` and `explain` all read it.
  */
 import type { LoggedStep, StampedEvent } from '../base/events.js';
-import type { ServiceState } from '../observe/cluster-state.js';
+import { rolesOf, type ClusterState } from '../observe/cluster-state.js';
+import { ensembleConfigOf } from '../observe/voting.js';
 import type { Entry } from '../recorder/entry.js';
 import { withEndReported, withFault, withStepSeen } from './disturbances.js';
 import {
@@ -55,12 +56,12 @@ export function foldEvent(account: Account, event: StampedEvent): Account {
 const concluded = (before: Account, after: Account, atMs: number): Account =>
   checkRestored(withRepairWait(before, after, atMs), atMs);
 
-/** Fills in the active NameNode and the lock from a probe, if no event has shown them. */
-export function foldObservation(
-  account: Account,
-  { active, lockHolder }: Pick<ServiceState, 'active' | 'lockHolder'>,
-): Account {
-  const next = active === undefined ? account : withFirstActive(account, active);
+export type Observation = Pick<ClusterState, 'active' | 'lockHolder'> & Partial<Pick<ClusterState, 'hosts'>>;
+
+/** Fills in the active NameNode, the lock and ZooKeeper's voters from a probe, if no event has shown them. */
+export function foldObservation(account: Account, { active, lockHolder, hosts = [] }: Observation): Account {
+  const known = withFirstVoters(account, hosts);
+  const next = active === undefined ? known : withFirstActive(known, active);
   const zkfc = memberOf(account, lockHolder?.id)?.zkfc;
   return zkfc === undefined || lockHolder?.id !== next.active ? next : withFirstLock(next, zkfc, lockHolder?.session);
 }
@@ -72,6 +73,12 @@ export function foldWrite(account: Account, by: string | undefined, atMs: number
   if ((by ?? last.to) !== last.to || atMs < last.promotedMs) return account;
   const { phases, ledger } = endPhase(last, 'serve', atMs);
   return { ...account, last: { ...last, phases, ledger, servedMs: atMs }, settledMs: atMs };
+}
+
+function withFirstVoters(account: Account, hosts: ClusterState['hosts']): Account {
+  if (account.voters !== undefined) return account;
+  const config = ensembleConfigOf(rolesOf({ hosts }).filter(({ kind }) => kind === 'zookeeper'));
+  return config === undefined ? account : { ...account, voters: config.voters, groups: config.groups };
 }
 
 function withFirstActive(account: Account, active: string): Account {

@@ -1,11 +1,9 @@
 /** The account of a whole run, from evidence that was collected from several sources. */
 import type { ClusterMap } from '../base/cluster-map.js';
 import { isProgressEvent, type StampedEvent } from '../base/events.js';
-import { rolesOf, type ClusterState } from '../observe/cluster-state.js';
-import { ensembleConfigOf } from '../observe/voting.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
-import { foldEntry, foldObservation, foldWrite } from './account.js';
+import { foldEntry, foldObservation, foldWrite, type Observation } from './account.js';
 import { progressOf, type Progress } from './progress.js';
 import { activeZkfcOf, newAccount, type Account, type Injection } from './state.js';
 import type { Promoted } from './takeover.js';
@@ -33,7 +31,7 @@ export const writeEvidence = ({ by, ackedAtMs }: Acknowledged): Evidence => ({ k
 export interface RunStart {
   readonly startedAtMs: number;
   /** The state in which the run began. */
-  readonly before?: (Pick<ClusterState, 'active' | 'lockHolder'> & Partial<ClusterState>) | undefined;
+  readonly before?: Observation | undefined;
   /** ZooKeeper's voters and groups, where `before` does not have them. */
   readonly ensemble?: Pick<Account, 'voters' | 'groups'> | undefined;
 }
@@ -44,10 +42,9 @@ export function accountOfRun(
   { startedAtMs, before, ensemble }: RunStart,
   evidence: readonly Evidence[],
 ): RunFailovers {
-  const servers = rolesOf({ hosts: before?.hosts ?? [] }).filter(({ kind }) => kind === 'zookeeper');
-  const { voters, groups } = ensembleConfigOf(servers) ?? ensemble ?? {};
-  let account: Account = { ...newAccount(map), voters, groups, settledMs: startedAtMs };
+  let account: Account = { ...newAccount(map), settledMs: startedAtMs };
   if (before !== undefined) account = foldObservation(account, before);
+  if (account.voters === undefined) account = { ...account, voters: ensemble?.voters, groups: ensemble?.groups };
   const zkfc = account.isAutomatic ? activeZkfcOf(account) : undefined;
   // A slow probe can miss the lock, which the active's ZKFC holds when a run begins.
   if (zkfc !== undefined && account.lock === undefined) account = { ...account, lock: { zkfc, session: undefined } };

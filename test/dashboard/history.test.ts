@@ -1,6 +1,7 @@
 /** The history and the overview, from entries written out by the tests. */
 import { Checkpoints } from '../../src/dashboard/sources/checkpoints.js';
 import { describe, expect, test } from 'vitest';
+import { progressOf } from '../../src/account/progress.js';
 import { renderFrame } from '../../src/dashboard/frame.js';
 import { rolesText } from '../../src/dashboard/history/feed.js';
 import { foldEntries, foldProbe } from '../../src/dashboard/history/history.js';
@@ -183,6 +184,37 @@ test.each([
   const found = withRoles(healthy.status, ({ id }) => (id === 'nn2' ? { answers: false, uptimeMs } : undefined));
   const history = foldProbe(after(killed), { ...found, probedAt: startMs + 300 }, []);
   expect(roleIn(history.status, 'nn2').state).toBe(state);
+});
+
+describe("ZooKeeper's voters and weights", () => {
+  const ALL = [1, 2, 3];
+  const group = (...weights) => [weights.map((weight, index) => ({ sid: index + 1, weight }))];
+  const reporting = (history, zookeeper) => {
+    const server = { config: { zookeeper } };
+    return probed(history, { zk1: server, zk2: server, zk3: server });
+  };
+  const failsOverWithout = (history, servers) => {
+    const kills = [...servers, 'nn2'].map((id) => signal(10, 'RoleKilled', id));
+    const [{ account }] = foldEntries(history, kills).services.values();
+    return progressOf(account).isUnderWay;
+  };
+
+  test.each([
+    [{ voters: [1] }, ['zk2', 'zk3'], true],
+    [{ voters: [1, 2] }, ['zk1'], false],
+    [{ voters: ALL, groups: group(0, 5, 1) }, ['zk1', 'zk3'], true],
+    [{ voters: ALL, groups: group(0, 5, 1) }, ['zk2'], false],
+  ])(
+    'are taken from a probe if the servers started before the dashboard: %j without %j',
+    (config, down, isExpected) => {
+      expect(failsOverWithout(reporting(healthy, config), down)).toBe(isExpected);
+    },
+  );
+
+  test('are not taken from a probe that missed a reconfiguration', () => {
+    const reconfigured = after(event(0, 'zk1', 'EnsembleChanged', { voters: [1] }));
+    expect(failsOverWithout(reporting(reconfigured, { voters: ALL }), ['zk2', 'zk3'])).toBe(true);
+  });
 });
 
 test('a probe does not undo an event that arrived while it was under way', () => {

@@ -152,7 +152,7 @@ export function foldProbe(history: History, probed: LabStatus, since: readonly E
     return foldInOrder(unreported.reduce(foldInOrder, service), {
       kind: 'probe',
       wallMs,
-      state: { active, lockHolder },
+      state: { active, lockHolder, hosts: status.hosts },
     });
   });
   return tracked({ ...history, status, edits, services }, undefined, probed.probedAt);

@@ -2,14 +2,14 @@
  * Folds what is known about one nameservice in the order of time. Each process reports through a file of its own, so an
  * event can arrive after its consequences. Those are then folded again.
  */
-import { foldEntry, foldObservation } from '../../account/account.js';
+import { foldEntry, foldObservation, type Observation } from '../../account/account.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { withAcks, type Service } from './clients.js';
 import type { Tally } from './load.js';
 
 type Input =
   | Entry
-  | { readonly kind: 'probe'; readonly wallMs: number; readonly state: Parameters<typeof foldObservation>[1] }
+  | { readonly kind: 'probe'; readonly wallMs: number; readonly state: Observation }
   | {
       readonly kind: 'acks';
       readonly wallMs: number;
