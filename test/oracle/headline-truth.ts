@@ -83,8 +83,18 @@ export class Truth {
     });
   }
 
-  /** Creates a directory through one NameNode. Resolves with `acknowledged`, `silent`, or the error. */
-  async write(arena, id, limitMs) {
+  hasRolledSince(id, sinceMs) {
+    return this.logs.some(
+      ({ role, text, atMs }) => role === id && atMs >= sinceMs && /^(Starting|Ending) log segment/.test(text),
+    );
+  }
+
+  /**
+   * Creates a directory through one NameNode. Resolves with `acknowledged`, `silent`, or the error. The write gets
+   * `rollsMs` more if the NameNode rolls its edit log meanwhile.
+   */
+  async write(arena, id, limitMs, rollsMs = 0) {
+    const beganMs = this.nowMs();
     const { address, ports } = mappedRoles(arena.map).find((role) => role.id === id);
     const options = { ...HADOOP_CLIENT, user: 'hdfs', maxFailovers: 0, maxRetries: 0 };
     const proxy = new FailoverProxyShell(arena.client('oracle'), [{ id, host: address, port: ports[0] }], options);
@@ -93,7 +103,9 @@ export class Truth {
       masked: { perm: 0o755 },
       createParent: true,
     });
-    const outcome = await Promise.race([call.then(() => 'acknowledged', String), sleep(arena.clock, limitMs)]);
+    const within = (ms) => Promise.race([call.then(() => 'acknowledged', String), sleep(arena.clock, ms)]);
+    let outcome = await within(limitMs);
+    if (outcome === undefined && rollsMs > 0 && this.hasRolledSince(id, beganMs)) outcome = await within(rollsMs);
     proxy.close();
     return outcome ?? 'silent';
   }

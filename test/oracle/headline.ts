@@ -109,8 +109,10 @@ async function judgeWrites({ arena, screen, truth, claimsIn, pass }) {
     (sum, { fault }) => sum + (fault.type === 'slowDisk' ? fault.delayMs : 0),
     0,
   );
-  const limitOf = (id) => WRITE_MS + (text.includes(`● ${id} ACTIVE`) ? 4 * diskMs : 0);
-  const outcomes = await Promise.all(ids.map((id) => truth.write(arena, id, limitOf(id))));
+  // A roll blocks writes for five disk operations, and each standby can have requested one.
+  const rollsMs = 5 * diskMs * (ids.length - 1);
+  const limitsOf = (id) => (text.includes(`● ${id} ACTIVE`) ? [WRITE_MS + 4 * diskMs, rollsMs] : [WRITE_MS]);
+  const outcomes = await Promise.all(ids.map((id) => truth.write(arena, id, ...limitsOf(id))));
   for (const [at, id] of ids.entries()) {
     const outcome = outcomes[at];
     if (truth.changesOf(id) !== own[at]) continue;
