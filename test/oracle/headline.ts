@@ -18,13 +18,13 @@ const STEADY_MS = 50;
 const PROBED_MS = 4000;
 const WRITE_MS = 500;
 
-/** What a state word claims. Words such as `no answer` claim only that the process runs. */
+/** What a state word claims, for any role or for one kind. Words such as `no answer` claim only that the process runs. */
 const WORDS = [
   [/^(dead|aborted|stopped)/, { process: 'down' }],
   [/^paused/, { process: 'paused' }],
   [/^(active|not answering)/, { process: 'running', state: 'active' }],
-  [/^(standby|observer)/, { process: 'running', state: 'standby' }],
-  ...['leader', 'follower', 'looking', 'standalone'].map((state) => [
+  [/^(standby|observer)/, { process: 'running', state: 'standby' }, 'namenode'],
+  ...['leader', 'follower', 'observer', 'looking', 'standalone'].map((state) => [
     new RegExp(`^${state}`),
     { process: 'running', state },
   ]),
@@ -40,7 +40,8 @@ const isSettled = ({ kind, process, state }) =>
 function judgeWords(claim, where, roles, wordOf) {
   for (const role of roles) {
     const word = wordOf(role.id)?.toLowerCase() ?? '';
-    const [, { process, state = role.state } = {}] = WORDS.find(([pattern]) => pattern.test(word)) ?? [];
+    const applies = ([pattern, , kind = role.kind]) => kind === role.kind && pattern.test(word);
+    const [, { process, state = role.state } = {}] = WORDS.find(applies) ?? [];
     claim(
       where,
       process === role.process && (state === role.state || !isSettled(role)),
