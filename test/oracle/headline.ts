@@ -18,7 +18,7 @@ const STEADY_MS = 50;
 const PROBED_MS = 4000;
 const WRITE_MS = 500;
 
-/** What a state word claims, for any role or for one kind. Words such as `no answer` claim only that the process runs. */
+/** What a state word claims, for any role or for one kind. `no answer` claims only that the process runs. */
 const WORDS = [
   [/^(dead|aborted|stopped)/, { process: 'down' }],
   [/^paused/, { process: 'paused' }],
