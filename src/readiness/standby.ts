@@ -59,7 +59,8 @@ export function promotionObstacles(
   return [...absent, ...election, ...promotion];
 }
 
-function asStandby(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
+/** The NameNode as if it were a standby. For an absent one, that is what awaits it on its return. */
+export function asStandby(cluster: Cluster, nameNode: RoleState, ensemble: Ensemble | undefined): Candidate {
   const { id } = nameNode;
   const zkfc = ensemble && cluster.zkfcOf(nameNode);
   const health = healthProblem(cluster, nameNode);

@@ -1,10 +1,11 @@
 /** Decides between several standbys. Any one whose ZKFC is in the election may win it, even if it cannot serve. */
 import type { RoleState } from '../observe/cluster-state.js';
+import { causeKey } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { fencingConcerns } from './fencing.js';
 import { linkProblem } from './infrastructure.js';
 import { concernOf, isUsable, limitingOf, rankOf, unverified, type Concern } from './problem.js';
-import { absenceOf, candidateOf, type Candidate } from './standby.js';
+import { absenceOf, asStandby, candidateOf, type Candidate } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
 
 export interface Succession {
@@ -49,7 +50,7 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
   });
   const bestRank = Math.min(...(stuck.length > 0 ? stuck : candidates).map(rank));
   const best = candidates
-    .filter((each) => rank(each) === bestRank)
+    .filter((each) => rank(each) === bestRank && !wouldReturnInVain(cluster, ensemble, each, candidates))
     .sort((a, b) => Number(b.nameNode.answers) - Number(a.nameNode.answers));
   const rivals = candidates
     .filter((each) => !best.includes(each))
@@ -75,6 +76,28 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
     contenders: [...new Set(stuck.length > 0 ? stuck : [...best, ...candidates])].map(({ nameNode }) => nameNode),
   };
+}
+
+/** Each failure of a candidate, once for each of its root causes. */
+const failuresOf = (candidate: Candidate): readonly string[] =>
+  allOf(candidate)
+    .filter(hasFailed)
+    .flatMap(({ id, rootCauses = [] }) =>
+      rootCauses.length > 0 ? rootCauses.map((it) => `${id} ${causeKey(it)}`) : id,
+    );
+
+/** An absent NameNode is no way around a standby's failure that would await it too, such as a lack of DataNodes. */
+function wouldReturnInVain(
+  cluster: Cluster,
+  ensemble: Ensemble | undefined,
+  absent: Candidate,
+  candidates: readonly Candidate[],
+): boolean {
+  if (cluster.isWatched || cluster.active === undefined || absent.nameNode.answers) return false;
+  const awaiting = failuresOf(asStandby(cluster, absent.nameNode, ensemble));
+  return candidates
+    .filter((each) => each.nameNode.answers && rank(each) === rank(absent))
+    .some((each) => failuresOf(each).some((failure) => awaiting.includes(failure)));
 }
 
 /** After a failover, this is the step that remains. */

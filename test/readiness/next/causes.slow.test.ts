@@ -6,10 +6,11 @@ import { DEFAULT_SHAPE } from '../../oracle/cases.js';
 import { openCluster } from './cluster.js';
 import { followNext } from './follow.js';
 import { breakCluster, perform, SET_UP } from './mistakes.js';
+import { observe } from './repairs.js';
 
-async function after(steps, settings = {}) {
+async function after(steps, settings = {}, shape = {}) {
   const setUp = steps[0] === SET_UP[0] ? 'nothing' : 'active';
-  const cluster = await openCluster(1, { ...DEFAULT_SHAPE, profile: 'fast', settings }, setUp);
+  const cluster = await openCluster(1, { ...DEFAULT_SHAPE, profile: 'fast', settings, ...shape }, setUp);
   onTestFinished(() => cluster.arena.close());
   await perform(cluster, steps);
   const check = async (flags = '') => (await cluster.halab(`check${flags}`)).stdout.replace(/\n {15}(?!halab )/g, ' ');
@@ -183,4 +184,21 @@ test.for([
   ['kill m2 --power-loss', /no power|not running/g],
 ])('check states the effect of %s once', async ([step, fact]) => {
   expect((await (await after([step])).check()).match(fact)).toHaveLength(1);
+});
+
+test.for([
+  [['stop datanode', 'kill m3 --power-loss'], 'at-risk'],
+  [['stop datanode', 'kill nn3'], 'at-risk'],
+  [['disk full datanode', 'kill nn3'], 'at-risk'],
+  [['kill nn3'], 'at-risk', { 'dfs.ha.fencing.methods': 'shell(/bin/false)' }],
+  [['kill zkfc2', 'kill nn3'], 'not-ready'],
+  [['kill zkfc2', 'kill m3 --power-loss'], 'not-ready'],
+  [['net cut nn2 datanode', 'kill nn3'], 'not-ready'],
+])('after %j, the absent one of two standbys is %s', async ([steps, severity, settings]) => {
+  const cluster = await after([], settings, { nameNodes: 3 });
+  const { active } = await observe(cluster);
+  await perform(cluster, steps);
+  const { verdict, findings } = await observe(cluster);
+  expect([active, verdict]).toEqual(['nn1', 'not-ready']);
+  expect(findings.filter(({ id }) => id === 'no-standby')).toMatchObject([{ roles: ['nn3'], severity }]);
 });
