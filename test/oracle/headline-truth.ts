@@ -83,6 +83,11 @@ export class Truth {
     });
   }
 
+  /** A ZooKeeper server can be a follower before and after an election. */
+  hasElectedSince(id, sinceMs) {
+    return this.logs.some(({ role, text, atMs }) => role === id && atMs >= sinceMs && text === 'LOOKING');
+  }
+
   hasRolledSince(id, sinceMs) {
     return this.logs.some(
       ({ role, text, atMs }) => role === id && atMs >= sinceMs && /^(Starting|Ending) log segment/.test(text),

@@ -52,12 +52,16 @@ function judgeWords(claim, where, roles, wordOf) {
 
 /** Resolves with the result of `read` and the roles whose state was the same before, during and after it. */
 async function steadily({ arena, truth, pass }, read) {
-  const before = truth.roles(arena);
+  const [before, beganMs] = [truth.roles(arena), truth.nowMs()];
   await pass(STEADY_MS);
   const text = await read();
   const during = truth.roles(arena);
   await pass(STEADY_MS);
-  return { text, roles: truth.roles(arena).filter((role, at) => same(role, before[at]) && same(role, during[at])) };
+  const isSteady = (role, at) =>
+    same(role, before[at]) &&
+    same(role, during[at]) &&
+    (role.state === 'looking' || !truth.hasElectedSince(role.id, beganMs));
+  return { text, roles: truth.roles(arena).filter(isSteady) };
 }
 
 async function judgeScreen(lab) {
