@@ -1,5 +1,6 @@
 /**
- * Times `npm test` in this checkout and in another one, in turn. Both are installed and built first.
+ * Times `npm test` in this checkout and in another one, in turn. Both are installed and built first. The order
+ * alternates, so that a machine that speeds up or slows down favours neither.
  *
  *   node test/bench/npm-test.mjs OTHER_CHECKOUT [ROUNDS]
  */
@@ -17,10 +18,19 @@ function secondsIn(cwd) {
   return (performance.now() - beganMs) / 1000;
 }
 
-for (const cwd of checkouts) execFileSync(process.execPath, ['lab/setup.mjs'], { cwd, stdio: 'inherit' });
-for (let round = 0; round < Number(rounds); round++) {
-  const [ours, theirs] = checkouts.map(secondsIn);
-  console.log(
-    `this checkout ${ours.toFixed(0)} s, the other ${theirs.toFixed(0)} s, ratio ${(ours / theirs).toFixed(2)}`,
-  );
+function report(label, [ours, theirs]) {
+  const ratio = (ours / theirs).toFixed(2);
+  console.log(`${label}: this checkout ${ours.toFixed(0)} s, the other ${theirs.toFixed(0)} s, ratio ${ratio}`);
 }
+
+for (const cwd of checkouts) execFileSync(process.execPath, ['lab/setup.mjs'], { cwd, stdio: 'inherit' });
+const totals = [0, 0];
+for (let round = 1; round <= Number(rounds); round++) {
+  const seconds = [];
+  for (const at of round % 2 === 1 ? [0, 1] : [1, 0]) {
+    seconds[at] = secondsIn(checkouts[at]);
+    totals[at] += seconds[at];
+  }
+  report(`round ${round}`, seconds);
+}
+report('total', totals);
