@@ -16,6 +16,14 @@ test.each(['kill-zkfc', 'stop-host', 'graceful-failover', 'one-way-zkfc', 'wiped
   },
 );
 
+const KERBEROS_DRILLS = ['delegation-token', 'kdc-down', 'stale-keytab', 'formatzk-missing', 'wiped-journalnode'];
+
+test.each(KERBEROS_DRILLS)('%s passes with Kerberos', async (name) => {
+  const { verdict, error, expectations, violations } = await runDrill(name, { kerberos: true });
+  const failed = expectations.filter(({ held }) => !held);
+  expect({ verdict, error, failed, violations }).toEqual({ verdict: 'passed', failed: [], violations: [] });
+});
+
 test('a drill with a disk fault is refused', async () => {
   await expect(runDrill('full-disk', APACHE)).rejects.toMatchObject({ code: 'UNSUPPORTED' });
 });

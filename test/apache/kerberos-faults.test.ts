@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { orElse } from '../../src/base/or-else.js';
 import { logFile } from '../../src/cluster/state/state-dir.js';
-import { runDrill } from '../../src/index.js';
 import { root, run } from '../cluster/lab-fixture.js';
 import { TestLab } from './lab.js';
 
@@ -160,12 +159,4 @@ describe('while the KDC is down, and before any ticket has expired', () => {
       const [before, after] = logOf('jn1')().split('Syncing Journal');
       expect([before.includes('Auth failed'), after !== undefined]).toEqual([false, true]);
     }));
-});
-
-const DRILLS = ['delegation-token', 'kdc-down', 'stale-keytab', 'formatzk-missing', 'wiped-journalnode'];
-
-test.each(DRILLS)('the drill %s passes', async (name) => {
-  const { verdict, error, expectations, violations } = await runDrill(name, { kerberos: true });
-  const failed = expectations.filter(({ held }) => !held);
-  expect({ verdict, error, failed, violations }).toEqual({ verdict: 'passed', failed: [], violations: [] });
 });
