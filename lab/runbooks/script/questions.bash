@@ -42,13 +42,12 @@ wait_for_operator() {
 
 # consent QUESTION
 consent() {
-  local evidence=''
-  ((LINE == 0)) || evidence=$OUT
+  ((LINE > 0)) || OUT=''
   if ! begin_operators_part; then
-    if is_due; then indented "$evidence"; fi
+    if is_due; then indented "$OUT"; fi
     return 0
   fi
-  ask consent "$1" "$evidence"
+  ask consent "$1" "$OUT"
   record end "$STEP" "$LINE" ok confirmed
 }
 

@@ -20,7 +20,7 @@ run_step() {
   [[ $HALT != failed && ($MODE != decide || -z $HALT) ]]
 }
 
-# Sets a variable for each --NAME VALUE of a command.
+# Sets a variable for each --NAME VALUE of a command, and clears the other OPTIONS, even if a caller has one as a local.
 read_options() {
   LINE=$((LINE + 1))
   for option in $OPTIONS; do eval "$option="; done
