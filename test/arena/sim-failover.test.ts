@@ -20,6 +20,7 @@ async function outage(
   drafted: Drafted,
   seed: number,
   strike: (arena: SimArena) => Promise<() => Promise<void>>,
+  pauseMs?: number,
 ): Promise<{ ms: number; arena: SimArena; events: readonly StampedEvent[] }> {
   let arena;
   const violations = new Violations();
@@ -38,7 +39,7 @@ async function outage(
   const ms = await runInSim(
     arena,
     async () => {
-      const work = writer(arena, 'client-1');
+      const work = writer(arena, 'client-1', pauseMs);
       await work.begin();
       await sleep(arena.clock, 1000 + 47 * seed);
       const now = await strike(arena);
@@ -80,6 +81,8 @@ test('three NameNodes of a stranger: one of the two others takes over, sshfence 
 });
 
 describe('fencing', { timeout: 120_000 }, () => {
+  // These outages last 10 s or more. A writer that retries every 20 ms would cost most of the simulation's time.
+  const longOutage = (drafted, seed, strike) => outage(drafted, seed, strike, 250);
   const withFencing = (methods: string): Promise<Drafted> =>
     draftPlan('configs/book', { keys: { hadoop: { 'dfs.ha.fencing.methods': methods } } });
   const loseHost = async (arena: SimArena): Promise<() => Promise<void>> => {
@@ -92,7 +95,7 @@ describe('fencing', { timeout: 120_000 }, () => {
   };
 
   test('sshfence kills a frozen NameNode on a host that answers', async () => {
-    const { ms, events } = await outage(await withFencing('sshfence'), 2, freeze);
+    const { ms, events } = await longOutage(await withFencing('sshfence'), 2, freeze);
     expect(events.filter(({ type }) => type === 'ActiveFenced')).toHaveLength(1);
     // The session of the frozen ZKFC expires, the graceful fence times out.
     expect(ms).toBeGreaterThan(10_000);
@@ -100,9 +103,9 @@ describe('fencing', { timeout: 120_000 }, () => {
   });
 
   test('sshfence alone, the host dark: never; with a shell method behind it: after the connect time-out', async () => {
-    const stuck = withFencing('sshfence').then((drafted) => outage(drafted, 3, loseHost));
+    const stuck = withFencing('sshfence').then((drafted) => longOutage(drafted, 3, loseHost));
     await expect(stuck).rejects.toMatchObject({ code: 'SIM_STUCK' });
-    const { ms, events } = await outage(await withFencing('sshfence\nshell(/bin/true)'), 3, loseHost);
+    const { ms, events } = await longOutage(await withFencing('sshfence\nshell(/bin/true)'), 3, loseHost);
     expect(events.filter(({ type }) => type === 'ActiveFenced')).toMatchObject([
       { method: 'org.apache.hadoop.ha.ShellCommandFencer(/bin/true)' },
     ]);
@@ -112,9 +115,9 @@ describe('fencing', { timeout: 120_000 }, () => {
   });
 
   test('a script that hangs holds up the failover, one that fails ends nothing', async () => {
-    const slow = await outage(await withFencing('shell(sleep 20; exit 0)'), 5, killActive);
+    const slow = await longOutage(await withFencing('shell(sleep 20; exit 0)'), 5, killActive);
     expect(slow.ms).toBeGreaterThan(20_000);
-    const failing = withFencing('shell(exit 1)').then((drafted) => outage(drafted, 6, killActive));
+    const failing = withFencing('shell(exit 1)').then((drafted) => longOutage(drafted, 6, killActive));
     await expect(failing).rejects.toMatchObject({ code: 'SIM_STUCK' });
   });
 

@@ -15,11 +15,11 @@ export function client(arena: Arena, id: string): FailoverProxyShell {
 }
 
 /** As `kill-active` measures. */
-export function writer(arena: Arena, id: string): Workload {
+export function writer(arena: Arena, id: string, pauseMs = 20): Workload {
   return new Workload(arena.client(id), nameNodes(arena), {
     user: 'hdfs',
     directory: '/writes',
     lanes: 1,
-    pauseMs: 20,
+    pauseMs,
   });
 }

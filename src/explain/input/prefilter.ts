@@ -12,14 +12,17 @@ interface Candidate {
 }
 
 /** What most lines of a log contain. */
-const COMMON =
-  ' INFO org.apache.hadoop.hdfs.server.namenode.FSNamesystem: BLOCK* .blockmanagement.BlockManager .datanode.DataNode' +
-  ' .zookeeper.server. java.lang.Thread java.io.IOException: transactions for the of to is in from with block file ';
+const COMMON = Buffer.from(
+  ' INFO org.apache.hadoop.hdfs.server.namenode.FSNamesystem: BLOCK* .blockmanagement.BlockManager' +
+    ' .datanode.DataNode .zookeeper.server. java.lang.Thread java.io.IOException: transactions for the of to is in' +
+    ' from with block file ',
+);
+const COMMON_GRAMS = new Set(Array.from({ length: COMMON.length - GRAM_BYTES + 1 }, (_, at) => COMMON.readInt32LE(at)));
 
 /** Prefers bytes that are not common, because each sample that equals them costs a comparison. */
 function rareOffset(fragment: Buffer, first: number, stride: number): number {
   for (let offset = first; offset + GRAM_BYTES <= fragment.length; offset += stride)
-    if (!COMMON.includes(fragment.toString('latin1', offset, offset + GRAM_BYTES))) return offset;
+    if (!COMMON_GRAMS.has(fragment.readInt32LE(offset))) return offset;
   return first;
 }
 
@@ -40,13 +43,15 @@ export class Prefilter {
     const encoded = this.fragments.map((text) => Buffer.from(text));
     this.#stride = Math.min(MAX_STRIDE, ...encoded.map(({ length }) => length - GRAM_BYTES + 1));
     if (this.#stride < 1) throw new RangeError(`A fragment needs at least ${GRAM_BYTES} bytes`);
-    for (const fragment of encoded)
+    for (const fragment of encoded) {
+      const text = fragment.toString();
       for (let first = 0; first < this.#stride; first++) {
         const offset = rareOffset(fragment, first, this.#stride);
         const key = hash(fragment.readInt32LE(offset));
         this.#bucketByHash[key] ||= this.#buckets.push([]) - 1;
-        this.#buckets[this.#bucketByHash[key] ?? 0]?.push({ text: fragment.toString(), fragment, offset });
+        this.#buckets[this.#bucketByHash[key] ?? 0]?.push({ text, fragment, offset });
       }
+    }
   }
 
   /** Returns one position inside each occurrence, in ascending order, with the fragment found there. */
