@@ -86,7 +86,7 @@ const failuresOf = (candidate: Candidate): readonly string[] =>
       rootCauses.length > 0 ? rootCauses.map((it) => `${id} ${causeKey(it)}`) : id,
     );
 
-/** An absent NameNode is no way around a standby's failure that would await it too, such as a lack of DataNodes. */
+/** An absent NameNode is no way around a standby if each failure, such as a lack of DataNodes, would await it too. */
 function wouldReturnInVain(
   cluster: Cluster,
   ensemble: Ensemble | undefined,
@@ -97,7 +97,7 @@ function wouldReturnInVain(
   const awaiting = failuresOf(asStandby(cluster, absent.nameNode, ensemble));
   return candidates
     .filter((each) => each.nameNode.answers && rank(each) === rank(absent))
-    .some((each) => failuresOf(each).some((failure) => awaiting.includes(failure)));
+    .some((each) => failuresOf(each).every((failure) => awaiting.includes(failure)));
 }
 
 /** After a failover, this is the step that remains. */

@@ -194,6 +194,9 @@ test.for([
   [['kill zkfc2', 'kill nn3'], 'not-ready'],
   [['kill zkfc2', 'kill m3 --power-loss'], 'not-ready'],
   [['net cut nn2 datanode', 'kill nn3'], 'not-ready'],
+  [['stop datanode', 'kill zkfc2', 'kill nn3'], 'not-ready'],
+  [['disk full datanode', 'pause zkfc2', 'kill m3 --power-loss'], 'not-ready'],
+  [['stop datanode', 'net cut nn2 journalnode', 'kill nn3'], 'not-ready'],
 ])('after %j, the absent one of two standbys is %s', async ([steps, severity, settings]) => {
   const cluster = await after([], settings, { nameNodes: 3 });
   const { active } = await observe(cluster);
