@@ -1,4 +1,4 @@
-/** shellcheck accepts every script. */
+/** Static checks of the scripts: shellcheck, and names that would collide. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { selectorOf } from '../../src/runbook/runbook.js';
@@ -16,3 +16,16 @@ test.for(PROCEDURES.filter(({ id }) => isExtended || SAMPLE.includes(id)).map((e
     expect({ status, stdout, error }).toEqual({ status: 0, stdout: '', error: undefined });
   },
 );
+
+// Each command of a step clears the options, and with them any local variable of the same name in a calling function.
+test("only renew_evidence has local variables named like a command's options", () => {
+  const script = scriptOf(PROCEDURES[0]);
+  const options = [...script.matchAll(/^ *OPTIONS\+?='(.*)'$/gm)].flatMap(([, names]) => names.split(' '));
+  const collisions = [...script.matchAll(/^(\w+)\(\) [{(].*(?:\n(?: .*)?)*/gm)].flatMap(([body, name]) =>
+    [...body.matchAll(/\blocal( [^;\n]*)/g)]
+      .flatMap(([, words]) => [...words.replace(/"[^"]*"|'[^']*'/g, '').matchAll(/ (\w+)(?=[= ]|$)/g)])
+      .filter(([, variable]) => options.includes(variable))
+      .map(([, variable]) => `${name}: ${variable}`),
+  );
+  expect(collisions).toEqual(['that', 'prints', 'limit', 'summary'].map((option) => `renew_evidence: ${option}`));
+});
