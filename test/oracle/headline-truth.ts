@@ -83,15 +83,13 @@ export class Truth {
     });
   }
 
-  /** A ZooKeeper server can be a follower before and after an election. */
-  hasElectedSince(id, sinceMs) {
-    return this.logs.some(({ role, text, atMs }) => role === id && atMs >= sinceMs && text === 'LOOKING');
+  #hasLoggedSince(id, sinceMs, pattern) {
+    return this.logs.some(({ role, text, atMs }) => role === id && atMs >= sinceMs && pattern.test(text));
   }
 
-  hasRolledSince(id, sinceMs) {
-    return this.logs.some(
-      ({ role, text, atMs }) => role === id && atMs >= sinceMs && /^(Starting|Ending) log segment/.test(text),
-    );
+  /** A ZooKeeper server can be a follower before and after an election. */
+  hasElectedSince(id, sinceMs) {
+    return this.#hasLoggedSince(id, sinceMs, /^LOOKING$/);
   }
 
   /**
@@ -110,7 +108,8 @@ export class Truth {
     });
     const within = (ms) => Promise.race([call.then(() => 'acknowledged', String), sleep(arena.clock, ms)]);
     let outcome = await within(limitMs);
-    if (outcome === undefined && rollsMs > 0 && this.hasRolledSince(id, beganMs)) outcome = await within(rollsMs);
+    const hasRolled = this.#hasLoggedSince(id, beganMs, /^(Starting|Ending) log segment/);
+    if (outcome === undefined && rollsMs > 0 && hasRolled) outcome = await within(rollsMs);
     proxy.close();
     return outcome ?? 'silent';
   }
