@@ -21,6 +21,7 @@ import {
   promoted,
   promotionStarted,
   recovered,
+  sessionConnected,
   sessionEnded,
   sessionExpired,
   standbyRequested,
@@ -165,7 +166,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
 
 function foldRoleEvent(account: Account, event: StampedEvent): Account {
   const { role, wallMs: atMs } = event;
-  const { active, lock } = account;
+  const { active } = account;
   switch (event.type) {
     case 'TimerStarted':
       return startTimer(account, { ...event, startedMs: atMs - event.elapsedMs });
@@ -191,15 +192,15 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       if (event.to === 'disconnected') return withFacts(account, role, { disconnectedMs: atMs });
       if (event.to !== 'connected') return account;
       const next = withFacts(account, role, { connectedMs: atMs, disconnectedMs: undefined });
-      return lock !== undefined && event.session === lock.session
-        ? { ...next, lock: { ...lock, expiry: undefined } }
-        : next;
+      return sessionConnected(next, role, event.session, atMs);
     }
     case 'SegmentStarted':
       return { ...account, segmentMs: atMs };
     case 'HealthChanged': {
       if (event.to === 'SERVICE_HEALTHY') return account;
-      const next = withFacts(account, role, { hasFailedCheck: true });
+      // A ZKFC that never joined the election will not report leaving it.
+      const isOutside = factsOf(account, role).joinedMs === undefined && account.lock?.zkfc !== role;
+      const next = withFacts(account, role, { hasFailedCheck: true, ...(isOutside && { hasLeft: true }) });
       if (role !== activeZkfcOf(account)) return next;
       const isKeptSafe = event.to === 'SERVICE_UNHEALTHY' && factsOf(account, active).isKeptSafe === true;
       const text = `${active} ${isKeptSafe ? 'was put in safe mode' : 'failed its health check'}`;

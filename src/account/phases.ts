@@ -59,6 +59,9 @@ export function standbyRequested(account: Account, atMs: number): Account {
     atMs <= seen.beganMs &&
     !factsOf(account, seen.from).isActive;
   if (seen !== undefined && !isLate) return account;
+  const { lock } = account;
+  if (lock?.orphanedMs !== undefined && lock.zkfc === activeZkfcOf(account))
+    return begin(account, { of: 'lock', text: `${lock.zkfc} lost the lock`, atMs });
   const next = begin({ ...account, running: undefined }, { of: 'request', text: 'graceful failover', atMs });
   return withRunning(next, (running) => ({ ...running, graceful: threatOf(account) === undefined }));
 }
@@ -92,6 +95,15 @@ export function lockLost(account: Account, zkfc: string, session: bigint, atMs: 
   const next = begin(account, { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs });
   const isUnknown = lock?.session === undefined && unlockedMs === undefined && !isPast(next.running, 'expire');
   return isUnknown ? { ...next, lock: { zkfc, session } } : next;
+}
+
+/** A ZKFC that connects with a new session has abandoned the lock of its old one. */
+export function sessionConnected(account: Account, zkfc: string, session: bigint | undefined, atMs: number): Account {
+  const { lock } = account;
+  if (lock === undefined) return account;
+  if (session === lock.session) return { ...account, lock: { ...lock, expiry: undefined } };
+  const isAbandoned = zkfc === lock.zkfc && session !== undefined && lock.session !== undefined;
+  return isAbandoned ? { ...account, lock: { orphanedMs: atMs, ...lock } } : account;
 }
 
 export interface SessionEnd {

@@ -56,7 +56,7 @@ export type RunningTimer = Omit<Extract<LabEvent, { type: 'TimerStarted' }>, 'ty
 export interface Lock {
   readonly zkfc: string;
   readonly session: bigint | undefined;
-  /** When the process that owned the session ended. A restarted ZKFC does not resume it. */
+  /** When the process that owned the session ended, or opened another. A ZKFC does not resume an earlier session. */
   readonly orphanedMs?: number;
   /** The lock before it, if no event had shown that one's end. */
   readonly former?: Pick<Lock, 'zkfc' | 'session'> | undefined;

@@ -301,6 +301,9 @@ describe('after a request to become standby', () => {
     ['a hold that does not demote', graceful, held('unresponsive'), ceded(100)],
     ['a hold on the standby', graceful, held('no-active', 'nn2'), ceded(100)],
     ['an unreliable link', graceful, injected(0, lossy('zkfc1', 'zk1')), ceded(100)],
+    ['the ZKFC has resumed its session', graceful, connection(50, 'connected'), ceded(100)],
+    ['the ZKFC has a new session', 'zkfc1 lost the lock at 100', connection(50, 'connected', 9n), ceded(100)],
+    ['its new session has the lock', graceful, connection(50, 'connected', 9n), locked(60, 'zkfc1', 9n), ceded(100)],
     ['a demotion beside it', 'nn1 left the active state at 100', killed(0, 'zk1'), became(100, 'nn1', 'STANDBY')],
     ['a promotion beside it', 'nn2 was promoted at 100', killed(0, 'zk1'), event(100, 'nn2', 'SegmentsRecovered')],
     [

@@ -137,8 +137,14 @@ function judgeWait({ truth, arena, shape }, claim, { countdown, isOverdue, holde
     );
 }
 
-/** Without an unreliable link, a finding or an active that still serves, a doubt would hide a certain failover. */
-const mayDoubt = ({ arena }, text) =>
+/**
+ * A doubt would hide a certain failover, unless there is an unreliable link, a finding, an active that still serves,
+ * or a frozen NameNode whose promotion is being attempted.
+ */
+const mayDoubt = ({ arena, truth }, text) =>
+  truth
+    .roles(arena)
+    .some(({ id, process }) => process === 'paused' && /^nn/.test(id) && truth.attempting.has(zkfcOf(id))) ||
   arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') ||
   /not ready|● \w+ ACTIVE/.test(text);
 
