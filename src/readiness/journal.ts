@@ -93,15 +93,19 @@ function quorumCondition(deciding: Problem | undefined): ObservableRef {
 export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly Concern[] {
   const written = listedJournalNodes(cluster, cluster.active);
   const own = ownProblems(cluster, written);
-  if (written.length === 0 || limitingOf(own, majorityOf(written.map(({ node }) => node)))?.level === 'failed')
-    return [];
+  const isLost = limitingOf(own, majorityOf(written.map(({ node }) => node)))?.level === 'failed';
+  if (written.length === 0 || (isLost && cluster.active !== undefined)) return [];
   const listed = listedJournalNodes(cluster, standby);
   const nodes = listed.map(({ node }) => node);
   const unresolved = nodes.map((node) => nameProblem(cluster, standby, node));
   const names = { standby: standby.id, namenode: standby.id };
   if (unresolved.some(Boolean)) return concernOf('journal-unresolved', unresolved, { names });
-  const problems = problemsFor(cluster, standby);
+  // journalConcerns reports a lost quorum. What remains is whether the standby would reach a repaired one.
+  const problems = isLost
+    ? nodes.map((node) => journalLinkProblem(cluster, standby, node))
+    : problemsFor(cluster, standby);
   const deciding = limitingOf(problems, majorityOf(nodes));
+  if (isLost && deciding?.level !== 'failed') return [];
   if (!isUsable(deciding)) {
     const title = `no JournalNode quorum for ${standby.id}`;
     return concernOf('journal-quorum', problems, { title, deciding, names, condition: quorumCondition(deciding) });
@@ -148,14 +152,18 @@ function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
   );
 }
 
-function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem | undefined)[] {
+function journalLinkProblem(cluster: Cluster, nameNode: RoleState, node: RoleState): Problem | undefined {
   const timeoutMs = nameNode.config?.namenode?.journalTimeoutMs ?? timeoutOf(cluster);
+  return linkProblem(cluster, nameNode, node, { timeoutMs, ports: cluster.portsOf(node) });
+}
+
+function problemsFor(cluster: Cluster, nameNode: RoleState): readonly (Problem | undefined)[] {
   return listedJournalNodes(cluster, nameNode).map(
     ({ node, problem }) =>
       problem ??
       worstOf(
         nodeProblem(cluster, node),
-        linkProblem(cluster, nameNode, node, { timeoutMs, ports: cluster.portsOf(node) }),
+        journalLinkProblem(cluster, nameNode, node),
         nameNode === cluster.active ? lagProblem(nameNode, node) : undefined,
       ),
   );

@@ -14,15 +14,18 @@ import type { FindingId, Remedy, RootCause } from './readiness.js';
 export function withWholeStep(cluster: Cluster, concern: Concern): Concern {
   const { remedy, rootCauses } = concern;
   const { nextStep, command } = wholeStep(cluster, remedy);
-  const widened = rootCauses?.map((cause): RootCause => {
-    const host = revivableHost(cluster, cause);
-    return host === undefined ? cause : { type: 'host', target: host, summary: `${host} is ${cause.type}` };
-  });
+  const widened = rootCauses?.map((cause) => wholeCause(cluster, cause));
   return {
     ...concern,
     rootCauses: widened && distinctCauses(widened),
     remedy: { ...remedy, nextStep: nextStep.replace(/\.$/, () => `${remedy.purpose ?? ''}.`), command },
   };
+}
+
+/** The cause as it is reported and repaired: that of the role's host, if all its roles share it. */
+export function wholeCause(cluster: Cluster, cause: RootCause): RootCause {
+  const host = revivableHost(cluster, cause);
+  return host === undefined ? cause : { type: 'host', target: host, summary: `${host} is ${cause.type}` };
 }
 
 function wholeStep(cluster: Cluster, remedy: Repair): Remedy {

@@ -1,9 +1,10 @@
 /** Why no NameNode becomes active. What would only keep it from serving afterwards, such as DataNodes, is no reason. */
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
-import { causeKey, decisiveCauses, type Repair } from './causes.js';
+import { causeKey, decisiveCauses, type Need, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { processProblem } from './infrastructure.js';
+import { wholeCause } from './next.js';
 import { concernOf, rankOf, type Concern } from './problem.js';
 import type { RootCause } from './readiness.js';
 import { absenceOf, promotionObstacles } from './standby.js';
@@ -28,8 +29,17 @@ const hasFailed = ({ level }: Concern): boolean => level === 'failed';
 const isLasting = ({ remedy }: Concern): boolean => !remedy.transient;
 const needsStorage = ({ remedy }: Concern): boolean => remedy.causes?.[0]?.type === 'storage';
 
-const rootCausesOf = (concerns: readonly Concern[]): readonly RootCause[] =>
-  decisiveCauses(concerns.map(({ need, rootCauses = [] }) => need ?? { members: [rootCauses], count: 1 }));
+const needsOf = (concerns: readonly Concern[]): readonly Need[] =>
+  concerns.map(({ need, rootCauses = [] }) => need ?? { members: [rootCauses], count: 1 });
+
+/** A host that must return for one of its roles brings the others back too, which can make a cause irrelevant. */
+function rootCausesOf(cluster: Cluster, concerns: readonly Concern[]): readonly RootCause[] {
+  const needs = needsOf(concerns);
+  const whole = (cause: RootCause): RootCause => wholeCause(cluster, cause);
+  const byHost = needs.map(({ members, count }) => ({ members: members.map((causes) => causes.map(whole)), count }));
+  const keys = decisiveCauses(byHost).map(causeKey);
+  return decisiveCauses(needs).filter((cause) => keys.includes(causeKey(whole(cause))));
+}
 
 const otherCausesOf = (concerns: readonly Concern[]): readonly string[] =>
   concerns.flatMap(({ rootCauses = [], reason, summary }) => (rootCauses.length > 0 ? [] : (reason ?? summary)));
@@ -57,7 +67,7 @@ export function promotionOf(
     // A standby that runs is the one that was meant to take over.
     const distance = !answers ? 1 : haState === 'OBSERVER' ? 2 : 0;
     const lasting = [...shared, ...own].filter(isLasting);
-    const repairs = rootCausesOf(lasting).length + otherCausesOf(lasting).length;
+    const repairs = decisiveCauses(needsOf(lasting)).length + otherCausesOf(lasting).length;
     const isOpen = own.some(({ remedy }) => remedy.needsDecision);
     return { nameNode, own, cost: [Math.max(0, ...own.map(rankOf)), Number(isOpen), repairs, distance] };
   });
@@ -71,7 +81,7 @@ export function promotionOf(
   const own = absent !== undefined && isAlike ? [absent] : (best?.own ?? []);
   const failed = [...shared, ...own];
   const concerns = failed.some(isLasting) ? failed.filter(isLasting) : failed;
-  const rootCauses = rootCausesOf(concerns);
+  const rootCauses = rootCausesOf(cluster, concerns);
   const isDecisive = ({ remedy: { causes } }: Concern): boolean =>
     causes?.some((cause) => rootCauses.map(causeKey).includes(causeKey(cause))) ?? true;
   const first =

@@ -56,7 +56,11 @@ export function promotionObstacles(
   const absent = concernOf('no-standby', [absenceOf(cluster, nameNode)]);
   if (absent.length > 0 && cluster.isWatched) return absent;
   const { election, promotion } = asStandby(cluster, nameNode, ensemble);
-  return [...absent, ...election, ...promotion];
+  // Without ZKFCs, the request comes from haadmin, which connects as a client does.
+  const isManual = ensemble === undefined && absent.length === 0;
+  const link = isManual ? linkProblem(cluster, CLIENTS, nameNode, { isNew: true, looksUp: true }) : undefined;
+  const request = concernOf('standby-unreachable', [link], { names: { standby: nameNode.id } });
+  return [...absent, ...request, ...election, ...promotion];
 }
 
 /** The NameNode as if it were a standby. For an absent one, that is what awaits it on its return. */

@@ -150,6 +150,28 @@ test.for([
   expect(await cluster.check()).not.toContain('[no-active]');
 });
 
+const NO_JOURNAL = ['kill journalnode', 'kill nn1'];
+const JOURNAL_DOWN = 'jn1, jn2, jn3 are down';
+
+// A cause is named if it would remain an obstacle after the others are repaired, and only then.
+test.for([
+  [
+    [...NO_JOURNAL, 'net cut namenode journalnode'],
+    `${JOURNAL_DOWN}; the link is cut between nn1, nn2 and jn1, jn2, jn3`,
+  ],
+  [[...NO_JOURNAL, 'net cut namenode jn1'], JOURNAL_DOWN],
+  [[...NO_JOURNAL, 'net unresolve m3'], `${JOURNAL_DOWN}; DNS fails for m3`],
+  [['kill nn1', 'net unresolve m2'], 'DNS fails for m2', MANUAL],
+  [['net cut m3 m2', 'kill m1'], 'm1 is down', {}, { zookeepers: 1 }],
+  [['kill jn3', 'pause m1'], 'm1 is paused', {}, { zookeepers: 1 }],
+])('after %j, the causes that matter are: %s', async ([steps, causes, settings, shape]) => {
+  const cluster = await after(steps, settings, shape);
+  await cluster.pass(10_000);
+  expect(/^NOT READY: no (?:NameNode is active|active NameNode answers) \((.*?)\)/.exec(await cluster.check())[1]).toBe(
+    causes,
+  );
+});
+
 // One fault has one step, which also covers the host's other roles and those that have aborted.
 test.for([
   [['kill m1'], 'NOT READY: no standby (m1 is down)', 'start m1'],
