@@ -77,7 +77,8 @@ export function mutated({ file, find, replace }: Mutation): string {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(
       path,
-      text.replace(IMPORT, (whole, relative: string) => {
+      // The source map is not copied, and vitest would report that.
+      text.replace(/^\/\/# sourceMappingURL=.*/m, '').replace(IMPORT, (whole, relative: string) => {
         const imported = join(dirname(name), relative);
         return own.has(imported) ? whole : whole.replace(relative, pathToFileURL(join(dist, imported)).href);
       }),
