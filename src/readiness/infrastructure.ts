@@ -131,10 +131,8 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     const remedy = restartOf(cluster, role);
     const phrase = remedy.condition === 'edits-gap' ? 'edits that {} {needs|need} are missing' : '{} {is|are} down';
     const down = problemOf(role, 'failed', phrase, all, remedy);
-    return worstOf(
-      { ...down, why, furtherCauses: obstacle?.remedy.causes ?? [] },
-      holdProblem(cluster, role, 'startup'),
-    );
+    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((each) => each?.remedy.causes ?? []);
+    return worstOf({ ...down, why, furtherCauses }, holdProblem(cluster, role, 'startup'));
   }
   if (role.answers) return undefined;
   if (role.unavailable !== undefined && role.unavailable !== 'slow')

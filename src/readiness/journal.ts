@@ -100,12 +100,10 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
   const unresolved = nodes.map((node) => nameProblem(cluster, standby, node));
   const names = { standby: standby.id, namenode: standby.id };
   if (unresolved.some(Boolean)) return concernOf('journal-unresolved', unresolved, { names });
-  // journalConcerns reports a lost quorum. What remains is whether the standby would reach a repaired one.
-  const problems = isLost
-    ? nodes.map((node) => journalLinkProblem(cluster, standby, node))
-    : problemsFor(cluster, standby);
+  // journalConcerns reports a lost quorum, but a JournalNode that this standby cannot reach needs a second repair.
+  if (isLost && !nodes.some((node) => journalLinkProblem(cluster, standby, node)?.level === 'failed')) return [];
+  const problems = problemsFor(cluster, standby);
   const deciding = limitingOf(problems, majorityOf(nodes));
-  if (isLost && deciding?.level !== 'failed') return [];
   if (!isUsable(deciding)) {
     const title = `no JournalNode quorum for ${standby.id}`;
     return concernOf('journal-quorum', problems, { title, deciding, names, condition: quorumCondition(deciding) });

@@ -9,7 +9,8 @@ import { causeTrial } from './cause-trial.js';
 
 /** Seeds that once failed. */
 const REGRESSIONS = [
-  8, 9, 13, 19, 29, 32, 38, 39, 71, 112, 140, 157, 224, 298, 81059, 213025, 780043, 780107, 780242, 870040, 870098,
+  8, 9, 13, 19, 29, 32, 38, 39, 71, 112, 140, 157, 224, 298, 81059, 213025, 537104, 537159, 537173, 684110, 780043,
+  780107, 780242, 870040, 870098,
 ];
 
 const seeds = new Set([...seedsOf(1, isExtended ? 100 : 3), ...(process.env.ORACLE_SEEDS ? [] : REGRESSIONS)]);

@@ -6,6 +6,8 @@ import { observe, promote, repair, revive } from './repairs.js';
 
 /** Longer than a roll period and a tail period together. */
 const LIMIT_MS = 300_000;
+/** After a partial repair, a ZKFC may first have to wait 60 s for a paused NameNode. */
+const PARTIAL_LIMIT_MS = 90_000;
 
 async function inCopy(seed, work, options = {}) {
   const cluster = await openCase(seed, options);
@@ -73,7 +75,7 @@ function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
     // Without a full repair, a finding can also vanish because its cause has ended the active's term.
     const isGone = (now) =>
       lacks(finding)(now) && (left.length === 0 || finding.id === 'no-active' || now.active === active);
-    return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : 40_000 });
+    return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : PARTIAL_LIMIT_MS });
   };
   return inCopy(seed, work, { hasWorkingFence: isFenceHidden || repaired.some(({ type }) => type === 'fencing') });
 }
@@ -111,8 +113,8 @@ async function judgeWait(cluster, { next, findings }) {
 
 /** Waiting is no step. After one command, the cluster becomes ready with all its roles. */
 async function judgeOneStep(cluster) {
-  await unless(cluster, (now) => !now.next?.transient);
-  const { next } = await observe(cluster);
+  let next;
+  await unless(cluster, (now) => !(next = now.next)?.transient);
   if (next === undefined) return [];
   if (next.command === undefined) return [`no command: ${next.nextStep}`];
   const { exitCode, stderr } = await cluster.halab(next.command);

@@ -153,13 +153,14 @@ test.for([
 const NO_JOURNAL = ['kill journalnode', 'kill nn1'];
 const JOURNAL_DOWN = 'jn1, jn2, jn3 are down';
 
-// A cause is named if it would remain an obstacle after the others are repaired, and only then.
+// The named causes are sufficient, and each makes the difference together with some of the others.
 test.for([
   [
     [...NO_JOURNAL, 'net cut namenode journalnode'],
     `${JOURNAL_DOWN}; the link is cut between nn1, nn2 and jn1, jn2, jn3`,
   ],
   [[...NO_JOURNAL, 'net cut namenode jn1'], JOURNAL_DOWN],
+  [['pause journalnode', 'net isolate jn1', 'kill nn1'], 'jn1, jn2, jn3 are paused; jn1 is isolated'],
   [[...NO_JOURNAL, 'net unresolve m3'], `${JOURNAL_DOWN}; DNS fails for m3`],
   [['kill nn1', 'net unresolve m2'], 'DNS fails for m2', MANUAL],
   [['net cut m3 m2', 'kill m1'], 'm1 is down', {}, { zookeepers: 1 }],
@@ -170,6 +171,18 @@ test.for([
   expect(/^NOT READY: no (?:NameNode is active|active NameNode answers) \((.*?)\)/.exec(await cluster.check())[1]).toBe(
     causes,
   );
+});
+
+// A role that is down keeps its defective storage, whatever else has to be repaired first.
+test.for([
+  [['stop nn2', 'disk wipe nn2', 'net isolate nn2'], 'nn2 is isolated; nn2 is down; nn2 is not formatted'],
+  [['stop nn2', 'disk wipe nn2', 'net isolate m2'], 'm2 is isolated; nn2 is down; nn2 is not formatted'],
+  [['stop nn2', 'disk wipe nn2', 'kill m2 --power-loss'], 'm2 has no power; nn2 is not formatted'],
+  [['stop nn2', 'disk wipe nn2'], 'nn2 is not formatted'],
+])('after %j, there is no standby because %s', async ([steps, causes]) => {
+  const cluster = await after(steps);
+  await cluster.pass(10_000);
+  expect((await cluster.check()).split('\n')[0]).toContain(`NOT READY: no standby (${causes})`);
 });
 
 // One fault has one step, which also covers the host's other roles and those that have aborted.

@@ -44,6 +44,8 @@ const REPAIRS = {
   paused: (cluster, { target }) => revive(cluster, [target]),
   down: (cluster, { target }) => revive(cluster, [target]),
   async storage(cluster, { target }) {
+    const { arena } = cluster;
+    const before = arena.faults();
     const isOwn = ({ rootCauses: [cause] }) => cause?.type === 'storage' && cause.target === target;
     for (let step = 0; step < 8; step++) {
       const finding = (await observe(cluster)).findings.findLast(isOwn);
@@ -51,6 +53,9 @@ const REPAIRS = {
       if (finding.command !== undefined) await cluster.halab(finding.command);
       await cluster.pass(2000);
     }
+    // The steps may have had to end a fault, which is not part of this repair.
+    const ended = before.filter(({ id }) => !arena.faults().some((each) => each.id === id));
+    for (const { fault } of ended) await attempt(cluster, () => arena.inflict(fault));
     await revive(cluster, target.split(', '));
   },
   command: (cluster, { target }) => cluster.halab(target),
