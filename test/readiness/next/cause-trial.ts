@@ -113,8 +113,12 @@ async function judgeWait(cluster, { next, findings }) {
 
 /** Waiting is no step. After one command, the cluster becomes ready with all its roles. */
 async function judgeOneStep(cluster) {
-  let next;
-  await unless(cluster, (now) => !(next = now.next)?.transient);
+  const steps = [];
+  await unless(cluster, ({ next }) => {
+    steps.push(next);
+    return !next?.transient;
+  });
+  const next = steps.at(-1);
   if (next === undefined) return [];
   if (next.command === undefined) return [`no command: ${next.nextStep}`];
   const { exitCode, stderr } = await cluster.halab(next.command);
