@@ -16,6 +16,7 @@ import type { Applied } from '../namespace/namespace.js';
 import type { Caller } from '../namespace/permissions.js';
 import { spaceOf, verifyQuota } from '../namespace/quota.js';
 import { effectivePolicy, policyById } from '../namespace/storage-policies.js';
+import { mayGrow } from '../namespace/shared-blocks.js';
 import {
   areComplete,
   blocksBehind,
@@ -142,8 +143,8 @@ function placeOf(files: Files, file: InodeFile): Pick<PlacementRequest, 'writer'
 function retriedBlock(files: Files, file: InodeFile, path: string, previous: Block | undefined): Block | undefined {
   const last = lastBlock(file);
   if (isSame(previous, last)) return undefined;
-  const isAfterFull = previous === undefined && last !== undefined && last.numBytes >= file.blockSize;
-  if (isAfterFull && isComplete(files, last)) return undefined;
+  const isAfterFinal = previous === undefined && last !== undefined && !mayGrow(file, last);
+  if (isAfterFinal && isComplete(files, last)) return undefined;
   if (last === undefined || !isSame(previous, file.blocks[file.blocks.length - 2])) {
     throw new HadoopError(
       'IOException',

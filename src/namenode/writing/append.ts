@@ -9,6 +9,7 @@ import type { Applied } from '../namespace/namespace.js';
 import { lastInode } from '../namespace/path.js';
 import { Access, checkPermission, type Caller } from '../namespace/permissions.js';
 import { spaceOf, verifyQuota } from '../namespace/quota.js';
+import { mayGrow } from '../namespace/shared-blocks.js';
 import { effectivePolicy, LAZY_PERSIST_POLICY_ID } from '../namespace/storage-policies.js';
 import { reopenLastBlock } from '../namespace/truncate.js';
 import { blockText, lastBlock, openBlock, type Files } from './blocks-of-file.js';
@@ -71,10 +72,12 @@ export function append(
   }
   // Hadoop wants room for the rest of the last block also where the client begins with a new one.
   if (last !== undefined && ns.quotaCount > 0) verifyQuota(file.parent, spaceOf(file, file.blockSize - last.numBytes));
-  const goesOn = !newBlock && last !== undefined && last.numBytes < file.blockSize;
+  const goesOn = !newBlock && last !== undefined && mayGrow(file, last);
   ns.beginWriting(file, { clientName, clientMachine });
   if (goesOn) reopenLastBlock(ns, file);
-  ns.log({ type: 'OP_APPEND', path, clientName, clientMachine, newBlock, rpcIds });
+  // Unless the edit says otherwise, a standby reopens a last block that is not full.
+  const skipsBlock = !goesOn && last !== undefined && last.numBytes < file.blockSize;
+  ns.log({ type: 'OP_APPEND', path, clientName, clientMachine, newBlock: newBlock || skipsBlock, rpcIds });
   const status = statusOf(ns, file);
   ns.remember(rpcIds, status);
   return ns.applied(appended(files, status, newBlock));

@@ -20,6 +20,7 @@ import { lastInode } from '../../../src/namenode/namespace/path.js';
 import { usageOf, type Usage } from '../../../src/namenode/namespace/quota.js';
 import { setQuota } from '../../../src/namenode/namespace/quotas.js';
 import { rename, rename2 } from '../../../src/namenode/namespace/rename.js';
+import { mayGrow } from '../../../src/namenode/namespace/shared-blocks.js';
 import {
   allowSnapshot,
   createSnapshot,
@@ -119,6 +120,9 @@ const GROWN_AND_LEFT = (['delete', 'shorten'] as const).map((kind) => [
   { kind, path: '/s/b' },
 ]);
 
+/** The file ends in a short block, after which the snapshot has another. */
+const SHORTENED_AND_APPENDED = [...LOST_AND_FOUND.slice(0, 3), { kind: 'append' as const, path: '/s/b', blocks: 1 }];
+
 test('snapshots keep what they saw, and blocks no longer than that', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 10, maxLength: 60 }), (steps) => {
@@ -182,7 +186,7 @@ test('snapshots keep what they saw, and blocks no longer than that', () => {
                 rpcIds: NO_RPC_IDS,
               });
               const last = file.blocks.at(-1);
-              if (last !== undefined) {
+              if (last !== undefined && mayGrow(file, last)) {
                 const grown = { ...last, numBytes: last.numBytes + 10, generationStamp: last.generationStamp + 1 };
                 ns.setBlocks(file, file.blocks.with(-1, grown));
               }
@@ -302,6 +306,9 @@ test('snapshots keep what they saw, and blocks no longer than that', () => {
       }
       expect(loaded.inodeCount).toBe(usageOf(loaded.root).names);
     }),
-    { numRuns: 200, examples: [LOST_AND_FOUND, ...GROWN_AND_LEFT].map((steps): [typeof steps] => [steps]) },
+    {
+      numRuns: 200,
+      examples: [LOST_AND_FOUND, SHORTENED_AND_APPENDED, ...GROWN_AND_LEFT].map((steps): [typeof steps] => [steps]),
+    },
   );
 });
