@@ -20,7 +20,7 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
-import { majorityOf, marginText } from './quorum.js';
+import { majorityOf, marginText, silenceText } from './quorum.js';
 import { storageProblemOf } from './storage.js';
 import { decision } from './storage-steps.js';
 import { rpcProblem } from './watched.js';
@@ -45,7 +45,9 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
       blocksWrites: true,
     });
   const contents = unverified('edits-gap', 'unchecked', 'whether the stored edits can be read and applied');
-  if (active === undefined) return [contents];
+  const doubt = silenceText(cluster, { voters: nodes });
+  const silence = doubt === undefined ? [] : concernOf('journal-quorum', own, { doubt, deciding: limit });
+  if (active === undefined) return [...silence, contents];
   const reached = problemsFor(cluster, active);
   const stale = nodes.map((node, index) => (isUsable(reached[index]) ? syncProblem(cluster, node) : undefined));
   const all = nodes.map((_, index) => worstOf(reached[index], stale[index]));
@@ -65,11 +67,13 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
       level: 'degraded',
       blocksWrites: true,
     });
-    return [...concerns.map((each) => ({ ...each, remedy: isStale ? forStale : repair.remedy })), contents];
+    const repaired = concerns.map((each) => ({ ...each, remedy: isStale ? forStale : repair.remedy }));
+    return [...silence, ...repaired, contents];
   }
   const margin = { detail: marginText(cluster, { voters: nodes }, all) };
   const unread = nodes.filter(({ formatted, inSync }) => formatted === true && inSync === undefined);
   return [
+    ...silence,
     ...(isUsable(limitingOf(reached, majorityOf(nodes))) || isUsable(limit)
       ? riskOf('journal-degraded', reached, margin)
       : []),
@@ -106,7 +110,14 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
   const deciding = limitingOf(problems, majorityOf(nodes));
   if (!isUsable(deciding)) {
     const title = `no JournalNode quorum for ${standby.id}`;
-    return concernOf('journal-quorum', problems, { title, deciding, names, condition: quorumCondition(deciding) });
+    const doubt = silenceText(cluster, { voters: nodes });
+    return concernOf('journal-quorum', problems, {
+      title,
+      doubt,
+      deciding,
+      names,
+      condition: quorumCondition(deciding),
+    });
   }
   // journalConcerns reports the JournalNodes' own problems while there is an active.
   const additional = problems.filter(

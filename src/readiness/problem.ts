@@ -137,6 +137,8 @@ interface Meaning
   extends Partial<Pick<Concern, 'level' | 'blocksWrites' | 'keepsLock' | 'condition' | 'names' | 'detail'>> {
   /** Precedes the problems in the summary. */
   readonly title?: string;
+  /** Precedes them instead if their effect is unknown. */
+  readonly doubt?: string | undefined;
   /** The problem that sets the level and the remedy. By default it is the worst one. */
   readonly deciding?: Problem | undefined;
 }
@@ -147,7 +149,7 @@ export function concernOf(
   found: readonly (Problem | undefined)[],
   meaning: Meaning = {},
 ): readonly Concern[] {
-  const { title, deciding = worstOf(...found), condition = deciding?.remedy.condition, ...overrides } = meaning;
+  const { title, doubt, deciding = worstOf(...found), condition = deciding?.remedy.condition, ...overrides } = meaning;
   if (deciding === undefined) return [];
   // A member that is merely slow is no reason for a loss.
   const isLoss = title !== undefined && deciding.level === 'failed';
@@ -155,7 +157,7 @@ export function concernOf(
   const need = meaning.deciding?.level === 'failed' ? needOf(problems, deciding) : undefined;
   const text = problemsText(problems);
   const why = sentences(problems.flatMap((each) => each.why ?? []));
-  const impact = deciding.level === 'unknown' ? undefined : title;
+  const impact = deciding.level === 'unknown' ? doubt : title;
   return [
     {
       id,

@@ -21,7 +21,7 @@ import {
   type Concern,
   type Problem,
 } from './problem.js';
-import { marginText, quorumProblem } from './quorum.js';
+import { isSilent, marginText, quorumProblem, silenceText } from './quorum.js';
 
 export class Ensemble {
   readonly concerns: readonly Concern[];
@@ -96,10 +96,14 @@ export class Ensemble {
     const deciding = this.#limitUnder(centre);
     if (!isUsable(deciding) && this.#isFollowed) return riskOf('zookeeper-degraded', problems);
     if (!isUsable(deciding)) {
-      const causes = problems.filter((each) => rankOf(each) >= rankOf(deciding));
+      const doubt = silenceText(this.#cluster, this.#voting);
+      const silent = doubt === undefined ? [] : this.#voting.voters.filter(isSilent);
+      const causes = problems.filter(
+        (each) => rankOf(each) >= rankOf(deciding) || silent.some(({ id }) => id === each?.role),
+      );
       // The quorum may consist of servers that are not watched.
       if (hasUnwatchedServers(this.#cluster.roles)) return concernOf('zookeeper-quorum', causes, { level: 'unknown' });
-      return concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', deciding });
+      return concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', doubt, deciding });
     }
     return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voting, problems) });
   }

@@ -108,6 +108,29 @@ test.for([
   }),
 );
 
+const MOST_JOURNAL = 'unknown: a majority of the JournalNodes does not answer';
+const MOST_ZOOKEEPER = 'unknown: a majority of the ZooKeeper servers does not answer';
+
+test.for([
+  [['pause jn1 jn2'], `${MOST_JOURNAL} (jn1, jn2 are not responding)`],
+  [['kill jn1', 'pause jn2'], `${MOST_JOURNAL} (jn1 is down; jn2 is not responding)`],
+  [['pause jn1'], 'at risk: jn1 is not responding'],
+  [['pause zk1 zk2 zk3'], `${MOST_ZOOKEEPER} (zk1, zk2, zk3 are not responding)`],
+  [['pause zk1 zk2'], `${MOST_ZOOKEEPER} (zk1, zk2 are not responding; zk3 is looking for a leader)`],
+  [
+    ['kill zk1', 'pause zk2'],
+    'not ready: no ZooKeeper quorum (zk1 is down; zk2 is not responding; zk3 is looking for a leader)',
+  ],
+])('servers that hang are counted against their quorum: %j', ([steps, line]) =>
+  after(steps, {}, async ({ arena }) => expect(readinessLine(await checkFromOutside(arena), Infinity)).toBe(line)),
+);
+
+test('a JournalNode majority that hangs is reported without a standby too', () =>
+  after(['kill nn2', 'pause jn2 jn3'], {}, async ({ arena }) => {
+    const { unverified } = await checkFromOutside(arena);
+    expect(unverified[0].summary).toBe('a majority of the JournalNodes does not answer (jn2, jn3 are not responding)');
+  }));
+
 test('a fencing command with a comma is unknown, because older releases run it', () =>
   after([], fencing('shell(echo a,b)'), async ({ arena }) => {
     expect(readinessLine(await checkFromOutside(arena))).toMatch(/^unknown: the fencing command has a comma/);
