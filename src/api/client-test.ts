@@ -11,6 +11,7 @@ import type { Profile } from '../config/profile.js';
 import type { Drill } from '../drill/file/drill.js';
 import { type NotRun, notRunOf } from '../drill/runner/runnable.js';
 import {
+  type BegunStep,
   type CallWindow,
   type ClientDrillResult,
   type ClientTestResult,
@@ -121,6 +122,7 @@ async function runOne(
   const { env, dir, signal, onNotice: notice = () => {}, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   const startedAtMs = Date.now();
   const runs: CommandRun[] = [];
+  const steps: BegunStep[] = [];
   let [faultAtMs, healedAtMs] = [Infinity, Infinity];
   let faultEndMs = -Infinity;
   let callsAtMs: readonly number[] = [];
@@ -171,8 +173,13 @@ async function runOne(
       onProgress: notice,
       repeat: '',
       runs: undefined,
-      onStep(_text, index) {
-        if (timed.steps[index]?.action.does !== 'wait') faultAtMs = Math.min(faultAtMs, performance.now());
+      onStep(text, index) {
+        const { action, forMs } = timed.steps[index] ?? {};
+        if (action?.does === 'wait') return;
+        const atMs = performance.now();
+        faultAtMs = Math.min(faultAtMs, atMs);
+        // The step that `timedByCalls` adds is not in the drill's file.
+        if (index < drill.steps.length) steps.push({ step: index + 1, text, atMs, untilMs: atMs + (forMs ?? 0) });
       },
       onStepDone({ index }) {
         const step = timed.steps[index];
@@ -210,6 +217,7 @@ async function runOne(
     title: drill.title,
     ...judgeRuns({
       runs,
+      steps,
       callsAtMs,
       callWindow,
       faultAtMs,

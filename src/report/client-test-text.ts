@@ -2,7 +2,7 @@
 import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import { table } from '../tools/shared/terminal.js';
-import type { ClientDrillResult, ClientTestResult, FailedRun } from './client-test.js';
+import type { ClientDrillResult, ClientTestResult, FailedRun, MetStep } from './client-test.js';
 import { type Case, suitesXml } from './junit.js';
 import { outsideLines } from './outside.js';
 
@@ -110,10 +110,24 @@ function detailsOf({ outcome, error, firstFailure, stallMs, warnings }: ClientDr
 
 const OUTPUT_LINES = 40;
 
-function failureLines({ run, durationMs, exitCode, signal, timedOut, output }: FailedRun): readonly string[] {
+/** Where in the drill a run was. Empty if it ended before the first step. */
+function placeText({ steps, afterHealing }: FailedRun): string {
+  if (afterHealing) return ' It started after the lab was healed.';
+  const name = ({ step, text }: MetStep): string => `step ${step} (${text})`;
+  const earlier = steps.filter(({ atMs }) => atMs < 0).map((each) => `${durationText(-each.atMs)} after ${name(each)}`);
+  const during = steps.filter(({ atMs }) => atMs >= 0).map(name);
+  const parts = [
+    ...(earlier.length === 0 ? [] : [`started ${earlier.join(' and ')}`]),
+    ...(during.length === 0 ? [] : [`was running at ${during.join(' and ')}`]),
+  ];
+  return parts.length === 0 ? '' : ` It ${parts.join(', and ')}.`;
+}
+
+function failureLines(failure: FailedRun): readonly string[] {
+  const { run, durationMs, exitCode, signal, timedOut, output } = failure;
   const ending = timedOut ? 'timed out' : signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;
   const heading = `Run ${run} ${ending} after ${durationText(durationMs)}`;
-  if (output.trim() === '') return [`${heading}, without output.`];
+  if (output.trim() === '') return [`${heading}, without output.${placeText(failure)}`];
   const lines = output.trimEnd().split(/\r?\n/).slice(-OUTPUT_LINES);
-  return [`${heading}.`, ...lines.map((line) => `| ${line}`)];
+  return [`${heading}.${placeText(failure)}`, ...lines.map((line) => `| ${line}`)];
 }

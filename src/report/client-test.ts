@@ -17,6 +17,24 @@ export interface FailedRun extends Omit<CommandRun, 'startMs' | 'endMs'> {
   /** Its number in the drill, from 1, as in HALAB_RUN. */
   readonly run: number;
   readonly durationMs: number;
+  /** The last step before it, the earlier ones whose faults were still in force, and those that began during it. */
+  readonly steps: readonly MetStep[];
+  /** Whether it started after the drill had ended and the lab was healed. `steps` is then empty. */
+  readonly afterHealing: boolean;
+}
+
+/** A step of the drill that is not a wait. */
+export interface MetStep {
+  /** Its number in the drill, from 1. */
+  readonly step: number;
+  readonly text: string;
+  /** When it began, in milliseconds since the run started. Negative if that was before the run. */
+  readonly atMs: number;
+}
+
+/** A step that is not a wait, on the clock of the runs. `untilMs` is the end of its `for`, or else `atMs`. */
+export interface BegunStep extends MetStep {
+  readonly untilMs: number;
 }
 
 export interface ClientDrillResult {
@@ -74,6 +92,7 @@ export interface CallWindow {
 /** What was observed during one drill. Times are on the clock of the runs. */
 export interface Observed {
   readonly runs: readonly CommandRun[];
+  readonly steps: readonly BegunStep[];
   /** When the first fault was injected; Infinity if none was. */
   readonly faultAtMs: number;
   /** When the last fault ended; Infinity if a step has no `for`. */
@@ -109,7 +128,7 @@ export function judgeRuns(observed: Observed): Judgement {
   const after = runs.filter(({ startMs, endMs }) => startMs >= healedAtMs && endMs > faultAtMs).length;
   const failed = runs.filter((run) => !succeeded(run)).length;
   const counts = { before: before.length, during: runs.length - before.length - after, after, failed };
-  const firstFailure = firstFailureOf(runs);
+  const firstFailure = firstFailureOf(observed);
   const healthyMs = median(before.filter(succeeded).map(({ startMs, endMs }) => Math.round(endMs - startMs)));
   const callsDuringFault = countCallsDuringFault(observed);
   // A failure needs no call as evidence, because no NameNode records a refused connection.
@@ -152,12 +171,20 @@ function missingEffectText({ drill, effects }: Observed): string | null {
         `The drill expected ${missing.text}: ${missing.detail}`;
 }
 
-function firstFailureOf(runs: readonly CommandRun[]): FailedRun | null {
+function firstFailureOf({ runs, steps, healedAtMs }: Observed): FailedRun | null {
   const index = runs.findIndex((run) => !succeeded(run));
   const first = runs[index];
   if (first === undefined) return null;
   const { startMs, endMs, ...rest } = first;
-  return { run: index + 1, durationMs: Math.round(endMs - startMs), ...rest };
+  const afterHealing = startMs >= healedAtMs;
+  const previous = steps.findLast(({ atMs }) => atMs < startMs);
+  const isMet = (each: BegunStep): boolean => each === previous || (each.atMs <= endMs && each.untilMs >= startMs);
+  const met = (afterHealing ? [] : steps.filter(isMet)).map(({ step, text, atMs }) => ({
+    step,
+    text,
+    atMs: Math.round(atMs - startMs),
+  }));
+  return { run: index + 1, durationMs: Math.round(endMs - startMs), ...rest, steps: met, afterHealing };
 }
 
 function median(values: readonly number[]): number | null {

@@ -62,7 +62,7 @@ test('a client that gives up fails the drill, and its output is shown', async ()
   const paused = 'grep -qs RolePaused "$HALAB_DIR"/events/*';
   const script = `if ${paused} && mkdir '${join(dir, 'gave-up')}' 2>/dev/null; then echo gave up >&2; exit 9; fi`;
   const { code, out } = await run(halab, argsOf(script));
-  expect(out).toMatch(/Run \d+ exited with code 9 after .*\n {2}\| gave up\n/);
+  expect(out).toMatch(/Run \d+ exited with code 9 after .* step \d \(.*\n {2}\| gave up\n/);
   expect(out).toMatch(/^pause +failed +\d+\.\d s/m);
   expect(code).toBe(1);
 });

@@ -18,6 +18,7 @@ const exit3 = { exitCode: 3, output: 'first line\n<b>StandbyException</b>\u001b[
 const judge = (runs, more = {}) =>
   judgeRuns({
     runs,
+    steps: [],
     callsAtMs: [500, 1200],
     faultAtMs: 1150,
     faultEndMs: 2150,
@@ -135,9 +136,30 @@ describe('reports', () => {
     excluded: [],
   };
 
+  const steps = [
+    { step: 1, text: 'pause jn1 for 1 s', atMs: 1150, untilMs: 2150 },
+    { step: 3, text: 'kill nn1', atMs: 1500, untilMs: 1500 },
+    { step: 4, text: 'start nn1', atMs: 2500, untilMs: 2500 },
+  ];
+
+  test.for([
+    [1000, 200, 'It was running at step 1 (pause jn1 for 1 s).'],
+    [1200, 400, 'It started 50 ms after step 1 (pause jn1 for 1 s), and was running at step 3 (kill nn1).'],
+    [1600, 100, 'It started 450 ms after step 1 (pause jn1 for 1 s) and 100 ms after step 3 (kill nn1).'],
+    [2200, 100, 'It started 700 ms after step 3 (kill nn1).'],
+    [3000, 100, 'It started after the lab was healed.'],
+    [500, 100, ''],
+  ])('a failed run from %i ms that takes %i ms names the steps that it met', ([startMs, ms, place]) => {
+    const drills = [{ ...drill('bad', []), ...judge(runsOf(startMs, [ms, exit3], 3000, 100), { steps }) }];
+    const heading = `Run 2 exited with code 3 after ${ms} ms. ${place}`.trim();
+    expect(clientTestText({ ...result, drills })).toContain(`  ${heading}\n`);
+  });
+
   test('the table follows the output of the failures', () => {
     const text = clientTestText(result);
-    expect(text).toContain('bad:\n  Run 4 exited with code 3 after 100 ms.\n  | first line\n');
+    expect(text).toContain(
+      'bad:\n  Run 4 exited with code 3 after 100 ms. It started after the lab was healed.\n  | first line\n',
+    );
     expect(text).toContain('Run 1 timed out after 100 ms, without output.');
     expect(text.split('\n').slice(-8)).toEqual([
       'DRILL    RESULT        STALL  HEALTHY RUN  RUNS  FAILED',
