@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { untilAborted } from '../base/abort.js';
 import { LabError } from '../base/errors.js';
+import { lossCauseOf } from '../bugs/lost-writes.js';
 import type { Described } from '../cluster/plan/draft.js';
 import { envOf, labSeenBy, type Lab } from '../cluster/plan/plan.js';
 import { limitOf } from '../cluster/plan/runtime-traits.js';
@@ -110,6 +111,7 @@ export async function runRecorded(
     const result = await runDrill(drill, arena, {
       ...options,
       user: userName(envOf(lab)),
+      lossCauseOf,
       meta: metaOf(drill, arena.map, { mode: 'live', repeat, ...(seed !== undefined && { seed }) }),
       async onBegin(begun) {
         if (runs !== undefined) recording = await openRecording(runs, begun, { lab: lab.dir, onTrouble: notice });

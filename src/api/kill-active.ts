@@ -3,6 +3,7 @@ import { openLiveArena } from '../arena/live.js';
 import { mappedServices } from '../base/cluster-map.js';
 import { messageOf } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
+import { lossCauseOf } from '../bugs/lost-writes.js';
 import { chosenProfile, envOf, labSeenBy, type Lab } from '../cluster/plan/plan.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import { labCommand } from '../cluster/state/lab-command.js';
@@ -47,6 +48,7 @@ async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOp
     profile: chosenProfile(lab.plan),
     source,
     others,
+    lossCauseOf,
     user: userName(envOf(lab)),
     repeat: labCommand(lab, ['kill-active', ...flags].filter(Boolean).join(' ')),
     commandLine: (args) => labCommand(lab, args),

@@ -35,17 +35,19 @@ const LEAST_TOLD_MS = 20;
 
 /**
  * `told`: the longest outage as the result has it; the gap that it is about is drawn as it was told. `spans`: where
- * gaps are looked for more closely.
+ * gaps are looked for more closely. The acknowledgements within `uncounted` are not drawn, and end no gap.
  */
 export function clientStory(
   entries: readonly Entry[],
   startedAtMs: number,
   told: Gap | undefined,
   spans: readonly Gap[] = [],
+  uncounted: readonly Gap[] = [],
 ): ClientStory {
   const acks: Acks[] = [];
   const failuresMs: number[] = [];
   const gaps: Gap[] = [];
+  const isCounted = (gap: Gap): boolean => !uncounted.some((period) => overlaps(period, gap));
   /** When writes that failed or were retried were under way. */
   const troubles: Gap[] = [];
   for (const entry of ofMeasuredClients(entries)) {
@@ -54,7 +56,7 @@ export function clientStory(
       const { outcome, retries, tookMs } = entry.operation;
       if (outcome === 'failed' || retries > 0) troubles.push({ fromMs: atMs - tookMs, toMs: atMs });
       if (outcome === 'failed') failuresMs.push(atMs);
-      else acks.push({ fromMs: atMs, toMs: atMs, count: 1, tookMs });
+      else if (isCounted({ fromMs: atMs, toMs: atMs })) acks.push({ fromMs: atMs, toMs: atMs, count: 1, tookMs });
     } else if (entry.kind === 'operations') {
       const { acknowledged, failed, firstAckMs, lastAckMs, longestPauseMs, longestPauseAtMs } = entry.operations;
       const { retries, firstMs, slowestMs } = entry.operations;
@@ -65,7 +67,9 @@ export function clientStory(
         });
       if (failed > 0) failuresMs.push(atMs);
       if (firstAckMs === undefined || lastAckMs === undefined) continue;
-      acks.push({ fromMs: firstAckMs - startedAtMs, toMs: lastAckMs - startedAtMs, count: acknowledged });
+      const [fromMs, toMs] = [firstAckMs - startedAtMs, lastAckMs - startedAtMs];
+      if (!uncounted.some((period) => fromMs > period.fromMs && toMs < period.toMs))
+        acks.push({ fromMs, toMs, count: acknowledged });
       const pauseMs = longestPauseAtMs - startedAtMs;
       if (longestPauseMs >= LEAST_TOLD_MS) gaps.push({ fromMs: pauseMs, toMs: pauseMs + longestPauseMs });
     }
@@ -80,7 +84,8 @@ export function clientStory(
   // As in `isUninterrupted`, a write that is merely slow is no outage.
   const causes = [...spans, ...troubles];
   const outages = gaps.filter((gap) => gap.toMs - gap.fromMs > CALM_MS || causes.some((each) => overlaps(gap, each)));
-  return { acks, failuresMs, gaps: chosen(outages, told, spans) };
+  const periods = uncounted.map(({ fromMs, toMs }) => ({ fromMs, toMs }));
+  return { acks, failuresMs, gaps: chosen([...outages.filter(isCounted), ...periods], told, spans) };
 }
 
 /** A gap is only the writer's own pause, unless a write failed in it or waited for most of it. */

@@ -14,7 +14,16 @@ import { timelineSection } from './html-timeline.js';
 import { PAGE_SCRIPT } from './page-script.js';
 import { PAGE_STYLE } from './page-style.js';
 import { dateText, handoverText, momentText, plural } from './words.js';
-import { gapName, lostCount, notCheckedItems, outageText, remarks, verdictWord, writeCounts } from './outcome.js';
+import {
+  failureText,
+  gapName,
+  lostCount,
+  notCheckedItems,
+  outageText,
+  remarks,
+  verdictWord,
+  writeCounts,
+} from './outcome.js';
 
 export function htmlReport(
   result: RunResult,
@@ -23,10 +32,12 @@ export function htmlReport(
   state?: Recorded['state'],
 ): string {
   const verdict = verdictWord(result, state);
+  const failure = failureText(result);
   return htmlPage(`${verdict}: ${result.title}`, [
     head(result, verdict),
     figures(result),
     result.error === undefined || state === 'running' ? '' : `<p class="error">${xmlText(result.error)}</p>`,
+    failure === undefined ? '' : `<p class="error">${xmlText(failure)}</p>`,
     ...[...remarks(result), ...notes].map((note) => `<p class="note">${xmlText(note)}</p>`),
     testedCommand(result),
     timelineSection(result, entries),

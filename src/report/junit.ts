@@ -8,7 +8,7 @@
 import { xmlText } from '../base/xml-text.js';
 import type { ReportedRun } from './recorded.js';
 import { phasesOf } from './words.js';
-import { isWatch, lostText, remarks, verdictWord } from './outcome.js';
+import { ENDED_EARLY, isWatch, lossCauseTexts, lostText, remarks, verdictWord } from './outcome.js';
 import type { ClientView } from './result.js';
 
 export interface Case {
@@ -111,7 +111,7 @@ function casesOf(run: ReportedRun): readonly Case[] {
     const fault = {
       element: 'failure',
       type: 'lost',
-      message: lostText(client),
+      message: [lostText(client), lossCauseTexts(run).join(' ')].filter(Boolean).join('. '),
       details: client.lost.join('\n'),
     } as const;
     cases.push({ name: 'no acknowledged write is lost', atMs: durationMs, fault });
@@ -123,6 +123,10 @@ function casesOf(run: ReportedRun): readonly Case[] {
         atMs: begunMs,
         fault: { element: 'failure', type: 'step', message },
       });
+  if (verdict === 'failed' && cases.every(({ fault }) => fault === undefined)) {
+    const fault = { element: 'failure', type: 'step', message: ENDED_EARLY } as const;
+    cases.push({ name: 'the drill completes', atMs: durationMs, fault });
+  }
   if (verdict === 'broken') {
     const message = error ?? 'the drill could not be completed';
     cases.push({ name: 'the drill completes', atMs: durationMs, fault: { element: 'error', type: 'broken', message } });

@@ -9,6 +9,7 @@ import { handoverText, momentText, PHASE_WORDS, phaseWords, plural } from './wor
 import {
   acknowledgedText,
   failoverTimeText,
+  failureText,
   lostCount,
   lostText,
   notCheckedItems,
@@ -34,6 +35,7 @@ export function markdown(result: RunResult, notes: readonly string[] = [], state
     `# ${inline(result.title)}`,
     head(result, verdictWord(result, state)),
     result.error === undefined || state === 'running' ? '' : `> ${inline(result.error)}`,
+    inline(failureText(result) ?? ''),
     ...notes.map((note) => `> Note: ${inline(note)}`),
     ...(result.command ? commandFacts(result.command) : []).map(([name, text]) => `**${name}:** ${inline(text)}`),
     result.lesson.trim().split(/\r?\n/).map(inline).join('\n'),

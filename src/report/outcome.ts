@@ -53,8 +53,55 @@ export const outageHeadline = (client: ClientView): string =>
 export function openOutageText({ client, writableAfterHealing }: RunResult): string | undefined {
   if (client?.openSinceMs === undefined) return undefined;
   const healed = writableAfterHealing === undefined ? '' : ` After healing, ${writableAfterHealing} accepted a write.`;
-  return `The client received no acknowledgement after ${momentText(client.openSinceMs)} s.${healed}`;
+  const { openSinceMs, uncounted = [] } = client;
+  const what = uncounted.some(({ toMs }) => toMs > openSinceMs)
+    ? 'No write is known to have become durable'
+    : 'The client received no acknowledgement';
+  return `${what} after ${momentText(openSinceMs)} s.${healed}`;
 }
+
+/** Explains the longest outage in which writes were acknowledged; undefined if there is none. */
+export function uncountedText({ client }: RunResult): string | undefined {
+  const [longest] = client?.uncounted ?? [];
+  if (longest === undefined || longest.toMs - longest.fromMs <= CALM_MS) return undefined;
+  const { fromMs, toMs, lost, repeated } = longest;
+  const kinds = [
+    lost > 0 && `${plural(lost, 'write')} that ${lost === 1 ? 'was' : 'were'} lost`,
+    repeated > 0 && `${plural(repeated, 'repeated mkdirs call')}, which Hadoop can answer from memory`,
+  ].filter(Boolean);
+  const period = `From ${momentText(fromMs)} s to ${momentText(toMs)} s`;
+  return `${period}, the only acknowledgements were for ${kinds.join(' and ')}. These do not end an outage.`;
+}
+
+/** The known bug behind lost writes, and the clients that it exposes; empty if none is known. */
+export function lossCauseTexts({ lossCause, client }: RunResult): readonly string[] {
+  if (lossCause === undefined || client === undefined) return [];
+  const { bug, writes, evidence, exposed } = lossCause;
+  const total = lostCount(client) ?? writes;
+  const which = writes === total ? 'the loss' : `${writes} of the ${total} lost writes`;
+  return [`The known bug ${bug} explains ${which}. ${evidence} See \`halab bugs ${bug}\`.`, exposed];
+}
+
+export const ENDED_EARLY = 'the run ended before its last step';
+
+/** What made a run fail or break, such as `2 writes lost`. Empty only if it passed. */
+export function failureReasons({ verdict, steps, expectations, violations, client }: RunResult): readonly string[] {
+  if (verdict === 'passed') return [];
+  const counted = (count: number, what: string, how: string): string[] =>
+    count === 0 ? [] : [`${plural(count, what)} ${how}`];
+  const failed = expectations.filter(({ held }) => !held).length;
+  const reasons = [
+    ...counted(steps.filter(({ error }) => error !== undefined).length, 'step', 'failed'),
+    ...(failed === 0 ? [] : [`${failed} of ${plural(expectations.length, 'expectation')} failed`]),
+    ...counted((client && lostCount(client)) ?? 0, 'acknowledged write', 'lost'),
+    ...counted(violations.length, 'invariant', 'violated'),
+  ];
+  return reasons.length > 0 ? reasons : [verdict === 'failed' ? ENDED_EARLY : 'the run was not completed'];
+}
+
+/** One sentence for the top of a report; undefined unless the run failed. */
+export const failureText = (result: RunResult): string | undefined =>
+  result.verdict === 'failed' ? `Failed: ${failureReasons(result).join(', ')}.` : undefined;
 
 /** The number of lost writes; undefined if they were not read back. */
 export function lostCount({ readBack, lostCount: count, lost }: ClientView): number | undefined {
@@ -100,7 +147,9 @@ export function remarks(result: RunResult): readonly string[] {
   const { client, safeMode = [] } = result;
   const zooKeeper = client && zooKeeperText(client);
   return [
+    ...lossCauseTexts(result),
     openOutageText(result),
+    uncountedText(result),
     ...outsideLines(result.outside),
     safeMode.length === 0 ? undefined : `Safe mode: ${safeMode.map(safeModeText).join('; ')}.`,
     zooKeeper && `ZooKeeper writer: ${zooKeeper}.`,

@@ -6,6 +6,7 @@ import type { RunMeta } from '../recorder/run-file.js';
 import type { Violation } from '../checks/check.js';
 import type { AllDown, RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
+import type { UncountedPeriod } from '../workload/durable.js';
 import type { OutsideCommand } from './outside.js';
 
 export interface ExpectationResult {
@@ -53,12 +54,15 @@ export interface ClientView extends WriteCounts {
   readonly hdfs?: WriteCounts;
   /** Absent without a ZooKeeper writer. */
   readonly zooKeeper?: WriteCounts;
-  /** The longest time without an acknowledged write while writes were wanted. With `outageOpen`, a lower bound. */
+  /**
+   * The longest time without an acknowledged write while writes were wanted. The writes in `uncounted` do not end it.
+   * With `outageOpen`, a lower bound.
+   */
   readonly longestOutageMs: number;
   readonly longestOutageAtMs: number;
   /** Whether the run ended during an outage: no write issued after the last step was acknowledged. */
   readonly outageOpen?: boolean;
-  /** With `outageOpen`: the last acknowledgement, in milliseconds since the run began. */
+  /** With `outageOpen`: the last acknowledgement that counts, in milliseconds since the run began. */
   readonly openSinceMs?: number;
   /** The longest outage of the ZooKeeper writer. With `ensembleOutageOpen`, a lower bound. */
   readonly ensembleOutageMs?: number;
@@ -69,6 +73,19 @@ export interface ClientView extends WriteCounts {
   readonly lost: readonly string[];
   /** The length of `lost` before it was shortened. */
   readonly lostCount?: number;
+  /** The longest periods whose acknowledgements do not end an outage, in milliseconds since the run began. */
+  readonly uncounted?: readonly UncountedPeriod[];
+}
+
+/** A known bug of Apache's that explains lost writes. */
+export interface LossCause {
+  /** Its id in `halab bugs`. */
+  readonly bug: string;
+  /** How many of the lost writes it explains. */
+  readonly writes: number;
+  readonly evidence: string;
+  /** Which clients can lose a write in this way. */
+  readonly exposed: string;
 }
 
 /** A period that a NameNode spent in safe mode, in milliseconds since the run began. */
@@ -126,6 +143,8 @@ export interface RunResult extends RunMeta {
   readonly outside?: readonly OutsideCommand[];
   readonly failovers: readonly Failover[];
   readonly client: ClientView | undefined;
+  /** Present if the evidence of a known bug fits lost writes. */
+  readonly lossCause?: LossCause;
   /** Absent from older recordings. */
   readonly safeMode?: readonly SafeModePeriod[];
   /** The NameNode that acknowledged a test write after all faults were healed. */

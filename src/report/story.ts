@@ -71,7 +71,7 @@ export function storyOf(result: RunResult, entries: readonly Entry[]): Story {
     bands: [...bandsOf(entries, result, durationMs), ...safeModeBands(result, durationMs)],
     flags: flagsOf(entries, startedAtMs),
     client: {
-      ...clientStory(entries, startedAtMs, outageOf(result), failoverSpans(result)),
+      ...clientStory(entries, startedAtMs, outageOf(result), failoverSpans(result), result.client?.uncounted),
       ...(result.client && isUninterrupted(result.client) && { gaps: [] }),
       service: serviceOf(result),
     },

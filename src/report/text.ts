@@ -9,11 +9,14 @@ import { PLAIN_STYLE, TextPage, type TextStyle, type Tone } from './text-page.js
 import { momentText, plural } from './words.js';
 import {
   acknowledgedText,
+  failureReasons,
+  lossCauseTexts,
   lostText,
   notCheckedItems,
   openOutageText,
   outageHeadline,
   safeModeText,
+  uncountedText,
   verdictWord,
   writeCounts,
   zooKeeperText,
@@ -46,10 +49,12 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const outage = client && outageHeadline(client);
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
-  const open = openOutageText(result);
-  if (open !== undefined) page.paragraph('', open);
+  for (const remark of [openOutageText(result), uncountedText(result)])
+    if (remark !== undefined) page.paragraph('', remark);
   for (const note of notes) page.paragraph('note: ', note);
   addFailures(page, result);
+  for (const [index, text] of lossCauseTexts(result).entries())
+    page.paragraph([index === 0 ? '  cause     ' : '  exposed   ', 'warn'], text);
   for (const { of, text, reason } of result.notChecked ?? [])
     if (of === 'expectation') page.paragraph(['  not checked  ', 'warn'], `${text}: ${reason}`);
   addCommand(page, result, verbose);
@@ -117,8 +122,23 @@ function addDetails(page: TextPage, { expectations, steps, lesson, explanation }
   if (lesson.trim() !== '') page.paragraph('', lesson.trim().replace(/(?<=\S)\n(?=\S)/g, ' '));
 }
 
+/** A run that did not pass counts what failed, and not what passed. */
+function checksText(result: RunResult, skipped: number): string | undefined {
+  const { verdict, expectations, violations } = result;
+  const total = expectations.length + skipped;
+  if (total === 0 && verdict !== 'failed') return undefined;
+  if (verdict !== 'passed')
+    return [
+      ...failureReasons(result),
+      ...(skipped === 0 ? [] : [`${plural(skipped, 'expectation')} not checked`]),
+    ].join(', ');
+  const passed = `${expectations.filter(({ held }) => held).length} of ${plural(total, 'expectation')} passed`;
+  const rest = skipped === 0 ? '' : `, ${skipped} not checked`;
+  return `${passed}${rest}, ${plural(violations.length, 'invariant violation')}`;
+}
+
 function addTotals(page: TextPage, result: RunResult, verbose: boolean): void {
-  const { client, expectations, violations, seed, safeMode = [] } = result;
+  const { client, seed, safeMode = [] } = result;
   page.gap();
   if (client !== undefined) {
     const { failed, retried } = writeCounts(client);
@@ -131,16 +151,10 @@ function addTotals(page: TextPage, result: RunResult, verbose: boolean): void {
   }
   if (safeMode.length > 0) page.paragraph('Safe mode  ', safeMode.map(safeModeText).join('; '));
   const skipped = result.notChecked?.filter(({ of }) => of === 'expectation').length ?? 0;
-  const total = expectations.length + skipped;
-  if (total > 0) {
-    const passed = `${expectations.filter(({ held }) => held).length} of ${plural(total, 'expectation')} passed`;
-    const rest = skipped === 0 ? '' : `, ${skipped} not checked`;
-    const failed = result.steps.filter(({ error }) => error !== undefined).length;
-    const steps = failed === 0 ? '' : `${plural(failed, 'step')} failed, `;
-    page.paragraph('Checks     ', `${steps}${passed}${rest}, ${plural(violations.length, 'invariant violation')}`);
-  }
+  const checks = checksText(result, skipped);
+  if (checks !== undefined) page.paragraph('Checks     ', checks);
   for (const { text, reason } of notCheckedItems(result, !verbose).slice(skipped))
-    page.paragraph(total > 0 ? '           ' : 'Checks     ', `not checked: ${text} (${reason})`);
+    page.paragraph(checks !== undefined ? '           ' : 'Checks     ', `not checked: ${text} (${reason})`);
   const how = `${result.mode === 'sim' ? 'simulated' : 'live'}${seed === undefined ? '' : `, seed ${seed}`}`;
   page.paragraph('Run        ', `${result.id} (${how}, profile ${result.profile}, ${durationText(result.durationMs)})`);
   page.line('Repeat     ', result.repeat);

@@ -7,6 +7,7 @@ import { hasCode, messageOf } from '../base/errors.js';
 import { sleep, type Host } from '../host/host.js';
 import type { OperationFact } from '../recorder/entry.js';
 import { ZooKeeperClient } from '../zookeeper/client/client.js';
+import { judgedAck, type JudgedAck } from './durable.js';
 import { Pace } from './pace.js';
 
 const SESSION_TIMEOUT_MS = 10_000;
@@ -32,6 +33,8 @@ export class EnsembleWriter {
   readonly #pace: Pace;
   #client: ZooKeeperClient;
   #lastAcked = 0;
+  /** The number in the znode when it was read back. */
+  #lastKept = Infinity;
   #lane: Promise<void> | undefined;
   #stopped = false;
   #closed = false;
@@ -62,6 +65,11 @@ export class EnsembleWriter {
     await this.#client.create(this.#path, Buffer.from('0'));
     this.#lane = this.#write();
     this.#lane.catch(() => {}); // heard by `end`
+  }
+
+  /** No write is known to be lost until `end` has read the znode. */
+  get acks(): readonly JudgedAck[] {
+    return this.ackedAtMs.map((atMs, index) => judgedAck(atMs, index >= this.#lastKept));
   }
 
   /** True once something was acknowledged later than this (wall clock). */
@@ -105,6 +113,7 @@ export class EnsembleWriter {
       if (!hasCode(error, 'NoNode')) throw error; // deleted by the call whose answer was lost
     });
     const found = Number(data?.toString('utf8'));
+    this.#lastKept = found || 0;
     return found >= this.#lastAcked
       ? undefined
       : `${this.#path}: write ${this.#lastAcked} was acknowledged, but the znode contains ${found}`;

@@ -215,7 +215,8 @@ export interface JudgeOptions {
   readonly recovers?: boolean;
 }
 
-type Flaw = readonly [check: FileFinding, message: string, isLost: boolean];
+/** `keptBytes` is the length that can still be read of a file that has lost bytes. Default: 0. */
+type Flaw = readonly [check: FileFinding, message: string, isLost: boolean, keptBytes?: number];
 
 /** What is wrong with them, in words; the cluster must serve. `isLost`: acknowledged bytes cannot be read. */
 export async function judgeFiles(
@@ -223,7 +224,7 @@ export async function judgeFiles(
   client: DfsClient,
   files: readonly WrittenFile[],
   { replication, limitMs, recovers = false }: JudgeOptions,
-  report: (...flaw: Flaw) => void,
+  report: (check: FileFinding, message: string, isLost: boolean, kept: { path: string; bytes: number }) => void,
 ): Promise<void> {
   const deadlineMs = clock.nowMs() + limitMs;
   // In rounds, so that all have the whole time: a hundred files that each need a moment would use it up one by one.
@@ -238,7 +239,8 @@ export async function judgeFiles(
         },
       );
       if (flaw === undefined) continue;
-      if (isLast) report(...flaw);
+      const [check, message, isLost, bytes = 0] = flaw;
+      if (isLast) report(check, message, isLost, { path: file.path, bytes });
       else again.push(file);
     }
     left = again;
@@ -266,7 +268,12 @@ async function flawOf(
     if (!isLast || !isPromised(file)) return [check, message, false];
     const missing = locations?.blocks.find(({ locs, offset }) => locs.length === 0 && offset < acknowledged);
     if (missing !== undefined)
-      return ['AcknowledgedBytesKept', `${path}: blk_${missing.b.blockId} has no replica`, true];
+      return [
+        'AcknowledgedBytesKept',
+        `${path}: blk_${missing.b.blockId} has no replica`,
+        true,
+        Number(missing.offset),
+      ];
     return (await contentFlawOf(client, file)) ?? [check, message, false];
   };
   if (locations?.underConstruction === true) {
@@ -288,8 +295,8 @@ async function contentFlawOf(client: DfsClient, file: WrittenFile): Promise<Flaw
   const { path, acknowledged } = file;
   let wrong: string | undefined;
   const length = await compare(client, file, (what) => (wrong = what));
-  if (wrong !== undefined) return ['ReadsWhatWasWritten', wrong, length < acknowledged];
+  if (wrong !== undefined) return ['ReadsWhatWasWritten', wrong, length < acknowledged, length];
   return length < acknowledged
-    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, but ${acknowledged} were acknowledged`, true]
+    ? ['AcknowledgedBytesKept', `${path} has ${length} bytes, but ${acknowledged} were acknowledged`, true, length]
     : undefined;
 }

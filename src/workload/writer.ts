@@ -8,6 +8,7 @@ import { sleep, type Host } from '../host/host.js';
 import { hasCode, messageOf } from '../base/errors.js';
 import { fetchDelegationToken } from '../hdfs-client/delegation-token.js';
 import { FailoverProxyShell, type ClientOptions, type NamedEndpoint } from '../hdfs-client/failover-proxy-shell.js';
+import { faultOf } from '../hdfs-client/fault.js';
 import { clientNamenodeProtocol } from '../wire/hadoop/protocols/client-namenode.js';
 import { createRpcClient, type RpcClient } from '../wire/hadoop/rpc/client.js';
 import type { OperationFact } from '../recorder/entry.js';
@@ -20,6 +21,10 @@ export interface Acknowledged {
   /** Wall clock, milliseconds. */
   readonly issuedAtMs: number;
   readonly ackedAtMs: number;
+  /** Set if it was sent to this NameNode directly, and not by the client that fails over. */
+  readonly isDirect?: true;
+  /** Set if this NameNode had left an earlier attempt unanswered: how long the client waited for that answer. */
+  readonly repeatedAfterMs?: number;
 }
 
 export interface WorkloadOptions {
@@ -39,7 +44,7 @@ export interface WorkloadOptions {
   /** The NameNodes that the client knows; without it, all. */
   readonly known?: readonly NamedEndpoint[];
   /** Each write of the client that came to an end; `atMs` is the wall clock. */
-  readonly onOperation?: (operation: OperationFact, atMs: number) => void;
+  readonly onOperation?: (operation: OperationFact, atMs: number, write?: Acknowledged) => void;
   /** Each attempt that failed, in the words of the error. */
   readonly onFault?: (error: string, atMs: number) => void;
 }
@@ -148,14 +153,21 @@ export class Workload {
       const path = `${directory}/w${lane}-${n}`;
       const issuedAtMs = clock.wallMs();
       let [faults, served] = [0, false];
-      const told = (fact: Pick<OperationFact, 'outcome' | 'retries' | 'by' | 'error'>, atMs: number): void =>
-        onOperation?.({ operation: 'mkdirs', path, tookMs: atMs - issuedAtMs, ...fact }, atMs);
+      let attemptMs = issuedAtMs;
+      const unansweredMs = new Map<string, number>();
+      const told = (
+        fact: Pick<OperationFact, 'outcome' | 'retries' | 'by' | 'error'>,
+        atMs: number,
+        write?: Acknowledged,
+      ): void => onOperation?.({ operation: 'mkdirs', path, tookMs: atMs - issuedAtMs, ...fact }, atMs, write);
       try {
         const { by } = await this.#client.call(
           'mkdirs',
           { src: path, masked: PERMISSION, createParent: false },
-          (error) => {
+          (error, { id }) => {
             faults++;
+            if (faultOf(error) === 'lost' && !unansweredMs.has(id)) unansweredMs.set(id, clock.wallMs() - attemptMs);
+            attemptMs = clock.wallMs();
             if (!this.#stopped) onFault?.(error.message, clock.wallMs());
           },
         );
@@ -163,8 +175,10 @@ export class Workload {
         served = true;
         this.ackedAtMs.push(ackedAtMs);
         if (faults > 0) this.retried++;
-        this.#record({ path, by, issuedAtMs, ackedAtMs });
-        told({ outcome: 'acknowledged', retries: faults, by }, ackedAtMs);
+        const repeatedAfterMs = unansweredMs.get(by);
+        const write = { path, by, issuedAtMs, ackedAtMs, ...(repeatedAfterMs !== undefined && { repeatedAfterMs }) };
+        this.#record(write);
+        told({ outcome: 'acknowledged', retries: faults, by }, ackedAtMs, write);
       } catch (error) {
         if (!this.#stopped) {
           this.failed++;
@@ -189,7 +203,7 @@ export class Workload {
           { src, masked: PERMISSION, createParent: false },
           { timeoutMs: 10_000 },
         );
-        this.#record({ path: src, by: nameNode.id, issuedAtMs, ackedAtMs: this.#host.clock.wallMs() });
+        this.#record({ path: src, by: nameNode.id, issuedAtMs, ackedAtMs: this.#host.clock.wallMs(), isDirect: true });
       } catch (error) {
         if (!this.#stopped && hasCode(error, 'MALFORMED')) throw error;
         if (hasCode(error, 'CONNECT_REFUSED')) await sleep(this.#host.clock, REFUSED_MS);
@@ -224,20 +238,21 @@ export const READ_BACK: Omit<ClientOptions, 'user'> = {
   sleepMaxMs: 1000,
 };
 
-/** What was acknowledged in this directory and is not there, in words. */
+export const missingText = ({ path, by }: Acknowledged): string => `${path} was acknowledged by ${by} but is missing`;
+
+/** What was acknowledged in this directory and is not there. */
 export async function missingOf(
   host: Host,
   nameNodes: readonly NamedEndpoint[],
   user: string,
   directory: string,
   acknowledged: readonly Acknowledged[],
-): Promise<readonly string[]> {
+): Promise<readonly Acknowledged[]> {
   const client = new FailoverProxyShell(host, nameNodes, { ...READ_BACK, user });
   try {
     const listed = (await client.list(directory)) ?? [];
     const found = new Set(listed.map(({ path }) => `${directory}/${path.toString('utf8')}`));
-    const missing = acknowledged.filter(({ path }) => !found.has(path));
-    return missing.map(({ path, by }) => `${path} was acknowledged by ${by} but is missing`);
+    return acknowledged.filter(({ path }) => !found.has(path));
   } finally {
     client.close();
   }

@@ -1,5 +1,5 @@
 /** People's own kill scripts on Apache's daemons. */
-import { afterAll, beforeAll, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { masters } from '../cluster/lab-fixture.js';
 import { expectFailoverBy, pidsOf, startDecoy } from '../tools/kill-scripts.js';
 import { TestLab } from './lab.js';
@@ -20,3 +20,10 @@ test.for(['jps and awk', 'pkill over ssh, with a command behind it', 'ps -ef and
   'kills exactly the active: %s',
   async (name) => expectFailoverBy(lab, name, [decoy.pid, ...(await pidsOf(second))]),
 );
+
+test('writes that the active acknowledges from memory end no outage, and their loss is explained', async () => {
+  const { code, out } = await lab.halab('kill-active', '--json', '--with', 'halab net cut active journalnode');
+  const [{ outageMs, missing, lossCause }] = JSON.parse(out).rounds;
+  expect([code, lossCause]).toMatchObject([1, { bug: 'mkdirs-not-synced', writes: missing.length }]);
+  expect(outageMs).toBeGreaterThan(18_000);
+});

@@ -2,7 +2,7 @@
 import { clientHost } from '../../src/cluster/client-host.js';
 import { mapOfPlan, type Lab } from '../../src/cluster/plan/plan.js';
 import { userName } from '../../src/cluster/plan/surroundings.js';
-import { missingOf, nameNodesOf, Workload } from '../../src/workload/writer.js';
+import { missingOf, missingText, nameNodesOf, Workload } from '../../src/workload/writer.js';
 
 export function writerOn(lab: Lab, directory: string, pauseMs: number): Workload {
   return new Workload(clientHost(lab, 'client-writer'), nameNodesOf(mapOfPlan(lab.plan)), {
@@ -14,7 +14,9 @@ export function writerOn(lab: Lab, directory: string, pauseMs: number): Workload
 }
 
 /** In words; empty: nothing is lost. */
-export function lostOf(lab: Lab, directory: string, { acknowledged }: Workload): Promise<readonly string[]> {
+export async function lostOf(lab: Lab, directory: string, { acknowledged }: Workload): Promise<readonly string[]> {
   const host = clientHost(lab, 'client-check');
-  return missingOf(host, nameNodesOf(mapOfPlan(lab.plan)), userName(), directory, acknowledged);
+  return (await missingOf(host, nameNodesOf(mapOfPlan(lab.plan)), userName(), directory, acknowledged)).map(
+    missingText,
+  );
 }

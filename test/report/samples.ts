@@ -22,6 +22,8 @@ function recorded(name: string): Sample {
 
 export const killActive = recorded('kill-active.ndjson');
 export const killActiveSim = recorded('kill-active-sim.ndjson');
+/** `kill-active --with 'halab net cut active journalnode'` on Hadoop 3.3.6, with the writes around the outage. */
+export const apacheLostWrites = recorded('apache-lost-writes.ndjson');
 export const storm = recorded('storm.ndjson');
 
 const START = Date.UTC(2026, 10, 25, 16, 0, 0);

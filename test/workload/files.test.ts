@@ -9,9 +9,9 @@ test.for([
   [{ replicas: 0, acknowledged: 0 }, 'ReplicationRestored', false],
   [{ replicas: 0 }, 'AcknowledgedBytesKept', true],
   [{ replicas: 1, fails: true }, 'AcknowledgedBytesKept', true],
-  [{ isOpen: true, length: 5 }, 'AcknowledgedBytesKept', true],
+  [{ isOpen: true, length: 5 }, 'AcknowledgedBytesKept', true, 5],
   [{ replicas: 2, seed: 2 }, 'ReadsWhatWasWritten', true],
-])('%j: %s, lost: %s', async ([given, ...expected]) => {
+])('%j: %s, lost: %s', async ([given, check, isLost, bytes = 0]) => {
   const { replicas = 3, isOpen = false, acknowledged = 10, length = 10, seed = 1, fails = false } = given;
   const blocks = [{ offset: 0n, b: { blockId: 1n, numBytes: 10n }, locs: Array(replicas).fill({}) }];
   const client = {
@@ -23,8 +23,8 @@ test.for([
   };
   const file = { path: '/f', seed: 1, given: 10, acknowledged, deleted: false };
   const found = [];
-  await judgeFiles({ clock: { nowMs: () => 0 } }, client, [file], { replication: 3, limitMs: 0 }, (check, _, isLost) =>
-    found.push(check, isLost),
+  await judgeFiles({ clock: { nowMs: () => 0 } }, client, [file], { replication: 3, limitMs: 0 }, (...flaw) =>
+    found.push(...flaw),
   );
-  expect(found).toEqual(expected);
+  expect(found).toEqual([check, expect.any(String), isLost, { path: '/f', bytes }]);
 });

@@ -12,7 +12,7 @@ export interface RoundResult {
   /** The NameNode that took over, or else `from`. */
   readonly to: string;
   readonly failedOver: boolean;
-  /** The longest time without an acknowledged HDFS write. With `outageOpen`, a lower bound. */
+  /** The longest time without a durable HDFS write. With `outageOpen`, a lower bound. */
   readonly outageMs: number;
   /** The longest time in which ZooKeeper acknowledged no write to a client of its own. */
   readonly zooKeeperOutageMs: number;
@@ -36,6 +36,8 @@ export interface RoundResult {
   /** Present if a user's command replaced the kill. */
   readonly command?: TestedCommand;
   readonly outside?: RunResult['outside'];
+  /** Present if the evidence of a known bug fits writes in `missing`. */
+  readonly lossCause?: RunResult['lossCause'];
 }
 
 export interface Spread {

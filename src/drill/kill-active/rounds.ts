@@ -9,7 +9,7 @@ import type { Recording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { ClientView, RunResult } from '../../report/result.js';
 import type { Drill } from '../file/drill.js';
-import { runDrill } from '../runner/run.js';
+import { runDrill, type RunDrillOptions } from '../runner/run.js';
 import { pause } from '../runner/story.js';
 import { metaOf } from '../runner/words.js';
 import { commandAction, commandDrill, hostFor, type KillCommand } from './command-plan.js';
@@ -22,6 +22,7 @@ import { RoundSupervisor, type KillSupervisor, type SupervisorOptions } from './
 
 export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
   readonly rounds: number;
+  readonly lossCauseOf?: RunDrillOptions['lossCauseOf'];
   /** Runs in place of the kill. `target` is then `active`. */
   readonly command?: KillCommand | undefined;
   /** After an abort, receives the rounds that were complete, if there are any. */
@@ -102,7 +103,7 @@ async function prepare(arena: Arena, plan: RoundPlan, options: RoundsOptions): P
 }
 
 async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, options: RoundsOptions): Promise<Round> {
-  const { source, repeat, user, say } = options;
+  const { source, repeat, user, say, lossCauseOf } = options;
   const plan = await makePlan();
   const [drill, supervisor] = await prepare(arena, plan, options);
   const path = `/halab-kill-active-${arena.clock.wallMs().toString(36)}`;
@@ -114,6 +115,7 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
     user,
     supervisor,
     path,
+    ...(lossCauseOf && { lossCauseOf }),
     meta: { ...metaOf(drill, arena.map, { mode: arena.kind, repeat }), source },
     async onBegin(meta) {
       // The first write can itself make the active abort.
@@ -178,6 +180,7 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, superviso
     ...(run.notChecked && { notChecked: run.notChecked }),
     ...(failover?.unknownPhases && { unknownPhases: failover.unknownPhases }),
     ...(run.outside && { outside: run.outside }),
+    ...(run.lossCause && { lossCause: run.lossCause }),
     ...(run.command && { command: run.command }),
   };
 }

@@ -5,6 +5,7 @@ import { callsOver } from '../../hdfs-client/call.js';
 import { dfsClientFor, type DfsClient } from '../../hdfs-client/dfs-client.js';
 import { FailoverProxyShell } from '../../hdfs-client/failover-proxy-shell.js';
 import type { FilesWorkload } from '../file/drill.js';
+import { judgedAck, type JudgedAck } from '../../workload/durable.js';
 import { judgeFiles, writeFiles, type FileFinding, type WrittenFile } from '../../workload/files.js';
 import { nameNodesOf, PATIENT } from '../../workload/writer.js';
 import type { ClientsOptions } from './workload.js';
@@ -14,8 +15,10 @@ const CLIENT = 'client-3';
 const JUDGE_LIMIT_MS = 60_000;
 
 export class FilesClient {
-  /** When the client was told of each success, wall clock. */
-  readonly ackedAtMs: number[] = [];
+  /** Each success, with its time on the wall clock and the file's length. */
+  readonly #acks: { readonly atMs: number; readonly path: string; readonly bytes: number }[] = [];
+  /** What is left of each file that has lost bytes. It is complete after `judge`. */
+  readonly #keptBytes = new Map<string, number>();
   failed = 0;
   /** What is wrong although no acknowledged byte is lost. It is complete after `judge`. */
   readonly flaws: { readonly check: FileFinding; readonly message: string }[] = [];
@@ -40,6 +43,10 @@ export class FilesClient {
     this.#client = dfsClientFor(host, conf, { user, call: callsOver(this.#proxy) });
   }
 
+  get acks(): readonly JudgedAck[] {
+    return this.#acks.map(({ atMs, path, bytes }) => judgedAck(atMs, bytes > (this.#keptBytes.get(path) ?? bytes)));
+  }
+
   async begin(): Promise<void> {
     const { lanes, everyMs, pieces, bytes } = this.#workload;
     const { onOperation } = this.#options;
@@ -58,7 +65,8 @@ export class FilesClient {
           onWrong: (message) => void this.flaws.push({ check: 'ReadsWhatWasWritten', message }),
           onTold: (path, what, tookMs, error) => {
             const atMs = host.clock.wallMs();
-            if (what === 'acknowledged') this.ackedAtMs.push(atMs);
+            const bytes = this.#files.findLast((file) => file.path === path)?.acknowledged ?? 0;
+            if (what === 'acknowledged') this.#acks.push({ atMs, path, bytes });
             else this.failed++;
             const told = error === undefined ? {} : { error };
             onOperation(CLIENT, { operation: 'write', path, tookMs, outcome: what, retries: 0, ...told }, atMs);
@@ -83,7 +91,11 @@ export class FilesClient {
       this.#client,
       this.#files,
       { replication: Math.min(dataNodes, conf.getInt('dfs.replication')), limitMs: JUDGE_LIMIT_MS, recovers: true },
-      (check, message, isLost) => void (isLost ? lost.push(message) : this.flaws.push({ check, message })),
+      (check, message, isLost, { path, bytes }) => {
+        if (!isLost) return void this.flaws.push({ check, message });
+        lost.push(message);
+        this.#keptBytes.set(path, bytes);
+      },
     );
     return lost;
   }

@@ -3,6 +3,7 @@ import { mappedRoles } from '../../base/cluster-map.js';
 import type { Arena } from '../../arena/arena.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry, Fact, OperationFact } from '../../recorder/entry.js';
+import { ENDED_EARLY } from '../../report/outcome.js';
 import type { RunResult } from '../../report/result.js';
 import { SeenStates } from '../../report/seen-states.js';
 import type { Story } from './story.js';
@@ -70,7 +71,7 @@ export function recordStory(story: Story, arena: Arena, record: (entry: Entry) =
       now({
         kind: 'verdict',
         verdict: verdict === 'passed' ? 'passed' : 'failed',
-        text: error ?? (wrong.length === 0 ? 'all expectations passed' : wrong.join('; ')),
+        text: error ?? (verdict === 'passed' ? 'all expectations passed' : wrong.join('; ') || ENDED_EARLY),
       });
     },
   };

@@ -15,11 +15,12 @@ import type { Violation } from '../../checks/check.js';
 import { outsideIn } from '../../report/outside.js';
 import type { Drill } from '../file/drill.js';
 import { replayOf } from '../file/replay.js';
-import type { ExpectationResult, NotChecked, RunResult, StepResult } from '../../report/result.js';
+import type { ExpectationResult, LossCause, NotChecked, RunResult, StepResult } from '../../report/result.js';
 import type { Failover } from '../../account/failover.js';
 import { probeWrite, type WriteProbe } from '../../hdfs-client/write-probe.js';
 import type { Step } from '../file/steps.js';
-import { nameNodesOf, writableTogether } from '../../workload/writer.js';
+import type { LostRepeat } from '../../workload/durable.js';
+import { nameNodesOf, writableTogether, type Handover } from '../../workload/writer.js';
 import { abortableArena } from './abortable-arena.js';
 import type { EndedCommand } from './command.js';
 import { compareServers, SERVERS_AGREE } from './compare-servers.js';
@@ -68,6 +69,8 @@ export interface RunDrillOptions {
   readonly record?: (entry: Entry) => void;
   /** What an arena's own checks have found; without it, the checks of a live run watch. */
   readonly violations?: () => readonly Violation[];
+  /** Looks up the known bug that explains these lost writes. */
+  readonly lossCauseOf?: (repeats: readonly LostRepeat[]) => LossCause | undefined;
   readonly onStep?: (text: string, index: number) => void;
   readonly onStepDone?: (result: StepResult) => void;
   readonly onExpectation?: (result: ExpectationResult) => void;
@@ -185,7 +188,7 @@ class DrillRun {
     const { failovers, explanation } = this.#account.finish({
       before,
       runMs,
-      acknowledged: clients?.acknowledged ?? [],
+      acknowledged: clients?.durable ?? [],
       client: clients?.view(),
     });
     if (this.#error === undefined)
@@ -366,11 +369,14 @@ class DrillRun {
     if (gaps.length > 0) this.#notChecked.push({ of: 'invariant', text: SERVERS_AGREE, reason: gaps.join('; ') });
   }
 
-  #judgeWriters(clients: Clients | undefined): void {
-    const handovers = this.#story.events
+  get #handovers(): readonly Handover[] {
+    return this.#story.events
       .filter(({ type }) => type === 'BecameActive')
       .map(({ role, wallMs }) => ({ nameNode: role, atMs: wallMs }));
-    for (const { other, write } of writableTogether(clients?.acknowledged ?? [], handovers).slice(0, 10))
+  }
+
+  #judgeWriters(clients: Clients | undefined): void {
+    for (const { other, write } of writableTogether(clients?.acknowledged ?? [], this.#handovers).slice(0, 10))
       this.#violations.push({
         check: 'WritableTogether',
         atMs: this.#story.sinceZero(write.ackedAtMs),
@@ -400,6 +406,7 @@ class DrillRun {
       steps.unexpected.length > 0;
     const verdict = this.#error !== undefined ? 'broken' : failed ? 'failed' : 'passed';
     const notChecked = [...expectations.notChecked, ...uncheckedInvariants(map), ...this.#notChecked];
+    const lossCause = clients && this.#options.lossCauseOf?.(clients.lostRepeats(this.#handovers));
     const outside = outsideIn(this.#story.events);
     const replay = replayOf(this.#drill, steps.drawn, this.#options.meta.seed);
     return {
@@ -417,6 +424,7 @@ class DrillRun {
       ...(replay !== undefined && { replay }),
       failovers,
       client,
+      ...(lossCause && { lossCause }),
       ...(this.#writableAfterHealing === undefined ? {} : { writableAfterHealing: this.#writableAfterHealing }),
     };
   }

@@ -1,7 +1,7 @@
 /** The clients of a drill: who writes while things break, and what they saw of it. */
 import { withTimeout } from '../../base/abort.js';
 import { durationText } from '../../base/duration.js';
-import { connectStringOf } from '../../base/cluster-map.js';
+import { connectStringOf, mappedRoles } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
@@ -11,9 +11,27 @@ import { clientOptionsFrom } from '../../hdfs-client/config.js';
 import type { NamedEndpoint } from '../../hdfs-client/failover-proxy-shell.js';
 import type { DrillWorkload } from '../file/drill.js';
 import type { Writer } from '../file/expect.js';
+import {
+  countedTimes,
+  judgeWrites,
+  lostRepeats,
+  mayBeFromMemory,
+  uncountedPeriods,
+  type ApacheNameNodes,
+  type JudgedAck,
+  type JudgedWrite,
+  type LostRepeat,
+} from '../../workload/durable.js';
 import { EnsembleWriter } from '../../workload/ensemble-writer.js';
 import type { ClientView, WriteCounts } from '../../report/result.js';
-import { missingOf, nameNodesOf, Workload, type Acknowledged } from '../../workload/writer.js';
+import {
+  missingOf,
+  missingText,
+  nameNodesOf,
+  Workload,
+  type Acknowledged,
+  type Handover,
+} from '../../workload/writer.js';
 import { FilesClient } from './files-client.js';
 import { WriteEvidence } from './write-evidence.js';
 
@@ -29,6 +47,7 @@ const BEGIN_LIMIT_MS = 60_000;
 const READ_BACK_LIMIT_MS = 600_000;
 const ENSEMBLE_READ_LIMIT_MS = 30_000;
 const LISTED_LOST = 50;
+const LISTED_PERIODS = 20;
 
 export interface ClientsOptions {
   /** As whom: the cluster's superuser. */
@@ -54,7 +73,7 @@ export interface Gap {
 }
 
 interface Outage extends Gap {
-  /** Set if the run ended during an outage: the last acknowledgement, on the wall clock. */
+  /** Set if the run ended during an outage: the last acknowledgement that counts, on the wall clock. */
   readonly openSinceMs: number | undefined;
 }
 
@@ -70,8 +89,10 @@ export class Clients {
   #begunMs: number | undefined;
   #endedMs = Infinity;
   readonly #evidence = new Map<Writer, WriteEvidence>();
-  /** The writers that were served at the end of the run. */
-  readonly #served = new Set<Writer>();
+  /** The writers that were served at the end of the run, and when that test began. */
+  readonly #servedSinceMs = new Map<Writer, number>();
+  readonly #apache: ApacheNameNodes;
+  #lostWrites: ReadonlySet<Acknowledged> = new Set();
   /** Undefined until the writes have been read back. */
   #lost: readonly string[] | undefined;
   #isDiscarded = (_write: Acknowledged): boolean => false;
@@ -90,6 +111,11 @@ export class Clients {
         options.onOperation(client, operation, wallMs);
       };
     };
+    this.#apache = new Map(
+      mappedRoles(arena.map).flatMap(({ id, kind, runtime }) =>
+        kind === 'namenode' && runtime !== undefined ? [[id, runtime.version] as const] : [],
+      ),
+    );
     this.#user = user;
     this.#onDiscard = options.onDiscard;
     this.#measuresService = options.measuresService === true;
@@ -99,7 +125,8 @@ export class Clients {
       const known = ['patient', 'configured'].includes(hdfs.client) ? nameNodes : [wired(nameNodes, hdfs.client)];
       if (hdfs.client === 'configured') refuseMisspeltProvider(conf, arena.map.nameservice);
       const client = clientOptionsFrom(conf, { user, ha: hdfs.client === 'configured' });
-      const onOperation = follow('hdfs', hdfs.everyMs);
+      const evidence = new WriteEvidence(arena.clock, hdfs.everyMs);
+      this.#evidence.set('hdfs', evidence);
       this.#hdfs = new Workload(arena.client(HDFS_CLIENT), nameNodes, {
         user,
         directory: this.#directory,
@@ -109,7 +136,11 @@ export class Clients {
         known,
         usesToken: hdfs.credentials === 'token',
         ...(hdfs.client === 'patient' ? {} : { client }),
-        onOperation: (operation, atMs) => onOperation(HDFS_CLIENT, operation, atMs),
+        onOperation: (operation, atMs, write) => {
+          if (write === undefined || !mayBeFromMemory(write, this.#apache)) evidence.add(operation, atMs);
+          else void this.#nextDurable(write)?.then(() => evidence.add(operation, atMs));
+          options.onOperation(HDFS_CLIENT, operation, atMs);
+        },
         onFault: (error, atMs) => onTold(HDFS_CLIENT, error, atMs),
       });
     }
@@ -132,6 +163,34 @@ export class Clients {
 
   get acknowledged(): readonly Acknowledged[] {
     return this.#hdfs?.acknowledged ?? [];
+  }
+
+  #nextDurable({ by, ackedAtMs }: Acknowledged): Promise<Acknowledged> | undefined {
+    return this.#hdfs?.firstAcknowledged(
+      (write) => write.ackedAtMs >= ackedAtMs && write.by === by && !mayBeFromMemory(write, this.#apache),
+    );
+  }
+
+  #judged(): readonly JudgedWrite[] {
+    return judgeWrites(this.acknowledged, this.#lostWrites, this.#apache);
+  }
+
+  /** The directories that end an outage, each with the time at which it does. Final once they have been read back. */
+  get durable(): readonly Acknowledged[] {
+    return this.#judged().flatMap(({ write, countsAtMs }) =>
+      countsAtMs === undefined ? [] : { ...write, ackedAtMs: countsAtMs },
+    );
+  }
+
+  /** The lost directories that an answer from memory explains. */
+  lostRepeats(handovers: readonly Handover[]): readonly LostRepeat[] {
+    return lostRepeats(this.#judged(), this.#apache, handovers);
+  }
+
+  /** The acknowledgements from which a writer's outages are derived. */
+  #acks(writer: Writer): readonly JudgedAck[] {
+    if (writer !== 'hdfs') return (writer === 'files' ? this.#files : this.#ensemble)?.acks ?? [];
+    return this.#judged().filter(({ write }) => this.#measuresService || write.isDirect !== true);
   }
 
   get fileFlaws(): FilesClient['flaws'] {
@@ -173,10 +232,8 @@ export class Clients {
       // A direct write shows that the service is back while the client is still trying an unreachable NameNode.
       const isServed =
         (await evidence.isServed()) ||
-        (writer === 'hdfs' &&
-          this.#measuresService &&
-          this.acknowledged.some(({ issuedAtMs }) => issuedAtMs > sinceMs));
-      if (isServed) this.#served.add(writer);
+        (writer === 'hdfs' && this.#measuresService && this.durable.some(({ issuedAtMs }) => issuedAtMs > sinceMs));
+      if (isServed) this.#servedSinceMs.set(writer, sinceMs);
     });
     this.stir();
     await Promise.all(tests);
@@ -190,23 +247,28 @@ export class Clients {
     await this.#hdfs?.stop();
   }
 
-  /** The longest time without an acknowledgement while writes were wanted, from a moment of the wall clock on. */
+  /** The longest time without a durable write while writes were wanted, from a moment of the wall clock on. */
   outage(writer: Writer, sinceMs = 0): Outage | undefined {
     const client = { hdfs: this.#hdfs, files: this.#files, ensemble: this.#ensemble }[writer];
     if (client === undefined || this.#begunMs === undefined) return undefined;
-    const rested = client instanceof FilesClient ? [] : client.restedMs;
-    const isService = writer === 'hdfs' && this.#measuresService;
-    const acks = isService ? this.acknowledged.map(({ ackedAtMs }) => ackedAtMs) : client.ackedAtMs;
+    const periods = uncountedPeriods(this.#acks(writer), this.#begunMs, this.#endedMs);
+    // A writer that rests after an acknowledgement that does not count has still not been served.
+    const rested = (client instanceof FilesClient ? [] : client.restedMs).filter(
+      (atMs) => !periods.some(({ fromMs, toMs }) => atMs > fromMs && atMs < toMs),
+    );
+    const acks = countedTimes(this.#acks(writer));
+    // The write that passed the test in `confirm` may have been lost since.
+    const isServed = (acks.at(-1) ?? -Infinity) >= (this.#servedSinceMs.get(writer) ?? Infinity);
     const lastAckMs = acks.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;
     return {
       ...longestGap(acks, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested),
-      openSinceMs: this.#served.has(writer) ? undefined : lastAckMs,
+      openSinceMs: isServed ? undefined : lastAckMs,
     };
   }
 
   #counts(): WriteCounts & Pick<ClientView, 'hdfs' | 'zooKeeper'> {
     const hdfs = {
-      acknowledged: (this.#hdfs?.ackedAtMs.length ?? 0) + (this.#files?.ackedAtMs.length ?? 0),
+      acknowledged: (this.#hdfs?.ackedAtMs.length ?? 0) + (this.#files?.acks.length ?? 0),
       retried: this.#hdfs?.retried ?? 0,
       failed: (this.#hdfs?.failed ?? 0) + (this.#files?.failed ?? 0),
     };
@@ -251,7 +313,9 @@ export class Clients {
     const { active } = await this.#arena.observe();
     const nameNodes = nameNodesOf(this.#arena.map).filter(({ id }) => active === undefined || id === active);
     const promised = this.acknowledged.filter((write) => !this.#isDiscarded(write));
-    return missingOf(check, nameNodes, this.#user, this.#directory, promised);
+    const missing = await missingOf(check, nameNodes, this.#user, this.#directory, promised);
+    this.#lostWrites = new Set(missing);
+    return missing.map(missingText);
   }
 
   view(): ClientView | undefined {
@@ -261,6 +325,10 @@ export class Clients {
     const ensemble = this.outage('ensemble');
     const sinceBegin = (wallMs: number): number => Math.max(0, wallMs - (this.#begunMs ?? 0));
     const lost = this.#lost ?? [];
+    const uncounted = uncountedPeriods(this.#acks(main), this.#begunMs ?? 0, this.#endedMs)
+      .toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))
+      .slice(0, LISTED_PERIODS)
+      .map((period) => ({ ...period, fromMs: sinceBegin(period.fromMs), toMs: sinceBegin(period.toMs) }));
     return {
       ...this.#counts(),
       longestOutageMs: outage.lengthMs,
@@ -271,6 +339,7 @@ export class Clients {
       readBack: this.#lost !== undefined,
       lost: lost.length > LISTED_LOST ? [...lost.slice(0, LISTED_LOST), `and ${lost.length - LISTED_LOST} more`] : lost,
       lostCount: lost.length,
+      ...(uncounted.length > 0 && { uncounted }),
     };
   }
 

@@ -43,6 +43,8 @@ class ScriptedArena {
   after = {};
   /** If set, the active does not answer calls, although its state looks normal. */
   hangs = false;
+  /** If set, the directories that wait for a stalled journal. As in Hadoop, only a repeated call for one is answered. */
+  unsynced = undefined;
   #world;
   #changes = {};
   #state;
@@ -115,11 +117,18 @@ class ScriptedArena {
   async #serve({ id, address, ports }) {
     const handler = (answer) => (request, call) =>
       this.clock.after(CALL_MS, () => {
-        if (this.#writable === id) call.reply(answer(request, call));
-        else if (!this.hangs) call.fail('org.apache.hadoop.ipc.StandbyException', `${id} is not active`);
+        const response = this.#writable === id ? answer(request, call) : undefined;
+        if (response !== undefined) call.reply(response);
+        else if (!this.hangs && this.#writable !== id)
+          call.fail('org.apache.hadoop.ipc.StandbyException', `${id} is not active`);
       });
     const handlers = {
-      mkdirs: handler(({ src }) => ({ result: this.written.add(src.split('/').at(-1)).size > 0 })),
+      mkdirs: handler(({ src }) => {
+        const name = src.split('/').at(-1);
+        const isAnswered = this.unsynced?.has(name) ?? true;
+        (this.unsynced ?? this.written).add(name);
+        return isAnswered ? { result: true } : undefined;
+      }),
       getListing: handler(() => {
         const partialListing = [...this.written].map((name) => ({ ...DIRECTORY, path: Buffer.from(name) }));
         return { dirList: { partialListing, remainingEntries: 0 } };

@@ -1,6 +1,7 @@
 /** The results, errors and progress of rounds, with the real runner and writers, and stand-ins for the NameNodes. */
 import { describe, expect, test } from 'vitest';
 import { mappedRoles } from '../../../src/base/cluster-map.js';
+import { lossCauseOf } from '../../../src/bugs/lost-writes.js';
 import { runKillRounds } from '../../../src/drill/kill-active/rounds.js';
 import { scripted } from './scripted-arena.js';
 
@@ -183,6 +184,60 @@ test('a lost write fails the run, but the next round follows after a pause', asy
   expect([first, second]).toEqual(['0 round 1/2: start writing', expect.stringContaining(' round 2/2: ')]);
   const beganMs = Number.parseInt(second, 10);
   expect(arena.probes.filter((atMs) => atMs <= beganMs).slice(-2)).toEqual([beganMs - 2500, beganMs]);
+});
+
+describe("Apache's active answers repeated calls while its journal is stalled", () => {
+  /** The journal stalls at the kill. `end` follows after 15 s, and the stall ends with it. */
+  const stall = (end, options) =>
+    play({
+      ...{ target: 'jn', takesOver: false, limitMs: 30_000, lossCauseOf, ...options },
+      prepare({ map }) {
+        for (const role of mappedRoles(map)) role.runtime = { version: '3.3.6' };
+      },
+      atKill(arena) {
+        arena.unsynced = new Set();
+        arena.clock.after(15_000, () => {
+          end(arena);
+          arena.unsynced = undefined;
+        });
+      },
+    });
+  const sync = ({ unsynced, written }) => {
+    for (const name of unsynced) written.add(name);
+  };
+  const abort = (arena) => {
+    arena.set({ nn1: 'down' });
+    takeOver(arena, 'nn2');
+  };
+
+  test('if it aborts, the round fails with the whole outage and the known bug', async () => {
+    const { result, run } = await stall(abort);
+    expect(result).toMatchObject({ passed: false, outageOpen: false, lossCause: { writes: run.client.lostCount } });
+    expect(result.outageMs).toBeGreaterThan(15_000);
+    expect(result.lossCause.exposed).toContain('after 2.0 s');
+  });
+
+  test('if the journal returns, service resumes only then, and no bug is named', async () => {
+    const { result, run } = await stall(sync);
+    expect([result.passed, result.lossCause]).toEqual([true, undefined]);
+    expect(result.outageMs).toBeGreaterThan(15_000);
+    expect(run.steps[1].begunMs).toBeGreaterThan(15_000);
+    expect(run.client.uncounted).toMatchObject([{ lost: 0, repeated: 12 }]);
+  });
+
+  test('the serve phase of a new active lasts until a write is durable', async () => {
+    const { result } = await stall(sync, { target: 'active', takesOver: true });
+    expect(result.times.phases.serve).toBeGreaterThan(14_000);
+  });
+});
+
+test('an outage stays open if the writes after the failover are lost', async () => {
+  const atKill = (arena) => {
+    arena.written.add = () => arena.written;
+  };
+  const { result, run } = await play({ atKill });
+  expect(result).toMatchObject({ passed: false, outageOpen: true });
+  expect(run.failovers).toMatchObject([{ writeAcknowledged: false }]);
 });
 
 describe('nothing is killed', () => {

@@ -130,6 +130,15 @@ test('every lost write is counted, and fails the JUnit suite', async () => {
   expect(junitXml([result])).toContain(`<failure type="lost" message="${result.client.lostCount} lost">`);
 });
 
+test.for(['hdfs', 'files'])('the lost writes of the %s writer end no outage', async (writer) => {
+  const outageOf = async (command) =>
+    (await run({ workload: { [writer]: {} }, steps: [{ at: '5s', run: { command } }] })).client;
+  expect((await outageOf('hdfs dfs -ls /')).longestOutageMs).toBeLessThan(1000);
+  const client = await outageOf('hdfs dfs -rm -r /drill/*/*');
+  expect(client.outageOpen).toBe(false);
+  expect(client.longestOutageMs).toBeGreaterThan(2000);
+});
+
 test("the timeline shows a host without power as dead, and does not take the writer's pauses for outages", async () => {
   const result = await run({ steps: [{ at: '2s', powerLoss: ['m1', 'm2'] }], heal: false });
   const { lanes, client } = storyOf(result, (await readRecorded(runs, result.id)).entries);

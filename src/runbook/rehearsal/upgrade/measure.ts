@@ -69,7 +69,7 @@ export class UpgradeMeasure {
   #longestOutage(clients: Clients | undefined): UpgradeReport['longestOutage'] {
     const [first, last] = [this.#spans[0], this.#spans.at(-1)];
     if (first === undefined || last === undefined || clients === undefined) return undefined;
-    const ackedAtMs = clients.acknowledged.map((each) => each.ackedAtMs);
+    const ackedAtMs = clients.durable.map((each) => each.ackedAtMs);
     const { lengthMs, sinceMs } = longestGap(ackedAtMs, first.fromMs, last.toMs);
     return { lengthMs, step: (this.#spans.findLast(({ fromMs }) => fromMs <= sinceMs) ?? first).number };
   }
