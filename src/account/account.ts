@@ -197,10 +197,15 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'SegmentStarted':
       return { ...account, segmentMs: atMs };
     case 'HealthChanged': {
-      if (event.to === 'SERVICE_HEALTHY') return account;
+      const isUnanswered = event.to === 'SERVICE_NOT_RESPONDING';
+      if (event.to === 'SERVICE_HEALTHY') return withFacts(account, role, { isUnanswered });
       // A ZKFC that never joined the election will not report leaving it.
       const isOutside = factsOf(account, role).joinedMs === undefined && account.lock?.zkfc !== role;
-      const next = withFacts(account, role, { hasFailedCheck: true, ...(isOutside && { hasLeft: true }) });
+      const next = withFacts(account, role, {
+        hasFailedCheck: true,
+        isUnanswered,
+        ...(isOutside && { hasLeft: true }),
+      });
       if (role !== activeZkfcOf(account)) return next;
       const isKeptSafe = event.to === 'SERVICE_UNHEALTHY' && factsOf(account, active).isKeptSafe === true;
       const text = `${active} ${isKeptSafe ? 'was put in safe mode' : 'failed its health check'}`;
@@ -219,7 +224,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'LockLost':
       return lockLost(account, role, event.session, atMs);
     case 'LockCreated':
-      return lockCreated(account, role, event.session, atMs);
+      return lockCreated(withFacts(account, role, { isPromoting: false }), role, event.session, atMs);
     case 'FencingAttempted':
       return fencingRan(account, { ...event, by: role });
     case 'FencingFailed':
@@ -228,9 +233,11 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return attemptFailed(account, { step: event.type === 'FencingFailed' ? 'fencing' : 'promotion', target, reason });
     }
     case 'ActivationRequested':
-      return activationRequested(account, role, atMs);
+      return activationRequested(withFacts(account, role, { isPromoting: true }), role, atMs);
     case 'PromotionStarted':
       return promotionStarted(account, role, atMs);
+    case 'WriterEpochEstablished':
+      return active === undefined ? account : withFacts(account, active, { isSuperseded: role !== active });
     case 'HaStateChanged':
       if (event.to === 'ACTIVE') return promoted(account, role, atMs);
       return demoted(withFacts(account, role, { isObserver: event.to === 'OBSERVER' }), role, atMs);
@@ -240,10 +247,10 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'StepLogged':
       return foldStep(account, event.step, role, atMs);
     case 'SafeModeEntered':
-      return withFacts(account, role, { safeModeMs: atMs, isKeptSafe: event.reason === 'manual' });
+      return withFacts(account, role, { isInSafeMode: true, safeModeMs: atMs, isKeptSafe: event.reason === 'manual' });
     case 'SafeModeLeft': {
       const fromMs = account.facts.get(role)?.safeModeMs ?? -Infinity;
-      const next = withFacts(account, role, { isKeptSafe: false });
+      const next = withFacts(account, role, { isInSafeMode: false, isKeptSafe: false });
       return role === active ? bookForActive(next, { fromMs, toMs: atMs, text: `${role} was in safe mode` }) : next;
     }
     default:

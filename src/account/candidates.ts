@@ -9,7 +9,7 @@ import type { Takeover } from './takeover.js';
 import { blockingTimer } from './waits.js';
 
 /** The ZooKeeper servers that could lead. One that cannot log a transaction does not help to move the lock. */
-function leadersOf(account: Account, least: Reach): readonly Member[] {
+export function leadersOf(account: Account, least: Reach): readonly Member[] {
   const disturbances = inForce(account);
   const writers = votersOf(account).filter((server) => canWrite(disturbances, server, least));
   const canLead = (server: Member): boolean =>

@@ -33,6 +33,8 @@ export function withDisturbance(
     ...seen,
     ...(isOfStep && { step: injection.text, atMs: injection.atMs }),
     disturbanceIds: nextDisturbanceIds(account),
+    isEffect: !isInjected && seen.kind === 'down',
+    leader: account.leader,
   };
   const next = { ...(isOfStep ? withStepSeen(account) : account), disturbances: [...account.disturbances, added] };
   return isInjected && seen.kind === 'down' ? withPartnerLost(withLateCause(next, added, seen.atMs), added) : next;

@@ -41,6 +41,13 @@ export interface FencingRun {
   readonly count: number;
 }
 
+export interface Holdup {
+  readonly fault: string;
+  /** Null if no failover was under way. */
+  readonly phase: Phase | null;
+  readonly ms: number;
+}
+
 export interface Failover {
   readonly from: string | undefined;
   readonly to: string;
@@ -61,6 +68,14 @@ export interface Failover {
   readonly unexplainedMs?: Readonly<Partial<Record<Phase, number>>>;
   /** The fencing methods that ran, in the order of their last run. */
   readonly fencing?: readonly FencingRun[];
+  /** Present if a NameNode was chosen and did not become active. The length of `phase` includes `ms`. */
+  readonly failedPromotions?: readonly {
+    readonly phase: Phase;
+    readonly candidates: readonly string[];
+    readonly ms: number;
+  }[];
+  /** The faults that its outage waited for, the longest first, each with the phase that it delayed most. */
+  readonly prolongedBy?: readonly Holdup[];
   /** Adjacent phases that occurred, but whose lengths Apache's logs do not show. The total includes them. */
   readonly unknownPhases?: readonly Phase[];
   /** True if the old active became standby on request, so that nothing failed or was fenced. Otherwise absent. */

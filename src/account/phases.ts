@@ -190,9 +190,17 @@ export function lockCreated(account: Account, zkfc: string, session: bigint | un
   const former =
     account.lock && !account.lock.expiry ? { zkfc: account.lock.zkfc, session: account.lock.session } : undefined;
   return withRunning({ ...next, lock: { zkfc, session, former }, unlockedMs: undefined }, (running) => ({
-    ...endPhase(running, 'elect', atMs),
+    ...endPhase(withAbandoned(running), 'elect', atMs),
     to,
   }));
+}
+
+/** The lock has been taken again. An attempt that could not fence has not come to a promotion. */
+function withAbandoned(running: Takeover): Takeover {
+  const { to, abandoned = [], setback } = running;
+  if (to === undefined || !isPast(running, 'elect') || (setback?.step === 'fencing' && !isPast(running, 'fence')))
+    return running;
+  return { ...running, abandoned: [...new Set([...abandoned, to])] };
 }
 
 export function fencingRan(account: Account, run: Pick<FencingRun, 'by' | 'target' | 'method' | 'succeeded'>): Account {
@@ -254,7 +262,7 @@ export function promoted(account: Account, to: string, atMs: number): Account {
   const running = account.running ?? takeoverFrom(account, causeOf(account, promotionOf(to, atMs)));
   const { repairWaits } = account;
   const last = { ...endPhase(running, 'catchUp', atMs), to, promotedMs: atMs, setback: undefined, repairWaits };
-  return { ...settled(withFacts(account, to, { isActive: true }), atMs), active: to, last };
+  return { ...settled(withFacts(account, to, { isActive: true, isSuperseded: false }), atMs), active: to, last };
 }
 
 export function demoted(account: Account, nameNode: string, atMs: number): Account {

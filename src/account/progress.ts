@@ -90,10 +90,11 @@ export function waitOf(
     return { kind: 'election', text: 'Waiting for ZooKeeper to elect a leader' };
   if (lock === undefined) return undefined;
   const silentMs = lockSilentSince(account);
+  const text = factsOf(account, lock.zkfc).hasLeft
+    ? `Waiting for ZooKeeper to end the session of ${lock.zkfc}`
+    : `${lock.zkfc} still holds the lock`;
   if (silentMs === undefined)
-    return isPast(progress.takeover, 'expire')
-      ? undefined
-      : { kind: 'lock', target: lock.zkfc, text: `${lock.zkfc} still holds the lock` };
+    return isPast(progress.takeover, 'expire') ? undefined : { kind: 'lock', target: lock.zkfc, text };
   // A new leader starts the timeout of every session again.
   const startedMs = Math.max(silentMs, leaderSinceMs);
   return {

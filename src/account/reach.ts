@@ -10,11 +10,12 @@ import {
   reachOf,
   SHORT_TIMEOUT_MS,
   type LinkUse,
+  type Peer,
   type Reach,
 } from '../base/reachability.js';
 import { formQuorum, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
 
-const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
+export const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
   disturbances.flatMap(({ fault }) => fault ?? []);
 
 /** An account knows neither the roles' timeouts nor the age of their connections. */
@@ -28,7 +29,7 @@ export const isHalted = (disturbances: readonly Disturbance[], id: string | unde
   disturbances.some(({ kind, role }) => role === id && (kind === 'down' || kind === 'paused'));
 
 /** `least` is the weakest answer of the model that counts. */
-export function reaches(disturbances: readonly Disturbance[], a: Member, b: Member, least: Reach = 'maybe'): boolean {
+export function reaches(disturbances: readonly Disturbance[], a: Peer, b: Member, least: Reach = 'maybe'): boolean {
   return !isHalted(disturbances, b.id) && ['yes', least].includes(reachOf(faultsOf(disturbances), a, b, useOf(b)));
 }
 
@@ -39,7 +40,7 @@ export function canWrite(disturbances: readonly Disturbance[], member: Member, l
 }
 
 /** Whether the disturbance affects the link between two roles in any way. */
-export const affectsLink = (disturbance: Disturbance, a: Member, b: Member): boolean =>
+export const affectsLink = (disturbance: Disturbance, a: Peer, b: Member): boolean =>
   obstaclesOn(faultsOf([disturbance]), a, b, useOf(b)).length > 0;
 
 /** Whether the disturbance affects a role's process or disk. */
@@ -63,6 +64,26 @@ export function tippingPoint(
   holds: (some: readonly Disturbance[]) => boolean,
 ): Disturbance | undefined {
   return holds(disturbances) ? disturbances.find((_, index) => holds(disturbances.slice(0, index + 1))) : undefined;
+}
+
+/** One command sends its signals within this time. */
+export const SAME_COMMAND_MS = 50;
+
+/** The first disturbances that together make `holds` true, without any that it does not need. */
+export function reasonsFor(
+  disturbances: readonly Disturbance[],
+  holds: (some: readonly Disturbance[]) => boolean,
+): readonly Disturbance[] {
+  const last = tippingPoint(disturbances, holds);
+  if (last === undefined) return [];
+  const distanceMs = ({ atMs }: Disturbance): number => Math.abs(atMs - last.atMs);
+  const isWithLast = (each: Disturbance): boolean => each.role !== undefined && distanceMs(each) <= SAME_COMMAND_MS;
+  const found = disturbances.filter((each, index) => index <= disturbances.indexOf(last) || isWithLast(each));
+  const farthestFirst = found.toReversed().sort((a, b) => distanceMs(b) - distanceMs(a));
+  return farthestFirst.reduce((needed, each) => {
+    const rest = needed.filter((other) => other !== each);
+    return holds(rest) ? rest : needed;
+  }, found);
 }
 
 /** What keeps a ZKFC's heartbeats from a working ensemble, so that its session will expire. */

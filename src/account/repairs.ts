@@ -1,10 +1,9 @@
 /** Separates the time that a failover waited for an operator from the time that its phases took. */
 import { hasQuorum } from './candidates.js';
-import { PHASES, type FailoverTimes } from './failover.js';
 import { progressOf } from './progress.js';
 import { affectsRole, inForce, tippingPoint } from './reach.js';
 import { memberOf, type Account, type Disturbance } from './state.js';
-import type { Period, Takeover } from './takeover.js';
+import type { Period } from './takeover.js';
 
 const KEPT_WAITS = 32;
 
@@ -58,16 +57,3 @@ export function withRepairWait(before: Account, after: Account, atMs: number): A
 /** How much of the period was spent waiting for an operator. */
 export const repairMsIn = (waits: readonly Period[] | undefined, fromMs: number, toMs = Infinity): number =>
   (waits ?? []).reduce((sum, wait) => sum + Math.max(0, Math.min(toMs, wait.toMs) - Math.max(fromMs, wait.fromMs)), 0);
-
-/** The lengths in `times`, less what each phase of the takeover waited for an operator. */
-export function withoutRepairWaits(
-  { phases: lengths }: FailoverTimes,
-  { phases }: Takeover,
-  waits: readonly Period[] | undefined,
-): FailoverTimes['phases'] {
-  const own = PHASES.map((name) => {
-    const [ms, ended] = [lengths[name], phases.find(({ phase }) => phase === name)];
-    return [name, ms && ended ? Math.max(0, ms - repairMsIn(waits, ended.beganMs, ended.endedMs)) : ms];
-  });
-  return Object.fromEntries(own);
-}

@@ -4,6 +4,8 @@ import { isProgressEvent, type StampedEvent } from '../base/events.js';
 import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
 import { foldEntry, foldObservation, foldWrite, type Observation } from './account.js';
+import type { Outage } from './outage.js';
+import { foldOutages, NO_OUTAGES, openOutageOf } from './outages.js';
 import { progressOf, type Progress } from './progress.js';
 import { activeZkfcOf, newAccount, type Account, type Injection } from './state.js';
 import type { Promoted } from './takeover.js';
@@ -17,6 +19,8 @@ export type Evidence =
 export interface RunFailovers {
   readonly finished: readonly Promoted[];
   readonly unfinished: Progress | undefined;
+  /** Including one that is not over. */
+  readonly outages: readonly Outage[];
 }
 
 export const eventEvidence = (event: StampedEvent): Evidence => ({
@@ -49,12 +53,25 @@ export function accountOfRun(
   // A slow probe can miss the lock, which the active's ZKFC holds when a run begins.
   if (zkfc !== undefined && account.lock === undefined) account = { ...account, lock: { zkfc, session: undefined } };
   const finished = new Map<number, Promoted>();
+  let [outages, endMs] = [NO_OUTAGES, startedAtMs];
   for (const each of evidence.toSorted((a, b) => a.wallMs - b.wallMs)) {
+    const earlier = account;
     if (each.wallMs < startedAtMs && each.kind === 'event' && !isProgressEvent(each.event)) continue;
     if (each.kind === 'injection') account = { ...account, injection: { ...each, atMs: each.wallMs } };
     else if (each.kind === 'write') account = foldWrite(account, each.by, each.wallMs);
     else account = foldEntry(account, each);
+    outages = foldOutages(outages, earlier, account, each.wallMs);
+    endMs = each.wallMs;
     if (account.last !== undefined) finished.set(account.last.promotedMs, account.last);
   }
-  return { finished: [...finished.values()], unfinished: progressOf(account) };
+  const open = openOutageOf(outages, account, endMs);
+  return {
+    finished: [...finished.values()],
+    unfinished: progressOf(account),
+    outages: [...outages.ended, ...(open ? [open] : [])],
+  };
 }
+
+/** The outage that this failover was the last of. */
+export const outageOf = ({ outages }: Pick<RunFailovers, 'outages'>, { promotedMs }: Promoted): Outage | undefined =>
+  outages.find(({ takeovers }) => takeovers.at(-1)?.promotedMs === promotedMs);

@@ -1,4 +1,5 @@
 /** A sentence for each phase of a failover. The dashboard and the playground show them, and the latter translates. */
+import { JOURNAL_TIMEOUT } from '../base/timer-keys.js';
 import type { FencingRun } from './failover.js';
 import { memberOf, type Account } from './state.js';
 import type { Step } from './steps.js';
@@ -14,7 +15,10 @@ type Fencing = Pick<FencingRun, 'by' | 'target' | 'method'>;
 /** What the sentences say of one failover, as plain data. A name is undefined until it is known. */
 export interface PhaseFacts extends Readonly<Record<keyof Names, string | undefined>> {
   readonly release: Takeover['release'];
-  /** The latest fencing that succeeded. */
+  readonly hasAborted?: boolean;
+  /** The NameNodes whose promotion failed, and the ZKFC that had the lock first. */
+  readonly failed?: Pick<Names, 'to' | 'toZkfc'>;
+  /** The fencing that ended the `fence` phase. */
   readonly fenced: (Fencing & { readonly wasDown: boolean }) | undefined;
 }
 
@@ -22,6 +26,8 @@ export interface PhaseSentences {
   readonly steps: Readonly<
     Record<Step, { readonly name: string; readonly current: Sentence; readonly ended: Sentence }>
   >;
+  /** For a `detect` phase that waited for the NameNode's own timeout. */
+  readonly aborted: Sentence;
   readonly released: Readonly<Record<'expired' | 'closed', Sentence>>;
   /** By how the fenced NameNode met the request to become standby. */
   readonly fenced: Readonly<Record<'obeyed' | 'down' | 'unconfirmed', (fencing: Fencing) => string>>;
@@ -36,7 +42,7 @@ export const PHASE_SENTENCES: PhaseSentences = {
     detect: {
       name: 'Detect',
       current: ({ fromZkfc }) => `${fromZkfc} has to notice the failure first.`,
-      ended: ({ fromZkfc }) => `${fromZkfc} noticed the failure and gave up the lock.`,
+      ended: ({ fromZkfc }) => `${fromZkfc} noticed the failure and left the election.`,
     },
     expire: {
       name: 'Expire',
@@ -88,7 +94,13 @@ export const PHASE_SENTENCES: PhaseSentences = {
       current: ({ to }) => `ZooKeeper is recording ${to} as the next active.`,
       ended: ({ to, toZkfc }) => `${toZkfc} recorded ${to} in ZooKeeper, with no need to fence.`,
     },
+    retry: {
+      name: 'Failed',
+      current: ({ to }) => `The promotion of ${to} has failed.`,
+      ended: ({ to }) => `The promotion of ${to} failed, so the lock had to be taken again.`,
+    },
   },
+  aborted: ({ from }) => `${from} timed out waiting for the JournalNodes, and aborted.`,
   released: {
     expired: ({ fromZkfc }) => `The session of ${fromZkfc} expired and freed the lock.`,
     closed: ({ fromZkfc }) => `The session of ${fromZkfc} closed and freed the lock.`,
@@ -105,14 +117,23 @@ export const PHASE_SENTENCES: PhaseSentences = {
   unnamed: { from: 'the old active', to: 'the standby', fromZkfc: 'its ZKFC', toZkfc: 'another ZKFC' },
 };
 
-export function phaseFactsOf(account: Account, { from, to, release, fencing, isTargetDown }: Takeover): PhaseFacts {
-  const run = fencing.findLast(({ succeeded }) => succeeded);
+export function phaseFactsOf(account: Account, takeover: Takeover): PhaseFacts {
+  const { from, to, release, fencing, isTargetDown, failedPromotions, phases } = takeover;
+  const successes = fencing.filter(({ succeeded }) => succeeded);
+  const run = successes.at(failedPromotions.some(({ phase }) => phase !== 'fence') ? 0 : -1);
+  const candidates = [...new Set(failedPromotions.flatMap((each) => each.candidates))];
+  const toZkfc = memberOf(account, candidates[0])?.zkfc;
+  const hasAborted = phases.some(
+    ({ phase, waits }) => phase === 'detect' && waits.some(({ key }) => key === JOURNAL_TIMEOUT),
+  );
   return {
     from,
     to,
     fromZkfc: memberOf(account, from)?.zkfc,
     toZkfc: memberOf(account, to)?.zkfc,
     release,
+    ...(hasAborted && { hasAborted }),
+    ...(toZkfc !== undefined && { failed: { to: candidates.join(', '), toZkfc } }),
     fenced: run && { by: run.by, target: run.target, method: run.method, wasDown: isTargetDown === true },
   };
 }
@@ -131,7 +152,8 @@ export function phaseSentence(
   words: PhaseSentences = PHASE_SENTENCES,
 ): string {
   const { release, fenced } = facts;
-  const names = namesOf(facts, words);
+  const names = { ...namesOf(facts, words), ...((step === 'elect' || step === 'retry') && facts.failed) };
+  if (state === 'ended' && step === 'detect' && facts.hasAborted) return words.aborted(names);
   if (state === 'ended' && step === 'expire' && release !== undefined) return words.released[release](names);
   if (state === 'current' || step !== 'fence' || fenced === undefined) return words.steps[step][state](names);
   const isObeyed = fenced.method === 'transitionToStandby';

@@ -35,8 +35,12 @@ export interface Disturbance extends Cause {
   readonly role?: string;
   readonly fault?: FaultInForce;
   readonly isAbort?: boolean;
+  /** The cluster ended the process by itself: it aborted, or was fenced. */
+  readonly isEffect?: boolean;
   readonly injected?: Injected | undefined;
-  readonly endedMs?: number;
+  /** The ZooKeeper server that led when it began. */
+  readonly leader?: string | undefined;
+  readonly endedMs?: number | undefined;
 }
 
 /** The ids for the next disturbance. The latest one is never dropped, so no id is used twice. */
@@ -45,7 +49,10 @@ export const nextDisturbanceIds = ({ disturbances }: Account): readonly [number]
 ];
 
 /** The disturbances that a cause names, as far as the account still has them. */
-export const partsOf = ({ disturbances }: Account, { disturbanceIds = [] }: Cause): readonly Disturbance[] =>
+export const partsOf = (
+  { disturbances }: Account,
+  { disturbanceIds = [] }: Pick<Cause, 'disturbanceIds'>,
+): readonly Disturbance[] =>
   disturbanceIds.flatMap((id) => disturbances.filter((each) => each.disturbanceIds[0] === id));
 
 export type RunningTimer = Omit<Extract<LabEvent, { type: 'TimerStarted' }>, 'type' | 'elapsedMs'> & {
@@ -70,7 +77,10 @@ export interface Lock {
 export interface RoleFacts {
   /** A NameNode believes that it is active. */
   readonly isActive?: boolean;
+  /** Another NameNode has obtained a newer epoch since, so this one cannot commit edits. */
+  readonly isSuperseded?: boolean;
   readonly isObserver?: boolean;
+  readonly isInSafeMode?: boolean;
   /** When a NameNode last entered safe mode. */
   readonly safeModeMs?: number;
   /** A NameNode is in a safe mode that an operator has requested. */
@@ -79,6 +89,10 @@ export interface RoleFacts {
   readonly hasLostReply?: boolean;
   /** A health check of a ZKFC has failed since it joined the election. It leaves once its current step is over. */
   readonly hasFailedCheck?: boolean;
+  /** The latest health check of a ZKFC got no answer. */
+  readonly isUnanswered?: boolean;
+  /** A ZKFC has asked its NameNode to become active since it took the lock. */
+  readonly isPromoting?: boolean;
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;
   readonly joinedMs?: number;
@@ -132,9 +146,9 @@ export function accountOfMembers(members: readonly Member[], isAutomatic: boolea
 
 export function newAccount(map: ClusterMap, nameservice: string = map.nameservice): Account {
   const own = seenBy(map, nameservice);
-  const members = mappedRoles(own)
-    .filter(({ kind }) => kind !== 'datanode')
-    .map((role) => (role.kind === 'namenode' ? { ...role, zkfc: controllerOf(own, role.id)?.id } : role));
+  const members = mappedRoles(own).map((role) =>
+    role.kind === 'namenode' ? { ...role, zkfc: controllerOf(own, role.id)?.id } : role,
+  );
   return accountOfMembers(members, own.automaticFailover);
 }
 

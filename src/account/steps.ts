@@ -4,8 +4,9 @@ import type { Failover, Phase } from './failover.js';
 /**
  * `demote` and `release` are the phases `detect` and `expire` of a graceful failover. `leave` is any other `detect`
  * phase without a failed health check. `announce` is a `fence` phase in which the new ZKFC only wrote its breadcrumb.
+ * `retry` is the part of a phase that went to promotions which failed.
  */
-export type Step = Phase | 'demote' | 'release' | 'leave' | 'announce';
+export type Step = Phase | 'demote' | 'release' | 'leave' | 'announce' | 'retry';
 
 /** A Takeover or a stored Failover. */
 export type Course = Pick<Failover, 'graceful' | 'leftHealthy' | 'fencing'>;

@@ -31,7 +31,7 @@ export interface Cause {
 }
 
 /** The cause that names all of `parts`. The roles of one host can share a text. */
-export function withParts(cause: Cause, parts: readonly Cause[]): Cause {
+export function withParts<T extends Pick<Cause, 'text' | 'disturbanceIds'>>(cause: T, parts: readonly Cause[]): T {
   const text = [...new Set(parts.map((part) => part.text))].join(' and ');
   return { ...cause, text, disturbanceIds: parts.flatMap(({ disturbanceIds = [] }) => disturbanceIds) };
 }
@@ -58,6 +58,13 @@ export interface Period {
   readonly toMs: number;
 }
 
+/** The part of a phase that went to attempts which failed, until a later attempt had come as far. */
+export interface FailedPromotion extends Period {
+  readonly phase: Phase;
+  /** The NameNodes that did not become active. */
+  readonly candidates: readonly string[];
+}
+
 /** Times are those of the wall clock. */
 export interface Takeover {
   /** Undefined if no NameNode was known to be active. */
@@ -81,13 +88,17 @@ export interface Takeover {
   readonly vacantMs?: number;
   readonly stoppedZkfc?: Failover['stoppedZkfc'];
   readonly setback?: Setback | undefined;
+  /** At most one for each phase. */
+  readonly failedPromotions: readonly FailedPromotion[];
+  /** The NameNodes whose ZKFCs have had the lock and lost it, since the last entry of `failedPromotions`. */
+  readonly abandoned?: readonly string[] | undefined;
   readonly promotedMs?: number;
   /** When the new active first acknowledged a write. */
   readonly servedMs?: number;
 }
 
 export function newTakeover(from: string | undefined, cause: Cause, beganMs: number): Takeover {
-  return { from, cause, beganMs, phases: [], ledger: newLedger(beganMs), fencing: [] };
+  return { from, cause, beganMs, phases: [], ledger: newLedger(beganMs), fencing: [], failedPromotions: [] };
 }
 
 /** Whether `phase` has ended or was skipped. */
@@ -95,14 +106,29 @@ export function isPast(takeover: Takeover | undefined, phase: Phase): boolean {
   return takeover?.phases.some((ended) => PHASES.indexOf(ended.phase) >= PHASES.indexOf(phase)) ?? false;
 }
 
-/** Gives the time since the last phase to `phase`. A retry of an earlier step counts into the current phase. */
+/** Gives the time since the last phase to `phase`. A retry of an earlier step counts into the current phase, as failed. */
 export function endPhase(takeover: Takeover, phase: Phase, atMs: number): Takeover {
-  if (isPast(takeover, phase)) return takeover;
+  if (isPast(takeover, phase)) return withAttemptAt(takeover, phase, atMs);
   const { beganMs, lastMs, waits, delays, explainedMs } = takeover.ledger;
   const endedMs = Math.max(lastMs, atMs);
   const unexplainedMs = Math.max(0, endedMs - beganMs - explainedMs);
   const ended = { phase, beganMs, endedMs, waits, delays, unexplainedMs };
   return { ...takeover, phases: [...takeover.phases, ended], ledger: newLedger(endedMs) };
+}
+
+/** A new attempt has ended `step`. If that is the step at which an earlier one was abandoned, it has caught up. */
+function withAttemptAt(takeover: Takeover, step: Phase, atMs: number): Takeover {
+  const { abandoned, phases, failedPromotions, ledger } = takeover;
+  const phase = PHASES[PHASES.indexOf(step) + 1];
+  if (abandoned === undefined || phase === undefined || phases.at(-1)?.phase !== step) return takeover;
+  const earlier = failedPromotions.find((each) => each.phase === phase);
+  const candidates = [...new Set([...(earlier?.candidates ?? []), ...abandoned])];
+  const failed = { phase, candidates, fromMs: ledger.beganMs, toMs: Math.max(ledger.beganMs, atMs) };
+  return {
+    ...takeover,
+    abandoned: undefined,
+    failedPromotions: [...failedPromotions.filter((each) => each !== earlier), failed],
+  };
 }
 
 /** Gives a takeover the cause and the beginning of `start`, which has no phases yet. */
@@ -136,6 +162,11 @@ export function failoverOf(
   startedAtMs: number,
   sourceOf: (timer: ExpiredTimer) => string,
 ): Failover {
+  const failedPromotions = takeover.failedPromotions.map(({ phase, candidates, fromMs, toMs }) => ({
+    phase,
+    candidates,
+    ms: Math.round(toMs - fromMs),
+  }));
   const { from, to, beganMs, cause, phases, fencing, servedMs, graceful, leftHealthy, stoppedZkfc } = takeover;
   return {
     from,
@@ -150,6 +181,7 @@ export function failoverOf(
     delays: phases.flatMap(({ phase, delays }) => delays.map(({ text, ms }) => ({ phase, text, ms: Math.round(ms) }))),
     unexplainedMs: Object.fromEntries(phases.map(({ phase, unexplainedMs }) => [phase, Math.round(unexplainedMs)])),
     fencing,
+    ...(failedPromotions.length > 0 && { failedPromotions }),
     ...(graceful && { graceful }),
     ...(leftHealthy && { leftHealthy }),
     ...(stoppedZkfc && { stoppedZkfc }),

@@ -159,7 +159,7 @@ type ProgressEvent =
   /** A NameNode has begun its transition to active. */
   | { type: 'PromotionStarted' }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
-  | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
+  | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' | 'unknown' }
   /** Only from logs that do not show all values of the step's own event. */
   | { type: 'StepLogged'; step: LoggedStep; text: string }
   /** The server now votes for `leader`, whose history ends at `zxid` in `epoch`. Repeats of a vote are not emitted. */

@@ -3,6 +3,7 @@ import { hasCode } from '../base/errors.js';
 import { forgetClientHosts } from './client-host.js';
 import { release } from './plan/reservation.js';
 import { killProcess, stopProcess } from './process/control.js';
+import { recordLabBoundary } from './faults/fault-history.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { stopRoles } from './launch.js';
@@ -96,6 +97,7 @@ export async function bringDown(
     return undefined;
   });
   try {
+    recordLabBoundary(lab, 'down');
     if (options.kill === true) await killAll(lab.dir);
     const roles = rolesOfPlan(lab.plan);
     const killed = await (options.wipe === true ? stopRoles(lab, roles, 1500) : shutDownRoles(lab, roles));

@@ -6,6 +6,7 @@
 import { untilAborted } from '../base/abort.js';
 import { forgetState } from './container-state.js';
 import { undoStart } from './down.js';
+import { recordLabBoundary } from './faults/fault-history.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { saveLab, withStoredReleases, type Lab } from './lab.js';
@@ -54,7 +55,10 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   await releasePorts(lab.dir);
   await Promise.all(missing.map((role) => checkPortsOf(lab.plan, role)));
   // Left over from a lab whose processes were gone before `down`.
-  if (missing.length === all.length) forgetFaults(lab);
+  if (missing.length === all.length) {
+    forgetFaults(lab);
+    recordLabBoundary(lab, 'up');
+  }
   forgetState(lab);
   const firstIsActive = options.wait === 'active' && lab.startedAt === undefined && missing.length === all.length;
   await startInOrder(launcher, described, firstIsActive);

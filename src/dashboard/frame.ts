@@ -91,15 +91,16 @@ function header(scene: Scene, width: number): Line {
 }
 
 function tabs({ view, scene }: DashboardState, width: number): Line {
-  const isNarrow = width < 78;
+  const isNarrow = width < 89;
   const line = viewsOf(scene).flatMap((name, index): Span[] => {
-    const label = isNarrow && name === 'ZooKeeper' ? 'ZK' : name;
+    const short = name === 'ZooKeeper' ? 'ZK' : width < 70 && name !== view ? name.slice(0, 4) : name;
+    const label = isNarrow ? short : name;
     return [
       { ...span(`${index + 1} ${label}`, name === view ? 'selected' : 'plain'), hit: { key: `${index + 1}` } },
       span(isNarrow ? ' ' : '  '),
     ];
   });
-  return spread(line.slice(0, -1), [{ ...span(width < 66 ? '?' : '? help', 'key'), hit: { key: '?' } }], width);
+  return spread(line.slice(0, -1), [{ ...span(width < 76 ? '?' : '? help', 'key'), hit: { key: '?' } }], width);
 }
 
 /** The selected row's details go below a list that leaves at least this many lines. */

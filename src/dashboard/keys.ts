@@ -70,7 +70,7 @@ export const BINDINGS = {
     footer: 'scroll',
     help: 'Scroll the events or the list',
   },
-  view: { keys: [...'1234567', 'tab', 'S-tab'], label: '1-7 Tab', scope: 'all', help: 'Change the view' },
+  view: { keys: [...'12345678', 'tab', 'S-tab'], label: '1-8 Tab', scope: 'all', help: 'Change the view' },
   enter: {
     keys: ['enter'],
     label: 'Enter',

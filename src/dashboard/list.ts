@@ -14,6 +14,7 @@ import { helpPage } from './views/help.js';
 import { journalView } from './views/journal.js';
 import { logsView } from './views/logs.js';
 import { failoverPage } from './views/failover-panel.js';
+import { outagesView } from './views/outages.js';
 import { readinessPage } from './views/readiness.js';
 import { roleDetails } from './views/roles.js';
 import type { ViewRow } from './views/view.js';
@@ -129,6 +130,8 @@ function viewRows(state: DashboardState): readonly ViewRow[] {
       return logsView(input, state.logFilter);
     case 'Endpoints':
       return state.scene.watched === undefined ? [] : endpointsView(state.scene.watched);
+    case 'Outages':
+      return outagesView(state.scene, width);
     case 'Drills':
       return [...actionRows(state.scene.sim, width), ...drillsView(state.catalog, state.scene.drill, width)];
   }

@@ -1,6 +1,10 @@
 /** What may be said about a failover that has not finished. The panel and the playground's picture both use it. */
+import { stepCulprits } from '../account/culprits.js';
 import type { Progress } from '../account/progress.js';
+import { partsOf, type Account } from '../account/state.js';
 import { isPast } from '../account/takeover.js';
+import { blockingTimer } from '../account/waits.js';
+import type { TimerName } from '../base/events.js';
 import type { FindingId } from '../readiness/readiness.js';
 import { readinessOf } from './readiness.js';
 import { isPolled, type Scene } from './scene.js';
@@ -9,7 +13,7 @@ import { isPolled, type Scene } from './scene.js';
  * | Outlook | Meaning |
  * |---|---|
  * | `proceeding` | No known fault is in its way |
- * | `attempting` | It is under way, but an unreliable link or a finding may stop it |
+ * | `attempting` | It is under way, but another fault or a finding delays it or may stop it |
  * | `stuck` | An attempt has failed, and the ZKFCs keep trying |
  * | `impossible` | Attempts are made, but none can succeed without a repair |
  * | `possible` | No successor is trying yet, and it is not certain that one will |
@@ -18,10 +22,25 @@ import { isPolled, type Scene } from './scene.js';
  */
 export type Outlook = 'proceeding' | 'attempting' | 'stuck' | 'impossible' | 'possible' | 'leaderless' | 'none';
 
+/** The waits of a ZKFC that has the lock. */
+const CALLS: readonly (TimerName | undefined)[] = ['graceful-fence', 'fence-method', 'activation'];
 const FENCING: readonly FindingId[] = ['fencing', 'breadcrumb-mismatch'];
 const PROMOTION: readonly FindingId[] = ['journal-quorum', 'journal-unresolved', 'edits-gap', 'standby-storage'];
 
-export function outlookOf(scene: Scene, name: string, { takeover, isUnderWay, mayResume, chance }: Progress): Outlook {
+/** The faults in force, other than its cause, that the current step of a failover is waiting for. At most one text. */
+export function obstructionsOf(account: Account, progress: Progress): readonly string[] {
+  const own = partsOf(account, progress.takeover.cause).map(({ text }) => text);
+  const texts = stepCulprits(account, progress).flatMap(({ text, endedMs, isEffect }) =>
+    endedMs !== undefined || isEffect || own.includes(text) ? [] : text,
+  );
+  return texts.length === 0 ? [] : [[...new Set(texts)].join(' and ')];
+}
+
+export function outlookOf(scene: Scene, name: string, progress: Progress): Outlook {
+  const { takeover, isUnderWay, mayResume, chance } = progress;
+  const account = scene.history.services.get(name)?.account;
+  const isCalling = account !== undefined && CALLS.includes(blockingTimer(account)?.timer);
+  if (!isUnderWay && isCalling) return chance === 'no' ? 'impossible' : 'attempting';
   if (!isUnderWay) return mayResume ? 'leaderless' : chance === 'maybe' ? 'possible' : 'none';
   if (takeover.setback !== undefined) return 'stuck';
   // Logs show neither the faults nor all roles.
@@ -35,5 +54,8 @@ export function outlookOf(scene: Scene, name: string, { takeover, isUnderWay, ma
   if (chance === 'no') return 'impossible';
   // The last probe may be outdated, so a finding raises only a doubt.
   const needsFencing = takeover.graceful !== true && !isPast(takeover, 'fence');
-  return chance === 'maybe' || finds(PROMOTION) || (needsFencing && finds(FENCING)) ? 'attempting' : 'proceeding';
+  const isObstructed = account !== undefined && obstructionsOf(account, progress).length > 0;
+  return chance === 'maybe' || isObstructed || finds(PROMOTION) || (needsFencing && finds(FENCING))
+    ? 'attempting'
+    : 'proceeding';
 }

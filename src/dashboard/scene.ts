@@ -2,6 +2,7 @@
 import type { Inspection } from '../cluster/inspect/inspection.js';
 import type { LogLine } from '../cluster/process/logs.js';
 import type { Unavailable } from '../cluster/status.js';
+import type { OutageList } from '../report/outages.js';
 import type { ClientView } from '../report/result.js';
 import type { Failover } from '../account/failover.js';
 import type { DrillView } from './drill-view.js';
@@ -88,6 +89,8 @@ export interface Scene {
   readonly inspection?: Inspection | undefined;
   readonly logs: readonly LogLine[];
   readonly suspensions?: readonly Suspension[];
+  /** The outages that had ended when the dashboard opened. There is no `list` until they have been read. */
+  readonly earlier?: { readonly untilMs: number; readonly list?: OutageList } | undefined;
 }
 
 export const wasSuspended = ({ suspensions = [] }: Scene, fromMs: number, toMs: number): boolean =>

@@ -6,11 +6,11 @@ import type { CatalogItem, Scene } from './scene.js';
 import { span, type Hit, type Line, type Span } from './text.js';
 
 const CLUSTER_VIEWS = ['Overview', 'ZooKeeper', 'Journal', 'ZKFC', 'Znodes'] as const;
-export const VIEWS = [...CLUSTER_VIEWS, 'Logs', 'Drills'] as const;
+export const VIEWS = [...CLUSTER_VIEWS, 'Logs', 'Drills', 'Outages'] as const;
 export type ViewName = (typeof VIEWS)[number] | 'Endpoints';
 
 export const viewsOf = ({ watched }: Scene): readonly ViewName[] =>
-  watched === undefined ? VIEWS : [...CLUSTER_VIEWS, 'Endpoints'];
+  watched === undefined ? VIEWS : [...CLUSTER_VIEWS, 'Endpoints', 'Outages'];
 
 export interface Size {
   readonly width: number;

@@ -1,7 +1,8 @@
 /**
- * The one rule that chooses what is described about a nameservice: the present, or the last failover. The failover
+ * The one rule that chooses what is described about a nameservice: the present, or the last outage. The failover
  * panel and the playground both follow it.
  */
+import type { Outage } from '../account/outage.js';
 import { progressOf, type Progress } from '../account/progress.js';
 import { inForce } from '../account/reach.js';
 import { memberOf, partsOf, type Account, type Disturbance } from '../account/state.js';
@@ -23,6 +24,8 @@ export type Subject = {
 } & (
   | { readonly kind: 'running'; readonly progress: Progress }
   | { readonly kind: 'finished'; readonly last: Promoted }
+  /** It has ended without a failover. */
+  | { readonly kind: 'outage'; readonly outage: Outage }
   /** No failover is running, and there may be nothing wrong. */
   | { readonly kind: 'present' }
 );
@@ -52,7 +55,7 @@ const isSameEvent = (a: Disturbance, b: Disturbance): boolean =>
   (a.injected !== undefined && a.injected.verb === b.injected?.verb && a.injected.target === b.injected.target);
 
 /** The last failover with its aftermath: its cause while that lasts, and the old active until it is a standby again. */
-export function lastFailoverOf(scene: Scene, name: string, account: Account): Subject | undefined {
+function lastFailoverOf(scene: Scene, name: string, account: Account): Subject | undefined {
   const { history } = scene;
   const { last } = account;
   if (last?.from === undefined) return undefined;
@@ -65,14 +68,7 @@ export function lastFailoverOf(scene: Scene, name: string, account: Account): Su
   const causes = inForce(account).filter(
     (each) => each.atMs <= promotedMs && parts.some((part) => isSameEvent(part, each)),
   );
-  const own = [
-    ...lost,
-    ...causes.flatMap(({ role, fault, injected }) => [role, fault?.id, injected?.target]),
-    // An account does not follow DataNodes.
-    ...history.status.hosts
-      .filter((host) => causes.some(({ injected }) => injected?.target === host.name))
-      .flatMap(({ roles }) => roles.flatMap(({ id, kind }) => (kind === 'datanode' ? id : []))),
-  ];
+  const own = [...lost, ...causes.flatMap(({ role, fault, injected }) => [role, fault?.id, injected?.target])];
   const isOwn = ({ rootCauses, roles }: ReadinessFinding): boolean =>
     rootCauses.length > 0
       ? rootCauses.every(({ target }) => own.includes(target))
@@ -84,6 +80,17 @@ export function lastFailoverOf(scene: Scene, name: string, account: Account): Su
     findings: findingsOf(scene, name).filter((each) => isOwn(each) && !isByDesign(each)),
     faults: history.status.faults.filter(({ id }) => own.includes(id)),
   };
+}
+
+/** The last outage, or the last failover if that is not older. */
+export function pastOf(scene: Scene, name: string, account: Account): Subject | undefined {
+  const outage = scene.history.services.get(name)?.outages.ended.at(-1);
+  const { endedMs: sinceMs = -Infinity, takeovers = [] } = outage ?? {};
+  const isLatest =
+    outage?.to !== undefined && takeovers.length === 0 && sinceMs > (account.last?.promotedMs ?? account.settledMs);
+  return isLatest
+    ? { kind: 'outage', outage, sinceMs, findings: [], faults: [] }
+    : lastFailoverOf(scene, name, account);
 }
 
 const findingsOf = (scene: Scene, name: string): readonly ReadinessFinding[] =>
@@ -112,7 +119,7 @@ export function subjectOf(scene: Scene, name: string, account: Account): Subject
   if (account.running === undefined && active !== undefined && isUnknown(active)) return present;
   const progress = progressOf(account);
   if (progress !== undefined) return { ...present, kind: 'running', progress, sinceMs: progress.takeover.beganMs };
-  const finished = lastFailoverOf(scene, name, account);
+  const finished = pastOf(scene, name, account);
   if (finished === undefined || present.findings.some((each) => isOutage(scene, each))) return present;
   const isNewer = ({ id, severity, transient, rootCauses }: ReadinessFinding): boolean => {
     const onsets = rootCauses.flatMap((each) => onsetOf(history, account, each) ?? []);

@@ -80,7 +80,7 @@ export function fencingText(fencing: readonly FencingRun[]): string {
   return fencing.map(sentence).join(' ');
 }
 
-function promotionText({ from, to }: Promoted, find: Finder): string {
+function promotionText({ from, to, failedPromotions }: Promoted, find: Finder): string {
   const failures = find('ActivationFailed').length;
   const epoch = find('WriterEpochEstablished', to).at(-1);
   const recovered = find('SegmentsRecovered', to).at(-1);
@@ -90,7 +90,11 @@ function promotionText({ from, to }: Promoted, find: Finder): string {
     recovered && `recovered the edit log${recovered.lastTxid === UNKNOWN ? '' : ` up to txid ${recovered.lastTxid}`}`,
     caughtUp && (caughtUp.edits < 0 ? 'caught up' : `applied ${plural(caughtUp.edits, 'edit')}`),
   ].filter((step) => step !== undefined);
-  const before = failures === 0 ? '' : `The transition to active failed ${timesText(failures)}. `;
+  const lost = failedPromotions.map(
+    ({ candidates, fromMs, toMs }) =>
+      `The failed promotion of ${candidates.join(' and ')} took ${durationText(toMs - fromMs)}. `,
+  );
+  const before = `${failures === 0 ? '' : `The transition to active failed ${timesText(failures)}. `}${lost.join('')}`;
   const done = steps.length === 0 ? '' : `${steps.join(', ')} and `;
   return `${before}${to} ${done}became active${from === to ? ' again' : ''}.`;
 }

@@ -1,11 +1,13 @@
 /** What happened in a run, in sentences drawn from its account and its events. Pure. */
 import type { Progress } from '../account/progress.js';
-import type { RunFailovers } from '../account/run.js';
+import { outageOf, type RunFailovers } from '../account/run.js';
+import type { Promoted } from '../account/takeover.js';
 import type { RoleEnded } from '../arena/arena.js';
 import { mappedRoles } from '../base/cluster-map.js';
 import { durationText } from '../base/duration.js';
 import { explainFailover, fencingText, type RunEvents } from './explain-failover.js';
 import type { ClientView } from './result.js';
+import { furtherSentences } from './outages.js';
 import { CALM_MS } from './outcome.js';
 import { phaseWords, timesText } from './words.js';
 
@@ -19,12 +21,18 @@ export const NO_FAILOVER_NEEDED = 'No failover was needed, and writes continued.
 export function explain(facts: ExplainFacts): readonly string[] {
   const { finished, unfinished, map } = facts;
   return [
-    ...finished.flatMap((takeover) => explainFailover(takeover, facts)),
+    ...finished.flatMap((takeover) => [...explainFailover(takeover, facts), ...explainHoldups(takeover, facts)]),
     ...(unfinished === undefined ? withoutFailover(facts) : explainUnfinished(unfinished)),
     ...refusedWriters(facts),
     ...ended(facts),
     ...(map.automaticFailover ? [] : ['Automatic failover is disabled, so every transition was manual.']),
   ];
+}
+
+function explainHoldups(takeover: Promoted, facts: ExplainFacts): readonly string[] {
+  const outage = outageOf(facts, takeover);
+  const costs = outage === undefined ? [] : furtherSentences(outage, takeover.cause.text);
+  return costs.length === 0 ? [] : [`Of the outage, ${costs.join('; ')}.`];
 }
 
 function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly string[] {

@@ -35,6 +35,7 @@ export const PHASE_WORDS: Readonly<Record<Step, PhaseWords>> = {
   release: { name: 'release', what: 'its ZKFC releases the lock' },
   leave: { name: 'leave', what: 'ZKFC leaves the election' },
   announce: { name: 'announce', what: 'ZKFC writes its breadcrumb' },
+  retry: { name: 'failed', what: 'a promotion fails' },
 };
 
 export const phaseWords = (course: Course, phase: Phase, hasEnded?: boolean): PhaseWords =>

@@ -134,9 +134,9 @@ test('if an abort reveals an earlier cause, the first phase and its waits extend
 test.each([
   [[killed(0, 'nn1'), gone(9, 'nn1')], [{ verb: 'killed', target: 'nn1' }]],
   [[gone(0, 'jn3'), killed(9, 'jn3', POWER)], [{ verb: 'lost power', target: 'm3' }]],
-  [[gone(0, 'm3')], Array(2).fill({ verb: 'lost power', target: 'm3' })],
+  [[gone(0, 'm3')], Array(3).fill({ verb: 'lost power', target: 'm3' })],
   [[paused(0, 'jn1'), seen(9, 'jn1', 'paused')], [{ verb: 'paused', target: 'jn1' }]],
-  [[killed(0, 'dn1'), paused(0, 'dn2'), killed(0, 'dn3', POWER)], []],
+  [[killed(0, 'dn1'), killed(0, 'kdc')], [{ verb: 'killed', target: 'dn1' }]],
 ])('each lost process of the nameservice is listed once, with what was done to it (%#)', (entries, expected) => {
   expect(inForce(accountAfter(entries)).map((each) => each.injected)).toEqual(expected);
 });

@@ -117,7 +117,7 @@ describe('a run', () => {
   });
 
   test('ignores a failover before its start', () => {
-    expect(run({ startedAtMs: 121 }, FAILED_OVER)).toEqual({ finished: [], unfinished: undefined });
+    expect(run({ startedAtMs: 121 }, FAILED_OVER)).toEqual({ finished: [], unfinished: undefined, outages: [] });
   });
 
   test('counts earlier faults and timers from its start', () => {

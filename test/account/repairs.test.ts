@@ -1,6 +1,7 @@
 /** "No phase includes time spent waiting for a repair" (lab/guide/dashboard.md). */
 import { expect, test } from 'vitest';
-import { repairMsIn, withoutRepairWaits } from '../../src/account/repairs.js';
+import { repairMsIn } from '../../src/account/repairs.js';
+import { endedStagesOf } from '../../src/account/stages.js';
 import { timesOf } from '../../src/account/takeover.js';
 import {
   activating,
@@ -110,6 +111,8 @@ test.each([
   expect([to, repairWaits.map(({ fromMs, toMs }) => [fromMs, toMs])]).toEqual(['nn2', periods]);
 });
 
+const shownOf = (...args) => Object.fromEntries(endedStagesOf(...args).map(({ phase, ms }) => [phase, ms]));
+
 test('each phase loses only the part of the waits that fell into it', () => {
   const { last } = accountAfter(
     VACANT,
@@ -120,7 +123,7 @@ test('each phase loses only the part of the waits that fell into it', () => {
     promotion(6040),
   );
   expect(timesOf(last).phases).toMatchObject({ elect: 5005, fence: 1020 });
-  expect(withoutRepairWaits(timesOf(last), last, last.repairWaits)).toEqual({
+  expect(shownOf(last, last.repairWaits)).toEqual({
     detect: 10,
     expire: 5,
     elect: 105,
@@ -134,7 +137,7 @@ test('each phase loses only the part of the waits that fell into it', () => {
 
 test("a recording's own lengths are kept where the account has no such phase, or the recording has none", () => {
   const { last } = accountAfter(FAILED_OVER);
-  expect(withoutRepairWaits({ phases: { detect: 12, serve: 33 } }, last, undefined)).toEqual({ detect: 12, serve: 33 });
+  expect(shownOf(last, undefined, { phases: { detect: 12, serve: 33 } })).toEqual({ detect: 12, serve: 33 });
 });
 
 test('many repairs do not grow the account', () => {

@@ -85,7 +85,12 @@ describe('the present wait', () => {
     ['zkfc2 is waiting for its turn to rejoin the election', FENCING, closed(90, 8n), waiting(90, 'zkfc2', REJOIN)],
     ['nn2 is waiting for the safe mode extension to end', waiting(-9, 'nn2', EXTENSION), FAILED_OVER],
     ['zkfc1 still holds the lock', paused(0, 'nn1')],
-    ['zkfc1 still holds the lock', killed(0, 'nn1'), left(10), waiting(10, 'zkfc1', HEALTH_CHECK)],
+    [
+      'Waiting for ZooKeeper to end the session of zkfc1',
+      killed(0, 'nn1'),
+      left(10),
+      waiting(10, 'zkfc1', HEALTH_CHECK),
+    ],
     ['zkfc1 still holds the lock', elected(0, 'zk3'), killed(9, 'zk1'), killed(9, 'nn1')],
     ['Waiting for the ZooKeeper session of zkfc1 to expire', injected(0, cut('m1')), waiting(300, 'nn1', SEND_EDITS)],
     [

@@ -2,7 +2,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { runScreen } from '../../src/dashboard/screen.js';
 import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
-import { firstHealMs } from '../../src/dashboard/sources/heal-time.js';
 import { ReplaySource } from '../../src/dashboard/sources/replay.js';
 import { plainText } from '../../src/dashboard/text.js';
 import { watcherOf } from '../observe/watched-sim.js';
@@ -95,13 +94,6 @@ test('the header has no write rate for a second that was partly suspended', () =
     new Keyboard({ ...live, writer: { lost: 0 }, suspensions: [{ fromMs: 0, toMs: live.nowMs - ms }] }).rows[0];
   expect(headerAfter(500)).not.toContain('writes/s');
   expect(headerAfter(2000)).toContain('writes/s');
-});
-
-test('a heal that is read late has the time at which a role first applied it', () => {
-  const applied = (version, wallMs) => ({ type: 'FaultsApplied', version, wallMs });
-  // A restarted role reports the known version, and version 2 injects another fault.
-  const events = [applied(1, 10), applied(2, 21), applied(2, 22), applied(3, 31), applied(3, 32)];
-  expect(firstHealMs(events, 1, [{ sinceMs: 20 }])).toBe(31);
 });
 
 test('a recording continues where it was suspended', async () => {

@@ -69,6 +69,10 @@ export class SimScreen {
     this.#isWatching = false;
   }
 
+  get history() {
+    return this.#fold();
+  }
+
   /** `changes` apply to the dashboard's state: `view`, `size` or `page`. */
   frame(changes = {}) {
     const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [], writer: this.#writer };

@@ -21,6 +21,7 @@ interface ShowOptions extends PlaceOptions {
   readonly json?: boolean;
   readonly verbose?: boolean;
   readonly entries?: boolean;
+  readonly outages?: boolean;
   readonly junit?: string;
   readonly markdown?: string;
   readonly html?: string;
@@ -28,6 +29,8 @@ interface ShowOptions extends PlaceOptions {
 }
 
 export async function show(names: readonly string[], options: ShowOptions): Promise<void> {
+  if (options.outages === true)
+    return (await import('./show-outages.js')).showOutages(placeOf(options, commandEnv()), names, options);
   const wanted = names.length === 0 ? ['latest'] : names;
   const files = [options.junit, options.markdown, options.html, options.drill].filter((file) => file !== undefined);
   if (wanted.length > 1 && (files.length !== 1 || options.junit === undefined || options.entries === true))

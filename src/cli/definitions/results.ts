@@ -73,6 +73,12 @@ export function addResultCommands(halab: HalabCommand): void {
     .argument('[runs...]', `${RUN} (the default)`)
     .option('--verbose', 'Also print the steps, passed expectations and lesson')
     .option('--entries', 'Print every recorded entry, one JSON object per line')
+    .addOption(
+      new Option(
+        '--outages',
+        "List the lab's outages, or those of the named run; also with --json or --html",
+      ).conflicts(['verbose', 'entries', 'junit', 'markdown', 'drill']),
+    )
     .option('--junit <file>', 'Write JUnit XML for all the runs; - is standard output')
     .option('--markdown <file>', 'Write a Markdown report')
     .option('--html <file>', 'Write a self-contained HTML report with a timeline')
@@ -81,6 +87,7 @@ export function addResultCommands(halab: HalabCommand): void {
     .jsonOption()
     .labOptions()
     .example('halab show', 'Show the newest run')
+    .example('halab show --outages', 'List every outage of the lab, with its causes')
     .example('halab show kill-active --html report.html', 'Write a report of the newest kill-active run')
     .runs(async () => (await import('../commands/show.js')).show);
 

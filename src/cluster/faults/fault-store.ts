@@ -16,6 +16,7 @@ import { parseEvents } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';
+import { recordFaultChange } from './fault-history.js';
 
 /** So long a role may take to carry a change. */
 const CARRY_LIMIT_MS = 5000;
@@ -57,13 +58,12 @@ export async function changeFaults(lab: Lab, edit: (before: Change) => Change): 
   let waiting: Waiting[];
   try {
     const before = soundFile(lab);
-    const { faults, lastFault } = edit({
-      faults: inForceAt(before.faults, Date.now()),
-      lastFault: before.lastFault,
-    });
+    const inForce = inForceAt(before.faults, Date.now());
+    const { faults, lastFault } = edit({ faults: inForce, lastFault: before.lastFault });
     file = { version: before.version + 1, lastFault, faults, places: placesOf(lab) };
     waiting = running(lab);
     writeFileSync(`${path}.new`, faultFileText(file));
+    recordFaultChange(lab, inForce, faults);
     renameSync(`${path}.new`, path);
   } catch (error) {
     throw diskError(error, path);

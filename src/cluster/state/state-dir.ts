@@ -14,6 +14,7 @@
  *              m1/jvm/nn1: the configuration and start script of a role that is one of Apache's daemons
  *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …
  *              nn1.log.1 and nn1.ndjson.1 are rotated files; nn1.ndjson.summary has the older events that matter
+ *              events/faults.jsonl: when each fault began and ended
  *   lock       held while one command changes the lab        bashrc  of `halab shell`
  *   faults/    in-force.json: what is broken on purpose now; every process of the lab watches the directory
  *   runs/      recordings of drills, of a lab that lies outside the state home
@@ -155,6 +156,7 @@ export const containerFile = (dir: string, name: string, part: 'state' | 'networ
 /** Held for a whole run of `kill-active` or a drill (process/lab-lock.ts). */
 export const runLockFile = (dir: string): string => join(dir, NAMES.pids, 'run.lock');
 /** What is broken on purpose (base/fault-file.ts). */
+export const faultHistoryFile = (dir: string): string => join(dir, NAMES.events, 'faults.jsonl');
 export const faultsFile = (dir: string): string => join(dir, NAMES.faults, 'in-force.json');
 /** The lab and the role that a pid file belongs to; undefined for a pid file outside a lab. */
 export function roleOfPidFile(path: string): { readonly dir: string; readonly id: string } | undefined {

@@ -1,5 +1,6 @@
 /** The acknowledged writes of one nameservice, as far as they show how long a failover kept its clients waiting. */
 import { foldWrite } from '../../account/account.js';
+import { withWriterGap, type Outages } from '../../account/outages.js';
 import type { Account } from '../../account/state.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import type { Tally } from './load.js';
@@ -13,6 +14,7 @@ export interface Acks {
 
 export interface Service {
   readonly account: Account;
+  readonly outages: Outages;
   /** Those of the current writer. */
   readonly acks?: Acks | undefined;
   /** The longest wait for a write during `account.last`. It applies only if that has a `servedMs`. */
@@ -27,7 +29,8 @@ export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: O
   const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
   const stalls = ms > STALLED_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
-  const next = { ...service, acks: { ...acks, lastMs: toMs, stalls } };
+  const outages = service.acks ? withWriterGap(service.outages, before, fromMs - ms, fromMs) : service.outages;
+  const next = { ...service, outages, acks: { ...acks, lastMs: toMs, stalls } };
   const { last } = before;
   // A writer that started after the promotion says nothing about the failover.
   if (last === undefined || acks.firstMs >= last.promotedMs) return next;

@@ -2,13 +2,13 @@
  * Everything that the screens know about a cluster, folded from entries and probes. A live lab, a running drill and a
  * recording all produce the same entries. The size of a history is bounded, however many entries it has seen.
  */
-import { newAccount } from '../../account/account.js';
 import { progressOf } from '../../account/progress.js';
 import { inForce, isHalted } from '../../account/reach.js';
 import { mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { isOfLostPower } from '../../base/fault-parties.js';
 import { reachOf } from '../../base/reachability.js';
+import { isLabBoundary } from '../../base/lab-boundary.js';
 import type { LabStatus } from '../../cluster/status.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
 import { isDown } from '../../observe/lab-facts.js';
@@ -20,6 +20,7 @@ import { foldInOrder, type OrderedService } from './in-order.js';
 import { trackLanes, trackMarks, type Lanes, type Mark } from './lanes.js';
 import { addLoad, noLoad, type Load, type Tally } from './load.js';
 import { noteEvent } from './notes.js';
+import { freshService } from './outages.js';
 import { isStopped, type Moment } from './service.js';
 import { applyEntry, roleIn, withLastStates, withoutDying, withRoles } from './status.js';
 
@@ -59,7 +60,10 @@ export function newHistory(map: ClusterMap, status: LabStatus, stepMs: number, i
 }
 
 const newServices = (map: ClusterMap): History['services'] =>
-  new Map(mappedServices(map).map(({ nameservice }) => [nameservice, { account: newAccount(map, nameservice) }]));
+  new Map(mappedServices(map).map(({ nameservice }) => [nameservice, freshService(map, nameservice)]));
+
+const restarted = (history: History): History['services'] =>
+  withServices(history, (service, name) => freshService(history.map, name, service));
 
 const withServices = (
   { services }: History,
@@ -84,7 +88,8 @@ export function foldEntries(before: History, entries: readonly Entry[]): History
     if (tally !== undefined) {
       writes.push(tally);
       history = withWrites(history, entry.kind === 'operation' ? entry.operation : undefined, tally);
-    } else if (entry.kind === 'event' || entry.kind === 'state' || entry.kind === 'fault') {
+    } else if (isLabBoundary(entry)) history = { ...history, services: restarted(history) };
+    else if (entry.kind === 'event' || entry.kind === 'state' || entry.kind === 'fault') {
       const event = entry.kind === 'event' ? { ...entry.event, wallMs: entry.wallMs, role: entry.role } : undefined;
       if (event !== undefined) events.push(event);
       const notes = event === undefined ? history.notes : noteEvent(history.notes, event);
@@ -166,7 +171,7 @@ export function withoutWriter(history: History): History {
 /** Forgets a failover that is under way, because its end will not be observed in time. */
 export function withoutRunningFailover(history: History): History {
   const services = withServices(history, (each, name) =>
-    progressOf(each.account) === undefined ? each : { ...each, account: newAccount(history.map, name), recent: [] },
+    progressOf(each.account) === undefined ? each : { ...each, ...freshService(history.map, name, each), recent: [] },
   );
   return { ...history, services };
 }
@@ -180,7 +185,7 @@ function isShutDown(history: History, entry: Entry | undefined): boolean {
 function tracked(history: History, entry: Entry | undefined, atMs: number): History {
   return {
     ...history,
-    services: isShutDown(history, entry) ? newServices(history.map) : history.services,
+    services: isShutDown(history, entry) ? restarted(history) : history.services,
     lanes: trackLanes(history.lanes, history, atMs),
     marks: entry === undefined ? history.marks : trackMarks(history.marks, entry, history),
   };

@@ -3,6 +3,7 @@
  * event can arrive after its consequences. Those are then folded again.
  */
 import { foldEntry, foldObservation, type Observation } from '../../account/account.js';
+import { foldOutages } from '../../account/outages.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { withAcks, type Service } from './clients.js';
 import type { Tally } from './load.js';
@@ -26,18 +27,16 @@ export interface OrderedService extends Service {
 const LATE_MS = 3000;
 const KEPT_INPUTS = 256;
 
-function fold(service: Service, input: Input): Service {
+export function foldInput(service: Service, input: Input): Service {
   if (input.kind === 'acks') return withAcks(service, input.tally, input.operation);
-  const { account } = service;
-  return {
-    ...service,
-    account: input.kind === 'probe' ? foldObservation(account, input.state) : foldEntry(account, input),
-  };
+  const { account: before } = service;
+  const account = input.kind === 'probe' ? foldObservation(before, input.state) : foldEntry(before, input);
+  return { ...service, account, outages: foldOutages(service.outages, before, account, input.wallMs) };
 }
 
 function append({ recent = [], ...before }: OrderedService, input: Input): OrderedService {
   const kept = recent.slice(-KEPT_INPUTS).filter((each) => each.input.wallMs > input.wallMs - LATE_MS);
-  return { ...fold(before, input), recent: [...kept, { input, before }] };
+  return { ...foldInput(before, input), recent: [...kept, { input, before }] };
 }
 
 export function foldInOrder(service: OrderedService, input: Input): OrderedService {

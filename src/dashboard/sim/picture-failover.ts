@@ -4,6 +4,7 @@ import { frozenActiveOf, progressOf, waitOf, type Progress, type Wait } from '..
 import { inForce } from '../../account/reach.js';
 import { repairMsIn } from '../../account/repairs.js';
 import { phaseFactsOf, type PhaseFacts } from '../../account/sentences.js';
+import { asideMsOf, endedStagesOf, failedStages, type EndedStage } from '../../account/stages.js';
 import { partsOf, type Account, type Disturbance } from '../../account/state.js';
 import { stepOf, type Step } from '../../account/steps.js';
 import { timesOf, type Period, type Setback, type Takeover } from '../../account/takeover.js';
@@ -99,15 +100,9 @@ const isObstacle = ({ id, severity, blocksWrites, transient }: ReadinessFinding)
   (severity === 'not-ready' || blocksWrites) && !transient && id !== 'no-active' && id !== 'two-actives';
 
 function problemOf({ history }: Scene, account: Account, { findings }: Subject): PictureProblem | undefined {
-  const { status, notes } = history;
+  const { status } = history;
   const disturbances = inForce(account);
-  // An account does not follow DataNodes.
-  const dataNodes = rolesOf(status).flatMap(({ id, kind, host, state }): readonly PictureCause[] => {
-    if (kind !== 'datanode' || state === 'running' || disturbances.some(({ injected }) => injected?.target === host))
-      return [];
-    return [{ kind: notes.get(id)?.interrupted?.how ?? 'down', subject: id }];
-  });
-  const causes = [...distinctCauses(disturbances), ...dataNodes];
+  const causes = distinctCauses(disturbances);
   const isBlocked = findings.some(({ blocksWrites }) => blocksWrites);
   if (causes.length === 0 && !isBlocked && !findings.some(isObstacle)) return undefined;
   const servers = rolesOf(status).filter(({ kind }) => kind === 'zookeeper');
@@ -175,12 +170,7 @@ function described(
     state,
     ...phaseFactsOf(account, takeover),
     causes: causesOf(account, takeover),
-    steps: takeover.phases.map(({ phase, beganMs, endedMs, waits }) => ({
-      step: stepOf(takeover, phase),
-      state: 'ended',
-      keys: [...new Set(waits.map(({ key }) => key))],
-      lengthMs: endedMs - beganMs - repairMsIn(repairs, beganMs, endedMs),
-    })),
+    steps: endedStagesOf(takeover, repairs).map((stage) => endedStep(takeover, stage)),
     lengthMs: timesOf(takeover).totalMs,
     operatorWait: ms < 1 ? undefined : { kind: account.isAutomatic ? 'repair' : 'transition', ms },
     setback: setback && { step: setback.step, target: setback.target, count: setback.count },
@@ -188,17 +178,28 @@ function described(
   };
 }
 
+function endedStep({ phases }: Takeover, { step, phase, ms }: EndedStage): PictureStep {
+  const waits = step === 'retry' ? [] : phases.flatMap((each) => (each.phase === phase ? each.waits : []));
+  return { step, state: 'ended', keys: [...new Set(waits.map(({ key }) => key))], lengthMs: ms };
+}
+
 function openSteps(
   { repairWaits }: Account,
-  { takeover, phase, phaseBeganMs }: Progress,
+  { takeover, phase, phaseBeganMs: fromMs }: Progress,
   nowMs: number,
 ): readonly PictureStep[] {
-  return PHASES.slice(PHASES.indexOf(phase)).map((each, index) => ({
-    step: stepOf(takeover, each, false),
-    state: index === 0 ? 'current' : 'ahead',
-    keys: [],
-    lengthMs: index === 0 ? Math.max(0, nowMs - phaseBeganMs - repairMsIn(repairWaits, phaseBeganMs)) : 0,
-  }));
+  const currentMs = Math.max(0, nowMs - fromMs - asideMsOf(takeover, phase, repairWaits, { fromMs, toMs: Infinity }));
+  return [
+    ...failedStages(takeover, phase, repairWaits).map((stage) => endedStep(takeover, stage)),
+    ...PHASES.slice(PHASES.indexOf(phase)).map(
+      (each, index): PictureStep => ({
+        step: stepOf(takeover, each, false),
+        state: index === 0 ? 'current' : 'ahead',
+        keys: [],
+        lengthMs: index === 0 ? currentMs : 0,
+      }),
+    ),
+  ];
 }
 
 /** The account forgets a withdrawn failover, so this asks what it said just before a disturbance ended. */

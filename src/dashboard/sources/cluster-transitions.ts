@@ -61,8 +61,9 @@ export class Transitions {
       yield event(id, { type: 'EpochPromised', journal: this.#map.journal, epoch: BigInt(promisedEpoch), previous });
     }
     if (mode !== undefined && mode !== before.mode) yield warning(id, `mode is now ${mode}`);
-    if (safeMode !== undefined && safeMode !== (before.safeMode ?? false))
-      yield warning(id, safeMode ? 'is in safe mode' : 'left safe mode');
+    if (safeMode === undefined || safeMode === (before.safeMode ?? false)) return;
+    yield warning(id, safeMode ? 'is in safe mode' : 'left safe mode');
+    yield event(id, safeMode ? { type: 'SafeModeEntered', reason: 'unknown' } : { type: 'SafeModeLeft' });
   }
 
   #electionChanges(now: ServiceState): readonly Change[] {

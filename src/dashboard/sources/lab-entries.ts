@@ -4,26 +4,26 @@ import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { orElse } from '../../base/or-else.js';
+import { FaultHistory } from '../../cluster/faults/fault-history.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
-import { firstHealMs } from './heal-time.js';
 
 /** The lab's directory may be removed or damaged while it is read. */
 export class LabEntries {
   readonly #arena: LiveArena;
   readonly #events: EventFiles;
+  readonly #history: FaultHistory;
   #faults: readonly FaultInForce[] = [];
-  /** The latest report of a role about the fault file. */
-  #applied = { version: 0, wallMs: 0 };
 
   /** With `skipsBacklog`, the first read does not wait until long event files have been summarized. */
   constructor(arena: LiveArena, skipsBacklog = false) {
     this.#arena = arena;
     this.#events = new EventFiles(arena.lab.dir, { skipsBacklog });
+    this.#history = new FaultHistory(arena.lab, 'recent');
   }
 
   get isPartial(): boolean {
@@ -56,24 +56,7 @@ export class LabEntries {
   /** What is new since the last call, in no particular order. */
   read(): Entry[] {
     const events = orElse(() => this.#events.read(), []);
-    const before = this.#faults;
-    this.#faults = orElse(() => this.#arena.faults(), before);
-    const begun = this.#faults.filter(({ id }) => !before.some((other) => other.id === id));
-    const healedMs = Math.min(firstHealMs(events, this.#applied.version, begun), Date.now());
-    for (const event of events)
-      if (event.type === 'FaultsApplied' && event.wallMs >= this.#applied.wallMs) this.#applied = event;
-    const changes = (phase: 'begun' | 'ended', some: typeof before, others: typeof before): Entry[] =>
-      some
-        .filter(({ id }) => !others.some((other) => other.id === id))
-        .map((fault) => {
-          const wallMs =
-            phase === 'begun' ? fault.sinceMs : Math.min(fault.untilMs ?? Infinity, Math.max(fault.sinceMs, healedMs));
-          return { kind: 'fault', phase, fault, wallMs, role: 'lab' };
-        });
-    return [
-      ...changes('ended', before, this.#faults),
-      ...changes('begun', this.#faults, before),
-      ...events.map(entryOfEvent),
-    ];
+    this.#faults = orElse(() => this.#arena.faults(), this.#faults);
+    return [...this.#history.read(this.#faults), ...events.map(entryOfEvent)];
   }
 }

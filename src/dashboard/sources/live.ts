@@ -59,6 +59,8 @@ export class LiveSource implements Source {
   #writersStopped: Promise<unknown> = Promise.resolve();
   #isSuspended = false;
   #suspensions: readonly Suspension[] = [];
+  #earlier: NonNullable<Scene['earlier']> = { untilMs: Date.now() };
+  #readingEarlier: Promise<void> | undefined;
   #onChange = (): void => {};
   #unwatch = (): void => {};
   #probeTimer: NodeJS.Timeout | undefined;
@@ -176,8 +178,10 @@ export class LiveSource implements Source {
       this.#logReader ??= openLogs(this.#lab);
       this.#logs = withNewLines(this.#logs, this.#logReader.read());
     }
+    if (view === 'Outages') this.#readingEarlier ??= this.#readEarlier();
     return {
       history: this.#history,
+      earlier: this.#earlier,
       nowMs: Date.now(),
       drill: this.#drill,
       writer: this.#writer && { lost: this.#writer.lost },
@@ -185,6 +189,15 @@ export class LiveSource implements Source {
       logs: this.#logs,
       suspensions: this.#suspensions,
     };
+  }
+
+  /** Only this view needs every event that the lab has kept. */
+  async #readEarlier(): Promise<void> {
+    const { readLabOutages } = await import('./lab-outages.js');
+    const nothing = { outages: [], nowMs: Date.now(), isPolled: false, sinceMs: this.#earlier.untilMs };
+    const list = await readLabOutages(this.#lab, this.#stopping.signal).catch(() => nothing);
+    this.#earlier = { ...this.#earlier, list };
+    if (!this.#isStopped) this.#onChange();
   }
 
   toggleWriter(): void {

@@ -8,7 +8,7 @@ import { isStopped, servingOf } from '../history/service.js';
 import { indented, INDENT, rule } from '../protocol/layout.js';
 import { readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
-import { lastFailoverOf, subjectOf, type Subject } from '../subject.js';
+import { pastOf, subjectOf, type Subject } from '../subject.js';
 import { lineWidth, plainText, span, type Line, type Span } from '../text.js';
 import { buildingItems } from './building.js';
 import { faultLines } from './fault-names.js';
@@ -54,7 +54,7 @@ interface Part {
 
 type Choice = (scene: Scene, name: string, account: Account) => Subject | undefined;
 
-const isPast = ({ subject }: Part): boolean => subject.kind === 'finished';
+const isPast = ({ subject }: Part): boolean => subject.kind === 'finished' || subject.kind === 'outage';
 
 /** The urgent nameservices come first, and then the latest news. The first decides between the present and the past. */
 function partsOf(scene: Scene, choose: Choice, width: number): readonly Part[] {
@@ -159,10 +159,10 @@ export function failoverPage(scene: Scene, width: number): readonly Line[] {
   const chosen = partsOf(scene, subjectOf, room);
   const panel = panelOf(scene, chosen, room, []);
   if (!chosen.some(isPast)) {
-    const past = partsOf(scene, lastFailoverOf, room);
+    const past = partsOf(scene, pastOf, room);
     // What a failover has left behind is part of the present.
     const { items, ...rest } = servicesPanel(scene, past, room);
-    const own = items.filter(({ topic }) => ['cause', 'phases', 'operator'].includes(topic));
+    const own = items.filter(({ topic }) => ['cause', 'holdup', 'phases', 'operator'].includes(topic));
     return [panel, { ...rest, items: own }].flatMap((each) => section(each, width));
   }
   const faults = scene.history.status.faults.filter((fault) =>

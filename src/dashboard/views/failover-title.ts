@@ -1,9 +1,11 @@
 /** The heading of a running, stalled or finished failover: who, for how long, and why. */
 import type { FailoverTimes } from '../../account/failover.js';
+import { lengthOf } from '../../account/outage.js';
 import { frozenActiveOf, type Progress } from '../../account/progress.js';
 import { timesOf, type Promoted } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
 import { waitingMs, type Service } from '../history/clients.js';
+import { outageOfLast } from '../history/outages.js';
 import { roleIn } from '../history/status.js';
 import type { Outlook } from '../outlook.js';
 import { agoText } from '../protocol/format.js';
@@ -81,11 +83,21 @@ export function finishedTimes(scene: Scene, last: Promoted): FailoverTimes {
   return recorded?.times ?? timesOf(last);
 }
 
+/** An outage differs from its failover by more than this if the old active kept serving, or the new one did not begin. */
+const DIFFERENT_MS = 1000;
+
+function estimateText(scene: Scene, service: Service, last: Promoted): string | undefined {
+  const outage = outageOfLast(service);
+  if (outage === undefined || isPolled(scene)) return undefined;
+  const ms = lengthOf(outage, scene.nowMs);
+  return Math.abs(ms - timesOf(last).totalMs) < DIFFERENT_MS ? undefined : `outage ${durationText(ms)}, from events`;
+}
+
 function writerText(scene: Scene, service: Service, last: Promoted): string | undefined {
   if (last.servedMs === undefined) {
     const ms =
       (service.acks?.lastMs ?? 0) > last.promotedMs ? undefined : waitingMs(service, last.beganMs, scene.nowMs);
-    return ms === undefined ? undefined : `writer waiting ${durationText(ms, 0)}`;
+    return ms === undefined ? estimateText(scene, service, last) : `writer waiting ${durationText(ms, 0)}`;
   }
   const { longestOutageAtMs = -1, longestOutageMs = 0, outageOpen = false } = scene.replay?.client ?? {};
   const isLongest = !outageOpen && isPromotedWithin(scene, last, longestOutageAtMs, longestOutageMs);

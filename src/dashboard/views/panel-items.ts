@@ -10,6 +10,7 @@ const PRIORITY = [
   'wait',
   'client',
   'cause',
+  'holdup',
   'next',
   'drill',
   'obstacle',

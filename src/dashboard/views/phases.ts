@@ -1,14 +1,16 @@
 /** The phases of a failover, in one or two lines or as a chart. */
 import { PHASES, type FailoverTimes } from '../../account/failover.js';
 import type { Progress } from '../../account/progress.js';
-import { repairMsIn, withoutRepairWaits } from '../../account/repairs.js';
-import { phaseFactsOf, phaseSentence } from '../../account/sentences.js';
+import { PHASE_SENTENCES, phaseFactsOf, phaseSentence } from '../../account/sentences.js';
+import { asideMsOf, endedStagesOf, failedStages, type EndedStage } from '../../account/stages.js';
 import type { Account } from '../../account/state.js';
 import { stepOf } from '../../account/steps.js';
-import { timesOf, type Takeover } from '../../account/takeover.js';
+import type { Promoted, Takeover } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
-import { phaseWords } from '../../report/words.js';
+import { PHASE_WORDS, phaseWords } from '../../report/words.js';
+import { isPolled, type Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, wrap, type Line, type Span, type Style } from '../text.js';
+import { textItem, type PanelItem } from './panel-items.js';
 
 export interface Stage {
   readonly name: string;
@@ -19,40 +21,55 @@ export interface Stage {
   readonly style: Style;
 }
 
-/** The phases that occurred, with the longest one emphasized. */
-export function finishedStages(
-  account: Account,
-  takeover: Takeover,
-  phases: FailoverTimes['phases'],
-): readonly Stage[] {
-  const longestMs = Math.max(...PHASES.map((phase) => phases[phase] ?? 0));
+function described(account: Account, takeover: Takeover, stages: readonly EndedStage[]): readonly Stage[] {
   const facts = phaseFactsOf(account, takeover);
-  return PHASES.filter((phase) => phases[phase] !== undefined).map((phase) => ({
-    ...phaseWords(takeover, phase),
-    sentence: phaseSentence(stepOf(takeover, phase), 'ended', facts),
-    lengthMs: phases[phase],
-    style: phases[phase] === longestMs ? 'strong' : 'plain',
+  return stages.map(({ step, ms }) => ({
+    ...PHASE_WORDS[step],
+    ...(step === 'detect' && facts.hasAborted && { what: 'old active times out' }),
+    sentence: phaseSentence(step, 'ended', facts),
+    lengthMs: ms,
+    style: 'plain',
   }));
+}
+
+/** The phases that occurred, with the longest one emphasized. */
+export function finishedStages(account: Account, takeover: Promoted, times?: FailoverTimes): readonly Stage[] {
+  const stages = described(account, takeover, endedStagesOf(takeover, takeover.repairWaits, times));
+  const longestMs = Math.max(...stages.map(({ lengthMs = 0 }) => lengthMs));
+  return stages.map((stage) => (stage.lengthMs === longestMs ? { ...stage, style: 'strong' } : stage));
 }
 
 /** The phases that have ended, the current one, and those to come. */
 export function runningStages(account: Account, progress: Progress, nowMs: number): readonly Stage[] {
-  const { takeover, phase, phaseBeganMs } = progress;
+  const { takeover, phase, phaseBeganMs: fromMs } = progress;
+  const { repairWaits } = account;
   const { name, what } = phaseWords(takeover, phase, false);
-  const ended = withoutRepairWaits(timesOf(takeover), takeover, account.repairWaits);
+  const ended = [...endedStagesOf(takeover, repairWaits), ...failedStages(takeover, phase, repairWaits)];
   return [
-    ...finishedStages(account, takeover, ended).map((stage): Stage => ({ ...stage, style: 'plain' })),
+    ...described(account, takeover, ended),
     {
       name: `▶ ${name}`,
       what,
       sentence: phaseSentence(stepOf(takeover, phase, false), 'current', phaseFactsOf(account, takeover)),
-      lengthMs: Math.max(0, nowMs - phaseBeganMs - repairMsIn(account.repairWaits, phaseBeganMs)),
+      lengthMs: Math.max(0, nowMs - fromMs - asideMsOf(takeover, phase, repairWaits, { fromMs, toMs: Infinity })),
       style: 'strong',
     },
     ...PHASES.slice(PHASES.indexOf(phase) + 1).map(
       (later): Stage => ({ ...phaseWords(takeover, later, false), lengthMs: undefined, style: 'dim' }),
     ),
   ];
+}
+
+/** Polls are too coarse for phases. */
+export function phaseItems(scene: Scene, stages: readonly Stage[], width: number): readonly PanelItem[] {
+  if (isPolled(scene) || stages.length === 0) return [];
+  const forms = [phaseLines(stages, width), [phaseSummary(stages, width)]];
+  return [{ topic: 'phases', forms, charts: phaseCharts(stages, width) }];
+}
+
+export function operatorItems({ isAutomatic }: Account, waitedMs: number, width: number): readonly PanelItem[] {
+  const sentence = PHASE_SENTENCES.operatorWaits[isAutomatic ? 'repair' : 'transition'];
+  return waitedMs < 1 ? [] : [textItem('operator', [span(sentence(durationText(waitedMs)))], width)];
 }
 
 const lengthOf = ({ lengthMs }: Stage): string => (lengthMs === undefined ? '' : durationText(lengthMs));

@@ -1,7 +1,6 @@
 /** What the failover panel states about one nameservice: the subject that `subjectOf` has chosen. */
-import { repairMsIn, withoutRepairWaits } from '../../account/repairs.js';
-import { PHASE_SENTENCES } from '../../account/sentences.js';
-import type { Account } from '../../account/state.js';
+import { lengthOf } from '../../account/outage.js';
+import { repairMsIn } from '../../account/repairs.js';
 import { frozenActiveOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { timeLeftOf, type Bound, type TimeLeft } from '../../account/time-left.js';
 import { durationText } from '../../base/duration.js';
@@ -9,11 +8,13 @@ import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { groupFindings } from '../../readiness/groups.js';
 import type { ReadinessFinding } from '../../readiness/readiness.js';
+import { BASIS_TEXTS, basisOf, furtherSentences } from '../../report/outages.js';
 import type { Service } from '../history/clients.js';
+import { outageOfLast } from '../history/outages.js';
 import { answersClients, isUnknown } from '../history/reach.js';
 import { isStale, servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
-import { outlookOf } from '../outlook.js';
+import { obstructionsOf, outlookOf } from '../outlook.js';
 import { agoText, secondsText } from '../protocol/format.js';
 import { bar } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
@@ -23,7 +24,7 @@ import { isByDesign, isOutage, mayBeFailingOver, type Subject } from '../subject
 import { lineWidth, span, spread, type Span, type Style } from '../text.js';
 import { clientNote, finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
 import { textItem, type PanelItem, type Topic } from './panel-items.js';
-import { finishedStages, phaseCharts, phaseLines, phaseSummary, runningStages, type Stage } from './phases.js';
+import { finishedStages, operatorItems, phaseItems, runningStages } from './phases.js';
 import { findingItem, isInVerdict, isManual, nextStepItems } from './readiness.js';
 import { safeModeLeftText } from './roles.js';
 
@@ -61,6 +62,7 @@ export function servicePanel(
   width: number,
 ): ServicePanel {
   if (subject.kind === 'finished') return finishedPanel(scene, name, service, subject, width);
+  if (subject.kind === 'outage') return outagePanel(scene, subject, width);
   const { account } = service;
   const { history, nowMs } = scene;
   const { findings } = subject;
@@ -93,6 +95,10 @@ export function servicePanel(
     const minor = (item: PanelItem): PanelItem => ({ ...item, topic: 'finding' });
     const running = [
       ...(setback === undefined ? [] : [textItem('setback', [span(setbackText(setback), alarm)], width)]),
+      ...holdupItems(
+        obstructionsOf(account, progress).map((text) => `Held up by: ${text}`),
+        width,
+      ),
       // One more attempt's timer matters less than the phase that is being repeated.
       ...waiting.map((item): PanelItem => (setback && item.topic === 'timer' ? { ...item, topic: 'remark' } : item)),
       ...phaseItems(scene, runningStages(account, progress, nowMs), width),
@@ -139,7 +145,7 @@ function finishedPanel(
 ): ServicePanel {
   const { account } = service;
   const { heading, writer, cause } = finishedTitle(scene, service, last);
-  const phases = withoutRepairWaits(finishedTimes(scene, last), last, last.repairWaits);
+  const outage = outageOfLast(service);
   const old = rolesOfKind(scene.history.status, 'namenode', name).filter(({ id }) => id === last.from);
   return {
     isUrgent: false,
@@ -147,7 +153,8 @@ function finishedPanel(
     details: [writer, cause].map((text) => ({ topic: 'cause', text })),
     age: agoText(scene.nowMs, last.promotedMs),
     items: [
-      ...phaseItems(scene, finishedStages(account, last, phases), width),
+      ...holdupItems(outage === undefined ? [] : furtherSentences(outage, last.cause.text), width),
+      ...phaseItems(scene, finishedStages(account, last, finishedTimes(scene, last)), width),
       ...operatorItems(account, repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs), width),
       ...(frozenActiveOf(account) === last.from ? clientItems(service, width) : []),
       ...nameNodeRemarks(scene, old, undefined, width),
@@ -161,9 +168,24 @@ function clientItems(service: Service, width: number): readonly PanelItem[] {
   return note === undefined ? [] : [textItem('client', [span(note)], width)];
 }
 
-function operatorItems({ isAutomatic }: Account, waitedMs: number, width: number): readonly PanelItem[] {
-  const sentence = PHASE_SENTENCES.operatorWaits[isAutomatic ? 'repair' : 'transition'];
-  return waitedMs < 1 ? [] : [textItem('operator', [span(sentence(durationText(waitedMs)))], width)];
+const holdupItems = (sentences: readonly string[], width: number): readonly PanelItem[] =>
+  sentences.length === 0 ? [] : [textItem('holdup', [span(`${sentences.join('; ')}.`, 'wait')], width)];
+
+/** An outage that has ended without a failover. */
+function outagePanel(scene: Scene, { outage }: Extract<Subject, { kind: 'outage' }>, width: number): ServicePanel {
+  const { from, cause, endedMs = scene.nowMs } = outage;
+  const basis = basisOf(outage, isPolled(scene));
+  const length = durationText(lengthOf(outage, scene.nowMs), basis === 'polls' ? 0 : undefined);
+  return {
+    isUrgent: false,
+    heading: [span('Outage', 'good'), span(basis === 'polls' ? `about ${length}` : length, 'strong')],
+    details: [{ topic: 'cause', text: span(`cause: ${cause.text}`) }],
+    age: agoText(scene.nowMs, endedMs),
+    items: [
+      textItem('cause', [span(`${from} stayed active. The duration was ${BASIS_TEXTS[basis]}.`)], width),
+      ...holdupItems(furtherSentences(outage, cause.text), width),
+    ],
+  };
 }
 
 /** That the old active is not a standby yet is part of its failover. The verdict and the next step cover it. */
@@ -173,13 +195,6 @@ function withoutLossOf(id: string | undefined, findings: readonly ReadinessFindi
   return groupFindings(findings.filter((each) => each.id !== 'no-active'))
     .filter(({ findings: [first] }) => id === undefined || first === undefined || !isLoss(first))
     .flatMap((group) => group.findings);
-}
-
-/** Polls are too coarse for phases. */
-function phaseItems(scene: Scene, stages: readonly Stage[], width: number): readonly PanelItem[] {
-  if (isPolled(scene) || stages.length === 0) return [];
-  const forms = [phaseLines(stages, width), [phaseSummary(stages, width)]];
-  return [{ topic: 'phases', forms, charts: phaseCharts(stages, width) }];
 }
 
 /** The header already shows how many NameNodes are active. The other findings say why. */

@@ -1,6 +1,7 @@
 /** Collects the evidence of a drill's run, and derives its failovers and its explanation. */
 import type { ExpiredTimer } from '../../account/ledger.js';
-import { accountOfRun, eventEvidence, writeEvidence, type Evidence } from '../../account/run.js';
+import { prolongedBy } from '../../account/outage.js';
+import { accountOfRun, eventEvidence, outageOf, writeEvidence, type Evidence } from '../../account/run.js';
 import { withUnknownPhases } from '../../account/failover.js';
 import { failoverOf } from '../../account/takeover.js';
 import type { Arena } from '../../arena/arena.js';
@@ -62,12 +63,14 @@ export class RunAccount {
     const events = this.#story.events.filter(({ wallMs }) => wallMs >= startedAtMs && wallMs <= endedAtMs);
     const ends = this.#story.ends.filter(({ atMs }) => atMs >= 0 && atMs <= runMs);
     return {
-      failovers: account.finished.map((takeover) =>
-        withUnknownPhases(
-          failoverOf(takeover, startedAtMs, (timer) => this.#sourceOf(timer)),
-          unknownPhases(map, takeover, events),
-        ),
-      ),
+      failovers: account.finished.map((takeover) => {
+        const failover = failoverOf(takeover, startedAtMs, (timer) => this.#sourceOf(timer));
+        const outage = outageOf(account, takeover);
+        return {
+          ...withUnknownPhases(failover, unknownPhases(map, takeover, events)),
+          prolongedBy: outage === undefined ? [] : prolongedBy(outage),
+        };
+      }),
       explanation: explain({ ...account, startedAtMs, events, ends, map, client }),
     };
   }

@@ -249,7 +249,7 @@ const CHINESE: NarrationWords = {
     detect: {
       name: '发现故障',
       current: ({ fromZkfc }) => `要等 ${fromZkfc} 发现故障，切换才会开始。`,
-      ended: ({ fromZkfc }) => `${fromZkfc} 察觉异常，放弃了锁。`,
+      ended: ({ fromZkfc }) => `${fromZkfc} 察觉异常，退出了选举。`,
     },
     expire: {
       name: '会话结束',
@@ -301,7 +301,13 @@ const CHINESE: NarrationWords = {
       current: ({ to }) => `正在把 ${to} 登记到 ZooKeeper 中。`,
       ended: ({ to, toZkfc }) => `${toZkfc} 把 ${to} 登记到 ZooKeeper 中，无需隔离。`,
     },
+    retry: {
+      name: '提升失败',
+      current: ({ to }) => `${to} 未能成为 Active。`,
+      ended: ({ to }) => `${to} 未能成为 Active，只能重新抢锁。`,
+    },
   },
+  aborted: ({ from }) => `${from} 等待 JournalNode 超时，随即自行退出。`,
   released: {
     expired: ({ fromZkfc }) => `${fromZkfc} 的会话超时，锁随之释放。`,
     closed: ({ fromZkfc }) => `${fromZkfc} 的会话被关闭，锁随之释放。`,

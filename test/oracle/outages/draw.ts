@@ -1,4 +1,5 @@
 /** Draws two or three overlapping faults. Each names its targets by what they are when it is injected. */
+import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_SHAPE, diceOf, drawShape } from '../cases.js';
 
 const signal = (verb, ...targets) => ({ verb, targets });
@@ -56,6 +57,8 @@ export function drawCase(seed) {
   const settings = { ...drawn.settings, 'dfs.ha.automatic-failover.enabled': 'true' };
   const kinds = [pick(AIMED), pick(chance(0.15) ? AIMED : OTHER)];
   if (chance(0.4)) kinds.push(pick(chance(0.3) ? AIMED : OTHER));
+  // The repair of a repeated fault would also end the first.
+  if (kinds.length > 2 && OTHER.includes(kinds[2]) && isDeepStrictEqual(kinds[1], kinds[2])) kinds.pop();
   if (chance(0.6)) kinds.reverse();
   const repairMs = pick([40_000, 60_000, 90_000]);
   let atMs = 0;

@@ -79,11 +79,18 @@ function inject(arena, entries, { verb, targets, fault }) {
   return { names: names.map((name) => `${name} ${PAST[verb]}`), repair };
 }
 
+/** The attempts to fence a NameNode, each until one has succeeded. */
+const fencesIn = (entries) =>
+  entries.flatMap(({ event, wallMs: fromMs }, at) => {
+    if (event?.type !== 'FencingStarted') return [];
+    return { fromMs, toMs: entries.slice(at).find((each) => each.event?.type === 'ActiveFenced')?.wallMs ?? Infinity };
+  });
+
 /**
  * `without` lists the indexes of faults to leave out. `listener` also receives everything from the cluster's start,
- * such as the logs. A result is plain data.
+ * such as the logs, and `watch` is called with the arena. Each `variant` has the same faults and other random numbers. A result is plain data.
  */
-export function runOutages(seed, { without = [], listener = {}, drawn = drawCase(seed) } = {}) {
+export function runOutages(seed, { without = [], variant = 0, listener = {}, watch, drawn = drawCase(seed) } = {}) {
   const [entries, acks, injected] = [[], [], []];
   const collector = {
     ...listener,
@@ -99,6 +106,7 @@ export function runOutages(seed, { without = [], listener = {}, drawn = drawCase
   const work = async ({ arena, pass }) => {
     const nowMs = () => arena.clock.wallMs();
     const stopWriters = startWriters(arena, acks);
+    const stopWatching = await watch?.(arena);
     await pass(2000);
     const startMs = nowMs();
     const play = async (fault, index) => {
@@ -121,10 +129,21 @@ export function runOutages(seed, { without = [], listener = {}, drawn = drawCase
       await pass(REPAIR_EVERY_MS);
     } while (!isServed() && nowMs() - startMs < LIMIT_MS);
     stopWriters();
+    await stopWatching?.();
     const { map } = arena;
-    return { seed, drawn, map, startMs, endMs: nowMs(), injected, entries: [...entries], acks: [...acks] };
+    return {
+      seed,
+      drawn,
+      map,
+      startMs,
+      endMs: nowMs(),
+      injected,
+      entries: [...entries],
+      acks: [...acks],
+      fences: fencesIn(entries),
+    };
   };
-  return inCase(seed, work, { shape: drawn.shape, listeners: [collector] });
+  return inCase(seed + variant * 10_000_000, work, { shape: drawn.shape, listeners: [collector] });
 }
 
 const LAB = { name: 'sim', dir: '/lab', startedAt: undefined, profile: 'fast' };

@@ -1,0 +1,222 @@
+/**
+ * The faults that an outage is waiting for at this moment. Each step needs certain roles and links, and only their
+ * faults count. If none in force blocks the step, it is still recovering from one that has ended, or is slowed by one.
+ */
+import { leadersOf } from './candidates.js';
+import type { Progress } from './progress.js';
+import {
+  affectsLink,
+  affectsRole,
+  inForce,
+  isHalted,
+  lockSilentSince,
+  quorumOf,
+  reaches,
+  reasonsFor,
+} from './reach.js';
+import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+import { isPast, type Takeover } from './takeover.js';
+import { AFTERMATH_MS, hasImpairedJournal, isHeld, lacksJournal, stallOf } from './write-path.js';
+
+type Some = readonly Disturbance[];
+type Test = (some: Some) => boolean;
+
+/** A NameNode that could become active, with its ZKFC. */
+interface Pair {
+  readonly nameNode: Member;
+  readonly zkfc: Member;
+}
+
+/** As `sinceMs`, it leaves only the faults in force. */
+const NOW = Infinity;
+
+function pairsOf(account: Account): readonly Pair[] {
+  return membersOf(account, 'namenode').flatMap((nameNode) => {
+    const zkfc = memberOf(account, nameNode.zkfc);
+    return zkfc === undefined || factsOf(account, nameNode.id).isObserver ? [] : [{ nameNode, zkfc }];
+  });
+}
+
+const since = ({ disturbances }: Account, sinceMs: number): Some =>
+  disturbances.filter(({ endedMs = NOW }) => endedMs >= sinceMs);
+
+/** The reasons why `test` holds or has held since `sinceMs`. Faults in force come first, and then the last to end. */
+function reasonsSince(account: Account, sinceMs: number, test: Test): Some {
+  return reasonsFor(
+    since(account, sinceMs).toSorted((a, b) => (b.endedMs ?? NOW) - (a.endedMs ?? NOW) || 0),
+    test,
+  );
+}
+
+const firstOf = (...lists: readonly (() => Some)[]): Some =>
+  lists.reduce<Some>((found, next) => (found.length > 0 ? found : next()), []);
+
+const touches = (some: Some, from: Member, peers: readonly Member[]): boolean =>
+  some.some((each) => peers.some((peer) => affectsRole(each, peer) || affectsLink(each, from, peer)));
+
+const leadersUnder = (account: Account, some: Some): readonly Member[] =>
+  leadersOf({ ...account, disturbances: some.map((each) => ({ ...each, endedMs: undefined })) }, 'maybe');
+
+/** What has taken ZooKeeper's quorum or its leader away. */
+export function ensembleCulprits(account: Account, sinceMs: number): Some {
+  if (membersOf(account, 'zookeeper').length === 0) return [];
+  const canLead = (some: Some, server: string): boolean => leadersUnder(account, some).some(({ id }) => id === server);
+  return [
+    ...reasonsSince(account, sinceMs, (some) => leadersUnder(account, some).length === 0),
+    ...since(account, sinceMs).filter((each) => each.leader !== undefined && !canLead([each], each.leader)),
+  ];
+}
+
+/** Whether a working ensemble gets no heartbeats from the ZKFC. */
+function isCutOff(account: Account, zkfc: Member, some: Some): boolean {
+  const quorum = quorumOf(account, some);
+  return isHalted(some, zkfc.id) || (quorum.length > 0 && !quorum.some((server) => reaches(some, zkfc, server)));
+}
+
+/** What delays a request of this ZKFC. Events do not show which server it is connected to. */
+function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Some {
+  const servers = membersOf(account, 'zookeeper');
+  return firstOf(
+    () => reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)),
+    () => [
+      ...ensembleCulprits(account, sinceMs),
+      ...since(account, sinceMs).filter((each) => servers.every((server) => touches([each], zkfc, [server]))),
+      ...reasonsSince(account, sinceMs, (some) => isHalted(some, zkfc.id)),
+    ],
+    () => since(account, sinceMs).filter((each) => touches([each], zkfc, servers)),
+  );
+}
+
+const isUnhealthy = ({ nameNode, zkfc }: Pair, some: Some): boolean =>
+  isHalted(some, zkfc.id) || !reaches(some, zkfc, nameNode) || isHeld(nameNode, some);
+
+const isUnfit = (account: Account, pair: Pair, some: Some): boolean =>
+  isUnhealthy(pair, some) || isCutOff(account, pair.zkfc, some) || lacksJournal(account, pair.nameNode, some);
+
+/** Whether these disturbances keep some NameNode from becoming or staying active. */
+export const isUnfitBy = (account: Account, some: Some): boolean =>
+  pairsOf(account).some((pair) => isUnfit(account, pair, some));
+
+const journalCulprits = (account: Account, nameNode: Member, sinceMs: number): Some =>
+  firstOf(
+    () => reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)),
+    () => reasonsSince(account, NOW, (some) => hasImpairedJournal(account, nameNode, some)),
+    () => reasonsSince(account, sinceMs, (some) => lacksJournal(account, nameNode, some)),
+    () => reasonsSince(account, sinceMs, (some) => hasImpairedJournal(account, nameNode, some)),
+  );
+
+/** What ended a role that aborted. */
+export function abortCulprits(account: Account, role: Member, sinceMs: number): Some {
+  if (role.kind === 'zkfc') return zooKeeperCulprits(account, role, sinceMs);
+  return role.kind === 'namenode' ? journalCulprits(account, role, sinceMs) : [];
+}
+
+/** A NameNode that took over soon after its start is in safe mode. Another one would not have been. */
+function safeModeCulprits(account: Account, nameNode: Member): Some {
+  const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
+  if (isKeptSafe) return [];
+  const beganMs = account.last?.beganMs ?? NOW;
+  const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
+  const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
+  const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
+  return [
+    ...account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1),
+    ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
+    ...others.flatMap((pair) => reasonsSince(account, beganMs, (some) => isUnfit(account, pair, some))),
+  ];
+}
+
+/** The lock is free. If a ZKFC could take it, only ZooKeeper is awaited. Otherwise any NameNode would do. */
+function electionCulprits(account: Account, sinceMs: number): Some {
+  const pairs = pairsOf(account);
+  const faults = inForce(account);
+  const isHealthy = (pair: Pair): boolean =>
+    !factsOf(account, pair.zkfc.id).hasFailedCheck && !isUnhealthy(pair, faults);
+  const ready = pairs.filter((pair) => isHealthy(pair) && !isCutOff(account, pair.zkfc, faults));
+  const found = ready.flatMap(({ zkfc }) => zooKeeperCulprits(account, zkfc, sinceMs));
+  if (found.length > 0) return found;
+  return pairs.flatMap((pair) =>
+    isHealthy(pair)
+      ? zooKeeperCulprits(account, pair.zkfc, sinceMs)
+      : reasonsSince(account, sinceMs, (some) => isUnhealthy(pair, some)),
+  );
+}
+
+/** The ZKFC has the lock, and is fencing or promoting. */
+function promotionCulprits(account: Account, pair: Pair, sinceMs: number): Some {
+  const { nameNode, zkfc } = pair;
+  const step = account.timers.findLast(({ role, timer }) => role === zkfc.id && timer !== 'health-check');
+  const target = membersOf(account, 'namenode').find(({ id, nameNodeId = id }) => nameNodeId === step?.target);
+  if (target !== undefined && (step?.timer === 'graceful-fence' || step?.timer === 'fence-method'))
+    // A fault on the link turns a refusal into a timeout.
+    return firstOf(
+      ...[NOW, step.startedMs].flatMap((ms) => [
+        () => since(account, ms).filter((each) => affectsLink(each, zkfc, target)),
+        () => since(account, ms).filter((each) => affectsRole(each, target)),
+      ]),
+    );
+  return firstOf(
+    () => reasonsSince(account, step?.startedMs ?? NOW, (some) => isUnhealthy(pair, some)),
+    () =>
+      factsOf(account, zkfc.id).isPromoting
+        ? journalCulprits(account, nameNode, sinceMs)
+        : zooKeeperCulprits(account, zkfc, sinceMs),
+  );
+}
+
+/**
+ * The lock stays until its session expires. That is a delay only if the ZKFC would otherwise have given it up by now,
+ * and not if it would still be waiting for a health check, or if it was lost with its host.
+ */
+function silenceCulprits(account: Account, { nameNode, zkfc }: Pair, silentMs: number, takeover: Takeover): Some {
+  const own = since(account, silentMs).filter(({ role }) => role === nameNode.id);
+  const isWithHost = own.some(({ injected }) => injected?.target === nameNode.host);
+  if (isWithHost) return own;
+  const isChecking = factsOf(account, nameNode.id).isActive && !factsOf(account, zkfc.id).hasLeft;
+  if (isChecking && !isPast(takeover, 'elect')) return [];
+  return firstOf(
+    () => reasonsSince(account, silentMs, (some) => isCutOff(account, zkfc, some)),
+    () => zooKeeperCulprits(account, zkfc, takeover.beganMs),
+  );
+}
+
+/** What the next step of a failover is waiting for. */
+export function stepCulprits(account: Account, { takeover, phase }: Progress): Some {
+  const { beganMs, to } = takeover;
+  const chosen = memberOf(account, to);
+  if (!account.isAutomatic) return chosen === undefined ? [] : journalCulprits(account, chosen, beganMs);
+  const holder = pairsOf(account).find(({ zkfc }) => zkfc.id === account.lock?.zkfc);
+  if (holder === undefined) return electionCulprits(account, beganMs);
+  const silentMs = lockSilentSince(account);
+  if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
+  if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);
+  if (phase === 'detect') return inForce(account).filter((each) => affectsLink(each, holder.zkfc, holder.nameNode));
+  return promotionCulprits(account, holder, beganMs);
+}
+
+export function culpritsOf(account: Account, progress: Progress | undefined): Some {
+  const active = memberOf(account, account.active);
+  if (active === undefined) return [];
+  const own = stallOf(account)?.reasons ?? [];
+  const { isActive, isInSafeMode } = factsOf(account, active.id);
+  if (progress === undefined) return own.length === 0 && isInSafeMode ? safeModeCulprits(account, active) : own;
+  // Until it has been replaced, the old active would serve again if its own fault ended.
+  const mayReturn = progress.phase === 'detect' || (isActive && !isPast(progress.takeover, 'elect'));
+  return [...(mayReturn ? own : []), ...stepCulprits(account, progress)];
+}
+
+/** A NameNode can be promoted, or lose its lock, because of a call that a fault had held up until just before. */
+export function aftermathOf(account: Account, atMs: number): Some {
+  const isInvolved = ({ nameNode, zkfc }: Pair): boolean =>
+    nameNode.id === account.active
+      ? factsOf(account, zkfc.id).hasFailedCheck === true
+      : nameNode.id === account.running?.to && zkfc.id !== account.lock?.zkfc;
+  return pairsOf(account)
+    .filter(isInvolved)
+    .flatMap((pair) =>
+      firstOf(
+        () => reasonsSince(account, atMs - AFTERMATH_MS, (some) => isUnhealthy(pair, some)),
+        () => reasonsSince(account, atMs - AFTERMATH_MS, (some) => isUnfit(account, pair, some)),
+      ),
+    );
+}

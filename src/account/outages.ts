@@ -1,0 +1,151 @@
+/** Follows the outages of a nameservice beside its account: when they begin and end, and what caused them. */
+import { charged, newCharges, type Charges } from './charges.js';
+import { aftermathOf } from './culprits.js';
+import { withOrigins, type Origins } from './origins.js';
+import type { Culprit, Outage } from './outage.js';
+import { inForce, SAME_COMMAND_MS } from './reach.js';
+import { activeZkfcOf, factsOf, memberOf, partsOf, type Account, type Disturbance } from './state.js';
+import { withParts, type Cause } from './takeover.js';
+import { slowersOf, stallOf, type Stall } from './write-path.js';
+
+export interface Outages {
+  /** Oldest first. */
+  readonly ended: readonly Outage[];
+  readonly open?: Open | undefined;
+  /** The latest one as it was when it ended, even if it was too short to count. */
+  readonly closed?: Open | undefined;
+  readonly origins: Origins;
+}
+
+interface Open extends Outage, Charges {
+  /** So far, only slow calls have shown it. */
+  readonly isSlow: boolean;
+  /** The latest stall was a slow write. */
+  readonly isWrite: boolean;
+  /** No fault stopped the writes directly, so its cause is that of the failover. */
+  readonly isOfFailover: boolean;
+}
+
+export const NO_OUTAGES: Outages = { ended: [], origins: new Map() };
+
+/** Unless a fault or a transition stopped the writes, a shorter wait is no outage. */
+const LONG_MS = 2000;
+const KEPT_OUTAGES = 10_000;
+const KEPT_TAKEOVERS = 4;
+/** Service that lasts no longer than this does not end an outage. */
+const MOMENT_MS = 50;
+
+/** `after` is the account that the entry at `atMs` has made of `before`. */
+export function foldOutages(outages: Outages, before: Account, after: Account, atMs: number): Outages {
+  if (before === after) return outages;
+  const origins = withOrigins(outages.origins, before, after, atMs, outages.open?.cause);
+  const known = origins === outages.origins ? outages : { ...outages, origins };
+  const stall = stallOf(after);
+  if (outages.open === undefined) {
+    const from = before.active;
+    const isNew = stall !== undefined && from !== undefined && stallOf(before) === undefined;
+    if (!isNew) return known;
+    const next = withBeginning(known, from, stall, atMs);
+    return { ...next, open: followed(next.open, after, stall, atMs) };
+  }
+  const step = { before, after, atMs, isLast: stall === undefined };
+  const open = followed(charged(outages.open, outages.origins, step), after, stall, atMs);
+  return stall === undefined ? withEnd(known, open, after.active) : { ...known, open };
+}
+
+/** The outage that is under way, with the time since the last entry. */
+export function openOutageOf({ open, origins }: Outages, account: Account, nowMs: number): Outage | undefined {
+  if (open === undefined || (open.isSlow && nowMs - open.beganMs < LONG_MS)) return undefined;
+  return charged(open, origins, { before: account, after: account, atMs: nowMs, isLast: true });
+}
+
+/** Ends the open outage where it stands, because nothing more will be observed of it. */
+export function withoutOpenOutage(outages: Outages): Outages {
+  const { open, ended } = outages;
+  return { ...NO_OUTAGES, ended: open === undefined ? ended : withEnd(outages, open, undefined).ended };
+}
+
+const appended = ({ ended }: Outages, outage: Outage): readonly Outage[] => [...ended.slice(1 - KEPT_OUTAGES), outage];
+
+function withEnd(outages: Outages, open: Open, to: string | undefined): Outages {
+  const { beganMs, chargedMs: endedMs, from, cause, shares, takeovers, isSlow } = open;
+  if (isSlow && endedMs - beganMs < LONG_MS) return { ...outages, open: undefined, closed: open };
+  const outage = { beganMs, endedMs, from, to, cause, shares, takeovers };
+  return { ...outages, open: undefined, closed: open, ended: appended(outages, outage) };
+}
+
+function causeFrom(faults: readonly Disturbance[], atMs: number, symptom = 'unknown'): Cause {
+  const last = faults.at(-1);
+  if (last === undefined) return { text: symptom, atMs, isSymptom: true };
+  return withParts({ text: '', atMs: last.atMs, step: last.step }, faults);
+}
+
+/** What the active NameNode shows of a fault that has left no event. */
+function symptomOf(account: Account): string | undefined {
+  const { active, timers } = account;
+  const { isInSafeMode, isKeptSafe } = factsOf(account, active);
+  if (isInSafeMode) return `${active} ${isKeptSafe ? 'was put in' : 'entered'} safe mode`;
+  if (timers.some(({ role, timer }) => role === active && timer === 'journal-quorum'))
+    return `${active} had no answer from a JournalNode majority`;
+  return timers.some(({ role, timer }) => role === activeZkfcOf(account) && timer === 'health-check')
+    ? `${active} stopped answering`
+    : undefined;
+}
+
+function withBeginning(outages: Outages, from: string, stall: Stall, atMs: number): Outages & { readonly open: Open } {
+  const { ended, closed } = outages;
+  const { slowSinceMs, isWrite = false } = stall;
+  const beganMs = Math.max(slowSinceMs ?? atMs, closed?.chargedMs ?? -Infinity);
+  if (closed !== undefined && beganMs - closed.chargedMs <= MOMENT_MS && !(closed.isWrite && isWrite))
+    return { ...outages, open: closed, ended: ended.at(-1)?.beganMs === closed.beganMs ? ended.slice(0, -1) : ended };
+  const start = { beganMs, from, cause: causeFrom([], beganMs), takeovers: [], ...newCharges(beganMs) };
+  return { ...outages, open: { ...start, isSlow: slowSinceMs !== undefined, isWrite, isOfFailover: true } };
+}
+
+/** Takes over what the account has learnt: promotions, the cause, and new names of disturbances. */
+function followed(open: Open, account: Account, stall: Stall | undefined, atMs: number): Open {
+  const { last, running } = account;
+  const earlier = open.takeovers.filter(({ promotedMs }) => promotedMs !== last?.promotedMs);
+  const takeovers = last !== undefined && last.promotedMs >= open.beganMs ? [...earlier, last] : earlier;
+  const renamed = <T extends Culprit>(each: T): T => {
+    const parts = partsOf(account, each);
+    return parts.length === each.disturbanceIds?.length ? withParts(each, parts) : each;
+  };
+  // The signals of one command arrive one by one.
+  const isNew =
+    takeovers.length === 0 && (atMs - open.beganMs <= SAME_COMMAND_MS || (open.isSlow && open.isOfFailover));
+  const direct = (stall?.reasons ?? []).filter(({ isEffect }) => !isEffect);
+  const isUnexplained = direct.length === 0 && running?.cause.isSymptom === true && running.graceful !== true;
+  const faults = !isNew ? [] : isUnexplained ? aftermathOf(account, atMs) : direct;
+  const isOfFailover = open.isOfFailover && faults.length === 0;
+  const own =
+    faults.length > 0 || (isNew && isOfFailover)
+      ? causeFrom(faults, atMs, symptomOf(account) ?? open.cause.text)
+      : open.cause;
+  return {
+    ...open,
+    takeovers: takeovers.length > KEPT_TAKEOVERS ? takeovers.toSpliced(1, 1) : takeovers,
+    cause: (isOfFailover ? (takeovers[0] ?? running)?.cause : undefined) ?? renamed(own),
+    shares: open.shares.map(renamed),
+    isOfFailover,
+    isWrite: stall === undefined ? open.isWrite : stall.isWrite === true,
+    isSlow: open.isSlow && (stall === undefined || stall.slowSinceMs !== undefined),
+  };
+}
+
+/** Records that a writer had no acknowledgement from `fromMs` to `toMs`. */
+export function withWriterGap(outages: Outages, account: Account, fromMs: number, toMs: number): Outages {
+  const { ended, open } = outages;
+  // While events show that nothing can be committed, an acknowledgement comes from memory, or was already on its way.
+  if (open !== undefined) return outages;
+  const last = ended.at(-1);
+  if (last?.endedMs !== undefined && last.measured === undefined && fromMs <= last.endedMs && last.endedMs <= toMs) {
+    const measured = { fromMs: Math.max(Math.min(fromMs, last.beganMs), ended.at(-2)?.endedMs ?? -Infinity), toMs };
+    return { ...outages, ended: ended.with(-1, { ...last, measured }) };
+  }
+  const active = memberOf(account, account.active);
+  if (toMs - fromMs < LONG_MS || active === undefined) return outages;
+  const cause = causeFrom(slowersOf(account, active, inForce(account)), fromMs);
+  const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, shares: [], takeovers: [] };
+  return { ...outages, ended: appended(outages, { ...outage, from: active.id, to: active.id }) };
+}

@@ -1,0 +1,81 @@
+/** Whether the active NameNode can acknowledge a write, as far as events and faults show. */
+import { holdsOn } from '../base/fault-policy.js';
+import { isQuorum } from '../base/quorum.js';
+import { placeOf, type Peer } from '../base/reachability.js';
+import { affectsLink, affectsRole, canWrite, faultsOf, inForce, isHalted, reaches, reasonsFor } from './reach.js';
+import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+
+const CLIENT: Peer = { id: 'client' };
+/** TCP can take this long to deliver what a fault has held up. */
+export const AFTERMATH_MS = 30_000;
+
+/** A Stall is a reason why no write can be acknowledged. */
+export interface Stall {
+  /** Empty if the NameNode has been demoted, or if nothing known explains it. */
+  readonly reasons: readonly Disturbance[];
+  /** Set if only a slow call shows it: when that call began. */
+  readonly slowSinceMs?: number | undefined;
+  /** That call carries edits, so its end acknowledges a write. */
+  readonly isWrite?: boolean;
+}
+
+/** The silence of a role counts as a pause, unless every role is silent: then the observer has lost its connection. */
+function observed(account: Account): readonly Disturbance[] {
+  const disturbances = inForce(account);
+  const isHeard = account.members.some(({ id }) => !disturbances.some(({ role }) => role === id));
+  return disturbances.map((each) => (each.kind === 'silent' && isHeard ? { ...each, kind: 'paused' } : each));
+}
+
+export const isHeld = (nameNode: Member, some: readonly Disturbance[]): boolean =>
+  holdsOn(faultsOf(some), placeOf(nameNode)).some(({ state }) => state !== 'lost-reply');
+
+function hasJournal(account: Account, isUsable: (node: Member) => boolean): boolean {
+  const nodes = membersOf(account, 'journalnode');
+  return nodes.length === 0 || isQuorum({ voters: nodes }, isUsable);
+}
+
+export const lacksJournal = (account: Account, nameNode: Member, some: readonly Disturbance[]): boolean =>
+  !hasJournal(account, (node) => reaches(some, nameNode, node) && canWrite(some, node));
+
+/** Whether every majority of the JournalNodes has one that is affected in some way. */
+export const hasImpairedJournal = (account: Account, nameNode: Member, some: readonly Disturbance[]): boolean =>
+  !hasJournal(account, (node) => !some.some((each) => affectsRole(each, node) || affectsLink(each, nameNode, node)));
+
+/** The faults that can make a write slow. */
+export function slowersOf(account: Account, nameNode: Member, among: readonly Disturbance[]): readonly Disturbance[] {
+  const own = among.filter((each) => affectsRole(each, nameNode) || affectsLink(each, CLIENT, nameNode));
+  return [...own, ...reasonsFor(among, (some) => hasImpairedJournal(account, nameNode, some))];
+}
+
+/** Undefined while it serves. */
+export function stallOf(account: Account): Stall | undefined {
+  const active = memberOf(account, account.active);
+  if (active === undefined) return undefined;
+  const disturbances = observed(account);
+  const own = reasonsFor(disturbances, (some) => !reaches(some, CLIENT, active) || isHeld(active, some));
+  const reasons = own.length > 0 ? own : reasonsFor(disturbances, (some) => lacksJournal(account, active, some));
+  const { isActive, isSuperseded, isInSafeMode } = factsOf(account, active.id);
+  if (reasons.length > 0 || !isActive || isSuperseded || isInSafeMode) return { reasons };
+  return unreportedStallOf(account, active);
+}
+
+/** A signal from outside the lab leaves no event, and an unreliable link or disk may or may not stop the writes. */
+function unreportedStallOf(account: Account, active: Member): Stall | undefined {
+  const { timers, running, disturbances } = account;
+  const since = (ms: number): readonly Disturbance[] => disturbances.filter(({ endedMs = Infinity }) => endedMs >= ms);
+  const write = timers.find(({ role, timer }) => role === active.id && timer === 'journal-quorum');
+  if (write !== undefined)
+    return {
+      reasons: slowersOf(account, active, since(write.startedMs)),
+      slowSinceMs: write.startedMs,
+      isWrite: write.call === 'sendEdits',
+    };
+  const zkfc = memberOf(account, active.zkfc);
+  if (zkfc === undefined) return undefined;
+  const isUnexplained = (ms: number): boolean =>
+    !since(ms).some((each) => isHalted([each], zkfc.id) || !reaches([each], zkfc, active, 'yes'));
+  const check = timers.find(({ role, timer }) => role === zkfc.id && timer === 'health-check');
+  if (check !== undefined && isUnexplained(check.startedMs)) return { reasons: [], slowSinceMs: check.startedMs };
+  const isLost = factsOf(account, zkfc.id).isUnanswered === true && running?.cause.isSymptom === true;
+  return isLost && isUnexplained(running.beganMs - AFTERMATH_MS) ? { reasons: [] } : undefined;
+}

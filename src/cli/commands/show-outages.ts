@@ -1,0 +1,48 @@
+/** `halab show --outages [RUN]`: the outages of the lab, or of a recorded run. */
+import { LabError } from '../../base/errors.js';
+import { openLab } from '../../cluster/lab.js';
+import { runsDir, type LabPlace } from '../../cluster/state/state-dir.js';
+import { outagesOf } from '../../dashboard/history/outages.js';
+import { isPolled } from '../../dashboard/scene.js';
+import { readLabOutages } from '../../dashboard/sources/lab-outages.js';
+import { ReplaySource } from '../../dashboard/sources/replay.js';
+import { outagesHtml } from '../../report/html-outages.js';
+import { outageRecords, outagesText, type OutageList } from '../../report/outages.js';
+import { readRecorded } from '../../report/recorded.js';
+import { print, printJson } from '../../tools/shared/terminal.js';
+import { writeOutput } from '../text-output.js';
+
+interface NamedList {
+  readonly name: string;
+  readonly list: OutageList;
+}
+
+async function ofLab(place: LabPlace): Promise<NamedList> {
+  const lab = openLab(place);
+  return { name: lab.plan.name, list: await readLabOutages(lab) };
+}
+
+async function ofRun(place: LabPlace, name: string): Promise<NamedList> {
+  const recorded = await readRecorded(runsDir(place), name);
+  const source = new ReplaySource(recorded);
+  source.seek(Infinity);
+  const scene = source.scene();
+  const { history, nowMs } = scene;
+  return {
+    name: recorded.result.id,
+    list: { outages: outagesOf(history.services, nowMs), nowMs, isPolled: isPolled(scene) },
+  };
+}
+
+export async function showOutages(
+  place: LabPlace,
+  [run, ...others]: readonly string[],
+  { json, html }: { readonly json?: boolean; readonly html?: string },
+): Promise<void> {
+  if (others.length > 0)
+    throw new LabError('USAGE', '--outages takes at most one run', { remedy: 'Show the runs one at a time.' });
+  const { name, list } = await (run === undefined ? ofLab(place) : ofRun(place, run));
+  if (html !== undefined) await writeOutput(html, outagesHtml(name, list));
+  if (json === true) printJson({ name, keptSinceMs: list.sinceMs ?? null, outages: outageRecords(list) });
+  else if (html === undefined) print(outagesText(list));
+}

@@ -1,0 +1,138 @@
+/** The list of outages as data, text and HTML. The dashboard uses the same words. Pure. */
+import type { Holdup, Phase } from '../account/failover.js';
+import { causesOf, holdupsOf, lengthOf, prolongedBy, startOf, type Outage, type Share } from '../account/outage.js';
+import { timesOf } from '../account/takeover.js';
+import { durationText } from '../base/duration.js';
+import { table } from '../base/table.js';
+import { PHASE_WORDS } from './words.js';
+
+export type OutageBasis = 'writer' | 'events' | 'polls';
+
+/** An outage of a list. */
+export interface ListedOutage {
+  readonly nameservice: string;
+  readonly outage: Outage;
+}
+
+export interface OutageList {
+  /** Oldest first. */
+  readonly outages: readonly ListedOutage[];
+  readonly nowMs: number;
+  readonly isPolled: boolean;
+  /** Set if earlier events are no longer kept. */
+  readonly sinceMs?: number | undefined;
+}
+
+export const basisOf = ({ measured }: Outage, isPolled: boolean): OutageBasis =>
+  isPolled ? 'polls' : measured === undefined ? 'events' : 'writer';
+
+export const BASIS_TEXTS: Readonly<Record<OutageBasis, string>> = {
+  writer: 'measured by the writer',
+  events: 'derived from events; no writer measured it',
+  polls: 'derived from polls',
+};
+
+/** A `~` marks a duration that no writer has measured. */
+export const lengthText = (outage: Outage, { nowMs, isPolled }: Omit<OutageList, 'outages'>): string =>
+  `${outage.measured === undefined ? '~' : ''}${durationText(lengthOf(outage, nowMs), isPolled ? 0 : outage.endedMs === undefined ? 1 : undefined)}`;
+
+export function transitionText({ from, to, takeovers, endedMs }: Outage): string {
+  if (endedMs === undefined) return 'not over';
+  if (to === undefined) return 'end unknown';
+  if (takeovers.length === 0) return 'no failover';
+  return from === to ? `${from} again` : `${from} → ${to}`;
+}
+
+/** One sentence for the faults that cost the same time in the same phase. `omitted` have been stated already. */
+export function holdupSentences(outage: Outage, omitted: readonly string[] = []): readonly string[] {
+  const groups = new Map<string, readonly string[]>();
+  for (const share of holdupsOf(outage).filter(({ text }) => !omitted.includes(text))) {
+    const cost = costText(share);
+    groups.set(cost, [...(groups.get(cost) ?? []), share.text]);
+  }
+  return [...groups].map(([cost, faults]) => `${faults.join(' and ')} cost ${cost}`);
+}
+
+function costText({ ms, phase, effect }: Share): string {
+  const where = phase === undefined ? '' : ` in ${PHASE_WORDS[phase].name}`;
+  return `about ${durationText(ms, 0)}${where}${effect === undefined ? '' : ` (${effect})`}`;
+}
+
+/** The faults that the headline of a failover or an outage does not name. Nothing if it had only one. */
+export const furtherSentences = (outage: Outage, cause: string): readonly string[] =>
+  holdupSentences(
+    outage,
+    holdupsOf(outage).every(({ text }) => cause.split(' and ').includes(text)) ? cause.split(' and ') : [cause],
+  );
+
+/** Local time: `2026-11-25 16:59:02`. */
+export function startText(wallMs: number): string {
+  const local = new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000);
+  return local.toISOString().slice(0, 19).replace('T', ' ');
+}
+
+export function listNotes({ outages, isPolled, sinceMs }: OutageList): readonly string[] {
+  const isEstimated = outages.some(({ outage }) => outage.measured === undefined);
+  return [
+    ...(isEstimated ? [`~ marks a duration ${BASIS_TEXTS[isPolled ? 'polls' : 'events']}.`] : []),
+    ...(sinceMs === undefined ? [] : [`The events before ${startText(sinceMs)} are no longer kept.`]),
+  ];
+}
+
+export const NO_OUTAGE = 'No outage has occurred.';
+
+/** The titles, and then the cells of each outage. Only a federated lab has a column for the nameservice. */
+export function outageCells(list: OutageList): readonly (readonly string[])[] {
+  const isFederated = new Set(list.outages.map(({ nameservice }) => nameservice)).size > 1;
+  const rows = list.outages.map(({ nameservice, outage }) => [
+    startText(startOf(outage)),
+    lengthText(outage, list),
+    transitionText(outage),
+    ...(isFederated ? [nameservice] : []),
+    [outage.cause.text, ...furtherSentences(outage, outage.cause.text)].join('; '),
+  ]);
+  return [['START', 'DURATION', 'TRANSITION', ...(isFederated ? ['NAMESERVICE'] : []), 'CAUSES'], ...rows];
+}
+
+export const outagesText = (list: OutageList): string =>
+  [list.outages.length === 0 ? NO_OUTAGE : table(outageCells(list)), ...listNotes(list)].join('\n');
+
+export interface OutageRecord {
+  readonly nameservice: string;
+  /** Milliseconds since 1970. */
+  readonly startMs: number;
+  readonly durationMs: number;
+  readonly durationFrom: OutageBasis;
+  readonly isOver: boolean;
+  readonly from: string;
+  /** Null while it lasts, and if its end was not observed. */
+  readonly to: string | null;
+  readonly cause: string;
+  readonly causes: readonly string[];
+  readonly prolongedBy: readonly Holdup[];
+  /** The phases of the last failover, without those that did not occur. Null without a failover. */
+  readonly phases: Readonly<Partial<Record<Phase, number>>> | null;
+}
+
+export function outageRecords({ outages, nowMs, isPolled }: OutageList): readonly OutageRecord[] {
+  return outages.map(({ nameservice, outage }) => {
+    const last = isPolled ? undefined : outage.takeovers.at(-1);
+    const phases = Object.entries(last === undefined ? {} : timesOf(last).phases);
+    return {
+      nameservice,
+      startMs: Math.round(startOf(outage)),
+      durationMs: Math.round(lengthOf(outage, nowMs)),
+      durationFrom: basisOf(outage, isPolled),
+      isOver: outage.endedMs !== undefined,
+      from: outage.from,
+      to: outage.to ?? null,
+      cause: outage.cause.text,
+      causes: causesOf(outage),
+      prolongedBy: prolongedBy(outage),
+      phases:
+        last === undefined
+          ? null
+          : Object.fromEntries(phases.flatMap(([name, ms]) => (ms === undefined ? [] : [[name, Math.round(ms)]]))),
+    };
+  });
+}

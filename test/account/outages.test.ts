@@ -1,0 +1,200 @@
+/** When an outage begins and ends, and which faults are charged with its time. */
+import { describe, expect, test } from 'vitest';
+import { foldObservation, newAccount } from '../../src/account/account.js';
+import { holdupsOf, lengthOf } from '../../src/account/outage.js';
+import { NO_OUTAGES } from '../../src/account/outages.js';
+import { phaseFactsOf, phaseSentence } from '../../src/account/sentences.js';
+import { endedStagesOf } from '../../src/account/stages.js';
+import { foldInput } from '../../src/dashboard/history/in-order.js';
+import { outagesOf } from '../../src/dashboard/history/outages.js';
+import { outagesHtml } from '../../src/report/html-outages.js';
+import { outageRecords, outagesText } from '../../src/report/outages.js';
+import * as the from './sequences.js';
+
+const { activating, cut, during, event, frozen, killed, locked, paused, promotion, takeover, waited, VACANT } = the;
+
+function serviceAfter(...entries) {
+  const account = foldObservation(newAccount(the.mapOf()), the.probe('nn1', 'nn1', '0x7').state);
+  const inputs = [the.elected(-9, 'zk3'), entries].flat(Infinity).sort((a, b) => a.wallMs - b.wallMs);
+  return inputs.reduce(foldInput, { account, outages: NO_OUTAGES });
+}
+const NOW_MS = 100_000;
+const listAfter = (...entries) => ({
+  outages: outagesOf(new Map([['ns', serviceAfter(entries)]]), NOW_MS),
+  nowMs: NOW_MS,
+  isPolled: false,
+});
+const briefly = ({ outage }) => `${outage.beganMs}+${lengthOf(outage, NOW_MS)} ${outage.to}: ${outage.cause.text}`;
+const acks = (...times) => times.map((wallMs) => ({ kind: 'acks', wallMs, tally: { fromMs: wallMs, toMs: wallMs } }));
+const slowCall = (fromMs, toMs, call = 'sendEdits') => waited(fromMs, toMs, 'nn1', { ...the.SEND_EDITS, call });
+const silent = (...roles) => roles.map((role) => the.seen(0, role, 'silent'));
+
+test.each([
+  ['a failover', ['0+120 nn2: nn1 killed'], the.FAILED_OVER],
+  ['a freeze', ['0+10000 nn1: nn1 paused'], frozen(0, 10_000, 'nn1')],
+  [
+    'two freezes',
+    ['0+100 nn1: nn1 paused', '900+100 nn1: nn1 paused'],
+    frozen(0, 100, 'nn1'),
+    frozen(900, 1000, 'nn1'),
+  ],
+  ['a graceful failover', ['8+112 nn2: graceful failover'], the.HANDED_OVER, takeover(20)],
+  ['a lost ZKFC, while its NameNode serves', [], killed(0, 'zkfc1'), the.expired(10_000)],
+  ['one frozen JournalNode', [], frozen(0, 9000, 'jn1')],
+  ['a frozen majority', ['500+4500 nn1: jn1 paused and jn2 paused'], frozen(0, 9000, 'jn1'), frozen(500, 5000, 'jn2')],
+  ['a cut from the clients', ['0+3000 nn1: nn1 isolated'], during(0, 3000, cut('nn1'))],
+  ['a cut from the ZKFC', [], during(0, 9000, cut('zkfc1', 'nn1')), waited(500, 9500, 'zkfc1', the.HEALTH_CHECK)],
+  [
+    'safe mode',
+    ['0+800 nn1: nn1 was put in safe mode'],
+    the.safeMode(0, 'nn1', 'manual'),
+    event(800, 'nn1', 'SafeModeLeft'),
+  ],
+  ['a short wait without a fault', [], slowCall(0, 1900), waited(5000, 6900, 'zkfc1', the.HEALTH_CHECK)],
+  ['slow writes in a row', [], slowCall(0, 900), slowCall(900, 1800), slowCall(1800, 2700)],
+  [
+    'a slow roll of the edit log',
+    ['0+2700 nn1: nn1 had no answer from a JournalNode majority'],
+    [slowCall(0, 900), slowCall(900, 1800, 'finalizeLogSegment'), slowCall(1800, 2700)],
+  ],
+  ['a freeze from outside', ['0+8000 nn1: nn1 stopped answering'], waited(0, 8000, 'zkfc1', the.HEALTH_CHECK)],
+  ['a kill from outside', ['10+110 nn2: nn1 failed its health check'], the.released(10), takeover(20)],
+  ['a silent active', ['0+100000 undefined: nn1 stopped answering'], silent('nn1')],
+  ['a freeze under a writer', ['0+5080 nn1: nn1 paused'], acks(-30, 5050), frozen(0, 5000, 'nn1')],
+  [
+    'a write from memory',
+    ['0+9050 nn1: link cut: nn1 ↔ jn1, jn2'],
+    acks(-30, 2000, 9050),
+    during(0, 9000, cut('nn1', 'jn1 jn2')),
+  ],
+  ['a wait that only the writer has seen', ['0+2500 nn1: unknown'], acks(0, 2500, 4400)],
+])('%s gives %j', (_, expected, ...entries) => {
+  expect(listAfter(entries).outages.map(briefly)).toEqual(expected);
+});
+
+const LOST_LEADER = [
+  [paused(0, 'zk3'), killed(100, 'nn1'), the.unanswered(110), the.left(110), the.looking(10_000, 'zk1', 'zk2')],
+  [the.elected(10_200, 'zk2', 'zk1'), the.expired(21_000, 'zk2'), takeover(21_010)],
+];
+
+test.each([
+  ['a frozen leader', { 'zk3 paused': ['expire', 21] }, LOST_LEADER],
+  [
+    'a leader that is lost while a session runs out',
+    { 'm1 killed': ['expire', 20], 'zk3 killed': ['expire', 8] },
+    ['nn1', 'zkfc1'].map((id) => killed(0, id, { host: 'm1' })),
+    [killed(8000, 'zk3'), the.elected(8200, 'zk2', 'zk1'), the.expired(20_000, 'zk2'), takeover(20_010)],
+  ],
+  [
+    'a frozen majority of the JournalNodes',
+    { 'jn2 paused': ['recover', 8], 'jn3 paused': ['recover', 8] },
+    [frozen(-5, 8000, 'jn2'), frozen(-5, 8000, 'jn3'), VACANT, locked(20), activating(70), promotion(8000)],
+  ],
+  [
+    'a frozen standby',
+    { 'nn1 killed': ['elect', 5], 'zkfc2 paused': ['elect', 5] },
+    [frozen(-900, 5000, 'zkfc2'), VACANT, takeover(5000)],
+  ],
+  ['faults beside the path', {}, killed(-900, 'jn3'), paused(-900, 'zk1'), killed(-900, 'dn2'), the.FAILED_OVER],
+  [
+    'faults of a failover that was not needed',
+    { 'nn1 paused': [undefined, 9] },
+    frozen(0, 9000, 'nn1'),
+    killed(5, 'zk3'),
+    killed(9, 'nn2'),
+  ],
+  [
+    'two freezes that overlap',
+    { 'nn1 paused': [undefined, 5], 'jn1 paused': [undefined, 7], 'jn2 paused': [undefined, 7] },
+    [frozen(0, 5000, 'nn1'), frozen(3000, 12_000, 'jn1'), frozen(3000, 12_000, 'jn2')],
+  ],
+])('%s: the time goes to %j', (_, expected, ...entries) => {
+  const [{ outage }] = listAfter(entries).outages;
+  const named = holdupsOf(outage).map(({ text, phase, ms }) => [text, [phase, Math.round(ms / 1000)]]);
+  expect(Object.fromEntries(named)).toEqual(expected);
+});
+
+describe('a failed promotion', () => {
+  const first = [VACANT, locked(20), activating(70)];
+  const stagesOf = ({ last }) => endedStagesOf(last, last.repairWaits).map(({ step, ms }) => `${step} ${ms}`);
+  const after = (...entries) => the.accountAfter(the.THREE_NAMENODES, entries);
+
+  test.each([
+    ['before the recovery', [first, killed(80, 'nn2')], ['announce 50', 'retry 2080', 'recover 20', 'catchUp 30']],
+    [
+      'while it fences',
+      [VACANT, locked(20), killed(30, 'zkfc2')],
+      ['retry 2080', 'announce 50', 'recover 20', 'catchUp 30'],
+    ],
+    [
+      'after the recovery',
+      [first, event(90, 'nn2', 'SegmentsRecovered'), killed(95, 'nn2')],
+      ['announce 50', 'recover 20', 'retry 2080', 'catchUp 30'],
+    ],
+  ])('is its own step if the winner is lost %s', (_, entries, expected) => {
+    expect(stagesOf(after(entries, takeover(2100, 3, 9n))).slice(3)).toEqual(expected);
+  });
+
+  test('names the first winner, and stays part of its phase in a result', () => {
+    const entries = [first, killed(80, 'nn2'), takeover(2100, 3, 9n)];
+    const account = after(entries);
+    const said = ['elect', 'retry', 'recover'].map((step) =>
+      phaseSentence(step, 'ended', phaseFactsOf(account, account.last)),
+    );
+    expect(said.join(' ')).toMatch(/^zkfc2 took the lock\. The promotion of nn2 failed.* granted nn3 /);
+    expect(the.failoverAfter(the.THREE_NAMENODES, entries)).toMatchObject({
+      times: { phases: { recover: 2100 } },
+      failedPromotions: [{ phase: 'recover', candidates: ['nn2'], ms: 2080 }],
+    });
+  });
+
+  test('is not what a failed fencing is called', () => {
+    expect(after(VACANT, locked(20), the.notFenced(900), takeover(2100, 2, 9n)).last.failedPromotions).toEqual([]);
+  });
+});
+
+test("a detect phase that waited for the journal is the NameNode's own timeout", () => {
+  const stalled = [the.injected(0, cut('nn1', 'jn1 jn2')), the.timedOut(50, 'nn1', the.SEND_EDITS)];
+  const account = the.accountAfter(stalled, the.aborted(20_050, 'nn1'), the.released(20_060), takeover(20_070));
+  expect(phaseSentence('detect', 'ended', phaseFactsOf(account, account.last))).toMatch(/^nn1 timed out waiting for/);
+});
+
+describe('the list', () => {
+  const list = listAfter(
+    LOST_LEADER,
+    frozen(30_000, 40_000, 'nn2'),
+    the.injected(90_000, the.link('cut', 'nn2 <b>', '*')),
+  );
+
+  test('has a row for each outage as text', () => {
+    expect(
+      outagesText(list)
+        .replace(/\d{4}-\S+ \S+/g, 'TIME')
+        .split(/\n/)
+        .slice(1)
+        .map((row) => row.split(/ {2,}/)),
+    ).toEqual([
+      ['TIME', '~21 s', 'nn1 → nn2', 'nn1 killed; zk3 paused cost about 21 s in expire'],
+      ['TIME', '~10 s', 'no failover', 'nn2 paused'],
+      ['TIME', '~10.0 s', 'not over', 'nn2, <b> isolated'],
+      ['~ marks a duration derived from events; no writer measured it.'],
+    ]);
+  });
+
+  test('keeps the cause and the other faults apart as JSON', () => {
+    const [first, , open] = outageRecords(list);
+    expect(first).toMatchObject({
+      startMs: 100,
+      durationMs: 21_010,
+      durationFrom: 'events',
+      to: 'nn2',
+      cause: 'nn1 killed',
+    });
+    expect(first.prolongedBy).toEqual([{ fault: 'zk3 paused', phase: 'expire', ms: 20_950 }]);
+    expect(open).toMatchObject({ isOver: false, to: null, phases: null });
+  });
+
+  test('keeps names as text in HTML', () => {
+    expect(outagesHtml('<i>', list)).toMatch(/Outages of &lt;i&gt;[\s\S]*zk3 paused cost[\s\S]*&lt;b&gt; isolated/);
+  });
+});

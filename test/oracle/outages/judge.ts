@@ -1,0 +1,109 @@
+/**
+ * Judges the list of outages against independent writers, and the faults that it names against runs of the same seed
+ * without them.
+ */
+import { WRITE_EVERY_MS } from './run.js';
+
+/** A writer misses up to two attempts at each end of an outage. */
+const STEP_MS = 5 * WRITE_EVERY_MS;
+/** A call that a fault has swallowed fails only after the writer's timeout. */
+const CALL_MS = 2000 + STEP_MS;
+/** Two runs of a seed differ by this much once they have drawn different random numbers. */
+const NOISE_MS = 200;
+/** In a longer gap, the writer has missed an attempt. */
+const MISSED_MS = 1.5 * WRITE_EVERY_MS;
+const VARIANTS = 8;
+
+/** The periods without an acknowledgement. */
+export function gapsOf({ acks, startMs, endMs }, leastMs = STEP_MS) {
+  const times = [startMs, ...acks.flatMap(({ atMs }) => (atMs > startMs ? atMs : [])), endMs];
+  return times.slice(1).flatMap((toMs, at) => (toMs - times[at] > leastMs ? [{ fromMs: times[at], toMs }] : []));
+}
+
+const overlapMs = (a, b) => Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs);
+const textOf = ({ startMs }, { fromMs, toMs }) =>
+  `${((fromMs - startMs) / 1000).toFixed(1)}–${((toMs - startMs) / 1000).toFixed(1)} s`;
+
+/** `listed` has `fromMs` and `toMs`. Under latency, a gap below two seconds is a slow write and not an outage. */
+export function* complaintsAboutList(run, listed) {
+  const isSlow = run.drawn.faults.some(({ fault }) => fault?.delayMs !== undefined);
+  for (const gap of gapsOf(run)) {
+    const own = listed.filter((each) => overlapMs(each, gap) > 0);
+    if (own.length === 0 && isSlow && gap.toMs - gap.fromMs < CALL_MS) continue;
+    const missedMs = gap.toMs - gap.fromMs - own.reduce((sum, each) => sum + overlapMs(each, gap), 0);
+    if (own.length === 0) yield `the outage ${textOf(run, gap)} is not listed`;
+    else if (missedMs > CALL_MS || own.slice(1).some((each, at) => each.fromMs - own[at].toMs > CALL_MS))
+      yield `the outage ${textOf(run, gap)} is listed as ${own.map((each) => textOf(run, each)).join(' and ')}`;
+  }
+  for (const each of listed) {
+    const during = run.acks.filter(
+      ({ atMs }) => atMs > each.fromMs + STEP_MS * (isSlow ? 3 : 1) && atMs < each.toMs - STEP_MS,
+    );
+    // One write can slip through between two steps of a failover.
+    if (during.length > 1) yield `${during.length} writes were acknowledged during ${textOf(run, each)}`;
+  }
+}
+
+/** How much of the period a run had no service. */
+const downMsIn = (run, period, leastMs) =>
+  gapsOf(run, leastMs).reduce((sum, gap) => sum + Math.max(0, overlapMs(gap, period)), 0);
+
+const subsetsOf = (items) => items.reduce((all, item) => [...all, ...all.map((some) => [...some, item])], [[]]);
+
+/** Whether another fault would have caused the same wait. */
+async function isRedundant(run, fault, gap, runWithout) {
+  const others = run.injected.filter((each) => each !== fault);
+  const targetsOf = ({ names }) =>
+    names.filter((name) => /^(nn|zk|jn)\w+ /.test(name)).map((name) => name.split(' ')[0]);
+  if (others.some((other) => targetsOf(other).some((id) => targetsOf(fault).includes(id)))) return true;
+  // Without it, the wait was for fencing. Only an attempt shows whether that works, and this run may not have had one.
+  const { fences } = await runWithout([fault.index]);
+  if (fences.some(({ fromMs, toMs }) => fromMs < gap.toMs && toMs > run.startMs + run.drawn.repairMs)) return true;
+  // A failover can be over between two writes.
+  const { acks } = await runWithout(others.map(({ index }) => index));
+  const isDuring = ({ atMs }) => atMs > gap.fromMs && atMs < gap.toMs;
+  if (acks.some((ack, at) => isDuring(ack) && ack.by !== acks[at - 1].by)) return true;
+  for (const gone of subsetsOf(others.map(({ index }) => index)).slice(1)) {
+    const [withIt, withoutIt] = [await runWithout(gone), await runWithout([...gone, fault.index])];
+    if (downMsIn(withIt, gap, MISSED_MS) - downMsIn(withoutIt, gap, MISSED_MS) > NOISE_MS) return true;
+  }
+  return false;
+}
+
+/**
+ * Which ZKFC wins a free lock, and which server a ZKFC talks to, depends on random numbers that any fault shifts. So a
+ * verdict is due to chance if the run without the fault contradicts it with other random numbers.
+ */
+async function isChance(run, fault, gap, runWithout, holds) {
+  for (let variant = 1; variant <= VARIANTS; variant++) {
+    const other = await runWithout([fault.index], variant);
+    const shift = other.startMs - run.startMs;
+    if (!holds(downMsIn(other, { fromMs: gap.fromMs + shift, toMs: gap.toMs + shift }))) return true;
+  }
+  return false;
+}
+
+/** `listed` also has `causes`. `runWithout(indexes, variant)` repeats the run. `onChance` receives what is excused. */
+export async function* complaintsAboutFaults(run, listed, runWithout, onChance = () => {}) {
+  for (const gap of gapsOf(run)) {
+    const own = listed.filter((each) => overlapMs(each, gap) > 0);
+    if (own.length === 0) continue;
+    const named = own.flatMap(({ causes }) => causes.flatMap((text) => text.split(' and ')));
+    const lengthMs = gap.toMs - gap.fromMs;
+    const isShorter = (ms) => lengthMs - ms > Math.max(2000, lengthMs / 4);
+    const isUnchanged = (ms) => lengthMs - ms <= NOISE_MS;
+    for (const text of new Set(named))
+      if (!run.injected.some(({ names }) => names.includes(text)))
+        yield `${textOf(run, gap)}: "${text}" is named, and is no injected fault`;
+    for (const fault of run.injected) {
+      const withoutMs = downMsIn(await runWithout([fault.index]), gap);
+      const isNamed = fault.names.some((name) => named.includes(name));
+      const isWrong = isNamed ? isUnchanged : isShorter;
+      if (!isWrong(withoutMs) || (isNamed && (await isRedundant(run, fault, gap, runWithout)))) continue;
+      const wrong = isNamed ? 'is named, and changes nothing' : `cost ${Math.round(lengthMs - withoutMs)} ms, unnamed`;
+      const complaint = `${textOf(run, gap)}: "${fault.names[0]}" ${wrong}`;
+      if (await isChance(run, fault, gap, runWithout, isWrong)) onChance(complaint);
+      else yield complaint;
+    }
+  }
+}

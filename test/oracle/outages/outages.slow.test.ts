@@ -1,0 +1,69 @@
+/** The list of outages and their faults against the simulator. ORACLE_SEEDS=FROM-TO selects other seeds. */
+import { expect, test } from 'vitest';
+import { causesOf, lengthOf, startOf } from '../../../src/account/outage.js';
+import { outagesOf } from '../../../src/dashboard/history/outages.js';
+import { DEFAULT_SHAPE } from '../cases.js';
+import { seedsOf, trialsOf } from '../seeds.js';
+import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
+import { contradictionsIn, panelWatcher } from './panel.js';
+import { historiesOf, runOutages } from './run.js';
+
+/** Faults that another one hides, an abort's origin, a fault that acts after its repair, and slow rolls of the log. */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [16, 31, 160, 226, 262, 291, 318];
+const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
+
+const listedOf = ({ services }, { endMs }) =>
+  outagesOf(services, endMs).map(({ outage }) => ({
+    fromMs: startOf(outage),
+    toMs: startOf(outage) + lengthOf(outage, endMs),
+    causes: causesOf(outage),
+  }));
+
+async function trialOf(seed, drawn) {
+  const runs = trialsOf((key) => runOutages(seed, { drawn, ...JSON.parse(key) }));
+  const runWithout = (without, variant = 0) => runs.of(JSON.stringify({ without: without.toSorted(), variant }));
+  const run = await runWithout([]);
+  return { run, runWithout, listed: listedOf([...historiesOf(run)].at(-1), run) };
+}
+
+async function complaintsAbout({ run, runWithout }, listed) {
+  const complaints = [...complaintsAboutList(run, listed)];
+  const onChance = (text) => process.env.ORACLE_SEEDS && console.info(`seed ${run.seed}, due to chance: ${text}`);
+  for await (const complaint of complaintsAboutFaults(run, listed, runWithout, onChance)) complaints.push(complaint);
+  return complaints;
+}
+
+test.for(seeds)('the events give every outage, with the faults that prolonged it: seed %i', async (seed) => {
+  const trial = await trialOf(seed);
+  const faults = trial.run.injected.map(({ names }) => names[0]).join('; ');
+  expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
+});
+
+test.for(seedsOf(1, 4))('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
+  const { listener, watch, panels, screen } = panelWatcher();
+  const run = await runOutages(seed, { listener, watch });
+  expect(panels.flatMap(contradictionsIn)).toEqual([]);
+  expect([...complaintsAboutList(run, listedOf(screen.history, run))]).toEqual([]);
+});
+
+const faults = [
+  { verb: 'kill', targets: ['dn1'], atMs: 5 },
+  { verb: 'pause', targets: ['leader'], atMs: 10 },
+  { verb: 'kill', targets: ['active'], atMs: 200 },
+];
+const frozenLeader = trialsOf((seed) => trialOf(seed, { shape: DEFAULT_SHAPE, repairMs: 25_000, faults }));
+
+test.each([
+  [/is not listed/, (listed) => listed.slice(1)],
+  [/is listed as/, (listed) => listed.map((each) => ({ ...each, toMs: each.toMs - 3000 }))],
+  [/were acknowledged during/, (listed) => listed.map((each) => ({ ...each, toMs: each.toMs + 2000 }))],
+  [/"zk\d paused" cost \d+ ms, unnamed/, (listed) => listed.map((each) => ({ ...each, causes: ['nn1 killed'] }))],
+  [
+    /"dn1 killed" is named, and changes nothing/,
+    (listed) => listed.map((each) => ({ ...each, causes: ['dn1 killed'] })),
+  ],
+])('the judge reports %s', async (complaint, spoil) => {
+  const trial = await frozenLeader.of(1);
+  expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
+  expect((await complaintsAbout(trial, spoil(trial.listed))).join('\n')).toMatch(complaint);
+});
