@@ -28,7 +28,7 @@ export const basisOf = ({ measured }: Outage, isPolled: boolean): OutageBasis =>
 
 export const BASIS_TEXTS: Readonly<Record<OutageBasis, string>> = {
   writer: 'measured by the writer',
-  events: 'derived from events; no writer measured it',
+  events: 'derived from events, without a writer',
   polls: 'derived from polls',
 };
 

@@ -177,7 +177,7 @@ describe('the list', () => {
       ['TIME', '~21 s', 'nn1 → nn2', 'nn1 killed; zk3 paused cost about 21 s in expire'],
       ['TIME', '~10 s', 'no failover', 'nn2 paused'],
       ['TIME', '~10.0 s', 'not over', 'nn2, <b> isolated'],
-      ['~ marks a duration derived from events; no writer measured it.'],
+      ['~ marks a duration derived from events, without a writer.'],
     ]);
   });
 
