@@ -125,6 +125,13 @@ test.for([
   after(steps, {}, async ({ arena }) => expect(readinessLine(await checkFromOutside(arena), Infinity)).toBe(line)),
 );
 
+test('half of the JournalNodes are not called a majority', () =>
+  after(['pause jn1 jn2'], { journalNodes: 4 }, async ({ arena }) => {
+    expect(readinessLine(await checkFromOutside(arena), Infinity)).toContain(
+      'too few JournalNodes answer for a quorum',
+    );
+  }));
+
 test('a JournalNode majority that hangs is reported without a standby too', () =>
   after(['kill nn2', 'pause jn2 jn3'], {}, async ({ arena }) => {
     const { unverified } = await checkFromOutside(arena);

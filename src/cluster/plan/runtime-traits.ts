@@ -52,6 +52,10 @@ export const traitsOf = (role: Role): RuntimeTraits => (role.runtime === undefin
 
 export const isObservedByLog = (role: Role): boolean => traitsOf(role).eventSource === 'log';
 
+/** The release of each of Apache's NameNodes. Unlike halab's, they can answer a repeated mkdirs from memory. */
+export const apacheNameNodesOf = (roles: readonly Role[]): ReadonlyMap<string, string> =>
+  new Map(roles.flatMap(({ id, kind, runtime }) => (kind === 'namenode' && runtime ? [[id, runtime.version]] : [])));
+
 /** The limit of the slowest role. */
 export const limitOf = (plan: Plan, limit: keyof TimeLimits): number =>
   Math.max(...rolesOfPlan(plan).map((role) => traitsOf(role).limits[limit]));

@@ -4,6 +4,7 @@ import { durationText } from '../../base/duration.js';
 import { connectStringOf, mappedRoles } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { Arena } from '../../arena/arena.js';
+import { apacheNameNodesOf } from '../../cluster/plan/runtime-traits.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import { refuseMisspeltProvider } from '../../config/hadoop/class-names.js';
@@ -111,11 +112,7 @@ export class Clients {
         options.onOperation(client, operation, wallMs);
       };
     };
-    this.#apache = new Map(
-      mappedRoles(arena.map).flatMap(({ id, kind, runtime }) =>
-        kind === 'namenode' && runtime !== undefined ? [[id, runtime.version] as const] : [],
-      ),
-    );
+    this.#apache = apacheNameNodesOf(mappedRoles(arena.map));
     this.#user = user;
     this.#onDiscard = options.onDiscard;
     this.#measuresService = options.measuresService === true;

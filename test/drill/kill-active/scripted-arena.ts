@@ -43,7 +43,7 @@ class ScriptedArena {
   after = {};
   /** If set, the active does not answer calls, although its state looks normal. */
   hangs = false;
-  /** If set, the directories that wait for a stalled journal. As in Hadoop, only a repeated call for one is answered. */
+  /** If set, the directories that wait for a stalled journal. As in Hadoop, only repeated calls are answered. */
   unsynced = undefined;
   #world;
   #changes = {};
