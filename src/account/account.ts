@@ -19,6 +19,7 @@ import {
   lockGivenUp,
   lockLost,
   promoted,
+  promotionForced,
   promotionStarted,
   recovered,
   sessionConnected,
@@ -28,6 +29,7 @@ import {
 } from './phases.js';
 import { processEnded, processRuns, processStalled } from './processes.js';
 import { withRepairWait } from './repairs.js';
+import { endRequested, withLockKept } from './requests.js';
 import { activeZkfcOf, factsOf, injectedText, memberOf, withFacts, type Account, type Injected } from './state.js';
 import { endPhase } from './takeover.js';
 import { bookForActive, checkEnsemble, endTimer, startTimer } from './waits.js';
@@ -184,15 +186,15 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'FollowingEstablished':
       return checkEnsemble(withFacts(account, role, { isLooking: false }), atMs);
     case 'SessionExpired':
-      return sessionExpired(account, event);
+      return sessionExpired(withLockKept(account, event), event);
     case 'SessionClosed':
     case 'EphemeralsDeleted':
-      return sessionEnded(account, event);
+      return event.isRequest ? endRequested(account, event) : sessionEnded(account, event);
     case 'ZooKeeperSessionChanged': {
       if (event.to === 'disconnected') return withFacts(account, role, { disconnectedMs: atMs });
       if (event.to !== 'connected') return account;
       const next = withFacts(account, role, { connectedMs: atMs, disconnectedMs: undefined });
-      return sessionConnected(next, role, event.session, atMs);
+      return sessionConnected(withLockKept(next, event), role, event.session, atMs);
     }
     case 'SegmentStarted':
       return { ...account, segmentMs: atMs };
@@ -230,7 +232,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ActivationRequested':
       return activationRequested(account, role, atMs);
     case 'PromotionStarted':
-      return promotionStarted(account, role, atMs);
+      return promotionStarted(event.isForced ? promotionForced(account, atMs) : account, role, atMs);
     case 'HaStateChanged':
       if (event.to === 'ACTIVE') return promoted(account, role, atMs);
       return demoted(withFacts(account, role, { isObserver: event.to === 'OBSERVER' }), role, atMs);

@@ -229,16 +229,26 @@ export function activationRequested(account: Account, zkfc: string, atMs: number
   }));
 }
 
+const MANUAL_WAIT = 'waiting for a manual transition';
+
 const promotionOf = (nameNode: string, atMs: number): Symptom => ({
   of: 'request',
   text: `${nameNode} was promoted`,
   atMs,
 });
 
+/** The time until a forced promotion belongs to the step that did not complete, and not to the recovery. */
+export function promotionForced(account: Account, atMs: number): Account {
+  const span = { fromMs: account.running?.ledger.beganMs ?? atMs, toMs: atMs, text: MANUAL_WAIT };
+  return withRunning(book(account, span), (running) =>
+    endPhase(running, isPast(running, 'elect') ? 'fence' : 'elect', atMs),
+  );
+}
+
 /** Without ZKFCs, nothing happens until an operator requests the transition. */
 export function promotionStarted(account: Account, to: string, atMs: number): Account {
   if (account.isAutomatic || account.running === undefined || account.running.to !== undefined) return account;
-  const span = { fromMs: account.running.beganMs, toMs: atMs, text: 'waiting for a manual transition' };
+  const span = { fromMs: account.running.beganMs, toMs: atMs, text: MANUAL_WAIT };
   return withRunning(book(account, span), (running) => ({ ...running, to }));
 }
 

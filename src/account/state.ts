@@ -98,6 +98,8 @@ export interface Account {
   /** The NameNode that was promoted last. */
   readonly active?: string | undefined;
   readonly lock?: Lock | undefined;
+  /** The last lock, if only a request has shown its release. ZooKeeper can lose a request with its leader. */
+  readonly unconfirmed?: Lock | undefined;
   /** Since when no session has held the lock. */
   readonly unlockedMs?: number | undefined;
   /** The ZooKeeper server that became leader last. */

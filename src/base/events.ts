@@ -44,7 +44,14 @@ export type LabEvent =
   | { type: 'EnsembleChanged'; zxid: bigint; voters: readonly number[]; groups?: QuorumGroups }
   | { type: 'SessionOpened'; session: bigint; timeoutMs: number; client: string }
   /** An expiry has the negotiated `timeoutMs`, and the `tickMs` to which the server rounds the deadline up. */
-  | { type: 'SessionExpired' | 'SessionClosed'; session: bigint; timeoutMs?: number; tickMs?: number }
+  /** `isRequest` means that a log shows only the request to end the session, and not its commit. */
+  | {
+      type: 'SessionExpired' | 'SessionClosed';
+      session: bigint;
+      timeoutMs?: number;
+      tickMs?: number;
+      isRequest?: boolean;
+    }
   // JournalNode
   | { type: 'JournalFormatted'; journal: string; namespaceId: number }
   | { type: 'EpochPromised'; journal: string; epoch: bigint; previous: bigint }
@@ -155,9 +162,9 @@ type ProgressEvent =
   /** The wait is over. `expired` is set if the timer ran to its end; older recordings never have it. */
   | { type: 'TimerEnded'; timer: TimerName; target: string; expired?: boolean }
   /** The end of a session that owned ephemeral znodes was committed. A serving follower does not report it. */
-  | { type: 'EphemeralsDeleted'; session: bigint }
+  | { type: 'EphemeralsDeleted'; session: bigint; isRequest?: boolean }
   /** A NameNode has begun its transition to active. */
-  | { type: 'PromotionStarted' }
+  | { type: 'PromotionStarted'; isForced?: boolean }
   /** Safe mode lasts until SafeModeLeft or the end of the process. */
   | { type: 'SafeModeEntered'; reason: 'startup' | 'manual' | 'resources' }
   /** Only from logs that do not show all values of the step's own event. */

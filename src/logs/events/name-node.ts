@@ -7,6 +7,9 @@ import { decimal, exceptionOf, expired, type Daemon, type Translate, type Transl
 /** These also log paths that clients have chosen, so only the beginning of a record counts. */
 const QUOTING_LOGGERS = ['FSNamesystem', 'FSDirectory', 'StateChange'];
 
+/** A NameNode leaves its state this soon after it has accepted the request, unless it is already in the new one. */
+export const REQUEST_MS = 5000;
+
 export const NAME_NODE: Translator = {
   loggers: `FSEditLog QuorumJournalManager StandbyCheckpointer FSImageFormatProtobuf TransferFsImage
     CacheReplicationMonitor CacheManager`
@@ -28,6 +31,7 @@ function transitions({ isExcerpt }: Daemon): Translate {
   /** What is known of the latest promotion. */
   let recovered = { lastTxid: UNKNOWN, segments: -1 };
   let txid = UNKNOWN;
+  let forcedMs = -Infinity;
   const enter = (to: HaState, txid: bigint): readonly LabEvent[] => {
     const change: LabEvent = { type: 'HaStateChanged', from: state, to, txid };
     state = to;
@@ -36,14 +40,18 @@ function transitions({ isExcerpt }: Daemon): Translate {
     return isExcerpt ? [{ type: 'StepLogged', step: became.type, text: `is ${to}` }] : [change, became];
   };
 
-  return ({ name, values, record }) => {
+  return ({ name, values, record, atMs }) => {
     switch (name) {
+      case 'transition-forced':
+        forcedMs = atMs;
+        return [];
       case 'standby-started':
+        forcedMs = -Infinity;
         return enter(record.message.includes('observer') ? 'OBSERVER' : 'STANDBY', UNKNOWN);
       case 'promotion-started':
         recovered = { lastTxid: UNKNOWN, segments: isExcerpt ? -1 : 0 };
         txid = UNKNOWN;
-        return [{ type: 'PromotionStarted' }];
+        return [{ type: 'PromotionStarted', ...(atMs - forcedMs <= REQUEST_MS && { isForced: true }) }];
       case 'epoch-started':
         return [{ type: 'WriterEpochEstablished', epoch: decimal(values.epoch) }];
       case 'recovery-chosen':

@@ -79,9 +79,9 @@ function start({ role, map, config, isExcerpt }: Daemon): Translate {
         return [{ type: 'SessionExpired', session, timeoutMs, tickMs: config?.zookeeper?.tickMs }];
       }
       case 'session-closing': {
-        // The commit is not logged. It follows within one write of the transaction log.
+        // The commit is not logged. It follows within one write of the transaction log, if the leader works.
         const session = hexadecimal(values.session);
-        return [expiring.delete(session) ? { type: 'EphemeralsDeleted', session } : { type: 'SessionClosed', session }];
+        return [{ type: expiring.delete(session) ? 'EphemeralsDeleted' : 'SessionClosed', session, isRequest: true }];
       }
       default:
         return [];
