@@ -6,6 +6,7 @@ import { hasCode, messageOf } from '../base/errors.js';
 import { Driver } from '../base/machine.js';
 import type { Carried } from '../base/machine.js';
 import { TimerReport } from '../base/timer-report.js';
+import { zxidText } from '../base/zxid.js';
 import type { Host, Timer } from '../host/host.js';
 import { CreateMode, WatchEventType } from '../wire/zookeeper/client/modes.js';
 import type { Acl } from '../wire/zookeeper/data/acl.js';
@@ -287,6 +288,10 @@ export class ElectorShell {
   #closeClient(number: number): void {
     const client = this.#clients.get(number);
     this.#clients.delete(number);
-    void (client?.close() ?? Promise.resolve()).then(() => this.#driver.feed({ type: 'closed', client: number }));
+    const session = client?.sessionId;
+    void (client?.close() ?? Promise.resolve()).then(() => {
+      if (session) this.#host.log.info(`Session: ${zxidText(session)} closed`);
+      this.#driver.feed({ type: 'closed', client: number });
+    });
   }
 }

@@ -193,6 +193,8 @@ export class HaContextShell {
   #announce(from: HaState, to: HaTarget): void {
     const { host, writer } = this.#parts;
     const txid = writer.lastTxid;
+    // Hadoop ends a promotion with this step, by which `explain` dates it. The lab has no centralized cache.
+    if (to === 'ACTIVE') host.log.info('Not starting CacheReplicationMonitor as name-node caching is disabled.');
     host.emit({ type: 'HaStateChanged', from, to, txid });
     if (to === 'ACTIVE') host.emit({ type: 'BecameActive', txid });
     if (to === 'STANDBY') host.emit({ type: 'BecameStandby', txid });

@@ -31,6 +31,7 @@ import { answerSync, answerWrite, hasMoved } from './replies.js';
 import { Replica } from './replica.js';
 import { HEADER_BYTES, RequestOrder, type ClientRequest, type OrderEffect } from './request-order.js';
 import { RequestThrottler } from './request-throttler.js';
+import { sessionText } from './session-id.js';
 import { SessionOpeningShell, reachedZxid } from './session-opening-shell.js';
 import type { ShownMembers } from './shown-members.js';
 import type { Latency } from '../latency.js';
@@ -396,6 +397,8 @@ class Server implements ZooKeeperServer, PortOwner {
   }
 
   #submit(sessionId: bigint, cxid: number, op: number, body: Buffer, authInfo: Request['authInfo']): void {
+    if (op === Op.closeSession && this.#mode !== 'standalone')
+      this.#host.log.info(`Submitting global closeSession request for session ${sessionText(sessionId)}`);
     this.#consensus.submit({ sessionId, cxid, op, body, authInfo, origin: this.#consensus.sid });
   }
 }
