@@ -64,6 +64,15 @@ export const ELECTION = {
       },
     },
   },
+  'zookeeper-leader-lost': {
+    name: 'ZooKeeper leader lost',
+    consequence: 'The lock cannot move until the other servers have noticed that and elected a new leader.',
+    remedies: [
+      "Check the old leader's log and host for a crash, a long pause or a network fault.",
+      'Followers wait syncLimit ticks for an unresponsive leader. A lower value shortens that wait.',
+    ],
+    keys: ['syncLimit', 'tickTime', SESSION_TIMEOUT],
+  },
   'zookeeper-degraded': {
     name: 'Impaired ZooKeeper server',
     consequence: 'A failover is slower or has less redundancy.',

@@ -37,6 +37,12 @@ export const JOURNAL = {
       'out-of-sync': { remedies: ['Expect a failover, and start the old active after it.'] },
     },
   },
+  'journal-stalled': {
+    name: 'JournalNode majority not responding',
+    consequence: 'No write is acknowledged meanwhile, and {namenode} aborts if the wait reaches its timeout.',
+    remedies: [FIND_SLOW],
+    keys: TIMEOUTS,
+  },
   'journal-degraded': {
     name: 'Impaired JournalNode',
     consequence: 'A failover is slower or has less redundancy.',

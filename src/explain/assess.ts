@@ -9,6 +9,7 @@ import { isUnnoticed, slowCatchUp, standbyDaemons } from './rules/conditions.js'
 import { CONSEQUENCES } from './rules/consequences.js';
 import { superseded } from './rules/epochs.js';
 import { INTERVENTIONS } from './rules/interventions.js';
+import { includesLeader } from './rules/leader.js';
 import { obstaclesOf } from './rules/obstacles.js';
 import { evaluate } from './rules/rule.js';
 import { TRIGGERS } from './rules/triggers.js';
@@ -21,8 +22,10 @@ export function assess(scene: Scene): Incident | undefined {
   if (!concernsService(scene) || isRoutine(scene)) return undefined;
   const [trigger] = evaluate(TRIGGERS, scene);
   // One fault is not both trigger and obstacle, unless it affected two NameNodes.
-  const obstacles = obstaclesOf(scene).filter(
-    ({ rule, evidence }) => evidence[0] !== trigger?.evidence[0] || rule.name !== trigger?.rule.name,
+  const obstacles = obstaclesOf(scene).filter(({ rule, evidence }) =>
+    rule.name === 'zk-leader-lost'
+      ? !includesLeader(trigger?.rule, scene)
+      : evidence[0] !== trigger?.evidence[0] || rule.name !== trigger?.rule.name,
   );
   const [obstacle] = obstacles;
   if (trigger === undefined && obstacle === undefined) return undefined;
@@ -63,15 +66,16 @@ export function assess(scene: Scene): Incident | undefined {
 /** A first election, warnings that the cluster outlived, one JournalNode's refusal, or the restart of a standby. */
 function isRoutine(scene: Scene): boolean {
   const {
-    episode: { alarms, promotion },
+    episode: { alarms, promotion, active },
     all,
     attempt,
   } = scene;
   const serious = alarms.filter(isSerious);
   if (serious.length > 0 && serious.every(named('epoch-refused')) && !superseded(scene)) return true;
   if (alarms.some(({ pattern }) => pattern.alarm === 'fatal')) return false;
-  // After a reconnection, the ZKFC that still holds the lock repeats the election.
+  // After a reconnection, the ZKFC that still holds the lock repeats the election. Its NameNode then stays active.
   if (
+    !(active !== undefined && alarms.some(named('promotion-started'))) &&
     !alarms.some(isSerious) &&
     all.some(named('own-breadcrumb')) &&
     !all.some(named('should-fence', 'activation-failed')) &&

@@ -7,6 +7,7 @@ import {
   between,
   type Daemon,
   differ,
+  firstFrom,
   lastBefore,
   lengthMs,
   type Member,
@@ -100,6 +101,10 @@ function isDown({ observations, member }: Daemon, at: number, signals: readonly 
 const foundItDown = (zkfc: readonly Observation[], at: number): boolean =>
   lastBefore(zkfc, at, named('healthy', 'not-responding'))?.name === 'not-responding';
 
+/** Whether the winner of an election found its own breadcrumb, so that no other NameNode had taken over. */
+const wasLastActive = ({ daemon, at }: Observation): boolean =>
+  firstFrom(daemon.observations, at, named('own-breadcrumb', 'should-fence', 'activating'))?.name === 'own-breadcrumb';
+
 class Splitter {
   readonly episodes: Episode[] = [];
   #open: Episode | undefined;
@@ -155,7 +160,10 @@ class Splitter {
       this.#rejoined ??= seen;
     if (this.#rejoined === undefined) return;
     const isOver =
-      this.#rejoined.name === 'election-lost' && seen.name === 'lock-won' && seen.daemon === this.#rejoined.daemon;
+      this.#rejoined.name === 'election-lost' &&
+      seen.name === 'lock-won' &&
+      seen.daemon === this.#rejoined.daemon &&
+      !wasLastActive(seen);
     if (alarms.some(({ pattern }) => pattern.alarm === 'takeover')) this.#rejoined = undefined;
     else if (isOver || seen.at - this.#rejoined.at > 2 * MINUTE_MS) this.reset();
   }

@@ -203,6 +203,11 @@ export interface Incident {
   readonly failure: Evidence | null;
   /** The phases that the logs mark. After a takeover they add up to `durationMs`. */
   readonly phases: readonly IncidentPhase[];
+  /**
+   * Present if the logs do not show where a phase ended. Of adjacent phases in this list, only the sum of the lengths in
+   * `phases` is known, and a phase can be missing there.
+   */
+  readonly unknownPhases?: readonly Phase[];
   /** Timer values that the logs show, in milliseconds, by configuration key. */
   readonly timers: Readonly<Record<string, number>>;
   readonly fencing: readonly FenceAttempt[];

@@ -2,7 +2,7 @@
 import type { LabEvent, LoggedStep, StampedEvent } from '../base/events.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
-import { type FailoverTimes, PHASES, type Failover } from '../account/failover.js';
+import { type FailoverTimes, PHASES, type Failover, withUnknownPhases } from '../account/failover.js';
 import type { Analysis, Incident, LoggedDaemon } from './incident.js';
 import { groupBy, zkfcOf } from './observation.js';
 import { shortHost } from './sources/names.js';
@@ -122,7 +122,7 @@ function entriesOf({ role, wallMs, ...event }: StampedEvent): readonly Entry[] {
   return state === undefined ? [entry] : [entry, { kind: 'state', role, wallMs, state, detail: '' }];
 }
 
-function failoversOf({ from, to, durationMs, phases, trigger }: Incident): readonly Failover[] {
+function failoversOf({ from, to, durationMs, phases, unknownPhases = [], trigger }: Incident): readonly Failover[] {
   if (to === null || durationMs === null) return [];
   const lengths = PHASES.map((phase) => [phase, phases.find((each) => each.phase === phase)?.durationMs]);
   const times: FailoverTimes = { totalMs: durationMs, phases: Object.fromEntries(lengths) };
@@ -130,7 +130,8 @@ function failoversOf({ from, to, durationMs, phases, trigger }: Incident): reado
     own.flatMap(({ key, valueMs, count }) => (valueMs === null ? [] : { phase, key, valueMs, count, source: 'logs' })),
   );
   const unexplainedMs = Object.fromEntries(phases.map((each) => [each.phase, each.unexplainedMs]));
+  const [beganMs, cause] = [MARGIN_MS, trigger ?? undefined];
   return [
-    { from: from ?? undefined, to, beganMs: MARGIN_MS, cause: trigger ?? undefined, times, waits, unexplainedMs },
+    withUnknownPhases({ from: from ?? undefined, to, beganMs, cause, times, waits, unexplainedMs }, unknownPhases),
   ];
 }

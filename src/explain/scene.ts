@@ -15,6 +15,7 @@ import {
   named,
   type Observation,
 } from './observation.js';
+import { isDeposed } from './rules/ensemble.js';
 
 export interface Scene {
   readonly episode: Episode;
@@ -31,7 +32,9 @@ export interface Scene {
   readonly symptom: Observation;
   /** The first step of a takeover. */
   readonly attempt: Observation | undefined;
-  /** ZooKeeper's record of the expiry that released the lock. */
+  /** The id of the session that held the lock, if the log of its ZKFC shows it. */
+  readonly session: string | undefined;
+  /** ZooKeeper's record of the expiry that took the lock from a ZKFC that had not given it up. */
   readonly expiry: Observation | undefined;
   /** Whether the logs show that an active NameNode was lost, as opposed to a cluster that is starting. */
   readonly hadActive: boolean;
@@ -125,6 +128,8 @@ function sceneOf(episode: Episode, all: readonly Observation[], daemons: readonl
       (seen.standing === 'promoting' || differ(seen.daemon.member, from)),
   );
   const to = promotion?.daemon.member;
+  const zkfc = daemons.find(({ kind, member }) => kind === 'zkfc' && member === from);
+  const session = lockSessionOf(zkfc, symptom);
   return {
     episode,
     daemons,
@@ -136,7 +141,13 @@ function sceneOf(episode: Episode, all: readonly Observation[], daemons: readonl
     symptom,
     attempt,
     hadActive,
-    expiry: expiryOf(all, onset, from, daemons),
+    session,
+    expiry: expiryOf(
+      all.filter((seen) => seen.name !== 'session-expiring' || !isDeposed(seen, daemons)),
+      onset,
+      zkfc,
+      session,
+    ),
   };
 }
 
@@ -170,23 +181,28 @@ function showsPredecessor(all: readonly Observation[], attempt: Observation | un
   );
 }
 
+/** The session in which the ZKFC last won the lock. An excerpt can lack that election. */
+function lockSessionOf(zkfc: Daemon | undefined, symptom: Observation): string | undefined {
+  if (zkfc === undefined) return undefined;
+  const won = lastBefore(messagesOf(zkfc, 'lock-won'), symptom.at);
+  return lastBefore(messagesOf(zkfc, 'session-established'), (won ?? symptom).at + 1)?.values.session;
+}
+
 /** An ensemble expires other clients' sessions too, so the id or at least the moment must fit. */
 function expiryOf(
   all: readonly Observation[],
   onset: readonly Observation[],
-  from: Member | undefined,
-  daemons: readonly Daemon[],
+  zkfc: Daemon | undefined,
+  session: string | undefined,
 ): Observation | undefined {
-  const zkfc = daemons.find(({ kind, member }) => kind === 'zkfc' && member === from);
   const won = all.find(named('lock-won', 'promotion-started'));
-  const expiries = all.filter((seen) => seen.name === 'session-expiring' && seen.at <= (won?.at ?? Infinity) + 1000);
+  const untilMs = Math.min((won?.at ?? Infinity) + 1000, onset.find(named('yielded', 'election-quit'))?.at ?? Infinity);
+  const expiries = all.filter(({ name, at }) => name === 'session-expiring' && at < untilMs);
+  if (session !== undefined) return expiries.findLast(({ values }) => values.session === session);
   if (onset.some(named('yielded', 'election-quit'))) return undefined;
-  const established = zkfc && lastBefore(messagesOf(zkfc, 'session-established'), won?.at ?? Infinity, () => true);
-  const isKnown = established !== undefined;
-  const own = [established, ...all.filter(({ daemon }) => daemon === zkfc)];
-  const sessions = new Set(own.map((seen) => seen?.values.session).filter(Boolean));
+  const mentioned = new Set(all.flatMap(({ daemon, values }) => (daemon === zkfc && values.session) || []));
   return (
-    expiries.findLast(({ values }) => sessions.has(values.session)) ??
-    (isKnown ? undefined : expiries.findLast(({ at }) => won !== undefined && won.at - at < SLACK_MS))
+    expiries.findLast(({ values }) => mentioned.has(values.session ?? '')) ??
+    expiries.findLast(({ at }) => won !== undefined && won.at - at < SLACK_MS)
   );
 }

@@ -21,13 +21,21 @@ function translatorOf(daemons: readonly Source[], journal: string): Add {
   return (daemon, matches, atMs) => logs.get(daemon)?.addRecord(matches, atMs) ?? [];
 }
 
+/** An event with the record that shows it. */
+export interface LoggedEvent {
+  readonly event: StampedEvent;
+  readonly seen: Observation;
+}
+
 /** The events of a record without a timestamp have the time NaN. Such a record can hold several messages. */
-export function eventsOfRecords(observations: readonly Observation[]): readonly StampedEvent[] {
+export function eventsOfRecords(observations: readonly Observation[]): readonly LoggedEvent[] {
   const add = translatorOf([...new Set(observations.map(({ daemon }) => daemon))], '');
   const records = groupBy(observations, (seen) => (isTimed(seen) || seen.pattern.nested ? seen.record : seen));
-  return [...records.values()].flatMap((own) =>
-    own.slice(0, 1).flatMap((seen) => add(seen.daemon.id, own, isTimed(seen) ? seen.at : Number.NaN)),
-  );
+  return [...records.values()].flatMap((own) => {
+    const seen = own.find(({ pattern }) => !pattern.nested) ?? own[0];
+    if (seen === undefined) return [];
+    return add(seen.daemon.id, own, isTimed(seen) ? seen.at : Number.NaN).map((event) => ({ event, seen }));
+  });
 }
 
 /**

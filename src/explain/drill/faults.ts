@@ -131,6 +131,11 @@ export const OBSTACLES: Partial<Record<Diagnosis, (incident: Incident) => Obstac
   'namenode-died': () => ({ before: [{ kill: '$standby' }, { wait: '3s' }], repair: { start: '$standby' } }),
   'host-lost': () => ({ before: [{ kill: STANDBY }, { wait: '3s' }], repair: { start: STANDBY } }),
   'zk-quorum-lost': () => ({ before: [{ kill: ZK_MAJORITY }, { wait: '1s' }], repair: { start: ZK_MAJORITY } }),
+  'zk-leader-lost': () => ({
+    before: [{ pause: 'zk-leader' }],
+    allowsTakeover: true,
+    note: "ZooKeeper's leader is frozen just before the trigger. The real one may have failed earlier, or crashed.",
+  }),
   'zk-session-lost': () => ({
     before: [{ name: 'cut', net: { cut: { from: '$standby-zkfc', to: 'zookeeper' } } }],
     repair: { heal: 'cut' },

@@ -8,6 +8,7 @@ import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { replayOf } from '../replay.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
+import { PHASE_COLUMNS, phaseCells, phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
 
 const BADGES = { good: 'passed', warn: 'broken', bad: 'failed' } as const;
@@ -66,8 +67,8 @@ function incidentParts(explanation: Explanation, incident: ExplainedIncident, ci
     ...words.unquotedFailure(incident).map((failure) => `<h2>${words.FAILURE_TITLE}</h2>${quotes([failure], cite)}`),
     table(
       'Time by phase',
-      words.PHASE_COLUMNS,
-      words.phaseRows(incident).map((phase) => words.phaseCells(phase, cite)),
+      PHASE_COLUMNS,
+      phaseRows(incident).map((phase) => phaseCells(phase, cite)),
     ),
     prediction === null ? '' : note(`Predicted: ${words.predictionText(prediction)}.`),
     list('Action items', words.adviceOf(incident)),

@@ -3,6 +3,7 @@ import { code, inline, row } from '../../report/markdown.js';
 import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
+import { PHASE_COLUMNS, phaseCells, phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
 
 export function explanationMarkdown(explanation: Explanation): string {
@@ -42,8 +43,8 @@ function incidentBlocks(incident: ExplainedIncident, cite: words.Cite): string[]
     section(
       'Time by phase',
       table(
-        words.PHASE_COLUMNS,
-        words.phaseRows(incident).map((phase) => words.phaseCells(phase, cite)),
+        PHASE_COLUMNS,
+        phaseRows(incident).map((phase) => phaseCells(phase, cite)),
       ),
       prediction === null ? '' : `Predicted: ${inline(words.predictionText(prediction))}.`,
     ),

@@ -8,6 +8,7 @@ import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { rootExceptionOf } from '../../logs/quote.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
+import { phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
 
 const SHOWN_INCIDENTS = 3;
@@ -170,14 +171,14 @@ const withoutCaller = (line: string): string =>
 
 function addPhases({ page, cite, verbose }: View, incident: ExplainedIncident): void {
   const { prediction, durationMs } = incident;
-  const rows = words
-    .phaseRows(incident)
-    .map((row) => (verbose ? { ...row, waits: [...row.waits, ...row.evidence.map(cite)] } : row));
+  const rows = phaseRows(incident).map((row) =>
+    verbose ? { ...row, waits: [...row.waits, ...row.evidence.map(cite)] } : row,
+  );
   if (rows.length > 0 || prediction !== null) addHeading(page, 'Time by phase');
   addPhaseRows(
     page,
     rows,
-    rows.reduce((sum, { lengthMs }) => sum + lengthMs, 0),
+    incident.phases.reduce((sum, phase) => sum + phase.durationMs, 0),
   );
   if (prediction === null) return;
   if (durationMs !== null) page.line('  measured  ', [durationText(durationMs), 'strong']);

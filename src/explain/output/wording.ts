@@ -2,8 +2,7 @@
 import { basename } from 'node:path';
 import { durationText } from '../../base/duration.js';
 import { PRODUCTS } from '../../cluster/plan/releases.js';
-import { isNotable, type PhaseRow } from '../../report/phase-bars.js';
-import { handoverText, phaseWords, plural } from '../../report/words.js';
+import { handoverText, plural } from '../../report/words.js';
 import type { BugMatch, Claim, ClockOffset, Evidence, Incident, IncidentWait, Intervention } from '../incident.js';
 import { isDataFailure } from '../incident.js';
 import type { Unread } from '../input/record.js';
@@ -179,7 +178,7 @@ export function remarksOf({
 
 const sourceOf = ({ file, line }: Setting): string => (file === null ? 'default' : `${basename(file)}:${line}`);
 
-function waitText({ key, valueMs, count }: IncidentWait, { settings }: ExplainedIncident): string {
+export function waitText({ key, valueMs, count }: IncidentWait, { settings }: ExplainedIncident): string {
   const setting = settings.find((each) => each.key === key);
   const ms = valueMs ?? setting?.valueMs ?? null;
   const source = setting !== undefined && (setting.valueMs ?? ms) === ms ? [sourceOf(setting)] : [];
@@ -187,7 +186,9 @@ function waitText({ key, valueMs, count }: IncidentWait, { settings }: Explained
   return `${key}${ms === null ? '' : ` = ${durationText(ms)}`}${remarks === '' ? '' : ` (${remarks})`}`;
 }
 
-export function adviceOf({ claims, settings }: ExplainedIncident): string[] {
+/** An obstacle comes first, because without it the cluster would have handled the trigger. */
+export function adviceOf({ claims: all, settings }: ExplainedIncident): string[] {
+  const claims = all.toSorted((a, b) => Number(b.part === 'obstacle') - Number(a.part === 'obstacle'));
   const keys = claims
     .flatMap((claim) => claim.keys)
     .map((key) => {
@@ -259,37 +260,6 @@ export function hostTexts({ daemons }: Explanation): string[] {
     ([host, own]) => `${host}: ${own.map(({ id, files }) => (files.length === 0 ? `${id} (no log)` : id)).join(', ')}`,
   );
 }
-
-interface CitedPhase extends PhaseRow {
-  readonly evidence: readonly Evidence[];
-}
-
-export function phaseRows(incident: ExplainedIncident): CitedPhase[] {
-  const unfinished = incident.to === null ? incident.phases.length - 1 : -1;
-  const course = { graceful: incident.trigger === 'manual-failover' && incident.fencing.length === 0 };
-  const forcedMs = incident.interventions.find(({ name }) => name === 'forced-promotion')?.evidence.at(-1)?.atMs;
-  return incident.phases.map(({ phase, durationMs, waits, unexplainedMs = 0, evidence }, index) => ({
-    ...phaseWords(course, phase),
-    ...(evidence.some(({ atMs }) => atMs === forcedMs) && { what: 'an administrator intervenes' }),
-    ...(index === unfinished && { what: 'no takeover followed' }),
-    lengthMs: durationMs,
-    waits: [
-      ...waits.map((wait) => waitText(wait, incident)),
-      ...(isNotable(unexplainedMs, durationMs) ? [`unexplained: ${durationText(unexplainedMs)}`] : []),
-    ],
-    evidence,
-  }));
-}
-
-export const PHASE_COLUMNS = ['phase', 'time', 'result', 'governed by', 'evidence'];
-
-export const phaseCells = ({ name, lengthMs, what, waits, evidence }: CitedPhase, cite: Cite): string[] => [
-  name,
-  durationText(lengthMs),
-  what,
-  waits.join('; '),
-  evidence.map(cite).join(', '),
-];
 
 /** The remarks on the input as a whole. */
 export const inputNotes = ({ clocks, notes }: Explanation, cite: Cite): string[] => [

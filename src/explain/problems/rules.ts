@@ -4,6 +4,7 @@ import { unreportedBlocks } from './data-failures.js';
 import { configurationDrift, namespaceMismatch } from './drift.js';
 import { serversWithoutQuorum } from './ensemble.js';
 import { fileDrift } from './file-drift.js';
+import { journalStalls } from './journal-stalls.js';
 import { clientFoundNoActive, reportedStates } from './no-active.js';
 import type { ProblemRule } from './problem.js';
 import { quorumOutage } from './quorum-outage.js';
@@ -17,6 +18,7 @@ export const PROBLEM_RULES: readonly ProblemRule[] = [
   classified,
   unreportedBlocks,
   quorumOutage,
+  journalStalls,
   serversWithoutQuorum,
   configurationDrift,
   fileDrift,

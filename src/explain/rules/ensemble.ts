@@ -38,6 +38,20 @@ const isService = named('connected', 'session-established', 'session-expiring', 
 export const sessionAt = (zkfc: Daemon, at: number): Observation | undefined =>
   lastBefore(messagesOf(zkfc, 'session-established'), at + 1, () => true);
 
+export const isLeading = ({ name, record }: Observation): boolean =>
+  name === 'zk-elected' && record.message.includes('LEADING');
+
+/** The server that was elected last before this time, if its log shows that. */
+export const leaderAt = (daemons: readonly Daemon[], at: number): Daemon | undefined =>
+  daemons
+    .flatMap((daemon) => lastBefore(messagesOf(daemon, 'zk-elected'), at, isLeading) ?? [])
+    .sort(byTime)
+    .at(-1)?.daemon;
+
+/** A leader that was replaced while it was frozen still expires sessions when it resumes, but without effect. */
+export const isDeposed = ({ daemon, at }: Observation, daemons: readonly Daemon[]): boolean =>
+  leaderAt([daemon], at) !== undefined && leaderAt(daemons, at) !== daemon;
+
 /** Only the leader expires sessions. A server whose log shows no role may be the leader, or standalone. */
 function mayLead(server: Daemon, at: number): boolean {
   const elections = messagesOf(server, 'zk-elected');

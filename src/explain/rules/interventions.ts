@@ -1,11 +1,9 @@
 /** What an administrator did during an incident, as far as a daemon logs it. Every rule that applies is reported. */
+import { REQUEST_MS } from '../../logs/events/name-node.js';
 import type { InterventionName } from '../incident.js';
 import { byTime, firstFrom, named, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
 import { anywhere, type Condition, type Rule, some, where } from './rule.js';
-
-/** A NameNode leaves its state this soon after it has accepted the request, unless it is already in the new one. */
-const REQUEST_MS = 5000;
 
 const isStep = named('transition-forced', 'standby-stopped', 'active-stopped', 'promotion-started', 'standby-started');
 const nextStep = (step: Observation): Observation | undefined =>

@@ -16,6 +16,7 @@ import {
 } from './conditions.js';
 import { quorumLost, standbyAbsent } from './election.js';
 import { explicitFaults, quorumFaults } from './faults.js';
+import { electionAwaited, leaderLost } from './leader.js';
 import {
   anywhere,
   type Condition,
@@ -161,6 +162,14 @@ const ELECTION: readonly Rule<Diagnosis>[] = [
     summary: 'The ZooKeeper ensemble had no quorum, so no ZKFC could take the lock.',
   },
   {
+    name: 'zk-leader-lost',
+    when: [leaderLost],
+    unless: [quorumLost],
+    summary:
+      'ZooKeeper lost its leader, and the new one restarted the timeout of every session. ' +
+      'The lock stayed until the session of the old ZKFC had expired.',
+  },
+  {
     name: 'zk-session-lost',
     when: [standbyAbsent('expired')],
     summary: "The standby's ZKFC could not reach ZooKeeper, which kept serving and expired its session.",
@@ -169,7 +178,7 @@ const ELECTION: readonly Rule<Diagnosis>[] = [
     name: 'zk-session-lost',
     variant: 'frozen',
     when: [standbyAbsent('frozen')],
-    summary: "The standby's ZKFC was not responding, and its session expired. It held the election when it resumed.",
+    summary: "The standby's ZKFC was not responding, and its session expired. It took the lock when it resumed.",
   },
   {
     name: 'zk-session-lost',
@@ -218,6 +227,12 @@ const ELECTION: readonly Rule<Diagnosis>[] = [
     candidates: ['namenode-died', 'namenode-stalled', 'disk-full'],
     missing: ['new-namenode'],
     summary: 'The standby had failed its own health check and was not in the election.',
+  },
+  {
+    name: 'zk-leader-lost',
+    isFallback: true,
+    when: [electionAwaited],
+    summary: 'ZooKeeper lost its leader, so no ZKFC could take the lock until another server led.',
   },
   {
     name: 'cannot-tell',

@@ -5,7 +5,7 @@ import type { Standing } from '../../logs/messages/pattern.js';
 import { byTime, type Daemon, groupBy, isTimed, type Member, type Observation } from '../observation.js';
 import { nameByHost } from './display-names.js';
 import { Members } from './members.js';
-import { shortHost } from './names.js';
+import { idsInFileNames, shortHost } from './names.js';
 import { type LogRoles, rolesIn } from './roles.js';
 import { hostOf, type Stream, streamsOf, withMembers } from './streams.js';
 
@@ -77,14 +77,17 @@ export function identifyDaemons(logs: readonly Log[]): Sources {
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
     .map(([, daemon]) => daemon);
   members.assignIds();
-  for (const [kind, group] of groupBy(daemons, (daemon) => daemon.kind))
+  for (const [kind, group] of groupBy(daemons, (daemon) => daemon.kind)) {
+    const prefix = PREFIXES[kind];
+    const fileIds = idsInFileNames(prefix, group);
     for (const [index, daemon] of group.entries()) {
-      const prefix = PREFIXES[kind];
-      daemon.id ||= daemon.member?.id.replace('nn', prefix) ?? `${prefix}${index + 1}`;
+      daemon.displayName ||= fileIds[index] ?? '';
+      daemon.id ||= daemon.member?.id.replace('nn', prefix) ?? fileIds[index] ?? `${prefix}${index + 1}`;
       daemon.displayName ||= daemon.member?.displayName.replace('nn', prefix) ?? nameByHost(prefix, daemon, group);
       daemon.observations = withoutDuplicates(daemon.observations.sort(byTime));
       for (const section of sectionsOf(daemon)) markStandings(section);
     }
+  }
   const foreign = [...roles].filter(([, { origins, messages }]) => origins.has('other') && messages.length === 0);
   return {
     daemons,

@@ -1,6 +1,6 @@
 /**
  * What reports call a daemon. Most ids of an analysis are only numbered by host, and in the user's cluster such an id
- * can belong to another daemon. Reports therefore use an id only if the logs show it, and otherwise the host.
+ * can belong to another daemon. Reports therefore use an id only if the logs or their names show it.
  */
 import type { Analysis } from '../incident.js';
 import { mapStrings } from '../map-strings.js';

@@ -1,6 +1,7 @@
 /** Hints from file names and labels, for logs whose content does not name the daemon or its host. */
 import type { DaemonKind } from '../incident.js';
 import type { Log } from '../input/record.js';
+import type { Daemon } from '../observation.js';
 
 const KINDS: readonly (readonly [DaemonKind | 'other', RegExp])[] = [
   ['other', /resourcemanager|nodemanager|datanode|secondarynamenode/i],
@@ -19,6 +20,18 @@ export function hostInName({ file, label = '' }: Log): string | undefined {
   const standard =
     /(?:-namenode|-zkfc|-failovercontroller|-journalnode|zookeeper(?:-.*-server)?)-([\w.-]+?)\.(?:log|out)/i;
   return (standard.exec(label) ?? standard.exec(baseName(file)))?.[1];
+}
+
+/**
+ * The names of files such as `jn1.log`, if every daemon has its own. Otherwise none. A NameNode's id is an argument of
+ * commands, so only the logs themselves can show it.
+ */
+export function idsInFileNames(prefix: string, daemons: readonly Daemon[]): readonly string[] {
+  const expression = new RegExp(`^${prefix}\\d+(?=\\.(?:log|out)\\b)`);
+  const ids = daemons.flatMap(({ member, logs }) =>
+    member === undefined && logs[0] !== undefined ? (expression.exec(baseName(logs[0].file))?.[0] ?? []) : [],
+  );
+  return new Set(ids).size === daemons.length ? ids : [];
 }
 
 /** A key that the rotated files of a daemon share, and that a NameNode's files share with its ZKFC's. */

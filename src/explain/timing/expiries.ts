@@ -1,12 +1,12 @@
 /** The timers that ran out during an incident, with the values that the logs show, and the fencing attempts. */
 import { methodText } from '../../base/event-text.js';
-import type { StampedEvent, TimerName } from '../../base/events.js';
-import { HEALTH_TIMEOUT, SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
+import type { TimerName } from '../../base/events.js';
+import { SSH_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import { GRACEFUL } from '../../logs/events/fencing.js';
 import type { FenceAttempt } from '../incident.js';
-import { byTime, groupBy, lastBefore, messagesOf } from '../observation.js';
+import { byTime, groupBy, lastBefore, messagesOf, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
-import { eventsOfRecords } from '../translate.js';
+import type { LoggedEvent } from '../translate.js';
 
 /** These timers expire without logging their value. It is measured if their start is in the logs. */
 const MEASURED: Readonly<Partial<Record<TimerName, string>>> = {
@@ -15,37 +15,23 @@ const MEASURED: Readonly<Partial<Record<TimerName, string>>> = {
 };
 
 export interface Expiry {
+  readonly timer: TimerName;
   readonly key: string;
   /** 0 if the logs do not show it. */
   readonly valueMs: number;
-  readonly wallMs: number;
+  readonly seen: Observation;
 }
 
-/** The account decides to which phase an expiry belongs. Of a thread dump or a journal call, only the first counts. */
-export function expiriesOf({ onset }: Scene, takeover: readonly StampedEvent[]): readonly Expiry[] {
-  const [failing, taking] = [expiredIn(eventsOfRecords(onset)), expiredIn(takeover)];
-  const of = (side: typeof failing, timer: TimerName): readonly Expiry[] => side.filter((each) => each.timer === timer);
-  return [
-    ...of(failing, 'health-check').filter(({ key }) => key === HEALTH_TIMEOUT),
-    ...of(failing, 'journal-quorum').slice(0, 1),
-    ...of(failing, 'thread-dump').slice(0, 1),
-    ...of(taking, 'graceful-fence'),
-    ...of(taking, 'fence-method'),
-    ...of(taking, 'journal-quorum').slice(0, 1),
-    ...of(taking, 'activation'),
-  ];
-}
-
-function expiredIn(events: readonly StampedEvent[]): readonly (Expiry & { readonly timer: TimerName })[] {
+export function expiriesOf(events: readonly LoggedEvent[]): readonly Expiry[] {
   const started = new Map<string, { key?: string; timeoutMs: number; wallMs: number }>();
-  const expiries = events.flatMap((event) => {
+  const expiries = events.flatMap(({ event, seen }) => {
     if (event.type === 'TimerStarted') started.set(`${event.role} ${event.timer}`, event);
     if (event.type !== 'TimerEnded' || !event.expired) return [];
     const { role, timer, wallMs } = event;
     const start = started.get(`${role} ${timer}`);
     const key = MEASURED[timer] ?? start?.key;
     const measuredMs = timer in MEASURED && start ? Math.floor((wallMs - start.wallMs + 100) / 1000) * 1000 : 0;
-    return key === undefined ? [] : { timer, key, valueMs: start?.timeoutMs || measuredMs || 0, wallMs };
+    return key === undefined ? [] : { timer, key, valueMs: start?.timeoutMs || measuredMs || 0, seen };
   });
   // A key has one value, which only some records show: of several connection attempts, only the last.
   const values = new Map(expiries.toReversed().flatMap(({ key, valueMs }) => (valueMs ? [[key, valueMs]] : [])));
@@ -60,9 +46,9 @@ export function sessionTimeoutOf({ expiry, daemons, symptom }: Scene): number | 
   return Number(expiry?.values.timeout ?? latest?.values.timeout) || undefined;
 }
 
-export function fencingOf(takeover: readonly StampedEvent[]): readonly FenceAttempt[] {
+export function fencingOf(takeover: readonly LoggedEvent[]): readonly FenceAttempt[] {
   let start: { method?: string; wallMs: number } | undefined;
-  const attempts = takeover.flatMap((event): FenceAttempt[] => {
+  const attempts = takeover.flatMap(({ event }): FenceAttempt[] => {
     if (event.type === 'FencingStarted') start = { method: GRACEFUL, wallMs: event.wallMs };
     if (event.type === 'TimerStarted' && event.timer === 'fence-method') start = event;
     if (event.type !== 'FencingAttempted') return [];

@@ -1,75 +1,62 @@
-/** Times the phases of an incident by feeding the failover account what the logs prove. */
-import { foldEvent } from '../../account/account.js';
+/** The phases of an incident, as the failover account decides them from the events in the logs. */
+import { foldEntry } from '../../account/account.js';
+import type { Phase } from '../../account/failover.js';
 import { progressOf } from '../../account/progress.js';
-import { accountOfMembers, type Account, type Member } from '../../account/state.js';
-import { endPhase, isPast, newTakeover, type EndedPhase } from '../../account/takeover.js';
-import { book } from '../../account/waits.js';
-import type { StampedEvent } from '../../base/events.js';
-import type { Evidence, IncidentPhase } from '../incident.js';
-import { type Observation, zkfcOf } from '../observation.js';
-import { forcedTakeover } from '../rules/interventions.js';
+import type { Account } from '../../account/state.js';
+import { endPhase, isPast, type EndedPhase } from '../../account/takeover.js';
+import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
+import type { Incident, IncidentPhase } from '../incident.js';
+import { evidenceOf, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
-import { eventsOfIncident } from '../translate.js';
-import type { Expiry } from './expiries.js';
+import { accountAt, entriesOf, type Period } from './entries.js';
+import { isReleaseShown, unknownPhasesOf } from './unknown.js';
 
-/** `release` is the record of the end of the lock's session. */
-export function phasesOf(
-  scene: Scene,
-  timeline: readonly Evidence[],
-  { startMs, endMs }: { readonly startMs: number; readonly endMs: number },
-  expiries: readonly Expiry[],
-  release: Observation | undefined,
-): readonly IncidentPhase[] {
-  const incident = { evidence: timeline, nameservice: null, to: scene.to?.id ?? null, endMs };
-  const facts = [...expiries, ...releasedAt(release), ...eventsOfIncident(incident, scene.daemons)]
-    .filter(({ wallMs }) => wallMs >= startMs && wallMs <= endMs)
-    .sort((a, b) => a.wallMs - b.wallMs);
-  const forcedMs = forcedTakeover(scene)?.at;
-  const account = facts.reduce(
-    (each, fact) => {
-      if (!('type' in fact)) return bookExpiry(each, fact);
-      const isForced = fact.type === 'PromotionStarted' && fact.wallMs === forcedMs && fact.wallMs !== scene.symptom.at;
-      return foldEvent(isForced ? endWait(each, fact.wallMs) : each, fact);
-    },
-    accountAt(scene, startMs),
+interface Phases extends Pick<Incident, 'phases' | 'unknownPhases'> {
+  /** The records that end the phases. */
+  readonly marks: readonly Observation[];
+}
+
+export function phasesOf(scene: Scene, period: Period): Phases {
+  let account = accountAt(scene, period);
+  const ends = new Map<Phase, Observation>();
+  for (const { entry, seen } of entriesOf(scene, period, account.lock?.session)) {
+    const before = account.running?.phases;
+    account = foldEntry(account, entry);
+    for (const ended of (account.running ?? account.last)?.phases ?? [])
+      if (!before?.includes(ended)) ends.set(ended.phase, seen);
+    if (account.last !== undefined) break;
+  }
+  const takeover = account.running ?? account.last;
+  for (const phase of ends.keys()) if (!takeover?.phases.some((each) => each.phase === phase)) ends.delete(phase);
+  const all = scene.to === undefined ? unfinishedPhases(account, period.end.at) : (takeover?.phases ?? []);
+  // If no ZKFC took the lock, then it may never have been released.
+  const ended = ends.has('elect') || isReleaseShown(scene, ends) ? all : all.filter(({ phase }) => phase !== 'expire');
+  const hasExpired = takeover?.release === 'expired' || period.expiredAfterMs !== undefined;
+  const unknownPhases = unknownPhasesOf(scene, ended, ends, hasExpired);
+  const phases = ended.map(
+    ({ phase, beganMs, endedMs, waits, unexplainedMs }): IncidentPhase => ({
+      phase,
+      durationMs: endedMs - beganMs,
+      waits: waits.map(({ key, valueMs, count }) => ({ key, valueMs: valueMs || null, count })),
+      unexplainedMs,
+      evidence: [evidenceOf(ends.get(phase) ?? period.end)],
+    }),
   );
-  const phases = scene.to === undefined ? unfinishedPhases(account, endMs) : account.last?.phases;
-  return (phases ?? []).map(({ phase, beganMs, endedMs, waits, unexplainedMs }) => ({
-    phase,
-    durationMs: endedMs - beganMs,
-    waits: waits.map(({ key, valueMs, count }) => ({ key, valueMs: valueMs || null, count })),
-    unexplainedMs,
-    evidence: timeline.filter(({ atMs }) => atMs === endedMs).slice(-1),
-  }));
-}
-
-/** The account does not know which session held the lock. */
-const releasedAt = (seen: Observation | undefined): readonly StampedEvent[] =>
-  seen ? [{ type: 'StepLogged', step: 'SessionClosed', text: '', role: seen.daemon.id, wallMs: seen.at }] : [];
-
-/** The time until a forced promotion belongs to the step that did not complete, and not to the recovery. */
-function endWait(account: Account, atMs: number): Account {
-  const fromMs = account.running?.ledger.beganMs ?? atMs;
-  const { running } = book(account, { fromMs, toMs: atMs, text: 'waiting for a manual transition' });
-  return { ...account, running: running && endPhase(running, isPast(running, 'elect') ? 'fence' : 'elect', atMs) };
-}
-
-function bookExpiry(account: Account, { key, valueMs, wallMs }: Expiry): Account {
-  return book(account, { fromMs: wallMs - valueMs, toMs: wallMs, text: key, expired: { key, valueMs } });
-}
-
-/** The diagnosis has already established that a failover began, and when. */
-function accountAt({ daemons, from }: Scene, atMs: number): Account {
-  const nameNodes = new Set([from, ...daemons.map(({ member }) => member)].flatMap((member) => member?.id ?? []));
-  const members = [
-    ...[...nameNodes].map((id) => ({ id, kind: 'namenode' as const, zkfc: zkfcOf(id) })),
-    ...daemons.filter(({ kind }) => kind !== 'namenode').map(({ id, kind }) => ({ id, kind })),
-  ].map((member): Member => ({ ...member, host: '', ports: [] }));
   return {
-    ...accountOfMembers(members, true),
-    active: from?.id,
-    lock: { zkfc: zkfcOf(from?.id ?? ''), session: undefined },
-    running: newTakeover(from?.id, { text: 'incident', atMs }, atMs),
+    phases: phases.map((phase) => withSessionWait(phase, period)),
+    ...(unknownPhases.length > 0 && { unknownPhases }),
+    marks: [...ends.values()],
+  };
+}
+
+/** Only ZooKeeper logs the expiry of a session, but the diagnosis can establish it without that record. */
+function withSessionWait(phase: IncidentPhase, { expiredAfterMs: valueMs }: Period): IncidentPhase {
+  if (phase.phase !== 'expire' || valueMs === undefined || phase.waits.some(({ key }) => key === SESSION_TIMEOUT))
+    return phase;
+  return {
+    ...phase,
+    waits: [...phase.waits, { key: SESSION_TIMEOUT, valueMs: valueMs || null, count: 1 }],
+    unexplainedMs: Math.max(0, (phase.unexplainedMs ?? 0) - valueMs),
   };
 }
 

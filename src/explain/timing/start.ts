@@ -1,6 +1,7 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
 import { beganAt, byTime, isTimed, lengthMs, named, type Observation } from '../observation.js';
 import { sessionDropped } from '../rules/conditions.js';
+import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
 
 export interface Start {
@@ -16,13 +17,24 @@ const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itse
 
 /** `cited` is the evidence for the trigger. `sessionTimeoutMs` is given if the lock's session expired. */
 export function startOf(scene: Scene, cited: readonly Observation[], sessionTimeoutMs: number | undefined): Start {
-  const { symptom, expiry, attempt } = scene;
+  const start = startOfTrigger(scene, cited, sessionTimeoutMs);
+  const { expiry } = scene;
+  // Another fault has silenced the ZKFC before.
+  const isLate = expiry !== undefined && expiry.at < start.at && sessionTimeoutMs !== undefined;
+  return isLate ? startOfSilence(scene, undefined, sessionTimeoutMs) : start;
+}
+
+function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTimeoutMs: number | undefined): Start {
+  const { symptom, attempt } = scene;
   const marks = [...cited, ...(sessionDropped(scene) ?? [])].filter(
     (seen) => isTimed(seen) && beganAt(seen) <= symptom.at,
   );
   const exact = marks
     .toSorted(byTime)
     .find(named('signal', 'admin-call', 'transition-forced', 'cede-asked', 'cede-requested', 'session-dropped'));
+  // A server that lost its leadership afterwards may have been frozen, and so have noticed the closed connection late.
+  if (exact?.name === 'session-dropped' && leaderLost(scene) !== undefined)
+    return { at: exact.at, uncertaintyMs: null, note: FIRST_SYMPTOM };
   if (exact !== undefined) return { at: exact.at, uncertaintyMs: 0 };
 
   if (cited.some(named('out-of-memory')))
@@ -35,25 +47,7 @@ export function startOf(scene: Scene, cited: readonly Observation[], sessionTime
 
   const isSilent = symptom === attempt || named('session-expired', 'session-rejected')(symptom);
   const silence = marks.find(named('session-silent'));
-  if (isSilent && sessionTimeoutMs !== undefined) {
-    // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
-    const tickMs = silence === undefined ? Math.min(TICK_MS, sessionTimeoutMs / 2) : 0;
-    const heartbeat = silence === undefined ? (expiry ?? symptom).at - sessionTimeoutMs - tickMs / 2 : beganAt(silence);
-    const hasNewLeader = scene.all.some(
-      ({ name, at }) => name === 'zk-elected' && at <= symptom.at && at > heartbeat - sessionTimeoutMs / 2,
-    );
-    if (hasNewLeader && silence === undefined)
-      return {
-        at: heartbeat,
-        uncertaintyMs: null,
-        note: 'ZooKeeper elected a new leader, which restarted the session timeout. The fault occurred earlier.',
-      };
-    return {
-      at: Math.round(heartbeat + sessionTimeoutMs / 6),
-      uncertaintyMs: Math.round(sessionTimeoutMs / 6 + tickMs / 2),
-      note: 'No log marks the fault itself. Its time is estimated from the ZooKeeper session timeout.',
-    };
-  }
+  if (isSilent && sessionTimeoutMs !== undefined) return startOfSilence(scene, silence, sessionTimeoutMs);
 
   if (named('health-failed', 'health-refused', 'no-resources')(symptom))
     return {
@@ -65,5 +59,25 @@ export function startOf(scene: Scene, cited: readonly Observation[], sessionTime
     at: silence === undefined ? symptom.at : beganAt(silence),
     uncertaintyMs: null,
     note: FIRST_SYMPTOM,
+  };
+}
+
+/** `silence` is the ZKFC's own record of how long it has received nothing from ZooKeeper. */
+function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutMs: number): Start {
+  const expiryMs = (scene.expiry ?? scene.symptom).at;
+  const restart = silence === undefined ? restartOfTimeout(scene, expiryMs, timeoutMs) : undefined;
+  if (restart !== undefined) {
+    const event = restart.name === 'zk-elected' ? 'elected a new leader' : 'was started';
+    const note = `ZooKeeper ${event}, which restarted the session timeout. The fault occurred earlier.`;
+    return { at: restart.at, uncertaintyMs: null, note };
+  }
+  // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
+  // A follower that is lost too can also have withheld the heartbeats of half a tick from its leader.
+  const tickMs = silence === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;
+  const heartbeat = silence === undefined ? expiryMs - timeoutMs - tickMs / 2 : beganAt(silence);
+  return {
+    at: Math.round(heartbeat + timeoutMs / 6),
+    uncertaintyMs: Math.round(timeoutMs / 6 + tickMs),
+    note: 'No log marks the fault itself. Its time is estimated from the ZooKeeper session timeout.',
   };
 }

@@ -15,34 +15,36 @@ import { expiriesOf, fencingOf, sessionTimeoutOf } from './expiries.js';
 const EXPIRY_TRIGGERS: readonly (Diagnosis | undefined)[] = ['zkfc-lost', 'zk-session-lost', 'host-lost'];
 
 type Times = 'startMs' | 'endMs' | 'durationMs' | 'startUncertaintyMs';
-type Timing = Pick<Incident, Times | 'phases' | 'timers' | 'evidence' | 'failure' | 'fencing' | 'notes'>;
+type Timing = Pick<
+  Incident,
+  Times | 'phases' | 'unknownPhases' | 'timers' | 'evidence' | 'failure' | 'fencing' | 'notes'
+>;
 
 export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, cited: readonly Observation[]): Timing {
   const { promotion, alarms } = scene.episode;
   const sessionMs = sessionTimeoutOf(scene);
   const hasExpired =
     scene.expiry !== undefined || (EXPIRY_TRIGGERS.includes(trigger?.rule.name) && !scene.onset.some(named('yielded')));
-  // Without ZooKeeper's log, the takeover shows when the session had expired at the latest.
-  const session = {
-    key: SESSION_TIMEOUT,
-    valueMs: sessionMs ?? 0,
-    wallMs: (scene.expiry ?? scene.attempt ?? scene.symptom).at,
-  };
   const takeover = eventsOfRecords(scene.takeover);
-  const [waits, fencing] = [expiriesOf(scene, takeover), fencingOf(takeover)];
+  const fencing = fencingOf(takeover);
+  const waits = [eventsOfRecords(scene.onset), takeover].flatMap(expiriesOf);
   const timers = Object.fromEntries(
-    [session, ...waits].flatMap(({ key, valueMs }) => (valueMs === 0 ? [] : [[key, valueMs]])),
+    [{ key: SESSION_TIMEOUT, valueMs: sessionMs }, ...waits].flatMap(({ key, valueMs }) =>
+      valueMs ? [[key, valueMs]] : [],
+    ),
   );
   const start = startOf(scene, trigger?.evidence ?? [], hasExpired ? sessionMs : undefined);
   // A ZKFC confirms a forced promotion whenever it next wins an election.
   const forced = promotion && forcedTakeover(scene) && alarms.findLast(named('writing'));
   const end = servingOf(scene) ?? forced ?? promotion ?? alarms.at(-1) ?? scene.symptom;
-  const release = releaseOf(scene, scene.expiry ?? cited.find(named('session-expiring')), start.at);
-  const marks = release !== undefined && release.at <= end.at ? [release, end] : [end];
+  const hasTimes = scene.all.some(isTimed) && (promotion === undefined || (isTimed(end) && isTimed(scene.symptom)));
+  const { marks, ...phases } = hasTimes
+    ? phasesOf(scene, { startMs: start.at, end, expiredAfterMs: hasExpired ? (sessionMs ?? 0) : undefined })
+    : { marks: [], phases: [] };
   const failed = failureOf(scene);
   const failure = failed.map(evidenceOf)[0] ?? null;
-  const evidence = timelineOf(scene, [...cited, ...failed, ...marks], start.at, end.at).map(evidenceOf);
-  if (!scene.all.some(isTimed) || (promotion !== undefined && !(isTimed(end) && isTimed(scene.symptom)))) {
+  const evidence = timelineOf(scene, [...cited, ...failed, ...marks, end], start.at, end.at).map(evidenceOf);
+  if (!hasTimes) {
     const notes = ['Timestamps are missing, so no times are reported.'];
     return {
       startMs: null,
@@ -57,12 +59,12 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
       notes,
     };
   }
-  const span = { startMs: start.at, endMs: end.at };
   return {
-    ...span,
+    startMs: start.at,
+    endMs: end.at,
     durationMs: promotion === undefined ? null : end.at - start.at,
     startUncertaintyMs: start.uncertaintyMs,
-    phases: phasesOf(scene, evidence, span, hasExpired ? [session, ...waits] : waits, release),
+    ...phases,
     timers,
     evidence,
     failure,
@@ -78,19 +80,6 @@ function servingOf({ all, to, attempt, episode }: Scene): Observation | undefine
   return all.find(
     (seen) =>
       seen.name === 'services-started' && isTimed(seen) && seen.at >= since.at && !differ(seen.daemon.member, to),
-  );
-}
-
-/** ZooKeeper's record of the end of the lock's session, or else its expiry or the ZKFC's own record. */
-function releaseOf({ all, onset }: Scene, expiry: Observation | undefined, startMs: number): Observation | undefined {
-  const left = expiry ?? onset.find((seen) => named('election-quit', 'yielded')(seen) && seen.at >= startMs);
-  const later = all.filter(({ at }) => at >= (left?.at ?? Infinity));
-  const closed = later.find(({ name, daemon }) => name === 'session-closed' && daemon === left?.daemon);
-  const session = expiry?.values.session ?? `0x${closed?.values.hex}`;
-  return (
-    later.find(({ name, values }) => name === 'session-closing' && values.session === session) ??
-    expiry ??
-    onset.find(({ name, at }) => name === 'session-closed' && at >= startMs)
   );
 }
 

@@ -7,19 +7,20 @@ import { FRAGMENTS } from '../../../src/logs/messages/fragments.js';
 
 const root = join(import.meta.dirname, '../fixtures');
 
+export const filesOf = (name, which = /./) =>
+  readdirSync(join(root, name, 'logs'))
+    .filter((file) => which.test(file))
+    .map((file) => ({ name: file, text: readFileSync(join(root, name, 'logs', file), 'utf8') }));
+
+/** Those with the times of an independent monitor. */
 export const recordings = readdirSync(root)
   .filter((name) => existsSync(join(root, name, 'truth.json')))
   .map((name) => ({
     name,
     truth: JSON.parse(readFileSync(join(root, name, 'truth.json'), 'utf8')).incident,
-    files: readdirSync(join(root, name, 'logs')).map((file) => ({
-      name: file,
-      text: readFileSync(join(root, name, 'logs', file), 'utf8'),
-    })),
+    files: filesOf(name),
   }));
 
-export const filesOf = (name, which = /./) =>
-  recordings.find((each) => each.name === name).files.filter((file) => which.test(file.name));
 export const read = async (files) => (await readLogs(files, { fragments: FRAGMENTS })).logs;
 export const analyze = async (files) => diagnose(await read(files));
 export const causesOf = ({ incidents }) => incidents.map(({ trigger, obstacle }) => `${trigger}/${obstacle}`);

@@ -37,6 +37,12 @@ test.each([
   expect(Math.abs(failovers[0].times.totalMs - totalMs)).toBeLessThanOrEqual(Math.max(2000, totalMs / 4));
 });
 
+test('the drill of a frozen ZooKeeper leader waits for the session too', async () => {
+  const { verdict, failovers } = await simulate(reproducingDrill(await incidentOf('zk-leader-frozen')));
+  expect(verdict).toBe('passed');
+  expect(failovers[0].times.phases.expire).toBeGreaterThan(15_000);
+});
+
 test.each([
   'fence-failed-host-lost',
   'journal-down',

@@ -1,0 +1,68 @@
+/** Compares the phases that `explain` finds in the logs of a run with those that the panel showed. */
+import { PHASES } from '../../../src/account/failover.js';
+import { explain } from '../../../src/api/explain.js';
+import { mappedRoles } from '../../../src/base/cluster-map.js';
+import { simulatedLogs } from '../../explain/truth/record.mjs';
+import { runOutages, takeoversOf } from './run.js';
+
+/** A step is logged as it occurs, and a timestamp drops the fraction of its millisecond. */
+const TIMESTAMP_MS = 1;
+/** Two steps have no record of their own. */
+const TOLERANCES_MS = {
+  // `explain` dates the release of the lock from the request, if another record shows a commit within this time.
+  expire: 500,
+  // The next record also waits for the recovery of the NameNode's own directories, which takes a few syncs.
+  recover: 50,
+};
+/** Logs do not show a client's first write. */
+const LOGGED = PHASES.filter((phase) => phase !== 'serve');
+
+/** The logs of a run, and the failovers that the panel showed. */
+export async function recordRun(seed, options) {
+  const { listener, textOf } = simulatedLogs();
+  const run = await runOutages(seed, { ...options, listener });
+  const logs = mappedRoles(run.map).map(({ id }) => ({ name: `${id}.log`, text: textOf(id) }));
+  return { seed, logs, takeovers: takeoversOf(run), faultsMs: run.injected.map(({ atMs }) => atMs) };
+}
+
+/** When each phase ended. One that did not occur ended with the one before it. */
+function endsOf(beganMs, lengthOf) {
+  let atMs = beganMs;
+  return Object.fromEntries(LOGGED.map((phase) => [phase, (atMs += lengthOf(phase) ?? 0)]));
+}
+
+function differencesOf({ beganMs, phases }, incident, faultsMs) {
+  const { startMs, startUncertaintyMs, unknownPhases = [] } = incident;
+  const panel = endsOf(beganMs, (name) => {
+    const ended = phases.find(({ phase }) => phase === name);
+    return ended && ended.endedMs - ended.beganMs;
+  });
+  const logs = endsOf(startMs, (name) => incident.phases.find(({ phase }) => phase === name)?.durationMs);
+  // No log marks most faults, so the first phase is compared from the later of the two starts.
+  const fromMs = Math.max(beganMs, startMs);
+  const differences = LOGGED.flatMap((phase, index) => {
+    if (unknownPhases.includes(phase) && unknownPhases.includes(LOGGED[index + 1])) return [];
+    const errorMs = Math.max(fromMs, logs[phase]) - Math.max(fromMs, panel[phase]);
+    const isClose = Math.abs(errorMs) <= (TOLERANCES_MS[phase] ?? TIMESTAMP_MS);
+    return isClose ? [] : `the end of ${phase} differs by ${Math.round(errorMs)} ms`;
+  });
+  // The start dates the trigger, which can be any of the faults. Without an uncertainty, that is said to be earlier.
+  const isDated = [beganMs, ...faultsMs].some(
+    (atMs) =>
+      (startUncertaintyMs === null ? atMs - startMs : Math.abs(atMs - startMs) - startUncertaintyMs) <= TIMESTAMP_MS,
+  );
+  return isDated ? differences : [`the start differs by ${Math.round(startMs - beganMs)} ms`, ...differences];
+}
+
+/** For each of the panel's failovers: how `explain` differs, and the phases of which it says that it cannot tell. */
+export async function judgeExplain({ logs, takeovers, faultsMs }) {
+  const { incidents } = await explain(logs);
+  return takeovers.map((takeover) => {
+    const [incident] = incidents
+      .filter(({ to, startMs }) => to === takeover.to && startMs <= takeover.promotedMs)
+      .filter(({ endMs }) => endMs >= takeover.beganMs)
+      .slice(-1);
+    if (incident === undefined) return { differences: [`no takeover by ${takeover.to}`], unknownPhases: [] };
+    return { differences: differencesOf(takeover, incident, faultsMs), unknownPhases: incident.unknownPhases ?? [] };
+  });
+}
