@@ -51,7 +51,7 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   ].reduce(withShare, outage.shares);
   return {
     ...outage,
-    shares: withoutFencing(withoutCovered(shares, awaited, step), step),
+    shares: withoutFencing(withoutCovered(withPhaseRevised(shares, step), awaited, step), step),
     chargedMs: Math.max(atMs, outage.chargedMs),
     attempted: ms > 0 && !isRetrying ? current : outage.attempted,
   };
@@ -77,6 +77,17 @@ function withoutFencing(shares: readonly Share[], { before, after, isLast }: Ste
       ? each
       : { ...each, ms: Math.max(0, each.ms - FENCE_MS) },
   );
+}
+
+/** If the release of the lock was only requested, and the request was lost, the wait since then was for its expiry. */
+function withPhaseRevised(shares: readonly Share[], { before, after }: Step): readonly Share[] {
+  const isRevised =
+    before.unconfirmed !== undefined &&
+    after.running !== undefined &&
+    after.running.release !== before.running?.release;
+  if (!isRevised) return shares;
+  const revised = shares.map((each): Share => (each.phase === 'elect' ? { ...each, phase: 'expire' } : each));
+  return revised.reduce(withShare, []);
 }
 
 function withShare(shares: readonly Share[], added: Share): readonly Share[] {

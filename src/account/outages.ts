@@ -133,6 +133,13 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
   };
 }
 
+/** Gives the last outage the final form of its failover, which ends with the first write. */
+export function withServed(outages: Outages, { last }: Account): Outages {
+  const outage = outages.ended.at(-1);
+  if (last === undefined || outage?.takeovers.at(-1)?.promotedMs !== last.promotedMs) return outages;
+  return { ...outages, ended: outages.ended.with(-1, { ...outage, takeovers: outage.takeovers.with(-1, last) }) };
+}
+
 /** Records that a writer had no acknowledgement from `fromMs` to `toMs`. */
 export function withWriterGap(outages: Outages, account: Account, fromMs: number, toMs: number): Outages {
   const { ended, open } = outages;

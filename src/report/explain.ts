@@ -32,7 +32,7 @@ export function explain(facts: ExplainFacts): readonly string[] {
 function explainHoldups(takeover: Promoted, facts: ExplainFacts): readonly string[] {
   const outage = outageOf(facts, takeover);
   const costs = outage === undefined ? [] : furtherSentences(outage, takeover.cause.text);
-  return costs.length === 0 ? [] : [`Of the outage, ${costs.join('; ')}.`];
+  return costs.length === 0 ? [] : [`During the outage, ${costs.join('; ')}.`];
 }
 
 function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly string[] {

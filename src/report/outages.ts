@@ -50,12 +50,21 @@ export function holdupSentences(outage: Outage, omitted: readonly string[] = [])
     const cost = costText(share);
     groups.set(cost, [...(groups.get(cost) ?? []), share.text]);
   }
-  return [...groups].map(([cost, faults]) => `${faults.join(' and ')} cost ${cost}`);
+  return [...groups].map(([cost, faults]) => `${faults.join(' and ')} ${cost}`);
 }
 
 function costText({ ms, phase, effect }: Share): string {
-  const where = phase === undefined ? '' : ` in ${PHASE_WORDS[phase].name}`;
-  return `about ${durationText(ms, 0)}${where}${effect === undefined ? '' : ` (${effect})`}`;
+  const what = phase === undefined ? 'stopped writes' : `held up ${PHASE_WORDS[phase].name}`;
+  return `${what} for about ${durationText(ms, 0)}${effect === undefined ? '' : ` (${effect})`}`;
+}
+
+/** A failover has a cause of its own if something else had stopped the writes already. */
+export function failoverNotes(outage: Outage): readonly string[] {
+  const cause = outage.takeovers[0]?.cause;
+  const named = causesOf(outage).flatMap((text) => text.split(' and '));
+  const isOwn =
+    cause !== undefined && !cause.isSymptom && cause.text.split(' and ').some((text) => !named.includes(text));
+  return isOwn ? [`failover: ${cause.text}`] : [];
 }
 
 /** The faults that the headline of a failover or an outage does not name. Nothing if it had only one. */
@@ -89,7 +98,7 @@ export function outageCells(list: OutageList): readonly (readonly string[])[] {
     lengthText(outage, list),
     transitionText(outage),
     ...(isFederated ? [nameservice] : []),
-    [outage.cause.text, ...furtherSentences(outage, outage.cause.text)].join('; '),
+    [outage.cause.text, ...furtherSentences(outage, outage.cause.text), ...failoverNotes(outage)].join('; '),
   ]);
   return [['START', 'DURATION', 'TRANSITION', ...(isFederated ? ['NAMESERVICE'] : []), 'CAUSES'], ...rows];
 }
@@ -109,6 +118,8 @@ export interface OutageRecord {
   readonly to: string | null;
   readonly cause: string;
   readonly causes: readonly string[];
+  /** The `cause` of its first failover. Null without one. */
+  readonly failoverCause: string | null;
   readonly prolongedBy: readonly Holdup[];
   /** The phases of the last failover, without those that did not occur. Null without a failover. */
   readonly phases: Readonly<Partial<Record<Phase, number>>> | null;
@@ -128,6 +139,7 @@ export function outageRecords({ outages, nowMs, isPolled }: OutageList): readonl
       to: outage.to ?? null,
       cause: outage.cause.text,
       causes: causesOf(outage),
+      failoverCause: outage.takeovers[0]?.cause.text ?? null,
       prolongedBy: prolongedBy(outage),
       phases:
         last === undefined

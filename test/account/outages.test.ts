@@ -80,6 +80,11 @@ const LOST_LEADER = [
 test.each([
   ['a frozen leader', { 'zk3 paused': ['expire', 21] }, LOST_LEADER],
   [
+    "a frozen leader that loses the request to close the session, as Apache's log shows it",
+    { 'zk3 paused': ['expire', 21] },
+    [LOST_LEADER, event(115, 'zk1', 'SessionClosed', { session: 7n, isRequest: true })],
+  ],
+  [
     'a leader that is lost while a session runs out',
     { 'm1 killed': ['expire', 20], 'zk3 killed': ['expire', 8] },
     ['nn1', 'zkfc1'].map((id) => killed(0, id, { host: 'm1' })),
@@ -174,7 +179,7 @@ describe('the list', () => {
         .slice(1)
         .map((row) => row.split(/ {2,}/)),
     ).toEqual([
-      ['TIME', '~21 s', 'nn1 → nn2', 'nn1 killed; zk3 paused cost about 21 s in expire'],
+      ['TIME', '~21 s', 'nn1 → nn2', 'nn1 killed; zk3 paused held up expire for about 21 s'],
       ['TIME', '~10 s', 'no failover', 'nn2 paused'],
       ['TIME', '~10.0 s', 'not over', 'nn2, <b> isolated'],
       ['~ marks a duration derived from events, without a writer.'],
@@ -195,6 +200,6 @@ describe('the list', () => {
   });
 
   test('keeps names as text in HTML', () => {
-    expect(outagesHtml('<i>', list)).toMatch(/Outages of &lt;i&gt;[\s\S]*zk3 paused cost[\s\S]*&lt;b&gt; isolated/);
+    expect(outagesHtml('<i>', list)).toMatch(/Outages of &lt;i&gt;[\s\S]*zk3 paused held up[\s\S]*&lt;b&gt; isolated/);
   });
 });

@@ -50,12 +50,12 @@ export function roleEventReader(dir: string, plan: Plan, id: string, sinceMs?: n
 interface EventFilesOptions {
   /** All events from this time on. Without it, older events are thinned out to the last ones of each kind. */
   readonly sinceMs?: number | undefined;
-  /** Of a long file without a summary, only the end is read. */
+  /** Of a file with a long summary, or a long part without one, only the end is read. */
   readonly skipsBacklog?: boolean;
 }
 
-/** Summarizing more than this would delay a dashboard's first frame. */
-const BACKLOG_BYTES = 1024 * 1024;
+/** Reading more than this would delay a dashboard's first frame. */
+const [BACKLOG_BYTES, BACKLOG_LINES] = [64 * 1024, 200];
 
 /** Within a millisecond, the order must not depend on which file was read first: a JournalNode precedes its writer. */
 const byTime = (a: StampedEvent, b: StampedEvent): number =>
@@ -111,7 +111,9 @@ export class EventFiles {
   #follow(path: string): EventReader {
     const { sinceMs, skipsBacklog = false } = this.#options;
     const file = summarizedEvents(path);
-    if (!skipsBacklog || storedSummary(file).tail.unreadBytes() <= BACKLOG_BYTES) return followEventFile(path, sinceMs);
+    const { lines, tail } = skipsBacklog ? storedSummary(file) : {};
+    if (!lines || !tail || (lines.length <= BACKLOG_LINES && tail.unreadBytes() <= BACKLOG_BYTES))
+      return followEventFile(path, sinceMs);
     this.#skipped.push(file);
     return followEventFile(path, Infinity);
   }

@@ -1,6 +1,6 @@
 /** The acknowledged writes of one nameservice, as far as they show how long a failover kept its clients waiting. */
 import { foldWrite } from '../../account/account.js';
-import { withWriterGap, type Outages } from '../../account/outages.js';
+import { withServed, withWriterGap, type Outages } from '../../account/outages.js';
 import type { Account } from '../../account/state.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import type { Tally } from './load.js';
@@ -37,7 +37,12 @@ export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: O
   const account = foldWrite(before, operation?.by, fromMs);
   if (account.last?.servedMs === last.servedMs) return next;
   const during = stalls.filter(({ endedMs }) => endedMs > last.beganMs);
-  return { ...next, account, waitedMs: Math.max(ms, ...during.map((stall) => stall.ms)) };
+  return {
+    ...next,
+    account,
+    outages: withServed(outages, account),
+    waitedMs: Math.max(ms, ...during.map((stall) => stall.ms)),
+  };
 }
 
 /** How long the writer has been waiting in a failover that began at `beganMs`. Undefined if it is not waiting. */

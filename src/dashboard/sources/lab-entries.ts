@@ -2,6 +2,7 @@
 import { watch, type FSWatcher } from 'node:fs';
 import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
+import { isProgressEvent, type StampedEvent } from '../../base/events.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { orElse } from '../../base/or-else.js';
 import { FaultHistory } from '../../cluster/faults/fault-history.js';
@@ -12,22 +13,35 @@ import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
 
+/** A new lab has a third as many. */
+const FIRST_ENTRIES = 300;
+
+function lastOfEachKind(events: readonly StampedEvent[]): readonly StampedEvent[] {
+  const kindOf = (event: StampedEvent): string =>
+    `${event.role} ${event.type} ${'target' in event ? event.target : ''}`;
+  const states = events.filter((event) => !isProgressEvent(event));
+  return [...new Map(states.map((event) => [kindOf(event), event])).values()];
+}
+
 /** The lab's directory may be removed or damaged while it is read. */
 export class LabEntries {
   readonly #arena: LiveArena;
   readonly #events: EventFiles;
   readonly #history: FaultHistory;
   #faults: readonly FaultInForce[] = [];
+  #mayThin: boolean;
+  #isThinned = false;
 
-  /** With `skipsBacklog`, the first read does not wait until long event files have been summarized. */
+  /** With `skipsBacklog`, the first read of a lab with many events returns only enough to show the roles' states. */
   constructor(arena: LiveArena, skipsBacklog = false) {
     this.#arena = arena;
     this.#events = new EventFiles(arena.lab.dir, { skipsBacklog });
+    this.#mayThin = skipsBacklog;
     this.#history = new FaultHistory(arena.lab, 'recent');
   }
 
   get isPartial(): boolean {
-    return this.#events.hasSkipped;
+    return this.#isThinned;
   }
 
   /** Summarizes the files that were skipped, and returns entries that start again from the beginning. */
@@ -57,6 +71,14 @@ export class LabEntries {
   read(): Entry[] {
     const events = orElse(() => this.#events.read(), []);
     this.#faults = orElse(() => this.#arena.faults(), this.#faults);
-    return [...this.#history.read(this.#faults), ...events.map(entryOfEvent)];
+    const changes = this.#history.read(this.#faults);
+    const thins = this.#mayThin && (this.#events.hasSkipped || events.length + changes.length > FIRST_ENTRIES);
+    this.#mayThin = false;
+    if (!thins) return [...changes, ...events.map(entryOfEvent)];
+    this.#isThinned = true;
+    const inForce = changes.filter(
+      (each) => each.kind === 'fault' && this.#faults.some(({ sinceMs }) => sinceMs === each.fault.sinceMs),
+    );
+    return [...inForce, ...lastOfEachKind(events).map(entryOfEvent)];
   }
 }

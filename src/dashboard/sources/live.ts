@@ -1,4 +1,5 @@
 /** A live lab as a source. Events update the screen at once; a probe each second adds what no event reports. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
 import { watchSignals, type SignalWatch } from '../../arena/signal-watch.js';
 import type { Inspection } from '../../cluster/inspect/inspection.js';
@@ -24,6 +25,8 @@ const PROCESS_POLL_MS = 50;
 /** Changes to the lab's files within this time are read together. */
 const GATHER_MS = 15;
 const VERDICT_SHOWN_MS = 10_000;
+/** Between so many old entries, keys are handled. */
+const FOLDED_AT_ONCE = 200;
 
 type StopWriter = () => Promise<readonly string[]>;
 
@@ -75,7 +78,13 @@ export class LiveSource implements Source {
     this.#entries = new LabEntries(this.#arena, true);
     this.#blank = blankHistory(this.#arena);
     this.#history = this.#blank;
+    this.#readFirst();
+  }
+
+  /** An account of thinned events would be wrong. */
+  #readFirst(): void {
     this.#read();
+    if (this.#entries.isPartial) this.#history = { ...this.#history, services: this.#blank.services };
   }
 
   get #isStopped(): boolean {
@@ -117,6 +126,7 @@ export class LiveSource implements Source {
     this.#entries = new LabEntries(this.#arena, true);
     this.#blank = blankHistory(this.#arena);
     this.#history = this.#blank;
+    this.#readFirst();
     this.#inspector = undefined;
     this.#logReader = undefined;
     this.#logs = [];
@@ -135,6 +145,8 @@ export class LiveSource implements Source {
 
   async probe(): Promise<void> {
     await this.#followPlan();
+    // Unless the screen lacks the active NameNode, the old events need not wait for a role that does not answer.
+    if (this.#entries.isPartial && this.#history.status.active !== undefined) return this.#completeHistory();
     this.#read();
     this.#sinceProbe = [];
     const probed = await this.#arena.observe();
@@ -163,9 +175,15 @@ export class LiveSource implements Source {
   async #completeHistory(): Promise<void> {
     this.#onChange();
     const entries = await this.#entries.completed(this.#stopping.signal);
+    const old = entries.read().sort((a, b) => a.wallMs - b.wallMs);
+    let history = this.#blank;
+    for (let at = 0; at < old.length && !this.#isStopped; at += FOLDED_AT_ONCE) {
+      history = foldEntries(history, old.slice(at, at + FOLDED_AT_ONCE));
+      await nextTurn();
+    }
     if (this.#isStopped) return;
     this.#entries = entries;
-    this.#history = this.#blank;
+    this.#history = history;
     await this.probe();
   }
 

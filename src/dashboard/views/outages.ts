@@ -6,6 +6,7 @@ import { durationText } from '../../base/duration.js';
 import {
   BASIS_TEXTS,
   basisOf,
+  failoverNotes,
   holdupSentences,
   lengthText,
   listNotes,
@@ -68,7 +69,13 @@ export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
     return {
       id: `${nameservice} ${outage.beganMs}`,
       line: cut(
-        columns(timeOf(outage), lengthText(outage, list), changeOf(each), causesOf(outage).join(', '), style),
+        columns(
+          timeOf(outage),
+          lengthText(outage, list),
+          changeOf(each),
+          [...causesOf(outage), ...failoverNotes(outage)].join('; '),
+          style,
+        ),
         width,
       ),
       details: () => outagePage(scene, list, each, services.get(nameservice)?.account, width),
@@ -94,7 +101,7 @@ function outagePage(
     ['Duration', lengthText(outage, list), BASIS_TEXTS[basisOf(outage, list.isPolled)]],
     ['Transition', transitionText(outage)],
     ['Cause', outage.cause.text],
-    ['Time', holdups.length === 0 ? undefined : holdups.join('\n')],
+    ['Faults', holdups.length === 0 ? undefined : holdups.join('\n')],
   ]);
   if (account === undefined || list.isPolled) return head;
   const failovers = outage.takeovers.flatMap((each) => {

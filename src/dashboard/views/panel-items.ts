@@ -18,6 +18,7 @@ const PRIORITY = [
   'stale',
   'operator',
   'phases',
+  'repair',
   'remark',
   'finding',
   'aside',

@@ -146,6 +146,8 @@ function finishedPanel(
   const { account } = service;
   const { heading, writer, cause } = finishedTitle(scene, service, last);
   const outage = outageOfLast(service);
+  const holdups = holdupItems(outage === undefined ? [] : furtherSentences(outage, last.cause.text), width);
+  const repairs = operatorItems(account, repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs), width);
   const old = rolesOfKind(scene.history.status, 'namenode', name).filter(({ id }) => id === last.from);
   return {
     isUrgent: false,
@@ -153,9 +155,10 @@ function finishedPanel(
     details: [writer, cause].map((text) => ({ topic: 'cause', text })),
     age: agoText(scene.nowMs, last.promotedMs),
     items: [
-      ...holdupItems(outage === undefined ? [] : furtherSentences(outage, last.cause.text), width),
+      ...holdups,
       ...phaseItems(scene, finishedStages(account, last, finishedTimes(scene, last)), width),
-      ...operatorItems(account, repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs), width),
+      // A fault that is named with its time already accounts for that wait.
+      ...repairs.map((item): PanelItem => (holdups.length === 0 ? item : { ...item, topic: 'repair' })),
       ...(frozenActiveOf(account) === last.from ? clientItems(service, width) : []),
       ...nameNodeRemarks(scene, old, undefined, width),
       ...nextStepItems(scene, groupFindings(findings)[0], width),

@@ -11,7 +11,7 @@ const CONTRADICTIONS = [
   [/(Failing) over/, () => /Held up by|Waiting for ZooKeeper to elect|failed (once|\d+ times)/],
   [/zkfc(\d) took the lock/, (number) => new RegExp(`The promotion of nn(?!${number})`)],
   [/(\w+) timed out waiting for the JournalNodes/, () => /noticed the failure/],
-  [/(\w+) stayed active/, () => /Failover \w+ →|cost about .* in (detect|expire|elect|fence|recover)/],
+  [/(\w+) stayed active/, () => /Failover \w+ →|held up (detect|expire|elect|fence|recover)/],
 ];
 
 export const contradictionsIn = (text) =>
