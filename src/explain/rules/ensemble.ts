@@ -25,7 +25,7 @@ export interface QuorumOutage {
 }
 
 /** An election takes less, even if the leader's host has vanished. */
-const MIN_OUTAGE_MS = 5000;
+export const MIN_OUTAGE_MS = 5000;
 /** A client's pauses between its attempts. The attempts themselves take one session timeout for all servers. */
 const RECONNECT_MS = 10_000;
 /** ZooKeeper rounds a session's deadline up to its tick. */

@@ -1,12 +1,14 @@
 /** The loss of ZooKeeper's leader, from which the ensemble recovered by an election. */
-import { between, firstFrom, named, type Observation } from '../observation.js';
+import { between, type Daemon, firstFrom, lastBefore, named, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
 import { shortHost } from '../sources/names.js';
-import { isDeposed, isLeading, leaderAt, TICK_MS } from './ensemble.js';
+import { isDeposed, isLeading, leaderAt, MIN_OUTAGE_MS, TICK_MS } from './ensemble.js';
 import { type Condition, type Rule, some } from './rule.js';
 
 /** A new leader starts to track sessions within this time of its election. */
 const SYNC_MS = 1000;
+/** With the usual syncLimit, followers notice a silent leader within this time of their clients. */
+const SYNC_LIMIT_MS = 15_000;
 /** A shorter wait for the lock is no obstacle. */
 const MIN_WAIT_MS = 2000;
 /** A ZKFC that has connected takes a free lock within this time. */
@@ -55,6 +57,28 @@ export const electionAwaited: Condition = (scene) => {
   if (election === undefined || back === undefined || won.at - back.at > WIN_MS) return undefined;
   return some([...recordsOf(election, scene), back]);
 };
+
+/**
+ * The election shows the loss of one server only if it followed that loss at once. Otherwise the ensemble may have had
+ * no quorum, which incomplete logs cannot prove.
+ */
+export const prompt =
+  (condition: Condition): Condition =>
+  (scene) => {
+    const records = condition(scene);
+    const [lost, election] = [records?.find(named('zk-peer-lost')), records?.find(isLeading)];
+    if (lost === undefined || election === undefined || election.at - lost.at > MIN_OUTAGE_MS) return undefined;
+    const waitedLong = (daemon: Daemon): boolean => {
+      const last = lastBefore(
+        daemon.observations,
+        lost.at,
+        named('zk-looking', 'zk-elected', 'disconnected', 'connected'),
+      );
+      if (last?.name === 'zk-looking') return lost.at - last.at > MIN_OUTAGE_MS;
+      return last?.name === 'disconnected' && daemon.member !== scene.from && lost.at - last.at > SYNC_LIMIT_MS;
+    };
+    return scene.daemons.some(waitedLong) ? undefined : records;
+  };
 
 /** Whether the loss of the leader belongs to the trigger: it took the active's host or session with it. */
 export function includesLeader(trigger: Rule<string> | undefined, scene: Scene): boolean {

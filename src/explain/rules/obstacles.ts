@@ -16,7 +16,7 @@ import {
 } from './conditions.js';
 import { quorumLost, standbyAbsent } from './election.js';
 import { explicitFaults, quorumFaults } from './faults.js';
-import { electionAwaited, leaderLost } from './leader.js';
+import { electionAwaited, leaderLost, prompt } from './leader.js';
 import {
   anywhere,
   type Condition,
@@ -163,7 +163,7 @@ const ELECTION: readonly Rule<Diagnosis>[] = [
   },
   {
     name: 'zk-leader-lost',
-    when: [leaderLost],
+    when: [prompt(leaderLost)],
     unless: [quorumLost],
     summary:
       'ZooKeeper lost its leader, and the new one restarted the timeout of every session. ' +
@@ -231,7 +231,7 @@ const ELECTION: readonly Rule<Diagnosis>[] = [
   {
     name: 'zk-leader-lost',
     isFallback: true,
-    when: [electionAwaited],
+    when: [prompt(electionAwaited)],
     summary: 'ZooKeeper lost its leader, so no ZKFC could take the lock until another server led.',
   },
   {

@@ -1,6 +1,6 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
 import { beganAt, byTime, isTimed, lengthMs, named, type Observation } from '../observation.js';
-import { sessionDropped } from '../rules/conditions.js';
+import { restartedSilently, sessionDropped } from '../rules/conditions.js';
 import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
 
@@ -19,6 +19,10 @@ const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itse
 export function startOf(scene: Scene, cited: readonly Observation[], sessionTimeoutMs: number | undefined): Start {
   const start = startOfTrigger(scene, cited, sessionTimeoutMs);
   const { expiry } = scene;
+  // ZooKeeper can notice the end of a ZKFC later than its successor starts.
+  const [restart] = restartedSilently('zkfc')(scene) ?? [];
+  if (restart !== undefined && restart.at < Math.min(start.at, expiry?.at ?? Infinity))
+    return { at: restart.at, uncertaintyMs: null, note: FIRST_SYMPTOM };
   // Another fault has silenced the ZKFC before.
   const isLate = expiry !== undefined && expiry.at < start.at && sessionTimeoutMs !== undefined;
   return isLate ? startOfSilence(scene, undefined, sessionTimeoutMs) : start;
@@ -43,7 +47,12 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   const waits = marks
     .filter(named('pause', 'full-gc', 'slow-groups', 'lock-held', 'health-failed', 'quorum-timeout', 'journal-waiting'))
     .filter((seen) => lengthMs(seen) > 0);
-  if (waits.length > 0) return { at: Math.min(...waits.map(beganAt)), uncertaintyMs: CHECK_INTERVAL_MS };
+  if (waits.length > 0) {
+    const at = Math.min(...waits.map(beganAt));
+    // A wait that began when a pause ended would have begun earlier without it.
+    const pause = scene.onset.find((seen) => seen.name === 'pause' && Math.abs(seen.at - at) < CHECK_INTERVAL_MS);
+    return { at: Math.min(at, pause ? beganAt(pause) : at), uncertaintyMs: CHECK_INTERVAL_MS };
+  }
 
   const isSilent = symptom === attempt || named('session-expired', 'session-rejected')(symptom);
   const silence = marks.find(named('session-silent'));

@@ -1,7 +1,7 @@
 /** Which phases the logs cannot tell apart. The account gives the time of an unreported step to the next one. */
 import { PHASES, type Phase } from '../../account/failover.js';
 import type { EndedPhase } from '../../account/takeover.js';
-import { named, type Observation } from '../observation.js';
+import { differ, named, type Observation } from '../observation.js';
 import { oldDaemon } from '../rules/conditions.js';
 import { leaderLost } from '../rules/leader.js';
 import { isLeading } from '../rules/ensemble.js';
@@ -14,6 +14,9 @@ type Ends = ReadonlyMap<Phase, Observation>;
 
 /** A request dates the release of the lock if the commit followed within this time. */
 const COMMIT_MS = 500;
+
+/** An idle elector yields within this time of its ZKFC's decision to quit. */
+const YIELD_MS = 100;
 
 const isEnsembleTrouble = named('zk-looking', 'zk-peer-lost', 'zk-fsync-slow');
 
@@ -48,6 +51,13 @@ const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
   detect.endedMs > detect.beganMs &&
   detect.endedMs > (leaderLost(scene)?.find(isLeading)?.at ?? -Infinity);
 
+/** The ZKFC that left the election was not that of the last active NameNode, or its elector was still blocked. */
+function isLeavingInDoubt({ all, from, episode }: Scene, ends: Ends): boolean {
+  const quit = ends.get('detect');
+  const yielded = all.find(({ name, daemon, at }) => name === 'yielded' && daemon === quit?.daemon && at >= quit.at);
+  return differ(episode.active, from) || (yielded?.at ?? 0) - (quit?.at ?? 0) > YIELD_MS;
+}
+
 export function unknownPhasesOf(
   scene: Scene,
   phases: readonly EndedPhase[],
@@ -60,7 +70,8 @@ export function unknownPhasesOf(
   /** Whether the phase occurred, or may have, although no record shows its end. */
   const isOpen = (phase: Phase): boolean => {
     if (phase === 'expire' && ends.has(phase)) return ends.has('elect') && !isReleaseShown(scene, ends);
-    if (phase === 'detect' && ends.has(phase)) return hasExpired && mayBeCutOff(scene, phases[0]);
+    if (phase === 'detect' && ends.has(phase))
+      return (hasExpired && mayBeCutOff(scene, phases[0])) || isLeavingInDoubt(scene, ends);
     if (ends.has(phase) || (isDirect && phase !== 'recover')) return false;
     if (phase === 'detect') return scene.hadActive && !hasExpired && oldDaemon(scene, 'zkfc') === undefined;
     return phase !== 'expire' || scene.hadActive;

@@ -61,7 +61,7 @@ export async function judgeExplain({ logs, takeovers, faultsMs }) {
     const [incident] = incidents
       .filter(({ to, startMs }) => to === takeover.to && startMs <= takeover.promotedMs)
       .filter(({ endMs }) => endMs >= takeover.beganMs)
-      .slice(-1);
+      .sort((a, b) => Math.abs(a.endMs - takeover.promotedMs) - Math.abs(b.endMs - takeover.promotedMs));
     if (incident === undefined) return { differences: [`no takeover by ${takeover.to}`], unknownPhases: [] };
     return { differences: differencesOf(takeover, incident, faultsMs), unknownPhases: incident.unknownPhases ?? [] };
   });
