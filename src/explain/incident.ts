@@ -161,6 +161,15 @@ export interface IncidentPhase {
   readonly evidence: readonly Evidence[];
 }
 
+/** The beginning of a phase that went to attempts which failed, until a later attempt had come as far. */
+export interface IncidentFailedPromotion {
+  /** Its length in `Incident.phases` includes `durationMs`. */
+  readonly phase: Phase;
+  /** The ids of the NameNodes that did not become active. */
+  readonly daemons: readonly string[];
+  readonly durationMs: number;
+}
+
 export interface FenceAttempt {
   /** `graceful`, `sshfence`, `shell`, `powershell`, or the name of a custom class. */
   readonly method: string;
@@ -208,6 +217,8 @@ export interface Incident {
    * `phases` is known, and a phase can be missing there.
    */
   readonly unknownPhases?: readonly Phase[];
+  /** Present if a NameNode was chosen and did not become active. */
+  readonly failedPromotions?: readonly IncidentFailedPromotion[];
   /** Timer values that the logs show, in milliseconds, by configuration key. */
   readonly timers: Readonly<Record<string, number>>;
   readonly fencing: readonly FenceAttempt[];

@@ -7,7 +7,7 @@ import { Redactor } from './redactor.js';
 /** Fields whose values are halab's own vocabulary. Any other field is treated as text from the logs. */
 const VOCABULARY = new Set(
   `trigger obstacle consequences part name variant candidates phase key keys kind id daemon daemons
-    reference from to message failure meaning consequence remedies verdict cause obstacles
+    reference from to message failure meaning consequence remedies verdict cause obstacles unknownPhases
     title match doubt product fixedIn verified unverified`.split(/\s+/),
 );
 /** Fields that have only text from the input. The others can have some among halab's own words. */

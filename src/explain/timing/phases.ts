@@ -11,7 +11,7 @@ import type { Scene } from '../scene.js';
 import { accountAt, entriesOf, type Period } from './entries.js';
 import { isReleaseShown, unknownPhasesOf } from './unknown.js';
 
-interface Phases extends Pick<Incident, 'phases' | 'unknownPhases'> {
+interface Phases extends Pick<Incident, 'phases' | 'unknownPhases' | 'failedPromotions'> {
   /** The records that end the phases. */
   readonly marks: readonly Observation[];
 }
@@ -42,9 +42,13 @@ export function phasesOf(scene: Scene, period: Period): Phases {
       evidence: [evidenceOf(ends.get(phase) ?? period.end)],
     }),
   );
+  const failedPromotions = (takeover?.failedPromotions ?? [])
+    .filter(({ phase }) => ended.some((each) => each.phase === phase))
+    .map(({ phase, candidates, fromMs, toMs }) => ({ phase, daemons: candidates, durationMs: toMs - fromMs }));
   return {
     phases: phases.map((phase) => withSessionWait(phase, period)),
     ...(unknownPhases.length > 0 && { unknownPhases }),
+    ...(failedPromotions.length > 0 && { failedPromotions }),
     marks: [...ends.values()],
   };
 }

@@ -14,6 +14,9 @@ export interface Start {
 const CHECK_INTERVAL_MS = 1000;
 const TICK_MS = 2000;
 const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itself occurred earlier.';
+const FIRST_EDIT = 'Times count from the first edit that had to wait. The fault itself occurred earlier.';
+
+const isJournalWait = named('quorum-timeout', 'journal-waiting');
 
 /** `cited` is the evidence for the trigger. `sessionTimeoutMs` is given if the lock's session expired. */
 export function startOf(scene: Scene, cited: readonly Observation[], sessionTimeoutMs: number | undefined): Start {
@@ -49,9 +52,9 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
     .filter((seen) => lengthMs(seen) > 0);
   if (waits.length > 0) {
     const at = Math.min(...waits.map(beganAt));
-    // A wait that began when a pause ended would have begun earlier without it.
-    const pause = scene.onset.find((seen) => seen.name === 'pause' && Math.abs(seen.at - at) < CHECK_INTERVAL_MS);
-    return { at: Math.min(at, pause ? beganAt(pause) : at), uncertaintyMs: CHECK_INTERVAL_MS };
+    // Unlike a health check, an edit can come at any time after the fault.
+    const isEdit = waits.every((seen) => beganAt(seen) > at + CHECK_INTERVAL_MS || isJournalWait(seen));
+    return isEdit ? { at, uncertaintyMs: null, note: FIRST_EDIT } : { at, uncertaintyMs: CHECK_INTERVAL_MS };
   }
 
   const isSilent = symptom === attempt || named('session-expired', 'session-rejected')(symptom);

@@ -17,7 +17,7 @@ const EXPIRY_TRIGGERS: readonly (Diagnosis | undefined)[] = ['zkfc-lost', 'zk-se
 type Times = 'startMs' | 'endMs' | 'durationMs' | 'startUncertaintyMs';
 type Timing = Pick<
   Incident,
-  Times | 'phases' | 'unknownPhases' | 'timers' | 'evidence' | 'failure' | 'fencing' | 'notes'
+  Times | 'phases' | 'unknownPhases' | 'failedPromotions' | 'timers' | 'evidence' | 'failure' | 'fencing' | 'notes'
 >;
 
 export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, cited: readonly Observation[]): Timing {

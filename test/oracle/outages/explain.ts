@@ -31,7 +31,21 @@ function endsOf(beganMs, lengthOf) {
   return Object.fromEntries(LOGGED.map((phase) => [phase, (atMs += lengthOf(phase) ?? 0)]));
 }
 
-function differencesOf({ beganMs, phases }, incident, faultsMs) {
+const failedText = (phase, nameNodes, ms) => `${nameNodes} failed for ${ms} ms of ${phase}`;
+
+function failedDifferences(panel, logs = []) {
+  const isSame = ({ phase, candidates, fromMs, toMs }, index) =>
+    phase === logs[index].phase &&
+    `${candidates}` === `${logs[index].daemons}` &&
+    Math.abs(toMs - fromMs - logs[index].durationMs) <=
+      2 * (phase === 'catchUp' ? TOLERANCES_MS.recover : TIMESTAMP_MS);
+  if (panel.length === logs.length && panel.every(isSame)) return [];
+  const shown = panel.map(({ phase, candidates, fromMs, toMs }) => failedText(phase, candidates, toMs - fromMs));
+  const found = logs.map(({ phase, daemons, durationMs }) => failedText(phase, daemons, durationMs));
+  return [`the panel has [${shown}], but explain [${found}]`];
+}
+
+function differencesOf({ beganMs, phases, failedPromotions }, incident, faultsMs) {
   const { startMs, startUncertaintyMs, unknownPhases = [] } = incident;
   const panel = endsOf(beganMs, (name) => {
     const ended = phases.find(({ phase }) => phase === name);
@@ -46,6 +60,7 @@ function differencesOf({ beganMs, phases }, incident, faultsMs) {
     const isClose = Math.abs(errorMs) <= (TOLERANCES_MS[phase] ?? TIMESTAMP_MS);
     return isClose ? [] : `the end of ${phase} differs by ${Math.round(errorMs)} ms`;
   });
+  differences.push(...failedDifferences(failedPromotions, incident.failedPromotions));
   // The start dates the trigger, which can be any of the faults. Without an uncertainty, that is said to be earlier.
   const isDated = [beganMs, ...faultsMs].some(
     (atMs) =>
