@@ -230,8 +230,10 @@ export function attemptFailed(account: Account, failure: Omit<Setback, 'count'>)
 
 export function activationRequested(account: Account, zkfc: string, atMs: number): Account {
   const to = monitoredBy(account, zkfc);
+  // After a reconnection, the old ZKFC repeats this request under the lock that it never lost.
+  const isRepeat = zkfc === activeZkfcOf(account) && zkfc === account.lock?.zkfc && !isPast(account.running, 'elect');
   return withRunning(account, (running) => ({
-    ...endPhase(running, 'fence', atMs),
+    ...(isRepeat ? running : endPhase(running, 'fence', atMs)),
     to,
     setback: running.setback?.step === 'fencing' ? undefined : running.setback,
   }));

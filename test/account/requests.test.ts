@@ -1,6 +1,8 @@
 /** Apache's logs show the request to end a session, which ZooKeeper can lose. */
 import { expect, test } from 'vitest';
 import {
+  activating,
+  closed,
   connection,
   elected,
   event,
@@ -30,4 +32,9 @@ test.each([
 test('the wait for a forced promotion belongs to the election', () => {
   const forced = event(9000, 'nn2', 'PromotionStarted', { isForced: true });
   expect(failoverAfter(YIELDED, forced, promotion(9000)).times.phases).toMatchObject({ elect: 7895, recover: 20 });
+});
+
+test('a ZKFC that repeats its promotion under the old lock ends no phase', () => {
+  const repeat = [killed(1000, 'nn1'), activating(2000, 'zkfc1'), closed(3000)];
+  expect(failoverAfter(repeat, takeover(3010)).times.phases).toMatchObject({ expire: 2000, elect: 10 });
 });
