@@ -1,17 +1,36 @@
 /** `explain` on the logs of runs with overlapping faults has the panel's phases, or says that it cannot tell. */
 import { expect, test } from 'vitest';
+import { explain } from '../../../src/api/explain.js';
+import { explanationText } from '../../../src/explain/output/text.js';
+import { DEFAULT_SHAPE } from '../cases.js';
 import { seedsOf, trialsOf } from '../seeds.js';
 import { judgeExplain, recordRun } from './explain.js';
 
-const SEEDS = seedsOf(1, 12);
+/** Each of these once showed a wrong phase or start, or no incident. */
+const REGRESSIONS = process.env.ORACLE_SEEDS ? [] : [16, 33, 84, 91, 106, 297, 347, 478, 900_092, 900_185];
+const SAMPLE = seedsOf(1, 10);
 const trials = trialsOf(async (seed) => judgeExplain(await recordRun(seed)));
 
-test.each(SEEDS)("explain has the panel's phases: seed %i", async (seed) => {
+test.each([...SAMPLE, ...REGRESSIONS])("explain has the panel's phases: seed %i", async (seed) => {
   expect((await trials.of(seed)).flatMap(({ differences }) => differences)).toEqual([]);
 });
 
+test('a failed promotion is its own step', async () => {
+  const faults = [
+    { verb: 'pause', targets: ['standby'], atMs: 10 },
+    { verb: 'kill', targets: ['active'], atMs: 500, untilMs: 5000 },
+  ];
+  const run = await recordRun(1, { drawn: { shape: DEFAULT_SHAPE, repairMs: 90_000, faults } });
+  expect((await judgeExplain(run))[0]).toEqual({ differences: [], unknownPhases: [] });
+  const explanation = await explain(run.logs);
+  expect(explanation.incidents[0].failedPromotions).toMatchObject([{ phase: 'recover', daemons: ['nn2'] }]);
+  expect(explanationText(explanation)).toMatch(
+    /^ {2}failed +6\d(\.\d)? s .*\n +nn2 did not become active\n[^]*? {2}recover +\d+ ms/m,
+  );
+});
+
 test('with all logs, it can tell the phases of most failovers', async () => {
-  const failovers = (await trials.all(SEEDS)).flat();
-  expect(failovers.length).toBeGreaterThan(SEEDS.length / 2);
+  const failovers = (await trials.all(SAMPLE)).flat();
+  expect(failovers.length).toBeGreaterThan(SAMPLE.length / 2);
   expect(failovers.filter(({ unknownPhases }) => unknownPhases.length > 0).length).toBeLessThan(failovers.length / 5);
 });
