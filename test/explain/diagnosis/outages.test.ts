@@ -63,7 +63,7 @@ describe('two JournalNodes that are frozen for less than the timeout', () => {
 
   test.each([
     ['a slow minority, for which nothing waits', /^.*Waited \d+ ms.*\n/gm],
-    ['a log that ends during the wait', /^.*Took \d+ms to send[^]*/m],
+    ['a log that ends during the wait', /^.*Took \d+ms to send[\s\S]*/m],
   ])('are not %s', async (_, expression) => {
     const causes = await causesIn(without(files, expression));
     expect(causes).toHaveLength(1);

@@ -25,7 +25,7 @@ test('a failed promotion is its own step', async () => {
   const explanation = await explain(run.logs);
   expect(explanation.incidents[0].failedPromotions).toMatchObject([{ phase: 'recover', daemons: ['nn2'] }]);
   expect(explanationText(explanation)).toMatch(
-    /^ {2}failed +6\d(\.\d)? s .*\n +nn2 did not become active\n[^]*? {2}recover +\d+ ms/m,
+    /^ {2}failed +6\d(\.\d)? s .*\n +nn2 did not become active\n[\s\S]*? {2}recover +\d+ ms/m,
   );
 });
 

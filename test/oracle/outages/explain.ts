@@ -27,8 +27,8 @@ export async function recordRun(seed, options) {
 
 /** When each phase ended. One that did not occur ended with the one before it. */
 function endsOf(beganMs, lengthOf) {
-  let atMs = beganMs;
-  return Object.fromEntries(LOGGED.map((phase) => [phase, (atMs += lengthOf(phase) ?? 0)]));
+  const endOf = (index) => LOGGED.slice(0, index + 1).reduce((atMs, phase) => atMs + (lengthOf(phase) ?? 0), beganMs);
+  return Object.fromEntries(LOGGED.map((phase, index) => [phase, endOf(index)]));
 }
 
 const failedText = (phase, nameNodes, ms) => `${nameNodes} failed for ${ms} ms of ${phase}`;
