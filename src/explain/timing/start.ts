@@ -1,6 +1,6 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
 import { beganAt, byTime, isTimed, lengthMs, named, type Observation } from '../observation.js';
-import { sessionDropped } from '../rules/conditions.js';
+import { restartedSilently, sessionDropped } from '../rules/conditions.js';
 import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
 
@@ -14,11 +14,18 @@ export interface Start {
 const CHECK_INTERVAL_MS = 1000;
 const TICK_MS = 2000;
 const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itself occurred earlier.';
+const FIRST_EDIT = 'Times count from the first edit that had to wait. The fault itself occurred earlier.';
+
+const isJournalWait = named('quorum-timeout', 'journal-waiting');
 
 /** `cited` is the evidence for the trigger. `sessionTimeoutMs` is given if the lock's session expired. */
 export function startOf(scene: Scene, cited: readonly Observation[], sessionTimeoutMs: number | undefined): Start {
   const start = startOfTrigger(scene, cited, sessionTimeoutMs);
   const { expiry } = scene;
+  // ZooKeeper can notice the end of a ZKFC later than its successor starts.
+  const [restart] = restartedSilently('zkfc')(scene) ?? [];
+  if (restart !== undefined && restart.at < Math.min(start.at, expiry?.at ?? Infinity))
+    return { at: restart.at, uncertaintyMs: null, note: FIRST_SYMPTOM };
   // Another fault has silenced the ZKFC before.
   const isLate = expiry !== undefined && expiry.at < start.at && sessionTimeoutMs !== undefined;
   return isLate ? startOfSilence(scene, undefined, sessionTimeoutMs) : start;
@@ -43,7 +50,12 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   const waits = marks
     .filter(named('pause', 'full-gc', 'slow-groups', 'lock-held', 'health-failed', 'quorum-timeout', 'journal-waiting'))
     .filter((seen) => lengthMs(seen) > 0);
-  if (waits.length > 0) return { at: Math.min(...waits.map(beganAt)), uncertaintyMs: CHECK_INTERVAL_MS };
+  if (waits.length > 0) {
+    const at = Math.min(...waits.map(beganAt));
+    // Unlike a health check, an edit can come at any time after the fault.
+    const isEdit = waits.every((seen) => beganAt(seen) > at + CHECK_INTERVAL_MS || isJournalWait(seen));
+    return isEdit ? { at, uncertaintyMs: null, note: FIRST_EDIT } : { at, uncertaintyMs: CHECK_INTERVAL_MS };
+  }
 
   const isSilent = symptom === attempt || named('session-expired', 'session-rejected')(symptom);
   const silence = marks.find(named('session-silent'));

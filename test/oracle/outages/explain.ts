@@ -27,11 +27,25 @@ export async function recordRun(seed, options) {
 
 /** When each phase ended. One that did not occur ended with the one before it. */
 function endsOf(beganMs, lengthOf) {
-  let atMs = beganMs;
-  return Object.fromEntries(LOGGED.map((phase) => [phase, (atMs += lengthOf(phase) ?? 0)]));
+  const endOf = (index) => LOGGED.slice(0, index + 1).reduce((atMs, phase) => atMs + (lengthOf(phase) ?? 0), beganMs);
+  return Object.fromEntries(LOGGED.map((phase, index) => [phase, endOf(index)]));
 }
 
-function differencesOf({ beganMs, phases }, incident, faultsMs) {
+const failedText = (phase, nameNodes, ms) => `${nameNodes} failed for ${ms} ms of ${phase}`;
+
+function failedDifferences(panel, logs = []) {
+  const isSame = ({ phase, candidates, fromMs, toMs }, index) =>
+    phase === logs[index].phase &&
+    `${candidates}` === `${logs[index].daemons}` &&
+    Math.abs(toMs - fromMs - logs[index].durationMs) <=
+      2 * (phase === 'catchUp' ? TOLERANCES_MS.recover : TIMESTAMP_MS);
+  if (panel.length === logs.length && panel.every(isSame)) return [];
+  const shown = panel.map(({ phase, candidates, fromMs, toMs }) => failedText(phase, candidates, toMs - fromMs));
+  const found = logs.map(({ phase, daemons, durationMs }) => failedText(phase, daemons, durationMs));
+  return [`the panel has [${shown}], but explain [${found}]`];
+}
+
+function differencesOf({ beganMs, phases, failedPromotions }, incident, faultsMs) {
   const { startMs, startUncertaintyMs, unknownPhases = [] } = incident;
   const panel = endsOf(beganMs, (name) => {
     const ended = phases.find(({ phase }) => phase === name);
@@ -46,6 +60,7 @@ function differencesOf({ beganMs, phases }, incident, faultsMs) {
     const isClose = Math.abs(errorMs) <= (TOLERANCES_MS[phase] ?? TIMESTAMP_MS);
     return isClose ? [] : `the end of ${phase} differs by ${Math.round(errorMs)} ms`;
   });
+  differences.push(...failedDifferences(failedPromotions, incident.failedPromotions));
   // The start dates the trigger, which can be any of the faults. Without an uncertainty, that is said to be earlier.
   const isDated = [beganMs, ...faultsMs].some(
     (atMs) =>
@@ -61,7 +76,7 @@ export async function judgeExplain({ logs, takeovers, faultsMs }) {
     const [incident] = incidents
       .filter(({ to, startMs }) => to === takeover.to && startMs <= takeover.promotedMs)
       .filter(({ endMs }) => endMs >= takeover.beganMs)
-      .slice(-1);
+      .sort((a, b) => Math.abs(a.endMs - takeover.promotedMs) - Math.abs(b.endMs - takeover.promotedMs));
     if (incident === undefined) return { differences: [`no takeover by ${takeover.to}`], unknownPhases: [] };
     return { differences: differencesOf(takeover, incident, faultsMs), unknownPhases: incident.unknownPhases ?? [] };
   });
