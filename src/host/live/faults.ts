@@ -159,7 +159,7 @@ export class LiveFaults {
    * Calls once a SYN and its answer have got through, or the refusal: perhaps at once, perhaps never. Returns how to
    * give up.
    */
-  reach(address: string, port: number, then: (refused: boolean) => void): () => void {
+  reach(address: string, port: number, skipsLatency: boolean, then: (refused: boolean) => void): () => void {
     let timer: NodeJS.Timeout | undefined;
     const attempt = (lateMs?: number): void => {
       clearTimeout(timer);
@@ -187,7 +187,7 @@ export class LiveFaults {
         this.#waiting.add(attempt);
       } else then(stale === 'refusing' || isRefused(this.#faults, this.#self, peer, port));
     };
-    attempt();
+    attempt(skipsLatency ? 0 : undefined);
     return () => {
       clearTimeout(timer);
       this.#waiting.delete(attempt);

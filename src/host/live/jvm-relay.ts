@@ -22,8 +22,11 @@ export const RELAYED_ADDRESS = '127.255.255.254';
 
 /** TCP gives up after its last SYN. */
 const CONNECT_LIMIT_MS = 127_000;
-/** The agent blocks the connecting thread until the first answer. */
-const ANSWER_LIMIT_MS = 500;
+/**
+ * The agent blocks the connecting thread until the first answer, so a handshake up to this long takes exactly its time.
+ * A slower one ends at a retransmitted SYN, but the caller's timeout applies. The shortest default timeout is 3.3 s.
+ */
+const ANSWER_LIMIT_MS = 3000;
 /** How long a port stays open for a JVM that has ended its request, and so is connecting or dead. */
 const LAST_CALL_MS = 10_000;
 const HIGH_MARK_BYTES = 1024 * 1024;
@@ -78,7 +81,7 @@ function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayW
   /** What the target sent before the JVM connected. */
   const early: ((handler: StreamHandler) => void)[] = [];
   const pass = (event: (handler: StreamHandler) => void): void => void (joined ? event(joined) : early.push(event));
-  const stream: Stream = liveNet(role, role.faults).connect(
+  const stream: Stream = liveNet({ address: role.address, skipsHandshake: !mayWait }, role.faults).connect(
     target,
     { timeoutMs: CONNECT_LIMIT_MS },
     {

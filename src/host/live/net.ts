@@ -42,9 +42,14 @@ export interface LiveNetOptions {
   readonly localhost?: string | undefined;
   /** Names in small letters: their case does not matter. */
   readonly hosts?: ReadonlyMap<string, string> | undefined;
+  /** The caller has already waited for the latency of the handshake. */
+  readonly skipsHandshake?: boolean;
 }
 
-export function liveNet({ address, localhost = address, hosts }: LiveNetOptions, faults?: LiveFaults): Net {
+export function liveNet(
+  { address, localhost = address, hosts, skipsHandshake = false }: LiveNetOptions,
+  faults?: LiveFaults,
+): Net {
   /** Without asking anyone: an address, or a name of the table. */
   const known = (name: string): string | undefined =>
     hosts?.get(name.toLowerCase()) ?? (isIP(name) === 0 ? undefined : name);
@@ -147,7 +152,7 @@ export function liveNet({ address, localhost = address, hosts }: LiveNetOptions,
         return;
       }
       socket.once('connect', () => faults.follow(stream, to, endpoint.port));
-      const giveUp = faults.reach(to, endpoint.port, (refused) => {
+      const giveUp = faults.reach(to, endpoint.port, skipsHandshake, (refused) => {
         if (!refused) dial(faults.listenerOf(to));
         else stream.fail(streamError(Object.assign(new Error(), { code: 'ECONNREFUSED' }), endpoint));
       });

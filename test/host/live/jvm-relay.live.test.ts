@@ -1,0 +1,48 @@
+/** The relay charges a JVM's connect one round trip, as halab's own roles pay. These tests send the agent's requests. */
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { afterAll, expect, test } from 'vitest';
+import { LiveFaults } from '../../../src/host/live/faults.js';
+import { createLiveHost } from '../../../src/host/live/index.js';
+import { startJvmRelay } from '../../../src/host/live/jvm-relay.js';
+import { nextNetwork } from '../../network.js';
+import { Breaking } from './breaking.js';
+
+const network = nextNetwork();
+const lab = new Breaking();
+const { eventsFile, faults: source } = lab.follow('nn2', 'm2');
+const { log, emit, random } = createLiveHost({ id: 'nn2', eventsFile });
+const applied = (version: number): void => emit({ type: 'FaultsApplied', version });
+const faults = new LiveFaults({ ...source!, role: 'nn2', isJvm: true, log, random, env: {}, applied });
+const role = { address: `${network}.2`, faults, isPoweredOff: () => false };
+const relay = await startJvmRelay({ role: () => role, isLabAddress: () => true });
+
+const target = createServer((socket) => socket.destroy()).listen(0, `${network}.1`);
+await once(target, 'listening');
+const { address, port } = target.address() as AddressInfo;
+lab.place('jn1', 'm1', address, port);
+
+afterAll(() => {
+  relay.close();
+  target.close();
+});
+
+async function firstAnswer(verb: 'connect' | 'join', delayMs: number): Promise<{ answer: string; tookMs: number }> {
+  await lab.inForce({ type: 'delay', from: ['nn2'], to: ['jn1'], delayMs });
+  const startedMs = performance.now();
+  const request = connect((relay.address() as AddressInfo).port, '127.0.0.1');
+  request.write(`${verb} ${address} ${port} nn2\n`);
+  const [answer] = await once(request, 'data');
+  request.destroy();
+  return { answer: String(answer), tookMs: performance.now() - startedMs };
+}
+
+test('a connect over a slow link opens after its round trip, without waiting for a retransmitted SYN', async () => {
+  const { answer, tookMs } = await firstAnswer('connect', 300);
+  expect(answer).toMatch(/^open \d+\n/);
+  expect(tookMs).toBeGreaterThan(590);
+});
+
+test('a connect that has waited does not pay for a second handshake', async () => {
+  expect((await firstAnswer('join', 3_600_000)).answer).toMatch(/^open \d+\n/);
+});
