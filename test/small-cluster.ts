@@ -71,8 +71,10 @@ export async function inSmallCluster<T>(shape: Shape, work: (cluster: SmallClust
   const arena = await openSimArena({ drafted: draft(shape), seed: 1, runCommand: simCommand });
   try {
     return await runInSim(arena, async () => {
-      if (shape.failover === 'manual')
+      if (shape.failover === 'manual') {
         await arena.command(['hdfs', 'haadmin', '-transitionToActive', 'nn1'], { host: 'm1' });
+        await arena.lab.untilJournalNodesWrite();
+      }
       return work(new SmallCluster(arena));
     });
   } finally {

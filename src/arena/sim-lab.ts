@@ -40,6 +40,7 @@ export const PROGRAM = 'client' as MappedRole['kind'];
 
 /** Of virtual time: whatever takes longer never comes. */
 const STEP_LIMIT_MS = 300_000;
+const FIRST_EDIT_LIMIT_MS = 100;
 
 /** `world`: still without machines. Rejects LabError of the configuration. */
 export async function createSimLab(world: World, drafted: SimPlan, options: SimLabOptions = {}): Promise<SimLab> {
@@ -87,6 +88,8 @@ export class SimLab {
   targets: ClusterMap;
   /** DataNode and NameNode: one has registered with the other. */
   readonly #registered = new Set<string>();
+  /** The JournalNodes that have written an edit. */
+  readonly #written = new Set<string>();
   /** ZKFCs that have joined the election. */
   readonly #joined = new Set<string>();
   #leaderKnown = false;
@@ -134,6 +137,11 @@ export class SimLab {
           else if (event.to === 'expired') this.sessions.delete(event.role);
         } else if (event.type === 'LeaderEstablished') this.#leaderKnown = true;
         else return;
+        this.#look();
+      },
+      onTrace: ({ role, type }) => {
+        if (type !== 'EditsWritten' || this.#written.has(role)) return;
+        this.#written.add(role);
         this.#look();
       },
       onEnd: ({ id }) => {
@@ -269,7 +277,19 @@ export class SimLab {
     const wantedAt = of('datanode').length * of('namenode').length;
     await this.until('the DataNodes to register with every NameNode', () => this.#registered.size >= wantedAt);
     const haveJoined = (): boolean => of('zkfc').every((it) => this.#joined.has(it.id) && this.sessions.has(it.id));
-    if (elects) await this.until('the other NameNodes to become standby', () => this.isSettled && haveJoined());
+    if (!elects) return;
+    await this.until('the other NameNodes to become standby', () => this.isSettled && haveJoined());
+    await this.untilJournalNodesWrite();
+  }
+
+  /**
+   * A NameNode is active once a majority has its first edit, but a probe reports the other JournalNodes as out of sync
+   * until they have it too. One that does not belong to the journal never will, so a timeout is not an error.
+   */
+  async untilJournalNodesWrite(): Promise<void> {
+    const haveWritten = (): boolean =>
+      this.started.every(({ id, kind }) => kind !== 'journalnode' || this.#written.has(id));
+    await this.until('the first edit', haveWritten, FIRST_EDIT_LIMIT_MS).catch(() => {});
   }
 
   /** `hdfs zkfc -formatZK`, once the ensemble serves; undefined: there is no election. */
