@@ -133,7 +133,10 @@ export class NameNodeCore {
     const { host, namespace } = this;
     if (this.config.sharedEdits === undefined) return replayLocal(this);
     host.log.info('Catching up to latest edits from old active before taking over writer role in edits logs');
-    const edits = await tailOnce(namespace, this.sharedEdits, { inProgressOk: false, onlyDurable: false });
+    let edits = 0;
+    // As in Hadoop, only a pass that finds no edits ends the catch-up.
+    for (let applied = -1; applied !== 0; edits += applied)
+      applied = await tailOnce(namespace, this.sharedEdits, { inProgressOk: false, onlyDurable: false });
     // The old active may have died between an upgrade's first edit and the end of its segment.
     this.rollingUpgrade.segmentEnded();
     if (namespace.lastTxid >= upTo) host.emit({ type: 'EditsCaughtUp', txid: namespace.lastTxid, edits });

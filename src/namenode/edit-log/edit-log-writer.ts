@@ -15,7 +15,7 @@ import type { Namespace } from '../namespace/namespace.js';
 import { EditLog } from './edit-log.js';
 import { LocalJournal, type LocalSegment } from './local-journal.js';
 import type { SharedEdits } from './shared-edits.js';
-import { requiredJournalFault } from './words.js';
+import { requiredJournalFault, unreadJournal } from './words.js';
 
 export interface EditLogWriterParts {
   readonly host: Host;
@@ -72,11 +72,28 @@ export class EditLogWriter {
   async open(nextTxid: bigint): Promise<void> {
     const { namespace, host } = this.#parts;
     host.log.info(`Will take over writing edit logs at txnid ${nextTxid}`);
+    await this.#checkUnwritten(nextTxid);
     const log = this.#newLog();
     this.#log = log;
     await log.open(nextTxid);
     namespace.lastTxid = log.lastTxid;
     namespace.openForWrite(log);
+  }
+
+  /** Rejects if a finalized segment already has `txid`. As in Hadoop, a journal that does not answer is skipped. */
+  async #checkUnwritten(txid: bigint): Promise<void> {
+    const { host, sharedEdits } = this.#parts;
+    const { journal } = sharedEdits;
+    if (journal === undefined) return;
+    const [found] = await journal.segmentsFrom(txid).catch((error: unknown) => {
+      host.log.warn(unreadJournal(journal, error));
+      return [];
+    });
+    if (found === undefined) return;
+    throw new LabError(
+      'FENCED',
+      `Cannot start writing at txid ${txid} when there is a stream available for read: segment ${found}`,
+    );
   }
 
   /** No edit is made after the call; when it resolves, every one made before is durable and its segment closed. */

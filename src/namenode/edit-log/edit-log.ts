@@ -51,7 +51,8 @@ export class EditLog implements EditSink {
   readonly #options: EditLogOptions;
   #local: LocalJournal[];
   readonly #batch = new OpBatch();
-  #closing: ((error: Error) => void) | undefined = undefined;
+  /** Of `open` or `close`. */
+  #rejectCaller: ((error: Error) => void) | undefined = undefined;
   #work: Work[] = [];
   #waiters: Waiter[] = [];
   #nextWaiter = 0;
@@ -100,8 +101,8 @@ export class EditLog implements EditSink {
   }
 
   /**
-   * Starts a segment at `nextTxid`. The shared journal's writer role has been taken. Resolves when a majority has begun
-   * it: its first operation becomes durable with the first edit of a client, or before.
+   * Starts a segment at `nextTxid`. The shared journal's writer role has been taken. Resolves when its first operation
+   * is durable. Rejects with what made the log fail.
    */
   async open(nextTxid: bigint): Promise<void> {
     assert(!this.#open && !this.#failed, 'edit log opened twice');
@@ -115,7 +116,11 @@ export class EditLog implements EditSink {
       throw error;
     }
     this.#open = true;
-    this.append({ type: 'OP_START_LOG_SEGMENT' });
+    const start = this.append({ type: 'OP_START_LOG_SEGMENT' });
+    await new Promise<void>((resolve, reject) => {
+      this.#rejectCaller = reject;
+      this.whenSynced(start, resolve);
+    });
   }
 
   append(op: EditOp): bigint {
@@ -173,7 +178,7 @@ export class EditLog implements EditSink {
     this.#open = false;
     this.#cut();
     const finalized = new Promise<void>((resolve, reject) => {
-      this.#closing = reject;
+      this.#rejectCaller = reject;
       this.#work.push({ kind: 'finalize', firstTxid: first, lastTxid: last, done: resolve });
     });
     this.#schedule();
@@ -336,6 +341,6 @@ export class EditLog implements EditSink {
     this.#waiters = [];
     const failure = error instanceof Error ? error : new Error(String(error));
     this.#options.onFatal(failure);
-    this.#closing?.(failure);
+    this.#rejectCaller?.(failure);
   }
 }

@@ -89,6 +89,16 @@ test('one batch on its way, the next gathers behind it', async () => {
   expect(synced).toEqual([1, 1, 5]);
 });
 
+test('opening waits until the first edit is durable, and fails with it', async () => {
+  const { log, flushes, hold, fatal } = editLog();
+  hold();
+  const opened = log.open(1n);
+  await settle();
+  flushes.shift()!.reject(new Error('no quorum'));
+  await expect(opened).rejects.toThrow('no quorum');
+  expect(fatal).toEqual(['no quorum']);
+});
+
 test('a roll parts the batches, though operations go on', async () => {
   const { log, calls, seen } = editLog();
   await log.open(1n);
