@@ -1,7 +1,8 @@
 // Runs generated operations on halab's roles and on Apache's daemons, and prints where they differ.
 //   npm run test:operations -- RESULTS [SEED...]
 // RESULTS/SEED/ keeps each run's result and logs. A run that has a result is not repeated, so it can be resumed.
-//   --new N                    also run N random seeds
+// A seed such as 7 draws stops, starts and commands, and one such as net-7 draws network faults.
+//   --new N                    also run N random seeds of the first kind
 //   --only halab|apache|none   run only on this runtime; `none` only compares
 //   --again                    repeat the runs
 //   --record                   store Apache's results in test/oracle/operations/apache, for the simulated test
@@ -10,6 +11,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { differencesOf, OTHER_LEADER } from '../oracle/operations/compare.mjs';
+import { isDirect } from '../oracle/operations/perform.mjs';
+import { isSeed } from '../oracle/operations/seeds.mjs';
 import { KeptRuns, root, usage } from './kept-runs.mjs';
 
 const RUNTIMES = { halab: [], apache: ['--hadoop', '3.3.6', '--zookeeper', '3.8.4'] };
@@ -26,9 +29,17 @@ const { values: options, positionals } = parseArgs({
 const [resultsDir, ...named] = positionals;
 const seeds = [...named, ...Array.from({ length: Number(options.new) }, () => `${randomInt(10_000, 1_000_000)}`)];
 if (resultsDir === undefined) usage('Specify a directory for the results.');
-if (seeds.length === 0 || seeds.some((seed) => !/^\d+$/.test(seed))) usage('Specify seeds as numbers, or --new N.');
+if (seeds.length === 0 || !seeds.every(isSeed)) usage('Specify seeds such as 7 or net-7, or --new N.');
 if (![...Object.keys(RUNTIMES), 'none', undefined].includes(options.only))
   usage('--only must be halab, apache or none.');
+
+/** A run on Apache is valid if its only flaw is the loss of repeated writes, which the outcomes do not count. */
+function isValid({ verdict, violations, steps, client }, runtime) {
+  if (verdict !== 'failed' || runtime !== 'apache') return verdict === 'passed';
+  const lostPaths = client.lost.map((line) => line.split(' ')[0]);
+  const lostOnlyRepeated = lostPaths.length > 0 && lostPaths.length === client.lostCount && !lostPaths.some(isDirect);
+  return lostOnlyRepeated && violations.length === 0 && steps.every(({ error }) => error === undefined);
+}
 
 const runs = new KeptRuns(resultsDir, { ...options, program: 'test/oracle/operations/run-live.mjs' });
 const total = { operations: 0, failovers: 0, differences: 0 };
@@ -36,13 +47,13 @@ for (const seed of seeds) {
   const [own, apache] = Object.entries(RUNTIMES).map(([runtime, releases]) => {
     if (runtime === (options.only ?? runtime)) runs.run(seed, runtime, [seed, ...releases]);
     const result = runs.stored(seed, runtime);
-    if (result !== undefined && result.verdict !== 'passed') {
+    if (result !== undefined && !isValid(result, runtime)) {
       console.log(`seed ${seed} on ${runtime}: ${result.verdict}: ${result.error ?? join(resultsDir, seed)}`);
       process.exitCode = 1;
     }
     return result;
   });
-  if (options.record && apache?.verdict === 'passed') {
+  if (options.record && apache !== undefined && isValid(apache, 'apache')) {
     const lines = apache.operations.map((each, at) => `${JSON.stringify({ ...each, apache: apache.outcomes[at] })}\n`);
     writeFileSync(join(root, `test/oracle/operations/apache/${seed}.ndjson`), lines.join(''));
   }

@@ -12,6 +12,7 @@ const withoutWinner = (states) =>
     .split(', ')
     .sort()
     .join(', ');
+const hasNoNameNode = (outcome) => outcome?.states.match(/nn\d down/g)?.length === 2;
 const outageText = ({ outageMs }) => (outageMs === undefined ? 'open' : `${(outageMs / 1000).toFixed(1)} s`);
 
 function outagesAgree({ step, isRace }, own, apache) {
@@ -37,6 +38,8 @@ function differenceOf(operation, own, apache) {
 /** One line for each operation that differs. */
 export const differencesOf = (operations, own, apache) =>
   operations.flatMap((operation, index) => {
-    const difference = differenceOf(operation, own[index], apache[index]);
+    // If both NameNodes start together, the one whose process is ready first wins.
+    const isRace = operation.isRace || (operation.step.start === 'namenode' && hasNoNameNode(apache[index - 1]));
+    const difference = differenceOf({ ...operation, isRace }, own[index], apache[index]);
     return difference === undefined ? [] : `${index + 1}. ${(apache[index] ?? own[index])?.text}: ${difference}`;
   });

@@ -23,3 +23,12 @@ test.each([
     difference ? [`1. x: ${difference}`] : [],
   );
 });
+
+test.each([
+  ['nn1 down, nn2 down', 0],
+  ['nn1 down, nn2 active', 1],
+])('after %s, a start of the NameNodes with another winner has %i differences', (states, count) => {
+  const operations = [stop, { step: { start: 'namenode' } }];
+  const before = { ...USUAL, states };
+  expect(differencesOf(operations, [before, USUAL], [before, { ...USUAL, ...swapped }])).toHaveLength(count);
+});

@@ -16,7 +16,7 @@ const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'];
 const WAIT_MS = { usual: 6000, session: 18_000, majority: 60_000 };
 
 const rolesOf = (target) => HOSTS[target] ?? [target];
-const hdfs = (line) => ({ run: { command: `hdfs ${line}`, on: 'client', stdin: 'Y\n', exit: [0, 1, 255] } });
+export const hdfs = (line) => ({ run: { command: `hdfs ${line}`, on: 'client', stdin: 'Y\n', exit: [0, 1, 255] } });
 
 /** `holder` is the number of the ZKFC with the lock. `lagging` JournalNodes have missed a part of the segment. */
 const START = { down: [], lagging: [], holder: 1 };

@@ -9,6 +9,8 @@ import { rolesOf } from '../../../dist/observe/cluster-state.js';
 /** A cluster that accepts no write for this much longer has settled without service. */
 const SERVICE_MS = 20_000;
 const RECENT_MS = 1000;
+const ELECTIONS = 6;
+const ELECTION_MS = 3000;
 
 /** Each NameNode's state, and the other roles that are down. */
 const statesOf = (state) =>
@@ -18,6 +20,27 @@ const statesOf = (state) =>
     .join(', ');
 
 const leaderOf = (state) => rolesOf(state).find(({ mode }) => mode === 'leader')?.id;
+
+/**
+ * Whether a write was sent to one NameNode, once. Apache acknowledges the failover client's repeated `mkdirs` from
+ * memory (the bug `mkdirs-not-synced`), so that client's writes are no evidence of service.
+ */
+export const isDirect = (path) => /\/nn\d-\d+$/.test(path);
+
+/** Stops each other leader of ZooKeeper until `wanted` is elected. */
+async function elect(arena, wanted) {
+  for (let round = 0; round < ELECTIONS; round++) {
+    const state = await arena.observe({ timeoutMs: 5000 });
+    const leader = leaderOf(state);
+    if (leader === wanted) return state;
+    const roles = leader === undefined ? [] : await arena.resolve([leader]);
+    await arena.stop(roles);
+    await sleep(arena.clock, ELECTION_MS);
+    await arena.start(roles);
+    await sleep(arena.clock, ELECTION_MS);
+  }
+  throw new Error(`${wanted} did not lead ZooKeeper after ${ELECTIONS} elections`);
+}
 
 /** An outcome has no `outageMs` if writes did not resume. `options` are those of `runDrill`. */
 export async function performOperations(arena, operations, options) {
@@ -33,11 +56,14 @@ export async function performOperations(arena, operations, options) {
   let current;
   let state = await arena.observe();
 
-  async function measure({ step, beganMs, exitCode }, { acknowledged }) {
+  async function measure({ step, beganMs, exitCode }, clients) {
+    const { waitMs, serviceMs = SERVICE_MS } = operations[outcomes.length];
     const tookMs = Math.round(clock.wallMs() - beganMs);
-    await sleep(clock, operations[outcomes.length].waitMs);
-    const isServed = () => acknowledged.at(-1)?.ackedAtMs > clock.wallMs() - RECENT_MS;
-    for (let waitedMs = 0; waitedMs < SERVICE_MS && !isServed(); waitedMs += RECENT_MS) await sleep(clock, RECENT_MS);
+    await sleep(clock, waitMs);
+    const direct = () => clients.acknowledged.filter(({ path }) => isDirect(path));
+    const isServed = () => direct().at(-1)?.ackedAtMs > clock.wallMs() - RECENT_MS;
+    for (let waitedMs = 0; waitedMs < serviceMs && !isServed(); waitedMs += RECENT_MS) await sleep(clock, RECENT_MS);
+    const acknowledged = direct();
     const acks = acknowledged.map(({ ackedAtMs }) => ackedAtMs);
     const outageMs = isServed() ? Math.round(longestGap(acks, beganMs, clock.wallMs()).lengthMs) : undefined;
     const isFailover =
@@ -52,6 +78,8 @@ export async function performOperations(arena, operations, options) {
     before: state,
     async mayBegin(step, clients) {
       if (current !== undefined) outcomes.push(await measure(current, clients));
+      const leader = operations[outcomes.length]?.leader;
+      if (leader !== undefined) state = await elect(arena, leader);
       current = { step, beganMs: clock.wallMs() };
       return true;
     },

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { openLiveArena } from '../../../dist/arena/live.js';
 import { openLab } from '../../../dist/cluster/lab.js';
 import { userName } from '../../../dist/cluster/plan/surroundings.js';
-import { drawOperations } from './draw.mjs';
 import { performOperations } from './perform.mjs';
+import { operationsOf } from './seeds.mjs';
 
 const [seed, ...options] = process.argv.slice(2);
 execFileSync(join(import.meta.dirname, '../../../lab/bin/halab'), ['up', ...options]);
 const arena = openLiveArena(openLab({ dir: options.at(-1) }));
-console.log(JSON.stringify(await performOperations(arena, drawOperations(Number(seed)), { user: userName() })));
+console.log(JSON.stringify(await performOperations(arena, operationsOf(seed), { user: userName() })));
 await arena.close();
