@@ -11,7 +11,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { differencesOf, OTHER_LEADER } from '../oracle/operations/compare.mjs';
-import { isDirect } from '../oracle/operations/perform.mjs';
 import { isSeed } from '../oracle/operations/seeds.mjs';
 import { KeptRuns, root, usage } from './kept-runs.mjs';
 
@@ -33,11 +32,13 @@ if (seeds.length === 0 || !seeds.every(isSeed)) usage('Specify seeds such as 7 o
 if (![...Object.keys(RUNTIMES), 'none', undefined].includes(options.only))
   usage('--only must be halab, apache or none.');
 
+/** Only the client that fails over repeats a write. Its paths end in wLANE-N. */
+const isOfFailoverClient = (line) => /^\S+\/w\d+-\d+ /.test(line);
+
 /** A run on Apache is valid if its only flaw is the loss of repeated writes, which the outcomes do not count. */
 function isValid({ verdict, violations, steps, client }, runtime) {
   if (verdict !== 'failed' || runtime !== 'apache') return verdict === 'passed';
-  const lostPaths = client.lost.map((line) => line.split(' ')[0]);
-  const lostOnlyRepeated = lostPaths.length > 0 && lostPaths.length === client.lostCount && !lostPaths.some(isDirect);
+  const lostOnlyRepeated = client.lostCount > 0 && client.lost.filter(isOfFailoverClient).length === client.lostCount;
   return lostOnlyRepeated && violations.length === 0 && steps.every(({ error }) => error === undefined);
 }
 

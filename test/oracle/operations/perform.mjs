@@ -21,12 +21,6 @@ const statesOf = (state) =>
 
 const leaderOf = (state) => rolesOf(state).find(({ mode }) => mode === 'leader')?.id;
 
-/**
- * Whether a write was sent to one NameNode, once. Apache acknowledges the failover client's repeated `mkdirs` from
- * memory (the bug `mkdirs-not-synced`), so that client's writes are no evidence of service.
- */
-export const isDirect = (path) => /\/nn\d-\d+$/.test(path);
-
 /** Stops each other leader of ZooKeeper until `wanted` is elected. */
 async function elect(arena, wanted) {
   for (let round = 0; round < ELECTIONS; round++) {
@@ -60,7 +54,8 @@ export async function performOperations(arena, operations, options) {
     const { waitMs, serviceMs = SERVICE_MS } = operations[outcomes.length];
     const tookMs = Math.round(clock.wallMs() - beganMs);
     await sleep(clock, waitMs);
-    const direct = () => clients.acknowledged.filter(({ path }) => isDirect(path));
+    // Only the direct writes are never repeated. Apache answers a repeated mkdirs from memory (`mkdirs-not-synced`).
+    const direct = () => clients.acknowledged.filter(({ isDirect }) => isDirect);
     const isServed = () => direct().at(-1)?.ackedAtMs > clock.wallMs() - RECENT_MS;
     for (let waitedMs = 0; waitedMs < serviceMs && !isServed(); waitedMs += RECENT_MS) await sleep(clock, RECENT_MS);
     const acknowledged = direct();
