@@ -14,7 +14,7 @@ import {
   reaches,
   reasonsFor,
 } from './reach.js';
-import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
+import { factsOf, memberOf, membersOf, partsOf, type Account, type Disturbance, type Member } from './state.js';
 import { isPast, type Takeover } from './takeover.js';
 import { AFTERMATH_MS, hasImpairedJournal, isHeld, lacksJournal, stallOf } from './write-path.js';
 
@@ -143,13 +143,14 @@ function electionCulprits(account: Account, sinceMs: number): Some {
 }
 
 /** The ZKFC has the lock, and is fencing or promoting. */
-function promotionCulprits(account: Account, pair: Pair, sinceMs: number): Some {
+function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cause }: Takeover): Some {
   const { nameNode, zkfc } = pair;
   const step = account.timers.findLast(({ role, timer }) => role === zkfc.id && timer !== 'health-check');
   const target = membersOf(account, 'namenode').find(({ id, nameNodeId = id }) => nameNodeId === step?.target);
   if (target !== undefined && (step?.timer === 'graceful-fence' || step?.timer === 'fence-method'))
     // A fault on the link turns a refusal into a timeout.
     return firstOf(
+      () => partsOf(account, cause).filter((each) => each.endedMs === undefined && affectsLink(each, zkfc, target)),
       ...[NOW, step.startedMs].flatMap((ms) => [
         () => since(account, ms).filter((each) => affectsLink(each, zkfc, target)),
         () => since(account, ms).filter((each) => affectsRole(each, target)),
@@ -191,7 +192,7 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
   if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);
   if (phase === 'detect') return inForce(account).filter((each) => affectsLink(each, holder.zkfc, holder.nameNode));
-  return promotionCulprits(account, holder, beganMs);
+  return promotionCulprits(account, holder, takeover);
 }
 
 export function culpritsOf(account: Account, progress: Progress | undefined): Some {

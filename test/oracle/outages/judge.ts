@@ -58,7 +58,10 @@ async function isRedundant(run, fault, gap, runWithout) {
   if (others.some((other) => targetsOf(other).some((id) => targetsOf(fault).includes(id)))) return true;
   // Without it, the wait was for fencing. Only an attempt shows whether that works, and this run may not have had one.
   const { fences } = await runWithout([fault.index]);
-  if (fences.some(({ fromMs, toMs }) => fromMs < gap.toMs && toMs > run.startMs + run.drawn.repairMs)) return true;
+  const repairs = others.flatMap(({ index }) => run.startMs + run.drawn.faults[index].untilMs || []);
+  const ends = [run.startMs + run.drawn.repairMs, ...repairs.filter((atMs) => Math.abs(atMs - gap.toMs) < STEP_MS)];
+  if (fences.some(({ fromMs, toMs }) => fromMs < gap.toMs && ends.some((atMs) => fromMs < atMs && atMs < toMs)))
+    return true;
   // A failover can be over between two writes.
   const { acks } = await runWithout(others.map(({ index }) => index));
   const isDuring = ({ atMs }) => atMs > gap.fromMs && atMs < gap.toMs;

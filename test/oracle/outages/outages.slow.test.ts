@@ -1,6 +1,6 @@
 /** The list of outages and their faults against the simulator. ORACLE_SEEDS=FROM-TO selects other seeds. */
 import { expect, test } from 'vitest';
-import { causesOf, lengthOf, startOf } from '../../../src/account/outage.js';
+import { causesOf } from '../../../src/account/outage.js';
 import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { DEFAULT_SHAPE } from '../cases.js';
 import { seedsOf, trialsOf } from '../seeds.js';
@@ -14,8 +14,8 @@ const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
   outagesOf(services, endMs).map(({ outage }) => ({
-    fromMs: startOf(outage),
-    toMs: startOf(outage) + lengthOf(outage, endMs),
+    fromMs: outage.beganMs,
+    toMs: outage.endedMs ?? endMs,
     causes: causesOf(outage),
   }));
 
@@ -44,6 +44,10 @@ test.for(seedsOf(1, 4))('the dashboard lists the same, and its panel is consiste
   const run = await runOutages(seed, { listener, watch });
   expect(panels.flatMap(contradictionsIn)).toEqual([]);
   expect([...complaintsAboutList(run, listedOf(screen.history, run))]).toEqual([]);
+  // The dashboard's writer can wait longer, because it finds the new active by trial.
+  for (const { outage } of outagesOf(screen.history.services, run.endMs))
+    if (outage.to !== undefined && screen.acks.at(-1) > outage.endedMs)
+      expect(outage.measured?.toMs).toBe(screen.acks.find((atMs) => atMs >= outage.endedMs));
 });
 
 const faults = [
