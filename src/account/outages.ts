@@ -32,6 +32,8 @@ export const NO_OUTAGES: Outages = { ended: [], origins: new Map() };
 const LONG_MS = 2000;
 const KEPT_OUTAGES = 10_000;
 const KEPT_TAKEOVERS = 4;
+/** An acknowledgement that was sent before a fault can arrive this long after it. */
+const IN_FLIGHT_MS = 1000;
 /** Service that lasts no longer than this does not end an outage. */
 const MOMENT_MS = 50;
 
@@ -133,6 +135,10 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
   };
 }
 
+/** Whether events show that no write can be durable. Hadoop then acknowledges a repeated mkdirs from memory. */
+export const isFromMemory = ({ open }: Outages, atMs: number): boolean =>
+  open !== undefined && !open.isSlow && open.takeovers.length === 0 && atMs - open.beganMs > IN_FLIGHT_MS;
+
 /** Gives the last outage the final form of its failover, which ends with the first write. */
 export function withServed(outages: Outages, { last }: Account): Outages {
   const outage = outages.ended.at(-1);
@@ -143,7 +149,9 @@ export function withServed(outages: Outages, { last }: Account): Outages {
 /** Records that a writer had no acknowledgement from `fromMs` to `toMs`. */
 export function withWriterGap(outages: Outages, account: Account, fromMs: number, toMs: number): Outages {
   const { ended, open } = outages;
-  // While events show that nothing can be committed, an acknowledgement comes from memory, or was already on its way.
+  // The call that was slow has not kept the writer waiting.
+  if (open?.isSlow && toMs - open.beganMs < LONG_MS)
+    return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs) } };
   if (open !== undefined) return outages;
   const last = ended.at(-1);
   if (last?.endedMs !== undefined && last.measured === undefined && fromMs <= last.endedMs && last.endedMs <= toMs) {

@@ -13,7 +13,7 @@ export const AFTERMATH_MS = 30_000;
 export interface Stall {
   /** Empty if the NameNode has been demoted, or if nothing known explains it. */
   readonly reasons: readonly Disturbance[];
-  /** Set if only a slow call shows it: when that call began. */
+  /** Set if only a slow call or an unanswered probe shows it: when that began. */
   readonly slowSinceMs?: number | undefined;
   /** That call carries edits, so its end acknowledges a write. */
   readonly isWrite?: boolean;
@@ -47,16 +47,20 @@ export function slowersOf(account: Account, nameNode: Member, among: readonly Di
   return [...own, ...reasonsFor(among, (some) => hasImpairedJournal(account, nameNode, some))];
 }
 
+function blockersOf(account: Account, active: Member, among: readonly Disturbance[]): readonly Disturbance[] {
+  const own = reasonsFor(among, (some) => !reaches(some, CLIENT, active) || isHeld(active, some));
+  return own.length > 0 ? own : reasonsFor(among, (some) => lacksJournal(account, active, some));
+}
+
 /** Undefined while it serves. */
 export function stallOf(account: Account): Stall | undefined {
   const active = memberOf(account, account.active);
   if (active === undefined) return undefined;
-  const disturbances = observed(account);
-  const own = reasonsFor(disturbances, (some) => !reaches(some, CLIENT, active) || isHeld(active, some));
-  const reasons = own.length > 0 ? own : reasonsFor(disturbances, (some) => lacksJournal(account, active, some));
+  const reasons = blockersOf(account, active, inForce(account));
   const { isActive, isSuperseded, isInSafeMode } = factsOf(account, active.id);
   if (reasons.length > 0 || !isActive || isSuperseded || isInSafeMode) return { reasons };
-  return unreportedStallOf(account, active);
+  const silent = blockersOf(account, active, observed(account));
+  return silent.length > 0 ? { reasons: silent, slowSinceMs: silent.at(-1)?.atMs } : unreportedStallOf(account, active);
 }
 
 /** A signal from outside the lab leaves no event, and an unreliable link or disk may or may not stop the writes. */

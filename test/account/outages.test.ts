@@ -63,9 +63,16 @@ test.each([
   ['a freeze under a writer', ['0+5080 nn1: nn1 paused'], acks(-30, 5050), frozen(0, 5000, 'nn1')],
   [
     'a write from memory',
-    ['0+9050 nn1: link cut: nn1 ↔ jn1, jn2'],
+    ['0+9080 nn1: link cut: nn1 ↔ jn1, jn2'],
     acks(-30, 2000, 9050),
     during(0, 9000, cut('nn1', 'jn1 jn2')),
+  ],
+  [
+    'a silent active that acknowledges writes',
+    [],
+    silent('nn1'),
+    acks(900, 1800, 2700),
+    the.seen(3000, 'nn1', 'active'),
   ],
   ['a wait that only the writer has seen', ['0+2500 nn1: unknown'], acks(0, 2500, 4400)],
 ])('%s gives %j', (_, expected, ...entries) => {
@@ -122,7 +129,7 @@ test.each([
 describe('a failed promotion', () => {
   const first = [VACANT, locked(20), activating(70)];
   const stagesOf = ({ last }) => endedStagesOf(last, last.repairWaits).map(({ step, ms }) => `${step} ${ms}`);
-  const after = (...entries) => the.accountAfter(the.THREE_NAMENODES, entries);
+  const withThree = (...entries) => the.accountAfter(the.THREE_NAMENODES, entries);
 
   test.each([
     ['before the recovery', [first, killed(80, 'nn2')], ['announce 50', 'retry 2080', 'recover 20', 'catchUp 30']],
@@ -137,12 +144,12 @@ describe('a failed promotion', () => {
       ['announce 50', 'recover 20', 'retry 2080', 'catchUp 30'],
     ],
   ])('is its own step if the winner is lost %s', (_, entries, expected) => {
-    expect(stagesOf(after(entries, takeover(2100, 3, 9n))).slice(3)).toEqual(expected);
+    expect(stagesOf(withThree(entries, takeover(2100, 3, 9n))).slice(3)).toEqual(expected);
   });
 
   test('names the first winner, and stays part of its phase in a result', () => {
     const entries = [first, killed(80, 'nn2'), takeover(2100, 3, 9n)];
-    const account = after(entries);
+    const account = withThree(entries);
     const said = ['elect', 'retry', 'recover'].map((step) =>
       phaseSentence(step, 'ended', phaseFactsOf(account, account.last)),
     );
@@ -154,7 +161,7 @@ describe('a failed promotion', () => {
   });
 
   test('is not what a failed fencing is called', () => {
-    expect(after(VACANT, locked(20), the.notFenced(900), takeover(2100, 2, 9n)).last.failedPromotions).toEqual([]);
+    expect(withThree(VACANT, locked(20), the.notFenced(900), takeover(2100, 2, 9n)).last.failedPromotions).toEqual([]);
   });
 });
 

@@ -109,4 +109,11 @@ test('a lab starts, fails over on request, survives kill-active, shows the new a
 
   expect(await halab('down')).toContain('is down');
   expect(strayProcesses(dir)).toEqual([]);
+
+  // A busy machine can add a wait that has no fault.
+  const { outages } = JSON.parse(await halab('show', ['--outages', '--json']));
+  expect(outages.filter(({ from, to }) => from !== to)).toMatchObject([
+    { from: 'nn1', to: 'nn2', cause: 'graceful failover', durationFrom: 'events' },
+    { from: 'nn2', to: 'nn1', cause: 'nn2 killed', durationFrom: 'events' },
+  ]);
 });

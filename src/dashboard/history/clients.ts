@@ -1,6 +1,6 @@
 /** The acknowledged writes of one nameservice, as far as they show how long a failover kept its clients waiting. */
 import { foldWrite } from '../../account/account.js';
-import { withServed, withWriterGap, type Outages } from '../../account/outages.js';
+import { isFromMemory, withServed, withWriterGap, type Outages } from '../../account/outages.js';
 import type { Account } from '../../account/state.js';
 import type { OperationFact } from '../../recorder/entry.js';
 import type { Tally } from './load.js';
@@ -26,6 +26,7 @@ const STALLED_MS = 500;
 const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
+  if (isFromMemory(service.outages, fromMs)) return service;
   const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
   const stalls = ms > STALLED_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;

@@ -82,7 +82,11 @@ export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
     };
   });
   return [
-    heading(width, countText(rows.length, 'outage'), span(`${durationText(totalMs, 0)} without writes`)),
+    heading(
+      width,
+      countText(rows.length, 'outage'),
+      span(`${durationText(totalMs, totalMs < 10_000 && !list.isPolled ? undefined : 0)} without writes`),
+    ),
     ...notes,
     { line: columns('START', 'DURATION', 'TRANSITION', 'CAUSES', 'dim') },
     ...rows,

@@ -13,7 +13,7 @@ const lab = new Breaking();
 const { eventsFile, faults: source } = lab.follow('nn2', 'm2');
 const { log, emit, random } = createLiveHost({ id: 'nn2', eventsFile });
 const applied = (version: number): void => emit({ type: 'FaultsApplied', version });
-const faults = new LiveFaults({ ...source!, role: 'nn2', isJvm: true, log, random, env: {}, applied });
+const faults = new LiveFaults({ ...source, role: 'nn2', isJvm: true, log, random, env: {}, applied });
 const role = { address: `${network}.2`, faults, isPoweredOff: () => false };
 const relay = await startJvmRelay({ role: () => role, isLabAddress: () => true });
 

@@ -48,7 +48,8 @@ export function* complaintsAboutList(run, listed) {
 const downMsIn = (run, period, leastMs) =>
   gapsOf(run, leastMs).reduce((sum, gap) => sum + Math.max(0, overlapMs(gap, period)), 0);
 
-const subsetsOf = (items) => items.reduce((all, item) => [...all, ...all.map((some) => [...some, item])], [[]]);
+const subsetsOf = ([first, ...rest]) =>
+  first === undefined ? [[]] : subsetsOf(rest).flatMap((some) => [some, [first, ...some]]);
 
 /** Whether another fault would have caused the same wait. */
 async function isRedundant(run, fault, gap, runWithout) {
