@@ -256,8 +256,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: 'a NameNode becomes active without the edits it lacks',
     file: 'namenode/core.ts',
-    find: 'const edits = await tailOnce(namespace, this.sharedEdits, { inProgressOk: false, onlyDurable: false });',
-    replace: 'const edits = 0; if (namespace.lastTxid < upTo) namespace.lastTxid = upTo;',
+    find: 'applied = await tailOnce(namespace, this.sharedEdits, { inProgressOk: false, onlyDurable: false });',
+    replace: '{ applied = 0; if (namespace.lastTxid < upTo) namespace.lastTxid = upTo; }',
     scenario: 'ha',
     caughtBy: ['ReadsSeeAcknowledged', 'AcknowledgedWriteKept'],
     from: 2,
