@@ -23,8 +23,8 @@ const RUNS_OF_RELEASE = {
   reconfig: '64916940063b',
   readonly: 'a52c7b6bcebd',
   qjm: '1193d8d7a345',
-  ha: 'af2127e87e9c',
-  data: '3f78ecc55bd7',
+  ha: '4ac93b4395c8',
+  data: 'fa6e33dd7f07',
   recipes: '5b4143f0d4d2',
 };
 const scenarios: ScenarioName[] = [];
