@@ -98,6 +98,7 @@ describe('becoming active', () => {
         'safeMode.caughtUp',
         'redundancy.start',
         'monitor.start',
+        'INFO Not starting CacheReplicationMonitor as name-node caching is disabled.',
       ]);
       expect(seen).toEqual(['STANDBY', true, 'ACTIVE', false]);
     }));
@@ -107,7 +108,7 @@ describe('becoming active', () => {
       safeMode.isOn = true;
       await ha.transitionTo('ACTIVE');
       await pass(2500);
-      expect(take().slice(-2)).toEqual(['safeMode.caughtUp', 'monitor.start']);
+      expect(take().slice(-3, -1)).toEqual(['safeMode.caughtUp', 'monitor.start']);
     }));
 
   test('is refused in safe mode with dfs.ha.nn.not-become-active-in-safemode', () =>
