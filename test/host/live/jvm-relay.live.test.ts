@@ -1,4 +1,4 @@
-/** The relay charges a JVM's connect one round trip, as halab's own roles pay. These tests send the agent's requests. */
+/** The relay charges a JVM's connect one round trip, as halab's own roles pay. The tests act as the agent. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
