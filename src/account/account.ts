@@ -157,7 +157,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
       return withStepSeen(account);
     case 'RoleStarted': {
       const { voters, groups } = event.config?.zookeeper ?? account;
-      return processRuns({ ...account, voters, groups }, role, atMs);
+      return processRuns({ ...account, voters, groups, timeouts: event.config?.zkfc ?? account.timeouts }, role, atMs);
     }
     case 'EnsembleChanged':
       return { ...account, voters: event.voters, groups: event.groups };

@@ -1,5 +1,5 @@
 /** Charges the time of an outage to the faults that were awaited, from one entry to the next. */
-import { culpritsOf, ensembleCulprits, isUnfitBy } from './culprits.js';
+import { culpritsOf, ensembleCulprits, isUnfitBy, undetectedBy } from './culprits.js';
 import type { Phase } from './failover.js';
 import { traced, type Origins } from './origins.js';
 import type { Culprit, Outage, Share } from './outage.js';
@@ -43,12 +43,15 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   const isOther = ({ text }: Culprit): boolean => current.every((each) => each.text !== text);
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');
   const awaited = isRetrying ? [...current, ...outage.attempted.filter(isOther)] : current;
-  const overdueMs = overdueMsOf(step, outage.beganMs);
-  const late = overdueMs > 0 ? traced(origins, ensembleCulprits(account, lockSilentSince(account) ?? atMs)) : [];
-  const shares = [
-    ...(ms > 0 ? awaited : []).map((each) => ({ ...each, phase, ms })),
-    ...late.filter(isOther).map((each) => ({ ...each, phase, ms: overdueMs })),
-  ].reduce(withShare, outage.shares);
+  const late = overdueOf(step, outage.beganMs).flatMap(([faults, overdueMs]) =>
+    traced(origins, faults)
+      .filter(isOther)
+      .map((each) => ({ ...each, phase, ms: overdueMs })),
+  );
+  const shares = [...(ms > 0 ? awaited : []).map((each) => ({ ...each, phase, ms })), ...late].reduce(
+    withShare,
+    outage.shares,
+  );
   return {
     ...outage,
     shares: withoutFencing(withoutCovered(withPhaseRevised(shares, step), awaited, step), step),
@@ -97,14 +100,23 @@ function withShare(shares: readonly Share[], added: Share): readonly Share[] {
 }
 
 /**
- * How long a silent session has outlived its timeout, once the wait for it is over. Only a working leader expires a
- * session, and a new leader starts the timeout again.
+ * Once the wait for a silent session is over: the faults that made it longer than it had to be, and by how much. Only a
+ * working leader expires a session, and a new one starts the timeout again. A working ZKFC might have left sooner.
  */
-function overdueMsOf({ before, after, atMs, isLast }: Step, beganMs: number): number {
-  const { lock } = before;
-  if (lock === undefined || (!isLast && after.lock?.zkfc === lock.zkfc)) return 0;
-  const timeoutMs = lock.expiry === undefined ? SESSION_MS : lock.expiry.toMs - lock.expiry.fromMs;
-  return atMs - Math.max(beganMs, (lockSilentSince(before) ?? Infinity) + timeoutMs);
+function overdueOf(
+  { before, after, atMs, isLast }: Step,
+  beganMs: number,
+): readonly (readonly [readonly Disturbance[], number])[] {
+  const { lock, timeouts } = before;
+  const silentMs = lockSilentSince(before);
+  if (lock === undefined || silentMs === undefined || (!isLast && after.lock?.zkfc === lock.zkfc)) return [];
+  const sessionMs = lock.expiry ? lock.expiry.toMs - lock.expiry.fromMs : (timeouts?.sessionTimeoutMs ?? SESSION_MS);
+  const detectMs = (timeouts?.healthTimeoutMs ?? Infinity) + (timeouts?.threadDumpTimeoutMs ?? Infinity);
+  const waits = [
+    [ensembleCulprits(before, silentMs), atMs - Math.max(beganMs, silentMs + sessionMs)],
+    [undetectedBy(before), Math.min(atMs, silentMs + sessionMs) - beganMs - detectMs],
+  ] as const;
+  return waits.filter(([, ms]) => ms > 0);
 }
 
 /**

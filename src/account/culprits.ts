@@ -2,6 +2,7 @@
  * The faults that an outage is waiting for at this moment. Each step needs certain roles and links, and only their
  * faults count. If none in force blocks the step, it is still recovering from one that has ended, or is slowed by one.
  */
+import { CONNECT_RETRY_INTERVAL } from '../base/timer-keys.js';
 import { leadersOf } from './candidates.js';
 import type { Progress } from './progress.js';
 import {
@@ -29,6 +30,8 @@ interface Pair {
 
 /** As `sinceMs`, it leaves only the faults in force. */
 const NOW = Infinity;
+/** One command starts its roles within this time. */
+const SAME_REPAIR_MS = 1000;
 
 function pairsOf(account: Account): readonly Pair[] {
   return membersOf(account, 'namenode').flatMap((nameNode) => {
@@ -119,8 +122,18 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
+  const restart = account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1);
+  // Had it been running, it would have aborted for want of a journal.
+  const journal = reasonsSince(account, (restart[0]?.endedMs ?? NOW) - SAME_REPAIR_MS, (some) =>
+    lacksJournal(
+      account,
+      nameNode,
+      some.filter(({ kind }) => kind === 'down'),
+    ),
+  );
+  if (journal.length > 0) return journal;
   return [
-    ...account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1),
+    ...restart,
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, beganMs, (some) => isUnfit(account, pair, some))),
   ];
@@ -138,7 +151,10 @@ function electionCulprits(account: Account, sinceMs: number): Some {
   return pairs.flatMap((pair) =>
     isHealthy(pair)
       ? zooKeeperCulprits(account, pair.zkfc, sinceMs)
-      : reasonsSince(account, sinceMs, (some) => isUnhealthy(pair, some)),
+      : [
+          ...reasonsSince(account, sinceMs, (some) => isUnhealthy(pair, some)),
+          ...faults.filter((each) => isUnhealthy(pair, [each])),
+        ],
   );
 }
 
@@ -148,8 +164,12 @@ function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cau
   const step = account.timers.findLast(({ role, timer }) => role === zkfc.id && timer !== 'health-check');
   const target = membersOf(account, 'namenode').find(({ id, nameNodeId = id }) => nameNodeId === step?.target);
   if (target !== undefined && (step?.timer === 'graceful-fence' || step?.timer === 'fence-method'))
-    // A fault on the link turns a refusal into a timeout.
+    // A fault on the link turns a refusal into a timeout. The pause after a refusal is not its doing.
     return firstOf(
+      () =>
+        since(account, step.startedMs).filter(
+          (each) => step.key === CONNECT_RETRY_INTERVAL && affectsRole(each, target),
+        ),
       () => partsOf(account, cause).filter((each) => each.endedMs === undefined && affectsLink(each, zkfc, target)),
       ...[NOW, step.startedMs].flatMap((ms) => [
         () => since(account, ms).filter((each) => affectsLink(each, zkfc, target)),
@@ -181,6 +201,35 @@ function silenceCulprits(account: Account, { nameNode, zkfc }: Pair, silentMs: n
   );
 }
 
+/** What has silenced the ZKFC of an active NameNode that does not answer its health checks. */
+export function undetectedBy(account: Account): Some {
+  const { nameNode, zkfc } = pairsOf(account).find((pair) => pair.nameNode.id === account.active) ?? {};
+  if (nameNode === undefined || zkfc === undefined || zkfc.id !== account.lock?.zkfc) return [];
+  const isSilent = factsOf(account, nameNode.id).isActive && !reaches(inForce(account), zkfc, nameNode);
+  return isSilent ? reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)) : [];
+}
+
+/** A ZKFC that has reconnected promotes its NameNode again, and cannot leave the election until that call returns. */
+function detectionCulprits(account: Account, { nameNode, zkfc }: Pair): Some {
+  const isPromoting = account.timers.some(({ role, timer }) => role === zkfc.id && timer === 'activation');
+  const { connectedMs = NOW } = factsOf(account, zkfc.id);
+  return [
+    ...inForce(account).filter((each) => affectsLink(each, zkfc, nameNode)),
+    ...(isPromoting ? zooKeeperCulprits(account, zkfc, connectedMs - AFTERMATH_MS) : []),
+  ];
+}
+
+/** A role that was down already cannot start, and its port does not refuse, while its host has no power. */
+function withPowerLosses(account: Account, found: Some): Some {
+  const hosts = found.flatMap(({ kind, role, endedMs }) =>
+    kind === 'down' && !endedMs ? memberOf(account, role)?.host : [],
+  );
+  const losses = inForce(account).filter(
+    ({ injected }) => injected?.verb === 'lost power' && hosts.includes(injected.target),
+  );
+  return [...found, ...losses];
+}
+
 /** What the next step of a failover is waiting for. */
 export function stepCulprits(account: Account, { takeover, phase }: Progress): Some {
   const { beganMs, to } = takeover;
@@ -191,7 +240,7 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   const silentMs = lockSilentSince(account);
   if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
   if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);
-  if (phase === 'detect') return inForce(account).filter((each) => affectsLink(each, holder.zkfc, holder.nameNode));
+  if (phase === 'detect') return detectionCulprits(account, holder);
   return promotionCulprits(account, holder, takeover);
 }
 
@@ -203,7 +252,7 @@ export function culpritsOf(account: Account, progress: Progress | undefined): So
   if (progress === undefined) return own.length === 0 && isInSafeMode ? safeModeCulprits(account, active) : own;
   // Until it has been replaced, the old active would serve again if its own fault ended.
   const mayReturn = progress.phase === 'detect' || (isActive && !isPast(progress.takeover, 'elect'));
-  return [...(mayReturn ? own : []), ...stepCulprits(account, progress)];
+  return withPowerLosses(account, [...(mayReturn ? own : []), ...stepCulprits(account, progress)]);
 }
 
 /** A NameNode can be promoted, or lose its lock, because of a call that a fault had held up until just before. */

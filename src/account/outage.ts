@@ -39,7 +39,7 @@ export const lengthOf = (outage: Outage, nowMs: number): number =>
 /** A fault that cost less than this is not named. The timers of a healthy cluster vary by as much. */
 const NAMED_MS = 700;
 
-/** The faults that prolonged an outage, each with its total and the phase that it delayed most. The longest is first. */
+/** The faults that prolonged an outage, the longest first, each with its total and the phase that it delayed most. */
 export function holdupsOf({ shares, takeovers, endedMs }: Outage): readonly Share[] {
   const longestFirst = (a: Share, b: Share): number => b.ms - a.ms;
   const hasPhases = takeovers.length > 0 || endedMs === undefined;

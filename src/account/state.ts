@@ -3,6 +3,7 @@ import { controllerOf, mappedRoles, seenBy, type ClusterMap, type MappedRole } f
 import type { LabEvent } from '../base/events.js';
 import type { FaultInForce, Party } from '../base/fault.js';
 import { isQuorum, type QuorumGroups } from '../base/quorum.js';
+import type { RunningConfig } from '../base/running-config.js';
 import type { Span } from './ledger.js';
 import type { Cause, Period, Promoted, Takeover } from './takeover.js';
 
@@ -130,6 +131,8 @@ export interface Account {
   readonly voters?: readonly number[] | undefined;
   /** Their groups and weights, if they have any. */
   readonly groups?: QuorumGroups | undefined;
+  /** The timeouts that a ZKFC has reported at its start. */
+  readonly timeouts?: RunningConfig['zkfc'];
   /** The latest waits, because a failover begins before its first symptom. */
   readonly spans: readonly Span[];
   /** Since the previous failover: the periods in which this one could not proceed until an operator acted. */

@@ -106,7 +106,7 @@ export function isPast(takeover: Takeover | undefined, phase: Phase): boolean {
   return takeover?.phases.some((ended) => PHASES.indexOf(ended.phase) >= PHASES.indexOf(phase)) ?? false;
 }
 
-/** Gives the time since the last phase to `phase`. A retry of an earlier step counts into the current phase, as failed. */
+/** Gives the time since the last phase to `phase`. A retry of an earlier step counts into the current phase. */
 export function endPhase(takeover: Takeover, phase: Phase, atMs: number): Takeover {
   if (isPast(takeover, phase)) return withAttemptAt(takeover, phase, atMs);
   const { beganMs, lastMs, waits, delays, explainedMs } = takeover.ledger;

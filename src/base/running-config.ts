@@ -43,5 +43,7 @@ export interface RunningConfig {
     readonly servers: readonly { readonly host: string; readonly port: number }[];
     readonly sessionTimeoutMs: number;
     readonly healthTimeoutMs: number;
+    /** Absent if the role was started by release 0.8.0 or an earlier one. */
+    readonly threadDumpTimeoutMs?: number;
   };
 }

@@ -3,7 +3,7 @@ import { hasCode } from '../base/errors.js';
 import { forgetClientHosts } from './client-host.js';
 import { release } from './plan/reservation.js';
 import { killProcess, stopProcess } from './process/control.js';
-import { recordLabBoundary } from './faults/fault-history.js';
+import { recordLabBoundary } from './state/fault-history.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { stopRoles } from './launch.js';

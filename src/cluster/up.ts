@@ -6,7 +6,7 @@
 import { untilAborted } from '../base/abort.js';
 import { forgetState } from './container-state.js';
 import { undoStart } from './down.js';
-import { recordLabBoundary } from './faults/fault-history.js';
+import { recordLabBoundary } from './state/fault-history.js';
 import { forgetFaults } from './faults/fault-store.js';
 import { releasePorts } from './faults/kept-ports.js';
 import { saveLab, withStoredReleases, type Lab } from './lab.js';

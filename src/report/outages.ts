@@ -33,8 +33,10 @@ export const BASIS_TEXTS: Readonly<Record<OutageBasis, string>> = {
 };
 
 /** A `~` marks a duration that no writer has measured. */
-export const lengthText = (outage: Outage, { nowMs, isPolled }: Omit<OutageList, 'outages'>): string =>
-  `${outage.measured === undefined ? '~' : ''}${durationText(lengthOf(outage, nowMs), isPolled ? 0 : outage.endedMs === undefined ? 1 : undefined)}`;
+export function lengthText(outage: Outage, { nowMs, isPolled }: OutageList): string {
+  const decimals = isPolled ? 0 : outage.endedMs === undefined ? 1 : undefined;
+  return `${outage.measured === undefined ? '~' : ''}${durationText(lengthOf(outage, nowMs), decimals)}`;
+}
 
 export function transitionText({ from, to, takeovers, endedMs }: Outage): string {
   if (endedMs === undefined) return 'not over';

@@ -6,7 +6,14 @@ import type { ZkfcConfig } from './config.js';
 import { parseFencingMethods, parseSshArgument, shellCommandsOf, type FencingMethod } from './fencing/methods.js';
 
 /** The quorum and the fencing methods must already have been validated. */
-export function runningConfigOf({ local, others, quorum, sessionTimeoutMs, health }: ZkfcConfig): RunningConfig {
+export function runningConfigOf({
+  local,
+  others,
+  quorum,
+  sessionTimeoutMs,
+  health,
+  threadDump,
+}: ZkfcConfig): RunningConfig {
   // Methods that differ between NameNodes are not modelled.
   const isUniform = others.every(({ fencingMethods }) => fencingMethods === local.fencingMethods);
   return {
@@ -16,6 +23,7 @@ export function runningConfigOf({ local, others, quorum, sessionTimeoutMs, healt
       servers: parseConnectString(quorum ?? '').servers,
       sessionTimeoutMs,
       healthTimeoutMs: health.rpcTimeoutMs,
+      threadDumpTimeoutMs: threadDump.timeoutMs,
     },
   };
 }

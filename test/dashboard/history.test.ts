@@ -131,7 +131,7 @@ test.each([
   [
     'an active that recovers in time',
     [paused, signal(9, 'RoleResumed', 'nn2')],
-    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Outage +9 ms +cause: nn2 paused.*\n +nn2 stayed active\. .* from events/,
+    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Outage +9 ms +cause: nn2 paused.*\n.*stayed active.* from events/,
   ],
 ])('the panel explains %s', (_, entries, pattern) => {
   expect(screenOf(after(...entries))).toMatch(pattern);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { narrowed } from '../../src/base/event-json.js';
-import { FaultHistory, recordFaultChange, recordLabBoundary } from '../../src/cluster/faults/fault-history.js';
+import { FaultHistory, recordFaultChange, recordLabBoundary } from '../../src/cluster/state/fault-history.js';
 import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
 import { readLabOutages } from '../../src/dashboard/sources/lab-outages.js';
 import { ReplaySource } from '../../src/dashboard/sources/replay.js';
@@ -64,7 +64,7 @@ describe("a lab's files", () => {
         appendFileSync(fileOf(role), `${JSON.stringify({ wallMs, role, ...event }, narrowed)}\n`);
     };
     const listed = async () =>
-      outageRecords(await readLabOutages(lab)).map((it) => `${it.startMs} ${it.to} ${it.cause}`);
+      outageRecords(await readLabOutages(lab, [])).map((it) => `${it.startMs} ${it.to} ${it.cause}`);
     write(the.takeover(100, 1, 7n));
     return { lab, fileOf, write, listed };
   }
@@ -123,6 +123,6 @@ describe("a lab's files", () => {
     rmSync(fileOf('nn1'));
     write(the.event(5000, 'nn1', 'CheckpointSaved'), the.frozen(6000, 7000, 'nn1'));
     expect(await listed()).toEqual(['6000 nn1 nn1 paused']);
-    expect((await readLabOutages(lab)).sinceMs).toBe(5000);
+    expect((await readLabOutages(lab, [])).sinceMs).toBe(5000);
   });
 });

@@ -11,6 +11,7 @@ test('a ZKFC reports its NameNodes, its ZooKeeper servers and its timeouts', () 
     servers: [{ host: 'm3', port: 2181 }],
     sessionTimeoutMs: 10_000,
     healthTimeoutMs: 45_000,
+    threadDumpTimeoutMs: 20_000,
   });
 });
 

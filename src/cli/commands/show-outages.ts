@@ -1,5 +1,7 @@
 /** `halab show --outages [RUN]`: the outages of the lab, or of a recorded run. */
+import { openLiveArena } from '../../arena/live.js';
 import { LabError } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
 import { openLab } from '../../cluster/lab.js';
 import { runsDir, type LabPlace } from '../../cluster/state/state-dir.js';
 import { outagesOf } from '../../dashboard/history/outages.js';
@@ -19,7 +21,10 @@ interface NamedList {
 
 async function ofLab(place: LabPlace): Promise<NamedList> {
   const lab = openLab(place);
-  return { name: lab.plan.name, list: await readLabOutages(lab) };
+  const arena = openLiveArena(lab);
+  const faults = orElse(() => arena.faults(), []);
+  await arena.close();
+  return { name: lab.plan.name, list: await readLabOutages(lab, faults) };
 }
 
 async function ofRun(place: LabPlace, name: string): Promise<NamedList> {

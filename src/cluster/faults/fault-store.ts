@@ -16,7 +16,7 @@ import { parseEvents } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { eventsFile, faultsFile, pidFile } from '../state/state-dir.js';
-import { recordFaultChange } from './fault-history.js';
+import { recordFaultChange } from '../state/fault-history.js';
 
 /** So long a role may take to carry a change. */
 const CARRY_LIMIT_MS = 5000;

@@ -5,7 +5,7 @@ import type { LiveArena } from '../../arena/live.js';
 import { isProgressEvent, type StampedEvent } from '../../base/events.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { orElse } from '../../base/or-else.js';
-import { FaultHistory } from '../../cluster/faults/fault-history.js';
+import { FaultHistory } from '../../cluster/state/fault-history.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { isObservedByLog } from '../../cluster/plan/runtime-traits.js';
 import { EventFiles } from '../../cluster/runtime/events.js';

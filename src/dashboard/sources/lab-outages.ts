@@ -2,11 +2,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { mappedServices } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
-import { inForceAt } from '../../base/fault-policy.js';
+import type { FaultInForce } from '../../base/fault.js';
 import { isLabBoundary } from '../../base/lab-boundary.js';
-import { orElse } from '../../base/or-else.js';
-import { FaultHistory } from '../../cluster/faults/fault-history.js';
-import { readFaultFile } from '../../cluster/faults/fault-store.js';
+import { FaultHistory } from '../../cluster/state/fault-history.js';
 import { mapOfPlan, type Lab } from '../../cluster/plan/plan.js';
 import { EventFiles } from '../../cluster/runtime/events.js';
 import type { OutageList } from '../../report/outages.js';
@@ -26,14 +24,18 @@ function completeSince(summarized: readonly StampedEvent[], retained: readonly S
   return cut.length === 0 ? undefined : Math.max(...cut);
 }
 
-export async function readLabOutages(lab: Lab, signal?: AbortSignal): Promise<OutageList> {
+/** `faults` are those in force. */
+export async function readLabOutages(
+  lab: Lab,
+  faults: readonly FaultInForce[],
+  signal?: AbortSignal,
+): Promise<OutageList> {
   const map = mapOfPlan(lab.plan);
   const summarized = new EventFiles(lab.dir).read();
   const retained = new EventFiles(lab.dir, { sinceMs: 0 }).read();
   const sinceMs = completeSince(summarized, retained);
   const isOld = ({ wallMs }: StampedEvent): boolean => wallMs < (sinceMs ?? 0);
   const events = [...summarized.filter(isOld), ...retained.filter((event) => !isOld(event))];
-  const faults = orElse(() => inForceAt(readFaultFile(lab).faults, Date.now()), []);
   const entries = [...new FaultHistory(lab, 'all').read(faults), ...events.map(entryOfEvent)].sort(
     (a, b) => a.wallMs - b.wallMs,
   );

@@ -213,7 +213,9 @@ export class LiveSource implements Source {
   async #readEarlier(): Promise<void> {
     const { readLabOutages } = await import('./lab-outages.js');
     const nothing = { outages: [], nowMs: Date.now(), isPolled: false, sinceMs: this.#earlier.untilMs };
-    const list = await readLabOutages(this.#lab, this.#stopping.signal).catch(() => nothing);
+    const list = await readLabOutages(this.#lab, this.#history.status.faults, this.#stopping.signal).catch(
+      () => nothing,
+    );
     this.#earlier = { ...this.#earlier, list };
     if (!this.#isStopped) this.#onChange();
   }

@@ -83,7 +83,7 @@ export function finishedTimes(scene: Scene, last: Promoted): FailoverTimes {
   return recorded?.times ?? timesOf(last);
 }
 
-/** An outage differs from its failover by more than this if the old active kept serving, or the new one did not begin. */
+/** An outage differs from its failover by more if the old active kept serving, or the new one did not begin to. */
 const DIFFERENT_MS = 1000;
 
 function estimateText(scene: Scene, service: Service, last: Promoted): string | undefined {

@@ -110,7 +110,8 @@ function outagePage(
   if (account === undefined || list.isPolled) return head;
   const failovers = outage.takeovers.flatMap((each) => {
     const { from, to, beganMs, ledger, repairWaits, cause } = each;
-    const title = `${from === to ? `${to} became active again` : `Failover ${from} → ${to}`}  ${durationText(ledger.beganMs - beganMs)}`;
+    const name = from === to ? `${to} became active again` : `Failover ${from} → ${to}`;
+    const title = `${name}  ${durationText(ledger.beganMs - beganMs)}`;
     const items = [
       ...phaseItems(scene, finishedStages(account, each), width),
       ...operatorItems(account, repairMsIn(repairWaits, beganMs, ledger.beganMs), width),

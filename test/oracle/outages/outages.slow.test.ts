@@ -8,8 +8,8 @@ import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
 import { contradictionsIn, panelWatcher } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
 
-/** Faults that another one hides, an abort's origin, a fault that acts after its repair, and slow rolls of the log. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [16, 31, 160, 226, 262, 291, 318];
+/** Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC and a host without power. */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>

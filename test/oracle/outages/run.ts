@@ -87,8 +87,8 @@ const fencesIn = (entries) =>
   });
 
 /**
- * `without` lists the indexes of faults to leave out. `listener` also receives everything from the cluster's start,
- * such as the logs, and `watch` is called with the arena. Each `variant` has the same faults and other random numbers. A result is plain data.
+ * `without` lists the indexes of faults to leave out. Each `variant` has the same faults and other random numbers.
+ * `listener` receives everything from the cluster's start, such as the logs, and `watch` is called with the arena.
  */
 export function runOutages(seed, { without = [], variant = 0, listener = {}, watch, drawn = drawCase(seed) } = {}) {
   const [entries, acks, injected] = [[], [], []];

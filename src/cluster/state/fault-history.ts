@@ -9,13 +9,15 @@ import { isLabBoundary, LAB_BOUNDARIES } from '../../base/lab-boundary.js';
 import { orElse } from '../../base/or-else.js';
 import { LineTail } from '../../host/live/line-tail.js';
 import { rotateIfFull } from '../../host/live/rotation.js';
-import type { Lab } from '../plan/plan.js';
-import { faultHistoryFile } from '../state/state-dir.js';
+
+import { faultHistoryFile } from './state-dir.js';
 
 export type FaultRecord = { readonly wallMs: number; readonly role: 'lab' } & (
   | { readonly kind: 'fault'; readonly phase: 'begun' | 'ended'; readonly fault: FaultInForce }
   | { readonly kind: 'action'; readonly text: string; readonly targets: readonly [] }
 );
+
+type Lab = { readonly dir: string };
 
 const RECENT_LINES = 20;
 /** The file of the faults in force has been replaced this long after a record. */
