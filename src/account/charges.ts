@@ -1,5 +1,12 @@
 /** Charges the time of an outage to the faults that were awaited, from one entry to the next. */
-import { culpritsOf, ensembleCulprits, isUnfitBy, undetectedBy } from './culprits.js';
+import {
+  culpritsOf,
+  ensembleCulprits,
+  isUnfitBy,
+  reconnectionCulprits,
+  startBlockersOf,
+  undetectedBy,
+} from './culprits.js';
 import type { Phase } from './failover.js';
 import { traced, type Origins } from './origins.js';
 import type { Culprit, Outage, Share } from './outage.js';
@@ -29,29 +36,39 @@ export interface Step {
   readonly isLast: boolean;
 }
 
-/** Hadoop's defaults, for a session and for a request to become standby whose timeouts no event has shown. */
-const [SESSION_MS, FENCE_MS] = [10_000, 5000];
+/** Hadoop's defaults, for timeouts that no event has shown. */
+const [SESSION_MS, HEALTH_MS, THREAD_DUMP_MS, FENCE_MS] = [10_000, 45_000, 20_000, 5000];
 /** The times of two runs without a fault differ by this much. */
 const SLACK_MS = 500;
+
+/** How long a ZKFC needs to give up on a NameNode that does not answer. */
+const detectMsOf = ({ timeouts }: Account): number =>
+  (timeouts?.healthTimeoutMs ?? HEALTH_MS) + (timeouts?.threadDumpTimeoutMs ?? THREAD_DUMP_MS);
 
 export function charged<T extends Outage & Charges>(outage: T, origins: Origins, step: Step): T {
   const { before: account, atMs } = step;
   const ms = atMs - outage.chargedMs;
   const progress = progressOf(account);
   const phase: Phase | undefined = progress?.phase ?? (outage.takeovers.length > 0 ? 'serve' : undefined);
-  const current = decisive(account, traced(origins, culpritsOf(account, progress)));
+  const direct = decisive(account, traced(origins, culpritsOf(account, progress)));
+  const faults = direct.flatMap((each) => partsOf(account, each));
+  const further = traced(origins, startBlockersOf(account, faults));
+  const current = [...direct, ...further.filter(({ text }) => direct.every((each) => each.text !== text))];
   const isOther = ({ text }: Culprit): boolean => current.every((each) => each.text !== text);
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');
   const awaited = isRetrying ? [...current, ...outage.attempted.filter(isOther)] : current;
-  const late = overdueOf(step, outage.beganMs).flatMap(([faults, overdueMs]) =>
-    traced(origins, faults)
+  const late = overdueOf(step, outage.beganMs).flatMap(([some, overdueMs]) =>
+    traced(origins, some)
       .filter(isOther)
       .map((each) => ({ ...each, phase, ms: overdueMs })),
   );
-  const shares = [...(ms > 0 ? awaited : []).map((each) => ({ ...each, phase, ms })), ...late].reduce(
-    withShare,
-    outage.shares,
-  );
+  const blockedMs = atMs - Math.max(outage.chargedMs, outage.beganMs + detectMsOf(account));
+  const blockers = blockedMs > 0 ? traced(origins, reconnectionCulprits(account)).filter(isOther) : [];
+  const shares = [
+    ...blockers.map((each) => ({ ...each, phase, ms: blockedMs })),
+    ...(ms > 0 ? awaited : []).map((each) => ({ ...each, phase, ms })),
+    ...late,
+  ].reduce(withShare, outage.shares);
   return {
     ...outage,
     shares: withoutFencing(withoutCovered(withPhaseRevised(shares, step), awaited, step), step),
@@ -76,9 +93,7 @@ function withoutFencing(shares: readonly Share[], { before, after, isLast }: Ste
   if (!isLast || before === after || after.last !== before.last || isPast(running, 'elect')) return shares;
   const own = stallOf(before)?.reasons.map(({ text }) => text) ?? [];
   return shares.map((each) =>
-    own.includes(each.text) || (each.phase !== 'expire' && each.phase !== 'elect')
-      ? each
-      : { ...each, ms: Math.max(0, each.ms - FENCE_MS) },
+    own.includes(each.text) || each.phase === undefined ? each : { ...each, ms: Math.max(0, each.ms - FENCE_MS) },
   );
 }
 
@@ -111,10 +126,9 @@ function overdueOf(
   const silentMs = lockSilentSince(before);
   if (lock === undefined || silentMs === undefined || (!isLast && after.lock?.zkfc === lock.zkfc)) return [];
   const sessionMs = lock.expiry ? lock.expiry.toMs - lock.expiry.fromMs : (timeouts?.sessionTimeoutMs ?? SESSION_MS);
-  const detectMs = (timeouts?.healthTimeoutMs ?? Infinity) + (timeouts?.threadDumpTimeoutMs ?? Infinity);
   const waits = [
     [ensembleCulprits(before, silentMs), atMs - Math.max(beganMs, silentMs + sessionMs)],
-    [undetectedBy(before), Math.min(atMs, silentMs + sessionMs) - beganMs - detectMs],
+    [undetectedBy(before), Math.min(atMs, silentMs + sessionMs) - beganMs - detectMsOf(before)],
   ] as const;
   return waits.filter(([, ms]) => ms > 0);
 }

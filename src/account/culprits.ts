@@ -8,6 +8,7 @@ import type { Progress } from './progress.js';
 import {
   affectsLink,
   affectsRole,
+  canWrite,
   inForce,
   isHalted,
   lockSilentSince,
@@ -15,7 +16,16 @@ import {
   reaches,
   reasonsFor,
 } from './reach.js';
-import { factsOf, memberOf, membersOf, partsOf, type Account, type Disturbance, type Member } from './state.js';
+import {
+  activeZkfcOf,
+  factsOf,
+  memberOf,
+  membersOf,
+  partsOf,
+  type Account,
+  type Disturbance,
+  type Member,
+} from './state.js';
 import { isPast, type Takeover } from './takeover.js';
 import { AFTERMATH_MS, hasImpairedJournal, isHeld, lacksJournal, stallOf } from './write-path.js';
 
@@ -131,9 +141,8 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
       some.filter(({ kind }) => kind === 'down'),
     ),
   );
-  if (journal.length > 0) return journal;
   return [
-    ...restart,
+    ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, beganMs, (some) => isUnfit(account, pair, some))),
   ];
@@ -210,24 +219,25 @@ export function undetectedBy(account: Account): Some {
 }
 
 /** A ZKFC that has reconnected promotes its NameNode again, and cannot leave the election until that call returns. */
-function detectionCulprits(account: Account, { nameNode, zkfc }: Pair): Some {
-  const isPromoting = account.timers.some(({ role, timer }) => role === zkfc.id && timer === 'activation');
-  const { connectedMs = NOW } = factsOf(account, zkfc.id);
-  return [
-    ...inForce(account).filter((each) => affectsLink(each, zkfc, nameNode)),
-    ...(isPromoting ? zooKeeperCulprits(account, zkfc, connectedMs - AFTERMATH_MS) : []),
-  ];
+export function reconnectionCulprits(account: Account): Some {
+  const zkfc = memberOf(account, activeZkfcOf(account));
+  const call = account.timers.find(({ role, timer }) => role === zkfc?.id && timer === 'activation');
+  if (zkfc === undefined || call === undefined || isPast(account.running, 'detect')) return [];
+  return zooKeeperCulprits(account, zkfc, call.startedMs - AFTERMATH_MS);
 }
 
-/** A role that was down already cannot start, and its port does not refuse, while its host has no power. */
-function withPowerLosses(account: Account, found: Some): Some {
-  const hosts = found.flatMap(({ kind, role, endedMs }) =>
-    kind === 'down' && !endedMs ? memberOf(account, role)?.host : [],
+/** What has kept a role that was down already from starting: a host without power, or a disk that failed. */
+export function startBlockersOf(account: Account, found: Some): Some {
+  const down = found.flatMap(
+    ({ kind, role, endedMs }) => (kind === 'down' && !endedMs && memberOf(account, role)) || [],
   );
-  const losses = inForce(account).filter(
-    ({ injected }) => injected?.verb === 'lost power' && hosts.includes(injected.target),
-  );
-  return [...found, ...losses];
+  return down.flatMap((role) => {
+    const { failedStartMs } = factsOf(account, role.id);
+    return [
+      ...inForce(account).filter(({ injected }) => injected?.verb === 'lost power' && injected.target === role.host),
+      ...(failedStartMs === undefined ? [] : since(account, failedStartMs).filter((each) => !canWrite([each], role))),
+    ];
+  });
 }
 
 /** What the next step of a failover is waiting for. */
@@ -240,7 +250,7 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   const silentMs = lockSilentSince(account);
   if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
   if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);
-  if (phase === 'detect') return detectionCulprits(account, holder);
+  if (phase === 'detect') return inForce(account).filter((each) => affectsLink(each, holder.zkfc, holder.nameNode));
   return promotionCulprits(account, holder, takeover);
 }
 
@@ -252,7 +262,7 @@ export function culpritsOf(account: Account, progress: Progress | undefined): So
   if (progress === undefined) return own.length === 0 && isInSafeMode ? safeModeCulprits(account, active) : own;
   // Until it has been replaced, the old active would serve again if its own fault ended.
   const mayReturn = progress.phase === 'detect' || (isActive && !isPast(progress.takeover, 'elect'));
-  return withPowerLosses(account, [...(mayReturn ? own : []), ...stepCulprits(account, progress)]);
+  return [...(mayReturn ? own : []), ...stepCulprits(account, progress)];
 }
 
 /** A NameNode can be promoted, or lose its lock, because of a call that a fault had held up until just before. */

@@ -3,7 +3,7 @@ import { REPORT_LAG_MS } from './cause.js';
 import { withDisturbance, withEnded } from './disturbances.js';
 import { begin, vacated } from './phases.js';
 import { inForce } from './reach.js';
-import { injectedText, memberOf, nextDisturbanceIds, type Account, type Injected } from './state.js';
+import { injectedText, memberOf, nextDisturbanceIds, withFacts, type Account, type Injected } from './state.js';
 import { book, bookForActive, checkEnsemble, endTimer } from './waits.js';
 
 export interface ProcessEnd {
@@ -19,6 +19,7 @@ export interface ProcessEnd {
 export function processEnded(account: Account, role: string, end: ProcessEnd): Account {
   const { text, atMs, isAbort = false, isStop = false, injected } = end;
   const isDown = inForce(account).some((each) => each.role === role && each.kind === 'down');
+  if (isDown && isAbort) return withFacts(account, role, { failedStartMs: atMs });
   if (memberOf(account, role) === undefined || isDown) return account;
   const { active, lock, running } = account;
   const disturbanceIds = nextDisturbanceIds(account);

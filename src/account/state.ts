@@ -76,6 +76,8 @@ export interface Lock {
 
 /** What a role's current process has reported. */
 export interface RoleFacts {
+  /** When a start of a role that was down last failed. */
+  readonly failedStartMs?: number;
   /** A NameNode believes that it is active. */
   readonly isActive?: boolean;
   /** Another NameNode has obtained a newer epoch since, so this one cannot commit edits. */
