@@ -45,33 +45,32 @@ const SLACK_MS = 500;
 const detectMsOf = ({ timeouts }: Account): number =>
   (timeouts?.healthTimeoutMs ?? HEALTH_MS) + (timeouts?.threadDumpTimeoutMs ?? THREAD_DUMP_MS);
 
+const without = (culprits: readonly Culprit[], others: readonly Culprit[]): readonly Culprit[] =>
+  culprits.filter(({ text }) => others.every((each) => each.text !== text));
+
 export function charged<T extends Outage & Charges>(outage: T, origins: Origins, step: Step): T {
   const { before: account, atMs } = step;
   const ms = atMs - outage.chargedMs;
   const progress = progressOf(account);
   const phase: Phase | undefined = progress?.phase ?? (outage.takeovers.length > 0 ? 'serve' : undefined);
-  const direct = decisive(account, traced(origins, culpritsOf(account, progress)));
+  // Once the first fault is over, the outage lasts only because of what else has happened to the old active.
+  const isCauseOver = outage.takeovers.length === 0 && partsOf(account, outage.cause).some(({ endedMs }) => endedMs);
+  const own = isCauseOver ? (stallOf(account)?.reasons ?? []).filter(({ kind }) => kind === 'down') : [];
+  const direct = decisive(account, traced(origins, [...culpritsOf(account, progress), ...own]));
   const faults = direct.flatMap((each) => partsOf(account, each));
-  const further = traced(origins, startBlockersOf(account, faults));
-  const current = [...direct, ...further.filter(({ text }) => direct.every((each) => each.text !== text))];
-  const isOther = ({ text }: Culprit): boolean => current.every((each) => each.text !== text);
+  const current = [...direct, ...without(traced(origins, startBlockersOf(account, faults)), direct)];
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');
-  const awaited = isRetrying ? [...current, ...outage.attempted.filter(isOther)] : current;
-  const late = overdueOf(step, outage.beganMs).flatMap(([some, overdueMs]) =>
-    traced(origins, some)
-      .filter(isOther)
-      .map((each) => ({ ...each, phase, ms: overdueMs })),
+  const awaited = isRetrying ? [...current, ...without(outage.attempted, current)] : current;
+  const sharesOf = (culprits: readonly Culprit[], ms: number): readonly Share[] =>
+    ms > 0 ? culprits.map((each) => ({ ...each, phase, ms })) : [];
+  const late = overdueOf(step, outage).flatMap(([some, overdueMs]) =>
+    sharesOf(without(traced(origins, some), current), overdueMs),
   );
-  const blockedMs = atMs - Math.max(outage.chargedMs, outage.beganMs + detectMsOf(account));
-  const blockers = blockedMs > 0 ? traced(origins, reconnectionCulprits(account)).filter(isOther) : [];
-  const shares = [
-    ...blockers.map((each) => ({ ...each, phase, ms: blockedMs })),
-    ...(ms > 0 ? awaited : []).map((each) => ({ ...each, phase, ms })),
-    ...late,
-  ].reduce(withShare, outage.shares);
+  const all = [...sharesOf(awaited, ms), ...late].reduce(withShare, outage.shares);
+  const shares = withoutCovered(withPhaseRevised(all, step), awaited, step);
   return {
     ...outage,
-    shares: withoutFencing(withoutCovered(withPhaseRevised(shares, step), awaited, step), step),
+    shares: outage.takeovers.length === 0 ? withoutFencing(shares, step) : shares,
     chargedMs: Math.max(atMs, outage.chargedMs),
     attempted: ms > 0 && !isRetrying ? current : outage.attempted,
   };
@@ -114,23 +113,24 @@ function withShare(shares: readonly Share[], added: Share): readonly Share[] {
   return shares.map((each) => (each === same ? { ...added, ms: same.ms + added.ms } : each));
 }
 
-/**
- * Once the wait for a silent session is over: the faults that made it longer than it had to be, and by how much. Only a
- * working leader expires a session, and a new one starts the timeout again. A working ZKFC might have left sooner.
- */
+/** The faults that have made a wait outlast its timeout, and by how much. */
 function overdueOf(
   { before, after, atMs, isLast }: Step,
-  beganMs: number,
+  { beganMs, chargedMs }: Outage & Charges,
 ): readonly (readonly [readonly Disturbance[], number])[] {
   const { lock, timeouts } = before;
+  const detectedMs = beganMs + detectMsOf(before);
   const silentMs = lockSilentSince(before);
-  if (lock === undefined || silentMs === undefined || (!isLast && after.lock?.zkfc === lock.zkfc)) return [];
+  if (lock === undefined || silentMs === undefined)
+    return atMs > detectedMs ? [[reconnectionCulprits(before), atMs - Math.max(chargedMs, detectedMs)]] : [];
+  // A session's timeout may be known only from its expiry.
+  if (!isLast && after.lock?.zkfc === lock.zkfc) return [];
   const sessionMs = lock.expiry ? lock.expiry.toMs - lock.expiry.fromMs : (timeouts?.sessionTimeoutMs ?? SESSION_MS);
-  const waits = [
+  return [
+    // Only a working leader expires a session, and a new one starts the timeout again.
     [ensembleCulprits(before, silentMs), atMs - Math.max(beganMs, silentMs + sessionMs)],
-    [undetectedBy(before), Math.min(atMs, silentMs + sessionMs) - beganMs - detectMsOf(before)],
-  ] as const;
-  return waits.filter(([, ms]) => ms > 0);
+    [undetectedBy(before), Math.min(atMs, silentMs + sessionMs) - detectedMs],
+  ];
 }
 
 /**
@@ -146,7 +146,7 @@ function withoutCovered(shares: readonly Share[], awaited: readonly Culprit[], s
   const totalOf = (text: string): number => shares.reduce((sum, each) => sum + (each.text === text ? each.ms : 0), 0);
   const { startedMs = 0, timeoutMs = 0 } = blockingTimer(before) ?? {};
   const isFinal = isJournalLost(before, faults);
-  const hasLimit = timeoutMs > 0 && !isFinal && after.repairWaits === before.repairWaits;
+  const hasLimit = timeoutMs > 0 && !isFinal && before.running?.setback?.step !== 'fencing';
   const leftMs = hasLimit ? startedMs + timeoutMs - atMs : Infinity;
   const waitBeganMs = atMs - shares.reduce((ms, each) => (each.text === repaired.text ? each.ms : ms), 0);
   const isCovered = (share: Share): boolean =>

@@ -250,6 +250,8 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   const silentMs = lockSilentSince(account);
   if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
   if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);
+  const { isActive, isInSafeMode } = factsOf(account, holder.nameNode.id);
+  if (isActive && isInSafeMode) return safeModeCulprits(account, holder.nameNode);
   if (phase === 'detect') return inForce(account).filter((each) => affectsLink(each, holder.zkfc, holder.nameNode));
   return promotionCulprits(account, holder, takeover);
 }
@@ -269,7 +271,7 @@ export function culpritsOf(account: Account, progress: Progress | undefined): So
 export function aftermathOf(account: Account, atMs: number): Some {
   const isInvolved = ({ nameNode, zkfc }: Pair): boolean =>
     nameNode.id === account.active
-      ? factsOf(account, zkfc.id).hasFailedCheck === true
+      ? factsOf(account, zkfc.id).hasFailedCheck === true || (account.lock ?? { zkfc: zkfc.id }).zkfc !== zkfc.id
       : nameNode.id === account.running?.to && zkfc.id !== account.lock?.zkfc;
   return pairsOf(account)
     .filter(isInvolved)

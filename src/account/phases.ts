@@ -62,8 +62,10 @@ export function standbyRequested(account: Account, atMs: number): Account {
   const { lock } = account;
   if (lock?.orphanedMs !== undefined && lock.zkfc === activeZkfcOf(account))
     return begin(account, { of: 'lock', text: `${lock.zkfc} lost the lock`, atMs });
-  const next = begin({ ...account, running: undefined }, { of: 'request', text: 'graceful failover', atMs });
-  return withRunning(next, (running) => ({ ...running, graceful: threatOf(account) === undefined }));
+  const isForced = !isLate && lock !== undefined && lock.zkfc !== activeZkfcOf(account);
+  const text = isForced ? `${account.active} was promoted without the lock` : 'graceful failover';
+  const next = begin({ ...account, running: undefined }, { of: 'request', text, atMs });
+  return withRunning(next, (running) => ({ ...running, graceful: !isForced && threatOf(account) === undefined }));
 }
 
 /** `target` is the NameNode's id in the configuration, which lacks the prefix of a role in a federated lab. */

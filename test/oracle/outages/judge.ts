@@ -87,9 +87,21 @@ async function isChance(run, fault, gap, runWithout, holds) {
   return false;
 }
 
+/** The gaps on both sides of a write that has slipped through are one outage. */
+function joinedGapsOf(run, listed) {
+  const joined = [];
+  for (const gap of gapsOf(run)) {
+    const last = joined.at(-1);
+    const isInside = ({ fromMs, toMs }) => fromMs + STEP_MS < gap.fromMs && gap.fromMs < toMs - STEP_MS;
+    if (last?.toMs === gap.fromMs && listed.some(isInside)) last.toMs = gap.toMs;
+    else joined.push(gap);
+  }
+  return joined;
+}
+
 /** `listed` also has `causes`. `runWithout(indexes, variant)` repeats the run. `onChance` receives what is excused. */
 export async function* complaintsAboutFaults(run, listed, runWithout, onChance = () => {}) {
-  for (const gap of gapsOf(run)) {
+  for (const gap of joinedGapsOf(run, listed)) {
     const own = listed.filter((each) => overlapMs(each, gap) > 0);
     if (own.length === 0) continue;
     const named = own.flatMap(({ causes }) => causes.flatMap((text) => text.split(' and ')));
