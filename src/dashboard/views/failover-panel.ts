@@ -162,7 +162,7 @@ export function failoverPage(scene: Scene, width: number): readonly Line[] {
     const past = partsOf(scene, pastOf, room);
     // What a failover has left behind is part of the present.
     const { items, ...rest } = servicesPanel(scene, past, room);
-    const own = items.filter(({ topic }) => ['cause', 'holdup', 'phases', 'operator', 'repair'].includes(topic));
+    const own = items.filter(({ topic }) => ['cause', 'holdup', 'phases', 'operator'].includes(topic));
     return [panel, { ...rest, items: own }].flatMap((each) => section(each, width));
   }
   const faults = scene.history.status.faults.filter((fault) =>

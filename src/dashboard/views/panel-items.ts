@@ -18,7 +18,6 @@ const PRIORITY = [
   'stale',
   'operator',
   'phases',
-  'repair',
   'remark',
   'finding',
   'aside',

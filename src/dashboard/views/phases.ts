@@ -67,10 +67,11 @@ export function phaseItems(scene: Scene, stages: readonly Stage[], width: number
   return [{ topic: 'phases', forms, charts: phaseCharts(stages, width) }];
 }
 
-export function operatorItems({ isAutomatic }: Account, waitedMs: number, width: number): readonly PanelItem[] {
-  const sentence = PHASE_SENTENCES.operatorWaits[isAutomatic ? 'repair' : 'transition'];
-  return waitedMs < 1 ? [] : [textItem('operator', [span(sentence(durationText(waitedMs)))], width)];
-}
+export const operatorText = ({ isAutomatic }: Account, waitedMs: number): string =>
+  PHASE_SENTENCES.operatorWaits[isAutomatic ? 'repair' : 'transition'](durationText(waitedMs));
+
+export const operatorItems = (account: Account, waitedMs: number, width: number): readonly PanelItem[] =>
+  waitedMs < 1 ? [] : [textItem('operator', [span(operatorText(account, waitedMs))], width)];
 
 const lengthOf = ({ lengthMs }: Stage): string => (lengthMs === undefined ? '' : durationText(lengthMs));
 

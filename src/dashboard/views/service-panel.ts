@@ -24,7 +24,7 @@ import { isByDesign, isOutage, mayBeFailingOver, type Subject } from '../subject
 import { lineWidth, span, spread, type Span, type Style } from '../text.js';
 import { clientNote, finishedTimes, finishedTitle, NO_FAILOVER, runningTitle } from './failover-title.js';
 import { textItem, type PanelItem, type Topic } from './panel-items.js';
-import { finishedStages, operatorItems, phaseItems, runningStages } from './phases.js';
+import { finishedStages, operatorItems, operatorText, phaseItems, runningStages } from './phases.js';
 import { findingItem, isInVerdict, isManual, nextStepItems } from './readiness.js';
 import { safeModeLeftText } from './roles.js';
 
@@ -146,8 +146,8 @@ function finishedPanel(
   const { account } = service;
   const { heading, writer, cause } = finishedTitle(scene, service, last);
   const outage = outageOfLast(service);
-  const holdups = holdupItems(outage === undefined ? [] : furtherSentences(outage, last.cause.text), width);
-  const repairs = operatorItems(account, repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs), width);
+  const holdups = outage === undefined ? [] : furtherSentences(outage, last.cause.text);
+  const repairMs = repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs);
   const old = rolesOfKind(scene.history.status, 'namenode', name).filter(({ id }) => id === last.from);
   return {
     isUrgent: false,
@@ -155,10 +155,9 @@ function finishedPanel(
     details: [writer, cause].map((text) => ({ topic: 'cause', text })),
     age: agoText(scene.nowMs, last.promotedMs),
     items: [
-      ...holdups,
+      ...holdupItems(holdups, width, repairMs < 1 ? undefined : operatorText(account, repairMs)),
       ...phaseItems(scene, finishedStages(account, last, finishedTimes(scene, last)), width),
-      // A fault that is named with its time already accounts for that wait.
-      ...repairs.map((item): PanelItem => (holdups.length === 0 ? item : { ...item, topic: 'repair' })),
+      ...(holdups.length === 0 ? operatorItems(account, repairMs, width) : []),
       ...(frozenActiveOf(account) === last.from ? clientItems(service, width) : []),
       ...nameNodeRemarks(scene, old, undefined, width),
       ...nextStepItems(scene, groupFindings(findings)[0], width),
@@ -171,8 +170,11 @@ function clientItems(service: Service, width: number): readonly PanelItem[] {
   return note === undefined ? [] : [textItem('client', [span(note)], width)];
 }
 
-const holdupItems = (sentences: readonly string[], width: number): readonly PanelItem[] =>
-  sentences.length === 0 ? [] : [textItem('holdup', [span(`${sentences.join('; ')}.`, 'wait')], width)];
+/** The short form leaves out `rest`. */
+function holdupItems(sentences: readonly string[], width: number, rest?: string): readonly PanelItem[] {
+  const line = [span(`${sentences.join('; ')}.`, 'wait')];
+  return sentences.length === 0 ? [] : [textItem('holdup', rest ? [...line, span(` ${rest}`)] : line, width, line)];
+}
 
 /** An outage that has ended without a failover. */
 function outagePanel(scene: Scene, { outage }: Extract<Subject, { kind: 'outage' }>, width: number): ServicePanel {
