@@ -213,8 +213,8 @@ export interface Incident {
   /** The phases that the logs mark. After a takeover they add up to `durationMs`. */
   readonly phases: readonly IncidentPhase[];
   /**
-   * Present if the logs do not show where a phase ended. Of adjacent phases in this list, only the sum of the lengths in
-   * `phases` is known, and a phase can be missing there.
+   * Present if the logs do not show where a phase ended. Of adjacent phases in this list, only the sum of the lengths
+   * in `phases` is known, and a phase can be missing there.
    */
   readonly unknownPhases?: readonly Phase[];
   /** Present if a NameNode was chosen and did not become active. */
