@@ -46,7 +46,7 @@ function* checkPhases({ truth }, { from, times }, spans, promotion) {
       truth.logs.filter(({ role, text }) => MARKERS[phase].test(text) && (phase !== 'detect' || role === zkfcOf(from)));
     // After a reconnection, the old holder logs these steps again for the lock that it still has.
     const [unlock] = phase === 'elect' || phase === 'fence' ? between(truth.unlocks, beganMs, toMs) : [];
-    const [first] = between(marks, unlock?.atMs ?? beganMs, Infinity);
+    const first = between(marks, beganMs, Infinity).find(({ atMs }) => atMs >= (unlock?.atMs ?? -Infinity));
     const offMs = first?.atMs - toMs;
     if (!(Math.abs(offMs) <= (phase === 'expire' || phase === 'recover' ? slackMs : 1)))
       yield `phases: ${phase} really ended ${Math.round(offMs)} ms later`;
