@@ -165,7 +165,8 @@ test.each([
 ])('the wait for an operator is not a phase: %s', async (_, steps, setting) => {
   const text = await screenAfter([...steps, 25_000], SIZES[1], setting && { drafted: await settings(...setting) });
   expect(text).toMatch(/Of the total, [7-9]\d(\.\d)? s was spent waiting for a (repair|manual transition)/);
-  const rows = text.match(/^ +[a-z]+( up)? {2,}\d.*\.( |$)/gm);
+  // With a failed promotion, the chart has too many rows, and the phases share a line.
+  const rows = text.match(/^ +[a-z]+( up)? {2,}\d.*\.( |$)/gm) ?? `${/.* › .*/.exec(text)} `.split('›');
   expect(rows.length, text).toBeGreaterThan(2);
   expect(rows.join('\n')).not.toMatch(/ [2-9]\d(\.\d)? s /);
 });

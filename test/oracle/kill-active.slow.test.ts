@@ -144,11 +144,13 @@ test('a new active that rejects writes fails the round, and a mutant that needs 
   expect(roundsJson(seen)).toMatchObject({ passed: 0, failed: 1, outageMs: null });
   expect(seen.said.at(-1)).toContain('could not remove the HDFS directory /halab-kill-active-');
 
-  const find = 'this.#waiting.add(notify);';
-  const mutant = mutated({
-    file: 'drill/runner/write-evidence.ts',
-    find,
-    replace: 'this.#clock.after(900, () => resolve(true));',
-  });
+  const mutant = mutated(
+    {
+      file: 'drill/runner/write-evidence.ts',
+      find: 'this.#waiting.add(notify);',
+      replace: 'this.#clock.after(900, () => resolve(true));',
+    },
+    { file: 'drill/runner/workload.ts', find: 'isServed ? undefined : lastAckMs', replace: 'undefined' },
+  );
   expect(falseStatements(await killWith(mutant))).toContain('passed without a write');
 });

@@ -51,13 +51,8 @@ function importersIn(dist: string): ReadonlyMap<string, readonly string[]> {
 let copies: string | undefined;
 let copied = 0;
 
-/**
- * A directory with the mutation in it, and with what imports the changed file. All else is imported from where it is,
- * so that a process that runs many mutants loads and warms up what they have in common once. Throws if the line is not
- * there exactly once.
- */
-export function mutated({ file, find, replace }: Mutation): string {
-  if (isMutationRun) TestRunner.getCurrentTest().context.skip('The compiled code is instrumented.');
+/** The compiled file with the mutation. Throws if the line is not there exactly once. */
+function withMutation({ file, find, replace }: Mutation): readonly [name: string, code: string] {
   const changed = file.replace(/\.ts$/, '.js');
   const code = readFileSync(join(dist, changed), 'utf8');
   for (const [text, where] of [
@@ -67,12 +62,22 @@ export function mutated({ file, find, replace }: Mutation): string {
     const found = text.split(find).length - 1;
     if (found !== 1) throw new Error(`the mutant's line stands ${found} times in ${where}: ${find}`);
   }
+  return [changed, code.replace(find, () => replace)];
+}
+
+/**
+ * A directory with the mutations in it, each in another file, and with what imports the changed files. All else is
+ * imported from where it is, so that a process that runs many mutants loads and warms up what they have in common once.
+ */
+export function mutated(...mutations: readonly Mutation[]): string {
+  if (isMutationRun) TestRunner.getCurrentTest().context.skip('The compiled code is instrumented.');
+  const changed = new Map(mutations.map(withMutation));
   importers ??= importersIn(dist);
-  const own = new Set([changed]);
+  const own = new Set(changed.keys());
   for (const name of own) for (const importer of importers.get(name) ?? []) own.add(importer);
   const directory = join((copies ??= temporary()), String(copied++));
   for (const name of own) {
-    const text = name === changed ? code.replace(find, () => replace) : readFileSync(join(dist, name), 'utf8');
+    const text = changed.get(name) ?? readFileSync(join(dist, name), 'utf8');
     const path = join(directory, name);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(
