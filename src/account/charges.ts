@@ -12,7 +12,7 @@ import { traced, type Origins } from './origins.js';
 import type { Culprit, Outage, Share } from './outage.js';
 import { progressOf } from './progress.js';
 import { lockSilentSince, reasonsFor } from './reach.js';
-import { membersOf, partsOf, type Account, type Disturbance } from './state.js';
+import { memberOf, membersOf, partsOf, type Account, type Disturbance } from './state.js';
 import { isPast } from './takeover.js';
 import { blockingTimer } from './waits.js';
 import { lacksJournal, stallOf } from './write-path.js';
@@ -23,9 +23,11 @@ export interface Charges {
   readonly chargedMs: number;
   /** The faults of the latest attempt. A ZKFC pauses after one that has failed. */
   readonly attempted: readonly Culprit[];
+  /** The faults that have kept the active NameNode itself from serving. */
+  readonly blockers: readonly string[];
 }
 
-export const newCharges = (chargedMs: number): Charges => ({ shares: [], chargedMs, attempted: [] });
+export const newCharges = (chargedMs: number): Charges => ({ shares: [], chargedMs, attempted: [], blockers: [] });
 
 /** The entry at `atMs` has turned `before` into `after`. */
 export interface Step {
@@ -55,7 +57,9 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   const phase: Phase | undefined = progress?.phase ?? (outage.takeovers.length > 0 ? 'serve' : undefined);
   // Once the first fault is over, the outage lasts only because of what else has happened to the old active.
   const isCauseOver = outage.takeovers.length === 0 && partsOf(account, outage.cause).some(({ endedMs }) => endedMs);
-  const own = isCauseOver ? (stallOf(account)?.reasons ?? []).filter(({ kind }) => kind === 'down') : [];
+  const reasons = stallOf(account)?.reasons ?? [];
+  const own = isCauseOver ? reasons.filter(({ kind }) => kind === 'down') : [];
+  const blockers = [...new Set([...outage.blockers, ...reasons.map(({ text }) => text)])];
   const direct = decisive(account, traced(origins, [...culpritsOf(account, progress), ...own]));
   const faults = direct.flatMap((each) => partsOf(account, each));
   const current = [...direct, ...without(traced(origins, startBlockersOf(account, faults)), direct)];
@@ -66,11 +70,12 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   const late = overdueOf(step, outage).flatMap(([some, overdueMs]) =>
     sharesOf(without(traced(origins, some), current), overdueMs),
   );
-  const all = [...sharesOf(awaited, ms), ...late].reduce(withShare, outage.shares);
+  const all = [...sharesOf(awaited, ms), ...late, ...wastedShares(step)].reduce(withShare, outage.shares);
   const shares = withoutCovered(withPhaseRevised(all, step), awaited, step);
   return {
     ...outage,
-    shares: outage.takeovers.length === 0 ? withoutFencing(shares, step) : shares,
+    shares: outage.takeovers.length === 0 ? withoutFencing(shares, blockers, step) : shares,
+    blockers,
     chargedMs: Math.max(atMs, outage.chargedMs),
     attempted: ms > 0 && !isRetrying ? current : outage.attempted,
   };
@@ -87,12 +92,15 @@ const isJournalLost = (account: Account, some: readonly Disturbance[]): boolean 
   membersOf(account, 'namenode').every((each) => lacksJournal(account, each, some));
 
 /** If the old active has returned, the failover would still have had to fence it. That much delay cost nothing. */
-function withoutFencing(shares: readonly Share[], { before, after, isLast }: Step): readonly Share[] {
+function withoutFencing(
+  shares: readonly Share[],
+  blockers: readonly string[],
+  { before, after, isLast }: Step,
+): readonly Share[] {
   const { running } = before;
   if (!isLast || before === after || after.last !== before.last || isPast(running, 'elect')) return shares;
-  const own = stallOf(before)?.reasons.map(({ text }) => text) ?? [];
   return shares.map((each) =>
-    own.includes(each.text) || each.phase === undefined ? each : { ...each, ms: Math.max(0, each.ms - FENCE_MS) },
+    blockers.includes(each.text) || each.phase === undefined ? each : { ...each, ms: Math.max(0, each.ms - FENCE_MS) },
   );
 }
 
@@ -111,6 +119,22 @@ function withShare(shares: readonly Share[], added: Share): readonly Share[] {
   const same = shares.find(({ text, phase }) => text === added.text && phase === added.phase);
   if (same === undefined) return [...shares, added];
   return shares.map((each) => (each === same ? { ...added, ms: same.ms + added.ms } : each));
+}
+
+/** A fault that ends a promotion also costs the time that the attempt had taken until then. */
+function wastedShares({ before, after }: Step): readonly Share[] {
+  const known = before.running?.failedPromotions;
+  const failed = after.running?.failedPromotions.find((each) => known?.includes(each) === false);
+  if (failed === undefined) return [];
+  const { phase, candidates, fromMs } = failed;
+  const sinceMs = known?.find((each) => each.phase === phase)?.toMs ?? fromMs;
+  const roles = candidates.flatMap((id) => [id, memberOf(before, id)?.zkfc]);
+  const loss = before.disturbances.find(
+    ({ role, atMs, isEffect }) => role && roles.includes(role) && !isEffect && atMs > sinceMs,
+  );
+  return loss === undefined
+    ? []
+    : [{ text: loss.text, disturbanceIds: loss.disturbanceIds, phase, ms: loss.atMs - sinceMs }];
 }
 
 /** The faults that have made a wait outlast its timeout, and by how much. */

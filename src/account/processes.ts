@@ -32,8 +32,11 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
     running?.cause.isSymptom === true &&
     running.cause.guessedFrom?.of === 'health' &&
     atMs - running.beganMs < REPORT_LAG_MS;
+  const isTarget = (target: string): boolean => role === active || target === memberOf(account, role)?.nameNodeId;
   const isFenced =
-    running !== undefined && !isLate && role === active && account.timers.some(({ timer }) => timer === 'fence-method');
+    running !== undefined &&
+    !isLate &&
+    account.timers.some(({ timer, target }) => timer === 'fence-method' && isTarget(target));
   let next = forgetProcess(account, role, atMs);
   next = withDisturbance(
     isAbort ? noticed(next) : next,

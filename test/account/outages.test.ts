@@ -107,6 +107,11 @@ test.each([
     { 'nn1 killed': ['elect', 5], 'zkfc2 paused': ['elect', 5] },
     [frozen(-900, 5000, 'zkfc2'), VACANT, takeover(5000)],
   ],
+  [
+    'a winner that is killed late in a slow promotion',
+    { 'nn2 killed': ['recover', 9] },
+    [VACANT, locked(20), activating(70), killed(9000, 'nn2'), the.started(9100, 'nn1'), takeover(9200, 1, 9n)],
+  ],
   ['faults beside the path', {}, killed(-900, 'jn3'), paused(-900, 'zk1'), killed(-900, 'dn2'), the.FAILED_OVER],
   [
     'faults of a failover that was not needed',
