@@ -94,7 +94,11 @@ export function lockGivenUp(account: Account, zkfc: string, atMs: number): Accou
 export function lockLost(account: Account, zkfc: string, session: bigint, atMs: number): Account {
   const { lock, unlockedMs } = account;
   if (zkfc !== activeZkfcOf(account)) return account;
-  const next = begin(account, { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs });
+  const begun = begin(account, { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs });
+  // If a repeated promotion fails, the ZKFC closes its session before it reports that it has left the election.
+  const isGivenUp =
+    factsOf(account, zkfc).hasFailedCheck && !lock?.expiry && account.running?.setback?.step === 'promotion';
+  const next = isGivenUp ? lockGivenUp(begun, zkfc, atMs) : begun;
   const isUnknown = lock?.session === undefined && unlockedMs === undefined && !isPast(next.running, 'expire');
   return isUnknown ? { ...next, lock: { zkfc, session } } : next;
 }
