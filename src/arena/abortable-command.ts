@@ -24,16 +24,18 @@ export async function runAbortable(
 ): Promise<CommandResult> {
   signal.throwIfAborted();
   const task = randomUUID();
+  // The guard starts first, because this process can be killed as soon as the command runs.
+  const guard = guardLab(env.HALAB_DIR ?? '', 'task', env);
+  guard.add(task);
   const child = spawn(file, args, { env: { ...env, HALAB_TASK: task }, detached: true });
   const { pid } = child;
   if (pid === undefined) {
+    guard.dismiss();
     const [cause] = await once(child, 'error');
     throw new LabError('EXEC_FAILED', `cannot run ${file}: ${messageOf(cause)}`, {
       remedy: 'Specify a command from lab/bin, or one that is installed on this machine.',
     });
   }
-  const guard = guardLab(env.HALAB_DIR ?? '', 'task', env);
-  guard.add(task);
   let hasExited = false;
   let isOver = false;
   const remaining = (): readonly number[] => {
