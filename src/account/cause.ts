@@ -1,7 +1,7 @@
 /** Selects the cause of a failover: a disturbance on the path that its first symptom implicates. */
 import { lingeringInCalls, lingeringInSegment, lingeringInSession } from './lingering.js';
 import {
-  affectsLink,
+  affectsPath,
   affectsRole,
   canWrite,
   heartbeatBlocker,
@@ -92,7 +92,7 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Cau
   const zkfc = memberOf(account, active.zkfc);
   const servers = membersOf(account, 'zookeeper');
   const isOnPath = (each: Disturbance, from: Member | undefined, peers: readonly Member[]): boolean =>
-    from !== undefined && peers.some((peer) => affectsRole(each, peer) || affectsLink(each, from, peer));
+    from !== undefined && affectsPath(each, from, peers);
   const recent = (of === 'health' || of === 'abort' ? lingeringInCalls : lingeringInSession)(account, atMs);
   const latest = (matches: (each: Disturbance) => boolean): Disturbance | undefined =>
     inForce(account).findLast(matches) ?? recent.findLast(matches);

@@ -60,7 +60,7 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   const reasons = stallOf(account)?.reasons ?? [];
   const own = isCauseOver ? reasons.filter(({ kind }) => kind === 'down') : [];
   const blockers = [...new Set([...outage.blockers, ...reasons.map(({ text }) => text)])];
-  const direct = decisive(account, traced(origins, [...culpritsOf(account, progress), ...own]));
+  const direct = decisive(account, traced(origins, [...culpritsOf(account, progress, reasons), ...own]));
   const faults = direct.flatMap((each) => partsOf(account, each));
   const current = [...direct, ...without(traced(origins, startBlockersOf(account, faults)), direct)];
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');

@@ -7,14 +7,16 @@ import { leadersOf } from './candidates.js';
 import type { Progress } from './progress.js';
 import {
   affectsLink,
+  affectsPath,
   affectsRole,
   canWrite,
   inForce,
+  isCutOff,
   isHalted,
   lockSilentSince,
-  quorumOf,
   reaches,
   reasonsFor,
+  since,
 } from './reach.js';
 import {
   activeZkfcOf,
@@ -27,7 +29,7 @@ import {
   type Member,
 } from './state.js';
 import { isPast, type Takeover } from './takeover.js';
-import { AFTERMATH_MS, hasImpairedJournal, isHeld, lacksJournal, stallOf } from './write-path.js';
+import { AFTERMATH_MS, hasImpairedJournal, isHeld, lacksJournal } from './write-path.js';
 
 type Some = readonly Disturbance[];
 type Test = (some: Some) => boolean;
@@ -50,9 +52,6 @@ function pairsOf(account: Account): readonly Pair[] {
   });
 }
 
-const since = ({ disturbances }: Account, sinceMs: number): Some =>
-  disturbances.filter(({ endedMs = NOW }) => endedMs >= sinceMs);
-
 /** The reasons why `test` holds or has held since `sinceMs`. Faults in force come first, and then the last to end. */
 function reasonsSince(account: Account, sinceMs: number, test: Test): Some {
   return reasonsFor(
@@ -63,9 +62,6 @@ function reasonsSince(account: Account, sinceMs: number, test: Test): Some {
 
 const firstOf = (...lists: readonly (() => Some)[]): Some =>
   lists.reduce<Some>((found, next) => (found.length > 0 ? found : next()), []);
-
-const touches = (some: Some, from: Member, peers: readonly Member[]): boolean =>
-  some.some((each) => peers.some((peer) => affectsRole(each, peer) || affectsLink(each, from, peer)));
 
 const leadersUnder = (account: Account, some: Some): readonly Member[] =>
   leadersOf({ ...account, disturbances: some.map((each) => ({ ...each, endedMs: undefined })) }, 'maybe');
@@ -80,12 +76,6 @@ export function ensembleCulprits(account: Account, sinceMs: number): Some {
   ];
 }
 
-/** Whether a working ensemble gets no heartbeats from the ZKFC. */
-function isCutOff(account: Account, zkfc: Member, some: Some): boolean {
-  const quorum = quorumOf(account, some);
-  return isHalted(some, zkfc.id) || (quorum.length > 0 && !quorum.some((server) => reaches(some, zkfc, server)));
-}
-
 /** What delays a request of this ZKFC. Events do not show which server it is connected to. */
 function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Some {
   const servers = membersOf(account, 'zookeeper');
@@ -93,10 +83,10 @@ function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Som
     () => reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)),
     () => [
       ...ensembleCulprits(account, sinceMs),
-      ...since(account, sinceMs).filter((each) => servers.every((server) => touches([each], zkfc, [server]))),
+      ...since(account, sinceMs).filter((each) => servers.every((server) => affectsPath(each, zkfc, [server]))),
       ...reasonsSince(account, sinceMs, (some) => isHalted(some, zkfc.id)),
     ],
-    () => since(account, sinceMs).filter((each) => touches([each], zkfc, servers)),
+    () => since(account, sinceMs).filter((each) => affectsPath(each, zkfc, servers)),
   );
 }
 
@@ -256,10 +246,10 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   return promotionCulprits(account, holder, takeover);
 }
 
-export function culpritsOf(account: Account, progress: Progress | undefined): Some {
+/** `own` are the faults that keep the active NameNode itself from serving. */
+export function culpritsOf(account: Account, progress: Progress | undefined, own: Some): Some {
   const active = memberOf(account, account.active);
   if (active === undefined) return [];
-  const own = stallOf(account)?.reasons ?? [];
   const { isActive, isInSafeMode } = factsOf(account, active.id);
   if (progress === undefined) return own.length === 0 && isInSafeMode ? safeModeCulprits(account, active) : own;
   // Until it has been replaced, the old active would serve again if its own fault ended.

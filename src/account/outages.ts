@@ -34,7 +34,7 @@ const KEPT_OUTAGES = 10_000;
 const KEPT_TAKEOVERS = 4;
 /** An acknowledgement that was sent before a fault can arrive this long after it. */
 const IN_FLIGHT_MS = 1000;
-/** Service that lasts no longer than this does not end an outage. */
+/** Two outages that are at most this far apart count as one. */
 const MOMENT_MS = 50;
 
 /** `after` is the account that the entry at `atMs` has made of `before`. */

@@ -24,6 +24,10 @@ const useOf = ({ ports }: Member): LinkUse => ({ ports, looksUp: true, timeoutMs
 export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
   disturbances.filter(({ endedMs }) => endedMs === undefined);
 
+/** Those in force, and those that ended at `sinceMs` or later. */
+export const since = ({ disturbances }: Account, sinceMs: number): readonly Disturbance[] =>
+  disturbances.filter(({ endedMs = Infinity }) => endedMs >= sinceMs);
+
 /** Silence does not count: it shows only that an observer cannot reach the role. */
 export const isHalted = (disturbances: readonly Disturbance[], id: string | undefined): boolean =>
   disturbances.some(({ kind, role }) => role === id && (kind === 'down' || kind === 'paused'));
@@ -49,6 +53,10 @@ export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, k
   if (fault === undefined) return role === id;
   return kindOf(fault).impairs.includes(kind) && involves(fault, { role: id, host });
 }
+
+/** Whether the disturbance affects one of `peers`, or the link to it. */
+export const affectsPath = (disturbance: Disturbance, from: Member, peers: readonly Member[]): boolean =>
+  peers.some((peer) => affectsRole(disturbance, peer) || affectsLink(disturbance, from, peer));
 
 /** The ZooKeeper servers that run and reach a quorum. */
 export function quorumOf(account: Account, disturbances: readonly Disturbance[] = inForce(account)): readonly Member[] {
@@ -86,16 +94,19 @@ export function reasonsFor(
   }, found);
 }
 
+/** Whether a working ensemble gets no heartbeats from the ZKFC. */
+export function isCutOff(account: Account, zkfc: Member, some: readonly Disturbance[]): boolean {
+  if (isHalted(some, zkfc.id)) return true;
+  const quorum = quorumOf(account, some);
+  return quorum.length > 0 && !quorum.some((server) => reaches(some, zkfc, server));
+}
+
 /** What keeps a ZKFC's heartbeats from a working ensemble, so that its session will expire. */
 export function heartbeatBlocker(account: Account, id: string | undefined): Disturbance | undefined {
   const zkfc = memberOf(account, id);
   const disturbances = inForce(account);
   if (zkfc === undefined || disturbances.length === 0) return undefined;
-  return tippingPoint(disturbances, (some) => {
-    if (isHalted(some, id)) return true;
-    const quorum = quorumOf(account, some);
-    return quorum.length > 0 && !quorum.some((server) => reaches(some, zkfc, server));
-  });
+  return tippingPoint(disturbances, (some) => isCutOff(account, zkfc, some));
 }
 
 /** Since when the lock's session has had no heartbeats, if that is known. */

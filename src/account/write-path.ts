@@ -2,7 +2,18 @@
 import { holdsOn } from '../base/fault-policy.js';
 import { isQuorum } from '../base/quorum.js';
 import { placeOf, type Peer } from '../base/reachability.js';
-import { affectsLink, affectsRole, canWrite, faultsOf, inForce, isHalted, reaches, reasonsFor } from './reach.js';
+import {
+  affectsLink,
+  affectsPath,
+  affectsRole,
+  canWrite,
+  faultsOf,
+  inForce,
+  isHalted,
+  reaches,
+  reasonsFor,
+  since,
+} from './reach.js';
 import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
 
 const CLIENT: Peer = { id: 'client' };
@@ -39,7 +50,7 @@ export const lacksJournal = (account: Account, nameNode: Member, some: readonly 
 
 /** Whether every majority of the JournalNodes has one that is affected in some way. */
 export const hasImpairedJournal = (account: Account, nameNode: Member, some: readonly Disturbance[]): boolean =>
-  !hasJournal(account, (node) => !some.some((each) => affectsRole(each, node) || affectsLink(each, nameNode, node)));
+  !hasJournal(account, (node) => !some.some((each) => affectsPath(each, nameNode, [node])));
 
 /** The faults that can make a write slow. */
 export function slowersOf(account: Account, nameNode: Member, among: readonly Disturbance[]): readonly Disturbance[] {
@@ -65,19 +76,18 @@ export function stallOf(account: Account): Stall | undefined {
 
 /** A signal from outside the lab leaves no event, and an unreliable link or disk may or may not stop the writes. */
 function unreportedStallOf(account: Account, active: Member): Stall | undefined {
-  const { timers, running, disturbances } = account;
-  const since = (ms: number): readonly Disturbance[] => disturbances.filter(({ endedMs = Infinity }) => endedMs >= ms);
+  const { timers, running } = account;
   const write = timers.find(({ role, timer }) => role === active.id && timer === 'journal-quorum');
   if (write !== undefined)
     return {
-      reasons: slowersOf(account, active, since(write.startedMs)),
+      reasons: slowersOf(account, active, since(account, write.startedMs)),
       slowSinceMs: write.startedMs,
       isWrite: write.call === 'sendEdits',
     };
   const zkfc = memberOf(account, active.zkfc);
   if (zkfc === undefined) return undefined;
   const isUnexplained = (ms: number): boolean =>
-    !since(ms).some((each) => isHalted([each], zkfc.id) || !reaches([each], zkfc, active, 'yes'));
+    !since(account, ms).some((each) => isHalted([each], zkfc.id) || !reaches([each], zkfc, active, 'yes'));
   const check = timers.find(({ role, timer }) => role === zkfc.id && timer === 'health-check');
   if (check !== undefined && isUnexplained(check.startedMs)) return { reasons: [], slowSinceMs: check.startedMs };
   const isLost = factsOf(account, zkfc.id).isUnanswered === true && running?.cause.isSymptom === true;

@@ -55,6 +55,6 @@ export function logDate(wallMs: number): string {
 }
 
 /** This machine's, in the form of ISO 8601. */
-function localTime(wallMs: number): string {
+export function localTime(wallMs: number): string {
   return new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000).toISOString();
 }

@@ -3,6 +3,7 @@ import type { Holdup, Phase } from '../account/failover.js';
 import { causesOf, holdupsOf, lengthOf, prolongedBy, startOf, type Outage, type Share } from '../account/outage.js';
 import { timesOf } from '../account/takeover.js';
 import { durationText } from '../base/duration.js';
+import { localTime } from '../base/java-date.js';
 import { table } from '../base/table.js';
 import { PHASE_WORDS } from './words.js';
 
@@ -77,10 +78,7 @@ export const furtherSentences = (outage: Outage, cause: string): readonly string
   );
 
 /** Local time: `2026-11-25 16:59:02`. */
-export function startText(wallMs: number): string {
-  const local = new Date(wallMs - new Date(wallMs).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 19).replace('T', ' ');
-}
+export const startText = (wallMs: number): string => localTime(wallMs).slice(0, 19).replace('T', ' ');
 
 export function listNotes({ outages, isPolled, sinceMs }: OutageList): readonly string[] {
   const isEstimated = outages.some(({ outage }) => outage.measured === undefined);

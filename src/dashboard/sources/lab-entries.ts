@@ -13,7 +13,7 @@ import { faultsFile, stateDir } from '../../cluster/state/state-dir.js';
 import type { Entry } from '../../recorder/entry.js';
 import { entryOfEvent } from '../history/history.js';
 
-/** A new lab has a third as many. */
+/** Folding more entries than this would delay the first frame. */
 const FIRST_ENTRIES = 300;
 
 function lastOfEachKind(events: readonly StampedEvent[]): readonly StampedEvent[] {

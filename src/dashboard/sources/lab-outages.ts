@@ -12,7 +12,7 @@ import { foldInput } from '../history/in-order.js';
 import { entryOfEvent } from '../history/history.js';
 import { freshService, outagesOf } from '../history/outages.js';
 
-/** So many entries are folded before the screen gets its turn. */
+/** The number of entries to fold before the event loop runs again. */
 const BATCH = 2000;
 
 /** The time from which no role's events have been rotated away, if some have. A summary still has older ones. */

@@ -25,7 +25,7 @@ const PROCESS_POLL_MS = 50;
 /** Changes to the lab's files within this time are read together. */
 const GATHER_MS = 15;
 const VERDICT_SHOWN_MS = 10_000;
-/** Between so many old entries, keys are handled. */
+/** The number of old entries to fold before the event loop runs again. */
 const FOLDED_AT_ONCE = 200;
 
 type StopWriter = () => Promise<readonly string[]>;
