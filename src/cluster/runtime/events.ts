@@ -11,9 +11,10 @@ import type { StampedEvent } from '../../base/events.js';
 import { orElse } from '../../base/or-else.js';
 import { summarizedEvents } from '../../host/live/event-summary.js';
 import { storedSummary, summarizeInSteps, type Summarized } from '../../host/live/summary.js';
-import { mapOfPlan, type Plan } from '../plan/plan.js';
+import { mapOfPlan, rolesOfPlan, type Plan } from '../plan/plan.js';
 import { type EventReader, followEventFile } from '../process/lab-events.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
+import { type EventOrder, eventOrder } from './event-order.js';
 import { runtimeOf } from './select.js';
 
 export interface TailOptions {
@@ -57,10 +58,6 @@ interface EventFilesOptions {
 /** Reading more than this would delay a dashboard's first frame. */
 const [BACKLOG_BYTES, BACKLOG_LINES] = [64 * 1024, 200];
 
-/** Within a millisecond, the order must not depend on which file was read first: a JournalNode precedes its writer. */
-const byTime = (a: StampedEvent, b: StampedEvent): number =>
-  a.wallMs - b.wallMs || Number(a.role > b.role) - Number(a.role < b.role);
-
 /** EventFiles returns a lab's events in time order, each of them once. */
 export class EventFiles {
   readonly #skipped: Summarized[] = [];
@@ -69,12 +66,17 @@ export class EventFiles {
   readonly #options: EventFilesOptions;
   #logged: EventReader | undefined;
   readonly #readers = new Map<string, EventReader>();
+  #order = eventOrder([]);
   #heldBack: readonly StampedEvent[] = [];
 
   constructor(labDir: string, options: EventFilesOptions = {}) {
     this.#labDir = labDir;
     this.#dir = stateDir(labDir).eventsDir;
     this.#options = options;
+  }
+
+  get order(): EventOrder {
+    return this.#order;
   }
 
   get hasSkipped(): boolean {
@@ -89,7 +91,7 @@ export class EventFiles {
   /** An event that occurs during the call is left for the next one: its cause may be in a file that was read before. */
   read(): StampedEvent[] {
     const fromMs = Date.now();
-    const events = [...this.#heldBack, ...this.#readFiles()].sort(byTime);
+    const events = [...this.#heldBack, ...this.#readFiles()].sort(this.#order);
     const toMs = Date.now();
     const isTooNew = ({ wallMs }: StampedEvent): boolean => wallMs > fromMs && wallMs <= toMs;
     this.#heldBack = events.filter(isTooNew);
@@ -98,14 +100,17 @@ export class EventFiles {
 
   #readFiles(): StampedEvent[] {
     const { sinceMs = 0 } = this.#options;
+    const known = this.#readers.size;
     for (const name of orElse(() => readdirSync(this.#dir), [])) {
       // For a moment during a rotation, only the rotated file exists.
       const current = /^(.*\.ndjson)(\.1)?$/.exec(name)?.[1];
       if (current !== undefined && !this.#readers.has(current))
         this.#readers.set(current, this.#follow(join(this.#dir, current)));
     }
+    if (this.#logged === undefined || this.#readers.size > known) this.#readPlan();
     const readers = [...this.#readers].sort(([a], [b]) => (a < b ? -1 : 1));
-    return [...readers.flatMap(([, read]) => read()), ...this.#readLogs()].filter(({ wallMs }) => wallMs >= sinceMs);
+    const events = [...readers.flatMap(([, read]) => read()), ...(this.#logged?.() ?? [])];
+    return events.filter(({ wallMs }) => wallMs >= sinceMs);
   }
 
   #follow(path: string): EventReader {
@@ -118,11 +123,12 @@ export class EventFiles {
     return followEventFile(path, Infinity);
   }
 
-  /** The lab may not have been created yet. */
-  #readLogs(): readonly StampedEvent[] {
-    const plan = this.#logged === undefined ? storedPlan(this.#labDir) : undefined;
-    if (plan !== undefined) this.#logged = followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs);
-    return this.#logged?.() ?? [];
+  /** The lab may not have been created yet, and may gain roles. */
+  #readPlan(): void {
+    const plan = storedPlan(this.#labDir);
+    if (plan === undefined) return;
+    this.#order = eventOrder(rolesOfPlan(plan));
+    this.#logged ??= followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs);
   }
 }
 
@@ -139,7 +145,7 @@ export async function* tailEvents(labDir: string, options: TailOptions = {}): As
   while (signal?.aborted !== true) {
     // Before the reading, however long that takes: what was written by then is in whichever file is read first.
     const until = Date.now() - settleMs;
-    waiting = [...waiting, ...files.read()].sort(byTime);
+    waiting = [...waiting, ...files.read()].sort(files.order);
     let ready = waiting.findIndex((event) => event.wallMs > until);
     if (ready < 0) ready = waiting.length;
     for (const event of waiting.slice(0, ready)) yield event;
