@@ -89,8 +89,8 @@ export interface Scene {
   readonly inspection?: Inspection | undefined;
   readonly logs: readonly LogLine[];
   readonly suspensions?: readonly Suspension[];
-  /** The outages that had ended when the dashboard opened. There is no `list` until they have been read. */
-  readonly earlier?: { readonly untilMs: number; readonly list?: OutageList } | undefined;
+  /** The outages that had ended when the dashboard opened. Reading them yields a `list` or an `error`. */
+  readonly earlier?: { readonly untilMs: number; readonly list?: OutageList; readonly error?: string } | undefined;
 }
 
 export const wasSuspended = ({ suspensions = [] }: Scene, fromMs: number, toMs: number): boolean =>

@@ -29,6 +29,14 @@ test("the view lists a recording's outage, and Enter opens it", () => {
   );
 });
 
+test('the view reports a failed read of the earlier events, and claims nothing about them', () => {
+  const earlier = { untilMs: 0, error: 'permission denied' };
+  const keyboard = new Keyboard({ ...new ReplaySource(killActive).scene(), earlier });
+  keyboard.press('8');
+  expect(keyboard.text).toContain('Earlier outages are unknown: permission denied');
+  expect(keyboard.text).not.toMatch(/No outage|no longer kept|Reading/);
+});
+
 test('a watched cluster gets a row for each outage that its polls show', () =>
   inCase(
     1,

@@ -2,6 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
 import { watchSignals, type SignalWatch } from '../../arena/signal-watch.js';
+import { messageOf } from '../../base/errors.js';
 import type { Inspection } from '../../cluster/inspect/inspection.js';
 import type { Inspector } from '../../cluster/inspect/inspector.js';
 import { withChangedRoles, type Lab } from '../../cluster/lab.js';
@@ -212,11 +213,11 @@ export class LiveSource implements Source {
   /** Only this view needs every event that the lab has kept. */
   async #readEarlier(): Promise<void> {
     const { readLabOutages } = await import('./lab-outages.js');
-    const nothing = { outages: [], nowMs: Date.now(), isPolled: false, sinceMs: this.#earlier.untilMs };
-    const list = await readLabOutages(this.#lab, this.#history.status.faults, this.#stopping.signal).catch(
-      () => nothing,
+    const result = await readLabOutages(this.#lab, this.#history.status.faults, this.#stopping.signal).then(
+      (list) => ({ list }),
+      (error: unknown) => ({ error: messageOf(error) }),
     );
-    this.#earlier = { ...this.#earlier, list };
+    this.#earlier = { ...this.#earlier, ...result };
     if (!this.#isStopped) this.#onChange();
   }
 

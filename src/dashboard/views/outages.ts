@@ -38,11 +38,14 @@ function listOf(scene: Scene): OutageList {
 }
 
 export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
-  if (scene.earlier !== undefined && scene.earlier.list === undefined) return note(width, "Reading the lab's events…");
+  const { earlier } = scene;
+  if (earlier !== undefined && (earlier.list ?? earlier.error) === undefined)
+    return note(width, "Reading the lab's events…");
   const list = listOf(scene);
-  const notes = listNotes(list).flatMap((text) => note(width, text));
+  const unread = earlier?.error === undefined ? [] : [`Earlier outages are unknown: ${earlier.error}`];
+  const notes = [...unread, ...listNotes(list)].flatMap((text) => note(width, text));
   const [first] = list.outages;
-  if (first === undefined) return [...note(width, NO_OUTAGE, 'plain'), ...notes];
+  if (first === undefined) return [...(unread.length > 0 ? [] : note(width, NO_OUTAGE, 'plain')), ...notes];
   const { services } = scene.history;
   const isToday = startText(startOf(first.outage)).startsWith(startText(list.nowMs).slice(0, 10));
   const timeOf = (outage: Outage): string => startText(startOf(outage)).slice(isToday ? 11 : 5);
