@@ -248,12 +248,13 @@ export class Clients {
   outage(writer: Writer, sinceMs = 0): Outage | undefined {
     const client = { hdfs: this.#hdfs, files: this.#files, ensemble: this.#ensemble }[writer];
     if (client === undefined || this.#begunMs === undefined) return undefined;
-    const periods = uncountedPeriods(this.#acks(writer), this.#begunMs, this.#endedMs);
+    const judged = this.#acks(writer);
+    const periods = uncountedPeriods(judged, this.#begunMs, this.#endedMs);
     // A writer that rests after an acknowledgement that does not count has still not been served.
     const rested = (client instanceof FilesClient ? [] : client.restedMs).filter(
       (atMs) => !periods.some(({ fromMs, toMs }) => atMs > fromMs && atMs < toMs),
     );
-    const acks = countedTimes(this.#acks(writer));
+    const acks = countedTimes(judged);
     // The write that passed the test in `confirm` may have been lost since.
     const isServed = (acks.at(-1) ?? -Infinity) >= (this.#servedSinceMs.get(writer) ?? Infinity);
     const lastAckMs = acks.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;

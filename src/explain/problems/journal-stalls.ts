@@ -57,9 +57,9 @@ function stallOf(waits: readonly Observation[]): Stall | undefined {
   return { waits, answers, lengthMs: (answers[0]?.at ?? at) - beganAt(last) };
 }
 
-export const journalStalls: ProblemRule = ({ daemons, entries, incidents }) =>
-  daemons.flatMap((nameNode): Finding | [] => {
-    const isInIncident = duringIncidents(incidents, 0);
+export const journalStalls: ProblemRule = ({ daemons, entries, incidents }) => {
+  const isInIncident = duringIncidents(incidents, 0);
+  return daemons.flatMap((nameNode): Finding | [] => {
     const stalls = waitsOf(nameNode)
       .filter((waits) => !waits.some(({ at }) => isInIncident(at)))
       .flatMap((waits) => stallOf(waits) ?? [])
@@ -81,3 +81,4 @@ export const journalStalls: ProblemRule = ({ daemons, entries, incidents }) =>
       ),
     };
   });
+};
