@@ -1,8 +1,9 @@
 /** The Outages view, and the list that is read from a lab's files. */
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { mappedRoles } from '../../src/base/cluster-map.js';
 import { narrowed } from '../../src/base/event-json.js';
 import { FaultHistory, recordFaultChange, recordLabBoundary } from '../../src/cluster/state/fault-history.js';
 import { ClusterSource } from '../../src/dashboard/sources/cluster.js';
@@ -122,6 +123,20 @@ describe("a lab's files", () => {
     at(15_000, () => recordLabBoundary(lab, 'up'));
     expect(await listed()).toEqual(['1000 nn1 nn1 isolated', '12000 null nn1 paused']);
   });
+
+  test.each(['events', 'events/nn2.ndjson', 'events/nn1.ndjson.1', 'events/faults.jsonl', 'logs/nn2.log'])(
+    'give an error, and no list, if %s cannot be read',
+    async (name) => {
+      const { lab, listed } = newLab();
+      const path = join(lab.dir, name);
+      mappedRoles(lab.plan).find(({ id }) => id === 'nn2').runtime = { version: '3.3.6' };
+      mkdirSync(dirname(path), { recursive: true });
+      rmSync(path, { recursive: true, force: true });
+      // Unlike a file without permissions, a link to itself is also unreadable for root.
+      symlinkSync(path, path);
+      await expect(listed()).rejects.toThrow(`${path}: `);
+    },
+  );
 
   test('list nothing from before a rotation, and still know the active NameNode', async () => {
     const { lab, fileOf, write, listed } = newLab();

@@ -3,17 +3,19 @@
  * found; a line that is not whole yet waits for its rest. Reading the files is all it does, so it also works on a lab
  * that is down. The events of Apache's daemons come from their logs.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { accessSync, constants, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import { orElse } from '../../base/or-else.js';
+import { diskError, systemCode } from '../../host/live/errors.js';
 import { summarizedEvents } from '../../host/live/event-summary.js';
+import { rotatedFile } from '../../host/live/rotation.js';
 import { storedSummary, summarizeInSteps, type Summarized } from '../../host/live/summary.js';
-import { mapOfPlan, rolesOfPlan, type Plan } from '../plan/plan.js';
+import { mapOfPlan, rolesOfPlan, type Lab, type Plan } from '../plan/plan.js';
 import { type EventReader, followEventFile } from '../process/lab-events.js';
-import { eventsFile, stateDir } from '../state/state-dir.js';
+import { eventsFile, logFile, stateDir } from '../state/state-dir.js';
 import { type EventOrder, eventOrder } from './event-order.js';
 import { runtimeOf } from './select.js';
 
@@ -130,6 +132,25 @@ export class EventFiles {
     this.#order = eventOrder(rolesOfPlan(plan));
     this.#logged ??= followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs);
   }
+}
+
+/** A role that has not started has no file yet, and a rotation can remove one. */
+function unlessMissing<T>(path: string, read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (systemCode(error) === 'ENOENT') return undefined;
+    throw diskError(error, path);
+  }
+}
+
+/** The readers skip a file that they cannot open. This throws LabError `DISK_FAILED` if there is one. */
+export function checkEventsReadable({ dir, plan }: Lab): void {
+  const { eventsDir } = stateDir(dir);
+  const names = unlessMissing(eventsDir, () => readdirSync(eventsDir)) ?? [];
+  const logs = rolesOfPlan(plan).flatMap((role) => (runtimeOf(role).followLog ? logFile(dir, role.id) : []));
+  for (const path of [...names.map((name) => join(eventsDir, name)), ...logs, ...logs.map(rotatedFile)])
+    unlessMissing(path, () => accessSync(path, constants.R_OK));
 }
 
 /** What the files hold now, in time order. */

@@ -6,7 +6,7 @@ import type { FaultInForce } from '../../base/fault.js';
 import { isLabBoundary } from '../../base/lab-boundary.js';
 import { FaultHistory } from '../../cluster/state/fault-history.js';
 import { mapOfPlan, type Lab } from '../../cluster/plan/plan.js';
-import { EventFiles } from '../../cluster/runtime/events.js';
+import { checkEventsReadable, EventFiles } from '../../cluster/runtime/events.js';
 import type { OutageList } from '../../report/outages.js';
 import { foldInput } from '../history/in-order.js';
 import { entryOfEvent } from '../history/history.js';
@@ -30,6 +30,7 @@ export async function readLabOutages(
   faults: readonly FaultInForce[],
   signal?: AbortSignal,
 ): Promise<OutageList> {
+  checkEventsReadable(lab);
   const map = mapOfPlan(lab.plan);
   const summarized = new EventFiles(lab.dir).read();
   const retained = new EventFiles(lab.dir, { sinceMs: 0 }).read();
