@@ -10,6 +10,11 @@ function _halab_load {
   exit 126
 }
 
+# Without BASH_ENV, the lab has chosen the PATH for the machine's program (src/tools/hosts/lab-exit.ts).
+[[ -z ${BASH_ENV-} ]] || { _halab_load search-path; _halab_keep_path; }
+# A script has called the program by this path, perhaps from its own wrapper of it.
+[[ ${HALAB_PROGRAM-} != */"$_halab_name" || ! -x $HALAB_PROGRAM ]] || _halab_file=$HALAB_PROGRAM
+unset HALAB_PROGRAM
 _halab_rest=$PATH:
 while [[ -n $_halab_rest && -z $_halab_file ]]; do
   _halab_file=${_halab_rest%%:*}/$_halab_name _halab_rest=${_halab_rest#*:}
@@ -25,6 +30,11 @@ function _halab_exec {
 }
 function _halab_run { (_halab_exec "$@"); }
 
+case $_halab_name in
+  # These run a command, which has its own link.
+  chrt | flock | ionice | make | nice | nohup | setsid | stdbuf | taskset | time | timeout | xargs) _halab_exec "$@" ;;
+  env) _halab_exec "${@/#PATH=/PATH=${_halab_front-}}" ;;
+esac
 _halab_load machine
 ! _halab_manages "$_halab_name" "$@" || { _halab_manage "$_halab_name" "$@"; exit; }
 # The lab's scp and rsync resolve their paths themselves.
@@ -54,7 +64,7 @@ _halab_link_logs
 
 # The working directory may be the machine's although its name is the host's.
 if [[ -z $_halab_is_clean ]]; then
-  ! _halab_changes || _halab_remote=${HALAB_REMOTE-}
+  ! _halab_changes || _halab_choose_rule .
   _halab_locate . follow
   [[ -z $_halab_moved ]] || _halab_cwd=$_halab_at
 fi

@@ -35,6 +35,11 @@ function _halab_add {
       _halab_provide "${_halab_as%/*}"
     else _halab_provide "$_halab_as"; fi
   fi
+  # Removing a directory also removes the storage that is mounted from below it.
+  # shellcheck disable=SC2053
+  [[ $_halab_name != rm ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
+    [[ ${_halab_volumes[at]}/ != $_halab_as/* || ! -e ${_halab_volumes[at + 1]} ]] || _halab_words+=("${_halab_volumes[at + 1]}")
+  done
   # The program will run in the host's directory, where a relative path is right unless it leads elsewhere.
   [[ -z $_halab_cwd || $_halab_at != "$_halab_cwd/${2%/}" && $2 != . ]] || [[ $2 == *[*?[]* ]] || _halab_found=("$2")
   matches=("${_halab_found[@]}")

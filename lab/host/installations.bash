@@ -22,7 +22,7 @@ function _halab_product {
 
 # _halab_link_installation LINK PRODUCT: what the user has created in that directory moves into the installation.
 function _halab_link_installation {
-  local each home=$_halab_home/$2
+  local each home=$_halab_home/$2 EXECIGNORE=
   for each in "$1"/* "$1"/.[!.]*; do
     # Both may have a logs directory. Nothing is overwritten.
     if [[ -d $each && -d $home/${each##*/} ]]; then _halab_link_installation "$each" "$2/${each##*/}" merge

@@ -30,8 +30,7 @@ function _halab_spare_storage {
 # Refuses to remove such a directory even if it has no storage: the script means the host's data, and would take the
 # user's files instead.
 function _halab_spare_parent {
-  local each
-  for each in "${_halab_storage[@]}"; do [[ $each != "$1"/* ]] || _halab_refuse_parent "$1" "$each"; done
+  ! _halab_above_storage "$1" || _halab_refuse_parent "$1" "$_halab_below"
   _halab_spare_storage "$1"
 }
 

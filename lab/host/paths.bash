@@ -6,7 +6,7 @@
 #   _halab_at     Where that is stored
 #   _halab_side   machine; host; lab, if it was given as a path in the lab's directory; or new, if nothing has it
 #   _halab_moved  Not empty if the kernel would resolve the path to something else
-_halab_as= _halab_at= _halab_side= _halab_moved= _halab_links=0 _halab_remote= _halab_mounts=()
+_halab_as= _halab_at= _halab_side= _halab_moved= _halab_links=0 _halab_remote= _halab_mounts=() _halab_volumes=()
 
 # Fails without a table, because no path could be known to be safe.
 function _halab_read_table {
@@ -26,9 +26,11 @@ function _halab_in_storage {
   return 1
 }
 
+# Succeeds if a storage directory is below the path, and sets _halab_below to it. The source of a mount does not count.
 function _halab_above_storage {
-  local each
-  for each in "${_halab_storage[@]}"; do [[ $each != "$1"/* ]] || return 0; done
+  for _halab_below in "${_halab_storage[@]}"; do
+    [[ $_halab_below != "$1"/* || ${_halab_volumes[*]-} == *"$_halab_below"* ]] || return 0
+  done
   return 1
 }
 
@@ -56,7 +58,7 @@ function _halab_recognize {
 
 # _halab_step NAME FOLLOW: resolves one more name. With FOLLOW, a link is replaced by its target.
 function _halab_step {
-  local follow=$2 target
+  local follow=$2 target at
   case $1 in
     '' | .) return 0 ;;
     ..)
@@ -69,8 +71,11 @@ function _halab_step {
       ;;
   esac
   _halab_as+=/$1 _halab_at+=/$1
+  if [[ $_halab_side == machine && -d $_halab_at && (-n $follow || ! -L $_halab_at) ]] && _halab_recognize; then follow=; fi
+  [[ $_halab_side == host ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
+    [[ $_halab_as != "${_halab_volumes[at]}" ]] || { _halab_walk "${_halab_volumes[at + 1]}" follow; _halab_moved=1; return; }
+  done
   if [[ $_halab_side == machine ]]; then
-    if [[ -d $_halab_at && (-n $follow || ! -L $_halab_at) ]] && _halab_recognize; then follow=; fi
     if [[ $_halab_as == "$HALAB_DIR" ]]; then _halab_side=lab
     elif _halab_in_storage "$_halab_as"; then _halab_to_host; follow=$2
     elif _halab_exists "$_halab_at"; then ! _halab_has_backup || _halab_to_host
@@ -183,6 +188,15 @@ function _halab_mounted {
   return 1
 }
 
+# _halab_choose_rule PATH: sets _halab_remote. After a login, a path in a mount is resolved as it is over ssh.
+function _halab_choose_rule {
+  local at
+  _halab_remote=${HALAB_REMOTE-}
+  [[ -z ${HALAB_LOGIN-} ]] || for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
+    [[ $1/ != "${_halab_mounts[at]}"/* && ($1 == /* || $PWD/ != "${_halab_mounts[at + 1]}"/*) ]] || _halab_remote=$HALAB_HOST
+  done
+}
+
 # _halab_path ACCESS PATH: sets _halab_found to the files that a path or a pattern means. ACCESS is one of:
 #   read    The file is not changed. Over ssh, the machine's file is used if the host has none
 #   list    The same for a directory, which may also be the root of an installation
@@ -191,7 +205,7 @@ function _halab_mounted {
 #   mkdir   A directory is created
 #   store   A copy is stored under this name
 function _halab_path {
-  _halab_remote=${HALAB_REMOTE-}
+  _halab_choose_rule "$2"
   if [[ ${2%/*} == /dev/fd || ${2%/*} == /dev && ! -d $2 ]]; then
     _halab_found=("$2") _halab_as=$2 _halab_at=$2 _halab_side=device _halab_moved=
     return

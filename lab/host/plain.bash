@@ -24,7 +24,7 @@ function _halab_classify {
 # Becomes the program, with the arguments that _halab_arguments would give it. Returns if the command is not plain.
 function _halab_exec_if_plain {
   local each=$HALAB_DIR/homes/$HALAB_HOST/paths.bash word= text= reads= has_new= target=()
-  [[ -z ${HALAB_BLANK-} && -s $each ]] && . "$each" && [[ -n ${_halab_hosts-} ]] || return
+  [[ -z ${HALAB_BLANK-}${HALAB_LOGIN-} && -s $each ]] && . "$each" && [[ -n ${_halab_hosts-} ]] || return
   [[ -z ${HALAB_REMOTE-} ]] || { _halab_load plain-cases; _halab_reads_as_local "$@"; } || return
   for each in "${_halab_storage[@]}"; do
     [[ ! -e $each && ! -L $each ]] || return
@@ -35,6 +35,7 @@ function _halab_exec_if_plain {
   # These may move a file into the lab. Pid files and logs have other names.
   case $_halab_name in
     *tar | find | rsync | zip) return ;;
+    rm) [[ -z ${_halab_volumes-} ]] || return ;;
     mv)
       _halab_load plain-cases
       _halab_moves_apart "$@" || return

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { writePathTables } from '../../src/cluster/paths/table-file.js';
-import { hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../../src/cluster/sandbox/system-links.js';
+import { hostScriptsDir, systemLinksDir } from '../../src/cluster/sandbox/system-links.js';
 import { hostSetup } from '../../src/config/package-root.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-bash-'));
@@ -34,7 +34,12 @@ const links = systemLinksDir(lab, '/usr/bin:/bin');
 /** A directory of the machine with one of the user's files, and a storage directory that both sides have. */
 const parent = join(dir, 'parent');
 const storage = join(parent, 'nn');
-writePathTables(lab, { storage: [DATA, storage, '/halab-test-opt/hadoop/data'], aliases: [], shared: [dir] });
+writePathTables(lab, {
+  storage: [DATA, storage, '/halab-test-opt/hadoop/data'],
+  aliases: [],
+  mounted: [],
+  shared: [dir],
+});
 
 beforeEach(() => {
   for (const path of [calls, root, work, machine, parent]) rmSync(path, { recursive: true, force: true });
@@ -58,7 +63,6 @@ function typed(line, { shell = ['bash', '-c'], ...variables } = {}) {
     HALAB_ROOT: root,
     HALAB_COMMANDS: links,
     HALAB_SCRIPTS: hostScriptsDir,
-    HALAB_PROCESS_COMMANDS: PROCESS_COMMANDS.join(' '),
     HADOOP_HOME: installed,
     HADOOP_PID_DIR: join(installed, 'pids'),
     BASH_ENV: hostSetup,
@@ -95,7 +99,7 @@ test.for([
   '[[ $(type -t /usr/bin/systemctl /sbin/iptables /etc/init.d/iptables | sort -u) == function ]]',
   '[[ $(type -t /usr/bin/pkill /usr/java/latest/bin/jps /halab-test/bin/hdfs | sort -u) == function ]]',
   `H="/halab-test/hadoop"; [[ $(type -t $H/bin/hdfs "\${H}/sbin/stop-dfs.sh" | uniq -c) == *"2 function" ]]`,
-  'PATH=/usr/bin:/bin; [[ $(type -P pkill) == "$HALAB_COMMANDS/pkill" && $(type -t jps) == function ]]',
+  'PATH=/usr/bin:/bin; [[ $(type -P pkill) == "$HALAB_COMMANDS/pkill" && $(type -P jps) -ef $HALAB_SCRIPTS/bin/jps ]]',
   'set -euf; shopt -s failglob; N=/halab-test-new; [[ $(mkdir $N 2>&1) ]] && cd $N && [ . -ef "$HALAB_ROOT$N" ]',
   '! ls /halab-test/hadoop-3.tar.gz 2>&- && ! ls hadoop 2>&- && ! cd zookeeper-build 2>&- && ! cd hadoop-build 2>&-',
   '[[ $(rm /halab-test-missing 2>&1) == rm:* ]]',

@@ -67,7 +67,11 @@ test('what a lab has not is told', async () => {
     out: '',
     err: 'there is no YARN in the lab: no resourcemanager here\n',
   });
-  expect(await lab.on('m1', 'nonsense')).toEqual({ code: 127, out: '', err: 'bash: nonsense: command not found\n' });
+  expect(await lab.on('m1', 'nonsense')).toEqual({
+    code: 127,
+    out: '',
+    err: expect.stringMatching(/^bash: (line 1: )?nonsense: command not found\n$/),
+  });
   expect(await lab.on('m1', 'ssh m3 mount')).toMatchObject({ code: 127, err: expect.stringContaining('mount') });
 });
 

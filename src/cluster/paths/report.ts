@@ -17,12 +17,13 @@ import { refreshPathTables } from './table-file.js';
 import { HOME_DIRECTORIES, parentsOf, type PathTable } from './table.js';
 import { CONF_KINDS, hostHome, hostPath } from '../state/state-dir.js';
 
-export function pathsText(dir: string, host: string, { storage, aliases }: PathTable): string {
+export function pathsText(dir: string, host: string, { storage, aliases, mounted }: PathTable): string {
   const inRoot = (path: string, kind: string): string[] => [path, kind, relative(dir, hostPath(dir, host, path))];
   const inHome = (target: string): string => relative(dir, join(hostHome(dir, host), target));
   const parents = new Set(storage.flatMap((path) => parentsOf(path).find((parent) => !existsSync(parent)) ?? []));
   const rows = [
     ...[...parents, ...storage].sort().map((path) => inRoot(path, parents.has(path) ? 'parent' : 'storage')),
+    ...mounted.map(({ source, place }) => [source, 'mounted storage', relative(dir, place)]),
     ...Object.entries(HOME_DIRECTORIES).map(([name, { kind, target }]) => [`$${name}`, kind, inHome(target)]),
     ...aliases.map(({ path, kind, target }) => [path, existsSync(path) ? 'over ssh only' : kind, inHome(target)]),
   ];
@@ -34,8 +35,9 @@ export function pathsText(dir: string, host: string, { storage, aliases }: PathT
   ].join('\n');
 }
 
-export function machineDataWarning({ storage }: PathTable): string | undefined {
-  const [first, ...others] = storage.filter((path) => orElse(() => isOccupied(`${path}/`), false));
+export function machineDataWarning({ storage, mounted }: PathTable): string | undefined {
+  const paths = new Set([...storage, ...mounted.map(({ source }) => source)]);
+  const [first, ...others] = [...paths].filter((path) => orElse(() => isOccupied(`${path}/`), false));
   if (first === undefined) return undefined;
   const more = others.length === 0 ? '' : `\n  and in ${others.map(printableLine).join(', ')}`;
   return (

@@ -17,15 +17,18 @@ import { outermost, parentsOf, pathTable, type PathTable } from './table.js';
 
 const FILE_NAME = 'paths.bash';
 
-function tableText(lab: Lab, host: PlannedHost, { storage, aliases, shared }: PathTable): string {
+function tableText(lab: Lab, host: PlannedHost, { storage, aliases, mounted, shared }: PathTable): string {
+  const spared = [...storage, ...mounted.map(({ source }) => source)];
   const home = hostHome(lab.dir, host.name);
   const variables: Record<string, string | readonly string[]> = {
     home,
     real_lab: realpathSync(lab.dir),
     hosts: `/${lab.plan.hosts.map(({ name }) => name).join('/')}/`,
-    storage,
+    storage: spared,
+    // Those of them that are the sources of mounts, each with its place.
+    volumes: mounted.flatMap(({ source, place }) => [source, place]),
     // A link to one of these directories is resolved to the name that it has here.
-    known: [...new Set([...storage, lab.dir, ...storage.flatMap(parentsOf), ...shared])],
+    known: [...new Set([...spared, lab.dir, ...spared.flatMap(parentsOf), ...shared])],
     around: [...shared, lab.dir].map((path) => `:${path}/`).join(''),
     aliases: aliases.flatMap(({ path, target }) => [path, join(home, target)]),
     // Bind mounts, with the innermost first.

@@ -13,6 +13,7 @@ import { sourcesOf } from '../host-conf/versions.js';
 import type { Described } from '../plan/draft.js';
 import { withHadoopEnv } from '../plan/hadoop-env.js';
 import { envOf, rolesOfPlan, type Lab } from '../plan/plan.js';
+import type { MountedStorage } from './mounted-storage.js';
 
 /** Another name of a directory or file in a host's home. It applies over ssh, and wherever the machine lacks it. */
 export interface Alias {
@@ -26,6 +27,7 @@ export interface PathTable {
   /** Those of all roles, because scripts run the same command on every host. None contains another. */
   readonly storage: readonly string[];
   readonly aliases: readonly Alias[];
+  readonly mounted: readonly MountedStorage[];
   /** The user's home and the temporary directories. They and their parents are never a host's. */
   readonly shared: readonly string[];
 }
@@ -89,9 +91,26 @@ function storageIn(lab: Lab, { confs, zoos }: Naming, shared: readonly string[])
     .slice(0, 1)
     .flatMap((conf) => directoriesIn(conf, (holds) => holds === 'defaults'))
     .filter((path) => !isShared(path) && ofHadoop.some((each) => isWithin(path, each)));
-  const entries = [...STORAGE_ENTRIES, ...mappedServices(lab.plan).flatMap(({ journal }) => journal || [])];
   return [...ofHadoop, ...ofZooKeeper, ...temporary].flatMap((path) =>
-    isShared(path) ? entries.map((name) => join(path, name)) : path,
+    partsOf(lab, path, shared).map((name) => join(path, name)),
+  );
+}
+
+/** A storage directory is the host's as a whole. If it contains a shared one, only the daemons' entries are. */
+function partsOf(lab: Lab, path: string, shared: readonly string[]): readonly string[] {
+  if (!shared.some((each) => isWithin(path, each))) return [''];
+  return [...STORAGE_ENTRIES, ...mappedServices(lab.plan).flatMap(({ journal }) => journal || [])];
+}
+
+async function mountedIn(lab: Lab, labs: Described | undefined, shared: readonly string[]): Promise<MountedStorage[]> {
+  const { files = [], services = [] } = lab.plan.compose ?? {};
+  if (labs === undefined || !services.some(({ mounts }) => mounts.length > 0)) return [];
+  const found = await (await import('./mounted-storage.js')).mountedStorage(lab, labs);
+  return found.flatMap(({ source, place }) =>
+    partsOf(lab, source, [...shared, ...files]).map((name) => ({
+      source: join(source, name),
+      place: join(place, name),
+    })),
   );
 }
 
@@ -128,9 +147,13 @@ export async function pathTable(
   const shared = [...new Set([...alsoShared, ...own])];
   const files = sourcesOf(lab).at(-1) ?? { hadoopDir: lab.plan.hadoopDir, zooFiles: [] };
   const isOutside = (path: string): boolean => !isWithin(lab.dir, path);
-  const configured = namings.flatMap((each) => storageIn(lab, each, [...shared, lab.dir, files.hadoopDir]));
+  const users = [...shared, lab.dir, files.hadoopDir];
+  const storage = outermost(namings.flatMap((each) => storageIn(lab, each, users)).filter(isOutside));
   return {
-    storage: outermost(configured.filter(isOutside)),
+    storage,
+    mounted: (await mountedIn(lab, labs, users)).filter(
+      ({ source }) => isOutside(source) && !storage.some((each) => isWithin(each, source)),
+    ),
     aliases: (await aliasesOf(lab, files)).filter(
       ({ path }) => isOutside(path) && !shared.some((each) => isWithin(path, each)),
     ),

@@ -15,7 +15,7 @@ import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, ownSsh, pathBetweenHosts } from '../sandbox/ssh-path.js';
-import { EXIT_COMMANDS, hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
+import { EXIT_COMMANDS, hostScriptsDir, systemLinksDir } from '../sandbox/system-links.js';
 import {
   CONF_KINDS,
   confCopyDir,
@@ -119,7 +119,6 @@ export function shellEnvironment(lab: Lab, hostName: string, isInside = false): 
     HALAB_SCRIPTS: hostScriptsDir,
     HALAB_NODE: process.execPath,
     HALAB_EXIT_COMMANDS: EXIT_COMMANDS.join(' '),
-    HALAB_PROCESS_COMMANDS: PROCESS_COMMANDS.join(' '),
     ...(lab.plan.kerberos && kerberosEnvironment({ config, keytab, ticketCache }, rest)),
     ...blankEnvironment(lab, hostName),
   };
@@ -148,13 +147,11 @@ function blankEnvironment(lab: Lab, hostName: string): Record<string, string> {
   return { HALAB_BLANK: '1', HALAB_REMOTE: name, HOME: hostPath(lab.dir, name, home), XDG_STATE_HOME };
 }
 
-/** The command that lab/host.bash runs after a profile. What the profile added to PATH stays, behind the lab's part. */
-function restoreCommand({ PATH = '', ...variables }: Record<string, string>): string {
-  const path = PATH.split(delimiter);
-  const labPart = path.slice(0, path.indexOf(hostsCommandsDir) + 1).join(delimiter);
+/** The command that lab/host/profiles.bash runs after a profile. The PATH has a rule of its own. */
+function restoreCommand({ PATH: _path, ...variables }: Record<string, string>): string {
   // Without the quotes, these would look like variables of their own in the output of `ps e`.
   const assignments = Object.entries(variables).map(([name, value]) => `"${name}"=${shellWord(value)}`);
-  return `export ${assignments.join(' ')} PATH=${shellWord(labPart)}:"$PATH"`;
+  return `export ${assignments.join(' ')}`;
 }
 
 /**

@@ -3,7 +3,17 @@
  * which applies the host's rule for paths, and the commands that find processes have links to the lab's substitutes.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { packageRoot } from '../../config/package-root.js';
@@ -23,56 +33,94 @@ const ENGINES = ['docker', 'docker-compose', 'nerdctl', 'podman', 'podman-compos
 const REMOTE_CLIENTS = ['autossh', 'kubectl', 'rsh', 'sftp', 'slogin', 'ssh-keyscan', 'systemd-run'];
 /** They act on a host's roles. lab/host/machine.bash has the same list. */
 export const SERVICE_COMMANDS = ['halt', 'poweroff', 'reboot', 'service', 'shutdown', 'supervisorctl', 'systemctl'];
-const SUBSTITUTED = [...PROCESS_COMMANDS, ...ENGINES, ...REMOTE_CLIENTS, ...SERVICE_COMMANDS, 'runuser', 'su', 'sudo'];
+const SUBSTITUTED = [
+  ...PROCESS_COMMANDS,
+  ...ENGINES,
+  ...REMOTE_CLIENTS,
+  ...SERVICE_COMMANDS,
+  'getent',
+  'runuser',
+  'ssh',
+  'su',
+  'sudo',
+];
 
 /** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */
 export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, ...REMOTE_CLIENTS];
 
 const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 
+/** They run a command with the PATH that they get. lab/host-program.bash has the same list. */
+const LAUNCHERS = 'chrt env flock ionice make nice nohup setsid stdbuf taskset time timeout xargs'.split(' ');
+
+/** They can delete or overwrite storage. A script may run what `which` prints. */
+const FILE_COMMANDS =
+  'chmod chown cp cpio dd find gunzip gzip install ln mv rm rmdir sed shred tar tee truncate unlink which'.split(' ');
+
+export const YARN_COMMANDS = ['mapred', 'mr-jobhistory-daemon.sh', 'yarn', 'yarn-daemon.sh', 'yarn-daemons.sh'];
+
 /** The arguments of these are not their files, and may be paths in HDFS or ZooKeeper. */
 const NOT_WRAPPED = [
   // They run a command, which has its own link.
-  /^(chrt|env|flock|ionice|make|nice|nohup|screen|script|setsid|stdbuf|strace|taskset|time|timeout|tmux|watch|xargs)$/,
+  /^(screen|script|strace|tmux|watch)$/,
   // They run code.
   /^((ba|c|da|fi|k|tc|z)sh|go|java.*|mvn|node.*|np[mx]|perl.*|pip.*|py.*|ruby.*)$/,
   // They treat a path as text.
   /^(basename|dirname|echo|expr|false|printf|pwd|true)$/,
 ];
 
-/** lab/host-program.bash also recognizes the directory by this. */
-const PREFIX = '.commands-';
+/** lab/host-program.bash recognizes the directory by its prefix, and lab/host/watch.bash by its last character. */
+const [PREFIX, SUFFIX] = ['.commands-', '+'];
 
 export const isSystemLinksDir = (directory: string): boolean => basename(directory).startsWith(PREFIX);
 
-function linksFor(directories: readonly string[]): ReadonlyMap<string, string> {
-  const namesIn = (directory: string): readonly string[] => orElse(() => readdirSync(directory), []);
+type Links = readonly (readonly [name: string, target: string])[];
+
+const namesIn = (directory: string): readonly string[] => orElse(() => readdirSync(directory), []);
+const wrapped = (names: readonly string[]): Links =>
+  names.map((name) => [name, join(hostScriptsDir, 'host-program.bash')]);
+
+/** Bash runs no other program of these names, whatever the PATH is. */
+function guardedLinks(installed: readonly string[]): Links {
+  const own = (directory: string, names: readonly string[]): Links =>
+    names.map((name) => [name, join(hostScriptsDir, directory, name)]);
+  const commands = namesIn(join(hostScriptsDir, 'bin')).filter((name) => name !== 'package.json');
+  return [
+    ...wrapped([...installed, ...WRAPPED]),
+    ...own('hosts-bin', SUBSTITUTED),
+    ...own('bin', commands),
+    ...YARN_COMMANDS.map((name) => [name, join(hostScriptsDir, 'hosts-bin', 'yarn')] as const),
+  ];
+}
+
+function systemLinks(directories: readonly string[]): Links {
   const own = new Set(['bin', 'hosts-bin'].flatMap((name) => namesIn(join(hostScriptsDir, name))));
-  const programs = directories
-    .flatMap(namesIn)
-    .filter((name) => !own.has(name) && !NOT_WRAPPED.some((pattern) => pattern.test(name)));
-  return new Map([
-    ...[...programs, ...WRAPPED].map((name) => [name, join(hostScriptsDir, 'host-program.bash')] as const),
-    ...SUBSTITUTED.map((name) => [name, join(hostScriptsDir, 'hosts-bin', name)] as const),
-  ]);
+  const isWrapped = (name: string): boolean => !own.has(name) && !NOT_WRAPPED.some((pattern) => pattern.test(name));
+  return wrapped(directories.flatMap(namesIn).filter(isWrapped));
 }
 
 /** Creates the directory unless the lab has one for this installation and these programs, and returns its path. */
 export function systemLinksDir(lab: Lab, path = ''): string {
-  const directories = SYSTEM_DIRECTORIES.filter((directory) => path.split(delimiter).includes(directory));
+  const entries = [...new Set(path.split(delimiter))].filter((entry) => !isSystemLinksDir(entry));
+  const directories = SYSTEM_DIRECTORIES.filter((directory) => entries.includes(directory));
   const versions = [...directories, join(hostScriptsDir, 'hosts-bin')].map((directory) => [
     directory,
     statSync(directory, { throwIfNoEntry: false })?.mtimeMs,
   ]);
+  const isInstalled = (name: string): boolean =>
+    [...directories, ...entries].some((directory) => existsSync(join(directory, name)));
+  const guarded = guardedLinks([...LAUNCHERS, ...FILE_COMMANDS, 'sh'].filter(isInstalled));
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
-  const digest = createHash('sha256').update([versions, WRAPPED, SUBSTITUTED, NOT_WRAPPED].join()).digest('hex');
-  const commands = join(home, PREFIX + digest.slice(0, 8));
+  const digest = createHash('sha256').update([versions, guarded, NOT_WRAPPED].join()).digest('hex');
+  const commands = join(home, PREFIX + digest.slice(0, 8) + SUFFIX);
   if (existsSync(commands)) return commands;
   let draft: string | undefined;
   try {
     mkdirSync(home, { recursive: true });
     draft = mkdtempSync(`${commands}.`);
-    for (const [name, target] of linksFor(directories)) symlinkSync(target, join(draft, name));
+    for (const [name, target] of new Map([...systemLinks(directories), ...guarded]))
+      symlinkSync(target, join(draft, name));
+    writeFileSync(join(draft, '.guarded'), `${guarded.map(([name]) => name).join(' ')}\n`);
     renameSync(draft, commands);
   } catch (error) {
     if (draft !== undefined) rmSync(draft, { recursive: true, force: true });

@@ -10,7 +10,7 @@ import { orElse } from '../../base/or-else.js';
 import { nodesOf } from '../../base/shell-syntax.js';
 import { shellWord } from '../../base/shell-word.js';
 import { commandsDir, hostsCommandsDir } from '../../cluster/process/environment.js';
-import { SERVICE_COMMANDS } from '../../cluster/sandbox/system-links.js';
+import { SERVICE_COMMANDS, YARN_COMMANDS } from '../../cluster/sandbox/system-links.js';
 import { REDIRECT } from './redirections.js';
 import { serviceRequest } from './services/request.js';
 
@@ -22,9 +22,6 @@ const KNOWN = new Set(
   bzip2 chmod chown cp cpio curl dd find gunzip gzip install ln mkdir mktemp mv pax rm rmdir sed shred sort tar tee
   touch truncate uniq unlink unzip xz zip`.split(/\s+/),
 );
-
-/** lab/host.bash answers for these. */
-const YARN = ['mapred', 'mr-jobhistory-daemon.sh', 'yarn', 'yarn-daemon.sh', 'yarn-daemons.sh'];
 
 /** Programs that run their first operand, with the options that take a value and the operands before the command. */
 const LAUNCHERS: Readonly<Record<string, { readonly withValue?: RegExp; readonly skips?: number }>> = {
@@ -46,7 +43,7 @@ const MAX_DEPTH = 8;
 type Locate = (path: string) => string;
 
 class Checker {
-  readonly #installed = [...readdirSync(commandsDir).filter((name) => name !== 'halab'), ...YARN];
+  readonly #installed = [...readdirSync(commandsDir).filter((name) => name !== 'halab'), ...YARN_COMMANDS];
   readonly #substitutes = readdirSync(hostsCommandsDir);
   readonly #functions = new Set<string>();
   readonly #locate: Locate;

@@ -49,18 +49,24 @@ export function lineOrInput(command: string): string {
   return process.stdin.isTTY ? '' : `${args && `set --${args}\n`}${readFileSync(0, 'utf8')}\n`;
 }
 
-/** Resolves with its exit code. An empty line opens an interactive shell. */
-export async function runOnHost(program: string, here: Here, { name }: PlannedHost, line: string): Promise<number> {
+/** Resolves with its exit code. An empty line opens an interactive shell, which first runs `setup`. */
+export async function runOnHost(
+  program: string,
+  here: Here,
+  { name }: PlannedHost,
+  line: string,
+  setup?: string,
+): Promise<number> {
   const { dir } = here.lab;
   const blankHome = here.lab.plan.byHand?.home;
-  if (line === '' && blankHome !== undefined) return shell(name, [], { dir, isLogin: true });
+  if (line === '' && blankHome !== undefined) return shell(name, [], { dir, isLogin: true, setup });
   if (line === '') {
     // This is where `scp FILE HOST:` puts a file.
     const home = hostPath(dir, name, homedir());
     mkdirSync(home, { recursive: true });
     process.chdir(home);
     notice(`${program}: this directory and the storage are ${name}'s. Other paths, even ~, are your machine's.`);
-    return shell(name, [], { dir, isLogin: true });
+    return shell(name, [], { dir, isLogin: true, setup });
   }
   const command = withPathsOf(name, here, blankHome === undefined ? line : withHostRedirections(line));
   const context = { dir, host: name, isRemote: true, env: process.env };

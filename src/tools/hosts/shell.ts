@@ -3,7 +3,6 @@
  * starts nothing: a chapter's manual sequence begins here.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
 import { labExists, openLab, type Lab, type OpenedLab } from '../../cluster/lab.js';
@@ -32,6 +31,8 @@ export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly isRemote?: boolean;
   /** It is a login by ssh, whose user expects another disk, so even a plain rm uses the trash. */
   readonly isLogin?: boolean;
+  /** Commands that an interactive shell runs before its first prompt. */
+  readonly setup?: string | undefined;
 }
 
 /** Resolves with the shell's (or the command's) exit code. */
@@ -80,7 +81,7 @@ export async function shell(
         'zkServer.sh start, hdfs --daemon start journalnode, hdfs namenode -format, …',
     );
   if (blankHome !== undefined) process.chdir(homeOn(lab, host.name, blankHome));
-  return runIn('bash', ['--rcfile', rcFile(lab), '-i'], env);
+  return runIn('bash', ['--rcfile', rcFile(lab), '-i'], { ...env, HALAB_SETUP: options.setup ?? '' });
 }
 
 /** The home directory of a blank host, which the user may have deleted. */
@@ -126,7 +127,7 @@ function rcFile(lab: Lab): string {
     path,
     start +
       `_halab_prompt='[$HALAB_PROMPT \\W]\\$ '\n_halab_restore\n` +
-      `PROMPT_COMMAND='[[ $PATH == *"$_halab_lab/bin"* ]] || . "$HALAB_DIR/${basename(path)}"'\n`,
+      `PROMPT_COMMAND='{ _halab_keep_path; } 2> /dev/null'\neval "\${HALAB_SETUP-}"\nunset HALAB_SETUP\n`,
   );
   return path;
 }
