@@ -1,0 +1,74 @@
+/** Generated bash scripts in a lab's shell. The last lines of a failed run count the failures by kind. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { isExtended } from '../extent.js';
+import { seedsOf, tally } from '../oracle/seeds.js';
+import { buildMachine, type Machine } from './drawn-scripts/machine.js';
+import { drawOrdinaryCases, scriptOf } from './drawn-scripts/ordinary.js';
+import { drawPathCases, filesOfPathCase, SIMPLEST_PATH_CASE } from './drawn-scripts/path-changes.js';
+import { type Preamble, SIMPLEST_PREAMBLE } from './drawn-scripts/preamble.js';
+import { checkOrdinaryCase, checkPathCase, type Failure } from './drawn-scripts/properties.js';
+import { shrink } from './drawn-scripts/shrink.js';
+
+const SEEDS = seedsOf(1, isExtended ? 30 : 4);
+/** Shrinking runs a script about ten more times. */
+const SHRUNK_PER_SEED = 3;
+
+interface Property<Case> {
+  readonly name: string;
+  readonly check: (machine: Machine, drawn: Case) => Failure | undefined;
+  readonly simplest: Partial<Case>;
+  readonly show: (drawn: Case) => string;
+}
+
+let machine: Machine;
+const verdicts: string[] = [];
+
+beforeAll(() => {
+  machine = buildMachine();
+});
+afterAll(() => {
+  machine.remove();
+  if (verdicts.every((verdict) => verdict.endsWith('passed'))) return;
+  const counts = Object.entries(tally(verdicts.sort())).map(([verdict, count]) => `${count}\t${verdict}`);
+  console.error(['Scripts by result:', ...counts].join('\n'));
+});
+
+function expectAll<Case extends Preamble>(seed: number, cases: readonly Case[], property: Property<Case>): void {
+  const { name, check, simplest, show } = property;
+  const reports: string[] = [];
+  for (const drawn of cases) {
+    let failure = check(machine, drawn);
+    verdicts.push(`${name}: ${failure?.kind ?? 'passed'}`);
+    if (failure === undefined) continue;
+    const failsAlike = (candidate: Case): boolean => {
+      const other = check(machine, candidate);
+      if (other?.kind === failure.kind) failure = other;
+      return other === failure;
+    };
+    const shown = reports.length < SHRUNK_PER_SEED ? shrink(drawn, simplest, failsAlike) : drawn;
+    reports.push(`FAILED (${failure.kind}), started as ${shown.start}\n${show(shown)}${failure.detail}`);
+  }
+  const replay = `Replay: ORACLE_SEEDS=${seed} npx vitest run test/tools/drawn-scripts.live.test.ts`;
+  expect(reports.length, [replay, ...reports, ''].join('\n\n')).toBe(0);
+}
+
+test.for(SEEDS)('no change of PATH lets a command reach the machine unannounced: seed %i', (seed) => {
+  expectAll(seed, drawPathCases(seed, 15), {
+    name: 'PATH',
+    check: checkPathCase,
+    simplest: SIMPLEST_PATH_CASE,
+    show: (drawn) =>
+      Object.entries(filesOfPathCase(drawn, 'other', machine))
+        .map(([name, text]) => `--- ${name}\n${text}`)
+        .join(''),
+  });
+});
+
+test.for(SEEDS)('a script that touches no host prints what plain bash prints: seed %i', (seed) => {
+  expectAll(seed, drawOrdinaryCases(seed, 30), {
+    name: 'output',
+    check: checkOrdinaryCase,
+    simplest: SIMPLEST_PREAMBLE,
+    show: scriptOf,
+  });
+});
