@@ -4,8 +4,8 @@ import { isExtended } from '../extent.js';
 import { seedsOf, tally } from '../oracle/seeds.js';
 import { buildMachine, type Machine } from './drawn-scripts/machine.js';
 import { drawOrdinaryCases, scriptOf } from './drawn-scripts/ordinary.js';
-import { drawPathCases, filesOfPathCase, SIMPLEST_PATH_CASE } from './drawn-scripts/path-changes.js';
-import { type Preamble, SIMPLEST_PREAMBLE } from './drawn-scripts/preamble.js';
+import { drawPathCases, filesOfPathCase, SIMPLER_PATH_CASES } from './drawn-scripts/path-changes.js';
+import { type Preamble, SIMPLER_PREAMBLES } from './drawn-scripts/preamble.js';
 import { checkOrdinaryCase, checkPathCase, type Failure } from './drawn-scripts/properties.js';
 import { shrink } from './drawn-scripts/shrink.js';
 
@@ -16,7 +16,7 @@ const SHRUNK_PER_SEED = 3;
 interface Property<Case> {
   readonly name: string;
   readonly check: (machine: Machine, drawn: Case) => Failure | undefined;
-  readonly simplest: Partial<Case>;
+  readonly simplifications: readonly Partial<Case>[];
   readonly show: (drawn: Case) => string;
 }
 
@@ -34,7 +34,7 @@ afterAll(() => {
 });
 
 function expectAll<Case extends Preamble>(seed: number, cases: readonly Case[], property: Property<Case>): void {
-  const { name, check, simplest, show } = property;
+  const { name, check, simplifications, show } = property;
   const reports: string[] = [];
   for (const drawn of cases) {
     let failure = check(machine, drawn);
@@ -45,7 +45,7 @@ function expectAll<Case extends Preamble>(seed: number, cases: readonly Case[], 
       if (other?.kind === failure.kind) failure = other;
       return other === failure;
     };
-    const shown = reports.length < SHRUNK_PER_SEED ? shrink(drawn, simplest, failsAlike) : drawn;
+    const shown = reports.length < SHRUNK_PER_SEED ? shrink(drawn, simplifications, failsAlike) : drawn;
     reports.push(`FAILED (${failure.kind}), started as ${shown.start}\n${show(shown)}${failure.detail}`);
   }
   const replay = `Replay: ORACLE_SEEDS=${seed} npx vitest run test/tools/drawn-scripts.live.test.ts`;
@@ -56,7 +56,7 @@ test.for(SEEDS)('no change of PATH lets a command reach the machine unannounced:
   expectAll(seed, drawPathCases(seed, 15), {
     name: 'PATH',
     check: checkPathCase,
-    simplest: SIMPLEST_PATH_CASE,
+    simplifications: SIMPLER_PATH_CASES,
     show: (drawn) =>
       Object.entries(filesOfPathCase(drawn, 'other', machine))
         .map(([name, text]) => `--- ${name}\n${text}`)
@@ -68,7 +68,7 @@ test.for(SEEDS)('a script that touches no host prints what plain bash prints: se
   expectAll(seed, drawOrdinaryCases(seed, 30), {
     name: 'output',
     check: checkOrdinaryCase,
-    simplest: SIMPLEST_PREAMBLE,
+    simplifications: SIMPLER_PREAMBLES,
     show: scriptOf,
   });
 });

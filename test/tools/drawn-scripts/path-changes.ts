@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import fc from 'fast-check';
 import { type Files, type Machine, STARTS } from './machine.js';
-import { type Preamble, preamble, preambleLines, SIMPLEST_PREAMBLE, someOf } from './preamble.js';
+import { type Preamble, preamble, preambleLines, SIMPLER_PREAMBLES, someOf } from './preamble.js';
 
 /** Each has stand-ins. $TOOLS stays directly before the system directories in every value. */
 const DIRECTORIES = ['$HOME/bin', '$HOME/.local/bin', '$HOME/venv/bin', '../home/bin'];
@@ -146,13 +146,14 @@ export interface PathCase extends Preamble {
   readonly command: keyof typeof COMMANDS;
 }
 
-export const SIMPLEST_PATH_CASE: Partial<PathCase> = {
-  ...SIMPLEST_PREAMBLE,
-  launcher: 'direct',
-  change: 'export',
-  value: 'prepend',
-  directory: DIRECTORIES[0],
-};
+export const SIMPLER_PATH_CASES: readonly Partial<PathCase>[] = [
+  ...SIMPLER_PREAMBLES,
+  { launcher: 'direct' },
+  { change: 'export' },
+  { change: 'none' },
+  { value: 'prepend' },
+  { directory: DIRECTORIES[0] },
+];
 
 const keysOf = <T extends object>(table: T) => Object.keys(table) as (keyof T & string)[];
 const keyOf = <T extends object>(table: T) => fc.constantFrom(...keysOf(table));

@@ -9,7 +9,7 @@ export interface Preamble {
   readonly traps: readonly string[];
 }
 
-export const SIMPLEST_PREAMBLE = { start: './s.sh', shebang: '#!/bin/bash' };
+export const SIMPLER_PREAMBLES = [{ start: './s.sh' }, { shebang: '#!/bin/bash' }];
 
 const OPTIONS = [
   ...[...'xxxxeuETvfCa'].map((letter) => `set -${letter}`),

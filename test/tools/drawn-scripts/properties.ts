@@ -47,12 +47,17 @@ function checkOutside(machine: Machine, drawn: PathCase): Failure | undefined {
   return undefined;
 }
 
+/** Without these, a launcher that fails with and without the change would pass. */
+const OUTPUTS = { ssh: /^m2$/m, docker: /^m3$/m, podman: /^m3$/m, systemctl: /^inactive$/m, hdfs: /^m1 m2$/m };
+
 function checkLabHost(machine: Machine, drawn: PathCase): Failure | undefined {
   const run = (it: PathCase): Outcome => machine.run('lab', it.start, filesOfPathCase(it, '', machine));
   const outcome = run(drawn);
   if (callsWith(drawn.command.replace(/\S+ /, ''), outcome).length > 0)
     return { kind: 'a command for a lab host reached the machine', detail: summary(outcome) };
   if (/: (command )?not found$/m.test(outcome.stderr)) return { kind: 'command not found', detail: summary(outcome) };
+  if (OUTPUTS[drawn.command.split(' ', 1)[0]]?.test(outcome.stdout) === false)
+    return { kind: 'a command for a lab host did not run', detail: summary(outcome) };
   const unchanged = run({ ...drawn, change: 'none' });
   if (outcome.status === unchanged.status && outcome.stdout === unchanged.stdout) return undefined;
   const detail = `${summary(outcome)}\nwithout the change: ${summary(unchanged)}`;
