@@ -85,7 +85,7 @@ const LOOPS = {
   '1,000 [ -f ]': ['', 'for ((i = 0; i < 1000; i++)); do [ -f file-1 ]; done'],
   '10,000 :, in a function': [`loop() { ${COLONS}; }`, 'loop'],
   '10,000 :, new PATH': [NEW_PATH, COLONS],
-  '10,000 [ -lt ], new PATH': [NEW_PATH, TESTS],
+  '1,000 [ -lt ], new PATH': [NEW_PATH, TESTS.replace('10000', '1000')],
   'an empty script': ['', ':'],
 };
 

@@ -177,7 +177,7 @@ export const drawPathCases = (seed: number, numRuns: number): PathCase[] =>
 
 /** The script `s.sh` and the files that it uses. `name` replaces the `@` of the command. */
 export function filesOfPathCase(drawn: PathCase, name: string, { variables }: Machine): Files {
-  const [, program, args] = /(\S+) (.*)/.exec(drawn.command.replace('@', name))!;
+  const [program, args] = drawn.command.replace('@', name).split(/ (.*)/);
   const fill = (text: string): string => text.replaceAll('PROGRAM', program).replaceAll('ARGS', () => args);
   const { lines = (_value, rest) => rest, prefix, files } = CHANGES[drawn.change];
   const value = VALUES[drawn.value].replace('@', () => drawn.directory);

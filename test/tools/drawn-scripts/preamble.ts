@@ -37,14 +37,8 @@ export function preamble(starts: readonly string[]) {
   };
 }
 
-/** At the end of `bash -c`, bash resets BASH_COMMAND to the last command of any startup file that it has read. */
-function trapLine(name: string, start: string): string {
-  const command = name === 'EXIT' && start.endsWith('-c TEXT') ? '' : ': $BASH_COMMAND';
-  return `trap 'echo "${name} $? at $LINENO${command}" >&2' ${name}`;
+export function preambleLines({ start, shebang, options, traps }: Preamble): string[] {
+  // Before the EXIT trap of `bash -c`, bash resets BASH_COMMAND to the last command of any startup file.
+  const command = traps.includes('EXIT') && start.endsWith('-c TEXT') ? '' : ': $BASH_COMMAND';
+  return [shebang, ...options, ...traps.map((name) => `trap 'echo "${name} $? at $LINENO${command}" >&2' ${name}`)];
 }
-
-export const preambleLines = ({ start, shebang, options, traps }: Preamble): string[] => [
-  shebang,
-  ...options,
-  ...traps.map((name) => trapLine(name, start)),
-];
