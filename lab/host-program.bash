@@ -1,7 +1,7 @@
 #!/bin/bash -p
 # Runs in place of each system program on a lab host, through the links in $HALAB_COMMANDS, and so also for sh, env and
 # xargs. It replaces the paths among the arguments, and then becomes the program. With -p, bash reads no BASH_ENV.
-_halab_name=${0##*/} _halab_file= _halab_cwd= _halab_lab=${HALAB_SCRIPTS-}
+_halab_name=${0##*/} _halab_file= _halab_called=${HALAB_PROGRAM-} _halab_cwd= _halab_lab=${HALAB_SCRIPTS-}
 [[ -n $_halab_lab ]] || { _halab_lab=$(command -p readlink "$0"); _halab_lab=${_halab_lab%/*}; }
 
 function _halab_load {
@@ -13,7 +13,7 @@ function _halab_load {
 # Without BASH_ENV, the lab has chosen the PATH for the machine's program (src/tools/hosts/lab-exit.ts).
 [[ -z ${BASH_ENV-} ]] || { _halab_load search-path; _halab_keep_path; }
 # A script has called the program by this path, perhaps from its own wrapper of it.
-[[ ${HALAB_PROGRAM-} != */"$_halab_name" || ! -x $HALAB_PROGRAM ]] || _halab_file=$HALAB_PROGRAM
+[[ $_halab_called == */"$_halab_name" && -x $_halab_called ]] && _halab_file=$_halab_called || _halab_called=$_halab_name
 unset HALAB_PROGRAM
 _halab_rest=$PATH:
 while [[ -n $_halab_rest && -z $_halab_file ]]; do
@@ -26,9 +26,8 @@ function _halab_exec {
   [[ -n $_halab_file ]] || { echo "$_halab_name: command not found" >&2; exit 127; }
   [[ -z $_halab_cwd ]] || { [[ -d $_halab_cwd ]] || command -p mkdir -p "$_halab_cwd"; cd "$_halab_cwd" || exit; }
   [[ $_halab_name != rm || -z ${HALAB_LOGIN-} && " $*" != *' -'* ]] || { _halab_load trash; _halab_try_trash "$@"; }
-  exec -a "$_halab_name" "$_halab_file" "$@"
+  exec -a "$_halab_called" "$_halab_file" "$@"
 }
-function _halab_run { (_halab_exec "$@"); }
 
 case $_halab_name in
   # These run a command, which has its own link.
@@ -36,7 +35,7 @@ case $_halab_name in
   env) _halab_exec "${@/#PATH=/PATH=${_halab_front-}}" ;;
 esac
 _halab_load machine
-! _halab_manages "$_halab_name" "$@" || { _halab_manage "$_halab_name" "$@"; exit; }
+! _halab_manages "$_halab_name" "$@" || { _halab_node manage "$_halab_name" "$@"; exit; }
 # The lab's scp and rsync resolve their paths themselves.
 [[ -n ${HALAB_ROOT-} && -n ${HALAB_SCRIPTS-} && $_halab_file != */hosts-bin/* ]] || _halab_exec "$@"
 case $_halab_name in
@@ -44,7 +43,7 @@ case $_halab_name in
   id | seq | sleep | tr | uname | whoami) _halab_exec "$@" ;;
   # One user owns all files of a blank host, under any name.
   chgrp | chown) [[ -z ${HALAB_BLANK-} ]] || exit 0 ;;
-  kill) _halab_load paths; _halab_may_kill "$@" && _halab_exec "$@"; exit ;;
+  kill) [[ -z ${HALAB_REMOTE-} ]] || _halab_node kill "$@" || exit; _halab_exec "$@" ;;
   sh) _halab_load paths; _halab_load scripts; _halab_script_call "$@"; exec "${_halab_words[@]}" ;;
 esac
 

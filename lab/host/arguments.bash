@@ -1,6 +1,6 @@
 # Part of host-program.bash: finds the paths among a program's arguments, and replaces those that mean the host's files.
 # For each word of _halab_words that is a path, these arrays have the results of paths.bash at the same index.
-_halab_sides=() _halab_names=() _halab_places=() _halab_keys=() _halab_is_elsewhere=
+_halab_sides=() _halab_names=() _halab_places=() _halab_keys=()
 
 function _halab_changes { ! _halab_reads "$_halab_access"; }
 
@@ -38,7 +38,8 @@ function _halab_add {
   # Removing a directory also removes the storage that is mounted from below it.
   # shellcheck disable=SC2053
   [[ $_halab_name != rm ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
-    [[ ${_halab_volumes[at]}/ != $_halab_as/* || ! -e ${_halab_volumes[at + 1]} ]] || _halab_words+=("${_halab_volumes[at + 1]}")
+    each=${_halab_volumes[at + 1]}
+    [[ ${_halab_volumes[at]}/ != $_halab_as/* || ! -e $each ]] || _halab_words+=("$each")
   done
   # The program will run in the host's directory, where a relative path is right unless it leads elsewhere.
   [[ -z $_halab_cwd || $_halab_at != "$_halab_cwd/${2%/}" && $2 != . ]] || [[ $2 == *[*?[]* ]] || _halab_found=("$2")
@@ -58,10 +59,6 @@ function _halab_add {
 
 # Appends a word that may be or contain a path, as in `of=PATH`, `--option=PATH` and `-oPATH`.
 function _halab_add_word {
-  case $_halab_is_elsewhere:$1 in
-    *.pid | *hadoop* | *zookeeper*) ;;
-    1:/*) [[ ! -e $1 || -e $HALAB_ROOT$1 ]] || { _halab_words+=("$1"); return; } ;;
-  esac
   [[ $1 == -* || $1 == *[=:]* || $1 != */* && ! -e $1 ]] || ! _halab_add_sibling '' "$1" || return 0
   local key= path
   if [[ -e $1 && $1 != -* ]]; then :
@@ -105,23 +102,11 @@ function _halab_find_arguments {
   done
 }
 
-# Succeeds if no word is or leads to a directory of the table. It needs two processes, instead of one for each link.
-function _halab_all_elsewhere {
-  local IFS=$'\n' each places
-  places="$* $(command -p readlink -f -- / "$@" 2> /dev/null)"
-  [[ $places != "$* " ]] || return
-  while read -r each; do [[ -z $each || $places != *"$each"* ]] || return; done <<< "$_halab_real_lab
-${_halab_storage[*]}
-${_halab_aliases[*]}
-$(command -p readlink -f -- "${_halab_storage[@]}" 2> /dev/null)"
-}
-
 function _halab_arguments {
   local word before= text= is_text sources=0
   # A blank host can copy from the machine. With these options, a source could be changed or mistaken.
   [[ -z ${HALAB_BLANK-} || $_halab_name != cp || " $* " =~ \ -(-|[A-Za-z]*[lsStT]) ]] ||
     for word; do [[ $word == -* ]] || ((++sources)); done
-  if (($# > 16)) && ! _halab_changes && _halab_all_elsewhere "$@"; then _halab_is_elsewhere=1; fi
   ! _halab_begins_with_text || text=next
   [[ -z $text ]] || for word; do
     case $_halab_name:$word in

@@ -1,32 +1,19 @@
 # Part of host.bash, on a blank host: what bash opens itself is the host's too.
 
-# After a profile: the directories that it names are installations.
-function _halab_note_homes {
-  local each _halab_found
-  for each in "${HADOOP_HOME-}" "${ZOOKEEPER_HOME-}" "${ZK_HOME-}"; do
-    [[ $each != /* ]] || _halab_path read "$each/bin"
-  done
-}
-
 function source {
   local -a _halab_found=("${1-}")
   [[ ${1-} != */* && ! -f ${1-} ]] || _halab_path read "$1"
   shift
   builtin source "${_halab_found[0]}" ${1+"$@"}
   set -- $?
-  _halab_note_homes
+  # The directories that a profile names are installations.
+  for _halab_name in "${HADOOP_HOME-}" "${ZOOKEEPER_HOME-}" "${ZK_HOME-}"; do
+    [[ $_halab_name != /* ]] || _halab_path read "$_halab_name/bin"
+  done
   _halab_restore
   return "$1"
 }
 function . { source ${1+"$@"}; }
-
-# A widely copied course defines this script in an earlier chapter.
-function _halab_explain_xsync {
-  local others=${_halab_hosts/\/$HALAB_HOST\///} path=${1%/}
-  [[ $path == /* ]] || path=\$PWD/$path
-  others=${others%/}
-  echo "  Type: for h in${others//\// }; do scp -r $path \$h:${path%/*}/; done"
-}
 
 # Prints the file that a redirection to this path of the host must name. An unquoted variable may have split the path.
 function hostfile { local IFS=' '; set -- "$*"; IFS=$' \t\n'; _halab_redirect write "$1"; }
@@ -34,15 +21,9 @@ function hostfile { local IFS=' '; set -- "$*"; IFS=$' \t\n'; _halab_redirect wr
 # _halab_rewrite TEXT [EARLIER_LINES]: sets _halab_new to the text with `hostfile` in its redirections. Fails if it has
 # none that bash would take for the machine's file.
 function _halab_rewrite {
-  local pattern='(>|<[[:space:]])[[:space:]|]*["'\'']?[/$.]' all=
-  local moves='(^|[^[:alnum:]_])(cd|pushd|popd)([^[:alnum:]_]|$)'
-  # A plain name is the machine's file if the working directory is, or may become, one of the machine's.
-  if [[ $PWD/ != "$HALAB_DIR"/* || ${2-}$1 =~ $moves ]]; then
-    all=all pattern='>[[:space:]|]*[^&[:space:]]|<[[:space:]]'
-  fi
+  local pattern='>[[:space:]|]*[^&[:space:]]|<[[:space:]]'
   [[ ${1//\/dev\//\&} =~ $pattern ]] || return
-  _halab_new=$(printf %s "${2-}$1" | NODE_EXTRA_CA_CERTS= "$HALAB_NODE" "$_halab_lab/run.cjs" lab-redirect $all &&
-    echo .) || return
+  _halab_new=$(printf %s "${2-}$1" | _halab_node redirect "$PWD" && echo .) || return
   _halab_new=${_halab_new%.} _halab_new=${_halab_new#"${2-}"}
   [[ $_halab_new != "$1" ]]
 }

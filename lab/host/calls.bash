@@ -1,49 +1,45 @@
 # Part of host.bash: commands that are called by their path, as /opt/hadoop/bin/hdfs or /bin/cp.
 # Bash looks for a function before it looks for a file, so each such path in a script gets a function.
 
-# Runs the lab's program of the same name.
+# These run the lab's program of the same name. The second also tells it the path, which a wrapper then runs.
 function _halab_run_by_name { _halab_run_program "${1##*/}" "${@:2}"; }
 function _halab_run_wrapped { HALAB_PROGRAM=$1 _halab_run_by_name "$@"; }
 
 # What the path of one of Hadoop's commands names is known only when it is called.
 function _halab_run_installed {
-  if [[ -e $1 && -z ${HALAB_REMOTE-} && $1 != */jps ]]; then _halab_run_program "$@"
-  else HALAB_PROGRAM=$1 _halab_run_by_name "$@"; fi
+  if [[ -e $1 && -z ${HALAB_REMOTE-} ]]; then _halab_run_program "$@"; else _halab_run_wrapped "$@"; fi
 }
 
 function _halab_run_manager {
-  if _halab_manages "$@"; then _halab_manage "$@" 2>&217 217>&-; else _halab_run_program "$@"; fi
+  if _halab_manages "$@"; then _halab_node manage "$@" 2>&217 217>&-; else _halab_run_program "$@"; fi
 }
 
 function _halab_run_bash {
   local -a _halab_words
-  _halab_script_call "${@:2}"
+  [[ ${1##*/} != bash ]] || shift
+  _halab_script_call ${1+"$@"}
   _halab_run_program "${_halab_words[@]}"
 }
-function _halab_run_script { _halab_run_bash bash "$@"; }
 
 # Defines the function for this path, if the host has a command of its own for it.
 function _halab_adopt {
-  local name=${1##*/} first= action=_halab_run_by_name
+  local name=${1##*/} link=${HALAB_COMMANDS:-/dev/null}/${1##*/} first= action=_halab_run_wrapped
   [[ $1 != *[!A-Za-z0-9_.+@/-]* && -n $name ]] || return 0
-  if [[ $1 == *bin/"$name" && (-f $_halab_lab/bin/$name || ${HALAB_COMMANDS-}/$name -ef $_halab_lab/hosts-bin/yarn) ]]; then
-    [[ $1 != /* || ! -e $1 || -n ${HALAB_REMOTE-} || $name == jps ]] || return 0
+  if [[ $1 == /*bin/"$name" && " jps ${HALAB_EXIT_COMMANDS-} " == *" $name "* ]]; then action=_halab_run_by_name
+  elif [[ $1 == *bin/"$name" && (-f $_halab_lab/bin/$name || $link -ef $_halab_lab/hosts-bin/yarn) ]]; then
     action=_halab_run_installed
+  elif [[ $1 == /*bin/* || $1 == /etc/* ]] && _halab_manages "$1"; then action=_halab_run_manager
+  elif [[ ' /bin /sbin /usr/bin /usr/sbin ' == *" ${1%/*} "* && -x $link ]]; then :
   elif [[ ${1#/usr} == /bin/bash ]]; then action=_halab_run_bash
-  elif [[ $1 == /etc/*init.d/* || $1 == /*bin/* && " $_halab_services " == *" $name "* ]]; then action=_halab_run_manager
-  elif [[ $1 == /*bin/* && " ${HALAB_EXIT_COMMANDS-} " == *" $name "* ]]; then :
-  elif [[ ' /bin /sbin /usr/bin /usr/sbin ' == *" ${1%/*} "* && -x ${HALAB_COMMANDS:-/dev/null}/$name ]]; then
-    action=_halab_run_wrapped
-  elif [[ ' /bin /usr/bin ' == *" ${1%/*} "* && ! -e $1 && (-x /bin/$name || -x /usr/bin/$name) ]]; then
-    # Linux has its programs in both directories. macOS has /bin/bash and /usr/bin/true.
-    :
+  # Linux has its programs in both directories. macOS has /bin/bash and /usr/bin/true.
+  elif [[ ' /bin /usr/bin ' == *" ${1%/*} "* && ! -e $1 && (-x /bin/$name || -x /usr/bin/$name) ]]; then :
   elif [[ -n ${HALAB_REMOTE-}${HALAB_LOGIN-} && $1 == /* ]] &&
     { [[ -f $HALAB_ROOT$1 ]] || { _halab_mounted "$1" && [[ -f $_halab_source ]]; }; }; then
     # A script that was copied to this host, or is mounted there.
-    action=_halab_run_script
+    action=_halab_run_bash
   elif [[ -f $1 && -x $1 && -r $1 ]] && read -r -n 12 first < "$1" && [[ $first == '#!/bin/sh' ]]; then
     # Dash reads no startup file, so its cd and test would miss the host's files. On Red Hat systems, sh is bash.
-    action=_halab_run_script
+    action=_halab_run_bash
   else return 0; fi
   _halab_define "$action" "$1"
 }
@@ -86,10 +82,15 @@ function _halab_read_script {
   _halab_adopt_all "$text"
 }
 
-# These have functions even if a script computes their paths.
 _halab_define _halab_run_bash bash
-for _halab_name in $_halab_managers $_halab_tools; do
-  _halab_define _halab_run_manager {,/bin/,/sbin/,/usr/bin/,/usr/sbin/}"$_halab_name"
+# A script may compute these paths. Every bash defines them all, so their functions are shorter than _halab_define's.
+_halab_text=
+for _halab_name in $_halab_managers ${_halab_tools#date}; do
+  for _halab_name in {,/bin/,/sbin/,/usr/bin/,/usr/sbin/}"$_halab_name"; do
+    _halab_text+="function $_halab_name { _halab_run_manager $_halab_name \"\$@\"; } 217>&2 2> /dev/null;"
+  done
 done
-_halab_define _halab_run_manager /etc/init.d/{firewalld,iptables,network,networking,ntp,ntpd,ssh,sshd,ufw}
-for _halab_name in ${HALAB_EXIT_COMMANDS-}; do _halab_define _halab_run_by_name "/usr/bin/$_halab_name"; done
+for _halab_name in ${HALAB_EXIT_COMMANDS-}; do
+  _halab_text+="function /usr/bin/$_halab_name { _halab_run_program $_halab_name \"\$@\"; } 217>&2 2> /dev/null;"
+done
+eval "$_halab_text"

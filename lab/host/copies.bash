@@ -47,37 +47,21 @@ function _halab_check_merge {
   _halab_spare_storage "$_halab_as"
 }
 
-# _halab_move_copy SOURCE TARGET: mv of one of the user's files into the lab, which may be wiped. Only a copy is moved.
-function _halab_move_copy {
-  local source=${1%/} scratch kept number=1 status
-  scratch=$(command -p mktemp -d "$_halab_home/moving.XXXXXX") || return
-  command -p cp -pPR -- "$source" "$scratch/" && _halab_run "${_halab_options[@]}" "$scratch/${source##*/}" "$2"
-  status=$? kept=$source
-  if [[ $status == 0 && ! -e $scratch/${source##*/} ]]; then
-    # If a directory kept its name, the script's next backup would land inside it.
-    if [[ -d $source ]]; then
-      while [[ -e $source.kept-$number || -L $source.kept-$number ]]; do ((number++)); done
-      command -p mv -- "$source" "$source.kept-$number" && kept=$source.kept-$number
-    fi
-    printf 'mv: the lab got a copy; your original is kept as %s\n' "$kept" >&2
-  fi
-  command -p rm -rf "$scratch"
-  return "$status"
-}
-
 # Exits if the sources need separate commands, and otherwise returns.
 function _halab_copy {
   local at source name target directory is_plain=1 status=0
   local -a targets=() runs=()
   if ! _halab_read_copy; then
-    [[ $_halab_name != mv || " ${_halab_sides[*]} " != *' machine '* || " ${_halab_places[*]}" != *" $HALAB_DIR/"* ]] ||
-      _halab_stop 'its target is unclear' 'Write the target last.'
+    [[ $_halab_name != mv ]] || ! _halab_mixes_sides || _halab_stop 'its target is unclear' 'Write the target last.'
     _halab_check_parents
     _halab_announce_new
     return
   fi
-  [[ -z ${HALAB_BLANK-} || $_halab_name != cp && $_halab_name != mv ]] || _halab_copy_installation
   target=${_halab_words[_halab_target]#"${_halab_keys[_halab_target]}"} directory=${_halab_places[_halab_target]}
+  source=${_halab_places[_halab_sources[0]]-}
+  if [[ $_halab_name == [cm][pv] && ${#_halab_sources[@]} == 1 ]] && _halab_is_installation "$source"; then
+    ! _halab_node copy-installation "$_halab_name" "$source" "$directory" || exit 0
+  fi
   for at in "${_halab_sources[@]}"; do
     source=${_halab_words[at]} name=${source%"${source##*[!/]}"} name=${name##*/}
     [[ $_halab_name:$source != rsync:*/ ]] || name=.
@@ -98,8 +82,9 @@ function _halab_copy {
   done
   [[ -z $is_plain && (${#_halab_sources[@]} == 1 || -d $directory/) ]] || return 0
   for at in "${_halab_sources[@]}"; do
-    if [[ -n ${runs[at]} ]]; then _halab_move_copy "${_halab_words[at]}" "${targets[at]}"
-    else _halab_run "${_halab_options[@]}" "${_halab_words[at]}" "${targets[at]}"; fi || status=$?
+    if [[ -n ${runs[at]} ]]; then
+      _halab_node move "$_halab_file" "$_halab_home" "${_halab_words[at]}" "${targets[at]}" "${_halab_options[@]}"
+    else (_halab_exec "${_halab_options[@]}" "${_halab_words[at]}" "${targets[at]}"); fi || status=$?
   done
   exit "$status"
 }

@@ -74,7 +74,7 @@ function _halab_test {
   _halab_builtin "${_halab_words[@]}"
 }
 
-function _halab_kill { _halab_may_kill "$@" && builtin "$@"; } 2>&217
+function _halab_kill { _halab_node "$@" && builtin "$@"; } 2>&217
 
 _halab_define _halab_cd cd pushd
 _halab_define _halab_test test '['

@@ -64,6 +64,24 @@ function _halab_packaged_log {
   return 1
 }
 
+function _halab_is_installation {
+  [[ -n ${HALAB_BLANK-} && -L $1 && ($1 -ef $_halab_home/hadoop || $1 -ef $_halab_home/zookeeper) ]]
+}
+
+# On a blank host, the first use of a path may make one of its directories a link to an installation.
+function _halab_find_installation {
+  local path=$1 each is_new=${_halab_enters-}
+  [[ $path == /* ]] || path=${PWD%/}/$path
+  [[ $path != "$HALAB_DIR"/homes/* ]] || return 0
+  # The caller may have expanded ~ or $PWD on another host.
+  [[ $path != "$HALAB_DIR"/*/* ]] || path=/${path#"$HALAB_DIR"/*/}
+  [[ $path == *hadoop* || $path == *zookeeper* || $path == */zk* ]] || return 0
+  case $is_new$path/ in 1* | *bin/* | */etc/* | */conf/* | *[0-9].[0-9]*) each=$path ;; *) return 0 ;; esac
+  while [[ -n $each ]] && ! _halab_is_installation "$HALAB_ROOT$each"; do each=${each%/*}; done
+  ! _halab_in_storage "$path" || is_new=
+  [[ -n $each && $path != */..* ]] || _halab_node link-installation "$path" "$is_new" < /dev/null || :
+}
+
 # _halab_other_name ACCESS PATH
 function _halab_other_name {
   if [[ $1 != store ]] && _halab_pid_file; then return; fi

@@ -34,33 +34,32 @@ function _halab_spare_parent {
   _halab_spare_storage "$1"
 }
 
+# _halab_spare_each CHECK: applies one of those checks to each of the machine's paths among the arguments.
+function _halab_spare_each {
+  local at
+  for at in "${!_halab_sides[@]}"; do [[ ${_halab_sides[at]} != machine ]] || "$1" "${_halab_names[at]}"; done
+}
+
 # Checks every argument, and the working directory of a program that changes files which are not its arguments.
 function _halab_check_parents {
-  local at
-  case $_halab_name in mkdir | mktemp | touch) return ;; esac
-  for at in "${!_halab_sides[@]}"; do
-    [[ ${_halab_sides[at]} == machine ]] || continue
-    if [[ $_halab_name == rm ]]; then _halab_spare_parent "${_halab_names[at]}"
-    else _halab_spare_storage "${_halab_names[at]}"; fi
-  done
   case "$_halab_name ${_halab_words[*]}" in
+    mkdir* | mktemp* | touch*) return ;;
+    'rm '*) _halab_spare_each _halab_spare_parent ;;
     'find '[-\(!]* | 7z* | 'cpio '* | 'git clean'* | 'git stash'* | 'jar '* | 'patch '* | 'pax '* | 'unzip '*)
       [[ -n $_halab_cwd ]] || _halab_spare_storage "${PWD%/}"
       ;;
   esac
+  _halab_spare_each _halab_spare_storage
 }
 
 # Refuses an option with which an archiver or rsync would move the user's files into the lab.
 function _halab_check_removal {
-  local at
   case "$_halab_name ${_halab_words[*]} " in
-    *' --remove-'*'files '* | 'zip '*'--move '* | 'zip'*' -m'* | 'zip'*' -'[a-z]m* | 'zip'*' -'[a-z][a-z]m*) ;;
-    *) return ;;
+    *' --remove-'*'files '* | 'zip '*'--move '* | 'zip'*' -m'* | 'zip'*' -'[a-z]m* | 'zip'*' -'[a-z][a-z]m*)
+      _halab_spare_each _halab_spare_parent
+      ! _halab_mixes_sides || _halab_stop 'it could move your files into the lab' 'Copy them without that option.'
+      ;;
   esac
-  for at in "${!_halab_sides[@]}"; do
-    [[ ${_halab_sides[at]} == machine ]] || continue
-    _halab_spare_parent "${_halab_names[at]}"
-    [[ " ${_halab_places[*]}" != *" $HALAB_DIR/"* ]] ||
-      _halab_stop "it could move ${_halab_names[at]} into the lab" 'Copy it without the option that removes it.'
-  done
 }
+
+function _halab_mixes_sides { [[ " ${_halab_sides[*]} " == *' machine '* && " ${_halab_places[*]}" == *" $HALAB_DIR/"* ]]; }

@@ -71,9 +71,9 @@ function _halab_step {
       ;;
   esac
   _halab_as+=/$1 _halab_at+=/$1
-  if [[ $_halab_side == machine && -d $_halab_at && (-n $follow || ! -L $_halab_at) ]] && _halab_recognize; then follow=; fi
+  [[ $_halab_side == machine && -d $_halab_at && (-n $follow || ! -L $_halab_at) ]] && _halab_recognize && follow=
   [[ $_halab_side == host ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
-    [[ $_halab_as != "${_halab_volumes[at]}" ]] || { _halab_walk "${_halab_volumes[at + 1]}" follow; _halab_moved=1; return; }
+    [[ $_halab_as != "${_halab_volumes[at]}" ]] || { _halab_moved=1; _halab_walk "${_halab_volumes[at + 1]}" ''; return; }
   done
   if [[ $_halab_side == machine ]]; then
     if [[ $_halab_as == "$HALAB_DIR" ]]; then _halab_side=lab
@@ -88,7 +88,7 @@ function _halab_step {
     esac
   fi
   # An installation keeps the path that the user has given it.
-  [[ -z ${HALAB_BLANK-} ]] || ! _halab_is_installation "$_halab_at" || { _halab_moved=1; return 0; }
+  ! _halab_is_installation "$_halab_at" || { _halab_moved=1; return 0; }
   # The kernel also gives up after 40 links.
   [[ -n $follow && -L $_halab_at ]] && ((++_halab_links <= 40)) || return 0
   target=$(command -p readlink "$_halab_at")
@@ -113,13 +113,8 @@ function _halab_walk {
 
 # _halab_locate PATH FOLLOW: the same for any path. A long list of files usually has one directory, which is remembered.
 function _halab_locate {
-  local path=$1 at
-  if [[ $path != /* && -n $_halab_remote && $PWD != "$HALAB_DIR"/* ]]; then
-    # After `cd` to a bind mount, the working directory is its source.
-    for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
-      [[ $PWD/ != "${_halab_mounts[at + 1]}"/* ]] || path=${_halab_mounts[at]}${PWD#"${_halab_mounts[at + 1]}"}/$1
-    done
-  fi
+  local path=$1
+  [[ $path == /* || -z $_halab_remote ]] || path=${_halab_here%/}/$path
   [[ $path == /* ]] || path=${PWD%/}/$path
   [[ $path != "$HALAB_DIR" ]] || path+=/
   _halab_links=0 _halab_moved=
@@ -171,7 +166,7 @@ function _halab_resolve {
     return
   fi
   case $2 in */) end=/ ;; . | .. | */. | */..) end=/. ;; *) end= ;; esac
-  [[ -z ${HALAB_BLANK-} || -z $follow || -n $end ]] || ! _halab_is_installation "$_halab_at" || end=/
+  [[ -z $follow || -n $end ]] || ! _halab_is_installation "$_halab_at" || end=/
   if [[ $_halab_side == machine || $_halab_side == new ]]; then _halab_found=("$_halab_at$end")
   else _halab_find "$_halab_at$end"; fi
 }
@@ -188,12 +183,15 @@ function _halab_mounted {
   return 1
 }
 
-# _halab_choose_rule PATH: sets _halab_remote. After a login, a path in a mount is resolved as it is over ssh.
+# _halab_choose_rule PATH: sets _halab_remote, and _halab_here to the name that the working directory has over ssh.
+# After `cd` to a bind mount, bash is in its source. After a login, a path in a mount is resolved as it is over ssh.
 function _halab_choose_rule {
-  local at
-  _halab_remote=${HALAB_REMOTE-}
-  [[ -z ${HALAB_LOGIN-} ]] || for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
-    [[ $1/ != "${_halab_mounts[at]}"/* && ($1 == /* || $PWD/ != "${_halab_mounts[at + 1]}"/*) ]] || _halab_remote=$HALAB_HOST
+  local at target source
+  _halab_remote=${HALAB_REMOTE-} _halab_here=$PWD
+  for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
+    target=${_halab_mounts[at]} source=${_halab_mounts[at + 1]}
+    [[ $PWD/ != "$source"/* || $PWD == "$HALAB_DIR"/* ]] || _halab_here=$target${PWD#"$source"}
+    [[ -z ${HALAB_LOGIN-} || $1/ != "$target"/* && ($1 == /* || $_halab_here == "$PWD") ]] || _halab_remote=$HALAB_HOST
   done
 }
 
@@ -238,4 +236,4 @@ function _halab_announce {
   printf '%s\n' "$1: ${path//[[:cntrl:]]/?} is stored in the lab, on $HALAB_HOST, and a wipe deletes it" >&2
 }
 
-. "${BASH_SOURCE[0]%/*}/other-names.bash" && { [[ -z ${HALAB_BLANK-} ]] || . "${BASH_SOURCE[0]%/*}/installations.bash"; }
+. "${BASH_SOURCE[0]%/*}/other-names.bash"

@@ -1,22 +1,27 @@
-# Part of plain.bash: the further conditions for mv, and for a command over ssh.
+# Part of plain.bash: the further conditions for a new name, for mv, and for a command over ssh.
 
-# Succeeds if the last word is the target, and is in a directory of the machine where the host can have no file.
-function _halab_moves_apart {
-  local path=${!#} each
-  [[ $1 != -[finv] ]] || shift
-  [[ $# -gt 1 && " $*" != *' -'* ]] || return
-  [[ $path == /* ]] || path=${PWD%/}/$path
-  case $path/ in *[*?[=]* | */./* | */../* | *//* | *hadoop* | *zookeeper*) return 1 ;; esac
-  [[ $path/ != "$HALAB_DIR"/* && $path/ != "$_halab_real_lab"/* && ! -L $path ]] || return
-  [[ -d $path ]] || path=${path%/*}
-  [[ -d $path && ! -e $HALAB_ROOT$path && ! -L $HALAB_ROOT$path ]] || return
-  for each in "${_halab_known[@]}" "${_halab_aliases[@]}" "$_halab_real_lab"; do
-    [[ $each/ != "$path"/* && ! $each -ef $path ]] || return
-  done
+# Succeeds for a path in a directory of the machine, if no rule of paths.bash could apply to it or to a name in it.
+function _halab_is_apart {
+  local path=$1
+  [[ $1 == /* ]] || path=${PWD%/}/$1
+  case $path/ in *[*?[=]* | */./* | */../* | *//* | *hadoop* | *zookeeper* | */"${HALAB_DIR##*/}"/*) return 1 ;; esac
+  [[ -d ${path%/*} && ! -e $HALAB_ROOT$path && ! -L $HALAB_ROOT$path ]] || return
+  [[ "${_halab_storage[*]} ${_halab_aliases[*]} $_halab_real_lab " != */"${path##*/}"[/\ ]* ]] || return
   while [[ -n $path ]]; do
     [[ ! -L $path ]] || return
     path=${path%/*}
   done
+}
+
+# Succeeds if the last word is the target, and its directory is such a path.
+function _halab_moves_apart {
+  local path=${!#} each
+  [[ $1 != -[finv] ]] || shift
+  [[ $# -gt 1 && " $*" != *' -'* && ! -L $path ]] || return
+  [[ $path == /* ]] || path=${PWD%/}/$path
+  [[ -d $path ]] || path=${path%/*}
+  for each in "${_halab_known[@]}"; do [[ ! $each -ef $path ]] || return; done
+  [[ -d $path && $path/ != "$_halab_real_lab"/* ]] && _halab_is_apart "$path"
 }
 
 # Succeeds if the command only reads, and each path is either storage or in a top-level directory that the host lacks.

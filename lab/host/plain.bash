@@ -55,8 +55,8 @@ function _halab_exec_if_plain {
     elif [[ ! -f $word && (-z $reads || ! -e $word) ]]; then
       for each in "${_halab_storage[@]}" ''; do [[ $word/ != "$each"/* ]] || break; done
       if [[ -z $each ]]; then
-        [[ -n $has_new ]] || { has_new=1; _halab_load unused-name; }
-        _halab_is_unused "$word" || return
+        [[ -n $has_new ]] || { has_new=1; _halab_load plain-cases; }
+        [[ ! -e $word ]] && _halab_is_apart "$word" || return
       else
         word=$HALAB_ROOT$word
         [[ -e $word && ! -L $word && ${word#"$HALAB_ROOT"} != */[./]* ]] || return

@@ -1,23 +1,11 @@
 # Part of host.bash: the user's profiles.
-_halab_left= _halab_was_profile=
+_halab_left=
 
 # A profile may select a real installation, whose stop-dfs.sh would stop a real cluster.
 function _halab_restore {
   eval "${HALAB_RESTORE-}"
   _halab_keep_path
   [[ -z ${_halab_prompt-} ]] || PS1=$_halab_prompt
-}
-
-function _halab_reads_profile {
-  [[ $BASH_COMMAND == *'. '* || $BASH_COMMAND == *'source '* ]] &&
-    [[ $BASH_COMMAND == *profile* || $BASH_COMMAND == *bashrc* ]]
-}
-
-# The RETURN trap of bash 3.2 does not know which file was read, so this restores the variables before the next command.
-function _halab_restore_late {
-  [[ ${FUNCNAME[*]} != *source* ]] || return 0
-  [[ -z $_halab_was_profile ]] || { _halab_was_profile=; _halab_restore; }
-  ! _halab_reads_profile || _halab_was_profile=1
 }
 
 function _halab_is_profile {

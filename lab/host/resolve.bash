@@ -1,8 +1,7 @@
 # Usage: bash -p resolve.bash ACCESS. Answers src/cluster/paths/resolve.ts. For each path of the input, it prints the
 # files that the path means and then an empty word. Every word ends with a NUL.
-. "$HALAB_SCRIPTS/host/paths.bash" || exit
+for _halab_name in machine paths logs; do . "$HALAB_SCRIPTS/host/$_halab_name.bash" || exit; done
 _halab_read_table || exit
-. "$HALAB_SCRIPTS/host/logs.bash"
 _halab_link_logs
 while IFS= read -r -d '' _halab_word; do
   _halab_path "$1" "$_halab_word"

@@ -2,10 +2,11 @@
 # behind them, where the lab's programs find the user's own wrappers (src/cluster/sandbox/ssh-path.ts).
 _halab_front=$_halab_lab/bin:${HALAB_COMMANDS:+$HALAB_COMMANDS:}$_halab_lab/hosts-bin:
 
+# Sets the PATH, unless it is read-only, and _halab_search. The lab's programs also need Node.
 function _halab_keep_path {
-  [[ ${PATH-} != "$_halab_front"* ]] || return 0
-  export PATH=${PATH-}
-  PATH=$_halab_front${PATH//"$_halab_front"/}
-  # The lab's programs need Node.
-  [[ -z ${HALAB_NODE-} ]] || type -P node > /dev/null || PATH+=:${HALAB_NODE%/*}
+  _halab_search=${PATH-}
+  [[ $_halab_search != "$_halab_front"* ]] || return 0
+  _halab_search=$_halab_front${_halab_search//"$_halab_front"/}
+  [[ -z ${HALAB_NODE-} ]] || type -P node > /dev/null || _halab_search+=:${HALAB_NODE%/*}
+  export PATH="$_halab_search" || :
 }

@@ -222,7 +222,7 @@ export const FAULTS = [
   },
   {
     name: "lab shell: the shortcut overlooks a host's file",
-    file: 'lab/host/unused-name.bash',
+    file: 'lab/host/plain-cases.bash',
     find: ' && ! -e $HALAB_ROOT$path',
     replace: '',
     caughtBy: 'test/tools/host-paths.live.test.ts',

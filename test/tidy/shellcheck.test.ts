@@ -20,7 +20,7 @@ test('shellcheck accepts the lab shell', () => {
     'host.bash',
   ];
   // The parts share their variables, also with the host's table of paths.
-  const table = ['storage', 'known', 'logs', 'home', 'real_lab', 'hosts', 'around', 'other_roles', 'aliases'];
+  const table = ['storage', 'known', 'logs', 'home', 'real_lab', 'hosts', 'around', 'aliases'];
   const declared = `#!/bin/bash\nexport ${table.map((name) => `_halab_${name}`).join(' ')}`;
   const input = [
     declared,

@@ -108,10 +108,8 @@ test.for(SEEDS)('the shortcuts give a program the same arguments as the full res
   const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
   fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
   fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
-  fs.appendFileSync(
-    join(full, 'host/arguments.bash'),
-    '_halab_add_sibling() { false; }\n_halab_all_elsewhere() { false; }\n',
-  );
+  fs.appendFileSync(join(full, 'host/arguments.bash'), '_halab_add_sibling() { false; }\n');
+  fs.symlinkSync(join(inside.HALAB_SCRIPTS, 'run.cjs'), join(full, 'run.cjs'));
   for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup']) write(join(lab, 'm1', machine.P, name), '');
   write(join(lab, 'm1/etc/group'), '');
   fs.symlinkSync(join(lab, 'm1'), join(machine.W, 'lab'));

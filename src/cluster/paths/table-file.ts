@@ -8,7 +8,7 @@ import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import { containerOfHost } from '../plan/containers.js';
 import type { Described } from '../plan/draft.js';
-import { rolesOfPlan, type Lab, type PlannedHost } from '../plan/plan.js';
+import { type Lab, type PlannedHost } from '../plan/plan.js';
 import { hostLogFile } from '../process/installations.js';
 import { underShortLock } from '../state/short-lock.js';
 import { hostHome, logFile } from '../state/state-dir.js';
@@ -37,7 +37,6 @@ function tableText(lab: Lab, host: PlannedHost, { storage, aliases, mounted, sha
       .toSorted(([, a], [, b]) => b.length - a.length)
       .flatMap(([source, target]) => [target, source]),
     logs: host.roles.flatMap((role) => [hostLogFile(lab, role), logFile(lab.dir, role.id)]),
-    other_roles: rolesOfPlan(lab.plan).flatMap((role) => (role.host === host.name ? [] : role.id)),
   };
   const lines = Object.entries(variables).map(
     ([name, value]) =>

@@ -53,16 +53,22 @@ const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 /** They run a command with the PATH that they get. lab/host-program.bash has the same list. */
 const LAUNCHERS = 'chrt env flock ionice make nice nohup setsid stdbuf taskset time timeout xargs'.split(' ');
 
-/** They can delete or overwrite storage. A script may run what `which` prints. */
-const FILE_COMMANDS =
-  'chmod chown cp cpio dd find gunzip gzip install ln mv rm rmdir sed shred tar tee truncate unlink which'.split(' ');
+/** The other system programs that no PATH may replace. */
+const GUARDED = [
+  // They can delete or overwrite storage.
+  ...'chmod chown cp cpio dd find gunzip gzip install ln mv rm rmdir sed shred tar tee truncate unlink'.split(' '),
+  // They can change the machine (lab/host/machine.bash).
+  ...['date', 'ifconfig', 'ip', 'route', 'sysctl'],
+  // They run commands, ssh among them. A script may also run what `which` prints.
+  ...['ansible', 'ansible-playbook', 'git', 'pdsh', 'sh', 'which'],
+];
 
 export const YARN_COMMANDS = ['mapred', 'mr-jobhistory-daemon.sh', 'yarn', 'yarn-daemon.sh', 'yarn-daemons.sh'];
 
 /** The arguments of these are not their files, and may be paths in HDFS or ZooKeeper. */
 const NOT_WRAPPED = [
   // They run a command, which has its own link.
-  /^(screen|script|strace|tmux|watch)$/,
+  new RegExp(`^(${LAUNCHERS.join('|')}|screen|script|strace|tmux|watch)$`),
   // They run code.
   /^((ba|c|da|fi|k|tc|z)sh|go|java.*|mvn|node.*|np[mx]|perl.*|pip.*|py.*|ruby.*)$/,
   // They treat a path as text.
@@ -71,6 +77,8 @@ const NOT_WRAPPED = [
 
 /** lab/host-program.bash recognizes the directory by its prefix, and lab/host/watch.bash by its last character. */
 const [PREFIX, SUFFIX] = ['.commands-', '+'];
+/** A bash adds it to its PATH when it needs to, because these links slow every launch. */
+const LAUNCHERS_DIRECTORY = `${PREFIX}launchers${SUFFIX}`;
 
 export const isSystemLinksDir = (directory: string): boolean => basename(directory).startsWith(PREFIX);
 
@@ -109,9 +117,9 @@ export function systemLinksDir(lab: Lab, path = ''): string {
   ]);
   const isInstalled = (name: string): boolean =>
     [...directories, ...entries].some((directory) => existsSync(join(directory, name)));
-  const guarded = guardedLinks([...LAUNCHERS, ...FILE_COMMANDS, 'sh'].filter(isInstalled));
+  const [guarded, launchers] = [guardedLinks(GUARDED.filter(isInstalled)), wrapped(LAUNCHERS.filter(isInstalled))];
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
-  const digest = createHash('sha256').update([versions, guarded, NOT_WRAPPED].join()).digest('hex');
+  const digest = createHash('sha256').update([versions, guarded, launchers, NOT_WRAPPED].join()).digest('hex');
   const commands = join(home, PREFIX + digest.slice(0, 8) + SUFFIX);
   if (existsSync(commands)) return commands;
   let draft: string | undefined;
@@ -120,7 +128,10 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     draft = mkdtempSync(`${commands}.`);
     for (const [name, target] of new Map([...systemLinks(directories), ...guarded]))
       symlinkSync(target, join(draft, name));
-    writeFileSync(join(draft, '.guarded'), `${guarded.map(([name]) => name).join(' ')}\n`);
+    mkdirSync(join(draft, LAUNCHERS_DIRECTORY));
+    for (const [name, target] of launchers) symlinkSync(target, join(draft, LAUNCHERS_DIRECTORY, name));
+    const lines = [guarded, launchers].map((links) => `${links.map(([name]) => `/${name}:`).join('')}\n`);
+    writeFileSync(join(draft, '.guarded'), lines.join(''));
     renameSync(draft, commands);
   } catch (error) {
     if (draft !== undefined) rmSync(draft, { recursive: true, force: true });
