@@ -151,7 +151,7 @@ export const pidCopiedFile = (dir: string, id: string): string => `${pidFile(dir
 /** What a process waits at before it begins (gate.ts). */
 export const gateFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.gate`);
 /** What `docker` or `poweroff` has done to a container (container-state.ts). */
-export const containerFile = (dir: string, name: string, part: 'state' | 'networks'): string =>
+export const containerFile = (dir: string, name: string, part: 'state' | 'networks' | 'policy'): string =>
   join(dir, NAMES.pids, `${component(name)}.${part}.json`);
 /** Held for a whole run of `kill-active` or a drill (process/lab-lock.ts). */
 export const runLockFile = (dir: string): string => join(dir, NAMES.pids, 'run.lock');
