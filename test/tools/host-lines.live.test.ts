@@ -156,7 +156,7 @@ test("docker acts on the lab's host, and passes on only other containers", async
   expect(await typed('docker stop m3')).toBe('m3\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['stopped']));
   expect(await typed('docker restart m3')).toBe('m3\n');
-  expect(await typed('sudo docker kill m3; docker rm m3; docker stop db')).toBe('m3\nmachine: stop db\n');
+  expect(await typed('sudo docker kill m3; docker top m3; docker stop db')).toBe('m3\nmachine: stop db\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['dead']));
 });
 

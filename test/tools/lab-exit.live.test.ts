@@ -105,14 +105,14 @@ test('--with asks, and every report of a round that passed lists what left', { t
   expect((await lab.halab('up', conf)).code).toBe(0);
   const [halab] = shellCommand;
   put(join(home, 'old'));
-  const line = 'docker login -p $((6 * 7)); ssh w5 "<b>"; docker rm m1; rm -r ~/old; halab kill active';
+  const line = 'docker login -p $((6 * 7)); ssh w5 "<b>"; docker top m1; rm -r ~/old; halab kill active';
   const tmux = await terminal([halab, 'kill-active', '--dir', lab.dir, '--timeout', '200', '--with', line]);
   await tmux.shows('remote command docker login');
   await tmux.press('run', 'Enter');
   await tmux.shows('real cluster: ssh w5');
   await tmux.press('Enter');
   await tmux.shows(/PASSED.*Left lab +docker login -p \*\*\*\nStubbed +ssh w5 '<b>'/s);
-  await tmux.shows(/Refused +docker rm m1\nTrash +rm moved.*exit code 0/s);
+  await tmux.shows(/Refused +docker top m1\nTrash +rm moved.*exit code 0/s);
   expect(calls()).toEqual(['docker login -p 42']);
   for (const format of ['html', 'junit', 'markdown']) {
     expect((await lab.halab('show', `--${format}`, join(home, format))).code).toBe(0);
