@@ -134,7 +134,7 @@ test('leaving a network cuts a container from those that share no other', async 
 test('other commands and services', async () => {
   expect(
     await typed(
-      'docker compose build && ! docker rm -f namenode1 && docker compose up -d hive && docker compose stop grafana',
+      'docker compose build && ! docker compose rm -f namenode1 && docker compose up -d hive && docker compose stop grafana',
     ),
   ).toMatch(/build does nothing.*refused.*docker kill NAME.*stubbed, not run: docker compose up -d hive/s);
   expect(calls()).toEqual(['docker compose stop grafana']);
@@ -147,7 +147,7 @@ test('the advice for a refused command works while a JournalNode is down', async
       .map((each) => each.replace('NAME', 'datanode1').replace('FILE', 'compose.yaml --compose compose.override.yaml'));
   const state = 'docker inspect -f {{.State.Status}} datanode1';
   await typed('docker kill journal3');
-  const [stop, kill, start] = await advice('docker rm datanode1');
+  const [stop, kill, start] = await advice('docker compose rm datanode1');
   const steps = [stop, start, kill, start].map((each) => `${each} > /dev/null && ${state}`);
   expect(await typed(steps.join('; '))).toBe('exited\nrunning\n'.repeat(2));
   const [list] = await advice('docker top datanode1');

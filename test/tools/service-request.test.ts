@@ -30,6 +30,7 @@ test.for([
   ['supervisorctl -c /etc/a.conf signal HUP zkfc', { signal: 'HUP', units: ['zkfc'] }],
   ['shutdown -r now', { reboots: true, isForced: false }],
   ['shutdown -h +0 goodbye', { reboots: false }],
+  ['shutdown -rf now', { reboots: true, isForced: false }],
   ['systemctl reboot -ff', { reboots: true, isForced: true }],
   ...[
     'systemctl stop namenode sshd',

@@ -24,10 +24,15 @@ interface Placed {
 export const keyOf = ({ name, service, number }: Container): string =>
   service ? stableName({ service, number }) : name;
 
+/** Whether a service has `network_mode: service:` or `container:` with this container. */
+const usesNetworkOf = (user: ComposeService | undefined, { service, name, number }: Container): boolean =>
+  (service !== undefined && service.name === user?.sharesNetworkOf && number === 1) ||
+  user?.networkMode === `container:${name}`;
+
 /** The container of the NameNode that a ZKFC's service belongs to. `index` counts such services. */
 function watchedBy({ service, names }: Replica, index: number, nameNodes: readonly Container[]): Container | undefined {
   const tests: readonly ((each: Container) => boolean)[] = [
-    (each) => each.service !== undefined && each.service.name === service.sharesNetworkOf,
+    (each) => usesNetworkOf(service, each),
     (each) => each.names.some((name) => names.includes(name)),
     (each) => service.dependsOn.includes(each.service?.name ?? ''),
   ];
@@ -71,6 +76,10 @@ export function containersOf(plan: Placed): readonly Container[] {
 /** Every host has one. */
 export const containerOfHost = (plan: Placed, host: string): Container | undefined =>
   containersOf(plan).find(({ hosts }) => hosts.includes(host));
+
+/** The container whose network this one uses, if the lab has it. */
+export const networkOwnerOf = (plan: Placed, { service }: Container): Container | undefined =>
+  containersOf(plan).find((each) => each.service !== service && usesNetworkOf(service, each));
 
 /** The services that the lab does not run. */
 export function otherServices(plan: Placed): readonly ComposeService[] {

@@ -72,10 +72,18 @@ export function readLeniently(files: readonly string[], env: NodeJS.ProcessEnv):
   };
   const names = namesIn(layersAt(roots, 'services'));
   checkLimit('hosts', names.length, `${files[0]}: services`);
-  const services = names.flatMap((service) => {
+  const written = names.flatMap((service) => {
     const layers = layersAt(roots, 'services', service).flatMap((layer) => withBases(layer, rootOf(layer), readBase));
     return layers.length === 0 ? [] : readService(reading, service, layers);
   });
+  // What other services wait for shows what an image does.
+  const isAwaited = (service: string, condition: string): boolean =>
+    written.some(({ conditions }) => conditions.get(service) === condition);
+  const services = written.map((service) => ({
+    ...service,
+    hasHealthcheck: service.hasHealthcheck || isAwaited(service.name, 'service_healthy'),
+    isJob: service.isJob || isAwaited(service.name, 'service_completed_successfully'),
+  }));
   const profiles = variables.get('COMPOSE_PROFILES')?.match(/[^,\s]+/g) ?? [];
   return { project: { name, files, profiles, services }, problem: reading.problems[0] };
 }

@@ -1,12 +1,15 @@
 /** Reads one service of a Compose project. */
 import { resolve } from 'node:path';
+import { ACCEPTED, namesOfEntry } from '../../base/accepted.js';
+import { durationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
 import { orElse } from '../../base/or-else.js';
 import { settingOf } from '../hadoop/image-env.js';
+import { readIfRelevant } from '../input-file.js';
 import { envFilesOf, type Environments } from './environment.js';
 import { mountedFile } from './mounts.js';
-import type { ComposeService, ReadService } from './project.js';
+import { LAB_USER, type ComposeService, type ReadService } from './project.js';
 import { splitCommand } from './split-command.js';
 import { layersAt, namesIn, textOf, type Layers, type Value } from './value.js';
 
@@ -91,6 +94,63 @@ function replicaCount(scale: Value | undefined): number {
   return Number(scale.text());
 }
 
+const NO_DAEMON = /^(exec )?(\S*\/)?(hdfs|hadoop) (d?fs|\w+admin|fsck|(namenode|zkfc) -(format|bootstrap|init))/;
+
+/** Whether the line ends with one of Hadoop's commands that exit. */
+const isJob = (line: string): boolean =>
+  NO_DAEMON.test(
+    line
+      .trim()
+      .split(/[;&|\n]|sh -\w*c /)
+      .at(-1)
+      ?.trim() ?? '',
+  );
+
+/** Its own health check, or else that of its Dockerfile. */
+function hasHealthcheck(checks: Layers, dockerfile: string | undefined): boolean {
+  const isOff =
+    textOf(layersAt(checks, 'disable')) === 'true' || wordsOf(layersAt(checks, 'test').at(-1))[0] === 'NONE';
+  if (checks.length > 0 || dockerfile === undefined) return checks.length > 0 && !isOff;
+  return /^ *HEALTHCHECK +(?! |NONE)/im.test(readIfRelevant(dockerfile, () => true)?.toString() ?? '');
+}
+
+function labelsIn(layer: Value): readonly (readonly [string, string])[] {
+  if (layer.kind === 'mapping') return [...layer.entries()].map(([key, value]) => [key, value.text()]);
+  return layer.names().map((item) => [item.replace(/=.*/s, ''), item.replace(/^[^=]*=?/, '')]);
+}
+
+const isLabUser = (layers: Layers): boolean =>
+  orElse(() => LAB_USER.test(textOf(layersAt(layers, 'user')) ?? ''), false);
+
+/** The keys that a lab reads only in part. A value that it cannot read must not stop a lab that started before. */
+function behaviourOf(
+  layers: Layers,
+): Pick<ComposeService, 'restart' | 'stopSignal' | 'stopGraceMs' | 'labels' | 'unapplied'> {
+  const keys = namesIn(layers).filter((key) => !key.startsWith('x-') && layersAt(layers, key).length > 0);
+  const warned = namesOfEntry(ACCEPTED.serviceKeys, 'warned');
+  const silent = namesOfEntry(ACCEPTED.serviceKeys).filter((key) => !warned.includes(key));
+  const unapplied = keys.filter((key) => !silent.includes(key) && !(key === 'user' && isLabUser(layers)));
+  const read = <T>(key: string, valueOf: (its: Layers) => T): T | undefined => {
+    const found = orElse(() => [valueOf(layersAt(layers, key))], []);
+    if (found.length === 0) unapplied.push(key);
+    return found[0];
+  };
+  const condition = read('deploy', (its) => {
+    unapplied.push(...namesIn(its).flatMap((key) => (key === 'replicas' ? [] : `deploy.${key}`)));
+    return textOf(layersAt(its, 'restart_policy', 'condition'));
+  });
+  const restart = condition?.replace(/^any$/, 'always').replace(/^none$/, 'no') ?? read('restart', textOf) ?? 'no';
+  if (restart !== 'no' && condition === undefined) unapplied.push('restart');
+  if (read('network_mode', textOf) === 'none') unapplied.push('network_mode');
+  const stopGraceMs = read('stop_grace_period', (its) =>
+    textOf(its)
+      ?.split(/(?<=[a-z])(?=\d)/)
+      .reduce((ms, part) => ms + durationMs(part, 'stop_grace_period'), 0),
+  );
+  const labels = read('labels', (its) => Object.fromEntries(its.flatMap(labelsIn)));
+  return { restart, stopSignal: read('stop_signal', textOf), stopGraceMs, labels, unapplied };
+}
+
 /** Throws LabError if the service is not a mapping, or the project has too many containers. */
 export function readService(reading: Reading, name: string, layers: Layers): ReadService {
   const { project, roots } = reading;
@@ -138,7 +198,15 @@ export function readService(reading: Reading, name: string, layers: Layers): Rea
     attempt(() => wordsOf(at(key).at(-1))),
   );
   const environment = attempt(() => reading.environments.of(layers)) ?? new Map();
+  const dependency = (other: string, key: string): string | undefined =>
+    orElse(() => textOf(layersAt(mappings('depends_on'), other, key)), undefined);
+  const stated = names('depends_on');
+  const dependsOn = [...stated, ...names('links'), ...(sharesNetworkOf ? [sharesNetworkOf] : [])].map((each) =>
+    each.replace(/:.*/, ''),
+  );
+  const line = [...entrypoint, ...command].join(' ');
   const service = {
+    ...behaviourOf(layers),
     name,
     containers: fixedName ? [fixedName] : Array.from({ length }, (_, index) => `${project}-${name}-${index + 1}`),
     hostname: nameAt('hostname'),
@@ -151,6 +219,7 @@ export function readService(reading: Reading, name: string, layers: Layers): Rea
       .flatMap((value) => attempt(() => checked(value)) ?? []),
     networks: (networks.length > 0 || mode ? networks : ['default']).map((key) => resource('networks', key)),
     sharesNetworkOf,
+    networkMode: mode,
     image: text('image') ?? `${project}-${name}`,
     dockerfile: buildDir && resolve(buildDir, dockerfile),
     ports: lastOfEach(ports, String),
@@ -162,12 +231,17 @@ export function readService(reading: Reading, name: string, layers: Layers): Rea
     environment,
     envFiles: orElse(() => envFilesOf(layers), []).map(({ file }) => file),
     workingDir: text('working_dir'),
-    dependsOn: [...names('depends_on', 'links'), sharesNetworkOf ?? []].flat().map((each) => each.replace(/:.*/, '')),
+    dependsOn: [...new Set(dependsOn)],
+    // A link or a shared network implies it.
+    restartsWith: dependsOn.filter((other) => !stated.includes(other) || dependency(other, 'restart') === 'true'),
+    conditions: new Map(stated.map((other) => [other, dependency(other, 'condition')])),
+    variables: [...environment.keys()].filter((variable) => settingOf(variable) === undefined),
+    isJob: isJob(line),
     profiles: names('profiles'),
-    hasHealthcheck: at('healthcheck').length > 0 && attempt(() => textOf(at('healthcheck', 'disable'))) !== 'true',
+    hasHealthcheck: orElse(() => hasHealthcheck(at('healthcheck'), buildDir && resolve(buildDir, dockerfile)), true),
   };
   const hasSiteFiles =
     ['core-site.xml', 'hdfs-site.xml'].some((file) => mountedFile(service, file) !== undefined) ||
     [...environment.keys()].some((variable) => settingOf(variable) !== undefined);
-  return { ...service, hasSiteFiles, runs: daemonOf(service, [...entrypoint, ...command].join(' ')) };
+  return { ...service, hasSiteFiles, runs: daemonOf(service, line) };
 }

@@ -1,7 +1,6 @@
 /** `docker` on a lab host. A container with a lab host's name may be the user's real cluster, so the host is used. */
 import { hasCode } from '../../base/errors.js';
 import { otherServices } from '../../cluster/plan/containers.js';
-import { isEnabled } from '../../config/compose/project.js';
 import { notice, print, report } from '../shared/terminal.js';
 import { parseCommandLine, type Command } from './docker/command-line.js';
 import { cp, exec, run } from './docker/exec.js';
@@ -12,33 +11,31 @@ import { changeNetwork } from './docker/network.js';
 import { ownershipOf } from './docker/ownership.js';
 import { down, up } from './docker/project.js';
 import { listNetworks, ps } from './docker/ps.js';
-import { DockerError, unsupported, type Handler } from './docker/request.js';
+import { DockerError, unsupported, warnNotApplied, type Handler, type Request } from './docker/request.js';
+import { update } from './docker/restart-policy.js';
 import { routeOf } from './docker/route.js';
-import { leaveLab, refuseExit, requireLab } from './lab-exit.js';
-import { Supervisor } from './supervisor.js';
+import { enabledOf, isOtherProject, isSelected, projectNameOf, withEnvFiles } from './docker/selection.js';
+import { version } from './docker/version.js';
+import { leaveLab, refuseExit } from './lab-exit.js';
+import { ownSurroundings, type Surroundings } from './surroundings.js';
 
 const skip: Handler = ({ program, name }) => {
   notice(`${program}: ${name} does nothing, because a lab needs no images`);
   return 0;
 };
 
-/** Scripts call it to see whether Docker is there. These are the releases whose output the lab follows. */
-const version: Handler = ({ isCompose, options }) => {
-  const [product, number] = isCompose ? ['Docker Compose', '5.5.1'] : ['Docker', '28.2.2'];
-  print(options.has('short') || options.has('format') ? number : `${product} version ${number}, emulated by halab`);
-  return 0;
-};
-
-const config: Handler = ({ here, options, globals }) => {
-  const { services = [], profiles = [] } = here.lab.plan.compose ?? {};
+const config: Handler = (request) => {
+  const { here, options } = request;
   if (options.has('quiet')) return 0;
   if (!options.has('services')) throw unsupported('`config` of the whole file', 'Add --services or --quiet.');
-  for (const service of services) if (isEnabled(service, [...profiles, ...globals.all('profile')])) print(service.name);
+  for (const service of here.lab.plan.compose?.services ?? []) if (isSelected(request, service)) print(service.name);
   return 0;
 };
 
 const HANDLERS: Readonly<Record<Command, Handler>> = {
-  ...{ up, down, exec, run, cp, logs, ps, inspect, config, version },
+  ...{ up, down, exec, run, cp, logs, ps, inspect, config, version, update },
+  'info': version,
+  'rm': lifecycle('rm'),
   'start': lifecycle('start'),
   'stop': lifecycle('stop'),
   'restart': lifecycle('restart'),
@@ -52,29 +49,52 @@ const HANDLERS: Readonly<Record<Command, Handler>> = {
   'pull': skip,
 };
 
-/** lab/hosts-bin calls this with the program's name in front. */
-export async function main([program = 'docker', ...argv]: readonly string[]): Promise<void> {
-  process.exitCode = await docker(program, argv).catch((error: unknown) => report(error, program));
+/** These create the project that they name, or need no container. */
+const FOR_ANY_PROJECT: readonly Command[] = ['up', 'run', 'config', 'version', 'build', 'pull'];
+
+/** Scripts clean up before their `up`, so a command for the whole project succeeds. */
+function inOtherProject(request: Request): number | Promise<number> {
+  const { program, command, targets, here } = request;
+  const name = projectNameOf(request);
+  if (command === 'ps') return ps({ ...request, containers: [] });
+  const remedy = `The lab is ${here.lab.plan.compose?.name}. \`docker compose -p ${name} up -d\` renames it.`;
+  if (targets.length > 0) throw unsupported(`containers of the project ${name}`, remedy);
+  notice(`${program}: ${command} does nothing, because the project ${name} has no containers. ${remedy}`);
+  return command === 'start' ? 1 : 0;
 }
 
-async function docker(program: string, argv: readonly string[]): Promise<number> {
-  const here = requireLab();
+/** lab/hosts-bin calls this with the program's name in front. */
+export async function main([program = 'docker', ...argv]: readonly string[]): Promise<void> {
+  try {
+    process.exitCode = await docker(program, argv, ownSurroundings());
+  } catch (error) {
+    process.exitCode = report(error, program);
+  }
+}
+
+/** Resolves with the exit code. */
+export async function docker(program: string, argv: readonly string[], around: Surroundings): Promise<number> {
+  const { here, cwd, env } = around;
   const { lab } = here;
   const line = parseCommandLine(program, argv);
-  const route = routeOf(line, lab.plan, await ownershipOf(line, lab.plan, process.cwd(), process.env));
   const refuse = (reason: string, advice = ''): number => refuseExit(lab.dir, { program, argv }, reason, advice);
-  if (route.type === 'refused') return refuse(route.reason, route.advice);
-  if (route.type === 'machine')
-    return process.env.HALAB_REMOTE
-      ? refuse('it could affect your own machine', 'Run it in `halab shell`, without ssh or exec.')
-      : leaveLab(lab, { program, argv, reachesCluster: route.reachesCluster });
-  const { command, containers } = route;
-  const files = new Set(containers.map(({ service }) => service?.file));
-  const others = otherServices(lab.plan).flatMap(({ name, file }) => (files.has(file) ? name : []));
-  const skipped = command === 'up' && line.targets.length === 0 ? others : route.skipped;
-  if (skipped.length > 0) notice(`${program}: not in the lab: ${skipped.join(', ')}`);
   try {
-    return await HANDLERS[command]({ ...line, program, here, containers, supervisor: new Supervisor(lab) });
+    const composeEnv = withEnvFiles(line, cwd, env);
+    const route = routeOf(line, lab.plan, await ownershipOf(line, lab.plan, cwd, composeEnv));
+    if (route.type === 'refused') return refuse(route.reason, route.advice);
+    if (route.type === 'machine')
+      return env.HALAB_REMOTE
+        ? refuse('it could affect your own machine', 'Run it in `halab shell`, without ssh or exec.')
+        : leaveLab(lab, { program, argv, reachesCluster: route.reachesCluster });
+    const { command, containers } = route;
+    const request = { ...line, ...around, program, composeEnv, containers, supervisor: around.supervise(lab) };
+    if (isOtherProject(request) && !FOR_ANY_PROJECT.includes(command)) return await inOtherProject(request);
+    const files = new Set(containers.map(({ service }) => service?.file));
+    const others = otherServices(lab.plan).filter((each) => files.has(each.file) && isSelected(request, each));
+    const skipped = command === 'up' && line.targets.length === 0 ? others.map(({ name }) => name) : route.skipped;
+    if (skipped.length > 0) notice(`${program}: not in the lab: ${skipped.join(', ')}`);
+    warnNotApplied(request, [...line.globals.warned, ...line.options.warned]);
+    return await HANDLERS[command]({ ...request, containers: enabledOf(request, containers) });
   } catch (error) {
     if (hasCode(error, 'UNSUPPORTED')) return refuse(error.message, error.remedy);
     if (!(error instanceof DockerError)) throw error;

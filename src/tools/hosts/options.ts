@@ -1,26 +1,29 @@
 /** Reads the options of docker and the service managers. */
 import { parseArgs } from 'node:util';
+import { namesOfEntry, type Entry } from '../../base/accepted.js';
 
 export interface Options {
   readonly operands: readonly string[];
   /** As they were written. */
   readonly unknown: readonly string[];
+  /** Those that were given and that a lab does not apply. */
+  readonly warned: readonly string[];
   /** These take an option's long name. */
   has(name: string): boolean;
   all(name: string): readonly string[];
   last(name: string): string | undefined;
 }
 
-/**
- * `known` lists options such as `all,a filter,f=`: the long name, the letter, and `=` if it takes a value. With
- * `isCommandNext`, the options end at the first operand.
- */
-export function readOptions(args: readonly string[], known: string, isCommandNext = false): Options {
+/** With `isCommandNext`, the options end at the first operand. */
+export function readOptions(args: readonly string[], known: Entry, isCommandNext = false): Options {
+  const syntax = Object.values(known).join(' ');
   const options = Object.fromEntries(
-    [...known.matchAll(/([\w-]+)(?:,(\w))?(=?)/g)].map(([, name = '', short, takesValue]) => [
-      name,
-      { type: takesValue ? ('string' as const) : ('boolean' as const), ...(short && { short }) },
-    ]),
+    [...syntax.matchAll(/([\w-]+)(?:,(\w))?(=?)/g)].map(
+      ([, name = '', short = name.length === 1 && name, takesValue]) => [
+        name,
+        { type: takesValue ? ('string' as const) : ('boolean' as const), ...(short && { short }) },
+      ],
+    ),
   );
   const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
   const operands = tokens.filter((token) => token.kind === 'positional');
@@ -29,10 +32,12 @@ export function readOptions(args: readonly string[], known: string, isCommandNex
   // Go's parser also accepts `-t=5`.
   const all = (name: string): readonly string[] =>
     given.flatMap((token) => (token.name === name ? (token.value ?? '').replace(/^=/, '') : []));
+  const has = (name: string): boolean => (all(name).at(-1) ?? 'false') !== 'false';
   return {
     operands: isCommandNext ? args.slice(end) : operands.map(({ value }) => value),
     unknown: given.flatMap(({ name, rawName }) => (Object.hasOwn(options, name) ? [] : rawName)),
-    has: (name) => (all(name).at(-1) ?? 'false') !== 'false',
+    warned: namesOfEntry(known, 'warned').flatMap((name) => (has(name) ? `--${name}` : [])),
+    has,
     all,
     last: (name) => all(name).at(-1),
   };

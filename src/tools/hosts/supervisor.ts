@@ -1,11 +1,19 @@
 /** What docker and the service managers do to roles and containers, as verbs of the Arena. */
 import { constants } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
 import { mappedRoles, type MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError } from '../../base/errors.js';
-import { recordState, stateOf, UNKNOWN_EXIT, type ContainerState } from '../../cluster/container-state.js';
+import {
+  isUp,
+  recordPolicy,
+  recordState,
+  stateOf,
+  UNKNOWN_EXIT,
+  type ContainerState,
+} from '../../cluster/container-state.js';
 import { keptHosts } from '../../cluster/faults/kept-ports.js';
-import { keyOf, type Container } from '../../cluster/plan/containers.js';
+import { containersOf, keyOf, networkOwnerOf, type Container } from '../../cluster/plan/containers.js';
 import { rolesToRun, type Lab } from '../../cluster/plan/plan.js';
 import { send } from '../../cluster/process/control.js';
 import { readPidFile, type PidFileState } from '../../cluster/process/pid-file.js';
@@ -14,6 +22,7 @@ import { isOfLab } from '../../cluster/process/strays.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
 import { ROLE_SIGNALS } from '../../host/role-signals.js';
 import { notice } from '../shared/terminal.js';
+import { setDisconnection, setOrphaned } from './docker/connections.js';
 
 const SIGNALS = [...ROLE_SIGNALS, 'SIGKILL', 'SIGSTOP', 'SIGCONT'] as const;
 export type Signal = (typeof SIGNALS)[number];
@@ -30,18 +39,35 @@ export function signalNamed(word: string): Signal {
   });
 }
 
+const isEnding = (signal: Signal): boolean => signal !== 'SIGQUIT' && signal !== 'SIGSTOP' && signal !== 'SIGCONT';
+
+const POLL_MS = 50;
+
+/** How `docker stop` ends a container: with the signal, and with SIGKILL after the grace period. */
+export interface Stop {
+  readonly container: Container;
+  readonly signal: Signal;
+  readonly graceMs: number;
+}
+
 type Roles = readonly Pick<MappedRole, 'id'>[];
 
 export const rolesIn = (containers: readonly Container[]): Container['roles'] =>
   containers.flatMap(({ roles }) => roles);
 
+const groupsOf = <Key extends keyof Stop>(stops: readonly Stop[], key: Key): [Stop[Key], readonly Container[]][] =>
+  [...new Set(stops.map((stop) => stop[key]))].map((value) => [
+    value,
+    stops.flatMap((stop) => (stop[key] === value ? stop.container : [])),
+  ]);
+
 export class Supervisor {
   readonly lab: Lab;
   readonly arena: LiveArena;
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, arena = openLiveArena(lab, { notice })) {
     this.lab = lab;
-    this.arena = openLiveArena(lab, { notice });
+    this.arena = arena;
   }
 
   /** Without a ZKFC that manual failover leaves unused. */
@@ -60,8 +86,13 @@ export class Supervisor {
     return found?.kind === 'alive' ? found.pid : 0;
   }
 
+  /** Whether one of its roles has received SIGSTOP. */
+  hasPausedRole({ roles }: Container): boolean {
+    return roles.some((role) => this.pidOf(role) !== 0 && !this.arena.isRunning(role.id));
+  }
+
   stateOf(container: Container): ContainerState {
-    const state = stateOf(this.lab, container);
+    const state = stateOf(this.lab, container, (role) => this.processOf(role));
     const isUnpowered = keptHosts(this.lab.dir).includes(container.host);
     return isUnpowered ? { ...state, status: 'exited', exitCode: UNKNOWN_EXIT } : state;
   }
@@ -92,10 +123,13 @@ export class Supervisor {
 
   /** Also signals what `docker exec` has started in them. With SIGTERM, the roles stop in order. */
   async signalContainers(containers: readonly Container[], signal: Signal): Promise<void> {
-    const ends = signal !== 'SIGQUIT' && signal !== 'SIGSTOP' && signal !== 'SIGCONT';
+    const ends = isEnding(signal);
+    // First, or a ZKFC would see its NameNode die and give up the lock.
+    if (ends) await setOrphaned(this.arena, this.#sharersOf(containers), true);
     if (ends) for (const container of containers) recordState(this.lab, container, 'exited', 128 + NUMBERS[signal]);
     if (signal !== 'SIGTERM') await this.signal(rolesIn(containers), signal);
     if (ends && signal !== 'SIGKILL') await this.stop(rolesIn(containers));
+    if (ends) await setOrphaned(this.arena, containers, false);
     if (signal === 'SIGQUIT') return;
     for (const [pid, env] of labEnvironments()) {
       const isInside = containers.some((each) => env.HALAB_CONTAINER === keyOf(each) && env.HALAB_HOST === each.host);
@@ -103,10 +137,49 @@ export class Supervisor {
     }
   }
 
+  /** The other running containers that use the network of one of these. */
+  #sharersOf(owners: readonly Container[]): readonly Container[] {
+    return containersOf(this.lab.plan).filter((each) => {
+      const owner = networkOwnerOf(this.lab.plan, each);
+      return owner && owners.includes(owner) && !owners.includes(each) && isUp(this.stateOf(each));
+    });
+  }
+
+  /** A role exits at once, unless the signal does not end it or it is frozen. Docker thaws a paused container. */
+  async stopContainers(stops: readonly Stop[]): Promise<void> {
+    const beganMs = Date.now();
+    const isFrozen = (each: Container): boolean => this.stateOf(each).status !== 'paused' && this.hasPausedRole(each);
+    const slow = stops.filter(
+      ({ container, signal }) => !isEnding(signal) || (signal !== 'SIGKILL' && isFrozen(container)),
+    );
+    for (const { container, signal } of slow) await this.signal(container.roles, signal);
+    for (const [signal, its] of groupsOf(
+      stops.filter((stop) => !slow.includes(stop)),
+      'signal',
+    ))
+      await this.signalContainers(its, signal);
+    for (const [graceMs, its] of groupsOf(slow, 'graceMs').sort(([a], [b]) => a - b)) {
+      while (Date.now() < beganMs + graceMs && rolesIn(its).some((role) => this.pidOf(role) !== 0))
+        await sleep(POLL_MS);
+      await this.signalContainers(its, 'SIGKILL');
+    }
+  }
+
+  /** For stopped containers. Their successors have the networks and restart policies of their services. */
+  async removeContainers(containers: readonly Container[]): Promise<void> {
+    for (const container of containers) {
+      recordState(this.lab, container, 'removed');
+      recordPolicy(this.lab, container, undefined);
+    }
+    await setDisconnection(this.arena, containers, { left: [] });
+  }
+
   async startContainers(containers: readonly Container[]): Promise<void> {
-    for (const container of containers)
-      if (container.roles.length === 0 && this.stateOf(container).status !== 'running')
-        recordState(this.lab, container, 'running');
+    const stopped = containers.filter((each) => this.stateOf(each).status !== 'running');
+    await setOrphaned(this.arena, stopped, false);
+    for (const container of stopped)
+      if (container.roles.length === 0)
+        recordState(this.lab, container, container.service?.isJob ? 'exited' : 'running');
     const unpowered = keptHosts(this.lab.dir).filter((host) => containers.some(({ hosts }) => hosts.includes(host)));
     if (unpowered.length > 0) await this.arena.restorePower(unpowered);
     await this.start(rolesIn(containers));

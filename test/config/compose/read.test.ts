@@ -56,8 +56,12 @@ test.for([
   ['UTF-16', Buffer.from(`\ufeff${CLEAN}`, 'utf16le')],
   ['a comment in Latin-1', Buffer.from(`# café\n${CLEAN}`, 'latin1')],
   ['no-break spaces', CLEAN.replace(/^ +/gm, (spaces) => '\u00a0'.repeat(spaces.length))],
-  ['secrets, which are neither needed nor kept', `${CLEAN}    environment: [A=hunter2, "B=\${PASSWORD:?}"]\n`],
 ])('a file with %s is read like a clean one', ([, text]) => expect(stored(text)).toEqual(stored(CLEAN)));
+
+test('secrets are neither needed nor kept', () =>
+  expect(stored(`${CLEAN}    environment: [A=hunter2, "B=\${PASSWORD:?}"]\n`)).toEqual(
+    stored(`${CLEAN}    environment: [A=, B=]\n`),
+  ));
 
 test.for([
   ['a: {command: /opt/hadoop/bin/hdfs datanode}', 'datanode'],

@@ -1,69 +1,30 @@
-/** The commands of docker and docker compose that a lab has, and their options. Pure. */
+/** Reads a command line of docker or docker compose. Pure. */
+import { ACCEPTED, namesOfEntry, type Entry } from '../../../base/accepted.js';
 import { readOptions, type Options } from '../options.js';
 
-interface Syntax {
-  /** The options in each program that has the command, as `readOptions` takes them. */
-  readonly docker?: string;
-  readonly compose?: string;
-  /** Which operands are containers or services. Default: all. After `first` comes a command with its own options. */
-  readonly targets?: 'first' | 'second' | 'paths' | 'none';
-  /** It does nothing, whatever its options. */
-  readonly isIgnored?: true;
-}
+type CommandIn<Key> = Key extends `${'docker' | 'compose'} ${infer Name}` ? Name : never;
+export type Command = CommandIn<keyof typeof ACCEPTED.options>;
 
-const both = (options: string): Syntax => ({ docker: options, compose: options });
+const ENTRIES: ReadonlyMap<string, Entry> = new Map(Object.entries(ACCEPTED.options));
 
-const EXEC = 'detach,d env,e= interactive,i tty,t no-TTY,T no-tty user,u= workdir,w= privileged detach-keys= env-file=';
-const RUN = `${EXEC} entrypoint= rm name= pull= quiet,q`;
-const STOP = 'timeout,t= time= signal,s=';
-const LOGS = 'follow,f since= tail,n= timestamps,t';
-const PS = 'all,a format= no-trunc quiet,q';
-const IGNORED = { ...both(''), targets: 'none', isIgnored: true } as const;
-
-const COMMANDS = {
-  'up': {
-    compose: `detach,d build no-build no-deps force-recreate no-recreate remove-orphans pull= quiet-pull no-color
-      timeout,t= wait wait-timeout= scale=`,
-  },
-  'down': { compose: 'volumes,v remove-orphans rmi= timeout,t=' },
-  'start': { docker: '', compose: 'wait wait-timeout=' },
-  'stop': both(STOP),
-  'restart': both(`${STOP} no-deps`),
-  'kill': both('signal,s= remove-orphans'),
-  'pause': both(''),
-  'unpause': both(''),
-  'exec': { ...both(`${EXEC} index=`), targets: 'first' },
-  'run': {
-    docker: `${RUN} network= net= platform= volume,v=`,
-    compose: `${RUN} no-deps build quiet-pull remove-orphans volume,v=`,
-    targets: 'first',
-  },
-  'cp': { ...both('archive,a follow-link,L quiet,q index='), targets: 'paths' },
-  'logs': { docker: LOGS, compose: `${LOGS} no-color no-log-prefix index=` },
-  'ps': { docker: `${PS} filter,f=`, compose: `${PS} filter= services status=` },
-  'inspect': { docker: 'format,f= type=' },
-  'network connect': { docker: 'alias= ip=', targets: 'second' },
-  'network disconnect': { docker: 'force,f', targets: 'second' },
-  'network ls': { docker: 'filter,f= format= quiet,q', targets: 'none' },
-  'config': { compose: 'quiet,q services', targets: 'none' },
-  'version': { ...both('short format,f='), targets: 'none' },
-  'build': IGNORED,
-  'pull': IGNORED,
-} as const satisfies Record<string, Syntax>;
-
-export type Command = keyof typeof COMMANDS;
+/** Which operands are containers or services. Default: all. After `first` comes a command with its own options. */
+const TARGETS: ReadonlyMap<string, 'first' | 'second' | 'paths' | 'none'> = new Map([
+  ['exec', 'first'],
+  ['run', 'first'],
+  ['cp', 'paths'],
+  ['network connect', 'second'],
+  ['network disconnect', 'second'],
+  ...['network ls', 'config', 'version', 'info', 'build', 'pull'].map((name) => [name, 'none'] as const),
+]);
 
 const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/^container (ls|list)$/, 'ps'],
   [/^container /, ''],
   [/^(image|buildx) (?=build$|pull$)/, ''],
-  [/^(system )?info$/, 'version'],
+  [/^system info$/, 'info'],
+  [/^remove$/, 'rm'],
 ];
 const GROUPS = ['buildx', 'container', 'image', 'network', 'service', 'system', 'volume'];
-
-const GLOBAL_OPTIONS = `config= context,c= host,H= log-level,l= tls tlscacert= tlscert= tlskey= tlsverify debug,D
-  version,v file,f= project-name,p= project-directory= env-file= profile= progress= ansi= no-ansi
-  parallel= compatibility verbose`;
 
 export interface CommandLine {
   readonly isCompose: boolean;
@@ -87,15 +48,20 @@ export interface CommandLine {
 export const CONTAINER_PATH = /^([^./][^/:]*):(.*)$/s;
 
 export function parseCommandLine(program: string, argv: readonly string[]): CommandLine {
-  const globals = readOptions(argv, GLOBAL_OPTIONS, true);
-  const [first = globals.has('version') ? 'version' : '', ...words] = globals.operands;
-  if (first === 'compose') return parseCommandLine(first, words);
   const isCompose = program.endsWith('compose');
+  const product = isCompose ? 'compose' : 'docker';
+  const globals = readOptions(argv, ACCEPTED.options[product], true);
+  const [first = globals.has('version') ? 'version' : '', ...words] = globals.operands;
+  // After an unknown option, any word may be the command.
+  const at = globals.operands.indexOf('compose');
+  if (first === 'compose' || (!isCompose && at === 1 && globals.unknown.length > 0)) {
+    const line = parseCommandLine('compose', words.slice(at));
+    return { ...line, unknown: [...globals.unknown, ...line.unknown] };
+  }
   const written = GROUPS.includes(first) ? `${first} ${words.shift() ?? ''}` : first;
   const name = SYNONYMS.reduce((text, [pattern, meant]) => text.replace(pattern, meant), written);
-  const syntax: Syntax = Object.hasOwn(COMMANDS, name) ? COMMANDS[name as Command] : {};
-  const known = isCompose ? syntax.compose : syntax.docker;
-  const options = readOptions(words, known ?? '', syntax.targets === 'first');
+  const [known, kind] = [ENTRIES.get(`${product} ${name}`), TARGETS.get(name) ?? 'all'] as const;
+  const options = readOptions(words, known ?? {}, kind === 'first');
   const { operands } = options;
   const targets = {
     all: operands,
@@ -103,11 +69,11 @@ export function parseCommandLine(program: string, argv: readonly string[]): Comm
     second: operands.slice(1),
     paths: operands.flatMap((word) => CONTAINER_PATH.exec(word)?.[1] ?? []),
     none: [],
-  }[syntax.targets ?? 'all'];
-  const unknown = syntax.isIgnored ? [] : [...globals.unknown, ...options.unknown];
+  }[kind];
+  const unknown = name === 'build' || name === 'pull' ? [] : [...globals.unknown, ...options.unknown];
   // After an unknown option, any word may be the container.
-  const end = syntax.targets === 'first' && unknown.length === 0 ? words.length - operands.length + 1 : undefined;
+  const end = kind === 'first' && unknown.length === 0 ? words.length - operands.length + 1 : undefined;
   const command = known === undefined ? undefined : (name as Command);
-  const supported = (known?.match(/(?<!\S)[\w-]+/g) ?? []).map((option) => `--${option}`);
+  const supported = namesOfEntry(known ?? {}).map((option) => `--${option}`);
   return { isCompose, globals, name, command, options, supported, unknown, targets, words: words.slice(0, end) };
 }

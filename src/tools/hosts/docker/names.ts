@@ -32,7 +32,7 @@ const namesIn = (word: string): readonly string[] => [
   ...[...word.matchAll(/[-_](?=(.+)[-_]\d+$)/g)].map(([, service = '']) => service),
 ];
 
-const untagged = (image = ''): string => image.replace(/:latest$/, '');
+export const untagged = (image = ''): string => image.replace(/^docker\.io\/(library\/)?|:latest$/g, '');
 
 export interface Names {
   readonly all: readonly Container[];

@@ -1,17 +1,24 @@
 /** `docker compose up` and `down`. The lab formats what an image's entry point would. */
 import { mappedServices } from '../../../base/cluster-map.js';
-import { recordState } from '../../../cluster/container-state.js';
 import { openOrMakeLab } from '../../../cluster/open-or-make.js';
 import { containersOf, type Container } from '../../../cluster/plan/containers.js';
 import { MOST_WORKERS } from '../../../cluster/plan/data-node-hosts.js';
 import { labSeenBy, nameNodesOfPlan, rolesToRun } from '../../../cluster/plan/plan.js';
 import { adapted } from '../../../config/compose/project.js';
 import { notice } from '../../shared/terminal.js';
-import { rolesIn, Supervisor } from '../supervisor.js';
-import { objection, progress, start, stop, withNeeded } from './lifecycle.js';
+import { rolesIn } from '../supervisor.js';
+import { progress, start, startObjection, stop, withNeeded } from './lifecycle.js';
 import { printLogs } from './logs.js';
-import { reconnect } from './network.js';
-import { DockerError, fromDaemon, serviceName, unsupported, type Handler, type Request } from './request.js';
+import {
+  DockerError,
+  fromDaemon,
+  serviceName,
+  unsupported,
+  warnOfKeys,
+  type Handler,
+  type Request,
+} from './request.js';
+import { checkEnvFiles, projectNameOf } from './selection.js';
 
 /** Runs `halab up` if a NameNode of these containers is not formatted. */
 async function formatIfNeeded({ supervisor }: Request, containers: readonly Container[]): Promise<void> {
@@ -36,15 +43,16 @@ async function formatIfNeeded({ supervisor }: Request, containers: readonly Cont
 }
 
 export async function bringUpContainers(request: Request, containers: readonly Container[]): Promise<void> {
-  const paused = containers.find((each) => request.supervisor.stateOf(each).status === 'paused');
-  if (paused !== undefined) throw new DockerError(fromDaemon(objection(request, 'start', paused, paused.name) ?? ''));
+  const problem = containers.map((each) => startObjection(request, each, containers)).find(Boolean);
+  if (problem !== undefined) throw new DockerError(fromDaemon(problem));
   await formatIfNeeded(request, containers);
   await start(request, containers);
 }
 
-/** `up` names the containers, so it stores another project name or further DataNodes in the plan. */
-async function withPlanOf(request: Request): Promise<Request> {
-  const { options, globals, here, targets } = request;
+/** `up` and `run` name the containers, so they store another project name or further DataNodes in the plan. */
+export async function withPlanOf(request: Request): Promise<Request> {
+  const { options, here } = request;
+  await checkEnvFiles(request);
   const { dir, plan } = here.lab;
   const scales = new Map<string, number>();
   for (const [service = '', count] of options.all('scale').map((each) => each.split('='))) {
@@ -57,15 +65,17 @@ async function withPlanOf(request: Request): Promise<Request> {
       );
     scales.set(service, Number(count));
   }
-  const name = globals.last('project-name') || process.env.COMPOSE_PROJECT_NAME || plan.compose?.name || '';
+  const name = projectNameOf(request) ?? plan.compose?.name ?? '';
   if (plan.compose === undefined || (name === plan.compose.name && scales.size === 0)) return request;
   if (!/^[a-z\d][a-z\d_-]*$/.test(name)) throw new DockerError(`invalid project name "${name}"`);
-  const { lab } = await openOrMakeLab({ dir, name: undefined }, { compose: adapted(plan.compose, name, scales) });
-  const services = request.containers.map(serviceName);
-  const containers = containersOf(lab.plan).filter(
-    (each) => targets.length === 0 || services.includes(serviceName(each)),
+  const files = request.containers.map(({ service }) => service?.file);
+  const { lab } = await openOrMakeLab(
+    { dir, name: undefined },
+    { compose: adapted(plan.compose, name, scales, files) },
   );
-  return { ...request, containers, here: { ...here, lab }, supervisor: new Supervisor(lab) };
+  const services = request.containers.map(serviceName);
+  const containers = containersOf(lab.plan).filter((each) => services.includes(serviceName(each)));
+  return { ...request, containers, here: { ...here, lab }, supervisor: request.supervise(lab) };
 }
 
 export const up: Handler = async (typed) => {
@@ -74,6 +84,7 @@ export const up: Handler = async (typed) => {
   if (options.has('force-recreate')) await remove(request);
   const all = withNeeded(request);
   const stopped = all.filter((each) => supervisor.stateOf(each).status !== 'running');
+  warnOfKeys(request, all);
   await bringUpContainers(request, all);
   for (const each of all) progress(request, [each], stopped.includes(each) ? 'Started' : 'Running');
   if (!options.has('detach') && !options.has('wait')) await printLogs(request, containers, true);
@@ -83,16 +94,14 @@ export const up: Handler = async (typed) => {
 async function remove(request: Request): Promise<void> {
   const { supervisor, containers } = request;
   await stop(request, containers);
-  for (const container of containers) {
-    recordState(supervisor.lab, container, 'removed');
-    await reconnect(supervisor, container);
-  }
+  await supervisor.removeContainers(containers);
 }
 
 export const down: Handler = async (request) => {
   const { supervisor, containers, options } = request;
+  const existing = containers.filter((each) => supervisor.stateOf(each).status !== 'removed');
   await remove(request);
-  progress(request, containers, 'Removed');
+  progress(request, existing, 'Removed');
   if (options.has('volumes')) await (await import('./volumes.js')).deleteVolumes(supervisor, containers);
   return 0;
 };

@@ -1,13 +1,15 @@
 /** `docker ps`, `docker compose ps` and `docker network ls`. They list only what the lab has. */
+import { ACCEPTED, namesOfEntry } from '../../../base/accepted.js';
 import { orElse } from '../../../base/or-else.js';
 import { isUp } from '../../../cluster/container-state.js';
 import { containersOf, type Container } from '../../../cluster/plan/containers.js';
 import { print } from '../../shared/terminal.js';
 import type { Options } from '../options.js';
+import { configuredNetworks, networksOf } from './connections.js';
 import { healthOf, labelsOf } from './inspect.js';
 import { idOf } from './names.js';
-import { configuredNetworks, networksOf } from './network.js';
 import { serviceName, unsupported, type Handler, type Request } from './request.js';
+import { warnOfMissedRestarts } from './restart-policy.js';
 import { formatRows } from './template.js';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -15,19 +17,7 @@ type Tests = Readonly<Record<string, (value: string) => boolean>>;
 
 const DOCKER_COLUMNS = ['ID', 'Image', 'Command', 'RunningFor', 'Status', 'Ports', 'Names'];
 const COMPOSE_COLUMNS = ['Name', 'Image', 'Command', 'Service', 'RunningFor', 'Status', 'Ports'];
-const TITLED = [
-  ...DOCKER_COLUMNS,
-  'Name',
-  'Service',
-  'Project',
-  'State',
-  'Health',
-  'ExitCode',
-  'Networks',
-  'Labels',
-  'Driver',
-  'Scope',
-];
+const TITLED = [ACCEPTED.fields['compose ps'], ACCEPTED.fields['docker network ls']].flatMap((it) => namesOfEntry(it));
 const HEADERS: Row = {
   ...Object.fromEntries(TITLED.map((field) => [field, field.toUpperCase()])),
   RunningFor: 'CREATED',
@@ -61,7 +51,7 @@ function rowOf({ supervisor, options, isCompose }: Request, container: Container
       .map((pair) => pair.join('='))
       .join(),
     Names: name,
-    Networks: networksOf(supervisor, container).join(),
+    Networks: networksOf(supervisor.arena, container).join(),
     Ports: ports
       .toSorted(([, a], [, b]) => a - b)
       .map(([published, port]) => `0.0.0.0:${published}->${port}/tcp`)
@@ -95,7 +85,7 @@ function testsOf({ supervisor }: Request, container: Container): Tests {
     health: (value) => value === healthOf(supervisor, container),
     label: (value) =>
       Object.entries(labelsOf(supervisor, container)).some((pair) => [pair[0], pair.join('=')].includes(value)),
-    network: (value) => networksOf(supervisor, container).includes(value),
+    network: (value) => networksOf(supervisor.arena, container).includes(value),
     ancestor: (value) => [value, `${value}:latest`].includes(image),
     publish: (value) => ports.some(([published]) => published === Number.parseInt(value, 10)),
   };
@@ -122,7 +112,9 @@ export const ps: Handler = (request) => {
   const { supervisor, options, isCompose, targets } = request;
   const filters = [...options.all('filter'), ...options.all('status').map((status) => `status=${status}`)];
   const isAll = options.has('all') || filters.some((filter) => filter.startsWith('status='));
-  const listed = (isCompose ? request.containers : containersOf(supervisor.lab.plan))
+  const all = isCompose ? request.containers : containersOf(supervisor.lab.plan);
+  warnOfMissedRestarts(request, all);
+  const listed = all
     .filter(({ service }) => !isCompose || targets.length > 0 || service !== undefined)
     .filter((each) => (isAll ? supervisor.stateOf(each).status !== 'removed' : isUp(supervisor.stateOf(each))))
     .filter((each) => passes(filters, testsOf(request, each)))

@@ -1,15 +1,18 @@
 /** What the commands of the lab's docker share. */
 import { LabError } from '../../../base/errors.js';
-import type { Here } from '../../../cluster/here.js';
+import { printableLine } from '../../../base/printable.js';
 import type { Container } from '../../../cluster/plan/containers.js';
+import { notice } from '../../shared/terminal.js';
 import type { Supervisor } from '../supervisor.js';
+import type { Surroundings } from '../surroundings.js';
 import type { CommandLine } from './command-line.js';
 
-export interface Request extends CommandLine {
+export interface Request extends CommandLine, Surroundings {
   readonly program: string;
-  readonly here: Here;
+  /** With the variables of Compose's `--env-file`. */
+  readonly composeEnv: NodeJS.ProcessEnv;
   readonly supervisor: Supervisor;
-  /** Those that it names. For Compose without a service, all. */
+  /** Those that it names. For Compose without a service, all that its profiles enable. */
   readonly containers: readonly Container[];
 }
 
@@ -24,6 +27,22 @@ export const fromDaemon = (text: string): string => `Error response from daemon:
 /** For something that Docker has and a lab does not. The command is reported as refused. */
 export const unsupported = (what: string, remedy: string): LabError =>
   new LabError('UNSUPPORTED', `a lab has no ${what}`, { remedy });
+
+/** One line for what a command goes on without, if there is any. */
+export function warnNotApplied({ program }: Request, things: readonly string[], reason?: string): void {
+  const text = `${program}: not applied: ${[...new Set(things)].join(', ')}${reason ? `, because ${reason}` : ''}`;
+  if (things.length > 0) notice(printableLine(text));
+}
+
+/** Warns of the Compose keys of these containers that a lab does not apply: of all, or of those in `observed`. */
+export function warnOfKeys(request: Request, containers: readonly Container[], observed?: readonly string[]): void {
+  const keys = containers.flatMap(({ service }) => service?.unapplied ?? []);
+  warnNotApplied(
+    request,
+    keys.filter((key) => observed?.includes(key) ?? true),
+    'a lab does not emulate such Compose keys',
+  );
+}
 
 export const serviceName = ({ service, name }: Container): string => service?.name ?? name;
 

@@ -2,7 +2,7 @@
 import type { Container } from '../../../cluster/plan/containers.js';
 import { withDependencies } from '../../../config/compose/project.js';
 import type { Command, CommandLine } from './command-line.js';
-import { namesOf, type Names, type Scope } from './names.js';
+import { namesOf, untagged, type Names, type Scope } from './names.js';
 
 export type Route =
   | { readonly type: 'machine'; readonly reachesCluster: boolean }
@@ -26,7 +26,6 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
   [/^volume|prune$/, "`docker compose down -v` deletes the data in the project's volumes."],
   [/^(rm|scale|service|stack)/, 'Use `docker stop NAME` or `docker kill NAME`, and `docker start NAME`.'],
   [/^(create|run)$/, 'Use `docker start NAME`, or `docker exec NAME COMMAND`.'],
-  [/^update$/, 'A lab applies no restart policy or limit, so `docker kill NAME` needs no preparation.'],
   [/^(top|stats)$/, 'Use `docker exec NAME ps -ef`, or `halab status`.'],
   [/^(attach|events)$/, 'Use `docker logs -f NAME`.'],
   [/^(port|wait)$/, 'Use `docker inspect NAME`.'],
@@ -63,6 +62,15 @@ function withImage(line: CommandLine, names: Names): Route {
   return names.usesResource
     ? refused("it uses an image, network or volume of the lab's services", alternativeTo(line.name))
     : MACHINE;
+}
+
+/** Whether a `build` or `pull` is only for what the lab does not run, which may well need its image. */
+function isForOtherImages({ isCompose, command, options }: CommandLine, { all }: Names, { compose }: Scope): boolean {
+  const words = !isCompose && command === 'build' ? options.all('tag') : options.operands;
+  const inLab = all.flatMap(({ service }) => service ?? []);
+  if (!isCompose) return !inLab.some(({ image }) => words.map(untagged).includes(untagged(image)));
+  const named = compose?.services.filter(({ name }) => words.includes(name)) ?? [];
+  return named.length > 0 && !named.some((service) => inLab.includes(service));
 }
 
 /** A Compose command for the lab's project, none of whose targets is in the lab. */
@@ -112,7 +120,9 @@ export function routeOf(line: CommandLine, scope: Scope, ownership: Ownership): 
   const isLabs = ['lab', 'first file', 'second file'].includes(ownership);
   const isProject = isCompose ? isLabs : scope.compose !== undefined;
   if (!isCompose && /^(create|image.*|run)$/.test(name)) return withImage(line, names);
-  if (command === 'build' || command === 'pull' || command === 'version')
+  const isForImage = command === 'build' || command === 'pull';
+  if (isForImage && isForOtherImages(line, names, scope)) return MACHINE;
+  if (isForImage || command === 'version' || command === 'info')
     return isProject || ownership === 'similar' ? forLab(line, names, []) : MACHINE;
   if (found.length > 0 && (command !== 'down' || isProject)) {
     const problem = refused(`it names both a lab host and the container ${foreign}`, 'Use two commands.');

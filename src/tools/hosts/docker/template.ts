@@ -1,4 +1,5 @@
 /** The part of Go's templates that scripts use with `--format`: fields, `if`, `with`, `range` and a few functions. */
+import { printableLine } from '../../../base/printable.js';
 import { unsupported } from './request.js';
 
 /** `.` and the variables, by name. */
@@ -21,7 +22,7 @@ const FUNCTIONS: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   ne: (a, b) => a !== b,
   not: (a) => !isTrue(a),
   index: (from, ...keys) => keys.reduce((at, key) => entriesOf(at).find(([each]) => each === key)?.[1], from),
-  json: (value) => JSON.stringify(value),
+  json: (value) => JSON.stringify(value ?? null),
   println: (...args) => `${args.map(textOf).join(' ')}\n`,
 };
 
@@ -37,7 +38,10 @@ function operand(word: string, scope: Scope): unknown {
   return fields.reduce(
     (value, field) => {
       if (isObject(value) && Object.hasOwn(value, field)) return value[field];
-      throw unsupported(`field ${word}`, "`--format '{{json .}}'` shows the fields.");
+      const isOfHealth = value === undefined && fields.includes('Health');
+      throw isOfHealth
+        ? unsupported('health status for a container without a health check', 'Add `healthcheck` to its service.')
+        : unsupported(`field ${word}`, "`--format '{{json .}}'` shows the fields.");
     },
     scope[variable || '.'],
   );
@@ -81,11 +85,21 @@ function parseBlock([keyword = '', ...words]: readonly string[], pieces: string[
   };
 }
 
+/** The values come from a Compose file, whose text must not command a terminal or forge a row. */
+function escaped(value: unknown): unknown {
+  if (typeof value === 'string') return printableLine(value);
+  if (typeof value === 'function') return (...args: unknown[]) => escaped(value(...args));
+  if (Array.isArray(value)) return value.map(escaped);
+  if (!isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [printableLine(key), escaped(each)]));
+}
+
 /** Throws LabError `UNSUPPORTED`. */
 export function renderTemplate(template: string, data: unknown): string {
   const [render, [closer]] = parseList(template.split(/(?:\s*\{\{-\s|\{\{)(.*?)(?:\s-\}\}\s*|\}\})/s));
   if (closer !== undefined) throw unknownWord(closer);
-  return render({ '.': data, '$': data });
+  const safe = escaped(data);
+  return render({ '.': safe, '$': safe });
 }
 
 /** The lines for a `--format` of `docker ps`. `headers` has the title of each field. */

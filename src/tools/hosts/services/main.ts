@@ -1,13 +1,13 @@
 /** The service managers of a lab host. They act on its roles, and never call the machine's own. */
+import { ACCEPTED } from '../../../base/accepted.js';
 import { shellWord } from '../../../base/shell-word.js';
 import { isHostOff } from '../../../cluster/container-state.js';
 import { rolesToRun } from '../../../cluster/plan/plan.js';
 import { notice, print, report } from '../../shared/terminal.js';
-import { leaveLab, requireLab } from '../lab-exit.js';
-import { hostCalled, ssh } from '../lab-ssh.js';
+import { leaveLab } from '../lab-exit.js';
+import { hostCalled } from '../lab-ssh.js';
 import { readOptions } from '../options.js';
-import { runOnHost } from '../remote-line.js';
-import { Supervisor } from '../supervisor.js';
+import { ownSurroundings, type Surroundings } from '../surroundings.js';
 import { boot, powerOff } from './power.js';
 import { serviceRequest } from './request.js';
 import { supervisorctl } from './supervisorctl.js';
@@ -16,8 +16,7 @@ import { systemctl } from './systemctl.js';
 /** lab/hosts-bin calls this with the program's name in front. */
 export async function main([program = '', ...argv]: readonly string[]): Promise<void> {
   try {
-    if (program === 'boot') await boot(new Supervisor(requireLab().lab), requireLab().host.name);
-    else process.exitCode = await (program === 'systemd-run' ? systemdRun(argv) : manage(program, argv));
+    process.exitCode = await manage(program, argv, ownSurroundings());
   } catch (error) {
     process.exitCode = report(error, program);
   }
@@ -33,14 +32,17 @@ const refuse = (program: string, advice: string): number =>
 
 const HOST_IS_DOWN = 'Failed to connect to bus: Host is down';
 
-async function manage(program: string, argv: readonly string[]): Promise<number> {
-  const request = serviceRequest(program, argv, process.env.HALAB_HOST);
+/** Resolves with the exit code. */
+export async function manage(program: string, argv: readonly string[], around: Surroundings): Promise<number> {
+  const { here, supervise, ssh } = around;
+  if (program === 'boot') return boot(supervise(here.lab), here.host.name).then(() => 0);
+  if (program === 'systemd-run') return systemdRun(argv, around);
+  const request = serviceRequest(program, argv, here.host.name);
   if (request.type === 'refused') return refuse(program, request.advice);
   if (request.type === 'done') {
     if (request.output !== undefined) print(request.output);
     return 0;
   }
-  const here = requireLab();
   const { options } = request;
   const other = (options.last('host') ?? options.last('machine'))?.replace(/^.*@/, '');
   const host = other === undefined ? here.host : hostCalled(here, other);
@@ -48,20 +50,23 @@ async function manage(program: string, argv: readonly string[]): Promise<number>
   if (other !== undefined && isHostOff(here.lab, host.name)) return fail(HOST_IS_DOWN);
   // It connects by ssh, so network faults apply.
   if (options.has('host') && (await ssh([host.name, 'true'])) !== 0) return fail(HOST_IS_DOWN);
-  const supervisor = new Supervisor(here.lab);
+  const supervisor = supervise(here.lab);
   if (request.type === 'power') return powerOff(supervisor, host.name, request).then(() => 0);
   const roles = rolesToRun(here.lab.plan).filter((role) => role.host === host.name);
   return { systemctl, supervisorctl }[request.type](supervisor, roles, request);
 }
 
 /** `systemd-run -M HOST` is the `docker exec` of systemd's containers. */
-async function systemdRun(argv: readonly string[]): Promise<number> {
-  const [program, here] = ['systemd-run', requireLab()];
-  const options = readOptions(argv, 'machine,M= wait pipe,P pty,t quiet,q collect,G', true);
+async function systemdRun(argv: readonly string[], { here, env, runOnHost }: Surroundings): Promise<number> {
+  const program = 'systemd-run';
+  const options = readOptions(argv, ACCEPTED.options[program], true);
   const host = hostCalled(here, options.last('machine') ?? '');
-  if (host === undefined && !process.env.HALAB_REMOTE) return leaveLab(here.lab, { program, argv });
+  if (host === undefined && !env.HALAB_REMOTE) return leaveLab(here.lab, { program, argv });
   if (host === undefined || options.unknown.length > 0 || options.operands.length === 0)
     return refuse(program, '`systemd-run -M HOST --wait --pipe COMMAND` runs on a lab host.');
   if (isHostOff(here.lab, host.name)) return fail(HOST_IS_DOWN);
-  return runOnHost(program, here, host, options.operands.map(shellWord).join(' '));
+  const line = options.operands.map(shellWord).join(' ');
+  // Otherwise, the output would go to the journal.
+  if (options.has('pipe') || options.has('pty')) return runOnHost(program, here, host, line);
+  return runOnHost(program, here, host, `exec < /dev/null > /dev/null 2>&1; ${line}${options.has('wait') ? '' : ' &'}`);
 }

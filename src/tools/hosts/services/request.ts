@@ -1,4 +1,5 @@
 /** What a command line of systemctl, service, supervisorctl, reboot or poweroff asks of a lab host. Pure. */
+import { ACCEPTED } from '../../../base/accepted.js';
 import type { RoleName } from '../../../config/topology.js';
 import { readOptions, type Options } from '../options.js';
 
@@ -32,36 +33,42 @@ const KINDS: readonly (readonly [RegExp, RoleName | undefined])[] = [
 
 export const kindOfUnit = (unit: string): RoleName | undefined => KINDS.find(([pattern]) => pattern.test(unit))?.[1];
 
-const MANAGERS = {
-  systemctl: {
-    verbs: ['start', 'stop', 'restart', 'kill', 'status', 'is-active', 'is-failed', 'reset-failed', 'show'],
-    options: `host,H= machine,M= signal,s= kill-who= kill-whom= property,p= value only,P= lines,n= quiet,q force,f
-      full,l no-pager no-block no-ask-password user system`,
-  },
-  supervisorctl: {
-    verbs: ['start', 'stop', 'restart', 'signal', 'status', 'pid'],
-    options: 'configuration,c= username,u= password,p=',
-  },
+const VERBS = {
+  systemctl: [
+    'start',
+    'stop',
+    'restart',
+    'kill',
+    'status',
+    'is-active',
+    'is-enabled',
+    'is-failed',
+    'reset-failed',
+    'show',
+  ],
+  supervisorctl: ['start', 'stop', 'restart', 'signal', 'status', 'pid'],
 } as const;
 
 /** ssh between a lab's hosts always works. */
 const SSH_ANSWERS: ReadonlyMap<string, string | undefined> = new Map([
   ...['start', 'restart', 'reload', 'enable'].map((verb) => [verb, undefined] as const),
   ['is-active', 'active'],
+  ['is-enabled', 'enabled'],
   ['status', 'Active: active (running)'],
 ]);
 
 const POWER = ['halt', 'poweroff', 'reboot'];
 
 function powerRequest(program: string, argv: readonly string[]): ServiceRequest {
-  const options = readOptions(argv, 'reboot,r halt,h poweroff,P off,p force,f no-wall');
+  const options = readOptions(argv, ACCEPTED.options.poweroff);
   const isNow = /^(now|\+?0)$/.test(options.operands[0] ?? (program === 'shutdown' ? '' : 'now'));
   if (!isNow || options.unknown.length > 0)
     return { type: 'refused', advice: '`poweroff` and `reboot` act on the lab host at once.' };
   return {
     type: 'power',
-    reboots: program === 'reboot' || options.has('reboot'),
-    isForced: options.has('force'),
+    reboots: (program === 'reboot' || options.has('reboot')) && !options.has('halt'),
+    // To `shutdown`, it only means to skip the check of the disks.
+    isForced: options.has('force') && program !== 'shutdown',
     options,
   };
 }
@@ -69,11 +76,16 @@ function powerRequest(program: string, argv: readonly string[]): ServiceRequest 
 export function serviceRequest(program: string, argv: readonly string[], host = 'HOST'): ServiceRequest {
   if (program === 'service') return serviceRequest('systemctl', [argv[1] ?? '', argv[0] ?? ''], host);
   if (program !== 'systemctl' && program !== 'supervisorctl') return powerRequest(program, argv);
-  const options = readOptions(argv, MANAGERS[program].options);
+  const options = readOptions(argv, ACCEPTED.options[program]);
   const [verb = '', ...units] = options.operands;
-  const [unknown] = options.unknown;
+  // A role is its unit's only process.
+  const whom = ['kill-who', 'kill-whom'].find((name) => !/^(main|all)$/.test(options.last(name) ?? 'all'));
+  const [unknown = whom && `--${whom}=${options.last(whom)}`] = options.unknown;
   if (program === 'systemctl' && POWER.includes(verb) && unknown === undefined)
     return { type: 'power', reboots: verb === 'reboot', isForced: options.has('force'), options };
+  // A lab has no unit files to read again.
+  if (`${program} ${options.operands.join(' ')}` === 'systemctl daemon-reload' && unknown === undefined)
+    return { type: program, verb, units, signal: '', options };
   const signal = (verb === 'signal' ? units.shift() : options.last('signal')) ?? 'TERM';
   if (program === 'supervisorctl' && verb === 'status' && units.length === 0) units.push('all');
   const isOfSsh =
@@ -83,7 +95,7 @@ export function serviceRequest(program: string, argv: readonly string[], host = 
   const other = units.find((unit) => !kindOfUnit(unit) && `${program} ${unit}` !== 'supervisorctl all');
   if (/network/i.test(other ?? ''))
     return { type: 'refused', advice: `To simulate it, run: halab net isolate ${host}` };
-  if (other !== undefined || units.length === 0 || !MANAGERS[program].verbs.some((each) => each === verb))
+  if (other !== undefined || units.length === 0 || !VERBS[program].some((each) => each === verb))
     return { type: 'refused', advice: SERVICE_ADVICE };
   if (unknown !== undefined) return { type: 'refused', advice: `Without ${unknown}, it acts on the lab host.` };
   return { type: program, verb, units, signal, options };

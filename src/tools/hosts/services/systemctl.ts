@@ -1,4 +1,5 @@
 /** `systemctl` and `service` for the roles of a host, with the messages and exit codes of systemd 252. */
+import { ACCEPTED, namesOfEntry } from '../../../base/accepted.js';
 import { hasCode } from '../../../base/errors.js';
 import type { PlannedRole } from '../../../cluster/plan/plan.js';
 import { notice, print, report } from '../../shared/terminal.js';
@@ -10,14 +11,19 @@ const [NOT_ACTIVE, NO_SUCH_UNIT, NOT_INSTALLED] = [3, 4, 5];
 
 /** By the state of the role's pid file, which only an orderly stop removes. */
 const STATES = {
-  alive: { ActiveState: 'active', SubState: 'running' },
-  stale: { ActiveState: 'failed', SubState: 'failed' },
-  absent: { ActiveState: 'inactive', SubState: 'dead' },
+  alive: { ActiveState: 'active', SubState: 'running', Result: 'success' },
+  // The pid file does not show how the role ended.
+  stale: { ActiveState: 'failed', SubState: 'failed', Result: undefined },
+  absent: { ActiveState: 'inactive', SubState: 'dead', Result: 'success' },
 } as const;
 
 interface Unit {
   readonly roles: readonly PlannedRole[];
-  readonly properties: Readonly<Record<'MainPID' | 'Id' | 'LoadState' | 'ActiveState' | 'SubState', string>>;
+  readonly properties: Readonly<
+    Record<'MainPID' | 'Id' | 'LoadState' | 'ActiveState' | 'SubState' | 'UnitFileState', string>
+  > & {
+    readonly Result: string | undefined;
+  };
 }
 
 function unitOf(supervisor: Supervisor, name: string, roles: readonly PlannedRole[]): Unit {
@@ -26,6 +32,8 @@ function unitOf(supervisor: Supervisor, name: string, roles: readonly PlannedRol
     MainPID: String(supervisor.pidOf(main)),
     Id: name.replace(/(\.service)?$/, '.service'),
     LoadState: main ? 'loaded' : 'not-found',
+    // A host starts its roles when it boots.
+    UnitFileState: main ? 'enabled' : '',
     ...STATES[main ? supervisor.processOf(main).kind : 'absent'],
   };
   return { roles, properties };
@@ -43,12 +51,30 @@ function status({ roles, properties: { Id, ActiveState, SubState, MainPID } }: U
   return 0;
 }
 
-function show({ properties }: Unit, { options }: UnitRequest): string {
-  const asked = [...options.all('property'), ...options.all('only')].flatMap((list) => list.split(','));
-  return Object.entries(properties)
-    .filter(([name]) => asked.length === 0 || asked.includes(name))
-    .map(([name, value]) => (options.has('value') || options.has('only') ? value : `${name}=${value}`))
-    .join('\n');
+/** Without their names, the values after a missing one would be misread. */
+function show(units: readonly Unit[], { options }: UnitRequest): number {
+  const known = namesOfEntry(ACCEPTED.fields['systemctl show']);
+  const asked = [...options.all('property'), ...options.all('P')].flatMap((list) => list.split(','));
+  const isBare = options.has('value') || options.has('P');
+  const lists = units.map(({ properties }) => {
+    const values = new Map(Object.entries(properties));
+    const shown = known.filter(
+      (name) => values.get(name) !== undefined && (asked.length === 0 || asked.includes(name)),
+    );
+    return new Map(shown.map((name) => [name, isBare ? values.get(name) : `${name}=${values.get(name)}`]));
+  });
+  const missing = asked.filter((name) => lists.some((list) => !list.has(name)));
+  if (missing.length > 0)
+    notice(`systemctl: the lab has no value for ${missing.join(', ')}. Use ActiveState, SubState or MainPID.`);
+  if (missing.length > 0 && (isBare || missing.length === asked.length)) return 1;
+  print(lists.map((list) => [...list.values()].join('\n')).join('\n\n'));
+  return 0;
+}
+
+function isEnabled({ properties: { Id, UnitFileState } }: Unit, { options }: UnitRequest): number {
+  if (UnitFileState === '') notice(`Failed to get unit file state for ${Id}: No such file or directory`);
+  else if (!options.has('quiet')) print(UnitFileState);
+  return UnitFileState === '' ? 1 : 0;
 }
 
 async function change(supervisor: Supervisor, units: readonly Unit[], { verb, signal }: UnitRequest): Promise<number> {
@@ -87,7 +113,10 @@ export async function systemctl(
     case 'status':
       return units.map(status).find(Boolean) ?? 0;
     case 'show':
-      print(units.map((unit) => show(unit, request)).join('\n\n'));
+      return show(units, request);
+    case 'is-enabled':
+      return units.some((unit) => isEnabled(unit, request) !== 0) ? 1 : 0;
+    case 'daemon-reload':
       return 0;
     default:
       return change(supervisor, units, request);
