@@ -164,6 +164,21 @@ describe("another project's name", () => {
   });
 });
 
+test('each of two files keeps the name under which it was started', async () => {
+  const second = '/missing/zk.yaml';
+  const inSecondFile = (text) =>
+    JSON.stringify(JSON.parse(text), (key, value) => {
+      if (key === 'files') return [...value, second];
+      return value?.name === 'zookeeper' && value.containers ? { ...value, file: second } : value;
+    });
+  const steps = ['-p main up -d', `-f ${second} -p zk up -d`, '-p main stop journal1', `-f ${second} -p zk stop`];
+  const effects = await effectsOf(
+    steps.map((each) => `docker compose ${each}`),
+    { editPlan: inSecondFile },
+  );
+  expect(effects).toEqual(['', '', 'stop jn1', 'stop zk1']);
+});
+
 test('an env file that changes a service is refused until its variables are exported', async () => {
   const up = 'docker compose --env-file stop.env up -d';
   const traces = await traceOf([up, `STOP=INT ${up}`, 'docker compose --env-file missing ps']);

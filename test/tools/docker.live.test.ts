@@ -95,6 +95,9 @@ test("redirections, mounts and copies use the host's files, and change none of t
   expect(readFileSync(join(home, 'back'), 'utf8')).toBe('mounted\n');
 });
 
+test('exec reads an env file, also from a pipe', async () =>
+  expect(await typed(`docker exec --env-file <(echo APP_HOME=/a) tools sh -c 'echo $APP_HOME'`)).toBe('/a\n'));
+
 test('a published port is on localhost in the shell, and not in a container', async () => {
   const url = (port) => `curl -s localhost:${port} -o /dev/null -w '%{remote_ip}:%{remote_port} '`;
   const [first, second] = (await lab.status()).hosts

@@ -130,8 +130,8 @@ function behaviourOf(
   const warned = namesOfEntry(ACCEPTED.serviceKeys, 'warned');
   const silent = namesOfEntry(ACCEPTED.serviceKeys).filter((key) => !warned.includes(key));
   const unapplied = keys.filter((key) => !silent.includes(key) && !(key === 'user' && isLabUser(layers)));
-  const read = <T>(key: string, valueOf: (its: Layers) => T): T | undefined => {
-    const found = orElse(() => [valueOf(layersAt(layers, key))], []);
+  const read = <T>(key: string, parse: (its: Layers) => T): T | undefined => {
+    const found = orElse(() => [parse(layersAt(layers, key))], []);
     if (found.length === 0) unapplied.push(key);
     return found[0];
   };
