@@ -15,6 +15,7 @@ const traceOf = await recordedLab(
   {
     'vars.env': 'A=b\nCOMPOSE_PROFILES=debug\n',
     'app/compose.yaml': 'services: {db: {}}',
+    'compose.yaml': (text) => `${text}configs: {site: {file: site/core-site.xml}}`,
     'Dockerfile': 'HEALTHCHECK CMD true',
     'site/core-site.xml': '<configuration/>',
   },
@@ -159,9 +160,9 @@ const PROBE = [
 
 describe('a Compose service', async () => {
   const plain = await traceOf(PROBE, { service: 'tools: {}' });
-  // These only decide which files the lab reads and which containers it has.
+  // It only decides which files the lab reads, and so which services are clients.
   const makesClient = async (key) => {
-    const service = `other: {${key}: [{source: site, target: /core-site.xml}]}}\nconfigs: {site: {file: site/core-site.xml}`;
+    const service = `other: {${key}: [{source: site, target: /core-site.xml}]}`;
     return outcome(await traceOf(['docker ps']), await traceOf(['docker ps'], { service }));
   };
   test.for([...walk(ACCEPTED.serviceKeys), ['unknown', 'warned', ['warning']], ['x-own', 'an extension', ['nothing']]])(

@@ -51,6 +51,11 @@ describe('a shared network', () => {
     expect((await last([...before, advice])).effects).toEqual(['stop zkfc1', 'heal zkfc1', 'start zkfc1']);
   });
 
+  test('is lost at the latest when its crashed owner starts', async () => {
+    const crash = (world) => world.states.set('dn1', 'stale');
+    expect(await effectsOf([crash, 'docker start datanode1'])).toEqual(['cut sidecar from *; start dn1']);
+  });
+
   test('returns with its healed fault', async () => {
     const heal = (world) => Object.assign(world, { faults: [] });
     expect(await outputOf(['docker kill namenode1', heal, 'docker start namenode1'])).toBe('namenode1\n');

@@ -137,7 +137,8 @@ test('leaving a network cuts a container from those that share no other', async 
 test('other commands and services', async () => {
   expect(
     await typed(
-      'docker compose build && ! docker compose rm -f namenode1 && docker compose up -d hive && docker compose stop grafana',
+      `docker compose build && ! docker compose rm namenode1 &&
+      docker compose up -d hive && docker compose stop grafana`,
     ),
   ).toMatch(/build does nothing.*refused.*docker kill NAME.*stubbed, not run: docker compose up -d hive/s);
   expect(calls()).toEqual(['docker compose stop grafana']);

@@ -177,6 +177,9 @@ export class Supervisor {
   async startContainers(containers: readonly Container[]): Promise<void> {
     const stopped = containers.filter((each) => this.stateOf(each).status !== 'running');
     await setOrphaned(this.arena, stopped, false);
+    // No command has seen these exit. They get a new network all the same.
+    const crashed = stopped.filter((each) => this.stateOf(each).hasExitedItself);
+    await setOrphaned(this.arena, this.#sharersOf(crashed), true);
     for (const container of stopped)
       if (container.roles.length === 0)
         recordState(this.lab, container, container.service?.isJob ? 'exited' : 'running');
