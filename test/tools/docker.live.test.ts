@@ -1,10 +1,11 @@
 /** The lab's docker in a running Compose project. The messages are those of Docker 28 and Compose 5. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { readFaults } from '../../src/cluster/faults/faults.js';
 import { openLab } from '../../src/cluster/lab.js';
 import { copyExample, override } from '../cluster/compose-fixture.js';
+import { Tmux } from '../tmux.js';
 import { mockMachine } from './mock-machine.js';
 
 const files = {
@@ -18,7 +19,7 @@ const files = {
   'input/job.sh': '#!/bin/bash\nhostname\n',
   'data/current/VERSION': 'real\n',
 };
-const { lab, conf, home, shell, halab, calls } = mockMachine({
+const { lab, conf, home, env, shell, shellCommand, halab, calls } = mockMachine({
   writeFiles: (dir) => copyExample(dir, files),
   host: 'namenode2',
 });
@@ -97,6 +98,23 @@ test("redirections, mounts and copies use the host's files, and change none of t
 
 test('exec reads an env file, also from a pipe', async () =>
   expect(await typed(`docker exec --env-file <(echo APP_HOME=/a) tools sh -c 'echo $APP_HOME'`)).toBe('/a\n'));
+
+test('an interactive shell has its user, directory, variables and mounts', async () => {
+  const tmux = new Tmux(lab.home);
+  await tmux.start(120, 40);
+  onTestFinished(() => tmux.end());
+  const line = 'docker exec -it -w /halab-input -e APP_HOME=/app -u alice tools /bin/bash -l';
+  await tmux.open(
+    [...shellCommand, '-c', line],
+    Object.entries(env).map((pair) => pair.join('=')),
+  );
+  await tmux.shows('@tools');
+  await tmux.press(
+    'echo $HADOOP_USER_NAME $APP_HOME $(tail -n 1 job.sh) $(tail -n 1 /halab-input/job.sh); exit',
+    'Enter',
+  );
+  await tmux.shows(/alice \/app hostname hostname\n.*exit code 0/s);
+});
 
 test('a published port is on localhost in the shell, and not in a container', async () => {
   const url = (port) => `curl -s localhost:${port} -o /dev/null -w '%{remote_ip}:%{remote_port} '`;

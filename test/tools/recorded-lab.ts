@@ -122,7 +122,7 @@ export async function recordedLab(services, files = {}) {
         env: { ...env, HALAB_REMOTE: 'journal1' },
         supervise,
       },
-      runOnHost: async (_program, _here, host, ...text) => record(`${host.name}$ ${text.join('\n')}`),
+      runOnHost: async (_program, _here, host, text) => record(`${host.name}$ ${text}`),
       copy: async (_program, operands) => record(`copy ${operands.join(' ')}`),
       ssh: async () => 0,
     };

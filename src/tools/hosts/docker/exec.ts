@@ -30,6 +30,8 @@ import {
 const LAB_VARIABLE =
   /^(PATH|BASH_ENV|HALAB_\w+|HADOOP_CONF_DIR|ZOOCFGDIR|(HADOOP(_COMMON|_HDFS)?|ZOOKEEPER|ZK|CURL)_HOME)$/;
 
+const INTERACTIVE_SHELL = /^(\S*\/)?(ba)?sh( -[il]+| --login)*$/;
+
 /** The lines that set the variables of `--env-file` and `-e`. A name without a value has the caller's. */
 function exportsOf(request: Request, { service }: Container, command: readonly string[]): readonly string[] {
   const { options, cwd, env } = request;
@@ -81,15 +83,17 @@ function runIn(request: Request, container: Container, command: readonly string[
   const [asked, usual] = [options.last('workdir'), service?.workingDir];
   const words = [...(LAB_USER.test(user) ? [] : ['sudo', '-u', user]), ...withScriptIn(asked ?? usual, command)];
   const hasInput = options.has('interactive') || (isCompose && options.last('interactive') === undefined);
-  const line = lineOf(words, hasInput && !options.has('detach'));
+  const reads = hasInput && !options.has('detach');
+  const line = reads && process.stdin.isTTY && INTERACTIVE_SHELL.test(command.join(' ')) ? '' : lineOf(words, reads);
   warnOfKeys(request, [container], ['read_only', 'volumes_from', ...(options.has('user') ? [] : ['user'])]);
   const setup = [
     ...exportsOf(request, container, command),
+    ...(line === '' && !LAB_USER.test(user) ? [`export HADOOP_USER_NAME=${shellWord(user)}`] : []),
     // The image may have made the service's directory.
     ...(asked ? [`cd ${shellWord(asked)} || exit`] : usual ? [`cd ${shellWord(usual)} 2> /dev/null`] : []),
   ];
   const text = [...setup, options.has('detach') ? `exec > /dev/null 2>&1; ${line} &` : line].join('\n');
-  return request.runOnHost(program, here, hostOf(here.lab.plan, host), line && text);
+  return request.runOnHost(program, here, hostOf(here.lab.plan, host), line && text, setup.join('\n'));
 }
 
 export const exec: Handler = (request) => {
