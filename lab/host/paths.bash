@@ -194,6 +194,8 @@ function _halab_choose_rule {
   _halab_remote=${HALAB_REMOTE-}
   [[ -z ${HALAB_LOGIN-} ]] || for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
     [[ $1/ != "${_halab_mounts[at]}"/* && ($1 == /* || $PWD/ != "${_halab_mounts[at + 1]}"/*) ]] || _halab_remote=$HALAB_HOST
+    # Once the host has written to a mount, `cd` leads to the host's directory.
+    [[ $1 == /* || $PWD/ != "$HALAB_ROOT${_halab_mounts[at]}"/* ]] || _halab_remote=$HALAB_HOST
   done
 }
 
