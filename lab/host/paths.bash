@@ -186,12 +186,13 @@ function _halab_mounted {
 # _halab_choose_rule PATH: sets _halab_remote, and _halab_here to the name that the working directory has over ssh.
 # After `cd` to a bind mount, bash is in its source. After a login, a path in a mount is resolved as it is over ssh.
 function _halab_choose_rule {
-  local at target source
+  local at target source path=$1
   _halab_remote=${HALAB_REMOTE-} _halab_here=$PWD
   for ((at = 0; at < ${#_halab_mounts[@]}; at += 2)); do
     target=${_halab_mounts[at]} source=${_halab_mounts[at + 1]}
     [[ $PWD/ != "$source"/* || $PWD == "$HALAB_DIR"/* ]] || _halab_here=$target${PWD#"$source"}
-    [[ -z ${HALAB_LOGIN-} || $1/ != "$target"/* && ($1 == /* || $_halab_here == "$PWD") ]] || _halab_remote=$HALAB_HOST
+    [[ $1 == /* ]] || path=${_halab_here#"$HALAB_ROOT"}/$1
+    [[ -z ${HALAB_LOGIN-} || $path/ != "$target"/* ]] || _halab_remote=$HALAB_HOST
   done
 }
 
