@@ -1,7 +1,7 @@
 #!/bin/bash -p
 # Runs in place of each system program on a lab host, through the links in $HALAB_COMMANDS, and so also for sh, env and
 # xargs. It replaces the paths among the arguments, and then becomes the program. With -p, bash reads no BASH_ENV.
-_halab_name=${0##*/} _halab_file= _halab_called=${HALAB_PROGRAM-} _halab_cwd= _halab_lab=${HALAB_SCRIPTS-}
+_halab_name=${0##*/} _halab_file= _halab_cwd= _halab_lab=${HALAB_SCRIPTS-}
 [[ -n $_halab_lab ]] || { _halab_lab=$(command -p readlink "$0"); _halab_lab=${_halab_lab%/*}; }
 
 function _halab_load {
@@ -13,9 +13,9 @@ function _halab_load {
 # Without BASH_ENV, the lab has chosen the PATH for the machine's program (src/tools/hosts/lab-exit.ts).
 [[ -z ${BASH_ENV-} ]] || { _halab_load search-path; _halab_keep_path; }
 # A script has called the program by this path, perhaps from its own wrapper of it.
-[[ $_halab_called == */"$_halab_name" && -x $_halab_called ]] && _halab_file=$_halab_called || _halab_called=$_halab_name
+[[ ${HALAB_PROGRAM-} != */"$_halab_name" || ! -x $HALAB_PROGRAM ]] || _halab_file=$HALAB_PROGRAM
+_halab_called=${_halab_file:-$_halab_name} _halab_rest=$PATH:
 unset HALAB_PROGRAM
-_halab_rest=$PATH:
 while [[ -n $_halab_rest && -z $_halab_file ]]; do
   _halab_file=${_halab_rest%%:*}/$_halab_name _halab_rest=${_halab_rest#*:}
   # The PATH may also have the links of another lab or installation.
@@ -29,11 +29,9 @@ function _halab_exec {
   exec -a "$_halab_called" "$_halab_file" "$@"
 }
 
-case $_halab_name in
-  # These run a command, which has its own link.
-  chrt | flock | ionice | make | nice | nohup | setsid | stdbuf | taskset | time | timeout | xargs) _halab_exec "$@" ;;
-  env) _halab_exec "${@/#PATH=/PATH=${_halab_front-}}" ;;
-esac
+# A launcher's command has its own link.
+[[ $_halab_name != env ]] || set -- "${@/#PATH=/PATH=${_halab_front-}}"
+[[ $0 != *launchers+/* ]] || _halab_exec "$@"
 _halab_load machine
 ! _halab_manages "$_halab_name" "$@" || { _halab_node manage "$_halab_name" "$@"; exit; }
 # The lab's scp and rsync resolve their paths themselves.

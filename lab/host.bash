@@ -1,10 +1,10 @@
-{ _halab_options=${-//[!avx]/} && set +avx; } 2> /dev/null
+{ _halab_flags=${-//[!avx]/} && set +avx; } 2> /dev/null
 # Each bash on a lab host reads this file, whether it is interactive or runs a script (BASH_ENV). The host's processes
 # and files come from the programs at the front of the PATH. This file keeps them there, and covers what bypasses the
 # PATH: builtins, and commands that are called by their path.
 _halab_lab=${BASH_SOURCE[0]%/*}
 for _halab_name in "$_halab_lab"/host/{paths,machine,functions,search-path,scripts,profiles,calls}.bash; do
-  [[ -s $_halab_name ]] && . "$_halab_name" || { echo "bash: refused, because $_halab_name does not load" >&2; exit 126; }
+  [[ -s $_halab_name ]] && . "$_halab_name" || { echo "bash: refused: $_halab_name does not load" >&2; exit 126; }
 done
 [[ -z ${HALAB_BLANK-} ]] || { _halab_read_table && builtin . "$_halab_lab/host/blank.bash"; } || exit 126
 
@@ -22,6 +22,7 @@ _halab_keep_path
 
 # _halab_redirect ACCESS PATH: prints the host's file, for a redirection in `docker exec` (tools/hosts/redirections.ts).
 function _halab_redirect {
+  { set +x; } 2> /dev/null
   _halab_read_table && _halab_path "$1" "$2" || return
   case $1:$_halab_side:$2 in
     write:host:*) _halab_provide "${_halab_as%/*}" ;;
@@ -47,4 +48,4 @@ function _halab_hide_storage {
 if _halab_read_table; then _halab_hide_storage; fi
 
 builtin . "$_halab_lab/host/watch.bash" || exit 126
-{ [[ -z $_halab_options ]] || set "-$_halab_options"; } 2> /dev/null
+{ [[ -z $_halab_flags ]] || set "-$_halab_flags"; } 2> /dev/null

@@ -54,5 +54,5 @@ if [[ $- == *i* ]]; then
 elif ((BASH_VERSINFO[0] > 4)); then
   _halab_name=${BASH_EXECUTION_STRING-}
   [[ -n $_halab_name || ! -f $0 || $0 == /usr/* || $0 == /bin/* ]] || _halab_name=$(< "$0")
-  ! _halab_rewrite "$_halab_name" || exec "$BASH" "-${-//[!euvx]/}c" "$_halab_new" "$0" "$@"
+  ! _halab_rewrite "$_halab_name" || exec "$BASH" "-${-//[!eu]/}${_halab_flags}c" "$_halab_new" "$0" "$@"
 elif _halab_needs_rewrite "${BASH_EXECUTION_STRING-}" >&2; then exit 126; fi

@@ -82,15 +82,13 @@ function _halab_read_script {
   _halab_adopt_all "$text"
 }
 
-_halab_define _halab_run_bash bash
 # A script may compute these paths. Every bash defines them all, so their functions are shorter than _halab_define's.
-_halab_text=
-for _halab_name in $_halab_managers ${_halab_tools#date}; do
-  for _halab_name in {,/bin/,/sbin/,/usr/bin/,/usr/sbin/}"$_halab_name"; do
-    _halab_text+="function $_halab_name { _halab_run_manager $_halab_name \"\$@\"; } 217>&2 2> /dev/null;"
+_halab_rest=
+for _halab_name in $_halab_managers ifconfig ip route sysctl; do
+  for _halab_place in {,/bin/,/sbin/,/usr/bin/,/usr/sbin/}"$_halab_name"; do
+    _halab_rest+="function $_halab_place { _halab_run_manager $_halab_place \"\$@\"; } 217>&2 2> /dev/null;"
   done
 done
-for _halab_name in ${HALAB_EXIT_COMMANDS-}; do
-  _halab_text+="function /usr/bin/$_halab_name { _halab_run_program $_halab_name \"\$@\"; } 217>&2 2> /dev/null;"
-done
-eval "$_halab_text"
+eval "$_halab_rest"
+for _halab_name in ${HALAB_EXIT_COMMANDS-}; do _halab_define _halab_run_by_name "/usr/bin/$_halab_name"; done
+_halab_define _halab_run_bash bash

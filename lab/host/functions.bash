@@ -14,15 +14,15 @@ function _halab_define {
 }
 
 # After a failure, the script's traps may print BASH_COMMAND. So the caller's command becomes the current one again,
-# and a DEBUG trap returns before bash expands or runs it. If that trap does not work, `seen` stays 0.
+# and a DEBUG trap returns before bash expands or runs it. If that trap does not work, the count stays 0.
 function _halab_call {
   local - || { "$@"; return; }
   set +aTx
   "$@" && return
-  local status=$? seen=0
+  local status=$? _halab_seen=0
   [[ $_halab_command == "$2 "* ]] || return "$status"
-  eval "function _halab_fail { trap '((++seen < 2)) || { trap - DEBUG; return $status; }' DEBUG
-    ((seen)) && $_halab_command
+  eval "function _halab_fail { trap '((++_halab_seen < 2)) || { trap - DEBUG; return $status; }' DEBUG
+    ((_halab_seen)) && $_halab_command
   }"
   _halab_fail
 }

@@ -18,7 +18,8 @@ function _halab_tar_arguments {
       announce) _halab_announce tar "$text" ;;
       input) exec < "$text" && command -p rm -r "${text%/*}" || exit ;;
       exit) exit "$text" ;;
-      end) [[ ${_halab_words[0]-} != -C || ${_halab_words[*]} != *' -x'* ]] || _halab_sides=(); return ;;
+      extracts) _halab_sides=() ;;
+      end) return ;;
     esac
   done 217< <(_halab_node tar "$_halab_file" "$PWD" "${_halab_cwd:-$PWD}" "$@")
   exit 1

@@ -2,7 +2,7 @@
 #   - Bash finds a guarded program only as the lab's link, which restores the PATH for what it starts.
 #   - Traps restore the PATH for all other programs, such as interpreters.
 _halab_guarded= _halab_launchers= _halab_second= _halab_runs=() _halab_has_read= _halab_outer=
-_halab_is_hiding=${_halab_options//[!v]/}${-//[!T]/}
+_halab_is_hiding=${_halab_flags//[!v]/}${-//[!T]/}
 { read -r _halab_guarded && read -r _halab_launchers; } 2> /dev/null < "${HALAB_COMMANDS-}/.guarded" || :
 EXECIGNORE=${_halab_guarded//\//*[!+]/}
 

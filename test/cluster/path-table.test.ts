@@ -54,7 +54,7 @@ test('the warning needs data, also behind a link', () => {
   const [disk, link] = [join(dir, 'disk'), join(dir, 'link')];
   mkdirSync(disk);
   symlinkSync(disk, link);
-  const table = { storage: [join(dir, 'missing'), link] };
+  const table = { storage: [join(dir, 'missing'), link], mounted: [] };
   expect(machineDataWarning(table)).toBeUndefined();
   writeFileSync(join(disk, 'VERSION'), '');
   expect(machineDataWarning(table)).toContain(`data in ${link}.`);

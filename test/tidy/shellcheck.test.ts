@@ -15,12 +15,13 @@ test("shellcheck accepts the test bed's scripts", () => {
 
 test('shellcheck accepts the lab shell', () => {
   const parts = [
-    ...readdirSync(join(root, 'lab/host')).map((name) => `host/${name}`),
+    // The others call functions.bash while they load.
+    ...new Set(['functions.bash', ...readdirSync(join(root, 'lab/host'))].map((name) => `host/${name}`)),
     'host-program.bash',
     'host.bash',
   ];
   // The parts share their variables, also with the host's table of paths.
-  const table = ['storage', 'known', 'logs', 'home', 'real_lab', 'hosts', 'around', 'aliases'];
+  const table = ['storage', 'known', 'logs', 'home', 'real_lab', 'hosts', 'around', 'aliases', 'command'];
   const declared = `#!/bin/bash\nexport ${table.map((name) => `_halab_${name}`).join(' ')}`;
   const input = [
     declared,

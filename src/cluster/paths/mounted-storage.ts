@@ -1,4 +1,4 @@
-/** The directories of the machine that a Compose file mounts as a role's storage. They may hold a real cluster's data. */
+/** The directories of the machine that a Compose file mounts as a role's storage. They may hold real data. */
 import { dirname, join, relative } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { isWithin } from '../directory/ownership.js';

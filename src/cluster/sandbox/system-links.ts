@@ -31,7 +31,7 @@ export type ProcessCommand = (typeof PROCESS_COMMANDS)[number];
 const WRAPPED = ['rsync', 'scp'];
 const ENGINES = ['docker', 'docker-compose', 'nerdctl', 'podman', 'podman-compose'];
 const REMOTE_CLIENTS = ['autossh', 'kubectl', 'rsh', 'sftp', 'slogin', 'ssh-keyscan', 'systemd-run'];
-/** They act on a host's roles. lab/host/machine.bash has the same list. */
+/** They act on a host's roles. lab/host/machine.bash also lists them. */
 export const SERVICE_COMMANDS = ['halt', 'poweroff', 'reboot', 'service', 'shutdown', 'supervisorctl', 'systemctl'];
 const SUBSTITUTED = [
   ...PROCESS_COMMANDS,
@@ -50,7 +50,7 @@ export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, 
 
 const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 
-/** They run a command with the PATH that they get. lab/host-program.bash has the same list. */
+/** They run a command with the PATH that they get. */
 const LAUNCHERS = 'chrt env flock ionice make nice nohup setsid stdbuf taskset time timeout xargs'.split(' ');
 
 /** The other system programs that no PATH may replace. */

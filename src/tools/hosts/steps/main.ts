@@ -7,6 +7,7 @@ const STEPS: Readonly<Record<string, () => Promise<Step>>> = {
   'copy-installation': async () => (await import('./installations.js')).copyInstallation,
   'kill': async () => (await import('./kill.js')).checkKill,
   'link-installation': async () => (await import('./installations.js')).linkInstallation,
+  'only-reads': async () => (await import('./manage.js')).onlyReads,
   'redirect': async () => (await import('./blank.js')).printRedirected,
   'xsync': async () => (await import('./blank.js')).explainXsync,
   manage: async () => (await import('./manage.js')).manage,

@@ -3,6 +3,19 @@ import { basename } from 'node:path';
 import { SERVICE_COMMANDS } from '../../../cluster/sandbox/system-links.js';
 import { notice } from '../../shared/terminal.js';
 
+/** The arguments with which a tool changes the machine. */
+const CHANGING: Readonly<Record<string, RegExp>> = {
+  hostname: /^[^- ]/,
+  ifconfig: /^[^-].* ./,
+  ip: /(^| )(add|change|del\S*|flush|replace|set)( |$)/,
+  route: /(^| )(add|change|del\S*|flush|replace|set)( |$)/,
+  sysctl: /=|^-p|--system|--load/,
+};
+
+/** Returns 0 if the tool would change nothing with these arguments. */
+export const onlyReads = ([program = '', ...args]: readonly string[]): number =>
+  CHANGING[basename(program)]?.test(args.join(' ')) === false ? 0 : 1;
+
 function adviceOn(line: string, host: string): string {
   if (/init | (poweroff|reboot) /.test(line)) return '`poweroff` and `reboot` act on the lab host';
   if (/(stop|restart).*[nN]etwork|network.*stop| (if)?down /.test(line))

@@ -12,7 +12,8 @@ import { hostHome, hostRoot } from '../../../cluster/state/state-dir.js';
 import { readTarWords, type TarWord } from './tar-options.js';
 
 /** lab/host/tar.bash says what each kind means. */
-type Item = readonly [kind: 'text' | 'word' | 'path' | 'member' | 'tree' | 'base' | 'announce' | 'input', text: string];
+type Kind = 'text' | 'word' | 'path' | 'member' | 'tree' | 'base' | 'announce' | 'input' | 'extracts';
+type Item = readonly [kind: Kind, text: string];
 
 const { HALAB_DIR: dir = '', HALAB_HOST: host = '', HALAB_REMOTE: remote } = process.env;
 
@@ -156,7 +157,7 @@ async function itemsOf([tar = '', cwd = '', current = '', ...argv]: readonly str
     const isNews = kind === 'base' && !isNamed && text !== hostRoot(dir, host);
     return [[kind, text], ...(isNews ? [['announce', text] as const] : [])];
   });
-  return [...chosen, ...words.flatMap(plainItems)];
+  return [...chosen, ...words.flatMap(plainItems), ['extracts', '']];
 }
 
 /** The arguments are the machine's tar, the working directory, the one that tar will have, and tar's own. */
