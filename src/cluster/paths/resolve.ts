@@ -6,7 +6,7 @@ import { hostScriptsDir } from '../sandbox/system-links.js';
 import { hostRoot } from '../state/state-dir.js';
 
 /** `_halab_path` describes them. */
-export type Access = 'read' | 'list' | 'write' | 'store';
+export type Access = 'read' | 'list' | 'write' | 'unlink' | 'store';
 
 export interface PathContext {
   readonly dir: string;
