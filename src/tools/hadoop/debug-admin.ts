@@ -7,6 +7,7 @@ import { META_HEADER_BYTES, metaHeader, parseMetaHeader } from '../../datanode/s
 import { sleep } from '../../host/host.js';
 import { ChunkChecksum } from '../../wire/data-transfer/checksum.js';
 import { ChecksumTypeProto, HdfsFileStatusProto_FileType } from '../../wire/hadoop/gen/hdfs.js';
+import { onHost } from '../shared/on-host.js';
 import { Admin, type DfsadminWorld } from './dfsadmin/admin.js';
 import { CallFault } from './dfsadmin/fault.js';
 import { popValue } from './fs-shell/command.js';
@@ -109,7 +110,7 @@ function verifyMeta(words: string[], { out, err }: DfsadminWorld): number {
   let bytes: Buffer;
   let checksum: ChunkChecksum;
   try {
-    bytes = readFileSync(meta);
+    bytes = readFileSync(onHost(meta));
     checksum = parseMetaHeader(bytes, meta);
   } catch (error) {
     err(`Failed to read HDFS metadata file header for ${meta}: ${readFault(error)}\n`);
@@ -117,7 +118,7 @@ function verifyMeta(words: string[], { out, err }: DfsadminWorld): number {
   }
   out(`Checksum type: ${checksumText(checksum)}`);
   if (block === undefined) return 0;
-  const data = readFileSync(block);
+  const data = readFileSync(onHost(block));
   const sums = bytes.subarray(META_HEADER_BYTES);
   const bad = sums.length < checksum.bytesFor(data.length) ? sums.length : checksum.firstBad(data, sums);
   if (bad >= 0) {
@@ -134,7 +135,8 @@ function computeMeta(words: string[], { conf, out, err }: DfsadminWorld): number
     err('You must specify a block file with -block');
     return 2;
   }
-  if (!existsSync(block) || !statSync(block).isFile()) {
+  const blockFile = onHost(block);
+  if (!existsSync(blockFile) || !statSync(blockFile).isFile()) {
     err(`Block file <${block}> does not exist or is not a file`);
     return 3;
   }
@@ -143,14 +145,15 @@ function computeMeta(words: string[], { conf, out, err }: DfsadminWorld): number
     err('You must specify a output file with -out');
     return 4;
   }
-  if (existsSync(meta)) {
+  const metaFile = onHost(meta, 'write');
+  if (existsSync(metaFile)) {
     err('output file already exists!');
     return 5;
   }
   const types = { NULL: ChecksumTypeProto.CHECKSUM_NULL, CRC32: ChecksumTypeProto.CHECKSUM_CRC32 };
   const type = types[conf.get('dfs.checksum.type') as 'NULL'] ?? ChecksumTypeProto.CHECKSUM_CRC32C;
   const checksum = new ChunkChecksum(type, conf.getInt('dfs.bytes-per-checksum'));
-  writeFileSync(meta, Buffer.concat([metaHeader(checksum), checksum.compute(readFileSync(block))]));
+  writeFileSync(metaFile, Buffer.concat([metaHeader(checksum), checksum.compute(readFileSync(blockFile))]));
   out(`Checksum calculation succeeded on block file ${block} saved metadata to meta file ${meta}`);
   return 0;
 }

@@ -51,6 +51,7 @@ export async function fsShell(args: readonly string[], context: RoleContext): Pr
   const missing = context.commandLine.files?.find((file) => !existsSync(file));
   if (missing !== undefined)
     throw new LabError('CONFIG_MISSING', `${missing} not found`, { remedy: 'Specify a local file after -conf.' });
+  let disk: Promise<FileSystem> | undefined;
   return runFsShell(args, {
     host: hostFor(context, 'client-dfs', { quiet: true }),
     conf: await hadoopConfiguration(context),
@@ -60,11 +61,17 @@ export async function fsShell(args: readonly string[], context: RoleContext): Pr
     err: notice,
     logLevel: context.logLevel,
     stdin: { [Symbol.asyncIterator]: () => (process.stdin as AsyncIterable<Buffer>)[Symbol.asyncIterator]() },
-    disk: async () => (await import('./fs-shell/local-disk.js')).thisMachine,
+    disk: () => (disk ??= localDisk(context)),
     hostDisk: () => blankHostDisk(context),
     inLab: context.env['HALAB_DIR'] !== undefined,
     confirm: async (question) => (await import('../shared/hdfs-confirm.js')).confirm(question),
   });
+}
+
+async function localDisk({ env }: RoleContext): Promise<FileSystem> {
+  if (env.HALAB_DIR && env.HALAB_REMOTE)
+    return (await import('./fs-shell/remote-disk.js')).remoteDisk(env.HALAB_DIR, env);
+  return (await import('./fs-shell/local-disk.js')).thisMachine;
 }
 
 async function blankHostDisk({ env, root, hostName }: RoleContext): Promise<FileSystem | undefined> {

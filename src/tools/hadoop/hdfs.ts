@@ -7,6 +7,7 @@ import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { HADOOP_VERSION } from '../../base/versions.js';
 import { forOutsideAdmin } from '../../config/hadoop/outside-client.js';
+import { liveDisk } from '../../host/live/disk.js';
 import type { DaemonKind } from '../daemon/daemon.js';
 import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
@@ -300,7 +301,10 @@ async function adminConfiguration(context: RoleContext): ReturnType<typeof hadoo
 
 async function dfsadmin(args: readonly string[], context: RoleContext): Promise<number> {
   const [{ runDfsadmin }, { hostname }] = await Promise.all([import('./dfsadmin/dfsadmin.js'), import('node:os')]);
+  const { onHost } = await import('../shared/on-host.js');
+  const localOutput = (typed: string) => ({ disk: liveDisk({}), path: onHost(typed, 'write', context.env) });
   return runDfsadmin(args, {
+    localOutput: context.env.HALAB_SCRIPTS ? localOutput : undefined,
     host: hostFor(context, 'client-dfsadmin', { quiet: true }),
     conf: await adminConfiguration(context),
     ...clientUser(),

@@ -63,7 +63,7 @@ async function toolkit(argv: readonly string[]): Promise<number> {
   if (!isReadable(path)) return fail(Exit.FAILED, `File doesn't exist or not readable: ${name}`);
   const zxid = values.has('c') ? values.get('z') : undefined;
   if (zxid !== undefined && !/^(0x[\da-f]+|\d+)$/i.test(zxid)) return fail(Exit.FAILED, `${zxid} is not a zxid`);
-  const copy = `${path}.fixed`;
+  const copy = values.has('r') ? onHost(`${path}.fixed`, 'write') : '';
   if (zxid === undefined && values.has('r') && existsSync(copy))
     return fail(Exit.FAILED, `Recovery file ${copy} already exists or not writable`);
   const file = readFileSync(path);
@@ -170,7 +170,7 @@ function chop(path: string, header: Buffer, file: Buffer, zxid: bigint): number 
     if (next > zxid) {
       if (last !== zxid) return refuse(`This log does not contain zxid ${zxid.toString(16)}`);
       print(`Chopping at ${zxid.toString(16)} new log has ${pieces.length - 1} records`);
-      writeFileSync(`${path}.chopped${zxid}`, Buffer.concat(pieces));
+      writeFileSync(onHost(`${path}.chopped${zxid}`, 'write'), Buffer.concat(pieces));
       return Exit.OK;
     }
     last = next;

@@ -7,7 +7,7 @@ import { parseHostPort } from '../../../base/host-port.js';
 import type { Configuration } from '../../../config/hadoop/contract.js';
 import { ipcClientFrom } from '../../../config/hadoop/ipc-client.js';
 import { addressedNameNodes } from '../../../config/hadoop/nameservice.js';
-import type { Endpoint, Host } from '../../../host/host.js';
+import type { Disk, Endpoint, Host } from '../../../host/host.js';
 import type { ClientMethod, ClientRequest, ClientResponse } from '../../../hdfs-client/failover-proxy-shell.js';
 import { clientDatanodeProtocol } from '../../../wire/hadoop/protocols/client-datanode.js';
 import { clientNamenodeProtocol } from '../../../wire/hadoop/protocols/client-namenode.js';
@@ -37,6 +37,8 @@ export interface DfsadminWorld {
   readonly err: (line: string) => void;
   /** The least that is logged there, `info` if absent. */
   readonly logLevel?: string | undefined;
+  /** Where a file with this typed path is written. By default, that is the path on the host's disk. */
+  readonly localOutput?: ((typed: string) => { readonly disk: Disk; readonly path: string }) | undefined;
 }
 
 type DataNodeMethods = typeof clientDatanodeProtocol.methods;

@@ -7,7 +7,7 @@ import { CommandFault } from '../fs-shell/fault.js';
 import type { Admin } from './admin.js';
 
 export async function fetchImage(admin: Admin, [directory = '']: readonly string[]): Promise<number> {
-  const { host, conf } = admin.world;
+  const { host, conf, localOutput } = admin.world;
   const from = await activeWeb(admin, await admin.fileSystem());
   let image: ImageFile;
   try {
@@ -17,11 +17,12 @@ export async function fetchImage(admin: Admin, [directory = '']: readonly string
     if (error instanceof LabError) throw new CommandFault(error.message);
     throw error;
   }
-  const typed = resolve(directory);
+  const { disk, path } = localOutput?.(directory) ?? { disk: host.disk, path: directory };
+  const typed = resolve(path);
   try {
-    const isDirectory = (await host.disk.stat(typed))?.kind === 'directory';
-    if (!isDirectory && (await host.disk.stat(dirname(typed))) === undefined) throw new Error(`no ${dirname(typed)}`);
-    await host.disk.writeFile(isDirectory ? join(typed, basename(image.name ?? 'fsimage')) : typed, image.bytes);
+    const isDirectory = (await disk.stat(typed))?.kind === 'directory';
+    if (!isDirectory && (await disk.stat(dirname(typed))) === undefined) throw new Error(`no ${dirname(typed)}`);
+    await disk.writeFile(isDirectory ? join(typed, basename(image.name ?? 'fsimage')) : typed, image.bytes);
   } catch (error) {
     throw new CommandFault(`Unable to download to any storage directory: ${messageOf(error)}`);
   }

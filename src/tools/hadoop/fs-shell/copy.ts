@@ -140,8 +140,13 @@ function copy(destination: Destination, how: How, shell: Shell): Walk {
         await preserve(item, made, how.preserve);
       });
     },
-    async leave(item) {
+    async leave(item, depth) {
       if (how.move !== true) return;
+      // A remote `mv` does the same.
+      if (item.fs.isMachines?.(item.path)) {
+        if (depth === 0) shell.warn(`${item.shown} is your machine's, so it was copied and kept`);
+        return;
+      }
       const { result } = await item.fs.call('delete', { src: item.path, recursive: false });
       if (!result) throw new PathFault(item.shown, IO_ERROR, { operation: 'remove' });
     },

@@ -55,6 +55,8 @@ export interface FileSystem {
   readonly homeDirectory?: string;
   /** A disk: the file that a typed path means. In a lab's shell, it may be the host's. */
   locate?(path: string, access: 'read' | 'write'): string;
+  /** The disk of a remote command: whether this is a file of the machine, which it can only read. */
+  isMachines?(path: string): boolean;
   call<M extends ClientMethod>(method: M, request: ClientRequest<M>): Promise<ClientResponse<M>>;
   /** What files hold. */
   data(): Promise<FileData>;

@@ -4,14 +4,10 @@ import { dirname } from 'node:path';
 import { belowRoot } from '../../../base/below-root.js';
 import { orElse } from '../../../base/or-else.js';
 import { isWithin } from '../../../cluster/directory/ownership.js';
-import type { ClientMethod, ClientRequest, ClientResponse } from '../../../hdfs-client/failover-proxy-shell.js';
-import type { FileData } from '../../../hdfs-client/file-data.js';
 import { CommandFault } from './fault.js';
 import type { FileSystem } from './file-systems.js';
 import { thisMachine } from './local-disk.js';
-
-/** The fields of a request that are paths. */
-const PATH_FIELDS: readonly string[] = ['src', 'dst', 'path'];
+import { mappedCalls } from './mapped-disk.js';
 
 /** `directory` is the host's root. Calls reject CommandFault for a path that a link leads out of it. */
 export function hostDisk(directory: string, cwd: string): FileSystem {
@@ -31,23 +27,7 @@ export function hostDisk(directory: string, cwd: string): FileSystem {
     newDirectory: thisMachine.newDirectory,
     workingDirectory,
     homeDirectory: workingDirectory,
-    async call<M extends ClientMethod>(method: M, request: ClientRequest<M>): Promise<ClientResponse<M>> {
-      const fields = Object.entries(request).map(([name, value]) => [
-        name,
-        PATH_FIELDS.includes(name) && typeof value === 'string' ? onDisk(value) : value,
-      ]);
-      return thisMachine.call(method, Object.fromEntries(fields) as typeof request);
-    },
-    async data(): Promise<FileData> {
-      const data = await thisMachine.data();
-      return {
-        clientName: data.clientName,
-        open: async (path, ...rest) => data.open(onDisk(path), ...rest),
-        create: async (path, ...rest) => data.create(onDisk(path), ...rest),
-        append: async (path, ...rest) => data.append(onDisk(path), ...rest),
-        checksum: async (path, ...rest) => data.checksum(onDisk(path), ...rest),
-      };
-    },
+    ...mappedCalls(onDisk),
   };
 }
 
