@@ -9,10 +9,7 @@ import { shellWord } from '../../base/shell-word.js';
 import { staysInside } from '../../cluster/directory/ownership.js';
 import { recordOutside } from '../../cluster/state/outside-record.js';
 import { notice, print } from '../shared/terminal.js';
-import { Trash } from './trash.js';
-
-/** The mode bit of temporary directories. */
-const STICKY = 0o1000;
+import { moveToTrash, STICKY } from './trash.js';
 
 /** lab/host/trash.bash calls this with the machine's rm in front. */
 export function main([file = '', ...argv]: readonly string[]): void {
@@ -40,14 +37,14 @@ function remove(file: string, options: readonly string[], operands: readonly str
   if (trial.status !== 0 || trial.stdout !== '') return rm([]);
 
   const asks = lastAt(/^(-[iI]|--i\w*(=[^n].*)?)$/) > lastAt(/^--?f|^--i\w*=n/);
-  const [trash, moved, rest] = [new Trash(dir, process.env), new Map<string, string>(), [] as string[]];
+  const [moved, rest] = [new Map<string, string>(), [] as string[]];
   let code = 0;
   for (const word of operands) {
     try {
       const paths = removedBy(word);
       if (!paths.some(isKept)) rest.push(word);
       else if (!asks || confirms(word)) {
-        for (const path of paths) moved.set(path, trash.put(path));
+        for (const path of paths) moved.set(path, moveToTrash(path, dir, process.env));
         if (lastAt(/^--?v/) >= 0) print(`removed '${word}'`);
       }
     } catch (error) {
