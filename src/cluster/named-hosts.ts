@@ -1,6 +1,6 @@
 /** The hosts that the user's files name, whether or not the lab runs them. They may be a real cluster's. */
 import { isIP } from 'node:net';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { isWildcard } from '../base/host-port.js';
 import { orElse } from '../base/or-else.js';
 import { readWorkers } from '../config/hadoop/workers.js';
@@ -17,15 +17,54 @@ import { confCopyDir } from './state/state-dir.js';
 export interface NamedHosts {
   /** The lab's hosts, those in lists such as `workers`, and those in configured addresses. */
   readonly hosts: readonly string[];
-  /** Every word of every file, which covers yarn-site.xml, a rack table and whatever else the user keeps there. */
-  readonly words: readonly string[];
+  /** Those of any key or list of hosts, also in files that the lab does not read, such as yarn-site.xml. */
+  readonly others: readonly string[];
 }
+
+type Setting = readonly [key: string, value: string];
 
 const HOST_LIST = /^dfs\.hosts(\.exclude)?$|^net\.topology\.table\.file\.name$/;
 const IN_ADDRESS = /(?<=:\/\/)[\w.-]+|(?<![\w.-])[\w.-]+(?=:\d)/g;
+/** A key or a file has hosts if its name has one of these words. */
+const HOST_WORDS = [
+  '(host|hostname|master|slave|worker|include|exclude|rack)s?',
+  '[a-z]*(node|server)s',
+  'address(es)?|inventory|quorum|topology',
+];
+const FOR_HOSTS = new RegExp(`(?<![a-z])(${HOST_WORDS.join('|')})(?![a-z])`, 'i');
+const KEY_FILE = /\.(cfg|conf|env|ini|properties|sh|ya?ml)$|\.cfg\.dynamic/;
+const NO_LIST = /^readme|\.(adoc|html|md|py|rst|sh|xml)$/i;
+/** A file may be a template or malformed, so these do not depend on a parser. */
+const XML_PROPERTY = /<name>([^<]*)<\/name>(?:(?!<name>|<\/property>).)*?<value>([^<]*)</gs;
+const ASSIGNMENT = /^[ \t-]*(?:export )?([\w.*-]+)[ \t]*[=:](.*)/gm;
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/\w(?:[\w.-]*\w)?/g) ?? [];
 const textOf = (path: string): string => lenientTextIn(contentOf(path) ?? Buffer.of());
+const withoutComments = (text: string): string => text.replace(/(^|\s)#.*/gm, '');
+
+/** Paths, racks and variables are left out. */
+const listedIn = (text: string): readonly string[] => wordsIn(text.replace(/[^\s,;]*[/$][^\s,;]*/g, ''));
+
+function settingsIn(file: string): readonly Setting[] {
+  const isXml = /\.xml(\.|$)/.test(basename(file));
+  if (!isXml && !KEY_FILE.test(basename(file))) return [];
+  const text = isXml ? textOf(file).replace(/<!--.*?(-->|$)/gs, '') : withoutComments(textOf(file));
+  return [...text.matchAll(isXml ? XML_PROPERTY : ASSIGNMENT)].map(([, key = '', value = '']) => [key.trim(), value]);
+}
+
+/** The hosts in these settings, in these files, and in the lists that a key names by a path relative to `dir`. */
+function hostsNamedBy(given: readonly Setting[], files: readonly string[], dir: string): readonly string[] {
+  const settings = [...given, ...files.flatMap(settingsIn)];
+  const ofHostKeys = settings.flatMap(([key, value]) => (FOR_HOSTS.test(key) ? value.trim() : []));
+  const lists = [
+    ...files.filter((file) => FOR_HOSTS.test(basename(file))),
+    ...ofHostKeys.map((value) => resolve(dir, value)),
+  ].filter((file) => !NO_LIST.test(basename(file)));
+  return [
+    ...settings.flatMap(([, value]) => value.toLowerCase().match(IN_ADDRESS) ?? []),
+    ...[...ofHostKeys, ...lists.map((file) => withoutComments(textOf(file)))].flatMap(listedIn),
+  ];
+}
 
 /** Rejects LabError if the files do not load. */
 export async function namedHosts(lab: Lab): Promise<NamedHosts> {
@@ -37,9 +76,10 @@ export async function namedHosts(lab: Lab): Promise<NamedHosts> {
     ...plan.hosts.map(({ name }) => confCopyDir(confPlace(lab, name, 'hadoop'))),
   ]);
   const lists = settings.flatMap(([key, path]) => (HOST_LIST.test(key) ? textOf(resolve(cluster.conf.dir, path)) : []));
+  const zooFiles = sourcesOf(lab).flatMap((source) => source.zooFiles);
   const values = [
     ...settings.map(([, value]) => value),
-    ...sourcesOf(lab).flatMap(({ zooFiles }) => zooFiles.map(textOf)),
+    ...zooFiles.map(textOf),
   ];
   const hosts = [
     ...plan.hosts.flatMap(({ name, aliases = [] }) => [name, ...aliases]),
@@ -52,26 +92,26 @@ export async function namedHosts(lab: Lab): Promise<NamedHosts> {
     '127.0.0.1',
     ...(inputs ?? cluster).conf.getList('dfs.nameservices').filter((id) => !plan.hosts.some(({ name }) => name === id)),
   ];
-  const files = [...dirs].flatMap((each) => selectFiles(each, 'hadoop').names.map((name) => textOf(join(each, name))));
+  const files = [...dirs].flatMap((each) => selectFiles(each, 'hadoop').names.map((name) => join(each, name)));
   return {
     hosts: [...new Set(hosts)].filter((name) => !noHosts.includes(name) && !isWildcard(name) && /\D/.test(name)),
-    words: [...new Set([...values, ...lists, ...new Set(files)].flatMap(wordsIn))],
+    others: [...new Set(hostsNamedBy(settings, [...files, ...zooFiles], cluster.conf.dir))],
   };
 }
 
 const spaced = (name: string): string => ` ${name.split(/[._-]+/).join(' ')} `;
 
 /**
- * The words of a command that could mean such a host: a destination that the files have anywhere, and any word that
+ * The words of a command that could mean such a host: a destination that the files name as one, and any word that
  * contains a known host's short name, as `hadoop-m1` and `m1.example.com` do.
  */
 export function wordsNamingHosts(
-  { hosts, words }: NamedHosts,
+  { hosts, others }: NamedHosts,
   argv: readonly string[],
   destinations: readonly string[],
 ): readonly string[] {
   const shortNames = hosts.map((name) => spaced(isIP(name) ? name : name.replace(/\..*/, '')));
   const contained = argv.flatMap(wordsIn).filter((word) => shortNames.some((name) => spaced(word).includes(name)));
-  const found = destinations.flatMap(wordsIn).filter((name) => words.some((word) => `${word}.`.startsWith(`${name}.`)));
+  const found = destinations.flatMap(wordsIn).filter((name) => others.some((host) => `${host}.`.startsWith(`${name}.`)));
   return [...new Set([...found, ...contained])];
 }

@@ -30,6 +30,8 @@ export interface Exit {
   readonly destinations?: readonly string[];
   /** It would reach the cluster, although it names none of its hosts. */
   readonly reachesCluster?: boolean;
+  /** It changes nothing, so the names in it do not matter. */
+  readonly onlyReads?: boolean;
 }
 
 const lineOf = ({ program, argv }: Exit): string => [program, ...argv].map(shellWord).join(' ');
@@ -46,8 +48,9 @@ async function otherClient(exit: Exit): Promise<number> {
     const destinations = exit.argv.flatMap((word) => /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/.exec(word)?.[1] ?? []);
     return leaveLab(requireLab().lab, { ...exit, destinations });
   }
+  const onlyReads = kubectlReads(exit.argv);
   // A fence script may delete a pod, if the user allows that.
-  if (!dir || role || isFencing || kubectlReads(exit.argv)) return leaveLab(requireLab().lab, exit);
+  if (!dir || role || isFencing || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
   return refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
 }
@@ -76,7 +79,7 @@ async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
   // A path in the lab has its host's name.
   const words = argv.map((word) => word.replaceAll(`${lab.dir}/`, '\0').replace(/\0[^\s:,;]*/g, ''));
   const named = known && wordsNamingHosts(known, words, destinations);
-  const kind = named?.length === 0 && !exit.reachesCluster ? 'ssh' : 'cluster';
+  const kind = exit.onlyReads || (named?.length === 0 && !exit.reachesCluster) ? 'ssh' : 'cluster';
   if (destinations.length === 0) return { kind, command: withoutSecrets(lineOf(exit)) };
   return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
 }
