@@ -6,7 +6,7 @@ import { unevaluatedWarnings } from '../config/env-files.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
 import { draftPlan, type Drafted, type DraftOverrides } from './plan/draft.js';
-import { permits, scriptKey, scriptText, type ScriptChoice } from './state/script-choice.js';
+import { permits, readScriptChoice, saveScriptChoice, scriptKey, scriptText, type ScriptChoice } from './state/script-choice.js';
 import { ownSsh } from './sandbox/ssh-path.js';
 import { citingOriginals } from './plan/copy-places.js';
 
@@ -49,9 +49,24 @@ export async function decide(
   for (const script of repeats ? scripts : fresh)
     warn(
       permits(choice, script)
-        ? `${scriptText(script)} runs on this machine; --scripts stub prevents this`
+? runsText(script)
         : `${scriptText(script)} is stubbed; --scripts run runs it`,
     );
+  return choice;
+}
+
+export const runsText = (script: UserScript): string =>
+  `${scriptText(script)} runs on this machine; --scripts stub prevents this`;
+
+/** `decide` for the decision that the lab in `dir` has stored. */
+export async function updateChoice(
+  dir: string,
+  scripts: readonly UserScript[],
+  consent: Consent | undefined,
+): Promise<ScriptChoice | undefined> {
+  const stored = readScriptChoice(dir);
+  const choice = await decide(stored, scripts, consent);
+  if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
   return choice;
 }
 

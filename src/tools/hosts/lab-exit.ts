@@ -9,10 +9,10 @@ import { whereAmI, type Here } from '../../cluster/here.js';
 import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
 import type { Lab } from '../../cluster/plan/plan.js';
 import { machinePath, pathOfOwnSsh } from '../../cluster/sandbox/ssh-path.js';
-import { decide, type Consent } from '../../cluster/script-review.js';
+import { runsText, updateChoice, type Consent } from '../../cluster/script-review.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
-import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
+import { permits, readScriptChoice } from '../../cluster/state/script-choice.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, report } from '../shared/terminal.js';
 import { kubectlReads } from './kubectl-request.js';
@@ -87,15 +87,13 @@ async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
 const isInstalled = ({ program }: Exit): boolean =>
   machinePath(process.env).some((dir) => existsSync(join(dir, program)));
 
-/** Obtains the decision, and records it for the reports. */
+/** Obtains the decision, announces a command that leaves, and records it for the reports. */
 async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
   const script = await scriptOf(lab, exit);
-  const [stored, warnings] = [readScriptChoice(lab.dir), [] as string[]];
-  const choice = await decide(stored, [script], { ...consent, warn: (text) => warnings.push(text) });
-  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
-  const runs = permits(choice, script);
-  if (runs) warnings.forEach(consent.warn);
-  if (!runs || isInstalled(exit)) recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
+  const runs = permits(await updateChoice(lab.dir, [script], { ...consent, warn() {} }), script);
+  if (runs && !isInstalled(exit)) return true;
+  if (runs) consent.warn(runsText(script));
+  recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
   return runs;
 }
 
