@@ -3,9 +3,10 @@
 export interface UserScript {
   /**
    * `ssh` is any command that leaves the lab, and `cluster` one that names a host of the user's files. `own-ssh` is a
-   * script named ssh, which is given the lab's host names and may pass them to the real program.
+   * script named ssh, which is given the lab's host names and may pass them to the real program. `own-script` is
+   * the same for docker, scp and the other programs that can leave the lab.
    */
-  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster' | 'own-ssh';
+  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster' | 'own-ssh' | 'own-script';
   /** The command line or the path. Together with `kind` it identifies the script. */
   readonly command: string;
   /** Where the configuration names it, as file and line. */
@@ -15,7 +16,7 @@ export interface UserScript {
 }
 
 /** Whether it may reach the real cluster, so that the default for an unattended run does not cover it. */
-export const needsConsent = ({ kind }: UserScript): boolean => kind === 'cluster' || kind === 'own-ssh';
+export const needsConsent = ({ kind }: UserScript): boolean => kind === 'cluster' || kind.startsWith('own-');
 
 export interface SourceLine {
   readonly line: number;

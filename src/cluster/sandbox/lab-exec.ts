@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { modelCommand } from '../../base/trivial-command.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import type { Exec } from '../../host/host.js';
-import { hostsCommandsDir, ownSsh, pathOfOwnSsh } from './ssh-path.js';
+import { hostsCommandsDir, ownSsh, pathOfOwnSsh, WRAPPED_CALL } from './ssh-path.js';
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
@@ -17,7 +17,7 @@ export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv
         const own = ownSsh(env);
         const useOwn = own !== undefined && mayRun({ kind: 'own-ssh', command: own });
         // The marker makes the lab's ssh refuse hosts outside the lab: this host name comes from the configuration.
-        const marked = { ...command.env, HALAB_SSHFENCE: '1', HALAB_OWN_SSH: '', PATH: pathOfOwnSsh(env) };
+        const marked = { ...command.env, HALAB_SSHFENCE: '1', [WRAPPED_CALL]: 'ssh', PATH: pathOfOwnSsh(env) };
         return exec.run({ ...command, env: marked, file: useOwn ? own : join(hostsCommandsDir, 'ssh') });
       }
       const text = command.args.at(-1) ?? command.file;

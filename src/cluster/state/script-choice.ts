@@ -32,6 +32,7 @@ const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
   ssh: 'remote command',
   cluster: 'command that may reach your real cluster:',
   'own-ssh': 'ssh script',
+  'own-script': 'script',
 };
 
 /** One line that names the script and where it comes from. */

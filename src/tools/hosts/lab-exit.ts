@@ -1,5 +1,4 @@
 /** The one way in which ssh, scp, rsync, docker and their relatives reach the machine's program of that name. */
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
@@ -8,14 +7,15 @@ import type { UserScript } from '../../base/user-script.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
 import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
 import type { Lab } from '../../cluster/plan/plan.js';
-import { machinePath, pathOfOwnSsh } from '../../cluster/sandbox/ssh-path.js';
+import { machinePath } from '../../cluster/sandbox/ssh-path.js';
 import { runsText, updateChoice, type Consent } from '../../cluster/script-review.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
-import { permits, readScriptChoice } from '../../cluster/state/script-choice.js';
+import { permits } from '../../cluster/state/script-choice.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, report } from '../shared/terminal.js';
 import { kubectlReads } from './kubectl-request.js';
+import { runOwnScript } from './own-script.js';
 
 const NO_SUCH_COMMAND = 127;
 const FAILED = 255;
@@ -52,7 +52,8 @@ async function otherClient(exit: Exit): Promise<number> {
   // A fence script may delete a pod, if the user allows that.
   if (!dir || role || isFencing || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
-  return refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
+  const ofOwn = await runOwnScript(requireLab().lab, exit.program, exit.argv);
+  return ofOwn ?? refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
 }
 
 /** For a command that no decision allows. Returns its exit code. */
@@ -110,17 +111,6 @@ export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
   notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
   notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
   return 0;
-}
-
-/** A script named ssh may wrap the real one, so it gets a lab host only with explicit consent. Else undefined. */
-export function runOwnSsh({ dir }: Lab, argv: readonly string[]): number | undefined {
-  const { HALAB_OWN_SSH: program } = process.env;
-  if (!program || !permits(readScriptChoice(dir), { kind: 'own-ssh', command: program })) return undefined;
-  recordOutside(dir, lineOf({ program, argv }), 'ran');
-  const PATH = [process.env.HALAB_COMMANDS ?? [], pathOfOwnSsh(process.env)].flat().join(delimiter);
-  return (
-    spawnSync(program, argv, { env: { ...process.env, PATH, HALAB_OWN_SSH: '' }, stdio: 'inherit' }).status ?? FAILED
-  );
 }
 
 /** Without a decision, so only for a command that stays on this machine. */

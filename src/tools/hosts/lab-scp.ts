@@ -12,6 +12,7 @@ import { shellEnvironment } from '../../cluster/process/environment.js';
 import { hostHome } from '../../cluster/state/state-dir.js';
 import { leaveLab, requireLab, runOnMachine } from './lab-exit.js';
 import { hostCalled } from './lab-ssh.js';
+import { runOwnScript } from './own-script.js';
 import { notice, report } from '../shared/terminal.js';
 
 type Program = 'rsync' | 'scp';
@@ -66,6 +67,8 @@ export async function copy(command: Program, argv: readonly string[], shownAs: s
   const outside = words.flatMap((word, at) => (places[at] === undefined ? (DESTINATION.exec(word)?.[1] ?? word) : []));
   if (outside.length > 0) return leaveLab(here.lab, { program: command, argv, destinations: outside });
   if (!words.some((word) => REMOTE.test(word))) return runOnMachine({ program: command, argv });
+  const ofOwn = shownAs === command ? await runOwnScript(here.lab, command, argv) : undefined;
+  if (ofOwn !== undefined) return ofOwn;
   if (command === 'rsync' && argv.some((option) => /^(-\w*n\w*|--dry-run)$/.test(option))) return 0;
   for (const option of argv) if (IGNORED.test(option)) notice(`${command}: ${option} is ignored between a lab's hosts`);
   const to = places.pop()!;

@@ -20,7 +20,8 @@ import { listensOn, portsByName } from '../../cluster/plan/shared-address.js';
 import { readPidFile } from '../../cluster/process/pid-file.js';
 import { findHost, type PlannedHost } from '../../cluster/plan/plan.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
-import { leaveLab, requireLab, runOwnSsh } from './lab-exit.js';
+import { leaveLab, requireLab } from './lab-exit.js';
+import { runOwnScript } from './own-script.js';
 import { lineOrInput, runOnHost } from './remote-line.js';
 import { notice, print, report } from '../shared/terminal.js';
 
@@ -49,7 +50,7 @@ export async function ssh(argv: readonly string[]): Promise<number> {
   }
   if (host === undefined) return leaveLab(here.lab, { program: 'ssh', argv, destinations: [name] });
   const { lab } = here;
-  const ofOwn = runOwnSsh(lab, argv);
+  const ofOwn = await runOwnScript(lab, 'ssh', argv);
   if (ofOwn !== undefined) return ofOwn;
   const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
   if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
