@@ -14,7 +14,7 @@ import { envOf, hostOf, type PlannedRole } from '../plan/plan.js';
 import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
 import { attendanceEnvironment } from '../state/script-choice.js';
-import { hostsCommandsDir, ownSsh, pathBetweenHosts } from '../sandbox/ssh-path.js';
+import { hostsCommandsDir, machinePath, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { EXIT_COMMANDS, hostScriptsDir, PROCESS_COMMANDS, systemLinksDir } from '../sandbox/system-links.js';
 import {
   CONF_KINDS,
@@ -89,7 +89,6 @@ function commandsOn(lab: Lab, hostName: string, env: NodeJS.ProcessEnv, isInside
     ...installationsOn(lab, hostName, commandsDir, isInside),
     PATH: [...new Set([commandsDir, ...pathBetweenHosts(env).split(delimiter)])].join(delimiter),
     HOSTNAME: hostName,
-    HALAB_OWN_SSH: ownSsh(env) ?? '',
     ...noProxyVariables(lab.plan, env),
   };
 }
@@ -130,6 +129,7 @@ export function shellEnvironment(lab: Lab, hostName: string, isInside = false): 
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
     ...own,
     HALAB_CLIENT_STEP: '',
+    HALAB_START_PATH: rest['HALAB_START_PATH'] || machinePath(rest).join(delimiter),
     HALAB_SHELL_SINCE: String(Date.now()),
     HALAB_RESTORE: restoreCommand(own),
     BASH_ENV: hostSetup,
