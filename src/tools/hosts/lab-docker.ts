@@ -15,6 +15,7 @@ import { listNetworks, ps } from './docker/ps.js';
 import { DockerError, unsupported, type Handler } from './docker/request.js';
 import { routeOf } from './docker/route.js';
 import { leaveLab, refuseExit, requireLab } from './lab-exit.js';
+import { runOwnScript } from './own-script.js';
 import { Supervisor } from './supervisor.js';
 
 const skip: Handler = ({ program, name }) => {
@@ -62,6 +63,8 @@ async function docker(program: string, argv: readonly string[]): Promise<number>
   const { lab } = here;
   const line = parseCommandLine(program, argv);
   const route = routeOf(line, lab.plan, await ownershipOf(line, lab.plan, process.cwd(), process.env));
+  const ofOwn = route.type === 'machine' ? undefined : await runOwnScript(lab, program, argv);
+  if (ofOwn !== undefined) return ofOwn;
   const refuse = (reason: string, advice = ''): number => refuseExit(lab.dir, { program, argv }, reason, advice);
   if (route.type === 'refused') return refuse(route.reason, route.advice);
   if (route.type === 'machine')

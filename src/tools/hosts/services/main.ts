@@ -6,6 +6,7 @@ import { notice, print, report } from '../../shared/terminal.js';
 import { leaveLab, requireLab } from '../lab-exit.js';
 import { hostCalled, ssh } from '../lab-ssh.js';
 import { readOptions } from '../options.js';
+import { runOwnScript } from '../own-script.js';
 import { runOnHost } from '../remote-line.js';
 import { Supervisor } from '../supervisor.js';
 import { boot, powerOff } from './power.js';
@@ -60,6 +61,8 @@ async function systemdRun(argv: readonly string[]): Promise<number> {
   const options = readOptions(argv, 'machine,M= wait pipe,P pty,t quiet,q collect,G', true);
   const host = hostCalled(here, options.last('machine') ?? '');
   if (host === undefined && !process.env.HALAB_REMOTE) return leaveLab(here.lab, { program, argv });
+  const ofOwn = await runOwnScript(here.lab, program, argv);
+  if (ofOwn !== undefined) return ofOwn;
   if (host === undefined || options.unknown.length > 0 || options.operands.length === 0)
     return refuse(program, '`systemd-run -M HOST --wait --pipe COMMAND` runs on a lab host.');
   if (isHostOff(here.lab, host.name)) return fail(HOST_IS_DOWN);
