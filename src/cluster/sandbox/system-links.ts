@@ -23,7 +23,17 @@ const ENGINES = ['docker', 'docker-compose', 'nerdctl', 'podman', 'podman-compos
 const REMOTE_CLIENTS = ['autossh', 'kubectl', 'rsh', 'sftp', 'slogin', 'ssh-keyscan', 'systemd-run'];
 /** They act on a host's roles. lab/host/machine.bash has the same list. */
 export const SERVICE_COMMANDS = ['halt', 'poweroff', 'reboot', 'service', 'shutdown', 'supervisorctl', 'systemctl'];
-const SUBSTITUTED = [...PROCESS_COMMANDS, ...ENGINES, ...REMOTE_CLIENTS, ...SERVICE_COMMANDS, 'runuser', 'su', 'sudo'];
+const SUBSTITUTED = [
+  ...PROCESS_COMMANDS,
+  ...ENGINES,
+  ...REMOTE_CLIENTS,
+  ...SERVICE_COMMANDS,
+  'ping',
+  'runuser',
+  'su',
+  'sudo',
+  'wget',
+];
 
 /** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */
 export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, ...REMOTE_CLIENTS];
