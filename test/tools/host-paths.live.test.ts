@@ -3,17 +3,26 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { parentsOf } from '../../src/cluster/paths/table.js';
 import { isExtended } from '../extent.js';
 import { seedsOf } from '../oracle/seeds.js';
 import { listing, openShell, run, variablesFor, write } from './drawn-machine.js';
 import { drawCase } from './file-commands.js';
 
 const SEEDS = seedsOf(1, isExtended ? 30 : 5);
-const IN_TRASH = /\/(\.?Trash\/|\.halab-trash-)/;
+const IN_TRASH = /\/\.?Trash(-\d+)?\//;
+
+/** With what went from there to a trash above it, which other tests share. */
+function withVolumeTrash(base) {
+  const infos = parentsOf(base).flatMap((parent) => listing(join(parent, `.Trash-${process.getuid()}/info`)));
+  const own = infos.filter(({ text }) => decodeURIComponent(text).includes(`Path=${base}`));
+  return [...listing(base), ...own, ...own.flatMap(({ path }) => listing(trashedBy(path)))];
+}
+const trashedBy = (info) => join(info, '../../files', basename(info, '.trashinfo'));
 
 /** Each of the user's files has a text of its own. */
 const usersFiles = (base, withTrash) =>
-  listing(base).flatMap(({ path, text }) =>
+  (withTrash ? withVolumeTrash(base) : listing(base)).flatMap(({ path, text }) =>
     text.startsWith('user ') && (withTrash || !IN_TRASH.test(path)) ? text : [],
   );
 
@@ -66,15 +75,12 @@ test.for(SEEDS)("the machine's storage is unchanged, and no other file is lost: 
   expectKept(kept, true);
 });
 
-/** What a file manager would restore: by the info files of the trash, or to the directory above its substitute. */
+/** What a file manager would restore, by the info files of the trash. */
 function restorable(base) {
-  return listing(base).flatMap(({ path, text }) => {
+  return withVolumeTrash(base).flatMap(({ path, text }) => {
     const id = `${fs.lstatSync(path).ino} ${basename(dirname(path))}`;
-    if (basename(dirname(path)).startsWith('.halab-trash-'))
-      return { id, from: path, to: join(path, '../..', basename(path)) };
     if (!path.endsWith('.trashinfo')) return [];
-    const from = join(path, '../../files', basename(path, '.trashinfo'));
-    return { id, from, to: decodeURIComponent(/^Path=(.*)$/m.exec(text)[1]) };
+    return { id, from: trashedBy(path), to: decodeURIComponent(/^Path=(.*)$/m.exec(text)[1]) };
   });
 }
 

@@ -21,13 +21,15 @@ interface Slot {
   release(): void;
 }
 
+interface Stored {
+  readonly target: string;
+  readonly isCopy: boolean;
+}
+
 /** Returns the file's new path. If it throws, nothing has been lost. */
 export function moveToTrash(path: string, labDir: string, env: NodeJS.ProcessEnv): string {
-  const home = usersTrash(env);
-  const isUsable = home !== undefined && ![labDir, path].some((each) => staysInside(each, home));
-  const reserve = process.platform === 'darwin' ? finderSlot : desktopSlot;
   const { target, isCopy } =
-    (isUsable ? orElse(() => store(path, reserve(home, path), MAX_COPIED_BYTES), undefined) : undefined) ??
+    orElse(() => storeForUser(path, labDir, env), undefined) ??
     // A container's file system cannot rename a directory of its image, so this may need a copy too.
     store(path, desktopSlot(volumeTrash(path), path), Infinity);
   if (isCopy && !succeeds('/bin/rm', '-rf', path))
@@ -35,10 +37,14 @@ export function moveToTrash(path: string, labDir: string, env: NodeJS.ProcessEnv
   return target;
 }
 
-function usersTrash({ HOME = '', XDG_DATA_HOME = '' }: NodeJS.ProcessEnv): string | undefined {
+function storeForUser(path: string, labDir: string, env: NodeJS.ProcessEnv): Stored | undefined {
+  const { HOME = '', XDG_DATA_HOME = '' } = env;
   if (!isAbsolute(HOME) || !fs.existsSync(HOME)) return undefined;
+  const isMac = process.platform === 'darwin';
   const data = isAbsolute(XDG_DATA_HOME) ? XDG_DATA_HOME : join(HOME, '.local/share');
-  return process.platform === 'darwin' ? join(HOME, '.Trash') : join(data, 'Trash');
+  const trash = isMac ? join(HOME, '.Trash') : join(data, 'Trash');
+  if ([labDir, path].some((each) => staysInside(each, trash))) return undefined;
+  return store(path, (isMac ? finderSlot : desktopSlot)(trash, path), MAX_COPIED_BYTES);
 }
 
 /**
@@ -66,7 +72,7 @@ const ancestorsOf = (path: string): readonly string[] =>
   path === '/' ? [] : [...ancestorsOf(dirname(path)), dirname(path)];
 
 /** Renames the file, or else copies it and leaves the original. */
-function store(path: string, { target, release }: Slot, maxCopiedBytes: number): { target: string; isCopy: boolean } {
+function store(path: string, { target, release }: Slot, maxCopiedBytes: number): Stored {
   try {
     fs.renameSync(path, target);
   } catch (error) {
