@@ -35,7 +35,8 @@ export function localData(told: <T>(work: () => Promise<T>) => Promise<T>): File
         const handle = await open(path, overwrite ? 'w' : 'wx');
         // Those of a file of this name that is no more.
         if (!writeChecksum) await rm(checksumFile(path), { force: true });
-        return sinkOf(handle, writeChecksum ? checksumFile(path) : undefined);
+        const isDevice = /^\/dev\/(fd\/)?[^/]+$/.test(path);
+        return sinkOf(handle, writeChecksum && !isDevice ? checksumFile(path) : undefined);
       }),
     append: (path) =>
       told(async () => {
