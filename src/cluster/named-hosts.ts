@@ -77,10 +77,7 @@ export async function namedHosts(lab: Lab): Promise<NamedHosts> {
   ]);
   const lists = settings.flatMap(([key, path]) => (HOST_LIST.test(key) ? textOf(resolve(cluster.conf.dir, path)) : []));
   const zooFiles = sourcesOf(lab).flatMap((source) => source.zooFiles);
-  const values = [
-    ...settings.map(([, value]) => value),
-    ...zooFiles.map(textOf),
-  ];
+  const values = [...settings.map(([, value]) => value), ...zooFiles.map(textOf)];
   const hosts = [
     ...plan.hosts.flatMap(({ name, aliases = [] }) => [name, ...aliases]),
     ...[...dirs].flatMap((each) => orElse(() => readWorkers(each)?.hosts, []) ?? []),
@@ -112,6 +109,8 @@ export function wordsNamingHosts(
 ): readonly string[] {
   const shortNames = hosts.map((name) => spaced(isIP(name) ? name : name.replace(/\..*/, '')));
   const contained = argv.flatMap(wordsIn).filter((word) => shortNames.some((name) => spaced(word).includes(name)));
-  const found = destinations.flatMap(wordsIn).filter((name) => others.some((host) => `${host}.`.startsWith(`${name}.`)));
+  const found = destinations
+    .flatMap(wordsIn)
+    .filter((name) => others.some((host) => `${host}.`.startsWith(`${name}.`)));
   return [...new Set([...found, ...contained])];
 }

@@ -6,7 +6,14 @@ import { unevaluatedWarnings } from '../config/env-files.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
 import { draftPlan, type Drafted, type DraftOverrides } from './plan/draft.js';
-import { permits, readScriptChoice, saveScriptChoice, scriptKey, scriptText, type ScriptChoice } from './state/script-choice.js';
+import {
+  permits,
+  readScriptChoice,
+  saveScriptChoice,
+  scriptKey,
+  scriptText,
+  type ScriptChoice,
+} from './state/script-choice.js';
 import { ownSsh } from './sandbox/ssh-path.js';
 import { citingOriginals } from './plan/copy-places.js';
 
@@ -47,11 +54,7 @@ export async function decide(
     if (covered.length > 0) choice = choose('run', 'default', covered);
   }
   for (const script of repeats ? scripts : fresh)
-    warn(
-      permits(choice, script)
-? runsText(script)
-        : `${scriptText(script)} is stubbed; --scripts run runs it`,
-    );
+    warn(permits(choice, script) ? runsText(script) : `${scriptText(script)} is stubbed; --scripts run runs it`);
   return choice;
 }
 

@@ -10,7 +10,17 @@ import { mockMachine } from './mock-machine.js';
 
 const { lab, conf, home, env, shell, shellCommand, calls } = mockMachine();
 put(join(conf, 'workers'), '\ufeffw4.invalid\r\nhdfs@w5.invalid # rack 2\r\n192.0.2.7\r\n');
-put(join(conf, 'yarn-site.xml'), '<value>manager.invalid</value>');
+const YARN = {
+  'yarn.resourcemanager.hostname.rm1': 'manager.invalid',
+  'yarn.log.server.url': 'http://history.invalid/archive',
+  'yarn.resourcemanager.nodes.exclude-path': put(join(lab.home, 'retired'), 'w6.invalid # see backup\n'),
+  'yarn.nodemanager.local-dirs': '/data/backup',
+};
+const properties = Object.entries(YARN).map(([key, value]) => `<name>${key}</name>\n<value>${value}</value>`);
+put(join(conf, 'yarn-site.xml'), `${properties.join('')}<!-- <name>a.host</name><value>backup</value> -->`);
+put(join(conf, 'topology.data'), 'w7.invalid /backup\n');
+put(join(conf, 'hadoop-metrics2.properties'), '*.sink.ganglia.servers=monitor.invalid\nqueue=backup\n');
+for (const name of ['README.md', 'README-hosts', 'notes.txt']) put(join(conf, name), 'backup\nhost: backup\n');
 beforeEach(() => rmSync(join(lab.dir, 'scripts.json'), { force: true }));
 
 const NAMED = [
@@ -24,15 +34,24 @@ const NAMED = [
   'docker stop hadoop-m1',
   'docker service scale stack_m1=0',
   'podman run --volumes-from=w5-data image',
-  'kubectl logs hdfs-m1-0',
+  ...['history', 'w6', 'w7', 'monitor'].map((host) => `ssh ${host}.invalid`),
 ];
-const OTHERS = ['ssh other.invalid', 'docker stop m10', 'kubectl -n hdfs get pods'];
+const OTHERS = ['ssh other.invalid', 'docker stop m10', 'kubectl -n hdfs get pods', 'kubectl logs m1', 'ssh backup'];
 const all = [...NAMED, ...OTHERS].join(' && ');
 
 test("unattended, only commands that name none of the files' hosts leave, also the second time", async () => {
   expect((await shell(`${all} && ${NAMED[0]} && $MOCKS/ssh w5 && sudo $MOCKS/docker rm a-m1`)).code).toBe(0);
   expect(calls()).toEqual(OTHERS);
 });
+
+test.for([[[]], [['--scripts', 'run']]])(
+  'a command that leaves is announced every time, with %j',
+  async ([options]) => {
+    const line = 'halab: warning: remote command docker stop db runs on this machine; --scripts stub prevents this\n';
+    expect((await shell('docker stop db; docker stop db', ...options)).err).toBe(line + line);
+    expect([(await shell('docker stop db')).err, calls().length]).toEqual([line, 3]);
+  },
+);
 
 test('--scripts decides for all of them, except those that contact nothing', async () => {
   expect((await shell(`${OTHERS.join(' && ')} && docker --version`, '--scripts', 'stub')).code).toBe(0);
@@ -44,6 +63,45 @@ test('--scripts decides for all of them, except those that contact nothing', asy
 test("the user's ssh script gets a lab host only with consent", async () => {
   expect([(await shell('ssh -qi key m2 hostname')).out, calls()]).toEqual(['m2\n', []]);
   expect([(await shell('ssh m2 hostname', '--scripts', 'run')).out, calls()]).toEqual(['', ['ssh m2 hostname']]);
+});
+
+/** Puts scripts with this text in a directory that the shell adds to its PATH, behind the lab's. */
+function withOwn(text, names = ['docker', 'kubectl', 'scp', 'ssh']) {
+  const own = join(lab.home, 'own');
+  rmSync(own, { recursive: true, force: true });
+  for (const name of names) put(join(own, name), `#!/bin/sh\nn=${name} own=${own}\n${text}\n`, 0o755);
+  return `PATH=\${PATH/$MOCKS/${own}:$MOCKS}`;
+}
+
+test('a mock that a script adds to the PATH gets commands for the lab only with consent', async () => {
+  const lines = ['docker exec m2 hostname', 'ssh m2 hostname', 'scp .bashrc m2:', 'kubectl delete pod m2'];
+  const script = `${withOwn('echo "mock $n $*"')}; ${lines.join('; ')}`;
+  for (const options of [[], ['--scripts', 'stub']]) {
+    const { out, err } = await shell(script, ...options);
+    expect([out, err.match(/^\w+(?=: using the lab's .*\/own\/.*--scripts run` allows it$)/gm)]).toEqual([
+      'm2\nm2\n',
+      ['docker', 'ssh', 'scp', 'kubectl'],
+    ]);
+  }
+  const { out, err } = await shell(script, '--scripts', 'run');
+  expect([out, calls()]).toEqual([lines.map((line) => `mock ${line}\n`).join(''), []]);
+  expect(err.match(/\/own\/\w+ runs on this machine/g)).toHaveLength(4);
+  expect(readFileSync(eventsFile(lab.dir, 'lab'), 'utf8')).toContain('/own/docker exec m2 hostname');
+});
+
+test('a docker script that was in the PATH at the start gets none', async () => {
+  const { out, err } = await shell('halab shell m3 -c "docker exec m2 hostname"', '--scripts', 'run');
+  expect([out, err, calls()]).toEqual(['m2\n', '', []]);
+});
+
+test.for([
+  ['the next in the PATH', 'PATH=${PATH#*$own:}; exec $n "$@"'],
+  ['its name without its directory', 'PATH=${PATH%%$own:*}${PATH#*$own:}; exec $n "$@"'],
+  ['the second of its name', 'exec "$(bash -pc "type -ap $n" | sed -n 2p)" "$@"'],
+])("a wrapper that calls %s reaches the lab's program", async ([, handOver]) => {
+  const path = withOwn(`[ -z "$SEEN" ] || exit 9; export SEEN=1; echo wrapped; ${handOver}`);
+  const { out } = await shell(`${path}; docker exec m2 hostname; ssh m3 hostname`, '--scripts', 'run');
+  expect([out, calls()]).toEqual(['wrapped\nm2\nwrapped\nm3\n', []]);
 });
 
 test('a fence script that a command runs may delete a pod, with consent', async () => {
@@ -86,6 +144,14 @@ test('in a terminal, a command with redirections asks too, and a yes covers only
   }
   await tmux.shows('exit code 0');
   expect(calls()).toEqual(['ssh w4', 'ssh w4']);
+});
+
+test("in a terminal, a yes to the user's own script is remembered", async () => {
+  const line = `${withOwn('echo "mock $*"')}; docker stop m2; docker stop m3`;
+  const tmux = await terminal([...shellCommand, '-c', line]);
+  await tmux.shows("the lab's docker runs instead");
+  await tmux.press('run', 'Enter');
+  await tmux.shows(/mock stop m2.*mock stop m3.*exit code 0/s);
 });
 
 test("a login starts where scp has put its copy, and its rm loses none of the machine's files", async () => {
