@@ -20,6 +20,7 @@ import { listensOn, portsByName } from '../../cluster/plan/shared-address.js';
 import { readPidFile } from '../../cluster/process/pid-file.js';
 import { findHost, type PlannedHost } from '../../cluster/plan/plan.js';
 import { pidFile } from '../../cluster/state/state-dir.js';
+import { sendsAnsibleModule } from './ansible.js';
 import { leaveLab, requireLab } from './lab-exit.js';
 import { runOwnScript } from './own-script.js';
 import { lineOrInput, runOnHost } from './remote-line.js';
@@ -52,8 +53,7 @@ export async function ssh(argv: readonly string[]): Promise<number> {
   const { lab } = here;
   const ofOwn = await runOwnScript(lab, 'ssh', argv);
   if (ofOwn !== undefined) return ofOwn;
-  const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
-  if (!isAddress(name) && isUnresolved(readFaults(lab), ownPlace(), places)) {
+  if (!resolves(lab, name, host)) {
     notice(`ssh: Could not resolve hostname ${name}: Name or service not known`);
     return SSH_FAILED;
   }
@@ -72,7 +72,18 @@ export async function ssh(argv: readonly string[]): Promise<number> {
     if (port === undefined) return 1;
     return kill !== null ? killListener(lab, host, port) : (await accepts(host.address, port)) ? 0 : 1;
   }
+  if (sendsAnsibleModule(command)) {
+    // Ansible prints the message of ssh only after this exit code.
+    notice("ssh: a lab host does not run Ansible's modules. Use `raw`, as in `ansible HOST -m raw -a COMMAND`.");
+    return SSH_FAILED;
+  }
   return runOnHost('ssh', here, host, lineOrInput(command));
+}
+
+/** False if a fault hides this name of the host from the caller. */
+export function resolves(lab: Lab, name: string, host: PlannedHost): boolean {
+  const places = ['sshd', ...host.roles.map(({ id }) => id)].map((role): Place => ({ role, host: host.name }));
+  return isAddress(name) || !isUnresolved(readFaults(lab), ownPlace(), places);
 }
 
 const ownerOf = ({ plan }: Lab, address: string, port: number): PlannedHost | undefined =>
@@ -100,7 +111,7 @@ function wordsOf(argv: readonly string[]): { readonly name: string; readonly com
 const TCP_PATIENCE_MS = 127_000;
 const POLL_MS = 50;
 
-const ownPlace = ({ HALAB_ID = 'client-ssh', HALAB_HOST, HALAB_OUTSIDE } = process.env): Place => ({
+export const ownPlace = ({ HALAB_ID = 'client-ssh', HALAB_HOST, HALAB_OUTSIDE } = process.env): Place => ({
   role: HALAB_ID,
   host: HALAB_OUTSIDE ? undefined : HALAB_HOST,
 });

@@ -1,0 +1,61 @@
+/**
+ * Runs the machine's wget for a lab host. It cannot be given a table of names, so a proxy on loopback resolves those in
+ * redirects, as WebHDFS sends them. The proxy connects only to the lab.
+ */
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer, request, type Server } from 'node:http';
+import { connect, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { hostsCommandsDir } from '../../cluster/sandbox/ssh-path.js';
+import { exitCodeOfChild } from '../../host/live/exec.js';
+import { report } from '../shared/terminal.js';
+import { routesIn, wgetWords, type Endpoint, type Routes } from './wget-request.js';
+
+const LOOPBACK = '127.0.0.1';
+
+export async function main(argv: readonly string[]): Promise<void> {
+  process.exitCode = await wget(argv).catch((error: unknown) => report(error, 'wget'));
+}
+
+async function wget(argv: readonly string[]): Promise<number> {
+  const routes = routesIn(readFileSync(join(process.env.CURL_HOME ?? '', '.curlrc'), 'utf8'));
+  const proxy = proxyTo(routes).listen(0, LOOPBACK).unref();
+  await once(proxy, 'listening');
+  const words = wgetWords(argv, routes, `http://${LOOPBACK}:${(proxy.address() as AddressInfo).port}`) ?? argv;
+  const { execa } = await import('execa');
+  const options = { env: { HALAB_WGET_MAPPED: '1' }, stdio: 'inherit', reject: false } as const;
+  const ended = await execa(join(hostsCommandsDir, 'wget'), words, options);
+  proxy.closeAllConnections();
+  return exitCodeOfChild(ended);
+}
+
+function proxyTo(routes: Routes): Server {
+  const targetOf = (url: string): Endpoint | undefined => (URL.canParse(url) ? routes(new URL(url)) : undefined);
+  const server = createServer({ requestTimeout: 0 }, (incoming, outgoing) => {
+    const { url = '', method, headers } = incoming;
+    const fail = (reason: string): void => void (outgoing.headersSent || outgoing.writeHead(502, reason).end());
+    const target = targetOf(url);
+    if (!target?.port) return fail('Not an address of this lab');
+    const path = url.replace(/^\w+:\/\/[^/]*/, '');
+    const forwarded = request({ ...target, method, path, headers, agent: false }, (response) => {
+      outgoing.writeHead(response.statusCode ?? 502, response.statusMessage, response.rawHeaders);
+      pipeline(response, outgoing, () => {});
+    });
+    incoming.pipe(forwarded.on('error', ({ message }) => fail(message)));
+    outgoing.on('close', () => forwarded.destroy());
+  });
+  return server.on('connect', ({ url }, client) => {
+    const fail = (): void => void client.end('HTTP/1.1 502 Bad Gateway\r\n\r\n');
+    const target = targetOf(`https://${url}`);
+    client.on('error', () => {});
+    if (!target?.port) return fail();
+    const tunnel = connect(target).once('error', fail);
+    client.on('close', () => tunnel.destroy());
+    tunnel.on('connect', () => {
+      client.write('HTTP/1.1 200 OK\r\n\r\n');
+      pipeline(client, tunnel.off('error', fail), client, () => {});
+    });
+  });
+}
