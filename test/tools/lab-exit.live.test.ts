@@ -65,12 +65,13 @@ test("the user's ssh script gets a lab host only with consent", async () => {
   expect([(await shell('ssh m2 hostname', '--scripts', 'run')).out, calls()]).toEqual(['', ['ssh m2 hostname']]);
 });
 
-/** Puts scripts with this text in a directory that the shell adds to its PATH, behind the lab's. */
-function withOwn(text, names = ['docker', 'kubectl', 'scp', 'ssh']) {
+/** Puts scripts with this text in a directory, and returns the command that adds it to the PATH. */
+function withOwn(text, interpreter = 'sh') {
   const own = join(lab.home, 'own');
   rmSync(own, { recursive: true, force: true });
-  for (const name of names) put(join(own, name), `#!/bin/sh\nn=${name} own=${own}\n${text}\n`, 0o755);
-  return `PATH=\${PATH/$MOCKS/${own}:$MOCKS}`;
+  for (const name of ['docker', 'kubectl', 'scp', 'ssh'])
+    put(join(own, name), `#!/bin/${interpreter}\nn=${name} own=${own}\n${text}\n`, 0o755);
+  return `export PATH=${own}:$PATH`;
 }
 
 test('a mock that a script adds to the PATH gets commands for the lab only with consent', async () => {
@@ -99,9 +100,12 @@ test.for([
   ['its name without its directory', 'PATH=${PATH%%$own:*}${PATH#*$own:}; exec $n "$@"'],
   ['the second of its name', 'exec "$(bash -pc "type -ap $n" | sed -n 2p)" "$@"'],
 ])("a wrapper that calls %s reaches the lab's program", async ([, handOver]) => {
-  const path = withOwn(`[ -z "$SEEN" ] || exit 9; export SEEN=1; echo wrapped; ${handOver}`);
-  const { out } = await shell(`${path}; docker exec m2 hostname; ssh m3 hostname`, '--scripts', 'run');
-  expect([out, calls()]).toEqual(['wrapped\nm2\nwrapped\nm3\n', []]);
+  for (const interpreter of ['sh', 'bash']) {
+    const path = withOwn(`[ -z "$SEEN" ] || exit 9; export SEEN=1; echo wrapped; ${handOver}`, interpreter);
+    const line = `${path}; docker exec m2 hostname; ssh m3 hostname; scp .bashrc m2: && echo copied`;
+    const { out } = await shell(line, '--scripts', 'run');
+    expect([out, calls()], interpreter).toEqual(['wrapped\nm2\nwrapped\nm3\nwrapped\ncopied\n', []]);
+  }
 });
 
 test('a fence script that a command runs may delete a pod, with consent', async () => {
