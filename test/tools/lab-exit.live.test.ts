@@ -1,5 +1,5 @@
 /** Which commands reach the machine's ssh, docker and their relatives. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { eventsFile } from '../../src/cluster/state/state-dir.js';
@@ -96,8 +96,8 @@ test('a docker script that was in the PATH at the start gets none', async () => 
 });
 
 test.for([
-  ['the next in the PATH', 'PATH=${PATH#*$own:}; exec $n "$@"'],
-  ['its name without its directory', 'PATH=${PATH%%$own:*}${PATH#*$own:}; exec $n "$@"'],
+  ['the next in the PATH', `PATH=\${PATH#*$own:}; exec $n "$@"`],
+  ['its name without its directory', `PATH=\${PATH%%$own:*}\${PATH#*$own:}; exec $n "$@"`],
   ['the second of its name', 'exec "$(bash -pc "type -ap $n" | sed -n 2p)" "$@"'],
 ])("a wrapper that calls %s reaches the lab's program", async ([, handOver]) => {
   for (const interpreter of ['sh', 'bash']) {
@@ -127,7 +127,8 @@ test('nothing leaves without the lab, or if the question cannot be asked', async
 });
 
 async function terminal(command) {
-  const tmux = new Tmux(lab.home);
+  // The server of the previous test may still have its socket.
+  const tmux = new Tmux(mkdtempSync(join(lab.home, 't')));
   await tmux.start(120, 70);
   onTestFinished(() => tmux.end());
   await tmux.open(

@@ -9,7 +9,10 @@ async function run(line: string, trips: readonly (number | undefined)[]) {
   const code = await ping(pingRequest(line.split(' ')), {
     address: '127.0.0.9',
     echo: () => trips[sent++],
-    wait: async (ms) => (nowMs += ms) <= 60_000,
+    wait: async (ms) => {
+      nowMs += ms;
+      return nowMs <= 60_000;
+    },
     print: (text) => lines.push(text),
   });
   return { code, sent, nowMs, out: lines.join('\n') };

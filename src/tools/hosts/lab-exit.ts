@@ -91,7 +91,7 @@ const isInstalled = ({ program }: Exit): boolean =>
 /** Obtains the decision, announces a command that leaves, and records it for the reports. */
 async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
   const script = await scriptOf(lab, exit);
-  const runs = permits(await updateChoice(lab.dir, [script], { ...consent, warn() {} }), script);
+  const runs = permits(await updateChoice(lab.dir, [script], { ...consent, warn: () => {} }), script);
   if (runs && !isInstalled(exit)) return true;
   if (runs) consent.warn(runsText(script));
   recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');

@@ -33,7 +33,7 @@ export async function runOwnScript(lab: Lab, program: string, argv: readonly str
   if (wasInPath && program !== 'ssh') return undefined;
   const script: UserScript = { kind: program === 'ssh' ? 'own-ssh' : 'own-script', command: file };
   const asked = { ...script, source: `with stub, the lab's ${program} runs instead` };
-  const choice = await updateChoice(lab.dir, [asked], wasInPath ? undefined : { ...consentOf(), warn() {} });
+  const choice = await updateChoice(lab.dir, [asked], wasInPath ? undefined : { ...consentOf(), warn: () => {} });
   if (!permits(choice, script)) {
     const advice = `\`${labCommand(lab, 'up --scripts run')}\` allows it`;
     if (!wasInPath) notice(`${program}: using the lab's ${program}, not the ${scriptText(script)}; ${advice}`);

@@ -31,7 +31,7 @@ export function remoteDisk(labDir: string, env: NodeJS.ProcessEnv): FileSystem {
     ...thisMachine,
     ...mappedCalls(onDisk),
     isMachines: (path) => !staysInside(labDir, onDisk(path, 'read')),
-    locate(word, access) {
+    locate(word, access): string {
       if (/^file:/i.test(word)) return word;
       const path = onHost(word, access, env);
       if (access === 'read') sources.push(resolve(path));
