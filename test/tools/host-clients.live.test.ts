@@ -32,6 +32,8 @@ test.runIf(existsSync('/usr/bin/wget') && process.platform === 'linux')(
     const { out, err } = await shell(
       `wget --no-proxy -qO- http://${url}/name; wget -nv ${url}/outside; ssh m2 wget -qO ~/copy ${url}/a`,
     );
+    const listed = await shell(`echo http://${url}/b | tee list | wget -qO- -i -; wget -qO- --input-file=list`);
+    expect(listed.out).toBe('/b/b');
     expect([out, err]).toEqual(['/data', expect.stringContaining('502: Not an address of this lab')]);
     expect([existsSync(join(home, 'copy')), readFileSync(join(lab.dir, 'm2', home, 'copy'), 'utf8')]).toEqual([
       false,

@@ -3,15 +3,17 @@
  * redirects, as WebHDFS sends them. The proxy connects only to the lab.
  */
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createServer, request, type Server } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
+import { orElse } from '../../base/or-else.js';
 import { hostsCommandsDir } from '../../cluster/sandbox/ssh-path.js';
 import { exitCodeOfChild } from '../../host/live/exec.js';
+import { onHost } from '../shared/on-host.js';
 import { report } from '../shared/terminal.js';
-import { routesIn, wgetWords, type Endpoint, type Routes } from './wget-request.js';
+import { inputFileOf, routesIn, wgetWords, type Endpoint, type Routes } from './wget-request.js';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -23,13 +25,20 @@ async function wget(argv: readonly string[]): Promise<number> {
   const routes = routesIn(readFileSync(join(process.env.CURL_HOME ?? '', '.curlrc'), 'utf8'));
   const proxy = proxyTo(routes).listen(0, LOOPBACK).unref();
   await once(proxy, 'listening');
-  const words = wgetWords(argv, routes, `http://${LOOPBACK}:${(proxy.address() as AddressInfo).port}`) ?? argv;
+  const file = inputFileOf(argv);
+  const list = file === '-' ? readFileSync(0, 'utf8') : file ? textOf(onHost(file)) : '';
+  const address = `http://${LOOPBACK}:${(proxy.address() as AddressInfo).port}`;
+  const words = wgetWords(argv, routes, address, list.match(/\S+/g) ?? []) ?? argv;
   const { execa } = await import('execa');
-  const options = { env: { HALAB_WGET_MAPPED: '1' }, stdio: 'inherit', reject: false } as const;
+  const stdin = file === '-' ? Buffer.from(list) : 'inherit';
+  const options = { env: { HALAB_WGET_MAPPED: '1' }, stdio: [stdin, 'inherit', 'inherit'], reject: false } as const;
   const ended = await execa(join(hostsCommandsDir, 'wget'), words, options);
   proxy.closeAllConnections();
   return exitCodeOfChild(ended);
 }
+
+/** Reading a pipe would take the URLs away from wget. */
+const textOf = (path: string): string => orElse(() => (statSync(path).isFile() ? readFileSync(path, 'utf8') : ''), '');
 
 function proxyTo(routes: Routes): Server {
   const targetOf = (url: string): Endpoint | undefined => (URL.canParse(url) ? routes(new URL(url)) : undefined);

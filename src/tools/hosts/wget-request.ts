@@ -39,15 +39,31 @@ function urlAt(argv: readonly string[], at: number): URL | undefined {
   return URL.canParse(text) ? new URL(text) : undefined;
 }
 
+/** The value of `-i`: a file with more URLs, or `-`. */
+export function inputFileOf(argv: readonly string[]): string | undefined {
+  return argv
+    .flatMap((word, at) => {
+      const [, value] = /^(?:-[46bcdEFhHkKLmNpqrSvVx]*i|--input-file(?:=|$))(.*)/s.exec(word) ?? [];
+      return value === undefined ? [] : value || (argv[at + 1] ?? []);
+    })
+    .at(-1);
+}
+
 /**
  * Undefined if no URL is the lab's. An HTTP URL gets the host's address, so that wget sees the real errors of a
- * connection. Redirects and HTTPS keep their names, and pass the proxy. Throws LabError `USAGE`.
+ * connection. Redirects, HTTPS and the URLs that are `listed` in a file keep their names, and pass the proxy.
+ * Throws LabError `USAGE`.
  */
-export function wgetWords(argv: readonly string[], routes: Routes, proxy: string): readonly string[] | undefined {
-  const urls = argv.map((_, at) => urlAt(argv, at));
+export function wgetWords(
+  argv: readonly string[],
+  routes: Routes,
+  proxy: string,
+  listed: readonly string[] = [],
+): readonly string[] | undefined {
+  const urls = [argv, listed].flatMap((list) => list.map((_, at) => urlAt(list, at)));
   const targets = urls.map((url) => url && routes(url));
   if (!targets.some(Boolean)) return undefined;
-  const other = argv.find((word, at) => urls[at] && !targets[at] && SCHEME.test(word));
+  const other = [...argv, ...listed].find((word, at) => urls[at] && !targets[at] && SCHEME.test(word));
   if (other !== undefined)
     throw new LabError('USAGE', `refused, because it names both a lab host and ${other}`, {
       remedy: 'Use two commands.',
