@@ -31,7 +31,7 @@ const MIN_TIMED_BYTES = 16;
 
 /** Throws LabError `USAGE`. */
 export function pingRequest(argv: readonly string[]): PingRequest {
-  const options = readOptions(argv, OPTIONS);
+  const options = readOptions(argv, { honoured: OPTIONS });
   const [name, ...others] = options.operands;
   const unknown = options.unknown[0] ?? argv.find((word) => /^--./.test(word));
   if (unknown !== undefined || name === undefined || others.length > 0)
