@@ -1,7 +1,7 @@
 /** Recognizes the command lines with which Ansible sends a module. A lab host cannot run them. */
 
 /** Ansible appends this to every line that it wraps in a shell. It sends the line of `raw` as it is. */
-const END = String.raw`['"]* && sleep 0'$`;
+const END = `['"]* && sleep 0'$`;
 const FIRST_STEPS = [
   // It creates the directory for the module, before any transfer.
   String.raw`\bmkdir .*\bansible-tmp-\d.*`,
