@@ -39,10 +39,12 @@ const SUBSTITUTED = [
   ...REMOTE_CLIENTS,
   ...SERVICE_COMMANDS,
   'getent',
+  'ping',
   'runuser',
   'ssh',
   'su',
   'sudo',
+  'wget',
 ];
 
 /** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */

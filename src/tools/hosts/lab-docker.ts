@@ -17,6 +17,7 @@ import { routeOf } from './docker/route.js';
 import { enabledOf, isOtherProject, isSelected, projectNameOf, withEnvFiles } from './docker/selection.js';
 import { version } from './docker/version.js';
 import { leaveLab, refuseExit } from './lab-exit.js';
+import { runOwnScript } from './own-script.js';
 import { ownSurroundings, type Surroundings } from './surroundings.js';
 
 const skip: Handler = ({ program, name }) => {
@@ -81,6 +82,8 @@ export async function docker(program: string, argv: readonly string[], around: S
   try {
     const composeEnv = withEnvFiles(line, cwd, env);
     const route = routeOf(line, lab.plan, await ownershipOf(line, lab.plan, cwd, composeEnv));
+    const ofOwn = route.type === 'machine' ? undefined : await runOwnScript(lab, program, argv);
+    if (ofOwn !== undefined) return ofOwn;
     if (route.type === 'refused') return refuse(route.reason, route.advice);
     if (route.type === 'machine')
       return env.HALAB_REMOTE

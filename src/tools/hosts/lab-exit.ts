@@ -1,5 +1,4 @@
 /** The one way in which ssh, scp, rsync, docker and their relatives reach the machine's program of that name. */
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
@@ -8,14 +7,15 @@ import type { UserScript } from '../../base/user-script.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
 import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
 import type { Lab } from '../../cluster/plan/plan.js';
-import { machinePath, pathOfOwnSsh } from '../../cluster/sandbox/ssh-path.js';
-import { decide, type Consent } from '../../cluster/script-review.js';
+import { machinePath } from '../../cluster/sandbox/ssh-path.js';
+import { runsText, updateChoice, type Consent } from '../../cluster/script-review.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
-import { permits, readScriptChoice, saveScriptChoice } from '../../cluster/state/script-choice.js';
+import { permits } from '../../cluster/state/script-choice.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, report } from '../shared/terminal.js';
 import { kubectlReads } from './kubectl-request.js';
+import { runOwnScript } from './own-script.js';
 
 const NO_SUCH_COMMAND = 127;
 const FAILED = 255;
@@ -30,6 +30,8 @@ export interface Exit {
   readonly destinations?: readonly string[];
   /** It would reach the cluster, although it names none of its hosts. */
   readonly reachesCluster?: boolean;
+  /** It changes nothing, so the names in it do not matter. */
+  readonly onlyReads?: boolean;
 }
 
 const lineOf = ({ program, argv }: Exit): string => [program, ...argv].map(shellWord).join(' ');
@@ -46,10 +48,12 @@ async function otherClient(exit: Exit): Promise<number> {
     const destinations = exit.argv.flatMap((word) => /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/.exec(word)?.[1] ?? []);
     return leaveLab(requireLab().lab, { ...exit, destinations });
   }
+  const onlyReads = kubectlReads(exit.argv);
   // A fence script may delete a pod, if the user allows that.
-  if (!dir || role || isFencing || kubectlReads(exit.argv)) return leaveLab(requireLab().lab, exit);
+  if (!dir || role || isFencing || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
-  return refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
+  const ofOwn = await runOwnScript(requireLab().lab, exit.program, exit.argv);
+  return ofOwn ?? refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
 }
 
 /** For a command that no decision allows. Returns its exit code. */
@@ -76,7 +80,7 @@ async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
   // A path in the lab has its host's name.
   const words = argv.map((word) => word.replaceAll(`${lab.dir}/`, '\0').replace(/\0[^\s:,;]*/g, ''));
   const named = known && wordsNamingHosts(known, words, destinations);
-  const kind = named?.length === 0 && !exit.reachesCluster ? 'ssh' : 'cluster';
+  const kind = exit.onlyReads || (named?.length === 0 && !exit.reachesCluster) ? 'ssh' : 'cluster';
   if (destinations.length === 0) return { kind, command: withoutSecrets(lineOf(exit)) };
   return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
 }
@@ -84,15 +88,13 @@ async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
 const isInstalled = ({ program }: Exit): boolean =>
   machinePath(process.env).some((dir) => existsSync(join(dir, program)));
 
-/** Obtains the decision, and records it for the reports. */
+/** Obtains the decision, announces a command that leaves, and records it for the reports. */
 async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
   const script = await scriptOf(lab, exit);
-  const [stored, warnings] = [readScriptChoice(lab.dir), [] as string[]];
-  const choice = await decide(stored, [script], { ...consent, warn: (text) => warnings.push(text) });
-  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
-  const runs = permits(choice, script);
-  if (runs) warnings.forEach(consent.warn);
-  if (!runs || isInstalled(exit)) recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
+  const runs = permits(await updateChoice(lab.dir, [script], { ...consent, warn: () => {} }), script);
+  if (runs && !isInstalled(exit)) return true;
+  if (runs) consent.warn(runsText(script));
+  recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
   return runs;
 }
 
@@ -109,17 +111,6 @@ export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
   notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
   notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
   return 0;
-}
-
-/** A script named ssh may wrap the real one, so it gets a lab host only with explicit consent. Else undefined. */
-export function runOwnSsh({ dir }: Lab, argv: readonly string[]): number | undefined {
-  const { HALAB_OWN_SSH: program } = process.env;
-  if (!program || !permits(readScriptChoice(dir), { kind: 'own-ssh', command: program })) return undefined;
-  recordOutside(dir, lineOf({ program, argv }), 'ran');
-  const PATH = [process.env.HALAB_COMMANDS ?? [], pathOfOwnSsh(process.env)].flat().join(delimiter);
-  return (
-    spawnSync(program, argv, { env: { ...process.env, PATH, HALAB_OWN_SSH: '' }, stdio: 'inherit' }).status ?? FAILED
-  );
 }
 
 /** Without a decision, so only for a command that stays on this machine. */

@@ -7,6 +7,7 @@ import { notice, print, report } from '../../shared/terminal.js';
 import { leaveLab } from '../lab-exit.js';
 import { hostCalled } from '../lab-ssh.js';
 import { readOptions } from '../options.js';
+import { runOwnScript } from '../own-script.js';
 import { ownSurroundings, type Surroundings } from '../surroundings.js';
 import { boot, powerOff } from './power.js';
 import { serviceRequest } from './request.js';
@@ -62,6 +63,8 @@ async function systemdRun(argv: readonly string[], { here, env, runOnHost }: Sur
   const options = readOptions(argv, ACCEPTED.options[program], true);
   const host = hostCalled(here, options.last('machine') ?? '');
   if (host === undefined && !env.HALAB_REMOTE) return leaveLab(here.lab, { program, argv });
+  const ofOwn = await runOwnScript(here.lab, program, argv);
+  if (ofOwn !== undefined) return ofOwn;
   if (host === undefined || options.unknown.length > 0 || options.operands.length === 0)
     return refuse(program, '`systemd-run -M HOST --wait --pipe COMMAND` runs on a lab host.');
   if (isHostOff(here.lab, host.name)) return fail(HOST_IS_DOWN);
