@@ -3,4 +3,4 @@
 here=${0%/*}
 [ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] ||
   here=$(dirname -- "$(command -p readlink -f -- "$0" 2>/dev/null || echo "$0")")
-exec node "$here/../run.cjs" zk-initialize "$@"
+exec node -- "$here/../run.cjs" zk-initialize "$@"

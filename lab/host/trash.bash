@@ -9,6 +9,6 @@ function _halab_try_trash {
     [[ -e $word || -L $word ]] || continue
     # Reading extra certificates would take most of Node's start.
     export NODE_EXTRA_CA_CERTS= HALAB_DIR=${HALAB_DIR:-${0%/homes/*}}
-    exec "${HALAB_NODE:-node}" "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@" || exit
+    exec "${HALAB_NODE:-node}" -- "$_halab_lab/run.cjs" lab-rm "$_halab_file" "$@" || exit
   done
 }

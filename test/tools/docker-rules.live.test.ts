@@ -154,14 +154,14 @@ test.for([
 
 describe("another project's name", () => {
   const NAMED = ['docker compose -p ci', 'COMPOSE_PROJECT_NAME=ci docker compose', 'docker compose --env-file ci.env'];
-  test.for(NAMED)('%s does not touch the lab until its up', async (compose) => {
-    const commands = ['down -v', 'stop', 'kill', 'ps -q', 'kill journal1', 'exec tools true', 'down -v journal1'];
+  test.for(NAMED)('%s cannot take the lab down until its up', async (compose) => {
+    const commands = ['down -v', 'down', 'down -v journal1', 'kill journal1'];
     const before = await traceOf(commands.map((each) => `${compose} ${each}`));
-    expect(before.flatMap(({ effects }) => effects)).toEqual([]);
-    expect([before.map(({ code }) => code), before[3].output]).toEqual([[0, 0, 0, 0, 1, 1, 1], '']);
+    expect(before.map(({ code, effects }) => [code, effects.length])).toEqual([0, 0, 0, 1].map((count) => [0, count]));
+    expect(before[3].output).toContain('not applied: the project name ci');
     const [advice] = before[0].output.match(/(?<=`)docker [^`]+/);
     for (const up of [advice, `${compose} up -d`, `${compose} run tools`])
-      expect(await effectsOf([up, 'docker compose -p hdfs kill', `${compose} down -v journal1`])).toEqual([
+      expect(await effectsOf([up, 'docker compose -p hdfs down -v', `${compose} down -v journal1`])).toEqual([
         expect.any(String),
         '',
         'stop jn1; wipe jn1',

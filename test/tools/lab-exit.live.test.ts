@@ -69,7 +69,7 @@ test("the user's ssh script gets a lab host only with consent", async () => {
 function withOwn(text, interpreter = 'sh') {
   const own = join(lab.home, 'own');
   rmSync(own, { recursive: true, force: true });
-  for (const name of ['docker', 'kubectl', 'scp', 'ssh'])
+  for (const name of ['docker', 'hdfs', 'kubectl', 'scp', 'ssh'])
     put(join(own, name), `#!/bin/${interpreter}\nn=${name} own=${own}\n${text}\n`, 0o755);
   return `export PATH=${own}:$PATH`;
 }
@@ -88,6 +88,17 @@ test('a mock that a script adds to the PATH gets commands for the lab only with 
   expect([out, calls()]).toEqual([lines.map((line) => `mock ${line}\n`).join(''), []]);
   expect(err.match(/\/own\/\w+ runs on this machine/g)).toHaveLength(4);
   expect(readFileSync(eventsFile(lab.dir, 'lab'), 'utf8')).toContain('/own/docker exec m2 hostname');
+});
+
+test('the same holds for hdfs, unless a profile has added its directory', async () => {
+  const path = withOwn('echo "mock $n"');
+  const line = 'hdfs getconf -namenodes';
+  put(join(home, '.profile'), path);
+  expect(await shell(`${path}; ${line}`, '--scripts', 'stub')).toMatchObject({
+    out: 'm1 m2\n',
+    err: expect.stringContaining("using the lab's hdfs"),
+  });
+  expect((await shell(`(${path}; ${line}); . ~/.profile; ${line}`, '--scripts', 'run')).out).toBe('mock hdfs\nm1 m2\n');
 });
 
 test('a docker script that was in the PATH at the start gets none', async () => {

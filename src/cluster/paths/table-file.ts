@@ -8,7 +8,7 @@ import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import { containerOfHost } from '../plan/containers.js';
 import type { Described } from '../plan/draft.js';
-import { type Lab, type PlannedHost } from '../plan/plan.js';
+import type { Lab, PlannedHost } from '../plan/plan.js';
 import { hostLogFile } from '../process/installations.js';
 import { underShortLock } from '../state/short-lock.js';
 import { hostHome, logFile } from '../state/state-dir.js';

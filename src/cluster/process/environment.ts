@@ -105,6 +105,7 @@ export function shellEnvironment(lab: Lab, hostName: string, isInside = false): 
   const { PATH = '', ...commands } = commandsOn(lab, hostName, rest, isInside);
   const links = systemLinksDir(lab, PATH);
   const home = hostHome(lab.dir, hostOf(lab.plan, hostName).name);
+  const startPath = rest['HALAB_START_PATH'] || machinePath(rest).join(delimiter);
   refreshConfiguration(lab, hostName);
   const own = {
     ...onHost,
@@ -128,9 +129,9 @@ export function shellEnvironment(lab: Lab, hostName: string, isInside = false): 
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
     ...own,
     HALAB_CLIENT_STEP: '',
-    HALAB_START_PATH: rest['HALAB_START_PATH'] || machinePath(rest).join(delimiter),
+    HALAB_START_PATH: startPath,
     HALAB_SHELL_SINCE: String(Date.now()),
-    HALAB_RESTORE: restoreCommand(own),
+    HALAB_RESTORE: restoreCommand(own, startPath),
     BASH_ENV: hostSetup,
     // A first bash whose input is a socket, as a program's child has, takes itself for ssh's and reads no BASH_ENV.
     SHLVL: String(Number(rest['SHLVL']) || 1),
@@ -148,10 +149,11 @@ function blankEnvironment(lab: Lab, hostName: string): Record<string, string> {
 }
 
 /** The command that lab/host/profiles.bash runs after a profile. The PATH has a rule of its own. */
-function restoreCommand({ PATH: _path, ...variables }: Record<string, string>): string {
+function restoreCommand({ PATH: _path, ...variables }: Record<string, string>, startPath: string): string {
   // Without the quotes, these would look like variables of their own in the output of `ps e`.
   const assignments = Object.entries(variables).map(([name, value]) => `"${name}"=${shellWord(value)}`);
-  return `export ${assignments.join(' ')}`;
+  // What a profile adds to the PATH is part of the machine, and not a script's own wrapper.
+  return `export ${assignments.join(' ')} "HALAB_START_PATH"=${shellWord(startPath)}:"\${PATH-}"`;
 }
 
 /**

@@ -8,6 +8,8 @@ import { isSystemLinksDir } from './system-links.js';
 /** lab/hosts-bin: commands between the hosts of a lab. */
 export const hostsCommandsDir = join(packageRoot, 'lab', 'hosts-bin');
 
+const LAB_DIRECTORIES = [hostsCommandsDir, join(packageRoot, 'lab', 'bin')];
+
 /** The PATH of a shell and of a fence script. The lab's ssh decides whether to call a script of the user's. */
 export const pathBetweenHosts = (env: NodeJS.ProcessEnv = process.env): string =>
   [hostsCommandsDir, ...machinePath(env)].join(delimiter);
@@ -26,9 +28,9 @@ export function pathOfOwnSsh(env: NodeJS.ProcessEnv): string {
  */
 export function pathOfOwnScript(file: string, { PATH = '' }: NodeJS.ProcessEnv): string {
   const path = PATH.split(delimiter).flatMap((entry) =>
-    resolve(entry) === dirname(file) ? [entry, hostsCommandsDir] : entry,
+    resolve(entry) === dirname(file) ? [entry, ...LAB_DIRECTORIES] : entry,
   );
-  return [hostsCommandsDir, ...path].join(delimiter);
+  return [...LAB_DIRECTORIES, ...path].join(delimiter);
 }
 
 /** The variable that lists the programs whose next call is the lab's, because the user's script has had its turn. */
@@ -37,6 +39,7 @@ export const WRAPPED_CALL = 'HALAB_WRAPPED_CALL';
 /** The first program of this name in the PATH apart from the lab's, if it is a script. */
 export function firstScript(name: string, env: NodeJS.ProcessEnv): string | undefined {
   const first = machinePath(env)
+    .filter((entry) => !LAB_DIRECTORIES.includes(entry) && !(env.HALAB_DIR && entry.startsWith(`${env.HALAB_DIR}/`)))
     .map((entry) => resolve(entry, name))
     .find((file) => existsSync(file));
   return first !== undefined && isScript(first) ? first : undefined;

@@ -44,7 +44,6 @@ const SUBSTITUTED = [
   'ssh',
   'su',
   'sudo',
-  'wget',
 ];
 
 /** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */
@@ -91,12 +90,13 @@ const wrapped = (names: readonly string[]): Links =>
   names.map((name) => [name, join(hostScriptsDir, 'host-program.bash')]);
 
 /** Bash runs no other program of these names, whatever the PATH is. */
-function guardedLinks(installed: readonly string[]): Links {
+function guardedLinks(isInstalled: (name: string) => boolean): Links {
   const own = (directory: string, names: readonly string[]): Links =>
     names.map((name) => [name, join(hostScriptsDir, directory, name)]);
   const commands = namesIn(join(hostScriptsDir, 'bin')).filter((name) => name !== 'package.json');
   return [
-    ...wrapped([...installed, ...WRAPPED]),
+    ...wrapped([...GUARDED.filter(isInstalled), ...WRAPPED]),
+    ...['wget'].filter(isInstalled).map((name) => [name, join(hostScriptsDir, 'hosts-bin', 'lab-wget')] as const),
     ...own('hosts-bin', SUBSTITUTED),
     ...own('bin', commands),
     ...YARN_COMMANDS.map((name) => [name, join(hostScriptsDir, 'hosts-bin', 'yarn')] as const),
@@ -119,7 +119,7 @@ export function systemLinksDir(lab: Lab, path = ''): string {
   ]);
   const isInstalled = (name: string): boolean =>
     [...directories, ...entries].some((directory) => existsSync(join(directory, name)));
-  const [guarded, launchers] = [guardedLinks(GUARDED.filter(isInstalled)), wrapped(LAUNCHERS.filter(isInstalled))];
+  const [guarded, launchers] = [guardedLinks(isInstalled), wrapped(LAUNCHERS.filter(isInstalled))];
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
   const digest = createHash('sha256').update([versions, guarded, launchers, NOT_WRAPPED].join()).digest('hex');
   const commands = join(home, PREFIX + digest.slice(0, 8) + SUFFIX);

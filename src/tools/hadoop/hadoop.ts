@@ -9,6 +9,7 @@ import { ScriptFault, scriptOptions } from './hdfs-script.js';
 import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
 import { hostFiles } from '../shared/host-files.js';
+import { runOwnWrapper } from '../shared/own-wrapper.js';
 
 const USAGE = `Usage: hadoop [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]
 
@@ -71,7 +72,7 @@ const ABSENT = new Map<string, readonly [why: string, remedy: string]>([
 ]);
 
 export async function main(argv: readonly string[]): Promise<void> {
-  process.exitCode = await hadoop(argv, { ...process.env });
+  process.exitCode = (await runOwnWrapper('hadoop', argv)) ?? (await hadoop(argv, { ...process.env }));
 }
 
 /** Resolves with the exit code, once what is wrong has been told. */

@@ -11,6 +11,7 @@ import { liveDisk } from '../../host/live/disk.js';
 import type { DaemonKind } from '../daemon/daemon.js';
 import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
+import { runOwnWrapper } from '../shared/own-wrapper.js';
 import { thisMachine } from './haadmin/this-machine.js';
 import { GENERAL_OPTIONS, GENERIC_USAGE, asksForHelp, genericOptions } from '../shared/generic-options.js';
 import { TOOLS } from './hdfs-tools.js';
@@ -122,7 +123,7 @@ const ABSENT: Readonly<Record<string, readonly [why: string, remedy: string]>> =
 };
 
 export async function main(argv: readonly string[]): Promise<void> {
-  process.exitCode = await hdfs(argv, { ...process.env });
+  process.exitCode = (await runOwnWrapper('hdfs', argv)) ?? (await hdfs(argv, { ...process.env }));
 }
 
 /** Resolves with the exit code, once what is wrong has been told. */

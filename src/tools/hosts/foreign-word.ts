@@ -20,7 +20,7 @@ const KNOWN = new Set(
   awk basename cat cksum cmp cut date df diff dirname du egrep expr fgrep file free grep head id less ls md5sum more nl
   od readlink realpath seq sha1sum sha256sum sleep stat tail top tr tree uname uptime wc which whoami zcat
   bzip2 chmod chown cp cpio curl dd find gunzip gzip install ln mkdir mktemp mv pax rm rmdir sed shred sort tar tee
-  touch truncate uniq unlink unzip xz zip`.split(/\s+/),
+  touch truncate uniq unlink unzip wget xz zip`.split(/\s+/),
 );
 
 /** Programs that run their first operand, with the options that take a value and the operands before the command. */

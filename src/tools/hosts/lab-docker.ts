@@ -1,5 +1,6 @@
 /** `docker` on a lab host. A container with a lab host's name may be the user's real cluster, so the host is used. */
 import { hasCode } from '../../base/errors.js';
+import { printableLine } from '../../base/printable.js';
 import { otherServices } from '../../cluster/plan/containers.js';
 import { notice, print, report } from '../shared/terminal.js';
 import { parseCommandLine, type Command } from './docker/command-line.js';
@@ -53,15 +54,19 @@ const HANDLERS: Readonly<Record<Command, Handler>> = {
 /** These create the project that they name, or need no container. */
 const FOR_ANY_PROJECT: readonly Command[] = ['up', 'run', 'config', 'version', 'build', 'pull'];
 
-/** Scripts clean up before their `up`, so a command for the whole project succeeds. */
-function inOtherProject(request: Request): number | Promise<number> {
-  const { program, command, targets, here } = request;
+/**
+ * The lab cannot know the name under which the user runs the project, so other commands still act on it. `down` could
+ * delete its data, and scripts call that to clean up before their `up`.
+ */
+function skipsOtherProject(request: Request): boolean {
+  const { program, command, here } = request;
+  if (!isOtherProject(request) || FOR_ANY_PROJECT.some((each) => each === command)) return false;
   const name = projectNameOf(request);
-  if (command === 'ps') return ps({ ...request, containers: [] });
-  const remedy = `The lab is ${here.lab.plan.compose?.name}. \`docker compose -p ${name} up -d\` renames it.`;
-  if (targets.length > 0) throw unsupported(`containers of the project ${name}`, remedy);
-  notice(`${program}: ${command} does nothing, because the project ${name} has no containers. ${remedy}`);
-  return command === 'start' ? 1 : 0;
+  const remedy = `the lab is ${here.lab.plan.compose?.name}. \`docker compose -p ${name} up -d\` renames it`;
+  if (command === 'down')
+    notice(printableLine(`${program}: down does nothing for the project ${name}, because ${remedy}`));
+  else warnNotApplied(request, [`the project name ${name}`], remedy);
+  return command === 'down';
 }
 
 /** lab/hosts-bin calls this with the program's name in front. */
@@ -90,8 +95,8 @@ export async function docker(program: string, argv: readonly string[], around: S
         ? refuse('it could affect your own machine', 'Run it in `halab shell`, without ssh or exec.')
         : leaveLab(lab, { program, argv, reachesCluster: route.reachesCluster });
     const { command, containers } = route;
-    const request = { ...line, ...around, program, composeEnv, containers, supervisor: around.supervise(lab) };
-    if (isOtherProject(request) && !FOR_ANY_PROJECT.includes(command)) return await inOtherProject(request);
+    const request = { ...line, ...around, here, program, composeEnv, containers, supervisor: around.supervise(lab) };
+    if (skipsOtherProject(request)) return 0;
     const files = new Set(containers.map(({ service }) => service?.file));
     const others = otherServices(lab.plan).filter((each) => files.has(each.file) && isSelected(request, each));
     const skipped = command === 'up' && line.targets.length === 0 ? others.map(({ name }) => name) : route.skipped;

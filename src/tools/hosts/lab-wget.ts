@@ -9,7 +9,6 @@ import { connect, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { orElse } from '../../base/or-else.js';
-import { hostsCommandsDir } from '../../cluster/sandbox/ssh-path.js';
 import { exitCodeOfChild } from '../../host/live/exec.js';
 import { onHost } from '../shared/on-host.js';
 import { report } from '../shared/terminal.js';
@@ -32,7 +31,7 @@ async function wget(argv: readonly string[]): Promise<number> {
   const { execa } = await import('execa');
   const stdin = file === '-' ? Buffer.from(list) : 'inherit';
   const options = { env: { HALAB_WGET_MAPPED: '1' }, stdio: [stdin, 'inherit', 'inherit'], reject: false } as const;
-  const ended = await execa(join(hostsCommandsDir, 'wget'), words, options);
+  const ended = await execa(join(process.env.HALAB_COMMANDS ?? '', 'wget'), words, options);
   proxy.closeAllConnections();
   return exitCodeOfChild(ended);
 }

@@ -17,9 +17,11 @@ export interface Surroundings {
   readonly ssh: typeof ssh;
 }
 
-/** Throws LabError `NO_LAB`. */
+/** Reading `here` throws LabError `NO_LAB`. */
 export const ownSurroundings = (): Surroundings => ({
-  here: requireLab(),
+  get here(): Here {
+    return requireLab();
+  },
   cwd: process.cwd(),
   env: process.env,
   supervise: (lab) => new Supervisor(lab),

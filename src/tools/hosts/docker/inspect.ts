@@ -22,9 +22,9 @@ export function labelsOf({ lab }: Supervisor, { service, number }: Container): R
   };
 }
 
-/** Health checks are not run. A container that has one is healthy while all its roles run. */
+/** Health checks are not run. A container that has one, or has no service, is healthy while all its roles run. */
 export function healthOf(supervisor: Supervisor, container: Container): 'healthy' | 'unhealthy' | 'none' {
-  if (!container.service?.hasHealthcheck) return 'none';
+  if (container.service?.hasHealthcheck === false) return 'none';
   const runs = supervisor.mapped(container.roles).every(({ id }) => supervisor.arena.isRunning(id));
   return runs && supervisor.stateOf(container).status === 'running' ? 'healthy' : 'unhealthy';
 }

@@ -54,7 +54,7 @@ export async function checkEnvFiles({ here, env, composeEnv }: Request): Promise
 export const projectNameOf = ({ globals, composeEnv }: Request): string | undefined =>
   (globals.last('project-name') || composeEnv.COMPOSE_PROJECT_NAME)?.toLowerCase() || undefined;
 
-/** Whether the command means the lab's files under another name, which is a project without containers. */
+/** Whether the command means the lab's files under another name. */
 export function isOtherProject(request: Request): boolean {
   const [name, { compose }] = [projectNameOf(request), request.here.lab.plan];
   if (!request.isCompose || compose === undefined || name === undefined || name === compose.name) return false;

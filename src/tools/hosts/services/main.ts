@@ -35,16 +35,16 @@ const HOST_IS_DOWN = 'Failed to connect to bus: Host is down';
 
 /** Resolves with the exit code. */
 export async function manage(program: string, argv: readonly string[], around: Surroundings): Promise<number> {
-  const { here, supervise, ssh } = around;
-  if (program === 'boot') return boot(supervise(here.lab), here.host.name).then(() => 0);
+  const { env, supervise, ssh } = around;
+  if (program === 'boot') return boot(supervise(around.here.lab), around.here.host.name).then(() => 0);
   if (program === 'systemd-run') return systemdRun(argv, around);
-  const request = serviceRequest(program, argv, here.host.name);
+  const request = serviceRequest(program, argv, env.HALAB_HOST);
   if (request.type === 'refused') return refuse(program, request.advice);
   if (request.type === 'done') {
     if (request.output !== undefined) print(request.output);
     return 0;
   }
-  const { options } = request;
+  const [{ here }, { options }] = [around, request];
   const other = (options.last('host') ?? options.last('machine'))?.replace(/^.*@/, '');
   const host = other === undefined ? here.host : hostCalled(here, other);
   if (host === undefined) return fail(`${program}: refused, because ${other} is not a host of this lab`);
