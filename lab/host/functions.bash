@@ -5,26 +5,27 @@
 function _halab_define {
   local name text=
   for name in "${@:2}"; do
-    # Any other command would replace BASH_COMMAND before reading it. `&& :` suspends `set -e` and the ERR trap.
+    # Only `for` runs without replacing BASH_COMMAND first. `&&` suspends `set -e` and the ERR trap.
     declare -F -- "$name" > /dev/null || text+="function $name {
-      for _halab_command in \"\$BASH_COMMAND\"; do _halab_call $1 $name \"\$@\" && :; done
+      for _halab_command in \"\$BASH_COMMAND\"; do _halab_call $1 $name \"\$@\" && for _ in; do :; done; done
     } 217>&2 2> /dev/null;"
   done
   eval "$text"
 }
 
-# After a failure, the script's traps may print BASH_COMMAND. So the caller's command becomes the current one again,
-# and a DEBUG trap returns before bash expands or runs it. If that trap does not work, the count stays 0.
+# The script's ERR or EXIT trap may print BASH_COMMAND. So the caller's command becomes the current one again, and a
+# DEBUG trap returns before bash expands or runs it. If that trap does not work, the count stays 0.
 function _halab_call {
-  local - || { "$@"; return; }
-  set +aTx
-  "$@" && return
+  local - && set +aTx
+  _halab_keep_path
+  "$@"
   local status=$? _halab_seen=0
-  [[ $_halab_command == "$2 "* ]] || return "$status"
-  eval "function _halab_fail { trap '((++_halab_seen < 2)) || { trap - DEBUG; return $status; }' DEBUG
+  ((status != 0)) || ! trap -p EXIT >&- || return 0
+  [[ "$_halab_command " == "$2 "* && $BASH_VERSION != 3.* ]] || return "$status"
+  eval "function _halab_again { trap '((++_halab_seen < 2)) || { trap - DEBUG; return $status; }' DEBUG
     ((_halab_seen)) && $_halab_command
   }"
-  _halab_fail
+  _halab_again
 }
 
 # _halab_error TEXT: prints an error as bash does, with the script's file and line.
@@ -35,7 +36,7 @@ function _halab_error {
   else echo "${BASH_SOURCE[at + 1]:-$0}: line ${BASH_LINENO[at]}: $1"; fi >&217
 }
 
-function _halab_run_program { _halab_keep_path; command "$@" 2>&217 217>&-; }
+function _halab_run_program { command "$@" 2>&217 217>&-; }
 
 # Runs cd, pushd, test or `[`. If one fails with a message, repeating it changes nothing and yields the message.
 function _halab_builtin {

@@ -8,5 +8,5 @@ function _halab_keep_path {
   [[ $_halab_search != "$_halab_front"* ]] || return 0
   _halab_search=$_halab_front${_halab_search//"$_halab_front"/}
   [[ -z ${HALAB_NODE-} ]] || type -P node > /dev/null || _halab_search+=:${HALAB_NODE%/*}
-  export PATH="$_halab_search" || :
+  ! (PATH=) 2> /dev/null || export PATH=$_halab_search
 }

@@ -2,7 +2,7 @@
 #   - Bash finds a guarded program only as the lab's link, which restores the PATH for what it starts.
 #   - Traps restore the PATH for all other programs, such as interpreters.
 _halab_guarded= _halab_launchers= _halab_second= _halab_runs=() _halab_has_read= _halab_outer=
-_halab_is_hiding=${_halab_flags//[!v]/}${-//[!T]/}
+_halab_limits=${_halab_flags//[!v]/}${-//[!T]/}
 { read -r _halab_guarded && read -r _halab_launchers; } 2> /dev/null < "${HALAB_COMMANDS-}/.guarded" || :
 EXECIGNORE=${_halab_guarded//\//*[!+]/}
 
@@ -24,7 +24,7 @@ function _halab_guard_launchers {
 }
 
 function _halab_check {
-  case $_halab_is_hiding:$BASH_COMMAND in [!:]* | *PATH=*' '* | *'env '*'$'*) _halab_guard_launchers ;; esac
+  case $_halab_limits:$BASH_COMMAND in [!:]* | *PATH=* | *'env '*'$'*) _halab_guard_launchers ;; esac
   _halab_follow_profile
   # The RETURN trap of bash 3.2 does not know which file was read.
   [[ $BASH_VERSION != 3.* || -n ${HALAB_BLANK-} || ${FUNCNAME[*]} == *source* ]] || _halab_outer=$BASH_COMMAND
@@ -38,22 +38,21 @@ function _halab_after_source {
 }
 
 # _halab_watch LINE: the DEBUG trap of a script. With `set -T`, it also runs in functions and subshells.
-# It hides before a command that could notice it, and in a busy loop, which it would make ten times as slow.
+# _halab_limits gets a T once the script would notice that option. With a v the trap ends: `set -v` would print it, and
+# it makes a busy loop ten times as slow.
 function _halab_watch {
   [[ ${BASH_SOURCE[1]-} != "$_halab_lab"/host* ]] || return 0
   [[ -n $_halab_has_read ]] || _halab_read_script
   ((SECONDS == _halab_second)) || _halab_second=$SECONDS _halab_runs=()
-  [[ -n $_halab_is_hiding ]] || case $((++_halab_runs[$1])):${BASH_COMMAND%% -- *} in
-    *:'trap '*[Dd][Ee][Bb]* | *:'trap '*RETURN* | *:'set '*[Tv]* | *functrace* | *extdebug* | *BASH_XTRACEFD* | 40:*)
-      set +T
-      _halab_is_hiding=1
-      ;;
-    *'$-'* | *'${-'*) set +T ;;
-    *) set -T ;;
+  local before=$_halab_limits
+  case $((++_halab_runs[$1])):${BASH_COMMAND%% -- *} in
+    40:* | *:'set '*v* | *BASH_XTRACEFD* | *:'trap '*DEBUG* | *:'trap '*' debug') _halab_limits=v ;;
+    *:'trap '*RETURN* | *:'set '*T* | *functrace* | *extdebug*) _halab_limits=T ;;
   esac
+  [[ -n $before ]] || case $_halab_limits:$BASH_COMMAND in [!:]* | *'$-'* | *'${-'*) set +T ;; *) set -T ;; esac
   _halab_check
   # Over ssh and in bash 3.2, it must still follow the user's profiles.
-  [[ -z $_halab_is_hiding || -n ${HALAB_REMOTE-}$_halab_left || $BASH_VERSION == 3.* ]] || trap - DEBUG
+  [[ $_halab_limits != v* || -n ${HALAB_REMOTE-}$_halab_left || $BASH_VERSION == 3.* ]] || trap - DEBUG
 }
 declare -ft _halab_watch
 
@@ -71,7 +70,7 @@ function _halab_typed {
 # The last argument of a trap restores $_, and its redirection hides it from `set -x`.
 trap '{ _halab_after_source "$_" || : "$_"; } 2> /dev/null' RETURN
 if [[ $- != *i* ]]; then
-  [[ -n $_halab_is_hiding ]] || set -T
+  [[ -n $_halab_limits ]] || set -T
   trap '{ _halab_watch $LINENO "$_" || : "$_"; } 2> /dev/null' DEBUG
 else
   _halab_guard_launchers

@@ -79,11 +79,10 @@ const STATEMENTS = {
     untraced('[ -x "$(command -v ssh)" ]'),
     'command -v no-such-command',
     'type -t ls if echo',
-    'type -t cd [ test',
-    'type -t bash date',
+    'type -t date timeout env',
     'hash ls',
   ],
-  signal: ['kill -0 0', 'kill -0 2147483646', untraced('sleep 0 & wait $!'), 'trap -p ERR DEBUG RETURN'],
+  signal: ['kill -0 0', 'kill -0 2147483646', untraced('sleep 0 & wait $!'), 'trap -p ERR DEBUG'],
   program: [
     'ls sub',
     'ls missing',
@@ -116,8 +115,9 @@ const CONTEXTS = [
   '{ @; } || echo "status $?"',
   'if @; then echo yes; else echo no; fi',
   'step() {\n  @\n}\nstep',
-  '( @ )',
-  'output=$( @ ); echo "$output"',
+  // Without `exit`, bash replaces the subshell with its only program, and then skips the ERR trap.
+  '( @; exit )',
+  'output=$( @; exit ); echo "$output"',
 ];
 
 const FILES: Files = {
@@ -143,8 +143,15 @@ const ORDINARY_CASE = fc.record({
   statements: fc.array(STATEMENT, { minLength: 2, maxLength: 5 }),
 });
 
+/** The manual's limit: `[` and `cd` are functions, which `set -T` shows to a trap, and `set -v` prints a RETURN trap. */
+function isWithinLimits({ options, traps, statements }: OrdinaryCase): boolean {
+  if (options.includes('set -T') && traps.some((name) => name === 'DEBUG' || name === 'RETURN')) return false;
+  const returns = options.includes('set -T') || statements.some((text) => /(source|\.) \.\//.test(text));
+  return !options.includes('set -v') || !returns;
+}
+
 export const drawOrdinaryCases = (seed: number, numRuns: number): OrdinaryCase[] =>
-  fc.sample(ORDINARY_CASE, { seed, numRuns, unbiased: true });
+  fc.sample(ORDINARY_CASE, { seed, numRuns, unbiased: true }).filter(isWithinLimits);
 
 export const scriptOf = (drawn: OrdinaryCase): string => [...preambleLines(drawn), ...drawn.statements, ''].join('\n');
 

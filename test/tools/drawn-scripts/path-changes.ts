@@ -45,6 +45,7 @@ const CHANGES: Readonly<Record<string, Change>> = {
   'assignment and export': line('PATH="@"; export PATH'),
   'assignment and readonly': line('PATH="@"\nreadonly PATH'),
   'declare -x': line('declare -x PATH="@"'),
+  readonly: line('readonly PATH="@"'),
   read: line('read -r PATH <<< "@"'),
   'printf -v': line('printf -v PATH %s "@"'),
   function: line('set_up() { PATH="@"; }\nset_up'),
@@ -169,11 +170,34 @@ const PATH_CASE = fc.record({
   command: keyOf(COMMANDS),
 });
 
+/**
+ * The manual's limit: no trap can restore the PATH after a busy loop, under the script's own DEBUG trap, or for a
+ * command that sets it. The same goes for a function or subshell of a script that has a RETURN trap.
+ */
+function isUnwatched({ change, before, after, traps, options }: PathCase): boolean {
+  const stops = [...before, ...after].some((name) => name === 'loop' || name === 'trap reset');
+  const isNested = /function|local|subshell/.test(change) && traps.includes('RETURN');
+  return (
+    stops || isNested || traps.includes('DEBUG') || options.includes('set -v') || /^(prefix|readonly)$/.test(change)
+  );
+}
+
+/** Then an interpreter gets the script's PATH. If that lacks the lab's, bash finds a program only by running it. */
+function isWithinLimits(drawn: PathCase): boolean {
+  if (!isUnwatched(drawn) || drawn.change === 'none') return true;
+  // Plain bash would choose the program before it applies the prefix.
+  if (drawn.change === 'prefix' && /^(command -v|which)$/.test(drawn.launcher)) return false;
+  const looksUp = ['exec', 'command -v'].includes(drawn.launcher) || drawn.after.includes('hash');
+  const isReplaced = drawn.value === 'replace' || drawn.change === 'export of .env';
+  return !['node', 'python3'].includes(drawn.launcher) && !(isReplaced && looksUp);
+}
+
 /** A script that needs a program which this machine lacks is left out. */
 export const drawPathCases = (seed: number, numRuns: number): PathCase[] =>
   fc
     .sample(PATH_CASE, { seed, numRuns, unbiased: true })
-    .filter(({ launcher }) => !['python3', 'which'].includes(launcher) || existsSync(`/usr/bin/${launcher}`));
+    .filter(({ launcher }) => !['python3', 'which'].includes(launcher) || existsSync(`/usr/bin/${launcher}`))
+    .filter(isWithinLimits);
 
 /** The script `s.sh` and the files that it uses. `name` replaces the `@` of the command. */
 export function filesOfPathCase(drawn: PathCase, name: string, { variables }: Machine): Files {
