@@ -11,7 +11,7 @@ function _halab_run_installed {
 }
 
 function _halab_run_manager {
-  if _halab_manages "$@"; then _halab_node manage "$@" 2>&217 217>&-; else _halab_run_program "$@"; fi
+  if _halab_manages "$@"; then _halab_node manage "$@"; else _halab_run_program "$@"; fi
 }
 
 function _halab_run_bash {
@@ -83,12 +83,10 @@ function _halab_read_script {
 }
 
 # A script may compute these paths. Every bash defines them all, so their functions are shorter than _halab_define's.
-_halab_rest=
 for _halab_name in $_halab_managers ifconfig ip route sysctl; do
-  for _halab_place in {,/bin/,/sbin/,/usr/bin/,/usr/sbin/}"$_halab_name"; do
-    _halab_rest+="function $_halab_place { _halab_run_manager $_halab_place \"\$@\"; } 217>&2 2> /dev/null;"
-  done
+  printf -v _halab_rest 'function %s ({ set +ETx; } 2> /dev/null; _halab_run_manager $FUNCNAME "$@");' \
+    {,{/usr,}/{s,}bin/}"$_halab_name"
+  eval "$_halab_rest"
 done
-eval "$_halab_rest"
 for _halab_name in ${HALAB_EXIT_COMMANDS-}; do _halab_define _halab_run_by_name "/usr/bin/$_halab_name"; done
 _halab_define _halab_run_bash bash

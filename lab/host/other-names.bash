@@ -84,7 +84,7 @@ function _halab_find_installation {
 
 # _halab_other_name ACCESS PATH
 function _halab_other_name {
-  if [[ $1 != store ]] && _halab_pid_file; then return; fi
+  if [[ $1 != store && $_halab_as == *.pid ]] && _halab_pid_file; then return; fi
   [[ $_halab_side != machine ]] && ! _halab_in_storage "$_halab_as" || return 1
   # What a shell has created on the host stays visible.
   [[ $1 == store || ! -e $HALAB_ROOT$_halab_as ]] || return 1

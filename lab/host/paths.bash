@@ -72,7 +72,7 @@ function _halab_step {
   esac
   _halab_as+=/$1 _halab_at+=/$1
   [[ $_halab_side == machine && -d $_halab_at && (-n $follow || ! -L $_halab_at) ]] && _halab_recognize && follow=
-  [[ $_halab_side == host ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
+  [[ $_halab_side == host || -z ${_halab_volumes-} ]] || for ((at = 0; at < ${#_halab_volumes[@]}; at += 2)); do
     [[ $_halab_as != "${_halab_volumes[at]}" ]] || { _halab_moved=1; _halab_walk "${_halab_volumes[at + 1]}" ''; return; }
   done
   if [[ $_halab_side == machine ]]; then
@@ -88,7 +88,7 @@ function _halab_step {
     esac
   fi
   # An installation keeps the path that the user has given it.
-  ! _halab_is_installation "$_halab_at" || { _halab_moved=1; return 0; }
+  [[ ! -L $_halab_at ]] || ! _halab_is_installation "$_halab_at" || { _halab_moved=1; return 0; }
   # The kernel also gives up after 40 links.
   [[ -n $follow && -L $_halab_at ]] && ((++_halab_links <= 40)) || return 0
   target=$(command -p readlink "$_halab_at")
@@ -98,7 +98,7 @@ function _halab_step {
 
 # _halab_walk PATH FOLLOW: resolves an absolute path. Over ssh, it never leaves the lab.
 function _halab_walk {
-  local rest=$1 lab
+  local rest=${1#/} lab
   _halab_as= _halab_at= _halab_side=machine
   for lab in "$HALAB_DIR" "$_halab_real_lab"; do
     [[ $1/ != "$lab"/* ]] || _halab_as=$HALAB_DIR _halab_at=$HALAB_DIR _halab_side=lab rest=${1#"$lab"}
@@ -166,7 +166,7 @@ function _halab_resolve {
     return
   fi
   case $2 in */) end=/ ;; . | .. | */. | */..) end=/. ;; *) end= ;; esac
-  [[ -z $follow || -n $end ]] || ! _halab_is_installation "$_halab_at" || end=/
+  [[ -z $follow || -n $end || ! -L $_halab_at ]] || ! _halab_is_installation "$_halab_at" || end=/
   if [[ $_halab_side == machine || $_halab_side == new ]]; then _halab_found=("$_halab_at$end")
   else _halab_find "$_halab_at$end"; fi
 }

@@ -8,5 +8,6 @@ function _halab_keep_path {
   [[ $_halab_search != "$_halab_front"* ]] || return 0
   _halab_search=$_halab_front${_halab_search//"$_halab_front"/}
   [[ -z ${HALAB_NODE-} ]] || type -P node > /dev/null || _halab_search+=:${HALAB_NODE%/*}
-  ! (PATH=) 2> /dev/null || export PATH=$_halab_search
+  ! _halab_may_set_path || export PATH=$_halab_search
 }
+function _halab_may_set_path { local PATH 2> /dev/null; }

@@ -7,13 +7,13 @@ _halab_limits=${_halab_flags//[!v]/}${-//[!T]/}
 EXECIGNORE=${_halab_guarded//\//*[!+]/}
 
 function command_not_found_handle {
+  { set +aeTvx; } 2> /dev/null
   _halab_keep_path
-  [[ ! -f ${HALAB_COMMANDS-}/$1 && $_halab_launchers != */"$1":* ]] ||
-    exec /usr/bin/env "PATH=$_halab_search" "$@" 2>&217 217>&-
+  [[ ! -f ${HALAB_COMMANDS-}/$1 && $_halab_launchers != */"$1":* ]] || exec /usr/bin/env "PATH=$_halab_search" "$@"
   _halab_error "$1: command not found"
-  [[ -z ${HALAB_BLANK-} || $1 != xsync ]] || _halab_node "$@" 2>&217
+  [[ -z ${HALAB_BLANK-} || $1 != xsync ]] || _halab_node "$@"
   exit 127
-} 217>&2 2> /dev/null
+}
 
 # Also guards env, timeout and the like, for a command whose PATH the traps cannot restore.
 function _halab_guard_launchers {
@@ -46,7 +46,7 @@ function _halab_watch {
   ((SECONDS == _halab_second)) || _halab_second=$SECONDS _halab_runs=()
   local before=$_halab_limits
   case $((++_halab_runs[$1])):${BASH_COMMAND%% -- *} in
-    40:* | *:'set '*v* | *BASH_XTRACEFD* | *:'trap '*DEBUG* | *:'trap '*' debug') _halab_limits=v ;;
+    30:* | *:'set '*v* | *BASH_XTRACEFD* | *:'trap '*DEBUG* | *:'trap '*' debug') _halab_limits=v ;;
     *:'trap '*RETURN* | *:'set '*T* | *functrace* | *extdebug*) _halab_limits=T ;;
   esac
   [[ -n $before ]] || case $_halab_limits:$BASH_COMMAND in [!:]* | *'$-'* | *'${-'*) set +T ;; *) set -T ;; esac

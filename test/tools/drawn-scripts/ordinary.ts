@@ -15,6 +15,8 @@ const STATEMENTS = {
     '[ a = a',
     'test a b',
     '[ ]',
+    '[ 1 -eq 1 ] 2>&-',
+    '[ -t 2 ]',
     'n=0; while [ $n -lt 2 ]; do n=$((n + 1)); done',
   ],
   'file test': [
@@ -31,6 +33,7 @@ const STATEMENTS = {
     'cd /usr; cd -',
     'cd missing',
     'cd data.txt',
+    'cd . 2>&-',
     'pushd sub; popd',
     'pushd missing',
     'cd "$(dirname "$0")"',
@@ -38,6 +41,7 @@ const STATEMENTS = {
   ],
   error: [
     'no-such-command a b',
+    'no-such-command 2>&-',
     './missing.sh',
     './sub',
     'echo "$unset_variable"',
