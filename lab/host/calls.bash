@@ -84,7 +84,7 @@ function _halab_read_script {
 
 # A script may compute these paths. Every bash defines them all, so their functions are shorter than _halab_define's.
 for _halab_name in $_halab_managers ifconfig ip route sysctl; do
-  printf -v _halab_rest 'function %s ({ set +ETx; } 2> /dev/null; _halab_run_manager $FUNCNAME "$@");' \
+  printf -v _halab_rest 'function %s { ({ set +ETx; } 2> /dev/null; _halab_run_manager $FUNCNAME "$@"); };' \
     {,{/usr,}/{s,}bin/}"$_halab_name"
   eval "$_halab_rest"
 done

@@ -8,6 +8,10 @@ function _halab_restore {
   [[ -z ${_halab_prompt-} ]] || PS1=$_halab_prompt
 }
 
+function _halab_restore_after {
+  [[ $1 != *'. '* && $1 != *'source '* || $1 != *profile* && $1 != *bashrc* ]] || _halab_restore
+}
+
 function _halab_is_profile {
   [[ -z ${HALAB_BLANK-} ]] || return
   [[ $1 -ef /etc/profile || $1 -ef /etc/bashrc || $1 -ef /etc/bash.bashrc || ${1%/*} -ef /etc/profile.d ]] ||

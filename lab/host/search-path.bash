@@ -10,4 +10,4 @@ function _halab_keep_path {
   [[ -z ${HALAB_NODE-} ]] || type -P node > /dev/null || _halab_search+=:${HALAB_NODE%/*}
   ! _halab_may_set_path || export PATH=$_halab_search
 }
-function _halab_may_set_path { local PATH 2> /dev/null; }
+function _halab_may_set_path { local PATH=$_halab_search 2> /dev/null; }

@@ -26,16 +26,13 @@ function _halab_guard_launchers {
 function _halab_check {
   case $_halab_limits:$BASH_COMMAND in [!:]* | *PATH=* | *'env '*'$'*) _halab_guard_launchers ;; esac
   _halab_follow_profile
-  # The RETURN trap of bash 3.2 does not know which file was read.
-  [[ $BASH_VERSION != 3.* || -n ${HALAB_BLANK-} || ${FUNCNAME[*]} == *source* ]] || _halab_outer=$BASH_COMMAND
+  # The RETURN trap of bash 3.2 does not know which file was read, so the next command restores the variables.
+  [[ $BASH_VERSION != 3.* || ${FUNCNAME[*]} == *source* ]] ||
+    { _halab_restore_after "$_halab_outer"; _halab_outer=$BASH_COMMAND; }
   _halab_keep_path
 }
 
-function _halab_after_source {
-  local line=$BASH_COMMAND$_halab_outer
-  [[ $line != *'. '* && $line != *'source '* || $line != *profile* && $line != *bashrc* ]] || _halab_restore
-  _halab_check
-}
+function _halab_returned { _halab_restore_after "$BASH_COMMAND"; _halab_check; }
 
 # _halab_watch LINE: the DEBUG trap of a script. With `set -T`, it also runs in functions and subshells.
 # _halab_limits gets a T once the script would notice that option. With a v the trap ends: `set -v` would print it, and
@@ -68,7 +65,7 @@ function _halab_typed {
 }
 
 # The last argument of a trap restores $_, and its redirection hides it from `set -x`.
-trap '{ _halab_after_source "$_" || : "$_"; } 2> /dev/null' RETURN
+trap '{ _halab_returned "$_" || : "$_"; } 2> /dev/null' RETURN
 if [[ $- != *i* ]]; then
   [[ -n $_halab_limits ]] || set -T
   trap '{ _halab_watch $LINENO "$_" || : "$_"; } 2> /dev/null' DEBUG

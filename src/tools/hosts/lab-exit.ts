@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { UserScript } from '../../base/user-script.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
@@ -52,7 +53,8 @@ async function otherClient(exit: Exit): Promise<number> {
   // A fence script may delete a pod, if the user allows that.
   if (!dir || role || isFencing || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
-  const ofOwn = await runOwnScript(requireLab().lab, exit.program, exit.argv);
+  const lab = orElse(whereAmI, undefined)?.lab;
+  const ofOwn = lab && (await runOwnScript(lab, exit.program, exit.argv));
   return ofOwn ?? refuseExit(dir, exit, `it would act on a real cluster, not on ${host}.`, advice);
 }
 
