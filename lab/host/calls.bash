@@ -2,7 +2,7 @@
 # Bash looks for a function before it looks for a file, so each such path in a script gets a function.
 
 # These run the lab's program of the same name. The second also tells it the path, which a wrapper then runs.
-function _halab_run_by_name { _halab_run_program "${1##*/}" "${@:2}"; }
+function _halab_run_by_name { local IFS=' '; _halab_run_program "${1##*/}" "${@:2}"; }
 function _halab_run_wrapped { HALAB_PROGRAM=$1 _halab_run_by_name "$@"; }
 
 # What the path of one of Hadoop's commands names is known only when it is called.
@@ -79,6 +79,7 @@ function _halab_read_script {
   local text="${BASH_EXECUTION_STRING-} $0"
   [[ -n ${BASH_EXECUTION_STRING-} || ! -f $0 || ! -r $0 || $0 -ef $BASH ]] || text=$(< "$0")
   _halab_has_read=1
+  case $BASH_VERSION:$text in 3.*PIPESTATUS*) _halab_limits=v ;; 3.*profile* | 3.*bashrc*) _halab_needs_trap=1 ;; esac
   _halab_adopt_all "$text"
 }
 

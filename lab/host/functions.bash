@@ -2,7 +2,7 @@
 
 # _halab_define ACTION NAME...: each command NAME runs `ACTION NAME ARGUMENT...`. The user's own function stays.
 function _halab_define {
-  local name text=
+  local IFS=' ' name text=
   for name in "${@:2}"; do
     # Only `for` runs without replacing BASH_COMMAND first. `&&` suspends `set -e` and the ERR trap.
     declare -F -- "$name" > /dev/null || text+="function $name {

@@ -1,7 +1,7 @@
 # The last part of host.bash. Bash reports no change of a variable, so the rule of search-path.bash has two parts:
 #   - Bash finds a guarded program only as the lab's link, which restores the PATH for what it starts.
 #   - Traps restore the PATH for all other programs, such as interpreters.
-_halab_guarded= _halab_launchers= _halab_second= _halab_runs=() _halab_has_read= _halab_outer=
+_halab_guarded= _halab_launchers= _halab_second= _halab_runs=() _halab_has_read= _halab_needs_trap= _halab_outer=
 _halab_limits=${_halab_flags//[!v]/}${-//[!T]/}
 { read -r _halab_guarded && read -r _halab_launchers; } 2> /dev/null < "${HALAB_COMMANDS-}/.guarded" || :
 EXECIGNORE=${_halab_guarded//\//*[!+]/}
@@ -24,7 +24,7 @@ function _halab_guard_launchers {
 }
 
 function _halab_check {
-  case $_halab_limits:$BASH_COMMAND in [!:]* | *PATH=* | *'env '*'$'*) _halab_guard_launchers ;; esac
+  case $_halab_limits:$BASH_COMMAND in [!:]* | *PATH=*' '* | *[ry]' PATH'* | *'env '*'$'*) _halab_guard_launchers ;; esac
   _halab_follow_profile
   # The RETURN trap of bash 3.2 does not know which file was read, so the next command restores the variables.
   [[ $BASH_VERSION != 3.* || ${FUNCNAME[*]} == *source* ]] ||
@@ -35,21 +35,20 @@ function _halab_check {
 function _halab_returned { _halab_restore_after "$BASH_COMMAND"; _halab_check; }
 
 # _halab_watch LINE: the DEBUG trap of a script. With `set -T`, it also runs in functions and subshells.
-# _halab_limits gets a T once the script would notice that option. With a v the trap ends: `set -v` would print it, and
-# it makes a busy loop ten times as slow.
+# _halab_limits gets a T once the script would notice that option. With a v the trap ends, unless profiles need it:
+# `set -v` prints it, it makes a busy loop ten times as slow, and in bash 3.2 it resets a library's PIPESTATUS.
 function _halab_watch {
   [[ ${BASH_SOURCE[1]-} != "$_halab_lab"/host* ]] || return 0
+  local before=$_halab_limits
   [[ -n $_halab_has_read ]] || _halab_read_script
   ((SECONDS == _halab_second)) || _halab_second=$SECONDS _halab_runs=()
-  local before=$_halab_limits
-  case $((++_halab_runs[$1])):${BASH_COMMAND%% -- *} in
-    30:* | *:'set '*v* | *BASH_XTRACEFD* | *:'trap '*DEBUG* | *:'trap '*' debug') _halab_limits=v ;;
-    *:'trap '*RETURN* | *:'set '*T* | *functrace* | *extdebug*) _halab_limits=T ;;
+  case $((++_halab_runs[$1]))/${HALAB_REMOTE-}$_halab_needs_trap${BASH_VERSION%%.*}:${BASH_COMMAND%% -- *} in
+    30/* | */3:'. '* | */3:'source '* | *:'set '*v* | *XTRACEFD* | *:'trap '*[Dd][Ee][Bb]*) _halab_limits=v ;;
+    *:'trap '*RETURN* | *:'set '*T* | *functrace* | *extdebug*) _halab_limits=${_halab_limits:-T} ;;
   esac
   [[ -n $before ]] || case $_halab_limits:$BASH_COMMAND in [!:]* | *'$-'* | *'${-'*) set +T ;; *) set -T ;; esac
   _halab_check
-  # Over ssh and in bash 3.2, it must still follow the user's profiles.
-  [[ $_halab_limits != v* || -n ${HALAB_REMOTE-}$_halab_left || $BASH_VERSION == 3.* ]] || trap - DEBUG
+  [[ $_halab_limits != v* || -n ${HALAB_REMOTE-}$_halab_left$_halab_needs_trap ]] || trap - DEBUG
 }
 declare -ft _halab_watch
 
