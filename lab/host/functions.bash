@@ -5,7 +5,7 @@ function _halab_define {
   local IFS=' ' name text=
   for name in "${@:2}"; do
     # Only `for` runs without replacing BASH_COMMAND first. `&&` suspends `set -e` and the ERR trap.
-    declare -F -- "$name" > /dev/null || text+="function $name {
+    declare -F -- "$name" &> /dev/null || text+="function $name {
       for _halab_command in \"\$BASH_COMMAND\"; do local _halab_flags=\${-//[!aETvx]/}; set +aETvx; done 2> /dev/null
       $1 $name \"\$@\" && :
       _halab_return \$? $name 2> /dev/null && for _ in; do :; done
