@@ -103,6 +103,7 @@ test.for([
   'set -euf; shopt -s failglob; N=/halab-test-new; [[ $(mkdir $N 2>&1) ]] && cd $N && [ . -ef "$HALAB_ROOT$N" ]',
   '! ls /halab-test/hadoop-3.tar.gz 2>&- && ! ls hadoop 2>&- && ! cd zookeeper-build 2>&- && ! cd hadoop-build 2>&-',
   '[[ $(rm /halab-test-missing 2>&1) == rm:* ]]',
+  `f() { cat ${VERSION}; }; export -f f; [[ $(PATH=/usr/bin:/bin xargs bash -c f <<< x) == dir=* ]]`,
 ])('succeeds: %s', (line) => expect(typed(line)).toEqual(QUIET));
 
 describe('a backup, a deletion and a restore see the same files', () => {
@@ -281,6 +282,12 @@ test.for([
   expect(readFileSync(join(machine, 'own'), 'utf8')).toBe('machine\n');
   // These have created the host's own file, which is empty.
   expect(stdout).toBe(/^dd|-[oCt]MACHINE/.test(line) ? '' : 'machine\n');
+});
+
+test("the user's own wrapper of rm gets the host's path, and can call the machine's rm", () => {
+  write(join(work, 'bin/rm'), '#!/bin/bash\necho wrapped\n/bin/rm "$@"\n', 0o755);
+  expect(typed(`PATH=$PWD/bin:$PATH; rm ${VERSION}`)).toEqual({ ...QUIET, stdout: 'wrapped\n' });
+  expect(existsSync(join(root, VERSION))).toBe(false);
 });
 
 test('an interactive shell covers full paths and a changed PATH, and keeps $_', () => {
