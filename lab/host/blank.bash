@@ -1,12 +1,13 @@
 # Part of host.bash, on a blank host: what bash opens itself is the host's too.
 
 function source {
-  local -a _halab_found=("${1-}")
-  [[ ${1-} != */* && ! -f ${1-} ]] || _halab_path read "$1"
-  shift
+  { local -a _halab_found=("${1-}"); [[ ${1-} != */* && ! -f ${1-} ]] || _halab_path read "$1"; shift; } 2> /dev/null
   builtin source "${_halab_found[0]}" ${1+"$@"}
-  set -- $?
-  # The directories that a profile names are installations.
+  { _halab_note_homes $?; } 2> /dev/null
+}
+
+# The directories that a profile names are installations. Returns its argument.
+function _halab_note_homes {
   for _halab_name in "${HADOOP_HOME-}" "${ZOOKEEPER_HOME-}" "${ZK_HOME-}"; do
     [[ $_halab_name != /* ]] || _halab_path read "$_halab_name/bin"
   done

@@ -81,7 +81,8 @@ export const ACCEPTED = {
 
     'compose': {
       ...CLIENT,
-      honoured: `${CLIENT.honoured} file,f= project-name,p= project-directory= env-file= profile= progress=`,
+      honoured: `${CLIENT.honoured} file,f= project-directory= env-file= profile= progress=`,
+      checked: 'project-name,p=',
       warned: 'compatibility',
       plainOutput: `${CLIENT.plainOutput} ansi= no-ansi verbose`,
       noImages: 'parallel=',

@@ -207,6 +207,20 @@ export const FAULTS = [
     caughtBy: 'test/tools/host-paths.live.test.ts',
   },
   {
+    name: "lab shell: a new PATH selects the machine's programs",
+    file: 'lab/host/watch.bash',
+    find: 'EXECIGNORE=${_halab_guarded',
+    replace: 'UNUSED=${_halab_guarded',
+    caughtBy: 'test/tools/drawn-scripts.live.test.ts',
+  },
+  {
+    name: "lab shell: the source of a mounted storage directory is the machine's",
+    file: 'src/cluster/paths/mounted-storage.ts',
+    find: "source.startsWith('/')",
+    replace: "source.startsWith('//')",
+    caughtBy: 'test/tools/mounted-storage.live.test.ts',
+  },
+  {
     name: 'lab shell: a second terminal removes storage from the table',
     file: 'src/cluster/paths/table-file.ts',
     find: "...stored(lab, 'storage')",
