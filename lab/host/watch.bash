@@ -12,7 +12,7 @@ function command_not_found_handle {
   [[ ! -f ${HALAB_COMMANDS-}/$1 && $_halab_launchers != */"$1":* ]] || exec /usr/bin/env "PATH=$_halab_search" "$@"
   _halab_error "$1: command not found"
   [[ -z ${HALAB_BLANK-} || $1 != xsync ]] || _halab_node "$@"
-  exit 127
+  return 127
 }
 
 # Also guards env, timeout and the like, for a command whose PATH the traps cannot restore.
