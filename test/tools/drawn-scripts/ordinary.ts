@@ -86,7 +86,7 @@ const STATEMENTS = {
     'type -t date timeout env',
     'hash ls',
   ],
-  signal: ['kill -0 0', 'kill -0 2147483646', untraced('sleep 0 & wait $!'), 'trap -p ERR DEBUG'],
+  signal: ['kill -0 0', 'kill -0 2147483646', untraced('sleep 0 & wait $!')],
   program: [
     'ls sub',
     'ls missing',

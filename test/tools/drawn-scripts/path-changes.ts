@@ -184,9 +184,9 @@ function isUnwatched({ change, before, after, traps, options }: PathCase): boole
 
 /** Then an interpreter gets the script's PATH. If that lacks the lab's, bash finds a program only by running it. */
 function isWithinLimits(drawn: PathCase): boolean {
+  // Plain bash chooses the program before the prefix applies. The lab's link chooses it afterwards.
+  if (/^(prefix|env)$/.test(drawn.change) && /^(command -v|which)$/.test(drawn.launcher)) return false;
   if (!isUnwatched(drawn) || drawn.change === 'none') return true;
-  // Plain bash would choose the program before it applies the prefix.
-  if (drawn.change === 'prefix' && /^(command -v|which)$/.test(drawn.launcher)) return false;
   const looksUp = ['exec', 'command -v'].includes(drawn.launcher) || drawn.after.includes('hash');
   const isReplaced = drawn.value === 'replace' || drawn.change === 'export of .env';
   return !['node', 'python3'].includes(drawn.launcher) && !(isReplaced && looksUp);
