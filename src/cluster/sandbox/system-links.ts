@@ -57,7 +57,8 @@ const LAUNCHERS = 'chrt env flock ionice make nice nohup setsid stdbuf taskset t
 /** The other system programs that no PATH may replace. */
 const GUARDED = [
   // They can delete or overwrite storage.
-  ...'chmod chown cp cpio dd find gunzip gzip install ln mv rm rmdir sed shred tar tee truncate unlink'.split(' '),
+  ...'chmod chown cp dd find install ln mv patch rm rmdir sed shred tee truncate unlink'.split(' '),
+  ...'bzip2 cpio gunzip gzip pax tar unzip xz zip'.split(' '),
   // They can change the machine (lab/host/machine.bash).
   ...['date', 'ifconfig', 'ip', 'route', 'sysctl'],
   // They run commands, ssh among them. A script may also run what `which` prints.
