@@ -9,7 +9,7 @@ import { ScriptFault, scriptOptions } from './hdfs-script.js';
 import { roleContext } from '../shared/role-context.js';
 import { notice } from '../shared/terminal.js';
 import { hostFiles } from '../shared/host-files.js';
-import { runOwnWrapper } from '../shared/own-wrapper.js';
+import { runOwnWrapper } from './own-wrapper.js';
 
 const USAGE = `Usage: hadoop [OPTIONS] SUBCOMMAND [SUBCOMMAND OPTIONS]
 

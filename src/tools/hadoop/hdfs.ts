@@ -11,7 +11,7 @@ import { liveDisk } from '../../host/live/disk.js';
 import type { DaemonKind } from '../daemon/daemon.js';
 import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
-import { runOwnWrapper } from '../shared/own-wrapper.js';
+import { runOwnWrapper } from './own-wrapper.js';
 import { thisMachine } from './haadmin/this-machine.js';
 import { GENERAL_OPTIONS, GENERIC_USAGE, asksForHelp, genericOptions } from '../shared/generic-options.js';
 import { TOOLS } from './hdfs-tools.js';

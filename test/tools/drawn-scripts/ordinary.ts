@@ -147,7 +147,7 @@ const ORDINARY_CASE = fc.record({
   statements: fc.array(STATEMENT, { minLength: 2, maxLength: 5 }),
 });
 
-/** The manual's limit: `[` and `cd` are functions, which `set -T` shows to a trap, and `set -v` prints a RETURN trap. */
+/** The manual's limit: `set -T` shows halab's functions to a trap, and `set -v` prints its RETURN trap. */
 function isWithinLimits({ options, traps, statements }: OrdinaryCase): boolean {
   if (options.includes('set -T') && traps.some((name) => name === 'DEBUG' || name === 'RETURN')) return false;
   const returns = options.includes('set -T') || statements.some((text) => /(source|\.) \.\//.test(text));

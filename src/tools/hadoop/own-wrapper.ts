@@ -1,4 +1,4 @@
-/** In a lab's shell, `hdfs` and `hadoop` follow the rule of tools/hosts/own-script.ts, which is loaded only if needed. */
+/** In a lab's shell, `hdfs` and `hadoop` follow the rule of hosts/own-script.ts, which is loaded only if needed. */
 import { dirname } from 'node:path';
 import { firstScript, isInStartPath } from '../../cluster/sandbox/ssh-path.js';
 
