@@ -207,6 +207,8 @@ export function arenaContract(opened, drive = (work) => work()) {
     });
 
     test('without a host are an outside client, which an isolated first host does not affect', async () => {
+      // A restarted JournalNode takes no edits until the next segment, and an active nn2 would then lose its quorum.
+      expect((await arena.command(['hdfs', 'dfsadmin', '-rollEdits'])).exitCode).toBe(0);
       const fault = await arena.inflict({ type: 'cut', from: ['m1'], to: ['*'] });
       await until('nn2 to become active', ({ active }) => active === 'nn2');
       const states = (words, options) => arena.command(['hdfs', 'haadmin', ...words, '-getAllServiceState'], options);
