@@ -14,13 +14,14 @@ function _halab_load {
 [[ -z ${BASH_ENV-} ]] || { _halab_load search-path; _halab_keep_path; }
 # A script has called the program by this path, perhaps from its own wrapper of it.
 [[ ${HALAB_PROGRAM-} != */"$_halab_name" || ! -x $HALAB_PROGRAM ]] || _halab_file=$HALAB_PROGRAM
-_halab_called=${_halab_file:-$_halab_name} _halab_rest=$PATH:
-unset HALAB_PROGRAM
+_halab_called=${_halab_file:-$_halab_name} _halab_rest=$PATH: HALAB_PROGRAM=
 while [[ -n $_halab_rest && -z $_halab_file ]]; do
   _halab_file=${_halab_rest%%:*}/$_halab_name _halab_rest=${_halab_rest#*:}
-  # The PATH may also have the links of another lab or installation.
-  [[ $_halab_file != */.commands-*/* && -f $_halab_file && -x $_halab_file ]] || _halab_file=
+  # The PATH may also have another lab's links, or a script's own wrapper that is now calling the next program.
+  [[ -f $_halab_file && -x $_halab_file && $_halab_file != */.commands-*/* ]] || _halab_file=
+  [[ ${HALAB_WRAPPERS-} != *":$_halab_file:"* ]] || _halab_file=
 done
+[[ :${HALAB_START_PATH:-$PATH}: == *":${_halab_file%/*}:"* ]] || export HALAB_WRAPPERS+=:$_halab_file:
 
 function _halab_exec {
   [[ -n $_halab_file ]] || { echo "$_halab_name: command not found" >&2; exit 127; }

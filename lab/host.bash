@@ -18,7 +18,6 @@ if [[ -n ${HALAB_READS_PROFILES-} ]]; then
   _halab_restore
 fi
 if shopt -q login_shell; then _halab_restore; fi
-_halab_keep_path
 
 # _halab_redirect ACCESS PATH: prints the host's file, for a redirection in `docker exec` (tools/hosts/redirections.ts).
 function _halab_redirect {

@@ -1,6 +1,6 @@
 # The rule for the PATH: the lab's directories come first, whatever a script has made of it. The user's directories stay
 # behind them, where the lab's programs find the user's own wrappers (src/cluster/sandbox/ssh-path.ts).
-_halab_front=$_halab_lab/bin:${HALAB_COMMANDS:+$HALAB_COMMANDS:}$_halab_lab/hosts-bin:
+_halab_front=${HALAB_FIRST-}$_halab_lab/bin:${HALAB_COMMANDS:+$HALAB_COMMANDS:}$_halab_lab/hosts-bin:
 
 # Sets the PATH, unless it is read-only, and _halab_search. The lab's programs also need Node.
 function _halab_keep_path {

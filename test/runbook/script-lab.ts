@@ -18,7 +18,7 @@ const QUICK = {
 export class ScriptLab extends LabFixture {
   readonly conf = join(this.home, 'conf');
   /** Its programs replace the lab's in a script. */
-  readonly programs = join(this.home, 'programs');
+  readonly programs = join(this.home, 'programs+');
   workers = ['m3'];
 
   /** Starts the small cluster with these further keys. */
@@ -67,7 +67,7 @@ export class ScriptLab extends LabFixture {
 
   /** Runs a line in the directory of the scripts. */
   type(host, line) {
-    return this.on(host, `cd ${shellWord(this.home)} && PATH=${shellWord(this.programs)}:$PATH ${line}`);
+    return this.on(host, `cd ${shellWord(this.home)} && HALAB_FIRST=${shellWord(this.programs)}: ${line}`);
   }
 
   /** Goes where the script says, until it ends in another way. `lines` are all that were typed, with their hosts. */

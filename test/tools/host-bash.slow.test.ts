@@ -284,11 +284,17 @@ test.for([
   expect(stdout).toBe(/^dd|-[oCt]MACHINE/.test(line) ? '' : 'machine\n');
 });
 
-test("the user's own wrapper of rm gets the host's path, and can call the machine's rm", () => {
-  write(join(work, 'bin/rm'), '#!/bin/bash\necho wrapped\n/bin/rm "$@"\n', 0o755);
-  expect(typed(`PATH=$PWD/bin:$PATH; rm ${VERSION}`)).toEqual({ ...QUIET, stdout: 'wrapped\n' });
-  expect(existsSync(join(root, VERSION))).toBe(false);
-});
+test.for(['/bin/rm', `PATH=\${PATH#*:} rm`])(
+  "the user's own wrapper of rm gets the host's path, and can call %s",
+  (next) => {
+    write(join(work, 'bin/rm'), `#!/bin/bash\n((SHLVL < 9)) && echo wrapped && ${next} "$@"\n`, 0o755);
+    expect(typed(`PATH=$PWD/bin:$PATH; rm ${VERSION}`, { HALAB_START_PATH: process.env.PATH })).toEqual({
+      ...QUIET,
+      stdout: 'wrapped\n',
+    });
+    expect(existsSync(join(root, VERSION))).toBe(false);
+  },
+);
 
 test('an interactive shell covers full paths and a changed PATH, and keeps $_', () => {
   const lines = `/bin/cat ${VERSION}\nPATH=/usr/bin:/bin\ncat ${VERSION}\n./dash.sh\n: last\necho $_`;

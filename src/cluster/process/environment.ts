@@ -129,6 +129,7 @@ export function shellEnvironment(lab: Lab, hostName: string, isInside = false): 
     HOME: rest['HOME'] ?? hostRoot(lab.dir, hostName),
     ...own,
     HALAB_CLIENT_STEP: '',
+    HALAB_FIRST: '',
     HALAB_START_PATH: startPath,
     HALAB_SHELL_SINCE: String(Date.now()),
     HALAB_RESTORE: restoreCommand(own, startPath),

@@ -143,3 +143,14 @@ export function systemLinksDir(lab: Lab, path = ''): string {
   }
   return commands;
 }
+
+/** The variables with which a lab's bash prefers these directories to the lab's programs. It links them in `parent`. */
+export function preferredDirectories(parent: string, directories: readonly string[], path = ''): NodeJS.ProcessEnv {
+  const links = directories.map((directory, at) => {
+    const link = join(parent, `${at}${SUFFIX}`);
+    rmSync(link, { force: true });
+    symlinkSync(directory, link);
+    return link + delimiter;
+  });
+  return { HALAB_FIRST: links.join(''), PATH: links.join('') + path };
+}

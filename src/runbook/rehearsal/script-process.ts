@@ -1,6 +1,6 @@
 /** One run of a runbook's script on a lab's host, with the lines that `--porcelain` prints. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { orElse } from '../../base/or-else.js';
@@ -8,6 +8,7 @@ import { shellWord } from '../../base/shell-word.js';
 import type { Lab } from '../../cluster/plan/plan.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
 import { TASK_MARK } from '../../cluster/process/strays.js';
+import { preferredDirectories } from '../../cluster/sandbox/system-links.js';
 import { hostPath } from '../../cluster/state/state-dir.js';
 
 const DIRECTORY = '/halab-runbook';
@@ -55,9 +56,10 @@ interface Launch {
 
 export function launchScript(lab: Lab, host: string, { name, text, args, programs }: Launch): ScriptProcess {
   const env = shellEnvironment(lab, host);
-  const PATH = [hostPath(lab.dir, host, DIRECTORY), programs ?? [], env.PATH ?? []].flat().join(delimiter);
-  const child = execa('bash', [writeOn(lab, host, name, text), '--porcelain', '--pause', ...args], {
-    env: { ...env, ...TASK_MARK, PATH },
+  const [file, directory] = [writeOn(lab, host, name, text), hostPath(lab.dir, host, DIRECTORY)];
+  const preferred = preferredDirectories(directory, [directory, programs ?? []].flat(), env.PATH);
+  const child = execa('bash', [file, '--porcelain', '--pause', ...args], {
+    env: { ...env, ...TASK_MARK, ...preferred },
     extendEnv: false,
     detached: true,
     reject: false,
