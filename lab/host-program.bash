@@ -19,7 +19,7 @@ while [[ -n $_halab_rest && -z $_halab_file ]]; do
   _halab_file=${_halab_rest%%:*}/$_halab_name _halab_rest=${_halab_rest#*:}
   # The PATH may also have another lab's links, or a script's own wrapper that is now calling the next program.
   [[ -f $_halab_file && -x $_halab_file && $_halab_file != */.commands-*/* ]] || _halab_file=
-  [[ ${HALAB_WRAPPERS-} != *":$_halab_file:"* ]] || _halab_file=
+  [[ ${HALAB_WRAPPERS-} != *":$_halab_file:"* || $_halab_file == */hosts-bin/* ]] || _halab_file=
 done
 [[ :${HALAB_START_PATH:-$PATH}: == *":${_halab_file%/*}:"* ]] || export HALAB_WRAPPERS+=:$_halab_file:
 
