@@ -23,6 +23,8 @@ test('it starts, stores a file, fails over, and stops without a process left', a
   expect(await lab.active('nn1')).toBe('nn2');
   // halab's own tool would write the layout of Hadoop 3.3, which this NameNode refuses.
   expect(await lab.on('m1', 'hdfs namenode -bootstrapStandby -force')).toMatchObject({ code: 0 });
+  // For 10 s, Apache's ZKFC keeps its connection to the killed NameNode, and its next promotion would fail on it.
+  await lab.well('restart', 'zkfc1');
   await lab.well('start', 'nn1');
   // Its ZKFC has found it healthy and joined the election.
   await expect.poll(() => readFileSync(logFile(lab.dir, 'zkfc1'), 'utf8')).toContain('to standby state');
