@@ -40,3 +40,7 @@ export function durationText(ms: number, decimals?: 0 | 1): string {
     ms < 7_199_500 ? [Math.round(ms / 1000), 'min', 's'] : [Math.round(ms / 60_000), 'h', 'min'];
   return `${Math.floor(count / 60)} ${large}${count % 60 === 0 ? '' : ` ${count % 60} ${small}`}`;
 }
+
+/** A duration of several units, as Docker writes it: 1m30s. Throws as `durationMs` does. */
+export const compoundDurationMs = (text: string, name: string): number =>
+  text.split(/(?<=[a-z])(?=\d)/).reduce((ms, part) => ms + durationMs(part, name), 0);

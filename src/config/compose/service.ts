@@ -1,7 +1,7 @@
 /** Reads one service of a Compose project. */
 import { resolve } from 'node:path';
 import { ACCEPTED, namesOfEntry } from '../../base/accepted.js';
-import { durationMs } from '../../base/duration.js';
+import { compoundDurationMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
 import { orElse } from '../../base/or-else.js';
@@ -142,11 +142,10 @@ function behaviourOf(
   const restart = condition?.replace(/^any$/, 'always').replace(/^none$/, 'no') ?? read('restart', textOf) ?? 'no';
   if (restart !== 'no' && condition === undefined) unapplied.push('restart');
   if (read('network_mode', textOf) === 'none') unapplied.push('network_mode');
-  const stopGraceMs = read('stop_grace_period', (its) =>
-    textOf(its)
-      ?.split(/(?<=[a-z])(?=\d)/)
-      .reduce((ms, part) => ms + durationMs(part, 'stop_grace_period'), 0),
-  );
+  const stopGraceMs = read('stop_grace_period', (its) => {
+    const text = textOf(its);
+    return text === undefined ? undefined : compoundDurationMs(text, 'stop_grace_period');
+  });
   const labels = read('labels', (its) => Object.fromEntries(its.flatMap(labelsIn)));
   return { restart, stopSignal: read('stop_signal', textOf), stopGraceMs, labels, unapplied };
 }

@@ -1,6 +1,6 @@
 /** `docker logs`: the log files of a container's roles, merged by time. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { durationMs } from '../../../base/duration.js';
+import { compoundDurationMs } from '../../../base/duration.js';
 import { isUp } from '../../../cluster/container-state.js';
 import { labExists } from '../../../cluster/lab.js';
 import type { Container } from '../../../cluster/plan/containers.js';
@@ -34,7 +34,7 @@ function follow(dir: string, id: string, history: number): () => readonly Line[]
 function timeOf(text: string): number {
   if (/^[\d.]+$/.test(text)) return Number(text) * 1000;
   const date = text.includes('-') ? Date.parse(text) : 0;
-  return date || text.split(/(?<=[a-z])(?=\d)/).reduce((ms, part) => ms - durationMs(part, '--since'), Date.now());
+  return date || Date.now() - compoundDurationMs(text, '--since');
 }
 
 /** With `follows`, until the containers have stopped. */

@@ -1,9 +1,8 @@
 /** The `-v` of `docker compose down`. */
-import { isWithin } from '../../../cluster/directory/ownership.js';
 import { directoriesOf } from '../../../cluster/faults/role-data.js';
+import { mountAt } from '../../../cluster/paths/mounted-storage.js';
 import type { Container } from '../../../cluster/plan/containers.js';
 import type { Lab, PlannedRole } from '../../../cluster/plan/plan.js';
-import { hostPath } from '../../../cluster/state/state-dir.js';
 import { notice } from '../../shared/terminal.js';
 import { rolesIn, type Supervisor } from '../supervisor.js';
 
@@ -12,9 +11,8 @@ const hasData = ({ kind }: PlannedRole): boolean => kind !== 'zkfc' && kind !== 
 /** A bind mount or an external volume that has one of the role's storage directories. */
 async function lastingSource(lab: Lab, { service }: Container, role: PlannedRole): Promise<string | undefined> {
   const { mounts = [], externalTargets = [] } = service ?? {};
-  const innermostFirst = mounts.toSorted(([, a], [, b]) => b.length - a.length);
   return (await directoriesOf(lab, role))
-    .map((dir) => innermostFirst.find(([, target]) => isWithin(hostPath(lab.dir, role.host, target), dir)))
+    .map((dir) => mountAt(lab, role.host, mounts, dir))
     .find((mount) => mount && (mount[0].startsWith('/') || externalTargets.includes(mount[1])))?.[0];
 }
 
