@@ -2,7 +2,7 @@
 # As Hadoop's: it names what took its place, and does that. hadoop-daemons.sh reads this file.
 here=${0%/*}
 [ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] ||
-  here=$(dirname -- "$(command -p readlink -f -- "$0" 2>/dev/null || echo "$0")")
+  { _halab_file=$(command -p readlink -f -- "$0" 2>/dev/null) && here=${_halab_file%/*}; } || here=$(dirname -- "$0")
 name=$(basename -- "$0")
 [ "$name" = hadoop-daemons.sh ] && workers=--workers
 if [ $# = 0 ]; then

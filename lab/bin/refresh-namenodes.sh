@@ -2,7 +2,7 @@
 # As Hadoop's: every NameNode reads anew which DataNodes are in and out.
 here=${0%/*}
 [ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] ||
-  here=$(dirname -- "$(command -p readlink -f -- "$0" 2>/dev/null || echo "$0")")
+  { _halab_file=$(command -p readlink -f -- "$0" 2>/dev/null) && here=${_halab_file%/*}; } || here=$(dirname -- "$0")
 nodes=$("$here/hdfs" getconf -nnRpcAddresses) || exit 1
 code=0
 for node in $nodes; do

@@ -2,7 +2,7 @@
 # As Hadoop's, of which the lab has the half that is HDFS. stop-all.sh reads this file.
 here=${0%/*}
 [ -d "$here" ] && [ ! -L "$0" ] && [ ! -L "$here" ] ||
-  here=$(dirname -- "$(command -p readlink -f -- "$0" 2>/dev/null || echo "$0")")
+  { _halab_file=$(command -p readlink -f -- "$0" 2>/dev/null) && here=${_halab_file%/*}; } || here=$(dirname -- "$0")
 case $(basename -- "$0") in stop*) what=stop ;; *) what=start ;; esac
 "$here/$what-dfs.sh" "$@"
 code=$?

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { minifySync } from 'rolldown/utils';
+import { withDeferredImports } from './deferred-imports.mjs';
 import { keepEarlierChunks } from './earlier-chunks.mjs';
 import { bundledLicenses } from './licenses.mjs';
 import { buildPage } from './page.mjs';
@@ -63,7 +64,7 @@ const UNREAD = /[\\/](gen|node_modules[\\/]fast-xml-parser)[\\/]/;
 function smallText({ fileName, code, modules }) {
   const unread = Object.entries(modules).filter(([id]) => UNREAD.test(id));
   const isUnread = unread.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
-  const plain = withPlainExports(code);
+  const plain = withDeferredImports(withPlainExports(code));
   const text = isUnread ? minifySync(fileName, plain, { mangle: { toplevel: true, keepNames: false } }).code : plain;
   const narrow = text.replace(/[\u0100-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return `(function (exports, require, module, __filename, __dirname) { ${narrow}\n})`;

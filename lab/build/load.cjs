@@ -1,61 +1,82 @@
 /**
- * Loads a program of dist/bundle as Node would, and keeps what V8 made of its text beside it, so that the next process
- * need not compile it again: that is a third of what a lab's start costs. Node does so itself only from release 22 on.
- * Packages that stay outside the bundle are Node's affair. lab/build/bundle.mjs puts a copy beside what it packs, and writes
- * each part as the function that Node would have wrapped around it.
+ * Loads a program of dist/bundle, and caches V8's compiled code beside it. Node does so itself only from release 22 on,
+ * and packages outside the bundle are left to Node. lab/build/bundle.mjs copies this file into the bundle, and writes
+ * each chunk as the function that Node would have wrapped around it.
  */
 'use strict';
 const fs = require('node:fs');
 const { basename, join, resolve, sep } = require('node:path');
 const { Script } = require('node:vm');
 
-/** Parts of Node that take long to load, and that most processes never or seldom use: they come with the first use. */
-const LATE = new Set(['node:child_process', 'node:crypto', 'node:tls', 'node:v8', 'node:worker_threads']);
-const late = (id) => new Proxy({}, { get: (_, name) => require(id)[name] });
+/** A process that has run this long is a daemon or a dashboard, and not a short command. */
+const LASTING_MS = 5000;
+const STARTED_MS = 1000;
+/**
+ * The cache lacks functions that were never called, and those of a takeover are called when time matters. So the first
+ * few lasting processes also add what they have compiled.
+ */
+const MOST_ADDITIONS = 5;
+const MOST_SUBCOMMANDS = 100;
 
 const modules = new Map();
 const scripts = new Map();
-/** Where it lies what V8 made of this program. */
-let file;
-/** Read from there, file name -> bytes. Some megabytes in each process of a lab: only for the turn that needs them. */
-let kept;
+const deferred = new Map();
+let isLasting = false;
 let isFresh = false;
+let cache = emptyCache();
 
-function keptCode() {
-  if (kept !== undefined) return kept;
-  setImmediate(() => (kept = undefined));
+/** `places` has the offset and length of each chunk's code in the open file. */
+function emptyCache() {
+  return { additions: 0, subcommands: [], places: new Map(), fd: undefined, memory: undefined };
+}
+
+/** The file has the length of its index, the index as JSON, and then each chunk's code. */
+function openCache(path) {
   try {
-    kept = file === undefined ? new Map() : unpack(readForThisTurn(file));
+    // It stays open, because another process may replace it.
+    const fd = fs.openSync(path);
+    const memory = new ArrayBuffer(0, { maxByteLength: fs.fstatSync(fd).size });
+    const opened = { fd, memory };
+    const indexLength = readBytes(opened, 0, 4).readUInt32BE();
+    const { additions, subcommands, lengths } = JSON.parse(readBytes(opened, 4, indexLength).toString());
+    const places = new Map();
+    let offset = 4 + indexLength;
+    for (const [name, length] of lengths) {
+      places.set(name, [offset, length]);
+      offset += length;
+    }
+    return { ...opened, additions, subcommands, places };
   } catch {
-    // The first start of this program.
-    kept = new Map();
-  }
-  return kept;
-}
-
-/** A plain Buffer stays until a full collection, which an idle role never has. This one is given back at once. */
-function readForThisTurn(path) {
-  const fd = fs.openSync(path);
-  try {
-    const { size } = fs.fstatSync(fd);
-    const memory = new ArrayBuffer(size, { maxByteLength: size });
-    setImmediate(() => memory.resize(0));
-    return Buffer.from(memory, 0, fs.readSync(fd, new Uint8Array(memory, 0, size)));
-  } finally {
-    fs.closeSync(fd);
+    // This is the first start of the program.
+    return emptyCache();
   }
 }
 
-/**
- * Functions that were never called are not in it, and those of a takeover are called when nobody has time. So the first
- * processes that have worked for a while leave what they have, too.
- */
-const MOST_ADDITIONS = 5;
-const WORKED_MS = 5000;
-const STARTED_MS = 1000;
-let additions = 0;
+/** The next call overwrites the result. A plain Buffer would stay until a full collection, which an idle role never has. */
+function readBytes({ fd, memory }, offset, length) {
+  if (memory.byteLength === 0) setImmediate(() => memory.resize(0));
+  if (memory.byteLength < length) memory.resize(length);
+  return Buffer.from(memory, 0, fs.readSync(fd, new Uint8Array(memory, 0, length), 0, length, offset));
+}
 
-/** Of a program that runs on while another build has taken its place, the parts that it has yet to load lie apart. */
+function cachedCode(name) {
+  const place = cache.places.get(name);
+  return place && readBytes(cache, ...place);
+}
+
+function writeCache(path, { additions, subcommands }) {
+  const code = new Map([...scripts].map(([name, script]) => [name, script.createCachedData()]));
+  for (const name of cache.places.keys()) if (!code.has(name)) code.set(name, Buffer.from(cachedCode(name)));
+  const lengths = [...code].map(([name, bytes]) => [name, bytes.length]);
+  const index = Buffer.from(JSON.stringify({ additions, subcommands, lengths }));
+  const indexLength = Buffer.alloc(4);
+  indexLength.writeUInt32BE(index.length);
+  // The file is whole or absent, also after a loss of power.
+  fs.writeFileSync(`${path}.${process.pid}`, Buffer.concat([indexLength, index, ...code.values()]), { flush: true });
+  fs.renameSync(`${path}.${process.pid}`, path);
+}
+
+/** If another build has replaced a running program, the chunks that it has not loaded yet are in `earlier`. */
 function textOf(filename) {
   try {
     return fs.readFileSync(filename, 'utf8');
@@ -65,32 +86,42 @@ function textOf(filename) {
   }
 }
 
-function load(path) {
-  const name = basename(path);
+function load(name) {
   const known = modules.get(name);
   if (known !== undefined) return known.exports;
+  const filename = __dirname + sep + name;
+  const script = new Script(textOf(filename), { filename, cachedData: cachedCode(name) });
   const module = { exports: {} };
   modules.set(name, module);
-  const filename = join(__dirname, name);
-  const script = new Script(textOf(filename), { filename, cachedData: keptCode().get(name) });
   scripts.set(name, script);
   if (script.cachedDataRejected !== false) isFresh = true;
-  const requireFrom = (id) => (id.startsWith('./') ? load(id) : LATE.has(id) ? late(id) : require(id));
-  script.runInThisContext()(module.exports, requireFrom, module, filename, __dirname);
+  script.runInThisContext()(module.exports, requireAny, module, filename, __dirname);
   return module.exports;
 }
 
-/** One file for a program: a line of JSON, `[additions, [[name, length], ...]]`, then the bytes of each in turn. */
-function pack(entries) {
-  const names = entries.map(([name, bytes]) => [name, bytes.length]);
-  return Buffer.concat([Buffer.from(`${JSON.stringify([additions, names])}\n`), ...entries.map(([, bytes]) => bytes)]);
-}
+const isChunk = (id) => id.startsWith('./');
+const requireAny = (id) => (isChunk(id) ? load(id.slice(2)) : require(id));
 
-function unpack(bytes) {
-  let at = bytes.indexOf('\n') + 1;
-  const [before, names] = JSON.parse(bytes.toString('utf8', 0, at));
-  additions = before;
-  return new Map(names.map(([name, length]) => [name, bytes.subarray(at, (at += length))]));
+/** Returns an object that calls `make` when a property is first read, and inherits from the result afterwards. */
+requireAny.later = (make) => {
+  const object = Object.create(new Proxy({}, { get: (_, name) => Object.setPrototypeOf(object, make())[name] }));
+  return object;
+};
+
+requireAny.deferred = (id) => {
+  if (isLasting && isChunk(id)) return requireAny(id);
+  if (!deferred.has(id)) deferred.set(id, requireAny.later(() => requireAny(id)));
+  return deferred.get(id);
+};
+
+/** A lasting process must not depend on reading its code later, when its installation or its last descriptor is gone. */
+function loadDeferred() {
+  isLasting = true;
+  try {
+    for (const id of deferred.keys()) if (isChunk(id)) requireAny(id);
+  } catch {
+    // The process may never need that chunk. If it does, the error is reported then.
+  }
 }
 
 /**
@@ -108,36 +139,42 @@ function cacheDirectory() {
 /** The header of V8's cached data, which includes a hash of its current flags. */
 const cacheHeader = () => new Script('').createCachedData().toString('hex', 0, 16);
 
-module.exports = (path) => {
-  const cache = cacheDirectory();
-  if (cache === undefined) return load(path);
-  // V8 refuses what another release, or one with other flags, has made: each has a directory of its own. It looks at
-  // the length of a text alone: a process that outlives a build must not leave its old code to the new one.
+function useCache(name, root) {
+  // V8 refuses the code of another release or of other flags, so each has its own directory. It checks only the length
+  // of a text, so the file's name has the time of the build.
   const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join('').replace(/[^\w=]+/g, '-').slice(0, 200);
-  const directory = join(cache, `${process.version}-${process.arch}${flags}`);
-  file = join(directory, `${basename(path)}-${fs.statSync(join(__dirname, path)).mtimeMs}`);
+  const directory = join(root, `${process.version}-${process.arch}${flags}`);
+  const file = join(directory, `${name}-${fs.statSync(join(__dirname, name)).mtimeMs}`);
   const header = cacheHeader();
-  // In the end, since by then V8 has compiled the functions that such a program calls.
+  cache = openCache(file);
+  // Each subcommand calls other functions of the same chunks, so the first run of each is saved.
+  const subcommand = process.argv.slice(2, 3).filter((word) => /^[a-z][a-z-]{0,19}$/.test(word));
+  const isNew = subcommand.some((word) => !cache.subcommands.includes(word));
+  isFresh = isNew && cache.subcommands.length < MOST_SUBCOMMANDS;
   const save = () => {
-    const hasWorked = process.uptime() * 1000 > WORKED_MS && additions < MOST_ADDITIONS;
-    if (!isFresh && !hasWorked) return;
+    if (!isFresh && !(isLasting && cache.additions < MOST_ADDITIONS)) return;
     // The flags are changed while simulation threads run, and the next start would reject what is saved then.
     if (cacheHeader() !== header) return;
-    const all = keptCode();
-    if (hasWorked) additions++;
+    // Other processes may have added chunks meanwhile.
+    cache = openCache(file);
     isFresh = false;
     try {
       fs.mkdirSync(directory, { recursive: true });
-      for (const [name, script] of scripts) all.set(name, script.createCachedData());
-      // Whole or not at all, also after a loss of power.
-      fs.writeFileSync(`${file}.${process.pid}`, pack([...all]), { flush: true });
-      fs.renameSync(`${file}.${process.pid}`, file);
+      const subcommands = [...new Set([...cache.subcommands, ...subcommand])];
+      writeCache(file, { additions: cache.additions + Number(isLasting), subcommands });
     } catch {
-      // An installation that may not be written to, or a full disk: the next start compiles again.
+      // The installation is read-only or the disk is full. The next start compiles again.
     }
   };
+  // By its exit, V8 has compiled the functions that such a program calls.
   process.on('exit', save);
   // The roles of a temporary lab end by SIGKILL, so code that was not cached is also saved once they have started.
   setTimeout(() => isFresh && save(), STARTED_MS).unref();
-  return load(path);
+}
+
+module.exports = (path) => {
+  const root = cacheDirectory();
+  if (root !== undefined) useCache(basename(path), root);
+  setTimeout(loadDeferred, LASTING_MS).unref();
+  return load(basename(path));
 };

@@ -4,7 +4,7 @@ import { allowV8Tuning } from '../campaign/sim-thread.js';
 import { parserExitCode } from '../commands/program.js';
 import { setExitCode } from '../tools/shared/embedding.js';
 import { print, withEscapedOutput } from '../tools/shared/terminal.js';
-import { perform, program } from './program.js';
+import { perform, programFor } from './program.js';
 
 /** Sets the exit code. */
 export async function main(argv: readonly string[]): Promise<void> {
@@ -16,7 +16,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     return perform(async () => async () => (await import('./commands/hdfs.js')).hdfsInLab(first, rest));
   allowV8Tuning();
   try {
-    await withEscapedOutput(() => program(main).parseAsync([...argv], { from: 'user' }));
+    await withEscapedOutput(() => programFor(first, main).parseAsync([...argv], { from: 'user' }));
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     // Commander has already printed the help or the error.

@@ -39,9 +39,8 @@ export async function perform(invocation: Invocation): Promise<void> {
   }
 }
 
-/** Only a program whose commands are run needs `dispatch`. */
-export function program(dispatch: Dispatch = async () => {}): HalabCommand {
-  const halab = newProgram(perform, { writeOut, writeErr })
+function withoutCommands(): HalabCommand {
+  return newProgram(perform, { writeOut, writeErr })
     .summary('An HDFS-HA failover lab: ZooKeeper and HDFS as local processes.')
     .description(
       'An HDFS-HA failover lab. It runs ZooKeeper, JournalNodes, NameNodes, ZKFCs and DataNodes as local processes ' +
@@ -56,6 +55,27 @@ export function program(dispatch: Dispatch = async () => {}): HalabCommand {
     .example('halab learn', 'List the lessons')
     .example('halab down', 'Stop the lab and keep its data')
     .common('status', 'check', 'logs', 'hdfs', 'kill', 'heal', 'drill', 'predict', 'explain');
+}
+
+/** Scripts call the commands of these groups in loops. None of them refers to the definition of another command. */
+const SHORT_COMMANDS = [addLabCommands, addClientCommands, addProcessCommands, addFaultCommands];
+
+/** A program that has this command. It lacks others if that saves time. */
+export function programFor(name: string | undefined, dispatch: Dispatch): HalabCommand {
+  const halab = withoutCommands();
+  for (const add of SHORT_COMMANDS) {
+    add(halab);
+    const command = halab.commands.find((each) => each.name() === name);
+    if (command === undefined) continue;
+    configureHelp(command);
+    return halab;
+  }
+  return program(dispatch);
+}
+
+/** Only a program whose commands are run needs `dispatch`. */
+export function program(dispatch: Dispatch = async () => {}): HalabCommand {
+  const halab = withoutCommands();
   addLabCommands(halab);
   addDashboardCommands(halab, dispatch);
   addLearnCommands(halab);

@@ -78,6 +78,8 @@ export interface LabOptions {
   readonly consent?: Consent | undefined;
   /** False leaves no trace in the state home: `halab list` then shows the lab only while it runs. */
   readonly isListed?: boolean;
+  /** The caller prints no warnings about an existing lab, so they need not be complete. */
+  readonly omitsWarnings?: boolean;
 }
 
 /** A lab together with the files that it was made from, as they were read now. */
@@ -201,12 +203,13 @@ async function reopen(
   check?: (changed: Lab, described: Described) => void,
 ): Promise<OpenedLab> {
   if (options.topology === undefined) checkStillThere(lab, lab.plan.source);
+  const { omitsWarnings } = options;
   const stored = readScriptChoice(lab.dir);
   const isKerberized = lab.plan.kerberos !== undefined;
   const overrides = { name: lab.plan.name, profile: options.profile ?? lab.plan.profile, env: lab.env, isKerberized };
   const { drafted, choice } = await draftWithConsent(
     options.topology ?? lab.plan.source,
-    { ...overrides, before: lab.plan, projects: options.projects, selected: options.selected },
+    { ...overrides, before: lab.plan, projects: options.projects, selected: options.selected, omitsWarnings },
     stored,
     options.consent,
   );
@@ -233,7 +236,8 @@ async function reopen(
   if (!existsSync(stateDir(lab.dir).hostsFile)) writeHostsFile(changed);
   const paths = await renderHosts(changed, described);
   provideMyIds(changed, described);
-  told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab), ...windowsWarnings(changed));
+  if (!omitsWarnings)
+    told.push(...notFollowed(draft, plan), ...removedProgramWarnings(lab), ...windowsWarnings(changed));
   if (plan.source !== lab.plan.source && (shape === undefined) === (lab.plan.shape === undefined))
     told.push(`the lab now uses ${plan.source} instead of ${lab.plan.source}`);
   if (!isDeepStrictEqual(JSON.parse(JSON.stringify(plan)), lab.plan)) {
@@ -351,7 +355,8 @@ export function writeHostsFile({ dir, plan }: Lab): void {
 /** With what its files say by now, where that fits it: automatic failover often comes after the first start. */
 export async function reread(lab: Lab): Promise<Lab> {
   if (lab.plan.byHand) return lab;
-  return reopen(lab, { topology: undefined, selected: selectionOf(lab.plan), projects: [] }, lab.plan.shape).then(
+  const request = { topology: undefined, selected: selectionOf(lab.plan), projects: [], omitsWarnings: true };
+  return reopen(lab, request, lab.plan.shape).then(
     (opened) => opened.lab,
     () => lab,
   );
@@ -365,9 +370,8 @@ export async function reviewScripts(lab: Lab, consent: Consent): Promise<void> {
   const { dir, plan } = lab;
   const stored = readScriptChoice(dir);
   try {
-    const { choice } = plan.byHand
-      ? {}
-      : await draftWithConsent(plan.source, { profile: plan.profile, selected: selectionOf(plan) }, stored, consent);
+    const overrides = { profile: plan.profile, selected: selectionOf(plan), omitsWarnings: true };
+    const { choice } = plan.byHand ? {} : await draftWithConsent(plan.source, overrides, stored, consent);
     if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);
     await (await import('./host-scripts.js')).reviewHostScripts(lab, consent);
   } catch (error) {

@@ -6,6 +6,7 @@ import { nearestWord } from '../base/nearest.js';
 import { entriesIn } from './directory/old-lab.js';
 import { isPresent } from './state/is-present.js';
 import { placeOf, stateDir, stateHome, type LabPlace } from './state/state-dir.js';
+import { readPidFile } from './process/pid-file.js';
 import { canonical, labProcesses } from './process/strays.js';
 
 /** No lab name begins with a dot. */
@@ -87,12 +88,23 @@ export interface Selection {
 export function selectLab(options: Parameters<typeof placeOf>[0], env: NodeJS.ProcessEnv): Selection {
   const place = placeOf(options, env);
   if (options.dir !== undefined || options.name !== undefined || env.HALAB_DIR) return { place, others: [] };
+  if (hasRunningRole(place.dir)) return { place, others: [] };
   const running = runningLabs(env);
   if (running.includes(place.dir)) return { place, others: [] };
   const [dir, ...more] = running.filter((each) => dirname(each) === stateHome(env));
   if (dir === undefined || more.length > 0) return { place, others: running };
   return { place: { dir, name: basename(dir) }, passedOver: place, others: [] };
 }
+
+/** One live pid file is proof, and much quicker to find than the environment of every process on the machine. */
+function hasRunningRole(dir: string): boolean {
+  const { pidsDir } = stateDir(dir);
+  const isAlive = (name: string): boolean => readPidFile(join(pidsDir, name)).kind === 'alive';
+  return entriesIn(pidsDir).some(({ name }) => name.endsWith('.pid') && isAlive(name));
+}
+
+export const isLabRunning = (dir: string, env: NodeJS.ProcessEnv): boolean =>
+  hasRunningRole(dir) || runningLabs(env).includes(dir);
 
 export const runningLabs = (env: NodeJS.ProcessEnv): readonly string[] =>
   knownLabs(env)

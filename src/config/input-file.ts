@@ -51,12 +51,14 @@ export function readIfRelevant(file: string, isRelevant: (bytes: Buffer) => bool
   return bytes;
 }
 
+let scratch: Buffer | undefined;
+
 /** Reads until the end of the file, or until at least `length` bytes have been read. */
 function readPrefix(file: string, length: number): Buffer {
   // A blocking open of a named pipe without a writer would never return.
   const descriptor = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);
   try {
-    const scratch = Buffer.allocUnsafe(CHUNK_BYTES);
+    scratch ??= Buffer.allocUnsafe(CHUNK_BYTES);
     const chunks: Buffer[] = [];
     for (let total = 0; total < length; ) {
       const count = readWhenReady(descriptor, scratch);

@@ -67,10 +67,18 @@ export function readTopology(file: string): Topology {
   return parseTopology(textIn(bytes, file), resolve(file));
 }
 
+/** A command reads the same file several times. */
+let lastParsed: { readonly text: string; readonly yaml: ParsedYaml } | undefined;
+
 export function parseTopology(text: string, file: string): Topology {
   const invalid: YamlErrorFactory = (line, problem, remedy) =>
     new LabError('BAD_TOPOLOGY', `${file}: line ${line}: ${problem}`, { remedy, data: { file, line } });
-  return readYaml(text, file, invalid, (yaml) => topologyFrom(yaml, file, invalid));
+  if (lastParsed?.text === text) return topologyFrom(lastParsed.yaml, file, invalid);
+  return readYaml(text, file, invalid, (yaml) => {
+    const topology = topologyFrom(yaml, file, invalid);
+    lastParsed = { text, yaml };
+    return topology;
+  });
 }
 
 function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: YamlErrorFactory): Topology {

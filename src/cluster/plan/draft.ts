@@ -102,6 +102,8 @@ export interface DraftOverrides extends Pick<ReadOptions, 'edits' | 'envDir'> {
   readonly selected?: Selected | undefined;
   /** The plan gets the first of these that runs its NameNodes, and otherwise keeps that of `before`. */
   readonly projects?: readonly ComposeProject[] | undefined;
+  /** For a caller that prints none. The search for typos takes longer than reading the files. */
+  readonly omitsWarnings?: boolean | undefined;
 }
 
 /** Reads topology (file, or directory) and configuration, and checks one against the other. Rejects LabError. */
@@ -128,36 +130,41 @@ async function draftFiles(path: string, overrides: DraftOverrides): Promise<Draf
   const planned = draftOf({ ...topology, name: overrides.name ?? topology.name, profile }, described);
   const ordered = withNameNodeOrder(given === undefined ? withDataNodeIds(planned, before) : planned, cluster, before);
   const draft = compose === undefined ? ordered : withCompose(ordered, compose, before);
-  const dead = unserved(described);
   return {
     ...described,
     draft: given === undefined ? draft : { ...draft, declared: { name: given.name, profile: given.profile } },
     runtimes: given?.runtimes,
     files: DISK,
     zooConfig: (host, sid) => serverConfig(ensemble, host, sid),
-    warnings: [
-      ...(selected.choice?.warnings ?? []),
-      ...cluster.conf.warnings,
-      ...withoutEffect(cluster.conf),
-      ...misspelt(cluster.conf),
-      ...classWarnings(cluster.conf),
-      ...sourceWarnings(cluster.conf),
-      ...ensemble.warnings,
-      ...unreadFileWarnings(hadoopDir, cluster.conf, selected),
-      ...placeholderWarnings(cluster.conf),
-      ...(dead.length === 0
-        ? []
-        : [
-            `${cluster.conf.sourceOf('ha.zookeeper.quorum')}: ha.zookeeper.quorum: no ZooKeeper server of ` +
-              `${ensemble.source} listens on ${dead.map(({ host, port }) => `${host}:${port}`).join(', ')}`,
-          ]),
-      ...hiddenKindWarnings(draft),
-      ...(derived?.warning === undefined ? [] : [derived.warning]),
-      ...(cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1)
-        ? [whyNobodyTakesOver(cluster.conf)]
-        : []),
-    ],
+    warnings: overrides.omitsWarnings ? [] : warningsAbout(selected, described, draft, derived?.warning),
   };
+}
+
+function warningsAbout(selected: SelectedFiles, described: Described, draft: Draft, ofWorkers?: string): string[] {
+  const { cluster, ensemble } = described;
+  const dead = unserved(described);
+  return [
+    ...(selected.choice?.warnings ?? []),
+    ...cluster.conf.warnings,
+    ...withoutEffect(cluster.conf),
+    ...misspelt(cluster.conf),
+    ...classWarnings(cluster.conf),
+    ...sourceWarnings(cluster.conf),
+    ...ensemble.warnings,
+    ...unreadFileWarnings(selected.dir, cluster.conf, selected),
+    ...placeholderWarnings(cluster.conf),
+    ...(dead.length === 0
+      ? []
+      : [
+          `${cluster.conf.sourceOf('ha.zookeeper.quorum')}: ha.zookeeper.quorum: no ZooKeeper server of ` +
+            `${ensemble.source} listens on ${dead.map(({ host, port }) => `${host}:${port}`).join(', ')}`,
+        ]),
+    ...hiddenKindWarnings(draft),
+    ...(ofWorkers === undefined ? [] : [ofWorkers]),
+    ...(cluster.nameservices.every(({ nameNodes }) => nameNodes.length === 1)
+      ? [whyNobodyTakesOver(cluster.conf)]
+      : []),
+  ];
 }
 
 /** The configuration alone, without planning a lab for it. Rejects LabError. */

@@ -15,6 +15,8 @@ const NAMES = [
 ] as const;
 export type LabVariables = Partial<Record<(typeof NAMES)[number], string>>;
 
+const LAB_ENTRY = new RegExp(`(?<=^|\\0)(?:${NAMES.join('|')})=[^\\0]*`, 'g');
+
 const onLinux = process.platform === 'linux';
 
 /** Undefined if the process is gone, is another user's, or is in no lab. */
@@ -22,10 +24,10 @@ export function labEnvironmentOf(pid: number): LabVariables | undefined {
   return onLinux ? fromProc(pid) : fromPs(['-p', String(pid)]).get(pid);
 }
 
-/** This user's processes that have HALAB_DIR, by pid. */
-export function labEnvironments(): ReadonlyMap<number, LabVariables> {
+/** This user's processes that have HALAB_DIR, by pid. A caller that knows the `candidates` saves a search. */
+export function labEnvironments(candidates?: readonly number[]): ReadonlyMap<number, LabVariables> {
   if (!onLinux) return fromPs(['-U', String(process.getuid?.())]);
-  const pids = readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? [Number(name)] : []));
+  const pids = candidates ?? readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? [Number(name)] : []));
   return new Map(
     pids.flatMap((pid) => {
       const env = fromProc(pid);
@@ -36,7 +38,7 @@ export function labEnvironments(): ReadonlyMap<number, LabVariables> {
 
 function fromProc(pid: number): LabVariables | undefined {
   try {
-    const env = variablesIn(readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
+    const env = variablesIn(readFileSync(`/proc/${pid}/environ`, 'utf8').match(LAB_ENTRY) ?? []);
     // Root can read the environment of every user.
     return env !== undefined && statSync(`/proc/${pid}`).uid === process.getuid?.() ? env : undefined;
   } catch {

@@ -2,7 +2,6 @@
  * The directory at the front of a lab shell's PATH. Each system program has a link there to lab/host-program.bash,
  * which applies the host's rule for paths, and the commands that find processes have links to the lab's substitutes.
  */
-import { createHash } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
@@ -15,6 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
+import { crc32OfText } from '../../base/crc32.js';
 import { orElse } from '../../base/or-else.js';
 import { packageRoot } from '../../config/package-root.js';
 import { diskError } from '../../host/live/errors.js';
@@ -122,8 +122,8 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     [...directories, ...entries].some((directory) => existsSync(join(directory, name)));
   const [guarded, launchers] = [guardedLinks(isInstalled), wrapped(LAUNCHERS.filter(isInstalled))];
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
-  const digest = createHash('sha256').update([versions, guarded, launchers, NOT_WRAPPED].join()).digest('hex');
-  const commands = join(home, PREFIX + digest.slice(0, 8) + SUFFIX);
+  const checksum = crc32OfText([versions, guarded, launchers, NOT_WRAPPED].join());
+  const commands = join(home, PREFIX + checksum.toString(16).padStart(8, '0') + SUFFIX);
   if (existsSync(commands)) return commands;
   let draft: string | undefined;
   try {

@@ -31,8 +31,8 @@ interface Surveyed {
   readonly name: string;
   readonly original: { readonly path: string; readonly content: Buffer } | undefined;
   readonly state: 'current' | 'outdated' | 'own';
-  /** Changes whenever the copy or an original does. Configuration files have none, and are always compared. */
-  readonly stamp: string | undefined;
+  /** Changes whenever the copy or an original does. */
+  readonly stamp: string;
 }
 
 const digestOf = (content: Buffer | undefined): string | undefined =>
@@ -62,25 +62,25 @@ function stampOf(path: string): string {
   return stats === undefined ? '' : `${stats.ino} ${stats.size} ${stats.ctimeMs}`;
 }
 
-/** It leaves out the files whose stamps show that they are still current. */
+/** It leaves out the files whose stamps show that they are still current. Configuration files are always compared. */
 function survey(place: ConfPlace, { followed, digests, stamps }: CopyRecord): readonly Surveyed[] {
   const copies = confCopyDir(place);
   const offered = [...followed.names, ...followed.dirs.flatMap((dir) => selectFiles(dir, place.kind).names)];
   const compared = new Set(confNamesIn(copies, place.kind));
   const names = new Set([...offered, ...Object.keys(digests), ...compared]);
   return [...names].sort().flatMap((name): Surveyed | [] => {
-    const stamp = compared.has(name)
-      ? undefined
-      : [copies, ...followed.dirs].map((dir) => stampOf(`${dir}/${name}`)).join();
-    if (stamp !== undefined && stamp === stamps?.[name]) return [];
+    const stamp = [copies, ...followed.dirs].map((dir) => stampOf(`${dir}/${name}`)).join();
+    if (stamp === stamps?.[name] && !compared.has(name)) return [];
     const [original] = followed.dirs.flatMap((dir) => {
       const content = contentOf(join(dir, name));
       return content === undefined ? [] : [{ path: join(dir, name), content }];
     });
     const path = join(copies, name);
-    const found =
-      digestOf(contentOf(path)) ?? orElse(() => lstatSync(path, { throwIfNoEntry: false }) && 'unreadable', undefined);
-    if (found === digestOf(original?.content)) return { name, original, stamp, state: 'current' };
+    const content = contentOf(path);
+    const isAbsent = content === undefined && !orElse(() => lstatSync(path, { throwIfNoEntry: false }), undefined);
+    if (original === undefined ? isAbsent : content?.equals(original.content))
+      return { name, original, stamp, state: 'current' };
+    const found = isAbsent ? undefined : (digestOf(content) ?? 'unreadable');
     const isLabs = found === digests[name] && linkBefore(place, name) === undefined;
     return { name, original, stamp, state: isLabs ? 'outdated' : 'own' };
   });
@@ -98,9 +98,8 @@ export function ownFileNames(place: ConfPlace): readonly string[] {
  */
 export function refreshCopies(place: ConfPlace, followed: Followed): void {
   const record = readRecord(place);
-  const isRecorded = ({ name, original, state, stamp }: Surveyed): boolean =>
-    state === 'own' ||
-    (state === 'current' && stamp === undefined && record?.digests[name] === digestOf(original?.content));
+  const isRecorded = ({ name, state, stamp }: Surveyed): boolean =>
+    state === 'own' || (state === 'current' && stamp === record?.stamps?.[name]);
   const isSame = record !== undefined && JSON.stringify(record.followed) === JSON.stringify(followed);
   if (isSame && survey(place, record).every(isRecorded)) return;
   orElse(() => underShortLock(confRecordFile(place), () => copyFiles(place, followed)), undefined);

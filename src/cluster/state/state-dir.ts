@@ -89,9 +89,13 @@ export interface StateDir {
   readonly lockFile: string;
 }
 
+/** A command asks for the same one dozens of times. */
+let lastStateDir: StateDir | undefined;
+
 export function stateDir(dir: string): StateDir {
+  if (dir === lastStateDir?.dir) return lastStateDir;
   const absolute = resolve(dir);
-  return {
+  lastStateDir = {
     dir: absolute,
     labFile: join(absolute, NAMES.plan),
     hostsFile: join(absolute, NAMES.hosts),
@@ -100,6 +104,7 @@ export function stateDir(dir: string): StateDir {
     logsDir: join(absolute, NAMES.logs),
     lockFile: join(absolute, NAMES.lock),
   };
+  return lastStateDir;
 }
 
 /** What the lab writes for a host in place of the user's files. */

@@ -20,7 +20,7 @@ import type { Collector, Machine } from '../host.js';
 export function watchMachine(logged: Machine['logged']): () => Machine {
   let collectors: readonly Collector[] | undefined;
   let [idleBefore, allBefore] = [0, 0];
-  let [usedBefore, atBefore] = [0, performance.timeOrigin];
+  let [usedBefore, atBefore] = [0, 0];
   const pauses = { short: 0, long: 0, totalMs: 0 };
   return () => {
     collectors ??= watchCollectors();
@@ -28,7 +28,7 @@ export function watchMachine(logged: Machine['logged']): () => Machine {
     const idle = times.reduce((sum, each) => sum + each.idle, 0);
     const all = times.reduce((sum, { user, nice, sys, idle: rest, irq }) => sum + user + nice + sys + rest + irq, 0);
     const { user, system } = process.cpuUsage();
-    const now = performance.timeOrigin + performance.now();
+    const now = performance.now();
     const share = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.min(1, Math.max(0, part / whole)));
     const machine: Machine = {
       pid: process.pid,

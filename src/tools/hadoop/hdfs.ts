@@ -335,7 +335,10 @@ async function haadmin(args: readonly string[], invocation: Invocation): Promise
     {
       out: (text) => void writeOut(text),
       err: writeErr,
-      lines: typedLines(),
+      // Opening the standard input takes time, and few commands ask a question.
+      get lines() {
+        return typedLines();
+      },
     },
     {
       user: userName(),

@@ -2,21 +2,23 @@
  * `halab shell [HOST]`: bash as if on that host of the lab. Makes the lab's state directory if there is none, and
  * starts nothing: a chapter's manual sequence begins here.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
-import { shellEnvironment } from '../../cluster/process/environment.js';
+import { commandsDir, shellEnvironment } from '../../cluster/process/environment.js';
 import { labExists, openLab, type Lab, type OpenedLab } from '../../cluster/lab.js';
 import { openOrMakeLab } from '../../cluster/open-or-make.js';
 import { hostOf } from '../../cluster/plan/plan.js';
+import { EXIT_COMMANDS } from '../../cluster/sandbox/system-links.js';
 import { hostPath, placeOf, shellFile } from '../../cluster/state/state-dir.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { Profile } from '../../config/profile.js';
-import { exitCodeOfChild } from '../../host/live/index.js';
 import type { PlaceOptions } from '../shared/place-options.js';
 import { terminalEnvironment } from '../shared/question.js';
 import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
 import { leftOutWarning, machineDataWarning, pathsText } from '../../cluster/paths/report.js';
+import { runAttached } from './attached.js';
 
 export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly command?: string;
@@ -71,9 +73,7 @@ export async function shell(
   }
   if (command.length > 0) {
     const [name = '', ...args] = command;
-    return (await isWrapped(name, env))
-      ? runIn('bash', ['-c', '"$0" "$@"', name, ...args], env)
-      : runIn(name, args, env);
+    return isWrapped(name, env) ? runIn('bash', ['-c', '"$0" "$@"', name, ...args], env) : runIn(name, args, env);
   }
   if (made)
     notice(
@@ -100,7 +100,8 @@ async function openFor(
     const lab = labExists(placeOf(options)) ? openLab(placeOf(options)) : undefined;
     if (lab?.plan.byHand)
       return await (await import('../../cluster/by-hand-lab.js')).enter(lab, { ...options, consent });
-    return await openOrMakeLab(placeOf(options), { ...options, consent, compose: !labExists(placeOf(options)) });
+    const isNew = lab === undefined;
+    return await openOrMakeLab(placeOf(options), { ...options, consent, compose: isNew, omitsWarnings: !isNew });
   } catch (error) {
     if (!options.isRemote || !hasCode(error, 'OTHER_TOPOLOGY')) throw error;
     return { lab: openLab(placeOf(options)), made: false, warnings: [] };
@@ -108,10 +109,11 @@ async function openFor(
 }
 
 /** Whether lab/host.bash replaces this command with a function. */
-async function isWrapped(name: string, env: NodeJS.ProcessEnv): Promise<boolean> {
-  const { execa } = await import('execa');
-  const options = { env, extendEnv: false, stdio: 'ignore', reject: false } as const;
-  return (await execa('bash', ['-c', 'declare -F -- "$0"', name], options)).exitCode === 0;
+function isWrapped(name: string, env: NodeJS.ProcessEnv): boolean {
+  // Only the user's own exported function replaces one of the lab's programs.
+  const isLabs = EXIT_COMMANDS.includes(name) || readdirSync(commandsDir).includes(name);
+  if (isLabs && !Object.keys(env).some((variable) => variable.includes('BASH_FUNC'))) return false;
+  return spawnSync('bash', ['-c', 'declare -F -- "$0"', name], { env, stdio: 'ignore' }).status === 0;
 }
 
 /** The user's own settings would set the prompt; they are read first. Who reads /etc/profile gets all of it again. */
@@ -132,13 +134,10 @@ function rcFile(lab: Lab): string {
   return path;
 }
 
-async function runIn(file: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
-  // Ctrl-C is for what runs in the shell.
-  process.on('SIGINT', () => {});
-  const { execa } = await import('execa');
-  const ended = await execa(file, args, { env, extendEnv: false, stdio: 'inherit', reject: false });
-  if (ended.exitCode !== undefined || ended.signal !== undefined) return exitCodeOfChild(ended);
-  throw new LabError('SHELL_FAILED', `cannot run ${file}: ${messageOf(ended.cause)}`, {
-    remedy: ended.code === 'ENOENT' ? `is ${file} installed?` : 'Check that the command exists and is executable.',
+function runIn(file: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
+  return runAttached(file, args, env).catch((error: NodeJS.ErrnoException) => {
+    throw new LabError('SHELL_FAILED', `cannot run ${file}: ${messageOf(error)}`, {
+      remedy: error.code === 'ENOENT' ? `is ${file} installed?` : 'Check that the command exists and is executable.',
+    });
   });
 }

@@ -30,9 +30,9 @@ export function hasHadoopConfiguration(
 /** Changes `env` to that of a client of the implied lab, unless a lab is selected already or none is implied. */
 export async function enterDefaultLab(env: NodeJS.ProcessEnv): Promise<ConfigurationSource> {
   if (isSet(env, 'HALAB_DIR') || isSet(env, 'HALAB_HOST')) return 'own';
-  const { runningLabs, selectLab } = await import('../../cluster/registry.js');
+  const { isLabRunning, selectLab } = await import('../../cluster/registry.js');
   const { dir } = selectLab({}, env).place;
-  if (!runningLabs(env).includes(dir)) return 'none';
+  if (!isLabRunning(dir, env)) return 'none';
   env.HALAB_DIR = dir;
   await enterLab(env, { isClient: true });
   return 'lab';

@@ -33,7 +33,9 @@ export function hostProcesses({ lab, host }: Here, env: NodeJS.ProcessEnv): read
     }),
   );
   const all = new Map(machineProcesses().map((each) => [each.pid, each]));
-  const environments = labEnvironments();
+  // A kernel thread has no command.
+  const own = machineProcesses().filter(({ uid, command }) => uid === process.getuid?.() && command !== '');
+  const environments = labEnvironments(own.map(({ pid }) => pid));
   const namesHost = (variables: LabVariables): boolean =>
     isOfLab(variables, lab.dir) &&
     variables.HALAB_HOST === host.name &&
