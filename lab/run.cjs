@@ -31,6 +31,9 @@ if (process.stdout.isTTY) {
   });
 }
 
+// Nothing is left to do by then, and the system frees the heap more quickly than Node does.
+process.once('beforeExit', () => process.listenerCount('beforeExit') === 0 && process.exit());
+
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 async function run(name, argv = process.argv.slice(2)) {
   const program = join(root, 'dist', 'bundle', `${name}.js`);

@@ -13,7 +13,12 @@ import { readStateFile, writeStateFile } from '../state/state-file.js';
 
 const VERSION = 1;
 
+/** An absolute path other than the root, without `.`, `..` or an empty part. */
+const NORMAL_PATH = /^(?:\/(?!\.\.?(?:\/|$))[^/]+)+$/;
+
 export const isWithin = (parent: string, path: string): boolean => {
+  // `relative` is slow, and a command asks this hundreds of times.
+  if (NORMAL_PATH.test(parent) && NORMAL_PATH.test(path)) return `${path}/`.startsWith(`${parent}/`);
   const way = relative(parent, path);
   return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
 };

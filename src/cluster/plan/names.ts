@@ -8,12 +8,15 @@ import { readIfRelevant } from '../../config/input-file.js';
 import type { Drafted } from './draft.js';
 import { isFileOfLab, isPathComponent } from '../state/state-dir.js';
 
+/** Compiling the classes of HOST_NAME takes a millisecond, which most commands can save. */
+const ASCII_HOST_NAME = /^\w[\w.-]*$/;
 const HOST_NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
 /** Leaves room for the longest prefix and suffix of a log's name within a file name of 255 bytes. */
 const MAX_BYTES = 180;
 
 const fits = (name: string): boolean => Buffer.byteLength(name) <= MAX_BYTES;
-export const isHostName = (name: string): boolean => fits(name) && (HOST_NAME.test(name) || isAddress(name));
+export const isHostName = (name: string): boolean =>
+  fits(name) && (ASCII_HOST_NAME.test(name) || HOST_NAME.test(name) || isAddress(name));
 export const isId = (id: string): boolean => id === '' || (fits(id) && isPathComponent(id) && printableLine(id) === id);
 
 /** Throws LabError `BAD_CONFIG` with the file, line and key of the first name that a live lab cannot use. */

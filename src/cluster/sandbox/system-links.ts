@@ -84,23 +84,23 @@ const LAUNCHERS_DIRECTORY = `${PREFIX}launchers${SUFFIX}`;
 
 export const isSystemLinksDir = (directory: string): boolean => basename(directory).startsWith(PREFIX);
 
+/** The targets are relative to `hostScriptsDir`. */
 type Links = readonly (readonly [name: string, target: string])[];
 
 const namesIn = (directory: string): readonly string[] => orElse(() => readdirSync(directory), []);
-const wrapped = (names: readonly string[]): Links =>
-  names.map((name) => [name, join(hostScriptsDir, 'host-program.bash')]);
+const wrapped = (names: readonly string[]): Links => names.map((name) => [name, 'host-program.bash']);
 
 /** Bash runs no other program of these names, whatever the PATH is. */
 function guardedLinks(isInstalled: (name: string) => boolean): Links {
   const own = (directory: string, names: readonly string[]): Links =>
-    names.map((name) => [name, join(hostScriptsDir, directory, name)]);
+    names.map((name) => [name, `${directory}/${name}`]);
   const commands = namesIn(join(hostScriptsDir, 'bin')).filter((name) => name !== 'package.json');
   return [
     ...wrapped([...GUARDED.filter(isInstalled), ...WRAPPED]),
-    ...['wget'].filter(isInstalled).map((name) => [name, join(hostScriptsDir, 'hosts-bin', 'lab-wget')] as const),
+    ...['wget'].filter(isInstalled).map((name) => [name, 'hosts-bin/lab-wget'] as const),
     ...own('hosts-bin', SUBSTITUTED),
     ...own('bin', commands),
-    ...YARN_COMMANDS.map((name) => [name, join(hostScriptsDir, 'hosts-bin', 'yarn')] as const),
+    ...YARN_COMMANDS.map((name) => [name, 'hosts-bin/yarn'] as const),
   ];
 }
 
@@ -119,7 +119,7 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     statSync(directory, { throwIfNoEntry: false })?.mtimeMs,
   ]);
   const isInstalled = (name: string): boolean =>
-    [...directories, ...entries].some((directory) => existsSync(join(directory, name)));
+    [...directories, ...entries].some((directory) => existsSync(`${directory || '.'}/${name}`));
   const [guarded, launchers] = [guardedLinks(isInstalled), wrapped(LAUNCHERS.filter(isInstalled))];
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
   const checksum = crc32OfText([versions, guarded, launchers, NOT_WRAPPED].join());
@@ -130,9 +130,10 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     mkdirSync(home, { recursive: true });
     draft = mkdtempSync(`${commands}.`);
     for (const [name, target] of new Map([...systemLinks(directories), ...guarded]))
-      symlinkSync(target, join(draft, name));
+      symlinkSync(`${hostScriptsDir}/${target}`, `${draft}/${name}`);
     mkdirSync(join(draft, LAUNCHERS_DIRECTORY));
-    for (const [name, target] of launchers) symlinkSync(target, join(draft, LAUNCHERS_DIRECTORY, name));
+    for (const [name, target] of launchers)
+      symlinkSync(`${hostScriptsDir}/${target}`, join(draft, LAUNCHERS_DIRECTORY, name));
     const lines = [guarded, launchers].map((links) => `${links.map(([name]) => `/${name}:`).join('')}\n`);
     writeFileSync(join(draft, '.guarded'), lines.join(''));
     renameSync(draft, commands);

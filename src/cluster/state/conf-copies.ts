@@ -72,10 +72,11 @@ function survey(place: ConfPlace, { followed, digests, stamps }: CopyRecord): re
     const stamp = [copies, ...followed.dirs].map((dir) => stampOf(`${dir}/${name}`)).join();
     if (stamp === stamps?.[name] && !compared.has(name)) return [];
     const [original] = followed.dirs.flatMap((dir) => {
-      const content = contentOf(join(dir, name));
-      return content === undefined ? [] : [{ path: join(dir, name), content }];
+      const path = `${dir}/${name}`;
+      const content = contentOf(path);
+      return content === undefined ? [] : [{ path, content }];
     });
-    const path = join(copies, name);
+    const path = `${copies}/${name}`;
     const content = contentOf(path);
     const isAbsent = content === undefined && !orElse(() => lstatSync(path, { throwIfNoEntry: false }), undefined);
     if (original === undefined ? isAbsent : content?.equals(original.content))

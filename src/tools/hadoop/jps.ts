@@ -26,7 +26,8 @@ export async function main(argv: readonly string[]): Promise<void> {
   }
   const env = { ...process.env };
   try {
-    await enterLab(env);
+    // On a host, that would only refresh the configuration files, which jps does not read.
+    if (!env.HALAB_HOST) await enterLab(env);
     const has = (letter: string): boolean => argv.some((word) => /^-\w+$/.test(word) && word.includes(letter));
     const own = { pid: process.pid, command: 'java jdk.jcmd/sun.tools.jps.Jps' };
     for (const { pid, command } of [...jvms(env), own]) {
