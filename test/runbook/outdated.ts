@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { orElse } from '../../src/base/or-else.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
+import { addResidentGetconf } from './resident-commands.js';
 import { ScriptLab } from './script-lab.js';
 import { withoutPreconditions } from './without-guards.js';
 
@@ -16,6 +17,7 @@ export async function labWithFile(options = [], workers = ['m3']) {
   const lab = Object.assign(new ScriptLab(), { workers });
   onTestFinished(() => lab.end());
   await lab.up({}, ...options);
+  await addResidentGetconf(lab.programs);
   await lab.well('m3', 'echo early | hdfs dfs -put - /early');
   lab.writeMutant(withoutPreconditions(ID));
   return lab;

@@ -62,9 +62,14 @@ export const labHdfs = async () => `
   ${await answeredBy(runGetconf)}
 `;
 
-/** The `programs` of a rehearsal. Half of a script's calls of `hdfs` are getconf. */
+/** Half of a script's calls of `hdfs` are getconf. */
+export async function addResidentGetconf(directory) {
+  writeFileSync(join(directory, 'hdfs'), `#!/bin/bash -p\n${await labHdfs()}`, { mode: 0o755 });
+}
+
+/** The `programs` of a rehearsal. */
 export async function residentGetconf() {
   const directory = mkdtempSync(join(tmpdir(), 'tools-'));
-  writeFileSync(join(directory, 'hdfs'), `#!/bin/bash -p\n${await labHdfs()}`, { mode: 0o755 });
+  await addResidentGetconf(directory);
   return directory;
 }

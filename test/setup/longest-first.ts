@@ -33,7 +33,8 @@ export class LongestFirst extends BaseSequencer {
     const file = relative(this.ctx.config.root, moduleId);
     // `config.mode` does not follow `--mode`. This variable is what the tests read.
     const isGate = project.config.env.TESTS_MODE === 'gate';
-    return (isGate ? undefined : full[file]) ?? gate[file] ?? UNLISTED_SECONDS;
+    const [own, other] = isGate ? [gate, full] : [full, gate];
+    return own[file] ?? other[file] ?? UNLISTED_SECONDS;
   };
 
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
