@@ -13,10 +13,14 @@ const TICK_MS = 10;
 const root = join(import.meta.dirname, '../..');
 const scratch = mkdtempSync(join(tmpdir(), 'halab-bench-'));
 
-/** It loads the same built-in modules lazily as load.cjs, so that only the caches differ. */
+/** It defers the same imports as load.cjs, so that only the caches differ. */
 const NODE_LOADER = `
 require('node:module').enableCompileCache?.(__dirname + '/compiled');
-globalThis.late = (id) => new Proxy({}, { get: (_, name) => require(id)[name] });
+globalThis.later = (make) => {
+  const object = Object.create(new Proxy({}, { get: (_, name) => Object.setPrototypeOf(object, make())[name] }));
+  return object;
+};
+globalThis.deferred = (id) => later(() => require(id));
 module.exports = (path) => require(path);
 `;
 
@@ -33,8 +37,7 @@ function useNodeLoader(bundle) {
   for (const name of readdirSync(bundle).filter((each) => each.endsWith('.js'))) {
     const text = readFileSync(join(bundle, name), 'utf8');
     const [, body] = /^\(function \(exports, .*?\) \{(.*)\}\)$/s.exec(text) ?? [];
-    const lazy = /require(?=\(.node:(child_process|crypto|tls|v8|worker_threads).\))/g;
-    if (body !== undefined) writeFileSync(join(bundle, name), body.replace(lazy, 'late'));
+    if (body !== undefined) writeFileSync(join(bundle, name), body.replace(/\brequire\.(?=deferred|later)/g, ''));
   }
   writeFileSync(join(bundle, 'load.js'), NODE_LOADER);
 }

@@ -1,10 +1,20 @@
 /** How the programs of dist/bundle are loaded (lab/build/load.cjs). */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
+import { withDeferredImports } from '../../lab/build/deferred-imports.mjs';
 
 const bundle = mkdtempSync(join(tmpdir(), 'halab-bundle-'));
 afterAll(() => rmSync(bundle, { recursive: true, force: true }));
@@ -47,4 +57,54 @@ test("code is not cached while V8's flags are changed, because the next start wo
   expect(existsSync(cache)).toBe(false);
   run('--always-sparkplug', '--no-always-sparkplug');
   expect(readdirSync(cache, { recursive: true })).toContainEqual(expect.stringContaining('tuned-program.js'));
+});
+
+describe('a deferred import', () => {
+  const IMPORT = 'const part = require("./word.js");\nconst zlib = require("node:zlib");\n';
+  /** With `isLasting`, the loader's timers expire at once. */
+  function run(code, isLasting = false) {
+    copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+    const timers = isLasting ? 'globalThis.setTimeout = (callback) => setImmediate(callback).ref();' : '';
+    writeFileSync(join(bundle, 'user.js'), `${timers} require('./load.js')('./user-program.js');\n`);
+    writePart('user-program.js', `\n${withDeferredImports(IMPORT)}${code}`);
+    writePart('word.js', "console.log('loaded'); exports.word = 'served';");
+    return execFileSync(process.execPath, [join(bundle, 'user.js')], { encoding: 'utf8' });
+  }
+
+  test('is loaded once, when an export is first read', () => {
+    expect(run("console.log('unused');")).toBe('unused\n');
+    expect(run("console.log('begun'); console.log(part.word, part.word);")).toBe('begun\nloaded\nserved served\n');
+  });
+
+  test('may be a module of Node', () => {
+    const report = "console.log(process.moduleLoadList.includes('NativeModule zlib'));";
+    expect(run(`${report} zlib.crc32('x'); ${report}`)).toBe('false\ntrue\n');
+  });
+
+  test('is loaded by a lasting process, which then needs no installation', () => {
+    const remove = "require('node:fs').rmSync(__dirname + '/word.js');";
+    const later = `setImmediate(() => setImmediate(() => { ${remove} console.log(part.word); }));`;
+    expect(run(later, true)).toBe('loaded\nserved\n');
+  });
+});
+
+test('the cache keeps the chunks of earlier runs, and is written again only for a new chunk or subcommand', () => {
+  copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+  writeFileSync(join(bundle, 'tool.js'), "require('./load.js')('./tool-program.js');\n");
+  writePart('tool-program.js', "console.log(require('./' + process.argv[3]).word);");
+  for (const word of ['one', 'two']) writePart(`${word}.js`, `exports.word = '${word}';`);
+  const cache = join(bundle, 'tool-cache');
+  let before;
+  const isSavedBy = (subcommand, word) => {
+    const options = { env: { HALAB_COMPILE_CACHE: cache }, encoding: 'utf8' };
+    const printed = execFileSync(process.execPath, [join(bundle, 'tool.js'), subcommand, `${word}.js`], options);
+    expect(printed).toBe(`${word}\n`);
+    const file = readdirSync(cache, { recursive: true }).find((path) => path.includes('tool-program'));
+    const { ino } = statSync(join(cache, file));
+    const isSaved = ino !== before;
+    before = ino;
+    return isSaved;
+  };
+  const runs = ['up one', 'up one', 'up two', 'up one', 'down one', 'down two'];
+  expect(runs.map((line) => isSavedBy(...line.split(' ')))).toEqual([true, false, true, false, true, false]);
 });

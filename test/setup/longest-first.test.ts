@@ -5,14 +5,14 @@ test('shards have every file once, and about the same work', () => {
   expect(balanced([90, 50, 40, 30, 30, 20, 10], 3, Number)).toEqual([[90], [50, 30, 10], [40, 30, 20]]);
 });
 
-const RECORD = { gate: { a: 30, b: 20, c: 10, d: 5 }, full: { a: 10, b: 20, c: 90 } };
+const RECORD = { gate: { a: 30, b: 20, c: 10, d: 5 }, full: { a: 10, b: 20, c: 90, e: 25 } };
 
 test.each([
-  ['gate', 'abcd', ['ad', 'bc']],
-  ['full', 'cbad', ['c', 'bad']],
-  ['test', 'cbad', ['c', 'bad']],
-])('the mode %s orders and shards by its own durations', async (mode, order, shards) => {
-  const files = [...'dcba'].map((name) => ({
+  ['gate', 'aebcd', ['acd', 'eb']],
+  ['full', 'cebad', ['c', 'ebad']],
+  ['test', 'cebad', ['c', 'ebad']],
+])('the mode %s orders and shards by its own durations, or else by the other record', async (mode, order, shards) => {
+  const files = [...'edcba'].map((name) => ({
     moduleId: `/checkout/${name}`,
     project: { config: { env: { TESTS_MODE: mode } } },
   }));

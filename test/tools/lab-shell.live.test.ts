@@ -1,9 +1,11 @@
 /** Hadoop's script and its words in a lab's shell, where nothing runs yet. */
+import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { rolesOf } from '../../src/observe/cluster-state.js';
-import { LabFixture } from '../cluster/lab-fixture.js';
+import { LabFixture, root, run } from '../cluster/lab-fixture.js';
 
 const lab = new LabFixture();
 beforeAll(async () => {
@@ -129,4 +131,25 @@ test('the scripts stop a role that an earlier release launched without a pid fil
   const line = 'rm "$HADOOP_PID_DIR"/*.pid "$HALAB_DIR/pids/jn3.pid.copied" && hdfs --daemon stop journalnode';
   expect((await lab.on('m3', line)).code).toBe(0);
   expect(rolesOf(await lab.status()).find(({ id }) => id === 'jn3')).toMatchObject({ state: 'stopped' });
+});
+
+test.each(['SIGTERM', 'SIGHUP'])('%s ends halab shell and its command', async (signal) => {
+  const words = [
+    'shell',
+    '--dir',
+    lab.dir,
+    'm1',
+    '-c',
+    'trap "echo ended; kill \\$!" TERM; sleep 600 & echo begun; wait',
+  ];
+  const shell = execa(join(root, 'lab/bin/halab'), words, { reject: false });
+  await once(shell.stdout, 'data');
+  process.kill(shell.pid, signal);
+  expect(await shell).toMatchObject({ signal, stdout: 'begun\nended' });
+});
+
+test("a function that the user exports replaces the lab's program in halab shell", async () => {
+  const words = ['shell', '--dir', lab.dir, 'm1', '--', 'jps'];
+  const { out } = await run(join(root, 'lab/bin/halab'), words, { 'BASH_FUNC_jps%%': '() { echo mine; }' });
+  expect(out).toBe('mine\n');
 });
