@@ -1,8 +1,8 @@
 /**
  * The command lines whose exit codes, JSON fields, table columns, JUnit names, metrics and times are recorded for each
  * release. Each group runs in order, in bash, in a scratch directory (see `runLines`). A line that ends in `# fails` is
- * recorded with its exit code; any other line is recorded only for the releases in which it succeeds. Add lines freely,
- * but never edit one.
+ * recorded with its exit code; any other line is recorded only for the releases in which it succeeds. The output of a
+ * line that contains `--json`, even in a comment, is read as JSON. Add lines freely, but never edit one.
  */
 
 const ON_M1 = 'halab shell m1 --dir lab --';
@@ -87,10 +87,15 @@ const WITHOUT_LAB = [
   'bash hand-over.sh --no-such-option # fails',
   'halab runbook hand-over --cluster configs/book --ansible play && test -f play/playbook.yml -a -f play/inventory.yml',
   `halab explain <(echo '${FORCED_PROMOTION.join("'; echo '")}') --json`,
+  'halab runbook restore-formatted-journal --json',
+  'halab predict configs/book --failure host-stopped --runs 1 --jobs 1 --json',
+  'halab drill run stop-host --sim --record --dir stopped --json',
 ];
 
 const STAMP = 'date +%s%3N >> stamps';
 const KILL_SCRIPT = 'node_modules/halab/lab/examples/kill-namenode.sh';
+
+const OTHER_SETTING = '<property><name>dfs.qjournal.start-segment.timeout.ms</name><value>77000</value></property>';
 
 const WITH_LAB = [
   'halab up configs/fast --dir lab --timeout 240 --json',
@@ -109,6 +114,8 @@ const WITH_LAB = [
   'halab status --cluster conf --single-poll --timeout 60000 --json',
   'halab runbook rebuild-standby --cluster conf --json',
   'halab check --cluster conf --strict --dry-run --json',
+  `cp -r conf edited && sed -i 's|</configuration>|${OTHER_SETTING}&|' edited/hdfs-site.xml`,
+  'halab status --cluster edited --single-poll --timeout 60000 --json',
   `${ON_M1} sh -c 'halab status --cluster "http://$HALAB_ADDRESS:50070" --single-poll --timeout 60000 --json'`,
   'halab shell m1 --dir lab --paths',
   `${ON_M1} docker exec m2 hostname`,
@@ -167,8 +174,27 @@ const WITH_PRIVATE_LABS = [
   "sed 's/<system-out>/\\n/' client.xml",
 ];
 
+const IN_PROJECT = 'cd project && halab shell namenode1 --dir ../lab --';
+/** The first command would leave the lab, and is stubbed. */
+const COMPOSE_SCRIPT = 'docker compose stop grafana; halab kill $HALAB_ACTIVE';
+
+const WITH_COMPOSE = [
+  'cp -R node_modules/halab/lab/examples/compose project',
+  // Only a container with a health check has `State.Health`.
+  `sed -i 's/^x-namenode.*/&\\n  healthcheck: {test: jps}/' project/compose.yaml`,
+  'halab up project --compose project/compose.yaml --profile fast --scripts stub --dir lab --timeout 240 --json',
+  `${IN_PROJECT} docker ps`,
+  `${IN_PROJECT} docker compose ps`,
+  `${IN_PROJECT} docker inspect hdfs-namenode1-1 # prints --json`,
+  `${IN_PROJECT} docker compose ps --format json # prints --json`,
+  `${IN_PROJECT} systemctl is-active hadoop-hdfs-namenode`,
+  `cd project && halab kill-active --with '${COMPOSE_SCRIPT}' --dir ../lab --json`,
+  'halab down --wipe --dir lab',
+];
+
 export const CALLS = {
   'without a lab': WITHOUT_LAB,
   'with a lab': WITH_LAB,
   'with private labs': WITH_PRIVATE_LABS,
+  'with a Compose project': WITH_COMPOSE,
 };

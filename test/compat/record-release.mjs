@@ -5,8 +5,9 @@
  *
  * It writes to releases/VERSION. interface.json lists commands, flags, programs, drill keywords, exported types, ids,
  * playground links, and what each line of calls.mjs printed. files.json.gz holds files that the release wrote or
- * shipped, and expected.json, which is what the release itself read from them. Each lab of apache-labs.mjs has an
- * archive of the same form, and needs Java and Maven. Record a release once, and never edit the result.
+ * shipped, and expected.json, which is what the release itself read from them. Each lab of shell-labs.mjs and
+ * apache-labs.mjs has an archive of the same form. The latter need Java and Maven. Record a release once, and never
+ * edit the result.
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
@@ -18,6 +19,7 @@ import { pack } from './archive.mjs';
 import { CALLS } from './calls.mjs';
 import { linksOf } from './links.mjs';
 import { recordRunbookRun } from './runbook-run.mjs';
+import { COMPOSE_LABS, CONSENT_LABS } from './shell-labs.mjs';
 import { commandsOf, idsOf, keywordsOf, programsOf, runLine, runLines, typeNamesOf } from './surface.mjs';
 
 const [checkout, name] = process.argv.slice(2);
@@ -300,9 +302,9 @@ const keywords = fs.existsSync(schema) ? keywordsOf(JSON.parse(fs.readFileSync(s
 const ids = commands.includes('runbook') ? await idsOf((path) => import(join(root, 'dist', path))) : [];
 const links = fs.existsSync(join(root, 'dist/learn/page/scene-link.js')) ? await linksOf(root) : {};
 await inScratch((cwd, run) => recordFiles(cwd, run, commands));
-for (const [archive, { needs, record }] of Object.entries(APACHE_LABS))
+for (const [archive, { needs, record }] of Object.entries({ ...COMPOSE_LABS, ...CONSENT_LABS, ...APACHE_LABS }))
   if (commands.includes(needs))
-    await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run))));
+    await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run), cwd, root)));
 const typeNames = fs.existsSync(types) ? typeNamesOf(join(types, 'index.d.ts')) : [];
 const calls = await recordCalls();
 const recorded = { commands, programs: programsOf(root), keywords, types: typeNames, ids, links, calls };

@@ -22,7 +22,7 @@ export const sampledReleases = isExtended ? releases : [releases[0], releases.at
 
 const archiveOf = ({ name }, archive) => join(folder, name, `${archive}.json.gz`);
 
-/** The sampled releases that have this lab of apache-labs.mjs. */
+/** The sampled releases that have this lab of apache-labs.mjs or shell-labs.mjs. */
 export const releasesWith = (lab: string) => sampledReleases.filter((release) => existsSync(archiveOf(release, lab)));
 
 export const scratchDirectory = () => realpathSync(mkdtempSync(join(tmpdir(), 'halab-compat-')));

@@ -7,7 +7,7 @@ import { startsIn } from '../runbook/printed.js';
 import { filesOf, releases } from './releases.js';
 
 test.each(releases.filter(({ commands }) => commands.includes('kill-active --with <>')))(
-  'a run of release $name is shown and left unchanged, until it is abandoned',
+  'a run of release $name is shown and left unchanged, until it is continued or abandoned',
   (release) => {
     const { dir, expected } = filesOf(release);
     const { run } = expected.runbookRun;
@@ -21,10 +21,16 @@ test.each(releases.filter(({ commands }) => commands.includes('kill-active --wit
     const shown = cluster.follow('m2', 'STANDBY_ID=nn2');
     expect(shown.out).toContain(`The run ${run} of rebuild-standby is unfinished. operator@m2 began it`);
     expect(shown.code).toBe(4);
-    expect(cluster.follow('m2', `--continue ${run}`)).toMatchObject({
-      code: 2,
-      out: expect.stringContaining('belongs to another script'),
-    });
+    expect([state(), cluster.calls]).toEqual([stored, []]);
+
+    const continued = cluster.follow('m2', `--continue ${run}`);
+    // Only a script that has not changed since that release continues its run.
+    const [, scriptId] = /^SCRIPT_ID=(\S+)$/m.exec(cluster.type('m2', 'grep ^SCRIPT_ID= rebuild-standby.sh').out);
+    if (stored.includes(scriptId)) {
+      expect(continued).toMatchObject({ code: 0, out: expect.stringContaining('rebuild-standby is complete') });
+      return;
+    }
+    expect(continued).toMatchObject({ code: 2, out: expect.stringContaining('belongs to another script') });
     expect([state(), cluster.calls]).toEqual([stored, []]);
 
     const abandoned = cluster.type('m2', `${cluster.script} --abandon`);

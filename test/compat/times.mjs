@@ -18,6 +18,9 @@ const ROUNDING_MS = 2;
 /** A kill counts as a command's if halab notices it this soon after the command's end. */
 const NOTICE_MS = 1000;
 
+/** ZooKeeper deletes the lock this soon after the expiry of its session, in the simulator. */
+const COMMIT_MS = 50;
+
 const time = (field, meaning, value, least, most = least) => ({ field, meaning, value, least, most });
 const linesOf = (text) => text.trim().split('\n');
 const median = (values) => values.toSorted((a, b) => a - b).slice((values.length - 1) >> 1, (values.length >> 1) + 1);
@@ -328,13 +331,25 @@ function clientTimes({ json, cwd, startMs, endMs }) {
   ];
 }
 
+/** The drill stop-host stops the active and its ZKFC at the same moment. */
+async function stoppedTimes({ json: { failovers }, run }) {
+  const entries = linesOf((await run('halab show latest --dir stopped --entries')).out).map((line) => JSON.parse(line));
+  const stopped = entries.findIndex(({ event }) => event?.type === 'RoleStopped');
+  const expired = entries.find(({ event }, index) => index > stopped && event?.type === 'SessionExpired');
+  const waitMs = expired.wallMs - entries[stopped].wallMs;
+  const meaning = "milliseconds without an active NameNode until the stopped ZKFC's session expired";
+  const { waitedMs } = failovers[0].stoppedZkfc;
+  return [time('.failovers[].stoppedZkfc.waitedMs', meaning, waitedMs, waitMs - COMMIT_MS, waitMs + COMMIT_MS)];
+}
+
 /** By the beginning of a `--json` line in calls.mjs. */
 const CHECKS = {
   'halab sim --seed 1 ': simTimes,
   'halab drill run kill-active --sim --record': drillTimes,
+  'halab drill run stop-host': stoppedTimes,
   'halab show latest --dir recorded': drillTimes,
   'halab runs --dir recorded': listedTimes,
-  'halab predict configs/book --failure': predictedTimes,
+  'halab predict configs/book --failure active-killed': predictedTimes,
   'halab predict configs/book --hadoop': growthTimes,
   'halab explain logs': explainedTimes,
   'halab explain <(printf': problemTimes,
