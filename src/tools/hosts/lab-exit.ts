@@ -24,6 +24,9 @@ const FAILED = 255;
 /** These contact nothing, and profiles and prompts call them. */
 const LOCAL = /^(-[vV]|--version|--help|compose version|completion \w+|config current-context|context show)?$/;
 
+/** Captures the host of `[scheme://][user@]host[:path]`. */
+const HOST_IN_OPERAND = /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/;
+
 export interface Exit {
   readonly program: string;
   readonly argv: readonly string[];
@@ -46,12 +49,13 @@ async function otherClient(exit: Exit): Promise<number> {
   const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_ID: role, HALAB_FENCE_SCRIPT: isFencing } = process.env;
   if (exit.program !== 'kubectl') {
     // Any operand may be the host.
-    const destinations = exit.argv.flatMap((word) => /^(?:\w+:\/\/)?(?:[^@/]*@)?(\w[\w.-]*)/.exec(word)?.[1] ?? []);
+    const destinations = exit.argv.flatMap((word) => HOST_IN_OPERAND.exec(word)?.[1] ?? []);
     return leaveLab(requireLab().lab, { ...exit, destinations });
   }
   const onlyReads = kubectlReads(exit.argv);
   // A fence script may delete a pod, if the user allows that.
-  if (!dir || role || isFencing || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
+  const mayBeFenceScript = Boolean(role || isFencing);
+  if (!dir || mayBeFenceScript || onlyReads) return leaveLab(requireLab().lab, { ...exit, onlyReads });
   const advice = 'Use `ssh HOST COMMAND` or `halab kill HOST` instead';
   const lab = orElse(whereAmI, undefined)?.lab;
   const ofOwn = lab && (await runOwnScript(lab, exit.program, exit.argv));
@@ -74,15 +78,24 @@ export function requireLab(): Here {
   });
 }
 
+/** A path in the lab contains its host's name, but does not address that host. */
+function withoutLabPaths(word: string, dir: string): string {
+  // No argument contains a NUL, so it can mark where such a path begins.
+  const marked = word.replaceAll(`${dir}/`, '\0');
+  return marked.replace(/\0[^\s:,;]*/g, '');
+}
+
 /** An answer covers this program for these hosts, or else exactly this command line. */
 async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
   const { namedHosts, wordsNamingHosts } = await import('../../cluster/named-hosts.js');
   const { program, argv, destinations = [] } = exit;
   const known = await namedHosts(lab).catch(unlessInvalid);
-  // A path in the lab has its host's name.
-  const words = argv.map((word) => word.replaceAll(`${lab.dir}/`, '\0').replace(/\0[^\s:,;]*/g, ''));
+  const words = argv.map((word) => withoutLabPaths(word, lab.dir));
   const named = known && wordsNamingHosts(known, words, destinations);
-  const kind = exit.onlyReads || (named?.length === 0 && !exit.reachesCluster) ? 'ssh' : 'cluster';
+  // If the files are invalid, any word may name one of the cluster's hosts.
+  const mayNameClusterHost = named === undefined || named.length > 0;
+  const mayChangeCluster = !exit.onlyReads && (mayNameClusterHost || exit.reachesCluster);
+  const kind = mayChangeCluster ? 'cluster' : 'ssh';
   if (destinations.length === 0) return { kind, command: withoutSecrets(lineOf(exit)) };
   return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
 }
@@ -102,14 +115,16 @@ async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean
 
 /** Resolves with the exit code, which is 0 for a stub. */
 export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
-  const [unknown] = lab.plan.byHand?.home === undefined ? [] : (exit.destinations ?? []);
+  const hasBlankHosts = lab.plan.byHand?.home !== undefined;
+  const unknown = hasBlankHosts ? exit.destinations?.[0] : undefined;
   // On a blank host, it is a tutorial's name for one of the hosts.
   if (unknown !== undefined) {
     const names = lab.plan.hosts.map(({ name }) => name).join(', ');
     notice(`${exit.program}: Could not resolve hostname ${unknown}. Type one of ${names}, or add it to /etc/hosts.`);
-    return 255;
+    return FAILED;
   }
-  if (LOCAL.test(exit.argv.join(' ')) || (await mayLeave(lab, exit, consentOf()))) return runOnMachine(exit);
+  const contactsNothing = LOCAL.test(exit.argv.join(' '));
+  if (contactsNothing || (await mayLeave(lab, exit, consentOf()))) return runOnMachine(exit);
   notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
   notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
   return 0;

@@ -14,38 +14,39 @@ import { moveToTrash, STICKY } from './trash.js';
 /** lab/host/trash.bash calls this with the machine's rm in front. */
 export function main([file = '', ...argv]: readonly string[]): void {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
-  const options = argv.slice(0, end).filter((word) => /^-./.test(word));
-  const operands = argv.filter((word, at) => at > end || (at < end && !options.includes(word)));
+  const options = argv.slice(0, end).filter(isOption);
+  const operands = [...argv.slice(0, end).filter((word) => !isOption(word)), ...argv.slice(end + 1)];
   process.exitCode = remove(file, options, operands);
 }
+
+const isOption = (word: string): boolean => /^-./.test(word);
 
 function remove(file: string, options: readonly string[], operands: readonly string[]): number {
   const { HALAB_DIR: dir = '', HALAB_SHELL_SINCE: since } = process.env;
   const rm = (words: readonly string[]): number =>
     spawnSync(file, [...options, '--', ...words], { argv0: 'rm', stdio: 'inherit' }).status ?? 1;
-  const lastAt = (pattern: RegExp): number => flagsOf(options).findLastIndex((flag) => pattern.test(flag));
-  const isKept = (path: string): boolean =>
-    !staysInside(dir, dirname(path)) &&
-    (lastAt(/^(-[rR]|--r)/) >= 0 || !lstatSync(path).isDirectory()) &&
-    mayHaveExisted(path, Number(since) || Infinity);
+  const { isRecursive, isVerbose, asks } = modeOf(options);
+  const isOfMachine = (path: string): boolean => !staysInside(dir, dirname(path));
+  const wouldBeRemoved = (path: string): boolean => isRecursive || !lstatSync(path).isDirectory();
+  const goesToTrash = (path: string): boolean =>
+    isOfMachine(path) && wouldBeRemoved(path) && mayHaveExisted(path, Number(since) || Infinity);
   if (operands.some((word) => word.includes('\ufffd'))) {
     notice('rm: refused, because a name is not valid UTF-8. Remove its directory, or use another shell.');
     return 1;
   }
-  // This covers --help and invalid options.
   const trial = spawnSync(file, [...options, '-f'], { encoding: 'utf8' });
-  if (trial.status !== 0 || trial.stdout !== '') return rm([]);
+  const [hasInvalidOption, printsHelp] = [trial.status !== 0, trial.stdout !== ''];
+  if (hasInvalidOption || printsHelp) return rm([]);
 
-  const asks = lastAt(/^(-[iI]|--i\w*(=[^n].*)?)$/) > lastAt(/^--?f|^--i\w*=n/);
   const [moved, rest] = [new Map<string, string>(), [] as string[]];
   let code = 0;
   for (const word of operands) {
     try {
       const paths = removedBy(word);
-      if (!paths.some(isKept)) rest.push(word);
+      if (!paths.some(goesToTrash)) rest.push(word);
       else if (!asks || confirms(word)) {
         for (const path of paths) moved.set(path, moveToTrash(path, dir, process.env));
-        if (lastAt(/^--?v/) >= 0) print(`removed '${word}'`);
+        if (isVerbose) print(`removed '${word}'`);
       }
     } catch (error) {
       notice(printableLine(`rm: cannot move '${word}' to the trash, so it is kept: ${messageOf(error)}`));
@@ -59,12 +60,39 @@ function remove(file: string, options: readonly string[], operands: readonly str
   return (rest.length > 0 ? rm(rest) : 0) || code;
 }
 
+/** rm accepts any prefix of a long option, such as `--rec`. */
+const RECURSIVE = /^(-[rR]|--r)/;
+const VERBOSE = /^--?v/;
+/** `-i`, `-I`, and `--interactive` with any value but `never`. */
+const INTERACTIVE = /^(-[iI]|--i\w*(=[^n].*)?)$/;
+/** `-f`, `--force` and `--interactive=never`. */
+const NOT_INTERACTIVE = /^--?f|^--i\w*=n/;
+
+interface Mode {
+  readonly isRecursive: boolean;
+  readonly isVerbose: boolean;
+  /** Of `-i` and `-f`, the last one decides. */
+  readonly asks: boolean;
+}
+
+function modeOf(options: readonly string[]): Mode {
+  const flags = flagsOf(options);
+  const lastAt = (pattern: RegExp): number => flags.findLastIndex((flag) => pattern.test(flag));
+  return {
+    isRecursive: lastAt(RECURSIVE) >= 0,
+    isVerbose: lastAt(VERBOSE) >= 0,
+    asks: lastAt(INTERACTIVE) > lastAt(NOT_INTERACTIVE),
+  };
+}
+
 const flagsOf = (options: readonly string[]): readonly string[] =>
   options.flatMap((word) => (word.startsWith('--') ? word : [...word.slice(1)].map((letter) => `-${letter}`)));
 
 /** What rm removes for this operand, without links and dots. It refuses `..`, and empties the target of `link/`. */
 function removedBy(word: string): readonly string[] {
-  if (/(^|\/)\.\.?\/*$/.test(word) || orElse(() => lstatSync(word), undefined) === undefined) return [];
+  const endsInDots = /(^|\/)\.\.?\/*$/.test(word);
+  const isMissing = orElse(() => lstatSync(word), undefined) === undefined;
+  if (endsInDots || isMissing) return [];
   const path = join(realpathSync.native(dirname(word)), basename(word));
   const target = word.endsWith('/') ? realpathSync.native(path) : path;
   if (target === '/') throw new Error('it is the root directory');

@@ -10,27 +10,44 @@ export type Scope = Pick<Plan, 'compose' | 'hosts'>;
 export const idOf = ({ name }: { readonly name: string }): string =>
   createHash('sha256').update(`halab ${name}`).digest('hex');
 
+/** A shorter prefix of an ID could be an ordinary word. */
+const MIN_ID_PREFIX = 6;
+
+const isAddress = (name: string): boolean => /^(localhost|\d+(\.\d+)+)$/.test(name);
+
+/** The containers that match the first rule that any container matches. */
 function lookUp(all: readonly Container[], word: string, { isCompose, options }: CommandLine): readonly Container[] {
   const name = word.replace(/^\//, '').toLowerCase();
+  if (isAddress(name)) return [];
   const index = options.last('index');
-  const tests: readonly ((each: Container) => boolean)[] = [
-    ({ service, number }) => isCompose && service?.name === word && number === Number(index ?? number),
-    (each) => each.name.toLowerCase() === name,
-    ({ service, number }) => service?.name === word && number === 1,
-    ({ names, hosts }) => hosts.length > 0 && names.some((each) => each.toLowerCase() === name),
-    ({ names }) => names.includes(name),
-    (each) => name.length >= 6 && idOf(each).startsWith(name),
-  ];
-  if (/^(localhost|\d+(\.\d+)+)$/.test(name)) return [];
-  const usable = index === undefined || index === '1' ? tests : tests.slice(0, 1);
-  return usable.map((test) => all.filter(test)).find(({ length }) => length > 0) ?? [];
+  const isReplica = ({ service, number }: Container): boolean =>
+    isCompose && service?.name === word && (index === undefined || number === Number(index));
+  const hasContainerName = (each: Container): boolean => each.name.toLowerCase() === name;
+  const isFirstReplica = ({ service, number }: Container): boolean => service?.name === word && number === 1;
+  const isHostWithAlias = ({ names, hosts }: Container): boolean =>
+    hosts.length > 0 && names.some((each) => each.toLowerCase() === name);
+  const hasAlias = ({ names }: Container): boolean => names.includes(name);
+  const hasId = (each: Container): boolean => name.length >= MIN_ID_PREFIX && idOf(each).startsWith(name);
+  const meansLaterReplica = index !== undefined && index !== '1';
+  const rules = meansLaterReplica
+    ? [isReplica]
+    : [isReplica, hasContainerName, isFirstReplica, isHostWithAlias, hasAlias, hasId];
+  return rules.map((rule) => all.filter(rule)).find(({ length }) => length > 0) ?? [];
 }
 
+/** A generated name is PROJECT-SERVICE-NUMBER. Both names may contain a separator, so each split is a candidate. */
+const servicesInGeneratedName = (word: string): readonly string[] =>
+  [...word.matchAll(/[-_](?=(.+)[-_]\d+$)/g)].map(([, service = '']) => service);
+
 /** The names in `m1:/file` and `name=m1`, and the service in a generated name such as `hadoop-m1-1`. */
-const namesIn = (word: string): readonly string[] => [
-  ...word.split(/[^\w.-]+/),
-  ...[...word.matchAll(/[-_](?=(.+)[-_]\d+$)/g)].map(([, service = '']) => service),
-];
+const namesIn = (word: string): readonly string[] => [...word.split(/[^\w.-]+/), ...servicesInGeneratedName(word)];
+
+/** Swarm puts the name of the stack in front of a service's, as in `hadoop_m1`. */
+const withoutStack = (name: string): string => name.replace(/^[^_]*_/, '');
+
+/** The containers whose namespaces, volumes or name a new container would take. */
+const containersSharedBy = (words: readonly string[]): readonly string[] =>
+  words.join(' ').match(/(?<=container:|--volumes-from[ =]|--name[ =])[\w.-]+/g) ?? [];
 
 export const untagged = (image = ''): string => image.replace(/^docker\.io\/(library\/)?|:latest$/g, '');
 
@@ -55,12 +72,15 @@ export function namesOf(line: CommandLine, scope: Scope): Names {
   const isOther = (word: string): boolean => otherNames.includes(word);
   const find = (word: string): readonly Container[] => (isOther(word) ? [] : lookUp(all, word, line));
   const parts = words.filter((word) => !isOther(word)).flatMap(namesIn);
-  // Swarm puts the name of the stack in front.
-  const ofSwarm = scope.compose && name.startsWith('service') ? parts.map((it) => it.replace(/^[^_]*_/, '')) : [];
+  const isSwarmCommand = scope.compose !== undefined && name.startsWith('service');
+  const ofSwarm = isSwarmCommand ? parts.map(withoutStack) : [];
   const resources = all
     .flatMap(({ service }) => service ?? [])
     .flatMap(({ image, networks, mounts }) => [untagged(image), ...networks, ...mounts.map(([source]) => source)]);
-  const shared = words.join(' ').match(/(?<=container:|--volumes-from[ =]|--name[ =])[\w.-]+/g) ?? [];
+  const isResource = (word: string): boolean => !word.startsWith('/') && resources.includes(word);
+  const namesResource = [...words.map(untagged), ...parts].some(isResource);
+  const shared = containersSharedBy(words).flatMap(find);
+  const sharesWithService = shared.some(({ service }) => service !== undefined);
   return {
     all,
     found: [...new Set(targets.flatMap(find))],
@@ -68,9 +88,7 @@ export function namesOf(line: CommandLine, scope: Scope): Names {
     foreign: targets.find((word) => !isOther(word) && find(word).length === 0),
     mentioned: [...parts, ...ofSwarm].flatMap(find)[0],
     mentionsOther: words.flatMap(namesIn).some(isOther),
-    usesResource:
-      [...words.map(untagged), ...parts].some((word) => !word.startsWith('/') && resources.includes(word)) ||
-      shared.flatMap(find).some(({ service }) => service !== undefined),
+    usesResource: namesResource || sharesWithService,
     ofImage: all
       .filter(({ service }) => service && untagged(service.image) === untagged(targets[0]))
       .sort((a, b) => a.roles.length - b.roles.length)[0],
