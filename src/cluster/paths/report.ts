@@ -14,7 +14,8 @@ import { followedOn } from '../process/environment.js';
 import { COPY_LIMIT, selectFiles } from '../state/conf-files.js';
 import { labScripts } from '../state/script-choice.js';
 import { refreshPathTables } from './table-file.js';
-import { HOME_DIRECTORIES, parentsOf, type PathTable } from './table.js';
+import { parentsOf } from './parents.js';
+import { HOME_DIRECTORIES, type PathTable } from './table.js';
 import { CONF_KINDS, hostHome, hostPath } from '../state/state-dir.js';
 
 export function pathsText(dir: string, host: string, { storage, aliases, mounted }: PathTable): string {

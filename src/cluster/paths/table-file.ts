@@ -13,7 +13,8 @@ import { hostLogFile } from '../process/installations.js';
 import { underShortLock } from '../state/short-lock.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { replaceFile } from '../state/state-file.js';
-import { outermost, parentsOf, pathTable, type PathTable } from './table.js';
+import { parentsOf } from './parents.js';
+import { outermost, pathTable, type PathTable } from './table.js';
 
 const FILE_NAME = 'paths.bash';
 

@@ -1,6 +1,6 @@
 /** The directories that belong to a lab's hosts. They follow from the plan and its files, not from what exists. */
 import { homedir, tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { mappedServices } from '../../base/cluster-map.js';
 import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
@@ -14,6 +14,7 @@ import type { Described } from '../plan/draft.js';
 import { withHadoopEnv } from '../plan/hadoop-env.js';
 import { envOf, rolesOfPlan, type Lab } from '../plan/plan.js';
 import type { MountedStorage } from './mounted-storage.js';
+import { parentsOf } from './parents.js';
 
 /** Another name of a directory or file in a host's home. It applies over ssh, and wherever the machine lacks it. */
 export interface Alias {
@@ -159,9 +160,4 @@ export async function pathTable(
     ),
     shared,
   };
-}
-
-/** From the top down, without the root. */
-export function parentsOf(path: string): readonly string[] {
-  return dirname(path) === '/' ? [] : [...parentsOf(dirname(path)), dirname(path)];
 }

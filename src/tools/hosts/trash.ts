@@ -8,6 +8,7 @@ import { basename, dirname, isAbsolute, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { staysInside } from '../../cluster/directory/ownership.js';
+import { parentsOf } from '../../cluster/paths/parents.js';
 import { isPresent } from '../../cluster/state/is-present.js';
 
 /** The mode bit of temporary directories. */
@@ -60,16 +61,12 @@ function volumeTrash(path: string): string {
     const isOwn = trash === undefined || (trash.isDirectory() && trash.uid === uid);
     return isOwn && trashIn(directory) !== path && fs.statSync(directory).dev === fs.statSync(parent).dev;
   };
-  const above = ancestorsOf(parent).filter((directory) => orElse(() => isUsable(directory), false));
+  const above = ['/', ...parentsOf(parent)].filter((directory) => orElse(() => isUsable(directory), false));
   const unshared = above.find((directory) => directory !== '/' && (fs.statSync(directory).mode & STICKY) === 0);
   const chosen = unshared ?? above.at(-1) ?? (isUsable(parent) ? parent : undefined);
   if (chosen === undefined) throw new LabError('SHELL_FAILED', 'its volume has no other place for it');
   return trashIn(chosen);
 }
-
-/** From the root down. */
-const ancestorsOf = (path: string): readonly string[] =>
-  path === '/' ? [] : [...ancestorsOf(dirname(path)), dirname(path)];
 
 /** Renames the file, or else copies it and leaves the original. */
 function store(path: string, { target, release }: Slot, maxCopiedBytes: number): Stored {

@@ -6,6 +6,7 @@ import { rolesToRun } from '../../../cluster/plan/plan.js';
 import { notice, print, report } from '../../shared/terminal.js';
 import { leaveLab } from '../lab-exit.js';
 import { hostCalled } from '../lab-ssh.js';
+import { refuseOnMachine } from '../machine-refusal.js';
 import { readOptions } from '../options.js';
 import { runOwnScript } from '../own-script.js';
 import { ownSurroundings, type Surroundings } from '../surroundings.js';
@@ -28,9 +29,6 @@ function fail(text: string): number {
   return 1;
 }
 
-const refuse = (program: string, advice: string): number =>
-  fail(`${program}: refused, because it would act on your own machine, not on ${process.env.HALAB_HOST}.\n  ${advice}`);
-
 const HOST_IS_DOWN = 'Failed to connect to bus: Host is down';
 
 /** Resolves with the exit code. */
@@ -39,7 +37,7 @@ export async function manage(program: string, argv: readonly string[], around: S
   if (program === 'boot') return boot(supervise(around.here.lab), around.here.host.name).then(() => 0);
   if (program === 'systemd-run') return systemdRun(argv, around);
   const request = serviceRequest(program, argv, env.HALAB_HOST);
-  if (request.type === 'refused') return refuse(program, request.advice);
+  if (request.type === 'refused') return refuseOnMachine(program, request.advice);
   if (request.type === 'done') {
     if (request.output !== undefined) print(request.output);
     return 0;
@@ -66,7 +64,7 @@ async function systemdRun(argv: readonly string[], { here, env, runOnHost }: Sur
   const ofOwn = await runOwnScript(here.lab, program, argv);
   if (ofOwn !== undefined) return ofOwn;
   if (host === undefined || options.unknown.length > 0 || options.operands.length === 0)
-    return refuse(program, '`systemd-run -M HOST --wait --pipe COMMAND` runs on a lab host.');
+    return refuseOnMachine(program, '`systemd-run -M HOST --wait --pipe COMMAND` runs on a lab host.');
   if (isHostOff(here.lab, host.name)) return fail(HOST_IS_DOWN);
   const line = options.operands.map(shellWord).join(' ');
   // Otherwise, the output would go to the journal.

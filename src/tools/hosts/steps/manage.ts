@@ -1,7 +1,7 @@
 /** Runs in place of a command line that would manage the machine (lab/host/machine.bash). */
 import { basename } from 'node:path';
 import { SERVICE_COMMANDS } from '../../../cluster/sandbox/system-links.js';
-import { notice } from '../../shared/terminal.js';
+import { refuseOnMachine } from '../machine-refusal.js';
 
 /** The arguments with which a tool changes the machine. */
 const CHANGING: Readonly<Record<string, RegExp>> = {
@@ -34,7 +34,5 @@ export async function manage([program = '', ...args]: readonly string[]): Promis
   }
   // A tutorial gives a blank host the name that it already has.
   if (isBlank && name.startsWith('hostname') && args.at(-1) === host) return 0;
-  notice(`${name}: refused, because it would act on your own machine, not on ${host}.`);
-  notice(`  ${adviceOn(` ${[name, ...args].join(' ')} `, host)}`);
-  return 1;
+  return refuseOnMachine(name, adviceOn(` ${[name, ...args].join(' ')} `, host));
 }
