@@ -1,6 +1,6 @@
-/** Reads the options of docker and the service managers. */
-import { parseArgs } from 'node:util';
+/** Reads the options of docker and the service managers. They may be repeated, and the caller reports unknown ones. */
 import { namesOfEntry, type Entry } from '../../base/accepted.js';
+import { optionTokens } from './option-tokens.js';
 
 export interface Options {
   readonly operands: readonly string[];
@@ -16,26 +16,16 @@ export interface Options {
 
 /** With `isCommandNext`, the options end at the first operand. */
 export function readOptions(args: readonly string[], known: Entry, isCommandNext = false): Options {
-  const syntax = Object.values(known).join(' ');
-  const options = Object.fromEntries(
-    [...syntax.matchAll(/([\w-]+)(?:,(\w))?(=?)/g)].map(
-      ([, name = '', short = name.length === 1 && name, takesValue]) => [
-        name,
-        { type: takesValue ? ('string' as const) : ('boolean' as const), ...(short && { short }) },
-      ],
-    ),
-  );
-  const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
-  const operands = tokens.filter((token) => token.kind === 'positional');
+  const { options, operands } = optionTokens(args, Object.values(known).join(' '));
   const end = (isCommandNext ? operands[0]?.index : undefined) ?? args.length;
-  const given = tokens.filter((token) => token.kind === 'option').filter(({ index }) => index < end);
+  const given = options.filter(({ index }) => index < end);
   // Go's parser also accepts `-t=5`.
   const all = (name: string): readonly string[] =>
     given.flatMap((token) => (token.name === name ? (token.value ?? '').replace(/^=/, '') : []));
   const has = (name: string): boolean => (all(name).at(-1) ?? 'false') !== 'false';
   return {
     operands: isCommandNext ? args.slice(end) : operands.map(({ value }) => value),
-    unknown: given.flatMap(({ name, rawName }) => (Object.hasOwn(options, name) ? [] : rawName)),
+    unknown: given.flatMap(({ type, rawName }) => (type === undefined ? rawName : [])),
     warned: namesOfEntry(known, 'warned').flatMap((name) => (has(name) ? `--${name}` : [])),
     has,
     all,

@@ -8,12 +8,20 @@ import { onHost } from '../../shared/on-host.js';
 import { processFacts } from '../../../cluster/process/processes.js';
 import { notice, print } from '../../shared/terminal.js';
 import type { HostProcess } from './host-processes.js';
-import { isOfUsers, listOf, patternOf, readOptions, signalAll, takeSignal, type Options } from './selection.js';
+import {
+  isOfUsers,
+  listOf,
+  patternOf,
+  readStrictOptions,
+  signalAll,
+  takeSignal,
+  type StrictOptions,
+} from './selection.js';
 
-const MATCH_OPTIONS = `f,full i,ignore-case x,exact v,inverse n,newest o,oldest c,count A,ignore-ancestors
-  u,euid= U,uid= P,parent= F,pidfile=`;
+const MATCH_OPTIONS = `full,f ignore-case,i exact,x inverse,v newest,n oldest,o count,c ignore-ancestors,A
+  euid,u= uid,U= parent,P= pidfile,F=`;
 
-function matching(processes: readonly HostProcess[], { values, operands }: Options): readonly HostProcess[] {
+function matching(processes: readonly HostProcess[], { values, operands }: StrictOptions): readonly HostProcess[] {
   if (operands.length > 1) throw new LabError('USAGE', 'only one pattern can be provided');
   if (operands.length === 0 && !['euid', 'uid', 'parent', 'pidfile', 'newest', 'oldest'].some((it) => values.has(it)))
     throw new LabError('USAGE', 'no matching criteria specified');
@@ -33,7 +41,7 @@ function matching(processes: readonly HostProcess[], { values, operands }: Optio
 }
 
 export function pgrep(args: readonly string[], processes: readonly HostProcess[]): number {
-  const options = readOptions(args, `${MATCH_OPTIONS} l,list-name a,list-full d,delimiter= q,quiet`);
+  const options = readStrictOptions(args, `${MATCH_OPTIONS} list-name,l list-full,a delimiter,d= quiet,q`);
   const { values } = options;
   const found = matching(processes, options);
   const lineOf = ({ pid, name, command }: HostProcess): string =>
@@ -45,7 +53,7 @@ export function pgrep(args: readonly string[], processes: readonly HostProcess[]
 
 export function pkill(args: readonly string[], processes: readonly HostProcess[]): number {
   const { signal = 'TERM', rest } = takeSignal(args);
-  const options = readOptions(rest, `${MATCH_OPTIONS} e,echo signal=`);
+  const options = readStrictOptions(rest, `${MATCH_OPTIONS} echo,e signal=`);
   const killed = signalAll(matching(processes, options), options.values.get('signal') ?? signal);
   if (options.values.has('echo')) for (const { name, pid } of killed) print(`${name} killed (pid ${pid})`);
   if (options.values.has('count')) print(String(killed.length));
@@ -56,8 +64,8 @@ const WAIT_POLL_MS = 50;
 
 export async function killall(args: readonly string[], processes: readonly HostProcess[]): Promise<number> {
   const { signal = 'TERM', rest } = takeSignal(args);
-  const known = 'e,exact I,ignore-case q,quiet r,regexp s,signal= u,user= v,verbose w,wait';
-  const { values, operands } = readOptions(rest, known);
+  const known = 'exact,e ignore-case,I quiet,q regexp,r signal,s= user,u= verbose,v wait,w';
+  const { values, operands } = readStrictOptions(rest, known);
   const user = values.get('user');
   if (operands.length === 0 && user === undefined) throw new LabError('USAGE', 'no process name specified');
   const own = processes.filter((each) => user === undefined || isOfUsers(each, user));
@@ -77,7 +85,7 @@ export async function killall(args: readonly string[], processes: readonly HostP
 }
 
 export function pidof(args: readonly string[], processes: readonly HostProcess[]): number {
-  const { values, operands } = readOptions(args, 's,single-shot q,quiet x,scripts o,omit-pid=');
+  const { values, operands } = readStrictOptions(args, 'single-shot,s quiet,q scripts,x omit-pid,o=');
   const omitted = listOf(values.get('omit-pid') ?? '');
   const pids = processes
     .filter(({ name, pid }) => operands.some((it) => basename(it) === name) && !omitted.includes(String(pid)))

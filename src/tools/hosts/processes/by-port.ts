@@ -7,7 +7,7 @@ import { portsByName } from '../../../cluster/plan/shared-address.js';
 import { notice, writeErr, writeOut } from '../../shared/terminal.js';
 import type { HostProcess } from './host-processes.js';
 import { runMachineProgram } from './machine.js';
-import { readOptions, signalAll, takeSignal } from './selection.js';
+import { readStrictOptions, signalAll, takeSignal } from './selection.js';
 
 type Command = (args: readonly string[], processes: readonly HostProcess[]) => number;
 
@@ -36,7 +36,7 @@ function usersOf(operand: string, space: string | undefined): readonly string[] 
 
 export const fuser: Command = (args, processes) => {
   const { signal = 'KILL', rest } = takeSignal(args);
-  const { values, operands } = readOptions(rest, 'k,kill n,namespace= s,silent u,user v,verbose 4,ipv4');
+  const { values, operands } = readStrictOptions(rest, 'kill,k namespace,n= silent,s user,u verbose,v ipv4,4');
   let status = 1;
   for (const operand of operands) {
     const pids = usersOf(operand, values.get('namespace'));

@@ -1,8 +1,8 @@
 /** What the process commands share: their options, and selection by user, pattern and signal. */
 import { constants, userInfo } from 'node:os';
-import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { LabError, messageOf } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
+import { optionTokens } from '../option-tokens.js';
 import type { HostProcess } from './host-processes.js';
 
 export function unsupported(what: string): LabError {
@@ -11,27 +11,22 @@ export function unsupported(what: string): LabError {
   });
 }
 
-export interface Options {
+export interface StrictOptions {
   /** By long name. A flag has the empty string. */
   readonly values: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
 }
 
-/** `known` has entries such as `f,full`, `u,euid=` and `signal=`. An unknown option is an error. */
-export function readOptions(args: readonly string[], known: string): Options {
-  const options: NonNullable<ParseArgsConfig['options']> = {};
-  for (const [, short, long = '', takesValue] of known.matchAll(/(?:(\w),)?([\w-]+)(=)?/g))
-    options[long] = { type: takesValue === undefined ? 'boolean' : 'string', ...(short !== undefined && { short }) };
-  const { tokens, positionals } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+/** As in procps, an unknown option or a missing value is an error, and the last of a repeated option counts. */
+export function readStrictOptions(args: readonly string[], syntax: string): StrictOptions {
+  const { options, operands } = optionTokens(args, syntax);
   const values = new Map<string, string>();
-  for (const token of tokens) {
-    if (token.kind !== 'option') continue;
-    const type = options[token.name]?.type;
-    if (type === undefined) throw unsupported(`the option ${token.rawName}`);
-    if (type === 'string' && token.value === undefined) throw new LabError('USAGE', `${token.rawName} needs a value`);
-    values.set(token.name, token.value ?? '');
+  for (const { name, rawName, value, type } of options) {
+    if (type === undefined) throw unsupported(`the option ${rawName}`);
+    if (type === 'string' && value === undefined) throw new LabError('USAGE', `${rawName} needs a value`);
+    values.set(name, value ?? '');
   }
-  return { values, operands: positionals };
+  return { values, operands: operands.map(({ value }) => value) };
 }
 
 export const listOf = (text: string): readonly string[] => text.split(/[\s,]+/).filter((item) => item !== '');
