@@ -1,4 +1,7 @@
-/** Splits a command line into words as a shell does, although it may end in the middle of a word or a quote. */
+/**
+ * Splits a command line into words as a shell does, although it may end in the middle of a word or a quote. Compose's
+ * commands, a drill's `run` steps and zkCli's lines have other quoting rules, and so their own functions.
+ */
 
 const QUOTED = /'([^']*)'?|"((?:\\.|[^"\\])*)"?|\\(.?)/gs;
 const WORD = new RegExp(`(?:${QUOTED.source}|[^\\s'"\\\\])+`, 'gs');

@@ -6,13 +6,13 @@ import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import { afterAll, vi } from 'vitest';
 import { LabError } from '../../src/base/errors.js';
+import { splitLine } from '../../src/base/split-line.js';
 import { forgetState } from '../../src/cluster/container-state.js';
 import { openLab } from '../../src/cluster/lab.js';
 import { openOrMakeLab } from '../../src/cluster/open-or-make.js';
 import { hostOf, mapOfPlan, rolesOfPlan } from '../../src/cluster/plan/plan.js';
 import { containerFile, logFile, stateDir } from '../../src/cluster/state/state-dir.js';
 import { defaultFiles } from '../../src/config/compose/find.js';
-import { splitCommand } from '../../src/config/compose/split-command.js';
 import { docker } from '../../src/tools/hosts/lab-docker.js';
 import { manage } from '../../src/tools/hosts/services/main.js';
 import { Supervisor } from '../../src/tools/hosts/supervisor.js';
@@ -107,7 +107,7 @@ export async function recordedLab(services, files = {}) {
   }
 
   async function type(world, line) {
-    const words = splitCommand(line);
+    const words = splitLine(line.trimEnd());
     const env = {};
     while (/^\w+=/.test(words[0])) Object.assign(env, Object.fromEntries([words.shift().split('=')]));
     const [program, ...argv] = words;

@@ -10,7 +10,7 @@ import { readIfRelevant } from '../input-file.js';
 import { envFilesOf, type Environments } from './environment.js';
 import { mountedFile } from './mounts.js';
 import { LAB_USER, type ComposeService, type ReadService } from './project.js';
-import { splitCommand } from './split-command.js';
+import { splitComposeCommand } from './split-command.js';
 import { layersAt, namesIn, textOf, type Layers, type Value } from './value.js';
 
 const NAME = /^\w[\w.-]{0,127}$/;
@@ -29,7 +29,7 @@ export interface Reading {
 }
 
 const wordsOf = (value: Value | undefined): readonly string[] =>
-  value?.kind === 'list' ? value.names() : splitCommand(value?.text() ?? '');
+  value?.kind === 'list' ? value.names() : splitComposeCommand(value?.text() ?? '');
 
 function rangeOf(value: Value, most: number): ComposeService['ports'] {
   const field = (key: string): string => value.get(key)?.text() ?? '';

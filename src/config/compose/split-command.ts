@@ -1,5 +1,8 @@
-/** Splits the text of a Compose command into words. Quotes apply as in a shell, but nothing is expanded. */
-export const splitCommand = (text: string): readonly string[] =>
+/**
+ * Splits the text of a Compose command into words, and expands nothing. Compose's rules are not a shell's
+ * (base/split-line.ts): within double quotes, a backslash escapes every character. An unmatched quote is dropped.
+ */
+export const splitComposeCommand = (text: string): readonly string[] =>
   (text.match(/(?:'[^']*'|"(?:\\.|[^\\"])*"|\\.|[^\s'"\\])+/gs) ?? []).map((word) =>
     word.replace(
       /'([^']*)'|"((?:\\.|[^\\"])*)"|\\(.)/gs,

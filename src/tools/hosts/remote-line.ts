@@ -2,12 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
+import { splitLine } from '../../base/split-line.js';
 import type { Here } from '../../cluster/here.js';
 import { resolvePaths } from '../../cluster/paths/resolve.js';
 import type { PlannedHost } from '../../cluster/plan/plan.js';
 import { hostScriptsDir, SERVICE_COMMANDS } from '../../cluster/sandbox/system-links.js';
 import { hostHome, hostPath, hostRoot } from '../../cluster/state/state-dir.js';
-import { splitCommand } from '../../config/compose/split-command.js';
 import { notice } from '../shared/terminal.js';
 import { withHostRedirections } from './redirections.js';
 import { serviceRequest } from './services/request.js';
@@ -26,7 +26,7 @@ function withPathsOf(host: string, { lab: { dir }, host: caller }: Here, line: s
 
 /** `halab shell` also refuses the programs that manage the machine. */
 function adviceOn(word: string, host: string): string {
-  const [program = '', ...args] = splitCommand(word);
+  const [program = '', ...args] = splitLine(word);
   const request = SERVICE_COMMANDS.includes(program) ? serviceRequest(program, args, host) : undefined;
   if (request?.type === 'refused') return request.advice;
   const test = '. "$0/host/machine.bash" && _halab_manages "$1" --set add';

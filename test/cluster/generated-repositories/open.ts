@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Plan } from '../../../src/cluster/plan/plan.js';
-import { splitCommand } from '../../../src/config/compose/split-command.js';
+import { splitLine } from '../../../src/base/split-line.js';
 import { root } from '../lab-fixture.js';
 import { MARKER_KEYS } from './hadoop.js';
 import { PASSWORD } from './others.js';
@@ -33,7 +33,7 @@ const OPTIONS = {
 
 /** The arguments of each `halab up` command in a message. */
 export const printedCommands = (message: string): readonly (readonly string[])[] =>
-  [...message.matchAll(/halab up ([^`\n]+)/g)].map(([, line]) => splitCommand(line.replace(/\s+#.*/, '')));
+  [...message.matchAll(/halab up ([^`\n]+)/g)].map(([, line]) => splitLine(line.replace(/\s+#.*/, '').trimEnd()));
 
 const filesWith = (text: string, dir: string): string[] =>
   readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {

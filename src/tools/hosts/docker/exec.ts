@@ -5,7 +5,7 @@ import { isUp } from '../../../cluster/container-state.js';
 import { containersOf, keyOf, type Container } from '../../../cluster/plan/containers.js';
 import { hostOf } from '../../../cluster/plan/plan.js';
 import { LAB_USER } from '../../../config/compose/project.js';
-import { splitCommand } from '../../../config/compose/split-command.js';
+import { splitComposeCommand } from '../../../config/compose/split-command.js';
 import { readInputFile } from '../../../config/input-file.js';
 import { withHostRedirections } from '../redirections.js';
 import { lineOrInput } from '../remote-line.js';
@@ -118,7 +118,7 @@ export const exec: Handler = (request) => {
 /** An entry point is kept only if it is the start of the command, as `hdfs` and `bash -c` are. */
 function commandOfRun({ options, isCompose }: Request, { service }: Container): readonly string[] {
   const [given, words] = [options.last('entrypoint'), options.operands.slice(1)];
-  if (given !== undefined) return [...splitCommand(given), ...words];
+  if (given !== undefined) return [...splitComposeCommand(given), ...words];
   const { entrypoint = [], command = [] } = (isCompose && service) || {};
   const isPrefix = /^(\S*\/)?((hdfs|hadoop)( .*)?|(ba)?sh( -\w+)*)$/.test(entrypoint.join(' '));
   return [...(isPrefix ? entrypoint : []), ...(words.length > 0 ? words : command)];
