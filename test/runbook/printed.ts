@@ -12,6 +12,12 @@ export const startsIn = (output) =>
     match.slice(1),
   );
 
+/** What follows "Do not start these", as `[host, daemon]`. */
+export const reservedIn = (output) =>
+  [...(/^Do not start these.*\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}The (\S+) on (.*)/gm)].map(
+    ([, daemon, host]) => [host, daemon],
+  );
+
 /** What follows "The old contents are kept", as `[host, path]`. */
 export const asideIn = (output) =>
   [...(/^The old contents are kept.*\n((?: .*\n)*)/m.exec(output)?.[1] ?? '').matchAll(/^ {2}([^:]+):(.*)/gm)].map(

@@ -30,14 +30,15 @@ compare_with_cluster() {
 }
 
 list_leftovers() {
-  local host daemon how lines=''
+  local host daemon how starts='' reserved=''
   [[ -z $ASIDE ]] || list_aside
   [[ $STATUS != complete ]] || return 0
   ((HELD == 0)) || say $'\n'"A NameNode may still be in safe mode. See the runbook leave-safe-mode."
   while IFS=+ read -r host daemon how; do
     if [[ -z $host ]] || { is_here "$host" && has_process "$daemon"; }; then continue; fi
-    if [[ $how == never ]]; then lines+=$'\n'"  On $host: the $daemon must not be started by hand."
-    else lines+=$'\n'"  On $host: $(command_for start "$daemon" "$how")"; fi
+    if [[ $how == never ]]; then reserved+=$'\n'"  The $daemon on $host"
+    else starts+=$'\n'"  On $host: $(command_for start "$daemon" "$how")"; fi
   done <<< "$DOWN"
-  [[ -z $lines ]] || say $'\n'"Still stopped. To start without the script, in this order:$lines"
+  [[ -z $starts ]] || say $'\n'"Still stopped. To start without the script, in this order:$starts"
+  [[ -z $reserved ]] || say $'\n'"Do not start these stopped daemons by hand. Only the runbook can start them safely:$reserved"
 }

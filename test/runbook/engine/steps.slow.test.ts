@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { readRunbook } from '../../../src/runbook/file.js';
-import { asideIn, startsIn, wayBackIn } from '../printed.js';
+import { asideIn, reservedIn, startsIn, wayBackIn } from '../printed.js';
 import { NAME_DIRS, StubCluster, versionOf } from './stub-cluster.js';
 
 const withoutFiles = (calls) => calls.filter((call) => !/ (mv|scp)$/.test(call));
@@ -245,10 +245,8 @@ test('a daemon that only the runbook may start gets no command', () => {
   cause(cluster);
   cluster.hook('before', '*-initializeSharedEdits*', 'exit 1');
   const { out } = cluster.follow('m1', words);
-  const daemons = ['zkfc', 'namenode', 'zkfc', 'namenode'];
-  expect(startsIn(out).map(([, line]) => line)).toEqual(
-    daemons.map((each) => `the ${each} must not be started by hand.`),
-  );
+  expect(out).not.toContain('To start without the script');
+  expect(reservedIn(out).map(String).sort()).toEqual(['m1,namenode', 'm1,zkfc', 'm2,namenode', 'm2,zkfc']);
   expect([
     asideIn(out)
       .map(([host]) => host)
