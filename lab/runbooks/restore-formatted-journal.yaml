@@ -242,6 +242,7 @@ repair:
       - {command: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode leave', prints: Safe mode is OFF}
       - hdfs --daemon start zkfc
   - use: one-is-active
+  - {use: namenode-is-ready, on: active}
   - {use: fetch-image, on: other-namenodes, first: active-is-active, title: Rebuild the other NameNodes}
   - {use: replace-name-dirs, on: other-namenodes, together: true, first: [active-has-every-edit, incoming-has-namespace]}
   - {use: restore-observers, together: true}
